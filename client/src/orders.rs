@@ -10,6 +10,7 @@ use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::orders::{
     ExpectedAmount, FindOrder, HowToPay, PayOrder, PlaceOrder, ReadOrder, RefundRequest,
 };
+use livedrop_proto::rest::payment_methods::{MethodsForAmount, NewPayment, PaymentMethod};
 use livedrop_proto::rest::payments::{GatewayCharge, ListCharges, Movement, PaymentLine};
 use livedrop_proto::rest::{Consistency, List};
 
@@ -111,6 +112,33 @@ impl Sales<'_> {
         let query = HowToPay { hold_on_decline: Some(true) };
         let call = Call::new(op::PayOrder::new(id, pay.clone()).with_query(query)).with_key(key);
         self.client.execute(call).await
+    }
+
+    /// As [`Sales::try_to_pay_order`], for a payment that may name where the buyer returns from their bank.
+    pub async fn start_payment(
+        self,
+        id: &str,
+        payment: &NewPayment,
+        key: &IdempotencyKey,
+    ) -> Result<Answer<Order>, Error> {
+        let query = HowToPay { hold_on_decline: Some(true) };
+        let call = Call::new(op::StartPayment::new(id, payment.clone()).with_query(query)).with_key(key);
+        self.client.execute(call).await
+    }
+
+    /// Cancels a payment that waits at a bank or in a payment app, and keeps the units held. [`Sales::changed_order`]
+    /// waits until the order can be paid another way.
+    ///
+    /// Refused with `wrong_status`, `hold_ended`, `not_found`.
+    pub async fn cancel_payment(self, id: &str) -> Result<Order, Error> {
+        Ok(self.client.execute(Call::new(op::CancelPayment::new(id))).await?.body)
+    }
+
+    /// The payment methods that a drop offers now. With an `amount`, only those that can pay it.
+    pub async fn payment_methods(self, drop_id: &str, amount: Option<u64>) -> Result<Vec<PaymentMethod>, Error> {
+        let query = MethodsForAmount::builder().maybe_amount(amount).build();
+        let call = Call::new(op::ListDropPaymentMethods::new(drop_id).with_query(query));
+        Ok(self.client.execute(call).await?.body.items)
     }
 
     /// Refunds a confirmed order in full, some of its units or an amount, exactly once for each key. Only for the

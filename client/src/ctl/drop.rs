@@ -282,6 +282,13 @@ struct OptionFlags {
     /// Undo --limit-per-card
     #[arg(long, conflicts_with = "limit_per_card")]
     no_limit_per_card: bool,
+    /// The ways to pay besides cards, as far as Stripe and the currency allow them: "all", or a list such as
+    /// ideal,klarna,paypal; initially "card", which is only cards
+    #[arg(long, value_name = "LIST", value_delimiter = ',')]
+    payment_methods: Option<Vec<String>>,
+    /// Offer those although the limit applies per card; a buyer with several accounts can then exceed it
+    #[arg(long, value_name = "BOOL")]
+    methods_despite_card_limit: Option<bool>,
     /// Add the tax to prices and shipping
     #[arg(long)]
     tax_added: bool,
@@ -317,6 +324,8 @@ impl OptionFlags {
             no_share_per_source,
             limit_per_card,
             no_limit_per_card,
+            payment_methods,
+            methods_despite_card_limit,
             tax_added,
             tax_included,
             hold_seconds,
@@ -336,6 +345,8 @@ impl OptionFlags {
             cart: cart.then_some(true),
             share_per_source: (share_per_source || no_share_per_source).then_some(share_per_source),
             limit_per_card: (limit_per_card || no_limit_per_card).then_some(limit_per_card),
+            payment_methods,
+            methods_despite_card_limit,
             tax_added: (tax_added || tax_included).then_some(tax_added),
             message_after_payment,
             pickup: pickup.into_pickup(zone)?,
@@ -649,6 +660,7 @@ pub(super) fn show(context: &Context, drop: &Drop) -> Result<(), CommandError> {
     fields.extend(drop.offer_seconds.map(|seconds| ("offer", format!("{seconds} s"))));
     fields.extend(drop.verified_email.map(|_| ("buyers", "with a confirmed address".to_owned())));
     fields.extend(drop.checks.map(|stated| ("checks", checks::describe(stated))));
+    fields.extend(checks::payment_methods(drop).map(|methods| ("methods", methods)));
     if let Some(access) = &drop.access {
         fields.extend(access.code.then(|| ("buyers", "with the code".to_owned())));
         fields.extend(access.followers_since.iter().map(|at| ("buyers", format!("followers since {at}"))));

@@ -9,6 +9,7 @@ use livedrop_proto::rest::list::Page;
 use livedrop_proto::rest::models::Order;
 use livedrop_proto::rest::order_reference::order_reference;
 use livedrop_proto::rest::orders::{Dispute, OrderStatus, PayOrder, Payment, PaymentStatus};
+use livedrop_proto::rest::payment_methods::{AMOUNT_OUT_OF_RANGE, METHOD_NOT_OFFERED};
 use livedrop_proto::rest::problem::code;
 use livedrop_proto::rest::refunds::{NewRefund, QuoteRefund};
 
@@ -88,6 +89,9 @@ pub struct PayOrderArgs {
     /// Keep the units held when the payment is declined, to pay with another method
     #[arg(long)]
     hold_on_decline: bool,
+    /// First cancel the payment that waits at a bank or in a payment app; the units stay held
+    #[arg(long)]
+    another_way: bool,
     /// The idempotency key: repeating the command with the same key pays only once [default: a random one]
     #[arg(long)]
     key: Option<IdempotencyKey>,
@@ -194,11 +198,20 @@ async fn pay(context: &Context, args: PayOrderArgs) -> Result<Order, CommandErro
         true => client.sales().try_to_pay_order(&id, &body, &key).await,
         false => client.sales().pay_order(&id, &body, &key).await,
     };
+    let changed =
+        async || context.signed_in(&what, async |client| client.sales().changed_order(&id, LONG_POLL_WAIT).await).await;
+
+    if args.another_way {
+        let order = context.signed_in(&what, async |client| client.sales().cancel_payment(&id).await).await?;
+        let order = wait_for_payment(order, &changed).await?;
+        // The buyer may have approved it just before.
+        if order.status != OrderStatus::Reserved {
+            return Ok(order);
+        }
+    }
+
     let order = context.signed_in(&what, pay).await?.body;
-    wait_for_payment(order, async || {
-        context.signed_in(&what, async |client| client.sales().changed_order(&id, LONG_POLL_WAIT).await).await
-    })
-    .await
+    wait_for_payment(order, changed).await
 }
 
 /// Waits until the payment has succeeded or failed, or needs the buyer.
@@ -238,6 +251,7 @@ pub fn payment_result(order: &Order) -> Result<Exit, CommandError> {
     let what = format!("the order {id} is not paid");
     if order.status == OrderStatus::Paying {
         let place = match payment.and_then(|payment| payment.redirect_url.as_ref()) {
+            Some(path) if path.starts_with('/') => format!("open {path} in the shop's pages"),
             Some(url) => format!("open {url}"),
             None => "open the order in the shop's pages".to_owned(),
         };
@@ -246,6 +260,8 @@ pub fn payment_result(order: &Order) -> Result<Exit, CommandError> {
     }
     let why = match payment.and_then(|payment| payment.declined.as_ref()) {
         Some(code) if code == CARD_LIMIT_REACHED => format!("the card has reached the limit of this drop: {code}"),
+        Some(code) if code == METHOD_NOT_OFFERED => format!("the drop does not offer this method: {code}"),
+        Some(code) if code == AMOUNT_OUT_OF_RANGE => format!("the total is too low or high for this method: {code}"),
         Some(code) => format!("the payment was declined: {code}"),
         None => format!("it is {}", status_word(order.status)),
     };
@@ -364,6 +380,11 @@ pub fn show(context: &Context, order: &Order) -> Result<(), CommandError> {
     fields.extend(order.undeliverable_refund.iter().map(|owed| ("undeliverable refund", money::show(owed))));
     if let Some(payment) = &order.payment {
         fields.push(("payment", payment_words(payment)));
+    }
+    fields.extend(order.payment_method.iter().map(|method| ("method", method.name.clone())));
+    for charge in &order.late_charges {
+        let refund = if charge.refunded { "refunded" } else { "to be refunded" };
+        fields.push(("late charge", format!("{} by {}, {refund}", money::show(&charge.amount), charge.method.name)));
     }
     let message = order.message_after_payment.iter().flat_map(|message| message.lines());
     fields.extend(message.map(|line| ("seller's message", line.to_owned())));

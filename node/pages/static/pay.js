@@ -1,5 +1,5 @@
-// The checkout: fields and total follow the address and the cart, and Stripe's card field and wallets turn a card into a
-// token. Card numbers go to Stripe only. The server checks the address, and charges only what the form has shown.
+// The checkout: fields and total follow the address and the cart, and Stripe's fields and wallets turn a way to pay into
+// a token. Card numbers go to Stripe only. The server checks the address, and charges only what the form has shown.
 (() => {
   /** Stripe.js has no types here. @typedef {any} StripeObject */
   /** @type {StripeObject} */
@@ -24,6 +24,8 @@
   const field = (name) => /** @type {HTMLInputElement | null} */ (form().elements.namedItem(name));
   /** The total of a page, in Stripe's unit. @param {Document} page */
   const amountOf = (page = document) => Number(part("totals", page).dataset.amount);
+  /** The ways to pay that total. Stripe needs the same list here as from the server. @param {Document} page */
+  const typesOf = (page = document) => (part("totals", page).dataset.types ?? "card").split(" ");
   /** The added tax in that total. @param {Document} page */
   const taxOf = (page = document) => Number(part("totals", page).dataset.tax ?? 0);
   /** Identifies the lines of a page, if they are those of a cart. @param {Document} page */
@@ -213,7 +215,7 @@
 
   /** @param {StripeObject} elements @param {object} params */
   const createToken = async (elements, params) => {
-    // The bank sends the buyer back to the order.
+    // A card's bank sends the buyer back to the order. For other methods the server names a page that needs no session.
     const return_url = orderUrl();
     const { error, confirmationToken } = await stripe.createConfirmationToken({
       elements,
@@ -279,7 +281,7 @@
 
   /** @param {DOMStringMap} data @param {string} cornerToken */
   const createElements = ({ currency }, cornerToken) => {
-    const options = { mode: "payment", amount: amountOf(), currency, paymentMethodTypes: ["card"] };
+    const options = { mode: "payment", amount: amountOf(), currency, paymentMethodTypes: typesOf() };
     const elements = stripe.elements({ ...options, appearance: appearance(cornerToken) });
     matchMedia("(prefers-color-scheme: dark)").addEventListener("change", () => {
       if (part("card-field")) elements.update({ appearance: appearance(cornerToken) });
@@ -307,9 +309,10 @@
   /** @param {DOMStringMap} data */
   const mountCard = (data) => {
     const elements = createElements(data, "--round-field");
-    // Link would need its own hosts in the content security policy, and also takes other methods than cards.
-    const wallets = { link: "never", applePay: "never", googlePay: "never" };
-    const card = elements.create("payment", { wallets });
+    // Stripe would add Link to the card field by itself, although it also takes other methods than cards.
+    const wallets = { link: typesOf().includes("link") ? "auto" : "never", applePay: "never", googlePay: "never" };
+    // The token gets the email address of the order, so no method has to ask for it.
+    const card = elements.create("payment", { wallets, fields: { billingDetails: { email: "never" } } });
     card.on("loaderror", () => {
       part("pay").hidden = true;
       say(part("card-message").dataset.unloaded ?? "");
@@ -353,7 +356,7 @@
     const setTotal = (page = document) => {
       shown = amountOf(page);
       tax = taxOf(page);
-      return elements.update({ amount: shown });
+      return elements.update({ amount: shown, paymentMethodTypes: typesOf(page) });
     };
     const prices = () => {
       const subtotal = Number(part("totals").dataset.subtotal);
@@ -430,12 +433,31 @@
   /** @param {string} clientSecret */
   const askBank = async (clientSecret) => {
     asked.add(clientSecret);
+    say("");
     const { error } = await stripe.handleNextAction({ clientSecret });
     if (error) say(error.message);
   };
 
-  const start = () => {
-    watchPayButton();
+  /** The key under which this tab keeps the order whose pay button was pressed. */
+  const PRESSED = "checkout-pressed";
+
+  /** Leads on to the bank once for each press. A buyer who comes back from there must be able to stay. */
+  const goToBank = () => {
+    if (!part("to-bank") || sessionStorage.getItem(PRESSED) !== location.origin + location.pathname) return;
+    sessionStorage.removeItem(PRESSED);
+    part("to-bank").click();
+  };
+
+  /** Browsers can refuse storage. The buyer then presses the button to the bank. @param {() => void} action */
+  const ifStorageWorks = (action) => {
+    try {
+      action();
+    } catch (error) {
+      if (!(error instanceof DOMException)) throw error;
+    }
+  };
+
+  const startStripe = () => {
     const place = /** @type {HTMLElement | null} */ (document.querySelector("#card-field, [data-client-secret]"));
     if (!place) return;
     const { key, account, clientSecret, mounted } = place.dataset;
@@ -446,17 +468,24 @@
     }
     stripe ??= Stripe(key, { locale: document.documentElement.lang, ...(account && { stripeAccount: account }) });
     if (clientSecret) {
-      if (!asked.has(clientSecret)) askBank(clientSecret);
+      // 3-D Secure opens at once. Other methods may leave the page, so they have a button.
+      if (!part("to-bank") && !asked.has(clientSecret)) askBank(clientSecret);
     } else if (!mounted) {
       // A live update of the page empties the field and removes this mark.
       place.dataset.mounted = "true";
       const card = mountCard(place.dataset);
       const setWalletTotal = mountWallets(place.dataset);
       onNewTotal = () => {
-        card.update({ amount: amountOf() });
+        card.update({ amount: amountOf(), paymentMethodTypes: typesOf() });
         setWalletTotal();
       };
     }
+  };
+
+  const start = () => {
+    watchPayButton();
+    startStripe();
+    ifStorageWorks(goToBank);
   };
 
   document.addEventListener("change", ({ target }) => {
@@ -485,6 +514,10 @@
 
   document.addEventListener("click", ({ target }) => {
     if (target === part("onward")) goOnward();
+
+    // Swish and Cash App have no URL to follow: Stripe's script shows their QR code, or opens their app.
+    const clientSecret = part("to-bank")?.parentElement?.dataset.clientSecret;
+    if (target === part("to-bank") && clientSecret && stripe) askBank(clientSecret);
   });
 
   document.addEventListener("input", ({ target }) => {
@@ -518,6 +551,7 @@
         return part("item").focus();
       }
       if (!part("card-field") || field("payment_method")?.value) {
+        ifStorageWorks(() => sessionStorage.setItem(PRESSED, orderUrl()));
         // The order has the address from now on.
         if (cartOf()) sessionStorage.removeItem(DRAFT);
         return;

@@ -6,7 +6,12 @@ use livedrop_proto::rest::payment_methods::{LateCharge, PaymentMethod};
 use crate::format;
 
 pub fn method_shape(method: Method) -> PaymentMethod {
-    PaymentMethod::builder().kind(method.name()).name(method.label()).maybe_refund_days(method.refund_days()).build()
+    PaymentMethod::builder()
+        .kind(method.name())
+        .name(method.label())
+        .redirects(method.has_redirect())
+        .maybe_refund_days(method.refund_days())
+        .build()
 }
 
 /// Whether the charge came after the order had ended, so that all of it is refunded.

@@ -17,7 +17,7 @@ pub struct DropChecks {
     /// Accounts whose confirmed email addresses reach the same mailbox share the limit. They also share one entry in a
     /// draw and one place on the waitlist.
     pub mailbox: bool,
-    /// Payments with the same card share the limit.
+    /// Payments with the same card share the limit. Payments with other methods, if the drop offers any, are not compared.
     pub card: bool,
     /// `true` if the checks began during the sale, when the shop was upgraded: earlier orders and entries were not
     /// checked. Absent otherwise.

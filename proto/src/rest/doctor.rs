@@ -76,7 +76,8 @@ pub struct SelfTestReport {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
 #[non_exhaustive]
 pub struct Finding {
-    /// One of `lost_sales`, `payments`, `gateway`, `keys`, `webhook`, `wallets`, `sellers`, `relay`, `public_url`, `proxy`,
+    /// One of `lost_sales`, `payments`, `gateway`, `keys`, `webhook`, `wallets`, `payment_methods`,
+    /// `sellers`, `relay`, `public_url`, `proxy`,
     /// `public_certificate`, `http_certificate`, `peer_certificate`, `clock`, `disk`, `legal_pages`, `backup`,
     /// `capacity` and `cluster`; with `[https]` also `dns`, `ports` and `renewal`; or a step of the self-test. More may be
     /// added.

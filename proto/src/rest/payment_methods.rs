@@ -33,6 +33,8 @@ pub struct PaymentMethod {
     pub kind: String,
     /// For people, such as `iDEAL`.
     pub name: String,
+    /// Whether the buyer approves it at a bank or in a payment app.
+    pub redirects: bool,
     /// For how many days after a payment the method takes refunds. Absent if no limit is known.
     pub refund_days: Option<u32>,
 }

@@ -76,6 +76,8 @@ pub struct NewDropDefaults {
     /// A public text about the seller, for drop pages and receipts, after the creator's seller details.
     #[schema(max_length = 500)]
     pub seller: Option<String>,
+    /// The ways to pay, as in a drop. When absent, the studio offers all, and the API only cards.
+    pub payment_methods: Option<Vec<String>>,
 }
 
 impl NewDropDefaults {
@@ -129,6 +131,8 @@ pub struct DropDefaults {
     pub tax_added: Option<bool>,
     /// A text about the seller for receipts, after the creator's seller details.
     pub seller: Option<String>,
+    /// The ways to pay, as in a drop. Absent if the creator has not chosen.
+    pub payment_methods: Option<Vec<String>>,
 }
 
 impl DropDefaults {

@@ -30,7 +30,10 @@ enum Outcome {
 }
 
 pub async fn retry(context: &Context, RetryArgs { id }: RetryArgs) -> Result<Exit, CommandError> {
-    prompt::confirm(context, &format!("Refund {id} to the card? The buyer must not have been paid in another way."))?;
+    prompt::confirm(
+        context,
+        &format!("Refund {id} through the gateway? The buyer must not have been paid in another way."),
+    )?;
 
     let what = format!("the refund of {id} cannot be retried");
     let answer = context.signed_in(&what, async |client| client.retry_refunds(&id).await).await?;

@@ -46,6 +46,11 @@ fn ulid(now: Timestamp) -> u128 {
     Ulid::from_parts(now.0, u128::from_be_bytes(low)).0
 }
 
+/// For a link that only its recipient may know.
+pub fn link_token() -> u128 {
+    u128::from_be_bytes(random())
+}
+
 pub fn account(now: Timestamp) -> AccountId {
     AccountId::from_u128(ulid(now))
 }

@@ -381,6 +381,9 @@ impl From<Rejection> for Problem {
             Rejection::Notifications(notifications::Rejection::BadField) => {
                 Problem::field("/muted_creators", list_of(notifications::MUTED_MAX))
             }
+            Rejection::Sandbox(livedrop_domain::sandbox::Rejection::WrongStatus { .. }) => {
+                Problem::new(&error_codes::WRONG_STATUS, text("bank-decided"))
+            }
             Rejection::Sandbox(_) => {
                 Problem::new(&error_codes::INTERNAL, "The node proposed a command of the payment gateway.")
             }

@@ -118,6 +118,8 @@ async fn creating_operations_accept_an_idempotency_key() {
         "/v1/admin/payments/self_test",
         "/v1/me/notifications/read",
         "/v1/orders/{id}/cancel",
+        "/v1/orders/{id}/cancel_payment",
+        "/v1/sandbox/bank/{id}",
         "/v1/withdrawal_notices",
         "/v1/orders/{id}/shipments",
         "/v1/drops/{id}/shipments",

@@ -13,7 +13,7 @@ use super::drops::sse_message;
 use crate::orders::cart;
 use crate::orders::checkout::Input;
 use crate::orders::show::{OrderFragment, is_partly_sent, was_sent};
-use crate::orders::timeline::may_be_charged;
+use crate::orders::timeline::{may_be_charged, was_declined};
 use crate::serving::request_context::RequestContext;
 use crate::t;
 
@@ -110,7 +110,6 @@ impl OrderPoller {
 /// What screen readers say about a change. `before` is the order as it was read before, if it was.
 fn announcement(before: Option<&Order>, order: &Order) -> &'static str {
     let is_fully_sent = |order: &Order| was_sent(order) && !is_partly_sent(order);
-    let is_declined = order.payment.as_ref().is_some_and(|payment| payment.declined.is_some());
     match order.status {
         OrderStatus::Confirmed if is_partly_sent(order) && !before.is_some_and(was_sent) => {
             t("order-has-partly-shipped")
@@ -120,7 +119,7 @@ fn announcement(before: Option<&Order>, order: &Order) -> &'static str {
         status if before.is_some_and(|before| before.status == status) => "",
         OrderStatus::Confirmed if order.amount.amount == 0 => t("order-is-confirmed"),
         OrderStatus::Confirmed => t("live-order-paid"),
-        OrderStatus::Reserved if is_declined => t("live-order-declined"),
+        OrderStatus::Reserved if was_declined(order) => t("live-order-declined"),
         OrderStatus::Failed => t("live-order-failed"),
         OrderStatus::Expired => t("live-order-expired"),
         OrderStatus::Refunded => t("live-order-refunded"),

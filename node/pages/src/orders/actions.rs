@@ -179,6 +179,16 @@ pub async fn cancel(
     back_to_order(&id, context.api().request(op::CancelOrder::new(&id)).send().await)
 }
 
+/// Cancels the payment that waits at a bank. The order's page then gets its checkout back.
+pub async fn pay_another_way(
+    context: RequestContext,
+    Path(id): Path<String>,
+    Form(EmptyForm {}): Form<EmptyForm>,
+) -> Result<Page, PageError> {
+    context.require_account()?;
+    back_to_order(&id, context.api().request(op::CancelPayment::new(&id)).send().await)
+}
+
 /// The URL of a form, opened as a page.
 pub async fn back(Path(id): Path<String>) -> Page {
     to_order(&id)

@@ -10,8 +10,10 @@ use livedrop_proto::rest::Money;
 use crate::serving::assets;
 
 const STRIPE: &str = "https://api.stripe.com";
-/// Where Stripe's script and its frames come from. Link has other hosts, and `pay.js` turns it off.
+/// Where Stripe's script and its frames come from.
 const SCRIPTS: &str = "https://js.stripe.com https://*.js.stripe.com";
+/// Link, one of the ways to pay, has hosts of its own for frames and requests.
+const LINK: &str = "https://link.com https://*.link.com";
 
 /// Shows Stripe's card field to buyers.
 #[derive(Debug)]
@@ -36,15 +38,16 @@ pub struct CardField {
 impl CardPayments {
     /// `stripe_url` is the origin of Stripe's API. Called once at the start; the result is never freed.
     pub fn new(publishable_key: &str, stripe_url: &str, amount: fn(&Money) -> Option<u64>) -> &'static CardPayments {
-        let (script, scripts, frames) = match stripe_url {
+        let (script, scripts, frames, requests) = match stripe_url {
             STRIPE => (
                 "https://js.stripe.com/v3/".to_owned(),
                 SCRIPTS.to_owned(),
-                format!("{SCRIPTS} https://hooks.stripe.com"),
+                format!("{SCRIPTS} https://hooks.stripe.com {LINK}"),
+                format!("{STRIPE} {LINK}"),
             ),
-            other => (format!("{other}/v3/"), other.to_owned(), other.to_owned()),
+            other => (format!("{other}/v3/"), other.to_owned(), other.to_owned(), other.to_owned()),
         };
-        let sources = [("script-src", scripts), ("frame-src", frames), ("connect-src", stripe_url.to_owned())];
+        let sources = [("script-src", scripts), ("frame-src", frames), ("connect-src", requests)];
         Box::leak(Box::new(CardPayments { publishable_key: publishable_key.to_owned(), script, sources, amount }))
     }
 

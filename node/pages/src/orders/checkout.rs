@@ -13,6 +13,7 @@ use super::cart::Cart;
 use super::countries;
 use super::lines::LineView;
 use super::names::NameLookup;
+use super::offered_methods::OfferedMethods;
 use super::payment_method::PaymentMethod;
 use super::pickup::{self, PickupForm};
 use super::postage::{Postage, expected_parcel};
@@ -83,6 +84,7 @@ pub struct Checkout {
     pub shipping_note: Option<String>,
     pub sums: Sums,
     pub method: PaymentMethod,
+    pub offered: OfferedMethods,
     /// The test card that was chosen.
     pub chosen_method: String,
     /// The idempotency key of the payment, or of reserving again.
@@ -161,6 +163,7 @@ impl Checkout {
         } else {
             PaymentMethod::new(context, order, drop, &total, added_tax.as_ref())
         };
+        let offered = OfferedMethods::load(context, drop, &total).await?;
         let until = &order.hold_expires_at;
         let legal_pages = context.branding().contract_pages(Language::current());
         Ok(Checkout {
@@ -170,6 +173,7 @@ impl Checkout {
             can_switch: !pickup::is_required(order, drop) && (has_slots || pickup.is_some()),
             pickup,
             method,
+            offered,
             chosen_method: chosen_method.unwrap_or_default(),
             key: random_token(),
             seller: SellerView::of(drop).unwrap_or_else(|| SellerView::named(&names.seller(&order.id, ""))),

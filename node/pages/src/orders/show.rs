@@ -9,7 +9,7 @@ use livedrop_proto::rest::accounts::Role;
 use livedrop_proto::rest::models::{Drop, Order, Shipment};
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::order_reference::order_reference;
-use livedrop_proto::rest::orders::OrderStatus;
+use livedrop_proto::rest::orders::{OrderStatus, PaymentStatus};
 use livedrop_proto::rest::problem::code;
 use livedrop_texts::Value;
 use serde::Deserialize;
@@ -24,7 +24,7 @@ use super::receipt::has_receipt;
 use super::reserve_again;
 use super::still_to_pay::StillToPay;
 use super::sums::Sums;
-use super::timeline::{Step, decline_reason, may_be_charged, steps};
+use super::timeline::{Step, decline_reason, is_by_card, may_be_charged, steps, was_declined};
 use crate::account::connect::ConnectParams;
 use crate::drop_page::{OfferNote, TileShape};
 use crate::live::order_version;
@@ -129,7 +129,6 @@ impl OrderFragment {
             Some(drop) if is_reserved => OfferNote::load(context, drop, &order.id).await,
             _ => None,
         };
-        let was_declined = order.payment.as_ref().is_some_and(|payment| payment.declined.is_some());
         let (now, until) = (context.current_time(), &order.hold_expires_at);
         let reference = order_reference(&order.id);
         let contact = |email| format!("{}?subject={reference}", seller::mailto(email));
@@ -149,7 +148,7 @@ impl OrderFragment {
             total,
             refund: format::money(&refund_amount(&order)),
             timer: format::time_left(now, until),
-            decline: (is_reserved && was_declined && refusal.is_none()).then(|| decline_reason(&order)),
+            decline: (is_reserved && was_declined(&order) && refusal.is_none()).then(|| decline_reason(&order)),
             card_key: context.card_payments().map(CardPayments::key),
             is_taken_down: drop.as_ref().is_none_or(is_taken_down),
             stripe_account: drop.and_then(|drop| drop.stripe_account),
@@ -204,28 +203,42 @@ impl OrderFragment {
         self.url(if has_fields { "/address" } else { "/pay" })
     }
 
+    /// The label of the button that leads on, while a payment waits at a bank or in a payment app.
+    fn way_to_bank(&self) -> Option<HtmlText> {
+        let method = self.order.payment_method.as_ref().filter(|method| method.redirects)?;
+        let needs_buyer = self.order.payment.as_ref()?.status == PaymentStatus::RequiresAction;
+        needs_buyer.then(|| t("method-continue").with("method", method.name.as_str()))
+    }
+
     fn has_few_lines(&self) -> bool {
         self.lines.len() <= LARGE_PHOTOS_MAX
     }
 }
 
 fn title(order: &Order, checkout: Option<&Checkout>, offer: Option<&OfferNote>) -> HtmlText {
-    let declined = order.payment.as_ref().and_then(|payment| payment.declined.as_deref());
+    let declined = if is_by_card(order) { t("order-your-card-declined") } else { t("method-not-completed") };
+    let is_cancelling = order.payment.as_ref().is_some_and(|payment| payment.status == PaymentStatus::Cancelling);
+
     match order.status {
         OrderStatus::Reserved | OrderStatus::Failed if super::timeline::is_not_the_cards_fault(order) => {
             t("connect-order-title")
         }
-        OrderStatus::Reserved if declined.is_some() => t("order-your-card-declined"),
+        OrderStatus::Reserved if was_declined(order) => declined,
         OrderStatus::Reserved if checkout.is_none_or(|checkout| checkout.cart.is_blocked()) => t("order-held"),
         OrderStatus::Reserved => offer.map_or(t("checkout-title"), |offer| offer.headline.clone()),
-        OrderStatus::Paying => t("order-awaits-bank"),
+        OrderStatus::Paying => match &order.payment_method {
+            Some(_) if is_cancelling => t("method-cancelling"),
+            Some(method) => t("method-waiting").with("method", method.name.as_str()),
+            None => t("order-awaits-bank"),
+        },
         OrderStatus::Confirmed if is_partly_sent(order) => t("order-has-partly-shipped"),
         OrderStatus::Confirmed if was_sent(order) => t("order-has-shipped"),
         OrderStatus::Confirmed if super::pickup::is_collected(order) => t("pickup-order-collected"),
         OrderStatus::Confirmed => t("order-is-confirmed"),
-        OrderStatus::Failed => t("order-your-card-declined"),
+        OrderStatus::Failed => declined,
         OrderStatus::Expired => t("order-has-expired"),
         OrderStatus::Cancelled => t("order-cancelled"),
+        OrderStatus::Refunding | OrderStatus::Refunded if order.paid_late.is_some() => t("late-title"),
         OrderStatus::Refunding => t("order-refunding"),
         OrderStatus::Refunded => t("order-refunded"),
     }

@@ -4,6 +4,7 @@ use jiff::Timestamp;
 use livedrop_proto::rest::checks::CARD_LIMIT_REACHED;
 use livedrop_proto::rest::models::Order;
 use livedrop_proto::rest::orders::{Dispute, OrderStatus, PaymentStatus};
+use livedrop_proto::rest::payment_methods::{AMOUNT_OUT_OF_RANGE, METHOD_CHANGED, METHOD_NOT_OFFERED, NOT_APPROVED};
 
 use crate::render::format;
 use crate::t;
@@ -35,7 +36,7 @@ pub fn steps(order: &Order, now: Timestamp) -> Vec<Step> {
     let mut steps = vec![held];
     match order.status {
         Reserved => {
-            if order.payment.as_ref().is_some_and(|payment| payment.declined.is_some()) {
+            if was_declined(order) {
                 steps.push(step("wrong", failed, decline_reason(order)));
             }
             steps.extend(payment("later", t("order-payment")));
@@ -43,6 +44,7 @@ pub fn steps(order: &Order, now: Timestamp) -> Vec<Step> {
         }
         Paying => {
             let detail = match order.payment.as_ref().map(|payment| payment.status) {
+                Some(PaymentStatus::RequiresAction) if order.payment_method.is_some() => t("method-needs-approval"),
                 Some(PaymentStatus::RequiresAction) => t("order-bank-asks"),
                 Some(PaymentStatus::Cancelling) => t("order-cancelling"),
                 _ => t("order-awaits-bank"),
@@ -133,6 +135,9 @@ pub(super) fn decline_reason(order: &Order) -> &'static str {
         Some("insufficient_funds") => t("order-no-funds"),
         Some(CARD_LIMIT_REACHED) => t("order-card-limit"),
         Some("card_required") => t("order-card-required"),
+        Some(NOT_APPROVED | METHOD_CHANGED) => t("method-not-approved"),
+        Some(METHOD_NOT_OFFERED) => t("method-not-offered"),
+        Some(AMOUNT_OUT_OF_RANGE) => t("method-out-of-range"),
         Some("seller_unavailable") => t("connect-order-declined"),
         Some("expired_card") => t("order-card-expired"),
         Some("amount_too_large") => t("order-amount-too-large"),
@@ -146,6 +151,19 @@ pub(super) fn decline_reason(order: &Order) -> &'static str {
         Some("gateway_error") => t("order-gateway-error"),
         _ => t("order-bank-declined"),
     }
+}
+
+/// Whether the last payment has failed. One that the buyer has cancelled in order to pay another way has not.
+pub fn was_declined(order: &Order) -> bool {
+    let declined = order.payment.as_ref().and_then(|payment| payment.declined.as_deref());
+    declined.is_some_and(|code| code != METHOD_CHANGED)
+}
+
+/// Whether the last payment was tried with a card. A method that was refused at once may be one that has no name here.
+pub fn is_by_card(order: &Order) -> bool {
+    let declined = order.payment.as_ref().and_then(|payment| payment.declined.as_deref());
+    order.payment_method.is_none()
+        && !matches!(declined, Some(METHOD_NOT_OFFERED | AMOUNT_OUT_OF_RANGE | "card_required"))
 }
 
 /// Whether the last payment has failed for another reason than the card.

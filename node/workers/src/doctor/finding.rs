@@ -11,6 +11,7 @@ pub(super) enum Check {
     Keys,
     Webhook,
     Wallets,
+    PaymentMethods,
     Sellers,
     Relay,
     Dns,
@@ -30,7 +31,7 @@ pub(super) enum Check {
 }
 
 /// Name and title of each check, in the order of the report.
-const NAMES: [(Check, &str, &str); 23] = [
+const NAMES: [(Check, &str, &str); 24] = [
     (Check::Restore, "restore", "Restore"),
     (Check::LostSales, "lost_sales", "Lost sales"),
     (Check::Payments, "payments", "Payments"),
@@ -38,6 +39,7 @@ const NAMES: [(Check, &str, &str); 23] = [
     (Check::Keys, "keys", "Stripe keys"),
     (Check::Webhook, "webhook", "Webhook"),
     (Check::Wallets, "wallets", "Wallets"),
+    (Check::PaymentMethods, "payment_methods", "Ways to pay"),
     (Check::Sellers, "sellers", "Sellers"),
     (Check::Relay, "relay", "Mail relay"),
     (Check::Dns, "dns", "DNS"),

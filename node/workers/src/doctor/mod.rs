@@ -12,6 +12,7 @@ mod legal_pages;
 mod lost_sales;
 mod node;
 mod note_file;
+mod payment_methods;
 mod public_ports;
 mod public_url;
 mod renewal;

@@ -5,7 +5,8 @@ use livedrop_proto::rest::doctor::Finding;
 
 use super::finding::{Check, duration, problems_or};
 use super::{
-    Doctor, REQUEST_TIMEOUT, capacity, certificates, legal_pages, lost_sales, renewal, restore, sellers, stuck_payments,
+    Doctor, REQUEST_TIMEOUT, capacity, certificates, legal_pages, lost_sales, payment_methods, renewal, restore,
+    sellers, stuck_payments,
 };
 use livedrop_consensus::backend::read_state;
 
@@ -20,6 +21,7 @@ pub(super) async fn check(doctor: &Doctor) -> Vec<Finding> {
     findings.push(legal_pages::check(&doctor.parts.legal_pages));
     findings.extend(lost_sales::check(doctor));
     findings.extend(stuck_payments::check(&*doctor.parts.backend));
+    findings.push(payment_methods::check(doctor));
     findings.push(sellers::check(doctor));
     findings.extend(backup(doctor));
     findings.extend(capacity::check(&doctor.parts.outlook.borrow()));

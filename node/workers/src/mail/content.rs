@@ -11,6 +11,7 @@ mod draw_news;
 mod head;
 mod invitation;
 mod items;
+mod late_refund;
 mod money;
 mod news;
 mod occasion;
@@ -160,6 +161,7 @@ pub fn content(view: &dyn View, mail: &Mail, now: Timestamp) -> Addressed {
         Kind::Receipt => Writer::AboutOrder(receipt::content),
         Kind::Shipped => Writer::AboutOrder(shipped::content),
         Kind::Refunded => Writer::AboutOrder(refund::content),
+        Kind::LateRefund => Writer::AboutOrder(late_refund::content),
         Kind::Delayed => Writer::AboutOrder(delay::content),
         Kind::ShipmentChanged => Writer::AboutOrder(corrections::shipment),
         Kind::Swapped => Writer::AboutOrder(corrections::swap),

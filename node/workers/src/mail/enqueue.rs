@@ -327,6 +327,9 @@ fn mail_of(event: &Event) -> Option<(Kind, AccountId, Option<OrderId>)> {
         Event::Payments(livedrop_domain::payments::Event::DisputeChanged { order_id, creator_id }) => {
             return Some((Kind::Dispute, *creator_id, Some(*order_id)));
         }
+        Event::Payments(livedrop_domain::payments::Event::LateChargeRefunded { order_id, buyer_id }) => {
+            return Some((Kind::LateRefund, *buyer_id, Some(*order_id)));
+        }
         Event::Payments(livedrop_domain::payments::Event::PaidOut { creator_id }) => {
             return Some((Kind::Payout, *creator_id, None));
         }

@@ -127,6 +127,13 @@ pub struct NewDrop {
     /// `true`: `per_customer_limit` applies per card although the drop is not protected. Early access takes this from its
     /// main drop.
     pub limit_per_card: Option<bool>,
+    /// The ways to pay besides cards: `["all"]`, or some of `ideal`, `bancontact`, `twint`, `swish`, `klarna`, `cashapp`,
+    /// `link` and `paypal`. Each is offered while the Stripe account and the currency allow it. When absent, only cards.
+    /// Early access takes this and the next field from its main drop.
+    pub payment_methods: Option<Vec<String>>,
+    /// `true` offers `payment_methods` although the limit applies per card. Payments with them are not compared, so a
+    /// buyer with several accounts can exceed the limit. Otherwise such a drop takes only cards.
+    pub methods_despite_card_limit: Option<bool>,
     /// Who gets the units; `first_come` when absent.
     pub mode: Option<DropMode>,
     /// With `mode` `draw`: when entries close, after `starts_at`. The draw comes ten minutes later, before `ends_at`.
@@ -261,6 +268,10 @@ pub struct ChangeDrop {
     pub protected: Option<bool>,
     /// Whether the limit applies per card although the drop is not protected.
     pub limit_per_card: Option<bool>,
+    /// `["card"]` leaves only cards. Like the next field, it can change while the drop sells, for later payments.
+    pub payment_methods: Option<Vec<String>>,
+    /// Whether `payment_methods` are offered although the limit applies per card.
+    pub methods_despite_card_limit: Option<bool>,
     /// Cannot be removed once somebody has entered.
     pub waiting_room: Option<bool>,
     /// Whether one network or email domain holds at most a tenth of the units unpaid.
@@ -424,6 +435,11 @@ pub struct Drop {
     /// The creator's Stripe account that buyers pay, for the `stripeAccount` option of Stripe.js; absent if they pay the
     /// shop's.
     pub stripe_account: Option<String>,
+    /// The seller's choice, which may be `["all"]`; absent for only cards. `GET /v1/drops/{id}/payment_methods` lists what
+    /// is offered.
+    pub payment_methods: Option<Vec<String>>,
+    /// `true` if they are offered although the limit applies per card; absent otherwise.
+    pub methods_despite_card_limit: Option<bool>,
     /// Whether the shop was restored from a backup or an old copy of its data, which has paused it: units may have been
     /// sold since. Absent once the drop is resumed or changed.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
@@ -546,6 +562,8 @@ drop_options! {
         waiting_room: bool,
         share_per_source: bool,
         limit_per_card: bool,
+        payment_methods: Vec<String>,
+        methods_despite_card_limit: bool,
     }
     NewDrop also has {
         product_id, starts_at, ends_at, items, stock, from_shelf, per_customer_limit, low_stock_threshold, mode, draw_at,

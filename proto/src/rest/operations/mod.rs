@@ -32,6 +32,7 @@ mod narrow;
 mod notices;
 mod notifications;
 mod orders;
+mod paying;
 mod pickup;
 mod planning;
 mod products;
@@ -62,6 +63,7 @@ pub use narrow::*;
 pub use notices::*;
 pub use notifications::*;
 pub use orders::*;
+pub use paying::*;
 pub use pickup::*;
 pub use planning::*;
 pub use products::*;
@@ -128,6 +130,7 @@ pub fn signatures() -> impl Iterator<Item = &'static Signature> {
         notices::SIGNATURES,
         notifications::SIGNATURES,
         orders::SIGNATURES,
+        paying::SIGNATURES,
         pickup::SIGNATURES,
         planning::SIGNATURES,
         products::SIGNATURES,

@@ -59,6 +59,17 @@ operations! {
         201: "The order.",
     }
 
+    /// [`StartPayment`](super::StartPayment) without `return_url`.
+    PayOrder(id: "`ord_…`") {
+        POST "/v1/orders/{id}/pay",
+        tag: "orders",
+        query: orders::HowToPay,
+        extra_query: orders::ExpectedAmount,
+        body: orders::PayOrder,
+        response: models::Order,
+        202: "The payment was started. The response is the changed order.",
+    }
+
     /// [`SearchCatalog`](super::SearchCatalog) without `ignored_words` and `drops`.
     SearchProducts {
         GET "/v1/search",

@@ -133,20 +133,6 @@ operations! {
         200: "The names, in the order of `ids`.",
     }
 
-    /// Pay a reserved order.
-    ///
-    /// The payment continues in the background; `GET /v1/orders/{id}?wait=10s` returns its result.
-    PayOrder(id: "`ord_…`") {
-        POST "/v1/orders/{id}/pay",
-        tag: "orders",
-        released_id: "pay",
-        query: orders::HowToPay,
-        extra_query: orders::ExpectedAmount,
-        body: orders::PayOrder,
-        response: models::Order,
-        202: "The payment was started. The response is the changed order.",
-    }
-
     /// Cancel an order before it is confirmed.
     ///
     /// For its buyer, the creator of the drop and operators. A creator's API key also needs the scope `sell`.

@@ -152,6 +152,9 @@ pub enum Kind {
     /// To the creator: all pickup times of a drop are full. Since state version 7.
     #[n(46)]
     FullyBooked = 46,
+    /// To the buyer: a payment that they approved after it was cancelled is refunded. Since state version 7.
+    #[n(47)]
+    LateRefund = 47,
     /// What a creator has written to followers or buyers. Since state version 6.
     #[n(50)]
     Message = 50,
@@ -159,7 +162,7 @@ pub enum Kind {
 
 impl Kind {
     /// By number.
-    pub const ALL: [Kind; 41] = [
+    pub const ALL: [Kind; 42] = [
         Kind::VerifyEmail,
         Kind::ResetPassword,
         Kind::SignInCode,
@@ -200,6 +203,7 @@ impl Kind {
         Kind::Correction,
         Kind::OffersUnpaid,
         Kind::FullyBooked,
+        Kind::LateRefund,
         Kind::Message,
     ];
 
@@ -220,6 +224,7 @@ impl Kind {
             Kind::AddressCorrected => "address_corrected",
             Kind::Swapped => "swapped",
             Kind::Refunded => "refunded",
+            Kind::LateRefund => "late_refund",
             Kind::Opening => "opening",
             Kind::Reminder => "reminder",
             Kind::Published => "published",
@@ -270,7 +275,7 @@ impl Kind {
             Kind::FirstSale | Kind::AllSold | Kind::ShipmentsDue | Kind::OffersUnpaid | Kind::FullyBooked => 1,
             Kind::VerifyEmail | Kind::WaitlistOffer => 1,
             Kind::Takedown | Kind::Restored | Kind::SellerDecision => 1,
-            Kind::Receipt | Kind::Shipped | Kind::Refunded => 2,
+            Kind::Receipt | Kind::Shipped | Kind::Refunded | Kind::LateRefund => 2,
             Kind::WithdrawalReceived | Kind::OrderWithdrawn | Kind::WithdrawalRevoked => 2,
             Kind::ShipmentChanged | Kind::AddressCorrected | Kind::Swapped => 2,
             Kind::ReportReceived | Kind::ReportDecided => 2,

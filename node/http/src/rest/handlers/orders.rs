@@ -14,6 +14,7 @@ pub mod metadata;
 pub mod names;
 pub mod pay;
 pub mod read;
+pub mod redirects;
 pub mod refunds;
 
 use std::borrow::Cow;
@@ -153,7 +154,7 @@ async fn propose_purchase(
         && state.drop_caches().free_items.contains(&*state.backend, drop_id, place.sku.as_deref())?;
     let method = if is_free { Some(payments::FREE_METHOD.to_owned()) } else { body.payment_method };
     let terms = match method {
-        Some(method) => Some(pay::payment_terms(state, context, buyer_id, method).await?),
+        Some(method) => Some(pay::payment_terms(state, context, buyer_id, order_id, method).await?),
         None => None,
     };
 

@@ -118,6 +118,7 @@ fn request(route: &str, thing: &str, world: &Fixture) -> Request {
         "GET /v1/links/{handle}" | "GET /v1/links/{handle}/{slug}" => {
             path.replace("{handle}", if thing == world.creator { "cora" } else { "nobody" }).replace("{slug}", "poster")
         }
+        "GET /v1/me/payment_methods" => format!("{path}?currency=EUR"),
         "GET /v1/admin/orders" => format!("{path}?reference=K7M2-9QXD"),
         "GET /v1/search/suggest" => format!("{path}?q=post"),
         "GET /v1/drops/{id}/line" => format!("{path}?statement=none"),
@@ -203,6 +204,7 @@ fn body(route: &str, world: &Fixture) -> Value {
         "PATCH /v1/orders/{id}" => json!({"metadata": {"campaign": "spring"}}),
         "PUT /v1/orders/{id}/lines/{sku}" => json!({"quantity": 2}),
         "POST /v1/drops/{id}/items" => json!({"items": [{"sku": "added", "stock": 1}]}),
+        "POST /v1/sandbox/bank/{id}" => json!({"approve": true}),
         "POST /v1/orders/{id}/pay" => json!({"payment_method": "pm_card_ok"}),
         "PUT /v1/drops/{id}/waitlist" | "PUT /v1/drops/{id}/entry" | "PUT /v1/me/notifications/preferences" => {
             json!({})

@@ -138,6 +138,13 @@ pub const TABLE: &[Row] = &[
     row("GET /v1/drops/{id}/cart", "401 200 404 404 404", "401 404 404 404 404"),
     row("PUT /v1/orders/{id}/lines/{sku}", "401 409 404 404 404", "401 404 404 404 404"),
     row("POST /v1/orders/{id}/pay", "401 202 404 404 404", "401 404 404 404 404"),
+    row("POST /v1/orders/{id}/cancel_payment", "401 409 404 404 404", "401 404 404 404 404"),
+    // Only the link to a payment opens these three, whatever the role.
+    row("GET /v1/orders/{id}/return/{token}", "404 404 404 404 404", "404 404 404 404 404"),
+    row("GET /v1/sandbox/bank/{id}", "404 404 404 404 404", "404 404 404 404 404"),
+    row("POST /v1/sandbox/bank/{id}", "404 404 404 404 404", "404 404 404 404 404"),
+    row("GET /v1/drops/{id}/payment_methods", "200 200 200 200 200", "404 404 404 404 404"),
+    row("GET /v1/me/payment_methods", "401 403 200 200 403", ""),
     row("POST /v1/orders/{id}/cancel", "401 200 200 404 200", "401 404 404 404 404"),
     row("POST /v1/orders/{id}/refund", "401 403 409 404 409", "401 403 404 404 404"),
     row("GET /v1/orders/{id}/refund_quote", "401 403 409 404 409", "401 403 404 404 404"),

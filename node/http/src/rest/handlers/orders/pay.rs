@@ -3,13 +3,14 @@
 use axum::extract::{OriginalUri, Path, State};
 use http::{HeaderMap, StatusCode, Uri};
 use livedrop_domain::payments::{self, METHOD_MAX, PaymentTerms};
-use livedrop_domain::{AccountId, Money, OrderId, Rejection, drops, orders};
+use livedrop_domain::{AccountId, Feature, Money, OrderId, Rejection, drops, orders};
 use livedrop_proto::rest::models;
 use livedrop_proto::rest::orders as api;
+use livedrop_proto::rest::payment_methods::NewPayment;
 use livedrop_texts::text;
 
 use super::read::response_for;
-use super::{declines, order_response};
+use super::{declines, order_response, redirects};
 use crate::rest::AppState;
 use crate::rest::body;
 use crate::rest::consistency;
@@ -31,6 +32,7 @@ pub async fn payment_terms(
     state: &AppState,
     context: &Context,
     buyer_id: AccountId,
+    order_id: OrderId,
     method: String,
 ) -> Result<PaymentTerms, Problem> {
     let allowed = |byte: u8| byte.is_ascii_alphanumeric() || matches!(byte, b'_' | b'-');
@@ -43,7 +45,12 @@ pub async fn payment_terms(
     if method != payments::FREE_METHOD {
         declines::admit_payment(state, buyer_id, context.client).await?;
     }
-    Ok(state.payments.terms(method))
+
+    let mut terms = state.payments.terms(method);
+    if terms.method != payments::FREE_METHOD && state.is_active(Feature::PaymentMethods) {
+        terms.return_url = Some(redirects::new_return_url(state, order_id));
+    }
+    Ok(terms)
 }
 
 /// Whether this node uses the sandbox only by default, in a shop that seems to use Stripe. Once the shop's gateway is
@@ -80,10 +87,15 @@ pub async fn pay(
     let path = format!("/v1/orders/{id}/pay{hold_option}{amount_option}");
     let idempotency = required_key(&headers, buyer_id, "POST", &path, &context.body)?;
     let order_id: OrderId = id.parse().map_err(|_| Problem::not_found("order"))?;
-    let body: api::PayOrder = body::parse(&headers, &context.body)?;
-    let hold_on_decline = hold_on_decline_requested.then_some(true);
-    let terms = payment_terms(&state, &context, buyer_id, body.payment_method).await?;
-    let terms = PaymentTerms { hold_on_decline, ..terms };
+    let body: NewPayment = body::parse(&headers, &context.body)?;
+
+    let mut terms = payment_terms(&state, &context, buyer_id, order_id, body.payment_method).await?;
+    terms.hold_on_decline = hold_on_decline_requested.then_some(true);
+    if let Some(typed) = &body.return_url {
+        state.require(Feature::PaymentMethods)?;
+        terms.return_url = Some(redirects::checked_return_url(typed)?);
+    }
+
     let pay = payments::Pay { order_id, buyer_id, terms };
     let paid = match expected_amount {
         Some(amount) => propose_idempotent(&state, &context, idempotency, payments::PayAmount { pay, amount }).await,

@@ -4,7 +4,9 @@ use livedrop_domain::accounts::Right;
 use livedrop_proto::rest::operations as op;
 
 use crate::rest::error_codes::*;
-use crate::rest::handlers::{delivery, drops, orders, sales, statements, stripe, stuck_payments};
+use crate::rest::handlers::{
+    delivery, drops, orders, payment_methods, sales, sandbox_bank, statements, stripe, stuck_payments,
+};
 use crate::rest::middleware::rights;
 use crate::rest::openapi::Header;
 use crate::rest::routes::{BodyLimit, Registry, Wait};
@@ -91,7 +93,7 @@ pub fn register(routes: &mut Registry) {
         .site_keys()
         .rejects(&[&NOT_FOUND, &HOLD_ENDED, &INVALID_REQUEST])
         .rejects_if(&WRONG_STATUS, "the buyer can no longer change it, or has closed their account.");
-    routes.add::<op::PayOrder, _>(orders::pay::pay).scope(Right::Buy).header(Header::idempotency_key()).rejects(&[
+    routes.add::<op::StartPayment, _>(orders::pay::pay).scope(Right::Buy).header(Header::idempotency_key()).rejects(&[
         &IDEMPOTENCY_KEY_REQUIRED,
         &BAD_REQUEST,
         &NOT_FOUND,
@@ -105,6 +107,19 @@ pub fn register(routes: &mut Registry) {
         &INVALID_REQUEST,
         &IDEMPOTENCY_KEY_REUSED,
     ]);
+    routes
+        .add::<op::CancelPayment, _>(orders::redirects::cancel_payment)
+        .scope(Right::Buy)
+        .rejects(&[&NOT_FOUND, &HOLD_ENDED])
+        .rejects_if(&WRONG_STATUS, "no payment waits at a bank or in a payment app.");
+    routes.add::<op::ReadPaymentReturn, _>(orders::redirects::read_return).rejects(&[&NOT_FOUND]);
+    routes.add::<op::ListDropPaymentMethods, _>(payment_methods::of_drop).rejects(&[&NOT_FOUND]);
+    routes.add::<op::ListOwnPaymentMethods, _>(payment_methods::own).scope(Right::Read).rejects(&[&INVALID_REQUEST]);
+    routes.add::<op::ReadSandboxBankPayment, _>(sandbox_bank::read).rejects(&[&NOT_FOUND]);
+    routes
+        .add::<op::DecideSandboxBankPayment, _>(sandbox_bank::decide)
+        .rejects(&[&NOT_FOUND])
+        .rejects_if(&WRONG_STATUS, "the buyer has decided otherwise before.");
     routes.add::<op::CancelOrder, _>(orders::pay::cancel).scope(Right::Buy).site_keys().rejects(&[&WRONG_STATUS]);
     routes.add::<op::RefundOrder, _>(orders::pay::refund).scope(Right::Sell).header(Header::idempotency_key()).rejects(
         &[

@@ -1,0 +1,55 @@
+//! The ways to pay that a checkout offers besides cards.
+
+use livedrop_proto::rest::Money;
+use livedrop_proto::rest::models::Drop;
+use livedrop_proto::rest::operations as op;
+use livedrop_proto::rest::payment_methods::{CARD, MethodsForAmount, PaymentMethod};
+
+use crate::render::html::{HtmlText, t};
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
+
+#[derive(Default)]
+pub struct OfferedMethods(Vec<PaymentMethod>);
+
+/// A method of the sandbox that leads to its pretend bank.
+pub struct TestBank {
+    pub method: String,
+    pub name: String,
+}
+
+impl OfferedMethods {
+    pub async fn load(context: &RequestContext, drop: &Drop, total: &Money) -> Result<Self, PageError> {
+        // Early access has the choice of its main drop.
+        if drop.payment_methods.is_none() && drop.main_drop_id.is_none() {
+            return Ok(OfferedMethods::default());
+        }
+
+        let query = MethodsForAmount::builder().amount(total.amount).build();
+        let mut methods = context.api().get(op::ListDropPaymentMethods::new(&drop.id).with_query(query)).await?.items;
+        methods.retain(|method| method.kind != CARD);
+        Ok(OfferedMethods(methods))
+    }
+
+    pub fn has_only_cards(&self) -> bool {
+        self.0.is_empty()
+    }
+
+    /// The types for Stripe's script, separated by spaces.
+    pub fn types(&self) -> String {
+        let mut types = vec![CARD];
+        types.extend(self.0.iter().map(|method| method.kind.as_str()));
+        types.join(" ")
+    }
+
+    /// What a browser without JavaScript is told. It still needs the end of the hold as `time`.
+    pub fn needs_script(&self) -> HtmlText {
+        if self.has_only_cards() { t("order-needs-script") } else { t("method-needs-script") }
+    }
+
+    pub fn test_banks(&self) -> Vec<TestBank> {
+        let bank =
+            |method: &PaymentMethod| TestBank { method: format!("pm_bank_{}", method.kind), name: method.name.clone() };
+        self.0.iter().map(bank).collect()
+    }
+}

@@ -1,0 +1,34 @@
+//! The mail to a buyer who approved a payment after it was cancelled, and has got it back.
+
+use livedrop_domain::orders::{Order, Status};
+use livedrop_domain::payments::{self, Refund};
+use livedrop_schema::format;
+use livedrop_texts::{t, text};
+
+use super::order_mails::OrderMail;
+use super::{MailContent, Occasion, Written};
+use crate::wording::money;
+
+pub(super) fn content(occasion: &Occasion, order: &Order) -> Written {
+    let Some(payment) = payments::get(occasion.view, order.id)? else { return Ok(None) };
+    let Some(about) = OrderMail::read(occasion.view, order)? else { return Ok(None) };
+
+    // An order seldom has several. Naming all of them is true whichever has caused this mail.
+    let mut paragraphs = Vec::new();
+    for charge in payment.late_charges().filter(|charge| charge.refunded() > 0) {
+        let amount = money(&format::money(charge.amount));
+        let reason = text("late-charge").with("method", charge.method_type().label()).with("amount", amount);
+        paragraphs.push(reason.to_string());
+
+        let is_paid_outside = charge.refunds.iter().any(Refund::is_paid_outside);
+        paragraphs.push(t(if is_paid_outside { "order-refunded-outside" } else { "mail-refund-text" }).to_owned());
+    }
+    if paragraphs.is_empty() {
+        return Ok(None);
+    }
+
+    if order.status == Status::Confirmed {
+        paragraphs.push(t("late-order-stands").to_owned());
+    }
+    Ok(Some(MailContent { is_optional: false, ..about.content("mail-refund-subject", paragraphs, Vec::new()) }))
+}
