@@ -13,7 +13,7 @@ pub enum Command {
     /// Show your defaults
     Show,
     /// Change some of your defaults; `drop create --defaults` and the studio use them
-    Set(SetArgs),
+    Set(Box<SetArgs>),
     /// Remove all your defaults; existing drops do not change
     Clear,
 }
@@ -48,6 +48,9 @@ pub struct SetArgs {
     /// A text for receipts, after your seller details; "" removes it
     #[arg(long, value_name = "TEXT", group = "change")]
     seller: Option<String>,
+    /// The ways to pay besides cards: "all", a list such as ideal,klarna,paypal, or "card" for only cards
+    #[arg(long, value_name = "LIST", value_delimiter = ',', group = "change")]
+    payment_methods: Option<Vec<String>>,
 }
 
 pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandError> {
@@ -81,6 +84,7 @@ impl SetArgs {
             .maybe_reduced_tax_percent(self.rates.reduced_tax.or(current.reduced_tax_percent))
             .maybe_tax_added(self.tax_added.then_some(true).or(current.tax_added).filter(|_| !self.tax_included))
             .maybe_seller(self.seller.or(current.seller))
+            .maybe_payment_methods(self.payment_methods.or(current.payment_methods))
             .build())
     }
 }
@@ -90,6 +94,7 @@ fn show(context: &Context, defaults: &DropDefaults) -> Result<Exit, CommandError
     fields.extend(shipping_rates::tax_field(defaults.tax_percent.as_deref(), defaults.tax_added == Some(true)));
     fields.extend(defaults.reduced_tax_percent.iter().map(|percent| ("reduced tax", format!("{percent} %"))));
     fields.extend(defaults.seller.iter().map(|seller| ("seller", seller.clone())));
+    fields.extend(defaults.payment_methods.iter().map(|methods| ("methods", methods.join(", "))));
     if fields.is_empty() && context.output.is_table() {
         print_note("you have no defaults: see `defaults set --help`");
     } else {

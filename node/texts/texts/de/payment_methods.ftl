@@ -57,8 +57,9 @@ methods-title = Zahlungsarten
 methods-choose = Zahlungsarten wählen
 methods-besides-cards = Neben Karten
 methods-refund-days = Erstattungen { $days } Tage lang
+methods-steady-limit = Das Limit pro Person erkennt eine Karte, die mehrere Konten benutzen. Andere Zahlungsarten erkennt es nicht.
 methods-card-limit = Dieser Drop nimmt nur Karten, weil sein Limit auch pro Karte gilt.
-methods-despite-limit = Die anderen trotzdem anbieten
+methods-despite-limit = Trotz des Limits pro Karte anbieten
 methods-despite-limit-hint = Wer mehrere E-Mail-Adressen hat, kann dann mehr kaufen, als das Limit erlaubt.
 
 ## Errors of the API

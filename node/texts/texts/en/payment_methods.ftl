@@ -57,8 +57,9 @@ methods-title = Ways to pay
 methods-choose = Choose methods
 methods-besides-cards = Besides cards
 methods-refund-days = Refunds for { $days } days
+methods-steady-limit = The limit per customer recognizes a card that several accounts use. It cannot recognize other ways to pay.
 methods-card-limit = This drop takes only cards, because its limit also counts per card.
-methods-despite-limit = Offer the others anyway
+methods-despite-limit = Offer them despite the limit per card
 methods-despite-limit-hint = Somebody with several email addresses can then buy more than the limit.
 
 ## Errors of the API

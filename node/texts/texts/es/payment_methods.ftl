@@ -57,8 +57,9 @@ methods-title = Formas de pago
 methods-choose = Elegir formas de pago
 methods-besides-cards = Además de tarjetas
 methods-refund-days = Reembolsos durante { $days } días
+methods-steady-limit = El límite por cliente reconoce una tarjeta usada por varias cuentas, pero no las demás formas de pago.
 methods-card-limit = Este drop solo acepta tarjetas, porque su límite también cuenta por tarjeta.
-methods-despite-limit = Ofrecer las demás de todos modos
+methods-despite-limit = Ofrecerlas pese al límite por tarjeta
 methods-despite-limit-hint = Quien tenga varias direcciones de correo podrá comprar más que el límite.
 
 ## Errors of the API

@@ -57,8 +57,9 @@ methods-title = Moyens de paiement
 methods-choose = Choisir les moyens
 methods-besides-cards = En plus des cartes
 methods-refund-days = Remboursable pendant { $days } jours
+methods-steady-limit = La limite par client reconnaît une carte utilisée par plusieurs comptes, mais pas les autres moyens de paiement.
 methods-card-limit = Ce drop n'accepte que les cartes, car sa limite vaut aussi par carte.
-methods-despite-limit = Proposer quand même les autres
+methods-despite-limit = Les proposer malgré la limite par carte
 methods-despite-limit-hint = Une personne qui a plusieurs adresses e-mail peut alors dépasser la limite.
 
 ## Errors of the API

@@ -94,6 +94,7 @@ fn request(planned: &DemoDrop, products: &ProductIds, now: Timestamp) -> anyhow:
         .maybe_cart(planned.has_cart().then_some(true))
         .drop_items(items(planned, products))
         .per_customer_limit(planned.per_customer_limit)
+        .payment_methods(vec![livedrop_proto::rest::payment_methods::ALL.to_owned()])
         .build();
 
     let mut opening_day = now.in_tz(TIME_ZONE)?.date();

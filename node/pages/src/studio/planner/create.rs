@@ -222,6 +222,7 @@ fn plan(context: &RequestContext, checker: &mut Checker, product: Option<&Produc
     options.pickup = checker.pickup(&[]);
     options.share_per_source = form.shares(limit);
     options.limit_per_card = (limit > 0 && form.limits_cards()).then_some(true);
+    options.methods_despite_card_limit = form.methods_despite_limit();
     let terms = NewDrop::builder()
         .product_id(first.and_then(|first| first.product_id.as_deref()).unwrap_or_default())
         .maybe_timed_edition(is_edition.then_some(true))
@@ -350,6 +351,7 @@ async fn save_defaults(context: &RequestContext, drop: NewDrop, rates: Rates) {
         .maybe_reduced_tax_percent(drop.reduced_tax_percent)
         .maybe_tax_added(drop.tax_added.filter(|_| has_rates))
         .maybe_seller(drop.seller)
+        .maybe_payment_methods(super::methods::for_defaults(drop.payment_methods))
         .build();
     if defaults != NewDropDefaults::default()
         && let Err(error) = context.api().request(op::SetDropDefaults::new(defaults)).execute().await

@@ -9,6 +9,7 @@ use serde::Deserialize;
 use super::check::{Checker, field_of};
 use super::field::Field;
 use super::form::{PlanForm, submitted};
+use super::methods::{MethodChoice, Purpose};
 use super::places::place_names;
 use super::rows::RowsView;
 use super::stock::Stock;
@@ -29,6 +30,7 @@ struct DefaultsPage<'a> {
     currencies: Vec<(&'a str, bool)>,
     rates: RowsView,
     places: Vec<String>,
+    methods: Option<MethodChoice>,
     /// The legal name in the creator's seller details.
     legal_name: Option<String>,
     is_saved: bool,
@@ -69,6 +71,7 @@ pub async fn save(context: RequestContext, UploadForm { fields, .. }: UploadForm
         .maybe_reduced_tax_percent(checker.reduced_tax())
         .maybe_tax_added(form.has(Field::TaxAdded).then_some(true))
         .maybe_seller(checker.given(Field::Seller))
+        .maybe_payment_methods(super::methods::for_defaults(form.methods()))
         .build();
     let mut errors = checker.errors;
     if errors.is_empty() {
@@ -88,6 +91,7 @@ async fn render(
     is_saved: bool,
 ) -> Result<Page, PageError> {
     let details = context.api().get_optional(op::ReadSellerDetails::new()).await?;
+    let methods = MethodChoice::load(context, form, currency, Purpose::Defaults).await;
     let page = DefaultsPage {
         frame: context.frame().with_linked_styles(),
         form,
@@ -95,6 +99,7 @@ async fn render(
         currencies: currencies(currency),
         rates: form.rates_view(errors),
         places: place_names(),
+        methods,
         legal_name: details.map(|details| details.legal_name),
         is_saved,
     };

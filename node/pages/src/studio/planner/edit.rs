@@ -74,6 +74,7 @@ pub async fn save(
     let (mut change, mut stock, rates) = changes(&mut checker, &current, &drop, context.sends_mail());
     let item_changes = item_rates::changes(&mut checker, &current);
     turns::change(&mut change, &form, &current, &drop);
+    super::methods::change(&mut change, &form, &current);
     // Another time zone must not move an end that the form did not show.
     let ends = submitted(&fields, Field::Ends.name()).and_then(|_| new_end(&mut checker, &current));
     change.ends_at = checker.with_zone(ends);

@@ -156,6 +156,13 @@ fields! {
         send: |checker, options| options.message_after_payment = checker.given(Field::Message).map(str::to_owned),
         remove: Some(|options| options.message_after_payment = Some(String::new())),
     }
+    /// `all`, or the types of payment methods with commas between them.
+    Methods = "methods" {
+        stored: super::methods::stored,
+        send: |checker, options| options.payment_methods = checker.form.methods(),
+    }
+    /// `on` if a protected drop offers them too.
+    DespiteLimit = "despite_limit" { stored: super::methods::stored_despite_limit }
     SaveDefaults = "save_defaults" {}
     /// `now` or `later`. The form of a new drop leaves it out: that opens now unless it has a time.
     Start = "start" { stored: |_| Some("later".to_owned()) }

@@ -4,6 +4,7 @@ use std::borrow::Borrow;
 
 use livedrop_proto::rest::items::ShippingRate;
 use livedrop_proto::rest::models::Drop;
+use livedrop_proto::rest::payment_methods::ALL;
 use livedrop_proto::rest::planning::DropDefaults;
 
 use super::demand::DEMAND;
@@ -111,6 +112,7 @@ impl PlanForm {
                 self.set(field, value.replace("\r\n", "\n"));
             }
         }
+        self.receive_methods(fields);
         self.ignores_shelf = matches!(self.get(Field::Fresh), "yes" | "remembered");
         if items::has_automatic_cover(fields) {
             self.set(Field::Cover, "");
@@ -165,6 +167,9 @@ impl PlanForm {
         self.set_rates(defaults.shipping_rates(), currency);
         self.set(Field::TaxAdded, if defaults.tax_added == Some(true) { "on" } else { "" });
         self.set(Field::Seller, defaults.seller.as_deref().unwrap_or_default());
+
+        let methods = defaults.payment_methods.as_ref().map(|methods| methods.join(","));
+        self.set(Field::Methods, methods.as_deref().unwrap_or(ALL));
     }
 
     /// Whether a place or a time for pickups was typed, even if pickup was removed afterwards.

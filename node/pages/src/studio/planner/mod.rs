@@ -25,6 +25,7 @@ mod items;
 mod kept;
 mod listing;
 mod message;
+mod methods;
 mod opened;
 mod page;
 mod pickup;

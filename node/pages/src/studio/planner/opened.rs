@@ -9,6 +9,7 @@ use super::effects::{self, Effects};
 use super::field::Field;
 use super::form::PlanForm;
 use super::kept::{self, KeptOption};
+use super::methods::{MethodChoice, Purpose};
 use super::places::place_names;
 use super::rows::RowsView;
 use crate::render::layout::{Frame, Page};
@@ -33,6 +34,7 @@ struct OpenedPage<'a> {
     names_zone: bool,
     rates: RowsView,
     places: Vec<String>,
+    methods: Option<MethodChoice>,
     slots: RowsView,
     covers: Vec<CoverChoice<'a>>,
     kept: Vec<KeptOption<'a>>,
@@ -71,6 +73,7 @@ pub async fn render(
         kept.retain(|option| option.name != Field::Seller.name());
     }
 
+    let methods = MethodChoice::load(context, form, &drop.product.price.currency, Purpose::Edit(drop)).await;
     let page = OpenedPage {
         frame: context.frame().with_linked_styles().without_live_updates(),
         drop,
@@ -83,6 +86,7 @@ pub async fn render(
         names_zone: clock.time_in(&drop.server_time, form.zone()) != clock.time(&drop.server_time),
         rates: form.rates_view(errors),
         places: place_names(),
+        methods,
         slots: form.slots.view(errors).with_notes(slot_notes),
         covers: cover::choices(form, drop),
         kept,

@@ -12,6 +12,7 @@ use super::finder::Finder;
 use super::form::PlanForm;
 use super::items::{ItemsView, Origin};
 use super::kept::{self, KeptOption};
+use super::methods::{MethodChoice, Purpose};
 use super::places::place_names;
 use super::preview::Preview;
 use super::rerun::RerunNotice;
@@ -47,6 +48,7 @@ struct PlannerPage<'a> {
     rates: RowsView,
     slots: RowsView,
     places: Vec<String>,
+    methods: Option<MethodChoice>,
     /// How long after the closing of its entries a draw takes place.
     draw_delay: String,
     /// Only a new drop has one.
@@ -87,6 +89,7 @@ pub async fn render(
     let items = ItemsView::new(form, errors, currency, context.bucket().is_some());
     let has_currency = drop.is_some() || form.items.iter().any(|row| row.origin == Origin::Catalog);
     let back_url = drop.map_or_else(|| "/studio/drops".to_owned(), |drop| format!("/studio/drops/{}", drop.id));
+    let methods = MethodChoice::load(context, form, currency, drop.map_or(Purpose::NewDrop, Purpose::Edit)).await;
     let page = PlannerPage {
         frame: context.frame().with_linked_styles().without_live_updates(),
         action: format!("{back_url}/{}", if drop.is_some() { "edit" } else { "new" }),
@@ -104,6 +107,7 @@ pub async fn render(
         rates: form.rates_view(errors),
         slots: form.slots.view(errors),
         places: place_names(),
+        methods,
         draw_delay: duration(context.draw_delay_s()),
         summary: drop.is_none().then(|| Summary::of(form, currency, context.now())),
         effects: Effects::of(drop),

@@ -1,0 +1,197 @@
+//! The ways to pay that a drop offers besides cards.
+//!
+//! Nearly every drop of the studio has a limit per card, which other methods get around. A drop that sells steadily
+//! offers them all the same, and the form says what that gives up. A protected one does so only if the seller asks.
+
+use askama::Template;
+use livedrop_proto::rest::drops::DropStatus;
+use livedrop_proto::rest::models::{ChangeDrop, Drop};
+use livedrop_proto::rest::operations as op;
+use livedrop_proto::rest::payment_methods::{ALL, CARD, MethodsForCurrency, PaymentMethod};
+use livedrop_proto::rest::problem::code;
+use livedrop_texts::{t, text};
+
+use super::field::Field;
+use super::form::{PlanForm, submitted};
+use crate::serving::request_context::RequestContext;
+
+/// The field that lists the types for which the form had a checkbox.
+const SHOWN: &str = "methods_shown";
+/// More than there are methods. It bounds the work for a form that was not made here.
+const BOXES_MAX: usize = 32;
+
+/// What a choice is for.
+#[derive(Clone, Copy)]
+pub enum Purpose<'a> {
+    NewDrop,
+    Edit(&'a Drop),
+    Defaults,
+}
+
+/// The part of a form that has the choice.
+#[derive(Template)]
+#[template(path = "studio/planner/methods.html")]
+pub struct MethodChoice {
+    /// The choice so far, which can name methods that have no checkbox.
+    value: String,
+    boxes: Vec<MethodBox>,
+    /// The form of a new drop only names the methods, until the seller asks to choose.
+    shows_boxes: bool,
+    has_focus: bool,
+    /// Both are true until the question about demand is settled, and the stylesheet shows the part that applies.
+    may_be_protected: bool,
+    may_be_steady: bool,
+    is_despite_limit: bool,
+}
+
+impl askama::filters::HtmlSafe for MethodChoice {}
+
+struct MethodBox {
+    kind: String,
+    field: String,
+    name: String,
+    hint: Option<String>,
+    is_checked: bool,
+}
+
+impl MethodChoice {
+    /// Absent for early access, which follows its main drop, and while the cluster waits for an upgrade.
+    pub async fn load(context: &RequestContext, form: &PlanForm, currency: &str, purpose: Purpose<'_>) -> Option<Self> {
+        let (may_be_protected, may_be_steady) = match purpose {
+            Purpose::Edit(drop) if drop.main_drop_id.is_some() => return None,
+            Purpose::Edit(drop) if drop.status != DropStatus::Upcoming => {
+                let is_protected = drop.protected == Some(true);
+                (is_protected, !is_protected && limits_cards(drop))
+            }
+            Purpose::Edit(_) | Purpose::NewDrop => (true, true),
+            Purpose::Defaults => (false, false),
+        };
+
+        let query = MethodsForCurrency::builder().currency(currency).build();
+        let available = match context.api().get(op::ListOwnPaymentMethods::new(query)).await {
+            Ok(list) => list.items,
+            Err(error) if error.code() == Some(code::WRONG_STATUS) => return None,
+            // The rest of the form still works, and the choice stays as it is.
+            Err(_) => Vec::new(),
+        };
+        let others = available.into_iter().filter(|method| method.kind != CARD);
+
+        let has_focus = form.is(Field::Intent, "methods");
+        let is_despite_limit = form.has(Field::DespiteLimit);
+        let is_usual = matches!(purpose, Purpose::NewDrop) && form.is(Field::Methods, ALL) && !is_despite_limit;
+        Some(MethodChoice {
+            value: form.get(Field::Methods).to_owned(),
+            boxes: others.map(|method| MethodBox::new(form, method)).collect(),
+            shows_boxes: has_focus || !is_usual,
+            has_focus,
+            may_be_protected,
+            may_be_steady,
+            is_despite_limit,
+        })
+    }
+
+    /// Whether the account and the currency allow only cards.
+    pub fn is_empty(&self) -> bool {
+        self.boxes.is_empty()
+    }
+
+    /// Whether protection would take methods away.
+    pub fn yields_to_limit(&self) -> bool {
+        !self.is_despite_limit && self.boxes.iter().any(|method| method.is_checked)
+    }
+
+    fn shown(&self) -> String {
+        let kinds: Vec<&str> = self.boxes.iter().map(|method| method.kind.as_str()).collect();
+        kinds.join(",")
+    }
+
+    fn names(&self) -> String {
+        let mut names = vec![t("method-card")];
+        for method in &self.boxes {
+            names.push(&method.name);
+        }
+        names.join(", ")
+    }
+}
+
+impl MethodBox {
+    fn new(form: &PlanForm, method: PaymentMethod) -> Self {
+        MethodBox {
+            field: checkbox_name(&method.kind),
+            is_checked: form.has_method(&method.kind),
+            hint: method.refund_days.map(|days| text("methods-refund-days").with("days", days).to_string()),
+            kind: method.kind,
+            name: method.name,
+        }
+    }
+}
+
+impl PlanForm {
+    /// The choice as the API takes it.
+    pub fn methods(&self) -> Option<Vec<String>> {
+        self.has(Field::Methods).then(|| self.get(Field::Methods).split(',').map(str::to_owned).collect())
+    }
+
+    /// The `methods_despite_card_limit` of the drop. Absent if it takes only cards anyway.
+    pub fn methods_despite_limit(&self) -> Option<bool> {
+        if !self.has(Field::Methods) || self.is(Field::Methods, CARD) {
+            return None;
+        }
+        Some(self.has(Field::DespiteLimit) || !self.is(Field::Protection, "protected"))
+    }
+
+    /// Takes over the checkboxes, if the seller has changed any.
+    pub fn receive_methods(&mut self, fields: &[(String, String)]) {
+        let Some(shown) = submitted(fields, SHOWN) else { return };
+        let is_checked = |kind: &str| submitted(fields, &checkbox_name(kind)).is_some();
+        let shown: Vec<&str> = shown.split(',').take(BOXES_MAX).collect();
+        if shown.iter().all(|kind| is_checked(kind) == self.has_method(kind)) {
+            return;
+        }
+
+        if shown.iter().all(|kind| is_checked(kind)) {
+            self.set(Field::Methods, ALL);
+            return;
+        }
+        let mut chosen = vec![CARD];
+        chosen.extend(shown.into_iter().filter(|kind| is_checked(kind)));
+        self.set(Field::Methods, chosen.join(","));
+    }
+
+    fn has_method(&self, kind: &str) -> bool {
+        self.get(Field::Methods).split(',').any(|chosen| chosen == ALL || chosen == kind)
+    }
+}
+
+fn checkbox_name(kind: &str) -> String {
+    format!("method_{kind}")
+}
+
+fn limits_cards(drop: &Drop) -> bool {
+    drop.checks.is_some_and(|checks| checks.card)
+}
+
+/// The choice of a stored drop. Without protection the form has no checkbox for the limit per card, so methods that
+/// the limit keeps off are shown as off.
+pub fn stored(drop: &Drop) -> Option<String> {
+    if limits_cards(drop) && drop.protected != Some(true) && drop.methods_despite_card_limit != Some(true) {
+        return None;
+    }
+    drop.payment_methods.as_ref().map(|methods| methods.join(","))
+}
+
+pub fn stored_despite_limit(drop: &Drop) -> Option<String> {
+    (drop.protected == Some(true) && drop.methods_despite_card_limit == Some(true)).then(|| "on".to_owned())
+}
+
+/// What a seller's defaults keep of a choice. Offering everything is no decision, so it does not reach API clients.
+pub fn for_defaults(methods: Option<Vec<String>>) -> Option<Vec<String>> {
+    methods.filter(|methods| *methods != [ALL])
+}
+
+/// Completes `change`, which has the new methods and checks already. `current` is the form of the drop as it is stored.
+pub fn change(change: &mut ChangeDrop, form: &PlanForm, current: &PlanForm) {
+    if form.methods_despite_limit() != current.methods_despite_limit() || change.limit_per_card.is_some() {
+        change.methods_despite_card_limit = form.methods_despite_limit();
+    }
+}
