@@ -1,5 +1,5 @@
 //! A whole sale in a real browser: three real nodes, and the double of Stripe with its script. The tests are in
-//! `tests/browser/cluster/sale.spec.js`.
+//! `tests/browser/cluster/sale.spec.js` and `banks.spec.js`.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -19,11 +19,34 @@ use serde_json::json;
 use super::{browser, seed};
 
 const TEST: &str = "a_stranger_pays_by_card_and_gets_a_parcel_while_the_leader_is_killed";
+const BANK_TEST: &str = "a_stranger_pays_at_a_bank";
 /// How long a browser may take to its second card.
 const TEST_TIMEOUT: Duration = Duration::from_secs(180);
 
 pub fn tests() -> Vec<Trial> {
-    vec![external_test(TEST, browser::missing_requirement(), a_stranger_gets_a_parcel)]
+    vec![
+        external_test(TEST, browser::missing_requirement(), a_stranger_gets_a_parcel),
+        external_test(BANK_TEST, browser::missing_requirement(), a_stranger_pays_at_a_bank),
+    ]
+}
+
+async fn a_stranger_pays_at_a_bank() {
+    let seed = seed(BANK_TEST);
+    let gateway = Gateway::start().await.unwrap();
+    gateway.set_methods(None, &["ideal", "swish"]);
+    let folder = tempfile::tempdir().unwrap();
+    let options = gateway::options(&gateway.url(), folder.path()).unwrap().set("payments", "hold_seconds", 300);
+
+    let run = async |cluster: &mut Cluster| {
+        let shop = Shop::open(cluster, seed.seed(), 0).await?;
+        let urls = cluster.urls().to_vec();
+        browser::run("a buyer gives up at the bank, goes back, and approves in another browser", &urls, |command| {
+            command.env("CREATOR", format!("{}@example.com", shop.creator.name));
+            command.env("STRANGER", "stranger@example.com");
+        })
+        .await
+    };
+    Cluster::with(options, run).await.unwrap();
 }
 
 async fn a_stranger_gets_a_parcel() {

@@ -92,7 +92,8 @@ async fn the_page_of_an_order_has_the_card_field_and_its_policy() {
         assert!(page.text.contains("<noscript>\n<p class=\"notice\">Paying by card needs JavaScript"), "{}", page.text);
         let policy = page.header(header::CONTENT_SECURITY_POLICY);
         assert!(policy.contains(sources) && !policy.contains("unsafe"), "{policy}");
-        assert!(policy.contains(&format!("connect-src 'self' {stripe_url};")), "{policy}");
+        let link = if stripe_url == double { "" } else { " https://link.com https://*.link.com" };
+        assert!(policy.contains(&format!("connect-src 'self' {stripe_url}{link};")), "{policy}");
         for address in ["/", "/orders", "/drops/drp_live", "/orders/ord_1/receipt", "/nothing"] {
             let page = ada.get(address).await;
             assert_eq!(page.header(header::CONTENT_SECURITY_POLICY), usual, "{address}");

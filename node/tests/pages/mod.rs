@@ -1,6 +1,7 @@
 //! Tests the pages over HTTP, with the real API behind them.
 
 mod audience;
+mod banks;
 mod branding;
 mod browser;
 mod cache;

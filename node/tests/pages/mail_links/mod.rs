@@ -22,6 +22,7 @@ use super::guests::{press, stranger};
 const OF_ORDERS: &[Kind] =
     &[Receipt, Delayed, AddressCorrected, Shipped, ShipmentChanged, WithdrawalReceived, Refunded];
 const OF_SWAPS: &[Kind] = &[Receipt, Swapped];
+const OF_LATE_PAYMENTS: &[Kind] = &[Receipt, LateRefund];
 const OF_TURNS: &[Kind] = &[WaitlistOffer, Rerun, Draw, Update];
 const OF_UNPAID_OFFERS: &[Kind] = &[OffersUnpaid];
 const OF_CORRECTIONS: &[Kind] = &[Published, Correction, Update];
@@ -117,6 +118,7 @@ fn every_kind_of_mail_is_in_a_test() {
         OF_ORDERS,
         OF_MESSAGES,
         OF_SWAPS,
+        OF_LATE_PAYMENTS,
         OF_UNPAID_OFFERS,
         OF_TURNS,
         OF_FOLLOWERS,
@@ -224,6 +226,23 @@ async fn mail_about_a_swap_names_both_sizes() {
     shop.call("mira", "POST /v1/me/sales/ord_1/swaps", json!({"sku": "Small", "new_sku": "Large", "units": 1})).await;
     assert_has(&reader.expect(Swapped, "kim", "Large").await, &["Moon Lamp, Large instead of Moon Lamp, Small"]);
     assert_read(&reader, OF_SWAPS);
+}
+
+#[tokio::test]
+async fn mail_about_a_late_payment_says_that_the_order_stands() {
+    let (shop, mut reader) = start_with(Buyer::Guest).await;
+    add_drop(&shop, "drp_lamp", json!({"payment_methods": ["ideal"]})).await;
+    shop.reserve("kim", "ord_1", "drp_lamp", 1).await;
+    shop.call("kim", "POST /v1/orders/ord_1/pay", json!({"payment_method": "pm_bank_ideal"})).await;
+    let bank = text_at(&shop.get("kim", "/v1/orders/ord_1").await["payment"], "redirect_url");
+    shop.call("kim", "POST /v1/orders/ord_1/cancel_payment", Value::Null).await;
+    shop.pay("kim", "ord_1").await;
+    reader.expect(Receipt, "kim", "Order confirmed").await;
+
+    shop.call("", &format!("POST /v1{bank}"), json!({"approve": true})).await;
+    let mail = reader.expect(LateRefund, "kim", "Your iDEAL payment").await;
+    assert_has(&mail, &["Your iDEAL payment of €49", "confirmed by your other payment"]);
+    assert_read(&reader, OF_LATE_PAYMENTS);
 }
 
 #[tokio::test]

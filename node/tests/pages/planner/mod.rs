@@ -5,6 +5,7 @@ mod defaults;
 mod earlier_forms;
 mod edit;
 mod items;
+mod methods;
 mod offers;
 mod on_request;
 mod pickup;

@@ -10,7 +10,7 @@
     return made;
   };
 
-  // The card number that was typed when `submit` was called, by its elements.
+  // The parameters of what was typed or chosen when `submit` was called, by its elements.
   const submitted = new WeakMap();
   // The elements whose wallet was answered since it was confirmed. That is possible once, by a token or by a failure.
   const answered = new WeakSet();
@@ -21,7 +21,7 @@
 
   // The Express Checkout Element. It has a wallet if a test has set `window.testWallet` to { number, name, address }.
   const expressCheckout = (state, options) => {
-    if (options.paymentMethods?.link !== "never") throw misuse("Link needs hosts that the shop's content security policy lacks.");
+    if (options.paymentMethods?.link !== "never") throw misuse("Only Apple Pay and Google Pay have buttons of their own.");
     const [handlers, wallet] = [{}, window.testWallet];
     const ask = (name, event) => new Promise((resolve) => handlers[name]({ ...event, resolve: (details) => resolve(details ?? {}), reject: () => resolve(null) }));
     const button = (text, onclick) => Object.assign(document.createElement("button"), { type: "button", textContent: text, onclick });
@@ -61,17 +61,26 @@
     };
   };
 
-  const elements = ({ mode, amount, currency, appearance } = {}) => {
+  const elements = ({ mode, amount, currency, appearance, paymentMethodTypes } = {}) => {
     if (mode !== "payment" || !/^[a-z]{3}$/.test(currency)) throw misuse("elements() needs a mode, and a currency in lower case.");
     checkAmount(amount);
     // Tests read how the page wants the fields to look.
     window.testAppearance = appearance;
-    const state = { amount };
+    if (!paymentMethodTypes?.includes("card")) throw misuse("Without paymentMethodTypes, the dashboard's methods would be shown.");
+    const state = { amount, types: paymentMethodTypes };
+    // The Payment Element has a tab for each type. Here they are a list above the card field.
+    const typeList = Object.assign(document.createElement("select"), { ariaLabel: "Way to pay" });
+    const showTypes = () => {
+      const chosen = typeList.value;
+      typeList.replaceChildren(...state.types.map((type) => new Option(type, type, false, type === chosen)));
+      typeList.hidden = state.types.length === 1;
+    };
+    showTypes();
     let field;
     const create = (type, { wallets, ...options } = {}) => {
       if (type === "expressCheckout") return expressCheckout(state, options);
       // Stripe offers Link in card fields unless it is turned off.
-      if (wallets?.link !== "never") throw misuse("Link needs hosts that the shop's content security policy lacks.");
+      if (wallets?.link !== "never" && !state.types.includes("link")) throw misuse("Link would be shown, although it is not offered.");
       if (type !== "payment" || field) throw misuse(`An Element of type ${type} cannot be created here.`);
       field = frame("/v3/card", "Secure payment input frame", "width: 100%; height: 5rem");
       const loaded = new Promise((resolve) => field.addEventListener("load", resolve, { once: true }));
@@ -88,7 +97,7 @@
           if (window.testLoadError) return void setTimeout(() => handlers.loaderror?.({ elementType: type, error: { type: "invalid_request_error" } }));
           const found = typeof place === "string" ? document.querySelector(place) : place;
           if (!found) throw misuse(`${place} applies to no DOM elements that are currently on the page.`);
-          found.replaceChildren(field);
+          found.replaceChildren(typeList, field);
         },
       };
     };
@@ -96,19 +105,25 @@
       create,
       async update(options) {
         if ("appearance" in options) window.testAppearance = options.appearance;
+        state.types = options.paymentMethodTypes ?? state.types;
+        showTypes();
         if (!("amount" in options)) return;
         checkAmount(options.amount);
         state.amount = options.amount;
       },
       async submit() {
         if (state.walletNumber) {
-          submitted.set(own, state.walletNumber);
+          submitted.set(own, { "card[number]": state.walletNumber });
           return {};
         }
         if (!field?.isConnected) throw misuse("submit() needs a mounted Payment Element.");
+        if (typeList.value !== "card") {
+          submitted.set(own, { "payment_method_data[type]": typeList.value });
+          return {};
+        }
         const number = await field.typed();
         if (!number) return { error: { type: "validation_error", code: "incomplete_number", message: "Your card number is incomplete." } };
-        submitted.set(own, number);
+        submitted.set(own, { "card[number]": number });
         return {};
       },
     };
@@ -122,11 +137,11 @@
     return {
       elements,
       async createConfirmationToken({ elements: own, params = {} }) {
-        const number = submitted.get(own);
+        const method = submitted.get(own);
         sessionStorage.setItem("testTokenParams", JSON.stringify(params));
-        if (!number) throw misuse("elements.submit() must be called before stripe.createConfirmationToken().");
+        if (!method) throw misuse("elements.submit() must be called before stripe.createConfirmationToken().");
         answered.add(own);
-        const body = new URLSearchParams({ "card[number]": number, return_url: params.return_url ?? "" });
+        const body = new URLSearchParams({ ...method, return_url: params.return_url ?? "" });
         const answer = await fetch(`${origin}/v1/confirmation_tokens`, { method: "POST", headers, body });
         const shown = await answer.json();
         return answer.ok ? { confirmationToken: shown } : { error: shown.error };

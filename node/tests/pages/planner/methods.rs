@@ -1,0 +1,66 @@
+//! The seller's choice of ways to pay.
+
+use livedrop_test_shop::{Shop, text_at};
+use serde_json::json;
+
+use super::super::browser::Browser;
+use super::super::sample_shop::sample_shop;
+use super::{NEW_DROP, PLANNER, SIMPLE, created_drop, fields_of, fill, submit};
+
+const IN_EUROS: [&str; 5] = ["card", "ideal", "bancontact", "klarna", "paypal"];
+
+async fn offered(shop: &Shop, drop_id: &str) -> Vec<String> {
+    let list = shop.get("", &format!("/v1/drops/{drop_id}/payment_methods")).await;
+    list["items"].as_array().unwrap().iter().map(|method| text_at(method, "type")).collect()
+}
+
+#[tokio::test]
+async fn a_new_drop_offers_all_methods_and_still_limits_cards() {
+    let shop = sample_shop().await;
+    let mut mira = Browser::signed_in(&shop, "mira").await;
+    let drop = created_drop(&shop, &submit(&mut mira, NEW_DROP, &SIMPLE).await).await;
+    assert_eq!(offered(&shop, &text_at(&drop, "id")).await, IN_EUROS);
+    assert_eq!(drop["checks"]["card"], true);
+}
+
+#[tokio::test]
+async fn a_protected_drop_takes_only_cards_until_the_seller_allows_more() {
+    let shop = sample_shop().await;
+    let mut mira = Browser::signed_in(&shop, "mira").await;
+    let choice = submit(&mut mira, NEW_DROP, &[("demand", "rush"), ("intent", "methods")]).await;
+    assert!(choice.text.contains("can then buy more than the limit"), "{}", choice.text);
+    let id = text_at(&created_drop(&shop, &fill(&mut mira, &choice, PLANNER, &SIMPLE).await).await, "id");
+    assert_eq!(offered(&shop, &id).await, ["card"]);
+
+    let editor = shop.with_names(&format!("/studio/drops/{id}/edit"));
+    submit(&mut mira, &editor, &[("despite_limit", "on")]).await;
+    assert_eq!(offered(&shop, &id).await, IN_EUROS);
+}
+
+#[tokio::test]
+async fn an_existing_drop_stays_with_cards_until_a_method_is_chosen() {
+    let shop = sample_shop().await;
+    let mut mira = Browser::signed_in(&shop, "mira").await;
+    submit(&mut mira, "/studio/drops/drp_live/edit", &[("title", "Lamps")]).await;
+    assert_eq!(offered(&shop, "drp_live").await, ["card"]);
+
+    submit(&mut mira, "/studio/drops/drp_live/edit", &[("method_ideal", "on")]).await;
+    assert_eq!(offered(&shop, "drp_live").await, ["card", "ideal"]);
+
+    let debit = json!({"payment_methods": ["ideal", "sepa_debit"]});
+    let (status, problem) = shop.try_call("mira", "PATCH /v1/drops/drp_live", debit).await;
+    assert_eq!((status, &problem["errors"][0]["pointer"]), (422, &json!("/payment_methods/1")));
+}
+
+#[tokio::test]
+async fn a_method_that_is_off_in_the_defaults_is_off_in_new_drops() {
+    let shop = sample_shop().await;
+    let mut mira = Browser::signed_in(&shop, "mira").await;
+    let shown = fields_of(&mira.get("/studio/defaults").await, "/studio/defaults");
+    let kept = shown.iter().filter(|(name, _)| name != "method_klarna");
+    let kept: Vec<_> = kept.map(|(name, value)| (name.as_str(), value.as_str())).collect();
+    mira.post("/studio/defaults", &kept).await;
+
+    let drop = created_drop(&shop, &submit(&mut mira, NEW_DROP, &SIMPLE).await).await;
+    assert_eq!(offered(&shop, &text_at(&drop, "id")).await, ["card", "ideal", "bancontact", "paypal"]);
+}
