@@ -27,6 +27,7 @@ const MAIL_POLL_INTERVAL: Duration = Duration::from_millis(10);
 pub struct Workers {
     payments: Arc<PaymentWorker>,
     holds_payments: AtomicBool,
+    keeps_late_charges: AtomicBool,
     /// Built for the first search, since most tests need none.
     index: Mutex<Option<Indexed>>,
 }
@@ -38,6 +39,7 @@ impl Workers {
         Workers {
             payments: PaymentWorker::new(parts.backend.clone(), gateways.expect("the sandbox needs nothing"), &limits),
             holds_payments: AtomicBool::new(false),
+            keeps_late_charges: AtomicBool::new(false),
             index: Mutex::default(),
         }
     }
@@ -78,10 +80,20 @@ impl Shop {
         self.0.workers.holds_payments.store(true, Ordering::Relaxed);
     }
 
-    /// Takes all open payments and refunds through the sandbox gateway.
+    /// Injects a fault: from now on nobody looks after the payments that buyers have left at their bank.
+    pub fn keep_late_charges(&self) {
+        self.0.workers.keeps_late_charges.store(true, Ordering::Relaxed);
+    }
+
+    /// Takes all open payments and refunds through the sandbox gateway, as far as they do not wait for a buyer.
     pub async fn finish_payments(&self) {
+        if !self.0.workers.keeps_late_charges.load(Ordering::Relaxed) {
+            for payment in self.read(|view| payments::watched(view, None, 1_000)) {
+                self.0.workers.payments.check_left(payment.order_id).await;
+            }
+        }
         for payment in self.read(|view| payments::open(view, None, 1_000)) {
-            self.0.workers.payments.process_until_done(payment.order_id).await;
+            self.0.workers.payments.process_until_waiting(payment.order_id).await;
         }
     }
 

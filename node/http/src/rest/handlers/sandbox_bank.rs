@@ -4,11 +4,11 @@ use axum::extract::{Path, State};
 use livedrop_domain::payments::{self, Gateway};
 use livedrop_domain::sandbox::{self, IntentId};
 use livedrop_domain::{Feature, OrderId, View};
+use livedrop_payments::redirect::catch_up;
 use livedrop_proto::rest::payment_methods::{SandboxBankDecision, SandboxBankPayment};
 use livedrop_schema::format;
 use livedrop_schema::payment_methods::method_shape;
 
-use super::orders::redirects::ask_gateway;
 use crate::rest::body::Json;
 use crate::rest::context::Context;
 use crate::rest::problem::Problem;
@@ -37,7 +37,7 @@ pub async fn decide(
 
     let (intent, index) = state.propose(&context.request_id, sandbox::Decide { id, approves: body.approve }).await?;
     // This stands in for the webhook of a real gateway.
-    ask_gateway(&state, order_id).await;
+    catch_up(&*state.backend, state.connect.gateways(), order_id).await;
 
     payment.open = intent.is_at_bank();
     Ok(ApiResponse::ok(&payment).at(index))

@@ -1,7 +1,7 @@
 //! The mail to a buyer who approved a payment after it was cancelled, and has got it back.
 
 use livedrop_domain::orders::{Order, Status};
-use livedrop_domain::payments::{self, Refund};
+use livedrop_domain::payments::{self, Payment, Refund};
 use livedrop_schema::format;
 use livedrop_texts::{t, text};
 
@@ -14,19 +14,18 @@ pub(super) fn content(occasion: &Occasion, order: &Order) -> Written {
     let Some(about) = OrderMail::read(occasion.view, order)? else { return Ok(None) };
 
     // An order seldom has several. Naming all of them is true whichever has caused this mail.
+    let is_refunded = |charge: &&Payment| charge.refunded() > 0 && !charge.refunds.iter().any(Refund::is_paid_outside);
     let mut paragraphs = Vec::new();
-    for charge in payment.late_charges().filter(|charge| charge.refunded() > 0) {
+    for charge in payment.late_charges().filter(is_refunded) {
         let amount = money(&format::money(charge.amount));
         let reason = text("late-charge").with("method", charge.method_type().label()).with("amount", amount);
         paragraphs.push(reason.to_string());
-
-        let is_paid_outside = charge.refunds.iter().any(Refund::is_paid_outside);
-        paragraphs.push(t(if is_paid_outside { "order-refunded-outside" } else { "mail-refund-text" }).to_owned());
     }
     if paragraphs.is_empty() {
         return Ok(None);
     }
 
+    paragraphs.push(t("mail-refund-text").to_owned());
     if order.status == Status::Confirmed {
         paragraphs.push(t("late-order-stands").to_owned());
     }

@@ -13,6 +13,7 @@ use super::destinations::{RateFields, checked_destinations, rate_shapes};
 use super::terms::{RequestedTerms, checked_rate, checked_reduced_rate};
 use crate::rest::body::Json;
 use crate::rest::context::Context;
+use crate::rest::handlers::payment_methods::{checked_choice, choice_shape};
 use crate::rest::middleware::identity::Seller;
 use crate::rest::problem::Problem;
 use crate::rest::response::ApiResponse;
@@ -48,7 +49,11 @@ pub async fn set(
     let reduced_tax_rate = body.reduced_tax_percent.and_then(|typed| checked_reduced_rate(&mut validator, &typed));
     let seller = input::trim_invisible(body.seller.as_deref().unwrap_or_default());
     validator.length(seller, 0..=TERMS_TEXT_MAX, "/seller");
+    let payment_methods = body.payment_methods.map(|names| checked_choice(&mut validator, &names));
     validator.finish()?;
+    if payment_methods.is_some() {
+        state.require(Feature::PaymentMethods)?;
+    }
     if reduced_tax_rate.is_some() || rates.iter().any(|rate| rate.has_special_rates()) {
         state.require(Feature::Bills)?;
     }
@@ -62,7 +67,7 @@ pub async fn set(
         seller,
         tax_added,
         reduced_tax_rate,
-        payment_methods: None,
+        payment_methods,
     };
     let (defaults, index) = state.propose(&context.request_id, Set { creator_id, defaults }).await?;
     Ok(ApiResponse::ok(&shape(defaults)).at(index))
@@ -82,6 +87,7 @@ pub(super) async fn fill_in(
     if let Some(other) = defaults.currency.filter(|other| terms.ships_to.is_none() && *other != currency) {
         return Err(Problem::field("/ships_to", text("field-defaults-currency").with("currency", other.to_string())));
     }
+    options.payment_methods = options.payment_methods.or(defaults.payment_methods);
     let defaults = shape(defaults);
     terms.ships_to = terms.ships_to.take().or(Some(defaults.shipping_rates()).filter(|rates| !rates.is_empty()));
     let api::DropDefaults { tax_percent, reduced_tax_percent, tax_added, seller, .. } = defaults;
@@ -96,7 +102,7 @@ pub(super) async fn fill_in(
 }
 
 fn shape(
-    DropDefaults { ships_to, currency, tax_rate, seller, tax_added, reduced_tax_rate, payment_methods: _ }: DropDefaults,
+    DropDefaults { ships_to, currency, tax_rate, seller, tax_added, reduced_tax_rate, payment_methods }: DropDefaults,
 ) -> api::DropDefaults {
     let rates = currency.map(|currency| rate_shapes(&ships_to, currency));
     let RateFields { ships_to, additional_postage, destinations } = RateFields::new(rates.unwrap_or_default(), false);
@@ -108,5 +114,6 @@ fn shape(
         .destinations(destinations)
         .maybe_tax_added(tax_added)
         .maybe_seller(seller)
+        .maybe_payment_methods(payment_methods.map(choice_shape))
         .build()
 }

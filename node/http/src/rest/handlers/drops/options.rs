@@ -15,7 +15,8 @@ use super::destinations::{RateFields, rate_shapes};
 use super::pickup;
 use super::terms::RequestedTerms;
 use crate::rest::AppState;
-use crate::rest::problem::from_to;
+use crate::rest::handlers::payment_methods::{checked_choice, choice_shape};
+use crate::rest::problem::{Problem, from_to};
 use crate::rest::validation::Validator;
 
 /// The options of a request, as the commands group them.
@@ -27,7 +28,7 @@ pub struct Requested {
 }
 
 /// Converts the options of a request, and records the invalid ones. Fails if one needs a feature that is not active.
-pub fn from_api(state: &AppState, validator: &mut Validator, given: ApiOptions) -> Requested {
+pub fn from_api(state: &AppState, validator: &mut Validator, given: ApiOptions) -> Result<Requested, Problem> {
     let ApiOptions {
         hold_seconds,
         offer_seconds,
@@ -53,6 +54,8 @@ pub fn from_api(state: &AppState, validator: &mut Validator, given: ApiOptions) 
         waiting_room,
         share_per_source,
         limit_per_card,
+        payment_methods,
+        methods_despite_card_limit,
     } = given;
     let hold_ms = checked_ms(validator, hold_seconds, ApiOptions::HOLD_SECONDS, "/hold_seconds");
     let offer_ms = checked_ms(validator, offer_seconds, ApiOptions::OFFER_SECONDS, "/offer_seconds");
@@ -76,8 +79,8 @@ pub fn from_api(state: &AppState, validator: &mut Validator, given: ApiOptions) 
         limit_per_card,
         tax_added,
         unannounced: announce.map(|announces| !announces),
-        payment_methods: None,
-        methods_despite_card_limit: None,
+        payment_methods: payment_methods.map(|names| checked_choice(validator, &names)),
+        methods_despite_card_limit,
     };
     let terms = RequestedTerms {
         ships_to,
@@ -90,7 +93,11 @@ pub fn from_api(state: &AppState, validator: &mut Validator, given: ApiOptions) 
         access_code,
         followers_since,
     };
-    Requested { hold_ms, options, terms }
+
+    for rule in options.rules() {
+        state.require(rule.feature)?;
+    }
+    Ok(Requested { hold_ms, options, terms })
 }
 
 /// The options that a request for this drop would have.
@@ -111,8 +118,8 @@ fn to_api(drop: &Drop) -> ApiOptions {
         limit_per_card,
         tax_added,
         unannounced,
-        payment_methods: _,
-        methods_despite_card_limit: _,
+        payment_methods,
+        methods_despite_card_limit,
     } = &drop.options;
     let terms = drop.terms.as_deref();
     ApiOptions {
@@ -141,6 +148,8 @@ fn to_api(drop: &Drop) -> ApiOptions {
         waiting_room: *waiting_room,
         share_per_source: shares.map(|shares| shares == Shares::Everybody),
         limit_per_card: *limit_per_card,
+        payment_methods: payment_methods.map(choice_shape),
+        methods_despite_card_limit: *methods_despite_card_limit,
     }
 }
 
@@ -184,6 +193,8 @@ pub fn add_to_response(drop: &Drop, mut response: models::Drop) -> models::Drop 
         share_per_source,
         // The response has `checks`.
         limit_per_card: _,
+        payment_methods,
+        methods_despite_card_limit,
     } = to_api(drop);
     response.share_per_source = share_per_source.or((drop.share_rule() == ShareRule::Everybody).then_some(true));
     response.title = title;
@@ -212,6 +223,8 @@ pub fn add_to_response(drop: &Drop, mut response: models::Drop) -> models::Drop 
     response.seller = seller;
     response.verified_email = verified_email;
     response.protected = protected;
+    response.payment_methods = payment_methods;
+    response.methods_despite_card_limit = methods_despite_card_limit;
     response
 }
 

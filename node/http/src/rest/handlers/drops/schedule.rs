@@ -93,7 +93,7 @@ pub(super) async fn schedule(
         }
     };
     body.offer_seconds = body.offer_seconds.or(state.mailer.is_some().then_some(DropOptions::MAILED_OFFER_SECONDS));
-    let Requested { hold_ms, mut options, mut terms } = options::from_api(state, &mut validator, body.take_options());
+    let Requested { hold_ms, mut options, mut terms } = options::from_api(state, &mut validator, body.take_options())?;
     check_threshold(&mut validator, body.low_stock_threshold);
     let main_drop_id: Option<DropId> = body
         .main_drop_id
@@ -197,7 +197,7 @@ pub async fn edit(
     let has_skus = skus.is_some();
     let items = given.as_deref().map(|given| items::checked(&mut validator, given));
     let items = items.or_else(|| skus.map(|skus| edition::checked_skus(&mut validator, skus)));
-    let Requested { hold_ms, mut options, terms } = options::from_api(&state, &mut validator, body.take_options());
+    let Requested { hold_ms, mut options, terms } = options::from_api(&state, &mut validator, body.take_options())?;
     check_threshold(&mut validator, body.low_stock_threshold.unwrap_or_default());
     validator.finish()?;
     match &items {

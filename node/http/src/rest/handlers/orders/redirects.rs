@@ -1,12 +1,11 @@
 //! Payments that lead to a bank or a payment app: the link back, and paying another way instead.
 
-use std::time::Duration;
-
 use axum::extract::{Path, State};
 use http::{HeaderValue, StatusCode, header};
 use livedrop_consensus::backend::read_state;
 use livedrop_domain::payments::{self, Payment, RETURN_URL_MAX, Stage};
 use livedrop_domain::{FatalError, Feature, OrderId, View, drops, orders};
+use livedrop_payments::redirect::catch_up;
 use livedrop_proto::rest::models;
 use livedrop_proto::rest::payment_methods::{PaymentReturn, ReturnResult};
 use livedrop_schema::payment_methods::{is_paid_late, method_shape};
@@ -20,8 +19,6 @@ use crate::rest::problem::Problem;
 use crate::rest::response::ApiResponse;
 use crate::rest::{AppState, caching, consistency, error_codes, ids};
 
-/// How long a returning buyer waits for the gateway. After that, the payment worker finds the result.
-const GATEWAY_WAIT: Duration = Duration::from_secs(3);
 /// In a return link, this stands between the order and the token.
 const BEFORE_TOKEN: &str = "/return/";
 
@@ -70,22 +67,13 @@ pub async fn read_return(
     // The query that the bank appends proves nothing, so the gateway is asked. Only a valid link can cause that.
     let known = consistency::read_existing(&state, find).await?.ok_or_else(missing)?;
     if !matches!(known.result, ReturnResult::Paid | ReturnResult::Refunding | ReturnResult::Refunded) {
-        ask_gateway(&state, order_id).await;
+        catch_up(&*state.backend, state.connect.gateways(), order_id).await;
+        state.backend.linearizable().await?;
     }
 
     let read = read_state(&*state.backend, find)?;
     let no_store = HeaderValue::from_static(caching::NO_STORE);
     Ok(ApiResponse::ok(&read.value.unwrap_or(known)).with(header::CACHE_CONTROL, no_store).at(read.index))
-}
-
-/// Records what the gateway knows about the payments of an order, and lets this node apply that.
-pub async fn ask_gateway(state: &AppState, order_id: OrderId) {
-    let ask = async {
-        livedrop_payments::redirect::catch_up(&*state.backend, state.connect.gateways(), order_id).await;
-        state.backend.linearizable().await
-    };
-    // Without an answer, the buyer sees what is known so far.
-    let _unanswered = tokio::time::timeout(GATEWAY_WAIT, ask).await;
 }
 
 fn find_return(view: &dyn View, order_id: OrderId, token: &str) -> Result<Option<PaymentReturn>, FatalError> {
@@ -96,9 +84,8 @@ fn find_return(view: &dyn View, order_id: OrderId, token: &str) -> Result<Option
     let linked = all.filter(|payment| has_token(payment, token));
     let Some(payment) = linked.max_by_key(|payment| payment.charged()) else { return Ok(None) };
 
-    let is_late = is_paid_late(payment) || latest.late_charges().any(|charge| has_token(charge, token));
     let result = match payment.stage {
-        Stage::Charged if !is_late => ReturnResult::Paid,
+        Stage::Charged if !is_paid_late(payment) => ReturnResult::Paid,
         Stage::Charged if payment.refunded() == payment.charged() => ReturnResult::Refunded,
         Stage::Charged => ReturnResult::Refunding,
         _ if !has_token(&latest, token) => ReturnResult::Replaced,
