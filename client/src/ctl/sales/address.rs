@@ -57,6 +57,6 @@ fn describe(quote: &AddressQuote, refunds: bool) {
         print_note("The total stays the same.");
     }
     if !quote.is_served {
-        print_note("The drop has no rates for that place, so shipping stays as paid.");
+        print_note("The drop has no rates for that place, so shipping stays as paid and its general tax rate applies.");
     }
 }

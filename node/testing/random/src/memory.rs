@@ -4,11 +4,12 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use livedrop_proto::rest::look::Style;
 use livedrop_proto::rest::orders::OrderStatus;
+use livedrop_proto::rest::sales::Sale;
 
 use crate::bill::Terms;
 use crate::changes::Changes;
 use crate::people::Person;
-use crate::site::seconds_of;
+use crate::site::{Row, seconds_of};
 use crate::steps::{Checkout, Label, Step, Subject};
 use crate::view::{OrderView, View};
 use crate::wishes::Wishes;
@@ -49,9 +50,25 @@ pub struct Memory {
     pub refunded_since_withdrawal: BTreeSet<String>,
     /// The orders whose address the seller has corrected.
     pub corrected: BTreeSet<String>,
+    /// Those that the seller has sent to another place, which the drop need not ship to.
+    pub moved: BTreeSet<String>,
+    /// What the last quote for a new address has promised the buyer, in cents.
+    pub promised_refund: u64,
+    /// The last row of a label file that was exported for an order.
+    pub labels: BTreeMap<String, LabelRow>,
     /// Oldest first.
     pub messages: Vec<SentMessage>,
     order_numbers: BTreeMap<String, usize>,
+}
+
+/// A row of a label file, with its carrier filled in.
+pub struct LabelRow {
+    pub cells: Row,
+    /// The orders in it, as they were when it was exported.
+    pub packed: Vec<Sale>,
+    /// Whether an import has recorded it for all its orders, and how often it was imported after that.
+    pub is_recorded: bool,
+    pub repeats: u32,
 }
 
 /// What a seller has written. Times are in seconds since 1970.

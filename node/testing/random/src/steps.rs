@@ -367,6 +367,20 @@ pub enum AfterSale {
         restock: bool,
     },
     CorrectAddress,
+    /// The seller reads what another place costs, and sends the parcel there.
+    MoveParcel {
+        to: Destination,
+        refund: bool,
+    },
+    /// The seller exports the orders to ship, and packs the parcel of this one as its row says.
+    ExportLabel {
+        is_tracked: bool,
+    },
+    /// The seller imports that row, perhaps much later or once more. A label program may have dropped the column
+    /// `packing_list` of a row that was imported before.
+    ImportLabel {
+        keeps_column: bool,
+    },
     /// The seller swaps one unit for another item, or replaces it by the same.
     Swap {
         sku: Sku,

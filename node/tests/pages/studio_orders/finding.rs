@@ -197,6 +197,28 @@ async fn an_address_is_corrected_until_the_order_is_shipped() {
 }
 
 #[tokio::test]
+async fn an_address_in_another_country_is_saved_after_its_difference_was_shown() {
+    let (shop, mut mira) = shop_that_ships().await;
+    buy(&shop, "ada", "ord_1", "drp_mug", 1, address("Kim Vogel")).await;
+    let url = "/studio/orders/ord_1/address";
+    let page = mira.get(url).await;
+    let typed = vec![
+        ("country", "CH"),
+        ("name", "Kim Vogel"),
+        ("line1", "Seeweg 2"),
+        ("postal_code", "3011"),
+        ("city", "Bern"),
+    ];
+
+    let asked = submit(&mut mira, &page, url, &typed).await;
+    assert_page(&asked, 200, &["3011 Bern", "The total stays the same.", "no rates for that place"]);
+    assert_eq!(shop.get("ada", "/v1/orders/ord_1/address").await["country"], "DE");
+
+    assert_eq!(submit(&mut mira, &asked, url, &[]).await.location(), "/studio/orders/ord_1?done=address");
+    assert_eq!(shop.get("ada", "/v1/orders/ord_1/address").await["country"], "CH");
+}
+
+#[tokio::test]
 async fn orders_are_listed_refunded_and_shipped_by_drop_during_an_upgrade() {
     let (shop, mut mira) = super::upgraded_shop_that_ships().await;
     buy(&shop, "ada", "ord_1", "drp_mug", 3, address("Kim Vogel")).await;

@@ -3,7 +3,6 @@
 use livedrop_proto::rest::sales::{Fulfillment, Sale};
 use serde_json::{Value, json};
 
-use super::checkout::address;
 use super::{Act, Actor};
 use crate::site::html::{self, Form};
 use crate::steps::{AfterSale, Refund};
@@ -41,9 +40,8 @@ impl Actor<'_> {
             }
             AfterSale::Refund { what, restock } => self.refund(drop, order, sale, *what, *restock),
             AfterSale::CorrectAddress => {
-                let street = format!("Am Markt {}", 1 + sale.corrections_left);
-                let mut corrected = address(buyer, &street, sale.country.as_ref()?);
-                corrected["region"] = json!(sale.region);
+                let mut corrected = json!(sale.address.as_ref()?);
+                corrected["line1"] = json!(format!("Am Markt {}", 1 + sale.corrections_left));
                 let response = self.site.call(seller, &format!("PUT /v1/me/sales/{}/address", order.id), corrected);
                 let act = Act::answered(format!("{seller} corrects the address of {order}"), &response);
                 if act.is_accepted() {
@@ -51,6 +49,9 @@ impl Actor<'_> {
                 }
                 Some(act)
             }
+            AfterSale::MoveParcel { to, refund } => self.move_parcel(seller, order, sale, *to, *refund),
+            AfterSale::ExportLabel { is_tracked } => self.export_label(seller, order, *is_tracked),
+            AfterSale::ImportLabel { keeps_column } => self.import_label(seller, order, *keeps_column),
             // Its buyer has nothing left to give in exchange.
             AfterSale::Swap { .. } if self.memory.workshop.counts.values().any(|it| it.returns.contains(&order.id)) => {
                 None

@@ -73,14 +73,8 @@ impl Actor<'_> {
         let buyer = order.buyer;
         let path = format!("PUT /v1/orders/{}", order.id);
         match to {
-            Destination::Home => self.site.call(buyer, &format!("{path}/address"), address(buyer, "Lindenweg 4", "DE")),
-            Destination::Abroad => {
-                self.site.call(buyer, &format!("{path}/address"), address(buyer, "3 Rue Haute", "FR"))
-            }
-            Destination::State(state) => {
-                let mut to = address(buyer, "1 Elm Street", "US");
-                to["region"] = json!(state);
-                self.site.call(buyer, &format!("{path}/address"), to)
+            Destination::Home | Destination::Abroad | Destination::State(_) => {
+                self.site.call(buyer, &format!("{path}/address"), address(buyer, to))
             }
             Destination::Pickup => {
                 let slot = drop.pickup.as_ref().and_then(|pickup| pickup.slots.last());
@@ -104,7 +98,7 @@ fn offered(drop: &DropView, order: &OrderView, wanted: Destination) -> Option<De
     [wanted, Destination::Home, Destination::Pickup].into_iter().find(is_offered)
 }
 
-fn describe(to: Destination) -> &'static str {
+pub fn describe(to: Destination) -> &'static str {
     match to {
         Destination::Home => "shipping home",
         Destination::Abroad => "shipping abroad",
@@ -113,6 +107,18 @@ fn describe(to: Destination) -> &'static str {
     }
 }
 
-pub fn address(buyer: Person, street: &str, country: &str) -> Value {
-    json!({"name": buyer.to_string(), "line1": street, "postal_code": "75003", "city": "Lindau", "country": country})
+pub fn address(buyer: Person, to: Destination) -> Value {
+    let (street, postal_code, country) = match to {
+        Destination::Home | Destination::Pickup => ("Lindenweg 4", "88131", "DE"),
+        Destination::Abroad => ("3 Rue Haute", "75003", "FR"),
+        Destination::State("Calif.") => ("1 Elm Street", "94103", "US"),
+        Destination::State("new york") => ("1 Elm Street", "11201", "US"),
+        Destination::State("Hawaii") => ("1 Elm Street", "96813", "US"),
+        Destination::State(_) => ("1 Elm Street", "97301", "US"),
+    };
+    let region = if let Destination::State(state) = to { Some(state) } else { None };
+    json!({
+        "name": buyer.to_string(), "line1": street, "postal_code": postal_code, "city": "Lindau", "region": region,
+        "country": country,
+    })
 }

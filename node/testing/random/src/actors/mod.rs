@@ -5,6 +5,7 @@ mod checkout;
 mod follow;
 mod manage;
 mod operate;
+mod parcels;
 mod publish;
 mod shelf;
 mod visit;

@@ -3,7 +3,7 @@
 use livedrop_proto::rest::orders::OrderStatus;
 
 use super::{Move, Scene};
-use crate::steps::{AfterSale, Refund, SKUS, Sku, Step, Which};
+use crate::steps::{AfterSale, Destination, Refund, SKUS, Sku, Step, Which};
 use crate::view::OrderView;
 
 pub(super) const MOVES: &[Move] = &[
@@ -11,6 +11,9 @@ pub(super) const MOVES: &[Move] = &[
     Move { weight: 10, make: settle_withdrawal },
     Move { weight: 4, make: refund },
     Move { weight: 4, make: correct_address },
+    Move { weight: 3, make: move_parcel },
+    Move { weight: 4, make: export_label },
+    Move { weight: 8, make: import_label },
     Move { weight: 4, make: swap },
     Move { weight: 4, make: change_pickup },
     Move { weight: 5, make: print_slip },
@@ -71,6 +74,25 @@ fn refund(scene: &mut Scene) -> Option<Step> {
 
 fn correct_address(scene: &mut Scene) -> Option<Step> {
     Some(Step::AfterSale { order: paid(scene, is_to_ship)?, action: AfterSale::CorrectAddress })
+}
+
+fn move_parcel(scene: &mut Scene) -> Option<Step> {
+    use Destination::{Abroad, Home, State};
+
+    let order = paid(scene, is_to_ship)?;
+    let to = scene.rng().one_of(&[Home, Abroad, State("Calif."), State("new york"), State("OR"), State("Hawaii")]);
+    Some(Step::AfterSale { order, action: AfterSale::MoveParcel { to, refund: scene.rng().chance(70) } })
+}
+
+fn export_label(scene: &mut Scene) -> Option<Step> {
+    let order = paid(scene, is_to_ship)?;
+    Some(Step::AfterSale { order, action: AfterSale::ExportLabel { is_tracked: scene.rng().chance(40) } })
+}
+
+fn import_label(scene: &mut Scene) -> Option<Step> {
+    let labels = &scene.memory.labels;
+    let order = scene.order(OrderStatus::Confirmed, |order| labels.contains_key(&order.id))?;
+    Some(Step::AfterSale { order, action: AfterSale::ImportLabel { keeps_column: scene.rng().chance(50) } })
 }
 
 fn swap(scene: &mut Scene) -> Option<Step> {

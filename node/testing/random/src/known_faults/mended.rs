@@ -43,6 +43,8 @@ pub const MENDED_FAULTS: &[fn() -> Vec<Step>] = &[
     seller_has_two_places,
     address_is_corrected_during_a_checkout,
     order_joins_a_packed_parcel,
+    parcel_outlives_its_first_order_and_moves,
+    old_label_is_imported_after_a_correction,
     shipment_is_undone_after_a_correction,
     buyer_has_a_cart_and_an_offer,
     waiter_has_two_choices,
@@ -461,6 +463,37 @@ fn order_joins_a_packed_parcel() -> Vec<Step> {
         ann_pays(A),
         Step::AfterSale { order: ann_in(A), action: AfterSale::Deliver },
     ]
+}
+
+fn parcel_outlives_its_first_order_and_moves() -> Vec<Step> {
+    let to_order = |older, action| Step::AfterSale { order: Which { older, ..ann_in(A) }, action };
+    vec![
+        publish(Plan { ships: true, ..pieces() }),
+        order(Ann, "mug"),
+        ann_pays(A),
+        order(Ann, "bowl"),
+        ann_pays(A),
+        to_order(1, AfterSale::Refund { what: Refund::Everything, restock: false }),
+        order(Ann, "vase"),
+        ann_pays(A),
+        to_order(0, AfterSale::MoveParcel { to: Destination::Abroad, refund: true }),
+        to_order(0, AfterSale::MoveParcel { to: Destination::Home, refund: true }),
+    ]
+}
+
+fn old_label_is_imported_after_a_correction() -> Vec<Step> {
+    let after_sale = [
+        AfterSale::ExportLabel { is_tracked: false },
+        AfterSale::ImportLabel { keeps_column: true },
+        AfterSale::UndoDelivery,
+        AfterSale::ImportLabel { keeps_column: true },
+        AfterSale::ImportLabel { keeps_column: false },
+        AfterSale::ExportLabel { is_tracked: false },
+        AfterSale::ImportLabel { keeps_column: true },
+    ];
+    let mut story = vec![publish(Plan { ships: true, ..pieces() }), order(Ann, "mug"), ann_pays(A)];
+    story.extend(after_sale.map(|action| Step::AfterSale { order: ann_in(A), action }));
+    story
 }
 
 fn shipment_is_undone_after_a_correction() -> Vec<Step> {

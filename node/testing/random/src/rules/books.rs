@@ -29,7 +29,8 @@ const SUMS: [&str; 6] = ["sales", "shipping", "refunds", "fee", "net", "tax"];
 
 fn exclusions_hold(moment: &Moment, findings: &mut Vec<Finding>) {
     for drop in moment.after.drops.values() {
-        for order in drop.orders.iter().filter(|order| destination(drop, order).is_some_and(|to| to.not_shipped)) {
+        let chosen_by_buyers = drop.orders.iter().filter(|order| !moment.memory.moved.contains(&order.id));
+        for order in chosen_by_buyers.filter(|order| destination(drop, order).is_some_and(|to| to.not_shipped)) {
             findings.push(EXCLUSIONS_HOLD.broken_in(drop, format!("{order} goes to {:?}", order.shipping_region)));
         }
     }

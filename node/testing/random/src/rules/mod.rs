@@ -15,6 +15,7 @@ mod lists;
 mod messages;
 pub mod news;
 pub mod pages;
+mod parcels;
 pub mod pickups;
 pub mod places;
 mod positions;
@@ -40,7 +41,7 @@ use crate::view::{DropView, OrderView, View};
 
 type Rule = fn(&Moment, &mut Vec<Finding>);
 
-const SUBJECTS: [&[Rule]; 22] = [
+const SUBJECTS: [&[Rule]; 23] = [
     stock::RULES,
     shelf::RULES,
     copies::RULES,
@@ -60,6 +61,7 @@ const SUBJECTS: [&[Rule]; 22] = [
     prices::RULES,
     refunds::RULES,
     delivery::RULES,
+    parcels::RULES,
     pickups::RULES,
     lists::RULES,
     pages::RULES,

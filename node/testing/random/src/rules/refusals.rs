@@ -87,6 +87,10 @@ impl<'a> Request<'a> {
                 let order = self.order.and_then(|order| moment.after.order(&order.id));
                 own.any(OrderView::was_paid) && order.is_some_and(|order| order.shipping.is_some())
             }
+            "shared_parcel" => {
+                let mut own = moment.before.family(drop).flat_map(|part| part.orders_of(buyer));
+                own.any(|other| other.is_held() && other.payment.is_some() && other.ships_with.is_some())
+            }
             "email_not_verified" => !buyer.is_confirmed() && (drop.protected == Some(true) || buyer.is_guest()),
             "drop_not_open" => drop.status == DropStatus::Upcoming,
             "drop_paused" => drop.status == DropStatus::Paused || drop.taken_down,

@@ -79,16 +79,28 @@ impl Site {
 
     /// Sends a request to the API. `line` is its method and path, and a null body is none.
     pub fn call(&self, who: Person, line: &str, body: Value) -> Response {
+        let body = if body.is_null() { Body::empty() } else { body.to_string().into() };
+        self.call_with(who, line, "application/json", body)
+    }
+
+    /// Sends a CSV file with one row.
+    pub fn upload(&self, who: Person, line: &str, row: &Row) -> Response {
+        let mut writer = csv::Writer::from_writer(Vec::new());
+        writer.write_record(row.keys()).expect("it is written to memory");
+        writer.write_record(row.values()).expect("it is written to memory");
+        self.call_with(who, line, "text/csv", writer.into_inner().expect("it is written to memory").into())
+    }
+
+    fn call_with(&self, who: Person, line: &str, media_type: &str, body: Body) -> Response {
         let (method, path) = line.split_once(' ').expect("a request is a method and a path");
         let mut request = Request::builder()
             .method(method)
             .uri(path)
-            .header(header::CONTENT_TYPE, "application/json")
+            .header(header::CONTENT_TYPE, media_type)
             .header("idempotency-key", self.new_key());
         if let Some(account) = self.accounts.borrow().get(&who) {
             request = request.header(header::AUTHORIZATION, format!("Bearer {}", account.token));
         }
-        let body = if body.is_null() { Body::empty() } else { body.to_string().into() };
         self.send(who, request.body(body).expect("the request is valid"))
     }
 
