@@ -1,6 +1,7 @@
 //! Addresses, parcels and receipts.
 
 use livedrop_proto::rest::List;
+use livedrop_proto::rest::bills::{Bill, ReadBill};
 use livedrop_proto::rest::delivery::{
     Address, NewShipment, OrderNames, ParcelsShipped, ReadAddress, ReadOrderNames, Receipt, ShipParcels, Shipment,
 };
@@ -72,6 +73,11 @@ impl Client {
     /// The parcels that were sent for an order.
     pub async fn shipments(&self, order: &str) -> Result<List<Shipment>, Error> {
         Ok(self.execute(Call::new(op::ListShipments::new(order))).await?.body)
+    }
+
+    /// What an order costs. With a country or a pickup in `query`, what an unpaid one would cost.
+    pub async fn order_bill(&self, order: &str, query: &ReadBill) -> Result<Bill, Error> {
+        Ok(self.execute(Call::new(op::ReadOrderBill::new(order).with_query(query.clone()))).await?.body)
     }
 
     /// Refused with `wrong_status` before the order is paid.

@@ -1,10 +1,9 @@
-//! `order address`, `order ship`, `order receipt` and `drop parcels`.
+//! `order address`, `order ship` and `drop parcels`.
 
 use std::path::{Path, PathBuf};
 
 use clap::Args;
 use livedrop_proto::input::file::{Defaults, Entry, ListKind};
-use livedrop_proto::input::{format_timestamp, parse_timestamp};
 use livedrop_proto::rest::delivery::{Address, ParcelError, ParcelsShipped};
 use livedrop_proto::rest::lines::{LineUnits, OrderLine};
 use livedrop_proto::rest::list::Page;
@@ -16,10 +15,10 @@ use super::context::Context;
 use super::download::{self, CsvStyle};
 use super::error::{CommandError, Exit};
 use super::list_file::{self, ListArgs};
+use super::order;
 use super::output::print_note;
 use super::product::{PageFlags, print_next_cursor};
 use super::sales::parse_line;
-use super::{money, order};
 
 /// The most parcels in one request.
 const PARCELS_MAX: usize = 1_000;
@@ -171,35 +170,6 @@ pub async fn ship(context: &Context, args: ShipArgs) -> Result<Exit, CommandErro
     let mut headings = vec!["SENT AT", "CARRIER", "NUMBER", "LINK"];
     headings.extend(is_in_parts.then_some("UNITS"));
     context.output.list(&list, &headings, list.items.iter().map(row).collect())?;
-    Ok(Exit::Ok)
-}
-
-pub async fn receipt(context: &Context, id: &str) -> Result<Exit, CommandError> {
-    let what = format!("the receipt of {id} cannot be shown");
-    let receipt = context.signed_in(&what, async |client| client.order_receipt(id).await).await?;
-    let paid_at = parse_timestamp(&receipt.paid_at, None).map(|at| format_timestamp(at, &receipt.time_zone));
-    let mut fields = vec![
-        ("order", receipt.order_id.clone()),
-        ("paid at", paid_at.unwrap_or_else(|_| receipt.paid_at.clone())),
-        ("seller", receipt.seller.clone()),
-    ];
-    let line = |product: &str, sku: &str, quantity: u32, price| {
-        let units = format!("{quantity} for {} each", money::show(price));
-        [("product", product.to_owned()), ("sku", sku.to_owned()), ("units", units)]
-    };
-    // Earlier releases send no lines.
-    fields.extend(line(&receipt.product, &receipt.sku, receipt.quantity, &receipt.unit_price));
-    for more in receipt.lines.iter().skip(1) {
-        fields.extend(line(more.product.as_deref().unwrap_or_default(), &more.sku, more.quantity, &more.unit_price));
-    }
-    fields.extend(receipt.postage.iter().map(|postage| ("postage", money::show(postage))));
-    fields.extend(receipt.added_tax.iter().map(money::added_tax_field));
-    fields.push(("amount", money::show(&receipt.amount)));
-    fields.push(("refunded", money::show(&receipt.refunded)));
-    if let (Some(tax), Some(percent)) = (&receipt.tax, &receipt.tax_percent) {
-        fields.push(("tax", format!("{} included ({percent} %)", money::show(tax))));
-    }
-    context.output.record(&receipt, fields)?;
     Ok(Exit::Ok)
 }
 

@@ -55,6 +55,7 @@ mod pickup;
 mod product;
 mod prompt;
 mod push;
+mod receipt;
 mod report;
 pub mod roles;
 mod sales;

@@ -13,11 +13,6 @@ pub fn read(text: &str, currency: &str) -> Result<Money, String> {
     parse_amount(text, currency).map_err(|why| why.to_string())
 }
 
-/// The field of an order or a receipt with added tax.
-pub fn added_tax_field(tax: &livedrop_proto::rest::destinations::AddedTax) -> (&'static str, String) {
-    ("added tax", format!("{} ({} %)", show(&tax.amount), tax.percent))
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;

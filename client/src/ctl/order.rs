@@ -16,7 +16,7 @@ use livedrop_proto::rest::refunds::{NewRefund, QuoteRefund};
 use super::context::Context;
 use super::error::{CommandError, Exit};
 use super::product::{PageFlags, print_next_cursor};
-use super::{delivery, money, prompt};
+use super::{delivery, money, prompt, receipt};
 use crate::{Answer, Client, Error, IdempotencyKey};
 
 /// How long one long poll waits for a change. A node that does not answer is abandoned soon enough to try another one.
@@ -55,7 +55,9 @@ pub enum Command {
     Pickup(super::pickup::ChoiceArgs),
     /// Record a shipment and notify the buyer (the drop's creator); without flags, list the shipments
     Ship(delivery::ShipArgs),
-    /// Show the receipt of a paid order
+    /// Show what an order costs, with each tax rate
+    Bill(receipt::BillArgs),
+    /// Show the receipt of a paid order, with its credit notes
     Receipt { id: String },
     /// Refund a confirmed order (the drop's creator, operators)
     #[command(aliases = ["r", "re"])]
@@ -183,7 +185,8 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
         Command::Address(args) => return delivery::address(context, args).await,
         Command::Pickup(args) => return super::pickup::choose(context, args).await,
         Command::Ship(args) => return delivery::ship(context, args).await,
-        Command::Receipt { id } => return delivery::receipt(context, &id).await,
+        Command::Bill(args) => return receipt::bill(context, args).await,
+        Command::Receipt { id } => return receipt::receipt(context, &id).await,
         Command::Refund(args) => refund(context, args).await?,
     };
     show(context, &order)?;
@@ -357,7 +360,7 @@ pub fn show(context: &Context, order: &Order) -> Result<(), CommandError> {
         ("status", status_word(order.status).to_owned()),
         ("created at", order.created_at.clone()),
     ]);
-    fields.extend(order.added_tax.iter().map(money::added_tax_field));
+    fields.extend(order.added_tax.iter().map(|added| receipt::added_tax_field(added, order.bill.as_deref())));
     if matches!(order.status, OrderStatus::Reserved | OrderStatus::Paying) {
         fields.push(("held until", order.hold_expires_at.clone()));
     }

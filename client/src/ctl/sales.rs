@@ -183,6 +183,9 @@ pub struct RefundArgs {
     /// Refund this amount, such as 12.50; with units in place of their price, and 0 gives them up without money
     #[arg(long, conflicts_with_all = ["shipping", "shipping_share"])]
     amount: Option<String>,
+    /// Refund this part of the shipping cost, such as 2.50, alone or with units
+    #[arg(long, value_name = "AMOUNT", conflicts_with_all = ["shipping", "shipping_share", "amount"])]
+    part_of_shipping: Option<String>,
     /// Put the units back on sale; not if any was shipped or collected
     #[arg(long)]
     restock: bool,
@@ -333,11 +336,12 @@ async fn refund(context: &Context, args: RefundArgs) -> Result<(), CommandError>
     let id = args.order.id(context).await?;
     let what = format!("the order {id} cannot be refunded");
     let mut amount = None;
-    if let Some(typed) = &args.amount {
+    if let Some(typed) = args.amount.as_ref().or(args.part_of_shipping.as_ref()) {
         let order = context.signed_in(&what, async |client| client.sales().order(&id, None).await).await?.body;
         let invalid = |why| CommandError::new(Exit::Usage, &what, why, "write the amount like 12.50");
         amount = Some(money::read(typed, &order.amount.currency).map_err(invalid)?.amount);
     }
+    let shipping_amount = if args.part_of_shipping.is_some() { amount.take() } else { None };
     let (lines, mut quoted_lines) = (Some(args.lines).filter(|lines| !lines.is_empty()), None);
     if let Some(named) = &lines {
         let order = context.signed_in(&what, async |client| client.sales().order(&id, None).await).await?.body;
@@ -350,6 +354,7 @@ async fn refund(context: &Context, args: RefundArgs) -> Result<(), CommandError>
         .maybe_line_units(quoted_lines)
         .maybe_shipping(shipping)
         .maybe_shipping_share(args.shipping_share.then_some(true))
+        .maybe_shipping_amount(shipping_amount)
         .maybe_amount(amount)
         .build();
     let quoted = context.signed_in(&what, async |client| client.quote_refund(&id, &items).await).await;
@@ -366,6 +371,7 @@ async fn refund(context: &Context, args: RefundArgs) -> Result<(), CommandError>
         .maybe_units(units)
         .maybe_shipping(shipping)
         .maybe_shipping_share(args.shipping_share.then_some(true))
+        .maybe_shipping_amount(shipping_amount)
         .maybe_amount(amount)
         .restock(args.restock)
         .build();

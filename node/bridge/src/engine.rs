@@ -122,6 +122,17 @@ pub struct UnpaidOrder {
     /// Whether it is an order of the drop's early access. It can be paid, but takes no items of the drop.
     pub is_early: bool,
     pub hold_expires_at: String,
+    pub free_shipping: Option<FreeShipping>,
+}
+
+/// How far a cart is from free shipping.
+#[derive(Clone, Hash)]
+pub struct FreeShipping {
+    /// In minor units of the drop's currency. It is 0 once shipping is free.
+    pub missing: u64,
+    /// The place for which that holds, which can be `ZZ` while the order has no address.
+    pub country: String,
+    pub region: Option<String>,
 }
 
 impl UnpaidOrder {

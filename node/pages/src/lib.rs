@@ -214,6 +214,7 @@ fn routes() -> Router<Pages> {
             get(shop::actions::correct_email::show_for_order).post(shop::actions::correct_email::submit_for_order),
         )
         .route("/orders/{id}/receipt", get(orders::receipt::show))
+        .route("/orders/{id}/credit-notes/{number}", get(orders::receipt::credit_note))
         .route("/orders/{id}/withdrawal", get(orders::withdrawal::show).post(orders::withdrawal::revoke))
         .route("/withdrawal", get(orders::withdrawal::show_form).post(orders::withdrawal::submit))
         .route("/report", get(shop::report::show).post(shop::report::submit))

@@ -12,7 +12,7 @@
   const asked = new Set();
   /** Whether a line is being changed, or a token created. Neither may begin during the other. */
   let isBusy = false;
-  /** When the page last showed lines that the buyer had not asked for. */
+  /** When the page last showed lines or rates that the buyer had not asked for. */
   let surprisedAt = 0;
   /** A press that comes sooner after that was meant for the former total. */
   const READING_MS = 2_000;
@@ -26,8 +26,6 @@
   const amountOf = (page = document) => Number(part("totals", page).dataset.amount);
   /** The ways to pay that total. Stripe needs the same list here as from the server. @param {Document} page */
   const typesOf = (page = document) => (part("totals", page).dataset.types ?? "card").split(" ");
-  /** The added tax in that total. @param {Document} page */
-  const taxOf = (page = document) => Number(part("totals", page).dataset.tax ?? 0);
   /** Identifies the lines of a page, if they are those of a cart. @param {Document} page */
   const cartOf = (page = document) => page.querySelector("#totals [name=cart]")?.getAttribute("value");
   /** @param {Document} page */
@@ -350,20 +348,20 @@
     let shown = amountOf();
     /** The lines that the page showed when the wallet was opened. */
     let cart = cartOf();
-    /** The added tax in `shown`. */
-    let tax = taxOf();
+    /** The amounts that the wallet gets when it asks next. */
+    let bill = part("totals").dataset;
     /** @param {Document} page */
     const setTotal = (page = document) => {
-      shown = amountOf(page);
-      tax = taxOf(page);
-      return elements.update({ amount: shown, paymentMethodTypes: typesOf(page) });
+      bill = part("totals", page).dataset;
+      return elements.update({ amount: amountOf(page), paymentMethodTypes: typesOf(page) });
     };
+    /** Answers the wallet. An open one learns of a new total in no other way. */
     const prices = () => {
-      const subtotal = Number(part("totals").dataset.subtotal);
-      const item = { name: data.item, amount: subtotal };
-      const taxes = tax > 0 ? [{ name: data.tax, amount: tax }] : [];
+      shown = Number(bill.amount);
+      const item = { name: data.item, amount: Number(bill.subtotal) };
+      const taxes = Number(bill.tax) > 0 ? [{ name: data.tax, amount: Number(bill.tax) }] : [];
       if (!ships) return { lineItems: [item, ...taxes] };
-      const amount = shown - subtotal - tax;
+      const amount = Number(bill.postage);
       const shippingRates = [{ id: "shipping", displayName: data.shipping, amount }];
       return { lineItems: [item, { name: data.shipping, amount }, ...taxes], shippingRates };
     };
@@ -419,7 +417,9 @@
         }
         isWalletOpen = false;
         const token = await createToken(elements, { payment_method_data: { billing_details: { email: data.email } } });
-        if (isBusy || cartOf() !== cart) throw new Error(data.changed);
+        if (isBusy || cartOf() !== cart || amountOf() !== confirmed) throw new Error(data.changed);
+        // The buyer has seen this total in the wallet, even if it is new to the page.
+        surprisedAt = 0;
         pay(token);
       } catch (error) {
         say(/** @type {Error} */ (error).message);

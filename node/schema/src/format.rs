@@ -42,8 +42,8 @@ pub fn time_zone(drop: &drops::Drop) -> (TimeZone, String) {
     (zone, place)
 }
 
-/// The date on the receipt of a payment.
-pub fn receipt_date(drop: &drops::Drop, payment: &livedrop_domain::payments::Payment) -> jiff::civil::Date {
+/// The date on a receipt that has no number.
+pub(crate) fn receipt_date(drop: &drops::Drop, payment: &livedrop_domain::payments::Payment) -> jiff::civil::Date {
     let at = i64::try_from(payment.started_at.0).ok().and_then(|ms| jiff::Timestamp::from_millisecond(ms).ok());
     at.unwrap_or(jiff::Timestamp::MAX).to_zoned(time_zone(drop).0).date()
 }

@@ -1,4 +1,4 @@
-//! The JSON of orders, their payments and receipts.
+//! The JSON of orders and their payments.
 
 use std::collections::HashMap;
 
@@ -8,15 +8,13 @@ use livedrop_domain::orders::{Line, LineUnits, Order, Pickup, Shipping, Status};
 use livedrop_domain::payments::{Action, CardCheck, Dispute, Method, Payment, Refund, Stage};
 use livedrop_domain::shipping::Shipment;
 use livedrop_domain::{AccountId, Country, DropId, FatalError, Money, OrderId, ProductId, View, drops, names};
-use livedrop_proto::input::format_percent;
 use livedrop_proto::rest::carriers;
-use livedrop_proto::rest::destinations::AddedTax;
 use livedrop_proto::rest::lines::{self as api_lines, OrderLine};
-use livedrop_proto::rest::models::Receipt;
 use livedrop_proto::rest::orders as api;
 use livedrop_proto::rest::pickup::OrderPickup;
 use serde_json::value::RawValue;
 
+use crate::bill_json::{added_tax_at, bill_shape};
 use crate::format;
 use crate::payment_methods::{is_paid_late, late_charge_shape, method_shape};
 use crate::text::Text;
@@ -45,6 +43,9 @@ pub fn write_order(order: &Order, payment: Option<&Payment>) -> Bytes {
     json.raw(r#"],"amount":"#).money(order.amount());
     if let Some(rate) = order.added_tax_rate {
         json.raw(r#","added_tax":"#).value(&added_tax_at(order, rate));
+    }
+    if let Some(bill) = &order.stored_bill {
+        json.raw(r#","bill":"#).value(&bill_shape(order, bill));
     }
 
     json.raw(r#","status":""#).raw(format::order_status(order.status));
@@ -354,55 +355,6 @@ fn payment_status(stage: Stage) -> api::PaymentStatus {
         Stage::Charged => api::PaymentStatus::Charged,
         Stage::Closed | Stage::Declined => api::PaymentStatus::NotCharged,
     }
-}
-
-fn added_tax_at(order: &Order, rate: u32) -> AddedTax {
-    let amount = format::money(Money { amount: order.added_tax(), ..order.unit_price });
-    AddedTax::builder().percent(format_percent(rate)).amount(amount).build()
-}
-
-/// The tax that `drop` has added to a paid order, also at a rate of 0.
-pub fn added_tax_shape(order: &Order, drop: &Drop) -> Option<AddedTax> {
-    if !drop.adds_tax() {
-        return None;
-    }
-
-    let rate = drop.terms.as_ref()?.tax_rate(order.location())?;
-    Some(added_tax_at(order, rate))
-}
-
-/// The receipt of an order that was paid.
-pub fn receipt_shape(view: &dyn View, order: &Order, payment: &Payment) -> Result<Receipt, FatalError> {
-    let Some(drop) = drops::get(view, order.drop_id)? else {
-        return Err(FatalError::new("reading a receipt", format!("{} has no drop", order.id)));
-    };
-    let (_, time_zone) = format::time_zone(&drop);
-    let seller = names::seller(view, order, &drop)?;
-    let lines = named_lines(view, order, &drop)?;
-
-    let money = |amount| format::money(Money { amount, ..payment.amount });
-    let added_tax = added_tax_shape(order, &drop);
-    let rate = drop.terms.unwrap_or_default().tax_rate(order.location());
-    let kept = payment.amount.amount - payment.refunded();
-
-    Ok(Receipt::builder()
-        .order_id(order.id.to_string())
-        .seller(seller)
-        .product(lines[0].product.clone().unwrap_or_default())
-        .sku(order.sku.as_str())
-        .quantity(order.quantity)
-        .unit_price(format::money(order.unit_price))
-        .maybe_postage(order.shipping.as_ref().map(|shipping| money(shipping.postage)))
-        .amount(format::money(payment.amount))
-        .refunded(money(payment.refunded()))
-        .paid_at(format::time(payment.started_at))
-        .time_zone(time_zone)
-        .maybe_tax_percent(rate.map(format_percent))
-        .maybe_tax(rate.map(|rate| money(order.tax_in(kept, rate))))
-        .maybe_added_tax(added_tax)
-        .lines(lines)
-        .maybe_drop_title(drop.options.title)
-        .build())
 }
 
 #[cfg(test)]

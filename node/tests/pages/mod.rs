@@ -36,6 +36,7 @@ mod paying;
 mod planner;
 mod previews;
 mod protected;
+mod receipts;
 mod rendering;
 mod reports;
 mod reserving_again;

@@ -44,6 +44,7 @@ macro_rules! files {
             include_str!(concat!("../texts/", $folder, "/account.ftl")),
             include_str!(concat!("../texts/", $folder, "/studio.ftl")),
             include_str!(concat!("../texts/", $folder, "/studio_orders.ftl")),
+            include_str!(concat!("../texts/", $folder, "/receipts.ftl")),
             include_str!(concat!("../texts/", $folder, "/refunds.ftl")),
             include_str!(concat!("../texts/", $folder, "/dashboard.ftl")),
             include_str!(concat!("../texts/", $folder, "/planner.ftl")),

@@ -45,13 +45,15 @@ pub struct DestinationRate {
     pub free_from: Option<Money>,
 }
 
-/// The tax that was added to the lines and the shipping cost of an order. It is rounded once, half up.
+/// The tax that was added to the lines and the shipping cost of an order. It is rounded once for each rate, half up.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
 #[builder(on(String, into))]
 #[non_exhaustive]
 pub struct AddedTax {
+    /// With several rates, the highest. The bill has them all.
     #[schema(example = "7.25")]
     pub percent: String,
+    /// The tax of all rates, as it was charged.
     pub amount: Money,
 }
 

@@ -13,6 +13,7 @@ pub mod admin;
 pub mod api_keys;
 pub mod audience;
 pub mod audit;
+pub mod bills;
 pub mod bounces;
 pub mod carriers;
 pub mod checks;

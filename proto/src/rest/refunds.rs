@@ -24,6 +24,8 @@ pub struct QuoteRefund {
     pub shipping: Option<bool>,
     /// Whether the units include what shipping costs less without them, as far as they were not shipped.
     pub shipping_share: Option<bool>,
+    /// In place of `shipping` and `shipping_share`: a part of the shipping cost with its tax, in minor units.
+    pub shipping_amount: Option<u64>,
     /// Any amount, in minor units; not together with shipping. With units it replaces their price, and can be 0. Alone it
     /// leaves all units owed, unless it is all the money that is left and the buyer keeps units that were paid for.
     pub amount: Option<u64>,
@@ -45,6 +47,8 @@ pub struct NewRefund {
     pub shipping: Option<bool>,
     /// Whether the units include what shipping costs less without them, as far as they were not shipped.
     pub shipping_share: Option<bool>,
+    /// In place of `shipping` and `shipping_share`: a part of the shipping cost with its tax, in minor units.
+    pub shipping_amount: Option<u64>,
     /// Any amount, in minor units; not together with shipping. With units it replaces their price, and can be 0. Alone it
     /// leaves all units owed, unless it is all the money that is left and the buyer keeps units that were paid for.
     pub amount: Option<u64>,

@@ -93,8 +93,16 @@ pub struct Sale {
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[builder(default)]
     pub rehearsal: bool,
-    /// The rate that the seller has set, as in `19`.
+    /// The rate that the seller has set, as in `19`. With several rates, the highest of the lines, as in the exports.
     pub tax_percent: Option<String>,
+    /// What completed refunds have left at each rate. Absent if nothing is left, or if the seller states no tax.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[builder(default)]
+    pub taxes: Vec<super::bills::TaxAtRate>,
+    /// Absent for free orders and for those from before 0.6.0.
+    pub receipt_number: Option<String>,
+    /// Absent for free orders.
+    pub payment_method: Option<super::payment_methods::PaymentMethod>,
     /// What the order adds to the earnings, of all days together.
     pub totals: SalesTotals,
     /// Refunds that were requested and are not completed.

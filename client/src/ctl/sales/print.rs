@@ -66,6 +66,9 @@ pub fn sale(context: &Context, sale: &Sale) -> Result<(), CommandError> {
     fields.extend((!sale.same_parcel.is_empty()).then(|| ("same parcel", sale.same_parcel.join(", "))));
     fields.push(("drop", sale.drop_id.clone()));
     fields.extend(amounts(&sale.totals, &sale.amount.currency));
+    fields.extend(crate::ctl::receipt::rate_fields(&sale.taxes));
+    fields.extend(sale.receipt_number.clone().map(|number| ("receipt", number)));
+    fields.extend(sale.payment_method.as_ref().map(|method| ("paid with", method.name.clone())));
     fields.push(("refundable", money::show(&sale.refundable)));
     let shipment = |sent: &SaleShipment| {
         let parts = [Some(sent.carrier.clone()), sent.number.clone(), sent.link.clone()];

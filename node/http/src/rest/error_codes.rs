@@ -246,7 +246,8 @@ pub static AMOUNT_CHANGED: ErrorCode = code(
     409,
     named::AMOUNT_CHANGED,
     "problem-amount_changed",
-    "Nothing was charged. Read the order, show its `amount` to the buyer, and pay with a new idempotency key.",
+    "Nothing was charged. Read the order, show its `amount` to the buyer, and pay with a new idempotency key. A \
+     purchase in one call has left no order: place it without a `payment_method` to learn its total.",
 );
 pub static NO_CART: ErrorCode = code(
     409,

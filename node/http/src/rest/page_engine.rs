@@ -5,7 +5,8 @@ mod caches;
 use bytes::Bytes;
 use http::{Extensions, HeaderMap};
 use livedrop_bridge::engine::{
-    Allowance, Call, Engine, MailedPicks, Participation, Pending, PickState, Picks, Reply, SignedIn, UnpaidOrder,
+    Allowance, Call, Engine, FreeShipping, MailedPicks, Participation, Pending, PickState, Picks, Reply, SignedIn,
+    UnpaidOrder,
 };
 use livedrop_consensus::backend::{Versioned, read_state};
 use livedrop_domain::drops::{self, Drop, Phase};
@@ -294,19 +295,40 @@ fn read_participation(view: &dyn View, drop: &Drop, lookup: &Lookup) -> Result<P
         unpaid.extend(orders::get(view, id)?.filter(is_unpaid));
     }
     unpaid.sort_by_key(|order| std::cmp::Reverse(order.placed_index));
-    let unpaid_orders = unpaid.iter().map(|order| unpaid_shape(order, drop)).collect();
+    let unpaid_orders = unpaid.iter().map(|order| unpaid_shape(view, order, drop)).collect::<Result<_, _>>()?;
     Ok(Participation { unpaid_orders, picks, is_room_settled, allowance, channels: None })
 }
 
-fn unpaid_shape(order: &orders::Order, drop: &Drop) -> UnpaidOrder {
-    UnpaidOrder {
+fn unpaid_shape(view: &dyn View, order: &orders::Order, drop: &Drop) -> Result<UnpaidOrder, FatalError> {
+    Ok(UnpaidOrder {
         id: order.id.to_string(),
         quantity: order.units(),
         lines: picks::unpaid_lines(order),
         is_paying: order.status == orders::Status::Paying,
         is_early: order.drop_id != drop.id,
         hold_expires_at: format::time(order.held_until()),
+        free_shipping: free_shipping(view, order, drop)?,
+    })
+}
+
+/// Until a cart has an address, it is measured against the lowest sum, which is usually that of the seller's own country.
+fn free_shipping(view: &dyn View, order: &orders::Order, drop: &Drop) -> Result<Option<FreeShipping>, FatalError> {
+    let can_grow = drop.has_cart() && order.drop_id == drop.id && order.status == orders::Status::Reserved;
+    if !can_grow || order.shipping.is_none() {
+        return Ok(None);
     }
+    let offers = drop.terms.iter().flat_map(|terms| &terms.ships_to).filter(|to| to.free_from.is_some());
+    let Some(lowest) = offers.min_by_key(|to| (to.free_from, to.postage, to.region.is_some())) else { return Ok(None) };
+
+    let location = order.location().unwrap_or(lowest.location());
+    let delivery = orders::Delivery::Ship { location, ships_with: order.ships_with() };
+    let Some(preview) = orders::preview(view, order, delivery)? else { return Ok(None) };
+    let missing = if preview.bill.postage() == 0 { Some(0) } else { preview.missing_for_free_shipping };
+    Ok(missing.map(|missing| FreeShipping {
+        missing,
+        country: location.country.to_string(),
+        region: location.region.map(|region| region.to_string()),
+    }))
 }
 
 /// Those of early access are included, because its link leads to the main drop once that has opened.

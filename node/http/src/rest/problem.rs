@@ -139,6 +139,14 @@ impl Problem {
         self
     }
 
+    /// For a rejection that is about another field in this request than in most.
+    pub fn with_field_renamed(mut self, usual: &str, pointer: &str) -> Self {
+        for error in self.0.errors.iter_mut().filter(|error| error.pointer == usual) {
+            error.pointer = pointer.into();
+        }
+        self
+    }
+
     pub fn at(mut self, index: u64) -> Self {
         self.0.index = Some(index);
         self

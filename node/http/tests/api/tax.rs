@@ -98,7 +98,9 @@ async fn tax_is_added_for_the_state_and_stays_in_the_books() {
 #[tokio::test]
 async fn a_payment_in_one_request_must_state_a_total_with_added_tax() {
     let shop = Shop::new().await.with_drop(json!({"stock": 9, "tax_percent": "8.875", "tax_added": true})).await;
-    shop.buy("unstated", Some("pm_card_ok")).await.expect_problem(409, "amount_changed");
+    let refused = shop.buy("unstated", Some("pm_card_ok")).await;
+    assert!(refused.text.contains("/v1/orders?expected_amount="), "the body has no such field: {}", refused.text);
+    refused.expect_problem(409, "amount_changed");
     assert_eq!(shop.counts().await, json!([9, 0, 0]));
     let body = json!({"drop_id": shop.drop, "quantity": 1, "payment_method": "pm_card_ok"});
     let paying = shop.post_with_key("/v1/orders?expected_amount=5443", &shop.buyer, "stated", body).await;

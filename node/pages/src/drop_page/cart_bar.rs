@@ -18,6 +18,8 @@ use crate::render::html::HtmlText;
 use crate::serving::request_context::RequestContext;
 use crate::shop::actions::needs_confirmed_email;
 use crate::shop::feedback::{Action, CartFeedback, Feedback};
+use crate::text;
+use crate::views::bill;
 use crate::views::drop_view::render;
 
 /// The pictures that fit into the closed bar.
@@ -61,6 +63,8 @@ struct Held {
     other_order_ids: Vec<String>,
     units: u32,
     subtotal: String,
+    /// What is missing for free shipping, or that nothing is.
+    free_shipping: Option<String>,
     deadline: HtmlText,
     expires_at: String,
     is_paying: bool,
@@ -195,7 +199,15 @@ impl Held {
             })
         });
         let others = orders.iter().filter(|order| order.id != urgent.id);
+        let free_shipping = urgent.free_shipping.as_ref().map(|offer| {
+            let words = match offer.missing {
+                0 => text("cart-ships-free"),
+                missing => text("cart-free-shipping").with("amount", money(missing)),
+            };
+            format!("{words} ({})", bill::place_name(&offer.country, offer.region.as_deref()))
+        });
         Some(Held {
+            free_shipping,
             order_id: urgent.id.clone(),
             other_order_ids: others.map(|order| order.id.clone()).collect(),
             units: orders.iter().map(|order| order.quantity).sum(),

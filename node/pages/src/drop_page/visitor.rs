@@ -70,6 +70,7 @@ impl Visitor {
             is_paying: order.is_paying,
             is_early: order.is_early,
             hold_expires_at: ANY_TIME.to_owned(),
+            free_shipping: None,
         });
         Some(Visitor {
             unpaid_orders: hold.into_iter().collect(),

@@ -10,6 +10,7 @@ use livedrop_proto::rest::problem::code;
 use serde::Deserialize;
 
 use super::checkout::{Input, Refusal};
+use super::quote::rates_version;
 use super::show::render_page;
 use super::{cart, pickup};
 use crate::forms::address::{self, TypedAddress};
@@ -20,6 +21,8 @@ use crate::serving::request_context::RequestContext;
 
 /// The field with the [version](cart::version) of the lines that the form has shown.
 pub(super) const CART: &str = "cart";
+/// The field with the [version](rates_version) of the rates for those lines.
+const RATES: &str = "rates";
 
 /// Saves the address or the pickup. With the field `update` it shows the form for the selected country instead. With
 /// `check` it only says whether the form could be paid, which the script asks before it asks Stripe for a token.
@@ -38,7 +41,7 @@ pub async fn set_address(
         || typed.contains_key(address::BY_REGION)
         || pickup::is_submitted(&typed)
         || address::other_territory(&typed).is_some();
-    if typed.contains_key("check") && needs_saving {
+    if typed.contains_key("check") && (needs_saving || has_new_rates(&context, &id, &typed).await?) {
         if let Some(page) = prepare(&context, &id, &typed).await? {
             return Ok(page);
         }
@@ -62,6 +65,13 @@ pub async fn set_address(
         },
     };
     if wrong.is_empty() { Ok(to_order(&id)) } else { ask_again(&context, &id, typed, wrong).await }
+}
+
+async fn has_new_rates(context: &RequestContext, id: &str, typed: &TypedAddress) -> Result<bool, PageError> {
+    let Some(shown) = typed.get(RATES) else { return Ok(false) };
+    let order = context.api().get(op::ReadOrder::new(id)).await?;
+    let drop = context.api().get_optional(op::ReadDrop::new(&order.drop_id)).await?;
+    Ok(drop.is_some_and(|drop| *shown != rates_version(&order, &drop)))
 }
 
 /// Saves the address, if the form has one, and pays the lines and the total that the form has shown.
@@ -143,6 +153,7 @@ pub async fn set_line(
     };
     // A change that the buyer has asked for is no news to them.
     typed.remove(CART);
+    typed.remove(RATES);
     let refusal =
         match context.api().request(op::SetOrderLine::new(&id, &sku, LineQuantity::new(quantity))).send().await {
             Ok(order) if order.status == OrderStatus::Cancelled => return Ok(to_drop(&order)),
@@ -241,7 +252,9 @@ pub(super) fn is_unpaid(order: &Order) -> bool {
 
 fn input_of(typed: TypedAddress) -> Input {
     let shown_lines = typed.get(CART).cloned();
-    Input { typed: has_address(&typed).then_some((typed, Vec::new())), shown_lines, ..Input::default() }
+    let shown_total = typed.get("total").and_then(|total| total.parse::<u64>().ok());
+    let shown_rates = typed.get(RATES).cloned().zip(shown_total);
+    Input { typed: has_address(&typed).then_some((typed, Vec::new())), shown_lines, shown_rates, ..Input::default() }
 }
 
 async fn ask_again(
@@ -250,7 +263,7 @@ async fn ask_again(
     typed: TypedAddress,
     wrong: Vec<String>,
 ) -> Result<Page, PageError> {
-    let input = Input { typed: Some((typed, wrong)), ..Input::default() };
+    let input = Input { typed: Some((typed.clone(), wrong)), ..input_of(typed) };
     render_page(context, id, StatusCode::UNPROCESSABLE_ENTITY, input).await
 }
 

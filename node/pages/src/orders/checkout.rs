@@ -16,16 +16,15 @@ use super::names::NameLookup;
 use super::offered_methods::OfferedMethods;
 use super::payment_method::PaymentMethod;
 use super::pickup::{self, PickupForm};
-use super::postage::{Postage, expected_parcel};
+use super::quote::{Quote, rates_version};
 use super::sums::Sums;
 use crate::forms::address::{self, AddressForm, TypedAddress};
 use crate::forms::note::NoteField;
 use crate::render::format;
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::{RequestContext, random_token};
-use crate::views::sale_terms;
 use crate::views::seller::SellerView;
-use crate::views::tax::{self, TaxRates};
+use crate::views::{bill, sale_terms};
 use crate::{t, text};
 
 /// What the request says about the form, beyond the stored order.
@@ -43,6 +42,8 @@ pub struct Input {
     pub refusal: Option<Refusal>,
     /// The [version](super::cart::version) of the lines that the submitted form has shown.
     pub shown_lines: Option<String>,
+    /// The [version](rates_version) of its rates, and its total.
+    pub shown_rates: Option<(String, u64)>,
 }
 
 #[derive(Clone)]
@@ -51,6 +52,8 @@ pub enum Refusal {
     NewTotal,
     /// The lines are not those shown.
     NewLines,
+    /// The seller has corrected postage or tax since the total was shown.
+    NewRates,
     /// In the words of the API.
     Other(String),
 }
@@ -60,6 +63,7 @@ impl Refusal {
         match self {
             Refusal::NewTotal => text("checkout-new-total").with("total", total).to_string(),
             Refusal::NewLines => text("checkout-new-lines").with("total", total).to_string(),
+            Refusal::NewRates => text("checkout-new-rates").with("total", total).to_string(),
             Refusal::Other(detail) => detail.clone(),
         }
     }
@@ -78,6 +82,7 @@ pub struct Checkout {
     pub known_address: Vec<String>,
     /// With shipping and added tax for the selected country and state.
     pub total: Money,
+    pub rates_version: String,
     /// Labels and values of the summary, before the total.
     pub rows: Vec<(String, String)>,
     /// How the shipping cost comes about.
@@ -113,57 +118,49 @@ impl Checkout {
         let (ships, has_slots) =
             (!drop.ships_to.is_empty(), !sale_terms::open_slots(drop, context.current_time()).is_empty());
         let needs_delivery = order.shipping.is_some() || order.pickup.is_some();
-        let (address, joins, pickup) = if needs_delivery && pickup::is_chosen(order, drop, &input, has_slots) {
-            (None, None, Some(PickupForm::load(context, order, drop, input).await?))
+        let (address, is_known_address, pickup) = if needs_delivery && pickup::is_chosen(order, drop, &input, has_slots)
+        {
+            (None, false, Some(PickupForm::load(context, order, drop, input).await?))
         } else if needs_delivery && ships {
-            let (form, joins) = address_form(context, order, drop, input).await?;
-            (Some(form), joins, None)
+            let (form, is_known) = address_form(context, order, drop, input).await?;
+            (Some(form), is_known, None)
         } else {
-            (None, None, None)
+            (None, false, None)
         };
         let known = address.as_ref().filter(|_| is_untouched).and_then(AddressForm::complete);
         let country = address.as_ref().map(AddressForm::country);
-        let region = address.as_ref().and_then(AddressForm::deciding_region);
-        let joins = match joins {
-            Some(id) => context.api().get_optional(op::ReadOrder::new(&id)).await?,
-            None => None,
+        let Quote { bill, tax_note, shipping_note } = match &address {
+            Some(form) => Quote::to_address(context, order, drop, form, is_known_address).await?,
+            None => Quote::without_parcel(context, order, pickup.is_some()).await?,
         };
-        let shipping = country.and_then(|code| Postage::new(order, drop, code, region.as_deref(), joins.as_ref()));
 
-        let mut total = super::subtotal(order);
         let mut rows: Vec<_> = lines.iter().map(|view| (view.label(), format::money(&view.amount))).collect();
-        if let Some((shipping, code)) = shipping.as_ref().zip(country) {
-            total.amount += shipping.amount.amount;
-            let country = countries::name(code).unwrap_or(code);
-            rows.push((t("order-shipping").to_owned(), format!("{} ({country})", format::money(&shipping.amount))));
+        if let Some((shipping, code)) = bill.shipping.as_ref().zip(country) {
+            let country = bill::place_name(code, None);
+            rows.push((t("order-shipping").to_owned(), format!("{} ({country})", format::money(shipping))));
         }
-        let rates = drop.shipping_rates();
-        let possible = country.map(|code| sale_terms::possible_rates(&rates, code, region.as_deref()));
-        let tax_rates = TaxRates::new(drop, &possible.unwrap_or_default());
-        let added_tax = tax_rates.added_to(&total);
-        if let Some(added) = &added_tax {
-            total.amount += added.amount.amount;
-            rows.push((tax::label(added), format::money(&added.amount)));
-        }
+        rows.extend(bill::adjustments(&bill, format::money));
         let now = context.current_time();
         let ships_by = drop.ships_by.as_ref().filter(|_| pickup.is_none() && (needs_delivery || !ships));
         rows.extend(ships_by.map(|day| (t("checkout-ships-by").to_owned(), format::day(now, day))));
 
-        let postage = shipping.as_ref().map(|shipping| &shipping.amount);
-        let mut sums = Sums::new(order, postage.zip(country), added_tax.as_ref(), &total);
-        if added_tax.is_none() {
-            sums.tax_note = tax_rates.words();
+        let cart = Cart::new(order, drop);
+        let mut sums = Sums::new(order, &bill, country);
+        sums.tax_note = tax_note;
+        if let Some(missing) = &bill.missing_for_free_shipping
+            && cart.can_change()
+        {
+            sums.free_shipping = Some(text("cart-free-shipping").with("amount", format::money(missing)).to_string());
         }
 
-        let cart = Cart::new(order, drop);
         let method = if order.status == OrderStatus::Expired {
             PaymentMethod::Expired
         } else if cart.is_blocked() {
             PaymentMethod::Blocked
         } else {
-            PaymentMethod::new(context, order, drop, &total, added_tax.as_ref())
+            PaymentMethod::new(context, drop, &bill)
         };
-        let offered = OfferedMethods::load(context, drop, &total).await?;
+        let offered = OfferedMethods::load(context, drop, &bill.total).await?;
         let until = &order.hold_expires_at;
         let legal_pages = context.branding().contract_pages(Language::current());
         Ok(Checkout {
@@ -179,10 +176,11 @@ impl Checkout {
             seller: SellerView::of(drop).unwrap_or_else(|| SellerView::named(&names.seller(&order.id, ""))),
             legal_pages: legal_pages.map(|page| (page.path(), page.title.clone())).collect(),
             deadline: format::deadline(now, until).map(|words| format::near_as(until, &words)),
-            shipping_note: shipping.and_then(|shipping| shipping.note),
+            shipping_note,
             cart,
             address,
-            total,
+            total: bill.total,
+            rates_version: rates_version(order, drop),
             rows,
         })
     }
@@ -202,21 +200,21 @@ impl Checkout {
     }
 }
 
-/// The form with the order's address, else with the buyer's last one, else with a likely country. And the order
-/// whose parcel this one joins at that address.
+/// The form with the order's address, else with the buyer's last one, else with a likely country. And whether it
+/// still has that known address.
 async fn address_form(
     context: &RequestContext,
     order: &Order,
     drop: &Drop,
     input: Input,
-) -> Result<(AddressForm, Option<String>), PageError> {
+) -> Result<(AddressForm, bool), PageError> {
     let (api, query) = (context.api(), ReadAddress::with_phone());
     let has_address = order.shipping.as_ref().is_some_and(|shipping| shipping.country.is_some());
     let known = match has_address {
         true => api.get_optional(op::ReadOrderAddress::new(&order.id).with_query(query)).await?,
         false => api.get_optional(op::ReadLatestAddress::new().with_query(query)).await?,
     };
-    let saved = known.as_ref().filter(|_| has_address).map(|known| known.postal());
+    let known_postal = known.as_ref().map(|known| known.postal());
     let is_just_saved = matches!(input.refusal, Some(Refusal::NewTotal));
     let mut served = countries::all();
     let rates = drop.shipping_rates();
@@ -246,12 +244,8 @@ async fn address_form(
         form.suggest("country", guess);
     }
     form.set_rates(rates);
-    let joins = match form.complete().filter(|_| drop.has_cart()) {
-        Some(shown) if is_just_saved || saved == Some(shown.postal()) => order.ships_with.clone(),
-        Some(shown) => expected_parcel(context, drop, &shown).await?,
-        None => None,
-    };
-    Ok((form, joins))
+    let is_known = form.complete().is_some_and(|shown| is_just_saved || known_postal == Some(shown.postal()));
+    Ok((form, is_known))
 }
 
 /// The countries in an `Accept-Language` header, such as `AT` for `de-AT`. Browsers list them by preference.

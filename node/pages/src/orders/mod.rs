@@ -14,26 +14,20 @@ mod offered_methods;
 mod payment_method;
 pub mod payment_return;
 mod pickup;
-mod postage;
+mod quote;
 pub mod receipt;
 pub mod reserve_again;
 pub mod sandbox_bank;
 pub mod show;
 mod still_to_pay;
 mod sums;
+mod tax_table;
 #[cfg(test)]
 pub mod testing;
 pub mod timeline;
 pub mod withdrawal;
 
-use livedrop_proto::rest::Money;
 use livedrop_proto::rest::lines::OrderLine;
-use livedrop_proto::rest::models::Order;
-
-/// The price of all units, without shipping.
-fn subtotal(order: &Order) -> Money {
-    Money { amount: order.lines.iter().map(|line| line.amount().amount).sum(), ..order.amount.clone() }
-}
 
 /// The units of all lines, including refunded ones.
 pub fn units(lines: &[OrderLine]) -> u32 {

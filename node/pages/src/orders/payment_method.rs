@@ -1,8 +1,8 @@
 //! How an order can be paid on its page.
 
 use livedrop_proto::rest::Money;
-use livedrop_proto::rest::destinations::AddedTax;
-use livedrop_proto::rest::models::{Drop, Order};
+use livedrop_proto::rest::bills::Bill;
+use livedrop_proto::rest::models::Drop;
 
 use crate::orders::card_payments::CardField;
 use crate::serving::request_context::RequestContext;
@@ -27,6 +27,8 @@ pub struct Card {
     pub field: CardField,
     /// The price of the units without shipping, in Stripe's unit.
     pub subtotal: u64,
+    /// The shipping cost, in Stripe's unit.
+    pub shipping: u64,
     /// The added tax, in Stripe's unit.
     pub tax: u64,
     /// The creator's account that the script acts on.
@@ -53,16 +55,18 @@ const TEST_CARDS: [TestCard; 6] = [
 ];
 
 impl PaymentMethod {
-    pub fn new(context: &RequestContext, order: &Order, drop: &Drop, total: &Money, tax: Option<&AddedTax>) -> Self {
-        if total.amount == 0 {
+    pub fn new(context: &RequestContext, drop: &Drop, bill: &Bill) -> Self {
+        if bill.total.amount == 0 {
             return PaymentMethod::Free;
         }
         let field = |amount: &Money| context.card_payments().and_then(|cards| cards.field(amount));
-        match (field(total), context.account()) {
+        let in_stripe_unit = |amount: &Money| field(amount).map_or(0, |field| field.amount);
+        match (field(&bill.total), context.account()) {
             (Some(card_field), Some(account)) => PaymentMethod::Card(Card {
                 field: card_field,
-                subtotal: field(&super::subtotal(order)).map_or(0, |field| field.amount),
-                tax: tax.and_then(|tax| field(&tax.amount)).map_or(0, |field| field.amount),
+                subtotal: in_stripe_unit(&bill.subtotal),
+                shipping: bill.shipping.as_ref().map_or(0, in_stripe_unit),
+                tax: if bill.tax_added { in_stripe_unit(&bill.tax) } else { 0 },
                 account: drop.stripe_account.clone(),
                 email: account.email.clone(),
                 name: if account.is_guest() { String::new() } else { account.display_name.clone() },

@@ -1,73 +1,209 @@
-//! The receipt of an order, for printing.
+//! The receipt of an order and its credit notes, for printing.
 
 use askama::Template;
 use axum::extract::Path;
 use livedrop_proto::rest::Money;
+use livedrop_proto::rest::bills::{Bill, CreditNote};
+use livedrop_proto::rest::lines::LineUnits;
 use livedrop_proto::rest::models::{Order, Receipt};
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::order_reference::order_reference;
 use livedrop_proto::rest::orders::OrderStatus;
 
 use super::lines::{LineView, Pictures, photo_shape};
+use super::tax_table::TaxTable;
 use crate::drop_page::TileShape;
 use crate::forms::address;
+use crate::render::format;
 use crate::render::layout::{Frame, Page};
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
+use crate::t;
+use crate::views::bill::{adjustments, with_rate};
+use crate::views::earnings::exact;
 
-#[derive(Template)]
-#[template(path = "orders/receipt.html")]
-struct ReceiptPage {
-    frame: Frame,
+/// What a receipt and its credit notes have in common.
+struct Purchase {
     receipt: Receipt,
     reference: String,
+    /// As they were paid.
     lines: Vec<LineView>,
-    photo_shape: TileShape,
     /// The lines of the shipping address, as long as it is kept.
     address: Vec<String>,
     /// When, where and by whom it is picked up; empty if it is not.
     pickup: Vec<String>,
 }
 
-impl ReceiptPage {
-    /// What was not refunded. The tax below it is the tax in this amount.
-    fn kept_amount(&self) -> String {
-        let Receipt { amount, refunded, .. } = &self.receipt;
-        crate::views::earnings::exact(&Money {
-            amount: amount.amount.saturating_sub(refunded.amount),
-            ..amount.clone()
-        })
+impl Purchase {
+    async fn load(context: &RequestContext, id: &str) -> Result<(Self, Frame), PageError> {
+        context.require_account()?;
+        let api = context.api();
+        let (receipt, address) =
+            tokio::join!(api.get(op::ReadOrderReceipt::new(id)), api.get_optional(op::ReadOrderAddress::new(id)));
+        let receipt = receipt?;
+        let order = api.get(op::ReadOrder::new(id)).await?;
+        let drop = api.get_optional(op::ReadDrop::new(&order.drop_id)).await?;
+        let pickup = super::pickup::lines(context, &order, drop.as_ref()).await?;
+        let creator_id = drop.as_ref().map(|drop| drop.creator_id.as_str());
+        let frame = super::frame::of_creator(context, creator_id).await;
+
+        let purchase = Purchase {
+            reference: order_reference(&receipt.order_id),
+            lines: Pictures::of(&drop).views(&order.drop_id, receipt.lines_as_paid()),
+            address: address?.as_ref().map(|it| address::lines(&it.postal())).unwrap_or_default(),
+            pickup,
+            receipt,
+        };
+        Ok((purchase, frame))
     }
 
-    /// The tax in what was not refunded, unless the row of the added tax says the same.
-    fn kept_tax(&self) -> Option<&Money> {
-        let added = self.receipt.added_tax.as_ref().map(|added| &added.amount);
-        self.receipt.tax.as_ref().filter(|tax| Some(*tax) != added)
+    /// A receipt needs a unique number, and two orders can have the same reference.
+    fn number(&self) -> &str {
+        self.receipt.number.as_deref().unwrap_or(&self.receipt.order_id)
+    }
+
+    fn paid_on(&self) -> String {
+        format::date_in(&self.receipt.time_zone, &self.receipt.paid_at)
+    }
+
+    fn url(&self, rest: &str) -> String {
+        format!("/orders/{}{rest}", self.receipt.order_id)
+    }
+}
+
+/// `14 March 2027`, of `2027-03-14`.
+fn written_day(day: &str) -> String {
+    format::date(&format!("{day}T00:00:00Z"))
+}
+
+#[derive(Template)]
+#[template(path = "orders/receipt.html")]
+struct ReceiptPage {
+    frame: Frame,
+    purchase: Purchase,
+    bill: Bill,
+    photo_shape: TileShape,
+}
+
+impl ReceiptPage {
+    /// An order that was paid before receipts were numbered keeps the receipt that its buyer has. It names one rate, and
+    /// lists refunds directly below the total, so it has no room for a correction.
+    fn has_former_layout(&self) -> bool {
+        let Receipt { number, corrections, .. } = &self.purchase.receipt;
+        number.is_none() && corrections.is_empty() && self.bill.taxes.len() <= 1
+    }
+
+    /// The labels and values below the title.
+    fn facts(&self) -> Vec<(&'static str, String)> {
+        let receipt = &self.purchase.receipt;
+        let mut facts = vec![(t("document-number"), self.purchase.number().to_owned())];
+        facts.extend(receipt.date.as_ref().map(|day| (t("document-date"), written_day(day))));
+        if let Some(method) = &receipt.payment_method {
+            facts.push((t("method-paid-with"), method.brand().unwrap_or(t("method-card")).to_owned()));
+        }
+        facts
+    }
+
+    /// Each line with its rate, if the bill has several.
+    fn rated_lines(&self) -> Vec<(&LineView, Option<String>)> {
+        let rates = self.bill.lines.iter().map(|charge| match &charge.tax_percent {
+            Some(percent) if self.bill.taxes.len() > 1 => Some(with_rate("receipt-line-rate", percent)),
+            _ => None,
+        });
+        self.purchase.lines.iter().zip(rates).collect()
+    }
+
+    /// The rows between the lines and the total.
+    fn charges(&self) -> Vec<(String, String)> {
+        let mut rows = Vec::new();
+        rows.extend(self.bill.shipping.as_ref().map(|shipping| (t("order-shipping").to_owned(), exact(shipping))));
+
+        match &self.purchase.receipt.added_tax {
+            Some(added) if self.has_former_layout() => {
+                rows.push((with_rate("order-added-tax", &added.percent), exact(&added.amount)));
+            }
+            _ => rows.extend(adjustments(&self.bill, exact)),
+        }
+        rows
+    }
+
+    fn taxes(&self) -> TaxTable {
+        TaxTable::of_rates(&self.bill.taxes)
+    }
+
+    /// What was refunded, what is left, and the tax in that.
+    fn balance(&self) -> Vec<(String, String)> {
+        let Receipt { amount, refunded, tax, tax_percent, added_tax, .. } = &self.purchase.receipt;
+        let mut rows = Vec::new();
+        if refunded.amount > 0 {
+            let kept = Money { amount: amount.amount.saturating_sub(refunded.amount), ..amount.clone() };
+            rows.push((t("receipt-refunded").to_owned(), format!("−{}", exact(refunded))));
+            rows.push((t("receipt-after-refunds").to_owned(), exact(&kept)));
+        }
+
+        let Some(tax) = tax else { return rows };
+        match (added_tax, tax_percent) {
+            (None, Some(percent)) if self.bill.taxes.len() <= 1 => {
+                rows.push((with_rate("receipt-tax-rate", percent), exact(tax)));
+            }
+            (None, _) => rows.push((t("receipt-tax").to_owned(), exact(tax))),
+            (Some(added), _) if refunded.amount > 0 && added.amount != *tax => {
+                rows.push((t("receipt-tax-after-refunds").to_owned(), exact(tax)));
+            }
+            (Some(_), _) => {}
+        }
+        rows
+    }
+
+    fn has_later_balance(&self) -> bool {
+        !self.has_former_layout() && self.purchase.receipt.refunded.amount > 0
+    }
+
+    fn has_later_changes(&self) -> bool {
+        let Receipt { credit_notes, corrections, paid_lines, swaps, .. } = &self.purchase.receipt;
+        let is_swapped = paid_lines.is_some() && !swaps.is_empty();
+        self.has_later_balance() || is_swapped || !credit_notes.is_empty() || !corrections.is_empty()
+    }
+
+    /// The day of each correction, and what it has changed.
+    fn corrections(&self) -> Vec<(String, TaxTable)> {
+        let currency = &self.bill.total.currency;
+        let corrections = self.purchase.receipt.corrections.iter();
+        corrections.map(|one| (written_day(&one.date), TaxTable::of_changes(&one.changes, currency))).collect()
     }
 }
 
 pub async fn show(context: RequestContext, Path(id): Path<String>) -> Result<Page, PageError> {
-    context.require_account()?;
-    let api = context.api();
-    let (receipt, address) =
-        tokio::join!(api.get(op::ReadOrderReceipt::new(&id)), api.get_optional(op::ReadOrderAddress::new(&id)));
-    let receipt = receipt?;
-    let order = api.get(op::ReadOrder::new(&id)).await?;
-    let drop = api.get_optional(op::ReadDrop::new(&order.drop_id)).await?;
-    let pickup = super::pickup::lines(&context, &order, drop.as_ref()).await?;
-    let creator_id = drop.as_ref().map(|drop| drop.creator_id.as_str());
-    let frame = super::frame::of_creator(&context, creator_id).await;
-    let lines = Pictures::of(&drop).views(&order.drop_id, &receipt.lines);
+    let (mut purchase, frame) = Purchase::load(&context, &id).await?;
+    let bill = purchase.receipt.bill.take().ok_or_else(PageError::not_found)?;
+    Page::render(&ReceiptPage { frame, photo_shape: photo_shape(&context, &purchase.lines), purchase, bill })
+}
 
-    Page::render(&ReceiptPage {
-        frame,
-        reference: order_reference(&receipt.order_id),
-        photo_shape: photo_shape(&context, &lines),
-        lines,
-        address: address?.as_ref().map(|it| address::lines(&it.postal())).unwrap_or_default(),
-        pickup,
-        receipt,
-    })
+#[derive(Template)]
+#[template(path = "orders/credit_note.html")]
+struct CreditNotePage {
+    frame: Frame,
+    purchase: Purchase,
+    note: CreditNote,
+    /// As in `2 × Hoodie (M)`.
+    items: Vec<String>,
+    taxes: TaxTable,
+}
+
+pub async fn credit_note(
+    context: RequestContext,
+    Path((id, number)): Path<(String, String)>,
+) -> Result<Page, PageError> {
+    let (purchase, frame) = Purchase::load(&context, &id).await?;
+    let receipt = &purchase.receipt;
+    let note = receipt.credit_notes.iter().find(|note| note.number == number).ok_or_else(PageError::not_found)?.clone();
+
+    let item = |named: &LineUnits| {
+        let line = receipt.lines.iter().chain(receipt.lines_as_paid()).find(|line| line.sku == named.sku);
+        format!("{} × {}", named.units, line.map_or_else(|| named.sku.clone(), |line| line.name()))
+    };
+    let items = note.lines.iter().map(item).collect();
+    Page::render(&CreditNotePage { frame, items, taxes: TaxTable::of_rates(&note.taxes), note, purchase })
 }
 
 /// Whether an order was paid, and so has a receipt.

@@ -73,6 +73,8 @@ pub struct OrderFragment {
     refusal: Option<String>,
     /// Whether the lines have changed since the buyer saw them, and no refusal says so.
     has_new_lines: bool,
+    /// The same for postage or tax that has changed the total.
+    has_new_rates: bool,
     /// Absent if the drop cannot be read.
     creator_id: Option<String>,
     total: String,
@@ -109,11 +111,8 @@ impl OrderFragment {
         let (names, drop) = (names?, drop?);
         let lines = Pictures::of(&drop).views(&order.drop_id, &names.lines(&order));
         let has_new_lines = input.shown_lines.as_ref().is_some_and(|shown| *shown != cart::version(&order));
-        let refusal = match &input.refusal {
-            // A pick from the waitlist has joined the order between the check of its lines and the payment.
-            Some(Refusal::NewTotal) if has_new_lines => Some(Refusal::NewLines),
-            other => other.clone(),
-        };
+        let shown_rates = input.shown_rates.clone();
+        let refusal = input.refusal.clone();
         let (checkout, confirmation) = match (order.status, &drop) {
             (status, Some(drop)) if status == OrderStatus::Reserved || reserve_again::is_offered(&order, drop) => {
                 (Some(Checkout::load(context, &order, drop, &names, &lines, input).await?), None)
@@ -123,6 +122,24 @@ impl OrderFragment {
             }
             _ => (None, None),
         };
+
+        let has_new_rates = match (&checkout, shown_rates) {
+            (Some(now), Some((rates, total))) => {
+                !has_new_lines && now.rates_version != rates && now.total.amount != total
+            }
+            _ => false,
+        };
+        let refusal = match refusal {
+            // A pick from the waitlist has joined the order between the check of its lines and the payment.
+            Some(Refusal::NewTotal) if has_new_lines => Some(Refusal::NewLines),
+            Some(Refusal::NewTotal) if has_new_rates => Some(Refusal::NewRates),
+            other => other,
+        };
+        let sums = match &checkout {
+            Some(checkout) => checkout.sums.clone(),
+            None => Sums::load(context, &order).await?,
+        };
+
         let still_to_pay = if checkout.is_none() { StillToPay::load(context, &order).await } else { Vec::new() };
         let is_reserved = order.status == OrderStatus::Reserved;
         let offer = match &drop {
@@ -141,9 +158,10 @@ impl OrderFragment {
             name: names.product(&order.id, drop.as_ref().map_or("", Drop::name)),
             photo_shape: photo_shape(context, &lines),
             lines,
-            sums: checkout.as_ref().map_or_else(|| Sums::of(&order), |checkout| checkout.sums.clone()),
+            sums,
             refusal: refusal.as_ref().map(|refusal| refusal.message(&total)),
             has_new_lines: has_new_lines && refusal.is_none(),
+            has_new_rates: has_new_rates && refusal.is_none(),
             creator_id: drop.as_ref().map(|drop| drop.creator_id.clone()),
             total,
             refund: format::money(&refund_amount(&order)),

@@ -1,12 +1,13 @@
 //! The total of an order and its parts, as they are listed below its lines.
 
 use askama::Template;
-use livedrop_proto::rest::Money;
-use livedrop_proto::rest::destinations::AddedTax;
+use livedrop_proto::rest::bills::Bill;
 use livedrop_proto::rest::models::Order;
 
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
+use crate::views::bill;
 use crate::views::earnings::exact;
-use crate::views::tax;
 use crate::{t, text};
 
 #[derive(Clone, Template)]
@@ -17,34 +18,38 @@ pub struct Sums {
     total: String,
     /// As in `includes 19% tax`, or `plus tax` while the rate is not known.
     pub tax_note: Option<String>,
+    /// What is missing for free shipping, in a cart that can still grow.
+    pub free_shipping: Option<String>,
 }
 
 impl askama::filters::HtmlSafe for Sums {}
 
 impl Sums {
     /// The amounts that are stored with the order.
-    pub fn of(order: &Order) -> Self {
-        // Shipping has no price until the order has an address.
-        let shipping = order.shipping.as_ref().and_then(|to| Some((&to.postage, to.country.as_deref()?)));
-        Sums::new(order, shipping, order.added_tax.as_ref(), &order.amount)
+    pub async fn load(context: &RequestContext, order: &Order) -> Result<Self, PageError> {
+        let country = order.shipping.as_ref().and_then(|shipping| shipping.country.as_deref());
+        if country.is_none() && order.added_tax.is_none() {
+            return Ok(Sums { parts: Vec::new(), total: exact(&order.amount), tax_note: None, free_shipping: None });
+        }
+
+        Ok(match &order.bill {
+            Some(bill) => Sums::new(order, bill, country),
+            None => Sums::new(order, &bill::read(context, &order.id).await?, country),
+        })
     }
 
-    /// A checkout has its own amounts, since it may show another address than the order has. `shipping` is the
-    /// postage and the code of its country.
-    pub fn new(order: &Order, shipping: Option<(&Money, &str)>, added_tax: Option<&AddedTax>, total: &Money) -> Self {
+    /// A checkout has its own bill, since it may show another `country` than the order has.
+    pub fn new(order: &Order, bill: &Bill, country: Option<&str>) -> Self {
         let mut parts = Vec::new();
-        if shipping.is_some() || added_tax.is_some() {
-            let items = text("order-items").with("count", super::units(&order.lines));
-            parts.push((items.to_string(), exact(&super::subtotal(order))));
+        if let Some((postage, country)) = bill.shipping.as_ref().zip(country) {
+            parts.push((format!("{} ({})", t("order-shipping"), bill::place_name(country, None)), exact(postage)));
         }
-        if let Some((postage, code)) = shipping {
-            let country = super::countries::name(code).unwrap_or(code);
-            parts.push((format!("{} ({country})", t("order-shipping")), exact(postage)));
-        }
-        if let Some(added) = added_tax {
-            parts.push((tax::label(added), exact(&added.amount)));
-        }
+        parts.extend(bill::adjustments(bill, exact));
 
-        Sums { parts, total: exact(total), tax_note: None }
+        if !parts.is_empty() {
+            let items = text("order-items").with("count", super::units(&order.lines));
+            parts.insert(0, (items.to_string(), exact(&bill.subtotal)));
+        }
+        Sums { parts, total: exact(&bill.total), tax_note: None, free_shipping: None }
     }
 }

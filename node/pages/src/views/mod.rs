@@ -1,6 +1,7 @@
 //! Drops, products, sellers and earnings as several pages show them.
 
 pub mod banner;
+pub mod bill;
 pub mod checks;
 pub mod draw_result;
 pub mod drop_view;

@@ -1,8 +1,5 @@
-//! The tax of a drop in words, and what it adds to an order that is not saved yet.
+//! The tax of a drop in words.
 
-use livedrop_proto::input::parse_percent;
-use livedrop_proto::rest::Money;
-use livedrop_proto::rest::destinations::AddedTax;
 use livedrop_proto::rest::items::{ShippingRate, TaxClass};
 use livedrop_proto::rest::models::Drop;
 
@@ -10,18 +7,14 @@ use crate::render::format;
 use crate::{t, text};
 
 /// The different tax rates that can apply to an order. `None` stands for no tax.
-pub struct TaxRates<'a> {
+struct TaxRates<'a> {
     is_added: bool,
     percents: Vec<Option<&'a str>>,
 }
 
 impl<'a> TaxRates<'a> {
     /// Those of some destinations. Without any, the drop's general rate applies, as for a pickup.
-    pub fn new(drop: &'a Drop, destinations: &[&'a ShippingRate]) -> Self {
-        TaxRates::of_item(drop, destinations, None)
-    }
-
-    /// The same for one item, or without a `sku` for all.
+    /// They are those of one item, or without a `sku` of all.
     fn of_item(drop: &'a Drop, destinations: &[&'a ShippingRate], sku: Option<&str>) -> Self {
         let mut rates = TaxRates { is_added: drop.adds_tax(), percents: Vec::new() };
         for class in classes(drop, sku) {
@@ -43,7 +36,7 @@ impl<'a> TaxRates<'a> {
     }
 
     /// `includes 19% tax` or `plus tax`. `None` if there is no tax.
-    pub fn words(&self) -> Option<String> {
+    fn words(&self) -> Option<String> {
         match self.percents[..] {
             [percent] => {
                 let id = if self.is_added { "terms-plus-tax-rate" } else { "terms-tax-rate" };
@@ -51,15 +44,6 @@ impl<'a> TaxRates<'a> {
             }
             _ => Some(t(if self.is_added { "terms-plus-tax" } else { "terms-tax" }).to_owned()),
         }
-    }
-
-    /// What is added to `net`, if the rate is known. The API computes the same when the address is saved, and another total
-    /// would be shown before anything is charged.
-    pub fn added_to(&self, net: &Money) -> Option<AddedTax> {
-        let [Some(percent)] = self.percents[..] else { return None };
-        let rate = parse_percent(percent).ok().filter(|_| self.is_added)?;
-        let amount = Money { amount: rounded_tax(net, rate), ..net.clone() };
-        Some(AddedTax::builder().percent(percent).amount(amount).build())
     }
 }
 
@@ -104,21 +88,4 @@ pub fn of_item(drop: &Drop, sku: Option<&str>) -> Option<String> {
         }
     }
     rates.words()
-}
-
-/// `Tax (7.25%)`
-pub fn label(tax: &AddedTax) -> String {
-    text("order-added-tax").with("rate", format::decimal(&tax.percent)).to_string()
-}
-
-/// Rounded half up to what cards can be charged in the currency. `rate` is in thousandths of a percent.
-fn rounded_tax(net: &Money, rate: u32) -> u64 {
-    let step: u128 = match net.currency.as_str() {
-        "MGA" => 100,
-        "BHD" | "JOD" | "KWD" | "OMR" | "TND" => 10,
-        _ => 1,
-    };
-    let divisor = 100_000 * step;
-    let steps = (2 * u128::from(net.amount) * u128::from(rate) + divisor) / (2 * divisor);
-    u64::try_from(steps * step).unwrap_or(u64::MAX)
 }

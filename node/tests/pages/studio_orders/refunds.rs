@@ -58,7 +58,8 @@ async fn wrong_input_is_kept_with_its_error_at_the_field() {
         ("what=part&units=3&shipping=on", "value=\"on\" checked", "field-units-error\">Enter 2 or fewer."),
         ("what=part&units=-1", "value=\"-1\"", "field-units-error\">Enter a whole number."),
         ("what=part&amount=0", "value=\"0\"", "field-amount-error\">Enter an amount greater"),
-        ("what=part&amount=5&shipping=on", "value=\"5\"", "field-amount-error\">Leave the amount empty"),
+        ("what=part&amount=5&shipping=on", "value=\"5\"", "field-amount-error\">You can refund up to €4.90"),
+        ("what=part&units=1&amount=5&shipping=on", "value=\"5\"", "field-amount-error\">Leave the amount empty"),
         ("what=part&amount=half", "value=\"half\"", "field-amount-error\">Check the amount: `half`"),
         ("what=part&amount=102.91", "value=\"102.91\"", "field-amount-error\">You can refund up to €102.90."),
     ] {

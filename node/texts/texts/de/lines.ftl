@@ -11,6 +11,6 @@ detail-line-no-cart = Dieser Drop hat keinen Warenkorb. Jeder Artikel ist eine e
 detail-line-long-hold = Diese Bestellung ist länger reserviert als ein Warenkorb, deshalb kann nichts hinzukommen. Bestelle die anderen Artikel getrennt.
 detail-line-while-paying = Die Bestellung wird gerade bezahlt, deshalb lassen sich ihre Artikel jetzt nicht ändern.
 detail-line-cart-full = Eine Bestellung kann höchstens { $lines } verschiedene Artikel und { $units } Stück haben.
-detail-line-own-price = Der Gesamtbetrag ist nicht der Preis des Drops mal die Menge, weil der Artikel einen eigenen Preis hat oder Steuer hinzukommt. Sende den Gesamtbetrag als expected_amount, mit einem neuen Idempotenzschlüssel. Es wurde nichts abgebucht.
+detail-line-own-price = Der Gesamtbetrag ist nicht der Preis des Drops mal die Menge, weil der Artikel einen eigenen Preis hat oder Steuer hinzukommt. Sende den Gesamtbetrag in der URL, wie in /v1/orders?expected_amount=2450, mit einem neuen Idempotenzschlüssel. Es wurde nichts abgebucht.
 detail-parcel-closed = Das Paket mit deiner früheren Bestellung ist unterwegs oder hat sich geändert, deshalb gelten andere Versandkosten. Es wurde nichts abgebucht.
 detail-shared-parcel = Diese Bestellung wird zusammen mit einer anderen verschickt. Bitte den Verkäufer, die Adresse zu ändern.

@@ -83,7 +83,6 @@ mail-receipt-ships-by = Versand bis
 mail-receipt-address = Lieferadresse
 mail-receipt-collector = Name für die Abholung
 mail-receipt-total = Gesamt
-mail-receipt-tax = Enthaltene Steuer ({ $percent } %)
 mail-receipt-seller = Verkauft von
 mail-receipt-number = Belegnummer
 mail-receipt-order = Bestellung

@@ -82,7 +82,6 @@ mail-receipt-ships-by = Ships by
 mail-receipt-address = Shipping address
 mail-receipt-collector = Name for pickup
 mail-receipt-total = Total
-mail-receipt-tax = Included tax ({ $percent }%)
 mail-receipt-seller = Sold by
 mail-receipt-number = Receipt number
 mail-receipt-order = Order

@@ -106,7 +106,7 @@ receipt-refunded = Refunded
 receipt-after-refunds = Amount after refunds
 receipt-tax = Included tax
 receipt-tax-rate = Included tax ({ $rate }%)
-receipt-print = To print this receipt or save it as a PDF, choose Print in your browser's menu.
+receipt-print = To print this page or save it as a PDF, choose Print in your browser's menu.
 
 ## Pages of errors: the title, and the detail below it
 

@@ -11,6 +11,6 @@ detail-line-no-cart = Este drop no tiene carrito. Cada artículo es un pedido ap
 detail-line-long-hold = Este pedido está reservado más tiempo que un carrito, así que no se le puede añadir nada. Pide los demás artículos por separado.
 detail-line-while-paying = El pedido se está pagando, así que sus artículos no se pueden cambiar ahora.
 detail-line-cart-full = Un pedido puede tener como máximo { $lines } artículos distintos y { $units } unidades.
-detail-line-own-price = El total no es el precio del drop por la cantidad, porque el artículo tiene su propio precio o se añaden impuestos. Envía el total como expected_amount, con una nueva clave de idempotencia. No se ha cobrado nada.
+detail-line-own-price = El total no es el precio del drop por la cantidad, porque el artículo tiene su propio precio o se añaden impuestos. Envía el total en la URL, como en /v1/orders?expected_amount=2450, con una nueva clave de idempotencia. No se ha cobrado nada.
 detail-parcel-closed = El paquete de tu pedido anterior ha salido o ha cambiado, así que también cambia el envío. No se ha cobrado nada.
 detail-shared-parcel = Este pedido se envía junto con otro. Pide al vendedor que cambie la dirección.

@@ -84,7 +84,6 @@ mail-receipt-address = Dirección de envío
 mail-receipt-collector = Nombre para la recogida
 # As in English
 mail-receipt-total = Total
-mail-receipt-tax = Impuestos incluidos ({ $percent } %)
 mail-receipt-seller = Vendido por
 mail-receipt-number = Número de recibo
 mail-receipt-order = Pedido

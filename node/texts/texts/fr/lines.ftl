@@ -11,6 +11,6 @@ detail-line-no-cart = Ce drop n'a pas de panier. Chaque article est une commande
 detail-line-long-hold = Cette commande est réservée plus longtemps qu'un panier, rien ne peut donc y être ajouté. Commandez les autres articles séparément.
 detail-line-while-paying = La commande est en cours de paiement, ses articles ne peuvent donc pas être modifiés maintenant.
 detail-line-cart-full = Une commande peut avoir au plus { $lines } articles différents et { $units } exemplaires.
-detail-line-own-price = Le total n'est pas le prix du drop multiplié par la quantité, car l'article a son propre prix ou une taxe s'y ajoute. Envoyez le total dans expected_amount, avec une nouvelle clé d'idempotence. Rien n'a été débité.
+detail-line-own-price = Le total n'est pas le prix du drop multiplié par la quantité, car l'article a son propre prix ou une taxe s'y ajoute. Envoyez le total dans le paramètre d'URL expected_amount, avec une nouvelle clé d'idempotence. Rien n'a été débité.
 detail-parcel-closed = Le colis de la commande précédente est parti ou a changé, les frais de port ont donc changé aussi. Rien n'a été débité.
 detail-shared-parcel = Cette commande est expédiée avec une autre. Demandez au vendeur de changer l'adresse.

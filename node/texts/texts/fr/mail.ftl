@@ -83,7 +83,6 @@ mail-receipt-address = Adresse de livraison
 mail-receipt-collector = Nom pour le retrait
 # As in English
 mail-receipt-total = Total
-mail-receipt-tax = Taxe incluse ({ $percent } %)
 mail-receipt-seller = Vendu par
 mail-receipt-number = Numéro de reçu
 mail-receipt-order = Commande

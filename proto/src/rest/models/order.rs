@@ -7,6 +7,7 @@ use serde::{Deserialize, Serialize};
 use serde_with::skip_serializing_none;
 use utoipa::ToSchema;
 
+use crate::rest::bills::Bill;
 use crate::rest::destinations::AddedTax;
 use crate::rest::lines::OrderLine;
 use crate::rest::orders::{OrderShipping, OrderStatus, Payment};
@@ -42,6 +43,9 @@ pub struct Order {
     pub amount: Money,
     /// Present if the drop adds tax at a rate above 0, once the address is known or none is needed.
     pub added_tax: Option<AddedTax>,
+    /// The parts of `amount`, with each tax rate. It can be absent before the address or the pickup is set, in a drop without
+    /// shipping and tax, and for orders from before 0.6.0. `GET /v1/orders/{id}/bill` has it for every order.
+    pub bill: Option<Box<Bill>>,
     pub status: OrderStatus,
     #[schema(format = DateTime)]
     pub created_at: String,

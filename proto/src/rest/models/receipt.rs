@@ -5,8 +5,11 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use crate::rest::Money;
+use crate::rest::bills::{Bill, CreditNote, ReceiptCorrection};
 use crate::rest::destinations::AddedTax;
 use crate::rest::lines::OrderLine;
+use crate::rest::payment_methods::PaymentMethod;
+use crate::rest::swaps::Swap;
 
 impl OrderLine {
     /// What it is in running text: `Hoodie (M)`. Its sku where it has no names.
@@ -26,7 +29,7 @@ impl OrderLine {
 pub struct Receipt {
     /// `ord_…`
     pub order_id: String,
-    /// As the seller has written it for receipts: name, address, tax number.
+    /// As the seller had written it at the time of the order: name, address, tax number.
     pub seller: String,
     /// The name of the product.
     pub product: String,
@@ -45,10 +48,11 @@ pub struct Receipt {
     pub paid_at: String,
     /// The time zone of the seller, in which `paid_at` has the day of the purchase: the drop's time zone, or `UTC`.
     pub time_zone: String,
-    /// The rate that the seller has set, as in `19`; null without one.
+    /// The rate that the seller has set, as in `19`; null without one. With several rates, the highest of the lines. It
+    /// follows `corrections`.
     #[schema(required)]
     pub tax_percent: Option<String>,
-    /// The tax in what was not refunded; null if the seller has set no rate.
+    /// The tax of all rates in what was not refunded, after `corrections`; null if the seller has set no rate.
     #[schema(required)]
     pub tax: Option<Money>,
     /// What was charged as tax, if the drop adds it to its prices.
@@ -62,4 +66,40 @@ pub struct Receipt {
     /// The title of its drop, if that has one.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub drop_title: Option<String>,
+    /// Runs without gaps for each seller. Absent for free orders and for those from before 0.6.0, which go by `order_id`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(example = "R-12")]
+    pub number: Option<String>,
+    /// The day under which the seller's books have it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(format = Date)]
+    pub date: Option<String>,
+    /// Absent for free orders.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub payment_method: Option<PaymentMethod>,
+    /// As it was paid, with each rate. It never changes. Servers before 0.6.0 send none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub bill: Option<Bill>,
+    /// The lines of `bill`, if the seller has corrected the order since. `lines` are as `swaps` have left them.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub paid_lines: Option<Vec<OrderLine>>,
+    /// Oldest first. Refunds from before 0.6.0 and lost disputes have none.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[builder(default)]
+    pub credit_notes: Vec<CreditNote>,
+    /// Oldest first.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[builder(default)]
+    pub corrections: Vec<ReceiptCorrection>,
+    /// Oldest first.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[builder(default)]
+    pub swaps: Vec<Swap>,
+}
+
+impl Receipt {
+    /// The lines before any swap.
+    pub fn lines_as_paid(&self) -> &[OrderLine] {
+        self.paid_lines.as_deref().unwrap_or(&self.lines)
+    }
 }

@@ -72,7 +72,7 @@ operations! {
     /// at once. An order of a drop that ships needs an address first, and is placed without a `payment_method`.
     ///
     /// In a drop with a `cart` this is the order's first line, and even a free one stays `reserved` until it is paid. With a
-    /// `payment_method`, an item whose price differs from the drop's needs `expected_amount`.
+    /// `payment_method`, added tax or an item with its own price needs the query parameter `expected_amount`.
     CreateOrder {
         POST "/v1/orders",
         tag: "orders",

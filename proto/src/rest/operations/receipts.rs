@@ -1,10 +1,22 @@
-//! Receipts.
+//! Bills and receipts.
 
 use super::{Definition, Operation, Request};
-use crate::rest::{delivery, models};
+use crate::rest::{bills, delivery, models};
 
 operations! {
-    /// Read the receipt of an order.
+    /// Read the bill of an order.
+    ///
+    /// For the buyer, the creator of the drop and operators. With `country` or `pickup`, it is what a reserved or expired
+    /// order would cost at the drop's present rates, and nothing is stored. Other orders have the bill of their payment.
+    ReadOrderBill(id: "`ord_…`") {
+        GET "/v1/orders/{id}/bill",
+        tag: "orders",
+        query: bills::ReadBill,
+        response: bills::Bill,
+        200: "The bill.",
+    }
+
+    /// Read the receipt of an order, with its credit notes.
     ///
     /// Only for the buyer, the creator of the drop and operators. The address is not part of it.
     ReadOrderReceipt(id: "`ord_…`") {

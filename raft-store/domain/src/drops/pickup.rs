@@ -115,7 +115,7 @@ impl Drop {
 
     /// Whether an order can only be picked up. An item that needs no shipping is picked up if the drop offers that, and
     /// takes the rest of its order along, because an order has one delivery.
-    pub(crate) fn requires_pickup(&self, has_item_without_shipping: bool) -> bool {
+    pub fn requires_pickup(&self, has_item_without_shipping: bool) -> bool {
         self.pickup().is_some() && (has_item_without_shipping || !self.ships())
     }
 

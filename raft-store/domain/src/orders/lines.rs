@@ -184,7 +184,7 @@ impl Order {
     }
 
     /// Whether any of its items is marked as needing no shipping.
-    pub(crate) fn has_item_without_shipping(&self) -> bool {
+    pub fn has_item_without_shipping(&self) -> bool {
         self.no_shipping.is_some() || self.more_lines.iter().flatten().any(|line| line.no_shipping.is_some())
     }
 

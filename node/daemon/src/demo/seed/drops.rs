@@ -10,7 +10,7 @@ use livedrop_consensus::clock;
 use livedrop_proto::rest::Money;
 use livedrop_proto::rest::draws::DropMode;
 use livedrop_proto::rest::drops::DropStatus;
-use livedrop_proto::rest::items::{NewDropItem, ShippingRate};
+use livedrop_proto::rest::items::{NewDropItem, ShippingRate, TaxClass};
 use livedrop_proto::rest::models::{Drop, NewDrop};
 use livedrop_proto::rest::pickup::{Pickup, PickupSlot};
 
@@ -121,7 +121,7 @@ fn request(planned: &DemoDrop, products: &ProductIds, now: Timestamp) -> anyhow:
 
     match planned.delivery {
         Delivery::NotNeeded => {}
-        Delivery::Shipping => request.shipping_rates = Some(vec![rate("DE", 690, 150), rate("ZZ", 1_490, 400)]),
+        Delivery::Shipping => request.shipping_rates = Some(shipping_rates(planned)),
         Delivery::Pickup { place } => {
             let last_day = opening_day.tomorrow()?;
             request.ends_at = Some(local_time(last_day, 18));
@@ -139,14 +139,32 @@ fn items(planned: &DemoDrop, products: &ProductIds) -> Vec<NewDropItem> {
             item.product_id = Some(products[planned_item.product].clone());
             item.variant = planned_item.size.map(str::to_owned);
         }
+        if planned.reduced_rate.contains(&planned_item.product) {
+            item.tax_class = Some(TaxClass::Reduced);
+        }
         items.push(item);
     }
     items
 }
 
+fn shipping_rates(planned: &DemoDrop) -> Vec<ShippingRate> {
+    let mut home = rate("DE", 690, 150);
+    let mut abroad = rate("ZZ", 1_490, 400);
+    if !planned.reduced_rate.is_empty() {
+        home.tax_percent = Some("19".to_owned());
+        home.reduced_tax_percent = Some("7".to_owned());
+        home.free_from = Some(cents(25_000));
+        abroad.tax_percent = Some("0".to_owned());
+    }
+    vec![home, abroad]
+}
+
+fn cents(amount: u64) -> Money {
+    Money { amount, currency: "EUR".to_owned() }
+}
+
 /// What the first and each further unit cost to ship, in cents.
 fn rate(country: &str, first: u64, further: u64) -> ShippingRate {
-    let cents = |amount| Money { amount, currency: "EUR".to_owned() };
     ShippingRate::builder().country(country).postage(cents(first)).additional_postage(cents(further)).build()
 }
 

@@ -30,7 +30,8 @@ use crate::rest::response::ApiResponse;
 use crate::rest::validation::Validator;
 use crate::rest::{AppState, error_codes};
 use livedrop_schema::format;
-use livedrop_schema::order_json::{receipt_shape, shipment_lines, tracking_link};
+use livedrop_schema::order_json::{shipment_lines, tracking_link};
+use livedrop_schema::receipt_json::receipt_shape;
 
 /// Record a shipment.
 pub async fn ship(

@@ -3,6 +3,7 @@
 //! This file has the purchase, the most latency-sensitive request: its route, the command, and the response. What is done
 //! with an order afterwards is in [`read`], [`lines`] and [`pay`].
 
+pub mod bill;
 pub mod buyer_email;
 pub mod by_reference;
 pub mod cart;

@@ -184,6 +184,7 @@ pub const TABLE: &[Row] = &[
     row("GET /v1/me/address", "401 200 404 404 404", ""),
     row("POST /v1/orders/{id}/shipments", "401 403 409 404 403", "401 403 404 404 403"),
     row("GET /v1/orders/{id}/shipments", "401 200 200 404 200", "401 404 404 404 404"),
+    row("GET /v1/orders/{id}/bill", "401 200 200 404 200", "401 404 404 404 404"),
     row("GET /v1/orders/{id}/receipt", "401 409 409 404 409", "401 404 404 404 404"),
     row("POST /v1/webhooks/mail", "404 404 404 404 404", ""),
     row("POST /v1/webhooks/stripe", "404 404 404 404 404", ""),

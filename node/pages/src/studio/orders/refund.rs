@@ -22,12 +22,13 @@ use crate::serving::request_context::RequestContext;
 use crate::{t, text};
 
 /// What the API's fields are called in its errors.
-const LABELS: [(&str, &str); 7] = [
+const LABELS: [(&str, &str); 8] = [
     ("line_units", "refund-the-units"),
     ("lines", "refund-the-units"),
     ("units", "refund-the-units"),
     ("shipping", "refund-the-shipping"),
     ("shipping_share", "refund-the-shipping"),
+    ("shipping_amount", "refund-the-amount"),
     ("amount", "refund-the-amount"),
     ("restock", "refund-the-restock"),
 ];
@@ -193,11 +194,7 @@ pub async fn review(
         Ok(choice) => choice,
         Err(refusal) => return render_form(&context, StatusCode::UNPROCESSABLE_ENTITY, order, typed, refusal).await,
     };
-    let quote = match order.is_sale {
-        true => context.api().get(op::QuoteRefund::new(&id).with_query(choice.to_query(&order))).await,
-        false => Ok(choice.to_basic_quote(&order)),
-    };
-    let quote = match quote {
+    let quote = match context.api().get(op::QuoteRefund::new(&id).with_query(choice.to_query(&order))).await {
         Ok(quote) => quote,
         Err(error) => return render_refusal(&context, &id, typed, error).await,
     };
@@ -241,24 +238,16 @@ pub async fn submit(context: RequestContext, Path(id): Path<String>, form: Uploa
     if typed.total == Some(0) && order.can_refund() && typed.is_outdated(&order) {
         return render_form(&context, StatusCode::CONFLICT, order, typed, Refusal::new("", t("refund-changed"))).await;
     }
-    let sent = match typed.seen {
-        Some(seen) => {
-            let choice = match typed.choice(&order.sale.amount.currency) {
-                Ok(choice) => choice,
-                Err(refusal) => {
-                    return render_form(&context, StatusCode::UNPROCESSABLE_ENTITY, order, typed, refusal).await;
-                }
-            };
-            let (api, restock) = (context.api(), !typed.restock.is_empty());
-            let call = match order.is_sale {
-                true => api.request(op::CreateRefund::new(&id, choice.to_request(&order, &typed))),
-                false => api.request(op::RefundOrder::new(&id, choice.to_basic_request(restock, seen))),
-            };
-            call.idempotent().execute().await
-        }
-        None => return submit_old_form(&context, &order, form.parse()?).await,
+    if typed.seen.is_none() {
+        return submit_old_form(&context, &order, form.parse()?).await;
+    }
+
+    let choice = match typed.choice(&order.sale.amount.currency) {
+        Ok(choice) => choice,
+        Err(refusal) => return render_form(&context, StatusCode::UNPROCESSABLE_ENTITY, order, typed, refusal).await,
     };
-    if let Err(error) = sent {
+    let refund = op::CreateRefund::new(&id, choice.to_request(&order, &typed));
+    if let Err(error) = context.api().request(refund).idempotent().execute().await {
         return render_refusal(&context, &id, typed, error).await;
     }
 
@@ -287,7 +276,9 @@ async fn render_refusal(
     };
     let refusal = match problem.errors.first().map(|error| error.pointer.trim_start_matches('/')) {
         None => Refusal::new("", &problem.detail),
-        Some("amount") if !typed.amount.is_empty() => Refusal::new("amount", field_error_text(&problem, &LABELS)),
+        Some("amount" | "shipping_amount") if !typed.amount.is_empty() => {
+            Refusal::new("amount", field_error_text(&problem, &LABELS))
+        }
         Some(_) => Refusal::new("", field_error_text(&problem, &LABELS)),
     };
     render_form(context, status, SellerOrder::load(context, id).await?, typed, refusal).await

@@ -2,8 +2,7 @@
 
 use livedrop_proto::input::{parse_amount, parse_count};
 use livedrop_proto::rest::lines::LineUnits;
-use livedrop_proto::rest::orders::RefundRequest;
-use livedrop_proto::rest::refunds::{NewRefund, QuoteRefund, RefundQuote};
+use livedrop_proto::rest::refunds::{NewRefund, QuoteRefund};
 
 use super::order::SellerOrder;
 use super::query::url;
@@ -45,7 +44,7 @@ pub struct Part {
     units: Vec<u32>,
     shipping: bool,
     shipping_share: bool,
-    /// In place of the price of the units, if any are chosen.
+    /// In place of the price of the units, if any are chosen, or of the shipping cost.
     amount: Option<u64>,
 }
 
@@ -152,7 +151,9 @@ impl RefundForm {
         let shipping = !self.shipping.is_empty();
         let shipping_share = !self.shipping_share.is_empty() && !shipping;
         match amount {
-            Some(_) if shipping || shipping_share => Err(Refusal::new("amount", t("refund-amount-or-shipping"))),
+            Some(_) if shipping_share || (shipping && has_units) => {
+                Err(Refusal::new("amount", t("refund-amount-or-shipping")))
+            }
             Some(0) if !has_units => Err(Refusal::new("amount", t("refund-no-amount"))),
             None if !has_units && !shipping => Err(Refusal::new("what", t("refund-no-items"))),
             _ => Ok(Part { units, shipping, shipping_share, amount }),
@@ -184,8 +185,9 @@ impl Choice {
         {
             return Err(Refusal::of_line(line, text("refund-too-many").with("count", left)));
         }
-        if part.amount.is_some_and(|amount| amount > order.sale.refundable.amount) {
-            let left = format::money(&order.sale.refundable);
+        let left = if part.shipping { &order.sale.refundable_shipping } else { &order.sale.refundable };
+        if part.amount.is_some_and(|amount| amount > left.amount) {
+            let left = format::money(left);
             return Err(Refusal::new("amount", text("refund-too-much").with("amount", left)));
         }
         Ok(self)
@@ -202,6 +204,10 @@ impl Choice {
     /// A single line is named by `units`, which also works before all nodes know of lines.
     pub fn to_query(&self, order: &SellerOrder) -> QuoteRefund {
         let Choice::Part(part) = self else { return QuoteRefund::default() };
+        if part.shipping && part.amount.is_some() {
+            return QuoteRefund::builder().maybe_shipping_amount(part.amount).build();
+        }
+
         let query = QuoteRefund::builder()
             .shipping(part.shipping)
             .maybe_shipping_share(part.shipping_share.then_some(true))
@@ -215,7 +221,8 @@ impl Choice {
 
     /// Refunds nothing unless what is left of the order, and the sum, are still as `form` has shown them.
     pub fn to_request(&self, order: &SellerOrder, form: &RefundForm) -> NewRefund {
-        let QuoteRefund { units, line_units, shipping, shipping_share, amount, .. } = self.to_query(order);
+        let QuoteRefund { units, line_units, shipping, shipping_share, shipping_amount, amount, .. } =
+            self.to_query(order);
         let lines = line_units.and(self.units(order)).map(|units| {
             let chosen = order.sale.lines.iter().zip(units).filter(|(_, units)| *units > 0);
             chosen.map(|(line, units)| LineUnits::new(&line.sku, units)).collect::<Vec<_>>()
@@ -225,39 +232,11 @@ impl Choice {
             .maybe_lines(lines)
             .maybe_shipping(shipping)
             .maybe_shipping_share(shipping_share)
+            .maybe_shipping_amount(shipping_amount)
             .maybe_amount(amount)
             .restock(!form.restock.is_empty())
             .maybe_expected_refundable(form.seen)
             .maybe_expected_amount(form.total)
             .build()
-    }
-
-    /// The quote during an upgrade, when the API has none and orders have one line: the last units go back with all that
-    /// is left.
-    pub fn to_basic_quote(&self, order: &SellerOrder) -> RefundQuote {
-        let left = order.sale.refundable.amount;
-        let request = self.to_basic_request(false, left);
-        let (amount, units) = match (request.units, request.amount) {
-            (Some(units), _) if units < order.units_left() => {
-                (order.sale.unit_price.amount.saturating_mul(units.into()), units)
-            }
-            (None, Some(amount)) if amount < left => (amount, 0),
-            _ => (left, order.units_left()),
-        };
-        RefundQuote::builder()
-            .amount(order.money(amount))
-            .units(units)
-            .shipping(order.money(0))
-            .refundable(order.sale.refundable.clone())
-            .is_full(amount == left)
-            .can_restock(units > 0 && !order.is_shipped())
-            .build()
-    }
-
-    /// The request during an upgrade. The API refuses it if it has both units and an amount.
-    pub fn to_basic_request(&self, restock: bool, seen: u64) -> RefundRequest {
-        let Choice::Part(part) = self else { return RefundRequest { amount: Some(seen), restock, units: None } };
-        let units = part.units.first().copied().unwrap_or_default();
-        RefundRequest { amount: part.amount, restock, units: (units > 0 || part.amount.is_none()).then_some(units) }
     }
 }

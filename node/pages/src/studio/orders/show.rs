@@ -3,6 +3,7 @@
 use askama::Template;
 use axum::extract::{Path, Query};
 use livedrop_proto::input::display_email;
+use livedrop_proto::rest::bills::Bill;
 use livedrop_proto::rest::list::Page as ApiPage;
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::orders::{Dispute, OrderStatus};
@@ -21,7 +22,7 @@ use crate::serving::request_context::RequestContext;
 use crate::studio::shipping::carrier::LastCarrier;
 use crate::studio::shipping::pickups;
 use crate::studio::shipping::shipment::{ShipmentFields, ShipmentView};
-use crate::views::seller;
+use crate::views::{bill, seller};
 use crate::{t, text};
 
 #[derive(Template)]
@@ -80,6 +81,7 @@ pub async fn show(
     let order = SellerOrder::load(&context, &id).await?;
     let sale = &order.sale;
     let pictures = Pictures::load(&context, [sale.drop_id.as_str()].into()).await;
+    let bill = bill::read(&context, &sale.id).await?;
     let same_parcel = order.same_parcel(&context).await?;
     let can_record_refund = order.refund_to_pay().is_some() && !is_seller_taken_down(&context).await?;
     let new_shipment = match order.is_unshipped() {
@@ -95,7 +97,7 @@ pub async fn show(
         badges: badges(sale),
         lines: pictures.views(&sale.drop_id, &sale.lines),
         same_parcel,
-        sums: sums(&order),
+        sums: sums(&order, &bill),
         email: sale.buyer_email.as_ref().map(email),
         address: sale.address.as_ref().map(|known| address::lines(&known.postal())).unwrap_or_default(),
         phone: sale.address.as_ref().and_then(|known| known.phone.clone()),
@@ -167,25 +169,21 @@ fn unused_shipping(order: &SellerOrder, same_parcel: &[SellerOrder]) -> Option<S
     Some(warning.with("amount", format::money(&sale.refundable_shipping)).to_string())
 }
 
-fn subtotal(order: &SellerOrder) -> u64 {
-    order.sale.lines.iter().map(|line| line.amount().amount).sum()
-}
-
 /// The lines below the total. Down to the net amount they add up as in the earnings and exports.
-fn sums(order: &SellerOrder) -> Vec<Sum> {
+fn sums(order: &SellerOrder, bill: &Bill) -> Vec<Sum> {
     let (sale, totals) = (&order.sale, &order.sale.totals);
     let line = |label: &str, amount: i128, is_total| {
         let sign = if amount < 0 { "−" } else { "" };
         let money = order.money(u64::try_from(amount.unsigned_abs()).unwrap_or(u64::MAX));
         Sum { label: label.to_owned(), amount: format!("{sign}{}", format::money(&money)), is_total }
     };
-    let mut sums = vec![line(t("sales-items"), subtotal(order).into(), false)];
-    let added_tax = sale.added_tax.as_ref().map_or(0, |tax| tax.amount.amount);
-    if sale.country.is_some() {
-        let postage = sale.amount.amount.saturating_sub(subtotal(order) + added_tax);
-        sums.push(line(t("sales-sum-shipping"), postage.into(), false));
+
+    let mut sums = vec![line(t("sales-items"), bill.subtotal.amount.into(), false)];
+    sums.extend(bill.shipping.iter().map(|shipping| line(t("sales-sum-shipping"), shipping.amount.into(), false)));
+    for (label, amount) in bill::adjustments(bill, format::money) {
+        sums.push(Sum { label, amount, is_total: false });
     }
-    sums.extend(sale.added_tax.iter().map(|tax| line(&crate::views::tax::label(tax), added_tax.into(), false)));
+
     let deductions =
         [("sales-sum-refunded", totals.refunds), ("sales-sum-dispute", totals.disputes), ("sales-sum-fee", totals.fee)];
     let deductions: Vec<_> = deductions.into_iter().filter(|(_, amount)| *amount != 0).collect();
@@ -193,16 +191,20 @@ fn sums(order: &SellerOrder) -> Vec<Sum> {
     if order.is_sale && !deductions.is_empty() {
         sums.push(line(t("sales-sum-net"), totals.net.into(), true));
     }
-    if sale.added_tax.is_some() {
-        if i128::from(totals.tax) != i128::from(added_tax) && order.is_sale {
-            sums.push(line(t("receipt-tax-after-refunds"), totals.tax.into(), false));
+
+    if !bill.tax_added {
+        for rate in sale.taxes.iter().filter(|rate| rate.is_taxed()) {
+            sums.push(line(&bill::with_rate("sales-sum-tax", &rate.percent), rate.tax.amount.into(), false));
         }
-    } else if let Some(rate) = &sale.tax_percent {
-        let label = text("sales-sum-tax").with("rate", format::decimal(rate)).to_string();
-        sums.push(line(&label, totals.tax.into(), false));
+    } else if order.is_sale && i128::from(totals.tax) != i128::from(bill.tax.amount) {
+        sums.push(line(t("receipt-tax-after-refunds"), totals.tax.into(), false));
     }
     if sale.pending_refunds.amount > 0 {
         sums.push(line(t("sales-sum-pending"), -i128::from(sale.pending_refunds.amount), false));
+    }
+    if let Some(method) = &sale.payment_method {
+        let name = method.brand().unwrap_or(t("method-card"));
+        sums.push(Sum { label: t("method-paid-with").to_owned(), amount: name.to_owned(), is_total: false });
     }
     sums
 }

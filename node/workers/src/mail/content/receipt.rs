@@ -5,10 +5,12 @@ use livedrop_domain::drops::Drop;
 use livedrop_domain::messaging::{self, Channel, Kind};
 use livedrop_domain::orders::{Order, Status};
 use livedrop_domain::payments;
-use livedrop_proto::input::single_line;
+use livedrop_proto::input::{parse_day, single_line};
+use livedrop_proto::rest::bills::{Bill, TaxAtRate};
 use livedrop_proto::rest::models::Receipt;
 use livedrop_proto::rest::order_reference::order_reference;
-use livedrop_schema::order_json::{message_of, receipt_shape};
+use livedrop_schema::order_json::message_of;
+use livedrop_schema::receipt_json::receipt_shape;
 use livedrop_texts::{TimeStyle, decimal, t, text};
 
 use super::order_mails::{OrderMail, row};
@@ -21,7 +23,8 @@ use crate::wording::{self, money};
 pub struct Sums {
     pub charges: Vec<(String, String)>,
     pub total: String,
-    pub included_tax: Option<(String, String)>,
+    /// The net amount at each rate, and the tax if it is included.
+    pub rates: Vec<(String, String)>,
 }
 
 pub(super) fn content(occasion: &Occasion, order: &Order) -> Written {
@@ -55,14 +58,15 @@ pub(super) fn content(occasion: &Occasion, order: &Order) -> Written {
     let delivery = delivery_rows(order, &about.drop);
     let mut records: Vec<_> = delivery.into_iter().map(|(label, value)| (label, vec![value])).collect();
     records.push((t("mail-receipt-order").to_owned(), vec![order_reference(&receipt.order_id), day]));
-    let seller: Vec<String> = receipt.seller.lines().map(single_line).collect();
-    let fine_print =
-        vec![row(t("mail-receipt-seller"), seller.join(", ")), row(t("mail-receipt-number"), receipt.order_id.clone())];
+    if let Some(method) = &receipt.payment_method {
+        records.push((t("method-paid-with").to_owned(), vec![method.brand().unwrap_or(t("method-card")).to_owned()]));
+    }
+    let fine_print = fine_print(&receipt);
 
     let mut content = MailContent {
         head: Some(head),
-        items: Items::of_lines(view, &about.drop, &receipt.lines)?,
-        sums: Some(sums(&receipt)),
+        items: Items::of_lines(view, &about.drop, receipt.lines_as_paid())?,
+        sums: receipt.bill.as_ref().map(sums),
         records,
         fine_print,
         has_terms: true,
@@ -87,23 +91,46 @@ fn thanks(account: &Account) -> String {
     text("mail-thanks-name").with("name", name(&account.display_name)).to_string()
 }
 
-fn sums(receipt: &Receipt) -> Sums {
-    let mut sums = Sums { charges: Vec::new(), total: money(&receipt.amount), included_tax: None };
-    sums.charges.extend(receipt.postage.as_ref().map(|postage| row(t("mail-receipt-postage"), money(postage))));
-    if let Some(added) = &receipt.added_tax {
-        let label = text("order-added-tax").with("rate", decimal(&added.percent));
-        sums.charges.push((label.to_string(), money(&added.amount)));
-    } else if let (Some(tax), Some(rate)) = (&receipt.tax, &receipt.tax_percent) {
-        let label = text("mail-receipt-tax").with("percent", decimal(rate));
-        sums.included_tax = Some((label.to_string(), money(tax)));
+fn sums(bill: &Bill) -> Sums {
+    let mut sums = Sums { charges: Vec::new(), total: money(&bill.total), rates: Vec::new() };
+    sums.charges.extend(bill.shipping.as_ref().map(|postage| row(t("mail-receipt-postage"), money(postage))));
+
+    for rate in &bill.taxes {
+        sums.rates.push(net_row(rate));
+        if bill.tax_added {
+            sums.charges.extend(tax_row("order-added-tax", rate));
+        } else {
+            sums.rates.extend(tax_row("receipt-tax-rate", rate));
+        }
     }
 
     if !sums.charges.is_empty() {
-        let mut subtotal = receipt.amount.clone();
-        subtotal.amount = receipt.lines.iter().map(|line| line.amount().amount).sum();
-        sums.charges.insert(0, row(t("mail-receipt-subtotal"), money(&subtotal)));
+        sums.charges.insert(0, row(t("mail-receipt-subtotal"), money(&bill.subtotal)));
     }
     sums
+}
+
+pub(super) fn net_row(rate: &TaxAtRate) -> (String, String) {
+    (text("mail-receipt-net").with("rate", decimal(&rate.percent)).to_string(), money(&rate.net))
+}
+
+pub(super) fn tax_row(label: &'static str, rate: &TaxAtRate) -> Option<(String, String)> {
+    rate.is_taxed().then(|| (text(label).with("rate", decimal(&rate.percent)).to_string(), money(&rate.tax)))
+}
+
+/// The seller and the number of a receipt.
+pub(super) fn fine_print(receipt: &Receipt) -> Vec<(String, String)> {
+    let seller: Vec<String> = receipt.seller.lines().map(single_line).collect();
+    let number = match (&receipt.number, &receipt.date) {
+        (Some(number), Some(day)) => dated(number, day),
+        _ => receipt.order_id.clone(),
+    };
+    vec![row(t("mail-receipt-seller"), seller.join(", ")), row(t("mail-receipt-number"), number)]
+}
+
+/// `R-12, 14 March 2027`
+pub(super) fn dated(number: &str, day: &str) -> String {
+    format!("{number}, {}", parse_day(day).map(date).unwrap_or_default())
 }
 
 fn delivery_rows(order: &Order, drop: &Drop) -> Vec<(String, String)> {

@@ -6,10 +6,12 @@ use livedrop_domain::orders::{LineUnits, Order, Status};
 use livedrop_domain::{Timestamp, payments};
 use livedrop_proto::rest::Money;
 use livedrop_proto::rest::models::Receipt;
-use livedrop_schema::order_json::receipt_shape;
+use livedrop_schema::payment_methods::is_paid_late;
+use livedrop_schema::receipt_json::receipt_shape;
 use livedrop_texts::t;
 
 use super::order_mails::{OrderMail, row};
+use super::receipt::{dated, fine_print, net_row, tax_row};
 use super::{MailContent, Occasion, Written, line_label};
 use crate::wording::money;
 
@@ -22,19 +24,39 @@ pub(super) fn content(occasion: &Occasion, order: &Order) -> Written {
     if refunds.iter().all(|refund| refund.amount == 0) {
         return Ok(refunds.last().map(|last| without_money(&about, &receipt, &refunds, last.units.is_none())));
     }
-    let rows = rows(&receipt, &refunds);
+
     let is_by_bank = refunds.iter().any(|refund| refund.is_by_bank());
     let is_paid_outside = refunds.iter().any(|refund| refund.is_paid_outside());
     let by_shop = if is_paid_outside { "order-refunded-outside" } else { "mail-refund-text" };
-    let text = t(if is_by_bank { "mail-refund-by-bank" } else { by_shop }).to_owned();
+    let mut paragraphs = vec![t(if is_by_bank { "mail-refund-by-bank" } else { by_shop }).to_owned()];
+    let mut subject = "mail-refund-subject";
     if about.drop.phase == Phase::Cancelled && order.status == Status::Refunded && !is_by_bank {
-        return Ok(Some(about.content(
-            "mail-cancelled-subject",
-            vec![t("mail-cancelled-drop").to_owned(), text],
-            rows,
-        )));
+        subject = "mail-cancelled-subject";
+        paragraphs.insert(0, t("mail-cancelled-drop").to_owned());
+    } else if is_paid_late(&payment) {
+        paragraphs.insert(0, t("mail-refund-late").to_owned());
     }
-    Ok(Some(about.content("mail-refund-subject", vec![text], rows)))
+
+    let mut content = about.content(subject, paragraphs, rows(&receipt, &refunds));
+    let credit_notes = credit_note_rows(&receipt, &refunds);
+    if !credit_notes.is_empty() {
+        content.rows.extend(credit_notes);
+        content.fine_print = fine_print(&receipt);
+    }
+    Ok(Some(content))
+}
+
+fn credit_note_rows(receipt: &Receipt, refunds: &[&payments::Refund]) -> Vec<(String, String)> {
+    let mut rows = Vec::new();
+    for refund in refunds {
+        let Some(note) = receipt.credit_notes.iter().rfind(|note| note.refund == refund.number) else { continue };
+        rows.push(row(t("credit-note-title"), dated(&note.number, &note.date)));
+        for rate in &note.taxes {
+            rows.push(net_row(rate));
+            rows.extend(tax_row("order-added-tax", rate));
+        }
+    }
+    rows
 }
 
 /// The mail about units that were given up although no money went back, or none was left.

@@ -55,6 +55,8 @@ pub(super) struct DemoDrop {
     pub per_customer_limit: u32,
     pub opening: Opening,
     pub delivery: Delivery,
+    /// The products at the reduced rate. A drop with any states German tax, and ships large orders for free at home.
+    pub reduced_rate: &'static [&'static str],
     /// What is sold before the first visitor comes: the lines of one order for each sample buyer.
     pub orders: &'static [&'static [Line]],
 }
@@ -72,6 +74,7 @@ const PLAIN_DROP: DemoDrop = DemoDrop {
     per_customer_limit: 0,
     opening: Opening::Now,
     delivery: Delivery::NotNeeded,
+    reduced_rate: &[],
     orders: &[],
 };
 

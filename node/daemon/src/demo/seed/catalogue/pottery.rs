@@ -17,6 +17,8 @@ pub(super) const CREATOR: DemoCreator = DemoCreator {
     drops: DROPS,
 };
 
+const WORKS_OF_ART: &[&str] = &["Moon jar", "Celadon jar", "Cobalt vase", "Rust vase"];
+
 const PRODUCTS: &[DemoProduct] = &[
     product("Celadon jug", "jug", 96, "It stood nearest the firebox, where the ash pooled green. Holds 1.2 litres."),
     product("Cobalt vase", "vase-blue", 140, "31 cm tall. For one branch, or for nothing at all."),
@@ -85,6 +87,7 @@ const DROPS: &[DemoDrop] = &[
         per_customer_limit: 2,
         opening: Opening::InTwoDays { has_room: true },
         delivery: Delivery::Shipping,
+        reduced_rate: WORKS_OF_ART,
         ..PLAIN_DROP
     },
     DemoDrop {
@@ -103,6 +106,7 @@ const DROPS: &[DemoDrop] = &[
         per_customer_limit: 3,
         opening: Opening::FromRoom,
         delivery: Delivery::Shipping,
+        reduced_rate: WORKS_OF_ART,
         ..PLAIN_DROP
     },
     DemoDrop {
@@ -127,6 +131,7 @@ const DROPS: &[DemoDrop] = &[
         ],
         per_customer_limit: 4,
         delivery: Delivery::Shipping,
+        reduced_rate: WORKS_OF_ART,
         orders: &[&[("piece-3", 1), ("piece-8", 1)], &[("piece-11", 1)]],
         ..PLAIN_DROP
     },

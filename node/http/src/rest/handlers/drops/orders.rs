@@ -8,7 +8,7 @@ use http::HeaderMap;
 use livedrop_domain::earnings::Totals;
 use livedrop_domain::orders::{Line, Order, Position, Status};
 use livedrop_domain::payments::{self, Payment, StripeModes};
-use livedrop_domain::{DropId, FatalError, Money, Timestamp, View, accounts, drops, earnings};
+use livedrop_domain::{DropId, FatalError, Money, Timestamp, View, accounts, drops, sales};
 use livedrop_proto::input::file::quoted_cell;
 use livedrop_proto::input::format_percent;
 use livedrop_proto::rest;
@@ -33,6 +33,7 @@ use crate::rest::response::ApiResponse;
 use livedrop_consensus::backend::read_state;
 use livedrop_schema::format::{self, Rfc3339};
 use livedrop_schema::order_json::order_for_creator;
+use livedrop_schema::receipt_json::ReceiptHeading;
 
 /// List the orders of a drop, newest first.
 pub async fn list(
@@ -215,10 +216,10 @@ impl Sale {
         let history = payments::history(view, order.id)?;
         Ok(Some(Sale {
             paid_at: history.charged_at.unwrap_or(payment.started_at),
-            receipt_date: format::receipt_date(drop, &payment).to_string(),
-            tax_percent: earnings::tax_rate(drop, order).map(format_percent).unwrap_or_default(),
+            receipt_date: ReceiptHeading::read(view, drop, &payment)?.date,
+            tax_percent: order.bill(drop).main_rate().map(format_percent).unwrap_or_default(),
             livemode: modes.is_live(&payment),
-            totals: sum(&earnings::figures_by_day(drop, order, &payment, &history)),
+            totals: sales::get(view, order.id)?.map(|sale| sum(&sale.days)).unwrap_or_default(),
             line_refunds: refunded_amounts(order, &payment),
         }))
     }

@@ -5,7 +5,7 @@ use http::{HeaderMap, StatusCode};
 use livedrop_consensus::backend::read_state;
 use livedrop_domain::orders::{self, LineUnits, Order};
 use livedrop_domain::payments::{self, Gateway, ItemizedRefund, Payment, RefundItems, Refundable};
-use livedrop_domain::{AccountId, FatalError, Money, OrderId, Rejection, View, drops};
+use livedrop_domain::{AccountId, FatalError, Feature, Money, OrderId, Rejection, View, drops};
 use livedrop_payments::stripe::amounts;
 use livedrop_proto::rest::refunds as api;
 use livedrop_proto::rest::{Consistency, models};
@@ -46,10 +46,12 @@ pub async fn quote(
         units: query.units,
         shipping: query.shipping,
         shipping_share: query.shipping_share,
+        shipping_amount: query.shipping_amount,
         amount: query.amount,
     };
-    let items = checked_items(named, lines.as_deref())?;
-    let quote = refundable.quote(items, &lines.unwrap_or_default()).map_err(Rejection::Payments)?;
+    let items = checked_items(&state, named, lines.as_deref())?;
+    let quote = refundable.quote(items, &lines.unwrap_or_default());
+    let quote = quote.map_err(|rejection| about_items(Rejection::Payments(rejection).into(), items))?;
     ensure_divisible(payment, items)?;
     let money = |amount| format::money(Money { amount, ..payment.amount });
     let if_any = |amount: u64| (amount > 0).then(|| money(amount));
@@ -80,12 +82,17 @@ pub async fn create(
     let order_id: OrderId = id.parse().map_err(|_| Problem::not_found("order"))?;
     let body: api::NewRefund = body::parse(&headers, &context.body)?;
     // As with `units`, a form may name no line beside the shipping cost or an amount.
-    let is_void =
-        body.lines.as_ref().is_some_and(Vec::is_empty) && (body.shipping == Some(true) || body.amount.is_some());
+    let names_money = body.shipping == Some(true) || body.shipping_amount.is_some() || body.amount.is_some();
+    let is_void = body.lines.as_ref().is_some_and(Vec::is_empty) && names_money;
     let lines = checked_lines(body.lines.filter(|_| !is_void))?;
-    let named =
-        Named { units: body.units, shipping: body.shipping, shipping_share: body.shipping_share, amount: body.amount };
-    let items = checked_items(named, lines.as_deref())?;
+    let named = Named {
+        units: body.units,
+        shipping: body.shipping,
+        shipping_share: body.shipping_share,
+        shipping_amount: body.shipping_amount,
+        amount: body.amount,
+    };
+    let items = checked_items(&state, named, lines.as_deref())?;
     // Everything else is left to the state machine, so that a repeated request gets its first response.
     if let Some((_, Some(payment))) = read_state(&*state.backend, |view| managed_order(view, &manager, order_id))?.value
     {
@@ -94,7 +101,8 @@ pub async fn create(
     let (restock, expected_refundable) = (body.restock == Some(true), body.expected_refundable);
     let expected_amount = body.expected_amount;
     let refund = ItemizedRefund { order_id, creator_id, items, restock, expected_refundable, lines, expected_amount };
-    let ((order, payment), commit) = propose_idempotent_as(&state, &context, operator, idempotency, refund).await?;
+    let refunded = propose_idempotent_as(&state, &context, operator, idempotency, refund).await;
+    let ((order, payment), commit) = refunded.map_err(|problem| about_items(problem, items))?;
     state.trace_to_order(&context.request_id, order.id);
     Ok(order_response(StatusCode::ACCEPTED, &order, Some(&payment)).at(commit))
 }
@@ -105,16 +113,18 @@ struct Named {
     units: Option<u32>,
     shipping: Option<bool>,
     shipping_share: Option<bool>,
+    shipping_amount: Option<u64>,
     amount: Option<u64>,
 }
 
 /// Only a request that names nothing refunds everything; one that names no units and no shipping is a mistake.
-fn checked_items(named: Named, lines: Option<&[LineUnits]>) -> Result<RefundItems, Problem> {
+fn checked_items(state: &AppState, named: Named, lines: Option<&[LineUnits]>) -> Result<RefundItems, Problem> {
     let items = RefundItems {
         units: named.units.filter(|units| *units > 0),
         shipping: named.shipping == Some(true),
         amount: named.amount,
         shipping_share: named.shipping_share.filter(|is_wanted| *is_wanted),
+        shipping_amount: named.shipping_amount,
     };
     let has_lines = lines.is_some_and(|lines| !lines.is_empty());
     let has_units = has_lines || items.units.is_some();
@@ -125,6 +135,12 @@ fn checked_items(named: Named, lines: Option<&[LineUnits]>) -> Result<RefundItem
     if items.amount.is_some() && (items.shipping || has_share) {
         return Err(Problem::field("/amount", text("field-amount-or-shipping")));
     }
+    if items.shipping_amount.is_some() {
+        state.require(Feature::Bills)?;
+        if items.amount.is_some() || items.shipping || has_share {
+            return Err(Problem::field("/shipping_amount", text("field-shipping-amount-alone")));
+        }
+    }
     if has_share && !has_units {
         return Err(Problem::field("/shipping_share", text("field-share-needs-units")));
     }
@@ -132,6 +148,11 @@ fn checked_items(named: Named, lines: Option<&[LineUnits]>) -> Result<RefundItem
         return Err(Problem::field("/units", text("field-nothing-to-refund")));
     }
     Ok(items)
+}
+
+/// The domain has one rejection for both kinds of amount.
+fn about_items(problem: Problem, items: RefundItems) -> Problem {
+    if items.shipping_amount.is_some() { problem.with_field_renamed("/amount", "/shipping_amount") } else { problem }
 }
 
 fn managed_order(
@@ -146,7 +167,9 @@ fn managed_order(
 
 /// Rejects an amount that the gateway cannot refund. Prices and shipping costs were checked when they were set.
 fn ensure_divisible(payment: &Payment, items: RefundItems) -> Result<(), Problem> {
-    let Some(amount) = items.amount.filter(|_| payment.gateway == Gateway::Stripe) else { return Ok(()) };
+    let Some(amount) = items.amount.or(items.shipping_amount).filter(|_| payment.gateway == Gateway::Stripe) else {
+        return Ok(());
+    };
     amounts::ensure_divisible(Money { amount, ..payment.amount })
-        .map_err(|unfit| Problem::field("/amount", amount_detail(&unfit)))
+        .map_err(|unfit| about_items(Problem::field("/amount", amount_detail(&unfit)), items))
 }

@@ -11,7 +11,7 @@ use livedrop_domain::{AccountId, DAY_MS, FatalError, OrderId, Timestamp, View, d
 use livedrop_proto::input::{parse_day, trim_invisible};
 use livedrop_proto::rest::order_reference::find_references;
 use livedrop_proto::rest::sales as api;
-use livedrop_schema::format;
+use livedrop_schema::receipt_json::ReceiptHeading;
 use livedrop_texts::text;
 use livedrop_workers::search::people::readings;
 
@@ -141,8 +141,8 @@ impl Selection {
             };
             let is_dated = match &self.receipt_days {
                 Some(days) => {
-                    let date = format::receipt_date(drops.of(view, &order)?, &payment);
-                    parse_day(&date.to_string()).is_ok_and(|day| days.contains(&day))
+                    let receipt = ReceiptHeading::read(view, drops.of(view, &order)?, &payment)?;
+                    parse_day(&receipt.date).is_ok_and(|day| days.contains(&day))
                 }
                 None => true,
             };

@@ -2,22 +2,23 @@
 
 use livedrop_consensus::backend::read_state;
 use livedrop_domain::accounts::{self, Account, GUEST_NAME};
-use livedrop_domain::earnings::{self, DayFigures, Totals};
+use livedrop_domain::earnings::{DayFigures, Totals};
 use livedrop_domain::orders::{self, Line, Order, Status};
 use livedrop_domain::payments::{self, Payment, Refund, Rehearsals, StripeModes};
 use livedrop_domain::sales::{self, Dispatch, Filter, Hold, Mode, Sale};
 use livedrop_domain::shipping::{self, CORRECTIONS_MAX, Correction, CorrectionKind, Shipment, StoredAddress};
 use livedrop_domain::{FatalError, Money, OrderId, Timestamp, View};
 use livedrop_proto::input::format_percent;
+use livedrop_proto::rest::bills::TaxAtRate;
 use livedrop_proto::rest::lines::OrderLine;
 use livedrop_proto::rest::order_reference::order_reference;
 use livedrop_proto::rest::pickup::SalePickup;
 use livedrop_proto::rest::sales::{self as api, SaleEventKind as Kind};
 use livedrop_proto::rest::swaps::Swap;
+use livedrop_schema::bill_json::{added_tax_shape, kept_taxes};
 use livedrop_schema::format;
-use livedrop_schema::order_json::{
-    added_tax_shape, dispute_shape, line_units_shape, named_lines, shipment_lines, tracking_link,
-};
+use livedrop_schema::order_json::{dispute_shape, line_units_shape, named_lines, shipment_lines, tracking_link};
+use livedrop_schema::receipt_json::{ReceiptHeading, paid_with};
 use livedrop_schema::swaps::named_swaps;
 
 use super::Reader;
@@ -106,11 +107,12 @@ struct Rows {
     drop_title: Option<String>,
     same_parcel: Vec<String>,
     tax_rate: Option<u32>,
+    taxes: Vec<TaxAtRate>,
     added_tax: Option<livedrop_proto::rest::destinations::AddedTax>,
     livemode: bool,
     is_rehearsal: bool,
     dispatch: Dispatch,
-    receipt_date: String,
+    receipt: ReceiptHeading,
     /// Unless the account was closed.
     buyer: Option<Account>,
     address: Option<StoredAddress>,
@@ -149,17 +151,19 @@ impl Rows {
         let corrections = shipping::corrections(view, id)?;
         let shipments = if order.is_shipped() { shipping::shipments(view, id)? } else { Vec::new() };
         let modes = if sale.mode == Mode::Assumed { StripeModes::read(view)? } else { StripeModes::default() };
+        let bill = order.bill(drop).into_owned();
         Ok(Some(Rows {
             lines: with_refunded_amounts(named_lines(view, &order, drop)?, &order, &payment),
             swaps: named_swaps(view, &order, drop, &corrections)?,
             drop_title: drop.options.title.clone(),
             same_parcel: same_parcel.map(|other| other.id.to_string()).collect(),
-            tax_rate: earnings::tax_rate(drop, &order),
-            added_tax: added_tax_shape(&order, drop),
+            tax_rate: bill.main_rate(),
+            taxes: kept_taxes(&bill, &payment).unwrap_or_default(),
+            added_tax: added_tax_shape(&order, &bill),
             livemode: sale.mode.is_live(&modes),
             is_rehearsal: sale.mode == Mode::Test && rehearsals.has(&payment),
             dispatch: Dispatch::of(&order, Some(&payment), rehearsals),
-            receipt_date: format::receipt_date(drop, &payment).to_string(),
+            receipt: ReceiptHeading::read(view, drop, &payment)?,
             address: if shows_address { disclosure::recipient(view, &order)? } else { None },
             shipments: shipping::shipment_ids(&corrections).zip(shipments).collect(),
             pickup,
@@ -207,7 +211,9 @@ impl Rows {
             .maybe_dispute(payment.dispute.map(dispute_shape))
             .created_at(format::time(order.created_at))
             .paid_at(format::time(sale.paid_at))
-            .receipt_date(self.receipt_date)
+            .receipt_date(self.receipt.date)
+            .maybe_receipt_number(self.receipt.number)
+            .maybe_payment_method(paid_with(&payment))
             .maybe_withdrawn_at(order.withdrawn_at.map(format::time))
             .maybe_withdrawn_lines(
                 payments::unrefunded_withdrawal(&order, Some(&payment)).as_deref().map(line_units_shape),
@@ -226,6 +232,7 @@ impl Rows {
             .maybe_added_tax(self.added_tax)
             .maybe_region(order.location().and_then(|to| to.region).map(|region| region.to_string()))
             .maybe_tax_percent(self.tax_rate.map(format_percent))
+            .taxes(self.taxes)
             .totals(totals_shape(sum(&sale.days)))
             .pending_refunds(money(payment.refund_requested() - payment.refunded()))
             .maybe_refund_in_doubt(payment.all_refunds().any(|refund| refund.is_in_doubt()).then_some(true))

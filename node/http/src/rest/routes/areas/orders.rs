@@ -228,6 +228,11 @@ pub fn register(routes: &mut Registry) {
         .rejects_if(&WRONG_STATUS, "the order is not paid, was refunded or needs no shipping.");
     routes.add::<op::ListOrderShipments, _>(delivery::shipments).scope(Right::Read).rejects(&[&NOT_FOUND]);
     routes
+        .add::<op::ReadOrderBill, _>(orders::bill::read)
+        .scope(Right::Read)
+        .or_scope(Right::Buy)
+        .rejects(&[&NOT_FOUND, &INVALID_REQUEST]);
+    routes
         .add::<op::ReadOrderReceipt, _>(delivery::receipt)
         .scope(Right::Read)
         .rejects(&[&NOT_FOUND])

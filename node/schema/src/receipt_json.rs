@@ -1,0 +1,153 @@
+//! The JSON of a receipt. Its amounts are those of the bill as it was paid. Its number, its credit notes and its corrections
+//! are rows of the journal.
+
+use livedrop_domain::drops::{self, Drop};
+use livedrop_domain::journal::{self, Kind, Row, TaxLine};
+use livedrop_domain::orders::{self, Order, RateSum};
+use livedrop_domain::payments::{Payment, Refund};
+use livedrop_domain::{FatalError, Money, View, names, shipping};
+use livedrop_proto::input::{format_day, format_percent};
+use livedrop_proto::rest::bills::{CreditNote, ReceiptCorrection, TaxChange};
+use livedrop_proto::rest::lines::LineUnits;
+use livedrop_proto::rest::models::Receipt;
+use livedrop_proto::rest::payment_methods::PaymentMethod;
+
+use crate::bill_json::{added_tax_shape, bill_shape, kept_taxes, taxes_shape};
+use crate::format;
+use crate::order_json::{line_units_shape, named_lines};
+use crate::payment_methods::method_shape;
+use crate::swaps::named_swaps;
+
+/// The number and the date of a receipt.
+pub struct ReceiptHeading {
+    /// Free orders have none, and neither have those that were paid before receipts were numbered.
+    pub number: Option<String>,
+    /// As in `2027-03-14`.
+    pub date: String,
+}
+
+impl ReceiptHeading {
+    pub fn read(view: &dyn View, drop: &Drop, payment: &Payment) -> Result<Self, FatalError> {
+        Ok(Self::new(&journal::of_order(view, payment.order_id)?, drop, payment))
+    }
+
+    fn new(rows: &[Row], drop: &Drop, payment: &Payment) -> Self {
+        if let Some(row) = rows.iter().find(|row| row.kind == Kind::Payment)
+            && let Some(document) = row.document
+        {
+            return ReceiptHeading { number: Some(document.to_string()), date: format_day(row.day) };
+        }
+        ReceiptHeading { number: None, date: format::receipt_date(drop, payment).to_string() }
+    }
+}
+
+/// `None` for a free order.
+pub fn paid_with(payment: &Payment) -> Option<PaymentMethod> {
+    (payment.amount.amount > 0).then(|| method_shape(payment.method_type()))
+}
+
+/// The receipt of an order that was paid.
+pub fn receipt_shape(view: &dyn View, order: &Order, payment: &Payment) -> Result<Receipt, FatalError> {
+    let Some(drop) = drops::get(view, order.drop_id)? else {
+        return Err(FatalError::new("reading a receipt", format!("{} has no drop", order.id)));
+    };
+    let (_, time_zone) = format::time_zone(&drop);
+    let rows = journal::of_order(view, order.id)?;
+    let heading = ReceiptHeading::new(&rows, &drop, payment);
+
+    let uncorrected = orders::as_paid(view, order)?;
+    let as_paid = uncorrected.as_ref().unwrap_or(order);
+    let paid_bill = as_paid.bill(&drop);
+    let lines = named_lines(view, order, &drop)?;
+    let paid_lines = uncorrected.as_ref().map(|order| named_lines(view, order, &drop)).transpose()?;
+
+    let money = |amount: u64| format::money(Money { amount, ..payment.amount });
+    let bill = order.bill(&drop);
+    let kept_tax = kept_taxes(&bill, payment).map(|taxes| money(taxes.iter().map(|rate| rate.tax.amount).sum()));
+
+    Ok(Receipt::builder()
+        .order_id(order.id.to_string())
+        .seller(names::seller(view, order, &drop)?)
+        .product(lines[0].product.clone().unwrap_or_default())
+        .sku(order.sku.as_str())
+        .quantity(order.quantity)
+        .unit_price(format::money(order.unit_price))
+        .maybe_postage(order.shipping.as_ref().map(|shipping| money(shipping.postage)))
+        .amount(format::money(payment.amount))
+        .refunded(money(payment.refunded()))
+        .paid_at(format::time(payment.started_at))
+        .time_zone(time_zone)
+        .maybe_tax_percent(bill.main_rate().map(format_percent))
+        .maybe_tax(kept_tax)
+        .maybe_added_tax(added_tax_shape(as_paid, &paid_bill))
+        .lines(lines)
+        .maybe_drop_title(drop.options.title.clone())
+        .maybe_number(heading.number)
+        .date(heading.date)
+        .maybe_payment_method(paid_with(payment))
+        .bill(bill_shape(as_paid, &paid_bill))
+        .maybe_paid_lines(paid_lines)
+        .credit_notes(credit_notes(&rows, order, payment, paid_bill.states_tax()))
+        .corrections(rows.iter().filter(|row| row.kind == Kind::Correction).map(correction_shape).collect())
+        .swaps(named_swaps(view, order, &drop, &shipping::corrections(view, order.id)?)?)
+        .build())
+}
+
+fn credit_notes(rows: &[Row], order: &Order, payment: &Payment, states_tax: bool) -> Vec<CreditNote> {
+    let money = |amount| format::money(Money { amount, ..payment.amount });
+    let returned =
+        |line: &TaxLine| RateSum { rate: line.rate, net: line.net.unsigned_abs(), tax: line.tax.unsigned_abs() };
+
+    let mut notes = Vec::new();
+    for (index, row) in rows.iter().enumerate() {
+        let Some(document) = row.document else { continue };
+        let Some(refund) = payment.refunds.iter().find(|refund| Some(refund.number) == row.refund) else { continue };
+        let failure = rows[index..].iter().find(|later| later.kind == Kind::FailedRefund && later.refund == row.refund);
+
+        // A receipt without tax can have been moved to a place that has some.
+        let rates: Vec<RateSum> = row.taxes.iter().map(returned).collect();
+        let has_tax = states_tax || rates.iter().any(|sum| sum.rate > 0);
+
+        let note = CreditNote::builder()
+            .number(document.to_string())
+            .date(format_day(row.day))
+            .refund(refund.number)
+            .amount(money(row.amount.unsigned_abs()))
+            .lines(refunded_units(order, payment, refund))
+            .maybe_shipping((refund.shipping_part() > 0).then(|| money(refund.shipping_part())))
+            .taxes(if has_tax { taxes_shape(&rates, row.currency) } else { Vec::new() })
+            .maybe_void_since(failure.map(|failure| format_day(failure.day)));
+        notes.push(note.build());
+    }
+    notes
+}
+
+fn refunded_units(order: &Order, payment: &Payment, refund: &Refund) -> Vec<LineUnits> {
+    if let Some(lines) = &refund.lines {
+        return line_units_shape(lines);
+    }
+    if let Some(units) = refund.units {
+        return vec![LineUnits::new(order.sku.as_str(), units)];
+    }
+
+    // The refund that ends an order names no units, because it is of all that are left.
+    let is_last = payment.refunds.last().is_some_and(|last| last.number == refund.number);
+    if order.status == orders::Status::Confirmed || !is_last {
+        return Vec::new();
+    }
+    let left = order.lines().filter(|line| line.units_left() > 0);
+    left.map(|line| LineUnits::new(line.sku, line.units_left())).collect()
+}
+
+fn correction_shape(row: &Row) -> ReceiptCorrection {
+    let change = |line: &TaxLine| {
+        TaxChange::builder()
+            .maybe_country(line.location.map(|place| place.country.to_string()))
+            .maybe_region(line.location.and_then(|place| place.region).map(|region| region.to_string()))
+            .percent(format_percent(line.rate))
+            .net(line.net)
+            .tax(line.tax)
+            .build()
+    };
+    ReceiptCorrection::builder().date(format_day(row.day)).changes(row.taxes.iter().map(change).collect()).build()
+}

@@ -1,0 +1,179 @@
+//! A bill with several rates, from the cart to its receipt and its credit notes.
+
+use livedrop_test_shop::{Shop, euros};
+use serde_json::{Value, json};
+
+use super::browser::{Browser, PageResponse};
+use super::sample_shop::{add_drop_of, add_product, sample_shop};
+
+const CHECKOUT: &str = "/orders/ord_1";
+const RECEIPT: &str = "/orders/ord_1/receipt";
+const LEIPZIG: [(&str, &str); 5] =
+    [("country", "DE"), ("name", "Kim Vogel"), ("line1", "Lindenweg 4"), ("postal_code", "04109"), ("city", "Leipzig")];
+
+fn rates(postage: u64) -> Value {
+    json!([
+        {"country": "DE", "postage": euros(postage), "tax_percent": "19", "reduced_tax_percent": "7", "free_from": euros(4_000)},
+        {"country": "AT", "postage": euros(postage), "tax_percent": "20", "reduced_tax_percent": "10"},
+    ])
+}
+
+/// Ada holds soap for €11.90 and honey for €10.70. With €4.52 for shipping, each rate has a net amount of €12.
+async fn cart() -> (Shop, Browser) {
+    let shop = sample_shop().await;
+    let mut items = Vec::new();
+    for (sku, name, price, class) in
+        [("soap", "Soap", 1_190, "standard"), ("honey", "Honey", 1_070, "reduced"), ("tea", "Tea", 1_190, "reduced")]
+    {
+        add_product(&shop, sku, name).await;
+        let product = format!("prd_{sku}");
+        items.push(json!({"sku": sku, "stock": 9, "product_id": product, "price": euros(price), "tax_class": class}));
+    }
+    let terms = json!({
+        "title": "Hive", "cart": true, "items": items, "stock": null, "per_customer_limit": 0, "low_stock_threshold": 0,
+        "ships_to": rates(452), "seller": "VAT ID DE123456789",
+    });
+    add_drop_of(&shop, "hive", "prd_soap", terms).await;
+
+    let held = shop.call("ada", "POST /v1/orders", json!({"drop_id": "drp_hive", "sku": "soap", "quantity": 1})).await;
+    assert_eq!(held["bill"], Value::Null, "a plain hold computes no bill");
+    shop.name("ord_1", &shop.with_ids(held["id"].as_str().expect("it has an id")));
+    shop.call("ada", "PUT /v1/orders/ord_1/lines/honey", json!({"quantity": 1})).await;
+    let ada = Browser::signed_in(&shop, "ada").await;
+    (shop, ada)
+}
+
+async fn checkout(ada: &mut Browser) -> PageResponse {
+    ada.get("/orders/ord_1?country=DE").await
+}
+
+/// Sends the form of a checkout that was shown earlier.
+async fn send(ada: &mut Browser, shown: &PageResponse, action: &str, field: (&str, &str)) -> PageResponse {
+    let form = shown.form("/orders/ord_1/address");
+    let hidden =
+        form.iter().filter(|(name, _)| ["form_token", "key", "cart", "total", "rates"].contains(&name.as_str()));
+    let mut fields = vec![field];
+    fields.extend(LEIPZIG);
+    fields.extend(hidden.map(|(name, value)| (name.as_str(), value.as_str())));
+    ada.post(&format!("{CHECKOUT}/{action}"), &fields).await
+}
+
+async fn pay(ada: &mut Browser, shown: &PageResponse) -> PageResponse {
+    send(ada, shown, "pay", ("payment_method", "pm_card_ok")).await
+}
+
+async fn buy(shop: &Shop, ada: &mut Browser) {
+    let shown = checkout(ada).await;
+    assert_eq!(pay(ada, &shown).await.location(), CHECKOUT);
+    shop.finish_payments().await;
+}
+
+/// The receipt itself, without what has happened since.
+fn sheet(page: &PageResponse) -> &str {
+    let (_, rest) = page.text.split_once("<section class=\"receipt sheet").expect("it is a receipt");
+    rest.split_once("</section>").expect("the section ends").0
+}
+
+#[track_caller]
+fn assert_has(page: &PageResponse, words: &[&str]) {
+    for word in words {
+        assert!(page.text.contains(word), "{word} in {}", page.text);
+    }
+}
+
+#[tokio::test]
+async fn the_cart_says_what_is_missing_for_free_shipping() {
+    let (shop, mut ada) = cart().await;
+    assert_has(&ada.get("/drops/drp_hive").await, &["€17.40 more for free shipping (Germany)"]);
+    assert_has(&checkout(&mut ada).await, &["€17.40 more for free shipping", "Pay €27.12", "includes tax"]);
+    assert!(!ada.get("/orders/ord_1?country=AT").await.text.contains("for free shipping"));
+
+    shop.call("ada", "PUT /v1/orders/ord_1/lines/honey", json!({"quantity": 3})).await;
+    assert_has(&ada.get("/drops/drp_hive").await, &["Free shipping (Germany)"]);
+    assert_has(&checkout(&mut ada).await, &["Pay €44"]);
+}
+
+#[tokio::test]
+async fn a_preview_of_the_bill_stores_nothing_and_names_what_is_wrong() {
+    let (shop, _) = cart().await;
+    let bill = shop.get("ada", "/v1/orders/ord_1/bill?country=DE").await;
+    let taxes = json!([
+        {"percent": "19", "net": euros(1_200), "tax": euros(228)},
+        {"percent": "7", "net": euros(1_200), "tax": euros(84)},
+    ]);
+    assert_eq!(json!([bill["taxes"], bill["total"]]), json!([taxes, euros(2_712)]));
+    assert_eq!(shop.get("ada", "/v1/orders/ord_1/bill").await["total"], euros(2_260));
+
+    for (query, name) in
+        [("country=FR", "country"), ("country=de", "country"), ("region=CA", "country"), ("pickup=true", "pickup")]
+    {
+        let (status, problem) = shop.try_call("ada", &format!("GET /v1/orders/ord_1/bill?{query}"), Value::Null).await;
+        assert_eq!((status, &problem["errors"][0]["pointer"]), (422, &json!(name)), "{query}");
+    }
+}
+
+#[tokio::test]
+async fn postage_that_changes_under_a_checkout_is_shown_before_it_is_charged() {
+    let (shop, mut ada) = cart().await;
+    let shown = checkout(&mut ada).await;
+    shop.call("mira", "PATCH /v1/drops/drp_hive", json!({"ships_to": rates(652)})).await;
+
+    let message = ["The seller has changed shipping or tax, and your total is now €29.12."];
+    for question in ["update", "check"] {
+        assert_has(&send(&mut ada, &shown, "address", (question, "")).await, &message);
+    }
+    let refused = pay(&mut ada, &shown).await;
+    assert_has(&refused, &message);
+    assert_eq!(shop.get("ada", "/v1/orders/ord_1").await["status"], "reserved");
+
+    assert_eq!(pay(&mut ada, &refused).await.location(), CHECKOUT);
+    assert_eq!(shop.get("ada", "/v1/orders/ord_1").await["bill"]["total"], euros(2_912));
+}
+
+#[tokio::test]
+async fn a_receipt_has_each_rate_and_nothing_rewrites_it() {
+    let (shop, mut ada) = cart().await;
+    let _worker = shop.run_mail_worker().await;
+    buy(&shop, &mut ada).await;
+    let first = ada.get(RECEIPT).await;
+    assert_has(&first, &["TEST-R-", "DE123456789", "19% tax", "7% tax", "€12.00", "€2.28", "€0.84", "Paid with"]);
+    shop.expect_mail(&["TEST-R-", "Net amount (7%): €12", "Included tax (7%): €0.84", "DE123456789"]).await;
+
+    shop.call("mira", "PATCH /v1/drops/drp_hive", json!({"ships_to": rates(900), "seller": "VAT ID DE987654321"}))
+        .await;
+    let swap = json!({"sku": "soap", "new_sku": "tea", "units": 1});
+    shop.call("mira", "POST /v1/me/sales/ord_1/swaps", swap).await;
+    shop.call("mira", "POST /v1/orders/ord_1/refunds", json!({"lines": [{"sku": "honey", "units": 1}]})).await;
+    shop.finish_payments().await;
+
+    let later = ada.get(RECEIPT).await;
+    assert_eq!(sheet(&later), sheet(&first));
+    assert_has(&later, &["replaced by <bdi>Tea", "Correction of", "−€2.28", "/orders/ord_1/credit-notes/TEST-C-1"]);
+    let note = ada.get("/orders/ord_1/credit-notes/TEST-C-1").await;
+    assert_has(&note, &["1 × Honey", "€10.70", "€10.00", "€0.70", "TEST-R-", "DE123456789"]);
+    shop.expect_mail(&["Credit note: TEST-C-1", "Tax (7%): €0.70"]).await;
+
+    assert_eq!(ada.get("/orders/ord_1/credit-notes/TEST-C-2").await.status, 404);
+    let mut ben = Browser::signed_in(&shop, "ben").await;
+    assert_eq!(ben.get("/orders/ord_1/credit-notes/TEST-C-1").await.status, 404);
+}
+
+#[tokio::test]
+async fn a_part_of_the_shipping_is_refunded_at_its_rates() {
+    let (shop, mut ada) = cart().await;
+    buy(&shop, &mut ada).await;
+    for body in [json!({"shipping_amount": 453}), json!({"shipping_amount": 100, "shipping": true})] {
+        let (status, problem) = shop.try_call("mira", "POST /v1/orders/ord_1/refunds", body).await;
+        assert_eq!((status, &problem["errors"][0]["pointer"]), (422, &json!("/shipping_amount")));
+    }
+
+    let mut mira = Browser::signed_in(&shop, "mira").await;
+    let review = "/studio/orders/ord_1/refund/review?what=part&shipping=on&amount=2.26";
+    mira.submit_form(review, "/studio/orders/ord_1/refund", &[]).await;
+    shop.finish_payments().await;
+
+    let note = &shop.get("ada", "/v1/orders/ord_1/receipt").await["credit_notes"][0];
+    let parts = json!([note["shipping"], note["taxes"][0]["tax"], note["taxes"][1]["tax"]]);
+    assert_eq!(parts, json!([euros(226), euros(19), euros(7)]));
+    assert_eq!(shop.get("mira", "/v1/me/sales/ord_1").await["refundable_shipping"], euros(226));
+}

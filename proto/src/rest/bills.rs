@@ -1,0 +1,153 @@
+//! What an order costs, and the documents that follow its receipt.
+
+use bon::Builder;
+use serde::{Deserialize, Serialize};
+use serde_with::skip_serializing_none;
+use utoipa::{IntoParams, ToSchema};
+
+use super::lines::LineUnits;
+use super::{Consistency, Money};
+
+/// What an order costs. `total` is `subtotal` plus `shipping` and `overpaid`, less `reduction`, plus `tax` if that is
+/// added. It is also `net` plus `tax`. Refunds do not change a bill.
+#[skip_serializing_none]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
+#[builder(on(String, into))]
+#[non_exhaustive]
+pub struct Bill {
+    /// One for each of the order's `lines`, in their order.
+    pub lines: Vec<BillCharge>,
+    /// The sum of `lines`.
+    pub subtotal: Money,
+    /// Absent if the order is not shipped, or has no address yet.
+    pub shipping: Option<Money>,
+    /// The part of `shipping` at each tax rate. Absent if it costs nothing.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[builder(default)]
+    pub shipping_parts: Vec<BillCharge>,
+    /// What the seller bears, after changing the address of the paid order to a place where it costs more.
+    pub reduction: Option<Money>,
+    /// What the buyer has paid too much, after such a change to a place where it costs less. It has the rate 0.
+    pub overpaid: Option<Money>,
+    /// Whether tax is added to prices and shipping. Otherwise they include it.
+    pub tax_added: bool,
+    /// Each rate, the highest first. Empty if the seller states no tax.
+    pub taxes: Vec<TaxAtRate>,
+    pub net: Money,
+    pub tax: Money,
+    pub total: Money,
+    /// `ord_…`: the buyer's earlier order whose parcel this one joins.
+    pub ships_with: Option<String>,
+    /// The value of the items that would make shipping free. Only in `GET /v1/orders/{id}/bill`, before the payment.
+    pub missing_for_free_shipping: Option<Money>,
+}
+
+/// A line of an order, or a part of its shipping cost.
+#[skip_serializing_none]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
+#[builder(on(String, into))]
+#[non_exhaustive]
+pub struct BillCharge {
+    /// As it is priced: with included tax, and without added tax.
+    pub amount: Money,
+    /// Absent if the seller states no tax.
+    #[schema(example = "19")]
+    pub tax_percent: Option<String>,
+    /// Its share of the tax at that rate.
+    pub tax: Money,
+}
+
+/// All that is taxed at one rate. The tax is rounded once for each rate.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
+#[builder(on(String, into))]
+#[non_exhaustive]
+pub struct TaxAtRate {
+    /// `0` for what is not taxed.
+    #[schema(example = "19")]
+    pub percent: String,
+    pub net: Money,
+    pub tax: Money,
+}
+
+impl TaxAtRate {
+    /// Whether the rate is above 0.
+    pub fn is_taxed(&self) -> bool {
+        self.percent != "0"
+    }
+}
+
+/// Another delivery than the one that an unpaid order has.
+#[skip_serializing_none]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, IntoParams, Builder)]
+#[builder(on(String, into))]
+#[into_params(parameter_in = Query)]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct ReadBill {
+    /// As if it were shipped to this country.
+    #[param(example = "US")]
+    pub country: Option<String>,
+    /// With `country`: the code of a state or province.
+    #[param(example = "CA")]
+    pub region: Option<String>,
+    /// With `country`: whether it goes to the address that the order has, or else to the buyer's latest one. It can then
+    /// join a parcel to that address.
+    pub known_address: Option<bool>,
+    /// In place of `country`: as if it were picked up.
+    pub pickup: Option<bool>,
+    /// `linearizable` by default.
+    #[param(inline)]
+    pub consistency: Option<Consistency>,
+}
+
+/// The document of a completed refund.
+#[skip_serializing_none]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
+#[builder(on(String, into))]
+#[non_exhaustive]
+pub struct CreditNote {
+    /// Runs without gaps for each seller.
+    #[schema(example = "C-3")]
+    pub number: String,
+    /// In the seller's time zone.
+    #[schema(format = Date)]
+    pub date: String,
+    /// The `number` of the refund in the order's `payment`.
+    pub refund: u32,
+    pub amount: Money,
+    /// The units that were refunded. Empty for a mere amount.
+    pub lines: Vec<LineUnits>,
+    /// The part of `amount` that is shipping cost, if any.
+    pub shipping: Option<Money>,
+    /// What went back at each rate. Empty if the seller states no tax.
+    pub taxes: Vec<TaxAtRate>,
+    /// The day on which it became void, because the money did not reach the buyer. The next attempt gets a new one.
+    #[schema(format = Date)]
+    pub void_since: Option<String>,
+}
+
+/// Tax that has moved to another place or rate after the payment, because the seller has changed the address or an item.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
+#[builder(on(String, into))]
+#[non_exhaustive]
+pub struct ReceiptCorrection {
+    /// In the seller's time zone.
+    #[schema(format = Date)]
+    pub date: String,
+    /// Their `net` and `tax` add up to 0.
+    pub changes: Vec<TaxChange>,
+}
+
+/// What a correction adds at one place and rate, in minor units. It is negative for what is taken away.
+#[skip_serializing_none]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
+#[builder(on(String, into))]
+#[non_exhaustive]
+pub struct TaxChange {
+    /// Absent if the order is not shipped.
+    pub country: Option<String>,
+    pub region: Option<String>,
+    pub percent: String,
+    pub net: i64,
+    pub tax: i64,
+}
