@@ -16,6 +16,7 @@ mod init;
 mod kilns;
 mod languages;
 mod menus;
+mod months;
 mod openapi;
 mod own_site;
 mod package;
@@ -26,7 +27,6 @@ mod reach;
 mod room_verifiers;
 mod sale;
 mod sellers;
-mod shelves;
 mod shipping_shops;
 mod stripe_shapes;
 mod voters;
@@ -59,7 +59,7 @@ fn main() -> ExitCode {
         room_verifiers::tests(),
         sale::tests(),
         sellers::tests(),
-        shelves::tests(),
+        months::tests(),
         shipping_shops::tests(),
         stripe_shapes::tests(),
         voters::tests(),

@@ -24,9 +24,12 @@ const MACRO: [(&str, &str); 2] = [
 ];
 
 pub fn tests() -> Vec<Trial> {
-    let lacks = (!is_installed("soffice"))
-        .then(|| "LibreOffice Calc is not installed; `scripts/set-up office` does it where apt is".to_owned());
-    vec![external_test(TEST, lacks, parcels_pass_through_a_spreadsheet)]
+    vec![external_test(TEST, missing_office(), parcels_pass_through_a_spreadsheet)]
+}
+
+pub fn missing_office() -> Option<String> {
+    (!is_installed("soffice"))
+        .then(|| "LibreOffice Calc is not installed; `scripts/set-up office` does it where apt is".to_owned())
 }
 
 async fn parcels_pass_through_a_spreadsheet() {

@@ -2,7 +2,7 @@
 // tests/external/shipping_shops.rs runs these tests in order, and moves the clock by days between them.
 import { accessibilityViolations, horizontalScroll } from "../support/audits.js";
 import { expect, test } from "../support/fixtures.js";
-import { addItem, day, findDrop, openPlanner, setDates, setTitle } from "../support/month.js";
+import { addDestination, addItem, day, findDrop, openPlanner, setDates, setTitle } from "../support/month.js";
 import { capture, cell, PHONE, publish } from "../support/selling.js";
 import { idInUrl, pay, payButton, reserveButton, signIn } from "../support/steps.js";
 
@@ -13,11 +13,6 @@ async function signedIn(newVisitor, name, path, device = {}) {
   const page = await newVisitor({ ...device, ...AMERICAN });
   await signIn(page, `${name}@example.com`, PASSWORD, path);
   return page;
-}
-
-async function addDestination(page, row, values) {
-  await page.getByRole("button", { name: "Add country or state" }).click();
-  for (const [column, value] of Object.entries(values)) await cell(page, column, row).fill(value);
 }
 
 /** Reserves a plant, and fills in an address. A guest leaves an email address. */

@@ -1,19 +1,16 @@
 // Three sellers get through a month on their phones, and none needs a stock list of her own. Buyers use the API.
-// tests/external/shelves.rs gives each test its own shop, and moves that shop's clock on request.
-import { once } from "node:events";
-import { connect } from "node:net";
-
+// tests/external/months.rs gives each test its own shop, and moves that shop's clock on request.
 import { apiClient, buyShipped, expectDropStatus, placeOrder } from "../support/api.js";
 import { accessibilityViolations, horizontalScroll } from "../support/audits.js";
 import { expectInView } from "../support/first-screen.js";
 import { expect, test } from "../support/fixtures.js";
-import { day, setDates, setTitle } from "../support/month.js";
+import { day, setClock, setDates, setTitle } from "../support/month.js";
 import { uploadSample } from "../support/photos.js";
 import { waitForScreen } from "../support/screenshots.js";
 import { capture, cell, PHONE, publish, shipToGermany } from "../support/selling.js";
 import { idInUrl, openInStudio, signIn } from "../support/steps.js";
 
-const { CLOCK_PORT, PASSWORD } = process.env;
+const { PASSWORD } = process.env;
 
 const KILN = [
   { name: "Celadon jug", photo: "jug", euros: 96 },
@@ -39,11 +36,7 @@ const link = (page, name) => page.locator("main").getByRole("link", { name }).fi
 const shelfRow = (page, name) => page.locator(".products > li", { hasText: name });
 const client = (name) => apiClient(`${name}@example.com`, PASSWORD);
 
-async function moveClock(dayNumber, hour) {
-  const clock = connect(Number(CLOCK_PORT), "127.0.0.1");
-  clock.write(`${Date.parse(time(dayNumber, hour)) / 1000}\n`);
-  await once(clock.resume(), "close");
-}
+const moveClock = (dayNumber, hour) => setClock(time(dayNumber, hour));
 
 /** Moves the clock and opens Today, once the drop `ended` has ended by itself. Returns the seller's API client. */
 async function beginDay(page, dayNumber, ended) {

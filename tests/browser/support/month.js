@@ -1,4 +1,6 @@
 // Steps that fill in the planner, for stories of sellers who run one drop after another. Rows count from 1.
+import { once } from "node:events";
+import { connect } from "node:net";
 import { expect } from "@playwright/test";
 
 import { cell } from "./selling.js";
@@ -17,10 +19,17 @@ const ANSWERS = { steady: /^Steady/, rush: /^It may sell out/, draw: /^Far more 
 export const day = (number) =>
   new Date((Number(process.env.FIRST_DAY) + number) * 86_400_000).toISOString().slice(0, 10);
 
+/** Sets the clock of a shop that tests/external/months.rs runs. `time` is in RFC 3339. */
+export async function setClock(time) {
+  const clock = connect(Number(process.env.CLOCK_PORT), "127.0.0.1");
+  clock.write(`${Date.parse(time) / 1000}\n`);
+  await once(clock.resume(), "close");
+}
+
 const field = (page, label) => page.getByLabel(label, { exact: true });
 
 /** Presses the button that adds `control` to the form, unless the form has it. That loads the page again. */
-async function askFor(page, control, button) {
+export async function askFor(page, control, button) {
   if ((await control.count()) > 0) return;
   await page.getByRole("button", { name: button }).click();
   await expect(control).toBeVisible();
@@ -75,6 +84,11 @@ export async function setDates(page, { opens, entriesClose, ends }) {
   if (opens !== undefined) await field(page, "Opens").fill(opens);
   if (entriesClose !== undefined) await field(page, "Entries close").fill(entriesClose);
   if (ends !== undefined) await field(page, "Ends").fill(ends);
+}
+
+export async function addDestination(page, row, values) {
+  await page.getByRole("button", { name: "Add country or state" }).click();
+  for (const [column, value] of Object.entries(values)) await cell(page, column, row).fill(value);
 }
 
 export const shipNothing = (page) => page.getByRole("radio", { name: /^No, / }).check();

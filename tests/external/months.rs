@@ -1,5 +1,5 @@
-//! Three sellers get through a month on their phones without a stock list of their own. The tests are in
-//! `tests/browser/cluster/shelves.spec.js`, and move the shop's clock themselves.
+//! Stories of sellers that last a month or two, and move the shop's clock themselves. They are in `shelves.spec.js` and
+//! `tax-returns.spec.js` in `tests/browser/cluster`.
 
 use std::net::Ipv4Addr;
 use std::time::Duration;
@@ -12,20 +12,26 @@ use livedrop_harness::gateway::since_epoch;
 use tokio::io::{AsyncBufReadExt, BufReader};
 use tokio::net::TcpListener;
 
-use super::browser;
+use super::{browser, parcels};
 
 const DAY_SECONDS: u64 = 86_400;
 /// The name of each test, with its title in the spec.
-const STORIES: [(&str, &str); 3] = [
+const STORIES: [(&str, &str); 5] = [
     ("shelves::potter", "a potter runs three kilns, sells two pieces at a market and takes one back"),
     ("shelves::baker", "a baker repeats her menu four times, once a day late, and refunds a burnt tray"),
     ("shelves::farm", "a farm imports 150 varieties with quantities and replaces a rotten one"),
+    ("tax_returns::germany", "a German maker of soap and honey closes two months"),
+    ("tax_returns::california", "a Californian who does not tax shipping closes two months"),
 ];
 
 pub fn tests() -> Vec<Trial> {
     let mut tests = Vec::new();
     for (name, title) in STORIES {
-        tests.push(external_test(name, browser::missing_requirement(), move || async move {
+        let mut missing = browser::missing_requirement();
+        if name.starts_with("tax_returns") {
+            missing = missing.or_else(parcels::missing_office);
+        }
+        tests.push(external_test(name, missing, move || async move {
             let options = Options::of(1).with_own_clocks();
             Cluster::with(options, async |cluster| run(cluster, title).await).await.unwrap();
         }));
