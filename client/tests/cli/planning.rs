@@ -113,6 +113,11 @@ async fn a_drop_of_many_items_is_made_from_a_file_extended_and_run_again() {
     assert!(added.stdout.contains("Otter, big (prd_2) for 9.00 EUR"), "{added:?}");
     let wider = shell.run_with("drop edit drp_1 --token ada --add-ships-to", &["CH 12"]).await;
     assert!(wider.stdout.contains("CH for 12.00 EUR") && wider.stdout.contains("plus 1.00 EUR"), "{wider:?}");
+    let flags = "--country-tax CH=8.1 --country-reduced-tax CH=2.6 --shipping-taxed CH=no --free-shipping-from CH=90";
+    assert_eq!(shell.run(&format!("drop edit drp_1 --token ada {flags}")).await.code, 0);
+    let corrected = shell.run_with("drop edit drp_1 --token ada --ships-to", &["CH 11"]).await;
+    let rates = "CH for 11.00 EUR, tax 8.1 %, reduced 2.6 %, shipping untaxed, free from 90.00 EUR";
+    assert!(corrected.stdout.contains(rates), "{corrected:?}");
 
     assert_eq!(shell.run("drop end drp_1 --yes --token ada").await.code, 0);
     let again = shell.run("drop duplicate drp_1 --unsold-only --token ada").await;

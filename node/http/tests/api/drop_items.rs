@@ -216,7 +216,15 @@ async fn items_and_countries_are_added_while_the_drop_sells() {
     let wider = json!({"title": "Kiln", "ships_to": [rate("DE", 490, 100), rate("CH", 900, 0)]});
     assert_eq!(shop.edit(&id, wider).await.expect(200).json()["ships_to"][0]["country"], "CH");
     let dearer = json!({"ships_to": [rate("DE", 490, 200), rate("CH", 900, 0)]});
-    shop.edit(&id, dearer).await.expect_problem(409, "wrong_status");
+    assert_eq!(shop.edit(&id, dearer).await.expect(200).json()["additional_postage"][0]["postage"], euros(200));
+    let reduced = json!({"reduced_tax_percent": "0", "items": [{"sku": "bowl", "tax_class": "reduced"}]});
+    let corrected = shop.edit(&id, reduced).await.expect(200).json();
+    assert_eq!(details(&corrected, "tax_class"), json!([null, "reduced"]));
+    assert_eq!(corrected["reduced_tax_percent"], "0");
+    let wrong = json!({"country": "DE", "postage": euros(490), "reduced_tax_percent": "107", "free_from": euros(0)});
+    let fields = ["/ships_to/0/reduced_tax_percent", "/ships_to/0/free_from"];
+    shop.edit(&id, json!({"ships_to": [wrong]})).await.expect_invalid_fields(&fields);
+    shop.edit(&id, json!({"ships_to": []})).await.expect_problem(409, "wrong_status");
     shop.post(&format!("/v1/drops/{id}/end"), json!({})).await.expect(200);
     shop.post(&path, json!({"items": [{"sku": "late", "stock": 1}]})).await.expect_problem(409, "wrong_status");
 }

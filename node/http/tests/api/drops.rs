@@ -224,7 +224,8 @@ async fn the_rules_of_a_drop_change_while_it_sells() {
         refused["detail"].as_str().is_some_and(|detail| detail.contains("only change before it starts")),
         "{refused}"
     );
-    edit(json!({"seller": "Ada Ltd"})).send().await.expect_problem(409, "wrong_status");
+    assert_eq!(edit(json!({"seller": "Ada Ltd"})).send().await.expect(200).json()["seller"], "Ada Ltd");
+    edit(json!({"verified_email": true})).send().await.expect_problem(409, "wrong_status");
     let withdraw =
         |quantity: u64| node.post(&format!("{path}/withdraw"), json!({"quantity": quantity})).token(&creator);
     let left = withdraw(3).send().await.expect(200).json();

@@ -13,7 +13,7 @@ checkout-withdrawal = So widerrufst du
 
 seller-form-title = Verkäuferangaben
 seller-form-lead = Für alle sichtbar bei deinen Drops, außerdem auf Belegen.
-seller-form-saved = Gespeichert. Neue Drops zeigen diese Angaben, geplante Drops, sobald du sie bearbeitest. Gestartete Drops behalten ihre Angaben.
+seller-form-saved = Gespeichert. Deine laufenden und geplanten Drops zeigen diese Angaben. Frühere Bestellungen behalten ihre Belege.
 seller-form-kind = Ich verkaufe
 seller-form-trader = Gewerblich
 seller-form-private = Privat

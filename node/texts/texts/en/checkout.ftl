@@ -13,7 +13,7 @@ checkout-withdrawal = How to withdraw
 
 seller-form-title = Seller details
 seller-form-lead = Shown to everyone on your drops, and on receipts.
-seller-form-saved = Saved. New drops show these details, and upcoming drops do once you edit them. Drops that have opened keep theirs.
+seller-form-saved = Saved. Your open and upcoming drops show these details. Earlier orders keep their receipts.
 seller-form-kind = I sell as
 seller-form-trader = A business (trader)
 seller-form-private = A private person

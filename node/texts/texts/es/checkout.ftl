@@ -13,7 +13,7 @@ checkout-withdrawal = Cómo desistir
 
 seller-form-title = Datos del vendedor
 seller-form-lead = Visibles para todos en tus drops, y en los recibos.
-seller-form-saved = Guardado. Los drops nuevos muestran estos datos, y los programados, en cuanto los edites. Los que ya han empezado conservan los suyos.
+seller-form-saved = Guardado. Tus drops abiertos y próximos muestran estos datos. Los pedidos anteriores conservan su recibo.
 seller-form-kind = Vendo como
 seller-form-trader = Profesional o empresa
 seller-form-private = Particular

@@ -13,7 +13,7 @@ checkout-withdrawal = Comment se rétracter
 
 seller-form-title = Coordonnées du vendeur
 seller-form-lead = Visibles par tous sur vos drops, et sur les reçus.
-seller-form-saved = Enregistré. Les nouveaux drops affichent ces informations, et les drops à venir dès que vous les modifiez. Les drops déjà ouverts conservent les leurs.
+seller-form-saved = Enregistré. Vos drops en cours et à venir affichent ces informations. Les commandes précédentes gardent leur reçu.
 seller-form-kind = Je vends en tant que
 seller-form-trader = Professionnel
 seller-form-private = Particulier

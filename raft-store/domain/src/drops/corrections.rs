@@ -150,3 +150,6 @@ pub(crate) fn stated_seller_at(view: &dyn View, drop: &Drop, index: u64) -> Resu
 fn former_seller_key(drop: DropId, index: u64) -> Vec<u8> {
     keys::key(keys::FORMER_SELLER, &[&drop.bytes(), &index.to_be_bytes()])
 }
+
+#[cfg(test)]
+mod tests;

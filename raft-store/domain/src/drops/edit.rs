@@ -307,7 +307,11 @@ mod tests {
         for (edit, rejection) in [
             (Edit { starts_at: Some(now.after_ms(1)), ..empty_edit() }, wrong_status()),
             (Edit { items: Some(vec![item]), ..empty_edit() }, wrong_status()),
-            (Edit { terms: Some(NewTerms::default()), ..empty_edit() }, wrong_status()),
+            (
+                Edit { terms: Some(NewTerms { ships_by: Some(30), ..NewTerms::default() }), ..empty_edit() },
+                wrong_status(),
+            ),
+            (Edit { terms: Some(NewTerms { ships_by: None, ..terms() }), ..empty_edit() }, wrong_status()),
             (Edit { per_customer_limit: Some(1), ..empty_edit() }, Rejection::LimitNotRaised { limit: 2 }),
             (Edit { per_customer_limit: Some(0), ..empty_edit() }, Rejection::LimitNotRaised { limit: 2 }),
             (Edit { ends_at: Some(now), ..empty_edit() }, Rejection::EndsTooEarly),

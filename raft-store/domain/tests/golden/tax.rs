@@ -1,7 +1,9 @@
 //! Regions, exclusions and added tax.
 
 use livedrop_domain::drop_defaults::DropDefaults;
-use livedrop_domain::drops::{Destination, DropOptions, TaxClass};
+use livedrop_domain::drops::{
+    Destination, DropOptions, ItemChange, NewTerms, NewValue, OpeningTerms, SaleTerms, TaxClass,
+};
 use livedrop_domain::orders::{Bill, BillLine, BillTerms, Charge, Order, PostageRates, RateSum, Shipping};
 use livedrop_domain::payments::{Payment, Refund, RefundItems};
 use livedrop_domain::shipping::{CorrectAddress, SetAddress};
@@ -52,4 +54,32 @@ fn bills_keep_their_bytes() {
     check("refunds-with-rates.txt", vec![("every field", refund)]);
     let items = RefundItems { shipping_amount: Some(200), ..RefundItems::default() };
     check("refunds-of-some-shipping.txt", vec![("alone", items)]);
+}
+
+#[test]
+fn tax_classes_and_corrections_keep_their_bytes() {
+    let reduced_tax_rate = Some(7_000);
+    let special =
+        Destination { reduced_tax_rate, shipping_untaxed: Some(true), free_from: Some(5_000), ..values::destination() };
+    let terms =
+        SaleTerms { ships_to: vec![special], reduced_tax_rate, base_postage: Some(900), ..SaleTerms::default() };
+    let opening = OpeningTerms { terms: Some(Box::new(terms)), postage: [("vase".to_owned(), 1_500)].into() };
+    let mut drop = values::drop();
+    drop.terms_at_opening = Some(Box::new(opening));
+    check("corrected-drops.txt", vec![("corrected", drop)]);
+
+    let setting = |rate| NewTerms { reduced_tax_rate: Some(NewValue(rate)), ..NewTerms::default() };
+    check("terms-with-a-reduced-rate.txt", vec![("set", setting(Some(0))), ("removed", setting(None))]);
+    let defaults = DropDefaults { reduced_tax_rate, ..DropDefaults::default() };
+    check("drop-defaults-with-a-reduced-rate.txt", vec![("reduced", defaults)]);
+
+    let change = |class, postage| ItemChange { tax_class: Some(class), postage, ..ItemChange::default() };
+    let changes = vec![
+        ("standard", change(TaxClass::Standard, None)),
+        ("untaxed", change(TaxClass::Untaxed, Some(NewValue(Some(1_500))))),
+    ];
+    check("item-changes-with-a-tax-class.txt", changes);
+    let mut product = values::product();
+    product.tax_class = TaxClass::Reduced;
+    check("products-with-a-tax-class.txt", vec![("reduced", product)]);
 }

@@ -186,7 +186,7 @@ fn free_drop_gets_the_fee_with_its_first_price() {
 }
 
 #[test]
-fn only_new_countries_can_be_added_while_it_sells() {
+fn only_new_countries_can_be_added_while_it_sells_in_state_version_6() {
     let to = |country: &str, postage| Destination {
         country: country.parse().unwrap(),
         postage,
@@ -200,7 +200,9 @@ fn only_new_countries_can_be_added_while_it_sells() {
     };
     let shipping =
         |ships_to: &[Destination]| Some(NewTerms { ships_to: Some(ships_to.to_vec()), ..NewTerms::default() });
-    let mut machine = shop_with(Schedule { terms: shipping(&[to("DE", 490)]), ..drop(1) });
+    let mut machine = Machine::with_product();
+    machine.run(crate::members::ActivateVersion { version: 6 }).unwrap();
+    machine.run(Schedule { terms: shipping(&[to("DE", 490)]), ..drop(1) }).unwrap();
     let mut edit = |terms| machine.run(Edit { terms, ..empty_edit() }).map(|_| ());
     let refused = Err(Rejection::WrongStatus { status: Status::Live }.into());
     assert_eq!(edit(shipping(&[to("FR", 900)])), refused);

@@ -49,6 +49,7 @@ pub fn with_cart(drop: Schedule) -> Schedule {
     let second = ItemTerms {
         postage: stock.is_multiple_of(4).then_some(700),
         no_shipping: (stock % 4 == 1).then_some(true),
+        tax_class: drops::TaxClass::Reduced,
         ..terms("m", SECOND, price, limit)
     };
     let item_terms = vec![terms("s", 1, euro_cents(4_999), None), second];
@@ -183,8 +184,8 @@ fn change_items() -> impl Strategy<Value = Command> {
         expected_stock,
         on_sale,
         waitlist_open,
-        tax_class: None,
-        postage: None,
+        tax_class: (stock == Some(5)).then_some(drops::TaxClass::Untaxed),
+        postage: (stock == Some(4)).then_some(drops::NewValue(price)),
     });
     (drop_id(), creator(), vec(change, 1..3), any::<bool>()).prop_map(|(drop_id, creator_id, changes, is_edit)| {
         let changes = Some(changes);

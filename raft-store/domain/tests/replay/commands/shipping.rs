@@ -70,7 +70,7 @@ pub fn paid_order() -> Vec<AnyCommand> {
 
 /// Mostly valid terms, with and without parcels.
 pub fn terms() -> impl Strategy<Value = NewTerms> {
-    let to = |country: Country, postage| Destination {
+    let to = |country: Country, postage: u64| Destination {
         country,
         postage,
         tax_rate: None,
@@ -78,8 +78,8 @@ pub fn terms() -> impl Strategy<Value = NewTerms> {
         region: None,
         not_shipped: None,
         reduced_tax_rate: None,
-        shipping_untaxed: None,
-        free_from: None,
+        shipping_untaxed: Some(postage > 1_000),
+        free_from: Some(postage * 20),
     };
     let all = vec![to(parse("DE"), 490), to(parse("FR"), 1_490), to(Country::OTHER, 0)];
     let repeated = vec![to(parse("DE"), 490), to(parse("DE"), 500)];
@@ -106,7 +106,7 @@ pub fn terms() -> impl Strategy<Value = NewTerms> {
             code,
             followers_since,
             per_card: verified_email,
-            reduced_tax_rate: None,
+            reduced_tax_rate: tax_rate.map(|rate| livedrop_domain::drops::NewValue(Some(rate / 3))),
         },
     )
 }
