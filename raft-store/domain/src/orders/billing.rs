@@ -45,6 +45,14 @@ impl Order {
             terms.standard_rate = None;
             terms.reduced_rate = None;
         }
+        // If the drop has begun to add tax since, the price that was shown includes it.
+        if terms.adds_tax
+            && self.added_tax_rate.is_none()
+            && self.lines().any(|line| terms.rate(drop.tax_class(line.sku)) > 0)
+        {
+            terms.adds_tax = false;
+        }
+
         let current = Bill::new(terms, self.unit_price.currency, &self.goods_in(drop), 0);
         if current.total() == self.amount().amount {
             return current;

@@ -124,3 +124,14 @@ fn hold_without_a_parcel_is_charged_the_total_that_it_has_shown() {
     assert_eq!(machine.place_keyed(2, 1, "key"), Ok(held));
     assert_eq!(machine.place(3, 2, 1).expect("there are eight").added_tax(), 1_000);
 }
+
+#[test]
+fn hold_that_has_shown_no_added_tax_includes_the_tax_that_is_due_since() {
+    let mut machine = shop(NewTerms { tax_rate: Some(0), ..NewTerms::default() });
+    machine.place(1, 1, 1).expect("there are nine");
+
+    let terms = Some(NewTerms { tax_rate: Some(19_000), ..NewTerms::default() });
+    machine.run(Edit { terms, ..empty_edit() }).expect("rates can be corrected");
+    let bill = charge(&mut machine, 1, 1).stored_bill.expect("it is paid");
+    assert_eq!([bill.total(), bill.tax()], [PRICE, 798]);
+}
