@@ -151,6 +151,14 @@ async fn an_order_is_sent_receipted_and_refunded_in_part() {
     let refunded = shell.run("order refund ord_1 --units 1 --yes --token ada -o json").await;
     let order: Value = serde_json::from_str(&refunded.stdout).unwrap();
     assert_eq!((refunded.code, &order["refunded_units"]), (0, &json!(1)));
+
+    let refunded = shell.run("sales refund ord_1 --part-of-shipping 1.19 --yes --token ada").await;
+    assert_eq!(refunded.code, 0, "{refunded:?}");
+    cluster.finish_payments().await;
+    let receipt = shell.run("order receipt ord_1 --token ada").await.stdout;
+    assert!(receipt.contains("TEST-C-2 of 2027-01-01: 1.19 EUR"), "{receipt}");
+    let bill = shell.run("order bill ord_1 --token ada").await.stdout;
+    assert!(bill.contains("19 %: net 88.13 EUR, tax 16.75 EUR"), "{bill}");
 }
 
 #[tokio::test]

@@ -1,10 +1,10 @@
 //! A bill with several rates, from the cart to its receipt and its credit notes.
 
-use livedrop_test_shop::{Shop, euros};
+use livedrop_test_shop::{Options, Shop, euros};
 use serde_json::{Value, json};
 
 use super::browser::{Browser, PageResponse};
-use super::sample_shop::{add_drop_of, add_product, sample_shop};
+use super::sample_shop::{add_drop, add_drop_of, add_product, sample_shop, shop_with_options};
 
 const CHECKOUT: &str = "/orders/ord_1";
 const RECEIPT: &str = "/orders/ord_1/receipt";
@@ -176,4 +176,19 @@ async fn a_part_of_the_shipping_is_refunded_at_its_rates() {
     let parts = json!([note["shipping"], note["taxes"][0]["tax"], note["taxes"][1]["tax"]]);
     assert_eq!(parts, json!([euros(226), euros(19), euros(7)]));
     assert_eq!(shop.get("mira", "/v1/me/sales/ord_1").await["refundable_shipping"], euros(226));
+}
+
+#[tokio::test]
+async fn an_order_of_the_previous_release_keeps_its_receipt() {
+    let shop = shop_with_options(Options { state_version: 6, ..Options::default() }).await;
+    add_drop(&shop, "print", "Print", json!({"tax_percent": "19"})).await;
+    shop.buy("ada", "ord_1", "drp_print", 1).await;
+    let mut ada = Browser::signed_in(&shop, "ada").await;
+    let first = ada.get(RECEIPT).await;
+    assert_has(&first, &["Receipt number: ord_1", "Included tax (19%)", "€7.82"]);
+
+    shop.backend().activate_latest_version();
+    shop.do_due_work();
+    shop.call("mira", "PATCH /v1/drops/drp_print", json!({"tax_percent": "7"})).await;
+    assert_eq!(sheet(&ada.get(RECEIPT).await), sheet(&first));
 }

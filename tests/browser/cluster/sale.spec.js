@@ -186,6 +186,32 @@ test("a wallet's state decides shipping and tax", async ({ newVisitor }) => {
   await expect(page.locator("#item")).toContainText("€34.32");
 });
 
+test("postage that changes under an open wallet is not charged unseen", async ({ newVisitor }) => {
+  const seller = await apiClient(CREATOR, PASSWORD);
+  const rates = (amount) => ({ ships_to: [{ country: "US", postage: { amount, currency: "EUR" } }] });
+  const drop = await createDrop(seller, { stock: 1, ...rates(800) });
+  await expectDropStatus(seller, drop.id, "live");
+  const page = await newVisitor();
+  await page.addInitScript(() => {
+    const address = { line1: "1 Elm Street", city: "Oakland", state: "CA", postal_code: "94607", country: "US" };
+    window.testWallet = { number: "4242424242424242", name: "Robin Alder", address };
+  });
+  await page.goto(`/drops/${drop.id}`);
+  await signUpFromDrop(page, STRANGER, PASSWORD);
+  await reserve(page);
+  await page.getByRole("button", { name: "Buy with wallet" }).click();
+  const outdated = page.getByRole("button", { name: "Confirm 3200 in the wallet" });
+  await expect(outdated).toBeVisible();
+
+  await seller("PATCH", `/v1/drops/${drop.id}`, rates(1000));
+  await outdated.click();
+  await expect(page.getByText("The seller has changed shipping or tax, and your total is now €34.")).toBeVisible();
+
+  await page.getByRole("button", { name: "Buy with wallet" }).click();
+  await page.getByRole("button", { name: "Confirm 3400 in the wallet" }).click();
+  await expect(paidOrder(page)).toContainText("Oakland, CA 94607");
+});
+
 test("a pickup is paid by card or wallet, within the limit per card", async ({ newVisitor }) => {
   const seller = await apiClient(CREATOR, PASSWORD);
   const DAY_MS = 86_400_000;

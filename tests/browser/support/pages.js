@@ -25,11 +25,14 @@ export async function pagesByRole({ nora, ada }) {
   await expectDropStatus(nora, shuffled.id, "sold_out");
   await expectDropStatus(nora, soldOut.id, "sold_out");
   await expectDropStatus(nora, cancelled.id, "cancelled");
-  const shipping = await createDrop(nora, { stock: 9, ships_to: SHIPS_TO });
+  const shipping = await createDrop(nora, { stock: 9, ships_to: SHIPS_TO, tax_percent: "19" });
   const toShip = await buyShipped(ada, shipping.id, "Kim Quandt", 2);
   const shipped = await buyShipped(ada, shipping.id, "Lea Quandt");
   await expect.poll(async () => (await nora("GET", `/v1/me/sales/summary?drop_id=${shipping.id}`)).counts.all).toBe(2);
   await nora("POST", `/v1/orders/${shipped}/shipments`, { carrier: "DHL", number: "JD014600" });
+  await nora("POST", `/v1/orders/${shipped}/refunds`, { shipping_amount: 100 });
+  const creditNotes = async () => (await ada("GET", `/v1/orders/${shipped}/receipt`)).credit_notes ?? [];
+  await expect.poll(creditNotes).toHaveLength(1);
   const { items } = await nora("GET", "/v1/drops?limit=100");
   const dropPerStatus = new Map([...items, live].map((drop) => [drop.status, `/drops/${drop.id}`]));
   return {
@@ -70,6 +73,8 @@ export async function pagesByRole({ nora, ada }) {
       `/drops/${shuffled.id}/draw`,
       `/drops/${kiln.id}`,
       `/orders/${cart.id}`,
+      `/orders/${shipped}/receipt`,
+      `/orders/${shipped}/credit-notes/${(await creditNotes())[0].number}`,
       "/orders",
       "/following",
       "/inbox",

@@ -41,7 +41,7 @@ pub(super) fn content(occasion: &Occasion, order: &Order) -> Written {
     let credit_notes = credit_note_rows(&receipt, &refunds);
     if !credit_notes.is_empty() {
         content.rows.extend(credit_notes);
-        content.fine_print = fine_print(&receipt);
+        content.rows.extend(fine_print(&receipt));
     }
     Ok(Some(content))
 }

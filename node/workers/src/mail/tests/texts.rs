@@ -154,11 +154,13 @@ fn a_mail_about_an_order_says_what_is_true_now() {
         Items: €99.98
         Shipping: €4.90
         Total: €104.88
+        Net amount (19%): €88.13
         Included tax (19%): €16.75
 
         Order: 0000-0001, 4 March 2027 (Europe/Berlin)
+        Paid with: Card
         Sold by: Ada's Lamps, Hauptstraße 5
-        Receipt number: ord_00000000000000000000000001
+        Receipt number: TEST-R-1, 4 March 2027
 
         View your order:
         https://shop.example/orders/ord_00000000000000000000000001
@@ -218,6 +220,11 @@ fn a_mail_about_an_order_says_what_is_true_now() {
         Order: 0000-0001
         Paid: €104.88
         Refunded: €49.99
+        Credit note: TEST-C-1, 4 March 2027
+        Net amount (19%): €42
+        Tax (19%): €7.99
+        Sold by: Ada's Lamps, Hauptstraße 5
+        Receipt number: TEST-R-1, 4 March 2027
 
         View your order:
         https://shop.example/orders/ord_00000000000000000000000001
@@ -369,11 +376,13 @@ fn mails_are_in_the_language_of_their_reader() {
         Artikel: 99,98 €
         Versand: 4,90 €
         Gesamt: 104,88 €
+        Nettobetrag (19 %): 88,13 €
         Enthaltene Steuer (19 %): 16,75 €
 
         Bestellung: 0000-0001, 4. März 2027 (Europe/Berlin)
+        Bezahlt mit: Karte
         Verkauft von: Ada's Lamps, Hauptstraße 5
-        Belegnummer: ord_00000000000000000000000001
+        Belegnummer: TEST-R-1, 4. März 2027
 
         Bestellung ansehen:
         https://shop.example/orders/ord_00000000000000000000000001
