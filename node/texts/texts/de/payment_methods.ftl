@@ -26,6 +26,7 @@ mail-refund-late = Deine Zahlung kam erst nach dem Ende deiner Reservierung an. 
 late-charge = Deine Zahlung von { $amount } mit { $method } kam an, als sie schon abgebrochen war. Sie zählt deshalb nicht für diese Bestellung.
 late-refunding = Du bekommst den ganzen Betrag zurück.
 late-refunded = Der ganze Betrag wurde erstattet.
+late-refund-without-sale = Diese Zahlung kam zu spät und führte zu keinem Kauf, deshalb fehlt die Bestellung in deinem Studio. Der Betreiber des Shops kann sich um die Erstattung kümmern. Nenne ihm diese Kennung: { $id }
 late-order-stands = Deine Bestellung ist durch deine andere Zahlung bestätigt.
 
 ## The page to which a bank sends the buyer back

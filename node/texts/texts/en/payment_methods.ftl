@@ -26,6 +26,7 @@ mail-refund-late = Your payment arrived after your reservation had ended, so the
 late-charge = Your { $method } payment of { $amount } arrived after it was cancelled, so it does not count for this order.
 late-refunding = You will get all of it back.
 late-refunded = It was refunded in full.
+late-refund-without-sale = This payment came too late and bought nothing, so your studio does not list the order. The shop's operator can handle the refund. Give them this id: { $id }
 late-order-stands = Your order is confirmed by your other payment.
 
 ## The page to which a bank sends the buyer back

@@ -26,6 +26,7 @@ mail-refund-late = Tu pago llegó cuando tu reserva ya había terminado, así qu
 late-charge = Tu pago de { $amount } con { $method } llegó después de cancelarse, así que no cuenta para este pedido.
 late-refunding = Se te devolverá todo el importe.
 late-refunded = Se ha reembolsado todo el importe.
+late-refund-without-sale = Este pago llegó demasiado tarde y no dio lugar a una compra, por lo que el pedido no aparece en tu estudio. El operador de la tienda puede gestionar el reembolso. Dale este identificador: { $id }
 late-order-stands = Tu pedido está confirmado con tu otro pago.
 
 ## The page to which a bank sends the buyer back

@@ -26,6 +26,7 @@ mail-refund-late = Votre paiement est arrivé après la fin de votre réservatio
 late-charge = Votre paiement de { $amount } par { $method } est arrivé après son annulation. Il ne compte donc pas pour cette commande.
 late-refunding = Il vous sera intégralement remboursé.
 late-refunded = Il a été intégralement remboursé.
+late-refund-without-sale = Ce paiement est arrivé trop tard et n'a donné lieu à aucun achat, la commande ne figure donc pas dans votre studio. L'exploitant de la boutique peut s'occuper du remboursement. Donnez-lui cet identifiant : { $id }
 late-order-stands = Votre commande est confirmée par votre autre paiement.
 
 ## The page to which a bank sends the buyer back

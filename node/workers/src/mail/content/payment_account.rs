@@ -54,10 +54,18 @@ fn stuck_refund(view: &dyn View, order_id: OrderId) -> Written {
         paragraphs.push(t("sales-refund-in-doubt").to_owned());
     }
 
+    // An order can owe the refund of a late approval without being a sale, and then the studio has no page for it.
+    let mut button = None;
+    if payment.stage == payments::Stage::Charged {
+        button = Some((t("sales-refund-mail-open"), format!("/studio/orders/{order_id}")));
+    } else {
+        paragraphs.push(text("late-refund-without-sale").with("id", order_id.to_string()).to_string());
+    }
+
     Ok(Some(MailContent {
         subject: text(subject).with("reference", order_reference(&order_id.to_string())).to_string(),
         paragraphs,
-        button: Some((t("sales-refund-mail-open"), format!("/studio/orders/{order_id}"))),
+        button,
         reason: t("connect-mail-reason").to_owned(),
         ..MailContent::default()
     }))
