@@ -47,5 +47,5 @@ address-change-more = Dorthin kostet es { $amount } mehr. Das trägst du, der Ku
 address-change-same = Der Gesamtbetrag bleibt gleich.
 address-change-less-tax = Die Steuer in deinen Büchern sinkt um { $amount }.
 address-change-more-tax = Die Steuer in deinen Büchern steigt um { $amount }.
-address-change-not-served = Dieser Drop hat für diesen Ort keine Sätze. Es bleibt beim bezahlten Versand, und sein allgemeiner Steuersatz gilt.
+address-change-not-served = Dieser Drop hat für diesen Ort keine Sätze. Es bleibt beim bezahlten Versand, und sein allgemeiner Steuersatz gilt. Für einen anderen Satz füge den Ort zuerst dem Drop hinzu.
 address-change-refund = Dem Kunden { $amount } erstatten

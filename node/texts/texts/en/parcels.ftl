@@ -47,5 +47,5 @@ address-change-more = It costs { $amount } more there. You bear that, and the cu
 address-change-same = The total stays the same.
 address-change-less-tax = The tax in your books falls by { $amount }.
 address-change-more-tax = The tax in your books rises by { $amount }.
-address-change-not-served = This drop has no rates for that place, so shipping stays as paid and its general tax rate applies.
+address-change-not-served = This drop has no rates for that place, so shipping stays as paid and its general tax rate applies. For another rate, add the place to the drop first.
 address-change-refund = Refund { $amount } to the customer

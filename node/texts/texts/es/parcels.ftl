@@ -47,5 +47,5 @@ address-change-more = Allí cuesta { $amount } más. Lo asumes tú, y el cliente
 address-change-same = El total no cambia.
 address-change-less-tax = El impuesto en tus cuentas baja { $amount }.
 address-change-more-tax = El impuesto en tus cuentas sube { $amount }.
-address-change-not-served = Este drop no tiene tarifas para ese lugar. El envío queda como se pagó, y se aplica su tipo de impuesto general.
+address-change-not-served = Este drop no tiene tarifas para ese lugar. El envío queda como se pagó, y se aplica su tipo de impuesto general. Para otro tipo, añade antes el lugar al drop.
 address-change-refund = Reembolsar { $amount } al cliente

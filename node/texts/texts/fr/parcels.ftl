@@ -47,5 +47,5 @@ address-change-more = Cela coûte { $amount } de plus, à votre charge. Le clien
 address-change-same = Le total reste le même.
 address-change-less-tax = La taxe comptabilisée baisse de { $amount }.
 address-change-more-tax = La taxe comptabilisée augmente de { $amount }.
-address-change-not-served = Ce drop n’a pas de tarif pour ce lieu. Les frais de port restent ceux payés, et son taux de taxe général s’applique.
+address-change-not-served = Ce drop n’a pas de tarif pour ce lieu. Les frais de port restent ceux payés, et son taux de taxe général s’applique. Pour un autre taux, ajoutez d’abord ce lieu au drop.
 address-change-refund = Rembourser { $amount } au client

@@ -75,7 +75,7 @@ pub(crate) use metadata::forget_metadata;
 pub use movements::{LatePurchase, Movement, MovementKind, late_purchase, movements};
 pub(crate) use offers::{WaitlistOffer, admit_offer, hold_offer};
 pub use parcel::{JOINED_MAX, Parcel, ParcelOrder, ParcelShare, joinable_orders, same_parcel, share as parcel_share};
-pub(crate) use parcel::{ensure_parcel_open, move_parcel, set_destination, set_postage_paid};
+pub(crate) use parcel::{ensure_parcel_open, move_parcel, set_destination, set_postage_paid, with_region};
 pub use postage::PostageRates;
 pub use preview::{Delivery, Preview, preview};
 pub(crate) use rewind::rewind_holds;

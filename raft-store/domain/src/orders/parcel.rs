@@ -14,7 +14,7 @@ use super::{LeaveParcel, Order, Rejection, Shipping, Status, table};
 use crate::drops::Drop;
 use crate::error::ensure;
 use crate::transaction::Tx;
-use crate::{ApplyError, Country, DropId, Entry, FatalError, Feature, Location, OrderId, View, drops};
+use crate::{ApplyError, Country, DropId, Entry, FatalError, Feature, Location, OrderId, Region, View, drops};
 
 /// The maximum number of orders that join one parcel.
 pub const JOINED_MAX: usize = 20;
@@ -42,13 +42,25 @@ pub(crate) fn set_destination(
         order.pickup = None;
         billing::update(tx, &mut order, Terms::Current)?;
     } else {
-        if let Some(shipping) = &mut order.shipping {
-            shipping.region = region;
-        }
+        order = with_region(tx, order, region)?;
         move_parcel(tx, entry, &mut order)?;
     }
     order.version = entry.index;
     table::put(tx, &order);
+    Ok(order)
+}
+
+/// A paid order in another region with the same rates. An order of an earlier release first gets its bill stored, which
+/// would otherwise follow its location.
+pub(crate) fn with_region(tx: &mut Tx, order: Order, region: Option<Region>) -> Result<Order, FatalError> {
+    if order.location().is_none_or(|location| location.region == region) {
+        return Ok(order);
+    }
+
+    let mut order = billing::with_final_bill(tx, order)?;
+    if let Some(shipping) = &mut order.shipping {
+        shipping.region = region;
+    }
     Ok(order)
 }
 

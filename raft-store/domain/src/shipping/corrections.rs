@@ -165,9 +165,7 @@ pub(super) fn correct_address(tx: &mut Tx, entry: &Entry, command: CorrectAddres
     record(tx, entry, order_id, earlier, CorrectionKind::Address)?;
     // No rejections from here on.
     table::put_address(tx, &order, before.as_ref(), Some(&StoredAddress { version: entry.index, address }));
-    if let Some(shipping) = &mut order.shipping {
-        shipping.region = location.region;
-    }
+    order = orders::with_region(tx, order, location.region)?;
     // The node corrects the other paid orders that wait for this parcel. An unpaid one has the address that its buyer sees.
     orders::move_parcel(tx, entry, &mut order)?;
     orders::record_correction(tx, entry, order, Event::AddressCorrected);

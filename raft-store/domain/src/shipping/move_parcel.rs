@@ -159,12 +159,11 @@ pub(super) fn move_parcel(tx: &mut Tx, entry: &Entry, command: MoveParcel) -> Re
 
     // No rejections from here on.
     let mut moves = quote.moves.into_iter();
-    for (mut order, new) in waiting.into_iter().zip(&addresses) {
-        if let Some(moved) = moves.next() {
-            order = moved.apply(tx, entry)?;
-        } else if let Some(shipping) = &mut order.shipping {
-            shipping.region = location.region;
-        }
+    for (order, new) in waiting.into_iter().zip(&addresses) {
+        let order = match moves.next() {
+            Some(moved) => moved.apply(tx, entry)?,
+            None => orders::with_region(tx, order, location.region)?,
+        };
         if new.address.is_some() {
             orders::record_correction(tx, entry, order, Event::AddressCorrected);
         } else {

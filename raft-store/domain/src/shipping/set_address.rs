@@ -2,7 +2,7 @@ use super::{Rejection, Reply, SEALED_MAX, SetAddress, StoredAddress, table};
 use crate::error::ensure;
 use crate::orders::{self, Order, Status};
 use crate::transaction::Tx;
-use crate::{ApplyError, Country, Entry, Feature, drops};
+use crate::{ApplyError, Country, Entry, Feature, Location, drops};
 
 /// Sets or replaces the address of an order. While it is reserved, its location decides postage and tax; once its
 /// payment was started, they and the country stay. A reserved order that was to be picked up is shipped instead, if
@@ -22,7 +22,10 @@ pub(super) fn set_address(tx: &mut Tx, entry: &Entry, command: SetAddress) -> Re
     ensure(is_open, Rejection::WrongStatus { status: order.status })?;
     ensure(!order.is_fully_shipped(), Rejection::AlreadySent)?;
     let terms = drop.as_ref().and_then(|drop| drop.terms.as_ref()).ok_or(Rejection::NotServed)?;
-    let location = terms.served_location(country, region).ok_or(Rejection::NotServed)?;
+    // A buyer can mend the street of a paid order although the drop does not list its place, or no longer does.
+    let given = Location { country, region };
+    let stays = order.status != Status::Reserved && order.location() == Some(given) && tx.has(Feature::Parcels);
+    let location = if stays { given } else { terms.served_location(country, region).ok_or(Rejection::NotServed)? };
     if let Some(charged) = order.location().filter(|_| order.status != Status::Reserved) {
         ensure(country == charged.country, Rejection::OtherCountry { country: charged.country })?;
         let is_alike = if tx.has(Feature::Bills) {

@@ -24,12 +24,16 @@ pub async fn location_of(
     }
     let read = |view: &dyn View| {
         let order = orders::get(view, order_id)?.filter(|order| buyer.is_none_or(|id| id == order.buyer_id));
-        order.map_or(Ok(None), |order| drops::get(view, order.drop_id))
+        let Some(order) = order else { return Ok(None) };
+        let charged = if order.status == orders::Status::Reserved { None } else { order.location() };
+        drops::get(view, order.drop_id).map(|drop| drop.map(|drop| (drop, charged)))
     };
-    let drop = consistency::read_existing(state, read).await?.ok_or_else(|| Problem::not_found("order"))?;
+    let (drop, charged) = consistency::read_existing(state, read).await?.ok_or_else(|| Problem::not_found("order"))?;
     ensure_postal_code_fits(state, &drop, address, country)?;
 
-    let Some(terms) = drop.terms.filter(|terms| terms.depends_on_region(country)) else {
+    // A paid order keeps its region, and so its place in the tax report, when the drop loses its rows for regions.
+    let has_region = charged.is_some_and(|charged| charged.country == country && charged.region.is_some());
+    let Some(terms) = drop.terms.filter(|terms| has_region || terms.depends_on_region(country)) else {
         return Ok(country.into());
     };
     let typed = address.region.as_deref().unwrap_or_default();
@@ -38,7 +42,7 @@ pub async fn location_of(
     let region: Region = named.code().parse().expect("regions have codes");
     let location = Location { country, region: Some(region) };
     let may_go_anywhere = buyer.is_none() && state.is_active(Feature::Parcels);
-    if terms.destination(location).is_none() && !may_go_anywhere {
+    if terms.destination(location).is_none() && !may_go_anywhere && charged != Some(location) {
         return Err(Problem::field("/region", text("field-region-not-served").with("region", named.latin())));
     }
     // A name in Latin script stays so.

@@ -162,3 +162,10 @@ fn whole_parcel_moves_once_the_seller_has_seen_the_difference() {
         assert_eq!(payment.refund_requested(), refunded);
     }
 }
+
+#[test]
+fn buyer_mends_an_address_in_a_place_that_the_drop_does_not_list() {
+    let mut machine = with_paid(&["c"], "DE", None);
+    move_to(&mut machine, "CH", Some(0)).expect("nothing is shipped");
+    machine.set_address(1, 1, "CH").expect("it stays there");
+}
