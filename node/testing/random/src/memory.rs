@@ -6,6 +6,7 @@ use livedrop_proto::rest::look::Style;
 use livedrop_proto::rest::orders::OrderStatus;
 use livedrop_proto::rest::sales::Sale;
 
+use crate::actors::bank::BankPage;
 use crate::bill::Terms;
 use crate::changes::Changes;
 use crate::people::Person;
@@ -36,6 +37,8 @@ pub struct Memory {
     /// The sellers whose account the gateway has restricted.
     pub restricted: BTreeSet<Person>,
     pub is_gateway_stalled: bool,
+    /// Oldest first.
+    pub bank_pages: Vec<BankPage>,
     /// The orders that the shop has made for somebody who waited.
     pub offers: BTreeSet<String>,
     /// When each order was to expire at first. A payment may put that off.

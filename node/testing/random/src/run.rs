@@ -9,7 +9,7 @@ use livedrop_proto::rest::draws::DrawStatus;
 use livedrop_proto::rest::orders::OrderStatus;
 use serde_json::json;
 
-use crate::actors::{Act, Actor};
+use crate::actors::{Act, Actor, bank};
 use crate::bill;
 use crate::changes::Changes;
 use crate::generator::{self, Generator};
@@ -122,6 +122,7 @@ impl Player {
         memory.workshop.follow(before, &after, step, &act);
         bill::follow(&mut memory.terms, before, &after, step, &act);
         memory.learn(before, &after, step, &changes);
+        bank::follow_redirects(site, memory, &after);
 
         let moment = Moment { site, memory, step, act: &act, before, after: &after, changes: &changes, mails: &mails };
         for finding in rules::check(&moment) {

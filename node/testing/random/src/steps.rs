@@ -45,6 +45,11 @@ pub enum Step {
         order: Which,
         action: Checkout,
     },
+    /// A buyer who was sent to their bank acts. One who never returns needs no step.
+    Bank {
+        buyer: Person,
+        action: AtBank,
+    },
     /// Something happens to a paid order.
     AfterSale {
         order: Which,
@@ -353,6 +358,18 @@ pub enum Card {
     Declined,
     /// The order fails with the decline.
     DeclinedForGood,
+    /// Instead of a card. It leads to the bank, unless the drop is protected.
+    Ideal,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq)]
+pub enum AtBank {
+    /// This is late if the payment was cancelled meanwhile.
+    Approve,
+    GiveUp,
+    PayAnotherWay,
+    /// Approves in a shop that no longer refunds late approvals. Only the test of the rules does this.
+    ApproveWithInjectedFault,
 }
 
 #[derive(Debug, Clone, PartialEq)]
@@ -476,6 +493,7 @@ impl Step {
     pub fn buyer(&self) -> Option<Person> {
         match self {
             Step::Checkout { action: Checkout::CancelBySeller, .. } => None,
+            Step::Bank { buyer, .. } => Some(*buyer),
             Step::Visit { buyer, .. } | Step::Checkout { order: Which { buyer, .. }, .. } => Some(*buyer),
             _ => None,
         }

@@ -70,7 +70,7 @@ operations! {
 
     /// Approve a payment at the sandbox's pretend bank, or give it up.
     ///
-    /// It exists only with the sandbox gateway. The request can be repeated.
+    /// It exists only with the sandbox gateway. The first decision counts.
     DecideSandboxBankPayment(id: "The last part of the payment's `redirect_url`.") {
         POST "/v1/sandbox/bank/{id}",
         tag: "orders",

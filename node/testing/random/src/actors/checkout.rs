@@ -58,6 +58,7 @@ impl Actor<'_> {
         let method = match card {
             _ if total == 0 => "free",
             Card::Good => "pm_card_ok",
+            Card::Ideal => "pm_bank_ideal",
             Card::Shared => "pm_card_shared",
             Card::Declined | Card::DeclinedForGood => "pm_card_declined",
         };

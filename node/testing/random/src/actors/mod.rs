@@ -1,6 +1,7 @@
 //! Carries steps out, as their people would through the API and the pages.
 
 mod after_sale;
+pub mod bank;
 mod checkout;
 mod follow;
 mod manage;
@@ -69,6 +70,7 @@ impl Actor<'_> {
                 let act = self.after_sale(&view.drops[&which.drop], order, action)?;
                 Some(Act { order_id: Some(order.id.clone()), ..act })
             }
+            Step::Bank { buyer, action } => self.at_bank(*buyer, *action),
             Step::Follow { buyer, seller, action } => self.follow(*buyer, *seller, *action),
             Step::Operate(action) => self.operate(action),
             Step::Look { who, drop, at } => {

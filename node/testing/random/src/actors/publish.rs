@@ -81,6 +81,7 @@ impl Actor<'_> {
             Turn::Draw => json!({"mode": "draw", "draw_at": later}),
             Turn::Edition => json!({"timed_edition": true, "ends_at": time_text(self.view.now + EDITION_SECONDS)}),
         };
+        terms["payment_methods"] = json!(["all"]);
         terms["cart"] = json!(plan.has_cart);
         terms["hold_seconds"] = json!(plan.hold_seconds);
         terms["per_customer_limit"] = json!(plan.limit);

@@ -3,6 +3,7 @@
 //! Each seed has its own taste: a few of the buyers, and moves that it prefers or never makes. People also tend to go on
 //! with what they were doing. So features meet far more often than with evenly random steps.
 
+mod banking;
 mod buying;
 mod finishing;
 mod operating;
@@ -53,7 +54,9 @@ impl Generator {
         // The shop's ids come from the same seed, and are to be independent of the story.
         let mut rng = Rng::new(!seed);
         let mut moves = Vec::new();
-        for one in [selling::MOVES, buying::MOVES, serving::MOVES, operating::MOVES].into_iter().flatten() {
+        for one in
+            [selling::MOVES, buying::MOVES, serving::MOVES, operating::MOVES, banking::MOVES].into_iter().flatten()
+        {
             let taste = rng.one_of(&TASTES).max(usize::from(one.weight >= BASIC_WEIGHT));
             moves.push(Move { weight: one.weight * taste, make: one.make });
         }

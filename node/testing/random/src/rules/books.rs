@@ -115,9 +115,12 @@ fn gateway_agrees(moment: &Moment, findings: &mut Vec<Finding>) {
     let paid_orders = |view: &View| view.orders().filter(|order| order.was_paid()).count();
     let has_changed =
         moment.before.sales != moment.after.sales || paid_orders(moment.before) != paid_orders(moment.after);
-    if moment.memory.is_gateway_stalled || !has_changed {
-        return;
+    if has_changed && !moment.memory.is_gateway_stalled {
+        compare_with_gateway(moment, findings);
     }
+}
+
+pub(super) fn compare_with_gateway(moment: &Moment, findings: &mut Vec<Finding>) {
     let mut kept: BTreeMap<String, i64> = BTreeMap::new();
     for movement in moment.site.list::<Movement>(Person::Operator, "/v1/admin/payments/ledger") {
         let sign = if movement.kind == MovementKind::Charge { 1 } else { -1 };

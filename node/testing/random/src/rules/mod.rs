@@ -4,6 +4,7 @@
 //! exception for a fault of today's shop: those are in [`known_faults`](crate::known_faults).
 
 mod audience;
+pub mod banks;
 mod bills;
 pub mod books;
 pub mod copies;
@@ -41,7 +42,7 @@ use crate::view::{DropView, OrderView, View};
 
 type Rule = fn(&Moment, &mut Vec<Finding>);
 
-const SUBJECTS: [&[Rule]; 23] = [
+const SUBJECTS: &[&[Rule]] = &[
     stock::RULES,
     shelf::RULES,
     copies::RULES,
@@ -56,6 +57,7 @@ const SUBJECTS: [&[Rule]; 23] = [
     audience::RULES,
     bills::RULES,
     books::RULES,
+    banks::RULES,
     journal::RULES,
     integrations::RULES,
     prices::RULES,
@@ -97,7 +99,7 @@ pub struct Finding {
 
 pub fn check(moment: &Moment) -> Vec<Finding> {
     let mut findings = Vec::new();
-    for rule in SUBJECTS.into_iter().flatten() {
+    for rule in SUBJECTS.iter().copied().flatten() {
         rule(moment, &mut findings);
     }
     findings

@@ -161,6 +161,11 @@ impl Site {
         self.shop.do_due_work();
     }
 
+    /// Injects the fault that late approvals are not refunded.
+    pub fn keep_late_charges(&self) {
+        self.shop.keep_late_charges();
+    }
+
     /// Lets the shop send its emails, and returns those that are new.
     pub fn receive_mails(&self) -> Vec<OutboxMail> {
         self.mail_worker.work(|| self.log_index());

@@ -119,7 +119,7 @@ pub fn register(routes: &mut Registry) {
     routes
         .add::<op::DecideSandboxBankPayment, _>(sandbox_bank::decide)
         .rejects(&[&NOT_FOUND])
-        .rejects_if(&WRONG_STATUS, "the buyer has decided otherwise before.");
+        .rejects_if(&WRONG_STATUS, "the payment was not sent to the bank.");
     routes.add::<op::CancelOrder, _>(orders::pay::cancel).scope(Right::Buy).site_keys().rejects(&[&WRONG_STATUS]);
     routes.add::<op::RefundOrder, _>(orders::pay::refund).scope(Right::Sell).header(Header::idempotency_key()).rejects(
         &[
