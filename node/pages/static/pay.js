@@ -310,7 +310,8 @@
     // Stripe would add Link to the card field by itself, although it also takes other methods than cards.
     const wallets = { link: typesOf().includes("link") ? "auto" : "never", applePay: "never", googlePay: "never" };
     // The token gets the email address of the order, so no method has to ask for it.
-    const card = elements.create("payment", { wallets, fields: { billingDetails: { email: "never" } } });
+    const fields = { billingDetails: { email: data.email ? "never" : "auto" } };
+    const card = elements.create("payment", { wallets, fields });
     card.on("loaderror", () => {
       part("pay").hidden = true;
       say(part("card-message").dataset.unloaded ?? "");

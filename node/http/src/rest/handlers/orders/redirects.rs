@@ -21,10 +21,11 @@ use crate::rest::{AppState, caching, consistency, error_codes, ids};
 
 /// In a return link, this stands between the order and the token.
 const BEFORE_TOKEN: &str = "/return/";
+const TOKEN_DIGITS: usize = 32;
 
 /// A new link to the page that shows the result of one payment.
 pub(super) fn new_return_url(state: &AppState, order_id: OrderId) -> String {
-    format!("{}/orders/{order_id}{BEFORE_TOKEN}{:032x}", state.public_url, ids::link_token())
+    format!("{}/orders/{order_id}{BEFORE_TOKEN}{:0TOKEN_DIGITS$x}", state.public_url, ids::link_token())
 }
 
 /// Checks the URL that a client has given instead.
@@ -101,5 +102,6 @@ fn find_return(view: &dyn View, order_id: OrderId, token: &str) -> Result<Option
 
 fn has_token(payment: &Payment, token: &str) -> bool {
     let Some((_, own)) = payment.return_url().and_then(|url| url.rsplit_once(BEFORE_TOKEN)) else { return false };
-    own.as_bytes().ct_eq(token.as_bytes()).into()
+    // A client's own URL may end in a word, which anybody could guess.
+    own.len() == TOKEN_DIGITS && bool::from(own.as_bytes().ct_eq(token.as_bytes()))
 }
