@@ -123,6 +123,22 @@ async fn approval_after_the_hold_is_explained() {
 }
 
 #[tokio::test]
+async fn an_order_with_a_late_charge_never_says_that_nothing_was_charged() {
+    for is_cancelled in [false, true] {
+        let (shop, mut ada, bank) = at_the_bank().await;
+        ada.submit_form(PAGE, "/orders/ord_1/another-way", &[]).await;
+        approve(&mut ada, &bank).await;
+        if is_cancelled {
+            shop.call("ada", "POST /v1/orders/ord_1/cancel", Value::Null).await;
+        }
+        shop.advance(901_000);
+
+        let page = ada.get(PAGE).await.text;
+        assert!(page.contains("Your iDEAL payment") && !page.contains("not charged"), "{page}");
+    }
+}
+
+#[tokio::test]
 async fn a_method_that_does_not_fit_is_explained_and_the_hold_stays() {
     for (terms, reason) in [
         (json!({}), "does not offer that way to pay"),

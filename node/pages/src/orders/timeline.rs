@@ -76,6 +76,9 @@ pub fn steps(order: &Order, now: Timestamp) -> Vec<Step> {
         }
         Failed if may_be_charged(order) => steps.push(step("wrong", failed, t("order-charge-checked"))),
         Failed => steps.push(step("wrong", failed, decline_reason(order))),
+        // A notice says what was charged.
+        Expired if !order.late_charges.is_empty() => steps.push(step("wrong", t("order-time-ran-out"), "")),
+        Cancelled if !order.late_charges.is_empty() => steps.push(step("wrong", t("order-cancelled"), "")),
         Expired | Cancelled => {
             let title = if order.status == Expired { t("order-time-ran-out") } else { t("order-cancelled") };
             let charge = if may_be_charged(order) { t("order-charge-checked") } else { t("order-not-charged") };
