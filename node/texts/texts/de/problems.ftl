@@ -244,7 +244,7 @@ detail-drop-status =
         [cancelled] Der Drop wurde abgesagt.
        *[ended] Der Drop ist beendet.
     }
-detail-drop-before-start = Start, Varianten, ob verschickt wird und wer kaufen darf, lassen sich nur vor dem Start ändern. Bis zum Ende lassen sich Artikel hinzufügen sowie Versandkosten, Steuer und Verkäufer korrigieren.
+detail-drop-before-start = Start, Varianten, ob verschickt wird und wer kaufen darf, lassen sich nur vor dem Start ändern. Danach lassen sich Versandkosten, Steuer und Verkäufer korrigieren.
 detail-drop-unknown = Vielleicht wurde der Drop angelegt. Sieh in der Liste der Drops nach.
 detail-withdraw-most = Höchstens { $available } Stück können aus dem Verkauf genommen werden.
 detail-drop-no-parcels = Für diesen Drop werden keine Pakete verschickt.

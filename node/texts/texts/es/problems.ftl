@@ -244,7 +244,7 @@ detail-drop-status =
         [cancelled] El drop se ha cancelado.
        *[ended] El drop ha terminado.
     }
-detail-drop-before-start = Su inicio, sus variantes, si se envía y quién puede comprar solo cambian antes del inicio. Hasta el final se pueden añadir artículos y corregir los gastos de envío, los impuestos y el vendedor.
+detail-drop-before-start = Su inicio, sus variantes, si se envía y quién puede comprar solo cambian antes del inicio. Después se pueden corregir los gastos de envío, los impuestos y el vendedor.
 detail-drop-unknown = Puede que el drop se haya creado. Consulta la lista de drops para saberlo.
 detail-withdraw-most = Puedes apartar { $available } como máximo.
 detail-drop-no-parcels = Este drop no necesita paquetes.

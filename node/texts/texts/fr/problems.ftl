@@ -245,7 +245,7 @@ detail-drop-status =
         [cancelled] Le drop a été annulé.
        *[ended] Le drop est terminé.
     }
-detail-drop-before-start = Son début, ses variantes, le fait d’expédier et qui peut acheter ne changent qu’avant le début. Jusqu’à la fin, on peut ajouter des articles et corriger les frais de livraison, la taxe et le vendeur.
+detail-drop-before-start = Son début, ses variantes, le fait d’expédier et qui peut acheter ne changent qu’avant le début. Ensuite, on peut corriger les frais de livraison, la taxe et le vendeur.
 detail-drop-unknown = Le drop a peut-être été créé. Consultez la liste des drops pour le savoir.
 detail-withdraw-most = Vous pouvez encore en retirer { $available } de la vente, pas plus.
 detail-drop-no-parcels = Ce drop n'a pas besoin de colis.

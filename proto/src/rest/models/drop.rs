@@ -175,7 +175,7 @@ pub struct NewDrop {
 /// While the drop sells, `title`, `description`, `cover_sku`, `ends_at`, `hold_seconds`, `offer_seconds`,
 /// `low_stock_threshold` and `share_per_source` can change, and `per_customer_limit` can be raised. `ships_to`, the tax and
 /// `seller` can be corrected. An order keeps the rates at which its address or pickup was last set.
-/// `message_after_payment` can change then, and on its own also after the end.
+/// `message_after_payment` can change then too. It and those corrections are also possible after the end.
 #[skip_serializing_none]
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
 #[builder(on(String, into))]

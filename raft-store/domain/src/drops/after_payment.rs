@@ -16,29 +16,43 @@ pub fn message_for(view: &dyn View, drop: &Drop) -> Result<Option<String>, Fatal
 }
 
 /// Whether an edit sets only what still matters to those who have paid: the message and, once the sale is over, the
-/// pickup times. `options` are those that the state version knows.
+/// pickup times and the rates, at which an order goes to another address. `options` are those that the state version knows.
 pub(super) fn is_only_change(tx: &Tx, entry: &Entry, drop: &Drop, command: &Edit, options: &DropOptions) -> bool {
     let is_over = drop.phase == Phase::Ended || drop.ends_at <= entry.now;
     let sets_times = options.pickup.is_some() && is_over && tx.has(Feature::PickupChanges);
-    let allowed = usize::from(options.message_after_payment.is_some()) + usize::from(sets_times);
-    allowed > 0
+    let takes_rates = is_over && tx.has(Feature::Bills);
+    let sets_tax = takes_rates && options.tax_added.is_some();
+    let sets_terms = takes_rates && command.terms.as_ref().is_some_and(|terms| terms.only_correct(drop));
+
+    let allowed =
+        usize::from(options.message_after_payment.is_some()) + usize::from(sets_times) + usize::from(sets_tax);
+    (allowed > 0 || sets_terms)
         && options.rules().count() == allowed
         && command.starts_at.or(command.ends_at).is_none()
         && command.hold_ms.or(command.low_stock_threshold).is_none()
         && command.per_customer_limit.is_none()
         && command.items.is_none()
         && command.draw.is_none()
-        && command.terms.is_none()
+        && (command.terms.is_none() || sets_terms)
 }
 
-/// Changes only the message or the pickup times, in any phase: orders are often collected after the end.
+/// Changes only the message, the pickup times or the rates, in any phase: orders are often collected after the end.
 ///
-/// Rejects: `PickupFixed`, `NoSlotLeft`. Emits `Edited`.
-pub(super) fn change(tx: &mut Tx, entry: &Entry, before: &Drop, options: DropOptions) -> Result<Reply, ApplyError> {
+/// Rejects: `PickupFixed`, `NoSlotLeft`, `BadTerms`. Emits `Edited`.
+pub(super) fn change(
+    tx: &mut Tx,
+    entry: &Entry,
+    before: &Drop,
+    command: Edit,
+    options: DropOptions,
+) -> Result<Reply, ApplyError> {
     let stock = table::stock(tx, before.id)?;
     let mut drop =
         Drop { options: before.options.clone().changed_by(options.clone()), version: entry.index, ..before.clone() };
     super::slot_changes::after_end(tx, entry, before, &mut drop, &options)?;
+    if command.terms.is_some() || options.tax_added.is_some() {
+        super::corrections::after_end(tx, entry, before, &mut drop, command)?;
+    }
     table::put(tx, &drop, Some(before));
     early::emit_edited(tx, &drop, None);
     Ok(Reply::Changed(drop, stock))

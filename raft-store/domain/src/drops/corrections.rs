@@ -1,4 +1,4 @@
-//! Correcting the postage, the tax and the seller of a drop that sells. Since state version 7.
+//! Correcting the postage, the tax and the seller of a drop that has opened. Since state version 7.
 //!
 //! No order changes with a correction. An order has its rates in its bill, and one from before there were bills has the
 //! [uncorrected terms](Drop::uncorrected_terms). A purchase stores no seller. Instead a correction stores the one that it
@@ -8,10 +8,10 @@ use std::collections::BTreeMap;
 
 use minicbor::{Decode, Encode};
 
-use super::{Drop, NewTerms, Phase, SaleTerms, Stage, early, list_of_creator, table};
+use super::{Drop, Edit, NewTerms, Phase, SaleTerms, Stage, early, list_of_creator, table};
 use crate::transaction::{self, Tx};
 use crate::view::ScanOrder;
-use crate::{AccountId, DropId, Entry, FatalError, Feature, View, codec, keys, seller_details};
+use crate::{AccountId, ApplyError, DropId, Entry, FatalError, Feature, View, codec, connect, keys, seller_details};
 
 /// How many of a creator's live drops get new seller details at once, and how many upcoming ones. It bounds the work of
 /// a log entry. Older drops get them with their next edit.
@@ -68,8 +68,8 @@ impl Drop {
     }
 
     /// Takes the new rates and seller text of its main drop or its early access, where both had the same.
-    pub(super) fn follow_corrections(&mut self, entry: &Entry, unedited: &Drop, linked: &Drop) {
-        if self.is_over_at(entry.now) {
+    pub(super) fn follow_corrections(&mut self, unedited: &Drop, linked: &Drop) {
+        if self.phase == Phase::Cancelled {
             return;
         }
 
@@ -79,6 +79,34 @@ impl Drop {
         }
         self.terms.take_if(|terms| **terms == SaleTerms::default());
     }
+}
+
+/// Corrects a drop that is over. The caller stores it. Rejects: `BadTerms`, `connect::Inactive`.
+pub(super) fn after_end(
+    tx: &mut Tx,
+    entry: &Entry,
+    before: &Drop,
+    drop: &mut Drop,
+    command: Edit,
+) -> Result<(), ApplyError> {
+    drop.terms = super::schedule::storable_terms(tx, entry, before.terms.as_deref(), command.terms)?;
+    drop.keep_base_postage(before);
+    // An order that is still held can owe the new postage.
+    if drop.is_paid() && !before.is_paid() {
+        drop.settlement = connect::settlement(tx, drop.creator_id, command.seller_terms)?;
+    }
+
+    remember(tx, entry, before, drop)?;
+    Ok(pass_on(tx, entry, before, drop)?)
+}
+
+/// Corrects the drop that is linked to an edited one. Emits `Edited` if it changes.
+pub(super) fn pass_on(tx: &mut Tx, entry: &Entry, unedited: &Drop, edited: &Drop) -> Result<(), FatalError> {
+    let Some(id) = edited.linked_drop_id() else { return Ok(()) };
+    let before = early::get_linked(tx, id)?;
+    let mut linked = before.clone();
+    linked.follow_corrections(unedited, edited);
+    store(tx, entry, &before, linked)
 }
 
 /// Keeps what the orders so far need of `before`. The caller stores `drop`.
@@ -107,7 +135,7 @@ pub(super) fn remember(tx: &mut Tx, entry: &Entry, before: &Drop, drop: &mut Dro
 }
 
 /// Stores a drop that follows a correction made elsewhere. Emits `Edited` if it has changed.
-pub(super) fn store(tx: &mut Tx, entry: &Entry, before: &Drop, mut drop: Drop) -> Result<(), FatalError> {
+fn store(tx: &mut Tx, entry: &Entry, before: &Drop, mut drop: Drop) -> Result<(), FatalError> {
     if drop == *before {
         return Ok(());
     }

@@ -112,9 +112,7 @@ pub(super) fn follow_edit(
         ensure(edited.pickup() == linked.pickup(), Rejection::PickupFixed)?;
         ensure(edited.options.limit_per_card == linked.options.limit_per_card, Rejection::BadEarlyAccess)?;
         if tx.has(Feature::Bills) && edited.phase != Phase::Scheduled {
-            let mut main = linked.clone();
-            main.follow_corrections(entry, unedited, edited);
-            return Ok(corrections::store(tx, entry, &linked, main)?);
+            return Ok(corrections::pass_on(tx, entry, unedited, edited)?);
         }
         return extend_main(tx, entry, &linked, (edited, stock), 0);
     }
@@ -140,7 +138,7 @@ fn follow_main_edit(
     let mut early = Drop { per_customer_limit: main.per_customer_limit, ..before.clone() };
     early.follow_price(unedited, main);
     if tx.has(Feature::Bills) {
-        early.follow_corrections(entry, unedited, main);
+        early.follow_corrections(unedited, main);
     } else if early.phase == Phase::Scheduled {
         early.follow_rates(unedited, main);
     }

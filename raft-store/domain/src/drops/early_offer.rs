@@ -6,7 +6,7 @@
 
 use std::collections::BTreeMap;
 
-use super::{Drop, Item, ItemChange, ItemTerms, NewValue, Phase, Stock, early, table};
+use super::{Drop, Item, ItemChange, NewValue, Phase, Stock, early, table};
 use crate::{Entry, FatalError, Feature, View};
 
 /// A main drop before and after an edit.

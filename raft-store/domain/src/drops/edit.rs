@@ -16,7 +16,7 @@ use crate::{ApplyError, Entry, FatalError, Feature, View, seller_details, state_
 /// does its time zone, in which receipts are dated. A drop that has not started copies the seller details again.
 /// Since state version 5 countries can be added while it sells, and the message after payment be changed after the end.
 /// Since state version 6 so can the pickup times, and since state version 7 the closing of a draw whose entries are open.
-/// That version also allows [`corrections`] of its rates and its seller.
+/// That version also allows [`corrections`] of its rates and its seller, even after the end.
 ///
 /// Rejects, in this order: `NotFound`, `WrongStatus`, `ChangedSince`, `BadField`, `WrongCurrency`, those of
 /// [`item_terms::check`], `BadTerms`, `PickupFixed`, `BadPickup`, `NoSlotLeft`, `DrawFixed`, `DrawTooSoon`,
@@ -42,7 +42,7 @@ pub(super) fn edit(tx: &mut Tx, entry: &Entry, mut command: Edit) -> Result<Repl
     command.time_zone = storable_time_zone(tx, command.time_zone)?;
     ensure(options.are_valid(), Rejection::BadField)?;
     if concerns_only_buyers {
-        return after_payment::change(tx, entry, &before, options);
+        return after_payment::change(tx, entry, &before, command, options);
     }
     let mut drop = with_new_fields(tx, entry, &before, &command, &options)?;
     let drafts = edit_item_terms(tx, &before, &mut drop, &command, &options)?;

@@ -1,4 +1,4 @@
-//! Editing a drop: everything before it opens, its rules and rates while it sells, and then its message.
+//! Editing a drop: everything before it opens, its rules and rates while it sells, and then its rates and its message.
 //!
 //! Only what was changed is sent, because the fields cannot express every value that a drop may have. A form that is
 //! submitted twice therefore changes nothing the second time.
@@ -94,6 +94,11 @@ pub async fn save(
     let mut after_the_end = ChangeDrop::default();
     after_the_end.message_after_payment.clone_from(&change.message_after_payment);
     after_the_end.pickup.clone_from(&change.pickup);
+    after_the_end.shipping_rates.clone_from(&change.shipping_rates);
+    after_the_end.tax_percent.clone_from(&change.tax_percent);
+    after_the_end.reduced_tax_percent.clone_from(&change.reduced_tax_percent);
+    after_the_end.seller.clone_from(&change.seller);
+    after_the_end.tax_added = change.tax_added;
     let has_rules = submitted(&fields, Field::Ends.name()).is_some();
     if has_ended && (has_rules && !errors.is_empty() || change != after_the_end) {
         errors.add_general(t("planner-error-ended"));

@@ -38,7 +38,7 @@ struct OpenedPage<'a> {
     slots: RowsView,
     covers: Vec<CoverChoice<'a>>,
     kept: Vec<KeptOption<'a>>,
-    /// Only its message and its pickup times can change then.
+    /// Only its message, its rates and its pickup times can change then.
     has_ended: bool,
     /// It is the early access of another drop, which decides its limit, pickup and end.
     is_early: bool,
@@ -56,7 +56,7 @@ impl OpenedPage<'_> {
     }
 
     fn opens_rates(&self) -> bool {
-        self.opens_folds() || self.form.has(Field::Intent)
+        !self.errors.is_empty() || self.form.has(Field::Intent)
     }
 }
 

@@ -1,6 +1,6 @@
 use super::*;
-use crate::drops::{Destination, Edit, ItemChange, NewValue, Repeat, Schedule};
-use crate::state_machine::testing::{Machine, drop, empty_edit, location, terms};
+use crate::drops::{Destination, ItemChange, NewValue, Repeat, Schedule};
+use crate::state_machine::testing::{Machine, change_status, drop, empty_edit, location, terms};
 use crate::{TaxClass, members, products};
 
 fn shop(schedule: Schedule) -> Machine {
@@ -96,4 +96,17 @@ fn a_place_with_its_own_tax_never_gets_the_general_reduced_rate() {
 
     let reduced = ["DE", "CH", "DK"].map(|place| drop.tax_rates(Some(location(place))).of(TaxClass::Reduced));
     assert_eq!(reduced, [Some(7_000), Some(0), Some(25_000)]);
+}
+
+#[test]
+fn rates_are_corrected_after_the_end() {
+    let mut machine = shop(Schedule { terms: Some(terms()), ..drop(1) });
+    machine.run(crate::drops::Command::End(change_status())).unwrap();
+    let edit = Edit { terms: shipping(&[("DE", 395)]), ..empty_edit() };
+
+    assert!(machine.run(Edit { hold_ms: Some(5_000), ..edit.clone() }).is_err());
+    machine.run(edit).unwrap();
+    let ended = stored(&machine, 1);
+    assert_eq!(ended.uncorrected_terms().unwrap().ships_to[0].postage, 490);
+    assert_eq!(ended.terms.unwrap().ships_to[0].postage, 395);
 }
