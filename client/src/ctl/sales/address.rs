@@ -41,8 +41,14 @@ pub async fn run(context: &Context, args: CorrectArgs) -> Result<(), CommandErro
         accepted = AcceptDifference::new(quote.difference, refunds);
     }
 
-    let sale = context.signed_in(&what, async |client| client.change_address(&id, &address, &accepted).await).await?;
-    print::sale(context, &sale)
+    let mut sale = context.signed_in(&what, async |client| client.change_address(&id, &address, &accepted).await).await;
+    if let Err(CommandError::Report(report)) = &mut sale
+        && !args.anywhere
+        && report.errors.iter().any(|error| matches!(error.pointer.as_str(), "/country" | "/region"))
+    {
+        report.advice = "for another country or other rates, repeat it with --anywhere".to_owned();
+    }
+    print::sale(context, &sale?)
 }
 
 fn describe(quote: &AddressQuote, refunds: bool) {

@@ -42,12 +42,13 @@ pub struct NewAddress {
     pub address: Option<SealedAddress>,
 }
 
-/// The paid orders that get a new address together with this one, including it, as they have joined its parcel.
+/// The paid orders that get a new address together with this one, including it, as they have joined its parcel. One
+/// whose units were all refunded may still pay for the parcel, so its tax moves too.
 pub fn waiting_orders(view: &dyn View, order: &Order) -> Result<Vec<Order>, FatalError> {
     let mut waiting = Vec::new();
     for member in Parcel::of(view, order)?.map(|parcel| parcel.orders).unwrap_or_default() {
         let Some(other) = orders::get(view, member.id)? else { continue };
-        if other.id == order.id || other.status == Status::Confirmed && other.awaits_parcel() {
+        if other.id == order.id || other.status == Status::Confirmed && !other.is_fully_shipped() {
             waiting.push(other);
         }
     }
@@ -83,7 +84,7 @@ impl MoveQuote {
 
         let waiting = waiting_orders(view, order)?;
         ensure(!waiting.iter().any(Order::is_shipped), other_place(order, location))?;
-        let mut earlier = ParcelShare { others: Vec::new(), postage_paid: postage_left_behind(view, order)? };
+        let mut earlier = ParcelShare::default();
         let mut moves = Vec::new();
         let mut tax_difference = 0;
         for order in waiting {
@@ -96,7 +97,8 @@ impl MoveQuote {
             // Later orders keep their credit for unused postage, whether or not the seller refunds the difference.
             let settled = Move::new(&drop, &order, &payment, location, &earlier, true);
             earlier.postage_paid += payments::kept_postage(&settled.order, &settled.payment);
-            earlier.others.push(order);
+            let only_pays = !order.awaits_parcel() && payments::kept_postage(&order, &payment) > 0;
+            earlier.others.push(if only_pays { with_all_units(order) } else { order });
         }
         Ok(MoveQuote { is_served, moves, tax_difference })
     }
@@ -116,15 +118,13 @@ fn kept_tax(drop: &drops::Drop, order: &Order, payment: &Payment) -> i64 {
     payments::kept_rates(&order.bill(drop), &payment.refunds).iter().map(|sum| sum.tax as i64).sum()
 }
 
-/// The postage that was kept for the parcel when all units of its other orders were refunded.
-fn postage_left_behind(view: &dyn View, order: &Order) -> Result<u64, FatalError> {
-    let mut postage = 0;
-    for other in orders::same_parcel(view, order)? {
-        if other.status == Status::Confirmed && !other.awaits_parcel() && !other.is_shipped() {
-            postage += payments::get(view, other.id)?.map_or(0, |payment| payments::kept_postage(&other, &payment));
-        }
+/// An order as it was bought. Its new bill has the cost of the parcel, which later orders must not be asked for again.
+fn with_all_units(mut order: Order) -> Order {
+    order.refunded_units = None;
+    for line in order.more_lines.iter_mut().flatten() {
+        line.refunded_units = None;
     }
-    Ok(postage)
+    order
 }
 
 fn other_place(order: &Order, location: Location) -> Rejection {

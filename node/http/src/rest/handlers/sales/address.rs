@@ -132,25 +132,26 @@ async fn new_addresses(
         let mut stored = Vec::new();
         if let Some(order) = orders::get(view, id)? {
             for waiting in shipping::waiting_orders(view, &order)? {
+                let version = shipping::address(view, &waiting)?.map(|stored| stored.version);
                 // Comparing with a hidden address would confirm a guess.
-                stored.push((waiting.id, disclosure::recipient(view, &waiting)?));
+                stored.push((waiting.id, version, disclosure::recipient(view, &waiting)?));
             }
         }
         Ok::<_, FatalError>(stored)
     };
 
     let mut addresses = Vec::new();
-    for (order_id, stored) in consistency::read_after(state, index, read).await?.value {
+    for (order_id, replaces, stored) in consistency::read_after(state, index, read).await?.value {
         // A parcel has one address, but each order keeps its note.
         let mut address = address.clone();
         if order_id != id {
             address.note = None;
         }
 
-        let replaces = stored.as_ref().map(|stored| stored.version);
+        let stays_hidden = order_id != id && stored.is_none();
         let is_same =
             decrypt_with_phone(state, order_id, stored).await?.is_some_and(|known| is_unchanged(known, &address));
-        let address = if is_same { None } else { Some(seal_address(state, order_id, &address).await?) };
+        let address = if is_same || stays_hidden { None } else { Some(seal_address(state, order_id, &address).await?) };
         addresses.push(NewAddress { order_id, replaces, address });
     }
     Ok(addresses)

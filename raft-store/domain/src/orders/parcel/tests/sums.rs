@@ -169,3 +169,17 @@ fn buyer_mends_an_address_in_a_place_that_the_drop_does_not_list() {
     move_to(&mut machine, "CH", Some(0)).expect("nothing is shipped");
     machine.set_address(1, 1, "CH").expect("it stays there");
 }
+
+#[test]
+fn postage_that_was_kept_of_a_refunded_order_moves_with_the_parcel() {
+    for (from, to, difference) in [("FR", "DE", -1_000), ("DE", "FR", 1_000)] {
+        let mut machine = with_paid(&["c"], from, None);
+        join(&mut machine, 2, from);
+        charge(&mut machine, 2, 1);
+        refund_first(&mut machine, RefundItems::default(), None);
+
+        let quote = shipping::MoveQuote::new(&machine.view, &machine.order(2), country(to).into(), true);
+        assert_eq!(quote.expect("nothing is shipped").difference(), difference);
+        move_to(&mut machine, to, Some(difference)).expect("nothing is shipped");
+    }
+}
