@@ -17,6 +17,8 @@ use crate::studio::planner::places;
 
 /// Payouts on one page.
 pub const PAYOUTS: usize = 25;
+/// More places without any tax share one row, so that forty states do not bury the taxed one. The download has them all.
+const UNTAXED_PLACES_MAX: usize = 5;
 
 #[derive(Default, Deserialize)]
 #[serde(default)]
@@ -149,12 +151,27 @@ impl TaxTable {
             net: money(&rate.net, &report.currency),
             tax: money(&rate.tax, &report.currency),
         };
-        TaxTable {
-            title,
-            rows: report.rates.iter().map(row).collect(),
-            net: money(&report.net, &report.currency),
-            tax: money(&report.tax, &report.currency),
-        }
+
+        let is_in_taxed_place = |rate: &&JournalTax| {
+            report
+                .rates
+                .iter()
+                .any(|other| other.country == rate.country && other.region == rate.region && other.percent != "0")
+        };
+        let (taxed, untaxed): (Vec<&JournalTax>, Vec<&JournalTax>) = report.rates.iter().partition(is_in_taxed_place);
+        let rows: Vec<TaxRow> = if untaxed.len() > UNTAXED_PLACES_MAX {
+            let net = untaxed.iter().map(|rate| rate.net).fold(0, i64::saturating_add);
+            let others = TaxRow {
+                place: t("taxes-other-places").to_owned(),
+                net: money(&net, &report.currency),
+                ..row(untaxed[0])
+            };
+            taxed.into_iter().map(row).chain([others]).collect()
+        } else {
+            report.rates.iter().map(row).collect()
+        };
+
+        TaxTable { title, rows, net: money(&report.net, &report.currency), tax: money(&report.tax, &report.currency) }
     }
 }
 
@@ -192,7 +209,7 @@ impl Report {
                 Length::Quarter => t("earnings-quarter"),
                 Length::Year => t("earnings-year"),
             };
-            Tab::new(period_url(&self.path, Period::containing(day, length)), label, length == self.period.length())
+            Tab::new(self.page_url(Period::containing(day, length)), label, length == self.period.length())
         };
         Length::ALL.map(tab).into()
     }
@@ -204,9 +221,15 @@ impl Report {
 
         let step = |period: Period, exists: bool| Step {
             label: period_name(period),
-            url: exists.then(|| period_url(&self.path, period)),
+            url: exists.then(|| self.page_url(period)),
         };
         vec![step(self.period.preceding(), has_earlier), step(self.period.following(), has_later)]
+    }
+
+    /// Operators have the payouts above the period.
+    fn page_url(&self, period: Period) -> String {
+        let url = period_url(&self.path, period);
+        if self.path.starts_with("/ops") { format!("{url}#period") } else { url }
     }
 
     pub fn empty_note(&self) -> &'static str {
@@ -290,6 +313,28 @@ fn period_url(path: &str, period: Period) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn many_untaxed_states_share_a_row() {
+        let rate = |state: &str, percent: &str, tax: i64| {
+            let place = JournalTax::builder().country("US".to_owned()).region(state.to_owned());
+            place.percent(percent.to_owned()).net(10_000).tax(tax).build()
+        };
+        let mut rates = ["AK", "AL", "AZ", "CA", "NY", "OR", "TX"].map(|state| rate(state, "0", 0)).to_vec();
+        rates.push(rate("CA", "7.25", 725));
+        let report = TaxReport::builder().currency("USD".to_owned()).livemode(true).rates(rates).net(80_000).tax(725);
+
+        let rows = TaxTable::new(&report.build(), false).rows;
+        let shown: Vec<String> = rows.iter().map(|row| format!("{} {} {}", row.place, row.rate, row.net)).collect();
+        assert_eq!(
+            shown,
+            [
+                "California, United States 0% $100.00",
+                "California, United States 7.25% $100.00",
+                "Other places 0% $600.00"
+            ]
+        );
+    }
 
     #[test]
     fn amounts_have_their_sign_and_all_digits() {

@@ -44,6 +44,7 @@ taxes-tax = Steuer
 taxes-total = Summe
 taxes-rate = { $rate } %
 taxes-no-parcel = Abholung oder ohne Paket
+taxes-other-places = Andere Orte
 taxes-note = Einschließlich Versand. Eine Erstattung zählt an dem Tag, an dem sie abgeschlossen wird.
 earnings-mail-subject = Eine Auszahlung an dich wurde erfasst
 earnings-mail-text = Der Betreiber des Shops hat eine Überweisung an dich erfasst. Wenn sie nicht in einigen Tagen ankommt, wende dich an ihn.

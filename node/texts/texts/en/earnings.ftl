@@ -44,6 +44,7 @@ taxes-tax = Tax
 taxes-total = Total
 taxes-rate = { $rate }%
 taxes-no-parcel = Pickup or no parcel
+taxes-other-places = Other places
 taxes-note = Includes shipping. A refund counts on the day it is completed.
 earnings-mail-subject = A payout to you was recorded
 earnings-mail-text = The shop’s operator has recorded a transfer to you. If it does not arrive within a few days, contact the operator.

@@ -44,6 +44,7 @@ taxes-tax = Impuesto
 taxes-total = En total
 taxes-rate = { $rate } %
 taxes-no-parcel = Recogida o sin paquete
+taxes-other-places = Otros lugares
 taxes-note = Incluye el envío. Un reembolso cuenta el día en que se completa.
 earnings-mail-subject = Se ha registrado un pago a tu favor
 earnings-mail-text = El operador de la tienda ha registrado una transferencia a tu favor. Si no llega en unos días, ponte en contacto con él.

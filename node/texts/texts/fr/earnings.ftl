@@ -44,6 +44,7 @@ taxes-tax = Taxe
 taxes-total = Au total
 taxes-rate = { $rate } %
 taxes-no-parcel = Retrait ou sans colis
+taxes-other-places = Autres lieux
 taxes-note = Livraison comprise. Un remboursement compte le jour où il est effectué.
 earnings-mail-subject = Un versement en votre faveur a été enregistré
 earnings-mail-text = L'exploitant de la boutique a enregistré un virement en votre faveur. S'il n'arrive pas d'ici quelques jours, contactez-le.
