@@ -59,8 +59,10 @@
   /** @param {StripeObject} address */
   const loadWalletAddress = ({ country, postal_code, state }) => loadAddress({ country, postal_code, region: state });
 
-  /** Why the order cannot be shipped to the postal code or the state of a page. @param {Document} page */
-  const refusalOf = (page) => (part("field-postal_code-error", page) ?? part("field-region-error", page))?.textContent;
+  /** Why the order cannot be shipped to the country, the postal code or the state of a page. @param {Document} page */
+  const refusalOf = (page) =>
+    ["lost-country", "field-postal_code-error", "field-region-error"].map((id) => part(id, page)).find(Boolean)
+      ?.textContent;
 
   /** The lists of the address have what the server has selected. @returns {NodeListOf<HTMLInputElement>} */
   const textFields = () => part("address").querySelectorAll("input:not([type=hidden])");
@@ -412,7 +414,7 @@
           fillAddress(event);
         }
         if (cartOf() !== cart) throw new Error(data.changed);
-        const isServed = !ships || countries.includes(event.shippingAddress.address.country);
+        const isServed = !ships || (countries.includes(event.shippingAddress.address.country) && !part("lost-country"));
         if (!isServed || amountOf() !== confirmed || !(await checkForm())) {
           return event.paymentFailed({ reason: ships ? "invalid_shipping_address" : "fail" });
         }

@@ -131,6 +131,15 @@ async fn postage_that_changes_under_a_checkout_is_shown_before_it_is_charged() {
 }
 
 #[tokio::test]
+async fn a_country_that_is_removed_under_a_checkout_is_named() {
+    let (shop, mut ada) = cart().await;
+    let shown = checkout(&mut ada).await;
+    shop.call("mira", "PATCH /v1/drops/drp_hive", json!({"ships_to": [rates(452)[1]]})).await;
+    assert_has(&pay(&mut ada, &shown).await, &["The seller does not ship to this country now: Germany."]);
+    assert_eq!(shop.get("ada", "/v1/orders/ord_1").await["status"], "reserved");
+}
+
+#[tokio::test]
 async fn a_receipt_has_each_rate_and_nothing_rewrites_it() {
     let (shop, mut ada) = cart().await;
     let _worker = shop.run_mail_worker().await;

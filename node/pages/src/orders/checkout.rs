@@ -83,6 +83,8 @@ pub struct Checkout {
     /// With shipping and added tax for the selected country and state.
     pub total: Money,
     pub rates_version: String,
+    /// The name of the buyer's country, if the seller has stopped shipping there since it was chosen.
+    pub lost_country: Option<&'static str>,
     /// Labels and values of the summary, before the total.
     pub rows: Vec<(String, String)>,
     /// How the shipping cost comes about.
@@ -114,6 +116,9 @@ impl Checkout {
         let chosen_method = input.typed.as_ref().and_then(|(typed, _)| typed.get("payment_method").cloned());
         let submitted = input.typed.as_ref().map(|(typed, _)| typed);
         let note = NoteField::new(submitted, pickup::stored_note(context, order).await?);
+        let saved_country = order.shipping.as_ref().and_then(|shipping| shipping.country.as_ref());
+        let typed_country = submitted.and_then(|typed| typed.get("country"));
+        let chosen_country = input.country.as_ref().or(typed_country).or(saved_country).cloned();
         let is_untouched = input.typed.is_none() && input.country.is_none();
         let (ships, has_slots) =
             (!drop.ships_to.is_empty(), !sale_terms::open_slots(drop, context.current_time()).is_empty());
@@ -129,6 +134,10 @@ impl Checkout {
         };
         let known = address.as_ref().filter(|_| is_untouched).and_then(AddressForm::complete);
         let country = address.as_ref().map(AddressForm::country);
+        let lost_country = match (&address, &chosen_country) {
+            (Some(form), Some(code)) if !form.offers(code) => countries::name(code),
+            _ => None,
+        };
         let Quote { bill, tax_note, shipping_note } = match &address {
             Some(form) => Quote::to_address(context, order, drop, form, is_known_address).await?,
             None => Quote::without_parcel(context, order, pickup.is_some()).await?,
@@ -181,6 +190,7 @@ impl Checkout {
             address,
             total: bill.total,
             rates_version: rates_version(order, drop),
+            lost_country,
             rows,
         })
     }

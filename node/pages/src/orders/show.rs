@@ -125,7 +125,7 @@ impl OrderFragment {
 
         let has_new_rates = match (&checkout, shown_rates) {
             (Some(now), Some((rates, total))) => {
-                !has_new_lines && now.rates_version != rates && now.total.amount != total
+                !has_new_lines && now.lost_country.is_none() && now.rates_version != rates && now.total.amount != total
             }
             _ => false,
         };

@@ -23,3 +23,4 @@ mail-receipt-net = Nettobetrag ({ $rate } %)
 field-bill-not-shipped = ist kein Ziel, an das diese Bestellung verschickt werden kann
 field-bill-pickup = braucht einen Drop mit Abholung und geht nicht zusammen mit country
 field-shipping-amount-alone = geht nicht zusammen mit amount, shipping oder shipping_share
+checkout-lost-country = In dieses Land verschickt der Verkäufer derzeit nicht: { $country }.

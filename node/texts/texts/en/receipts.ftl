@@ -23,3 +23,4 @@ mail-receipt-net = Net amount ({ $rate }%)
 field-bill-not-shipped = is not a place that this order can be shipped to
 field-bill-pickup = needs a drop with pickup, and cannot be combined with country
 field-shipping-amount-alone = cannot be combined with amount, shipping or shipping_share
+checkout-lost-country = The seller does not ship to this country now: { $country }.

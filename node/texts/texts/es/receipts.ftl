@@ -23,3 +23,4 @@ mail-receipt-net = Base imponible ({ $rate } %)
 field-bill-not-shipped = no es un destino al que se pueda enviar este pedido
 field-bill-pickup = requiere un drop con recogida y no se puede combinar con country
 field-shipping-amount-alone = no se puede combinar con amount, shipping ni shipping_share
+checkout-lost-country = El vendedor no envía ahora a este país: { $country }.

@@ -23,3 +23,4 @@ mail-receipt-net = Montant hors taxe ({ $rate } %)
 field-bill-not-shipped = n'est pas une destination possible pour cette commande
 field-bill-pickup = exige un drop avec retrait et ne peut pas être combiné avec country
 field-shipping-amount-alone = ne peut pas être combiné avec amount, shipping ou shipping_share
+checkout-lost-country = Le vendeur n'expédie pas vers ce pays actuellement : { $country }.
