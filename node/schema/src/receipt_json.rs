@@ -95,6 +95,7 @@ pub fn receipt_shape(view: &dyn View, order: &Order, payment: &Payment) -> Resul
 
 fn credit_notes(rows: &[Row], order: &Order, payment: &Payment, states_tax: bool) -> Vec<CreditNote> {
     let money = |amount| format::money(Money { amount, ..payment.amount });
+    let if_any = |amount: u64| (amount > 0).then(|| money(amount));
     let returned =
         |line: &TaxLine| RateSum { rate: line.rate, net: line.net.unsigned_abs(), tax: line.tax.unsigned_abs() };
 
@@ -114,7 +115,8 @@ fn credit_notes(rows: &[Row], order: &Order, payment: &Payment, states_tax: bool
             .refund(refund.number)
             .amount(money(row.amount.unsigned_abs()))
             .lines(refunded_units(order, payment, refund))
-            .maybe_shipping((refund.shipping_part() > 0).then(|| money(refund.shipping_part())))
+            .maybe_shipping(if_any(refund.shipping_part()))
+            .maybe_overpaid(if_any(refund.overpaid_part()))
             .taxes(if has_tax { taxes_shape(&rates, row.currency) } else { Vec::new() })
             .maybe_void_since(failure.map(|failure| format_day(failure.day)));
         notes.push(note.build());
@@ -149,5 +151,8 @@ fn correction_shape(row: &Row) -> ReceiptCorrection {
             .tax(line.tax)
             .build()
     };
-    ReceiptCorrection::builder().date(format_day(row.day)).changes(row.taxes.iter().map(change).collect()).build()
+
+    let mut changes: Vec<TaxChange> = row.taxes.iter().map(change).collect();
+    changes.sort_by_key(|change| change.net >= 0);
+    ReceiptCorrection::builder().date(format_day(row.day)).changes(changes).build()
 }

@@ -168,6 +168,19 @@ async fn a_receipt_has_each_rate_and_nothing_rewrites_it() {
 }
 
 #[tokio::test]
+async fn a_new_country_is_a_correction_below_the_receipt() {
+    let (shop, mut ada) = cart().await;
+    buy(&shop, &mut ada).await;
+    let first = shop.get("ada", "/v1/orders/ord_1/receipt").await;
+    let vienna =
+        json!({"name": "Kim Vogel", "line1": "Ring 1", "postal_code": "1010", "city": "Wien", "country": "AT"});
+    shop.call("mira", "PUT /v1/me/sales/ord_1/address?difference=0", vienna).await;
+
+    assert_eq!(shop.get("ada", "/v1/orders/ord_1/receipt").await["bill"], first["bill"]);
+    assert_has(&ada.get(RECEIPT).await, &["Changed after the purchase", "19% · Germany", "20% · Austria", "€2.38"]);
+}
+
+#[tokio::test]
 async fn a_part_of_the_shipping_is_refunded_at_its_rates() {
     let (shop, mut ada) = cart().await;
     buy(&shop, &mut ada).await;

@@ -119,6 +119,8 @@ pub struct CreditNote {
     pub lines: Vec<LineUnits>,
     /// The part of `amount` that is shipping cost, if any.
     pub shipping: Option<Money>,
+    /// The part of `amount` that was `overpaid` after a change of address, if any.
+    pub overpaid: Option<Money>,
     /// What went back at each rate. Empty if the seller states no tax.
     pub taxes: Vec<TaxAtRate>,
     /// The day on which it became void, because the money did not reach the buyer. The next attempt gets a new one.
@@ -134,7 +136,7 @@ pub struct ReceiptCorrection {
     /// In the seller's time zone.
     #[schema(format = Date)]
     pub date: String,
-    /// Their `net` and `tax` add up to 0.
+    /// What is taken away comes first. Their `net` and `tax` add up to 0.
     pub changes: Vec<TaxChange>,
 }
 

@@ -1,5 +1,7 @@
 //! The receipt of an order and its credit notes, for printing.
 
+use std::collections::BTreeSet;
+
 use askama::Template;
 use axum::extract::Path;
 use livedrop_proto::rest::Money;
@@ -60,6 +62,13 @@ impl Purchase {
     /// A receipt needs a unique number, and two orders can have the same reference.
     fn number(&self) -> &str {
         self.receipt.number.as_deref().unwrap_or(&self.receipt.order_id)
+    }
+
+    /// Whether the order now goes to another place than the one that it was taxed for. The first address is not kept.
+    fn has_moved(&self) -> bool {
+        let changes = self.receipt.corrections.iter().flat_map(|correction| &correction.changes);
+        let places: BTreeSet<_> = changes.map(|change| (&change.country, &change.region)).collect();
+        places.len() > 1
     }
 
     fn paid_on(&self) -> String {
@@ -133,17 +142,18 @@ impl ReceiptPage {
 
     /// What was refunded, what is left, and the tax in that.
     fn balance(&self) -> Vec<(String, String)> {
-        let Receipt { amount, refunded, tax, tax_percent, added_tax, .. } = &self.purchase.receipt;
+        let Receipt { amount, refunded, tax, tax_percent, added_tax, corrections, .. } = &self.purchase.receipt;
         let mut rows = Vec::new();
         if refunded.amount > 0 {
             let kept = Money { amount: amount.amount.saturating_sub(refunded.amount), ..amount.clone() };
-            rows.push((t("receipt-refunded").to_owned(), format!("−{}", exact(refunded))));
+            let label = if self.has_former_layout() { t("receipt-refunded") } else { t("mail-refund-total") };
+            rows.push((label.to_owned(), format!("−{}", exact(refunded))));
             rows.push((t("receipt-after-refunds").to_owned(), exact(&kept)));
         }
 
         let Some(tax) = tax else { return rows };
         match (added_tax, tax_percent) {
-            (None, Some(percent)) if self.bill.taxes.len() <= 1 => {
+            (None, Some(percent)) if self.bill.taxes.len() <= 1 && corrections.is_empty() => {
                 rows.push((with_rate("receipt-tax-rate", percent), exact(tax)));
             }
             (None, _) => rows.push((t("receipt-tax").to_owned(), exact(tax))),
