@@ -53,7 +53,7 @@ impl PlanForm {
         self.rates.view_of_columns(errors, |column| match column {
             FREE_COLUMN => self.shows_free_shipping(),
             REDUCED_COLUMN => self.shows_tax_classes(),
-            UNTAXED_COLUMN => self.has(Field::MoreTax) || self.rates.uses(UNTAXED_COLUMN),
+            UNTAXED_COLUMN => self.shows_tax_classes() || self.rates.uses(UNTAXED_COLUMN),
             _ => true,
         })
     }
