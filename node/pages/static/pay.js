@@ -443,10 +443,20 @@
 
   /** The key under which this tab keeps the order whose pay button was pressed. */
   const PRESSED = "checkout-pressed";
+  /** Whether this page has sent its payment. A live update can be faster than the page that replaces it. */
+  let isLeaving = false;
+
+  const notePress = () => {
+    isLeaving = true;
+    // Whoever comes back from the bank needs the top of the page, and not the place of the pay button.
+    history.scrollRestoration = "manual";
+    sessionStorage.setItem(PRESSED, orderUrl());
+  };
 
   /** Leads on to the bank once for each press. A buyer who comes back from there must be able to stay. */
   const goToBank = () => {
-    if (!part("to-bank") || sessionStorage.getItem(PRESSED) !== location.origin + location.pathname) return;
+    if (isLeaving || !part("to-bank")) return;
+    if (sessionStorage.getItem(PRESSED) !== location.origin + location.pathname) return;
     sessionStorage.removeItem(PRESSED);
     part("to-bank").click();
   };
@@ -554,7 +564,7 @@
         return part("item").focus();
       }
       if (!part("card-field") || field("payment_method")?.value) {
-        ifStorageWorks(() => sessionStorage.setItem(PRESSED, orderUrl()));
+        ifStorageWorks(notePress);
         // The order has the address from now on.
         if (cartOf()) sessionStorage.removeItem(DRAFT);
         return;

@@ -33,7 +33,7 @@ test("a buyer gives up at the bank, goes back, and approves in another browser",
   await payWith(page, "ideal");
   await page.waitForURL("**/bank/*");
   await page.goBack();
-  await expect(page.getByRole("link", { name: "Continue to iDEAL" })).toBeVisible();
+  await expect(page.getByRole("link", { name: "Continue to iDEAL" })).toBeInViewport();
   await page.getByRole("button", { name: "Pay another way" }).click();
 
   await payWith(page, "ideal");
