@@ -86,6 +86,7 @@ pub use purchase::Purchase;
 pub use quote::{RefundQuote, Refundable, kept_postage, refundable_shipping};
 pub use rebill::Move;
 pub(crate) use rebill::swap_bill;
+pub(crate) use redirect::stop_payment;
 pub use redirect::{Action, METHOD_CHANGED, MethodChoice, NOT_APPROVED, REDIRECT_MS, RETURN_URL_MAX};
 pub use refund_rates::{kept_rates, kept_revenue, refund_rates};
 pub use shop_gateway::{NodeGateway, ShopGateway, presumed_mode, shop_gateway, shop_gateway_after};

@@ -5,7 +5,7 @@
 
 use minicbor::{Decode, Encode};
 
-use super::cancel::begin_cancelling;
+use super::cancel::{begin_cancelling, cancel_unpaid};
 use super::{
     AMOUNT_OUT_OF_RANGE, CARD_REQUIRED, CancelReason, Event, LeftPayment, METHOD_NOT_OFFERED, Method, Methods, Outcome,
     PayAnotherWay, Payment, PaymentTerms, Rejection, Reply, Stage, offered_methods, table,
@@ -218,11 +218,31 @@ pub(super) fn pay_another_way(tx: &mut Tx, entry: &Entry, command: PayAnotherWay
     ensure(status == Status::Paying && before.has_redirect(), Rejection::WrongStatus { status })?;
 
     // No rejections from here on.
-    let mut payment = begin_cancelling(tx, entry, &order, before.clone(), CancelReason::Declined);
-    payment.decline_code = Some(METHOD_CHANGED.to_owned());
+    let payment = call_back(tx, entry, &order, before, METHOD_CHANGED);
+    Ok(Reply::Changed(order, payment.into()))
+}
+
+/// Stops the payment of an order whose goods were taken down. A buyer at a bank keeps the hold, as do those who have not
+/// begun to pay, in case the takedown is a mistake. Any other order is cancelled.
+pub(crate) fn stop_payment(tx: &mut Tx, entry: &Entry, order: Order) -> Result<(), FatalError> {
+    let before = table::get_existing(tx, &order)?;
+    if !before.has_redirect() {
+        return cancel_unpaid(tx, entry, order);
+    }
+
+    if before.stage != Stage::Cancelling {
+        call_back(tx, entry, &order, before, NOT_APPROVED);
+    }
+    Ok(())
+}
+
+/// Has the gateway cancel a redirect, after which the order is reserved again. Emits `Due`.
+fn call_back(tx: &mut Tx, entry: &Entry, order: &Order, before: Payment, code: &str) -> Payment {
+    let mut payment = begin_cancelling(tx, entry, order, before.clone(), CancelReason::Declined);
+    payment.decline_code = Some(code.to_owned());
     payment.hold_on_decline = Some(true);
     tx.emit(Event::Due { order_id: order.id });
-    Ok(Reply::Changed(order, table::put(tx, entry, payment, Some(&before)).into()))
+    table::put(tx, entry, payment, Some(&before))
 }
 
 #[cfg(test)]

@@ -2,11 +2,11 @@
 
 use crate::accounts::{self, Account, Role};
 use crate::audit::{self, Action, Actor, AuditEvent};
-use crate::orders::{self, Status};
+use crate::orders::{self, Order, Status};
 use crate::transaction::Tx;
-use crate::{AccountId, DAY_MS, Entry, FatalError, Timestamp};
+use crate::{AccountId, DAY_MS, Entry, FatalError, Timestamp, payments};
 
-/// How much longer a guest is kept that has an unpaid order.
+/// How much longer a guest is kept that has an unpaid order, or may be owed money for one.
 const POSTPONE_MS: u64 = DAY_MS;
 /// The orders that are read to decide about a guest. One with more is kept.
 const ORDERS_READ: usize = 100;
@@ -21,7 +21,7 @@ pub(super) fn expire(tx: &mut Tx, entry: &Entry, at: Timestamp, id: AccountId) -
     if orders.len() == ORDERS_READ || has(&[Status::Confirmed, Status::Refunding, Status::Refunded]) {
         return Ok(());
     }
-    if has(&[Status::Reserved, Status::Paying]) {
+    if has(&[Status::Reserved, Status::Paying]) || may_be_owed(tx, &orders)? {
         accounts::put_guest_expiry(tx, entry.now.after_ms(POSTPONE_MS), id);
         return Ok(());
     }
@@ -29,4 +29,14 @@ pub(super) fn expire(tx: &mut Tx, entry: &Entry, at: Timestamp, id: AccountId) -
     let (subject, detail) = (id.to_string(), "unconfirmed guest".to_owned());
     let event = AuditEvent { actor: Actor::System, action: Action::AccountClosed, subject, detail };
     audit::record(tx, entry, "clock", event)
+}
+
+/// Whether a bank may yet approve a payment too late, or its refund is open. The shop then needs the guest's address.
+fn may_be_owed(tx: &Tx, orders: &[Order]) -> Result<bool, FatalError> {
+    for order in orders {
+        if payments::get(tx, order.id)?.is_some_and(|payment| payment.is_watched() || payment.undeliverable() > 0) {
+            return Ok(true);
+        }
+    }
+    Ok(false)
 }

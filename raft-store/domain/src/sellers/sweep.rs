@@ -156,7 +156,7 @@ pub(crate) fn sweep(tx: &mut Tx, entry: &Entry, limit: usize) -> Result<usize, F
         let is_stopped = |order: &Order| stored.as_ref().is_none_or(|drop| has_marked_line(drop, order));
         let swept = orders::sweep_drop(tx, drop, position, limit, |tx, order| {
             if order.status == Status::Paying && is_stopped(&order) {
-                payments::cancel_unpaid(tx, entry, order)?;
+                payments::stop_payment(tx, entry, order)?;
             }
             Ok(())
         })?;

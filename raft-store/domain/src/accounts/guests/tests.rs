@@ -278,6 +278,28 @@ fn a_guest_in_the_checkout_is_kept_for_another_day() {
 }
 
 #[test]
+fn a_guest_is_kept_while_a_late_approval_is_refunded() {
+    let mut machine = with_guest(Machine::with_product());
+    let options = drops::DropOptions::default().payment_methods(Some(payments::Methods::ALL));
+    machine.run(drops::Command::Schedule(Schedule { options, ..drop(1) })).unwrap();
+    place(&mut machine).unwrap();
+
+    let order_id = OrderId::from_u128(1);
+    let terms = crate::state_machine::testing::payment_terms();
+    machine.run(payments::Pay { order_id, buyer_id: guest(), terms }).unwrap();
+    let created = payments::Outcome::CreatedWithMethod { intent_id: "pi_1".into(), method: payments::Method::Ideal };
+    machine.report(1, created).unwrap();
+    machine.run(payments::PayAnotherWay { order_id, buyer_id: guest() }).unwrap();
+    let (_, payment) = machine.report(1, payments::Outcome::Canceled).unwrap();
+    machine.run(payments::Cancel { order_id, buyer_id: guest() }).unwrap();
+    machine.run(payments::ReportLeft { order_id, attempt: payment.attempt, is_charged: true }).unwrap();
+
+    machine.now.0 += GUEST_LIFETIME_MS;
+    machine.tick();
+    assert_eq!(stored(&machine).closed_at, None);
+}
+
+#[test]
 fn a_guest_who_has_unsubscribed_stays_so_and_gets_receipts_again() {
     use messaging::Channel::Mail;
     let mut machine = with_guest(Machine::with_creator());

@@ -5,7 +5,7 @@ use crate::payments::{
     ReportStall, RetryRefunds, available_methods,
 };
 use crate::state_machine::testing::{Machine, drop};
-use crate::{OrderId, members};
+use crate::{OrderId, members, sellers};
 
 const ORDER: OrderId = OrderId::from_u128(1);
 
@@ -223,6 +223,52 @@ fn unfinished_redirects_count_as_unpaid_holds() {
 
     assert_eq!(script.place(3, 1, 1).unwrap_err(), idle.place(3, 1, 1).unwrap_err());
     script.place(4, 2, 1).expect("others do not wait");
+}
+
+#[test]
+fn takedown_stops_a_redirect_and_keeps_its_hold() {
+    let mut machine = shop();
+    send_to_bank(&mut machine, 1);
+    let subject = sellers::Subject::Drop(drop(1).drop_id);
+    machine.run(sellers::TakeDown { subject, ground: sellers::Ground::Terms, reason: "A copy".into() }).unwrap();
+    machine.tick();
+    assert_eq!(machine.payment(1).stage, Stage::Cancelling);
+
+    machine.report(1, Outcome::Canceled).unwrap();
+    machine.pay(1, 1).expect_err("it is taken down");
+    machine.run(sellers::Restore { subject }).unwrap();
+    machine.pay(1, 1).expect("the hold has stayed");
+}
+
+#[test]
+fn approval_in_a_cancelled_drop_is_refunded_whenever_it_comes() {
+    for is_after_cancellation in [false, true] {
+        let mut machine = shop();
+        send_to_bank(&mut machine, 1);
+        machine.run(drops::Command::Cancel(crate::state_machine::testing::change_status())).unwrap();
+        machine.tick();
+        if is_after_cancellation {
+            machine.report(1, Outcome::Canceled).unwrap();
+            machine.run(approval(&machine)).unwrap();
+        } else {
+            machine.report(1, Outcome::Succeeded).unwrap();
+        }
+
+        machine.run(refund_report(&machine, done())).unwrap();
+        assert_eq!(machine.order(1).status, Status::Refunded);
+    }
+}
+
+#[test]
+fn redirect_never_shortens_a_long_hold() {
+    let mut machine = shop();
+    let terms = PaymentTerms { hold_ms: DAY_MS, ..crate::state_machine::testing::payment_terms() };
+    machine.run(crate::payments::Pay { order_id: ORDER, buyer_id: machine.buyer(1), terms }).unwrap();
+    machine.report(1, Outcome::Refused { code: METHOD_NOT_OFFERED.into() }).unwrap();
+
+    send_to_bank(&mut machine, 1);
+    leave_bank(&mut machine);
+    assert_eq!(machine.order(1).held_until(), machine.now.after_ms(DAY_MS));
 }
 
 #[test]
