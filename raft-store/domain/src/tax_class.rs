@@ -1,5 +1,6 @@
 //! The tax class of a product or an item, and its encoding.
 
+use minicbor::data::Type;
 use minicbor::decode::{self, Decoder};
 use minicbor::encode::{self, Encoder};
 use minicbor::{Decode, Encode};
@@ -26,6 +27,11 @@ impl<C> Encode<C> for TaxClass {
 
 impl<'b, C> Decode<'b, C> for TaxClass {
     fn decode(decoder: &mut Decoder<'b>, _: &mut C) -> Result<Self, decode::Error> {
+        if decoder.datatype()? == Type::Null {
+            decoder.skip()?;
+            return Ok(TaxClass::Standard);
+        }
+
         match decoder.u8()? {
             0 => Ok(TaxClass::Standard),
             1 => Ok(TaxClass::Reduced),

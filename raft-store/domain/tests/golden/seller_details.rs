@@ -4,7 +4,8 @@ use livedrop_domain::batch::BatchBuilder;
 use livedrop_domain::drops::Drop;
 use livedrop_domain::products::{Create, Edit, Product};
 use livedrop_domain::seller_details::{self, SellerDetails, Set};
-use livedrop_domain::{Command, MemView, Rejection, Reply, WriteBuffer, apply, keys, members};
+use livedrop_domain::state_machine::testing::Machine;
+use livedrop_domain::{Command, MemView, Rejection, Reply, WriteBuffer, apply, keys, members, sample_shop};
 
 use super::file::{check, check_bytes, hex};
 use super::state::request;
@@ -44,6 +45,25 @@ pub fn shop() -> MemView {
     apply(&view, &mut writes, 1, &entry.finish(values::NOW)).expect("no fault");
     view.apply_writes(&mut writes);
     view
+}
+
+/// A state with a drop whose seller was corrected while it sells.
+pub fn corrected_shop() -> MemView {
+    let mut machine = Machine::with_product();
+    machine.activate_latest_version();
+    let schedule = sample_shop::drop(1);
+    let creator_id = schedule.creator_id;
+
+    machine.run(Set { creator_id, details: details() }).expect("they are valid");
+    machine.run(schedule).expect("it is valid");
+    machine.run(Set { creator_id, details: SellerDetails { phone: None, ..details() } }).expect("they are valid");
+    machine.view
+}
+
+#[test]
+fn former_sellers_keep_their_bytes() {
+    let rows = corrected_shop().0.into_iter().filter(|(key, _)| key[0] == keys::FORMER_SELLER);
+    check_bytes("rows-of-former-sellers.txt", rows.map(|(key, value)| (hex(&key), value)).collect());
 }
 
 #[test]

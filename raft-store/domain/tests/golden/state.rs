@@ -304,6 +304,7 @@ fn every_prefix_has_a_row_in_the_file() {
     let covered = &covered | &golden::guests::shop().0.into_keys().map(|key| key[0]).collect();
     let covered = &covered | &golden::conduct::shop().0.into_keys().map(|key| key[0]).collect();
     let covered = &covered | &golden::seller_details::shop().0.into_keys().map(|key| key[0]).collect();
+    let covered = &covered | &golden::seller_details::corrected_shop().0.into_keys().map(|key| key[0]).collect();
     let covered = &covered | &golden::notices::shop().0.into_keys().map(|key| key[0]).collect();
     let covered = &covered | &golden::handles::shop().0.into_keys().map(|key| key[0]).collect();
     let covered = &covered | &golden::connect::shop().0.into_keys().map(|key| key[0]).collect();

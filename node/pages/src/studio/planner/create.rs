@@ -290,6 +290,10 @@ async fn publish(context: &RequestContext, checker: &mut Checker<'_>) -> Result<
     if checker.errors.is_empty() {
         if let Some(original) = Original::of_form(context, checker.form).await? {
             original.link(&mut plan.main, checker.form);
+            let known = original.drop.shipping_rates();
+            for new in plan.early.iter_mut().chain([&mut plan.main]) {
+                checker.form.keep_general_tax(new.shipping_rates.as_deref_mut().unwrap_or_default(), &known);
+            }
         }
         drafts::complete(context, checker, &plan.stock).await?;
     }

@@ -302,13 +302,7 @@ fn change_rates(checker: &mut Checker, change: &mut ChangeDrop, current: &PlanFo
 
     let known = drop.shipping_rates();
     let mut rates = checker.shipping();
-    // A row that only writes out the general tax rate is no change.
-    for stored in &known {
-        let shown = form.with_general_tax(stored.clone());
-        if let Some(rate) = rates.ships_to.iter_mut().find(|rate| **rate == shown) {
-            rate.clone_from(stored);
-        }
-    }
+    form.keep_general_tax(&mut rates.ships_to, &known);
     change.shipping_rates = Some(rates.ships_to.clone()).filter(|ships_to| *ships_to != known);
     rates
 }

@@ -65,6 +65,16 @@ impl PlanForm {
         rate.with_general_tax(typed(Field::Tax), typed(Field::ReducedTax))
     }
 
+    /// Leaves the `known` rates as they are where their rows only write out the general tax.
+    pub fn keep_general_tax(&self, ships_to: &mut [ShippingRate], known: &[ShippingRate]) {
+        for stored in known {
+            let shown = self.with_general_tax(stored.clone());
+            if let Some(rate) = ships_to.iter_mut().find(|rate| **rate == shown) {
+                rate.clone_from(stored);
+            }
+        }
+    }
+
     /// Whether it has any tax rate above 0.
     pub fn has_tax(&self, ships_to: &[ShippingRate]) -> bool {
         self.has_general_tax() || ships_to.iter().any(has_own_tax)
