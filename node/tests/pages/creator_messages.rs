@@ -239,3 +239,26 @@ async fn the_buyers_of_an_item_are_told_also_after_its_refund() {
         assert_eq!(delivered(&shop, subject).await, [email("kim")]);
     }
 }
+
+#[tokio::test]
+async fn a_message_reaches_the_buyers_of_a_pickup_time_that_moves_before_it_starts() {
+    let (shop, _) = start(Options::default()).await;
+    shop.add_account("lou", "buyer").await;
+    buy(&shop, "kim", "ord_1", SLOTS[0]).await;
+    buy(&shop, "lou", "ord_2", SLOTS[1]).await;
+    let message = json!({"to": {"pickup_at": SLOTS[1]}, "subject": "Later", "text": "Two hours later."});
+    shop.call("mira", "POST /v1/me/messages", message).await;
+
+    let drop = shop.get("mira", "/v1/drops/drp_bread").await;
+    let moved = |index: usize, start: &str| {
+        let id = &drop["pickup"]["slots"][index]["id"];
+        json!({"id": id, "starts_at": start, "ends_at": start.replace(":00:00Z", ":30:00Z")})
+    };
+    let slots = [moved(0, SLOTS[1]), moved(1, "2026-11-21T13:00:00Z")];
+    shop.call("mira", "PATCH /v1/drops/drp_bread", json!({"pickup": {"place": "Market", "slots": slots}})).await;
+    shop.advance(10);
+    shop.do_due_work();
+
+    let _worker = shop.run_mail_worker().await;
+    assert_eq!(delivered(&shop, "Later").await, [email("lou")]);
+}

@@ -81,6 +81,9 @@ pub struct SentMessage {
     /// Absent if it is for the followers.
     pub drop: Option<Label>,
     pub pickup_at: Option<String>,
+    /// The slot that had this time, and its orders then.
+    pub slot_id: Option<String>,
+    pub booked: BTreeSet<String>,
     pub subject: String,
     pub sent_at: i64,
     pub starts_at: i64,

@@ -1,12 +1,15 @@
 //! Who gets a message.
 
-use super::{Audience, Message, Recipient, table};
+use super::{Audience, Bookings, Message, Recipient, table};
 use crate::drops::{self, Drop, Phase};
 use crate::orders::{self, Order, Status};
 use crate::payments::Rehearsals;
 use crate::sales::{self, Filter, Position, Scope};
 use crate::view::ScanOrder;
 use crate::{AccountId, FatalError, OrderId, Timestamp, View, accounts, follows};
+
+/// The most orders that a message remembers, which is the largest capacity of a slot. Further ones are found by their time.
+const BOOKINGS_MAX: usize = 1_000;
 
 /// The buyers of some orders of an audience.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -64,6 +67,71 @@ pub fn buyers(
     }
     let next = positions.last().copied().filter(|_| positions.len() == limit);
     Ok(BuyersPage { buyers, orders: positions.len(), next })
+}
+
+/// The present orders of an audience, if that is a pickup time.
+pub(super) fn bookings(
+    view: &dyn View,
+    creator: AccountId,
+    audience: &Audience,
+) -> Result<Option<Bookings>, FatalError> {
+    let Some(starts_at) = audience.pickup_at else { return Ok(None) };
+    let page = buyers(view, creator, audience, None, BOOKINGS_MAX)?;
+    let orders: Vec<OrderId> = page.buyers.iter().filter_map(|(_, recipient)| recipient.order_id).collect();
+
+    // A slot that nobody has booked yet has its start as its id, unless it was moved before.
+    let mut slot_ids = vec![starts_at.0];
+    for id in &orders {
+        slot_ids.extend(slot_id_of(view, *id)?);
+    }
+    if let Some(drop) = audience.drop_id.map(|id| drops::get(view, id)).transpose()?.flatten() {
+        let slots = drop.pickup().into_iter().flat_map(|pickup| &pickup.slots);
+        slot_ids.extend(slots.filter(|slot| slot.starts_at == starts_at).map(|slot| slot.id()));
+    }
+    slot_ids.sort_unstable();
+    slot_ids.dedup();
+    Ok(Some(Bookings { orders, slot_ids }))
+}
+
+fn slot_id_of(view: &dyn View, order: OrderId) -> Result<Option<u64>, FatalError> {
+    Ok(orders::get(view, order)?.and_then(|order| order.slot()).map(|slot| slot.id()))
+}
+
+/// The buyers of the next `limit` orders of a message that starts. Those that it has remembered come first.
+pub(super) fn next_buyers(view: &dyn View, message: &mut Message, limit: usize) -> Result<BuyersPage, FatalError> {
+    let Message { creator_id, audience, collected_through, bookings, .. } = message;
+    let Some(booked) = bookings else { return buyers(view, *creator_id, audience, *collected_through, limit) };
+
+    if !booked.orders.is_empty() {
+        let ids = booked.orders.split_off(booked.orders.len().saturating_sub(limit));
+        let mut page = BuyersPage { orders: ids.len(), ..BuyersPage::default() };
+        for id in ids.into_iter().rev() {
+            page.buyers.extend(booked_buyer(view, id)?);
+        }
+        return Ok(page);
+    }
+
+    let mut page = buyers(view, *creator_id, audience, *collected_through, limit)?;
+    for (account, recipient) in std::mem::take(&mut page.buyers) {
+        let slot_id = recipient.order_id.map(|id| slot_id_of(view, id)).transpose()?.flatten();
+        if slot_id.is_some_and(|id| booked.slot_ids.contains(&id)) {
+            page.buyers.push((account, recipient));
+        }
+    }
+    if page.next.is_none() {
+        *bookings = None;
+    }
+    Ok(page)
+}
+
+/// `None` if the order was refunded or its drop taken down since the message was written.
+fn booked_buyer(view: &dyn View, id: OrderId) -> Result<Option<(AccountId, Recipient)>, FatalError> {
+    let Some(order) = orders::get(view, id)?.filter(|order| order.status == Status::Confirmed) else { return Ok(None) };
+    let Some(drop) = drops::get(view, order.drop_id)? else { return Ok(None) };
+    if drops::is_taken_down(view, &drop)? {
+        return Ok(None);
+    }
+    Ok(as_recipient(view, &order)?.map(|recipient| (order.buyer_id, recipient)))
 }
 
 fn includes(view: &dyn View, audience: &Audience, drop: &Drop) -> Result<bool, FatalError> {

@@ -42,7 +42,8 @@ pub(super) fn last_restore(view: &dyn View) -> Result<Option<u64>, FatalError> {
 }
 
 pub(super) fn stop(tx: &mut Tx, before: &Message, status: Status) -> Message {
-    let message = Message { status, due_at: before.expires_at(), collected_through: None, ..before.clone() };
+    let message =
+        Message { status, due_at: before.expires_at(), collected_through: None, bookings: None, ..before.clone() };
     table::update(tx, &message, before);
     message
 }
@@ -94,7 +95,7 @@ pub(crate) fn continue_first(tx: &mut Tx, entry: &Entry, limit: usize) -> Result
     } else {
         cost = collect_buyers(tx, entry, &mut message, limit)?.max(1);
     }
-    if message.collected_through.is_some() {
+    if message.collected_through.is_some() || message.bookings.is_some() {
         message.status = Status::Collecting;
         // Other messages that are due get their turn first.
         message.due_at = entry.now;
@@ -111,7 +112,7 @@ pub(crate) fn continue_first(tx: &mut Tx, entry: &Entry, limit: usize) -> Result
 fn collect_buyers(tx: &mut Tx, entry: &Entry, message: &mut Message, limit: usize) -> Result<usize, FatalError> {
     // Orders that were paid earlier in this entry are not listed yet.
     sales::update(tx, entry)?;
-    let page = audience::buyers(tx, message.creator_id, &message.audience, message.collected_through, limit)?;
+    let page = audience::next_buyers(tx, message, limit)?;
     let buyer_limit = BuyerLimit::read(tx, message.creator_id, entry.now)?;
     for (account_id, recipient) in page.buyers {
         collect_buyer(tx, message, &buyer_limit, account_id, recipient)?;

@@ -33,7 +33,8 @@ pub use messages::{Command, Rejection, Reply, SendMessage, StopMessage};
 pub use table::{content, get, of_creator};
 pub(crate) use table::{expected_index_keys, first_due};
 pub use types::{
-    Audience, Content, DELAY_MAX_MS, Message, QueuedMails, Recipient, SENDING_MS, SUBJECT_MAX, Status, TEXT_MAX,
+    Audience, Bookings, Content, DELAY_MAX_MS, Message, QueuedMails, Recipient, SENDING_MS, SUBJECT_MAX, Status,
+    TEXT_MAX,
 };
 
 use crate::transaction::Tx;

@@ -39,6 +39,11 @@ pub(super) fn send(tx: &mut Tx, entry: &Entry, command: SendMessage) -> Result<R
         return Err(refusal.into());
     }
     let starts_at = entry.now.after_ms(delay_ms);
+    let bookings = if is_test || !tx.has(Feature::PickupIds) {
+        None
+    } else {
+        super::audience::bookings(tx, creator_id, &audience)?
+    };
     let message = Message {
         id: message_id,
         creator_id,
@@ -54,6 +59,7 @@ pub(super) fn send(tx: &mut Tx, entry: &Entry, command: SendMessage) -> Result<R
         last_restore: deliver::last_restore(tx)?,
         left_out: None,
         queued: None,
+        bookings,
     };
     table::insert(tx, &message, &content);
     Ok(Reply::Message(Box::new(message)))

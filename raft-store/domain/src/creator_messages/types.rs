@@ -126,6 +126,21 @@ pub struct Message {
     /// Its emails in the mail queue, if any. Its broadcast counts the others.
     #[n(13)]
     pub queued: Option<QueuedMails>,
+    /// For a message to a pickup time, until it has started.
+    #[n(14)]
+    pub bookings: Option<Bookings>,
+}
+
+/// Who had booked a pickup time when a message to it was written. The seller may move or remove that time before the
+/// message starts, and another slot may take it. Since state version 7.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Encode, Decode)]
+pub struct Bookings {
+    /// The orders whose buyers are still to be collected, wherever they are by then.
+    #[n(0)]
+    pub orders: Vec<OrderId>,
+    /// The slots that had the time. Later orders for it count only in these.
+    #[n(1)]
+    pub slot_ids: Vec<u64>,
 }
 
 /// What became of the emails of a message that went through the mail queue.

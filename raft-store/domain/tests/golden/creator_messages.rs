@@ -99,6 +99,7 @@ fn message() -> Message {
         collected_through: Some((NOW, ORDER)),
         last_restore: Some(1_000),
         left_out: None,
+        bookings: None,
         queued: None,
     }
 }
@@ -129,4 +130,10 @@ fn subscriptions_and_complaints_keep_their_bytes() {
     let prefixes = keys::SUBSCRIPTIONS..=keys::MESSAGE_COMPLAINTS;
     let own = shop().view.0.into_iter().filter(|(key, _)| prefixes.contains(&key[0]));
     check_bytes("rows-of-subscriptions.txt", own.map(|(key, value)| (hex(&key), value)).collect());
+}
+
+#[test]
+fn bookings_of_a_message_keep_their_bytes() {
+    let bookings = Some(livedrop_domain::creator_messages::Bookings { orders: vec![ORDER], slot_ids: vec![NOW.0] });
+    check("messages-with-bookings.txt", vec![("message", Message { bookings, ..message() })]);
 }

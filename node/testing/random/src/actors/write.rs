@@ -6,8 +6,9 @@ use serde_json::{Value, json};
 use super::{Act, Actor};
 use crate::memory::SentMessage;
 use crate::people::Person;
+use crate::rules::pickups::slot_of;
 use crate::steps::{Following, Readers, Subject};
-use crate::view::DropView;
+use crate::view::{DropView, OrderView};
 
 impl Actor<'_> {
     pub(super) fn write(&mut self, drop: &DropView, to: Readers, delay_seconds: i64) -> Option<Act> {
@@ -30,11 +31,18 @@ impl Actor<'_> {
         let act =
             Act::answered(format!("{seller} writes to {whom}, with a delay of {delay_seconds} seconds"), &response);
         if act.is_accepted() {
+            let slot_id = drop.pickup.as_ref().and_then(|pickup| pickup.slots.first()?.id.clone());
+            let is_booked = |order: &&OrderView| {
+                order.was_paid() && slot_of(order).is_some_and(|slot| Some(&slot.starts_at) == pickup_at.as_ref())
+            };
+            let booked = self.view.orders().filter(is_booked).map(|order| order.id.clone()).collect();
             self.memory.messages.push(SentMessage {
                 id: text_at(&response.json(), "id"),
                 seller,
                 drop: (!matches!(to, Readers::FollowersWith(_))).then_some(drop.label),
                 pickup_at,
+                slot_id,
+                booked,
                 subject,
                 sent_at: self.view.now,
                 starts_at: self.view.now + delay_seconds,

@@ -49,8 +49,9 @@ fn readers(moment: &Moment, view: &View, message: &SentMessage) -> BTreeSet<Pers
     for drop in view.drops.values().filter(|drop| drop.label == label || drop.family == label) {
         let is_reader = |order: &&OrderView| match &message.pickup_at {
             Some(at) => {
-                order.status == OrderStatus::Confirmed
-                    && pickups::slot_of(order).is_some_and(|slot| slot.starts_at == *at)
+                let is_there =
+                    pickups::slot_of(order).is_some_and(|slot| slot.starts_at == *at && slot.id == message.slot_id);
+                order.status == OrderStatus::Confirmed && (is_there || message.booked.contains(&order.id))
             }
             None => order.status == OrderStatus::Confirmed || order.was_paid() && drop.status == DropStatus::Cancelled,
         };
