@@ -161,3 +161,19 @@ async fn a_message_about_an_item_waits_for_the_upgrade() {
     let message = json!({"to": {"product_id": "prd_live"}, "subject": "Recall", "text": "Please send it back."});
     assert_eq!(shop.try_call("mira", "POST /v1/me/messages", message).await.0, 409);
 }
+
+#[tokio::test]
+async fn a_refund_for_all_ends_the_sale_of_the_item_unless_it_is_restocked() {
+    for (url, restock, left) in
+        [(PREVIEW, "", 0), ("/studio/orders/refund?product=prd_moon", "", 0), (PREVIEW, "on", 300)]
+    {
+        let (shop, mut mira) = farm().await;
+        let preview = mira.get(url).await;
+        assert_page(&preview, 200, &["name=\"off_sale\" value=\"on\" checked"]);
+
+        submit(&mut mira, &preview, ACTION, &[("off_sale", "on"), ("restock", restock)]).await;
+        assert_eq!(refunded(&shop, &["ord_ada", "ord_ben"]).await, [1_000, 1_490]);
+        assert_eq!(available(&shop).await, left, "{url}");
+        assert_eq!(shop.get("mira", "/v1/drops/drp_farm").await["items"][1]["available"], 298);
+    }
+}

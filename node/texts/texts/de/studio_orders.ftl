@@ -182,6 +182,7 @@ refund-confirm = { $amount } erstatten
 refund-change = Ändern
 refund-item = Allen erstatten
 refund-item-shipping = Nicht versendete Bestellungen ohne weitere Artikel bekommen auch den Versand zurück.
+refund-item-off-sale-hint = Außer wenn es wieder verkauft werden kann
 refund-item-restock-hint = Außer wenn versendet oder abgeholt
 refund-item-waiting = Warten noch darauf
 refund-item-older = Ältere Bestellungen erstattest du auf der nächsten Seite

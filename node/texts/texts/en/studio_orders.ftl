@@ -184,6 +184,7 @@ refund-confirm = Refund { $amount }
 refund-change = Change
 refund-item = Refund for all
 refund-item-shipping = Unshipped orders with nothing else also get their shipping back.
+refund-item-off-sale-hint = Unless you restock it below
 refund-item-restock-hint = Unless shipped or collected
 refund-item-waiting = Still waiting for it
 refund-item-older = Older orders are refunded on the next page

@@ -190,6 +190,7 @@ refund-confirm = Reembolsar { $amount }
 refund-change = Cambiar
 refund-item = Reembolsar a todos
 refund-item-shipping = Los pedidos sin enviar y sin otros artículos recuperan también el envío.
+refund-item-off-sale-hint = Salvo si se vuelve a vender
 refund-item-restock-hint = Salvo si se envió o recogió
 refund-item-waiting = Aún lo esperan
 refund-item-older = Los pedidos anteriores se reembolsan en la página siguiente

@@ -191,6 +191,7 @@ refund-confirm = Rembourser { $amount }
 refund-change = Modifier
 refund-item = Rembourser à tous
 refund-item-shipping = Les commandes non expédiées sans autre article récupèrent aussi leurs frais de port.
+refund-item-off-sale-hint = Sauf en cas de remise en vente
 refund-item-restock-hint = Sauf si expédié ou retiré
 refund-item-waiting = L’attendent encore
 refund-item-older = Les commandes plus anciennes se remboursent à la page suivante

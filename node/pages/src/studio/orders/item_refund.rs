@@ -16,6 +16,7 @@ use livedrop_proto::rest::{Consistency, Money};
 use serde::Deserialize;
 
 use super::item::FollowedItem;
+use super::item_sale;
 use super::query::{Found, read_up_to};
 use super::row::{OrderRow, add_pictures, items_left};
 use super::scope::Scope;
@@ -36,6 +37,7 @@ pub struct Params {
     /// Set to leave out the buyers who have got the item.
     waiting: String,
     restock: String,
+    off_sale: String,
     /// Set after a confirmation.
     done: String,
 }
@@ -54,6 +56,7 @@ struct PreviewPage {
     /// Whether some buyers have got the item, and others wait for it.
     is_mixed: bool,
     can_restock: bool,
+    is_on_sale: bool,
     more: Option<String>,
 }
 
@@ -122,6 +125,7 @@ pub async fn show(
         rows.push(OrderRow { items: items_left(&sale.lines), ..OrderRow::new(sale, context.now()) });
     }
     add_pictures(&context, &mut rows).await;
+    let is_on_sale = !item_sale::find(&context, &scope).await?.is_empty();
 
     Page::render(&PreviewPage {
         frame: context.frame().with_linked_styles(),
@@ -134,6 +138,7 @@ pub async fn show(
         rows,
         skipped,
         is_mixed,
+        is_on_sale,
     })
 }
 
@@ -195,6 +200,9 @@ pub async fn submit(context: RequestContext, form: UploadForm) -> Result<Page, P
         }
     }
 
+    if !params.off_sale.is_empty() && params.restock.is_empty() {
+        item_sale::stop(&context, &scope).await?;
+    }
     for request in requests {
         // If a sum has grown, nothing of it is refunded, and the next preview shows it.
         if let Err(error) = send(&context, &scope, request.with_restock(!params.restock.is_empty())).await

@@ -7,6 +7,7 @@ pub mod drop_picker;
 mod export;
 pub mod item;
 mod item_refund;
+mod item_sale;
 pub mod list;
 pub mod order;
 mod outside_refund;
