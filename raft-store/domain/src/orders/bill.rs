@@ -239,10 +239,6 @@ impl Bill {
         self.shipping.iter().map(|charge| charge.amount).sum()
     }
 
-    pub fn shipping_tax(&self) -> u64 {
-        self.shipping.iter().map(|charge| charge.tax).sum()
-    }
-
     /// What the buyer pays for shipping, with tax.
     pub fn shipping_total(&self) -> u64 {
         self.shipping.iter().map(|charge| self.gross(charge)).sum()

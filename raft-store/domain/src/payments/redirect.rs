@@ -13,7 +13,7 @@ use super::{
 use crate::error::ensure;
 use crate::orders::{Order, Status};
 use crate::transaction::Tx;
-use crate::{ApplyError, DAY_MS, Entry, FatalError, Feature, MINUTE_MS, Timestamp, drops, orders};
+use crate::{ApplyError, Entry, FatalError, Feature, MINUTE_MS, Timestamp, drops, orders};
 
 /// The time that a buyer gets at the bank, once for each order.
 pub const REDIRECT_MS: u64 = 15 * MINUTE_MS;
@@ -72,12 +72,6 @@ impl Payment {
     /// Where the bank sends the buyer afterwards.
     pub fn return_url(&self) -> Option<&str> {
         self.choice.as_ref()?.return_url.as_deref()
-    }
-
-    /// Until when its method accepts refunds, if that is limited.
-    pub fn refundable_until(&self) -> Option<Timestamp> {
-        let days = self.method_type().refund_days()?;
-        Some(self.started_at.after_ms(u64::from(days) * DAY_MS))
     }
 
     pub fn action(&self) -> Option<Action<'_>> {

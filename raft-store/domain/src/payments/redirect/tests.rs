@@ -1,4 +1,5 @@
 use super::*;
+use crate::DAY_MS;
 use crate::drops::{DropOptions, NewItem, Schedule};
 use crate::payments::{
     Capabilities, Gateway, Obstacle, RecordOutsideRefund, RefundOutcome, ReportCapabilities, ReportLeft, ReportRefund,
