@@ -174,7 +174,7 @@ impl Rejection {
 
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
 pub enum Event {
-    /// Units were reserved for the next waiter. They may have joined an existing order.
+    /// Units were reserved for the next person on the waitlist. They may have joined an existing order.
     #[n(0)]
     Offered {
         #[n(0)]

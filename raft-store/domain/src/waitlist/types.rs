@@ -6,7 +6,7 @@ use crate::claims::Sources;
 use crate::orders::Order;
 use crate::{AccountId, OrderId, Timestamp};
 
-/// The maximum number of waiters of a variant.
+/// The maximum number of people on the waitlist of a variant.
 pub const WAITLIST_MAX: u64 = 1_000_000;
 /// The maximum number of picks in a list.
 pub const PICKS_MAX: usize = 10;
@@ -14,7 +14,7 @@ pub const PICKS_MAX: usize = 10;
 pub const QUANTITY_MAX: u32 = 10;
 /// The maximum number of offers made by one command; ticks make the others.
 pub const OFFERS_PER_COMMAND: usize = 256;
-/// The minimum duration of an offer if the drop does not set one: waiters may be away longer than its holds last.
+/// The minimum duration of an offer if the drop does not set one: people on the waitlist may be away longer than its holds last.
 pub const OFFER_MIN_MS: u64 = 600_000;
 /// The maximum number of waiters counted to determine a position.
 pub const COUNTED_MAX: usize = 1_000;
