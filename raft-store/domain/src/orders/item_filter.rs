@@ -26,6 +26,11 @@ impl ItemFilter {
         order.lines().all(|line| self.matches(&line) || line.units_left() == 0)
     }
 
+    /// Whether the order waits for a parcel, and would need none without the item.
+    pub fn is_all_to_ship(&self, order: &Order) -> bool {
+        order.awaits_parcel() && order.lines().all(|line| self.matches(&line) || line.units_to_deliver() == 0)
+    }
+
     /// The units of the item that were not refunded. The status of the order is not considered.
     pub fn units_left(&self, order: &Order) -> Vec<LineUnits> {
         let open = order.lines().filter(|line| self.matches(line) && line.units_left() > 0);

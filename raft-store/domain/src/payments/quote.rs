@@ -4,7 +4,7 @@ use super::line_amounts::{already_refunded, has_kept_money};
 use super::line_units::{check_lines, keeps_only_free_units};
 use super::refund::{refundable, units_as_lines};
 use super::{Dispute, Payment, REFUNDS_MAX, RefundItems, Rejection, version_5};
-use crate::money::rounded_share;
+use crate::money::{amount_step, rounded_share};
 use crate::orders::{Line, LineUnits, Order, Status};
 use crate::{FatalError, Feature, OrderId, View};
 
@@ -40,9 +40,11 @@ pub fn refundable_shipping(order: &Order, payment: &Payment) -> u64 {
     order.shipping_cost().saturating_sub(refunded).min(refundable(payment))
 }
 
-/// The postage of a paid order for which no refund was requested, without added tax.
+/// The postage of a paid order for which no refund was requested, without added tax. Later charges and refunds in its
+/// parcel follow from it, so it is rounded to what the gateway can move.
 pub fn kept_postage(order: &Order, payment: &Payment) -> u64 {
-    rounded_share(order.billed_postage(), refundable_shipping(order, payment), order.shipping_cost())
+    let step = amount_step(payment.amount.currency);
+    step * rounded_share(order.billed_postage() / step, refundable_shipping(order, payment), order.shipping_cost())
 }
 
 /// An order with all that the amounts of its refunds depend on.

@@ -6,9 +6,11 @@ use livedrop_domain::drops::{
 };
 use livedrop_domain::orders::{Bill, BillLine, BillTerms, Charge, Order, PostageRates, RateSum, Shipping};
 use livedrop_domain::payments::{Payment, Refund, RefundItems};
-use livedrop_domain::shipping::{CorrectAddress, SetAddress};
+use livedrop_domain::shipping::{self, CorrectAddress, MoveParcel, NewAddress, SetAddress};
+use livedrop_domain::state_machine::testing::{Machine, location};
+use livedrop_domain::{keys, sample_shop};
 
-use crate::golden::file::check;
+use crate::golden::file::{check, check_bytes, hex};
 use crate::golden::shipping::{sent_parcel, set_address};
 use crate::golden::{money, values};
 
@@ -82,4 +84,33 @@ fn tax_classes_and_corrections_keep_their_bytes() {
     let mut product = values::product();
     product.tax_class = TaxClass::Reduced;
     check("products-with-a-tax-class.txt", vec![("reduced", product)]);
+}
+
+/// A shop in which the seller has sent a paid order to another country.
+pub fn shop_with_moved_order() -> Machine {
+    let mut machine = Machine::with_parcels(5);
+    machine.activate_latest_version();
+    let (order, _) = machine.paid_parcel(1, 1, 1);
+
+    let stored = shipping::address(&machine.view, &order).expect("readable").expect("it has an address");
+    let command = MoveParcel {
+        creator_id: sample_shop::drop(1).creator_id,
+        order_id: order.id,
+        location: location("FR"),
+        addresses: vec![NewAddress {
+            order_id: order.id,
+            replaces: Some(stored.version),
+            address: Some(stored.address),
+        }],
+        difference: Some(1_000),
+        refunds: false,
+    };
+    machine.run(command).expect("it is not shipped");
+    machine
+}
+
+#[test]
+fn orders_as_they_were_paid_keep_their_keys_and_bytes() {
+    let rows = shop_with_moved_order().view.0.into_iter().filter(|(key, _)| key[0] == keys::ORDER_AS_PAID);
+    check_bytes("rows-of-orders-as-paid.txt", rows.map(|(key, value)| (hex(&key), value)).collect());
 }

@@ -155,6 +155,17 @@ fn units_and_shipping_go_back_at_their_own_rates() {
 }
 
 #[test]
+fn kept_postage_is_an_amount_that_the_gateway_can_move() {
+    let mut machine = paid(one_rate(true), &[("a", 1)], "DE");
+    assert_eq!(refund(&mut machine, &[], of_shipping(100)), Ok(100));
+
+    let mut payment = machine.payment(1);
+    assert_eq!(kept_postage(&machine.order(1), &payment), 516);
+    payment.amount.currency = "KWD".parse().expect("three letters");
+    assert_eq!(kept_postage(&machine.order(1), &payment), 520);
+}
+
+#[test]
 fn mere_amount_comes_from_the_goods_before_the_shipping() {
     let mut machine = paid(mixed_rates(true), &[("a", 4)], "US");
     assert_eq!(refund(&mut machine, &[], of_amount(2_145)), Ok(2_145));
