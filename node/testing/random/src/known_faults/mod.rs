@@ -3,6 +3,7 @@
 //! Each has a story that shows it. A test fails once that story no longer does, and the entry is then removed. Its
 //! story moves to those of the mended faults, which must give no finding.
 
+mod closed_month;
 mod injected;
 mod mended;
 mod stories;
