@@ -46,7 +46,8 @@ async fn a_refused_form_keeps_its_input_and_has_the_error_at_its_field() {
     let mut mira = Browser::signed_in(&shop, "mira").await;
     assert_error(&submit(&mut mira, NEW_DROP, &SIMPLE[..1]).await, "ships", "Choose whether you ship");
     type Fields = &'static [(&'static str, &'static str)];
-    let cases: [(Fields, &str, &str); 23] = [
+    let cases: [(Fields, &str, &str); 24] = [
+        (&[("item_variant0", "M, L")], "item_variant0", "its own row"),
         (&[("item_units0", "")], "item_units0", "Enter the quantity"),
         (&[("item_units0", "-4")], "item_units0", "whole number from 0 to"),
         (&[("item_price0", "")], "item_price0", "Enter a price"),

@@ -6,7 +6,7 @@ use serde_json::json;
 
 use super::super::browser::Browser;
 use super::super::sample_shop::sample_shop;
-use super::{NEW_DROP, PLANNER, assert_error, created_drop, fields_of, submit, value_of};
+use super::{NEW_DROP, PLANNER, SIMPLE, assert_error, created_drop, fields_of, submit, value_of};
 
 const EDITOR: &str = "/studio/drops/drp_honey/edit";
 const AT_HOME: [(&str, &str); 4] = [("item_units0", "9"), ("ships", "yes"), ("country0", "DE"), ("postage0", "39.50")];
@@ -107,4 +107,21 @@ async fn a_postal_code_of_another_state_is_refused() {
     let mut typed = vec![("form_token", token.as_str()), ("name", "Ada"), ("line1", "1 Elm Street"), ("country", "US")];
     typed.extend([("city", "Phoenix"), ("region", "NV"), ("postal_code", "85004")]);
     assert_error(&ada.post("/orders/ord_jar/address", &typed).await, "region", "is in Arizona");
+}
+
+#[tokio::test]
+async fn a_correction_reaches_the_defaults_unless_that_is_unticked() {
+    let (_shop, mut mira) = publish(&[("tax0", "91")]).await;
+    save(&mut mira, &[("postage0", "3.95"), ("tax0", "19")]).await;
+    save(&mut mira, &[("postage0", "0"), ("corrects_defaults", "off")]).await;
+    save(&mut mira, &[("postage0", "1")]).await;
+
+    let next = mira.get(NEW_DROP).await;
+    assert_eq!(["postage0", "tax0"].map(|name| value_of(&next, PLANNER, name)), ["3.95", "19"]);
+}
+
+#[tokio::test]
+async fn a_seller_who_taxes_parcels_is_asked_about_a_download() {
+    let (_shop, mut mira) = publish(&[("tax0", "19")]).await;
+    assert_error(&submit(&mut mira, NEW_DROP, &SIMPLE).await, "tax", "need no shipping");
 }

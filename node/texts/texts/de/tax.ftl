@@ -57,3 +57,5 @@ items-tax = Steuer
 tax-class-standard = Normal
 tax-class-reduced = Ermäßigt
 tax-class-untaxed = Steuerfrei
+planner-corrects-defaults = Auch neue Drops mit diesen Sätzen beginnen
+items-error-several-sizes = Gib jeder Größe eine eigene Zeile, mit „Größe oder Variante hinzufügen“.

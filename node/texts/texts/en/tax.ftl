@@ -57,3 +57,5 @@ items-tax = Tax
 tax-class-standard = Standard
 tax-class-reduced = Reduced
 tax-class-untaxed = Untaxed
+planner-corrects-defaults = Start new drops with these rates too
+items-error-several-sizes = Give each size its own row, with “Add size or variant”.

@@ -57,3 +57,5 @@ items-tax = Impuesto
 tax-class-standard = General
 tax-class-reduced = Reducido
 tax-class-untaxed = Exento
+planner-corrects-defaults = Usar estas tarifas también en los nuevos drops
+items-error-several-sizes = Pon cada talla en su propia fila, con «Añadir talla o variante».

@@ -57,3 +57,5 @@ items-tax = Taxe
 tax-class-standard = Normal
 tax-class-reduced = Réduit
 tax-class-untaxed = Exonéré
+planner-corrects-defaults = Reprendre ces tarifs pour les nouveaux drops
+items-error-several-sizes = Donnez une ligne à chaque taille, avec « Ajouter une taille ou variante ».

@@ -2,8 +2,10 @@
 
 use askama::Template;
 use axum::extract::Query;
+use livedrop_proto::rest::items::ShippingRate;
+use livedrop_proto::rest::models::Drop;
 use livedrop_proto::rest::operations as op;
-use livedrop_proto::rest::planning::NewDropDefaults;
+use livedrop_proto::rest::planning::{DropDefaults, NewDropDefaults};
 use serde::Deserialize;
 
 use super::check::{Checker, field_of};
@@ -81,6 +83,41 @@ pub async fn save(context: RequestContext, UploadForm { fields, .. }: UploadForm
         }
     }
     render(&context, &form, currency, &errors, false).await
+}
+
+/// Whether new drops start with the rates of this one, and so with any mistake in them.
+pub(super) fn are_those_of(defaults: &DropDefaults, drop: &Drop) -> bool {
+    let standard = drop.general_tax_percent();
+    let reduced = drop.reduced_tax_percent.as_deref();
+    let written_out = |rates: Vec<ShippingRate>| -> Vec<ShippingRate> {
+        rates.into_iter().map(|rate| rate.with_general_tax(standard, reduced)).collect()
+    };
+
+    (standard.is_some() || !drop.ships_to.is_empty())
+        && defaults.tax_percent.as_deref() == standard
+        && defaults.reduced_tax_percent.as_deref() == reduced
+        && defaults.tax_added.unwrap_or(false) == drop.adds_tax()
+        && written_out(defaults.shipping_rates()) == written_out(drop.shipping_rates())
+}
+
+/// Gives the defaults the rates that a drop has after an edit, if they had those from `before`.
+pub(super) async fn follow_edit(context: &RequestContext, before: &Drop, edited: &Drop) -> Result<(), PageError> {
+    let defaults = context.api().get(op::ReadDropDefaults::new()).await?;
+    // A drop that is no longer shipped says nothing about the rates of the next parcel.
+    let ends_shipping = edited.ships_to.is_empty() && !before.ships_to.is_empty();
+    if ends_shipping || !are_those_of(&defaults, before) || are_those_of(&defaults, edited) {
+        return Ok(());
+    }
+
+    let corrected = NewDropDefaults::builder()
+        .shipping_rates(edited.shipping_rates())
+        .maybe_tax_percent(edited.general_tax_percent())
+        .maybe_reduced_tax_percent(edited.reduced_tax_percent.as_deref())
+        .maybe_tax_added(edited.tax_added)
+        .maybe_seller(defaults.seller)
+        .maybe_payment_methods(defaults.payment_methods)
+        .build();
+    context.api().request(op::SetDropDefaults::new(corrected)).execute().await
 }
 
 async fn render(

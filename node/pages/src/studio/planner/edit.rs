@@ -23,7 +23,7 @@ use super::rates::Rates;
 use super::shelf;
 use super::sources;
 use super::stock::{Stock, units};
-use super::{drafts, item_rates, opened, page, turns, variants};
+use super::{defaults, drafts, item_rates, opened, page, turns, variants};
 use crate::forms::form::UploadForm;
 use crate::render::layout::Page;
 use crate::serving::error_page::PageError;
@@ -122,7 +122,7 @@ pub async fn save(
     }
     // A value that the drop had when the form was filled in would look like a change.
     let version = form.get(Field::Version);
-    let edit = |change| context.api().request(op::EditDrop::new(&id, change)).header("if-match", version).execute();
+    let edit = |change| context.api().request(op::EditDrop::new(&id, change)).header("if-match", version).send();
     let mut result = if has_stale_items { None } else { Some(edit(change.clone()).await) };
     // The drop's count of entrants does not tell: those who have left keep their choices as well.
     let has_entrants = matches!(&result, Some(Err(error)) if error.code() == Some(code::HAS_ENTRANTS));
@@ -132,7 +132,15 @@ pub async fn save(
         result = Some(edit(change).await);
     }
     match result {
-        Some(Ok(())) => return save_items(&context, &id, form, item_changes).await,
+        Some(Ok(edited)) => {
+            // The drop is saved, so a failure must not look like a refusal of the form.
+            if submitted(&fields, Field::CorrectsDefaults.name()) == Some("on")
+                && let Err(error) = defaults::follow_edit(&context, &drop, &edited).await
+            {
+                tracing::warn!(%error, "corrected rates were not saved as defaults");
+            }
+            return save_items(&context, &id, form, item_changes).await;
+        }
         Some(Err(error)) if error.code() == Some(code::HAS_ENTRANTS) => errors.add_general(t("planner-error-entrants")),
         // The API blames the closing, although it is the start or the end that has moved.
         Some(Err(PageError::Refused(problem)))
@@ -192,8 +200,14 @@ async fn load(context: &RequestContext, id: &str) -> Result<(Drop, PlanForm), Pa
         shelf::note_units_in_drop(&mut form.items, &stored);
     }
     // A rate of 0 is not stored, and must not be asked for with each edit.
-    if form.lacks_general_tax(&drop.shipping_rates()) {
+    if form.lacks_general_tax() {
         form.set(Field::Tax, 0);
+    }
+
+    // Until it starts, editing early access gives it rates of its own.
+    let gets_own_rates = drop.main_drop_id.is_some() && drop.status == DropStatus::Upcoming;
+    if !gets_own_rates && defaults::are_those_of(&context.api().get(op::ReadDropDefaults::new()).await?, &drop) {
+        form.set(Field::CorrectsDefaults, "on");
     }
     Ok((drop, form))
 }

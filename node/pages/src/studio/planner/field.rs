@@ -164,6 +164,8 @@ fields! {
     /// `on` if a protected drop offers them too.
     DespiteLimit = "despite_limit" { stored: super::methods::stored_despite_limit }
     SaveDefaults = "save_defaults" {}
+    /// `on` or `off` in the edit of a drop that has the default rates.
+    CorrectsDefaults = "corrects_defaults" {}
     /// `now` or `later`. The form of a new drop leaves it out: that opens now unless it has a time.
     Start = "start" { stored: |_| Some("later".to_owned()) }
     Starts = "starts" {

@@ -40,6 +40,8 @@ impl Checker<'_> {
             }
             if variant.is_empty() && count > 1 {
                 self.errors.add(&Cell::Variant.field(index), t("items-error-variant"));
+            } else if row.sku.is_empty() && is_list_of_sizes(variant) {
+                self.errors.add(&Cell::Variant.field(index), t("items-error-several-sizes"));
             } else if !listed.insert((row.product.as_str(), variant)) {
                 self.errors.add(&Cell::Variant.field(index), t("items-error-variant-twice"));
             }
@@ -110,6 +112,16 @@ impl Checker<'_> {
             }
         }
     }
+}
+
+/// Whether a variant is like `M, L` or `38, 40`. `Blue, large` and `1,5` each name one.
+fn is_list_of_sizes(variant: &str) -> bool {
+    let is_lettered = |part: &str| {
+        let size = part.trim().to_ascii_uppercase();
+        matches!(size.trim_start_matches(['2', '3', '4', '5', 'X']), "S" | "M" | "L")
+    };
+    let is_number = |part: &str| part.parse::<u16>().is_ok();
+    variant.contains(',') && (variant.split(',').all(is_lettered) || variant.split(", ").all(is_number))
 }
 
 /// A product brings all its variants, of which those without a quantity are not sold. An item that a drop has had

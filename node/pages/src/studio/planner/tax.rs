@@ -56,8 +56,11 @@ impl PlanForm {
     }
 
     /// Whether parcels are taxed, and nothing is said about the other orders.
-    pub fn lacks_general_tax(&self, ships_to: &[ShippingRate]) -> bool {
-        !self.has(Field::Tax) && ships_to.iter().any(has_own_tax) && self.sells_without_parcel()
+    pub fn lacks_general_tax(&self) -> bool {
+        // A drop that ships nothing still has the rows of the defaults, which show that its seller charges tax.
+        let has_taxed_row =
+            self.rates.filled().any(|(_, cells)| parse_percent(cells[TAX_COLUMN]).is_ok_and(|rate| rate > 0));
+        !self.has(Field::Tax) && has_taxed_row && self.sells_without_parcel()
     }
 
     pub fn with_general_tax(&self, rate: ShippingRate) -> ShippingRate {
@@ -88,7 +91,7 @@ impl PlanForm {
 impl Checker<'_> {
     pub fn check_general_tax(&mut self, ships_to: &[ShippingRate]) {
         let form = self.form;
-        if form.lacks_general_tax(ships_to) {
+        if form.lacks_general_tax() {
             let reason =
                 if form.has(Field::Pickup) { t("planner-error-pickup-tax") } else { t("planner-error-unshipped-tax") };
             self.errors.add(Field::Tax.name(), reason);
