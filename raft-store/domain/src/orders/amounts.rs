@@ -34,7 +34,7 @@ impl Order {
         self.shipping.as_ref().map_or(0, |shipping| shipping.postage)
     }
 
-    /// The postage on its bill, as priced. It differs from what was charged once a move has refunded the difference.
+    /// The postage on its bill, as priced. A move can have set a part of what was charged against added tax.
     pub(crate) fn billed_postage(&self) -> u64 {
         self.stored_bill.as_ref().map_or(self.charged_postage(), |bill| bill.postage())
     }
@@ -103,7 +103,7 @@ impl Order {
     }
 
     /// Rounds down to what the gateway can move.
-    fn in_whole_steps(&self, amount: u64) -> u64 {
+    pub(crate) fn in_whole_steps(&self, amount: u64) -> u64 {
         amount - amount % amount_step(self.unit_price.currency)
     }
 }

@@ -94,7 +94,7 @@ fn add_bank_refund(entry: &Entry, payment: &mut Payment, returned: u64) {
         }
     }
     if amount > 0 {
-        let refund = Refund { refund_id, done_at, ..next_refund(entry, payment, amount) };
+        let refund = Refund { refund_id, done_at, ..next_refund(entry.now, payment, amount) };
         payment.refunds.push(refund);
     }
 }

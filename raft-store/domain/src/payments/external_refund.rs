@@ -32,7 +32,7 @@ pub(super) fn report_external_refunds(
         if amount == 0 {
             continue;
         }
-        let refund = Refund { refund_id: Some(external.refund_id.clone()), ..next_refund(entry, &payment, amount) };
+        let refund = Refund { refund_id: Some(external.refund_id.clone()), ..next_refund(entry.now, &payment, amount) };
         let (number, attempt) = (refund.number, refund.attempt);
         let before = payment.clone();
         payment.refunds.push(refund);

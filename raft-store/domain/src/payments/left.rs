@@ -138,7 +138,7 @@ pub(super) fn report_left(tx: &mut Tx, entry: &Entry, command: ReportLeft) -> Re
         (order, payment) = report::on_charged(tx, entry, order, payment)?;
     } else if is_new_charge {
         let late = &mut left.payment;
-        let refund = refund::next_refund(entry, late, late.amount.amount);
+        let refund = refund::next_refund(entry.now, late, late.amount.amount);
         late.stage = Stage::Charged;
         late.refunds.push(Refund { number: REFUND_NUMBER_BASE + command.attempt, ..refund });
     }

@@ -5,10 +5,11 @@
 
 use super::quote::require;
 use super::refund::next_refund;
-use super::refund_rates::{assign_rates, record_rates};
-use super::{Event, Payment, REFUNDS_MAX, Refund, Rejection, table};
+use super::refund_rates::assign_rates;
+use super::{Event, Payment, REFUNDS_MAX, Refund, Rejection, kept_postage, refundable_shipping, table};
 use crate::drops::Drop;
-use crate::orders::{self, Bill, BillTerms, Order, ParcelShare};
+use crate::money::rounded_share;
+use crate::orders::{self, Bill, BillTerms, LineUnits, Order, ParcelShare};
 use crate::transaction::Tx;
 use crate::{Entry, FatalError, Feature, Location};
 
@@ -20,12 +21,12 @@ pub struct Move {
     /// What the units and the shipping that were not refunded cost more there, in minor units. The seller bears a positive
     /// difference, and can refund a negative one.
     pub difference: i64,
-    /// The amount that goes back to the buyer.
-    refund: u64,
+    /// Whether the last refund of `payment` is the new one, of the difference.
+    has_refund: bool,
 }
 
 impl Move {
-    /// Uses the drop's current rates for the place. The postage stays as it was paid, unless the difference is refunded.
+    /// Uses the drop's current rates for the place.
     pub fn new(
         drop: &Drop,
         order: &Order,
@@ -35,7 +36,7 @@ impl Move {
         refunds_difference: bool,
     ) -> Move {
         if order.location() == Some(location) {
-            return Move { order: order.clone(), payment: payment.clone(), difference: 0, refund: 0 };
+            return Move { order: order.clone(), payment: payment.clone(), difference: 0, has_refund: false };
         }
 
         let mut moved = order.clone();
@@ -49,37 +50,61 @@ impl Move {
         let currency = order.unit_price.currency;
         // The prices were agreed either with or without tax, whatever the drop says today.
         let terms = BillTerms { adds_tax: paid.terms.adds_tax, ..BillTerms::of(drop, Some(location)) };
-        let postage = terms.postage.map_or(paid.postage(), |rates| rates.in_parcel(&goods, drop, parcel));
+        let postage = refunded_postage(order, payment) + postage_due(drop, order, payment, terms, parcel);
         let due = Bill::new(terms, currency, &goods, postage);
 
-        let difference = if due.total() <= paid.total() - returned_overpayment(payment) {
-            let (rebilled, restated) = rebill(order, moved.clone(), payment, due);
-            let refund = overpayment_left(&rebilled, &restated);
-            if refunds_difference {
-                return Move { order: rebilled, payment: restated, difference: -(refund as i64), refund };
-            }
-            -(refund as i64)
-        } else {
-            let at_full_price = Order { stored_bill: Some(Box::new(due)), ..moved.clone() };
-            shortfall(order, &at_full_price, payment) as i64
-        };
+        let at_paid_postage = Bill::new(terms, currency, &goods, paid.postage());
+        let (rebilled, restated) = rebill(order, moved.clone(), payment, at_paid_postage);
+        let unrefunded = Move { order: rebilled, payment: restated, difference: 0, has_refund: false };
+        if due.total() > paid.total() - returned_overpayment(payment) {
+            let at_full_price = Order { stored_bill: Some(Box::new(due)), ..moved };
+            return Move { difference: shortfall(order, &at_full_price, payment) as i64, ..unrefunded };
+        }
 
-        let (order, payment) = rebill(order, moved, payment, Bill::new(terms, currency, &goods, paid.postage()));
-        Move { order, payment, difference, refund: 0 }
+        let (rebilled, restated) = rebill(order, moved, payment, due);
+        let refund = overpayment_left(&rebilled, &restated);
+        let difference = -(refund as i64);
+        if !refunds_difference || refund == 0 {
+            return Move { difference, ..unrefunded };
+        }
+
+        // Where postage and added tax change in opposite directions, one pays for the other.
+        if postage > paid.postage() || unrefunded.order.bill(drop).reduction() > 0 {
+            return Move { order: rebilled, payment: restated, difference, has_refund: false }.with_refund(drop, 0);
+        }
+
+        // Otherwise postage goes back like any shipping cost, so that its credit note has its tax.
+        let for_postage = refund.saturating_sub(overpayment_left(&unrefunded.order, &unrefunded.payment));
+        let shipping = for_postage.min(refundable_shipping(&unrefunded.order, &unrefunded.payment));
+        Move { difference, ..unrefunded }.with_refund(drop, shipping)
+    }
+
+    /// Adds the refund of the difference. What is not `shipping` returns the overpayment.
+    fn with_refund(mut self, drop: &Drop, shipping: u64) -> Move {
+        let amount = self.difference.unsigned_abs();
+        // It gets its time when the move is applied.
+        let mut refund = next_refund(self.payment.started_at, &self.payment, amount);
+        refund.shipping = if shipping > 0 { Some(shipping) } else { None };
+        refund.overpaid = Some(overpayment_left(&self.order, &self.payment).min(amount - shipping));
+
+        let known = self.payment.refunds.len();
+        self.payment.refunds.push(refund);
+        assign_rates(&self.order, &self.order.bill(drop), &mut self.payment.refunds, known);
+        Move { has_refund: true, ..self }
     }
 
     /// Rejects, in this order and only if money goes back: `Disputed`, `TooManyRefunds`.
     pub fn check(&self) -> Result<(), Rejection> {
-        if self.refund == 0 {
+        if !self.has_refund {
             return Ok(());
         }
         require(!self.payment.is_disputed(), Rejection::Disputed)?;
-        require(self.payment.refunds.len() < REFUNDS_MAX, Rejection::TooManyRefunds)
+        require(self.payment.refunds.len() <= REFUNDS_MAX, Rejection::TooManyRefunds)
     }
 
     /// Stores the payment, with the refund of the difference. The caller stores the order. Emits `Due` for a refund.
     pub(crate) fn apply(self, tx: &mut Tx, entry: &Entry) -> Result<Order, FatalError> {
-        let Move { order, mut payment, refund, .. } = self;
+        let Move { order, mut payment, has_refund, .. } = self;
         let before = table::get_existing(tx, &order)?;
         if let Some(unmoved) = orders::get(tx, order.id)?
             && unmoved.location() != order.location()
@@ -87,15 +112,35 @@ impl Move {
             orders::keep_as_paid(tx, &unmoved)?;
         }
 
-        if refund > 0 {
-            let difference = Refund { overpaid: Some(refund), ..next_refund(entry, &payment, refund) };
-            payment.refunds.push(difference);
+        if has_refund && let Some(refund) = payment.refunds.last_mut() {
+            refund.requested_at = entry.now;
             tx.emit(Event::Due { order_id: order.id });
         }
-        record_rates(tx, &order, &mut payment, before.refunds.len())?;
+        orders::set_postage_paid(tx, &order, kept_postage(&order, &payment))?;
         table::put(tx, entry, payment, Some(&before));
         Ok(order)
     }
+}
+
+/// The postage that the buyer should be left paying at other terms. Shipping that was refunded counts towards a lower
+/// postage, and what the seller has waived is not asked for again.
+fn postage_due(drop: &Drop, order: &Order, payment: &Payment, terms: BillTerms, parcel: &ParcelShare) -> u64 {
+    let kept = kept_postage(order, payment);
+    let Some(rates) = terms.postage else { return kept };
+
+    let paid = order.bill(drop);
+    let goods = order.goods_on(&paid);
+    let there = rates.in_parcel(&goods, drop, parcel);
+    let here = paid.terms.postage.map_or(kept, |rates| rates.in_parcel(&goods, drop, parcel));
+    let rise = there.saturating_sub(here.min(paid.postage()));
+
+    let share_of_refunded_units = there.saturating_sub(rates.in_parcel(&order.goods_left(drop), drop, parcel));
+    let refunded_share = share_of_refunded_units.min(refunded_postage(order, payment));
+    (there - refunded_share).min(kept + rise)
+}
+
+fn refunded_postage(order: &Order, payment: &Payment) -> u64 {
+    order.billed_postage() - kept_postage(order, payment)
 }
 
 /// Gives the bill of `order` the lines that it has after a swap. `None` if the buyer would have paid another total for
@@ -150,28 +195,43 @@ fn rebill(before: &Order, mut order: Order, payment: &Payment, mut bill: Bill) -
     bill.overpaid = charged - bill.total();
     order.stored_bill = Some(Box::new(bill.clone()));
 
-    // Units and shipping that were refunded at a higher price have taken their part of the overpayment with them.
+    // Each refund has taken its part of the overpayment with it: the added tax in it that is no longer due.
     let mut overpaid_left = overpayment_left(&order, payment);
-    let mut shipping_left = order.shipping_cost();
+    let mut take_excess = |amount: u64, cost: u64, cost_before: u64| {
+        let excess = rounded_share(amount, cost_before.saturating_sub(cost), cost_before);
+        let excess = order.in_whole_steps(excess.min(overpaid_left));
+        overpaid_left -= excess;
+        excess
+    };
+
+    let postage = refunded_postage(before, payment);
     let mut payment = payment.clone();
     for refund in &mut payment.refunds {
         let cost_before = refund.cost(before);
         let cost = order.cost_of(&refund.named_units(&order));
-        let for_units = refund.units_part().min(cost_before).saturating_sub(cost).min(overpaid_left);
-        let for_shipping = refund.shipping_part().saturating_sub(shipping_left).min(overpaid_left - for_units);
-        overpaid_left -= for_units + for_shipping;
+        let paid_back = refund.units_part().min(cost_before);
+        let of_units = take_excess(paid_back, cost, cost_before);
+        let of_amount = take_excess(refund.units_part() - paid_back, cost_left(&order), cost_left(before));
+        let of_shipping =
+            take_excess(refund.shipping_part(), order.cost_of_postage(postage), before.cost_of_postage(postage));
 
-        let shipping = refund.shipping_part() - for_shipping;
-        shipping_left = shipping_left.saturating_sub(shipping);
-        refund.overpaid = Some(refund.overpaid_part() + for_units + for_shipping);
+        let shipping = refund.shipping_part() - of_shipping;
+        refund.overpaid = Some(refund.overpaid_part() + of_units + of_amount + of_shipping);
         refund.shipping = if shipping > 0 { Some(shipping) } else { None };
         if refund.units.is_some() {
-            refund.units_cost = Some(cost_before - for_units);
+            refund.units_cost = Some(cost.min(cost_before).max(paid_back - of_units));
         }
     }
 
     assign_rates(&order, &bill, &mut payment.refunds, 0);
     (order, payment)
+}
+
+/// What the units cost that were not refunded.
+fn cost_left(order: &Order) -> u64 {
+    let left: Vec<_> =
+        order.lines().map(|line| LineUnits { sku: line.sku.to_owned(), units: line.units_left() }).collect();
+    order.cost_of(&left)
 }
 
 fn returned_overpayment(payment: &Payment) -> u64 {
@@ -186,7 +246,9 @@ pub(super) fn overpayment_left(order: &Order, payment: &Payment) -> u64 {
 /// What the buyer would have to pay more for what they keep of `order`, if it had the bill of `at_full_price`.
 fn shortfall(order: &Order, at_full_price: &Order, payment: &Payment) -> u64 {
     let refunded: Vec<_> = payment.refunds.iter().map(|refund| refund.named_units(order)).collect();
-    let refunded_cost = |order: &Order| refunded.iter().map(|units| order.cost_of(units)).sum::<u64>();
+    let postage = refunded_postage(order, payment);
+    let refunded_cost =
+        |order: &Order| refunded.iter().map(|units| order.cost_of(units)).sum::<u64>() + order.cost_of_postage(postage);
 
     let due = at_full_price.amount().amount.saturating_sub(refunded_cost(at_full_price));
     let paid = order.amount().amount.saturating_sub(returned_overpayment(payment) + refunded_cost(order));

@@ -8,7 +8,7 @@ use super::{
 use crate::error::ensure;
 use crate::orders::{LineUnits, Order, Status, UnitsAfterRefund};
 use crate::transaction::Tx;
-use crate::{ApplyError, Entry, FatalError, Feature, Money, drops, orders};
+use crate::{ApplyError, Entry, FatalError, Feature, Money, Timestamp, drops, orders};
 
 /// Refunds a part of a charge, some units without their postage, or all that remains, for the creator of the drop or an
 /// operator. Some units are for sale again at once; the gateway is asked until the refund is done.
@@ -108,7 +108,7 @@ fn begin_refund(
     let units = Some(lines.iter().map(|named| named.units).sum::<u32>()).filter(|units| *units > 0);
     let lines = Some(lines).filter(|lines| !lines.is_empty() && order.has_several_lines());
     let shipping = Some(shipping).filter(|shipping| *shipping > 0);
-    let refund = Refund { restock, units, lines, shipping, done_at, ..next_refund(entry, &payment, amount) };
+    let refund = Refund { restock, units, lines, shipping, done_at, ..next_refund(entry.now, &payment, amount) };
     let known = payment.refunds.len();
     payment.refunds.push(refund);
     record_rates(tx, &order, &mut payment, known)?;
@@ -126,14 +126,14 @@ fn begin_refund(
     Ok((order, payment))
 }
 
-/// The next refund of a payment, which is requested now.
-pub(super) fn next_refund(entry: &Entry, payment: &Payment, amount: u64) -> Refund {
+/// The next refund of a payment.
+pub(super) fn next_refund(requested_at: Timestamp, payment: &Payment, amount: u64) -> Refund {
     Refund {
         number: payment.refunds.len() as u32 + 1,
         amount,
         restock: false,
         attempt: 1,
-        requested_at: entry.now,
+        requested_at,
         refund_id: None,
         done_at: None,
         units: None,

@@ -6,7 +6,7 @@
 use super::rebill::overpayment_left;
 use super::{Payment, Refund, kept_postage};
 use crate::money::{apportion, rounded_share};
-use crate::orders::{self, Bill, Order, RateSum};
+use crate::orders::{self, Bill, LineUnits, Order, RateSum};
 use crate::transaction::Tx;
 use crate::{FatalError, Feature, drops};
 
@@ -78,10 +78,15 @@ pub(super) fn assign_rates(order: &Order, bill: &Bill, refunds: &mut [Refund], k
     let outdated = refunds.iter().filter(|refund| !is_current(refund));
     let mut promised: u64 = outdated.map(Refund::overpaid_part).sum();
 
+    let mut held: Vec<_> =
+        order.lines().map(|line| LineUnits { sku: line.sku.to_owned(), units: line.quantity }).collect();
     for refund in refunds {
+        for line in &mut held {
+            line.units = line.units.saturating_sub(refund.units_of(order, &line.sku));
+        }
         if !is_current(refund) {
             promised -= refund.overpaid_part();
-            remainder.assign(order, refund, promised);
+            remainder.assign(order, refund, &held, promised);
         }
     }
 }
@@ -135,9 +140,10 @@ impl<'a> Remainder<'a> {
         }
     }
 
-    /// Takes a refund out. Shipping and units go back at their own rates. Any further amount comes from the goods that are
-    /// left, then from an overpayment that is not `promised` to other refunds, and last from shipping.
-    fn assign(&mut self, order: &Order, refund: &mut Refund, promised: u64) {
+    /// Takes a refund out. Shipping and units go back at their own rates. Any further amount comes from what was kept for
+    /// units that were given up, then from the units that are still `held`, then from an overpayment that is not `promised` to
+    /// other refunds, and last from shipping.
+    fn assign(&mut self, order: &Order, refund: &mut Refund, held: &[LineUnits], promised: u64) {
         let overpaid_part = refund.overpaid_part();
         let available = minus(&self.gross(), &self.untaxed(self.overpaid));
         let mut open = refund.amount - overpaid_part;
@@ -152,6 +158,11 @@ impl<'a> Remainder<'a> {
             *cost = order.cost_at_rate(self.bill, &units, sum.rate).min(*cost);
         }
         let available = take(&mut open, &available, &cost);
+
+        let cost_of_held: Vec<u64> =
+            self.billed.iter().map(|sum| order.cost_at_rate(self.bill, held, sum.rate)).collect();
+        let kept_back = minus(&minus(&available, &kept_shipping), &cost_of_held);
+        let available = take(&mut open, &available, &kept_back);
         let available = take(&mut open, &available, &minus(&available, &kept_shipping));
 
         let further_overpaid = open.min(self.overpaid.saturating_sub(promised + overpaid_part));

@@ -170,7 +170,16 @@ fn check_taxes(seller: &Seller<'_>, order: &Order, entries: &[&Value], found: &m
     let kept = places.remove(order.place.country).unwrap_or_default();
     found.compare("what is left at former places", places, BTreeMap::new());
     if order.is_as_if_new {
-        found.compare("what is kept", &kept, &order.place.bill(&order.cart, seller.adds_tax));
+        // Postage that a move has refunded is shared among the rates a second time, which rounds.
+        let expected = order.place.bill(&order.cart, seller.adds_tax);
+        let rounding = if order.returned > 0 { 2 } else { 0 };
+        let is_close = |rate: &u64| {
+            let [shown, due] = [&kept, &expected].map(|rates| rates.get(rate).copied().unwrap_or_default());
+            shown[0].abs_diff(due[0]) <= rounding && shown[1].abs_diff(due[1]) <= rounding
+        };
+        if !kept.keys().chain(expected.keys()).all(is_close) {
+            found.0.push(format!("what is kept: {kept:?}, not {expected:?}"));
+        }
     }
 
     for (rate, [net, tax]) in kept {

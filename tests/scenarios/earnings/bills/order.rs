@@ -265,6 +265,8 @@ impl<'a> Seller<'a> {
         let quote = quote.expect_status(200, "asking for the difference")?.body;
         let difference = quote["difference"].as_i64().context("a quote has a difference")?;
         let expected = tariff::total(&place.bill(&order.cart, self.adds_tax)) - order.money_left() as i64;
+        // Postage that an earlier move has refunded stays on the bill, where added tax makes it count.
+        order.is_as_if_new &= !self.adds_tax || order.returned == 0;
         ensure!(!order.is_as_if_new || difference == expected, "{place:?} costs {expected} more: {quote}");
 
         let refunds = difference < 0 && !order.ends_in_dispute() && rng.below(4) > 0;

@@ -248,6 +248,35 @@ fn postage_that_a_move_does_not_refund_is_taxed_at_the_new_place() {
 }
 
 #[test]
+fn move_returns_postage_as_shipping_with_its_tax_and_counts_what_has_gone_back() {
+    let mut machine = paid(mixed_rates(false), &[("a", 1)], "CH");
+    assert_eq!(refund(&mut machine, &[], of_shipping(881)), Ok(881));
+    assert_eq!(move_to(&mut machine, "DE", true), Some(-119));
+
+    let difference = machine.payment(1).refunds.remove(1);
+    assert_eq!((difference.shipping, difference.overpaid), (Some(119), None));
+    assert_eq!(difference.rates, Some(vec![RateSum { rate: 19_000, net: 100, tax: 19 }]));
+    assert_eq!(move_to(&mut machine, "CH", true), Some(1_000));
+}
+
+#[test]
+fn move_neither_repeats_the_tax_of_an_amount_nor_takes_back_waived_shipping() {
+    let mut machine = paid(mixed_rates(true), &[("a", 4)], "US");
+    assert_eq!(refund(&mut machine, &[], of_amount(2_145)), Ok(2_145));
+    assert_eq!(refund(&mut machine, &[], of_shipping(1_600)), Ok(1_600));
+    assert_eq!(move_to(&mut machine, "CH", true), Some(-145));
+    assert_eq!(kept(&machine), [(0, 2_000, 0)]);
+}
+
+#[test]
+fn mere_amount_first_pays_for_units_that_were_given_up_for_less() {
+    let mut machine = paid(mixed_rates(true), &[("a", 2), ("b", 1)], "DE");
+    assert_eq!(refund(&mut machine, &[("b", 1)], of_amount(0)), Ok(0));
+    assert_eq!(refund(&mut machine, &[], of_amount(1_070)), Ok(1_070));
+    assert_eq!(kept(&machine), [(19_000, 2_400, 456), (7_000, 200, 14)]);
+}
+
+#[test]
 fn swap_moves_included_tax_and_is_refused_if_added_tax_would_change() {
     let mut machine = paid(mixed_rates(false), &[("a", 1)], "DE");
     assert_eq!(swap(&mut machine, "a", "b"), Ok(()));
