@@ -4,7 +4,7 @@
 //! has paid too much is an overpayment. Earlier refunds are restated at the new rates.
 
 use super::quote::require;
-use super::refund::next_refund;
+use super::refund::{next_refund, refundable};
 use super::refund_rates::assign_rates;
 use super::{Event, Payment, REFUNDS_MAX, Refund, Rejection, kept_postage, refundable_shipping, table};
 use crate::drops::Drop;
@@ -117,7 +117,12 @@ impl Move {
             tx.emit(Event::Due { order_id: order.id });
         }
         orders::set_postage_paid(tx, &order, kept_postage(&order, &payment))?;
-        table::put(tx, entry, payment, Some(&before));
+        let payment = table::put(tx, entry, payment, Some(&before));
+
+        // An order that only pays for the parcel of others ends if that costs nothing any more.
+        if has_refund && order.units_left() == 0 && refundable(&payment) == 0 {
+            return Ok(orders::begin_refund(tx, entry, order));
+        }
         Ok(order)
     }
 }

@@ -277,6 +277,14 @@ fn mere_amount_first_pays_for_units_that_were_given_up_for_less() {
 }
 
 #[test]
+fn order_without_units_ends_when_a_move_returns_its_last_postage() {
+    let mut machine = paid(schedule(false, vec![to("DE", 0, 19_000), to("CH", 1_600, 0)]), &[("a", 1)], "CH");
+    assert_eq!(refund(&mut machine, &[("a", 1)], of_amount(1_000)), Ok(1_000));
+    assert_eq!(move_to(&mut machine, "DE", true), Some(-1_600));
+    assert_eq!(machine.order(1).status, Status::Refunding);
+}
+
+#[test]
 fn swap_moves_included_tax_and_is_refused_if_added_tax_would_change() {
     let mut machine = paid(mixed_rates(false), &[("a", 1)], "DE");
     assert_eq!(swap(&mut machine, "a", "b"), Ok(()));
