@@ -7,7 +7,7 @@ use livedrop_domain::orders::{self, Order, RateSum};
 use livedrop_domain::payments::{Payment, Refund};
 use livedrop_domain::{FatalError, Money, View, names, shipping};
 use livedrop_proto::input::{format_day, format_percent};
-use livedrop_proto::rest::bills::{CreditNote, ReceiptCorrection, TaxChange};
+use livedrop_proto::rest::bills::{CreditNote, FormerPlace, ReceiptCorrection, TaxChange};
 use livedrop_proto::rest::lines::LineUnits;
 use livedrop_proto::rest::models::Receipt;
 use livedrop_proto::rest::payment_methods::PaymentMethod;
@@ -87,10 +87,22 @@ pub fn receipt_shape(view: &dyn View, order: &Order, payment: &Payment) -> Resul
         .maybe_payment_method(paid_with(payment))
         .bill(bill_shape(as_paid, &paid_bill))
         .maybe_paid_lines(paid_lines)
+        .maybe_former_place(former_place(&rows))
         .credit_notes(credit_notes(&rows, order, payment, paid_bill.states_tax()))
         .corrections(rows.iter().filter(|row| row.kind == Kind::Correction).map(correction_shape).collect())
         .swaps(named_swaps(view, order, &drop, &shipping::corrections(view, order.id)?)?)
         .build())
+}
+
+/// The place of the first of these rows, if a later one has another.
+fn former_place(rows: &[Row]) -> Option<FormerPlace> {
+    let place = rows.first()?.location?;
+    if rows.iter().all(|row| row.location == Some(place)) {
+        return None;
+    }
+
+    let region = place.region.map(|region| region.to_string());
+    Some(FormerPlace::builder().country(place.country.to_string()).maybe_region(region).build())
 }
 
 fn credit_notes(rows: &[Row], order: &Order, payment: &Payment, states_tax: bool) -> Vec<CreditNote> {
@@ -109,6 +121,10 @@ fn credit_notes(rows: &[Row], order: &Order, payment: &Payment, states_tax: bool
         let rates: Vec<RateSum> = row.taxes.iter().map(returned).collect();
         let has_tax = states_tax || rates.iter().any(|sum| sum.rate > 0);
 
+        // A move restates earlier refunds, whose credit notes knew of no overpayment.
+        let follows_move = rows[..index].iter().any(|earlier| earlier.kind == Kind::Correction);
+        let overpaid = if follows_move { refund.overpaid_part() } else { 0 };
+
         let note = CreditNote::builder()
             .number(document.to_string())
             .date(format_day(row.day))
@@ -116,8 +132,9 @@ fn credit_notes(rows: &[Row], order: &Order, payment: &Payment, states_tax: bool
             .amount(money(row.amount.unsigned_abs()))
             .lines(refunded_units(order, payment, refund))
             .maybe_shipping(if_any(refund.shipping_part()))
-            .maybe_overpaid(if_any(refund.overpaid_part()))
+            .maybe_overpaid(if_any(overpaid))
             .taxes(if has_tax { taxes_shape(&rates, row.currency) } else { Vec::new() })
+            .maybe_former_place(former_place(&rows[index..]))
             .maybe_void_since(failure.map(|failure| format_day(failure.day)));
         notes.push(note.build());
     }

@@ -181,6 +181,29 @@ async fn a_new_country_is_a_correction_below_the_receipt() {
 }
 
 #[tokio::test]
+async fn a_document_never_shows_the_address_of_a_later_move() {
+    let (shop, mut ada) = cart().await;
+    buy(&shop, &mut ada).await;
+    let refund = async || {
+        shop.call("mira", "POST /v1/orders/ord_1/refunds", json!({"amount": 100})).await;
+        shop.finish_payments().await;
+    };
+
+    refund().await;
+    let vienna =
+        json!({"name": "Kim Vogel", "line1": "Ring 1", "postal_code": "1010", "city": "Wien", "country": "AT"});
+    shop.call("mira", "PUT /v1/me/sales/ord_1/address?difference=0", vienna).await;
+    refund().await;
+
+    let documents = [("receipt", false), ("credit-notes/TEST-C-1", false), ("credit-notes/TEST-C-2", true)];
+    for (document, is_later) in documents {
+        let page = ada.get(&format!("{CHECKOUT}/{document}")).await.text;
+        let issued = page.split("class=\"parties").nth(1).unwrap().split("</section>").next().unwrap();
+        assert_eq!([issued.contains("Ring 1"), issued.contains("Germany")], [is_later, !is_later], "{issued}");
+    }
+}
+
+#[tokio::test]
 async fn a_part_of_the_shipping_is_refunded_at_its_rates() {
     let (shop, mut ada) = cart().await;
     buy(&shop, &mut ada).await;

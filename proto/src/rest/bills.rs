@@ -126,6 +126,20 @@ pub struct CreditNote {
     /// The day on which it became void, because the money did not reach the buyer. The next attempt gets a new one.
     #[schema(format = Date)]
     pub void_since: Option<String>,
+    /// Present if the order has moved to another place since.
+    pub former_place: Option<FormerPlace>,
+}
+
+/// Where an order was to go when a document was issued. The rest of that address is not kept.
+#[skip_serializing_none]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
+#[builder(on(String, into))]
+#[non_exhaustive]
+pub struct FormerPlace {
+    #[schema(example = "US")]
+    pub country: String,
+    /// The code of the state or province, if the order had one on record.
+    pub region: Option<String>,
 }
 
 /// Tax that has moved to another place or rate after the payment, because the seller has changed the address or an item.

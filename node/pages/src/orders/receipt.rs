@@ -1,11 +1,9 @@
 //! The receipt of an order and its credit notes, for printing.
 
-use std::collections::BTreeSet;
-
 use askama::Template;
 use axum::extract::Path;
 use livedrop_proto::rest::Money;
-use livedrop_proto::rest::bills::{Bill, CreditNote};
+use livedrop_proto::rest::bills::{Bill, CreditNote, FormerPlace};
 use livedrop_proto::rest::lines::LineUnits;
 use livedrop_proto::rest::models::{Order, Receipt};
 use livedrop_proto::rest::operations as op;
@@ -21,7 +19,7 @@ use crate::render::layout::{Frame, Page};
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
 use crate::t;
-use crate::views::bill::{adjustments, with_rate};
+use crate::views::bill::{adjustments, place_name, with_rate};
 use crate::views::earnings::exact;
 
 /// What a receipt and its credit notes have in common.
@@ -64,11 +62,12 @@ impl Purchase {
         self.receipt.number.as_deref().unwrap_or(&self.receipt.order_id)
     }
 
-    /// Whether the order now goes to another place than the one that it was taxed for. The first address is not kept.
-    fn has_moved(&self) -> bool {
-        let changes = self.receipt.corrections.iter().flat_map(|correction| &correction.changes);
-        let places: BTreeSet<_> = changes.map(|change| (&change.country, &change.region)).collect();
-        places.len() > 1
+    /// The address on a document. If the order has moved since that was issued, only its country and state are known.
+    fn address_at(&self, former: Option<&FormerPlace>) -> Vec<String> {
+        let Some(FormerPlace { country, region, .. }) = former else { return self.address.clone() };
+        let mut lines = vec![place_name(country, region.as_deref()).to_owned(), place_name(country, None).to_owned()];
+        lines.dedup();
+        lines
     }
 
     fn paid_on(&self) -> String {
@@ -90,6 +89,7 @@ fn written_day(day: &str) -> String {
 struct ReceiptPage {
     frame: Frame,
     purchase: Purchase,
+    issued_to: Vec<String>,
     bill: Bill,
     photo_shape: TileShape,
 }
@@ -186,7 +186,8 @@ impl ReceiptPage {
 pub async fn show(context: RequestContext, Path(id): Path<String>) -> Result<Page, PageError> {
     let (mut purchase, frame) = Purchase::load(&context, &id).await?;
     let bill = purchase.receipt.bill.take().ok_or_else(PageError::not_found)?;
-    Page::render(&ReceiptPage { frame, photo_shape: photo_shape(&context, &purchase.lines), purchase, bill })
+    let issued_to = purchase.address_at(purchase.receipt.former_place.as_ref());
+    Page::render(&ReceiptPage { frame, issued_to, photo_shape: photo_shape(&context, &purchase.lines), purchase, bill })
 }
 
 #[derive(Template)]
@@ -194,6 +195,7 @@ pub async fn show(context: RequestContext, Path(id): Path<String>) -> Result<Pag
 struct CreditNotePage {
     frame: Frame,
     purchase: Purchase,
+    issued_to: Vec<String>,
     note: CreditNote,
     /// As in `2 × Hoodie (M)`.
     items: Vec<String>,
@@ -213,7 +215,8 @@ pub async fn credit_note(
         format!("{} × {}", named.units, line.map_or_else(|| named.sku.clone(), |line| line.name()))
     };
     let items = note.lines.iter().map(item).collect();
-    Page::render(&CreditNotePage { frame, items, taxes: TaxTable::of_rates(&note.taxes), note, purchase })
+    let issued_to = purchase.address_at(note.former_place.as_ref());
+    Page::render(&CreditNotePage { frame, issued_to, items, taxes: TaxTable::of_rates(&note.taxes), note, purchase })
 }
 
 /// Whether an order was paid, and so has a receipt.

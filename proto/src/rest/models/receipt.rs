@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use crate::rest::Money;
-use crate::rest::bills::{Bill, CreditNote, ReceiptCorrection};
+use crate::rest::bills::{Bill, CreditNote, FormerPlace, ReceiptCorrection};
 use crate::rest::destinations::AddedTax;
 use crate::rest::lines::OrderLine;
 use crate::rest::payment_methods::PaymentMethod;
@@ -95,6 +95,9 @@ pub struct Receipt {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[builder(default)]
     pub swaps: Vec<Swap>,
+    /// Present if the order has moved to another place since the payment. Its present address is then not the receipt's.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub former_place: Option<FormerPlace>,
 }
 
 impl Receipt {
