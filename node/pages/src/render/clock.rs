@@ -29,6 +29,12 @@ impl Clock {
         Clock { always_has_date: true, ..self.clone() }
     }
 
+    /// A clock that takes the reader to be in the zone of their drop, unless their browser has named one.
+    pub fn or_in(self, zone: Option<&str>) -> Self {
+        let chosen = zone.filter(|zone| *zone != "UTC").and_then(find_time_zone);
+        Clock { reader_zone: self.reader_zone.or(chosen), ..self }
+    }
+
     /// By the reader's clocks: `today 3:50 pm`, `Thu 8 pm`, `Sat 16 Jan, 8 pm`.
     pub fn time(&self, at: impl AsRef<str>) -> String {
         self.time_in(at, "")
@@ -158,6 +164,14 @@ mod tests {
     /// It is Monday evening in Chicago, and already Tuesday in UTC.
     fn reader_in(zone: &str) -> Clock {
         Clock::new("2027-01-05T01:00:00Z".parse().expect("a time"), find_time_zone(zone))
+    }
+
+    #[test]
+    fn the_zone_of_a_drop_stands_in_for_an_unknown_one_of_the_reader() {
+        let at = "2027-01-05T00:30:00Z";
+        let chicago = Some("America/Chicago");
+        assert_eq!(reader_in("").or_in(chicago).time(at), reader_in("America/Chicago").time(at));
+        assert_eq!(reader_in("Asia/Tokyo").or_in(chicago).time(at), reader_in("Asia/Tokyo").time(at));
     }
 
     #[test]

@@ -15,6 +15,7 @@ use super::status::{Badge, badges};
 use super::timeline;
 use crate::forms::address;
 use crate::orders::lines::{LineView, Pictures, is_partly_withdrawn};
+use crate::render::clock::Clock;
 use crate::render::format;
 use crate::render::layout::{Frame, Page};
 use crate::serving::error_page::PageError;
@@ -29,6 +30,7 @@ use crate::{t, text};
 #[template(path = "studio/orders/show.html")]
 struct OrderPage {
     frame: Frame,
+    clock: Clock,
     order: SellerOrder,
     /// What the last form has done.
     done: Option<&'static str>,
@@ -80,7 +82,9 @@ pub async fn show(
 ) -> Result<Page, PageError> {
     let order = SellerOrder::load(&context, &id).await?;
     let sale = &order.sale;
-    let pictures = Pictures::load(&context, [sale.drop_id.as_str()].into()).await;
+    // The order can be shown without the pictures and the time zone of its drop.
+    let drop = context.api().get(op::ReadDrop::new(&sale.drop_id)).await.ok();
+    let pictures = Pictures::of(&drop);
     let bill = bill::read(&context, &sale.id).await?;
     let same_parcel = order.same_parcel(&context).await?;
     let can_record_refund = order.refund_to_pay().is_some() && !is_seller_taken_down(&context).await?;
@@ -92,6 +96,7 @@ pub async fn show(
     let email = |email: &String| (display_email(email), format!("{}?subject={subject}", seller::mailto(email)));
     Page::render(&OrderPage {
         frame: context.frame().with_linked_styles(),
+        clock: context.clock().or_in(drop.as_ref().and_then(|drop| drop.time_zone.as_deref())),
         done: done(&params.done, &order),
         warnings: warnings(&order).into_iter().chain(unused_shipping(&order, &same_parcel)).collect(),
         badges: badges(sale),
