@@ -2,7 +2,7 @@
 
 use axum::body::Body;
 use axum::response::Response;
-use csv::{ReaderBuilder, StringRecord, WriterBuilder};
+use csv::{ReaderBuilder, StringRecord, Terminator, WriterBuilder};
 use futures_util::stream::StreamExt;
 use http::HeaderValue;
 use http::header::{CONTENT_DISPOSITION, CONTENT_LENGTH, CONTENT_TYPE};
@@ -21,6 +21,7 @@ use crate::serving::request_context::RequestContext;
 #[derive(Default, Deserialize)]
 #[serde(default)]
 pub struct Download {
+    /// `xlsx` or `csv`. Without it, the table has tabs and is in UTF-16, as saved links expect.
     format: String,
 }
 
@@ -37,9 +38,11 @@ impl Download {
 
         let (mut head, body) = request.stream().await?.into_parts();
         head.headers.remove(CONTENT_LENGTH);
-        head.headers.insert(CONTENT_TYPE, HeaderValue::from_static("text/csv; charset=utf-16le"));
 
-        let mut sheet = Spreadsheet::default();
+        let mut sheet = if self.format == "csv" { Spreadsheet::plain() } else { Spreadsheet::default() };
+        let media_type = if sheet.is_plain { "text/csv; charset=utf-8" } else { "text/csv; charset=utf-16le" };
+        head.headers.insert(CONTENT_TYPE, HeaderValue::from_static(media_type));
+
         let chunks = body.into_data_stream().map(move |chunk| chunk.map(|chunk| sheet.rewrite(&chunk)));
         Ok(Response::from_parts(head, Body::from_stream(chunks)))
     }
@@ -70,16 +73,22 @@ struct Spreadsheet {
     columns: Vec<Column>,
     /// Between whole and decimal digits: the response is written when the reader's language is no longer known.
     point: String,
+    /// Whether it is for other software instead: with commas and decimal points, in UTF-8.
+    is_plain: bool,
 }
 
 impl Default for Spreadsheet {
     fn default() -> Self {
         let point = format::decimal(".");
-        Spreadsheet { rest: Vec::new(), columns: Vec::new(), point }
+        Spreadsheet { rest: Vec::new(), columns: Vec::new(), point, is_plain: false }
     }
 }
 
 impl Spreadsheet {
+    fn plain() -> Self {
+        Spreadsheet { point: ".".to_owned(), is_plain: true, ..Spreadsheet::default() }
+    }
+
     fn rewrite(&mut self, chunk: &[u8]) -> Vec<u8> {
         self.rest.extend_from_slice(chunk);
         let whole = complete_rows_length(&self.rest);
@@ -90,13 +99,13 @@ impl Spreadsheet {
         let is_first = self.columns.is_empty();
         let mut written = Vec::new();
         let mut reader = ReaderBuilder::new().has_headers(false).flexible(true).from_reader(&rows[..]);
-        let mut writer = WriterBuilder::new().flexible(true).from_writer(&mut written);
+        let mut writer = WriterBuilder::new().flexible(true).terminator(Terminator::CRLF).from_writer(&mut written);
         for row in reader.records().filter_map(Result::ok) {
             let row = if self.columns.is_empty() { self.header(row) } else { self.with_decimal(&row) };
             writer.write_record(&row).expect("writing to memory cannot fail");
         }
         drop(writer);
-        excel_rows(&written, is_first)
+        if self.is_plain { written } else { excel_rows(&written, is_first) }
     }
 
     fn header(&mut self, row: StringRecord) -> StringRecord {
@@ -139,6 +148,12 @@ mod tests {
         let written: Vec<u8> = file.as_bytes().chunks(length).flat_map(|chunk| sheet.rewrite(chunk)).collect();
         let units: Vec<u16> = written.chunks_exact(2).map(|unit| u16::from_le_bytes([unit[0], unit[1]])).collect();
         String::from_utf16(&units).expect("it is UTF-16")
+    }
+
+    #[test]
+    fn plain_csv_has_commas_and_decimal_amounts_in_utf_8() {
+        let file = "sku,amount,currency,total\r\n\"Größe, M\",1850,EUR,18.50\r\n";
+        assert_eq!(Spreadsheet::plain().rewrite(file.as_bytes()), file.replace("1850", "18.50").into_bytes());
     }
 
     #[test]

@@ -45,7 +45,7 @@ async fn tabs_filters_and_the_export_select_the_same_orders() {
         let page = mira.get(&format!("/studio/orders?{query}")).await;
         assert_eq!(listed(&page), expected, "{query}");
         let file = mira.get(&link(&page, "CSV")).await.text;
-        let exported: Vec<_> = file.split(['\t', '\n']).filter(|cell| cell.starts_with("ord_")).collect();
+        let exported: Vec<_> = file.split([',', '\n']).filter(|cell| cell.starts_with("ord_")).collect();
         assert_eq!(exported, expected, "{query}");
     }
     assert!(listed(&mira.get("/studio/orders?from=2026-11-24").await).is_empty());
@@ -101,7 +101,7 @@ async fn filters_and_exports_have_the_date_of_the_receipt() {
         assert_eq!(listed(&page), [format!("ord_{drop}")]);
         for file in [link(&page, "CSV"), format!("/studio/drops/drp_{drop}/buyers.csv")] {
             let file = mira.get(&file).await.text;
-            assert!(file.split(['\t', '\r']).any(|cell| cell == day), "{day} in {file}");
+            assert!(file.split([',', '\t', '\r']).any(|cell| cell == day), "{day} in {file}");
         }
     }
     let in_utc = shop.get("mira", "/v1/me/sales?from=2027-01-01").await;
@@ -112,11 +112,11 @@ async fn filters_and_exports_have_the_date_of_the_receipt() {
         let links = earnings.text.split("href=\"").filter_map(|rest| rest.split('"').next());
         let url =
             links.into_iter().find(|url| url.contains(words) && !url.contains("xlsx")).expect("the page has the link");
-        browser.get(&url.replace("&#38;", "&")).await.text
+        browser.get(&url.replace("&#38;", "&").replace("&amp;", "&")).await.text
     };
     let orders = file(&mut mira, "/orders/export").await;
     assert!(orders.contains("ord_west") && orders.contains("ord_low") && !orders.contains("ord_east"), "{orders}");
-    assert!(file(&mut mira, "table=totals").await.contains("\n2026\tusr_mira"));
+    assert!(file(&mut mira, "table=totals").await.contains("\n2026,usr_mira"));
 }
 
 #[tokio::test]

@@ -68,7 +68,7 @@ fn listed(page: &PageResponse) -> Vec<&str> {
 fn link(page: &PageResponse, label: &str) -> String {
     let (before, _) =
         page.text.split_once(&format!(">{label}</a>")).unwrap_or_else(|| panic!("{label}\n{}", page.text));
-    before.rsplit_once("href=\"").unwrap().1.split('"').next().unwrap().replace("&#38;", "&")
+    before.rsplit_once("href=\"").unwrap().1.split('"').next().unwrap().replace("&#38;", "&").replace("&amp;", "&")
 }
 
 /// Submits the form of a page that was loaded earlier.
