@@ -119,7 +119,10 @@ async fn approval_after_the_hold_is_explained() {
 
     let link = approve(&mut ada, &bank).await;
     assert_shows(&stranger(&shop).get(&link).await, &["Your payment came too late", "refunded in full"]);
-    assert_shows(&ada.get(PAGE).await, &["after your reservation had ended", "We have refunded €49"]);
+    assert_shows(
+        &ada.get(PAGE).await,
+        &["after your reservation had ended", "We have refunded €49", ">Back to the drop</a>"],
+    );
 }
 
 #[tokio::test]
