@@ -105,6 +105,23 @@ async fn a_declined_order_can_keep_its_units_for_another_method() {
 }
 
 #[tokio::test]
+async fn a_payment_at_a_bank_needs_the_sellers_choice_and_can_be_replaced() {
+    let cluster = Cluster::selling(1, 1).await;
+    let shell = cluster.shell();
+    assert_eq!(shell.run("buy drp_1 --key held --token ada").await.code, 0);
+    let refused = shell.run("order pay ord_1 --method pm_bank_ideal --token ada").await;
+    assert!(refused.code == 5 && refused.stderr.contains("does not offer this method"), "{refused:?}");
+
+    let edited = shell.run("drop edit drp_1 --payment-methods ideal,klarna --token ada").await;
+    assert!(edited.stdout.contains("card, ideal, klarna"), "{edited:?}");
+    let waiting = shell.run("order pay ord_1 --method pm_bank_ideal --token ada").await;
+    assert!(waiting.stdout.contains("iDEAL") && waiting.stderr.contains("open /sandbox/bank/"), "{waiting:?}");
+
+    let paid = shell.run("order pay ord_1 --another-way --token ada").await;
+    assert_eq!(paid.code, 0, "{paid:?}");
+}
+
+#[tokio::test]
 async fn waitlist_show_prints_the_position_or_offer_or_exits_with_4() {
     let cluster = Cluster::selling(0, 1).await;
     let shell = cluster.shell();
