@@ -5,6 +5,7 @@ use serde_with::skip_serializing_none;
 use utoipa::{IntoParams, ToSchema};
 
 use super::Money;
+use super::bills::TaxAtRate;
 use super::lines::LineUnits;
 
 /// What is to be refunded: units, the shipping cost or an amount. Without any of them, all that is left.
@@ -89,4 +90,8 @@ pub struct RefundQuote {
     pub is_full: bool,
     /// Whether `restock` would be accepted.
     pub can_restock: bool,
+    /// What would go back at each tax rate. Absent unless the order has several.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[builder(default)]
+    pub taxes: Vec<TaxAtRate>,
 }

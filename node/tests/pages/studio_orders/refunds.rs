@@ -49,6 +49,55 @@ async fn units_shipping_an_amount_and_the_rest_are_refunded_once_after_the_sum_i
 }
 
 #[tokio::test]
+async fn less_than_the_price_of_an_unshipped_unit_asks_whether_it_is_still_delivered() {
+    const TYPED: &str = "what=part&units=1&amount=5";
+    for (answer, owed_units) in [("yes", 2), ("no", 1)] {
+        let (shop, mut mira) = shop_that_ships().await;
+        buy(&shop, "ada", "ord_1", "drp_mug", 2, address("Kim Vogel")).await;
+        assert_page(&review(&mut mira, "what=part&units=1&amount=49").await, 200, &[">Refund €49</button>"]);
+
+        let question = review(&mut mira, TYPED).await;
+        assert_page(&question, 200, &["Will you still deliver this item?"]);
+        assert!(!question.text.contains(">Refund €5</button>"), "{}", question.text);
+
+        let page = review(&mut mira, &format!("{TYPED}&deliver={answer}")).await;
+        submit(&mut mira, &page, ACTION, &[]).await;
+        assert_eq!(refunds(&shop).await, [500]);
+        assert_eq!(shop.get("ada", "/v1/orders/ord_1").await["lines"][0]["owed_units"], owed_units);
+
+        ship(&shop, "ord_1", "JD1").await;
+        assert_page(&review(&mut mira, TYPED).await, 200, &[">Refund €5</button>"]);
+    }
+}
+
+#[tokio::test]
+async fn the_review_shows_the_tax_at_each_of_several_rates() {
+    let (shop, mut mira) = shop_that_ships().await;
+    shop.add_product("mira", "prd_pot", json!({"name": "Teapot", "price": euros(1_190)})).await;
+    shop.add_product("mira", "prd_tea", json!({"name": "Tea", "price": euros(1_070)})).await;
+    let items = json!([
+        {"sku": "pot", "stock": 1, "product_id": "prd_pot"},
+        {"sku": "tea", "stock": 1, "product_id": "prd_tea", "tax_class": "reduced"},
+    ]);
+    let terms =
+        json!({"product_id": "prd_pot", "items": items, "cart": true, "tax_percent": "19", "reduced_tax_percent": "7"});
+    shop.add_drop("mira", "drp_tea", terms).await;
+    let order = shop.call("ada", "POST /v1/orders", json!({"drop_id": "drp_tea", "sku": "pot", "quantity": 1})).await;
+    shop.name("ord_1", order["id"].as_str().unwrap());
+    shop.call("ada", "PUT /v1/orders/ord_1/lines/tea", json!({"quantity": 1})).await;
+    shop.pay("ada", "ord_1").await;
+
+    assert_page(
+        &review(&mut mira, "what=all").await,
+        200,
+        &["Tax included (19%)", "€1.90", "Tax included (7%)", "€0.70"],
+    );
+    let tea = review(&mut mira, "what=part&units=0&units=1").await.text;
+    assert!(tea.contains("€0.70") && !tea.contains("(19%)"), "{tea}");
+    assert!(refunds(&shop).await.is_empty(), "looking changes nothing");
+}
+
+#[tokio::test]
 async fn wrong_input_is_kept_with_its_error_at_the_field() {
     let (shop, mut mira) = shop_that_ships().await;
     buy(&shop, "ada", "ord_1", "drp_mug", 2, address("Kim Vogel")).await;

@@ -12,6 +12,15 @@ refund-kept-shipping-note = Der einbehaltene Versand wird noch für eine andere 
 refund-no-share = Der Versand kostet ohne diese Artikel genauso viel.
 refund-no-money = Es geht kein Geld zurück.
 refund-rest-owed = Die übrigen Artikel sind weiterhin zu liefern.
+refund-deliver-title =
+    { $count ->
+        [one] Lieferst du diesen Artikel noch?
+       *[other] Lieferst du diese Artikel noch?
+    }
+refund-below-price = { $amount } ist weniger als der Preis.
+refund-deliver = Ja, nur das Geld erstatten
+refund-do-not-deliver = Nein, aus der Bestellung entfernen
+refund-not-delivered = Was hier steht, wird aus der Bestellung entfernt.
 refund-remove-title = { $count } Artikel aus der Bestellung entfernen?
 refund-remove = { $count } Artikel entfernen
 sales-done-removed = Artikel aus der Bestellung entfernt.

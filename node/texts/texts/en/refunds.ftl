@@ -14,6 +14,15 @@ refund-kept-shipping-note = Another order in the same parcel still needs the shi
 refund-no-share = Shipping costs the same without these items.
 refund-no-money = No money goes back.
 refund-rest-owed = The other items are still to be delivered.
+refund-deliver-title =
+    { $count ->
+        [one] Will you still deliver this item?
+       *[other] Will you still deliver these items?
+    }
+refund-below-price = { $amount } is less than the price.
+refund-deliver = Yes, only refund the money
+refund-do-not-deliver = No, remove from the order
+refund-not-delivered = What is listed here is removed from the order.
 refund-remove-title =
     { $count ->
         [one] Remove { $count } item from the order?

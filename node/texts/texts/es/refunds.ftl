@@ -16,6 +16,15 @@ refund-kept-shipping-note = Otro pedido del mismo paquete aún necesita el enví
 refund-no-share = El envío cuesta lo mismo sin estos artículos.
 refund-no-money = No se devuelve dinero.
 refund-rest-owed = Los demás artículos siguen pendientes de entrega.
+refund-deliver-title =
+    { $count ->
+        [one] ¿Vas a entregar este artículo igualmente?
+       *[other] ¿Vas a entregar estos artículos igualmente?
+    }
+refund-below-price = { $amount } es menos que el precio.
+refund-deliver = Sí, solo reembolsar el dinero
+refund-do-not-deliver = No, quitar del pedido
+refund-not-delivered = Lo que figura aquí se quita del pedido.
 refund-remove-title =
     { $count ->
         [one] ¿Quitar { $count } artículo del pedido?

@@ -16,6 +16,15 @@ refund-kept-shipping-note = Les frais de livraison conservés servent encore à 
 refund-no-share = La livraison coûte le même prix sans ces articles.
 refund-no-money = Aucune somme n’est remboursée.
 refund-rest-owed = Les autres articles restent à livrer.
+refund-deliver-title =
+    { $count ->
+        [one] Livrerez-vous quand même cet article ?
+       *[other] Livrerez-vous quand même ces articles ?
+    }
+refund-below-price = Le montant de { $amount } est inférieur au prix.
+refund-deliver = Oui, seulement rembourser ce montant
+refund-do-not-deliver = Non, retirer de la commande
+refund-not-delivered = Ce qui figure ici est retiré de la commande.
 refund-remove-title =
     { $count ->
         [one] Retirer { $count } article de la commande ?

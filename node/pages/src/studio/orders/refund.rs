@@ -19,6 +19,7 @@ use crate::render::html::{self, HtmlText};
 use crate::render::layout::{Frame, Page};
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
+use crate::views::bill::with_rate;
 use crate::{t, text};
 
 /// What the API's fields are called in its errors.
@@ -120,10 +121,21 @@ struct ReviewPage {
     undelivered: Vec<Item>,
     /// The value of the checkbox for units that the refund itself cannot restock.
     returnable: Option<String>,
+    /// Whether the seller first has to say if the items are still delivered.
+    asks_about_delivery: bool,
 }
 
 impl ReviewPage {
+    /// The label and the tax of each rate, if the order has several.
+    fn taxes(&self) -> Vec<(String, String)> {
+        let taxed = self.quote.taxes.iter().filter(|rate| rate.is_taxed());
+        taxed.map(|rate| (with_rate("sales-sum-tax", &rate.percent), format::money(&rate.tax))).collect()
+    }
+
     fn question(&self) -> String {
+        if self.asks_about_delivery {
+            return text("refund-deliver-title").with("count", self.quote.units).to_string();
+        }
         self.words("refund-confirm-title", "refund-remove-title")
     }
 
@@ -145,6 +157,7 @@ impl ReviewPage {
         let has_no_share =
             !self.typed.shipping_share.is_empty() && self.typed.what == "part" && quote.shipping.amount == 0;
         let notes = [
+            (self.typed.removes, "refund-not-delivered"),
             (quote.amount.amount == 0, "refund-no-money"),
             (has_no_share && quote.kept_shipping.is_none(), "refund-no-share"),
             (quote.kept_shipping.is_some(), "refund-kept-shipping-note"),
@@ -212,6 +225,7 @@ pub async fn review(
         amount: format::money(&quote.amount),
         items,
         returnable,
+        asks_about_delivery: !typed.removes && choice.may_mean_reduction(&order),
         undelivered: undelivered(&order, &choice, &quote),
         remaining: format::money(&order.money(quote.refundable.amount.saturating_sub(quote.amount.amount))),
         order,

@@ -22,6 +22,8 @@ pub struct RefundForm {
     pub shipping_share: String,
     pub amount: String,
     pub restock: String,
+    /// Whether the seller has said that units for which she refunds less than their price are not delivered.
+    pub removes: bool,
     /// In its place if some units have left the seller: those that can be sold again, by sku.
     pub returned: Vec<(String, u64)>,
     /// What was left of the order when the form was shown, in minor units.
@@ -92,11 +94,13 @@ impl RefundForm {
         };
         let form = RefundForm {
             what: value("what"),
-            units: values("units").cloned().collect(),
+            // Units that are still to be delivered stay in the order, and only the amount is refunded.
+            units: if value("deliver") == "yes" { Vec::new() } else { values("units").cloned().collect() },
             shipping: value("shipping"),
             shipping_share: value("shipping_share"),
             amount: value("amount"),
             restock: value("restock"),
+            removes: value("deliver") == "no",
             returned: super::returns::parse(&value("returned"))?,
             seen: number("seen")?,
             seen_units: number("seen_units")?,
@@ -199,6 +203,20 @@ impl Choice {
         let mut units = part.units.clone();
         units.resize(order.sale.lines.len(), 0);
         units.iter().any(|units| *units > 0).then_some(units)
+    }
+
+    /// Whether it gives up units that are still owed for less than their price, which may be meant as a reduction. No
+    /// money, or all that is left, cannot be one.
+    pub fn may_mean_reduction(&self, order: &SellerOrder) -> bool {
+        let Choice::Part(Part { units, amount: Some(amount), .. }) = self else { return false };
+
+        let mut price = 0;
+        let mut has_owed_units = false;
+        for (line, units) in order.sale.lines.iter().zip(units) {
+            price += line.unit_price.amount * u64::from(*units);
+            has_owed_units |= *units > 0 && line.units_to_deliver() > 0;
+        }
+        has_owed_units && *amount > 0 && *amount < u64::min(price, order.sale.refundable.amount)
     }
 
     /// A single line is named by `units`, which also works before all nodes know of lines.

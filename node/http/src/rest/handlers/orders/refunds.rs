@@ -9,6 +9,7 @@ use livedrop_domain::{AccountId, FatalError, Feature, Money, OrderId, Rejection,
 use livedrop_payments::stripe::amounts;
 use livedrop_proto::rest::refunds as api;
 use livedrop_proto::rest::{Consistency, models};
+use livedrop_schema::bill_json::taxes_shape;
 use livedrop_schema::format;
 use livedrop_texts::text;
 
@@ -50,9 +51,14 @@ pub async fn quote(
         amount: query.amount,
     };
     let items = checked_items(&state, named, lines.as_deref())?;
-    let quote = refundable.quote(items, &lines.unwrap_or_default());
+    let lines = lines.unwrap_or_default();
+    let quote = refundable.quote(items, &lines);
     let quote = quote.map_err(|rejection| about_items(Rejection::Payments(rejection).into(), items))?;
     ensure_divisible(payment, items)?;
+
+    let next_index = state.backend.applied() + 1;
+    let rates = read_state(&*state.backend, |view| payments::quoted_rates(view, next_index, id, items, &lines))?.value;
+
     let money = |amount| format::money(Money { amount, ..payment.amount });
     let if_any = |amount: u64| (amount > 0).then(|| money(amount));
     let quote = api::RefundQuote::builder()
@@ -62,6 +68,7 @@ pub async fn quote(
         .refundable(money(quote.refundable))
         .maybe_already_refunded(if_any(quote.already_refunded))
         .maybe_kept_shipping(if_any(quote.kept_shipping))
+        .taxes(taxes_shape(&rates, payment.amount.currency))
         .is_full(quote.ends_order)
         .can_restock(quote.can_restock);
     Ok(ApiResponse::ok(&quote.build()).at(read.index))
