@@ -21,6 +21,8 @@ pub struct AddressQuote {
     pub borne: Money,
     /// By how much the tax in the seller's books changes, in minor units, if `refundable` is refunded.
     pub tax_difference: i64,
+    /// The same if it is not.
+    pub tax_difference_without_refund: i64,
     /// Whether the drop ships there. Otherwise the shipping cost stays as it was paid.
     pub is_served: bool,
 }

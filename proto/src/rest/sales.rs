@@ -130,6 +130,9 @@ pub struct Sale {
     #[serde(default)]
     #[builder(default)]
     pub revision: u32,
+    /// When the buyer last changed the address or the note after paying. That also raises `revision`.
+    #[schema(format = DateTime)]
+    pub changed_by_buyer_at: Option<String>,
     /// Oldest first.
     pub timeline: Vec<SaleEvent>,
 }

@@ -1,9 +1,11 @@
 //! What the page of a confirmed order says about its receipt, its shipment and its creator.
 
 use livedrop_proto::rest::delivery::ReadAddress;
+use livedrop_proto::rest::list::Page;
 use livedrop_proto::rest::messaging::EmailStatus;
 use livedrop_proto::rest::models::{Creator, Drop, Order, Shipment};
 use livedrop_proto::rest::operations as op;
+use livedrop_proto::rest::orders::OrderStatus;
 
 use super::checkout::Input;
 use super::pickup::{self, PickupChange};
@@ -15,6 +17,9 @@ use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
 use crate::text;
 use crate::views::sale_terms;
+
+/// How many of the buyer's newest orders are searched for others in the same parcel.
+const RECENT_ORDERS: u32 = 50;
 
 pub struct Confirmation {
     /// Absent if it could not be read. The page then says nothing about email.
@@ -31,6 +36,8 @@ pub struct Confirmation {
     pub address: Vec<String>,
     /// For changing the address, until all of the order is shipped.
     pub form: Option<AddressForm>,
+    /// Whether another order waits for the same parcel, so that only the seller can change the address.
+    pub shares_parcel: bool,
     /// When, where and by whom it is picked up; empty if it is not.
     pub pickup: Vec<String>,
     pub pickup_change: Option<PickupChange>,
@@ -86,6 +93,9 @@ impl Confirmation {
             form.refuse(typed, wrong);
         }
 
+        let has_cart = drop.is_some_and(Drop::has_cart);
+        let shares_parcel = form.is_some() && has_cart && shares_parcel(context, order).await;
+
         let awaits_pickup = pickup_change.is_some() && order.lines.iter().any(|line| line.units_to_deliver() > 0);
         let promise = match drop {
             Some(drop) if awaits_parcel(order) => shipping_promise(context, drop),
@@ -108,6 +118,7 @@ impl Confirmation {
             note,
             note_field,
             form,
+            shares_parcel,
         })
     }
 
@@ -118,6 +129,20 @@ impl Confirmation {
     pub fn has_pickup_details(&self) -> bool {
         self.pickup_change.is_some() || !self.pickup.is_empty() && self.note.is_some()
     }
+}
+
+/// If this cannot be read, the form is offered, and the API decides.
+async fn shares_parcel(context: &RequestContext, order: &Order) -> bool {
+    let list = op::ListOwnOrders::new().with_query(Page::first(RECENT_ORDERS));
+    let Ok(recent) = context.api().get(list).await else { return false };
+    let parcel = order.ships_with.as_ref().unwrap_or(&order.id);
+    recent.items.iter().any(|other| {
+        let is_open = matches!(other.status, OrderStatus::Reserved | OrderStatus::Paying | OrderStatus::Confirmed);
+        other.id != order.id
+            && other.ships_with.as_ref().unwrap_or(&other.id) == parcel
+            && is_open
+            && awaits_parcel(other)
+    })
 }
 
 fn pickup_delay(context: &RequestContext, drop: &Drop) -> Option<String> {

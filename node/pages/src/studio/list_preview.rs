@@ -95,7 +95,9 @@ pub struct ListPreview {
     /// The number of rows that can be imported.
     pub ready: usize,
     examples: Vec<String>,
-    skipped: Remarks,
+    /// The number of rows that were imported before.
+    pub known: u32,
+    pub skipped: Remarks,
     notes: Remarks,
 }
 

@@ -177,3 +177,48 @@ async fn a_refund_for_all_ends_the_sale_of_the_item_unless_it_is_restocked() {
         assert_eq!(shop.get("mira", "/v1/drops/drp_farm").await["items"][1]["available"], 298);
     }
 }
+
+#[tokio::test]
+async fn the_buyer_of_a_shared_parcel_is_sent_to_the_seller_for_another_address() {
+    let (shop, _) = farm().await;
+    let mut ben = Browser::signed_in(&shop, "ben").await;
+    assert_page(&ben.get("/orders/ord_ben").await, 200, &["Change address"]);
+
+    buy_tubers(&shop, "ben", "ord_later", "Ben", &["D-18"]).await;
+    for url in ["/orders/ord_ben", "/orders/ord_later"] {
+        let page = ben.get(url).await;
+        assert!(page.text.contains("Ask the seller") && !page.text.contains("Change address"), "{}", page.text);
+    }
+}
+
+#[tokio::test]
+async fn the_preview_of_labels_counts_what_will_be_added_and_names_a_buyer_who_has_moved() {
+    let (shop, mut mira) = farm().await;
+    let row = |order: &str| format!("{order},DHL,001,{}/0\r\n", super::reference(&shop, order));
+    let rows = ["ord_ada", "ord_ben", "ord_greta"].map(row).concat();
+    let table = format!("order_id,carrier,tracking_number,packing_list\r\n{rows}");
+    ship(&shop, "ord_greta", "001").await;
+    shop.call("ada", "PUT /v1/orders/ord_ada/address", address("Ada")).await;
+    shop.call("ben", "PUT /v1/orders/ord_ben/address", address("Benno")).await;
+
+    let url = "/studio/shipping/import";
+    let named = format!("{} Ben", super::reference(&shop, "ord_ben"));
+    for (step, count) in [("preview", "Ready to import: 1"), ("import", "1 shipment added.")] {
+        let page = mira.submit_form(url, url, &[("table", table.as_str()), ("step", step)]).await;
+        assert_page(&page, 200, &[count, "Already imported: 1.", named.as_str(), "check the parcel"]);
+    }
+    assert_page(&mira.get("/studio/orders/ord_ben").await, 200, &["Check your label", "changed by the customer"]);
+}
+
+#[tokio::test]
+async fn a_cheaper_address_shows_the_tax_with_and_without_the_refund() {
+    let (shop, mut mira) = shop_that_ships().await;
+    add_product(&shop, "tea", "Tea").await;
+    let to = |country: &str, cents| json!({"country": country, "postage": euros(cents), "tax_percent": "25"});
+    add_drop_of(&shop, "tea", "prd_tea", json!({"ships_to": [to("DE", 1_000), to("CH", 500)]})).await;
+    super::buy(&shop, "ada", "ord_1", "drp_tea", 1, address("Ada")).await;
+
+    let url = "/studio/orders/ord_1/address";
+    let typed = [("country", "CH"), ("name", "Ada"), ("line1", "Seeweg 2"), ("postal_code", "3011"), ("city", "Bern")];
+    assert_page(&mira.submit_form(url, url, &typed).await, 200, &["−€1 with the refund, +€0 without it."]);
+}

@@ -49,3 +49,6 @@ address-change-less-tax = Die Steuer in deinen Büchern sinkt um { $amount }.
 address-change-more-tax = Die Steuer in deinen Büchern steigt um { $amount }.
 address-change-not-served = Dieser Drop hat für diesen Ort keine Sätze. Es bleibt beim bezahlten Versand, und sein allgemeiner Steuersatz gilt. Für einen anderen Satz füge den Ort zuerst dem Drop hinzu.
 address-change-refund = Dem Kunden { $amount } erstatten
+sales-event-changed-by-buyer = Adresse oder Notiz vom Kunden geändert
+sales-changed-by-buyer = Der Kunde hat Adresse oder Notiz nach dem Bezahlen geändert. Prüfe dein Etikett.
+address-change-either-tax = Steuer in deinen Büchern: { $refunded } mit Erstattung, { $kept } ohne.

@@ -323,7 +323,7 @@ detail-parcel-refused =
     { $why ->
         [order] Diese Bestellung gibt es nicht
         [status] Die Bestellung ist nicht bezahlt oder wurde erstattet
-        [outdated] Die Bestellung wurde umgetauscht oder korrigiert, nachdem diese Zeile entstand, deshalb wurde die Zeile ausgelassen. Lade zum Verschicken die Liste neu herunter oder öffne die Bestellung
+        [outdated] Adresse, Notiz, Artikel oder Sendung haben sich seit dieser Zeile geändert. Prüfe das Paket, und lade dann die Liste neu herunter oder verschicke es über die Bestellung
         [needless] Für diese Bestellung wird kein Paket verschickt
        *[full] Die Bestellung hat schon { $most } Pakete
     }

@@ -27,7 +27,7 @@ order-added-tax = Steuer ({ $rate } %)
 receipt-tax-after-refunds = Steuer nach Erstattungen
 address-update-total = Gesamtbetrag aktualisieren
 address-region-not-served = Diese Bestellung kann nicht nach { $region } versendet werden.
-address-region-other-rates = Diese Bestellung kann nicht nach { $region } versendet werden: Versand und Steuer wurden für ein anderes Ziel berechnet.
+address-region-other-rates = Diese Bestellung kann nicht nach { $region } versendet werden: Versand und Steuer wurden für ein anderes Ziel berechnet. Der Verkäufer kann das ändern, solange nichts verschickt ist.
 address-region-of-postal-code = Diese Postleitzahl liegt in { $region }.
 
 ## The planner

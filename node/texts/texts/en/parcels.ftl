@@ -49,3 +49,6 @@ address-change-less-tax = The tax in your books falls by { $amount }.
 address-change-more-tax = The tax in your books rises by { $amount }.
 address-change-not-served = This drop has no rates for that place, so shipping stays as paid and its general tax rate applies. For another rate, add the place to the drop first.
 address-change-refund = Refund { $amount } to the customer
+sales-event-changed-by-buyer = Address or note changed by the customer
+sales-changed-by-buyer = The customer changed the address or note after paying. Check your label.
+address-change-either-tax = Tax in your books: { $refunded } with the refund, { $kept } without it.

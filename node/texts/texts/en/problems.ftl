@@ -290,7 +290,7 @@ detail-parcel-refused =
     { $why ->
         [order] there is no such order
         [status] the order is not paid, or was refunded
-        [outdated] the order was swapped or corrected after this row was written, so the row was left out; to ship it, download the list again or open the order
+        [outdated] its address, note, items or shipment changed after this row was written; check the parcel, then download the list again or ship it from the order
         [needless] the order needs no shipping
        *[full] the order has { $most } shipments already
     }

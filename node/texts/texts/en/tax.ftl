@@ -27,7 +27,7 @@ order-added-tax = Tax ({ $rate }%)
 receipt-tax-after-refunds = Tax after refunds
 address-update-total = Update the total
 address-region-not-served = This order cannot be shipped to { $region }.
-address-region-other-rates = This order cannot be shipped to { $region }: its shipping and tax were charged for another place.
+address-region-other-rates = This order cannot be shipped to { $region }: its shipping and tax were charged for another place. The seller can change that while nothing is shipped.
 address-region-of-postal-code = This postal code is in { $region }.
 
 ## The planner

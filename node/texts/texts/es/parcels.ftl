@@ -49,3 +49,6 @@ address-change-less-tax = El impuesto en tus cuentas baja { $amount }.
 address-change-more-tax = El impuesto en tus cuentas sube { $amount }.
 address-change-not-served = Este drop no tiene tarifas para ese lugar. El envío queda como se pagó, y se aplica su tipo de impuesto general. Para otro tipo, añade antes el lugar al drop.
 address-change-refund = Reembolsar { $amount } al cliente
+sales-event-changed-by-buyer = Dirección o nota cambiada por el cliente
+sales-changed-by-buyer = El cliente cambió la dirección o la nota después de pagar. Revisa tu etiqueta.
+address-change-either-tax = Impuesto en tus cuentas: { $refunded } con el reembolso, { $kept } sin él.

@@ -323,7 +323,7 @@ detail-parcel-refused =
     { $why ->
         [order] este pedido no existe
         [status] el pedido no está pagado, o se ha reembolsado
-        [outdated] el pedido se cambió o se corrigió después de escribirse esta fila, así que se ha omitido; para enviarlo, descarga la lista de nuevo o abre el pedido
+        [outdated] la dirección, la nota, los artículos o el envío cambiaron después de esta fila; revisa el paquete y descarga la lista de nuevo o envíalo desde el pedido
         [needless] este pedido no necesita paquete
        *[full] el pedido ya tiene { $most } paquetes
     }

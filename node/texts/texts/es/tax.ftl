@@ -27,7 +27,7 @@ order-added-tax = Impuestos ({ $rate } %)
 receipt-tax-after-refunds = Impuestos tras los reembolsos
 address-update-total = Actualizar el total
 address-region-not-served = Este pedido no se puede enviar a { $region }.
-address-region-other-rates = Este pedido no se puede enviar a { $region }: el envío y los impuestos se cobraron para otro destino.
+address-region-other-rates = Este pedido no se puede enviar a { $region }: el envío y los impuestos se cobraron para otro destino. El vendedor puede cambiarlo mientras no se haya enviado nada.
 address-region-of-postal-code = Este código postal es de { $region }.
 
 ## The planner

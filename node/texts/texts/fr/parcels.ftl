@@ -49,3 +49,6 @@ address-change-less-tax = La taxe comptabilisée baisse de { $amount }.
 address-change-more-tax = La taxe comptabilisée augmente de { $amount }.
 address-change-not-served = Ce drop n’a pas de tarif pour ce lieu. Les frais de port restent ceux payés, et son taux de taxe général s’applique. Pour un autre taux, ajoutez d’abord ce lieu au drop.
 address-change-refund = Rembourser { $amount } au client
+sales-event-changed-by-buyer = Adresse ou note modifiée par le client
+sales-changed-by-buyer = Le client a modifié l’adresse ou la note après le paiement. Vérifiez votre étiquette.
+address-change-either-tax = Taxe comptabilisée : { $refunded } avec le remboursement, { $kept } sans.

@@ -324,7 +324,7 @@ detail-parcel-refused =
     { $why ->
         [order] cette commande n'existe pas
         [status] la commande n'est pas payée, ou a été remboursée
-        [outdated] la commande a été échangée ou corrigée depuis cette ligne, qui a donc été ignorée ; pour l'expédier, il faut une nouvelle liste ou la page de la commande
+        [outdated] l'adresse, la note, les articles ou l'envoi ont changé depuis cette ligne ; vérifiez le colis, puis téléchargez de nouveau la liste ou expédiez depuis la commande
         [needless] cette commande n'a pas besoin de colis
        *[full] la commande a déjà { $most } colis
     }

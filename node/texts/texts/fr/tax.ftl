@@ -27,7 +27,7 @@ order-added-tax = Taxe ({ $rate } %)
 receipt-tax-after-refunds = Taxe après remboursements
 address-update-total = Mettre à jour le total
 address-region-not-served = Cette commande ne peut pas être expédiée à cette destination : { $region }.
-address-region-other-rates = Cette commande ne peut pas être expédiée à cette destination ({ $region }) : les frais de port et la taxe ont été facturés pour une autre.
+address-region-other-rates = Cette commande ne peut pas être expédiée à cette destination ({ $region }) : les frais de port et la taxe ont été facturés pour une autre. Le vendeur peut changer cela tant que rien n’est expédié.
 address-region-of-postal-code = Ce code postal relève de cette région : { $region }.
 
 ## The planner

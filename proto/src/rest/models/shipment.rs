@@ -59,11 +59,14 @@ pub struct ShipParcels {
     /// At most 1,000.
     #[schema(max_items = 1_000)]
     pub parcels: Vec<NewParcel>,
+    /// Records nothing, and says what would happen. A known shipment with a new link then counts as `shipped`.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub dry_run: bool,
 }
 
 impl ShipParcels {
     pub fn new(parcels: Vec<NewParcel>) -> Self {
-        ShipParcels { parcels }
+        ShipParcels { parcels, dry_run: false }
     }
 }
 

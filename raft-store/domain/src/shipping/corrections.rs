@@ -54,6 +54,41 @@ pub enum CorrectionKind {
         #[n(2)]
         units: u32,
     },
+    /// The buyer has changed the address or the note of the paid order, so many times in a row. This uses up none of the
+    /// seller's corrections. Since state version 7.
+    #[n(7)]
+    ByBuyer {
+        #[n(0)]
+        times: u32,
+    },
+}
+
+/// How often an order was changed after its payment.
+pub fn revision(corrections: &[Correction]) -> u32 {
+    let times = |correction: &Correction| match correction.kind {
+        CorrectionKind::ByBuyer { times } => times,
+        _ => 1,
+    };
+    corrections.iter().map(times).fold(0, u32::saturating_add)
+}
+
+/// How many more corrections the seller can make.
+pub fn corrections_left(corrections: &[Correction]) -> usize {
+    let by_seller = corrections.iter().filter(|it| !matches!(it.kind, CorrectionKind::ByBuyer { .. }));
+    CORRECTIONS_MAX.saturating_sub(by_seller.count())
+}
+
+/// Changes in a row share one entry, so that a buyer cannot make the list grow.
+pub(super) fn record_by_buyer(tx: &mut Tx, entry: &Entry, order: OrderId) -> Result<(), FatalError> {
+    let mut all = corrections(tx, order)?;
+    if let Some(Correction { at, kind: CorrectionKind::ByBuyer { times } }) = all.last_mut() {
+        *at = entry.now;
+        *times = times.saturating_add(1);
+    } else {
+        all.push(Correction { at: entry.now, kind: CorrectionKind::ByBuyer { times: 1 } });
+    }
+    tx.put(corrections_key(order), &all);
+    Ok(())
 }
 
 fn corrections_key(order: OrderId) -> [u8; 17] {
@@ -192,7 +227,7 @@ pub(super) fn record(
     mut corrections: Vec<Correction>,
     kind: CorrectionKind,
 ) -> Result<(), ApplyError> {
-    ensure(corrections.len() < CORRECTIONS_MAX, Rejection::TooManyCorrections)?;
+    ensure(corrections_left(&corrections) > 0, Rejection::TooManyCorrections)?;
     corrections.push(Correction { at: entry.now, kind });
     tx.put(corrections_key(order), &corrections);
     Ok(())

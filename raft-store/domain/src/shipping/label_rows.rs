@@ -29,7 +29,8 @@ pub(super) fn is_outdated(
     }
 
     if let Some(revision) = row.revision {
-        if corrections.iter().skip(revision as usize).any(changes_label) {
+        let last_change = corrections.iter().rposition(changes_label);
+        if last_change.is_some_and(|index| revision < super::revision(&corrections[..=index])) {
             return true;
         }
         // Had the row been imported before, nothing would be left.
@@ -46,7 +47,7 @@ fn adds_units(correction: &Correction) -> bool {
 }
 
 fn changes_label(correction: &Correction) -> bool {
-    adds_units(correction) || correction.kind == CorrectionKind::Address
+    adds_units(correction) || matches!(correction.kind, CorrectionKind::Address | CorrectionKind::ByBuyer { .. })
 }
 
 /// Whether a correction has changed or removed the shipment that this parcel would record again.
@@ -57,7 +58,7 @@ fn has_replaced(correction: &Correction, parcel: &NewParcel, has_units_to_ship: 
         }
         // Earlier state versions did not keep the wrong number, so any further one may be it.
         CorrectionKind::Shipment { former: None, .. } => !has_units_to_ship,
-        CorrectionKind::Address | CorrectionKind::Swap { .. } => false,
+        CorrectionKind::Address | CorrectionKind::ByBuyer { .. } | CorrectionKind::Swap { .. } => false,
     }
 }
 

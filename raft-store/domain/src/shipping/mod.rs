@@ -25,13 +25,16 @@ mod swap;
 mod table;
 mod types;
 
-pub use corrections::{CORRECTIONS_MAX, Correction, CorrectionKind, corrections, shipment_ids};
+pub use corrections::{
+    CORRECTIONS_MAX, Correction, CorrectionKind, corrections, corrections_left, revision, shipment_ids,
+};
 pub use messages::{
     AddressChange, Command, CorrectAddress, CorrectPickup, CorrectShipment, LabelRow, NewParcel, Rejection, Reply,
     Retain, SetAddress, SetCollected, SetNoShow, SetPickup, Ship, ShipResult, UndoShipment,
 };
 pub use move_parcel::{MoveParcel, MoveQuote, NewAddress, waiting_orders};
 pub(crate) use pickup::follow_slot_changes;
+pub use ship::preview_parcel;
 pub use slot_room::full_slots;
 pub use swap::{Swap, SwapRefusal};
 pub use table::{address, awaited_drops, due_addresses, first_key_day, latest_address, shipments};

@@ -40,6 +40,10 @@ pub(super) fn set_address(tx: &mut Tx, entry: &Entry, command: SetAddress) -> Re
     ensure(address.sealed.len() <= SEALED_MAX && country != Country::OTHER, Rejection::BadField)?;
     // No rejections from here on.
     let (before, stored) = (table::address(tx, &order)?, StoredAddress { version: entry.index, address });
+    let is_changed = before.as_ref().is_none_or(|before| before.address != stored.address);
+    if is_changed && order.status == Status::Confirmed && tx.has(Feature::Parcels) {
+        super::corrections::record_by_buyer(tx, entry, order.id)?;
+    }
     table::put_address(tx, &order, before.as_ref(), Some(&stored));
     Ok(Reply::AddressSet(orders::set_destination(tx, entry, order, location, ships_with)?))
 }

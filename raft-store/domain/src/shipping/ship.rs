@@ -45,26 +45,17 @@ fn record(tx: &mut Tx, entry: &Entry, creator: AccountId, mut parcel: NewParcel)
         parcel.after = None;
     }
     let mut shipments = table::shipments(tx, order.id)?;
-    if let Some(row) = parcel.row
-        && tx.has(Feature::Parcels)
-        && label_rows::is_outdated(&parcel, row, &order, &shipments, &corrections(tx, order.id)?)
-    {
-        return Ok(ShipResult::Outdated);
-    }
-    if let Some(known) = find_known(&mut shipments, &order, &parcel) {
-        if !has_same_lines(known, &parcel) {
-            return Ok(ShipResult::NumberTaken);
-        }
-        if parcel.link.is_some() && known.link != parcel.link {
+    match judge(tx, &order, &mut shipments, &parcel)? {
+        Verdict::Nothing(result) => return Ok(result),
+        Verdict::NewLink(known) => {
             known.link = parcel.link;
             tx.sale_changed(order.id);
             table::put_shipments(tx, order.id, shipments);
+            return Ok(ShipResult::Known);
         }
-        return Ok(ShipResult::Known);
+        Verdict::NewShipment => {}
     }
-    if let Some(refusal) = refusal(&order, &shipments, &parcel) {
-        return Ok(refusal);
-    }
+
     let NewParcel { carrier, number, link, lines, .. } = parcel;
     let lines = has_lines.then(|| lines.unwrap_or_else(|| order.lines_to_deliver()));
     order.add_delivered(lines.as_deref().unwrap_or_default());
@@ -72,6 +63,53 @@ fn record(tx: &mut Tx, entry: &Entry, creator: AccountId, mut parcel: NewParcel)
     table::put_shipments(tx, order.id, shipments);
     orders::mark_shipped(tx, entry, order);
     Ok(ShipResult::Recorded)
+}
+
+/// What a parcel changes.
+enum Verdict<'a> {
+    Nothing(ShipResult),
+    NewLink(&'a mut Shipment),
+    NewShipment,
+}
+
+fn judge<'a>(
+    view: &dyn View,
+    order: &Order,
+    shipments: &'a mut [Shipment],
+    parcel: &NewParcel,
+) -> Result<Verdict<'a>, FatalError> {
+    if let Some(row) = parcel.row
+        && Feature::Parcels.is_active(view)?
+        && label_rows::is_outdated(parcel, row, order, shipments, &corrections(view, order.id)?)
+    {
+        return Ok(Verdict::Nothing(ShipResult::Outdated));
+    }
+
+    let refused = refusal(order, shipments, parcel);
+    let Some(known) = find_known(shipments, order, parcel) else {
+        return Ok(refused.map_or(Verdict::NewShipment, Verdict::Nothing));
+    };
+    if !has_same_lines(known, parcel) {
+        return Ok(Verdict::Nothing(ShipResult::NumberTaken));
+    }
+    if parcel.link.is_some() && known.link != parcel.link {
+        return Ok(Verdict::NewLink(known));
+    }
+    Ok(Verdict::Nothing(ShipResult::Known))
+}
+
+/// What [`Ship`] would make of a parcel now. A new link counts as recorded, since there is something to import.
+pub fn preview_parcel(view: &dyn View, creator: AccountId, parcel: &NewParcel) -> Result<ShipResult, FatalError> {
+    let Some(order) = orders::get(view, parcel.order_id)? else { return Ok(ShipResult::NotFound) };
+    if drops::get(view, order.drop_id)?.is_none_or(|drop| drop.creator_id != creator) {
+        return Ok(ShipResult::NotFound);
+    }
+
+    let mut shipments = table::shipments(view, order.id)?;
+    Ok(match judge(view, &order, &mut shipments, parcel)? {
+        Verdict::Nothing(result) => result,
+        Verdict::NewLink(_) | Verdict::NewShipment => ShipResult::Recorded,
+    })
 }
 
 /// The recorded shipment that a parcel repeats. A tracking number identifies it. An order can have several shipments by one

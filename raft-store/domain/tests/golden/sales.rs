@@ -199,6 +199,8 @@ fn parcels_and_their_history_keep_their_bytes() {
     let former = Shipment { kept_lines: Some(vec![LineUnits { sku: "m".into(), units: 1 }]), ..shipment() };
     check("former-shipments.txt", vec![("correction", CorrectionKind::Shipment { id: 1, former: Some(former) })]);
 
+    check("changes-by-buyers.txt", vec![("correction", CorrectionKind::ByBuyer { times: 2 })]);
+
     let row = Some(shipping::LabelRow { revision: Some(2) });
     check("label-rows.txt", vec![("row", NewParcel { row, ..NewParcel::new(ORDER, "DHL", None) })]);
 }

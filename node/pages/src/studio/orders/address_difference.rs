@@ -42,16 +42,23 @@ impl DifferencePage {
             outcomes.push(text("address-change-same"));
         }
 
-        let tax = format::money(&self.order.money(quote.tax_difference.unsigned_abs()));
-        match quote.tax_difference {
-            ..0 => outcomes.push(text("address-change-less-tax").with("amount", tax)),
-            0 => {}
-            1.. => outcomes.push(text("address-change-more-tax").with("amount", tax)),
+        if quote.tax_difference != quote.tax_difference_without_refund {
+            let either = text("address-change-either-tax").with("refunded", self.signed(quote.tax_difference));
+            outcomes.push(either.with("kept", self.signed(quote.tax_difference_without_refund)));
+        } else if quote.tax_difference != 0 {
+            let words = if quote.tax_difference < 0 { "address-change-less-tax" } else { "address-change-more-tax" };
+            let tax = format::money(&self.order.money(quote.tax_difference.unsigned_abs()));
+            outcomes.push(text(words).with("amount", tax));
         }
         if !quote.is_served {
             outcomes.push(text("address-change-not-served"));
         }
         outcomes.iter().map(ToString::to_string).collect()
+    }
+
+    fn signed(&self, amount: i64) -> String {
+        let sign = if amount < 0 { '−' } else { '+' };
+        format!("{sign}{}", format::money(&self.order.money(amount.unsigned_abs())))
     }
 
     fn refund_label(&self) -> String {

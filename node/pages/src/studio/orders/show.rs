@@ -160,7 +160,9 @@ fn warnings(order: &SellerOrder) -> Vec<String> {
     let withdrawal = open_withdrawal(&order.sale).map(|at| text(words).with("date", format::date(at)).to_string());
     let rehearsal = order.is_open_rehearsal().then(|| t("sales-rehearsal").to_owned());
     let hold = order.sale.shipping_hold.map(|_| t("sales-on-hold-note").to_owned());
-    dispute.into_iter().chain(withdrawal).chain(rehearsal).chain(hold).collect()
+    let is_changed = order.sale.changed_by_buyer_at.is_some() && order.is_to_ship();
+    let change = is_changed.then(|| t("sales-changed-by-buyer").to_owned());
+    dispute.into_iter().chain(withdrawal).chain(rehearsal).chain(hold).chain(change).collect()
 }
 
 /// Points to shipping cost that was kept for a parcel which will not be sent after all.

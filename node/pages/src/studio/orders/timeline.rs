@@ -15,6 +15,9 @@ pub struct Entry {
 /// Newest first.
 pub fn entries(sale: &Sale) -> Vec<Entry> {
     let mut entries: Vec<Entry> = sale.timeline.iter().filter_map(entry).chain(sale.swaps.iter().map(swap)).collect();
+    if let Some(at) = &sale.changed_by_buyer_at {
+        entries.push(Entry { title: t("sales-event-changed-by-buyer"), detail: String::new(), at: at.clone() });
+    }
     entries.sort_by_key(|entry| entry.at.parse::<jiff::Timestamp>().ok());
     entries.reverse();
     entries

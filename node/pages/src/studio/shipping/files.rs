@@ -5,7 +5,7 @@ use axum::extract::{Path, Query};
 use axum::response::Response;
 use http::StatusCode;
 use livedrop_proto::input::file::{Defaults, ListKind};
-use livedrop_proto::rest::delivery::ParcelsShipped;
+use livedrop_proto::rest::delivery::{ParcelError, ParcelsShipped};
 use livedrop_proto::rest::models::ShipParcels;
 use livedrop_proto::rest::operations as op;
 
@@ -14,7 +14,7 @@ use crate::forms::form::{UploadForm, refusal};
 use crate::render::layout::{Frame, Page};
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
-use crate::studio::list_preview::{ListForm, ListPreview, Remarks};
+use crate::studio::list_preview::{ListForm, ListPreview, REMARKS_MAX, Remarks};
 use crate::studio::orders::scope::Scope;
 use crate::studio::spreadsheet::Download;
 use crate::studio::wording::translated;
@@ -96,10 +96,8 @@ pub async fn import(
         Ok(file) => file,
         Err(why) => return page.refuse(why),
     };
-    if form.wants_preview {
-        page.preview = Some(form.preview(&file, ListKind::Shipments, Defaults::default()));
-        return Page::render(&page);
-    }
+    let mut preview = form.wants_preview.then(|| form.preview(&file, ListKind::Shipments, Defaults::default()));
+
     let (mut imported, mut locations, mut parcels) = (ParcelsShipped::default(), Vec::new(), Vec::new());
     for entry in file.shipments() {
         match entry.result {
@@ -112,7 +110,9 @@ pub async fn import(
         }
     }
     for (parcels, locations) in parcels.chunks(PARCELS_PER_REQUEST).zip(locations.chunks(PARCELS_PER_REQUEST)) {
-        let request = op::RecordShipments::new(ShipParcels::new(parcels.to_vec()));
+        let mut list = ShipParcels::new(parcels.to_vec());
+        list.dry_run = form.wants_preview;
+        let request = op::RecordShipments::new(list);
         let done = match context.api().request(request).send().await {
             Ok(done) => done,
             Err(error) => return page.refuse(refusal(error, &[("parcels", "shipping-the-table")])?),
@@ -122,12 +122,34 @@ pub async fn import(
         for error in done.failed {
             // The API counts the entries of the request from 1, as in "entry 3".
             let number: usize = error.place.trim_matches(|letter: char| !letter.is_ascii_digit()).parse().unwrap_or(1);
-            page.failed.add(*locations.get(number.saturating_sub(1)).unwrap_or(&locations[0]), error.detail);
+            let location = *locations.get(number.saturating_sub(1)).unwrap_or(&locations[0]);
+            let remarks = match &mut preview {
+                Some(preview) => &mut preview.skipped,
+                None => &mut page.failed,
+            };
+            let remark = if remarks.count < REMARKS_MAX { with_order(&context, error).await } else { error.detail };
+            remarks.add(location, remark);
         }
+    }
+
+    if let Some(mut preview) = preview {
+        preview.ready = imported.shipped as usize;
+        preview.known = imported.known;
+        page.preview = Some(preview);
+        return Page::render(&page);
     }
     if page.failed.count == 0 {
         page.table.clear();
     }
     page.imported = Some(imported);
     Page::render(&page)
+}
+
+/// Why a row was left out, after the reference and the buyer by which the seller finds its parcel.
+async fn with_order(context: &RequestContext, error: ParcelError) -> String {
+    let Some(typed) = error.order_id else { return error.detail };
+    match context.api().get(op::ReadSale::new(&typed)).await {
+        Ok(sale) => format!("{} {} · {}", sale.reference, sale.buyer_label().unwrap_or_default(), error.detail),
+        Err(_) => format!("{typed} · {}", error.detail),
+    }
 }

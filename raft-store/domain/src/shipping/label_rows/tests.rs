@@ -86,3 +86,21 @@ fn swap_keeps_what_was_shipped_and_either_shipment_can_be_undone() {
         assert_eq!(machine.order(1).units_to_deliver(), to_ship);
     }
 }
+
+#[test]
+fn every_change_by_the_buyer_outdates_a_row_and_uses_up_no_correction() {
+    let mut machine = with_paid_order();
+    let country = "DE".parse().expect("two letters");
+    for earlier in 0..12_u8 {
+        let address = shipping::SealedAddress { day: 30, key_id: [3; 8], sealed: vec![earlier] };
+        let buyer_id = machine.buyer(1);
+        let change =
+            shipping::SetAddress { order_id: ORDER, buyer_id, country, address, ships_with: None, region: None };
+        machine.run(change).expect("it is not shipped");
+        assert_eq!(import(&mut machine, Some("1"), Some(earlier.into())), Outdated);
+    }
+    assert_eq!(import(&mut machine, Some("1"), Some(12)), Recorded);
+
+    let corrections = shipping::corrections(&machine.view, ORDER).expect("in-memory reads do not fail");
+    assert_eq!((corrections.len(), shipping::corrections_left(&corrections)), (1, shipping::CORRECTIONS_MAX));
+}

@@ -5,6 +5,7 @@
 
 use axum::extract::{Path, State};
 use http::{HeaderMap, StatusCode};
+use livedrop_consensus::backend::read_state;
 use livedrop_domain::orders;
 use livedrop_domain::payments::Rehearsals;
 use livedrop_domain::sales::{Dispatch, Hold};
@@ -110,10 +111,38 @@ async fn propose_address(
     address: &ShippingAddress,
 ) -> Result<Outcome, Problem> {
     let ships_with = parcel_to_join(state, (order_id, buyer_id), country, address).await?;
-    let address = seal_address(state, order_id, address).await?;
+    let address = match unchanged_address(state, (order_id, buyer_id), address).await? {
+        Some(stored) => stored,
+        None => seal_address(state, order_id, address).await?,
+    };
     let command = SetAddress { order_id, buyer_id, country, address, ships_with, region };
     let request = Request::new(context.request_id.as_str(), command);
     Ok(state.backend.proposer().propose_traced(request, context.request_id.span).await?)
+}
+
+/// The stored address of a paid order, if it is this one. The state machine takes any other ciphertext for a change, which
+/// outdates the order's label.
+async fn unchanged_address(
+    state: &AppState,
+    (order_id, buyer_id): (OrderId, AccountId),
+    address: &ShippingAddress,
+) -> Result<Option<SealedAddress>, Problem> {
+    let read = |view: &dyn View| match orders::get(view, order_id)? {
+        Some(order) if order.buyer_id == buyer_id && order.status.is_paid() => shipping::address(view, &order),
+        _ => Ok(None),
+    };
+    let stored = read_state(&*state.backend, read)?.value;
+    let known = decrypt_with_phone(state, order_id, stored.clone()).await?;
+    if known.is_some_and(|known| is_unchanged(known, address)) {
+        return Ok(stored.map(|stored| stored.address));
+    }
+    Ok(None)
+}
+
+/// A correction without a note keeps the stored one, and an empty one removes it.
+pub fn is_unchanged(mut stored: ShippingAddress, correction: &ShippingAddress) -> bool {
+    stored.note = correction.note.as_ref().map(|_| stored.note.take().unwrap_or_default());
+    stored == *correction
 }
 
 /// The first order of the buyer's oldest parcel to the same address that this one can join.

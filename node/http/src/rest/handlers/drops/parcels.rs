@@ -1,5 +1,7 @@
 //! The parcels of a drop, for its creator: what is to be sent, as a list or a table, and what was sent.
 
+use std::collections::BTreeSet;
+
 use axum::extract::{Path, State};
 use http::HeaderMap;
 use livedrop_domain::drops::Drop;
@@ -7,7 +9,7 @@ use livedrop_domain::orders::{self, Order, Position};
 use livedrop_domain::payments::{self, Rehearsals};
 use livedrop_domain::sales::{Dispatch, Hold};
 use livedrop_domain::shipping::{self, LabelRow, NewParcel, PARCELS_MAX, ShipResult, StoredAddress};
-use livedrop_domain::{AccountId, DropId, FatalError, View, drops};
+use livedrop_domain::{AccountId, DropId, FatalError, OrderId, View, drops};
 use livedrop_proto::input::InputError;
 use livedrop_proto::input::file::{EntryLocation, PARCEL_COLUMNS, shipment_row, shipments_csv};
 use livedrop_proto::rest;
@@ -106,7 +108,7 @@ impl OrderToSend {
                 payments::unrefunded_withdrawal(&order, payment.as_ref()).is_none_or(|open| !open.is_empty());
             let lines = drops.named_lines(view, &order)?;
             let address = disclosure::recipient(view, &order)?;
-            let revision = shipping::corrections(view, order.id)?.len() as u32;
+            let revision = shipping::revision(&shipping::corrections(view, order.id)?);
             Ok(OrderToSend { order, lines, address, is_withdrawn, revision })
         };
         orders.into_iter().map(read).collect()
@@ -280,6 +282,7 @@ struct SentParcels {
     invalid: Failures,
     /// What is known before they are recorded.
     summary: api::ParcelsShipped,
+    is_dry_run: bool,
 }
 
 /// The first parcels that were not recorded.
@@ -305,7 +308,8 @@ impl SentParcels {
             read.summary.encoding = file.guessed_encoding().map(str::to_owned);
             return Ok(read);
         }
-        let models::ShipParcels { parcels, .. } = body::parse(headers, &context.body)?;
+        let models::ShipParcels { parcels, dry_run, .. } = body::parse(headers, &context.body)?;
+        read.is_dry_run = dry_run;
         if parcels.len() > LIST_MAX {
             return Err(Problem::field("/parcels", list_of(LIST_MAX)));
         }
@@ -357,10 +361,11 @@ async fn record(
     state: &AppState,
     context: &Context,
     creator_id: AccountId,
-    SentParcels { valid, invalid: Failures(mut failed), mut summary }: SentParcels,
+    SentParcels { valid, invalid: Failures(mut failed), mut summary, is_dry_run }: SentParcels,
 ) -> Result<(api::ParcelsShipped, u64), Problem> {
     let (mut refused, mut index) = (Failures::default(), state.backend.applied());
     let mut valid = valid.into_iter().peekable();
+    let mut previewed = BTreeSet::new();
     while valid.peek().is_some() {
         let (mut parcels, mut places, mut bytes) = (Vec::new(), Vec::new(), 0);
         while let Some((parcel, place)) = valid.next_if(|(parcel, _)| {
@@ -371,7 +376,13 @@ async fn record(
             places.push(place);
         }
         let failed = |problem: Problem| if summary.shipped == 0 { problem } else { problem.after_change() };
-        let (results, applied) = propose_parcels(state, context, creator_id, parcels).await.map_err(failed)?;
+        let (results, applied) = if is_dry_run {
+            state.backend.linearizable().await?;
+            let read = read_state(&*state.backend, |view| preview(view, creator_id, parcels, &mut previewed))?;
+            (read.value, read.index)
+        } else {
+            propose_parcels(state, context, creator_id, parcels).await.map_err(failed)?
+        };
         index = applied;
         for (result, (place, order_id)) in results.into_iter().zip(places) {
             match result {
@@ -388,6 +399,23 @@ async fn record(
     failed.sort_by_key(|(place, _)| *place);
     summary.failed = failed.into_iter().map(|(_, failure)| failure).take(ERRORS_MAX).collect();
     Ok((summary, index))
+}
+
+/// The results that these parcels would have. `earlier` has order, carrier and number of the rows before them.
+fn preview(
+    view: &dyn View,
+    creator_id: AccountId,
+    parcels: Vec<NewParcel>,
+    earlier: &mut BTreeSet<(OrderId, String, Option<String>)>,
+) -> Result<Vec<ShipResult>, FatalError> {
+    let mut results = Vec::new();
+    for parcel in parcels {
+        let result = shipping::preview_parcel(view, creator_id, &parcel)?;
+        let is_repeated =
+            result == ShipResult::Recorded && !earlier.insert((parcel.order_id, parcel.carrier, parcel.number));
+        results.push(if is_repeated { ShipResult::Known } else { result });
+    }
+    Ok(results)
 }
 
 fn text_bytes(parcel: &NewParcel) -> usize {

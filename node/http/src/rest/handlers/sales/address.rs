@@ -17,6 +17,7 @@ use super::corrections::respond;
 use super::{Reader, catch_up, parse_id, read_one};
 use crate::rest::body::{Json, Params};
 use crate::rest::context::Context;
+use crate::rest::handlers::delivery::address::is_unchanged;
 use crate::rest::handlers::delivery::region::location_of;
 use crate::rest::handlers::delivery::territory::{locate, locate_anywhere};
 use crate::rest::handlers::delivery::{checked_address, decrypt_with_phone, disclosure, seal_address};
@@ -49,8 +50,9 @@ pub async fn quote(
 
 fn read_quote(view: &dyn View, id: OrderId, location: Location) -> Result<Result<AddressQuote, Rejection>, FatalError> {
     let Some(order) = orders::get(view, id)? else { return Ok(Err(shipping::Rejection::NotFound.into())) };
-    let quote = match MoveQuote::new(view, &order, location, true) {
-        Ok(quote) => quote,
+    let quote_for = |refunds| MoveQuote::new(view, &order, location, refunds);
+    let (quote, without_refund) = match quote_for(true).and_then(|quote| Ok((quote, quote_for(false)?))) {
+        Ok(both) => both,
         Err(ApplyError::Rejected(rejection)) => return Ok(Err(rejection)),
         Err(ApplyError::Fatal(error)) => return Err(error),
     };
@@ -62,6 +64,7 @@ fn read_quote(view: &dyn View, id: OrderId, location: Location) -> Result<Result
         .refundable(money(quote.refundable()))
         .borne(money(quote.refundable().saturating_add_signed(quote.difference())))
         .tax_difference(quote.tax_difference)
+        .tax_difference_without_refund(without_refund.tax_difference)
         .is_served(quote.is_served)
         .build()))
 }
@@ -155,10 +158,4 @@ async fn new_addresses(
         addresses.push(NewAddress { order_id, replaces, address });
     }
     Ok(addresses)
-}
-
-/// A correction without a note keeps the stored one, and an empty one removes it.
-fn is_unchanged(mut stored: ShippingAddress, correction: &ShippingAddress) -> bool {
-    stored.note = correction.note.as_ref().map(|_| stored.note.take().unwrap_or_default());
-    stored == *correction
 }

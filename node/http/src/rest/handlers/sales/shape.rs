@@ -6,7 +6,7 @@ use livedrop_domain::earnings::{DayFigures, Totals};
 use livedrop_domain::orders::{self, Line, Order, Status};
 use livedrop_domain::payments::{self, Payment, Refund, Rehearsals, StripeModes};
 use livedrop_domain::sales::{self, Dispatch, Filter, Hold, Mode, Sale};
-use livedrop_domain::shipping::{self, CORRECTIONS_MAX, Correction, CorrectionKind, Shipment, StoredAddress};
+use livedrop_domain::shipping::{self, Correction, CorrectionKind, Shipment, StoredAddress};
 use livedrop_domain::{FatalError, Money, OrderId, Timestamp, View};
 use livedrop_proto::input::format_percent;
 use livedrop_proto::rest::bills::TaxAtRate;
@@ -242,8 +242,9 @@ impl Rows {
             .shipments(shipment_shapes(&order, self.shipments))
             .swaps(self.swaps)
             .maybe_metadata(order.metadata.as_ref().map(|metadata| metadata.0.clone()))
-            .revision(self.corrections.len() as u32)
-            .corrections_left(CORRECTIONS_MAX.saturating_sub(self.corrections.len()) as u32)
+            .revision(shipping::revision(&self.corrections))
+            .maybe_changed_by_buyer_at(changed_by_buyer_at(&self.corrections))
+            .corrections_left(shipping::corrections_left(&self.corrections) as u32)
             .timeline(timeline)
             .build()
     }
@@ -278,7 +279,7 @@ impl Rows {
                     add(shipment.sent_at, Kind::Shipped, None, None, Some(shipment));
                     add(*at, Kind::ShipmentUndone, None, None, Some(shipment));
                 }
-                CorrectionKind::Swap { .. } => {}
+                CorrectionKind::Swap { .. } | CorrectionKind::ByBuyer { .. } => {}
                 CorrectionKind::Address => add(*at, Kind::AddressCorrected, None, None, None),
             }
         }
@@ -323,4 +324,9 @@ fn shipment_shapes(order: &Order, shipments: Vec<(u32, Shipment)>) -> Vec<api::S
         shapes.push(shape.build());
     }
     shapes
+}
+
+fn changed_by_buyer_at(corrections: &[Correction]) -> Option<String> {
+    let last = corrections.iter().rfind(|it| matches!(it.kind, CorrectionKind::ByBuyer { .. }))?;
+    Some(format::time(last.at))
 }
