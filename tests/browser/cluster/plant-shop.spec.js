@@ -45,9 +45,9 @@ test("a plant shop plans sales tax in its own state, and excludes Hawaii", async
   await seller.getByLabel("Yes, ask customers for an address").check();
   await expect(cell(seller, "Country or state", 1)).toHaveValue("United States");
   await expect(seller.getByLabel("Add tax at checkout")).toBeChecked();
-  await cell(seller, "Rate", 1).fill("8");
-  await addDestination(seller, 2, { "Country or state": "California", Rate: "8", "Tax %": "7.25" });
-  await addDestination(seller, 3, { "Country or state": "Calif.", Rate: "Not shipped" });
+  await cell(seller, "Postage", 1).fill("8");
+  await addDestination(seller, 2, { "Country or state": "California", Postage: "8", "Tax %": "7.25" });
+  await addDestination(seller, 3, { "Country or state": "Calif.", Postage: "Not shipped" });
   await seller.getByRole("button", { name: "Publish drop" }).first().click();
   await expect(seller.locator("#rates")).toContainText("“Calif.” in row 3 is the same place as “California” in row 2.");
   await capture(seller, "plants-rows-twice", { fullPage: true });

@@ -183,18 +183,18 @@ test("a German maker of soap and honey closes two months", async ({ newVisitor }
   await addItem(seller, { name: "Soap", price: "11.90", quantity: 40 });
   await addItem(seller, { name: "Honey", price: "10.70", quantity: 40 });
   await setTitle(seller, "From the hive");
-  await askFor(seller, cell(seller, "Free from", 1), "Free shipping from a sum");
+  await askFor(seller, cell(seller, "Free from", 1), "Free shipping for large orders");
   await seller.locator("summary", { hasText: /^Tax$/ }).click();
-  await askFor(seller, cell(seller, "Reduced %", 1), "Reduced rates and exemptions");
+  await askFor(seller, cell(seller, "Reduced %", 1), "Lower tax or no tax");
   await cell(seller, "Tax", 2).selectOption("Reduced");
   const german = { "Tax %": "19", "Reduced %": "7" };
-  for (const [column, value] of Object.entries({ Rate: "49", "Free from": "50", ...german }))
+  for (const [column, value] of Object.entries({ Postage: "49", "Free from": "50", ...german }))
     await cell(seller, column, 1).fill(value);
-  await addDestination(seller, 2, { "Country or state": "European Union", Rate: "9.90", ...german });
-  await addDestination(seller, 3, { "Country or state": "Switzerland", Rate: "14.90", "Tax %": "0" });
+  await addDestination(seller, 2, { "Country or state": "European Union", Postage: "9.90", ...german });
+  await addDestination(seller, 3, { "Country or state": "Switzerland", Postage: "14.90", "Tax %": "0" });
   await look(seller, "planner");
   shop.dropId = await publish(seller);
-  await correct(shop, "Germany", "Rate", "4.90");
+  await correct(shop, "Germany", "Postage", "4.90");
 
   const mixed = await buy(shop, "Germany", { Soap: 1, Honey: 1 }, "€27.50");
   const jars = await buy(shop, "Austria", { Honey: 2 }, "€31.30");
@@ -227,9 +227,9 @@ test("a Californian who does not tax shipping closes two months", async ({ newVi
   });
   const { seller } = shop;
   await addItem(seller, { name: "Mug", price: 40, quantity: 40 });
-  await askFor(seller, cell(seller, "Shipping untaxed", 1), "Reduced rates and exemptions");
-  await cell(seller, "Rate", 1).fill("8");
-  await addDestination(seller, 2, { "Country or state": "California", Rate: "8", "Tax %": "7.25" });
+  await askFor(seller, cell(seller, "Shipping untaxed", 1), "Lower tax or no tax");
+  await cell(seller, "Postage", 1).fill("8");
+  await addDestination(seller, 2, { "Country or state": "California", Postage: "8", "Tax %": "7.25" });
   await cell(seller, "Shipping untaxed", 2).check();
   shop.dropId = await publish(seller);
   const pair = await buy(shop, home, { default: 2 }, "$93.80");

@@ -59,7 +59,7 @@ async function sellAndRerun(newVisitor, device) {
   await field("Quantity 2").fill("60");
   await field(/Yes, ask/).check();
   await field("Country or state 1").fill("European Union");
-  await field("Rate 1").fill("4.90");
+  await field("Postage 1").fill("4.90");
   if (hasScripts) {
     await expect(page.locator("#summary")).toContainText("Ships to 27 countries");
     await capture(page, `planner-sizes-${device.viewport.width}`, { fullPage: true });

@@ -74,7 +74,7 @@ async function planDrop(page) {
   await page.getByLabel("Quantity 1", { exact: true }).fill("2");
   await page.getByLabel("Yes, ask customers for an address").check();
   await page.getByLabel("Country or state 1", { exact: true }).fill("Germany");
-  await page.getByLabel("Rate 1", { exact: true }).fill("4.90");
+  await page.getByLabel("Postage 1", { exact: true }).fill("4.90");
   await page.getByLabel("Opens", { exact: true }).fill(fromNow(180_000).slice(0, 16));
   await expect(page.locator("#summary")).toContainText("Ships to 1 country");
   await expect(page.locator("#summary")).not.toContainText("confirm their email address");

@@ -56,7 +56,7 @@ export const waitForUploads = (page) => expect(page.locator("#items .piece.busy"
 export async function shipToGermany(page, rate, further) {
   await page.getByLabel("Yes, ask customers for an address").check();
   await cell(page, "Country or state", 1).fill("Germany");
-  await cell(page, "Rate", 1).fill(rate);
+  await cell(page, "Postage", 1).fill(rate);
   await cell(page, "Each further", 1).fill(further);
 }
 

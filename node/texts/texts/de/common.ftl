@@ -115,6 +115,6 @@ studio-nav-shop = Laden
 studio-nav-followers = Follower
 studio-nav-payouts = Wie du bezahlt wirst
 studio-nav-defaults = Versand und Steuern
-studio-nav-site = Website und Webhooks
+studio-nav-site = Website und Apps
 # As in English
 studio-nav-webhooks = Webhooks

@@ -105,5 +105,5 @@ studio-nav-shop = Shop
 studio-nav-followers = Followers
 studio-nav-payouts = How you are paid
 studio-nav-defaults = Shipping and tax
-studio-nav-site = Website and webhooks
+studio-nav-site = Website and apps
 studio-nav-webhooks = Webhooks

@@ -109,6 +109,6 @@ studio-nav-shop = Tienda
 studio-nav-followers = Seguidores
 studio-nav-payouts = Cómo cobras
 studio-nav-defaults = Envío e impuestos
-studio-nav-site = Sitio web y webhooks
+studio-nav-site = Sitio web y apps
 # As in English
 studio-nav-webhooks = Webhooks

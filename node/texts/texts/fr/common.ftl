@@ -141,6 +141,6 @@ studio-nav-shop = Boutique
 studio-nav-followers = Abonnés
 studio-nav-payouts = Comment recevoir votre argent
 studio-nav-defaults = Livraison et taxes
-studio-nav-site = Site et webhooks
+studio-nav-site = Site et apps
 # As in English
 studio-nav-webhooks = Webhooks
