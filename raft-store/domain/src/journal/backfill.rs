@@ -54,9 +54,9 @@ pub(crate) fn backfill(tx: &mut Tx, budget: usize) -> Result<usize, FatalError> 
     let mut cost = 0;
     for (payment, order) in &page {
         cost += order.lines().count();
-        if payment.charged() > 0 {
+        for (charge, _) in super::charges(payment) {
             tx.sale_changed(order.id);
-            cost += ROW_COST * (1 + payment.refunds.len());
+            cost += ROW_COST * (1 + charge.refunds.len());
         }
 
         progress.after = Some(order.id);

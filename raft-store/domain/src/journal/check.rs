@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use super::enter::Difference;
 use super::types::{Head, TaxSum};
-use super::{Charged, Row, is_complete, table};
+use super::{Charged, Row, charges, is_complete, table};
 use crate::payments::{self, Refund};
 use crate::view::ScanOrder;
 use crate::{AccountId, FatalError, View, codec, drops, keys};
@@ -13,17 +13,19 @@ use crate::{AccountId, FatalError, View, codec, drops, keys};
 pub(crate) fn check(view: &dyn View) -> Result<Option<String>, FatalError> {
     let is_complete = is_complete(view)?;
     let mut lengths: BTreeMap<AccountId, usize> = BTreeMap::new();
-    for (payment, order) in payments::list(view, None, usize::MAX)? {
-        let rows = table::of_order(view, order.id)?;
+    let all = payments::list(view, None, usize::MAX)?;
+    let all_charges = all.iter().flat_map(|(payment, order)| charges(payment).map(move |charge| (order, charge)));
+    for (order, (payment, left_attempt)) in all_charges {
+        let rows = table::of_charge(view, order.id, left_attempt)?;
         let Some(charge) = rows.first() else {
-            if is_complete && payment.charged() > 0 {
+            if is_complete {
                 return Ok(Some(format!("{} was charged, and has no row", order.id)));
             }
             continue;
         };
 
         let Some(drop) = drops::get(view, order.drop_id)? else { return Ok(Some(format!("{} has no drop", order.id))) };
-        let charged = Charged { drop: &drop, order: &order, payment: &payment, mode: charge.mode };
+        let charged = Charged { drop: &drop, order, payment, mode: charge.mode, left_attempt };
         let completed: Vec<&Refund> = payment.refunds.iter().filter(|refund| refund.done_at.is_some()).collect();
         if charged.difference(&rows, &completed) != Difference::default() {
             return Ok(Some(format!("the rows of {} do not add up to it: {rows:?}", order.id)));

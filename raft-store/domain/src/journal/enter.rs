@@ -23,6 +23,14 @@ pub(crate) struct Charged<'a> {
     pub order: &'a Order,
     pub payment: &'a Payment,
     pub mode: Mode,
+    /// The attempt of `payment` if it is a cancelled redirect. Its rows are kept apart from those of the sale.
+    pub left_attempt: Option<u32>,
+}
+
+/// Each payment of an order that has taken money, with its [`Charged::left_attempt`].
+pub(crate) fn charges(payment: &Payment) -> impl Iterator<Item = (&Payment, Option<u32>)> {
+    let late = payment.late_charges().map(|late| (late, Some(late.attempt)));
+    late.chain([(payment, None)]).filter(|(charge, _)| charge.charged() > 0)
 }
 
 /// The refunds that count, by their numbers.
@@ -70,9 +78,9 @@ impl Charged<'_> {
     }
 }
 
-/// Brings the rows of an order up to date. `is_new` says that the current command has charged it.
+/// Brings the rows of an order up to date. `is_new` says that a charge without a row has happened just now.
 pub(crate) fn enter(tx: &mut Tx, now: Timestamp, charged: Charged, is_new: bool) -> Result<(), FatalError> {
-    let rows = table::of_order(tx, charged.order.id)?;
+    let rows = table::of_charge(tx, charged.order.id, charged.left_attempt)?;
     let head = table::head(tx, charged.drop.creator_id)?;
     let mut writer = Writer { charged, rows, head, now };
 
@@ -181,7 +189,7 @@ impl Writer<'_> {
 
     /// Adds the row of a step after which these refunds count, unless it changes no amount.
     fn write(&mut self, tx: &mut Tx, step: Step, counted: &Refunds) -> Result<(), FatalError> {
-        let Charged { drop, order, payment, mode } = self.charged;
+        let Charged { drop, order, payment, mode, .. } = self.charged;
         let refunds: Vec<&Refund> = counted.values().copied().collect();
         let difference = self.charged.difference(&self.rows, &refunds);
         if difference == Difference::default() {
@@ -219,7 +227,7 @@ impl Writer<'_> {
             taxes: difference.taxes,
             totals: difference.totals,
         };
-        table::append(tx, drop.creator_id, &self.head, &row)?;
+        table::append(tx, self.charged, &self.head, &row)?;
         self.rows.push(row);
         Ok(())
     }

@@ -23,7 +23,7 @@ pub(crate) use calendar::first_of_month;
 pub(crate) use check::check;
 pub(crate) use dates::rewind;
 pub use dates::{time_zone, today};
-pub(crate) use enter::{Charged, enter};
+pub(crate) use enter::{Charged, charges, enter};
 pub use numbers::{Document, DocumentKind, Number};
 pub use table::{of_order, rows, taxes};
 pub use types::{Kind, Position, Row, TaxLine};

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::ops::Range;
 
 use super::types::{Head, OrderRows, TaxSum};
-use super::{Position, Row, TaxLine, first_of_month};
+use super::{Charged, Position, Row, TaxLine, first_of_month};
 use crate::earnings::Funds;
 use crate::payments::StripeModes;
 use crate::transaction::{self, Tx};
@@ -28,8 +28,12 @@ fn head_key(creator: AccountId) -> Vec<u8> {
     [&keys::JOURNAL_HEAD[..], &creator.bytes()].concat()
 }
 
-fn order_key(id: OrderId) -> Vec<u8> {
-    [&keys::JOURNAL_ORDER[..], &id.bytes()].concat()
+fn order_key(id: OrderId, left_attempt: Option<u32>) -> Vec<u8> {
+    let mut key = [&keys::JOURNAL_ORDER[..], &id.bytes()].concat();
+    if let Some(attempt) = left_attempt {
+        key.extend(attempt.to_be_bytes());
+    }
+    key
 }
 
 pub(super) fn tax_key(creator: AccountId, row: &Row, line: &TaxLine) -> Vec<u8> {
@@ -42,19 +46,21 @@ pub(super) fn head(view: &dyn View, creator: AccountId) -> Result<Head, FatalErr
     Ok(transaction::read_row(view, &head_key(creator), "the head of a journal")?.unwrap_or_default())
 }
 
-fn order_rows(view: &dyn View, id: OrderId) -> Result<Option<OrderRows>, FatalError> {
-    transaction::read_row(view, &order_key(id), "the journal's rows of an order")
+fn order_rows(view: &dyn View, id: OrderId, left_attempt: Option<u32>) -> Result<Option<OrderRows>, FatalError> {
+    transaction::read_row(view, &order_key(id, left_attempt), "the journal's rows of an order")
 }
 
 /// Stores a new row, and the head that has counted it. Flushes them with all earlier writes.
-pub(super) fn append(tx: &mut Tx, creator_id: AccountId, head: &Head, row: &Row) -> Result<(), FatalError> {
+pub(super) fn append(tx: &mut Tx, charged: Charged, head: &Head, row: &Row) -> Result<(), FatalError> {
+    let creator_id = charged.drop.creator_id;
     let position = Position { day: row.day, sequence: head.rows() };
     tx.put(row_key(creator_id, position), row);
     tx.put(head_key(creator_id), head);
 
-    let mut of_order = order_rows(tx, row.order_id)?.unwrap_or(OrderRows { creator_id, positions: Vec::new() });
+    let mut of_order =
+        order_rows(tx, row.order_id, charged.left_attempt)?.unwrap_or(OrderRows { creator_id, positions: Vec::new() });
     of_order.positions.push(position);
-    tx.put(order_key(row.order_id), &of_order);
+    tx.put(order_key(row.order_id, charged.left_attempt), &of_order);
 
     for line in &row.taxes {
         let key = tax_key(creator_id, row, line);
@@ -70,7 +76,12 @@ pub(super) fn append(tx: &mut Tx, creator_id: AccountId, head: &Head, row: &Row)
 
 /// The rows of an order, beginning with its charge. A free order has none, nor has one that awaits the backfill.
 pub fn of_order(view: &dyn View, id: OrderId) -> Result<Vec<Row>, FatalError> {
-    let Some(OrderRows { creator_id, positions }) = order_rows(view, id)? else { return Ok(Vec::new()) };
+    of_charge(view, id, None)
+}
+
+/// The rows of an order's payment, or those of one of its cancelled redirects.
+pub(super) fn of_charge(view: &dyn View, id: OrderId, left_attempt: Option<u32>) -> Result<Vec<Row>, FatalError> {
+    let Some(OrderRows { creator_id, positions }) = order_rows(view, id, left_attempt)? else { return Ok(Vec::new()) };
 
     let mut rows = Vec::with_capacity(positions.len());
     for position in positions {

@@ -44,7 +44,7 @@ fn february(hours: i64) -> Timestamp {
     Timestamp((u64::from(FEBRUARY) * 24).saturating_add_signed(hours) * HOUR_MS)
 }
 
-fn start_paying(machine: &mut Machine, order: u128, drop: u128) {
+fn check_out(machine: &mut Machine, order: u128, drop: u128) {
     let place = orders::PlaceOrder {
         order_id: OrderId::from_u128(order),
         buyer_id: machine.buyer(order),
@@ -57,6 +57,10 @@ fn start_paying(machine: &mut Machine, order: u128, drop: u128) {
     machine.run(place).unwrap();
     machine.set_address(order, order, "DE").unwrap();
     machine.pay(order, order).unwrap();
+}
+
+fn start_paying(machine: &mut Machine, order: u128, drop: u128) {
+    check_out(machine, order, drop);
     machine.report(order, Outcome::Created { intent_id: format!("pi_{order}") }).unwrap();
 }
 
@@ -192,6 +196,35 @@ fn a_late_charge_is_entered_without_a_receipt_or_tax() {
     machine.report(1, Outcome::Succeeded).unwrap();
     report_refund(&mut machine, 1, done());
     assert_eq!(lines(&machine), ["10 TEST-1 late_charge - 5489 0", "10 TEST-2 refund - -5489 0"]);
+}
+
+#[test]
+fn a_late_approval_of_a_replaced_payment_is_entered_apart_from_the_sale() {
+    let mut machine = shop(7);
+    let options = drops::DropOptions::default().payment_methods(Some(payments::Methods::ALL));
+    machine.run(Schedule { options, terms: Some(terms()), ..sample_shop::drop(3) }).unwrap();
+    let order_id = OrderId::from_u128(1);
+
+    check_out(&mut machine, 1, 3);
+    let method = payments::Method::Ideal;
+    machine.report(1, Outcome::CreatedWithMethod { intent_id: "pi_bank".into(), method }).unwrap();
+    machine.report(1, Outcome::ActionRequired { url: "https://bank.example".into() }).unwrap();
+    machine.run(payments::PayAnotherWay { order_id, buyer_id: machine.buyer(1) }).unwrap();
+    machine.report(1, Outcome::Canceled).unwrap();
+
+    let attempt = machine.payment(1).left()[0].payment.attempt;
+    machine.pay(1, 1).unwrap();
+    machine.run(payments::ReportLeft { order_id, attempt, is_charged: true }).unwrap();
+    machine.report(1, Outcome::Created { intent_id: "pi_card".into() }).unwrap();
+    machine.report(1, Outcome::Succeeded).unwrap();
+
+    let payments::Refund { number, attempt, .. } = machine.payment(1).all_refunds().next().unwrap().clone();
+    machine.run(payments::ReportRefund { order_id, number, attempt, result: done() }).unwrap();
+
+    let expected =
+        ["10 TEST-1 late_charge - 5489 0", "10 TEST-2 payment TEST-R-1 5489 876", "10 TEST-3 refund - -5489 0"];
+    assert_eq!(lines(&machine), expected);
+    assert_eq!(rows_of(&machine, 1).len(), 1);
 }
 
 #[test]

@@ -45,6 +45,13 @@ pub struct Row {
     pub totals: Totals,
 }
 
+impl Row {
+    /// Whether it is a late charge, or about the refund of one.
+    pub fn is_late(&self) -> bool {
+        self.amount != 0 && self.taxes.is_empty()
+    }
+}
+
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode)]
 #[cbor(index_only)]
 pub enum Kind {
@@ -62,7 +69,7 @@ pub enum Kind {
     /// The order has another place or other rates now.
     #[n(4)]
     Correction,
-    /// A charge that came after the units were released. It is no sale, and is refunded in full.
+    /// A charge that came after its payment was given up. It is no sale, and is refunded in full.
     #[n(5)]
     LateCharge,
 }

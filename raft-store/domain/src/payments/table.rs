@@ -30,6 +30,8 @@ pub(super) fn put(tx: &mut Tx, entry: &Entry, payment: Payment, before: Option<&
         if before.is_none_or(|before| before.stage != Stage::Charged) {
             tx.order_charged(payment.order_id);
         }
+    } else if payment.late_charges().next().is_some() {
+        tx.sale_changed(payment.order_id);
     }
 
     let mut index = |prefix: u8, is_listed: fn(&Payment) -> bool| {

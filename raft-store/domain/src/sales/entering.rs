@@ -23,18 +23,21 @@ pub(crate) fn enter_in_journal(tx: &mut Tx, entry: &Entry) -> Result<(), FatalEr
     tx.flush();
     let mut modes = None;
     for id in ids {
-        let Some(payment) = payments::get(tx, id)?.filter(|payment| payment.charged() > 0) else { continue };
-        let missing = || FatalError::new("entering a payment", format!("{id} or its drop does not exist"));
-        let order = orders::get(tx, id)?.ok_or_else(missing)?;
-        let drop = drops::get_cached(tx, order.drop_id)?.ok_or_else(missing)?;
+        let Some(current) = payments::get(tx, id)? else { continue };
+        for (payment, left_attempt) in journal::charges(&current) {
+            let missing = || FatalError::new("entering a payment", format!("{id} or its drop does not exist"));
+            let order = orders::get(tx, id)?.ok_or_else(missing)?;
+            let drop = drops::get_cached(tx, order.drop_id)?.ok_or_else(missing)?;
 
-        let is_new = new_charges.contains(&id);
-        let sale = if is_new { None } else { table::get(tx, id)? };
-        let mode = match sale {
-            Some(sale) => sale.mode,
-            None => Mode::of(tx, &mut modes, &payment)?,
-        };
-        journal::enter(tx, entry.now, Charged { drop: &drop, order: &order, payment: &payment, mode }, is_new)?;
+            // Cancelled redirects are no older than the journal.
+            let is_new = left_attempt.is_some() || new_charges.contains(&id);
+            let sale = if is_new { None } else { table::get(tx, id)? };
+            let mode = match sale {
+                Some(sale) => sale.mode,
+                None => Mode::of(tx, &mut modes, payment)?,
+            };
+            journal::enter(tx, entry.now, Charged { drop: &drop, order: &order, payment, mode, left_attempt }, is_new)?;
+        }
     }
     Ok(())
 }

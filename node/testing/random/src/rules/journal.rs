@@ -118,7 +118,9 @@ fn orders_add_up(moment: &Moment, findings: &mut Vec<Finding>) {
         let Some(order) = moment.after.order(&sale.id) else { continue };
         let entries = moment.after.entries_of(&sale.id);
         let kept = sums(entries.iter().flat_map(|entry| &entry.taxes));
-        let gross: i64 = entries.iter().map(|entry| entry.gross).sum();
+        let unreturned = order.late_charges.iter().filter(|late| !late.refunded);
+        let late: i64 = unreturned.map(|late| late.amount.amount as i64).sum();
+        let gross = entries.iter().map(|entry| entry.gross).sum::<i64>() - late;
         if sale.status == OrderStatus::Refunded && (gross != 0 || !kept.is_empty()) {
             findings.push(ALL_GOES_BACK.broken(format!("{order} leaves {gross} and {kept:?}")));
         }

@@ -164,9 +164,11 @@ fn entries(
 }
 
 fn shape(view: &dyn View, modes: &StripeModes, row: &Row) -> Result<JournalEntry, FatalError> {
-    let receipt = match row.kind {
-        Kind::Payment => row.document,
-        _ => journal::of_order(view, row.order_id)?.first().and_then(|payment| payment.document),
+    // A late charge has no receipt, even if its order is paid in another way.
+    let receipt = if row.kind == Kind::Payment || row.is_late() {
+        row.document
+    } else {
+        journal::of_order(view, row.order_id)?.first().and_then(|payment| payment.document)
     };
     let credit_note = row.document.filter(|document| matches!(document.kind, DocumentKind::CreditNote));
     let order_id = row.order_id.to_string();
