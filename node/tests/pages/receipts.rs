@@ -237,3 +237,22 @@ async fn an_order_of_the_previous_release_keeps_its_receipt() {
     shop.call("mira", "PATCH /v1/drops/drp_print", json!({"tax_percent": "7"})).await;
     assert_eq!(sheet(&ada.get(RECEIPT).await), sheet(&first));
 }
+
+#[tokio::test]
+async fn a_payment_that_ends_after_midnight_has_the_date_of_the_books() {
+    let shop = sample_shop().await;
+    let day_ms = 86_400_000;
+    shop.advance(day_ms - shop.now().0 % day_ms - 1_000);
+    add_drop(&shop, "print", "Print", json!({"time_zone": "UTC"})).await;
+
+    shop.hold_payments();
+    let purchase = json!({"drop_id": "drp_print", "quantity": 1, "payment_method": "pm_card_ok"});
+    let paying = shop.call("ada", "POST /v1/orders", purchase).await;
+    shop.name("ord_1", &shop.with_ids(paying["id"].as_str().expect("it has an id")));
+    shop.advance(2_000);
+    shop.finish_payments().await;
+
+    let receipt = Browser::signed_in(&shop, "ada").await.get(RECEIPT).await;
+    let issued = sheet(&receipt).split("<dd>").nth(2).and_then(|rest| rest.split('<').next()).expect("it has a date");
+    assert_has(&receipt, &[&format!("paid on {issued}")]);
+}

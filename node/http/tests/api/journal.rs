@@ -3,6 +3,9 @@
 use std::io::{Cursor, read_to_string};
 
 use http_body_util::BodyExt;
+use livedrop_consensus::backend::Backend;
+use livedrop_domain::DAY_MS;
+use livedrop_domain::scheduler::{LeaderClock, Tick};
 use livedrop_proto::rest::WORKBOOK_MEDIA_TYPE;
 use serde_json::{Value, json};
 
@@ -46,6 +49,22 @@ async fn a_refund_has_its_own_entry_and_a_closed_month_keeps_its_files() {
     let entry = ["number", "kind", "receipt", "credit_note", "gross"].map(|field| later["items"][0][field].clone());
     assert_eq!(json!(entry), json!(["TEST-2", "refund", "TEST-R-1", "TEST-C-1", -1_000]));
     assert_eq!(later["items"][0]["taxes"], json!([{"country": "DE", "percent": "7", "net": -935, "tax": -65}]));
+}
+
+#[tokio::test]
+async fn a_jump_of_the_clock_closes_a_month_only_once_it_has_lasted() {
+    let shop = lanterns().await;
+    shop.paid_parcel("first").await;
+    let books = books_of(&shop).await;
+    let month = get(&shop, format!("{books}/earnings")).await.text_at("period");
+
+    let backend = &shop.node.backend;
+    let deletion_delay_ms = DAY_MS / 24;
+    for (step_ms, is_closed) in [(0, false), (40 * DAY_MS, false), (deletion_delay_ms, true)] {
+        backend.advance(step_ms);
+        backend.execute(Tick::new(1).with_clock(LeaderClock { now: backend.now(), deletion_delay_ms }));
+        assert_eq!(get(&shop, format!("{books}/earnings?month={month}")).await.json()["period_closed"], is_closed);
+    }
 }
 
 #[tokio::test]

@@ -70,8 +70,13 @@ impl Purchase {
         lines
     }
 
+    /// The day on which the books count it. The payment may have begun on the day before.
     fn paid_on(&self) -> String {
-        format::date_in(&self.receipt.time_zone, &self.receipt.paid_at)
+        let begun = format::date_in(&self.receipt.time_zone, &self.receipt.paid_at);
+        match self.receipt.date.as_deref().map(written_day) {
+            Some(entered) if !begun.starts_with(&entered) => entered,
+            _ => begun,
+        }
     }
 
     fn url(&self, rest: &str) -> String {

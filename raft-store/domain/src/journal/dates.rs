@@ -9,7 +9,7 @@ use crate::{AccountId, DAY_MS, FatalError, Feature, Timestamp, View, keys};
 
 /// The most days by which a row is postdated to keep a month closed. That covers any change of zone. If a clock was further
 /// ahead, its months had not really ended, and keeping them closed would put every sale into the wrong tax return.
-const POSTDATED_DAYS_MAX: u32 = 3;
+pub const POSTDATED_DAYS_MAX: u32 = 3;
 
 /// The seller's date. All earlier months are closed.
 pub fn today(view: &dyn View, creator: AccountId, now: Timestamp) -> Result<u32, FatalError> {

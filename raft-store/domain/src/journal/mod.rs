@@ -22,7 +22,7 @@ pub use backfill::{has_begun, is_complete};
 pub(crate) use calendar::first_of_month;
 pub(crate) use check::check;
 pub(crate) use dates::rewind;
-pub use dates::{time_zone, today};
+pub use dates::{POSTDATED_DAYS_MAX, time_zone, today};
 pub(crate) use enter::{Charged, charges, enter};
 pub use numbers::{Document, DocumentKind, Number};
 pub use table::{of_order, rows, taxes};

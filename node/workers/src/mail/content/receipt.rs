@@ -34,8 +34,13 @@ pub(super) fn content(occasion: &Occasion, order: &Order) -> Written {
     let Some(about) = OrderMail::read(view, order)? else { return Ok(None) };
     let receipt = receipt_shape(view, order, &payment)?;
 
-    // The day decides about the tax year, so it is that of the seller.
-    let day = wording::moment(payment.started_at, &about.drop, TimeStyle::Date);
+    // The day decides about the tax year, so it is that of the seller's books, even if the payment began on another.
+    let begun = wording::moment(payment.started_at, &about.drop, TimeStyle::Date);
+    let day = match receipt.date.as_deref().and_then(|day| parse_day(day).ok()).map(date) {
+        Some(entered) if !begun.starts_with(&entered) => entered,
+        _ => begun,
+    };
+
     let mut head = Head::new(Layout::Confirmation, thanks(occasion.account));
     head.in_words.push(text("mail-receipt-text").with("date", &day).to_string());
     head.lines.push(t("push-confirmed").to_owned());

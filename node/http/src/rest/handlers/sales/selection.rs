@@ -7,7 +7,7 @@ use livedrop_domain::orders::ItemFilter;
 use livedrop_domain::payments::{self, Rehearsals};
 use livedrop_domain::sales::{self, Dispatch, Filter, Position, Sale, Scope};
 use livedrop_domain::view::ScanOrder;
-use livedrop_domain::{AccountId, DAY_MS, FatalError, OrderId, Timestamp, View, drops, orders};
+use livedrop_domain::{AccountId, DAY_MS, FatalError, OrderId, Timestamp, View, drops, journal, orders};
 use livedrop_proto::input::{parse_day, trim_invisible};
 use livedrop_proto::rest::order_reference::find_references;
 use livedrop_proto::rest::sales as api;
@@ -30,8 +30,8 @@ pub const SAME_REFERENCE_MAX: usize = 20;
 /// A page ends early after this many orders of its list were left out.
 const SKIPPED_MAX: usize = 2_000;
 /// How many days the day of payment in UTC can be before and after the date of the receipt: a time zone moves it by one,
-/// and a slow payment by another.
-const DAYS_BEFORE_RECEIPT: u32 = 1;
+/// and a slow payment by another. A receipt can also be postdated to keep a month closed.
+const DAYS_BEFORE_RECEIPT: u32 = 1 + journal::POSTDATED_DAYS_MAX;
 const DAYS_AFTER_RECEIPT: u32 = 2;
 
 #[derive(Clone)]
