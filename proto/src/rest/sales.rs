@@ -80,7 +80,7 @@ pub struct Sale {
     pub pickup: Option<SalePickup>,
     /// Where it is shipped to. Kept when the address is deleted.
     pub country: Option<String>,
-    /// The code of its state or province, if the drop's rates depend on that. Kept like `country`.
+    /// The code of its state or province, as in the order's `shipping_region`. Kept like `country`.
     pub region: Option<String>,
     pub unit_price: Money,
     /// What was charged: units, shipping and `added_tax`.

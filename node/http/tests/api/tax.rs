@@ -96,6 +96,22 @@ async fn tax_is_added_for_the_state_and_stays_in_the_books() {
 }
 
 #[tokio::test]
+async fn the_tax_report_names_the_state_of_a_drop_with_one_rate_for_the_country() {
+    let ships_to = json!([{"country": "US", "postage": euros(800)}]);
+    let shop = Shop::new().await.with_drop(json!({"stock": 9, "ships_to": ships_to})).await;
+    let id = shop.buy("key", None).await.expect(201).text_at("id");
+    shop.set_address(&id, address("Oregon", "97301")).await.expect(200);
+    let pay = format!("/v1/orders/{id}/pay?expected_amount=5799");
+    shop.post_with_key(&pay, &shop.buyer, "pay", json!({"payment_method": "pm_card_ok"})).await.expect(202);
+    shop.process_payment(&id).await;
+
+    let only = |state: &str| json!([{"country": "US", "region": state, "percent": "0", "net": 5_799, "tax": 0}]);
+    assert_eq!(read(&shop, "/v1/me/earnings").await["taxes"][0]["rates"], only("OR"));
+    shop.set_address(&id, address("CA", "94607")).await.expect(200);
+    assert_eq!(read(&shop, "/v1/me/earnings").await["taxes"][0]["rates"], only("CA"));
+}
+
+#[tokio::test]
 async fn a_payment_in_one_request_must_state_a_total_with_added_tax() {
     let shop = Shop::new().await.with_drop(json!({"stock": 9, "tax_percent": "8.875", "tax_added": true})).await;
     let refused = shop.buy("unstated", Some("pm_card_ok")).await;

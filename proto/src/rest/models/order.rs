@@ -83,7 +83,8 @@ pub struct Order {
     pub withdrawn_at: Option<String>,
     /// Absent if the order needs no shipping.
     pub shipping: Option<OrderShipping>,
-    /// The code of the state or province that it is shipped to, if the drop's rates depend on that.
+    /// The code of the state or province that it is shipped to, if the drop's rates depend on that. Newer orders to
+    /// Canada and the United States also have it for the tax report.
     pub shipping_region: Option<String>,
     /// `ord_…`: the buyer's earlier order whose parcel this one joins, at the rate for further units.
     pub ships_with: Option<String>,

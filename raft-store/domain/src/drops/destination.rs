@@ -80,7 +80,7 @@ impl SaleTerms {
         self.ships_to.iter().any(|destination| destination.country == country && destination.region.is_some())
     }
 
-    /// The location to store for an address. It has the region only if the rates depend on it, since it is not encrypted.
+    /// The location that decides the rates of an address. It has the region only if they depend on it.
     /// `None` if nothing is shipped there, or if the region is needed and absent.
     pub fn served_location(&self, country: Country, region: Option<Region>) -> Option<Location> {
         let region = if self.depends_on_region(country) { Some(region?) } else { None };

@@ -161,7 +161,7 @@ pub struct Shipping {
     /// keep it up to date: read [`Parcel`](super::Parcel).
     #[n(4)]
     pub joined_by: Option<Vec<OrderId>>,
-    /// Present if the drop's rates depend on it. Since state version 6.
+    /// Present if the drop's rates or the tax report depend on it. Since state version 6.
     #[n(5)]
     pub region: Option<Region>,
 }

@@ -25,7 +25,9 @@ pub(super) fn set_address(tx: &mut Tx, entry: &Entry, command: SetAddress) -> Re
     // A buyer can mend the street of a paid order although the drop does not list its place, or no longer does.
     let given = Location { country, region };
     let stays = order.status != Status::Reserved && order.location() == Some(given) && tx.has(Feature::Parcels);
-    let location = if stays { given } else { terms.served_location(country, region).ok_or(Rejection::NotServed)? };
+    let served = if stays { given } else { terms.served_location(country, region).ok_or(Rejection::NotServed)? };
+    // The journal names a region even if the rates do not depend on it.
+    let location = if tx.has(Feature::Journal) { given } else { served };
     if let Some(charged) = order.location().filter(|_| order.status != Status::Reserved) {
         ensure(country == charged.country, Rejection::OtherCountry { country: charged.country })?;
         let is_alike = if tx.has(Feature::Bills) {

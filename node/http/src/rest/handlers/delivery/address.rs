@@ -1,7 +1,7 @@
 //! Shipping addresses.
 //!
 //! An address is encrypted before it is proposed, so the log and the state never have its text. The state machine knows
-//! the country, and the region where the rates depend on it.
+//! the country, and the region where the rates or the tax report depend on it.
 
 use axum::extract::{Path, State};
 use http::{HeaderMap, StatusCode};

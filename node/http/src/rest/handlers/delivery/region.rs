@@ -1,4 +1,4 @@
-//! The state or province of an address, where the rates of its drop depend on it.
+//! The state or province of an address, where the rates of its drop or the tax report depend on it.
 
 use livedrop_domain::orders;
 use livedrop_domain::{AccountId, Country, Feature, Location, OrderId, Region, View, drops};
@@ -8,6 +8,10 @@ use livedrop_texts::text;
 
 use crate::rest::problem::Problem;
 use crate::rest::{AppState, consistency};
+
+/// Their states and provinces levy sales tax, which sellers owe once they have sold enough there. Elsewhere an order keeps
+/// its region only for its rates, since it is not encrypted.
+const COUNTRIES_TAXED_BY_REGION: [&str; 2] = ["CA", "US"];
 
 /// The location of an address in `country`. If the rates depend on its region, it must name a valid one that is shipped
 /// to, and gets the spelling of labels for it. `buyer` is absent for the order's seller, who may ship anywhere.
@@ -31,13 +35,22 @@ pub async fn location_of(
     let (drop, charged) = consistency::read_existing(state, read).await?.ok_or_else(|| Problem::not_found("order"))?;
     ensure_postal_code_fits(state, &drop, address, country)?;
 
-    // A paid order keeps its region, and so its place in the tax report, when the drop loses its rows for regions.
-    let has_region = charged.is_some_and(|charged| charged.country == country && charged.region.is_some());
-    let Some(terms) = drop.terms.filter(|terms| has_region || terms.depends_on_region(country)) else {
-        return Ok(country.into());
+    let named = address::Region::find(code, address.region.as_deref().unwrap_or_default());
+    let Some(terms) = drop.terms.filter(|terms| terms.depends_on_region(country)) else {
+        // A paid order neither gains nor loses a region, so that mending a street moves no tax.
+        let charged = charged.filter(|charged| charged.country == country);
+        let has_region = match charged {
+            Some(charged) => charged.region.is_some(),
+            None => COUNTRIES_TAXED_BY_REGION.contains(&code) && state.is_active(Feature::Journal),
+        };
+        if !has_region {
+            return Ok(country.into());
+        }
+
+        let region: Option<Region> = named.and_then(|named| named.code().parse().ok());
+        return Ok(Location { country, region: region.or(charged.and_then(|charged| charged.region)) });
     };
-    let typed = address.region.as_deref().unwrap_or_default();
-    let named = address::Region::find(code, typed);
+
     let named = named.ok_or_else(|| Problem::field("/region", text("field-region").with("country", code)))?;
     let region: Region = named.code().parse().expect("regions have codes");
     let location = Location { country, region: Some(region) };
