@@ -13,7 +13,7 @@ use super::sales::latest;
 use crate::Client;
 
 const JOURNAL_COLUMNS: [&str; 9] = ["NUMBER", "DATE", "KIND", "DOCUMENT", "ORDER", "CURRENCY", "GROSS", "FEE", "TAX"];
-const TAX_COLUMNS: [&str; 5] = ["CURRENCY", "PLACE", "RATE", "NET", "TAX"];
+const TAX_COLUMNS: [&str; 5] = ["CURRENCY", "PLACE", "RATE", "BEFORE TAX", "TAX"];
 
 pub async fn list(context: &Context, args: ReportArgs, page: PageFlags) -> Result<(), CommandError> {
     let what = "the journal cannot be read";

@@ -78,14 +78,14 @@ test("a seller is approved, sells, and is taken down after a report", async ({ n
   await signIn(buyer, BUYER, PASSWORD, path);
   await reserve(buyer);
   await pay(buyer);
-  await expectEarnings(seller, "Net earnings", "€38");
+  await expectEarnings(seller, "Earnings after deductions", "€38");
 
   await visitor.goto(path);
   await report(visitor);
   await takeDownAndRefund(operator);
   expect((await visitor.goto(path)).status()).toBe(404);
   await expect(buyer.getByRole("heading", { name: "Refunded" })).toBeVisible();
-  await expectEarnings(seller, "Net earnings", "€0");
+  await expectEarnings(seller, "Earnings after deductions", "€0");
   await seller.goto("/studio");
   await expect(seller.getByText(/Bottle Lamp.* was taken down/)).toBeVisible();
 });
