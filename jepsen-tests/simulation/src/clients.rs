@@ -346,7 +346,15 @@ fn payment_terms(random: &mut SeededRng) -> PaymentTerms {
     let is_impatient = random.chance(400);
     let hold_ms = if is_impatient { 0 } else { 3_000 };
     let give_up_ms = if is_impatient { 20 } else { 5_000 };
-    PaymentTerms { gateway, method: "pm_card_ok".into(), hold_ms, give_up_ms, hold_on_decline, return_url: None }
+    PaymentTerms {
+        gateway,
+        method: "pm_card_ok".into(),
+        hold_ms,
+        give_up_ms,
+        hold_on_decline,
+        return_url: None,
+        listed: None,
+    }
 }
 
 pub const fn drop_id(number: u64) -> DropId {

@@ -8,6 +8,9 @@
   let onNewTotal = () => {};
   /** Creates a token for the card field. @type {(() => Promise<StripeObject>) | undefined} */
   let createCardToken;
+  /** Whether Stripe has refused the page's ways to pay. One that does not fit would stop cards too. */
+  let isListRefused = false;
+  const CARDS = ["card"];
   /** The payments for which the bank has asked. @type {Set<string>} */
   const asked = new Set();
   /** Whether a line is being changed, or a token created. Neither may begin during the other. */
@@ -24,8 +27,8 @@
   const field = (name) => /** @type {HTMLInputElement | null} */ (form().elements.namedItem(name));
   /** The total of a page, in Stripe's unit. @param {Document} page */
   const amountOf = (page = document) => Number(part("totals", page).dataset.amount);
-  /** The ways to pay that total. Stripe needs the same list here as from the server. @param {Document} page */
-  const typesOf = (page = document) => (part("totals", page).dataset.types ?? "card").split(" ");
+  /** The ways to pay that total in the card field. */
+  const offeredTypes = () => (isListRefused ? CARDS : (part("totals").dataset.types?.split(" ") ?? CARDS));
   /** Identifies the lines of a page, if they are those of a cart. @param {Document} page */
   const cartOf = (page = document) => page.querySelector("#totals [name=cart]")?.getAttribute("value");
   /** @param {Document} page */
@@ -225,8 +228,9 @@
     return confirmationToken.id;
   };
 
-  /** @param {string} token */
-  const pay = (token) => {
+  /** Stripe takes a token only with the types that its elements had. @param {string} token @param {string[]} types */
+  const pay = (token, types) => {
+    /** @type {HTMLInputElement} */ (field("listed")).value = types.join(" ");
     /** @type {HTMLInputElement} */ (field("payment_method")).value = token;
     form().requestSubmit(part("pay"));
   };
@@ -279,9 +283,9 @@
     };
   };
 
-  /** @param {DOMStringMap} data @param {string} cornerToken */
-  const createElements = ({ currency }, cornerToken) => {
-    const options = { mode: "payment", amount: amountOf(), currency, paymentMethodTypes: typesOf() };
+  /** @param {DOMStringMap} data @param {string} cornerToken @param {string[]} paymentMethodTypes */
+  const createElements = ({ currency }, cornerToken, paymentMethodTypes) => {
+    const options = { mode: "payment", amount: amountOf(), currency, paymentMethodTypes };
     const elements = stripe.elements({ ...options, appearance: appearance(cornerToken) });
     matchMedia("(prefers-color-scheme: dark)").addEventListener("change", () => {
       if (part("card-field")) elements.update({ appearance: appearance(cornerToken) });
@@ -306,15 +310,25 @@
     return { payment_method_data: { billing_details: { email, name } }, shipping };
   };
 
-  /** @param {DOMStringMap} data */
-  const mountCard = (data) => {
-    const elements = createElements(data, "--round-field");
+  /** @param {DOMStringMap} data @param {() => void} setWalletTotal */
+  const mountCard = (data, setWalletTotal) => {
+    const elements = createElements(data, "--round-field", offeredTypes());
     // Stripe would add Link to the card field by itself, although it also takes other methods than cards.
-    const wallets = { link: typesOf().includes("link") ? "auto" : "never", applePay: "never", googlePay: "never" };
+    const wallets = { link: offeredTypes().includes("link") ? "auto" : "never", applePay: "never", googlePay: "never" };
     // The token gets the email address of the order, so no method has to ask for it.
     const fields = { billingDetails: { email: data.email ? "never" : "auto" } };
     const card = elements.create("payment", { wallets, fields });
-    card.on("loaderror", () => {
+    /** Begins again with cards alone, if an error may be about another method. @param {StripeObject} error */
+    const fallBackToCards = (error) => {
+      if (error?.type !== "invalid_request_error" || offeredTypes().length === 1) return false;
+      isListRefused = true;
+      data.complete = "";
+      card.destroy();
+      mountCard(data, setWalletTotal);
+      return true;
+    };
+    card.on("loaderror", (/** @type {StripeObject} */ event) => {
+      if (fallBackToCards(event.error)) return;
       part("pay").hidden = true;
       say(part("card-message").dataset.unloaded ?? "");
     });
@@ -324,11 +338,19 @@
     card.mount("#card-field");
     part("pay").hidden = false;
     createCardToken = async () => {
-      const { error } = await elements.submit();
-      if (error) throw error;
-      return (await checkForm()) ? createToken(elements, buyerParams(data)) : undefined;
+      try {
+        const { error } = await elements.submit();
+        if (error) throw error;
+        return (await checkForm()) ? await createToken(elements, buyerParams(data)) : undefined;
+      } catch (error) {
+        fallBackToCards(error);
+        throw error;
+      }
     };
-    return elements;
+    onNewTotal = () => {
+      elements.update({ amount: amountOf(), paymentMethodTypes: offeredTypes() });
+      setWalletTotal();
+    };
   };
 
   /** Copies a wallet's address into the form. @param {StripeObject} event */
@@ -344,7 +366,7 @@
    * @param {DOMStringMap} data
    */
   const mountWallets = (data) => {
-    const elements = createElements(data, "--round-button");
+    const elements = createElements(data, "--round-button", CARDS);
     const countries = [...(part("field-country")?.querySelectorAll("option") ?? [])].map(({ value }) => value);
     const ships = countries.length > 0;
     /** The total that the wallet shows. */
@@ -356,7 +378,7 @@
     /** @param {Document} page */
     const setTotal = (page = document) => {
       bill = part("totals", page).dataset;
-      return elements.update({ amount: amountOf(page), paymentMethodTypes: typesOf(page) });
+      return elements.update({ amount: amountOf(page) });
     };
     /** Answers the wallet. An open one learns of a new total in no other way. */
     const prices = () => {
@@ -423,7 +445,7 @@
         if (isBusy || cartOf() !== cart || amountOf() !== confirmed) throw new Error(data.changed);
         // The buyer has seen this total in the wallet, even if it is new to the page.
         surprisedAt = 0;
-        pay(token);
+        pay(token, CARDS);
       } catch (error) {
         say(/** @type {Error} */ (error).message);
         if (isWalletOpen) event.paymentFailed({ reason: "fail" });
@@ -486,12 +508,10 @@
     } else if (!mounted) {
       // A live update of the page empties the field and removes this mark.
       place.dataset.mounted = "true";
-      const card = mountCard(place.dataset);
-      const setWalletTotal = mountWallets(place.dataset);
-      onNewTotal = () => {
-        card.update({ amount: amountOf(), paymentMethodTypes: typesOf() });
-        setWalletTotal();
-      };
+      let setWalletTotal = () => {};
+      // The card field comes first, so that it works even if the wallets fail.
+      mountCard(place.dataset, () => setWalletTotal());
+      setWalletTotal = mountWallets(place.dataset);
     }
   };
 
@@ -578,7 +598,7 @@
       isBusy = false;
       part("pay")?.toggleAttribute("disabled", false);
       // The total may have changed after the press, if the country was changed just before.
-      if (token && field("total")?.value === total && cartOf() === cart) pay(token);
+      if (token && field("total")?.value === total && cartOf() === cart) pay(token, offeredTypes());
     },
     true,
   );

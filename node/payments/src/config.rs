@@ -19,7 +19,7 @@ impl PaymentConfig {
     /// The payment terms for a command with this payment method.
     pub fn terms(&self, method: String) -> PaymentTerms {
         let PaymentConfig { gateway, hold_ms, give_up_ms, .. } = *self;
-        PaymentTerms { gateway, method, hold_ms, give_up_ms, hold_on_decline: None, return_url: None }
+        PaymentTerms { gateway, method, hold_ms, give_up_ms, hold_on_decline: None, return_url: None, listed: None }
     }
 
     /// The price as rounded for the gateway.

@@ -14,7 +14,8 @@ use super::steps::{self, Step};
 
 /// Whether the next step of a payment is [`create`].
 pub fn is_due(payment: &Payment) -> bool {
-    payment.stage == Stage::Creating && (is_card_limited(payment) || payment.offered() != Methods::CARDS)
+    let has_other_methods = payment.offered() != Methods::CARDS || payment.listed() != Methods::CARDS;
+    payment.stage == Stage::Creating && (is_card_limited(payment) || has_other_methods)
 }
 
 fn is_card_limited(payment: &Payment) -> bool {
@@ -49,7 +50,13 @@ pub async fn create(backend: &dyn Backend, gateway: &dyn Gateway, payment: &Paym
         }
     }
 
-    let intent_id = match steps::create(gateway, payment, goods).await {
+    // The intent has to list the method, which the log learns only with the result.
+    let mut with_method = payment.clone();
+    if let Instrument::Other(method) = &instrument {
+        with_method.choice.get_or_insert_default().method = *method;
+    }
+
+    let intent_id = match steps::create(gateway, &with_method, goods).await {
         Step::Report(Command::Report(Report { result: Outcome::Created { intent_id }, .. })) => intent_id,
         step => return step,
     };

@@ -121,7 +121,12 @@ async fn confirm(gateway: &dyn Gateway, payment: &Payment) -> Step {
 /// The decline code of a request that the gateway has refused. Stripe reports what is wrong with a card as a state of the
 /// payment, so a refusal is the shop's problem unless the buyer can avoid it.
 pub(super) fn refusal_code(payment: &Payment, code: String) -> String {
-    let is_for_buyer = matches!(code.as_str(), "amount_too_large" | payments::METHOD_NOT_OFFERED | "card_declined");
+    let is_for_buyer = match code.as_str() {
+        // With a longer list, this may be the limit of a method that the buyer has not chosen.
+        "amount_too_large" => payment.listed() == payments::Methods::CARDS,
+        payments::METHOD_NOT_OFFERED | "card_declined" => true,
+        _ => false,
+    };
     if is_for_buyer || payment.gateway == payments::Gateway::Sandbox {
         return code;
     }
@@ -541,7 +546,7 @@ pub fn charge(payment: &Payment) -> Charge {
         amount: payment.amount,
         method: payment.method.clone(),
         application_fee: payment.account().map(|_| payment.fee()),
-        methods: payment.offered().for_amount(payment.amount),
+        methods: payment.listed(),
         method_type: payment.method_type(),
         return_url: payment.return_url().map(str::to_owned),
     }

@@ -70,6 +70,8 @@ async fn another_browser_learns_the_result_and_nothing_about_the_buyer() {
 
     assert_eq!(ada.get(&link).await.location(), PAGE);
     assert_shows(&ada.get("/orders/ord_1/receipt").await, &["iDEAL"]);
+    let mut mira = Browser::signed_in(&shop, "mira").await;
+    assert_shows(&mira.get("/studio/orders/ord_1").await, &["Paid with", "iDEAL"]);
 }
 
 #[tokio::test]
@@ -169,4 +171,15 @@ async fn a_client_can_name_its_own_way_back() {
     let bank = text_at(&order(&shop).await["payment"], "redirect_url");
     assert_eq!(approve(&mut ada, &bank).await, bank);
     assert_shows(&ada.get(&bank).await, &["href=\"https://mira.example/thanks\""]);
+}
+
+#[tokio::test]
+async fn the_list_of_the_payment_form_reaches_the_gateway() {
+    let (shop, mut ada) = reserved_with(json!({"payment_methods": ["all"]})).await;
+    let unknown = json!({"payment_method": "pm_card_ok", "payment_methods": ["card", "sepa_debit"]});
+    let (status, problem) = shop.try_call("ada", "POST /v1/orders/ord_1/pay", unknown).await;
+    assert_eq!((status, &problem["errors"][0]["pointer"]), (422, &json!("/payment_methods/1")));
+
+    ada.submit_form(PAGE, PAY, &[("payment_method", "pm_bank_ideal"), ("listed", "card klarna")]).await;
+    assert_eq!(order(&shop).await["payment"]["declined"], "method_not_offered");
 }

@@ -281,6 +281,7 @@ mod tests {
             give_up_ms: 60_000,
             hold_on_decline: None,
             return_url: None,
+            listed: None,
         };
         backend.execute(payments::Command::Pay(Pay { order_id: PAID, buyer_id: BUYER, terms }));
         for (attempt, result) in [(1, Outcome::Created { intent_id: "pi_1".into() }), (2, Outcome::Succeeded)] {

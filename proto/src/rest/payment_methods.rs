@@ -87,6 +87,9 @@ pub struct NewPayment {
     /// shop that shows the result in any browser.
     #[schema(max_length = 2048, example = "https://mira.example/thanks")]
     pub return_url: Option<String>,
+    /// The `paymentMethodTypes` of the Stripe Elements that made a `ctoken_…`, if they are more than `card`. Stripe refuses
+    /// the token with any other list. It does not allow a method that the drop does not offer.
+    pub payment_methods: Option<Vec<String>>,
 }
 
 /// A payment that the buyer approved after it was cancelled. It pays for nothing, and is refunded in full.

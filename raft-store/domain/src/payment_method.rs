@@ -120,8 +120,10 @@ static TABLE: [Row; 9] = [
         label: "Klarna",
         capability: Some("klarna_payments"),
         limits: &[
-            Limits { currencies: &["AUD", "CAD", "CHF", "EUR", "GBP", "NZD", "PLN", "USD"], least: 100, most: 400_000 },
-            Limits { currencies: &["CZK", "DKK", "NOK", "SEK"], least: 1_000, most: 4_000_000 },
+            Limits { currencies: &["AUD", "CAD", "CHF", "EUR", "GBP", "USD"], least: 100, most: 400_000 },
+            Limits { currencies: &["NZD"], least: 1_000, most: 200_000 },
+            Limits { currencies: &["PLN", "RON"], least: 100, most: 2_000_000 },
+            Limits { currencies: &["CZK", "DKK", "NOK", "SEK"], least: 100, most: 10_000_000 },
         ],
         has_redirect: true,
         has_direct_charges: true,
@@ -326,6 +328,7 @@ mod tests {
         assert_eq!(twint(500_000, "CHF"), Ok(()));
         assert_eq!(twint(500_001, "CHF"), Err(Unfit::OutOfRange { least: 1, most: 500_000 }));
         assert_eq!(twint(100, "EUR"), Err(Unfit::NotOffered));
+        assert!(!Methods::ALL.for_amount(money(999, "NZD")).contains(Method::Klarna));
         assert_eq!(Methods::ALL.for_amount(money(1_000, "JPY")), Methods::CARDS);
     }
 }

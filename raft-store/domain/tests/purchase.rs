@@ -230,8 +230,15 @@ fn cancel(order: u128, buyer: u128) -> Request {
 fn pay(order: u128, buyer: u128) -> [Request; 3] {
     let (order_id, buyer_id) = (OrderId::from_u128(order), buyer_id(buyer));
     let (gateway, method) = (Gateway::Sandbox, "pm_card_visa".into());
-    let terms =
-        PaymentTerms { gateway, method, hold_ms: 0, give_up_ms: 30_000, hold_on_decline: None, return_url: None };
+    let terms = PaymentTerms {
+        gateway,
+        method,
+        hold_ms: 0,
+        give_up_ms: 30_000,
+        hold_on_decline: None,
+        return_url: None,
+        listed: None,
+    };
     let report = |attempt, result| request(payments::Command::Report(Report { order_id, attempt, result }));
     [
         request(payments::Command::Pay(Pay { order_id, buyer_id, terms })),

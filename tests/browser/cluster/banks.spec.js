@@ -6,9 +6,9 @@ import { paidOrder, payButton, reserve, signUpFromDrop } from "../support/steps.
 const { CREATOR, STRANGER, PASSWORD } = process.env;
 
 /** @param {string} currency @returns {Promise<string>} The path of a new drop that offers all methods. */
-async function openDrop(currency) {
+async function openDrop(currency, amount = 2_400) {
   const seller = await apiClient(CREATOR, PASSWORD);
-  const product = await seller("POST", "/v1/products", { name: "Soap", price: { amount: 2_400, currency } });
+  const product = await seller("POST", "/v1/products", { name: "Soap", price: { amount, currency } });
   const drop = await seller("POST", "/v1/drops", { product_id: product.id, stock: 1, payment_methods: ["all"] });
   await expect.poll(async () => (await seller("GET", `/v1/drops/${drop.id}/payment_methods`)).items.length).toBe(2);
   return `/drops/${drop.id}`;
@@ -17,6 +17,12 @@ async function openDrop(currency) {
 /** @param {import("@playwright/test").Page} page @param {string} type */
 async function payWith(page, type) {
   await page.getByLabel("Way to pay").selectOption(type);
+  await payButton(page).click();
+}
+
+/** @param {import("@playwright/test").Page} page */
+async function payByCard(page) {
+  await page.frameLocator("#card-field iframe").getByLabel("Card number").fill("4242424242424242");
   await payButton(page).click();
 }
 
@@ -50,5 +56,20 @@ test("a buyer gives up at the bank, goes back, and approves in another browser",
   await reserve(page);
   await payWith(page, "swish");
   await page.frameLocator("iframe[title='Your bank']").locator("button[name=success][value=true]").click();
+  await expect(paidOrder(page)).toBeVisible();
+
+  // Stripe refuses the intent for a limit of Swish that the shop does not know. A card still pays.
+  await page.goto(await openDrop("SEK", 12_000_000));
+  await reserve(page);
+  await payByCard(page);
+  await expect(page.locator("#decline")).toContainText("The shop could not process the payment");
+  await payByCard(page);
+  await expect(paidOrder(page)).toBeVisible();
+
+  // So it does if Stripe's script refuses a method.
+  await page.addInitScript(() => Object.assign(window, { testRefusedType: "ideal" }));
+  await page.goto(await openDrop("EUR"));
+  await reserve(page);
+  await payByCard(page);
   await expect(paidOrder(page)).toBeVisible();
 });

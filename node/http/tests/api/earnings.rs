@@ -117,8 +117,15 @@ async fn only_an_operator_closes_an_account_that_is_owed_real_money() {
     let order = shop.buy("first", None).await.expect(201);
     let (order_id, buyer_id) = (order.text_at("id").parse().unwrap(), order.text_at("buyer_id").parse().unwrap());
     let (gateway, method) = (Gateway::Stripe, "pm_1".to_owned());
-    let terms =
-        PaymentTerms { gateway, method, hold_ms: 60_000, give_up_ms: 60_000, hold_on_decline: None, return_url: None };
+    let terms = PaymentTerms {
+        gateway,
+        method,
+        hold_ms: 60_000,
+        give_up_ms: 60_000,
+        hold_on_decline: None,
+        return_url: None,
+        listed: None,
+    };
     backend.execute(payments::Pay { order_id, buyer_id, terms });
     for (attempt, result) in [(1, Outcome::Created { intent_id: "pi_1".into() }), (2, Outcome::Succeeded)] {
         backend.execute(payments::Report { order_id, attempt, result });

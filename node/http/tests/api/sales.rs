@@ -83,6 +83,7 @@ impl Seller {
             give_up_ms: 1_000,
             hold_on_decline: None,
             return_url: None,
+            listed: None,
         };
         backend.execute(domain_payments::Pay { order_id, buyer_id, terms });
         for (attempt, result) in [(1, Outcome::Created { intent_id: "pi_1".into() }), (2, Outcome::Succeeded)] {

@@ -5,7 +5,8 @@ use http::StatusCode;
 use livedrop_proto::rest::lines::LineQuantity;
 use livedrop_proto::rest::models::Order;
 use livedrop_proto::rest::operations as op;
-use livedrop_proto::rest::orders::{ExpectedAmount, HowToPay, OrderStatus, PayOrder};
+use livedrop_proto::rest::orders::{ExpectedAmount, HowToPay, OrderStatus};
+use livedrop_proto::rest::payment_methods::{CARD, NewPayment};
 use livedrop_proto::rest::problem::code;
 use serde::Deserialize;
 
@@ -91,7 +92,11 @@ pub async fn pay(
     if let Some(page) = prepare(&context, &id, &typed).await? {
         return Ok(page);
     }
-    let pay = op::PayOrder::new(&id, PayOrder { payment_method })
+
+    let listed = typed.get("listed").filter(|types| types.as_str() != CARD);
+    let listed: Option<Vec<String>> = listed.map(|types| types.split(' ').map(str::to_owned).collect());
+    let payment = NewPayment::builder().payment_method(payment_method).maybe_payment_methods(listed).build();
+    let pay = op::StartPayment::new(&id, payment)
         .with_query(HowToPay { hold_on_decline: Some(true) })
         .with_extra_query(total.map(ExpectedAmount::new).unwrap_or_default());
     match context.api().request(pay).idempotency_key(&key).send().await {

@@ -169,7 +169,7 @@ impl Checkout {
         } else {
             PaymentMethod::new(context, drop, &bill)
         };
-        let offered = OfferedMethods::load(context, drop, &bill.total).await?;
+        let offered = OfferedMethods::load(context, order, drop, &bill.total).await?;
         let until = &order.hold_expires_at;
         let legal_pages = context.branding().contract_pages(Language::current());
         Ok(Checkout {

@@ -1,7 +1,7 @@
 //! The ways to pay that a checkout offers besides cards.
 
 use livedrop_proto::rest::Money;
-use livedrop_proto::rest::models::Drop;
+use livedrop_proto::rest::models::{Drop, Order};
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::payment_methods::{CARD, MethodsForAmount, PaymentMethod};
 
@@ -19,9 +19,14 @@ pub struct TestBank {
 }
 
 impl OfferedMethods {
-    pub async fn load(context: &RequestContext, drop: &Drop, total: &Money) -> Result<Self, PageError> {
+    pub async fn load(context: &RequestContext, order: &Order, drop: &Drop, total: &Money) -> Result<Self, PageError> {
         // Early access has the choice of its main drop.
         if drop.payment_methods.is_none() && drop.main_drop_id.is_none() {
+            return Ok(OfferedMethods::default());
+        }
+
+        // Stripe refuses a whole payment for one listed method, and would do so again.
+        if order.payment_method.is_none() && super::timeline::is_not_the_cards_fault(order) {
             return Ok(OfferedMethods::default());
         }
 

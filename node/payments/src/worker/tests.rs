@@ -34,6 +34,7 @@ fn buy(backend: &FakeBackend, n: u128) {
         give_up_ms: 900_000,
         hold_on_decline: None,
         return_url: None,
+        listed: None,
     };
     backend.execute(Command::PlaceAndPay(PlaceAndPay { place, terms }));
 }

@@ -35,8 +35,15 @@ fn pay_with_real_money(shop: &Shop, order: &str) {
     let order_id = shop.with_ids(order).parse().expect("an id");
     let buyer_id = shop.read(|view| orders::get(view, order_id)).expect("it was placed").buyer_id;
     let (gateway, method) = (Gateway::Stripe, "pm_1".to_owned());
-    let terms =
-        PaymentTerms { gateway, method, hold_ms: 60_000, give_up_ms: 60_000, hold_on_decline: None, return_url: None };
+    let terms = PaymentTerms {
+        gateway,
+        method,
+        hold_ms: 60_000,
+        give_up_ms: 60_000,
+        hold_on_decline: None,
+        return_url: None,
+        listed: None,
+    };
     shop.backend().execute(Pay { order_id, buyer_id, terms });
     for (attempt, result) in [(1, Outcome::Created { intent_id: format!("pi_{order_id}") }), (2, Outcome::Succeeded)] {
         shop.backend().execute(Report { order_id, attempt, result });

@@ -103,6 +103,7 @@ mod tests {
             give_up_ms: 1,
             hold_on_decline: None,
             return_url: None,
+            listed: None,
         };
         backend.execute(PlaceAndPay { place, terms });
         backend.execute(Report { order_id, attempt: 1, result: Outcome::Created { intent_id: "pi_1".to_owned() } });

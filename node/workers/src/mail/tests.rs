@@ -116,8 +116,15 @@ fn place(backend: &FakeBackend, n: u128, quantity: u32) {
 fn pay(backend: &FakeBackend, n: u128) {
     let (order_id, buyer_id) = (OrderId::from_u128(n), buyer(n));
     let (gateway, method) = (Gateway::Sandbox, "pm_card_ok".to_owned());
-    let terms =
-        PaymentTerms { gateway, method, hold_ms: 60_000, give_up_ms: 60_000, hold_on_decline: None, return_url: None };
+    let terms = PaymentTerms {
+        gateway,
+        method,
+        hold_ms: 60_000,
+        give_up_ms: 60_000,
+        hold_on_decline: None,
+        return_url: None,
+        listed: None,
+    };
     backend.execute(payments::Command::Pay(Pay { order_id, buyer_id, terms }));
     for (attempt, result) in [(1, Outcome::Created { intent_id: format!("pi_{n}") }), (2, Outcome::Succeeded)] {
         backend.execute(payments::Command::Report(Report { order_id, attempt, result }));

@@ -59,7 +59,7 @@ operations! {
         201: "The order.",
     }
 
-    /// [`StartPayment`](super::StartPayment) without `return_url`.
+    /// [`StartPayment`](super::StartPayment) without `return_url` and `payment_methods`.
     PayOrder(id: "`ord_…`") {
         POST "/v1/orders/{id}/pay",
         tag: "orders",

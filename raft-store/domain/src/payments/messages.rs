@@ -3,7 +3,7 @@
 use minicbor::{Decode, Encode};
 
 use super::types::{Dispute, Gateway, GatewayMode, Obstacle, Payment, SettingSource, Verdict};
-use super::{Capabilities, Method};
+use super::{Capabilities, Method, Methods};
 use crate::claims::Digest;
 use crate::orders::{LineUnits, Order, PlaceOrder, Status};
 use crate::typed::replies;
@@ -82,6 +82,9 @@ pub struct PaymentTerms {
     /// Where a bank sends the buyer after a redirect. Since state version 7.
     #[n(5)]
     pub return_url: Option<String>,
+    /// The methods that the buyer's payment form had. Since state version 7.
+    #[n(6)]
+    pub listed: Option<Methods>,
 }
 
 /// Starts the payment of an order.

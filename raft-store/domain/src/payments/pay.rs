@@ -62,7 +62,15 @@ fn has_open_slot(tx: &mut Tx, entry: &Entry, order: &Order) -> Result<bool, Fata
 pub(crate) fn confirm_free(tx: &mut Tx, entry: &Entry, order: Order) -> Result<Order, FatalError> {
     debug_assert_eq!(order.amount().amount, 0);
     let (gateway, method) = (Gateway::Sandbox, FREE_METHOD.to_owned());
-    let terms = PaymentTerms { gateway, method, hold_ms: 0, give_up_ms: 0, hold_on_decline: None, return_url: None };
+    let terms = PaymentTerms {
+        gateway,
+        method,
+        hold_ms: 0,
+        give_up_ms: 0,
+        hold_on_decline: None,
+        return_url: None,
+        listed: None,
+    };
     Ok(begin_payment(tx, entry, order, terms, None)?.0)
 }
 

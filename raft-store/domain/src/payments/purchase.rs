@@ -63,6 +63,7 @@ mod tests {
             give_up_ms: 30_000,
             hold_on_decline: None,
             return_url: None,
+            listed: None,
         });
         let reply =
             machine.run_keyed(1, "key", "body", Purchase { place, terms, amount: None }.into()).expect("there are two");

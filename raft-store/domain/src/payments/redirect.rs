@@ -29,7 +29,7 @@ pub const METHOD_CHANGED: &str = "method_changed";
 /// What a payment keeps if its order could be paid with more than cards.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Encode, Decode)]
 pub struct MethodChoice {
-    /// What the drop offered when the payment began, so that every leader sends the same list.
+    /// What the drop offered when the payment began.
     #[n(0)]
     pub offered: Methods,
     /// A card, until the gateway says otherwise.
@@ -43,6 +43,9 @@ pub struct MethodChoice {
     /// The order's cancelled redirects, oldest first. The limit on its attempts bounds their number.
     #[n(4)]
     pub left: Vec<LeftPayment>,
+    /// The methods that the buyer's payment form had. This is the client's word, and allows none that is not offered.
+    #[n(5)]
+    pub listed: Option<Methods>,
 }
 
 /// What the buyer's browser has to do next.
@@ -67,6 +70,13 @@ impl Payment {
     /// What its drop offered when it began.
     pub fn offered(&self) -> Methods {
         self.choice.as_ref().map_or(Methods::CARDS, |choice| choice.offered)
+    }
+
+    /// The list for its intent. Stripe refuses even a card if that differs from the list of the payment form, or has a
+    /// method that does not fit. So without a form's list, it has nothing that the buyer does not use.
+    pub fn listed(&self) -> Methods {
+        let of_form = self.choice.as_ref().and_then(|choice| choice.listed);
+        of_form.unwrap_or_else(|| Methods::from_iter([self.method_type()]))
     }
 
     /// Where the bank sends the buyer afterwards.
@@ -101,12 +111,13 @@ pub(super) fn new_choice(
         None => Methods::CARDS,
     };
     let earlier = before.and_then(|before| before.choice.clone());
-    if offered == Methods::CARDS && earlier.is_none() {
+    if offered == Methods::CARDS && earlier.is_none() && terms.listed.is_none() {
         return Ok(None);
     }
 
     let mut choice = earlier.unwrap_or_default();
     choice.offered = offered;
+    choice.listed = terms.listed;
     choice.method = Method::Card;
     choice.return_url.clone_from(&terms.return_url);
     Ok(Some(choice))

@@ -132,7 +132,15 @@ pub fn change_status() -> ChangeStatus {
 /// A card payment.
 pub fn payment_terms() -> PaymentTerms {
     let (gateway, method) = (Gateway::Sandbox, "pm_card_visa".into());
-    PaymentTerms { gateway, method, hold_ms: 90_000, give_up_ms: 30_000, hold_on_decline: None, return_url: None }
+    PaymentTerms {
+        gateway,
+        method,
+        hold_ms: 90_000,
+        give_up_ms: 30_000,
+        hold_on_decline: None,
+        return_url: None,
+        listed: None,
+    }
 }
 
 impl Machine {

@@ -46,7 +46,15 @@ impl Shop {
         // Every other buyer wants to try another method after a decline.
         let hold_on_decline = (order_id.bytes()[15].is_multiple_of(2)).then_some(true);
         let (method, give_up_ms) = ("pm_card".into(), HOLD_MS / 2);
-        let terms = PaymentTerms { gateway, method, hold_ms: HOLD_MS, give_up_ms, hold_on_decline, return_url: None };
+        let terms = PaymentTerms {
+            gateway,
+            method,
+            hold_ms: HOLD_MS,
+            give_up_ms,
+            hold_on_decline,
+            return_url: None,
+            listed: None,
+        };
         self.machine.run(payments::Command::Pay(Pay { order_id, buyer_id: BUYER, terms })).ok();
     }
 

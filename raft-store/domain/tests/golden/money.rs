@@ -133,7 +133,15 @@ pub fn pay() -> Pay {
 
 pub fn payment_terms() -> PaymentTerms {
     let (gateway, method) = (Gateway::Stripe, "pm_card_visa".into());
-    PaymentTerms { gateway, method, hold_ms: 90_000, give_up_ms: 30_000, hold_on_decline: None, return_url: None }
+    PaymentTerms {
+        gateway,
+        method,
+        hold_ms: 90_000,
+        give_up_ms: 30_000,
+        hold_on_decline: None,
+        return_url: None,
+        listed: None,
+    }
 }
 
 /// With all optional fields.

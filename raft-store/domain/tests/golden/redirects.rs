@@ -34,11 +34,13 @@ fn redirects_keep_their_bytes() {
     check("options-with-payment-methods.txt", vec![("all methods", options)]);
 
     let return_url = Some("https://example.com/return".to_owned());
-    let terms = PaymentTerms { return_url: return_url.clone(), ..money::payment_terms() };
+    let listed = Some(Methods::from_iter([Method::Ideal]));
+    let terms = PaymentTerms { return_url: return_url.clone(), listed, ..money::payment_terms() };
     check("terms-with-return-url.txt", vec![("terms", terms)]);
 
     let left = vec![LeftPayment { payment: money::payment(), left_at: NOW, is_watched: true }];
-    let choice = MethodChoice { offered: Methods::ALL, method: Method::Ideal, return_url, had_redirect: true, left };
+    let choice =
+        MethodChoice { offered: Methods::ALL, method: Method::Ideal, return_url, had_redirect: true, left, listed };
     let payment = Payment { choice: Some(Box::new(choice)), ..money::payment() };
     check("payments-with-redirects.txt", vec![("second redirect", payment)]);
 }

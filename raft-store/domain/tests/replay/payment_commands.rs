@@ -77,6 +77,7 @@ fn payment_terms() -> impl Strategy<Value = PaymentTerms> {
             give_up_ms,
             hold_on_decline,
             return_url: None,
+            listed: (hold_ms % 3 == 1).then_some(livedrop_domain::payments::Methods::ALL),
         },
     )
 }

@@ -45,11 +45,15 @@ async fn create_token(
         let number = text(&parameters, "card[number]").unwrap_or_default();
         let name = text(&parameters, "payment_method_data[type]").unwrap_or(CARD);
         let return_url = text(&parameters, "return_url").filter(|url| !url.is_empty());
-        match state.accounts.check_access(account.as_deref()) {
+        let created = match state.accounts.check_access(account.as_deref()) {
             Ok(()) if name != CARD => state.intents.methods.create_token_of_type(account.as_deref(), name, return_url),
             Ok(()) => state.intents.methods.create_token(account.as_deref(), number),
             Err(response) => response,
+        };
+        if let Some(id) = created.body["id"].as_str() {
+            state.intents.methods.set_listed(id, &request::array(&parameters, "payment_method_types"));
         }
+        created
     } else {
         GatewayResponse::invalid(401, "invalid_request_error", "api_key_missing", "This needs a publishable key.")
     };

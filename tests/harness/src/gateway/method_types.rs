@@ -1,4 +1,4 @@
-//! The types of payment methods beside methods: their currencies, and which of them an account has turned on
+//! The types of payment methods besides cards: their currencies, and which of them an account has turned on
 //! (<https://docs.stripe.com/payments/payment-methods/payment-method-support>).
 
 use std::collections::BTreeMap;
@@ -22,6 +22,8 @@ const TYPES: [(&str, &[&str]); 8] = [
 ];
 /// In minor units.
 const TWINT_AMOUNT_MAX: u64 = 500_000;
+/// Stripe has no such limit. It stands for one that the shop's table lacks.
+const SWISH_AMOUNT_MAX: u64 = 10_000_000;
 
 /// The type with this name, unless it is unknown or a card.
 pub fn find(name: &str) -> Option<&'static str> {
@@ -78,6 +80,9 @@ impl ActiveTypes {
             }
             if name == "twint" && number(parameters, "amount") > Some(TWINT_AMOUNT_MAX) {
                 return Err(GatewayResponse::bad_request("amount_too_large", "The amount is too large for TWINT."));
+            }
+            if name == "swish" && number(parameters, "amount") > Some(SWISH_AMOUNT_MAX) {
+                return Err(GatewayResponse::bad_request("amount_too_large", "The amount is too large for Swish."));
             }
         }
         Ok(())

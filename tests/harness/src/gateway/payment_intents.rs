@@ -181,6 +181,10 @@ impl PaymentIntents {
         if !intent.method_types.iter().any(|listed| listed == name) {
             return (incompatible_method(), Vec::new());
         }
+        if self.methods.has_other_list(source, &intent.method_types) {
+            let message = "The payment_method_types differ from those of Elements.";
+            return (GatewayResponse::bad_request("payment_intent_invalid_parameter", message), Vec::new());
+        }
         let has_redirect = ![CARD, "link"].contains(&name);
         let return_url =
             text(parameters, "return_url").or(self.methods.return_url(source)).unwrap_or_default().to_owned();

@@ -41,6 +41,8 @@ pub fn card_number(n: u32) -> String {
 pub struct PaymentMethods {
     methods: BTreeMap<String, Method>,
     tokens: BTreeMap<String, Token>,
+    /// The types of the Elements that made a token.
+    listed: BTreeMap<String, Vec<String>>,
 }
 
 #[derive(Clone)]
@@ -124,6 +126,15 @@ impl PaymentMethods {
     pub fn type_of(&self, id: &str) -> &'static str {
         let of_token = self.tokens.get(id).map(|token| &token.method);
         of_token.or(self.methods.get(id)).map_or(CARD, |method| method.kind)
+    }
+
+    pub fn set_listed(&mut self, token: &str, types: &[&str]) {
+        self.listed.insert(token.to_owned(), types.iter().map(|name| (*name).to_owned()).collect());
+    }
+
+    /// Whether a token comes from Elements with other types than these.
+    pub fn has_other_list(&self, token: &str, types: &[String]) -> bool {
+        self.listed.get(token).is_some_and(|listed| !listed.is_empty() && listed.as_slice() != types)
     }
 
     /// The return URL that a token was created with.

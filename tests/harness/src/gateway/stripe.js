@@ -92,9 +92,10 @@
       const handlers = {};
       return {
         on(name, handler) { handlers[name] = handler; },
+        destroy() { typeList.remove(); field.remove(); },
         mount(place) {
-          // A test sets this for a key that Stripe refuses.
-          if (window.testLoadError) return void setTimeout(() => handlers.loaderror?.({ elementType: type, error: { type: "invalid_request_error" } }));
+          // A test sets these for a key or a type that Stripe refuses.
+          if (window.testLoadError || state.types.includes(window.testRefusedType)) return void setTimeout(() => handlers.loaderror?.({ elementType: type, error: { type: "invalid_request_error" } }));
           const found = typeof place === "string" ? document.querySelector(place) : place;
           if (!found) throw misuse(`${place} applies to no DOM elements that are currently on the page.`);
           found.replaceChildren(typeList, field);
@@ -103,6 +104,7 @@
     };
     const own = {
       create,
+      testTypes: () => state.types,
       async update(options) {
         if ("appearance" in options) window.testAppearance = options.appearance;
         state.types = options.paymentMethodTypes ?? state.types;
@@ -142,6 +144,7 @@
         if (!method) throw misuse("elements.submit() must be called before stripe.createConfirmationToken().");
         answered.add(own);
         const body = new URLSearchParams({ ...method, return_url: params.return_url ?? "" });
+        for (const type of own.testTypes()) body.append("payment_method_types[]", type);
         const answer = await fetch(`${origin}/v1/confirmation_tokens`, { method: "POST", headers, body });
         const shown = await answer.json();
         return answer.ok ? { confirmationToken: shown } : { error: shown.error };

@@ -67,6 +67,7 @@ fn refunding(backend: &FakeBackend) -> OrderId {
         give_up_ms: 900_000,
         hold_on_decline: None,
         return_url: None,
+        listed: None,
     };
     backend.execute(PlaceAndPay { place, terms });
     for (attempt, result) in [(1, Outcome::Created { intent_id: "pi_1".to_owned() }), (2, Outcome::Succeeded)] {

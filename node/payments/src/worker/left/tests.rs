@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use livedrop_domain::drops::{self, DropOptions, Schedule};
 use livedrop_domain::orders::{self, PlaceOrder, Status};
-use livedrop_domain::payments::{Methods, Pay, PayAnotherWay, PaymentTerms};
+use livedrop_domain::payments::{Method, Methods, Pay, PayAnotherWay, PaymentTerms};
 use livedrop_domain::sandbox::{self, Decide, IntentId};
 use livedrop_domain::state_machine::testing;
 use livedrop_domain::{AccountId, DAY_MS};
@@ -48,7 +48,11 @@ impl Shop {
     }
 
     async fn pay(&self, method: &str) -> Payment {
-        let terms = PaymentTerms { method: method.to_owned(), ..testing::payment_terms() };
+        self.pay_in_form(method, None).await
+    }
+
+    async fn pay_in_form(&self, method: &str, listed: Option<Methods>) -> Payment {
+        let terms = PaymentTerms { method: method.to_owned(), listed, ..testing::payment_terms() };
         self.backend.execute(Pay { order_id: ORDER, buyer_id: BUYER, terms });
         self.worker.process_until_waiting(ORDER).await;
         self.worker.read_payment(ORDER).unwrap()
@@ -157,4 +161,20 @@ fn a_cancelled_redirect_costs_few_reads() {
         }
     }
     assert!((25..=35).contains(&reads), "{reads}");
+}
+
+#[tokio::test]
+async fn the_intent_lists_what_the_form_had_and_that_allows_no_other_method() {
+    let ideal = Methods::from_iter([Method::Ideal]);
+    for (offered, in_form, method, listed, status) in [
+        (Methods::ALL, None, "pm_card_ok", Methods::CARDS, Status::Confirmed),
+        (Methods::ALL, None, "pm_bank_ideal", ideal, Status::Paying),
+        (Methods::ALL, Some(ideal), "pm_card_ok", ideal, Status::Confirmed),
+        (Methods::CARDS, Some(ideal), "pm_card_ok", ideal, Status::Confirmed),
+        (Methods::CARDS, Some(ideal), "pm_bank_ideal", ideal, Status::Reserved),
+    ] {
+        let shop = Shop::offering(offered);
+        let payment = shop.pay_in_form(method, in_form).await;
+        assert_eq!((steps::charge(&payment).methods, shop.status()), (listed, status), "{method} of {offered:?}");
+    }
 }

@@ -317,8 +317,15 @@ fn a_refund_by_the_bank_or_of_a_free_order_is_called_what_it_is() {
     };
     backend.execute(orders::Command::Place(place));
     let (gateway, method) = (Gateway::Sandbox, "free".to_owned());
-    let terms =
-        PaymentTerms { gateway, method, hold_ms: 60_000, give_up_ms: 60_000, hold_on_decline: None, return_url: None };
+    let terms = PaymentTerms {
+        gateway,
+        method,
+        hold_ms: 60_000,
+        give_up_ms: 60_000,
+        hold_on_decline: None,
+        return_url: None,
+        listed: None,
+    };
     backend.execute(payments::Command::Pay(Pay { order_id: free, buyer_id: buyer(2), terms }));
     assert_eq!(about(2, free), None, "nothing was refunded");
     backend.execute(drops::Command::Cancel(ChangeStatus { drop_id, creator_id: CREATOR }));

@@ -48,8 +48,15 @@ pub fn paid_order() -> Vec<AnyCommand> {
     };
     let address = SealedAddress { day: 30, key_id: [30; 8], sealed: vec![9; 9] };
     let (gateway, method) = (Gateway::Sandbox, "pm_card".to_owned());
-    let terms =
-        PaymentTerms { gateway, method, hold_ms: 60_000, give_up_ms: 60_000, hold_on_decline: None, return_url: None };
+    let terms = PaymentTerms {
+        gateway,
+        method,
+        hold_ms: 60_000,
+        give_up_ms: 60_000,
+        hold_on_decline: None,
+        return_url: None,
+        listed: None,
+    };
     let report = |attempt, result| payments::Command::Report(Report { order_id, attempt, result }).into();
     vec![
         orders::Command::Place(place).into(),

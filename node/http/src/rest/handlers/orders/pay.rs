@@ -16,12 +16,13 @@ use crate::rest::body;
 use crate::rest::consistency;
 use crate::rest::context::Context;
 use crate::rest::error_codes;
+use crate::rest::handlers::payment_methods::checked_choice;
 use crate::rest::middleware::idempotency::{propose_idempotent, propose_idempotent_as, required_key};
 use crate::rest::middleware::identity::{Caller, Manager};
 use crate::rest::middleware::rights;
 use crate::rest::problem::Problem;
 use crate::rest::response::ApiResponse;
-use crate::rest::validation::amount_detail;
+use crate::rest::validation::{Validator, amount_detail};
 use livedrop_consensus::backend::read_state;
 use livedrop_domain::OperatorIdentity;
 use livedrop_domain::accounts::{Right, Role};
@@ -94,6 +95,12 @@ pub async fn pay(
     if let Some(typed) = &body.return_url {
         state.require(Feature::PaymentMethods)?;
         terms.return_url = Some(redirects::checked_return_url(typed)?);
+    }
+    if let Some(names) = &body.payment_methods {
+        state.require(Feature::PaymentMethods)?;
+        let mut validator = Validator::default();
+        terms.listed = Some(checked_choice(&mut validator, names));
+        validator.finish()?;
     }
 
     let pay = payments::Pay { order_id, buyer_id, terms };
