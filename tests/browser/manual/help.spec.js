@@ -50,8 +50,8 @@ test("a seller's first drop", async ({ newVisitor, nora, ben }) => {
     await cell(page, "Quantity", index + 1).fill(piece.quantity);
   }
   await waitForUploads(page);
-  await capture(page, "items", heading(page, "What do you sell?"));
   await page.getByLabel("Title (optional)").fill("January Kiln");
+  await capture(page, "items");
   await capture(page, "demand", heading(page, "How much demand do you expect?"));
   await page.getByRole("textbox", { name: "Limit per customer" }).fill("0");
   await shipToGermany(page, "6.90", "1.50");
@@ -63,17 +63,17 @@ test("a seller's first drop", async ({ newVisitor, nora, ben }) => {
   await buyShipped(ben, dropId, "Ben Okafor", 1, items[1].sku);
   await expect.poll(() => page.goto("/studio/shipping").then(() => page.locator(".orders li").count())).toBe(2);
   await page.getByLabel("Select all 2").check();
-  await capture(page, "shipping", heading(page, "Orders"));
+  await capture(page, "shipping");
   await page.getByRole("button", { name: "Ship selected" }).click();
   await page.getByLabel("Carrier").fill("DHL");
-  await capture(page, "tracking", page.locator(".heading"));
+  await capture(page, "tracking");
   await page.getByRole("button", { name: "Mark 2 orders as shipped" }).click();
   await expect(page.locator("main").getByRole("status")).toContainText("marked as shipped");
 
   await page.goto(`/studio/drops/${dropId}`);
-  await capture(page, "sales", page.locator(".heading"));
+  await capture(page, "sales");
   await page.goto(`/studio/orders/${orderId}/refund`);
-  await capture(page, "refund", page.locator("h1"));
+  await capture(page, "refund");
 });
 
 test("a buyer's cart and waiting room", async ({ newVisitor, nora, ben }) => {
