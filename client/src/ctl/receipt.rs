@@ -41,6 +41,7 @@ pub async fn bill(context: &Context, args: BillArgs) -> Result<Exit, CommandErro
         ("overpaid", bill.overpaid.as_ref()),
         ("total", Some(&bill.total)),
         ("to free shipping", bill.missing_for_free_shipping.as_ref()),
+        ("shipping back", bill.free_shipping_refund.as_ref()),
     ];
     let mut fields: Vec<_> = amounts.into_iter().filter_map(|(name, sum)| Some((name, money::show(sum?)))).collect();
     fields.extend(rate_fields(&bill.taxes));

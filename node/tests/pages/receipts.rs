@@ -204,6 +204,21 @@ async fn a_document_never_shows_the_address_of_a_later_move() {
 }
 
 #[tokio::test]
+async fn an_order_that_makes_its_parcel_free_announces_and_refunds_the_earlier_shipping() {
+    let (shop, mut ada) = cart().await;
+    buy(&shop, &mut ada).await;
+    let held = shop.call("ada", "POST /v1/orders", json!({"drop_id": "drp_hive", "sku": "tea", "quantity": 2})).await;
+    shop.name("ord_2", &shop.with_ids(held["id"].as_str().expect("it has an id")));
+    assert_has(&ada.get("/orders/ord_2").await, &["You get back the €4.52 that you paid for shipping."]);
+
+    let address = shop.get("ada", "/v1/orders/ord_1/address").await;
+    shop.call("ada", "PUT /v1/orders/ord_2/address", address).await;
+    shop.call("ada", "POST /v1/orders/ord_2/pay", json!({"payment_method": "pm_card_ok"})).await;
+    shop.finish_payments().await;
+    assert_has(&ada.get("/orders/ord_1/credit-notes/TEST-C-1").await, &["€4.52", "€0.38", "€0.14"]);
+}
+
+#[tokio::test]
 async fn a_part_of_the_shipping_is_refunded_at_its_rates() {
     let (shop, mut ada) = cart().await;
     buy(&shop, &mut ada).await;

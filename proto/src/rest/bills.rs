@@ -40,6 +40,9 @@ pub struct Bill {
     pub ships_with: Option<String>,
     /// The value of the items that would make shipping free. Only in `GET /v1/orders/{id}/bill`, before the payment.
     pub missing_for_free_shipping: Option<Money>,
+    /// The shipping cost that the earlier orders in its parcel get back once this one is paid, because together they reach
+    /// the sum for free shipping. Only in `GET /v1/orders/{id}/bill`, before the payment.
+    pub free_shipping_refund: Option<Money>,
 }
 
 /// A line of an order, or a part of its shipping cost.

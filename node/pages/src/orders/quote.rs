@@ -94,7 +94,9 @@ fn shipping_note(order: &Order, drop: &Drop, rate: &ShippingRate, bill: &Bill) -
             }
             _ => text("checkout-joins-parcel-plain"),
         };
-        return Some(note.with("reference", order_reference(first)).to_string());
+        let note = note.with("reference", order_reference(first)).to_string();
+        let Some(refund) = &bill.free_shipping_refund else { return Some(note) };
+        return Some(format!("{} {note}", text("checkout-shipping-back").with("amount", format::money(refund))));
     }
 
     if is_free {

@@ -143,6 +143,7 @@ fn payment_with_refund(attempt: u32) -> Payment {
         rates: None,
         overpaid: None,
         units_cost: None,
+        is_for_free_shipping: None,
         lines: None,
     };
     Payment { refunds: vec![refund], ..payment(Stage::Charged) }

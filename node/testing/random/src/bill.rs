@@ -92,6 +92,18 @@ impl Terms {
         self.items.get(sku).copied().unwrap_or_default()
     }
 
+    /// Whether both have the same shipping rates for these lines, whatever their tax and their other items.
+    pub fn ships_like(&self, other: &Terms, lines: &[Line]) -> bool {
+        let (Some(here), Some(there)) = (&self.destination, &other.destination) else { return false };
+        let of_item = |item: ItemTerms| (item.postage, item.no_shipping);
+
+        here.postage == there.postage
+            && here.additional_postage == there.additional_postage
+            && here.free_from == there.free_from
+            && self.base_postage == other.base_postage
+            && lines.iter().all(|(sku, ..)| of_item(self.item(sku)) == of_item(other.item(sku)))
+    }
+
     pub fn rate_of(&self, sku: &str) -> u64 {
         match self.item(sku).tax_class {
             TaxClass::Reduced => self.reduced_rate,

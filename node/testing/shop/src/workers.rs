@@ -92,8 +92,18 @@ impl Shop {
                 self.0.workers.payments.check_left(payment.order_id).await;
             }
         }
-        for payment in self.read(|view| payments::open(view, None, 1_000)) {
-            self.0.workers.payments.process_until_waiting(payment.order_id).await;
+
+        // A payment can start refunds of the other orders in its parcel, which the second pass finds.
+        let mut processed = Vec::new();
+        for _ in 0..2 {
+            for payment in self.read(|view| payments::open(view, None, 1_000)) {
+                let work =
+                    (payment.order_id, payment.refunds.iter().any(|refund| refund.is_for_free_shipping.is_some()));
+                if !processed.contains(&work) {
+                    processed.push(work);
+                    self.0.workers.payments.process_until_waiting(payment.order_id).await;
+                }
+            }
         }
     }
 

@@ -2,6 +2,8 @@
 
 cart-free-shipping = Noch { $amount } bis zum kostenlosen Versand
 cart-ships-free = Kostenloser Versand
+checkout-shipping-back = Du bekommst die bereits bezahlten { $amount } für den Versand zurück.
+mail-refund-free-shipping = Zusammen haben deine Bestellungen den Betrag für kostenlosen Versand erreicht.
 checkout-new-rates = Der Verkäufer hat Versand oder Steuer geändert. Der Gesamtbetrag ist jetzt { $total }. Es wurde noch nichts abgebucht. Prüfe den Betrag und bezahle dann.
 bill-reduction = Vom Verkäufer übernommen
 bill-overpaid = Nach der Adressänderung zu viel bezahlt

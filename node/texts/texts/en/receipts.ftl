@@ -2,6 +2,8 @@
 
 cart-free-shipping = { $amount } more for free shipping
 cart-ships-free = Free shipping
+checkout-shipping-back = You get back the { $amount } that you paid for shipping.
+mail-refund-free-shipping = Together, your orders have reached the sum for free shipping.
 checkout-new-rates = The seller has changed shipping or tax, and your total is now { $total }. You have not been charged. Check the total, then pay.
 bill-reduction = Covered by the seller
 bill-overpaid = Overpaid after the change of address

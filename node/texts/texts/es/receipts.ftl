@@ -2,6 +2,8 @@
 
 cart-free-shipping = Faltan { $amount } para el envío gratis
 cart-ships-free = Envío gratis
+checkout-shipping-back = Recuperas los { $amount } que pagaste de envío.
+mail-refund-free-shipping = Juntos, tus pedidos han alcanzado el importe para el envío gratis.
 checkout-new-rates = El vendedor ha cambiado el envío o los impuestos, y el total es ahora { $total }. Aún no se te ha cobrado nada. Revisa el total y paga.
 bill-reduction = A cargo del vendedor
 bill-overpaid = Pagado de más tras el cambio de dirección

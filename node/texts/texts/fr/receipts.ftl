@@ -2,6 +2,8 @@
 
 cart-free-shipping = Encore { $amount } pour la livraison gratuite
 cart-ships-free = Livraison gratuite
+checkout-shipping-back = Vous récupérez les { $amount } déjà payés pour la livraison.
+mail-refund-free-shipping = Ensemble, vos commandes ont atteint le seuil de la livraison gratuite.
 checkout-new-rates = Le vendeur a modifié la livraison ou la taxe, et le total est maintenant de { $total }. Rien n'a encore été débité. Vérifiez le total, puis payez.
 bill-reduction = Pris en charge par le vendeur
 bill-overpaid = Trop-perçu après le changement d'adresse

@@ -258,6 +258,7 @@ mod tests {
             rates: None,
             overpaid: None,
             units_cost: None,
+            is_for_free_shipping: None,
             lines: None,
         };
         assert!(matches!(check_with_payment(|payment| payment.refunds.push(refund)), Err(Violation::Payment { .. })));

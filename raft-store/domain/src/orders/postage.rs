@@ -52,7 +52,7 @@ impl PostageRates {
 
     /// The postage of a parcel with these goods.
     pub(crate) fn of_parcel(&self, goods: &[Goods]) -> u64 {
-        if self.missing_for_free_shipping(goods) == Some(0) {
+        if self.reaches_free_sum(goods) {
             return 0;
         }
 
@@ -72,6 +72,10 @@ impl PostageRates {
 
         together.extend_from_slice(goods);
         self.of_parcel(&together).saturating_sub(covered).min(self.of_parcel(goods))
+    }
+
+    pub(crate) fn reaches_free_sum(&self, goods: &[Goods]) -> bool {
+        self.missing_for_free_shipping(goods) == Some(0)
     }
 
     /// `None` if shipping is never free.

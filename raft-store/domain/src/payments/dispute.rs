@@ -3,8 +3,8 @@
 use super::refund::{complete_refund, is_fully_refunded, next_refund, refundable};
 use super::refund_rates::record_rates;
 use super::types::BY_BANK;
-use super::{Dispute, Event, Payment, Refund, Rejection, Reply, ReportDispute, Stage, table};
-use crate::orders::Order;
+use super::{Dispute, Event, Payment, Refund, Rejection, Reply, ReportDispute, Stage, free_shipping, table};
+use crate::orders::{Order, Status};
 use crate::transaction::Tx;
 use crate::{ApplyError, Entry, FatalError, Feature, drops, orders};
 
@@ -33,6 +33,8 @@ pub(super) fn report_dispute(tx: &mut Tx, entry: &Entry, command: ReportDispute)
     let payment = Payment { dispute: Some(command.to), ..before.clone() };
     let (order, payment) = match command.to {
         Dispute::Lost => record_lost(tx, entry, order, payment, command.amount)?,
+        // Its parcel may have reached the sum for free shipping while nothing could be refunded.
+        Dispute::Won if order.status == Status::Confirmed => free_shipping::refund_parcel(tx, entry, order, payment)?,
         Dispute::Open | Dispute::Won => (order, payment),
     };
     let payment = table::put(tx, entry, payment, Some(&before));
@@ -102,7 +104,6 @@ fn add_bank_refund(entry: &Entry, payment: &mut Payment, returned: u64) {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::orders::Status;
     use crate::payments::{Command, RefundOutcome, ReportRefund, RequestRefund};
     use crate::state_machine::testing::{Machine, change_status, drop};
     use crate::{OrderId, Rejection as AnyRejection, drops};

@@ -94,7 +94,8 @@ pub(super) fn refund_remaining(
     begin_refund(tx, entry, order, payment, quote, restock)
 }
 
-fn begin_refund(
+/// Adds the refund of a quote. The caller gives up its units, and stores the payment.
+pub(super) fn begin_refund(
     tx: &mut Tx,
     entry: &Entry,
     mut order: Order,
@@ -145,6 +146,7 @@ pub(super) fn next_refund(requested_at: Timestamp, payment: &Payment, amount: u6
         rates: None,
         overpaid: None,
         units_cost: None,
+        is_for_free_shipping: None,
         lines: None,
     }
 }

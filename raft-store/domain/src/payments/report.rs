@@ -1,7 +1,10 @@
 //! Results of the gateway, and what follows from them.
 
 use super::cancel::{begin_cancelling, close};
-use super::{CancelReason, Outcome, Payment, Rejection, Reply, Report, Stage, card, history, redirect, refund, table};
+use super::{
+    CancelReason, Outcome, Payment, Rejection, Reply, Report, Stage, card, free_shipping, history, redirect, refund,
+    table,
+};
 use crate::drops::Phase;
 use crate::error::ensure;
 use crate::fault_injection::Bug;
@@ -122,8 +125,11 @@ pub(super) fn on_charged(
     history::record_charge(tx, entry, &payment)?;
     let order = orders::confirm(tx, entry, order)?;
     let drop = drops::get_cached(tx, order.drop_id)?;
-    match drop.is_some_and(|drop| drop.phase == Phase::Cancelled) {
-        true => refund::refund_remaining(tx, entry, order, payment, true),
-        false => Ok((order, payment)),
+    if drop.is_some_and(|drop| drop.phase == Phase::Cancelled) {
+        return refund::refund_remaining(tx, entry, order, payment, true);
     }
+    if order.ships_with().is_some() {
+        return free_shipping::refund_parcel(tx, entry, order, payment);
+    }
+    Ok((order, payment))
 }

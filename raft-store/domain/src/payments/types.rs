@@ -275,7 +275,7 @@ pub struct Refund {
     #[n(13)]
     pub given_up_for: Option<Obstacle>,
     /// Its net amount and tax at each rate: read them through [`refund_rates`](super::refund_rates()). Since state version
-    /// 7, like the next two.
+    /// 7, like those below.
     #[n(14)]
     pub rates: Option<Vec<crate::orders::RateSum>>,
     /// The part that returns an [overpayment](crate::orders::Bill::overpaid).
@@ -284,6 +284,9 @@ pub struct Refund {
     /// What its units had cost, once their order has another bill.
     #[n(16)]
     pub units_cost: Option<u64>,
+    /// Whether the shop has made it, because the order's parcel has reached the sum for free shipping.
+    #[n(17)]
+    pub is_for_free_shipping: Option<bool>,
 }
 
 impl Refund {

@@ -228,6 +228,7 @@ pub fn refunded_payment() -> Payment {
         rates: None,
         overpaid: None,
         units_cost: None,
+        is_for_free_shipping: None,
         lines: None,
     };
     let left = Refund {
@@ -247,6 +248,7 @@ pub fn refunded_payment() -> Payment {
         rates: None,
         overpaid: None,
         units_cost: None,
+        is_for_free_shipping: None,
         lines: None,
     };
     let (intent_id, refunds) = (Some("pi_1".into()), vec![first, left]);

@@ -7,8 +7,8 @@ use super::stories::{
 use crate::people::Person::{self, *};
 use crate::plan::{Plan, PlannedItem, Turn};
 use crate::steps::{
-    AfterSale, AskedPick, Card, Checkout, Destination, Label, Manage, Operate, Refund, ShelfAction, Sight, Sku, Step,
-    Subject, Version, Visit, Which,
+    AfterSale, AskedPick, Card, Checkout, Correction, Destination, Label, Manage, Operate, Refund, ShelfAction, Sight,
+    Sku, Step, Subject, Version, Visit, Which,
 };
 
 pub const MENDED_FAULTS: &[fn() -> Vec<Step>] = &[
@@ -43,6 +43,7 @@ pub const MENDED_FAULTS: &[fn() -> Vec<Step>] = &[
     seller_has_two_places,
     address_is_corrected_during_a_checkout,
     order_joins_a_packed_parcel,
+    third_order_makes_its_parcel_free,
     parcel_outlives_its_first_order_and_moves,
     old_label_is_imported_after_a_correction,
     shipment_is_undone_after_a_correction,
@@ -449,6 +450,19 @@ fn address_is_corrected_during_a_checkout() -> Vec<Step> {
         order(Ann, "bowl"),
         ann_checks_out(Checkout::Choose(Destination::Home)),
         Step::AfterSale { order: ann_in(A), action: AfterSale::CorrectAddress },
+        ann_pays(A),
+    ]
+}
+
+fn third_order_makes_its_parcel_free() -> Vec<Step> {
+    vec![
+        publish(Plan { ships: true, has_tax: true, has_mixed_rates: true, ..pieces() }),
+        manage(Manage::CorrectTerms(Correction::FreeFrom(6_000))),
+        order(Ann, "mug"),
+        ann_pays(A),
+        order(Ann, "bowl"),
+        ann_pays(A),
+        order(Ann, "vase"),
         ann_pays(A),
     ]
 }

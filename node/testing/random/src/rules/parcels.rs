@@ -23,12 +23,17 @@ fn postage(order: &OrderView) -> u64 {
     order.shipping.as_ref().map_or(0, |shipping| shipping.postage.amount)
 }
 
+fn postage_with_tax(order: &OrderView) -> u64 {
+    let taxed_parts = order.bill.iter().filter(|bill| bill.tax_added).flat_map(|bill| &bill.shipping_parts);
+    postage(order) + taxed_parts.map(|part| part.tax.amount).sum::<u64>()
+}
+
 fn requested_refunds(order: &OrderView) -> u64 {
     order.payment.iter().flat_map(|payment| &payment.refunds).map(|refund| refund.amount.amount).sum()
 }
 
-/// The orders that were paid for the parcel that this one has joined. `None` if a rate has changed between them, or a new
-/// address may have split it.
+/// The orders that were paid for the parcel that this one has joined. `None` if a shipping rate has changed between them,
+/// or a new address may have split it.
 fn paid_in_parcel<'a>(moment: &Moment, view: &'a View, order: &OrderView) -> Option<Vec<&'a OrderView>> {
     let first = order.ships_with.as_ref()?;
     let memory = moment.memory;
@@ -38,7 +43,10 @@ fn paid_in_parcel<'a>(moment: &Moment, view: &'a View, order: &OrderView) -> Opt
 
     let is_in_parcel = |other: &&OrderView| other.ships_with.as_ref().unwrap_or(&other.id) == first;
     let paid: Vec<&OrderView> = view.orders().filter(is_in_parcel).filter(|other| other.was_paid()).collect();
-    paid.iter().all(|other| memory.terms.get(&other.id) == memory.terms.get(&order.id)).then_some(paid)
+    let terms = &memory.terms[&order.id];
+    let lines: Vec<Line> = paid.iter().flat_map(|other| other.priced_lines()).collect();
+    let has_same_rates = paid.iter().all(|other| memory.terms[&other.id].ships_like(terms, &lines));
+    has_same_rates.then_some(paid)
 }
 
 fn pays_as_one_cart(moment: &Moment, findings: &mut Vec<Finding>) {
@@ -47,8 +55,9 @@ fn pays_as_one_cart(moment: &Moment, findings: &mut Vec<Finding>) {
     let is_as_bought = |order: &&OrderView| {
         let is_uncorrected = moment.after.sale(&order.id).is_some_and(|sale| sale.revision == 0);
         let is_whole = order.status == OrderStatus::Confirmed && order.units_left() == order.units();
-        is_uncorrected && is_whole && requested_refunds(order) == 0 && !order.is_delivered()
+        is_uncorrected && is_whole && !order.is_delivered()
     };
+    let had_refunds = |order: &OrderView| moment.before.order(&order.id).map_or(0, requested_refunds) > 0;
 
     for order in moment.after.orders().filter(|order| is_just_paid(order)) {
         let Some(parcel) = paid_in_parcel(moment, moment.after, order) else { continue };
@@ -59,10 +68,24 @@ fn pays_as_one_cart(moment: &Moment, findings: &mut Vec<Finding>) {
         let lines: Vec<Line> = parcel.iter().flat_map(|order| order.priced_lines()).collect();
         let one_cart = bill::postage(&moment.memory.terms[&order.id], &lines);
         let paid: u64 = parcel.iter().map(|order| postage(order)).sum();
-        // The order that reaches free shipping pays none, and paid orders never change.
-        let has_become_free = one_cart == 0 && parcel.iter().any(|order| is_just_paid(order) && postage(order) == 0);
-        if paid != one_cart && !has_become_free {
-            let text = format!("The parcel of {order} has paid {paid} cents, and one cart pays {one_cart}");
+        let refunded: u64 = parcel.iter().map(|order| requested_refunds(order)).sum();
+
+        // An earlier refund may have been for anything, so it leaves only a bound to check.
+        let has_postage_back = |order: &&OrderView| {
+            if had_refunds(order) {
+                requested_refunds(order) >= postage_with_tax(order)
+            } else {
+                requested_refunds(order) == postage_with_tax(order)
+            }
+        };
+        let is_right = if one_cart == 0 {
+            parcel.iter().all(has_postage_back)
+        } else {
+            parcel.iter().copied().any(had_refunds) || paid == one_cart && refunded == 0
+        };
+        if !is_right {
+            let text =
+                format!("The parcel of {order} pays {paid} and gets {refunded} back, and one cart pays {one_cart}");
             findings.push(PAYS_AS_ONE_CART.broken(text).for_order(&order.id));
         }
     }

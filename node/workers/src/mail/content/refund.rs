@@ -35,6 +35,8 @@ pub(super) fn content(occasion: &Occasion, order: &Order) -> Written {
         paragraphs.insert(0, t("mail-cancelled-drop").to_owned());
     } else if is_paid_late(&payment) {
         paragraphs.insert(0, t("mail-refund-late").to_owned());
+    } else if refunds.iter().all(|refund| refund.is_for_free_shipping == Some(true)) {
+        paragraphs.insert(0, t("mail-refund-free-shipping").to_owned());
     }
 
     let mut content = about.content(subject, paragraphs, rows(&receipt, &refunds));

@@ -5,7 +5,7 @@ use http::HeaderMap;
 use livedrop_consensus::backend::read_state;
 use livedrop_domain::drops::{self, Drop};
 use livedrop_domain::orders::{self, Delivery, Order, Status};
-use livedrop_domain::{Country, Location, Money, OrderId, View, shipping};
+use livedrop_domain::{Country, Location, Money, OrderId, View, payments, shipping};
 use livedrop_proto::input::{address, country};
 use livedrop_proto::rest::{Consistency, bills as api};
 use livedrop_schema::bill_json::bill_shape;
@@ -57,6 +57,11 @@ pub async fn read(
     let mut bill = bill_shape(&preview.order, &preview.bill);
     bill.missing_for_free_shipping =
         preview.missing_for_free_shipping.map(|amount| format::money(Money { amount, ..order.unit_price }));
+
+    let refund = read_state(&*state.backend, |view| payments::free_shipping_refund(view, &preview.order))?.value;
+    if refund > 0 {
+        bill.free_shipping_refund = Some(format::money(Money { amount: refund, ..order.unit_price }));
+    }
     Ok(ApiResponse::ok(&bill).at(read.index))
 }
 

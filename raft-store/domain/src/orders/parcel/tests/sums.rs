@@ -1,12 +1,12 @@
 //! What the orders of a parcel pay together.
 
 use super::{FIRST, parcel_of, try_to_join};
-use crate::drops::{Destination, NewTerms, Schedule};
+use crate::drops::{Destination, Edit, NewTerms, Schedule};
 use crate::orders::testing::{cart, charge, fill, shop};
-use crate::orders::{LeaveParcel, LineUnits, Rejection};
-use crate::payments::{self, ItemizedRefund, Outcome, RefundItems};
+use crate::orders::{LeaveParcel, LineUnits, Rejection, Status};
+use crate::payments::{self, Dispute, ItemizedRefund, Outcome, RefundItems, ReportDispute};
 use crate::shipping::{self, MoveParcel, NewAddress, SealedAddress};
-use crate::state_machine::testing::{Machine, drop, terms};
+use crate::state_machine::testing::{Machine, drop, empty_edit, terms};
 use crate::withdrawals::Submit;
 use crate::{Country, OrderId, codec, keys};
 
@@ -109,12 +109,84 @@ fn postage_of_a_withdrawn_unit_pays_for_the_next_one_unless_it_went_back() {
     }
 }
 
+fn refunds(machine: &Machine, order: u128) -> Vec<u64> {
+    machine.payment(order).refunds.iter().map(|refund| refund.amount).collect()
+}
+
+/// Buys a unit of `b` for the parcel, and returns the refund that its checkout has announced.
+fn buy_more(machine: &mut Machine, order: u128) -> u64 {
+    join(machine, order, "DE");
+    let announced = payments::free_shipping_refund(&machine.view, &machine.order(order)).expect("readable");
+    charge(machine, order, 1);
+    announced
+}
+
 #[test]
-fn order_that_lifts_the_parcel_to_the_free_sum_pays_no_postage() {
+fn order_that_lifts_the_parcel_to_the_free_sum_pays_no_postage_and_the_others_get_theirs_back_once() {
+    let mut machine = with_paid(&["c"], "DE", Some(7_000));
+    assert_eq!([2, 3, 4].map(|order| buy_more(&mut machine, order)), [0, 700, 0]);
+
+    assert_eq!([1, 2, 3, 4].map(|order| parcel_of(&machine, order).0), [600, 100, 0, 0], "paid bills do not change");
+    assert_eq!([1, 2, 3, 4].map(|order| refunds(&machine, order)), [vec![600], vec![100], vec![], vec![]]);
+    assert_eq!(machine.order(1).status, Status::Confirmed);
+}
+
+#[test]
+fn free_shipping_returns_only_the_postage_for_which_no_refund_is_under_way() {
     let mut machine = with_paid(&["c"], "DE", Some(5_000));
-    assert_eq!(join(&mut machine, 2, "DE"), 0);
-    charge(&mut machine, 2, 1);
-    assert_eq!(parcel_of(&machine, 1).0, 600, "a paid order does not change");
+    refund_first(&mut machine, RefundItems { shipping_amount: Some(250), ..RefundItems::default() }, None);
+    assert_eq!(buy_more(&mut machine, 2), 350);
+    assert_eq!(refunds(&machine, 1), [250, 350]);
+}
+
+#[test]
+fn free_shipping_ends_an_order_that_only_paid_for_the_parcel() {
+    let mut machine = with_paid(&["a", "b"], "DE", Some(6_000));
+    buy_more(&mut machine, 2);
+    refund_first(&mut machine, RefundItems::default(), None);
+
+    assert_eq!([3, 4].map(|order| buy_more(&mut machine, order)), [0, 700], "refunded units do not count");
+    assert_eq!(machine.order(1).status, Status::Refunding);
+}
+
+#[test]
+fn order_that_was_being_paid_when_its_parcel_became_free_gets_its_postage_back() {
+    let mut machine = with_paid(&["c"], "DE", Some(6_000));
+    assert_eq!(join(&mut machine, 2, "DE"), 100);
+    machine.pay(2, 1).expect("it is reserved");
+    fill(&mut machine, 3, 1, &["c"]);
+    assert_eq!(try_to_join(&mut machine, 3, "DE", 1), (0, Some(FIRST)));
+    assert!(refunds(&machine, 1).is_empty(), "unpaid orders earn nothing");
+
+    charge(&mut machine, 3, 1);
+    machine.report(2, Outcome::Created { intent_id: "pi_2".into() }).expect("the attempt is current");
+    machine.report(2, Outcome::Succeeded).expect("the attempt is current");
+    assert_eq!([1, 2].map(|order| refunds(&machine, order)), [[600], [100]]);
+}
+
+#[test]
+fn disputed_order_gets_its_postage_back_when_the_dispute_is_won() {
+    let mut machine = with_paid(&["c"], "DE", Some(5_000));
+    let dispute = |from, to| ReportDispute { order_id: FIRST, from, to, amount: None };
+    machine.run(dispute(None, Dispute::Open)).expect("it is paid");
+    assert_eq!(buy_more(&mut machine, 2), 0);
+    assert!(refunds(&machine, 1).is_empty());
+
+    machine.run(dispute(Some(Dispute::Open), Dispute::Won)).expect("it is paid");
+    assert_eq!(refunds(&machine, 1), [600]);
+}
+
+#[test]
+fn postage_goes_back_only_if_the_parcel_is_free_at_the_terms_of_each_order() {
+    for (earlier, later, refund) in [(None, Some(5_000), 0), (Some(5_000), None, 0), (Some(5_000), Some(4_000), 600)] {
+        let mut machine = with_paid(&["c"], "DE", earlier);
+        let ships_to = Some(vec![Destination { free_from: later, ..Destination::new(country("DE"), 600) }]);
+        let terms = Some(NewTerms { ships_to, ..NewTerms::default() });
+        machine.run(Edit { terms, ..empty_edit() }).expect("rates can be corrected");
+
+        assert_eq!(buy_more(&mut machine, 2), refund);
+        assert_eq!(machine.payment(1).refund_requested(), refund);
+    }
 }
 
 #[test]
