@@ -86,7 +86,7 @@ pub use idempotency::idempotency_record;
 pub use iso_code::{Country, Currency, ParseCodeError};
 pub use location::{Location, ParseRegionError, Region};
 pub use messages::{Command, Event, Idempotency, OperatorIdentity, Outcome, Rejection, Reply, Request, request_id_of};
-pub use money::{Money, PRICE_MAX};
+pub use money::{Money, PRICE_MAX, min_charge};
 pub use state_machine::{Applied, Entry, apply};
 pub use state_version::Feature;
 pub use tax_class::TaxClass;

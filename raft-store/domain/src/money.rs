@@ -67,6 +67,25 @@ pub(crate) fn apportion(total: u64, weights: &[u64]) -> Vec<u64> {
     parts
 }
 
+/// Stripe's minimum charge. It may be higher for accounts that settle in another currency.
+///
+/// Bills depend on it, so other amounts need a new state version.
+pub fn min_charge(currency: Currency) -> u64 {
+    match currency.as_str() {
+        "GBP" => 30,
+        "ARS" | "AUD" | "BRL" | "CAD" | "CHF" | "COP" | "EUR" | "IDR" | "ILS" | "INR" | "JPY" | "KRW" | "NZD"
+        | "PHP" | "RUB" | "SGD" | "USD" | "ZAR" => 50,
+        "AED" | "MYR" | "PLN" | "RON" => 200,
+        "DKK" => 250,
+        "NOK" | "SEK" => 300,
+        "HKD" => 400,
+        "MXN" | "THB" => 1_000,
+        "CZK" => 1_500,
+        "HUF" => 17_500,
+        _ => 1,
+    }
+}
+
 /// Stripe moves only multiples of this many minor units.
 pub fn amount_step(currency: Currency) -> u64 {
     match currency.as_str() {

@@ -7,7 +7,7 @@
 //! | MGA | two decimals | no decimals |
 //! | BHD, JOD, KWD, OMR, TND | three decimals | three decimals, the last of which must be 0 |
 
-use livedrop_domain::{Currency, Money};
+use livedrop_domain::{Currency, Money, min_charge};
 use livedrop_proto::rest;
 
 /// The largest amount in Stripe's units, for cards. A card network may take less; Stripe then declines the payment.
@@ -112,23 +112,6 @@ pub fn ensure_divisible(part: Money) -> Result<(), AmountError> {
 /// The amount for the card field on the shop's pages, in Stripe's unit.
 pub fn for_card_field(amount: &rest::Money) -> Option<u64> {
     Scale::of(amount.currency.parse().ok()?).to_stripe(amount.amount)
-}
-
-/// Stripe's minimum charge. It may be higher for accounts that settle in another currency.
-fn min_charge(currency: Currency) -> u64 {
-    match currency.as_str() {
-        "GBP" => 30,
-        "ARS" | "AUD" | "BRL" | "CAD" | "CHF" | "COP" | "EUR" | "IDR" | "ILS" | "INR" | "JPY" | "KRW" | "NZD"
-        | "PHP" | "RUB" | "SGD" | "USD" | "ZAR" => 50,
-        "AED" | "MYR" | "PLN" | "RON" => 200,
-        "DKK" => 250,
-        "NOK" | "SEK" => 300,
-        "HKD" => 400,
-        "MXN" | "THB" => 1_000,
-        "CZK" => 1_500,
-        "HUF" => 17_500,
-        _ => 1,
-    }
 }
 
 fn format_amount(amount: u64, currency: Currency) -> String {

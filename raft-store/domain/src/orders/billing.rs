@@ -10,7 +10,7 @@ use std::borrow::Cow;
 use super::{Bill, BillLine, BillTerms, Goods, Line, Order, ParcelShare, Status, StoredLine, parcel_share};
 use crate::drops::{self, Drop, TaxClass};
 use crate::transaction::Tx;
-use crate::{FatalError, Feature, Location};
+use crate::{FatalError, Feature, Location, min_charge};
 
 /// The terms at which a reserved order is billed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -89,10 +89,16 @@ impl Order {
             (kept.terms, self.goods_on(&kept))
         };
         let postage = terms.postage.map_or(0, |rates| rates.in_parcel(&goods, drop, parcel));
-        let bill = Bill::new(terms, self.unit_price.currency, &goods, postage);
+        let currency = self.unit_price.currency;
+        let mut bill = Bill::new(terms, currency, &goods, postage);
+
+        // Prices and full postage are checked when they are set, but free items can add too little to a parcel to charge it.
+        if self.ships_with().is_some() && self.subtotal().amount == 0 && bill.total() < min_charge(currency) {
+            bill = Bill::new(terms, currency, &goods, 0);
+        }
 
         if let Some(shipping) = &mut self.shipping {
-            shipping.postage = postage;
+            shipping.postage = bill.postage();
         }
         self.added_tax_rate = if terms.adds_tax { bill.main_rate().filter(|rate| *rate > 0) } else { None };
         self.stored_bill = Some(Box::new(bill));

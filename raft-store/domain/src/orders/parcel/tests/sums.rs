@@ -190,6 +190,23 @@ fn postage_goes_back_only_if_the_parcel_is_free_at_the_terms_of_each_order() {
 }
 
 #[test]
+fn free_item_joins_for_nothing_if_it_adds_less_than_can_be_charged() {
+    for (further, postage, status) in [(49, 0, Status::Confirmed), (50, 50, Status::Paying)] {
+        let rate = Destination { additional_postage: Some(further), ..Destination::new(country("DE"), 600) };
+        let mut schedule = Schedule { terms: Some(NewTerms { ships_to: Some(vec![rate]), ..terms() }), ..cart(9) };
+        schedule.options.item_terms.as_mut().expect("the cart has item terms")[1].price.amount = 0;
+        let mut machine = shop(schedule);
+        fill(&mut machine, 1, 1, &["c"]);
+        machine.set_address(1, 1, "DE").expect("it is reserved");
+        charge(&mut machine, 1, 1);
+
+        assert_eq!(join(&mut machine, 2, "DE"), postage);
+        machine.pay(2, 1).expect("it is reserved");
+        assert_eq!(machine.order(2).status, status);
+    }
+}
+
+#[test]
 fn two_unpaid_orders_do_not_both_pay_for_the_larger_parcel() {
     let mut machine = with_paid(&["a"], "DE", None);
     assert_eq!([2, 3].map(|order| join(&mut machine, order, "DE")), [600, 600]);
