@@ -219,6 +219,23 @@ async fn an_order_that_makes_its_parcel_free_announces_and_refunds_the_earlier_s
 }
 
 #[tokio::test]
+async fn money_off_an_item_that_is_still_delivered_goes_back_at_its_rate() {
+    let (shop, mut ada) = cart().await;
+    buy(&shop, &mut ada).await;
+    let without_units = json!({"amount": 535, "keep_units": true});
+    let (status, problem) = shop.try_call("mira", "POST /v1/orders/ord_1/refunds", without_units).await;
+    assert_eq!((status, &problem["errors"][0]["pointer"]), (422, &json!("/keep_units")));
+
+    let mut mira = Browser::signed_in(&shop, "mira").await;
+    let review = "/studio/orders/ord_1/refund/review?what=part&units=0&units=1&amount=5.35&deliver=yes";
+    mira.submit_form(review, "/studio/orders/ord_1/refund", &[]).await;
+    shop.finish_payments().await;
+
+    assert_has(&ada.get("/orders/ord_1/credit-notes/TEST-C-1").await, &["€5.35", "€0.35"]);
+    assert_eq!(shop.get("ada", "/v1/orders/ord_1").await["lines"][1]["owed_units"], 1);
+}
+
+#[tokio::test]
 async fn a_part_of_the_shipping_is_refunded_at_its_rates() {
     let (shop, mut ada) = cart().await;
     buy(&shop, &mut ada).await;

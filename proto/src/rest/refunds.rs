@@ -30,6 +30,8 @@ pub struct QuoteRefund {
     /// Any amount, in minor units; not together with shipping. With units it replaces their price, and can be 0. Alone it
     /// leaves all units owed, unless it is all the money that is left and the buyer keeps units that were paid for.
     pub amount: Option<u64>,
+    /// With units and `amount`: the buyer keeps the units, and the amount comes off their price, at their tax rate.
+    pub keep_units: Option<bool>,
 }
 
 /// A refund of units, of the shipping cost or of an amount. Without any of them, of all that is left.
@@ -53,6 +55,8 @@ pub struct NewRefund {
     /// Any amount, in minor units; not together with shipping. With units it replaces their price, and can be 0. Alone it
     /// leaves all units owed, unless it is all the money that is left and the buyer keeps units that were paid for.
     pub amount: Option<u64>,
+    /// With units and `amount`: the buyer keeps the units, and the amount comes off their price, at their tax rate.
+    pub keep_units: Option<bool>,
     /// Whether the refunded units can be bought again. Refused if any of them was shipped or collected.
     pub restock: Option<bool>,
     /// The `refundable` of the quote, in minor units. If it has changed, nothing is refunded.

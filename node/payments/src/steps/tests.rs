@@ -144,6 +144,7 @@ fn payment_with_refund(attempt: u32) -> Payment {
         overpaid: None,
         units_cost: None,
         is_for_free_shipping: None,
+        reduced_lines: None,
         lines: None,
     };
     Payment { refunds: vec![refund], ..payment(Stage::Charged) }

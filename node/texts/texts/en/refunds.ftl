@@ -41,6 +41,7 @@ mail-removed-text = The seller has removed the items below from your order. No m
 mail-cancelled-after-refund = The rest of this order was cancelled. All that you paid for it was refunded earlier.
 field-amount-or-shipping = cannot be combined with shipping
 field-share-needs-units = needs the units whose share is refunded
+field-keep-needs-units = needs units and an amount
 sales-field-product = must be the ID of a product
 refund-item-not-left = The order has none of this item left to refund.
 field-no-money-left = cannot be refunded: no money is left of this order

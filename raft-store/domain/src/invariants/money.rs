@@ -259,6 +259,7 @@ mod tests {
             overpaid: None,
             units_cost: None,
             is_for_free_shipping: None,
+            reduced_lines: None,
             lines: None,
         };
         assert!(matches!(check_with_payment(|payment| payment.refunds.push(refund)), Err(Violation::Payment { .. })));

@@ -310,6 +310,9 @@ pub struct RefundItems {
     /// version 7.
     #[n(4)]
     pub shipping_amount: Option<u64>,
+    /// Whether the buyer keeps the units, so that `amount` reduces their price. Since state version 7.
+    #[n(5)]
+    pub keeps_units: Option<bool>,
 }
 
 /// Reports a result of the gateway for the current attempt of a refund.

@@ -21,6 +21,8 @@ pub struct RefundQuote {
     pub units: u32,
     /// The lines of `units`, unless it is of all that is left.
     pub lines: Vec<LineUnits>,
+    /// The units whose price would be reduced, and which the buyer keeps.
+    pub reduced_lines: Vec<LineUnits>,
     /// The part of `amount` that is shipping cost.
     pub shipping: u64,
     /// What has no completed or pending refund yet.
@@ -69,6 +71,8 @@ enum Request {
     Units(Vec<LineUnits>, ShippingPart),
     /// Units for an amount that the seller has chosen.
     UnitsForAmount(Vec<LineUnits>, u64),
+    /// An amount off the price of units that the buyer keeps.
+    Reduction(Vec<LineUnits>, u64),
     Amount(u64),
     Shipping(ShippingPart),
     Everything,
@@ -126,6 +130,7 @@ impl Refundable {
             Request::UnitsForAmount(lines, amount) => {
                 RefundQuote { amount, units: total_units(&lines), lines, ..RefundQuote::default() }
             }
+            Request::Reduction(lines, amount) => self.of_reduction(lines, amount)?,
             Request::Amount(amount) => self.of_amount(amount)?,
             Request::Shipping(part) => self.of_shipping(part)?,
             Request::Everything if self.needed_shipping() > 0 => {
@@ -169,7 +174,7 @@ impl Refundable {
         }
 
         require(items.units.is_none() || lines.is_empty(), bad_units.clone())?;
-        require(items.amount.is_none() || shipping == ShippingPart::Unnamed, bad_units)?;
+        require(items.amount.is_none() || shipping == ShippingPart::Unnamed, bad_units.clone())?;
         check_lines(order, lines).map_err(Rejection::BadLine)?;
         let lines = match items.units {
             Some(units) => units_as_lines(order, units)?,
@@ -183,6 +188,13 @@ impl Refundable {
         }
 
         let has_units = !lines.is_empty();
+        if items.keeps_units == Some(true) && matches!(rules, Rules::Current(_)) {
+            return match items.amount {
+                Some(amount) if has_units => Ok(Request::Reduction(lines, amount)),
+                _ => Err(bad_units),
+            };
+        }
+
         Ok(match (items.amount, has_units) {
             (Some(amount), true) => Request::UnitsForAmount(lines, amount),
             (Some(amount), false) => Request::Amount(amount),
@@ -219,6 +231,12 @@ impl Refundable {
 
         require(amount > 0, Rejection::BadAmount { left })?;
         Ok(RefundQuote { amount, ..RefundQuote::default() })
+    }
+
+    fn of_reduction(&self, reduced_lines: Vec<LineUnits>, amount: u64) -> Result<RefundQuote, Rejection> {
+        let left = self.order.cost_of(&reduced_lines).min(refundable(&self.payment));
+        require((1..=left).contains(&amount), Rejection::BadAmount { left })?;
+        Ok(RefundQuote { amount, reduced_lines, ..RefundQuote::default() })
     }
 
     fn of_shipping(&self, part: ShippingPart) -> Result<RefundQuote, Rejection> {

@@ -216,7 +216,13 @@ fn rebill(before: &Order, mut order: Order, payment: &Payment, mut bill: Bill) -
         let cost = order.cost_of(&refund.named_units(&order));
         let paid_back = refund.units_part().min(cost_before);
         let of_units = take_excess(paid_back, cost, cost_before);
-        let of_amount = take_excess(refund.units_part() - paid_back, cost_left(&order), cost_left(before));
+        let of_amount = match &refund.reduced_lines {
+            // A swap can have taken the reduced units out of the order.
+            Some(lines) if order.price_of(lines) > 0 => {
+                take_excess(refund.units_part(), order.cost_of(lines), before.cost_of(lines))
+            }
+            _ => take_excess(refund.units_part() - paid_back, cost_left(&order), cost_left(before)),
+        };
         let of_shipping =
             take_excess(refund.shipping_part(), order.cost_of_postage(postage), before.cost_of_postage(postage));
 

@@ -103,13 +103,15 @@ pub(super) fn begin_refund(
     quote: RefundQuote,
     restock: bool,
 ) -> Result<(Order, Payment), FatalError> {
-    let RefundQuote { amount, lines, shipping, ends_order, .. } = quote;
+    let RefundQuote { amount, lines, reduced_lines, shipping, ends_order, .. } = quote;
     // The gateway is not asked for a refund without money.
     let done_at = (amount == 0).then_some(entry.now);
     let units = Some(lines.iter().map(|named| named.units).sum::<u32>()).filter(|units| *units > 0);
     let lines = Some(lines).filter(|lines| !lines.is_empty() && order.has_several_lines());
     let shipping = Some(shipping).filter(|shipping| *shipping > 0);
-    let refund = Refund { restock, units, lines, shipping, done_at, ..next_refund(entry.now, &payment, amount) };
+    let reduced_lines = if reduced_lines.is_empty() { None } else { Some(reduced_lines) };
+    let refund =
+        Refund { restock, units, lines, reduced_lines, shipping, done_at, ..next_refund(entry.now, &payment, amount) };
     let known = payment.refunds.len();
     payment.refunds.push(refund);
     record_rates(tx, &order, &mut payment, known)?;
@@ -147,6 +149,7 @@ pub(super) fn next_refund(requested_at: Timestamp, payment: &Payment, amount: u6
         overpaid: None,
         units_cost: None,
         is_for_free_shipping: None,
+        reduced_lines: None,
         lines: None,
     }
 }

@@ -57,7 +57,10 @@ pub(super) fn record_rates(tx: &mut Tx, order: &Order, payment: &mut Payment, kn
 
     // A mere amount first returns what a move has left the seller of an overpayment.
     let overpaid = overpayment_left(order, payment);
-    if let Some(refund) = payment.refunds.get_mut(known).filter(|refund| refund.units.is_none()) {
+    if let Some(refund) = payment.refunds.get_mut(known)
+        && refund.units.is_none()
+        && refund.reduced_lines.is_none()
+    {
         refund.overpaid = Some(refund.overpaid_part() + refund.units_part().min(overpaid));
     }
 
@@ -152,7 +155,7 @@ impl<'a> Remainder<'a> {
         let shipping = minus(&self.shipping_by_rate(self.shipping), &kept_shipping);
         let available = take(&mut open, &available, &shipping);
 
-        let units = refund.named_units(order);
+        let units = refund.reduced_lines.clone().unwrap_or_else(|| refund.named_units(order));
         let mut cost = minus(&available, &kept_shipping);
         for (cost, sum) in cost.iter_mut().zip(&self.billed) {
             *cost = order.cost_at_rate(self.bill, &units, sum.rate).min(*cost);

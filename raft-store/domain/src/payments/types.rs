@@ -287,6 +287,9 @@ pub struct Refund {
     /// Whether the shop has made it, because the order's parcel has reached the sum for free shipping.
     #[n(17)]
     pub is_for_free_shipping: Option<bool>,
+    /// The units whose price it reduces, and which the buyer keeps.
+    #[n(18)]
+    pub reduced_lines: Option<Vec<crate::orders::LineUnits>>,
 }
 
 impl Refund {

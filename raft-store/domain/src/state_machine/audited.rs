@@ -426,6 +426,9 @@ fn payment_event(
                 payments::RefundItems { shipping_amount: Some(amount), .. } if has_bills => {
                     format!("units={} shipping={amount}", units.unwrap_or_default())
                 }
+                payments::RefundItems { amount: Some(amount), keeps_units: Some(true), .. } if has_bills => {
+                    format!("kept_units={} amount={amount}", units.unwrap_or_default())
+                }
                 payments::RefundItems { amount: Some(amount), .. } if units.is_some() => {
                     format!("units={} amount={amount}", units.unwrap_or_default())
                 }

@@ -229,6 +229,7 @@ pub fn refunded_payment() -> Payment {
         overpaid: None,
         units_cost: None,
         is_for_free_shipping: None,
+        reduced_lines: None,
         lines: None,
     };
     let left = Refund {
@@ -249,6 +250,7 @@ pub fn refunded_payment() -> Payment {
         overpaid: None,
         units_cost: None,
         is_for_free_shipping: None,
+        reduced_lines: None,
         lines: None,
     };
     let (intent_id, refunds) = (Some("pi_1".into()), vec![first, left]);

@@ -4,7 +4,7 @@ use livedrop_domain::drop_defaults::DropDefaults;
 use livedrop_domain::drops::{
     Destination, DropOptions, ItemChange, NewTerms, NewValue, OpeningTerms, SaleTerms, TaxClass,
 };
-use livedrop_domain::orders::{Bill, BillLine, BillTerms, Charge, Order, PostageRates, RateSum, Shipping};
+use livedrop_domain::orders::{Bill, BillLine, BillTerms, Charge, LineUnits, Order, PostageRates, RateSum, Shipping};
 use livedrop_domain::payments::{Payment, Refund, RefundItems};
 use livedrop_domain::shipping::{self, CorrectAddress, MoveParcel, NewAddress, SetAddress};
 use livedrop_domain::state_machine::testing::{Machine, location};
@@ -56,6 +56,14 @@ fn bills_keep_their_bytes() {
     check("refunds-with-rates.txt", vec![("every field", refund)]);
     let items = RefundItems { shipping_amount: Some(200), ..RefundItems::default() };
     check("refunds-of-some-shipping.txt", vec![("alone", items)]);
+
+    let reduced_lines = Some(vec![LineUnits { sku: "cup".into(), units: 1 }]);
+    let plain = money::refunded_payment().refunds.remove(0);
+    let reduction = Refund { reduced_lines, ..plain.clone() };
+    let of_postage = Refund { is_for_free_shipping: Some(true), ..plain };
+    check("refunds-with-a-reason.txt", vec![("reduction", reduction), ("free shipping", of_postage)]);
+    let items = RefundItems { units: Some(1), amount: Some(200), keeps_units: Some(true), ..RefundItems::default() };
+    check("refunds-of-kept-units.txt", vec![("one unit", items)]);
 }
 
 #[test]

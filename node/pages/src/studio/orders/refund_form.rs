@@ -24,6 +24,8 @@ pub struct RefundForm {
     pub restock: String,
     /// Whether the seller has said that units for which she refunds less than their price are not delivered.
     pub removes: bool,
+    /// Whether she has said that they are still delivered.
+    pub keeps_units: bool,
     /// In its place if some units have left the seller: those that can be sold again, by sku.
     pub returned: Vec<(String, u64)>,
     /// What was left of the order when the form was shown, in minor units.
@@ -48,6 +50,8 @@ pub struct Part {
     shipping_share: bool,
     /// In place of the price of the units, if any are chosen, or of the shipping cost.
     amount: Option<u64>,
+    /// Whether the units stay in the order, and only say what the amount is for.
+    keeps_units: bool,
 }
 
 /// Why a refund is refused.
@@ -94,13 +98,13 @@ impl RefundForm {
         };
         let form = RefundForm {
             what: value("what"),
-            // Units that are still to be delivered stay in the order, and only the amount is refunded.
-            units: if value("deliver") == "yes" { Vec::new() } else { values("units").cloned().collect() },
+            units: values("units").cloned().collect(),
             shipping: value("shipping"),
             shipping_share: value("shipping_share"),
             amount: value("amount"),
             restock: value("restock"),
             removes: value("deliver") == "no",
+            keeps_units: value("deliver") == "yes",
             returned: super::returns::parse(&value("returned"))?,
             seen: number("seen")?,
             seen_units: number("seen_units")?,
@@ -160,7 +164,7 @@ impl RefundForm {
             }
             Some(0) if !has_units => Err(Refusal::new("amount", t("refund-no-amount"))),
             None if !has_units && !shipping => Err(Refusal::new("what", t("refund-no-items"))),
-            _ => Ok(Part { units, shipping, shipping_share, amount }),
+            _ => Ok(Part { units, shipping, shipping_share, amount, keeps_units: self.keeps_units }),
         }
     }
 
@@ -197,9 +201,21 @@ impl Choice {
         Ok(self)
     }
 
-    /// The units of each line of the order, if some are chosen.
+    /// The units of each line of the order, if some are given up.
     pub fn units(&self, order: &SellerOrder) -> Option<Vec<u32>> {
+        match self {
+            Choice::Part(part) if part.keeps_units => None,
+            _ => self.named_units(order),
+        }
+    }
+
+    /// Units that are kept are named only to choose among several tax rates, so the form also works during an upgrade.
+    fn named_units(&self, order: &SellerOrder) -> Option<Vec<u32>> {
         let Choice::Part(part) = self else { return None };
+        if part.keeps_units && order.sale.taxes.len() < 2 {
+            return None;
+        }
+
         let mut units = part.units.clone();
         units.resize(order.sale.lines.len(), 0);
         units.iter().any(|units| *units > 0).then_some(units)
@@ -208,7 +224,7 @@ impl Choice {
     /// Whether it gives up units that are still owed for less than their price, which may be meant as a reduction. No
     /// money, or all that is left, cannot be one.
     pub fn may_mean_reduction(&self, order: &SellerOrder) -> bool {
-        let Choice::Part(Part { units, amount: Some(amount), .. }) = self else { return false };
+        let Choice::Part(Part { units, amount: Some(amount), keeps_units: false, .. }) = self else { return false };
 
         let mut price = 0;
         let mut has_owed_units = false;
@@ -226,11 +242,14 @@ impl Choice {
             return QuoteRefund::builder().maybe_shipping_amount(part.amount).build();
         }
 
+        let units = self.named_units(order);
+        let keeps_units = part.keeps_units && units.is_some();
         let query = QuoteRefund::builder()
+            .maybe_keep_units(keeps_units.then_some(true))
             .shipping(part.shipping)
             .maybe_shipping_share(part.shipping_share.then_some(true))
             .maybe_amount(part.amount);
-        match self.units(order).as_deref() {
+        match units.as_deref() {
             None => query.build(),
             Some([units]) => query.units(*units).build(),
             Some(units) => query.line_units(units.iter().map(u32::to_string).collect::<Vec<_>>().join(",")).build(),
@@ -239,9 +258,9 @@ impl Choice {
 
     /// Refunds nothing unless what is left of the order, and the sum, are still as `form` has shown them.
     pub fn to_request(&self, order: &SellerOrder, form: &RefundForm) -> NewRefund {
-        let QuoteRefund { units, line_units, shipping, shipping_share, shipping_amount, amount, .. } =
+        let QuoteRefund { units, line_units, shipping, shipping_share, shipping_amount, amount, keep_units, .. } =
             self.to_query(order);
-        let lines = line_units.and(self.units(order)).map(|units| {
+        let lines = line_units.and(self.named_units(order)).map(|units| {
             let chosen = order.sale.lines.iter().zip(units).filter(|(_, units)| *units > 0);
             chosen.map(|(line, units)| LineUnits::new(&line.sku, units)).collect::<Vec<_>>()
         });
@@ -252,6 +271,7 @@ impl Choice {
             .maybe_shipping_share(shipping_share)
             .maybe_shipping_amount(shipping_amount)
             .maybe_amount(amount)
+            .maybe_keep_units(keep_units)
             .restock(!form.restock.is_empty())
             .maybe_expected_refundable(form.seen)
             .maybe_expected_amount(form.total)

@@ -155,6 +155,22 @@ fn units_and_shipping_go_back_at_their_own_rates() {
 }
 
 #[test]
+fn reduction_goes_back_at_the_rate_of_its_item_also_after_a_move() {
+    let off = |amount| RefundItems { keeps_units: Some(true), ..of_amount(amount) };
+    let mut machine = paid(mixed_rates(true), &[("a", 2), ("b", 1)], "DE");
+    assert_eq!(refund(&mut machine, &[], off(535)), Err(Rejection::BadUnits { left: 3 }.into()));
+    assert_eq!(refund(&mut machine, &[("b", 1)], off(1_071)), Err(Rejection::BadAmount { left: 1_070 }.into()));
+
+    assert_eq!(refund(&mut machine, &[("b", 1)], off(535)), Ok(535));
+    assert_eq!(kept(&machine), [(19_000, 2_400, 456), (7_000, 700, 49)]);
+    assert_eq!(machine.order(1).units_to_deliver(), 3);
+
+    move_to(&mut machine, "FR", false).expect("nothing is shipped");
+    let restated = machine.payment(1).refunds.remove(0).rates.expect("it has rates");
+    assert_eq!(restated.iter().map(|sum| sum.rate).collect::<Vec<_>>(), [5_500]);
+}
+
+#[test]
 fn kept_postage_is_an_amount_that_the_gateway_can_move() {
     let mut machine = paid(one_rate(true), &[("a", 1)], "DE");
     assert_eq!(refund(&mut machine, &[], of_shipping(100)), Ok(100));

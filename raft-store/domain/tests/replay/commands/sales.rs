@@ -33,7 +33,10 @@ pub fn sales_commands() -> BoxedStrategy<Command> {
         1 => (option::of(1..3_u32), 0..600_u64)
             .prop_map(|(units, amount)| RefundItems { units, shipping_amount: Some(amount), ..RefundItems::default() }),
         1 => (1..3_u32, prop_oneof![Just(None), Just(Some(0_u64)), Just(Some(700))]).prop_map(|(units, amount)| {
-            RefundItems { units: Some(units), shipping: false, amount, shipping_share: amount.is_none().then_some(true), shipping_amount: None }
+            RefundItems { units: Some(units), shipping: false, amount, shipping_share: amount.is_none().then_some(true), ..RefundItems::default() }
+        }),
+        1 => (1..3_u32, 0..900_u64).prop_map(|(units, amount)| {
+            RefundItems { units: Some(units), amount: Some(amount), keeps_units: Some(true), ..RefundItems::default() }
         }),
     ];
     let refund =

@@ -49,6 +49,7 @@ pub async fn quote(
         shipping_share: query.shipping_share,
         shipping_amount: query.shipping_amount,
         amount: query.amount,
+        keep_units: query.keep_units,
     };
     let items = checked_items(&state, named, lines.as_deref())?;
     let lines = lines.unwrap_or_default();
@@ -98,6 +99,7 @@ pub async fn create(
         shipping_share: body.shipping_share,
         shipping_amount: body.shipping_amount,
         amount: body.amount,
+        keep_units: body.keep_units,
     };
     let items = checked_items(&state, named, lines.as_deref())?;
     // Everything else is left to the state machine, so that a repeated request gets its first response.
@@ -122,6 +124,7 @@ struct Named {
     shipping_share: Option<bool>,
     shipping_amount: Option<u64>,
     amount: Option<u64>,
+    keep_units: Option<bool>,
 }
 
 /// Only a request that names nothing refunds everything; one that names no units and no shipping is a mistake.
@@ -132,6 +135,7 @@ fn checked_items(state: &AppState, named: Named, lines: Option<&[LineUnits]>) ->
         amount: named.amount,
         shipping_share: named.shipping_share.filter(|is_wanted| *is_wanted),
         shipping_amount: named.shipping_amount,
+        keeps_units: named.keep_units.filter(|is_wanted| *is_wanted),
     };
     let has_lines = lines.is_some_and(|lines| !lines.is_empty());
     let has_units = has_lines || items.units.is_some();
@@ -146,6 +150,12 @@ fn checked_items(state: &AppState, named: Named, lines: Option<&[LineUnits]>) ->
         state.require(Feature::Bills)?;
         if items.amount.is_some() || items.shipping || has_share {
             return Err(Problem::field("/shipping_amount", text("field-shipping-amount-alone")));
+        }
+    }
+    if items.keeps_units.is_some() {
+        state.require(Feature::Bills)?;
+        if items.amount.is_none() || !has_units {
+            return Err(Problem::field("/keep_units", text("field-keep-needs-units")));
         }
     }
     if has_share && !has_units {
