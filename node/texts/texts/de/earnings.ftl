@@ -35,6 +35,7 @@ earnings-downloads = Für die Buchhaltung
 earnings-journal = Buchungsjournal
 earnings-journal-note = Jede Zahlung und Erstattung
 earnings-journal-pending = Journal und Steuerübersicht erscheinen, sobald das Update des Shops abgeschlossen ist.
+earnings-before-closing = Lade für deine Steuerunterlagen auch <a href="/studio/earnings">dein Buchungsjournal</a> für jedes Jahr herunter.
 earnings-totals = Summen
 earnings-orders-note = Mit heutigem Stand
 taxes-title = Steuerübersicht

@@ -35,6 +35,7 @@ earnings-downloads = For the accountant
 earnings-journal = Journal
 earnings-journal-note = Every payment and refund
 earnings-journal-pending = The journal and the tax report appear when the shop’s update has finished.
+earnings-before-closing = Also <a href="/studio/earnings">download your journal</a> of each year, for your tax records.
 earnings-totals = Totals
 earnings-orders-note = As they are today
 taxes-title = Tax report

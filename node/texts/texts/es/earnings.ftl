@@ -35,6 +35,7 @@ earnings-downloads = Para la contabilidad
 earnings-journal = Libro diario
 earnings-journal-note = Cada pago y reembolso
 earnings-journal-pending = El libro diario y el informe de impuestos aparecerán cuando termine la actualización de la tienda.
+earnings-before-closing = Descarga también <a href="/studio/earnings">tu libro diario</a> de cada año para tus impuestos.
 earnings-totals = Totales
 earnings-orders-note = En su estado actual
 taxes-title = Informe de impuestos

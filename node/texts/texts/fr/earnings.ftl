@@ -35,6 +35,7 @@ earnings-downloads = Pour la comptabilité
 earnings-journal = Journal des ventes
 earnings-journal-note = Chaque paiement et remboursement
 earnings-journal-pending = Le journal et le relevé des taxes apparaîtront à la fin de la mise à jour de la boutique.
+earnings-before-closing = Téléchargez aussi <a href="/studio/earnings">votre journal des ventes</a> de chaque année pour votre comptabilité.
 earnings-totals = Totaux
 earnings-orders-note = Dans leur état actuel
 taxes-title = Relevé des taxes
