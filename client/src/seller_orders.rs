@@ -64,6 +64,17 @@ impl Client {
         Ok(self.execute(Call::new(operation)).await?.body)
     }
 
+    /// What a paid order costs at the current rates of its drop.
+    pub async fn quote_rates(&self, order: &str) -> Result<AddressQuote, Error> {
+        Ok(self.execute(Call::new(op::QuoteRates::new(order))).await?.body)
+    }
+
+    /// Brings a paid order to those rates. Refused with `amount_changed` unless the difference is that of
+    /// [`Client::quote_rates`].
+    pub async fn correct_rates(&self, order: &str, accepted: &AcceptDifference) -> Result<Sale, Error> {
+        Ok(self.execute(Call::new(op::CorrectRates::new(order).with_query(accepted.clone()))).await?.body)
+    }
+
     /// Swaps units of a paid order for another item of the same price, and tells the buyer.
     pub async fn swap_item(&self, order: &str, swap: &NewSwap, key: &IdempotencyKey) -> Result<Sale, Error> {
         Ok(self.execute(Call::new(op::SwapItem::new(order, swap.clone())).with_key(key)).await?.body)

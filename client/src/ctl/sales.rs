@@ -71,6 +71,8 @@ pub enum Command {
     /// Replace the address of an order that is not shipped, and tell the buyer
     #[command(arg_required_else_help = true)]
     CorrectAddress(address::CorrectArgs),
+    /// Bring a paid order to the current shipping and tax rates of its drop; shows the difference and asks first
+    CorrectRates(address::RatesArgs),
     /// Swap units for another item of the same price, such as another size, and tell the buyer
     Swap(swap::SwapArgs),
     /// List your pickup slots with their totals per item; `sales list --pickup-at` lists the orders of one
@@ -283,6 +285,7 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
             print::sale(context, &sale.await?)?;
         }
         Command::CorrectAddress(args) => address::run(context, args).await?,
+        Command::CorrectRates(args) => address::correct_rates(context, args).await?,
         Command::Pickups(args) => return super::pickup::list(context, args).await,
         Command::Collect { order, undo } => {
             let id = order.id(context).await?;

@@ -168,6 +168,40 @@ async fn a_receipt_has_each_rate_and_nothing_rewrites_it() {
 }
 
 #[tokio::test]
+async fn corrected_rates_are_offered_for_a_paid_order_until_it_has_them() {
+    const ORDER: &str = "/studio/orders/ord_1";
+    const RATES: &str = "/studio/orders/ord_1/rates";
+    let (shop, mut ada) = cart().await;
+    buy(&shop, &mut ada).await;
+    let first = ada.get(RECEIPT).await;
+    let mut mira = Browser::signed_in(&shop, "mira").await;
+    assert!(!mira.get(ORDER).await.text.contains(RATES));
+
+    let mut corrected = rates(226);
+    corrected[0]["tax_percent"] = json!("16");
+    shop.call("mira", "PATCH /v1/drops/drp_hive", json!({"ships_to": corrected})).await;
+    assert_has(&mira.get(ORDER).await, &[RATES]);
+    let preview = mira.get(RATES).await;
+    assert_has(&preview, &["The order costs €2.26 less.", "Refund €2.26"]);
+
+    let form = preview.form(RATES);
+    let (_, token) = form.iter().find(|(name, _)| name.as_str() == "form_token").expect("it has a token");
+    let outdated = [("form_token", token.as_str()), ("difference", "-100"), ("refund", "on")];
+    assert_has(&mira.post(RATES, &outdated).await, &["The difference has changed", "Refund €2.26"]);
+    for _ in 0..2 {
+        let seen = [("form_token", token.as_str()), ("difference", "-226"), ("refund", "on")];
+        assert_eq!(mira.post(RATES, &seen).await.location(), "/studio/orders/ord_1?done=rates");
+    }
+    shop.finish_payments().await;
+
+    assert!(!mira.get(ORDER).await.text.contains(RATES));
+    assert_eq!(shop.get("ada", "/v1/orders/ord_1/receipt").await["refunded"], euros(226));
+    let later = ada.get(RECEIPT).await;
+    assert_eq!(sheet(&later), sheet(&first));
+    assert_has(&later, &["Correction of", "−€2.28", "TEST-C-1"]);
+}
+
+#[tokio::test]
 async fn a_new_country_is_a_correction_below_the_receipt() {
     let (shop, mut ada) = cart().await;
     buy(&shop, &mut ada).await;

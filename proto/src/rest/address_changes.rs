@@ -1,4 +1,4 @@
-//! Sending a paid order to a place with another shipping cost or tax.
+//! Sending a paid order to a place with another shipping cost or tax, or bringing it to corrected rates.
 
 use bon::Builder;
 use serde::{Deserialize, Serialize};
@@ -7,7 +7,8 @@ use utoipa::{IntoParams, ToSchema};
 
 use super::Money;
 
-/// What the unshipped orders of a parcel cost at another address. The buyer is never charged more.
+/// What the unshipped orders of a parcel cost at another address, or one order at the current rates of its drop. The
+/// buyer is never charged more.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
 #[non_exhaustive]
 pub struct AddressQuote {
@@ -33,7 +34,7 @@ pub struct AddressQuote {
 #[into_params(parameter_in = Query)]
 #[non_exhaustive]
 pub struct AcceptDifference {
-    /// The `difference` of the address quote. Without it, the country and the rates must stay the same.
+    /// The `difference` of the quote. Without it, a new address must have the same country and rates.
     pub difference: Option<i64>,
     /// Whether the quote's `refundable` goes back to the buyer. An API key also needs the scope `sell` for that.
     pub refund: Option<bool>,

@@ -25,9 +25,9 @@ pub struct Bill {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[builder(default)]
     pub shipping_parts: Vec<BillCharge>,
-    /// What the seller bears, after changing the address of the paid order to a place where it costs more.
+    /// What the seller bears, after changing the address or the rates of the paid order so that it costs more.
     pub reduction: Option<Money>,
-    /// What the buyer has paid too much, after such a change to a place where it costs less. It has the rate 0.
+    /// What the buyer has paid too much, if it costs less after such a change. It has the rate 0.
     pub overpaid: Option<Money>,
     /// Whether tax is added to prices and shipping. Otherwise they include it.
     pub tax_added: bool,
@@ -122,7 +122,7 @@ pub struct CreditNote {
     pub lines: Vec<LineUnits>,
     /// The part of `amount` that is shipping cost, if any.
     pub shipping: Option<Money>,
-    /// The part of `amount` that was `overpaid` after a change of address, if any.
+    /// The part of `amount` that was `overpaid` after a change of address or rates, if any.
     pub overpaid: Option<Money>,
     /// What went back at each rate. Empty if the seller states no tax.
     pub taxes: Vec<TaxAtRate>,

@@ -389,6 +389,10 @@ pub enum AfterSale {
         to: Destination,
         refund: bool,
     },
+    /// The seller reads what the order costs at the drop's present rates, and applies them.
+    CorrectRates {
+        refund: bool,
+    },
     /// The seller exports the orders to ship, and packs the parcel of this one as its row says.
     ExportLabel {
         is_tracked: bool,

@@ -88,6 +88,29 @@ operations! {
         200: "The order.",
     }
 
+    /// Compute what a paid order costs at the current rates of its drop, without changing it.
+    ///
+    /// `changes_bill` says whether its tax would change or its shipping cost would fall. A higher shipping cost is ignored.
+    QuoteRates(id: "`ord_…`") {
+        GET "/v1/me/sales/{id}/rates_quote",
+        tag: "orders",
+        response: address_changes::AddressQuote,
+        200: "The difference.",
+    }
+
+    /// Bring a paid order to the current rates of its drop.
+    ///
+    /// Also after it was shipped or collected. It needs the `difference` of `GET /v1/me/sales/{id}/rates_quote`, unless
+    /// that is 0. The buyer is never charged more, and the journal gets a correction today. It counts as one of the order's
+    /// ten corrections, and changes nothing if there is nothing to correct.
+    CorrectRates(id: "`ord_…`") {
+        PUT "/v1/me/sales/{id}/rates",
+        tag: "orders",
+        query: address_changes::AcceptDifference,
+        response: sales::Sale,
+        200: "The order.",
+    }
+
     /// Swap units of a paid order for another item of the same price, such as another size.
     ///
     /// The item must be of the order's drop, and have units for sale. No money moves, and the buyer is told. Units that

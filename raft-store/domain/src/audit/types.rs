@@ -132,6 +132,7 @@ actions! {
     101 ShipmentUndone "order.shipment_undone",
     102 AddressCorrected "order.address_corrected",
     108 OrderSwapped "order.swapped",
+    109 RatesCorrected "order.rates_corrected",
     110 BouncesReported "mail.bounces_reported",
     111 InvitationsResumed "creator.invitations_resumed",
     115 MessageSent "message.sent",

@@ -105,7 +105,7 @@ impl Order {
     }
 
     /// Its lines with the terms that their items have now.
-    fn goods_in(&self, drop: &Drop) -> Vec<Goods> {
+    pub(crate) fn goods_in(&self, drop: &Drop) -> Vec<Goods> {
         self.lines().map(|line| Goods::in_drop(&line, drop)).collect()
     }
 

@@ -1,4 +1,5 @@
-//! A new bill for a paid order, when the seller moves it to another place or swaps its units. Since state version 7.
+//! A new bill for a paid order, when the seller moves it to another place or to corrected rates, or swaps its units. Since
+//! state version 7.
 //!
 //! The charge cannot change, so the new bill has the same total: what the seller bears is a reduction, and what the buyer
 //! has paid too much is an overpayment. Earlier refunds are restated at the new rates.
@@ -9,11 +10,11 @@ use super::refund_rates::assign_rates;
 use super::{Event, Payment, REFUNDS_MAX, Refund, Rejection, kept_postage, refundable_shipping, table};
 use crate::drops::Drop;
 use crate::money::rounded_share;
-use crate::orders::{self, Bill, BillTerms, LineUnits, Order, ParcelShare};
+use crate::orders::{self, Bill, BillTerms, Goods, LineUnits, Order, ParcelShare};
 use crate::transaction::Tx;
 use crate::{Entry, FatalError, Feature, Location};
 
-/// A paid order as it would be at another place.
+/// A paid order as it would be at another place, or at corrected rates.
 #[derive(Debug, Clone)]
 pub struct Move {
     pub order: Order,
@@ -23,6 +24,16 @@ pub struct Move {
     pub difference: i64,
     /// Whether the last refund of `payment` is the new one, of the difference.
     has_refund: bool,
+}
+
+/// What a new bill is made of.
+struct Target {
+    /// The order at its new place, with its old bill.
+    moved: Order,
+    terms: BillTerms,
+    goods: Vec<Goods>,
+    /// Without what was refunded before.
+    postage: u64,
 }
 
 impl Move {
@@ -45,12 +56,43 @@ impl Move {
             shipping.region = location.region;
         }
 
+        let terms = current_terms(drop, order, Some(location));
+        let goods = order.goods_on(&order.bill(drop));
+        let postage = postage_due(drop, order, payment, terms, parcel);
+        Move::with_target(drop, order, payment, Target { moved, terms, goods, postage }, refunds_difference)
+    }
+
+    /// Uses the drop's current rates and tax classes at the order's own place, and leaves the buyer paying `postage`.
+    /// `None` if neither its tax nor its postage would change.
+    pub(crate) fn at_current_rates(
+        drop: &Drop,
+        order: &Order,
+        payment: &Payment,
+        postage: u64,
+        refunds_difference: bool,
+    ) -> Option<Move> {
         let paid = order.bill(drop);
-        let goods = order.goods_on(&paid);
+        let terms = current_terms(drop, order, order.location());
+        let goods = order.goods_in(drop);
+
         let currency = order.unit_price.currency;
-        // The prices were agreed either with or without tax, whatever the drop says today.
-        let terms = BillTerms { adds_tax: paid.terms.adds_tax, ..BillTerms::of(drop, Some(location)) };
-        let postage = refunded_postage(order, payment) + postage_due(drop, order, payment, terms, parcel);
+        let old = Bill::new(paid.terms, currency, &order.goods_on(&paid), paid.postage());
+        let new = Bill::new(terms, currency, &goods, paid.postage());
+        let has_same_lines =
+            new.lines.iter().zip(&old.lines).all(|(new, old)| new.charge.amount == 0 || new.charge == old.charge);
+        if has_same_lines && new.shipping == old.shipping && postage == kept_postage(order, payment) {
+            return None;
+        }
+
+        let target = Target { moved: order.clone(), terms, goods, postage };
+        Some(Move::with_target(drop, order, payment, target, refunds_difference))
+    }
+
+    fn with_target(drop: &Drop, order: &Order, payment: &Payment, target: Target, refunds_difference: bool) -> Move {
+        let Target { moved, terms, goods, postage } = target;
+        let paid = order.bill(drop);
+        let currency = order.unit_price.currency;
+        let postage = refunded_postage(order, payment) + postage;
         let due = Bill::new(terms, currency, &goods, postage);
 
         let at_paid_postage = Bill::new(terms, currency, &goods, paid.postage());
@@ -107,7 +149,7 @@ impl Move {
         let Move { order, mut payment, has_refund, .. } = self;
         let before = table::get_existing(tx, &order)?;
         if let Some(unmoved) = orders::get(tx, order.id)?
-            && unmoved.location() != order.location()
+            && (unmoved.location() != order.location() || unmoved.stored_bill != order.stored_bill)
         {
             orders::keep_as_paid(tx, &unmoved)?;
         }
@@ -125,6 +167,11 @@ impl Move {
         }
         Ok(order)
     }
+}
+
+/// The prices were agreed either with or without tax, whatever the drop says today.
+fn current_terms(drop: &Drop, order: &Order, location: Option<Location>) -> BillTerms {
+    BillTerms { adds_tax: order.bill(drop).terms.adds_tax, ..BillTerms::of(drop, location) }
 }
 
 /// The postage that the buyer should be left paying at other terms. Shipping that was refunded counts towards a lower

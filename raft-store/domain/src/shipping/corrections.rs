@@ -61,12 +61,17 @@ pub enum CorrectionKind {
         #[n(0)]
         times: u32,
     },
+    /// The order has got the corrected rates of its drop. Since state version 7.
+    #[n(8)]
+    Rates,
 }
 
 /// How often an order was changed after its payment.
 pub fn revision(corrections: &[Correction]) -> u32 {
     let times = |correction: &Correction| match correction.kind {
         CorrectionKind::ByBuyer { times } => times,
+        // Labels and packing slips stay valid.
+        CorrectionKind::Rates => 0,
         _ => 1,
     };
     corrections.iter().map(times).fold(0, u32::saturating_add)

@@ -58,7 +58,10 @@ fn has_replaced(correction: &Correction, parcel: &NewParcel, has_units_to_ship: 
         }
         // Earlier state versions did not keep the wrong number, so any further one may be it.
         CorrectionKind::Shipment { former: None, .. } => !has_units_to_ship,
-        CorrectionKind::Address | CorrectionKind::ByBuyer { .. } | CorrectionKind::Swap { .. } => false,
+        CorrectionKind::Address
+        | CorrectionKind::ByBuyer { .. }
+        | CorrectionKind::Swap { .. }
+        | CorrectionKind::Rates => false,
     }
 }
 

@@ -2,7 +2,7 @@
 
 use minicbor::{Decode, Encode};
 
-use super::{MoveParcel, SealedAddress, Swap, SwapRefusal};
+use super::{CorrectRates, MoveParcel, SealedAddress, Swap, SwapRefusal};
 use crate::orders::{LineUnits, Order, Status};
 use crate::typed::replies;
 use crate::{AccountId, Country, OrderId, Region, Timestamp};
@@ -40,6 +40,9 @@ pub enum Command {
     /// Since state version 7, in place of `CorrectAddress`.
     #[n(15)]
     MoveParcel(#[n(0)] MoveParcel),
+    /// Since state version 7.
+    #[n(16)]
+    CorrectRates(#[n(0)] CorrectRates),
 }
 
 /// Sets the address of an order, or replaces it until all its units are shipped.
@@ -253,6 +256,7 @@ replies! {
     Swap(Swap) -> () { Reply::Corrected => () }
     CorrectAddress(CorrectAddress) -> () { Reply::Corrected => () }
     MoveParcel(MoveParcel) -> () { Reply::Corrected => () }
+    CorrectRates(CorrectRates) -> () { Reply::Corrected => () }
     SetPickup(SetPickup) -> Order { Reply::AddressSet(order) => order }
     SetCollected(SetCollected) -> () { Reply::Corrected => () }
     CorrectPickup(CorrectPickup) -> Order { Reply::AddressSet(order) => order }

@@ -12,6 +12,7 @@
 //! the old keys: [`first_key_day`].
 
 mod closed_buyers;
+mod correct_rates;
 mod corrections;
 mod label_rows;
 mod messages;
@@ -25,6 +26,7 @@ mod swap;
 mod table;
 mod types;
 
+pub use correct_rates::CorrectRates;
 pub use corrections::{
     CORRECTIONS_MAX, Correction, CorrectionKind, corrections, corrections_left, revision, shipment_ids,
 };
@@ -52,6 +54,7 @@ pub(crate) fn apply(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Repl
         Command::UndoShipment(command) => corrections::undo_shipment(tx, entry, command),
         Command::CorrectAddress(command) => corrections::correct_address(tx, entry, command),
         Command::MoveParcel(command) => move_parcel::move_parcel(tx, entry, command),
+        Command::CorrectRates(command) => correct_rates::correct_rates(tx, entry, command),
         Command::SetPickup(command) => pickup::set_pickup(tx, entry, command),
         Command::SetCollected(command) => pickup::set_collected(tx, entry, command),
         Command::Swap(command) => swap::swap(tx, entry, command),

@@ -114,7 +114,7 @@ impl MoveQuote {
     }
 }
 
-fn kept_tax(drop: &drops::Drop, order: &Order, payment: &Payment) -> i64 {
+pub(super) fn kept_tax(drop: &drops::Drop, order: &Order, payment: &Payment) -> i64 {
     payments::kept_rates(&order.bill(drop), &payment.refunds).iter().map(|sum| sum.tax as i64).sum()
 }
 

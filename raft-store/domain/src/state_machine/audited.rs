@@ -103,6 +103,10 @@ pub(super) fn event_for(
                 detail.unwrap_or_default(),
             ))
         }
+        Command::Shipping(shipping::Command::CorrectRates(it)) => {
+            let detail = format!("difference={} refund={}", it.difference, it.refunds);
+            Some(event(Actor::Account(it.creator_id), Action::RatesCorrected, it.order_id, detail))
+        }
         Command::Shipping(_) => None,
         Command::Reports(reports::Command::Decide(command)) => Some(report_event(command, operator)),
         Command::Withdrawals(withdrawals::Command::Revoke(it)) => {

@@ -84,6 +84,7 @@ fn actor(command: &Command) -> Option<AccountId> {
         Command::Shipping(shipping::Command::Swap(it)) => Some(it.creator_id),
         Command::Shipping(shipping::Command::CorrectAddress(it)) => Some(it.creator_id),
         Command::Shipping(shipping::Command::MoveParcel(it)) => Some(it.creator_id),
+        Command::Shipping(shipping::Command::CorrectRates(it)) => Some(it.creator_id),
         Command::Messaging(command) => messaging_actor(command),
         Command::CreatorMessages(creator_messages::Command::Send(it)) => Some(it.creator_id),
         Command::CreatorMessages(creator_messages::Command::Stop(it)) => Some(it.creator_id),

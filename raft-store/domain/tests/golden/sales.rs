@@ -42,6 +42,7 @@ pub fn commands() -> Vec<Command> {
             refunds: true,
         }
         .into(),
+        shipping::CorrectRates { creator_id, order_id, difference: -420, refunds: true }.into(),
         shipping::Swap { creator_id, order_id, sku: "m".into(), new_sku: "l".into(), units: 2, restock: true }.into(),
         ItemizedRefund {
             order_id,
@@ -199,6 +200,7 @@ fn parcels_and_their_history_keep_their_bytes() {
     let former = Shipment { kept_lines: Some(vec![LineUnits { sku: "m".into(), units: 1 }]), ..shipment() };
     check("former-shipments.txt", vec![("correction", CorrectionKind::Shipment { id: 1, former: Some(former) })]);
 
+    check("corrected-rates.txt", vec![("correction", CorrectionKind::Rates)]);
     check("changes-by-buyers.txt", vec![("correction", CorrectionKind::ByBuyer { times: 2 })]);
 
     let row = Some(shipping::LabelRow { revision: Some(2) });

@@ -155,6 +155,7 @@ variants! { commands of Command:
     Command::Shipping(shipping::Command::UndoShipment(_)) => "shipping::UndoShipment",
     Command::Shipping(shipping::Command::CorrectAddress(_)) => "shipping::CorrectAddress",
     Command::Shipping(shipping::Command::MoveParcel(_)) => "shipping::MoveParcel",
+    Command::Shipping(shipping::Command::CorrectRates(_)) => "shipping::CorrectRates",
     Command::Shipping(shipping::Command::Swap(_)) => "shipping::Swap",
     Command::Payments(payments::Command::ItemizedRefund(_)) => "payments::ItemizedRefund",
     Command::Shipping(shipping::Command::SetPickup(_)) => "shipping::SetPickup",

@@ -195,6 +195,13 @@ pub fn resolve_shipping_target(replica: &Replica, command: &mut shipping::Comman
                 }
             }
         }
+        shipping::Command::CorrectRates(it) => {
+            if let Some(order) = resolve_order(replica, &mut it.order_id, |order, _| order.status == Status::Confirmed)
+                && let Ok(quote) = shipping::MoveQuote::at_current_rates(&replica.view, &order, it.refunds)
+            {
+                it.difference = quote.difference();
+            }
+        }
         shipping::Command::SetPickup(it) => {
             let order =
                 resolve_order(replica, &mut it.order_id, |order, _| order.pickup.is_some() || order.shipping.is_some());

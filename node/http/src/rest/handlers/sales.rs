@@ -6,6 +6,7 @@ pub mod csv;
 pub mod drop_cache;
 pub mod item_filter;
 pub mod pickups;
+pub mod rates;
 mod search;
 mod selection;
 pub mod shape;

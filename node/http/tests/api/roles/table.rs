@@ -164,6 +164,8 @@ pub const TABLE: &[Row] = &[
     row("GET /v1/me/sales/{id}", "401 403 200 404 403", "401 403 404 404 403"),
     row("PUT /v1/me/sales/{id}/address", "401 403 409 404 403", "401 403 404 404 403"),
     row("POST /v1/me/sales/{id}/address_quote", "401 403 409 404 403", "401 403 404 404 403"),
+    row("GET /v1/me/sales/{id}/rates_quote", "401 403 200 404 403", "401 403 404 404 403"),
+    row("PUT /v1/me/sales/{id}/rates", "401 403 200 404 403", "401 403 404 404 403"),
     row("POST /v1/me/sales/{id}/swaps", "401 403 422 404 403", "401 403 404 404 403"),
     row("PUT /v1/me/sales/{id}/shipments/{shipment}", "401 403 200 404 403", "401 403 404 404 403"),
     row("DELETE /v1/me/sales/{id}/shipments/{shipment}", "401 403 200 404 403", "401 403 404 404 403"),

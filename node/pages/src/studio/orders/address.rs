@@ -128,7 +128,7 @@ async fn save_address(
     match quote {
         Ok(quote) if quote.changes_bill => {
             let refusal = if was_shown { errors.summary } else { None };
-            address_difference::render(context, order, typed, &corrected, quote, refusal)
+            address_difference::render(context, order, typed, Some(&corrected), quote, refusal)
         }
         Ok(_) | Err(PageError::Refused(_)) => show_again(context, order, typed, status, wrong, errors.summary),
         Err(error) => Err(error),

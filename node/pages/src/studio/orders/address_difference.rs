@@ -1,4 +1,4 @@
-//! Shows a seller what another address does to shipping and tax, before it is saved.
+//! Shows a seller what another address or corrected rates do to shipping and tax, before that is saved.
 
 use askama::Template;
 use http::StatusCode;
@@ -11,7 +11,7 @@ use crate::render::format;
 use crate::render::layout::{Frame, Page};
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
-use crate::text;
+use crate::{t, text};
 
 /// The fields of the address form, which this page sends again.
 const KEPT_FIELDS: [&str; 10] =
@@ -22,6 +22,7 @@ const KEPT_FIELDS: [&str; 10] =
 struct DifferencePage {
     frame: Frame,
     order: SellerOrder,
+    /// Empty if only the rates change.
     address_lines: Vec<String>,
     kept_fields: Vec<(&'static str, String)>,
     quote: AddressQuote,
@@ -29,14 +30,29 @@ struct DifferencePage {
 }
 
 impl DifferencePage {
+    fn is_move(&self) -> bool {
+        !self.address_lines.is_empty()
+    }
+
+    fn title(&self) -> &'static str {
+        t(if self.is_move() { "address-change-title" } else { "order-rates-title" })
+    }
+
+    fn action(&self) -> String {
+        let form = if self.is_move() { "address" } else { "rates" };
+        format!("{}/{form}", self.order.url())
+    }
+
     fn outcomes(&self) -> Vec<String> {
         let quote = &self.quote;
         let mut outcomes = Vec::new();
         if quote.refundable.amount > 0 {
-            outcomes.push(text("address-change-less").with("amount", format::money(&quote.refundable)));
+            let words = if self.is_move() { "address-change-less" } else { "order-rates-less" };
+            outcomes.push(text(words).with("amount", format::money(&quote.refundable)));
         }
         if quote.borne.amount > 0 {
-            outcomes.push(text("address-change-more").with("amount", format::money(&quote.borne)));
+            let words = if self.is_move() { "address-change-more" } else { "order-rates-more" };
+            outcomes.push(text(words).with("amount", format::money(&quote.borne)));
         }
         if outcomes.is_empty() {
             outcomes.push(text("address-change-same"));
@@ -78,13 +94,13 @@ pub(super) fn render(
     context: &RequestContext,
     order: SellerOrder,
     typed: &TypedAddress,
-    corrected: &ShippingAddress,
+    corrected: Option<&ShippingAddress>,
     quote: AddressQuote,
     refusal: Option<String>,
 ) -> Result<Page, PageError> {
     let status = if refusal.is_some() { StatusCode::CONFLICT } else { StatusCode::OK };
     let kept_fields = KEPT_FIELDS.into_iter().filter_map(|name| Some((name, typed.get(name)?.clone()))).collect();
-    let address_lines = address::lines(&corrected.postal());
+    let address_lines = corrected.map(|corrected| address::lines(&corrected.postal())).unwrap_or_default();
     let page = DifferencePage { frame: context.frame(), order, address_lines, kept_fields, quote, refusal };
     Page::render_with_status(status, &page)
 }

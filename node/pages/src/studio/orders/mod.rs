@@ -12,6 +12,7 @@ pub mod list;
 pub mod order;
 mod outside_refund;
 pub mod query;
+mod rates;
 pub mod recent;
 mod refund;
 mod refund_form;
@@ -34,6 +35,7 @@ pub fn routes() -> Routes {
         .route("/studio/orders/refund", get(item_refund::show).post(item_refund::submit))
         .route("/studio/orders/{id}", get(show::show))
         .route("/studio/orders/{id}/address", get(address::show).post(address::save))
+        .route("/studio/orders/{id}/rates", get(rates::show).post(rates::save))
         .route("/studio/orders/{id}/swap", get(swap::show).post(swap::submit))
         .route("/studio/orders/{id}/cancel", post(cancel::submit))
         .route("/studio/orders/{id}/outside-refund", post(outside_refund::submit))

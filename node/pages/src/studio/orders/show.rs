@@ -12,7 +12,7 @@ use serde::Deserialize;
 
 use super::order::{SellerOrder, open_withdrawal};
 use super::status::{Badge, badges};
-use super::timeline;
+use super::{rates, timeline};
 use crate::forms::address;
 use crate::orders::lines::{LineView, Pictures, is_partly_withdrawn};
 use crate::render::clock::Clock;
@@ -46,6 +46,7 @@ struct OrderPage {
     address: Vec<String>,
     phone: Option<String>,
     can_record_refund: bool,
+    has_other_rates: bool,
     can_move_pickup: bool,
     has_pickup_begun: bool,
     shipments: Vec<ShipmentView>,
@@ -88,6 +89,7 @@ pub async fn show(
     let bill = bill::read(&context, &sale.id).await?;
     let same_parcel = order.same_parcel(&context).await?;
     let can_record_refund = order.refund_to_pay().is_some() && !is_seller_taken_down(&context).await?;
+    let has_other_rates = rates::quote(&context, &order).await?.is_some();
     let new_shipment = match order.is_unshipped() {
         true => Some(ShipmentFields::new(last_carrier.name(&context).await, &order, &same_parcel)),
         false => None,
@@ -107,6 +109,7 @@ pub async fn show(
         address: sale.address.as_ref().map(|known| address::lines(&known.postal())).unwrap_or_default(),
         phone: sale.address.as_ref().and_then(|known| known.phone.clone()),
         can_record_refund,
+        has_other_rates,
         can_move_pickup: order.awaits_pickup(),
         has_pickup_begun: sale.pickup.as_ref().is_some_and(|pickup| pickups::has_begun(&pickup.slot, context.now())),
         shipments: sale.shipments.iter().map(|shipment| ShipmentView::new(sale, shipment)).collect(),
@@ -140,6 +143,7 @@ fn done(form: &str, order: &SellerOrder) -> Option<&'static str> {
         "swap" if !sale.swaps.is_empty() => "swap-done",
         "pickup" => "pickup-done",
         "address" => "sales-done-address",
+        "rates" => "order-rates-done",
         "cancel" => match sale.status {
             OrderStatus::Cancelled => "sales-done-cancelled",
             OrderStatus::Paying => "sales-done-cancelling",

@@ -50,6 +50,7 @@ impl Actor<'_> {
                 Some(act)
             }
             AfterSale::MoveParcel { to, refund } => self.move_parcel(seller, order, sale, *to, *refund),
+            AfterSale::CorrectRates { refund } => self.correct_rates(seller, order, *refund),
             AfterSale::ExportLabel { is_tracked } => self.export_label(seller, order, *is_tracked),
             AfterSale::ImportLabel { keeps_column } => self.import_label(seller, order, *keeps_column),
             // Its buyer has nothing left to give in exchange.

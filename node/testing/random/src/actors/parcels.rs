@@ -1,8 +1,9 @@
-//! Sellers send parcels elsewhere, and work with label files.
+//! Sellers send parcels elsewhere, apply corrected rates, and work with label files.
 
 use livedrop_proto::rest::address_changes::AddressQuote;
 use livedrop_proto::rest::delivery::ParcelsShipped;
 use livedrop_proto::rest::sales::Sale;
+use serde_json::Value;
 
 use super::checkout::{address, describe};
 use super::{Act, Actor};
@@ -38,6 +39,25 @@ impl Actor<'_> {
                 self.memory.corrected.insert(id.clone());
                 self.memory.moved.insert(id.clone());
             }
+        }
+        Some(act)
+    }
+
+    pub(super) fn correct_rates(&mut self, seller: Person, order: &OrderView, refund: bool) -> Option<Act> {
+        if self.memory.taken_down.contains(&Subject::Seller(seller)) {
+            return None;
+        }
+
+        let path = format!("/v1/me/sales/{}/rates", order.id);
+        let quote: AddressQuote = self.site.get(seller, &format!("{path}_quote"));
+        let refunds = if refund { ", and refunds the difference" } else { "" };
+        let sentence = format!("{seller} applies the present rates to {order}{refunds}");
+        let request = format!("PUT {path}?difference={}&refund={refund}", quote.difference);
+        let act = Act::answered(sentence, &self.site.call(seller, &request, Value::Null));
+
+        self.memory.promised_refund = if refund { quote.refundable.amount } else { 0 };
+        if act.is_accepted() && quote.changes_bill {
+            self.memory.corrected.insert(order.id.clone());
         }
         Some(act)
     }

@@ -12,6 +12,7 @@ pub(super) const MOVES: &[Move] = &[
     Move { weight: 4, make: refund },
     Move { weight: 4, make: correct_address },
     Move { weight: 3, make: move_parcel },
+    Move { weight: 4, make: correct_rates },
     Move { weight: 4, make: export_label },
     Move { weight: 8, make: import_label },
     Move { weight: 4, make: swap },
@@ -82,6 +83,11 @@ fn move_parcel(scene: &mut Scene) -> Option<Step> {
     let order = paid(scene, is_to_ship)?;
     let to = scene.rng().one_of(&[Home, Abroad, State("Calif."), State("new york"), State("OR"), State("Hawaii")]);
     Some(Step::AfterSale { order, action: AfterSale::MoveParcel { to, refund: scene.rng().chance(70) } })
+}
+
+fn correct_rates(scene: &mut Scene) -> Option<Step> {
+    let order = paid(scene, |order| order.amount.amount > 0)?;
+    Some(Step::AfterSale { order, action: AfterSale::CorrectRates { refund: scene.rng().chance(70) } })
 }
 
 fn export_label(scene: &mut Scene) -> Option<Step> {

@@ -45,6 +45,7 @@ pub const MENDED_FAULTS: &[fn() -> Vec<Step>] = &[
     order_joins_a_packed_parcel,
     third_order_makes_its_parcel_free,
     parcel_outlives_its_first_order_and_moves,
+    wrong_rates_are_corrected_after_a_sale,
     old_label_is_imported_after_a_correction,
     shipment_is_undone_after_a_correction,
     buyer_has_a_cart_and_an_offer,
@@ -492,6 +493,17 @@ fn parcel_outlives_its_first_order_and_moves() -> Vec<Step> {
         ann_pays(A),
         to_order(0, AfterSale::MoveParcel { to: Destination::Abroad, refund: true }),
         to_order(0, AfterSale::MoveParcel { to: Destination::Home, refund: true }),
+    ]
+}
+
+fn wrong_rates_are_corrected_after_a_sale() -> Vec<Step> {
+    vec![
+        publish(Plan { ships: true, ..pieces() }),
+        order(Ann, "mug"),
+        ann_pays(A),
+        manage(Manage::CorrectTerms(Correction::Postage(290))),
+        manage(Manage::CorrectTerms(Correction::Tax("16"))),
+        Step::AfterSale { order: ann_in(A), action: AfterSale::CorrectRates { refund: true } },
     ]
 }
 

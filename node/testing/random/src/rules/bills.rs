@@ -10,10 +10,13 @@ use crate::view::{DropView, OrderView};
 pub const TOTAL_IS_RIGHT: Expectation = Expectation("An order costs its lines, the drop's shipping rate and added tax");
 pub const TAX_IS_RIGHT: Expectation = Expectation("A payment is entered with the net amount and the tax of each rate");
 pub const BILL_ADDS_UP: Expectation = Expectation("The lines and the rates of a bill each add up to its total");
-pub const PAID_BILL_STAYS: Expectation = Expectation("Only a swap or a new address changes the bill of a paid order");
+pub const PAID_BILL_STAYS: Expectation =
+    Expectation("Only a swap, a new address or applied rates change the bill of a paid order");
 pub const TERMS_CAN_BE_CORRECTED: Expectation = Expectation("A seller can correct postage and tax while a drop sells");
+pub const RATES_ARE_APPLIED: Expectation =
+    Expectation("An order that gets the present rates costs what a new one would, or less");
 
-pub const RULES: &[Rule] = &[bills_are_right, bills_add_up, paid_bills_stay, terms_can_be_corrected];
+pub const RULES: &[Rule] = &[bills_are_right, bills_add_up, paid_bills_stay, rates_are_applied, terms_can_be_corrected];
 
 fn bills_are_right(moment: &Moment, findings: &mut Vec<Finding>) {
     for drop in moment.after.drops.values() {
@@ -91,15 +94,50 @@ fn adds_up(order: &OrderView, bill: &Bill) -> bool {
 }
 
 fn paid_bills_stay(moment: &Moment, findings: &mut Vec<Finding>) {
-    let is_swap = matches!(moment.step, Step::AfterSale { action: AfterSale::Swap { .. }, .. });
+    let rebills =
+        matches!(moment.step, Step::AfterSale { action: AfterSale::Swap { .. } | AfterSale::CorrectRates { .. }, .. });
     let charges = |order: &OrderView| order.bill.as_ref().map(|bill| (bill.lines.clone(), bill.shipping_parts.clone()));
 
     for earlier in moment.before.orders().filter(|order| order.was_paid()) {
         let Some(order) = moment.after.order(&earlier.id) else { continue };
-        let is_swapped = is_swap && moment.act.order_id.as_ref() == Some(&order.id);
-        let may_change = is_swapped || order.place() != earlier.place();
+        let is_rebilled = rebills && moment.act.order_id.as_ref() == Some(&order.id);
+        let may_change = is_rebilled || order.place() != earlier.place();
         if order.amount != earlier.amount || !may_change && charges(order) != charges(earlier) {
             findings.push(PAID_BILL_STAYS.broken(format!("{order} has {:?}, not {:?}", order.bill, earlier.bill)));
+        }
+    }
+}
+
+fn rates_are_applied(moment: &Moment, findings: &mut Vec<Finding>) {
+    let Step::AfterSale { action: AfterSale::CorrectRates { refund }, .. } = moment.step else { return };
+    let Some(earlier) = moment.order_before() else { return };
+    let Some(order) = moment.after.order(&earlier.id) else { return };
+    let Some(drop) = moment.after.drops.values().find(|drop| drop.id == order.drop_id) else { return };
+    let is_served = order.shipping.is_none() || bill::destination(drop, order).is_some_and(|to| !to.not_shipped);
+    if moment.act.refusal.is_some() || !is_served {
+        return;
+    }
+
+    let terms = Terms::of(drop, order);
+    let lines = order.priced_lines();
+    for (sku, units, cents) in &lines {
+        if *units > 0 && *cents > 0 && order.rate_of(sku) != terms.rate_of(sku) {
+            findings.push(RATES_ARE_APPLIED.broken_in(drop, format!("The {sku} of {order} has another rate")));
+        }
+    }
+
+    let (Some(before), Some(after)) = (moment.before.sale(&order.id), moment.after.sale(&order.id)) else { return };
+    let is_as_bought = before.refundable == before.amount
+        && before.corrections_left == 10
+        && moment.after.orders().filter(|other| other.buyer == order.buyer).count() == 1
+        && order.bill.as_ref().is_some_and(|bill| bill.tax_added == drop.adds_tax());
+    if *refund && is_as_bought {
+        let paid_postage = order.shipping.as_ref().map_or(0, |shipping| shipping.postage.amount);
+        let due = bill::rates(&terms, &lines, bill::postage(&terms, &lines).min(paid_postage));
+        let due = due.values().flatten().sum::<i64>().unsigned_abs().min(order.amount.amount);
+        if after.refundable.amount != due {
+            let text = format!("{order} is left paying {}, not {due}", after.refundable.amount);
+            findings.push(RATES_ARE_APPLIED.broken_in(drop, text));
         }
     }
 }

@@ -14,7 +14,7 @@ pub const PAYS_WHAT_IT_ADDS: Expectation = Expectation("An order pays no more po
 pub const SHIPPED_IS_HISTORY: Expectation = Expectation("A swap changes no earlier shipment");
 pub const OLD_ROW_CHANGES_NOTHING: Expectation = Expectation("Importing a row again changes nothing");
 pub const CURRENT_ROW_SHIPS: Expectation = Expectation("A row ships an order that has not changed since its export");
-pub const MOVE_IS_AS_QUOTED: Expectation = Expectation("A new address refunds what was quoted, and charges nothing");
+pub const MOVE_IS_AS_QUOTED: Expectation = Expectation("A new bill refunds what was quoted, and charges nothing");
 
 pub const RULES: &[Rule] =
     &[pays_as_one_cart, pays_what_it_adds, shipped_is_history, label_ships_what_was_packed, move_is_as_quoted];
@@ -152,7 +152,10 @@ fn label_ships_what_was_packed(moment: &Moment, findings: &mut Vec<Finding>) {
 }
 
 fn move_is_as_quoted(moment: &Moment, findings: &mut Vec<Finding>) {
-    let Step::AfterSale { action: AfterSale::MoveParcel { .. }, .. } = moment.step else { return };
+    let Step::AfterSale { action: AfterSale::MoveParcel { .. } | AfterSale::CorrectRates { .. }, .. } = moment.step
+    else {
+        return;
+    };
     let Some(sale) = moment.order_before().and_then(|order| moment.before.sale(&order.id)) else { return };
     let sums = |view: &View| -> (u64, u64) {
         let orders = || sale.same_parcel.iter().chain([&sale.id]).filter_map(|id| view.order(id));

@@ -8,7 +8,7 @@ use crate::payments::{
     Dispute, ExternalRefund, ItemizedRefund, RefundItems, RefundOutcome, Rejection, ReportDispute,
     ReportExternalRefunds, ReportRefund,
 };
-use crate::shipping::{self, MoveParcel, MoveQuote, NewAddress, Swap, SwapRefusal};
+use crate::shipping::{self, CorrectRates, MoveParcel, MoveQuote, NewAddress, Swap, SwapRefusal};
 use crate::state_machine::testing::{Machine, change_status, drop, empty_edit, location, product};
 use crate::{OrderId, Rejection as AnyRejection, members};
 
@@ -133,6 +133,20 @@ fn move_to(machine: &mut Machine, place: &str, refunds: bool) -> Option<i64> {
     let creator_id = drop(1).creator_id;
     machine.run(MoveParcel { creator_id, order_id: ORDER, location, addresses, difference, refunds }).ok()?;
     difference
+}
+
+fn set_rates(machine: &mut Machine, postage: u64, rate: u32) -> bool {
+    let ships_to = Some(PLACES.map(|place| to(place, postage, rate)).to_vec());
+    let terms = Some(NewTerms { ships_to, tax_rate: Some(rate), ..NewTerms::default() });
+    machine.run(Edit { terms, ..empty_edit() }).is_ok()
+}
+
+/// Returns the difference, unless there is nothing to correct or it is refused.
+fn correct_rates(machine: &mut Machine, refunds: bool) -> Option<i64> {
+    let quote = MoveQuote::at_current_rates(&machine.view, &machine.order(1), refunds).ok()?;
+    let difference = quote.moves.first()?.difference;
+    machine.run(CorrectRates { creator_id: drop(1).creator_id, order_id: ORDER, difference, refunds }).ok()?;
+    Some(difference)
 }
 
 fn swap(machine: &mut Machine, sku: &str, new_sku: &str) -> Result<(), AnyRejection> {
@@ -301,6 +315,49 @@ fn order_without_units_ends_when_a_move_returns_its_last_postage() {
 }
 
 #[test]
+fn shipped_order_of_any_version_gets_corrected_rates_once_and_keeps_its_receipt() {
+    for version in [6, 7] {
+        let mut machine = reserved(version, one_rate(false), &[("a", 2)], "DE");
+        charge(&mut machine, 1, 1);
+        machine.activate_latest_version();
+        let parcels = vec![shipping::NewParcel::new(ORDER, "Post", None)];
+        machine.run(shipping::Ship { creator_id: drop(1).creator_id, parcels }).expect("it is paid");
+        assert!(machine.order(1).is_fully_shipped());
+        assert_eq!(correct_rates(&mut machine, true), None);
+
+        correct_germany(&mut machine);
+        let unseen = CorrectRates { creator_id: drop(1).creator_id, order_id: ORDER, difference: 0, refunds: true };
+        assert_eq!(machine.run(unseen).err(), Some(shipping::Rejection::DifferenceChanged.into()));
+        assert_eq!(correct_rates(&mut machine, true), Some(-305));
+        assert_eq!(kept(&machine), [(16_000, 2_065, 330)]);
+        assert_eq!(correct_rates(&mut machine, true), None);
+        assert!(orders::as_paid(&machine.view, &machine.order(1)).expect("readable").is_some());
+    }
+}
+
+#[test]
+fn corrected_tax_is_refunded_or_borne_and_higher_postage_is_ignored() {
+    let mut machine = paid(one_rate(true), &[("a", 1)], "DE");
+    assert!(set_rates(&mut machine, 900, 19_000));
+    assert_eq!(correct_rates(&mut machine, true), None);
+
+    assert!(set_rates(&mut machine, 900, 7_000));
+    assert_eq!(correct_rates(&mut machine, true), Some(-192));
+    assert_eq!(kept(&machine), [(7_000, 1_600, 112)]);
+
+    assert!(set_rates(&mut machine, 900, 19_000));
+    assert_eq!(correct_rates(&mut machine, true), Some(192));
+    assert_eq!(kept(&machine), [(19_000, 1_439, 273)]);
+}
+
+#[test]
+fn order_to_a_removed_destination_has_nothing_to_correct() {
+    let mut machine = paid(one_rate(false), &[("a", 1)], "CH");
+    correct_germany(&mut machine);
+    assert_eq!(correct_rates(&mut machine, true), None);
+}
+
+#[test]
 fn swap_moves_included_tax_and_is_refused_if_added_tax_would_change() {
     let mut machine = paid(mixed_rates(false), &[("a", 1)], "DE");
     assert_eq!(swap(&mut machine, "a", "b"), Ok(()));
@@ -318,6 +375,7 @@ enum Step {
     LostDispute(u64),
     Report { index: usize, is_done: bool },
     Move(&'static str, bool),
+    Rates { postage: u64, rate: u32, refunds: bool },
     Swap(&'static str, &'static str),
     Upgrade,
 }
@@ -334,6 +392,8 @@ fn any_step() -> impl Strategy<Value = Step> {
         1 => amount().prop_map(Step::LostDispute),
         4 => (0..4_usize, any::<bool>()).prop_map(|(index, is_done)| Step::Report { index, is_done }),
         4 => (0..PLACES.len(), any::<bool>()).prop_map(|(place, refunds)| Step::Move(PLACES[place], refunds)),
+        2 => (0..2_000_u64, 0..25_000_u32, any::<bool>())
+            .prop_map(|(postage, rate, refunds)| Step::Rates { postage, rate, refunds }),
         2 => (sku(), sku()).prop_map(|(sku, new_sku)| Step::Swap(sku, new_sku)),
         3 => Just(Step::Upgrade),
     ]
@@ -363,6 +423,9 @@ fn try_step(machine: &mut Machine, step: Step) -> bool {
             machine.run(ReportRefund { order_id: ORDER, number: made.number, attempt: made.attempt, result }).is_ok()
         }
         Step::Move(place, refunds) => move_to(machine, place, refunds).is_some(),
+        Step::Rates { postage, rate, refunds } => {
+            set_rates(machine, postage, rate) && correct_rates(machine, refunds).is_some()
+        }
         Step::Swap(sku, new_sku) => swap(machine, sku, new_sku).is_ok(),
         Step::Upgrade => {
             machine.activate_latest_version();

@@ -3,8 +3,8 @@
 use livedrop_domain::drops::{PickupTerms, Slot};
 use livedrop_domain::payments::{ItemizedRefund, RefundItems};
 use livedrop_domain::shipping::{
-    CorrectAddress, CorrectPickup, CorrectShipment, MoveParcel, NewAddress, SetCollected, SetNoShow, SetPickup, Swap,
-    UndoShipment,
+    CorrectAddress, CorrectPickup, CorrectRates, CorrectShipment, MoveParcel, NewAddress, SetCollected, SetNoShow,
+    SetPickup, Swap, UndoShipment,
 };
 use livedrop_domain::{Command, Timestamp};
 use proptest::option;
@@ -57,6 +57,9 @@ pub fn sales_commands() -> BoxedStrategy<Command> {
                 MoveParcel { creator_id, order_id, location: country.into(), addresses, difference, refunds }.into()
             }
         ),
+        1 => (creator(), order_id(), any::<bool>()).prop_map(|(creator_id, order_id, refunds)| {
+            CorrectRates { creator_id, order_id, difference: 0, refunds }.into()
+        }),
         2 => (order_id(), buyer(), 1..4_u64, address()).prop_map(|(order_id, buyer_id, at, name)| {
             SetPickup { order_id, buyer_id, starts_at: Timestamp(at), name }.into()
         }),

@@ -43,14 +43,22 @@ pub async fn quote(
     state.require(Feature::Parcels)?;
 
     let location = location_of(&state, order_id, None, &mut address, country).await?;
-    let read = consistency::read_after(&state, index, |view| read_quote(view, order_id, location)).await?;
+    let read = consistency::read_after(&state, index, |view| read_quote(view, order_id, Some(location))).await?;
     let quote = read.value?;
     Ok(ApiResponse::ok(&quote).at(read.index))
 }
 
-fn read_quote(view: &dyn View, id: OrderId, location: Location) -> Result<Result<AddressQuote, Rejection>, FatalError> {
+/// Without a location, the order stays where it is and gets the current rates.
+pub(super) fn read_quote(
+    view: &dyn View,
+    id: OrderId,
+    location: Option<Location>,
+) -> Result<Result<AddressQuote, Rejection>, FatalError> {
     let Some(order) = orders::get(view, id)? else { return Ok(Err(shipping::Rejection::NotFound.into())) };
-    let quote_for = |refunds| MoveQuote::new(view, &order, location, refunds);
+    let quote_for = |refunds| match location {
+        Some(location) => MoveQuote::new(view, &order, location, refunds),
+        None => MoveQuote::at_current_rates(view, &order, refunds),
+    };
     let (quote, without_refund) = match quote_for(true).and_then(|quote| Ok((quote, quote_for(false)?))) {
         Ok(both) => both,
         Err(ApplyError::Rejected(rejection)) => return Ok(Err(rejection)),

@@ -279,7 +279,7 @@ impl Rows {
                     add(shipment.sent_at, Kind::Shipped, None, None, Some(shipment));
                     add(*at, Kind::ShipmentUndone, None, None, Some(shipment));
                 }
-                CorrectionKind::Swap { .. } | CorrectionKind::ByBuyer { .. } => {}
+                CorrectionKind::Swap { .. } | CorrectionKind::ByBuyer { .. } | CorrectionKind::Rates => {}
                 CorrectionKind::Address => add(*at, Kind::AddressCorrected, None, None, None),
             }
         }

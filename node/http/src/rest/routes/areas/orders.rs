@@ -269,6 +269,12 @@ pub fn register(routes: &mut Registry) {
         .rejects(&[&AMOUNT_CHANGED, &TOO_MANY_REFUNDS])
         .rejects(&[&NOT_FOUND, &INVALID_REQUEST])
         .rejects_if(&WRONG_STATUS, "the order was shipped or refunded, ships nothing, or has too many corrections.");
+    routes.add::<op::QuoteRates, _>(sales::rates::quote).scope(Right::Sell).rejects(&[&NOT_FOUND]);
+    routes
+        .add::<op::CorrectRates, _>(sales::rates::correct)
+        .scope(Right::Sell)
+        .rejects(&[&NOT_FOUND, &INVALID_REQUEST, &AMOUNT_CHANGED, &TOO_MANY_REFUNDS])
+        .rejects_if(&WRONG_STATUS, "the order was refunded, or has too many corrections.");
     routes
         .add::<op::SwapItem, _>(sales::swaps::create)
         .scope(Right::Sell)
