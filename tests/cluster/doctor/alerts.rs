@@ -42,9 +42,7 @@ async fn a_failed_backup_and_a_report_are_shown_and_emailed_once() {
         cluster.wait_ready(STATE_TIMEOUT).await?;
         record_backup(cluster, 0)?;
         wait_for_alerts(&services.relay, &["the bucket is full", "reports: 1.", "pass again: Backup"]).await?;
-        let asked = services.gateway.recording().exchanges.iter().any(|request| request.path == "/v1/account");
-        ensure!(!asked, "the dashboard asks no other service");
-        Ok(())
+        services.expect_account_checks(0).await.context("the dashboard asks no other service")
     };
     Cluster::with(services.options(1).unwrap(), test).await.unwrap();
 }

@@ -208,7 +208,6 @@ async fn members_that_were_not_checked_are_named() {
 async fn the_checklist_does_not_wait_for_a_slow_relay_and_reloads_share_one_run() {
     let services = Services::start().await.unwrap();
     services.gateway.record();
-    let runs = || services.gateway.recording().exchanges.iter().filter(|request| request.path == "/v1/account").count();
     services.relay.plan(|plan| plan.always(Step::Connect, Fault::Barrier(Barrier::default())));
     let test = async |cluster: &mut Cluster| {
         services.connect(cluster);
@@ -219,7 +218,8 @@ async fn the_checklist_does_not_wait_for_a_slow_relay_and_reloads_share_one_run(
         let created = api.post(&format!("{node}/v1/admin/accounts"), Some(&cluster.operator(1)?), new).await?;
         created.expect_status(201, "creating an operator")?;
         let mut buyer = Browser::signed_in(node, "ada@example.com", PASSWORD).await?;
-        ensure!(buyer.get("/ops/checklist").await?.0 == 403 && runs() == 0);
+        ensure!(buyer.get("/ops/checklist").await?.0 == 403);
+        services.expect_account_checks(0).await?;
 
         let mut operator = Browser::signed_in(node, "olga@example.com", PASSWORD).await?;
         let (_, page) = operator.get("/ops/checklist").await?;
@@ -233,8 +233,7 @@ async fn the_checklist_does_not_wait_for_a_slow_relay_and_reloads_share_one_run(
         let page = page.await?;
         ensure!(page.contains("no response within 6 seconds") && page.contains("<code>livedropctl backup"), "{page}");
         operator.get("/ops/checklist").await?;
-        ensure!(runs() == 1, "the checks ran {} times", runs());
-        Ok(())
+        services.expect_account_checks(1).await
     };
     Cluster::with(services.options(1).unwrap(), test).await.unwrap();
 }

@@ -70,6 +70,21 @@ impl Services {
             .set_text("shop", "pages", pages.display()))
     }
 
+    /// Fails unless the doctor has read Stripe's account this often since the gateway began to record.
+    pub async fn expect_account_checks(&self, expected: usize) -> Result<()> {
+        wait::until(&format!("{expected} checks of the account"), STATE_TIMEOUT, async || {
+            let exchanges = self.gateway.recording().exchanges;
+            let count = |path: &str| exchanges.iter().filter(|request| request.path == path).count();
+
+            // A new leader also reads the account, and its payment methods a moment later.
+            let reads = count("/v1/account");
+            let by_leaders = count("/v1/payment_method_configurations");
+            ensure!(reads == by_leaders + expected, "it was read {reads} times, {by_leaders} of them by a leader");
+            Ok(())
+        })
+        .await
+    }
+
     /// Points the proxy at node 1.
     pub fn connect(&self, cluster: &Cluster) {
         self.proxy.settings().upstream = cluster.url(1).to_owned();
