@@ -107,7 +107,6 @@ fn former_place(rows: &[Row]) -> Option<FormerPlace> {
 
 fn credit_notes(rows: &[Row], order: &Order, payment: &Payment, states_tax: bool) -> Vec<CreditNote> {
     let money = |amount| format::money(Money { amount, ..payment.amount });
-    let if_any = |amount: u64| (amount > 0).then(|| money(amount));
     let returned =
         |line: &TaxLine| RateSum { rate: line.rate, net: line.net.unsigned_abs(), tax: line.tax.unsigned_abs() };
 
@@ -121,18 +120,14 @@ fn credit_notes(rows: &[Row], order: &Order, payment: &Payment, states_tax: bool
         let rates: Vec<RateSum> = row.taxes.iter().map(returned).collect();
         let has_tax = states_tax || rates.iter().any(|sum| sum.rate > 0);
 
-        // A move restates earlier refunds, whose credit notes knew of no overpayment.
-        let follows_move = rows[..index].iter().any(|earlier| earlier.kind == Kind::Correction);
-        let overpaid = if follows_move { refund.overpaid_part() } else { 0 };
-
         let note = CreditNote::builder()
             .number(document.to_string())
             .date(format_day(row.day))
             .refund(refund.number)
             .amount(money(row.amount.unsigned_abs()))
             .lines(refunded_units(order, payment, refund))
-            .maybe_shipping(if_any(refund.shipping_part()))
-            .maybe_overpaid(if_any(overpaid))
+            .maybe_shipping(row.refunded_shipping.map(money))
+            .maybe_overpaid(row.refunded_overpayment.map(money))
             .taxes(if has_tax { taxes_shape(&rates, row.currency) } else { Vec::new() })
             .maybe_former_place(former_place(&rows[index..]))
             .maybe_void_since(failure.map(|failure| format_day(failure.day)));

@@ -112,6 +112,28 @@ async fn the_tax_report_names_the_state_of_a_drop_with_one_rate_for_the_country(
 }
 
 #[tokio::test]
+async fn a_move_out_of_the_taxed_state_changes_no_amount_of_a_credit_note() {
+    let shop = nursery().await;
+    let id = shop.buy("key", None).await.expect(201).text_at("id");
+    shop.set_address(&id, address("CA", "94607")).await.expect(200);
+    let pay = format!("/v1/orders/{id}/pay?expected_amount=6219");
+    shop.post_with_key(&pay, &shop.buyer, "pay", json!({"payment_method": "pm_card_ok"})).await.expect(202);
+    shop.process_payment(&id).await;
+
+    let refunds = format!("/v1/orders/{id}/refunds");
+    shop.post_with_key(&refunds, &shop.creator, "refund", json!({"shipping": true})).await.expect(202);
+    shop.process_payment(&id).await;
+
+    let path = format!("/v1/me/sales/{id}/address");
+    let quote = shop.node.post(&format!("{path}_quote"), address("OR", "97301")).token(&shop.creator);
+    let quote = quote.send().await.expect(200).json();
+    let correction = shop.node.call("PUT", &format!("{path}?difference={}", quote["difference"]));
+    correction.json(address("OR", "97301")).token(&shop.creator).send().await.expect(200);
+    let note = &read(&shop, &format!("/v1/orders/{id}/receipt")).await["credit_notes"][0];
+    assert_eq!(json!([note["amount"], note["shipping"], note["overpaid"]]), json!([euros(858), euros(858), null]));
+}
+
+#[tokio::test]
 async fn a_payment_in_one_request_must_state_a_total_with_added_tax() {
     let shop = Shop::new().await.with_drop(json!({"stock": 9, "tax_percent": "8.875", "tax_added": true})).await;
     let refused = shop.buy("unstated", Some("pm_card_ok")).await;

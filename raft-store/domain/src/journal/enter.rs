@@ -212,6 +212,7 @@ impl Writer<'_> {
         let document = document_kind
             .map(|kind| Document { kind, number: Number { count: counters.next_document(kind), ..number } });
 
+        let completed = step.refund.and_then(|number| counted.get(&number).copied());
         let row = Row {
             number,
             kind: step.kind,
@@ -226,6 +227,8 @@ impl Writer<'_> {
             amount: difference.amount,
             taxes: difference.taxes,
             totals: difference.totals,
+            refunded_shipping: completed.map(Refund::shipping_part).filter(|part| *part > 0),
+            refunded_overpayment: completed.map(Refund::overpaid_part).filter(|part| *part > 0),
         };
         table::append(tx, self.charged, &self.head, &row)?;
         self.rows.push(row);

@@ -43,6 +43,12 @@ pub struct Row {
     /// What it adds to the seller's earnings, including the fee.
     #[n(12)]
     pub totals: Totals,
+    /// The part of a refund that is for shipping. A later move restates the refund, but not its credit note.
+    #[n(13)]
+    pub refunded_shipping: Option<u64>,
+    /// The same for the part that returns an overpayment.
+    #[n(14)]
+    pub refunded_overpayment: Option<u64>,
 }
 
 impl Row {
