@@ -94,7 +94,7 @@ pub struct ListPreview {
     columns: Vec<ColumnRow>,
     /// The number of rows that can be imported.
     pub ready: usize,
-    examples: Vec<String>,
+    pub examples: Vec<String>,
     /// The number of rows that were imported before.
     pub known: u32,
     pub skipped: Remarks,

@@ -72,8 +72,8 @@ async fn importing_products_again_changes_nothing() {
 
 #[tokio::test]
 async fn previews_of_people_and_shipments_name_the_rows_that_are_left_out() {
-    let shop = sample_shop().await;
-    let mut mira = Browser::signed_in(&shop, "mira").await;
+    let (shop, mut mira) = shop_that_ships().await;
+    buy(&shop, "ada", "ord_1", "drp_mug", 1, address("Kim Vogel")).await;
     let table = "E-Mail;Status\r\nada@example.com;angemeldet\r\nben@example.com;abgemeldet\r\n";
     let fields = [("table", table), ("step", "preview")];
     let preview = mira.submit_form("/studio/followers/invite", "/studio/followers", &fields).await;

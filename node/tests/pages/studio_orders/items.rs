@@ -206,6 +206,7 @@ async fn the_preview_of_labels_counts_what_will_be_added_and_names_a_buyer_who_h
     for (step, count) in [("preview", "Ready to import: 1"), ("import", "1 shipment added.")] {
         let page = mira.submit_form(url, url, &[("table", table.as_str()), ("step", step)]).await;
         assert_page(&page, 200, &[count, "Already imported: 1.", named.as_str(), "check the parcel"]);
+        assert!(!page.text.contains("· DHL · 001"), "rows that are left out look ready: {}", page.text);
     }
     assert_page(&mira.get("/studio/orders/ord_ben").await, 200, &["Check your label", "changed by the customer"]);
 }

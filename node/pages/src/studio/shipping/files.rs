@@ -135,6 +135,10 @@ pub async fn import(
     if let Some(mut preview) = preview {
         preview.ready = imported.shipped as usize;
         preview.known = imported.known;
+        // The examples are the file's first rows, and must not show one as ready that is left out.
+        if preview.ready < parcels.len() {
+            preview.examples.clear();
+        }
         page.preview = Some(preview);
         return Page::render(&page);
     }
