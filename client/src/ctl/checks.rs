@@ -6,7 +6,7 @@ use livedrop_proto::rest::models::Drop;
 /// The seller's choice of payment methods, and how it meets a limit per card. Absent for only cards.
 pub fn payment_methods(drop: &Drop) -> Option<String> {
     let chosen = drop.payment_methods.as_ref()?.join(", ");
-    if !drop.checks.is_some_and(|checks| checks.card) {
+    if chosen == "card" || !drop.checks.is_some_and(|checks| checks.card) {
         return Some(chosen);
     }
     if drop.methods_despite_card_limit == Some(true) {

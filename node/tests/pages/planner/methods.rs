@@ -4,7 +4,7 @@ use livedrop_test_shop::{Shop, text_at};
 use serde_json::json;
 
 use super::super::browser::Browser;
-use super::super::sample_shop::sample_shop;
+use super::super::sample_shop::{add_drop, change_status, sample_shop};
 use super::{NEW_DROP, PLANNER, SIMPLE, created_drop, fields_of, fill, submit};
 
 const IN_EUROS: [&str; 5] = ["card", "ideal", "bancontact", "klarna", "paypal"];
@@ -63,4 +63,19 @@ async fn a_method_that_is_off_in_the_defaults_is_off_in_new_drops() {
 
     let drop = created_drop(&shop, &submit(&mut mira, NEW_DROP, &SIMPLE).await).await;
     assert_eq!(offered(&shop, &text_at(&drop, "id")).await, ["card", "ideal", "bancontact", "paypal"]);
+}
+
+#[tokio::test]
+async fn a_rerun_offers_all_methods_unless_only_cards_were_chosen() {
+    for (terms, expected) in [(json!({}), &IN_EUROS[..]), (json!({"payment_methods": ["card"]}), &IN_EUROS[..1])] {
+        let shop = sample_shop().await;
+        add_drop(&shop, "tee", "Heron Tee", terms).await;
+        change_status(&shop, "drp_tee", "end").await;
+        let mut mira = Browser::signed_in(&shop, "mira").await;
+
+        let page = mira.get("/studio/drops/new?from=drp_tee").await;
+        assert_eq!(page.text.contains("Card, iDEAL"), expected.len() > 1, "{}", page.text);
+        let rerun = created_drop(&shop, &fill(&mut mira, &page, PLANNER, &[]).await).await;
+        assert_eq!(offered(&shop, &text_at(&rerun, "id")).await, expected);
+    }
 }

@@ -435,8 +435,8 @@ pub struct Drop {
     /// The creator's Stripe account that buyers pay, for the `stripeAccount` option of Stripe.js; absent if they pay the
     /// shop's.
     pub stripe_account: Option<String>,
-    /// The seller's choice, which may be `["all"]`; absent for only cards. `GET /v1/drops/{id}/payment_methods` lists what
-    /// is offered.
+    /// The seller's choice, which may be `["all"]`. Without one, only cards. `GET /v1/drops/{id}/payment_methods` lists
+    /// what is offered.
     pub payment_methods: Option<Vec<String>>,
     /// `true` if they are offered although the limit applies per card; absent otherwise.
     pub methods_despite_card_limit: Option<bool>,

@@ -53,8 +53,9 @@ impl Value for Money {
 }
 
 impl Value for Methods {
+    /// Choosing only cards differs from never having chosen: a rerun keeps it.
     fn removes(&self) -> bool {
-        *self == Methods::CARDS
+        false
     }
 }
 

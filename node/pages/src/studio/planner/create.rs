@@ -17,6 +17,7 @@ use super::check::{Checker, field_of};
 use super::field::Field;
 use super::form::{PlanForm, submitted};
 use super::items::{ItemRow, Origin, TABLE};
+use super::methods::MethodChoice;
 use super::preview::Preview;
 use super::rates::{self, Rates};
 use super::rerun::{self, Original};
@@ -87,6 +88,11 @@ pub async fn show(
         Some(original) => PlanForm::copy_of(original, &currency, context.now()),
         None => PlanForm::new(&defaults, &currency),
     };
+    if let Some(original) = &original
+        && MethodChoice::of_first_rerun(&context, &form, &original.drop).await.is_some()
+    {
+        form.set_default_methods(&defaults);
+    }
     form.lacks_mail = !context.sends_mail();
     if original.is_none()
         && defaults.ships_to.is_empty()

@@ -167,7 +167,10 @@ impl PlanForm {
         self.set_rates(defaults.shipping_rates(), currency);
         self.set(Field::TaxAdded, if defaults.tax_added == Some(true) { "on" } else { "" });
         self.set(Field::Seller, defaults.seller.as_deref().unwrap_or_default());
+        self.set_default_methods(defaults);
+    }
 
+    pub fn set_default_methods(&mut self, defaults: &DropDefaults) {
         let methods = defaults.payment_methods.as_ref().map(|methods| methods.join(","));
         self.set(Field::Methods, methods.as_deref().unwrap_or(ALL));
     }

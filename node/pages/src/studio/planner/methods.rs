@@ -90,6 +90,15 @@ impl MethodChoice {
         })
     }
 
+    /// The choice in the rerun of a drop that never had one. Such a rerun starts as any new drop does.
+    pub async fn of_first_rerun(context: &RequestContext, form: &PlanForm, original: &Drop) -> Option<Self> {
+        if original.payment_methods.is_some() {
+            return None;
+        }
+        let choice = Self::load(context, form, &original.product.price.currency, Purpose::NewDrop).await?;
+        (!choice.is_empty()).then_some(choice)
+    }
+
     /// Whether the account and the currency allow only cards.
     pub fn is_empty(&self) -> bool {
         self.boxes.is_empty()
@@ -105,9 +114,9 @@ impl MethodChoice {
         kinds.join(",")
     }
 
-    fn names(&self) -> String {
+    pub fn names(&self) -> String {
         let mut names = vec![t("method-card")];
-        for method in &self.boxes {
+        for method in self.boxes.iter().filter(|method| method.is_checked) {
             names.push(&method.name);
         }
         names.join(", ")

@@ -14,6 +14,7 @@ use super::demand::DEMAND;
 use super::field::Field;
 use super::form::PlanForm;
 use super::items::{COVER, Cell, ItemRow, TABLE};
+use super::methods::MethodChoice;
 use super::rerun::{Original, RerunNotice};
 use super::rows::Rows;
 use super::{descriptions, page, shelf};
@@ -46,6 +47,8 @@ struct RepeatPage<'a> {
     units: u64,
     /// How many followers hear of it.
     followers: u64,
+    /// Its ways to pay, if the repeated drop took only cards and this one takes more.
+    new_methods: Option<String>,
 }
 
 struct RowView {
@@ -97,6 +100,11 @@ pub async fn render(
         units = units.saturating_add(parse_count(row.get(Cell::Units)).unwrap_or_default());
     }
 
+    let mut new_methods = None;
+    if form.methods_despite_limit() == Some(true) {
+        new_methods = MethodChoice::of_first_rerun(context, form, &original.drop).await.map(|choice| choice.names());
+    }
+
     let page = RepeatPage {
         frame: context.frame().with_linked_styles().without_live_updates(),
         form: &shown,
@@ -110,6 +118,7 @@ pub async fn render(
         shows_answer: original.series.fresh.is_some(),
         units,
         followers,
+        new_methods,
     };
     Page::render_with_status(errors.status(), &page)
 }
