@@ -93,6 +93,8 @@ pub struct ParcelShare {
     pub others: Vec<Order>,
     /// What the other orders have paid for it, in minor units and without added tax.
     pub postage_paid: u64,
+    /// When a parcel is billed again order by order: the value of those that follow, which counts towards free shipping.
+    pub later_value: u64,
 }
 
 /// The share of the other orders in the parcel that this one has joined.
@@ -107,7 +109,7 @@ pub fn share(view: &dyn View, order: &Order) -> Result<ParcelShare, FatalError> 
 pub fn share_if_joined(view: &dyn View, order: &Order, first: OrderId) -> Result<ParcelShare, FatalError> {
     let first = linked(view, first)?;
     if !Feature::Parcels.is_active(view)? {
-        return Ok(ParcelShare { others: vec![first], postage_paid: 0 });
+        return Ok(ParcelShare { others: vec![first], ..ParcelShare::default() });
     }
 
     let Some(parcel) = Parcel::of(view, &first)? else { return Ok(ParcelShare::default()) };
@@ -120,7 +122,7 @@ pub fn share_if_joined(view: &dyn View, order: &Order, first: OrderId) -> Result
         others.iter().map(|other| parcel.postage_paid_by(other.id)).sum()
     };
     others.retain(Order::awaits_parcel);
-    Ok(ParcelShare { others, postage_paid })
+    Ok(ParcelShare { others, postage_paid, later_value: 0 })
 }
 
 /// Counts the postage of an order that was just paid.

@@ -71,6 +71,9 @@ impl PostageRates {
         let covered = self.of_parcel(&together).max(parcel.postage_paid);
 
         together.extend_from_slice(goods);
+        if self.missing_for_free_shipping(&together).is_some_and(|missing| missing <= parcel.later_value) {
+            return 0;
+        }
         self.of_parcel(&together).saturating_sub(covered).min(self.of_parcel(goods))
     }
 

@@ -84,10 +84,12 @@ impl MoveQuote {
 
         let waiting = waiting_orders(view, order)?;
         ensure(!waiting.iter().any(Order::is_shipped), other_place(order, location))?;
-        let mut earlier = ParcelShare::default();
+        let mut earlier =
+            ParcelShare { later_value: waiting.iter().map(value_in_parcel).sum(), ..ParcelShare::default() };
         let mut moves = Vec::new();
         let mut tax_difference = 0;
         for order in waiting {
+            earlier.later_value -= value_in_parcel(&order);
             let drop = drops::get(view, order.drop_id)?.ok_or(Rejection::NotFound)?;
             let payment = payments::get(view, order.id)?.ok_or(Rejection::WrongStatus { status: order.status })?;
             let moved = Move::new(&drop, &order, &payment, location, &earlier, refunds);
@@ -112,6 +114,14 @@ impl MoveQuote {
     pub fn refundable(&self) -> u64 {
         self.moves.iter().map(|moved| moved.difference.min(0).unsigned_abs()).sum()
     }
+}
+
+/// What an order counts towards the sum for free shipping.
+fn value_in_parcel(order: &Order) -> u64 {
+    if !order.awaits_parcel() {
+        return 0;
+    }
+    order.lines().map(|line| line.unit_price.amount * u64::from(line.units_left())).sum()
 }
 
 pub(super) fn kept_tax(drop: &drops::Drop, order: &Order, payment: &Payment) -> i64 {

@@ -253,6 +253,21 @@ fn whole_parcel_moves_once_the_seller_has_seen_the_difference() {
 }
 
 #[test]
+fn whole_parcel_counts_towards_the_free_sum_of_its_new_place() {
+    for (here, there, difference) in
+        [(Some(5_000), Some(5_000), 0), (None, Some(5_000), -700), (Some(5_000), None, 1_600)]
+    {
+        let mut machine = with_paid(&["c"], "DE", here);
+        buy_more(&mut machine, 2);
+        let ships_to = Some(vec![Destination { free_from: there, ..Destination::new(country("FR"), 1_600) }]);
+        let terms = Some(NewTerms { ships_to, ..NewTerms::default() });
+        machine.run(Edit { terms, ..empty_edit() }).expect("rates can be corrected");
+
+        assert_eq!(move_to(&mut machine, "FR", Some(difference)), Ok(()), "from {here:?} to {there:?}");
+    }
+}
+
+#[test]
 fn buyer_mends_an_address_in_a_place_that_the_drop_does_not_list() {
     let mut machine = with_paid(&["c"], "DE", None);
     move_to(&mut machine, "CH", Some(0)).expect("nothing is shipped");
