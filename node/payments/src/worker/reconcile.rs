@@ -3,6 +3,8 @@
 use std::collections::HashMap;
 use std::time::Duration;
 
+use livedrop_consensus::backend::read_state;
+use livedrop_domain::members::{self, LastRestore};
 use livedrop_domain::payments::Stage;
 use livedrop_domain::{DAY_MS, Timestamp, payments};
 
@@ -37,12 +39,23 @@ fn search_start(since: Timestamp, now: Timestamp) -> Timestamp {
     if since > now { Timestamp(now.0.saturating_sub(FIRST_LOOKBACK_MS)) } else { since }
 }
 
+/// Where a new leader's first search begins. Webhooks that were delivered before a restore do not come again, so all that
+/// it may have lost is searched until an operator has dismissed its notice.
+fn first_search_start(restore: Option<LastRestore>, now: Timestamp) -> Timestamp {
+    let lost_since = restore.filter(|restore| !restore.is_dismissed).map_or(now, |restore| restore.kept_until);
+    Timestamp(lost_since.0.min(now.0).saturating_sub(FIRST_LOOKBACK_MS))
+}
+
 impl PaymentWorker {
+    fn last_restore(&self) -> Option<LastRestore> {
+        read_state(&*self.backend, members::last_restore).ok()?.value
+    }
+
     /// Polls the gateway for what has happened to payments after they were charged.
     pub(super) async fn run_reconciler(&self) {
         let Some(gateway) = self.gateways.get(payments::Gateway::Stripe) else { return std::future::pending().await };
         let ago = |ms| Timestamp(self.backend.now().0.saturating_sub(ms));
-        let mut since = ago(FIRST_LOOKBACK_MS);
+        let mut since = first_search_start(self.last_restore(), self.backend.now());
         loop {
             since = search_start(since, self.backend.now());
             let next = ago(OVERLAP_MS);
@@ -57,7 +70,7 @@ impl PaymentWorker {
     /// The same for creators' accounts, in turns, since each has its own events. A failure affects only its account.
     pub(super) async fn reconcile_accounts(&self) {
         let ago = |ms| Timestamp(self.backend.now().0.saturating_sub(ms));
-        let first = ago(FIRST_LOOKBACK_MS);
+        let first = first_search_start(self.last_restore(), self.backend.now());
         let mut searched: HashMap<String, Timestamp> = HashMap::new();
         loop {
             self.wait_until_current().await;
@@ -172,5 +185,24 @@ mod tests {
         let now = Timestamp(1_795_000_000_000);
         assert_eq!(search_start(now, now), now);
         assert_eq!(search_start(now.after_ms(400 * DAY_MS), now), Timestamp(now.0 - FIRST_LOOKBACK_MS));
+    }
+
+    #[test]
+    fn the_first_search_after_a_restore_reaches_back_before_the_backup() {
+        let day = |number: u64| Timestamp(number * DAY_MS);
+        let restore = LastRestore {
+            id: 900,
+            source: members::RestoreSource::Backup,
+            at: day(20),
+            kept_term: 1,
+            kept_index: 50,
+            kept_until: day(10),
+            is_dismissed: false,
+        };
+        let dismissed = LastRestore { is_dismissed: true, ..restore };
+
+        assert_eq!(first_search_start(Some(restore), day(20)), day(7));
+        assert_eq!(first_search_start(Some(dismissed), day(20)), day(17));
+        assert_eq!(first_search_start(None, day(20)), day(17));
     }
 }
