@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use clap::{ArgGroup, Args, Subcommand};
+use livedrop_proto::rest::Money;
 use livedrop_proto::rest::checks::CARD_LIMIT_REACHED;
 use livedrop_proto::rest::lines::OrderLine;
 use livedrop_proto::rest::list::Page;
@@ -105,7 +106,7 @@ pub struct RefundOrderArgs {
     /// Refund this many units; the last units include the shipping cost
     #[arg(long, conflicts_with = "amount")]
     units: Option<u32>,
-    /// The amount in the currency's minor unit [default: all that is not refunded yet]
+    /// The amount in the currency's minor unit, such as 500 for 5.00 EUR [default: all that is not refunded yet]
     #[arg(long)]
     amount: Option<u64>,
     /// Put the units back on sale, unless they were shipped or collected; with --amount, only if it is all that is left
@@ -280,16 +281,44 @@ pub fn payment_result(order: &Order) -> Result<Exit, CommandError> {
 }
 
 async fn refund(context: &Context, args: RefundOrderArgs) -> Result<Order, CommandError> {
+    if !context.yes {
+        confirm_refund(context, &args).await?;
+    }
+
     if let Some(amount) = args.amount.filter(|_| args.outside) {
         let id = &args.id;
-        prompt::confirm(context, &format!("Has the buyer of {id} been paid in another way?"))?;
         let what = format!("the refund of {id} cannot be recorded");
         return Ok(context.signed_in(&what, async |client| client.record_outside_refund(id, amount).await).await?.body);
     }
-    prompt::confirm(context, &format!("Refund the order {}?", args.id))?;
     let key = args.key.clone().unwrap_or_else(IdempotencyKey::random);
     let what = format!("the order {} cannot be refunded (key {key})", args.id);
     Ok(context.signed_in(&what, async |client| send_refund(&client, &args, &key).await).await?.body)
+}
+
+async fn confirm_refund(context: &Context, args: &RefundOrderArgs) -> Result<(), CommandError> {
+    let id = &args.id;
+    let what = format!("the order {id} cannot be refunded");
+    let question = match context.signed_in(&what, async |client| refund_sum(&client, args).await).await {
+        Ok(sum) if args.outside => format!("Has the buyer of {id} been paid {} in another way?", money::show(&sum)),
+        Ok(sum) => format!("Refund {} of the order {id}?", money::show(&sum)),
+        // A repeat gets its first response, although that refund may have left nothing to quote.
+        Err(_) if args.key.is_some() => format!("Refund the order {id}?"),
+        Err(error) => return Err(error),
+    };
+    prompt::confirm(context, &question)
+}
+
+/// What the buyer would get back.
+async fn refund_sum(client: &Client, args: &RefundOrderArgs) -> Result<Money, Error> {
+    let id = &args.id;
+    if let Some(amount) = args.amount {
+        let order = client.sales().order(id, None).await?.body;
+        return Ok(Money { amount, currency: order.amount.currency });
+    }
+
+    let rest = client.quote_refund(id, &QuoteRefund::builder().build()).await?;
+    let Some(units) = args.units.filter(|units| *units != rest.units) else { return Ok(rest.amount) };
+    Ok(client.quote_refund(id, &QuoteRefund::builder().units(units).build()).await?.amount)
 }
 
 /// In this command the last units include the shipping cost even of a shipped order, so they are sent as all that is left.

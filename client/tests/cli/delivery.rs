@@ -170,6 +170,23 @@ async fn a_past_ship_by_date_is_accepted_with_a_warning() {
 }
 
 #[tokio::test]
+async fn the_confirmation_of_a_refund_names_its_sum() {
+    let (cluster, shell) = shipping_shop().await;
+    buy_parcel(&cluster, "ord_1", 2).await;
+
+    for (flags, question) in [
+        ("", "Refund 104.88 EUR"),
+        ("--amount 5", "Refund 0.05 EUR"),
+        ("--units 1", "Refund 49.99 EUR"),
+        ("--units 2", "Refund 104.88 EUR"),
+        ("--amount 5 --outside", "paid 0.05 EUR in another way"),
+    ] {
+        let asked = shell.run(&format!("order refund ord_1 {flags} --token ada")).await;
+        assert!(asked.code == 2 && asked.stderr.contains(question), "{flags}: {asked:?}");
+    }
+}
+
+#[tokio::test]
 async fn a_refund_restocks_only_what_was_not_shipped() {
     let (cluster, shell) = shipping_shop().await;
     buy_parcel(&cluster, "ord_1", 3).await;
