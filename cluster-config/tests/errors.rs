@@ -329,6 +329,16 @@ fn the_initial_members_file_also_works_for_a_joining_node() {
 }
 
 #[test]
+fn a_joined_node_that_lacks_its_flags_is_told_to_repeat_them() {
+    let flags = || Flags::default().set("--node-id", "node.id", "4");
+    let errors = load(ONE_MEMBER, &[], flags()).expect_err("it is no initial member");
+    assert!(errors.contains("start it with the same --peers, --data-dir"), "{errors}");
+
+    let advised = flags().set("--peers", "cluster.join", "10.0.0.1:9090");
+    assert_eq!(load(ONE_MEMBER, &[], advised).expect("it needs no token").node.id, 4);
+}
+
+#[test]
 fn the_join_token_and_addresses_are_validated() {
     let both = format!("{ONE_MEMBER}join = [\"10.0.0.1:9090\", \"nowhere\"]\n");
     expect_errors(

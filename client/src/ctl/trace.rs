@@ -19,7 +19,8 @@ pub struct TraceArgs {
 pub async fn run(context: &Context, args: TraceArgs) -> Result<Exit, CommandError> {
     let TraceArgs { request_id } = args;
     let what = format!("the trace of {request_id} cannot be shown");
-    let happened = context.signed_in(&what, async |client| client.happened(&request_id).await).await?;
+    let happened =
+        context.signed_in(&what, async |client| client.happened(&request_id).await).await.map_err(explain_missing)?;
     let first_day = happened.moments.first().map_or("", day);
     let rows = happened.moments.iter().map(|moment| columns(moment, first_day)).collect();
     context.output.list(&happened, &["AT", "NODE", "TOOK", "WHAT", "DETAILS"], rows)?;
@@ -30,6 +31,19 @@ pub async fn run(context: &Context, args: TraceArgs) -> Result<Exit, CommandErro
         print_note(&summary(&happened));
     }
     Ok(if happened.moments.is_empty() { Exit::NotFound } else { Exit::Ok })
+}
+
+/// The usual advice blames the id, but most requests leave no trace.
+fn explain_missing(error: CommandError) -> CommandError {
+    match error {
+        CommandError::Report(report) if report.exit == Exit::NotFound => CommandError::new(
+            Exit::NotFound,
+            report.what,
+            "no node has a record of it. A node keeps its latest failed and slow requests, and only until it restarts",
+            "search the nodes' logs for the id (`journalctl -u livedropd`), or trace the order's number instead",
+        ),
+        other => other,
+    }
 }
 
 fn day(moment: &Moment) -> &str {

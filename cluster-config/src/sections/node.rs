@@ -79,8 +79,11 @@ impl Node {
             let error = ConfigError {
                 path: "node.id".to_owned(),
                 origin,
-                problem: format!("{id} is not among the members of the cluster"),
-                advice: "Choose an id of cluster.members, or add this node to that list.".to_owned(),
+                problem: format!("{id} is not in cluster.members, which lists only the cluster's first nodes"),
+                advice:
+                    "If this node joined later, do not add it there: start it with the same --peers, --data-dir and \
+                         other flags as the first time; it needs no token. Otherwise choose an id of that list."
+                        .to_owned(),
             };
             reader.push_finding(Finding::concluded(error, &["cluster.members", "cluster.join"]));
             return None;

@@ -106,7 +106,7 @@ pub async fn run(context: &Context, args: &AuditArgs) -> Result<Exit, CommandErr
     if audit.charges_since.is_none() && audit.has_real_payments() {
         print_note("the charges at Stripe were not compared: the node has no key for Stripe, or an older version");
     }
-    print_note(&format!("{} payments, {} mismatches", audit.orders, audit.disagreements.len()));
+    print_note(&audit.summary());
     Ok(if audit.disagreements.is_empty() { Exit::Ok } else { Exit::Failed })
 }
 
@@ -273,6 +273,18 @@ impl Audit {
             }
         }
         rows
+    }
+
+    /// The sandbox keeps its ledger in the shop's own data, so only Stripe can know of a payment that the shop has lost.
+    fn summary(&self) -> String {
+        let counts = format!("{} payments, {} mismatches", self.orders, self.disagreements.len());
+        if self.charges_since.is_some() {
+            return counts;
+        }
+        format!(
+            "{counts} within the shop's own records. Nothing was compared with Stripe, so payments and refunds that \
+             a restore or recovery has lost would not be found"
+        )
     }
 
     fn notes(&self) -> Vec<String> {
@@ -464,5 +476,13 @@ mod tests {
         ["ord_1", "ord_2", "ord_3"].iter().for_each(|id| audit.add(&paid(id)));
         assert_eq!([STRIPE_TEST, "stripe"].map(|gateway| audit.by_gateway[gateway]["EUR"].charged), [500, 1_000]);
         assert_eq!(audit.by_currency["EUR"].charged, 1_000);
+    }
+
+    #[test]
+    fn an_audit_without_stripe_does_not_claim_that_nothing_was_lost() {
+        assert!(Audit::default().summary().contains("within the shop's own records"));
+
+        let compared = Audit { charges_since: Some("2027-01-01T00:00:00Z".into()), ..Audit::default() };
+        assert_eq!(compared.summary(), "0 payments, 0 mismatches");
     }
 }

@@ -112,6 +112,13 @@ pub fn request_id() -> String {
     ["req_", random].concat()
 }
 
+/// The generated request id that somebody has typed, in any case and with or without its prefix.
+pub fn parse_request_id(typed: &str) -> Option<String> {
+    let typed = typed.to_ascii_uppercase();
+    let random = typed.strip_prefix("REQ_").unwrap_or(&typed);
+    Ulid::from_string(random).is_ok().then(|| ["req_", random].concat())
+}
+
 /// A span id. Never 0.
 pub fn span() -> u64 {
     u64::from_be_bytes(random()).max(1)
@@ -128,5 +135,14 @@ mod tests {
         let ids: BTreeSet<_> = (0..10_000).map(|_| order(Timestamp(5))).collect();
         assert_eq!(ids.len(), 10_000);
         assert!(ids.iter().all(|id| *id < order(Timestamp(6))));
+    }
+
+    #[test]
+    fn a_request_id_may_be_typed_in_any_case_and_without_its_prefix() {
+        let id = request_id();
+        for typed in [id.to_lowercase(), id.to_uppercase(), id.replace("req_", "")] {
+            assert_eq!(parse_request_id(&typed).as_ref(), Some(&id), "{typed}");
+        }
+        assert_eq!(parse_request_id("K7M2-9QXD"), None);
     }
 }

@@ -13,6 +13,7 @@ use livedrop_domain::{MailId, OrderId};
 use livedrop_proto::rest::admin::{Happened, Moment};
 
 use crate::rest::AppState;
+use crate::rest::ids::parse_request_id;
 use crate::rest::middleware::identity::Operator;
 use crate::rest::problem::Problem;
 use crate::rest::response::ApiResponse;
@@ -27,7 +28,7 @@ pub async fn read(
     Path(id): Path<String>,
 ) -> Result<ApiResponse<Happened>, Problem> {
     let id = id.trim();
-    let Happened { mut moments, silent } = state.backend.trace_request(id).await;
+    let Happened { mut moments, silent } = trace_as_typed(&state, id).await;
     let mut silent = BTreeSet::from_iter(silent);
     let mut followed = work_of_request(id, &moments);
     followed.extend(stored::orders_with_reference(&state, id).await?.iter().map(OrderId::to_string));
@@ -43,6 +44,15 @@ pub async fn read(
         return Err(Problem::not_found("recorded request"));
     }
     Ok(ApiResponse::ok(&Happened { moments: merge_moments(moments), silent: silent.into_iter().collect() }))
+}
+
+/// The exact spelling comes first, because a client can choose any id for its request.
+async fn trace_as_typed(state: &AppState, typed: &str) -> Happened {
+    let happened = state.backend.trace_request(typed).await;
+    match parse_request_id(typed) {
+        Some(id) if happened.moments.is_empty() && id != typed => state.backend.trace_request(&id).await,
+        _ => happened,
+    }
 }
 
 /// The ids of the orders and emails that the records of a request name.
