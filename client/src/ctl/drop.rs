@@ -472,10 +472,7 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
             let what = format!("the drop {id} cannot be paused");
             context.signed_in(&what, async |client| client.sales().pause_drop(&id).await).await?
         }
-        Command::Resume { id } => {
-            let what = format!("the drop {id} cannot be resumed");
-            context.signed_in(&what, async |client| client.sales().resume_drop(&id).await).await?
-        }
+        Command::Resume { id } => resume(context, &id).await?,
         Command::End { id } => {
             prompt::confirm(context, &format!("End the drop {id} permanently?"))?;
             let what = format!("the drop {id} cannot be ended");
@@ -616,7 +613,7 @@ async fn list(context: &Context, args: ListDropsArgs) -> Result<Exit, CommandErr
         vec![
             drop.id.clone(),
             drop.name().to_owned(),
-            status_word(drop.status).to_owned(),
+            status_words(drop).to_owned(),
             price_range(drop),
             units(|item| item.available),
             units(|item| item.stock),
@@ -638,6 +635,20 @@ fn price_range(drop: &Drop) -> String {
     }
 }
 
+async fn resume(context: &Context, id: &str) -> Result<Drop, CommandError> {
+    let what = format!("the drop {id} cannot be resumed");
+    let drop = context.public(&what, async |client| client.sales().drop(id, None).await).await?.body;
+    if drop.paused_by_restore {
+        print_note(
+            "The shop was restored from an older copy of its data, so recent orders may be missing. Ask the shop's \
+             operator which units were sold since, and lower the stock with `livedropctl drop edit`.",
+        );
+        prompt::confirm_if_interactive(context, "Resume with the stock as it is?")?;
+    }
+
+    context.signed_in(&what, async |client| client.sales().resume_drop(id).await).await
+}
+
 pub(super) fn show(context: &Context, drop: &Drop) -> Result<(), CommandError> {
     let limit = if drop.per_customer_limit == 0 { "none".to_owned() } else { drop.per_customer_limit.to_string() };
     let mut fields = vec![
@@ -645,7 +656,7 @@ pub(super) fn show(context: &Context, drop: &Drop) -> Result<(), CommandError> {
         ("product", format!("{} ({})", drop.product.name, drop.product.id)),
         ("price", price_range(drop)),
         ("creator", drop.creator_id.clone()),
-        ("status", status_word(drop.status).to_owned()),
+        ("status", status_words(drop).to_owned()),
         ("starts at", drop.starts_at.clone()),
         ("ends at", drop.ends_at.clone().unwrap_or_else(|| "never".to_owned())),
         ("per customer", limit),
@@ -718,10 +729,11 @@ fn stock_field(item: &Item) -> (&'static str, String) {
     ("stock", format!("{sku}: {available} available, {held} held, {sold} sold of {stock}"))
 }
 
-fn status_word(status: DropStatus) -> &'static str {
-    match status {
+fn status_words(drop: &Drop) -> &'static str {
+    match drop.status {
         DropStatus::Upcoming => "upcoming",
         DropStatus::Live => "live",
+        DropStatus::Paused if drop.paused_by_restore => "paused by a restore",
         DropStatus::Paused => "paused",
         DropStatus::SoldOut => "sold out",
         DropStatus::Ended => "ended",

@@ -10,6 +10,7 @@ mod connect;
 mod delivery;
 mod draws;
 mod earnings;
+mod emergencies;
 mod handle;
 mod help;
 mod look;

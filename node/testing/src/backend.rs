@@ -8,6 +8,7 @@ use futures_util::future::BoxFuture;
 use livedrop_domain::accounts::{self, Role};
 use livedrop_domain::batch::BatchBuilder;
 use livedrop_domain::drops::{self, ChangeStatus, NewItem, Schedule};
+use livedrop_domain::members::EvictMembers;
 use livedrop_domain::{
     AccountId, Command, DropId, Event, FatalError, Feature, MemView, Outcome, Request, Timestamp, WriteBuffer, apply,
     codec, keys, products, scheduler, state_version,
@@ -108,6 +109,12 @@ impl FakeBackend {
     /// Pauses a drop of [`FakeBackend::add_drop`].
     pub fn pause_drop(&self, drop_id: DropId) {
         self.execute(drops::Command::Pause(ChangeStatus { drop_id, creator_id: CREATOR }));
+    }
+
+    /// Pauses all drops, as the recovery from one node does.
+    pub fn recover(&self) {
+        // The entry's own index is the highest that counts, so the log has no gap.
+        self.execute(EvictMembers { node_ids: Vec::new(), last_kept_index: Some(u64::MAX) });
     }
 
     pub fn resume_drop(&self, drop_id: DropId) {

@@ -52,6 +52,22 @@ async fn each_state_has_its_own_primary_action() {
 }
 
 #[tokio::test]
+async fn resuming_after_a_restore_is_confirmed_first() {
+    let shop = sample_shop().await;
+    let mut mira = Browser::signed_in(&shop, "mira").await;
+    let resume = format!("{PAGE}/resume");
+    shop.backend().recover();
+
+    assert_has(&mira.get(PAGE).await.text, &[&format!("href=\"{resume}\"")]);
+    assert_has(&mira.get(&resume).await.text, &["Resume with the stock as it is?", "which units were sold since"]);
+    assert_eq!(shop.get("", "/v1/drops/drp_live").await["status"], "paused");
+
+    assert_eq!(mira.submit_form(&resume, &resume, &[]).await.location(), PAGE);
+    assert_eq!(shop.get("", "/v1/drops/drp_live").await["status"], "live");
+    assert_eq!(mira.get(&resume).await.location(), PAGE);
+}
+
+#[tokio::test]
 async fn ending_and_cancelling_say_what_will_happen_and_for_how_much() {
     let shop = shop_with_terms(shipping_terms()).await;
     for order in ["ord_1", "ord_2"] {

@@ -179,6 +179,7 @@ confirm-waitlist =
        *[other] Die Warteliste mit { $count } Personen wird geschlossen.
     }
 confirm-draw-fails = Die Verlosung findet nicht statt.
+resume-drop-question = Mit dem jetzigen Bestand fortsetzen?
 end-drop = Drop beenden
 end-drop-question = Diesen Drop beenden?
 end-drop-stops = Der Verkauf endet sofort. Bezahlte Bestellungen bleiben bestehen, und nichts wird erstattet.

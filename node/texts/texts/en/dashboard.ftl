@@ -176,6 +176,7 @@ confirm-waitlist =
        *[other] The waitlist closes with { $count } people on it.
     }
 confirm-draw-fails = The draw does not take place.
+resume-drop-question = Resume with the stock as it is?
 end-drop = End drop
 end-drop-question = End this drop?
 end-drop-stops = Sales stop now. Paid orders are not affected, and nobody is refunded.

@@ -177,6 +177,7 @@ confirm-waitlist =
        *[other] Se cierra la lista de espera, con { $count } personas.
     }
 confirm-draw-fails = El sorteo no se celebra.
+resume-drop-question = ¿Reanudar con las existencias actuales?
 end-drop = Terminar drop
 end-drop-question = ¿Terminar este drop?
 end-drop-stops = La venta termina ahora. Los pedidos pagados no cambian y no se reembolsa nada.

@@ -177,6 +177,7 @@ confirm-waitlist =
        *[other] La liste d’attente, qui compte { $count } personnes, est fermée.
     }
 confirm-draw-fails = Le tirage au sort n’a pas lieu.
+resume-drop-question = Reprendre avec le stock actuel ?
 end-drop = Terminer le drop
 end-drop-question = Terminer ce drop ?
 end-drop-stops = La vente s’arrête maintenant. Les commandes payées restent valables, et rien n’est remboursé.

@@ -150,6 +150,7 @@ impl Action {
             Action::End => ("end-drop", below("end")),
             Action::Cancel => ("cancel-drop", below("cancel")),
         };
-        Link { label: t(id), url, is_form: matches!(self, Action::Pause | Action::Resume) }
+        let is_form = self == Action::Pause || (self == Action::Resume && !drop.paused_by_restore);
+        Link { label: t(id), url, is_form }
     }
 }

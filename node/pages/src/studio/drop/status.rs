@@ -26,15 +26,16 @@ struct ConfirmPage {
     consequences: Vec<String>,
     action: String,
     submit: String,
+    is_final: bool,
 }
 
-/// The confirmation of `end` or `cancel`. Other actions have no page.
+/// The confirmation of `end` or `cancel`, or of `resume` after a restore. Other actions have no page.
 pub async fn confirm(context: RequestContext, Path((id, what)): Path<(String, String)>) -> Result<Page, PageError> {
     let drop = load_own(&context, &id).await?;
     let is_possible = match drop.status {
         DropStatus::Ended | DropStatus::Cancelled => false,
         DropStatus::Upcoming => what == "cancel",
-        _ => what == "cancel" || what == "end",
+        _ => what == "cancel" || what == "end" || (what == "resume" && drop.paused_by_restore),
     };
     if !is_possible {
         return Ok(Page::redirect(&page_url(&id)));
@@ -44,7 +45,9 @@ pub async fn confirm(context: RequestContext, Path((id, what)): Path<(String, St
     let counted = |id, count: u64| (count > 0).then(|| text(id).with("count", count).to_string());
     let said = |id, is_true: bool| is_true.then(|| t(id).to_owned());
     let draw = said("confirm-draw-fails", view.awaited_draw().is_some());
-    let (question, consequences, submit) = if what == "end" {
+    let (question, consequences, submit) = if what == "resume" {
+        (t("resume-drop-question"), vec![said("state-paused-by-restore", true)], t("watch-resume").to_owned())
+    } else if what == "end" {
         let consequences = vec![
             said("end-drop-stops", true),
             counted("end-drop-unsold", view.left()).filter(|_| !view.is_edition),
@@ -76,8 +79,15 @@ pub async fn confirm(context: RequestContext, Path((id, what)): Path<(String, St
         (t("cancel-drop-question"), consequences, submit)
     };
     let (action, consequences) = (format!("{}/{what}", page_url(&id)), consequences.into_iter().flatten().collect());
-    let page =
-        ConfirmPage { frame: context.frame(), back: BackLink::to(&drop), question, consequences, action, submit };
+    let page = ConfirmPage {
+        frame: context.frame(),
+        back: BackLink::to(&drop),
+        question,
+        consequences,
+        action,
+        submit,
+        is_final: what != "resume",
+    };
     Page::render(&page)
 }
 
