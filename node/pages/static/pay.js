@@ -317,7 +317,11 @@
     const wallets = { link: offeredTypes().includes("link") ? "auto" : "never", applePay: "never", googlePay: "never" };
     // The token gets the email address of the order, so no method has to ask for it.
     const fields = { billingDetails: { email: data.email ? "never" : "auto" } };
-    const card = elements.create("payment", { wallets, fields });
+    const card = elements.create("payment", {
+      wallets,
+      fields,
+      ...(data.tried && { paymentMethodOrder: [data.tried] }),
+    });
     /** Begins again with cards alone, if an error may be about another method. @param {StripeObject} error */
     const fallBackToCards = (error) => {
       if (error?.type !== "invalid_request_error" || offeredTypes().length === 1) return false;

@@ -14,31 +14,29 @@ use crate::{Gateways, steps};
 /// A buyer waits for a page meanwhile.
 const CATCH_UP_TIMEOUT: Duration = Duration::from_secs(3);
 
-/// Records the result of an order's redirect, or the late approval of the last one that was cancelled.
-pub async fn catch_up(backend: &dyn Backend, gateways: &Gateways, order_id: OrderId) {
+/// Records the result of one of an order's redirects, or its late approval if it was cancelled.
+pub async fn catch_up(backend: &dyn Backend, gateways: &Gateways, order_id: OrderId, intent_id: &str) {
     let Some(payment) = read_state(backend, |view| payments::get(view, order_id)).ok().and_then(|seen| seen.value)
     else {
         return;
     };
     let Some(gateway) = gateways.for_payment(&payment) else { return };
 
-    if let Ok(Ok(Some(command))) = timeout(CATCH_UP_TIMEOUT, news(&*gateway, &payment)).await {
+    if let Ok(Ok(Some(command))) = timeout(CATCH_UP_TIMEOUT, news(&*gateway, &payment, intent_id)).await {
         crate::metrics::count_report(&command);
         // It is rejected if the leader was faster.
         drop(backend.propose(Request::new(format!("pay-{order_id}"), command)).await);
     }
 }
 
-async fn news(gateway: &dyn Gateway, payment: &Payment) -> Result<Option<Command>, GatewayError> {
-    if payment.stage == Stage::RequiresAction
-        && let Some(intent_id) = &payment.intent_id
-    {
+async fn news(gateway: &dyn Gateway, payment: &Payment, intent_id: &str) -> Result<Option<Command>, GatewayError> {
+    if payment.stage == Stage::RequiresAction && payment.intent_id.as_deref() == Some(intent_id) {
         let state = gateway.poll(intent_id, &steps::charge(payment)).await?.state;
         let is_unchanged = matches!(state, IntentState::ActionRequired { .. });
         return Ok(if is_unchanged { None } else { Some(steps::report(payment, steps::outcome(state))) });
     }
 
-    match payment.left().last() {
+    match payment.left().iter().find(|left| left.payment.intent_id.as_deref() == Some(intent_id)) {
         Some(left) if left.is_watched => late_approval(gateway, &left.payment).await,
         _ => Ok(None),
     }

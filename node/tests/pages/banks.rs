@@ -80,6 +80,7 @@ async fn giving_up_keeps_the_hold_and_its_link_says_nothing_of_the_next_payment(
     let link = ada.submit_form(&bank, &bank, &[]).await.location().to_owned();
     assert_shows(&stranger(&shop).get(&link).await, &["Payment not completed"]);
     assert_shows(&ada.get(PAGE).await, &["Payment not completed", "Your order is still reserved"]);
+    assert_shows(&ada.get(PAGE).await, &["value=\"pm_bank_ideal\" required checked"]);
 
     pay(&mut ada, "pm_card_ok").await;
     assert_shows(&ada.get(&link).await, &["This link is from an earlier attempt"]);
@@ -110,7 +111,10 @@ async fn approval_after_paying_another_way_is_refunded_and_the_order_stands() {
 
     let link = approve(&mut ada, &bank).await;
     assert_shows(&stranger(&shop).get(&link).await, &["Your payment came too late", "refunded in full"]);
-    assert_shows(&ada.get(PAGE).await, &["Order confirmed", "Your iDEAL payment of €49", "refunded in full"]);
+    assert_shows(
+        &ada.get(PAGE).await,
+        &["Order confirmed", "Your iDEAL payment of €49", "refunded in full", "by your other payment"],
+    );
 }
 
 #[tokio::test]

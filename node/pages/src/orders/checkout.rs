@@ -170,6 +170,7 @@ impl Checkout {
             PaymentMethod::new(context, drop, &bill)
         };
         let offered = OfferedMethods::load(context, order, drop, &bill.total).await?;
+        let chosen_method = chosen_method.or_else(|| offered.tried(order).map(|kind| format!("pm_bank_{kind}")));
         let until = &order.hold_expires_at;
         let legal_pages = context.branding().contract_pages(Language::current());
         Ok(Checkout {

@@ -36,6 +36,15 @@ impl OfferedMethods {
         Ok(OfferedMethods(methods))
     }
 
+    /// The type that the order's last payment has failed with, so that the form can begin with it again.
+    pub fn tried(&self, order: &Order) -> Option<&str> {
+        if !super::timeline::was_declined(order) {
+            return None;
+        }
+        let last = order.payment_method.as_ref()?;
+        self.0.iter().find(|method| method.kind == last.kind).map(|method| method.kind.as_str())
+    }
+
     pub fn has_only_cards(&self) -> bool {
         self.0.is_empty()
     }

@@ -70,7 +70,9 @@ fn message(returned: Option<&PaymentReturn>) -> Message {
         ReturnResult::NotPaid => {
             Message { icon: "close", title: t("method-not-completed"), lead: with_method(t("return-not-paid-lead")) }
         }
-        ReturnResult::Replaced => Message { icon: "alert", title: t("return-replaced"), lead: t("return-unchanged") },
+        ReturnResult::Replaced => {
+            Message { icon: "alert", title: t("return-replaced"), lead: t("return-replaced-lead") }
+        }
         ReturnResult::Refunding => Message { icon: "clock", title: t("late-title"), lead: t("late-refunding") },
         ReturnResult::Refunded => Message { icon: "clock", title: t("late-title"), lead: t("late-refunded") },
         _ => Message { icon: "clock", title: t("return-pending"), lead: with_method(t("return-pending-lead")) },

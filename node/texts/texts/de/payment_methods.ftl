@@ -38,6 +38,7 @@ return-paid = Zahlung erhalten
 return-paid-lead = Danke. Du hast mit { $method } bezahlt.
 return-not-paid-lead = Von { $method } ist keine Zahlung eingegangen. Falls sie noch ankommt, bekommst du sie zurück.
 return-replaced = Dieser Link gehört zu einem früheren Versuch
+return-replaced-lead = Dieser Versuch wurde abgebrochen. Falls du ihn trotzdem bestätigt hast, bekommst du das Geld zurück.
 return-invalid = Dieser Zahlungslink ist ungültig
 return-unchanged = Durch das Öffnen hat sich nichts geändert. Deine Bestellung zeigt, ob sie bezahlt ist.
 return-other-browser = Deine Bestellung siehst du in dem Browser oder der App, wo du bestellt hast. Du kannst dich auch hier anmelden.

@@ -38,6 +38,7 @@ return-paid = Payment received
 return-paid-lead = Thank you. You have paid with { $method }.
 return-not-paid-lead = We have received no payment from { $method }. If it still arrives, you will get it back.
 return-replaced = This link is from an earlier attempt
+return-replaced-lead = That attempt was cancelled. If you approved it anyway, you will get the money back.
 return-invalid = This payment link is not valid
 return-unchanged = Opening it has changed nothing. Your order shows whether it is paid.
 return-other-browser = To see your order, go back to the browser or app where you placed it, or sign in here.

@@ -38,6 +38,7 @@ return-paid = Pago recibido
 return-paid-lead = Gracias. Has pagado con { $method }.
 return-not-paid-lead = No hemos recibido ningún pago de { $method }. Si aún llega, te lo devolveremos.
 return-replaced = Este enlace es de un intento anterior
+return-replaced-lead = Ese intento se canceló. Si aun así lo aprobaste, se te devolverá el dinero.
 return-invalid = Este enlace de pago no es válido
 return-unchanged = Abrirlo no ha cambiado nada. Tu pedido indica si está pagado.
 return-other-browser = Para ver tu pedido, vuelve al navegador o a la aplicación donde lo hiciste, o inicia sesión aquí.

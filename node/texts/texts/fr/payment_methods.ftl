@@ -38,6 +38,7 @@ return-paid = Paiement reçu
 return-paid-lead = Merci. Vous avez payé par { $method }.
 return-not-paid-lead = Nous n'avons reçu aucun paiement de { $method }. S'il arrive encore, il vous sera remboursé.
 return-replaced = Ce lien date d'une tentative précédente
+return-replaced-lead = Cette tentative a été annulée. Si vous l'avez tout de même approuvée, le montant vous sera remboursé.
 return-invalid = Ce lien de paiement n'est pas valide
 return-unchanged = L'ouvrir n'a rien changé. Votre commande indique si elle est payée.
 return-other-browser = Pour voir votre commande, retournez dans le navigateur ou l'application où vous l'avez passée, ou connectez-vous ici.

@@ -37,7 +37,7 @@ pub async fn decide(
 
     let (intent, index) = state.propose(&context.request_id, sandbox::Decide { id, approves: body.approve }).await?;
     // This stands in for the webhook of a real gateway.
-    catch_up(&*state.backend, state.connect.gateways(), order_id).await;
+    catch_up(&*state.backend, state.connect.gateways(), order_id, &id.to_string()).await;
 
     payment.open = intent.is_at_bank();
     Ok(ApiResponse::ok(&payment).at(index))

@@ -91,7 +91,7 @@ async fn a_buyer_gives_up_at_the_bank_and_then_approves() {
     for (approves, status) in [(false, Status::Reserved), (true, Status::Confirmed)] {
         let id = shop.send_to_bank().await;
         shop.backend.execute(Decide { id, approves });
-        redirect::catch_up(&*shop.backend, &shop.worker.gateways, ORDER).await;
+        redirect::catch_up(&*shop.backend, &shop.worker.gateways, ORDER, &id.to_string()).await;
         assert_eq!(shop.worker.read_payment(ORDER).unwrap().action(), None);
 
         shop.worker.process_until_done(ORDER).await;
@@ -177,4 +177,20 @@ async fn the_intent_lists_what_the_form_had_and_that_allows_no_other_method() {
         let payment = shop.pay_in_form(method, in_form).await;
         assert_eq!((steps::charge(&payment).methods, shop.status()), (listed, status), "{method} of {offered:?}");
     }
+}
+
+#[tokio::test]
+async fn a_return_from_an_earlier_bank_page_finds_its_late_approval_at_once() {
+    let shop = Shop::offering(Methods::ALL);
+    let first = shop.send_to_bank().await;
+    for _ in 0..2 {
+        shop.backend.execute(PayAnotherWay { order_id: ORDER, buyer_id: BUYER });
+        shop.worker.process_until_done(ORDER).await;
+        shop.send_to_bank().await;
+    }
+
+    shop.backend.execute(Decide { id: first, approves: true });
+    redirect::catch_up(&*shop.backend, &shop.worker.gateways, ORDER, &first.to_string()).await;
+    assert_eq!(shop.worker.read_payment(ORDER).unwrap().late_charges().count(), 1);
+    assert_eq!(shop.status(), Status::Paying);
 }

@@ -67,17 +67,25 @@ pub async fn read_return(
 
     // The query that the bank appends proves nothing, so the gateway is asked. Only a valid link can cause that.
     let known = consistency::read_existing(&state, find).await?.ok_or_else(missing)?;
-    if !matches!(known.result, ReturnResult::Paid | ReturnResult::Refunding | ReturnResult::Refunded) {
-        catch_up(&*state.backend, state.connect.gateways(), order_id).await;
+    if !matches!(known.shape.result, ReturnResult::Paid | ReturnResult::Refunding | ReturnResult::Refunded)
+        && let Some(intent_id) = &known.intent_id
+    {
+        catch_up(&*state.backend, state.connect.gateways(), order_id, intent_id).await;
         state.backend.linearizable().await?;
     }
 
     let read = read_state(&*state.backend, find)?;
     let no_store = HeaderValue::from_static(caching::NO_STORE);
-    Ok(ApiResponse::ok(&read.value.unwrap_or(known)).with(header::CACHE_CONTROL, no_store).at(read.index))
+    Ok(ApiResponse::ok(&read.value.unwrap_or(known).shape).with(header::CACHE_CONTROL, no_store).at(read.index))
 }
 
-fn find_return(view: &dyn View, order_id: OrderId, token: &str) -> Result<Option<PaymentReturn>, FatalError> {
+/// The payment to which a return link belongs.
+struct Linked {
+    shape: PaymentReturn,
+    intent_id: Option<String>,
+}
+
+fn find_return(view: &dyn View, order_id: OrderId, token: &str) -> Result<Option<Linked>, FatalError> {
     let Some(latest) = payments::get(view, order_id)? else { return Ok(None) };
 
     // A cancelled payment is listed twice until the next one begins, and either copy may record a late charge.
@@ -97,7 +105,8 @@ fn find_return(view: &dyn View, order_id: OrderId, token: &str) -> Result<Option
     let Some(order) = orders::get(view, order_id)? else { return Ok(None) };
     let creator_id = drops::get(view, order.drop_id)?.map(|drop| drop.creator_id.to_string());
     let method = method_shape(payment.method_type());
-    Ok(Some(PaymentReturn::builder().result(result).method(method).maybe_creator_id(creator_id).build()))
+    let shape = PaymentReturn::builder().result(result).method(method).maybe_creator_id(creator_id).build();
+    Ok(Some(Linked { shape, intent_id: payment.intent_id.clone() }))
 }
 
 fn has_token(payment: &Payment, token: &str) -> bool {
