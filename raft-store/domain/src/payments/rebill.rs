@@ -92,26 +92,48 @@ impl Move {
         let Target { moved, terms, goods, postage } = target;
         let paid = order.bill(drop);
         let currency = order.unit_price.currency;
-        let postage = refunded_postage(order, payment) + postage;
-        let due = Bill::new(terms, currency, &goods, postage);
+        let bill_with = |postage: u64| Bill::new(terms, currency, &goods, postage);
+        let refunded = refunded_postage(order, payment);
+        let at_full_price = Order { stored_bill: Some(Box::new(bill_with(refunded + postage))), ..moved.clone() };
+        let rise = rise_for_the_rest(order, &at_full_price, payment);
 
-        let at_paid_postage = Bill::new(terms, currency, &goods, paid.postage());
-        let (rebilled, restated) = rebill(order, moved.clone(), payment, at_paid_postage);
-        let unrefunded = Move { order: rebilled, payment: restated, difference: 0, has_refund: false };
+        let (rebilled, restated) = rebill(order, moved.clone(), payment, bill_with(paid.postage()));
+        let unrefunded = Move { order: rebilled, payment: restated, difference: rise.max(0), has_refund: false };
+
+        // Refunded units stay on the bill, where a higher tax on them must not use up the postage that is saved.
+        let saved_postage = paid.postage().saturating_sub(refunded + postage);
+        let have_refunded_units_risen =
+            cost_of_refunded_units(&at_full_price, payment) > cost_of_refunded_units(order, payment);
+        if rise < 0 && saved_postage > 0 && have_refunded_units_risen {
+            return unrefunded.lowered_by(drop, rise.unsigned_abs(), refunds_difference);
+        }
+
+        // Neither must a higher tax on refunded postage, so less of that stays on the bill.
+        let returned = order.cost_of_postage(refunded);
+        let cost_there = at_full_price.cost_of_postage(refunded);
+        let has_refunded_postage_risen = cost_there > returned;
+        let due = if has_refunded_postage_risen {
+            bill_with(order.in_whole_steps(rounded_share(refunded, returned, cost_there)) + postage)
+        } else {
+            bill_with(refunded + postage)
+        };
         if due.total() > paid.total() - returned_overpayment(payment) {
-            let at_full_price = Order { stored_bill: Some(Box::new(due)), ..moved };
-            return Move { difference: shortfall(order, &at_full_price, payment) as i64, ..unrefunded };
+            return unrefunded;
         }
 
         let (rebilled, restated) = rebill(order, moved, payment, due);
         let refund = overpayment_left(&rebilled, &restated);
+        if refund == 0 {
+            return unrefunded;
+        }
         let difference = -(refund as i64);
-        if !refunds_difference || refund == 0 {
+        if !refunds_difference {
             return Move { difference, ..unrefunded };
         }
 
         // Where postage and added tax change in opposite directions, one pays for the other.
-        if postage > paid.postage() || unrefunded.order.bill(drop).reduction() > 0 {
+        let has_tax_risen = has_refunded_postage_risen || unrefunded.order.bill(drop).reduction() > 0;
+        if refunded + postage > paid.postage() || has_tax_risen {
             return Move { order: rebilled, payment: restated, difference, has_refund: false }.with_refund(drop, 0);
         }
 
@@ -119,6 +141,19 @@ impl Move {
         let for_postage = refund.saturating_sub(overpayment_left(&unrefunded.order, &unrefunded.payment));
         let shipping = for_postage.min(refundable_shipping(&unrefunded.order, &unrefunded.payment));
         Move { difference, ..unrefunded }.with_refund(drop, shipping)
+    }
+
+    /// Makes the order cost this much less, as far as its overpayment and its shipping cost go.
+    fn lowered_by(self, drop: &Drop, amount: u64, refunds_difference: bool) -> Move {
+        let overpaid = overpayment_left(&self.order, &self.payment);
+        let available = overpaid + refundable_shipping(&self.order, &self.payment);
+        let amount = self.order.in_whole_steps(amount.min(available).min(refundable(&self.payment)));
+
+        let lowered = Move { difference: -(amount as i64), ..self };
+        if !refunds_difference || amount == 0 {
+            return lowered;
+        }
+        lowered.with_refund(drop, amount.saturating_sub(overpaid))
     }
 
     /// Adds the refund of the difference. What is not `shipping` returns the overpayment.
@@ -301,14 +336,16 @@ pub(super) fn overpayment_left(order: &Order, payment: &Payment) -> u64 {
     overpaid.saturating_sub(returned_overpayment(payment))
 }
 
+fn cost_of_refunded_units(order: &Order, payment: &Payment) -> u64 {
+    payment.refunds.iter().map(|refund| order.cost_of(&refund.named_units(order))).sum()
+}
+
 /// What the buyer would have to pay more for what they keep of `order`, if it had the bill of `at_full_price`.
-fn shortfall(order: &Order, at_full_price: &Order, payment: &Payment) -> u64 {
-    let refunded: Vec<_> = payment.refunds.iter().map(|refund| refund.named_units(order)).collect();
+fn rise_for_the_rest(order: &Order, at_full_price: &Order, payment: &Payment) -> i64 {
     let postage = refunded_postage(order, payment);
-    let refunded_cost =
-        |order: &Order| refunded.iter().map(|units| order.cost_of(units)).sum::<u64>() + order.cost_of_postage(postage);
+    let refunded_cost = |order: &Order| cost_of_refunded_units(order, payment) + order.cost_of_postage(postage);
 
     let due = at_full_price.amount().amount.saturating_sub(refunded_cost(at_full_price));
     let paid = order.amount().amount.saturating_sub(returned_overpayment(payment) + refunded_cost(order));
-    due.saturating_sub(paid)
+    due as i64 - paid as i64
 }

@@ -255,29 +255,43 @@ impl<'a> Seller<'a> {
         let shop = self.shop();
         let corrections = self.corrections.read().await;
         let place = choose(&tariff::places(*corrections), rng);
-        if tariff::shipped_units(&order.cart) == 0 || place.country == order.place.country {
+        if tariff::shipped_units(&order.cart) == 0 {
             return Ok(false);
         }
 
-        let address = place.address(order.number);
-        let ask = async |url: String| shop.api.post(&url, Some(&shop.creator), address.clone()).await;
-        let quote = shop.until_decided(&format!("/v1/me/sales/{}/address_quote", order.id), ask).await?;
-        let quote = quote.expect_status(200, "asking for the difference")?.body;
+        // An order that stays where it is gets the current rates, except for a higher postage.
+        let stays = place.country == order.place.country;
+        let path = format!("/v1/me/sales/{}/{}", order.id, if stays { "rates" } else { "address" });
+        let body = if stays { json!({}) } else { place.address(order.number) };
+
+        let quote = if stays {
+            read(shop, &shop.creator, &format!("{path}_quote")).await?
+        } else {
+            let ask = async |url: String| shop.api.post(&url, Some(&shop.creator), body.clone()).await;
+            let quote = shop.until_decided(&format!("{path}_quote"), ask).await?;
+            quote.expect_status(200, "asking for the difference")?.body
+        };
+        if stays && quote["changes_bill"] == false {
+            return Ok(false);
+        }
+
+        order.is_as_if_new &= !stays || place.postage <= order.place.postage;
         let difference = quote["difference"].as_i64().context("a quote has a difference")?;
         let expected = tariff::total(&place.bill(&order.cart, self.adds_tax)) - order.money_left() as i64;
-        // Postage that an earlier move has refunded stays on the bill, where added tax makes it count.
-        order.is_as_if_new &= !self.adds_tax || order.returned == 0;
-        ensure!(!order.is_as_if_new || difference == expected, "{place:?} costs {expected} more: {quote}");
+        // Postage that an earlier move has refunded stays on the bill, so its added tax is rounded with the rest.
+        let rounding = if self.adds_tax && order.returned > 0 { 2 } else { 0 };
+        let is_right = difference.abs_diff(expected) <= rounding;
+        ensure!(!order.is_as_if_new || is_right, "{place:?} costs {expected} more: {quote}");
 
         let refunds = difference < 0 && !order.ends_in_dispute() && rng.below(4) > 0;
-        let path = format!("/v1/me/sales/{}/address?difference={difference}&refund={refunds}", order.id);
-        let send = async |url: String| shop.api.put(&url, &shop.creator, address.clone()).await;
+        let path = format!("{path}?difference={difference}&refund={refunds}");
+        let send = async |url: String| shop.api.put(&url, &shop.creator, body.clone()).await;
         shop.until_decided(&path, send).await?.expect_status(200, "moving an order")?;
 
         order.place = place;
         if refunds {
             order.returned += difference.unsigned_abs();
-        } else {
+        } else if difference != 0 || self.adds_tax {
             order.is_as_if_new = false;
         }
         Ok(true)

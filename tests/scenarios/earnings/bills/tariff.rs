@@ -35,7 +35,7 @@ pub(super) struct Place {
     pub country: &'static str,
     region: Option<&'static str>,
     postal_code: &'static str,
-    postage: u64,
+    pub postage: u64,
     free_from: Option<u64>,
     standard: u64,
     reduced: u64,

@@ -290,6 +290,19 @@ fn move_returns_postage_as_shipping_with_its_tax_and_counts_what_has_gone_back()
 }
 
 #[test]
+fn move_adds_no_tax_for_what_was_refunded_before() {
+    let mut less_shipping = paid(mixed_rates(true), &[("a", 1)], "CH");
+    assert_eq!(refund(&mut less_shipping, &[], of_shipping(500)), Ok(500));
+    assert_eq!(move_to(&mut less_shipping, "DE", true), Some(-196));
+    assert_eq!(kept(&less_shipping), [(19_000, 1_600, 304)]);
+
+    let mut fewer_units = paid(mixed_rates(true), &[("a", 4)], "CH");
+    assert_eq!(refund(&mut fewer_units, &[("a", 3)], RefundItems::default()), Ok(3_000));
+    assert_eq!(move_to(&mut fewer_units, "DE", true), Some(-696));
+    assert_eq!(kept(&fewer_units), [(19_000, 1_600, 304)]);
+}
+
+#[test]
 fn move_neither_repeats_the_tax_of_an_amount_nor_takes_back_waived_shipping() {
     let mut machine = paid(mixed_rates(true), &[("a", 4)], "US");
     assert_eq!(refund(&mut machine, &[], of_amount(2_145)), Ok(2_145));
