@@ -115,6 +115,7 @@ fn rate_words(rate: &TaxAtRate) -> String {
 fn credit_note_words(note: &CreditNote) -> String {
     let mut lines = vec![format!("{} of {}: {}", note.number, note.date, money::show(&note.amount))];
     lines.extend(note.taxes.iter().map(rate_words));
+    lines.extend(note.overpaid.as_ref().map(|overpaid| format!("overpaid: {}", money::show(overpaid))));
     lines.extend(note.void_since.as_ref().map(|day| format!("void since {day}")));
     lines.join("\n")
 }

@@ -89,7 +89,7 @@ pub fn receipt_shape(view: &dyn View, order: &Order, payment: &Payment) -> Resul
         .maybe_paid_lines(paid_lines)
         .maybe_former_place(former_place(&rows))
         .credit_notes(credit_notes(&rows, order, payment, paid_bill.states_tax()))
-        .corrections(rows.iter().filter(|row| row.kind == Kind::Correction).map(correction_shape).collect())
+        .corrections(corrections(&rows))
         .swaps(named_swaps(view, order, &drop, &shipping::corrections(view, order.id)?)?)
         .build())
 }
@@ -116,8 +116,14 @@ fn credit_notes(rows: &[Row], order: &Order, payment: &Payment, states_tax: bool
         let Some(refund) = payment.refunds.iter().find(|refund| Some(refund.number) == row.refund) else { continue };
         let failure = rows[index..].iter().find(|later| later.kind == Kind::FailedRefund && later.refund == row.refund);
 
+        // An overpayment is no sale at the rate of 0, and the correction before it has already taken its tax back.
+        let mut rates: Vec<RateSum> = row.taxes.iter().map(returned).collect();
+        if let Some(untaxed) = rates.iter_mut().find(|sum| sum.rate == 0) {
+            untaxed.net = untaxed.net.saturating_sub(row.refunded_overpayment.unwrap_or(0));
+        }
+        rates.retain(|sum| sum.gross() > 0);
+
         // A receipt without tax can have been moved to a place that has some.
-        let rates: Vec<RateSum> = row.taxes.iter().map(returned).collect();
         let has_tax = states_tax || rates.iter().any(|sum| sum.rate > 0);
 
         let note = CreditNote::builder()
@@ -153,7 +159,26 @@ fn refunded_units(order: &Order, payment: &Payment, refund: &Refund) -> Vec<Line
     left.map(|line| LineUnits::new(line.sku, line.units_left())).collect()
 }
 
-fn correction_shape(row: &Row) -> ReceiptCorrection {
+fn corrections(rows: &[Row]) -> Vec<ReceiptCorrection> {
+    let pairs = rows.windows(2).filter(|pair| pair[1].kind == Kind::Correction);
+    pairs.map(|pair| correction_shape(&pair[0], &pair[1])).collect()
+}
+
+/// The lines of a correction without the overpayment, which no document shows as a sale.
+fn corrected_sales(previous: &Row, row: &Row) -> Vec<TaxLine> {
+    let held = |row: &Row| row.held_overpayment.unwrap_or(0) as i64;
+    let mut lines = row.taxes.clone();
+    for (location, net) in [(previous.location, held(previous)), (row.location, -held(row))] {
+        match lines.iter().position(|line| line.rate == 0 && line.location == location) {
+            Some(index) => lines[index].net += net,
+            None => lines.push(TaxLine { location, rate: 0, net, tax: 0 }),
+        }
+    }
+    lines.retain(|line| line.net != 0 || line.tax != 0);
+    lines
+}
+
+fn correction_shape(previous: &Row, row: &Row) -> ReceiptCorrection {
     let change = |line: &TaxLine| {
         TaxChange::builder()
             .maybe_country(line.location.map(|place| place.country.to_string()))
@@ -164,7 +189,7 @@ fn correction_shape(row: &Row) -> ReceiptCorrection {
             .build()
     };
 
-    let mut changes: Vec<TaxChange> = row.taxes.iter().map(change).collect();
+    let mut changes: Vec<TaxChange> = corrected_sales(previous, row).iter().map(change).collect();
     changes.sort_by_key(|change| change.net >= 0);
     ReceiptCorrection::builder().date(format_day(row.day)).changes(changes).build()
 }

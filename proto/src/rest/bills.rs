@@ -124,7 +124,7 @@ pub struct CreditNote {
     pub shipping: Option<Money>,
     /// The part of `amount` that was `overpaid` after a change of address or rates, if any.
     pub overpaid: Option<Money>,
-    /// What went back at each rate. Empty if the seller states no tax.
+    /// What went back at each rate, without `overpaid`, whose tax is in a correction. Empty if the seller states no tax.
     pub taxes: Vec<TaxAtRate>,
     /// The day on which it became void, because the money did not reach the buyer. The next attempt gets a new one.
     #[schema(format = Date)]
@@ -145,7 +145,7 @@ pub struct FormerPlace {
     pub region: Option<String>,
 }
 
-/// Tax that has moved to another place or rate after the payment, because the seller has changed the address or an item.
+/// Tax that has moved to another place or rate since the payment, by a change of the address, the rates or an item.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
 #[builder(on(String, into))]
 #[non_exhaustive]
@@ -153,7 +153,7 @@ pub struct ReceiptCorrection {
     /// In the seller's time zone.
     #[schema(format = Date)]
     pub date: String,
-    /// What is taken away comes first. Their `net` and `tax` add up to 0.
+    /// What is taken away comes first. Their `net` and `tax` add up to 0, less what becomes `overpaid`.
     pub changes: Vec<TaxChange>,
 }
 

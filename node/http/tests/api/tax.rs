@@ -134,6 +134,26 @@ async fn a_move_out_of_the_taxed_state_changes_no_amount_of_a_credit_note() {
 }
 
 #[tokio::test]
+async fn added_tax_that_a_move_refunds_is_credited_as_no_sale_and_leaves_the_books() {
+    let shop = nursery().await;
+    let id = shop.buy("key", None).await.expect(201).text_at("id");
+    shop.set_address(&id, address("CA", "94607")).await.expect(200);
+    let pay = format!("/v1/orders/{id}/pay?expected_amount=6219");
+    shop.post_with_key(&pay, &shop.buyer, "pay", json!({"payment_method": "pm_card_ok"})).await.expect(202);
+    shop.process_payment(&id).await;
+
+    let correction = shop.node.call("PUT", &format!("/v1/me/sales/{id}/address?difference=-420&refund=true"));
+    correction.json(address("OR", "97301")).token(&shop.creator).send().await.expect(200);
+    shop.process_payment(&id).await;
+
+    let note = &read(&shop, &format!("/v1/orders/{id}/receipt")).await["credit_notes"][0];
+    assert_eq!(json!([note["amount"], note["overpaid"], note["taxes"]]), json!([euros(420), euros(420), []]));
+    let oregon = json!([{"country": "US", "region": "OR", "percent": "0", "net": 5_799, "tax": 0}]);
+    assert_eq!(read(&shop, "/v1/me/earnings").await["taxes"][0]["rates"], oregon);
+    assert_eq!(read(&shop, &format!("/v1/orders/{id}/receipt")).await["corrections"][0]["changes"][1], oregon[0]);
+}
+
+#[tokio::test]
 async fn a_payment_in_one_request_must_state_a_total_with_added_tax() {
     let shop = Shop::new().await.with_drop(json!({"stock": 9, "tax_percent": "8.875", "tax_added": true})).await;
     let refused = shop.buy("unstated", Some("pm_card_ok")).await;

@@ -213,6 +213,9 @@ impl Writer<'_> {
             .map(|kind| Document { kind, number: Number { count: counters.next_document(kind), ..number } });
 
         let completed = step.refund.and_then(|number| counted.get(&number).copied());
+        let returned: u64 = refunds.iter().map(|refund| refund.overpaid_part()).sum();
+        let held = order.stored_bill.as_ref().map_or(0, |bill| bill.overpaid.saturating_sub(returned));
+
         let row = Row {
             number,
             kind: step.kind,
@@ -229,6 +232,7 @@ impl Writer<'_> {
             totals: difference.totals,
             refunded_shipping: completed.map(Refund::shipping_part).filter(|part| *part > 0),
             refunded_overpayment: completed.map(Refund::overpaid_part).filter(|part| *part > 0),
+            held_overpayment: if held > 0 { Some(held) } else { None },
         };
         table::append(tx, self.charged, &self.head, &row)?;
         self.rows.push(row);

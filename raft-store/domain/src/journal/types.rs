@@ -49,6 +49,9 @@ pub struct Row {
     /// The same for the part that returns an overpayment.
     #[n(14)]
     pub refunded_overpayment: Option<u64>,
+    /// The overpayment that the order's rows hold at the rate of 0, from this one on.
+    #[n(15)]
+    pub held_overpayment: Option<u64>,
 }
 
 impl Row {

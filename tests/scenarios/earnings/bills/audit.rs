@@ -7,7 +7,7 @@ use anyhow::{Context, Result, ensure};
 use livedrop_harness::gateway::{Balance, Charge};
 use livedrop_harness::wait;
 use livedrop_harness::workload::payments::OrderReport;
-use serde_json::Value;
+use serde_json::{Value, json};
 
 use super::super::statements::{current, read};
 use super::Disagreements;
@@ -170,9 +170,10 @@ fn check_taxes(seller: &Seller<'_>, order: &Order, entries: &[&Value], found: &m
     let kept = places.remove(order.place.country).unwrap_or_default();
     found.compare("what is left at former places", places, BTreeMap::new());
     if order.is_as_if_new {
-        // Postage that a move has refunded is shared among the rates a second time, which rounds.
+        // Postage that a move has refunded is shared among the rates a second time, and its added tax is rounded again.
         let expected = order.place.bill(&order.cart, seller.adds_tax);
-        let rounding = if order.returned > 0 { 2 } else { 0 };
+        let is_exact = order.returned == 0 || !seller.adds_tax && expected.len() == 1;
+        let rounding = if is_exact { 0 } else { 2 };
         let is_close = |rate: &u64| {
             let [shown, due] = [&kept, &expected].map(|rates| rates.get(rate).copied().unwrap_or_default());
             shown[0].abs_diff(due[0]) <= rounding && shown[1].abs_diff(due[1]) <= rounding
@@ -204,8 +205,9 @@ fn check_receipt(order: &Order, receipt: &Value, entries: &[&Value], found: &mut
     found.compare("the number of credit notes", notes.len(), refunds.len());
     for (note, entry) in notes.into_iter().zip(refunds) {
         found.compare("a credit note's number", &note["number"], &entry["credit_note"]);
-        // The journal has a refund with the opposite sign.
-        found.compare("a credit note less its entry", by_rate(&taxes_of(&[note, entry])), Rates::new());
+        // The journal has a refund with the opposite sign, and its overpayment at the rate of 0.
+        let overpaid = json!({ "taxes": [{ "percent": "0", "net": note["overpaid"] }] });
+        found.compare("a credit note less its entry", by_rate(&taxes_of(&[note, &overpaid, entry])), Rates::new());
     }
 }
 

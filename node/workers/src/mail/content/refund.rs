@@ -53,6 +53,9 @@ fn credit_note_rows(receipt: &Receipt, refunds: &[&payments::Refund]) -> Vec<(St
     for refund in refunds {
         let Some(note) = receipt.credit_notes.iter().rfind(|note| note.refund == refund.number) else { continue };
         rows.push(row(t("credit-note-title"), dated(&note.number, &note.date)));
+        if let Some(overpaid) = &note.overpaid {
+            rows.push(row(t("bill-overpaid"), money(overpaid)));
+        }
         for rate in &note.taxes {
             rows.push(net_row(rate));
             rows.extend(tax_row("order-added-tax", rate));
