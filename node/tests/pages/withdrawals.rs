@@ -85,6 +85,20 @@ async fn a_buyer_withdraws_without_signing_in_and_the_creator_sees_the_flag_ever
 }
 
 #[tokio::test]
+async fn a_withdrawn_order_does_not_look_as_if_it_were_coming() {
+    let shop = shop_with_order("ada").await;
+    let mut ada = Browser::signed_in(&shop, "ada").await;
+    let before = ada.get("/orders/ord_1").await.text;
+    withdraw(&shop, "Ada", "ord_1").await;
+
+    let after = ada.get("/orders/ord_1").await.text;
+    for words in ["Order confirmed", "Thank you!", "Not shipped yet"] {
+        assert!(before.contains(words) && !after.contains(words), "{words} in\n{after}");
+    }
+    assert!(ada.get("/orders").await.text.contains(">Withdrawn<"));
+}
+
+#[tokio::test]
 async fn responses_do_not_reveal_whether_an_order_exists() {
     let shop = shop_with_order("ada").await;
     shop.name("ord_none", &OrderId::from_u128(1 << 80).to_string());

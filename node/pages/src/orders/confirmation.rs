@@ -9,7 +9,7 @@ use livedrop_proto::rest::orders::OrderStatus;
 
 use super::checkout::Input;
 use super::pickup::{self, PickupChange};
-use super::show::{awaits_parcel, was_sent};
+use super::show::{awaits_parcel, is_withdrawn, was_sent};
 use crate::forms::address::{self, AddressForm};
 use crate::forms::note::NoteField;
 use crate::render::format;
@@ -98,6 +98,7 @@ impl Confirmation {
 
         let awaits_pickup = pickup_change.is_some() && order.lines.iter().any(|line| line.units_to_deliver() > 0);
         let promise = match drop {
+            _ if is_withdrawn(order) => None,
             Some(drop) if awaits_parcel(order) => shipping_promise(context, drop),
             Some(drop) if awaits_pickup => pickup_delay(context, drop),
             _ => None,

@@ -10,7 +10,7 @@ use livedrop_proto::rest::orders::OrderStatus;
 
 use super::lines::{LineView, Pictures, photo_shape};
 use super::names::NameLookup;
-use super::show::{is_partly_sent, was_sent};
+use super::show::{is_partly_sent, is_withdrawn, was_sent};
 use crate::drop_page::TileShape;
 use crate::render::format;
 use crate::render::layout::{Frame, Page};
@@ -82,6 +82,7 @@ fn badge(order: &Order) -> (&'static str, &'static str) {
         OrderStatus::Confirmed if is_partly_sent(order) => (t("order-partly-sent"), "good"),
         OrderStatus::Confirmed if was_sent(order) => (t("order-sent"), "good"),
         OrderStatus::Confirmed if super::pickup::is_collected(order) => (t("pickup-collected"), "good"),
+        OrderStatus::Confirmed if is_withdrawn(order) => (t("sales-status-withdrawn"), "warning"),
         OrderStatus::Confirmed if refunded(order).is_some() => (t("order-partly-refunded"), ""),
         OrderStatus::Confirmed => (status_text(order.status), "good"),
         OrderStatus::Reserved | OrderStatus::Paying | OrderStatus::Refunding => (status_text(order.status), "warning"),

@@ -208,7 +208,7 @@ impl OrderFragment {
 
     /// A notice for some units can be followed by one for others.
     fn can_withdraw_more(&self) -> bool {
-        self.order.withdrawn_at.is_none() || is_partly_withdrawn(&self.order.lines)
+        !is_withdrawn(&self.order)
     }
 
     fn is_email_undeliverable(&self) -> bool {
@@ -252,6 +252,7 @@ fn title(order: &Order, checkout: Option<&Checkout>, offer: Option<&OfferNote>) 
         OrderStatus::Confirmed if is_partly_sent(order) => t("order-has-partly-shipped"),
         OrderStatus::Confirmed if was_sent(order) => t("order-has-shipped"),
         OrderStatus::Confirmed if super::pickup::is_collected(order) => t("pickup-order-collected"),
+        OrderStatus::Confirmed if is_withdrawn(order) => t("sales-event-withdrawn"),
         OrderStatus::Confirmed => t("order-is-confirmed"),
         OrderStatus::Failed => declined,
         OrderStatus::Expired => t("order-has-expired"),
@@ -270,6 +271,11 @@ fn refund_amount(order: &Order) -> Money {
         OrderStatus::Refunding if open > 0 => Money { amount: open, ..order.amount.clone() },
         _ => order.amount.clone(),
     }
+}
+
+/// Whether the buyer has withdrawn from the whole order.
+pub fn is_withdrawn(order: &Order) -> bool {
+    order.withdrawn_at.is_some() && !is_partly_withdrawn(&order.lines)
 }
 
 /// Whether a part of the order was shipped.

@@ -61,6 +61,7 @@ pub fn steps(order: &Order, now: Timestamp) -> Vec<Step> {
             steps.push(step("done", t("order-confirmed"), ""));
             steps.extend(order.pickup.as_ref().map(|pickup| match &pickup.collected_at {
                 Some(at) => step("done", t("pickup-collected"), format::ago(now, at)),
+                None if super::show::is_withdrawn(order) => step("now", t("sales-status-withdrawn"), ""),
                 None if pickup.no_show_at.is_some() => step("now", t("pickup-title"), t("pickup-missed")),
                 None => step("now", t("pickup-title"), t("pickup-not-collected")),
             }));
@@ -70,6 +71,7 @@ pub fn steps(order: &Order, now: Timestamp) -> Vec<Step> {
                         step("now", t("order-shipping"), t("order-partly-sent"))
                     }
                     Some(at) => step("done", t("order-sent"), format::ago(now, at)),
+                    None if super::show::is_withdrawn(order) => step("now", t("sales-status-withdrawn"), ""),
                     None => step("now", t("order-shipping"), t("order-not-sent")),
                 });
             }
