@@ -191,8 +191,9 @@ impl Statement {
         let summary = if has_won_draw { text("drop-won") } else { text("shop-your-turn") };
 
         let mut notes: Vec<Text> = waiting.iter().filter_map(WaitingPick::shortfall).collect();
-        if waiting.iter().any(|waiting| waiting.pick.offered == 0) {
-            notes.push(text("picks-others-kept"));
+        let unserved = waiting.iter().filter(|waiting| waiting.pick.offered == 0);
+        if let Some(names) = enumeration(unserved.map(|waiting| waiting.item.name.clone()).collect()) {
+            notes.push(text("picks-others-kept").with("items", names));
         }
 
         Statement {

@@ -218,6 +218,32 @@
     if (hasExpired || lacksCart) refreshInView();
   }, 3_000);
 
+  // A phone may load the page again while a stranger fetches the mailed code, so the tab keeps the bar that asks for it.
+  const CODE_STEP = `code-step:${url}:${shown ?? ""}`;
+  const CODE_STEP_MS = 600_000;
+  const isStranger = () => !find("#picks [name=picks_shown]");
+  const saveCodeStep = async () => {
+    if (!isStranger() || !find("#cart [name=email_code]")) return sessionStorage.removeItem(CODE_STEP);
+    sessionStorage.setItem(CODE_STEP, JSON.stringify({ html: bar().outerHTML, until: Date.now() + CODE_STEP_MS }));
+  };
+  const restoreCodeStep = async () => {
+    const { html, until } = JSON.parse(sessionStorage.getItem(CODE_STEP) ?? "{}");
+    const saved = Date.now() < until && parse(html).getElementById("cart");
+    if (saved && isStranger() && !find("[name=email_code]")) showBar(saved);
+    else sessionStorage.removeItem(CODE_STEP);
+  };
+  // A browser may refuse the storage.
+  restoreCodeStep().catch(() => {});
+
+  const DOUBLE_TAP_MS = 600;
+  /** Keeps the second half of a double tap from the buttons that have just appeared. `disabled` would lose the focus. */
+  const pauseButtons = (item = "") => {
+    for (const button of all(`[data-item="${item}"] .mine button, #cart-picks .unchoose`)) {
+      button.setAttribute("aria-disabled", "true");
+      setTimeout(() => button.removeAttribute("aria-disabled"), DOUBLE_TAP_MS);
+    }
+  };
+
   const send = async (/** @type {Press} */ { item, step, fields }) => {
     // Earlier presses may have changed the line or the picks since this one was made.
     const isPickEdit = ["choose", "unchoose", "prefer", "pick_quantity", "up_to"].some((name) => fields.has(name));
@@ -225,6 +251,8 @@
     if (!isPickEdit && (step ? !find(line) : find(line))) return;
     const order = fields.get("line")?.split(":")[0];
     const button = /** @type {HTMLButtonElement | null} */ (step ? find(`${line} ${step}[value^="${order}:"]`) : null);
+    // A press for one less must not turn into a removal, which nobody has confirmed.
+    if (button?.dataset.confirm && button.value !== fields.get("line")) return;
     if (button) fields.set("line", button.value);
     const picks = notePicks();
     if (picks !== undefined) fields.set("picks_shown", picks);
@@ -237,6 +265,8 @@
       // A refusal may be about a new price, which the next press must show and state, also without live updates.
       const isStale = response.status === 409 && present !== prices;
       showBar(next, item);
+      if (!step) pauseButtons(item);
+      saveCodeStep().catch(() => {});
       if (isStale) await loadItems();
       announce();
       if (notePicks() !== picks && (picks || notePicks())) document.dispatchEvent(new Event("picks-edited"));

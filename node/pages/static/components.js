@@ -13,4 +13,15 @@
       if (!event.composedPath().includes(menu)) menu.open = false;
     }
   });
+
+  // A button with `data-confirm` asks that question first, unless the page has what `data-confirm-unless` selects.
+  document.addEventListener("click", (event) => {
+    const button = event.target instanceof Element ? event.target.closest("button") : null;
+    if (!button) return;
+    if (button.matches("[aria-disabled=true]")) return event.preventDefault();
+
+    const { confirm: question, confirmUnless } = button.dataset;
+    if (confirmUnless && document.querySelector(confirmUnless)) return;
+    if (question && !confirm(question)) event.preventDefault();
+  });
 })();

@@ -270,6 +270,7 @@ async fn each_press_on_the_grid_changes_one_pick() {
     let shop = shop_with_grid().await;
     let mut ada = Browser::signed_in(&shop, "ada").await;
     assert_has(&ada.get(PAGE).await.text, &["Pick up to 10 items", "aria-label=\"Choose: Piece f\""]);
+    assert_eq!(ada.get(PAGE).await.text.matches("Pick up to").count(), 1);
     let choices = || async { shop.get("ada", ENTRY).await["choices"].take() };
     for sku in ["c", "a", "c", "e", "b"] {
         assert_eq!(press(&mut ada, CART, &[("choose", sku)]).await.location(), PAGE);
@@ -565,7 +566,9 @@ async fn the_page_and_the_checkout_say_what_a_winner_has_missed() {
         let missed = format!("<bdi>Piece {first}</bdi> and <bdi>Piece {second}</bdi> went to others.");
         let mut browser = Browser::signed_in(&shop, name).await;
         let page = browser.get(PAGE).await.text;
-        assert_has(&page, &["It's yours.", won, &missed, "You're still in line"]);
+        let kept = format!("You're still in line for <bdi>Piece {first}</bdi> and <bdi>Piece {second}</bdi>.");
+        assert_has(&page, &["It's yours.", won, &missed, &kept]);
+        assert_has(&page, &["data-confirm=\"Remove Piece ", "data-confirm=\"Give up your place in line for Piece "]);
 
         let order_url =
             page.split('"').find(|part| part.starts_with("/orders/ord_")).expect("it leads to the checkout");

@@ -154,6 +154,7 @@ test("another buyer joins the waitlist and the first one cancels", async ({ page
   await choosePassword(first);
   await submitSignIn(first, FIRST, NEW_PASSWORD);
   await first.getByRole("button", { name: "Cancel order" }).click();
+  await first.getByRole("button", { name: "Yes, cancel it" }).click();
   await expect(first.getByRole("heading", { name: "Cancelled" })).toBeVisible();
 });
 

@@ -117,6 +117,7 @@ test("without JavaScript a buyer reads how to pay", async ({ newVisitor }) => {
   });
   await expect(page.locator("#pay")).toBeHidden();
   await page.getByRole("button", { name: "Cancel order" }).click();
+  await page.getByRole("button", { name: "Yes, cancel it" }).click();
   await expect(page.getByRole("heading", { name: "Cancelled" })).toBeVisible();
 });
 

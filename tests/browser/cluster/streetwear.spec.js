@@ -78,6 +78,7 @@ test("the capsule opens and sells sizes and a download", async ({ newVisitor }) 
 
   const reader = await newVisitor(PHONE);
   await checkOut(reader, ["Heron Cap", "Lookbook PDF"]);
+  reader.once("dialog", (question) => question.accept());
   await reader.getByRole("group", { name: "Heron Cap" }).getByRole("button", { name: "Remove" }).click();
   await expect(reader.locator("#address"), "a download needs no address").toHaveCount(0);
   await selling.payTotal(reader, "€5");

@@ -66,6 +66,7 @@ test("thirty pieces go from photos to a parcel", async ({ page: potter, newVisit
 
   await selling.goToCheckout(buyer);
   await selling.fillAddress(buyer);
+  buyer.once("dialog", (question) => question.accept());
   await buyer.getByRole("group", { name: "Piece 17" }).getByRole("button", { name: "Remove" }).click();
   await expect(availability(17)).toHaveText("Only one");
   await expect(buyer.getByRole("group", { name: "Piece 17" })).toHaveCount(0);

@@ -295,6 +295,7 @@ test("a grid with a cart", async ({ newVisitor, nora, ben }) => {
   await expectFirstScreen(page, "grid-at-limit", "reached the limit", link(page, "Checkout"));
   await expect(add("Cup")).toBeHidden();
   await expectFocusIsNeverHidden(page);
+  page.once("dialog", (question) => question.accept());
   await page.locator("#items").getByRole("button", { name: "Remove: Vase" }).click();
   await expect(add("Cup")).toBeVisible();
   await page.goto(`/drops/${drop.id}?sku=piece-4`);

@@ -93,12 +93,17 @@ test("a waiting room shows one stranger the win and another their place", async 
   await expect(winner).toHaveURL(new RegExp(drop.id));
 });
 
-async function createKiln(seller, startsIn = 20 * MINUTE) {
+async function createPieces(seller) {
   const items = [];
   for (const sku of ["Mug", "Bowl", "Vase", "Jug"]) {
     const product = await seller("POST", "/v1/products", { name: sku, price: { amount: 4_200, currency: "EUR" } });
     items.push({ sku, stock: 1, product_id: product.id });
   }
+  return items;
+}
+
+async function createKiln(seller, startsIn = 20 * MINUTE) {
+  const items = await createPieces(seller);
   const room = { waiting_room: true, starts_at: fromNow(startsIn), per_customer_limit: 10 };
   return seller("POST", "/v1/drops", { product_id: items[0].product_id, title: "Kiln", cart: true, items, ...room });
 }
@@ -183,6 +188,65 @@ test("a loser finds another piece while a latecomer can only queue", async ({ ne
   await expect(standing(loser).getByText("You're next for Mug.")).toBeVisible();
   await expect(loser.getByRole("timer").filter({ visible: true })).toHaveCount(1);
   await expectBarAtRest(loser, "picks-found");
+});
+
+test("a reload or a slip of the thumb costs no pick, piece or place", async ({ newVisitor, nora, ben }) => {
+  const drop = await createKiln(nora);
+  const page = await newVisitor(PHONE);
+  const questions = [];
+  page.on("dialog", (question) => {
+    questions.push(question.message());
+    return question.dismiss();
+  });
+  const remove = (item) => button(page.locator("#items"), `Remove: ${item}`);
+  const expectAtRest = () => expect(page.locator("#cart[aria-busy]")).toHaveCount(0);
+  // The second tap comes as soon as the response has put another button there, however slow the machine is.
+  const tapTwice = async (name) => {
+    await button(page, name).evaluate(async (first) => {
+      first.click();
+      await new Promise((resolve) => new MutationObserver(resolve).observe(first.parentElement, { childList: true }));
+      first.parentElement.querySelector(".mine button").click();
+    });
+    await expectAtRest();
+  };
+
+  const email = newEmail();
+  await page.goto(`/drops/${drop.id}`);
+  await button(page, "Choose: Bowl").click();
+  await page.getByLabel("Email").fill(email);
+  await button(page, "Continue").click();
+  await expect(page.getByLabel("Code")).toBeVisible();
+  // The stranger's stream must not be taken for that of the entrant's page.
+  await Promise.all([page.waitForResponse(isLiveStreamOf(drop.id)), page.reload()]);
+  await confirm(page, email, drop);
+  await tapTwice("Choose: Vase");
+  await expect(page.locator("#cart-picks bdi")).toHaveText(["Bowl", "Vase"]);
+
+  const items = await createPieces(nora);
+  const terms = { title: "Sale", cart: true, items, per_customer_limit: 10 };
+  const sale = await nora("POST", "/v1/drops", { product_id: items[0].product_id, ...terms });
+  await ben("POST", "/v1/orders", { drop_id: sale.id, sku: "Jug", quantity: 1 });
+  await page.goto(`/drops/${sale.id}`);
+  await tapTwice("Add: Mug");
+  await remove("Mug").click();
+  await button(page, "Waitlist: Jug").click();
+  await remove("Jug").click();
+  await button(page, "Leave waitlist").click();
+  await expectAtRest();
+  expect(questions).toEqual([
+    "Remove Mug from your cart? Someone else may get it.",
+    "Give up your place in line for Jug?",
+    "Leave the waitlist and give up your place?",
+  ]);
+  await page.reload();
+  await expect(remove("Jug")).toBeVisible();
+  await expectInCart(page, 1);
+
+  await checkoutLink(page).click();
+  await button(page, "Cancel order").click();
+  await capture(page, "cancel-question");
+  await button(page, "Yes, cancel it").click();
+  await expect(page.getByRole("heading", { name: "Cancelled" })).toBeVisible();
 });
 
 test("picks on a grid are made in place, and a phone that was locked still gets to the checkout", async ({

@@ -11,7 +11,7 @@ const AHEAD_PER_UNIT: u64 = 3;
 /// A pick on the waitlist.
 pub(super) struct WaitingPick<'a> {
     pub pick: &'a Pick,
-    item: &'a PickedItem,
+    pub item: &'a PickedItem,
     standing: &'a Standing,
 }
 

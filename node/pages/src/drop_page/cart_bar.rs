@@ -86,6 +86,8 @@ struct LineControls<'a> {
     order_id: &'a str,
     sku: &'a str,
     label: &'a str,
+    /// What is asked before the line is removed.
+    question: String,
     quantity: u32,
     url: String,
     /// Whether the order is a cart of this drop, and no payment is under way.
@@ -182,6 +184,7 @@ impl Held {
                 order_id: &order.id,
                 sku: &line.sku,
                 label: &label,
+                question: text("cart-confirm-remove").with("item", &label).to_string(),
                 quantity: line.quantity,
                 url: format!("{}{}", Action::Cart.url(&drop.id), listing.anchor(index)),
                 can_change: drop.has_cart() && !order.is_paying && !order.is_early,

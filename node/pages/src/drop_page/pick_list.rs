@@ -11,6 +11,7 @@ use super::{Listing, items};
 use crate::engine::{Pick, PickState, Picks};
 use crate::render::format;
 use crate::shop::feedback::Action;
+use crate::text;
 use crate::views::drop_view::render;
 
 /// The form field with the [`list_fingerprint`] of the picks that a page shows.
@@ -53,6 +54,13 @@ struct PickControls<'a> {
     sku: &'a str,
     label: &'a str,
     url: String,
+}
+
+impl PickControls<'_> {
+    /// It is asked only after the opening or the draw. Until then, a pick can be made again at no loss.
+    fn question(&self) -> String {
+        text("picks-confirm-remove").with("item", self.label).to_string()
+    }
 }
 
 impl PickList {

@@ -47,6 +47,10 @@ impl LineView {
         if self.variant.is_empty() { self.product.clone() } else { format!("{}, {}", self.product, self.variant) }
     }
 
+    pub fn removal_question(&self) -> String {
+        crate::text("cart-confirm-remove").with("item", self.name()).to_string()
+    }
+
     /// `2 × Heron Tee, L`, without the number for one unit.
     pub fn label(&self) -> String {
         if self.line.quantity > 1 { format!("{} × {}", self.line.quantity, self.name()) } else { self.name() }

@@ -27,6 +27,7 @@ cart-paying = Zahlung läuft
 cart-yours = Im Korb
 cart-reserved = { $count } für dich reserviert
 cart-remove = Entfernen
+cart-confirm-remove = { $item } aus dem Warenkorb entfernen? Dann kann jemand anderes zugreifen.
 cart-less = Eins weniger
 cart-more = Eins mehr
 cart-your-email = Deine E-Mail-Adresse

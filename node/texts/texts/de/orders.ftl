@@ -33,6 +33,9 @@ order-pay-until = Bezahle bis { $time }.
 order-confirm = Bestellung bestätigen
 order-pay = { $amount } bezahlen
 order-cancel = Bestellung stornieren
+order-cancel-question = Diese Bestellung stornieren?
+order-cancel-outcome = Was für dich reserviert ist, kann dann an andere gehen.
+order-cancel-confirm = Ja, stornieren
 order-pay-elsewhere = Bezahle die Bestellung <code data-copy tabindex="0">{ $id }</code> an der eigenen Kasse dieses Shops.
 order-needs-script = Für die Kartenzahlung brauchst du JavaScript: Deine Kartennummer geht direkt an Stripe und nie an diesen Shop. Deine Bestellung bleibt bis { $time } reserviert. Schalte JavaScript ein und lade die Seite neu, oder storniere die Bestellung.
 order-stays-held = Deine Bestellung bleibt noch { $time } reserviert. Du kannst die Seite verlassen und später wiederkommen.

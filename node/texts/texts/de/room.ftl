@@ -10,7 +10,6 @@ room-page-count =
        *[other] { $count } Leute warten.
     }
 room-page-fair = Du kannst bis zum Start dazukommen. Die Reihenfolge wird ausgelost, früh da zu sein bringt also keinen Vorteil.
-room-page-pick = Wähle bis zu { $count } Artikel, deinen Favoriten zuerst.
 room-page-how = Wer beim Start im Warteraum ist, kommt in ausgeloster Reihenfolge dran, mit einem Artikel pro Runde. Alle anderen kommen danach.
 room-page-join = In den Warteraum
 room-page-join-note = Das kostet nichts. Du zahlst nur, wenn du dran bist und den Kauf abschließt.
@@ -80,7 +79,9 @@ picks-others-available =
        *[other] { $count } andere Artikel sind noch zu haben.
     }
 picks-in-part = { $item }: { $count } von { $wanted } für dich reserviert. Für den Rest behältst du deinen Platz.
-picks-others-kept = Für den Rest deiner Auswahl stehst du weiter auf der Warteliste.
+picks-others-kept = Für { $items } stehst du weiter auf der Warteliste.
+picks-confirm-remove = Deinen Platz auf der Warteliste für { $item } aufgeben?
+picks-confirm-leave = Die Warteliste verlassen und deinen Platz aufgeben?
 picks-no-pickup-time = Ein Artikel, auf den du wartest, kann nur abgeholt werden, und es gibt keine Abholzeiten mehr. Du behältst deinen Platz, falls eine Zeit hinzukommt.
 picks-at-limit = Andere kommen vor dir dran, solange du dein Limit erreicht hast oder nach unbezahlten Reservierungen warten musst. Du behältst deinen Platz.
 picks-leftovers = Bis { $time } bleibt der Rest dir und den anderen vorbehalten, die teilgenommen haben.

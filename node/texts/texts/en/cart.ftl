@@ -31,6 +31,7 @@ cart-paying = Payment in progress
 cart-yours = In cart
 cart-reserved = { $count } reserved for you
 cart-remove = Remove
+cart-confirm-remove = Remove { $item } from your cart? Someone else may get it.
 cart-less = One less
 cart-more = One more
 cart-your-email = Your email address

@@ -33,6 +33,9 @@ order-pay-until = You have until { $time } to pay.
 order-confirm = Confirm order
 order-pay = Pay { $amount }
 order-cancel = Cancel order
+order-cancel-question = Cancel this order?
+order-cancel-outcome = What is reserved for you may go to someone else.
+order-cancel-confirm = Yes, cancel it
 order-pay-elsewhere = Pay for order <code data-copy tabindex="0">{ $id }</code> in this shop's own checkout.
 order-needs-script = Paying by card needs JavaScript, because your card number goes straight to Stripe. Your order is reserved until { $time }. Turn on JavaScript and reload this page, or cancel the order.
 order-stays-held = Your order stays reserved for another { $time }. You can leave this page and come back later.

@@ -6,7 +6,6 @@ room-page-opens = The waiting room opens { $time }.
 room-page-open = The waiting room is open.
 room-page-count = { $count } waiting.
 room-page-fair = Join any time before the drop opens. The order is random, so joining early gives no advantage.
-room-page-pick = Pick up to { $count } items, your favourite first.
 room-page-how = Those in the waiting room at the opening take turns in a random order, one pick in each turn. Everyone else comes after them.
 room-page-join = Join the waiting room
 room-page-join-note = Free to join. You pay only if it's your turn and you check out.
@@ -84,7 +83,9 @@ picks-in-part =
         [one] { $item }: { $count } of { $wanted } is reserved; you keep your place for the rest.
        *[other] { $item }: { $count } of { $wanted } are reserved; you keep your place for the rest.
     }
-picks-others-kept = You're still in line for your other picks.
+picks-others-kept = You're still in line for { $items }.
+picks-confirm-remove = Give up your place in line for { $item }?
+picks-confirm-leave = Leave the waitlist and give up your place?
 picks-no-pickup-time = An item that you're waiting for can only be picked up, and there are no pickup times left. You keep your place in case a time is added.
 picks-at-limit = Others are served before you while you're at your limit or have to wait after unpaid reservations. You keep your place.
 picks-leftovers = Until { $time }, what is left is kept for you and the other entrants.

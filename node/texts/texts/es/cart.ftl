@@ -39,6 +39,7 @@ cart-reserved =
        *[other] { $count } reservados para ti
     }
 cart-remove = Quitar
+cart-confirm-remove = ¿Quitar { $item } del carrito? Puede pasar a otra persona.
 cart-less = Uno menos
 cart-more = Uno más
 cart-your-email = Tu correo electrónico

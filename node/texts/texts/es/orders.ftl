@@ -33,6 +33,9 @@ order-pay-until = Puedes pagar hasta { $time }.
 order-confirm = Confirmar pedido
 order-pay = Pagar { $amount }
 order-cancel = Cancelar pedido
+order-cancel-question = ¿Cancelar este pedido?
+order-cancel-outcome = Lo que tienes reservado puede pasar a otra persona.
+order-cancel-confirm = Sí, cancelarlo
 order-pay-elsewhere = Paga el pedido <code data-copy tabindex="0">{ $id }</code> en la página de pago de esta tienda.
 order-needs-script = Para pagar con tarjeta hace falta JavaScript: el número de tu tarjeta va directo a Stripe y nunca a esta tienda. Tu pedido sigue reservado hasta { $time }. Activa JavaScript y recarga esta página, o cancela el pedido.
 order-stays-held = Tu pedido sigue reservado: quedan { $time }. Puedes salir de esta página y volver más tarde.

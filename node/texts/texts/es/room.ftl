@@ -10,7 +10,6 @@ room-page-count =
        *[other] Hay { $count } personas esperando.
     }
 room-page-fair = Puedes entrar hasta que empiece el drop. Los turnos se sortean, así que llegar pronto no da ventaja.
-room-page-pick = Elige hasta { $count } artículos, empezando por tu favorito.
 room-page-how = Quienes están en la sala de espera al inicio reciben un artículo por ronda, en un orden sorteado. Los demás van después.
 room-page-join = Entrar en la sala de espera
 room-page-join-note = Entrar es gratis. Solo pagas si llega tu turno y completas la compra.
@@ -84,7 +83,9 @@ picks-others-available =
        *[other] Quedan otros { $count } artículos.
     }
 picks-in-part = { $item }: te hemos reservado { $count } de { $wanted }. Conservas tu puesto para el resto.
-picks-others-kept = Sigues en la lista de espera para el resto de tu selección.
+picks-others-kept = Sigues en la lista de espera de { $items }.
+picks-confirm-remove = ¿Renunciar a tu puesto en la lista de espera de { $item }?
+picks-confirm-leave = ¿Salir de la lista de espera y renunciar a tu puesto?
 picks-no-pickup-time = Un artículo que esperas solo se puede recoger, y ya no quedan horas de recogida. Conservas tu puesto por si se añade alguna.
 picks-at-limit = Otros pasan antes que tú mientras estés en tu límite o tengas que esperar por reservas sin pagar. Conservas tu puesto.
 picks-leftovers = El resto se guarda para ti y los demás participantes (hasta { $time }).

@@ -35,6 +35,7 @@ cart-reserved =
        *[other] { $count } réservés pour vous
     }
 cart-remove = Retirer
+cart-confirm-remove = Retirer { $item } du panier ? Quelqu'un d'autre pourra l'acheter.
 cart-less = Un de moins
 cart-more = Un de plus
 cart-your-email = Votre adresse e-mail

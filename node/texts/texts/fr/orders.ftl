@@ -33,6 +33,9 @@ order-pay-until = Date limite de paiement : { $time }.
 order-confirm = Confirmer la commande
 order-pay = Payer { $amount }
 order-cancel = Annuler la commande
+order-cancel-question = Annuler cette commande ?
+order-cancel-outcome = Ce qui vous est réservé pourra revenir à quelqu'un d'autre.
+order-cancel-confirm = Oui, l'annuler
 order-pay-elsewhere = Payez la commande <code data-copy tabindex="0">{ $id }</code> à la caisse de cette boutique.
 order-needs-script = Pour payer par carte, il faut JavaScript : votre numéro de carte va directement à Stripe, jamais à cette boutique. Votre commande reste réservée jusqu'au { $time }. Activez JavaScript et rechargez cette page, ou annulez la commande.
 order-stays-held = Votre commande reste réservée pendant encore { $time }. Vous pouvez quitter cette page et revenir plus tard.

@@ -10,7 +10,6 @@ room-page-count =
        *[other] { $count } personnes attendent.
     }
 room-page-fair = Vous pouvez entrer jusqu'à l'ouverture. L'ordre de passage est tiré au sort : inutile d'arriver tôt.
-room-page-pick = Choisissez jusqu'à { $count } articles, en commençant par votre préféré.
 room-page-how = Les personnes en salle d'attente à l'ouverture sont servies dans un ordre tiré au sort, à raison d'un article par tour. Les autres passent ensuite.
 room-page-join = Entrer en salle d'attente
 room-page-join-note = C'est gratuit. Vous ne payez que si votre tour vient et que vous validez l'achat.
@@ -84,7 +83,9 @@ picks-others-available =
        *[other] { $count } autres articles sont disponibles.
     }
 picks-in-part = { $item } : nous vous en avons réservé { $count } sur { $wanted }. Vous gardez votre place pour le reste.
-picks-others-kept = Vous restez sur la liste d'attente pour le reste de votre sélection.
+picks-others-kept = Vous restez sur la liste d'attente pour { $items }.
+picks-confirm-remove = Renoncer à votre place sur la liste d'attente pour { $item } ?
+picks-confirm-leave = Quitter la liste d'attente et renoncer à votre place ?
 picks-no-pickup-time = Un article que vous attendez est uniquement disponible en retrait, et il ne reste aucun créneau. Vous gardez votre place au cas où un créneau serait ajouté.
 picks-at-limit = D'autres passent avant vous tant que votre limite est atteinte ou que vous devez patienter après des réservations impayées. Vous gardez votre place.
 picks-leftovers = Le reste vous est réservé, ainsi qu'aux autres participants (fin : { $time }).
