@@ -145,6 +145,7 @@ fn payment_with_refund(attempt: u32) -> Payment {
         units_cost: None,
         is_for_free_shipping: None,
         reduced_lines: None,
+        keeps_shipping: None,
         lines: None,
     };
     Payment { refunds: vec![refund], ..payment(Stage::Charged) }

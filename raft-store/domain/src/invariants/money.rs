@@ -260,6 +260,7 @@ mod tests {
             units_cost: None,
             is_for_free_shipping: None,
             reduced_lines: None,
+            keeps_shipping: None,
             lines: None,
         };
         assert!(matches!(check_with_payment(|payment| payment.refunds.push(refund)), Err(Violation::Payment { .. })));

@@ -40,6 +40,7 @@ mod external_refund;
 mod free_shipping;
 mod history;
 mod itemized_refund;
+mod kept_shipping;
 mod left;
 mod line_amounts;
 mod line_units;

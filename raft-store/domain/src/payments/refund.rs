@@ -3,7 +3,7 @@
 use super::refund_rates::record_rates;
 use super::{
     Event, Obstacle, Payment, REFUNDS_MAX, Refund, RefundItems, RefundOutcome, RefundQuote, Refundable, Rejection,
-    Reply, ReportRefund, RequestRefund, history, stall, table, undeliverable, version_4, version_5,
+    Reply, ReportRefund, RequestRefund, history, kept_shipping, stall, table, undeliverable, version_4, version_5,
 };
 use crate::error::ensure;
 use crate::orders::{LineUnits, Order, Status, UnitsAfterRefund};
@@ -73,6 +73,8 @@ pub(super) fn request_refund(
     let restock = restock && quote.lines.is_empty();
     let (order, payment) = begin_refund(tx, entry, order, before.clone(), quote, restock)?;
     let payment = table::put(tx, entry, payment, Some(&before));
+    kept_shipping::release(tx, entry, &order)?;
+
     let number = payment.refunds.len() as u32;
     Ok(Reply::Refunding(order, payment.into(), number))
 }
@@ -103,6 +105,7 @@ pub(super) fn begin_refund(
     quote: RefundQuote,
     restock: bool,
 ) -> Result<(Order, Payment), FatalError> {
+    let keeps_shipping = (quote.kept_shipping > 0 && tx.has(Feature::Bills)).then_some(true);
     let RefundQuote { amount, lines, reduced_lines, shipping, ends_order, .. } = quote;
     // The gateway is not asked for a refund without money.
     let done_at = (amount == 0).then_some(entry.now);
@@ -110,8 +113,16 @@ pub(super) fn begin_refund(
     let lines = Some(lines).filter(|lines| !lines.is_empty() && order.has_several_lines());
     let shipping = Some(shipping).filter(|shipping| *shipping > 0);
     let reduced_lines = if reduced_lines.is_empty() { None } else { Some(reduced_lines) };
-    let refund =
-        Refund { restock, units, lines, reduced_lines, shipping, done_at, ..next_refund(entry.now, &payment, amount) };
+    let refund = Refund {
+        restock,
+        units,
+        lines,
+        reduced_lines,
+        shipping,
+        keeps_shipping,
+        done_at,
+        ..next_refund(entry.now, &payment, amount)
+    };
     let known = payment.refunds.len();
     payment.refunds.push(refund);
     record_rates(tx, &order, &mut payment, known)?;
@@ -150,6 +161,7 @@ pub(super) fn next_refund(requested_at: Timestamp, payment: &Payment, amount: u6
         units_cost: None,
         is_for_free_shipping: None,
         reduced_lines: None,
+        keeps_shipping: None,
         lines: None,
     }
 }

@@ -290,6 +290,9 @@ pub struct Refund {
     /// The units whose price it reduces, and which the buyer keeps.
     #[n(18)]
     pub reduced_lines: Option<Vec<crate::orders::LineUnits>>,
+    /// Whether it has left out shipping cost that other orders in the parcel needed.
+    #[n(19)]
+    pub keeps_shipping: Option<bool>,
 }
 
 impl Refund {

@@ -230,6 +230,7 @@ pub fn refunded_payment() -> Payment {
         units_cost: None,
         is_for_free_shipping: None,
         reduced_lines: None,
+        keeps_shipping: None,
         lines: None,
     };
     let left = Refund {
@@ -251,6 +252,7 @@ pub fn refunded_payment() -> Payment {
         units_cost: None,
         is_for_free_shipping: None,
         reduced_lines: None,
+        keeps_shipping: None,
         lines: None,
     };
     let (intent_id, refunds) = (Some("pi_1".into()), vec![first, left]);

@@ -205,8 +205,12 @@ async fn request_refunds(
     terms: &Terms,
     plan: &mut [Planned],
 ) -> Result<u64, Problem> {
+    // An order that only pays for a parcel goes first, since the refund of the parcel's last unit would end it too.
+    let mut ordered: Vec<&mut Planned> = plan.iter_mut().collect();
+    ordered.sort_by_key(|(order, _)| order.units_to_deliver() > 0);
+
     let mut proposals = Vec::new();
-    for (order, planned) in plan.iter_mut() {
+    for (order, planned) in ordered {
         let Ok(quote) = planned.clone() else { continue };
         let proposal = state.propose(&context.request_id, terms.command(order, &quote));
         proposals.push(async move { (planned, proposal.await) });

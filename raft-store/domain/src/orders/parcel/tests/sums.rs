@@ -46,9 +46,13 @@ fn one(sku: &str) -> Option<Vec<LineUnits>> {
 }
 
 fn refund_first(machine: &mut Machine, items: RefundItems, lines: Option<Vec<LineUnits>>) {
+    refund_order(machine, FIRST, items, lines);
+}
+
+fn refund_order(machine: &mut Machine, order_id: OrderId, items: RefundItems, lines: Option<Vec<LineUnits>>) {
     let creator_id = Some(drop(1).creator_id);
     let refund = ItemizedRefund {
-        order_id: FIRST,
+        order_id,
         creator_id,
         items,
         restock: false,
@@ -203,6 +207,21 @@ fn free_item_joins_for_nothing_if_it_adds_less_than_can_be_charged() {
         assert_eq!(join(&mut machine, 2, "DE"), postage);
         machine.pay(2, 1).expect("it is reserved");
         assert_eq!(machine.order(2).status, status);
+    }
+}
+
+#[test]
+fn kept_shipping_goes_back_with_the_last_unit_of_the_parcel_unless_the_seller_chose_to_keep_it() {
+    for (amount, before, after) in [(None, 3_100, 3_600), (Some(3_000), 3_000, 3_000)] {
+        let mut machine = with_paid(&["c"], "DE", None);
+        buy_more(&mut machine, 2);
+        buy_more(&mut machine, 3);
+        refund_first(&mut machine, RefundItems { amount, ..RefundItems::default() }, one("c"));
+
+        refund_order(&mut machine, OrderId::from_u128(2), RefundItems::default(), None);
+        assert_eq!(machine.payment(1).refund_requested(), before);
+        refund_order(&mut machine, OrderId::from_u128(3), RefundItems::default(), None);
+        assert_eq!(machine.payment(1).refund_requested(), after);
     }
 }
 
