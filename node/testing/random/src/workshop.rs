@@ -226,6 +226,15 @@ impl Workshop {
     }
 }
 
+/// Whether units count as sold although they were refunded. One that comes back could then be of any of their orders.
+pub fn has_refunded_units_away(view: &View, good: &Good) -> bool {
+    view.items_of(good).into_iter().any(|(drop, item)| {
+        let confirmed = drop.orders.iter().filter(|order| order.status == OrderStatus::Confirmed);
+        let kept: u32 = confirmed.map(|order| order.units_left_of(&item.sku)).sum();
+        item.sold > u64::from(kept)
+    })
+}
+
 /// How many units the shop has called new in a step, as in "6 from your shelf, 4 new".
 fn units_to_make(before: &View, after: &View, good: &Good) -> i64 {
     let made = |view: &View| view.shelf_count(good).map_or(0, |count| count.made as i64);

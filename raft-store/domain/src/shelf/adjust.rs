@@ -68,15 +68,16 @@ fn has_variant(product: &Product, name: &str) -> bool {
     }
 }
 
-/// Puts units on the shelf, and remembers those that a later refund could restock a second time.
+/// Puts units on the shelf, and remembers those that a later refund could restock a second time. They are taken to
+/// be refunded ones first, then gone ones, and last those of orders without a refund.
 fn take_back(tx: &mut Tx, creator: AccountId, good: &Good, before: &Tally, units: u64) -> Result<(), FatalError> {
     let mut unrefunded = units.saturating_sub(before.gone);
     let mut sold_in = None;
-    if unrefunded > 0
-        && let Some(id) = before.last_sold_in
-    {
+    let mut refunded = 0;
+    if let Some(id) = before.last_sold_in {
         let sold = table::record(tx, id)?.by_good().get(good).map_or(0, |units| units.sold);
         let kept = Refunds::default().units_kept(tx, id, good)?.unwrap_or(sold);
+        refunded = sold.saturating_sub(kept + before.returned).min(units);
         let refunded_and_away = sold.saturating_sub(kept).saturating_sub(before.returned - before.unrefunded);
         unrefunded = unrefunded.saturating_sub(refunded_and_away);
 
@@ -85,7 +86,9 @@ fn take_back(tx: &mut Tx, creator: AccountId, good: &Good, before: &Tally, units
     }
 
     table::change_tally(tx, creator, good, |tally| {
-        tally.take_back(units);
+        tally.returned += refunded;
+        tally.loose += refunded as i64;
+        tally.take_back(units - refunded);
         if unrefunded > 0 {
             tally.unrefunded += unrefunded;
             tally.unrefunded_in = sold_in;

@@ -285,6 +285,20 @@ fn return_that_was_refunded_does_not_keep_another_unit_from_being_restocked() {
 }
 
 #[test]
+fn refunded_unit_comes_back_before_one_that_was_sold_elsewhere() {
+    let mut machine = shop(plain(1, 3));
+    machine.paid(1, 1, 1);
+    machine.paid(2, 2, 1);
+    adjust(&mut machine, SELL_ONE).unwrap();
+    refund(&mut machine, 1, false);
+
+    for expected in ["1 on the shelf, 1 sold, 1 gone", "2 on the shelf, 1 sold"] {
+        adjust(&mut machine, Change::CameBack { units: 1 }).unwrap();
+        assert_eq!(counts(&machine), expected);
+    }
+}
+
+#[test]
 fn second_unit_of_a_sold_piece_is_doubted_unless_it_was_declared_new() {
     for (shelf, expected) in [(None, "1 available, to check"), (from_shelf(units(0)), "1 on the shelf, 1 available")] {
         let mut machine = shop(plain(1, 1));

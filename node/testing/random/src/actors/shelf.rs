@@ -9,6 +9,7 @@ use crate::site::Response;
 use crate::site::html::Form;
 use crate::steps::{Label, ShelfAction, Sku};
 use crate::view::{DropView, Good};
+use crate::workshop::has_refunded_units_away;
 
 impl Actor<'_> {
     pub(super) fn use_shelf(&mut self, drop: &DropView, sku: Sku, action: ShelfAction) -> Option<Act> {
@@ -74,7 +75,7 @@ impl Actor<'_> {
             ShelfAction::SellElsewhere { cancels_hold: true, .. } | ShelfAction::PutBack => {
                 !workshop.is_fresh(self.view, good)
             }
-            ShelfAction::TakeBack { .. } => is_one_off || count.gone > 0,
+            ShelfAction::TakeBack { .. } => is_one_off || count.gone > 0 && !has_refunded_units_away(self.view, good),
             ShelfAction::OfferInStudio { .. } => {
                 good.variant.is_none() && (is_one_off || workshop.on_shelf(self.view, good) > 0)
             }
