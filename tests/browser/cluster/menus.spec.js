@@ -101,7 +101,7 @@ test("on the first pickup day the baker is late and a buyer stays away", async (
   const baker = await phoneOf(newVisitor, "baker", "/studio");
   await expect(baker.getByRole("listitem").filter({ hasText: "Hand over 2 orders" })).toContainText("Leipzig West");
   await audit(baker, "to-do");
-  await act(baker, "First menu", "Pickup times and message");
+  await act(baker, "First menu", "Pickup times, tax and message");
   await cell(baker, "From", 2).fill("11:00");
   await audit(baker, "late");
   await baker.getByRole("button", { name: "Save" }).click();

@@ -5,7 +5,7 @@ use livedrop_test_shop::Shop;
 use serde_json::json;
 
 use super::super::browser::Browser;
-use super::super::sample_shop::sample_shop;
+use super::super::sample_shop::{change_status, sample_shop};
 use super::{NEW_DROP, PLANNER, SIMPLE, assert_error, created_drop, fields_of, submit, value_of};
 
 const EDITOR: &str = "/studio/drops/drp_honey/edit";
@@ -124,4 +124,22 @@ async fn a_correction_reaches_the_defaults_unless_that_is_unticked() {
 async fn a_seller_who_taxes_parcels_is_asked_about_a_download() {
     let (_shop, mut mira) = publish(&[("tax0", "19")]).await;
     assert_error(&submit(&mut mira, NEW_DROP, &SIMPLE).await, "tax", "need no shipping");
+}
+
+#[tokio::test]
+async fn a_class_is_corrected_after_the_end_and_in_the_next_drops_but_the_defaults_stay() {
+    let (shop, mut mira) = publish(&[("tax", "19"), ("reduced_tax", "7")]).await;
+    change_status(&shop, "drp_honey", "end").await;
+    let mut terms = json!({"product_id": "prd_live", "stock": 3, "title": "One rate", "tax_percent": "19"});
+    shop.add_drop("mira", "drp_single", terms.clone()).await;
+    terms["reduced_tax_percent"] = json!("7");
+    shop.add_drop("mira", "drp_next", terms).await;
+
+    let page = submit(&mut mira, EDITOR, &[("tax_class0", "reduced"), ("postage0", "1")]).await;
+    assert!(page.text.contains("Saved, but") && page.text.contains("One rate"), "{}", page.text);
+    for (id, is_reduced) in [("drp_honey", true), ("drp_next", true), ("drp_single", false)] {
+        let drop = shop.get("", &format!("/v1/drops/{id}")).await;
+        assert_eq!(drop["item_details"][0]["tax_class"] == "reduced", is_reduced, "{id}");
+    }
+    assert_eq!(value_of(&mira.get(NEW_DROP).await, PLANNER, "postage0"), "39.50");
 }

@@ -54,7 +54,7 @@ planner-error-slot-twice = Eine andere Zeile hat denselben Beginn.
 ## Das Studio
 
 pickups-title = Abholungen
-pickups-edit-after-end = Abholzeiten und Nachricht
+pickups-edit-after-end = Abholzeiten, Steuer und Nachricht
 pickups-list = Abholliste
 pickups-today = Heute
 pickups-earlier = Frühere

@@ -54,7 +54,7 @@ planner-error-slot-twice = Another row has the same start.
 ## The studio
 
 pickups-title = Pickups
-pickups-edit-after-end = Pickup times and message
+pickups-edit-after-end = Pickup times, tax and message
 pickups-list = Pickup list
 pickups-today = Today
 pickups-earlier = Earlier

@@ -57,5 +57,7 @@ items-tax = Tax
 tax-class-standard = Standard
 tax-class-reduced = Reduced
 tax-class-untaxed = Untaxed
+planner-class-follows = An item's new tax also applies in your other drops that have not ended.
+planner-class-not-followed = Saved, but “{ $name }” still has the item's old tax. Correct it there, and check its reduced rate.
 planner-corrects-defaults = Start new drops with these rates too
 items-error-several-sizes = Give each size its own row, with “Add size or variant”.

@@ -54,7 +54,7 @@ planner-error-slot-twice = Otra fila tiene el mismo inicio.
 ## El estudio
 
 pickups-title = Recogidas
-pickups-edit-after-end = Horas de recogida y mensaje
+pickups-edit-after-end = Horas de recogida, impuestos y mensaje
 pickups-list = Lista de recogidas
 pickups-today = Hoy
 pickups-earlier = Anteriores

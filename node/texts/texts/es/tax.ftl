@@ -57,5 +57,7 @@ items-tax = Impuesto
 tax-class-standard = General
 tax-class-reduced = Reducido
 tax-class-untaxed = Exento
+planner-class-follows = El nuevo impuesto de un artículo también se aplica en tus otros drops que no han terminado.
+planner-class-not-followed = Guardado, pero «{ $name }» aún tiene el impuesto anterior del artículo. Corrígelo allí y revisa su tipo reducido.
 planner-corrects-defaults = Usar estas tarifas también en los nuevos drops
 items-error-several-sizes = Pon cada talla en su propia fila, con «Añadir talla o variante».

@@ -54,7 +54,7 @@ planner-error-slot-twice = Une autre ligne a le même début.
 ## Le studio
 
 pickups-title = Retraits
-pickups-edit-after-end = Créneaux et message
+pickups-edit-after-end = Créneaux, taxe et message
 pickups-list = Liste des retraits
 pickups-today = Aujourd'hui
 pickups-earlier = Précédents

@@ -96,7 +96,8 @@ operations! {
 
     /// Add items to a drop, and change the prices and quantities of those that it has, until it ends.
     ///
-    /// All of it is done, or nothing. New items and units are for sale at once if the drop is.
+    /// All of it is done, or nothing. New items and units are for sale at once if the drop is. Tax classes and postage
+    /// can also be corrected after the end.
     AddDropItems(id: "`drp_…`") {
         POST "/v1/drops/{id}/items",
         tag: "drops",

@@ -55,6 +55,11 @@ impl ItemChange {
         self.tax_class.is_some() || self.postage.is_some()
     }
 
+    fn only_corrects_rates(&self) -> bool {
+        let others = ItemChange { sku: String::new(), tax_class: None, postage: None, ..self.clone() };
+        self.corrects_rates() && others == ItemChange::default()
+    }
+
     /// Whether it needs [`Feature::BlockedItems`].
     pub fn is_for_blocked_item(&self, drop: &Drop) -> bool {
         self.waitlist_open.is_some() || (self.on_sale.is_some() && !drop.is_timed_edition())
@@ -168,7 +173,11 @@ fn check(
         return Ok(None);
     }
     let drop = of_creator(tx, drop_id, creator_id)?;
-    ensure(!drop.is_over_at(entry.now), Rejection::WrongStatus { status: drop.status() })?;
+
+    // A wrong rate is often found only after the end, when the books are done.
+    let are_rates = tx.has(Feature::Bills) && changes.iter().all(ItemChange::only_corrects_rates);
+    let can_change = |drop: &Drop| !drop.is_over_at(entry.now) || (are_rates && drop.phase != Phase::Cancelled);
+    ensure(can_change(&drop), Rejection::WrongStatus { status: drop.status() })?;
     ensure(are_well_formed(&drop, &changes), Rejection::BadField)?;
     ensure(tx.has(Feature::Bills) || !changes.iter().any(ItemChange::corrects_rates), Rejection::BadField)?;
     if changes.iter().any(|change| change.is_for_blocked_item(&drop)) {
@@ -179,8 +188,7 @@ fn check(
 
     let items = Items::read(tx, drop)?;
     let linked = items.drop.linked_drop_id().map(|id| early::get_linked(tx, id)).transpose()?;
-    let linked =
-        linked.filter(|linked| !linked.is_over_at(entry.now)).map(|linked| Items::read(tx, linked)).transpose()?;
+    let linked = linked.filter(can_change).map(|linked| Items::read(tx, linked)).transpose()?;
     let mut own = Vec::new();
     let mut following = Vec::new();
     for change in &changes {

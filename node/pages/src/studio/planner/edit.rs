@@ -13,7 +13,7 @@ use livedrop_proto::rest::items::{ItemChange, NewDropItems};
 use livedrop_proto::rest::models::{ChangeDrop, Drop};
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::problem::code;
-use livedrop_texts::t;
+use livedrop_texts::{t, text};
 
 use super::check::{Checker, field_of};
 use super::field::Field;
@@ -23,7 +23,7 @@ use super::rates::Rates;
 use super::shelf;
 use super::sources;
 use super::stock::{Stock, units};
-use super::{defaults, drafts, item_rates, opened, page, turns, variants};
+use super::{defaults, drafts, item_rates, opened, other_drops, page, turns, variants};
 use crate::forms::form::UploadForm;
 use crate::render::layout::Page;
 use crate::serving::error_page::PageError;
@@ -118,7 +118,7 @@ pub async fn save(
         return render(&context, &drop, &form, &errors).await;
     }
     if change == ChangeDrop::default() && !has_stale_items {
-        return save_items(&context, &id, form, item_changes).await;
+        return save_items(&context, &drop, form, item_changes).await;
     }
     // A value that the drop had when the form was filled in would look like a change.
     let version = form.get(Field::Version);
@@ -139,7 +139,7 @@ pub async fn save(
             {
                 tracing::warn!(%error, "corrected rates were not saved as defaults");
             }
-            return save_items(&context, &id, form, item_changes).await;
+            return save_items(&context, &drop, form, item_changes).await;
         }
         Some(Err(error)) if error.code() == Some(code::HAS_ENTRANTS) => errors.add_general(t("planner-error-entrants")),
         // The API blames the closing, although it is the start or the end that has moved.
@@ -162,19 +162,28 @@ pub async fn save(
 /// The last step of saving, after the drop has got the rates that its items need.
 async fn save_items(
     context: &RequestContext,
-    id: &str,
+    before: &Drop,
     mut form: PlanForm,
     changes: Vec<ItemChange>,
 ) -> Result<Page, PageError> {
+    let id = before.id.as_str();
     let saved = Page::redirect(&format!("/studio/drops/{id}?saved=1"));
     if changes.is_empty() {
         return Ok(saved);
     }
 
     let body = NewDropItems::new(Vec::new()).with_changes(changes.clone());
-    let Err(error) = context.api().request(op::AddDropItems::new(id, body)).execute().await else { return Ok(saved) };
+    let result = context.api().request(op::AddDropItems::new(id, body)).execute().await;
     let mut errors = FieldErrors::default();
-    errors.add_refusal(error, |pointer| item_rates::field_of(&form, &changes, pointer))?;
+    if let Err(error) = result {
+        errors.add_refusal(error, |pointer| item_rates::field_of(&form, &changes, pointer))?;
+    } else {
+        let uncorrected = other_drops::follow_classes(context, before, &changes).await?;
+        if uncorrected.is_empty() {
+            return Ok(saved);
+        }
+        errors.add_general(text("planner-class-not-followed").with("name", uncorrected.join(", ")));
+    }
 
     let (drop, current) = load(context, id).await?;
     form.set(Field::Version, current.get(Field::Version));
@@ -207,7 +216,8 @@ async fn load(context: &RequestContext, id: &str) -> Result<(Drop, PlanForm), Pa
     // Until it starts, editing early access gives it rates of its own.
     let gets_own_rates = drop.main_drop_id.is_some() && drop.status == DropStatus::Upcoming;
     if !gets_own_rates && defaults::are_those_of(&context.api().get(op::ReadDropDefaults::new()).await?, &drop) {
-        form.set(Field::CorrectsDefaults, "on");
+        // After the end, a correction is mostly about that drop's own orders.
+        form.set(Field::CorrectsDefaults, if drop.status == DropStatus::Ended { "off" } else { "on" });
     }
     Ok((drop, form))
 }
