@@ -74,7 +74,8 @@ async fn the_question_about_leftovers_is_asked_once_and_its_answer_can_be_change
     let shop = bakery().await;
     change_status(&shop, "drp_menu", "cancel").await;
     let mut mira = Browser::signed_in(&shop, "mira").await;
-    assert!(mira.get(REPEAT).await.text.contains(QUESTION));
+    let asked = mira.get(REPEAT).await.text;
+    assert!(asked.contains(QUESTION) && asked.contains("even from the last drop"), "{asked}");
     publish_second(&shop, &mut mira, &[("fresh", "yes"), ("starts", ""), ("item_units0", "12")]).await;
     change_status(&shop, "drp_second", "end").await;
 
@@ -85,6 +86,20 @@ async fn the_question_about_leftovers_is_asked_once_and_its_answer_can_be_change
     fill(&mut mira, &fresh, PLANNER, &[("intent", "leftovers")]).await;
     let page = mira.get(REPEAT_SECOND).await.text;
     assert!(!page.contains(QUESTION) && page.contains("12 from your shelf"), "{page}");
+}
+
+#[tokio::test]
+async fn a_repeat_can_get_the_cart_that_its_original_lacked() {
+    let shop = bakery().await;
+    let mut mira = Browser::signed_in(&shop, "mira").await;
+    assert!(mira.get(REPEAT).await.text.contains("Add a cart"));
+
+    let second = publish_second(&shop, &mut mira, &[("fresh", "yes"), ("cart", "on")]).await;
+    assert_eq!(second["cart"], true);
+
+    let next = mira.get(REPEAT_SECOND).await;
+    assert!(!next.text.contains("Add a cart"), "{}", next.text);
+    assert_eq!(value_of(&next, PLANNER, "cart"), "on");
 }
 
 #[tokio::test]

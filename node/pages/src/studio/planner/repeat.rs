@@ -44,6 +44,8 @@ struct RepeatPage<'a> {
     asks_for_code: bool,
     /// Whether the answer about leftovers can be changed, instead of being asked for.
     shows_answer: bool,
+    /// Whether the repeated drop has several items but no cart, as when items were added after its opening.
+    offers_cart: bool,
     units: u64,
     /// How many followers hear of it.
     followers: u64,
@@ -116,6 +118,7 @@ pub async fn render(
         carried: carried(&shown),
         asks_for_code,
         shows_answer: original.series.fresh.is_some(),
+        offers_cart: original.drop.items.len() > 1 && !original.drop.has_cart(),
         units,
         followers,
         new_methods,
