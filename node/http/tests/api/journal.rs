@@ -52,7 +52,7 @@ async fn a_refund_has_its_own_entry_and_a_closed_month_keeps_its_files() {
 }
 
 #[tokio::test]
-async fn a_jump_of_the_clock_closes_a_month_only_once_it_has_lasted() {
+async fn a_month_that_ended_while_the_shop_was_stopped_is_final_at_once() {
     let shop = lanterns().await;
     shop.paid_parcel("first").await;
     let books = books_of(&shop).await;
@@ -60,7 +60,7 @@ async fn a_jump_of_the_clock_closes_a_month_only_once_it_has_lasted() {
 
     let backend = &shop.node.backend;
     let deletion_delay_ms = DAY_MS / 24;
-    for (step_ms, is_closed) in [(0, false), (40 * DAY_MS, false), (deletion_delay_ms, true)] {
+    for (step_ms, is_closed) in [(0, false), (40 * DAY_MS, true), (deletion_delay_ms, true)] {
         backend.advance(step_ms);
         backend.execute(Tick::new(1).with_clock(LeaderClock { now: backend.now(), deletion_delay_ms }));
         assert_eq!(get(&shop, format!("{books}/earnings?month={month}")).await.json()["period_closed"], is_closed);

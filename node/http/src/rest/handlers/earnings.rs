@@ -13,7 +13,7 @@ use livedrop_consensus::backend::read_state;
 use livedrop_domain::accounts::{self, Role};
 use livedrop_domain::earnings::{self, Balance, Books, Funds, Totals};
 use livedrop_domain::journal::{is_complete, time_zone, today};
-use livedrop_domain::{AccountId, DAY_MS, FatalError, Timestamp, View, sales, scheduler};
+use livedrop_domain::{AccountId, DAY_MS, FatalError, Timestamp, View, sales};
 use livedrop_proto::input::format_day;
 use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
@@ -221,9 +221,7 @@ fn earnings_shape(
 
     // The first sale sets the time zone, in which it may still be the day before.
     let delay_ms = if months.is_empty() { DAY_MS } else { CLOSING_DELAY_MS };
-    // A jump of the clock may still be taken back, so it closes no month until deletions follow it too.
-    let trusted_now = scheduler::deletion_time(view, now)?;
-    let first_open_day = today(view, creator_id, Timestamp(trusted_now.0.saturating_sub(delay_ms)))?;
+    let first_open_day = today(view, creator_id, Timestamp(now.0.saturating_sub(delay_ms)))?;
     let has_journal = is_complete(view)?;
     let taxes = if has_journal { Some(taxes::reports(view, creator_id, period)?) } else { None };
 
