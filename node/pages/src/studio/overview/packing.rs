@@ -29,7 +29,12 @@ impl Packing {
         let mut list = context.api().get(operation).await?;
 
         let oldest = if list.has_more { None } else { list.items.last() };
-        let since = oldest.map(|sale| context.clock().day(&sale.paid_at));
+        let mut since = None;
+        if let Some(sale) = oldest {
+            let drop = context.api().get_optional(op::ReadDrop::new(&sale.drop_id)).await?;
+            let zone = drop.as_ref().and_then(|drop| drop.time_zone.as_deref());
+            since = Some(context.clock().or_in(zone).day(&sale.paid_at));
+        }
 
         list.items.truncate(PHOTOS_MAX);
         let rows = OrderRow::all(context, &list.items).await;
