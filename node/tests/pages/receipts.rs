@@ -180,6 +180,7 @@ async fn corrected_rates_are_offered_for_a_paid_order_until_it_has_them() {
     let mut corrected = rates(226);
     corrected[0]["tax_percent"] = json!("16");
     shop.call("mira", "PATCH /v1/drops/drp_hive", json!({"ships_to": corrected})).await;
+    assert_has(&mira.get("/studio/drops/drp_hive?saved=rates").await, &["See paid orders"]);
     assert_has(&mira.get(ORDER).await, &[RATES]);
     let preview = mira.get(RATES).await;
     assert_has(&preview, &["The order costs €2.26 less.", "Refund €2.26"]);

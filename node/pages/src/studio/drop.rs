@@ -56,6 +56,8 @@ struct DropPage {
     id: String,
     name: String,
     feedback: Option<&'static str>,
+    /// The list of paid orders, right after the rates were corrected.
+    uncorrected_url: Option<String>,
     /// Why its draw did not take place, as the API names it.
     draw_failure: Option<String>,
     heading: Heading,
@@ -103,12 +105,15 @@ pub async fn show(
         unchecked::count_newest(&context, &drop),
     );
     let Sales { numbers, board, chart } = sales?;
+    let orders = orders?;
+    let uncorrected_url = if params.saved.as_deref() == Some("rates") { orders.list_url() } else { None };
     let feedback = params.created.map(|_| t("watch-created")).or(params.saved.map(|_| t("form-saved")));
     let feedback = feedback.or(params.published.map(|_| t("items-published-before")));
     Page::render(&DropPage {
         frame: context.frame(),
         name: drop_name(&drop),
         feedback,
+        uncorrected_url,
         draw_failure: drop.draw.as_ref().and_then(|draw| draw.failed_because.clone()),
         heading: Heading::new(&context, &drop, numbers.to_ship),
         blocked: if view.is_open() { blocked::rows(&drop) } else { Vec::new() },
@@ -117,7 +122,7 @@ pub async fn show(
         photo_shape: photo_shape(&context, &drop),
         board_filter: filter.name(),
         chart,
-        orders: orders?,
+        orders,
         link: Some(link).filter(|_| view.is_open() && !drop.taken_down),
         facts: facts(&context, &drop, &alerts.map(|alerts| alerts.items).unwrap_or_default()),
         rerun_id: drop.moved_items.iter().map(|moved| moved.drop_id.clone()).max(),

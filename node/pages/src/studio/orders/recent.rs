@@ -33,6 +33,11 @@ pub struct RecentOrders {
 impl askama::filters::HtmlSafe for RecentOrders {}
 
 impl RecentOrders {
+    /// The list of all these orders, if there are any.
+    pub fn list_url(&self) -> Option<String> {
+        if self.rows.is_empty() { None } else { Some(self.all_url.clone()) }
+    }
+
     /// The orders of a drop and its early access.
     pub async fn load(context: &RequestContext, drop: &Drop) -> Result<Self, PageError> {
         let sales = match newest(context, SalesQuery::builder().drop_id(&drop.id).build(), ROWS).await? {

@@ -117,8 +117,11 @@ pub async fn save(
     if !errors.is_empty() {
         return render(&context, &drop, &form, &errors).await;
     }
+    let has_new_rates =
+        change.shipping_rates.is_some() || change.tax_percent.is_some() || change.reduced_tax_percent.is_some();
+    let corrects_rates = !is_upcoming && (has_new_rates || !item_changes.is_empty());
     if change == ChangeDrop::default() && !has_stale_items {
-        return save_items(&context, &drop, form, item_changes).await;
+        return save_items(&context, &drop, form, item_changes, corrects_rates).await;
     }
     // A value that the drop had when the form was filled in would look like a change.
     let version = form.get(Field::Version);
@@ -139,7 +142,7 @@ pub async fn save(
             {
                 tracing::warn!(%error, "corrected rates were not saved as defaults");
             }
-            return save_items(&context, &drop, form, item_changes).await;
+            return save_items(&context, &drop, form, item_changes, corrects_rates).await;
         }
         Some(Err(error)) if error.code() == Some(code::HAS_ENTRANTS) => errors.add_general(t("planner-error-entrants")),
         // The API blames the closing, although it is the start or the end that has moved.
@@ -165,9 +168,11 @@ async fn save_items(
     before: &Drop,
     mut form: PlanForm,
     changes: Vec<ItemChange>,
+    corrects_rates: bool,
 ) -> Result<Page, PageError> {
     let id = before.id.as_str();
-    let saved = Page::redirect(&format!("/studio/drops/{id}?saved=1"));
+    let what = if corrects_rates { "rates" } else { "1" };
+    let saved = Page::redirect(&format!("/studio/drops/{id}?saved={what}"));
     if changes.is_empty() {
         return Ok(saved);
     }
