@@ -514,9 +514,15 @@ async fn the_checkout_follows_the_shipping_of_its_items() {
 
 #[tokio::test]
 async fn corrections_apply_to_all_orders_of_a_parcel() {
-    let (shop, mut mira) = shared_parcel().await;
+    let (shop, mut ada) = cart().await;
+    pay_to_leipzig(&shop, "ord_1").await;
+    let before_joining = ada.get(PAGE).await;
+    reserve(&shop, "ord_2", "plate", 1).await;
+    pay_to_leipzig(&shop, "ord_2").await;
+    let mut mira = Browser::signed_in(&shop, "mira").await;
+
     let moved = LEIPZIG.map(|(name, value)| (name, if name == "line1" { "Nebenweg 1" } else { value }));
-    let refused = Browser::signed_in(&shop, "ada").await.submit_form(PAGE, FORM, &moved).await;
+    let refused = press(&mut ada, &before_joining, FORM, FORM, &moved).await;
     assert_page(&refused, 409, &["role=\"alert\"", "value=\"Nebenweg 1\""]);
     let address = "/studio/orders/ord_1/address";
     assert_eq!(mira.submit_form(address, address, &moved).await.status, 303);
