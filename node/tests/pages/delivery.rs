@@ -62,7 +62,10 @@ async fn an_order_with_a_parcel_is_paid_after_its_address_was_given() {
         assert_eq!(refused.status, StatusCode::UNPROCESSABLE_ENTITY);
         assert!(refused.text.contains(advice) && refused.text.contains("value=\"Hauptstraße 5\""), "{}", refused.text);
         assert!(refused.text.contains("<option value=\"DE\" selected>"), "{}", refused.text);
-        assert_eq!(refused.text.matches(" autofocus").count(), 1, "{}", refused.text);
+
+        // The button that closes a dialog takes the focus only when that opens.
+        let in_dialogs = refused.text.matches("<dialog ").count();
+        assert_eq!(refused.text.matches(" autofocus").count() - in_dialogs, 1, "{}", refused.text);
     }
     let all = [&typed[..], &[("postal_code", "01067"), ("city", " Dresden ")]].concat();
     assert_eq!(ada.submit_form(form[0], form[1], &all).await.location(), "/orders/ord_1");

@@ -310,7 +310,7 @@ async fn a_payment_that_ends_after_midnight_has_the_date_of_the_books() {
     let shop = sample_shop().await;
     let day_ms = 86_400_000;
     shop.advance(day_ms - shop.now().0 % day_ms - 1_000);
-    add_drop(&shop, "print", "Print", json!({"time_zone": "UTC"})).await;
+    add_drop(&shop, "print", "Print", json!({"ends_at": null})).await;
 
     shop.hold_payments();
     let purchase = json!({"drop_id": "drp_print", "quantity": 1, "payment_method": "pm_card_ok"});

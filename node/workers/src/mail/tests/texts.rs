@@ -4,6 +4,7 @@ use expect_test::expect;
 use livedrop_domain::accounts::{ChangePassword, Disable};
 use livedrop_domain::draws::{self, HandIn, PATIENCE_MS, Stage};
 use livedrop_domain::drops::{self, ChangeStatus, Destination, NewItem, NewTerms, Schedule};
+use livedrop_domain::journal::{self, Offset, SetZone};
 use livedrop_domain::messaging::{AnswerInvitation, Invite, Keys, NewInvitation, Progress, RequestMail, SetChannels};
 use livedrop_domain::payments::{Dispute, RefundOutcome, ReportDispute, ReportRefund, RequestRefund};
 use livedrop_domain::shipping::{self, NewParcel, SealedAddress, SetAddress, Ship};
@@ -337,11 +338,13 @@ fn a_refund_by_the_bank_or_of_a_free_order_is_called_what_it_is() {
 #[test]
 fn a_receipt_has_the_day_of_the_seller() {
     let backend = backend(2);
+    let offsets = vec![Offset { since: livedrop_domain::Timestamp(0), seconds: 3_600 }];
+    backend.execute(journal::Command::SetZone(SetZone { name: "Europe/Berlin".into(), offsets }));
     let time_zone = Some("Europe/Berlin".into());
     backend.execute(drops::Command::Schedule(Schedule { time_zone, ..livedrop_testing::drop(3) }));
     // 31 December, 23:30 UTC.
     backend.advance(302 * DAY_MS + 23_400_000);
-    for (n, drop_id, day) in [(1, LAMP, "1 January 2028 (Europe/Berlin)"), (2, DROP, "31 December 2027 (UTC)")] {
+    for (n, drop_id, day) in [(1, DROP, "31 December 2027 (UTC)"), (2, LAMP, "1 January 2028 (Europe/Berlin)")] {
         let (order_id, buyer_id) = (OrderId::from_u128(n), buyer(n));
         backend.execute(orders::Command::Place(PlaceOrder {
             order_id,
