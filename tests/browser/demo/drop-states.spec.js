@@ -52,8 +52,7 @@ test("from the countdown to the limit", async ({ newVisitor, nora, ada, ben }) =
   const creator = link(page, "Atelier Nora").first();
   const title = page.getByRole("heading", { level: 1 });
   await expectFirstScreen(page, "scheduled", creator, title, countdown(page), link(page, "Remind me"));
-  const photo = await page.locator(".stage").boundingBox();
-  expect(photo.height, "a portrait photo fills half of the screen").toBeGreaterThan(page.viewportSize().height / 2);
+  await expectInView(page.locator(".sizes"), "the photo leaves room for the sizes");
   await expectFirstScreen(desktop, "scheduled-desktop", countdown(desktop));
   await page.emulateMedia({ colorScheme: "dark" });
   await capture(page, "scheduled-dark");
@@ -96,6 +95,8 @@ test("from the countdown to the limit", async ({ newVisitor, nora, ada, ben }) =
   const order = await hold(ada, single);
   await own.goto(`/drops/${single.id}`);
   await expectFirstScreen(own, "held-at-limit", "You have 1 reserved.", link(own, "Go to checkout"));
+  const photo = await own.locator(".stage").boundingBox();
+  expect(photo.height, "a portrait photo fills half of the screen").toBeGreaterThan(own.viewportSize().height / 2);
   await expect(reserveButton(own)).toHaveCount(0);
   await ada("POST", `/v1/orders/${order.id}/pay`, { payment_method: "pm_card_ok" });
   await expect.poll(() => ada("GET", `/v1/orders/${order.id}`)).toMatchObject({ status: "confirmed" });
