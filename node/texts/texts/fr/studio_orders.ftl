@@ -80,8 +80,7 @@ sales-sum-total = Total
 sales-sum-refunded = Remboursé
 sales-sum-dispute = Rétrofacturation
 sales-sum-fee = Commission de la boutique
-# As in English
-sales-sum-net = Net
+sales-sum-net = Revenus
 sales-sum-tax = Taxe incluse ({ $rate } %)
 sales-sum-pending = Remboursement en cours
 sales-write = Écrire au client
