@@ -45,7 +45,7 @@ impl Sales<'_> {
         Ok(self.client.execute(Call::new(op::ReadSeries::new(id))).await?.body)
     }
 
-    /// Says whether everything in the series of the drop `id` is made fresh.
+    /// Says what in the series of the drop `id` is made fresh.
     pub async fn change_series(self, id: &str, change: &SeriesChange) -> Result<Series, Error> {
         Ok(self.client.execute(Call::new(op::ChangeSeries::new(id, change.clone()))).await?.body)
     }

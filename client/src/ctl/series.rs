@@ -13,12 +13,15 @@ pub struct SeriesArgs {
     /// Say whether everything is made fresh, so that leftovers never reach the shelf (its creator)
     #[arg(long, value_name = "BOOL")]
     fresh: Option<bool>,
+    /// With `--fresh false`: a product that is made fresh all the same; can be repeated
+    #[arg(long = "fresh-product", value_name = "ID", requires = "fresh")]
+    fresh_products: Option<Vec<String>>,
 }
 
 pub async fn run(context: &Context, args: SeriesArgs) -> Result<Exit, CommandError> {
-    let SeriesArgs { id, fresh } = args;
+    let SeriesArgs { id, fresh, fresh_products } = args;
     let series = if let Some(fresh) = fresh {
-        let change = SeriesChange::builder().fresh(fresh).build();
+        let change = SeriesChange::builder().fresh(fresh).maybe_fresh_products(fresh_products).build();
         let what = format!("the series of {id} cannot be changed");
         context.signed_in(&what, async |client| client.sales().change_series(&id, &change).await).await?
     } else {
@@ -26,13 +29,17 @@ pub async fn run(context: &Context, args: SeriesArgs) -> Result<Exit, CommandErr
         context.public(&what, async |client| client.sales().series(&id).await).await?
     };
 
-    let leftovers = if series.fresh == Some(true) { "none: everything is made fresh" } else { "go on the shelf" };
+    let leftovers = match &series.fresh_products {
+        Some(ids) => format!("go on the shelf, except those of {}", ids.join(", ")),
+        None if series.fresh == Some(true) => "none: everything is made fresh".to_owned(),
+        None => "go on the shelf".to_owned(),
+    };
     let fields = vec![
         ("address", series.path.clone()),
         ("first run", series.id.clone()),
         ("current run", series.current_drop_id.clone()),
         ("latest run", series.latest_drop_id.clone()),
-        ("leftovers", leftovers.to_owned()),
+        ("leftovers", leftovers),
     ];
     context.output.record(&series, fields)?;
     Ok(Exit::Ok)

@@ -21,6 +21,8 @@ pub struct Series {
     /// `true` if everything is made fresh for each run, and `false` if leftovers go on the shelf. Absent until the seller
     /// has said which; leftovers then go on the shelf.
     pub fresh: Option<bool>,
+    /// `prd_…`: the products that are made fresh although `fresh` is `false`. Absent if there are none.
+    pub fresh_products: Option<Vec<String>>,
     /// `false` until an upgrade of the shop is finished: `repeats` and `fresh` are refused until then.
     pub can_continue: bool,
     /// `true` if this drop is older than release 0.6.0, so that its products may lack the prices that were set in it.
@@ -73,4 +75,6 @@ pub struct ItemElsewhere {
 pub struct SeriesChange {
     /// `true`: everything is made fresh, so what a run does not sell never reaches the shelf.
     pub fresh: bool,
+    /// With `"fresh": false`: the ids of up to 500 products that are made fresh all the same. When absent, none is.
+    pub fresh_products: Option<Vec<String>>,
 }

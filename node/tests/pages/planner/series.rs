@@ -88,6 +88,70 @@ async fn the_question_about_leftovers_is_asked_once_and_its_answer_can_be_change
     assert!(!page.contains(QUESTION) && page.contains("12 from your shelf"), "{page}");
 }
 
+/// Adds a third item to the menu, and returns the name of the checkbox that calls it fresh.
+async fn add_cakes(shop: &Shop, stock: u64) -> String {
+    shop.add_product("mira", "prd_cake", json!({"name": "Cake", "price": livedrop_test_shop::euros(3_000)})).await;
+    let items = json!({"items": [{"sku": "Cake", "stock": stock, "product_id": "prd_cake"}]});
+    shop.call("mira", "POST /v1/drops/drp_menu/items", items).await;
+
+    let page = Browser::signed_in(shop, "mira").await.get(REPEAT).await.text;
+    let (_, last_box) = page.rsplit_once("is_fresh_").expect("each product has a checkbox");
+    format!("is_fresh_{}", last_box.split('"').next().unwrap_or_default())
+}
+
+async fn on_shelf(shop: &Shop) -> [Value; 3] {
+    let shelves = shop.get("mira", "/v1/me/shelves?drop_id=drp_menu").await;
+    [0_usize, 1, 2].map(|index| shelves["drop_items"][index]["on_shelf"].clone())
+}
+
+#[tokio::test]
+async fn only_the_products_that_are_fresh_are_written_off() {
+    let shop = bakery().await;
+    let cake = add_cakes(&shop, 5).await;
+    let mut mira = Browser::signed_in(&shop, "mira").await;
+    publish_second(&shop, &mut mira, &[("fresh", "no"), (cake.as_str(), "on")]).await;
+    change_status(&shop, "drp_menu", "cancel").await;
+    assert_eq!(on_shelf(&shop).await, [20, 30, 0]);
+
+    let next = mira.get(REPEAT_SECOND).await;
+    assert_eq!(value_of(&next, PLANNER, &cake), "on");
+    change_status(&shop, "drp_second", "cancel").await;
+    assert_eq!(on_shelf(&shop).await, [40, 60, 0]);
+
+    let change = "PATCH /v1/drops/drp_second/series";
+    let (_, refused) = shop.try_call("mira", change, json!({"fresh": false, "fresh_products": ["cake"]})).await;
+    assert!(refused.to_string().contains("/fresh_products"), "{refused}");
+    shop.call("mira", change, json!({"fresh": false})).await;
+    assert_eq!(on_shelf(&shop).await, [40, 60, 5]);
+}
+
+#[tokio::test]
+async fn a_repeat_takes_only_what_keeps_from_the_shelf() {
+    let shop = bakery().await;
+    let cake = add_cakes(&shop, 5).await;
+    change_status(&shop, "drp_menu", "cancel").await;
+    let mut mira = Browser::signed_in(&shop, "mira").await;
+    let typed = [("fresh", "no"), (cake.as_str(), "on"), ("item_units0", "12"), ("item_units2", "2")];
+    publish_second(&shop, &mut mira, &typed).await;
+    assert_eq!(on_shelf(&shop).await, [8, 0, 0]);
+
+    // A cake that is asked for by name comes from the shelf, and not from those that were written off.
+    shop.call("mira", "POST /v1/products/prd_cake/shelf", json!({"kind": "made_more"})).await;
+    let items = ["Rye", "Cake"].map(|sku| json!({"sku": sku, "stock": 1, "from_shelf": 1}));
+    shop.call("mira", "POST /v1/drops/drp_second/duplicate", json!({"shift_dates": true, "items": items})).await;
+    assert_eq!(on_shelf(&shop).await, [7, 0, 0]);
+}
+
+#[tokio::test]
+async fn the_only_cake_stays_on_a_menu_if_nothing_else_is_fresh() {
+    let shop = bakery().await;
+    let cake = add_cakes(&shop, 1).await;
+    let mut mira = Browser::signed_in(&shop, "mira").await;
+    let restored = submit(&mut mira, REPEAT, &[("fresh", "no"), (cake.as_str(), "on")]).await;
+    let second = created_drop(&shop, &fill(&mut mira, &restored, PLANNER, &[]).await).await;
+    assert_eq!(stock_of(&second), json!([["Rye", 20], ["Loaf", 30], ["Cake", 1]]));
+}
+
 #[tokio::test]
 async fn a_repeat_can_get_the_cart_that_its_original_lacked() {
     let shop = bakery().await;

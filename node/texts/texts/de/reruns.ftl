@@ -4,6 +4,7 @@
 
 problem-run_exists = Diese Runde gibt es schon
 detail-run-exists = Die Serie hat für diese Termine schon einen Drop: { $drop }. Es wurde nichts angelegt.
+field-fresh-products = darf höchstens { $most } Produkt-IDs enthalten, und `fresh` muss false sein
 field-repeats = muss einen deiner Drops nennen; keiner der beiden darf ein Vorabzugang sein
 field-units-from = muss einen deiner Drops nennen und Artikel, die beide Drops haben, höchstens mit ihrem Bestand; beim Vorabzugang dessen Haupt-Drop
 field-early-item-limit = lässt sich nur erhöhen, weil es im Vorabzugang schon Bestellungen dieses Produkts gibt
@@ -40,7 +41,9 @@ rerun-after = Den Drop danach planen
 rerun-question = Machst du jedes Mal alles frisch?
 rerun-fresh = Alles frisch
 rerun-leftovers = Nicht alles
-rerun-fresh-hint = Ist alles frisch, kommt nichts Unverkauftes zurück ins Regal, auch nicht vom letzten Drop.
+rerun-fresh-hint = Unverkaufte frische Ware kommt nicht zurück ins Regal, auch nicht vom letzten Drop.
+rerun-which-fresh = Machst du etwas davon frisch?
+rerun-save-fresh = Auswahl speichern
 rerun-single-items = Wovon es nur ein Stück gab, steht wieder auf der Liste. Prüfe sie und veröffentliche dann.
 rerun-error-exists = Es wurde nichts veröffentlicht: Für diese Termine hast du schon einen Drop.
 repeat-opens-closes = Bestellbar von <b>{ $opens }</b> bis <b>{ $closes }</b>.

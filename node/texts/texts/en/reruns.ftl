@@ -4,6 +4,7 @@
 
 problem-run_exists = This run exists already
 detail-run-exists = The series already has a drop for these dates: { $drop }. Nothing was created.
+field-fresh-products = must be at most { $most } ids of products, and needs `fresh` to be false
 field-repeats = must name one of your drops; neither drop can be early access
 field-units-from = must name one of your drops and items that both drops have, with at most their stock; for early access, its main drop
 field-early-item-limit = can only be raised, because early access already has orders of this product
@@ -40,7 +41,9 @@ rerun-after = Plan the one after it
 rerun-question = Is everything made fresh each time?
 rerun-fresh = Made fresh
 rerun-leftovers = Not all of it
-rerun-fresh-hint = If everything is fresh, nothing unsold goes back on your shelf, even from the last drop.
+rerun-fresh-hint = Unsold fresh goods don't go back on your shelf, even from the last drop.
+rerun-which-fresh = Which products are fresh, if any?
+rerun-save-fresh = Save choice
 rerun-single-items = What you made only one of is back on the list. Check it, then publish.
 rerun-error-exists = Nothing was published: you already have a drop for these dates.
 repeat-opens-closes = Orders open <b>{ $opens }</b> and close <b>{ $closes }</b>.

@@ -4,6 +4,7 @@
 
 problem-run_exists = Esta edición ya existe
 detail-run-exists = La serie ya tiene un drop en estas fechas: { $drop }. No se ha creado nada.
+field-fresh-products = debe tener como máximo { $most } ids de productos, y `fresh` debe ser false
 field-repeats = debe indicar uno de tus drops; ninguno de los dos puede ser un acceso anticipado
 field-units-from = debe indicar uno de tus drops y artículos que tengan ambos drops, sin superar sus existencias; en un acceso anticipado, su drop principal
 field-early-item-limit = solo se puede aumentar, porque el acceso anticipado ya tiene pedidos de este producto
@@ -40,7 +41,9 @@ rerun-after = Planificar el siguiente
 rerun-question = ¿Lo haces todo de nuevo cada vez?
 rerun-fresh = Recién hecho
 rerun-leftovers = No todo
-rerun-fresh-hint = Si todo es recién hecho, lo que no se venda se da de baja, también lo del último drop.
+rerun-fresh-hint = Lo recién hecho que no se venda se da de baja, también lo del último drop.
+rerun-which-fresh = ¿Algún producto es recién hecho?
+rerun-save-fresh = Guardar selección
 rerun-single-items = Los artículos de una sola unidad vuelven a estar en la lista. Revísala y publica.
 rerun-error-exists = No se ha publicado nada: ya tienes un drop en estas fechas.
 repeat-opens-closes = Abre <b>{ $opens }</b> y cierra <b>{ $closes }</b>.

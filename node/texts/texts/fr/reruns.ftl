@@ -4,6 +4,7 @@
 
 problem-run_exists = Cette édition existe déjà
 detail-run-exists = La série a déjà un drop à ces dates : { $drop }. Rien n'a été créé.
+field-fresh-products = doit contenir au plus { $most } identifiants de produits, et `fresh` doit valoir false
 field-repeats = doit désigner un de vos drops ; aucun des deux ne peut être un accès anticipé
 field-units-from = doit désigner un de vos drops et des articles communs aux deux drops, sans dépasser leur stock ; pour un accès anticipé, son drop principal
 field-early-item-limit = ne peut qu'augmenter, car l'accès anticipé a déjà des commandes de ce produit
@@ -40,7 +41,9 @@ rerun-after = Planifier le suivant
 rerun-question = Tout est-il refait à chaque fois ?
 rerun-fresh = Tout est frais
 rerun-leftovers = Pas tout
-rerun-fresh-hint = Si tout est frais, aucun invendu ne reste en stock, même du dernier drop.
+rerun-fresh-hint = Les produits frais invendus ne restent pas en stock, même ceux du dernier drop.
+rerun-which-fresh = Certains produits sont-ils frais ?
+rerun-save-fresh = Enregistrer ce choix
 rerun-single-items = Les articles faits en un seul exemplaire sont de retour dans la liste. Vérifiez-la, puis publiez.
 rerun-error-exists = Rien n'a été publié : vous avez déjà un drop à ces dates.
 repeat-opens-closes = Ouverture <b>{ $opens }</b>, clôture <b>{ $closes }</b>.

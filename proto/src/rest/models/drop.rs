@@ -168,6 +168,8 @@ pub struct NewDrop {
     pub repeats: Option<String>,
     /// With `repeats`: whether everything in the series is made fresh. When absent, the series keeps its answer.
     pub fresh: Option<bool>,
+    /// With `"fresh": false`: the ids of up to 500 products that are made fresh all the same. When absent, none is.
+    pub fresh_products: Option<Vec<String>>,
 }
 
 /// `PATCH /v1/drops/{id}`: what is given changes, the rest stays. Bounds as in [`NewDrop`].
@@ -567,7 +569,7 @@ drop_options! {
     }
     NewDrop also has {
         product_id, starts_at, ends_at, items, stock, from_shelf, per_customer_limit, low_stock_threshold, mode, draw_at,
-        main_drop_id, units_from, use_defaults, repeats, fresh, skus, drop_items,
+        main_drop_id, units_from, use_defaults, repeats, fresh, fresh_products, skus, drop_items,
     }
     ChangeDrop also has {
         starts_at, ends_at, draw_at, items, drop_items, skus, per_customer_limit, low_stock_threshold, this_drop_only,

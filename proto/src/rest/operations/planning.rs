@@ -83,7 +83,7 @@ operations! {
         200: "The series.",
     }
 
-    /// Say whether everything in a series is made fresh.
+    /// Say what in a series is made fresh.
     ///
     /// It applies to this run, even if it is over, to the runs that are not over, and to new ones.
     ChangeSeries(id: "`drp_…`, any of its runs.") {

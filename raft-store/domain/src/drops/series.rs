@@ -7,10 +7,10 @@ mod tests;
 
 use minicbor::{Decode, Encode};
 
-use super::{Drop, Phase, PickupTerms, Rejection, Reply, Stage, early, of_creator, table};
+use super::{Drop, ITEMS_MAX, Phase, PickupTerms, Rejection, Reply, Stage, early, of_creator, table};
 use crate::error::ensure;
 use crate::transaction::Tx;
-use crate::{AccountId, ApplyError, DropId, Entry, FatalError, Feature, Timestamp, View, keys, transaction};
+use crate::{AccountId, ApplyError, DropId, Entry, FatalError, Feature, ProductId, Timestamp, View, keys, transaction};
 
 /// How many runs a series lists, which is enough to plan a year of weekly menus. It bounds the work of a log entry.
 const LISTED_RUNS_MAX: usize = 60;
@@ -23,12 +23,15 @@ pub struct Run {
     /// Runs are numbered from 1 as they are published.
     #[n(1)]
     pub number: u64,
-    /// Whether what it does not sell is gone.
+    /// Whether everything that it does not sell is gone.
     #[n(2)]
     pub is_fresh: bool,
     /// The opening of the last run before it that did not open at once. A series returns to that after a late run.
     #[n(3)]
     pub usual_start: Option<Timestamp>,
+    /// The products that are made fresh, if not everything is.
+    #[n(4)]
+    pub fresh_products: Option<Vec<ProductId>>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
@@ -42,6 +45,9 @@ pub struct Series {
     /// Absent until the seller has said whether everything is made fresh for each run.
     #[n(2)]
     pub is_fresh: Option<bool>,
+    /// The products that are made fresh, if not everything is.
+    #[n(3)]
+    pub fresh_products: Option<Vec<ProductId>>,
 }
 
 /// Makes a new drop the next run of a series.
@@ -56,9 +62,12 @@ pub struct Repeat {
     /// Whether the drop is refused if the series has that run already.
     #[n(2)]
     pub is_only_once: bool,
+    /// As in [`SetFresh`]. It counts only together with `is_fresh`.
+    #[n(3)]
+    pub fresh_products: Option<Vec<ProductId>>,
 }
 
-/// Says whether everything in a series is made fresh. It applies to this run, to those that are not over, and to new ones.
+/// Says what in a series is made fresh. It applies to this run, to those that are not over, and to new ones.
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
 pub struct SetFresh {
     #[n(0)]
@@ -67,19 +76,28 @@ pub struct SetFresh {
     pub creator_id: AccountId,
     #[n(2)]
     pub is_fresh: bool,
+    /// The products that are made fresh, if not everything is.
+    #[n(3)]
+    pub fresh_products: Option<Vec<ProductId>>,
+}
+
+impl Run {
+    fn has_fresh(&self, product_id: ProductId) -> bool {
+        self.is_fresh || self.fresh_products.as_ref().is_some_and(|products| products.contains(&product_id))
+    }
 }
 
 impl Drop {
-    /// Whether what it does not sell is gone. For early access, ask its main drop.
-    pub fn is_fresh(&self) -> bool {
-        self.run.as_ref().is_some_and(|run| run.is_fresh)
+    /// Whether what it does not sell of a product is gone. For early access, ask its main drop.
+    pub fn is_fresh(&self, product_id: ProductId) -> bool {
+        self.run.as_ref().is_some_and(|run| run.has_fresh(product_id))
     }
 
     /// The part that a main drop has in its series.
     pub fn as_run(&self) -> Run {
         match self.run.as_deref() {
             Some(run) => run.clone(),
-            None => Run { series_id: self.id, number: 1, is_fresh: false, usual_start: None },
+            None => Run { series_id: self.id, number: 1, is_fresh: false, usual_start: None, fresh_products: None },
         }
     }
 
@@ -101,7 +119,7 @@ impl Series {
     /// The series of a main drop.
     pub fn of(view: &dyn View, drop: &Drop) -> Result<Series, FatalError> {
         let stored: Option<Series> = transaction::read_row(view, &series_key(drop), "a series")?;
-        Ok(stored.unwrap_or_else(|| Series { length: 1, run_ids: vec![drop.id], is_fresh: None }))
+        Ok(stored.unwrap_or_else(|| Series { length: 1, run_ids: vec![drop.id], is_fresh: None, fresh_products: None }))
     }
 
     /// The listed runs that are not cancelled, oldest first.
@@ -114,6 +132,11 @@ impl Series {
             }
         }
         Ok(runs)
+    }
+
+    /// The part of one of its runs, with the present answer about what is made fresh.
+    fn answered(&self, drop: &Drop) -> Run {
+        Run { is_fresh: self.is_fresh == Some(true), fresh_products: self.fresh_products.clone(), ..drop.as_run() }
     }
 }
 
@@ -143,8 +166,10 @@ pub fn main_drop(view: &dyn View, drop: Drop) -> Result<Drop, FatalError> {
     }
 }
 
-/// Gives a new drop, which is not stored yet, its part in the series. Rejects, in this order: `BadRepeat`, `RunExists`.
+/// Gives a new drop, which is not stored yet, its part in the series. Rejects, in this order: `BadField`, `BadRepeat`,
+/// `RunExists`.
 pub(super) fn check(view: &dyn View, entry: &Entry, repeat: &Repeat, drop: &mut Drop) -> Result<(), ApplyError> {
+    ensure_bounded(repeat.fresh_products.as_deref())?;
     let original = table::get(view, repeat.drop_id)?.ok_or(Rejection::BadRepeat)?;
     ensure(original.creator_id == drop.creator_id, Rejection::BadRepeat)?;
     ensure(original.main_drop_id.is_none() && drop.main_drop_id.is_none(), Rejection::BadRepeat)?;
@@ -163,6 +188,7 @@ pub(super) fn check(view: &dyn View, entry: &Entry, repeat: &Repeat, drop: &mut 
         number: series.length + 1,
         is_fresh: repeat.is_fresh.or(series.is_fresh).unwrap_or(false),
         usual_start: if was_planned { Some(original.starts_at) } else { before.usual_start },
+        fresh_products: if repeat.is_fresh.is_some() { repeat.fresh_products.clone() } else { series.fresh_products },
     }));
     Ok(())
 }
@@ -197,8 +223,10 @@ fn share_a_time(one: &PickupTerms, other: &PickupTerms) -> bool {
 pub(super) fn join(tx: &mut Tx, entry: &Entry, repeat: &Repeat, drop: &Drop) -> Result<(), FatalError> {
     let original = early::get_linked(tx, repeat.drop_id)?;
     let mut series = Series::of(tx, &original)?;
-    if let Some(is_fresh) = repeat.is_fresh {
-        answer(tx, &mut series, &original, is_fresh)?;
+    if repeat.is_fresh.is_some() {
+        series.is_fresh = repeat.is_fresh;
+        series.fresh_products.clone_from(&repeat.fresh_products);
+        apply_answer(tx, &series, &original)?;
     }
 
     // The last run stays listed, so that the series has one to show if the new one is cancelled.
@@ -219,35 +247,44 @@ pub(super) fn join(tx: &mut Tx, entry: &Entry, repeat: &Repeat, drop: &Drop) -> 
 /// Rejects, in this order: `BadField`, `NotFound`.
 pub(super) fn set_fresh(tx: &mut Tx, command: SetFresh) -> Result<Reply, ApplyError> {
     ensure(tx.has(Feature::Series), Rejection::BadField)?;
+    ensure_bounded(command.fresh_products.as_deref())?;
     let named = of_creator(tx, command.drop_id, command.creator_id)?;
     let drop = main_drop(tx, named)?;
 
     let mut series = Series::of(tx, &drop)?;
-    answer(tx, &mut series, &drop, command.is_fresh)?;
+    series.is_fresh = Some(command.is_fresh);
+    series.fresh_products = command.fresh_products;
+    apply_answer(tx, &series, &drop)?;
     tx.put(series_key(&drop), &series);
 
     Ok(Reply::Changed(early::get_linked(tx, drop.id)?, table::stock(tx, drop.id)?))
 }
 
-/// Records the seller's answer. Of the runs that are over, only `named` gets its leftovers back, since those of the others
-/// may have been thrown away or counted as new.
-fn answer(tx: &mut Tx, series: &mut Series, named: &Drop, is_fresh: bool) -> Result<(), FatalError> {
-    series.is_fresh = Some(is_fresh);
-    mark(tx, named, is_fresh);
+fn ensure_bounded(fresh_products: Option<&[ProductId]>) -> Result<(), ApplyError> {
+    ensure(fresh_products.unwrap_or_default().len() <= ITEMS_MAX, Rejection::BadField)
+}
 
-    for id in &series.run_ids {
-        let run = early::get_linked(tx, *id)?;
-        if is_fresh || run.stage() != Stage::Ended {
-            mark(tx, &run, is_fresh);
+/// Passes the answer of a series on to its runs. Of those that are over, only `named` gets its leftovers back, since those
+/// of the others may have been thrown away or counted as new.
+fn apply_answer(tx: &mut Tx, series: &Series, named: &Drop) -> Result<(), FatalError> {
+    mark(tx, named, series.answered(named));
+
+    for id in series.run_ids.iter().filter(|id| **id != named.id) {
+        let drop = early::get_linked(tx, *id)?;
+        let mut run = series.answered(&drop);
+        if drop.stage() == Stage::Ended && !run.is_fresh {
+            let mut products = Vec::from_iter(drop.product_ids());
+            products.retain(|product_id| drop.is_fresh(*product_id) || run.has_fresh(*product_id));
+            run.fresh_products = if products.is_empty() { None } else { Some(products) };
         }
+        mark(tx, &drop, run);
     }
     Ok(())
 }
 
 /// The drop keeps its version, because nothing changes for its buyers or for an edit that is under way.
-fn mark(tx: &mut Tx, before: &Drop, is_fresh: bool) {
-    if before.is_fresh() != is_fresh {
-        let run = Run { is_fresh, ..before.as_run() };
+fn mark(tx: &mut Tx, before: &Drop, run: Run) {
+    if before.as_run() != run {
         table::put(tx, &Drop { run: Some(Box::new(run)), ..before.clone() }, Some(before));
     }
 }

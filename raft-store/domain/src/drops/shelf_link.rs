@@ -51,7 +51,7 @@ pub(super) fn concerns_shelf(before: &Drop, drop: &Drop) -> bool {
         || before.set_aside != drop.set_aside
         || before.moved_units != drop.moved_units
         || before.early_drop_id != drop.early_drop_id
-        || before.is_fresh() != drop.is_fresh()
+        || before.run != drop.run
 }
 
 /// Sets available units aside in any phase: those of the drop first, and then those of its early access.

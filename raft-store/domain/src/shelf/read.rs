@@ -158,15 +158,15 @@ pub fn goods(view: &dyn View, drop: &Drop) -> Result<Vec<Good>, FatalError> {
 /// The unsold units of each item of a main drop and its early access. Once it is over, they count only as far as the shelf
 /// still has them.
 pub fn leftovers(view: &dyn View, drop: &Drop) -> Result<Vec<u64>, FatalError> {
-    let is_shelved = is_shelved(drop) && is_ready(view)?;
+    let is_counted = is_ready(view)?;
     let elsewhere = drops::pieces_elsewhere(view, drop)?;
 
     let mut listed: BTreeMap<Good, u64> = BTreeMap::new();
     let mut all = Vec::new();
     for (index, item) in drops::stock_with_early_access(view, drop)?.0.iter().enumerate() {
         let mut units = if elsewhere.contains_key(&item.sku) { 0 } else { item.available };
-        if is_shelved && units > 0 {
-            let good = Good::of_item(drop, index, &item.sku);
+        let good = Good::of_item(drop, index, &item.sku);
+        if is_counted && units > 0 && is_shelved(drop, &good) {
             let on_shelf = table::tally(view, &good)?.on_shelf();
             let in_earlier_items = listed.entry(good).or_default();
             units = units.min(on_shelf - *in_earlier_items);
@@ -177,7 +177,7 @@ pub fn leftovers(view: &dyn View, drop: &Drop) -> Result<Vec<u64>, FatalError> {
     Ok(all)
 }
 
-/// Whether the unsold units of a main drop are on the shelf.
-pub(super) fn is_shelved(drop: &Drop) -> bool {
-    drop.stage() == Stage::Ended && !drop.is_fresh() && !drop.is_timed_edition()
+/// Whether the unsold units of a good in a main drop are on the shelf.
+pub(super) fn is_shelved(drop: &Drop, good: &Good) -> bool {
+    drop.stage() == Stage::Ended && !drop.is_fresh(good.product_id) && !drop.is_timed_edition()
 }

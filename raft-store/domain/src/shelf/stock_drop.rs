@@ -100,7 +100,11 @@ impl Stocking<'_> {
 
             if let Some(units) = named.remove(lot.sku.as_str()) {
                 asked[index] = units.min(added);
-            } else if added == 1 && moved_in == 0 && !self.main.is_fresh() && shelves.is_one_off(&lot.good)? {
+            } else if added == 1
+                && moved_in == 0
+                && !self.main.is_fresh(lot.good.product_id)
+                && shelves.is_one_off(&lot.good)?
+            {
                 piece_items.push(index);
             }
         }
@@ -157,7 +161,7 @@ impl Stocking<'_> {
         }
 
         table::change_tally(tx, self.main.creator_id, &old.good, |tally| {
-            if self.shelf_use.shelves_removed_units && !self.main.is_fresh() {
+            if self.shelf_use.shelves_removed_units && !self.main.is_fresh(old.good.product_id) {
                 tally.loose += removed as i64;
             } else if self.has_opened {
                 tally.gone += removed;

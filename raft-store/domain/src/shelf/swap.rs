@@ -51,7 +51,7 @@ pub(crate) fn provide_for_swap(
     let main = table::main_drop(tx, drop.id)?;
     let good = read::goods(tx, drop)?.swap_remove(item.into());
     let mut on_shelf = table::tally(tx, &good)?.on_shelf();
-    if read::is_shelved(&main) {
+    if read::is_shelved(&main, &good) {
         own = own.min(on_shelf);
         on_shelf -= own;
     }

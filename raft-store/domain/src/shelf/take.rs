@@ -39,11 +39,18 @@ pub(super) fn from_shelf(
     }
 
     for id in sources.into_iter().rev().take(DROPS_MAX) {
+        // A drop can have fresh leftovers beside those on the shelf, and they must not be taken in place of good units.
+        let mut wanted_elsewhere = Wanted::new();
+        for lot in table::record(tx, id)?.lots.iter().filter(|lot| lot.units.perished > 0) {
+            wanted_elsewhere.extend(wanted.remove_entry(&lot.good));
+        }
+
         match purpose {
             Purpose::Swap(own_id) if own_id == id => {}
             Purpose::Sale(target) => from_drop(tx, entry, id, &mut wanted, Some(target))?,
             Purpose::Swap(_) | Purpose::Removal => from_drop(tx, entry, id, &mut wanted, None)?,
         }
+        wanted.extend(wanted_elsewhere);
     }
 
     for (good, units) in wanted {

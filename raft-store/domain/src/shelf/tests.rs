@@ -214,7 +214,7 @@ fn timed_editions_and_fresh_goods_leave_nothing_and_are_no_pieces() {
     let mut machine = shop(plain(1, 1));
     end(&mut machine, 1);
     for (is_fresh, expected) in [(true, "1 gone"), (false, "1 on the shelf")] {
-        machine.run(drops::SetFresh { drop_id: FIRST, creator_id: CREATOR, is_fresh }).unwrap();
+        machine.run(drops::SetFresh { drop_id: FIRST, creator_id: CREATOR, is_fresh, fresh_products: None }).unwrap();
         assert_eq!(counts(&machine), expected);
         assert_eq!(is_one_off(&machine), !is_fresh);
     }

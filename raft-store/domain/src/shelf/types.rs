@@ -191,22 +191,24 @@ impl Record {
 
         let mut record = Record::default();
         for (index, item) in drops::stock_with_early_access(view, drop)?.0.into_iter().enumerate() {
+            let good = Good::of_item(drop, index, &item.sku);
+            let is_fresh = drop.is_fresh(good.product_id);
             let mut units = Units { held: item.held, sold: item.sold, ..Units::default() };
-            units.batches = u64::from(drop.is_fresh() || drop.is_timed_edition());
+            units.batches = u64::from(is_fresh || drop.is_timed_edition());
             units.open_items = u64::from(item.held > 0 || (!is_over && item.available > 0));
 
             // The units of a timed edition do not exist before they are ordered.
             let unsold = if drop.is_timed_edition() { 0 } else { item.available };
             if !is_over {
                 units.available = unsold;
-            } else if drop.is_fresh() {
+            } else if is_fresh {
                 units.perished = unsold;
             } else {
                 units.left = unsold;
             }
 
             record.is_unsettled |= is_over && item.held > 0;
-            record.lots.push(Lot { good: Good::of_item(drop, index, &item.sku), sku: item.sku, units, from_shelf: 0 });
+            record.lots.push(Lot { good, sku: item.sku, units, from_shelf: 0 });
         }
         Ok(record)
     }

@@ -8,7 +8,7 @@ use crate::golden::values;
 
 pub fn commands() -> Vec<Command> {
     let drop = values::drop();
-    vec![SetFresh { drop_id: drop.id, creator_id: drop.creator_id, is_fresh: true }.into()]
+    vec![SetFresh { drop_id: drop.id, creator_id: drop.creator_id, is_fresh: true, fresh_products: None }.into()]
 }
 
 pub fn rejections() -> Vec<Rejection> {
@@ -18,10 +18,20 @@ pub fn rejections() -> Vec<Rejection> {
 #[test]
 fn series_keep_their_bytes() {
     let first = DropId::from_u128(9);
-    let run = Some(Box::new(Run { series_id: first, number: 2, is_fresh: true, usual_start: Some(values::NOW) }));
+    let run = Some(Box::new(Run {
+        series_id: first,
+        number: 2,
+        is_fresh: true,
+        usual_start: Some(values::NOW),
+        fresh_products: None,
+    }));
     check("drops-of-a-series.txt", vec![("second run", Drop { run, ..values::drop() })]);
 
-    let repeats = Some(Box::new(Repeat { drop_id: first, is_fresh: Some(true), is_only_once: true }));
+    let repeats =
+        Some(Box::new(Repeat { drop_id: first, is_fresh: Some(true), is_only_once: true, fresh_products: None }));
     check("schedules-of-a-series.txt", vec![("second run", Schedule { repeats, ..values::schedule() })]);
-    check("series.txt", vec![("fresh", Series { length: 1, run_ids: vec![first], is_fresh: Some(true) })]);
+    check(
+        "series.txt",
+        vec![("fresh", Series { length: 1, run_ids: vec![first], is_fresh: Some(true), fresh_products: None })],
+    );
 }

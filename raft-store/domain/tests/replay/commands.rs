@@ -239,13 +239,15 @@ pub fn schedule(n: u128) -> BoxedStrategy<drops::Schedule> {
 }
 
 fn series_commands() -> BoxedStrategy<Command> {
-    let repeat = (drop_id(), option::of(any::<bool>()), any::<bool>())
-        .prop_map(|(drop_id, is_fresh, is_only_once)| drops::Repeat { drop_id, is_fresh, is_only_once });
+    let repeat = (drop_id(), option::of(any::<bool>()), any::<bool>()).prop_map(|(drop_id, is_fresh, is_only_once)| {
+        drops::Repeat { drop_id, is_fresh, is_only_once, fresh_products: None }
+    });
     let runs = (2..6_u128, repeat).prop_map(|(n, repeat)| {
         Command::from(drops::Schedule { repeats: Some(Box::new(repeat)), ..livedrop_domain::sample_shop::drop(n) })
     });
-    let answers = (drop_id(), creator(), any::<bool>())
-        .prop_map(|(drop_id, creator_id, is_fresh)| Command::from(drops::SetFresh { drop_id, creator_id, is_fresh }));
+    let answers = (drop_id(), creator(), any::<bool>()).prop_map(|(drop_id, creator_id, is_fresh)| {
+        Command::from(drops::SetFresh { drop_id, creator_id, is_fresh, fresh_products: None })
+    });
     prop_oneof![3 => runs, 1 => answers].boxed()
 }
 

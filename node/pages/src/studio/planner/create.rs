@@ -140,7 +140,7 @@ pub async fn create(context: RequestContext, UploadForm { fields, files, .. }: U
         return Page::render(&Summary::of(&form, currency, context.now()));
     }
     if form.has(Field::From) && matches!(form.get(Field::Intent), "fresh" | "leftovers") {
-        rerun::set_fresh(&context, form.get(Field::From), form.is(Field::Intent, "fresh")).await?;
+        rerun::set_fresh(&context, &form, form.is(Field::Intent, "fresh")).await?;
         return Ok(Page::redirect(&rerun::url(form.get(Field::From), false)));
     }
     if let Some(id) = published_before(&context, &form).await? {

@@ -64,6 +64,8 @@ fields! {
     Unsold = "unsold" {}
     /// `yes` or `no` to the question whether everything is made fresh, or `remembered` if the series knows that it is.
     Fresh = "fresh" {}
+    /// The ids of the products that are made fresh if not everything is, with commas between them.
+    FreshProducts = "fresh_products" {}
     /// The dates that the form has shown for it: see `rerun_dates.rs`.
     ShownDates = "shown_dates" {}
     /// The key under which the browser keeps the unfinished form.

@@ -80,6 +80,7 @@ impl PlanForm {
         if original.series.fresh == Some(true) {
             form.set(Field::Fresh, "remembered");
         }
+        form.set(Field::FreshProducts, original.series.fresh_products.as_deref().unwrap_or_default().join(","));
 
         // It keeps its cart, however few items are left.
         if drop.has_cart() {
@@ -113,6 +114,7 @@ impl PlanForm {
             }
         }
         self.receive_methods(fields);
+        self.receive_fresh(fields);
         self.ignores_shelf = matches!(self.get(Field::Fresh), "yes" | "remembered");
         if items::has_automatic_cover(fields) {
             self.set(Field::Cover, "");

@@ -20,6 +20,7 @@ mod effects;
 mod field;
 mod finder;
 mod form;
+mod fresh;
 mod item_rates;
 mod items;
 mod kept;

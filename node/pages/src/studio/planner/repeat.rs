@@ -222,7 +222,13 @@ fn carried(form: &PlanForm) -> Vec<(String, String)> {
     for &field in Field::ALL {
         let is_elsewhere = matches!(
             field,
-            Field::Intent | Field::Code | Field::Fresh | Field::Mode | Field::Protection | Field::Cover
+            Field::Intent
+                | Field::Code
+                | Field::Fresh
+                | Field::FreshProducts
+                | Field::Mode
+                | Field::Protection
+                | Field::Cover
         );
         if !is_elsewhere {
             fields.push((field.name().to_owned(), form.get(field).to_owned()));

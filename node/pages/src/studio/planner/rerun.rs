@@ -12,6 +12,7 @@ use livedrop_texts::text;
 
 use super::field::Field;
 use super::form::PlanForm;
+use super::fresh::FreshChoice;
 use super::items::{Cell, ItemRow};
 use super::sources;
 use crate::render::format::plain_amount;
@@ -104,6 +105,9 @@ impl Original {
                 "no" => Some(false),
                 _ => None,
             };
+            if new.fresh.is_some() {
+                new.fresh_products = form.fresh_products();
+            }
         }
         if !self.shelves.counted {
             self.take_leftovers(new);
@@ -146,25 +150,29 @@ pub fn url(drop_id: &str, is_unsold_only: bool) -> String {
     format!("/studio/drops/new?from={drop_id}{}", if is_unsold_only { "&unsold=1" } else { "" })
 }
 
-pub async fn set_fresh(context: &RequestContext, drop_id: &str, is_fresh: bool) -> Result<(), PageError> {
-    let change = SeriesChange::builder().fresh(is_fresh).build();
-    context.api().request(op::ChangeSeries::new(drop_id, change)).send().await?;
+pub async fn set_fresh(context: &RequestContext, form: &PlanForm, is_fresh: bool) -> Result<(), PageError> {
+    let products = if is_fresh { None } else { form.fresh_products() };
+    let change = SeriesChange::builder().fresh(is_fresh).maybe_fresh_products(products).build();
+    context.api().request(op::ChangeSeries::new(form.get(Field::From), change)).send().await?;
     Ok(())
 }
 
-/// The only cake of a menu looks like a one-off piece until the seller says that everything is made fresh. This then gives
+/// The only cake of a menu looks like a one-off piece until the seller says that it is made fresh. This then gives
 /// such items their rows back, and returns whether there were any.
 pub async fn restore_single_items(context: &RequestContext, form: &mut PlanForm) -> Result<bool, PageError> {
-    if !form.is(Field::Fresh, "yes") {
+    if !matches!(form.get(Field::Fresh), "yes" | "no") {
         return Ok(false);
     }
     let Some(before) = Original::of_form(context, form).await? else { return Ok(false) };
     let missing = before.missing_pieces(form);
-    if before.series.fresh.is_some() || missing.is_empty() {
+    let product_of = |index: usize| before.shelves.drop_items[index].product_id.as_str();
+    let is_any_fresh = missing.iter().any(|index| form.is_fresh(product_of(*index)));
+    let is_outdated = form.ignores_shelf && before.series.fresh.is_some();
+    if is_outdated || !is_any_fresh {
         return Ok(false);
     }
 
-    set_fresh(context, &before.drop.id, true).await?;
+    set_fresh(context, form, form.ignores_shelf).await?;
     let after = Original::load(context, &before.drop.id).await?;
     let mut rows = after.rows(context, form).await?;
     rows.retain(|row| missing.iter().any(|index| before.drop.items[*index].sku == row.sku));
@@ -183,6 +191,7 @@ pub struct RerunNotice {
     /// The last run of its series, if that is another.
     pub latest_id: Option<String>,
     pub asks_about_leftovers: bool,
+    pub fresh_choice: Option<FreshChoice>,
     /// The id of the text that says why nothing is left, if only that was asked for.
     pub nothing_left: Option<&'static str>,
     /// The other quantities, as a URL and the id of its text.
@@ -207,6 +216,15 @@ impl RerunNotice {
         // A seller who ships is asked once there is something left to ask about.
         let may_have_leftovers = batches.iter().any(|item| item.on_shelf > 0 || drop.pickup.is_some());
         let is_unanswered = series.can_continue && shelves.counted && series.fresh.is_none();
+        let is_new_batch = !is_unsold_only && !drop.is_timed_edition();
+        let asks_about_leftovers = is_unanswered && may_have_leftovers && is_new_batch;
+
+        let missing_pieces = original.missing_pieces(form);
+        let sells_leftovers = series.fresh == Some(false) && !form.ignores_shelf;
+        let mut fresh_choice = None;
+        if asks_about_leftovers || (sells_leftovers && is_new_batch) {
+            fresh_choice = FreshChoice::of(form, drop, &missing_pieces);
+        }
 
         let mut nothing_left = None;
         if is_unsold_only && form.items.is_empty() {
@@ -228,10 +246,11 @@ impl RerunNotice {
             name: drop.name().to_owned(),
             later_runs: series.later_runs.clone(),
             latest_id: Some(series.latest_drop_id.clone()).filter(|id| *id != drop.id),
-            asks_about_leftovers: is_unanswered && may_have_leftovers && !is_unsold_only && !drop.is_timed_edition(),
+            asks_about_leftovers,
+            fresh_choice,
             nothing_left,
             other_choice,
-            missing_pieces: names(drop, &original.missing_pieces(form)),
+            missing_pieces: names(drop, &missing_pieces),
             was_delayed: drop.delay_reason.is_some(),
         }
     }

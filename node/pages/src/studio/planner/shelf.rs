@@ -96,7 +96,7 @@ pub async fn refreshed(context: &RequestContext, form: &PlanForm) -> Result<Plan
             row.first_price = row.get(Cell::Price).to_owned();
         }
 
-        if form.ignores_shelf {
+        if form.is_fresh(&row.product) {
             supply = Supply::default();
         } else if row.shelf.on_shelf.is_some() {
             row.follow_count(supply.on_shelf);
@@ -121,7 +121,7 @@ pub async fn check(context: &RequestContext, checker: &mut Checker<'_>, stock: &
         let row = &form.items[index];
         let from_shelf = row.units_from_shelf();
         let Some(supply) = row.supply(context, &shelves) else { continue };
-        if row.added_units() == from_shelf {
+        if row.added_units() == from_shelf || form.is_fresh(&row.product) {
             continue;
         }
 

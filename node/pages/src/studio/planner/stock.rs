@@ -67,7 +67,7 @@ impl Checker<'_> {
             stock.lowered.push(EarlyQuantity { sku: item.sku.clone(), field, shown: early, wanted: total });
         }
         let rest = total.saturating_sub(early);
-        let from_shelf = if form.ignores_shelf { 0 } else { row.units_from_shelf() };
+        let from_shelf = if form.is_fresh(&row.product) { 0 } else { row.units_from_shelf() };
         let with_units = |units: u64, from_shelf: u64| {
             let mut part = item.clone();
             part.stock = Some(units);

@@ -61,7 +61,8 @@ fn a_cheaper_country_raises_no_other_postage() {
     machine.run(Edit { terms: corrected.clone(), ..empty_edit() }).unwrap();
     assert_eq!(surcharges(&machine, 1), [0, 0, 400]);
 
-    let repeats = Some(Box::new(Repeat { drop_id: drop(1).drop_id, is_fresh: None, is_only_once: false }));
+    let repeats =
+        Some(Box::new(Repeat { drop_id: drop(1).drop_id, is_fresh: None, is_only_once: false, fresh_products: None }));
     machine.run(Schedule { terms: corrected, repeats, ..drop(2) }).unwrap();
     assert_eq!(surcharges(&machine, 2), [0, 0, 400]);
 }

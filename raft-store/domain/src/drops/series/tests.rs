@@ -1,7 +1,7 @@
 use super::{LISTED_RUNS_MAX, Repeat, Series, SetFresh};
 use crate::drops::{self, ChangeStatus, Command, Drop, NewTerms, Onward, Rejection, Schedule, current_run};
 use crate::state_machine::testing::{Machine, drop};
-use crate::{DAY_MS, DropId};
+use crate::{DAY_MS, DropId, ProductId};
 
 fn shop() -> Machine {
     let mut machine = Machine::with_product();
@@ -11,7 +11,7 @@ fn shop() -> Machine {
 }
 
 fn answering(n: u128, original: u128, is_fresh: Option<bool>) -> Schedule {
-    let repeat = Repeat { drop_id: DropId::from_u128(original), is_fresh, is_only_once: true };
+    let repeat = Repeat { drop_id: DropId::from_u128(original), is_fresh, is_only_once: true, fresh_products: None };
     Schedule { repeats: Some(Box::new(repeat)), ..drop(n) }
 }
 
@@ -60,12 +60,38 @@ fn answer_is_remembered_and_a_correction_revives_no_older_run() {
     machine.run(answering(2, 1, Some(true))).expect("it is the first repeat");
     change(&mut machine, 2, Command::End);
     machine.run(repeat(3, 2)).expect("the last run can be repeated");
-    assert_eq!([1, 2, 3].map(|n| stored(&machine, n).is_fresh()), [true; 3]);
+    assert_eq!([1, 2, 3].map(|n| stored(&machine, n).is_fresh(drop(n).product_id)), [true; 3]);
 
-    let correction = SetFresh { drop_id: DropId::from_u128(3), creator_id: drop(3).creator_id, is_fresh: false };
+    let correction = SetFresh {
+        drop_id: DropId::from_u128(3),
+        creator_id: drop(3).creator_id,
+        is_fresh: false,
+        fresh_products: None,
+    };
     machine.run(correction).expect("it is the creator's");
     machine.run(repeat(4, 3)).expect("the last run can be repeated");
-    assert_eq!([1, 2, 3, 4].map(|n| stored(&machine, n).is_fresh()), [true, true, false, false]);
+    assert_eq!([1, 2, 3, 4].map(|n| stored(&machine, n).is_fresh(drop(n).product_id)), [true, true, false, false]);
+}
+
+#[test]
+fn fresh_products_are_remembered_and_a_correction_revives_no_older_run() {
+    let mut machine = shop();
+    let product_id = drop(1).product_id;
+    let answer = |n: u128, products: Vec<ProductId>| SetFresh {
+        drop_id: DropId::from_u128(n),
+        creator_id: drop(n).creator_id,
+        is_fresh: false,
+        fresh_products: Some(products),
+    };
+    assert_eq!(machine.run(answer(1, vec![product_id; drops::ITEMS_MAX + 1])), Err(Rejection::BadField.into()));
+
+    machine.run(answer(1, vec![product_id])).expect("it is the creator's");
+    change(&mut machine, 1, Command::End);
+    machine.run(repeat(2, 1)).expect("it is the first repeat");
+    assert!(stored(&machine, 2).is_fresh(product_id));
+
+    machine.run(answer(2, vec![ProductId::from_u128(999)])).expect("it is the creator's");
+    assert_eq!([1, 2].map(|n| stored(&machine, n).is_fresh(product_id)), [true, false]);
 }
 
 #[test]

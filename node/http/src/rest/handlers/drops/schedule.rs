@@ -100,7 +100,8 @@ pub(super) async fn schedule(
         .take()
         .and_then(|id| validator.require(id.parse().ok(), "/main_drop_id", text("field-main-drop")));
     validator.finish()?;
-    let repeats = super::series::checked(state, body.repeats.as_deref(), body.fresh, !may_exist)?;
+    let repeats =
+        super::series::checked(state, body.repeats.as_deref(), body.fresh, body.fresh_products.as_deref(), !may_exist)?;
     super::cover::ensure_among(&options, &items)?;
     checks::ensure_limit(terms.protected, body.per_customer_limit)?;
     // Loaded first, because the response contains it and a missing product is rejected early.

@@ -2,8 +2,8 @@
 
 use axum::extract::{Path, State};
 use http::HeaderMap;
-use livedrop_domain::drops::{self, Drop, ItemElsewhere, Onward, Repeat, Series, SetFresh};
-use livedrop_domain::{AccountId, DropId, FatalError, Feature, Timestamp, View, products};
+use livedrop_domain::drops::{self, Drop, ITEMS_MAX, ItemElsewhere, Onward, Repeat, Series, SetFresh};
+use livedrop_domain::{AccountId, DropId, FatalError, Feature, ProductId, Timestamp, View, products};
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::drops::ReadDrop;
 use livedrop_proto::rest::series as api;
@@ -51,7 +51,7 @@ pub async fn read(
     Ok(cacheable_list(response, query.consistency, "drops", Some(found.creator_id)))
 }
 
-/// Say whether everything in a series is made fresh.
+/// Say what in a series is made fresh.
 pub async fn change(
     State(state): State<AppState>,
     Seller(creator_id): Seller,
@@ -61,13 +61,16 @@ pub async fn change(
 ) -> Result<ApiResponse<api::Series>, Problem> {
     let drop_id = parse_id(&id)?;
     state.require(Feature::Series)?;
-    let (_, index) = state.propose(&context.request_id, SetFresh { drop_id, creator_id, is_fresh: body.fresh }).await?;
+    let fresh_products = checked_products(Some(body.fresh), body.fresh_products.as_deref())?;
+    let command = SetFresh { drop_id, creator_id, is_fresh: body.fresh, fresh_products };
+    let (_, index) = state.propose(&context.request_id, command).await?;
 
     let now = state.now();
     let found = consistency::read_existing(&state, |view| find(view, drop_id, now)).await?;
     let mut series = found.ok_or_else(|| Problem::not_found("drop"))?.series;
     // A follower may not have applied the change yet.
     series.fresh = Some(body.fresh);
+    series.fresh_products = body.fresh_products.filter(|ids| !ids.is_empty());
     Ok(ApiResponse::ok(&series).at(index))
 }
 
@@ -76,8 +79,10 @@ pub(super) fn checked(
     state: &AppState,
     repeats: Option<&str>,
     is_fresh: Option<bool>,
+    fresh_products: Option<&[String]>,
     is_only_once: bool,
 ) -> Result<Option<Box<Repeat>>, Problem> {
+    let fresh_products = checked_products(is_fresh, fresh_products)?;
     if repeats.is_none() && is_fresh.is_none() {
         return Ok(None);
     }
@@ -89,7 +94,16 @@ pub(super) fn checked(
         return Ok(None);
     }
     state.require(Feature::Series)?;
-    Ok(Some(Box::new(Repeat { drop_id, is_fresh, is_only_once })))
+    Ok(Some(Box::new(Repeat { drop_id, is_fresh, is_only_once, fresh_products })))
+}
+
+fn checked_products(is_fresh: Option<bool>, ids: Option<&[String]>) -> Result<Option<Vec<ProductId>>, Problem> {
+    let Some(ids) = ids.filter(|ids| !ids.is_empty()) else { return Ok(None) };
+    let products: Option<Vec<ProductId>> = ids.iter().map(|id| id.parse().ok()).collect();
+    if products.is_none() || ids.len() > ITEMS_MAX || is_fresh != Some(false) {
+        return Err(Problem::field("/fresh_products", text("field-fresh-products").with("most", ITEMS_MAX)));
+    }
+    Ok(products)
 }
 
 /// The id of the series, unless the drop is its first run.
@@ -124,6 +138,7 @@ fn find(view: &dyn View, id: DropId, now: Timestamp) -> Result<Option<Found>, Fa
         .id(drop.as_run().series_id.to_string())
         .path(path(view, &drop)?)
         .maybe_fresh(stored.is_fresh)
+        .maybe_fresh_products(stored.fresh_products.map(|ids| ids.iter().map(ToString::to_string).collect()))
         .own_prices(drops::has_own_prices(view, &drop)?)
         .can_continue(Feature::Series.is_active(view)?)
         .current_drop_id(current.id.to_string())

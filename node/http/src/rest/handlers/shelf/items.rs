@@ -32,14 +32,15 @@ impl ItemUnits {
         let early_stock = drop.early_drop_id.map(|id| drops::stock(view, id)).transpose()?;
         let early_items: BTreeMap<&str, &Item> =
             early_stock.iter().flat_map(|stock| &stock.0).map(|item| (item.sku.as_str(), item)).collect();
-        let has_leftovers = drop.stage() == Stage::Ended && !drop.is_timed_edition() && !drop.is_fresh();
+        let has_leftovers = drop.stage() == Stage::Ended && !drop.is_timed_edition();
         let leftovers = if has_leftovers { shelf::leftovers(view, drop)? } else { Vec::new() };
 
         let mut items = Vec::new();
         for (index, (item, good)) in stock.0.iter().zip(shelf::goods(view, drop)?).enumerate() {
             let early = early_items.get(item.sku.as_str()).copied();
             let sum = |units: fn(&Item) -> u64| units(item) + early.map_or(0, units);
-            let left = leftovers.get(index).copied().unwrap_or_default();
+            let left =
+                if drop.is_fresh(good.product_id) { 0 } else { leftovers.get(index).copied().unwrap_or_default() };
             let moved = drop.moved_item(index).map_or(0, |moved| moved.units);
             items.push(ItemUnits {
                 sku: item.sku.clone(),
