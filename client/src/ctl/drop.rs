@@ -267,7 +267,7 @@ struct OptionFlags {
     /// Do not email followers about the publication; they still hear when a scheduled drop is about to open
     #[arg(long)]
     no_announce: bool,
-    /// Let buyers order several items at once; fixed once the drop opens
+    /// Let buyers order several items at once; cannot be undone once the drop opens
     #[arg(long)]
     cart: bool,
     /// Let one network or email domain hold at most a tenth of the units unpaid; initially on with a waiting room

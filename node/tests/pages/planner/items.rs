@@ -288,6 +288,22 @@ async fn items_and_countries_are_added_while_it_sells() {
 }
 
 #[tokio::test]
+async fn the_second_item_brings_a_cart_while_the_drop_sells() {
+    let shop = sample_shop().await;
+    add_clothes(&shop).await;
+    add_drop_of(&shop, "club", "prd_cap", json!({})).await;
+    let mut mira = Browser::signed_in(&shop, "mira").await;
+    let table = "/studio/drops/drp_club/items";
+    submit(&mut mira, table, &[]).await;
+    assert_eq!(shop.get("", "/v1/drops/drp_club").await["cart"], Value::Null);
+
+    let page = submit(&mut mira, table, &[("intent", "piece")]).await;
+    let saved = fill(&mut mira, &page, table, &[("item_name0", "Vase"), ("item_price0", "90")]).await;
+    assert_eq!(saved.status, StatusCode::SEE_OTHER, "{}", saved.text);
+    assert_eq!(shop.get("", "/v1/drops/drp_club").await["cart"], true);
+}
+
+#[tokio::test]
 async fn a_drop_runs_again_with_what_is_unsold_or_with_everything() {
     let shop = sample_shop().await;
     add_clothes(&shop).await;

@@ -49,7 +49,6 @@ script-draft-continue = Fortsetzen
 script-draft-discard = Verwerfen
 script-draft-confirm = Deine Eingaben und die hinzugefügten Fotos verwerfen?
 items-add-hint = Neue Artikel sind öffentlich, sobald du speicherst.
-items-add-no-cart = Dieser Drop hat keinen Warenkorb, daher wird jeder Artikel einzeln bestellt.
 items-search = Nach Namen suchen
 items-none-found = Keine Artikel gefunden.
 items-reserved = { $count } reserviert

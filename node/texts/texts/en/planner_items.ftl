@@ -51,7 +51,6 @@ script-draft-continue = Continue
 script-draft-discard = Discard
 script-draft-confirm = Discard what you entered, and the photos you added?
 items-add-hint = New items are public as soon as you save.
-items-add-no-cart = This drop has no cart, so each item is ordered on its own.
 items-search = Search by name
 items-none-found = No items found.
 items-reserved = { $count } reserved

@@ -51,7 +51,6 @@ script-draft-continue = Continuar
 script-draft-discard = Descartar
 script-draft-confirm = ¿Descartar lo que escribiste y las fotos que añadiste?
 items-add-hint = Los artículos nuevos son públicos en cuanto guardas.
-items-add-no-cart = Este drop no tiene carrito, así que cada artículo se pide por separado.
 items-search = Buscar por nombre
 items-none-found = No se han encontrado artículos.
 items-reserved = { $count } en reserva

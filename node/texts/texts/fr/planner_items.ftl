@@ -52,7 +52,6 @@ script-draft-continue = Continuer
 script-draft-discard = Supprimer
 script-draft-confirm = Supprimer votre saisie et les photos ajoutées ?
 items-add-hint = Les nouveaux articles sont publics dès que vous enregistrez.
-items-add-no-cart = Ce drop n’a pas de panier : chaque article se commande séparément.
 items-search = Rechercher par nom
 items-none-found = Aucun article trouvé.
 items-reserved = { $count } en réservation

@@ -204,7 +204,7 @@ pub struct ChangeDrop {
     pub cover_sku: Option<String>,
     /// `false` stops the announcement of a scheduled drop, as far as it is not sent yet. `true` does not start one.
     pub announce: Option<bool>,
-    /// Whether an order can have several lines.
+    /// Whether an order can have several lines. While the drop sells, it can only be turned on.
     pub cart: Option<bool>,
     /// `drop_items` that have only a sku and a stock.
     #[serde(skip)]

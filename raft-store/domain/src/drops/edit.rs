@@ -16,7 +16,7 @@ use crate::{ApplyError, Entry, FatalError, Feature, View, seller_details, state_
 /// does its time zone, in which receipts are dated. A drop that has not started copies the seller details again.
 /// Since state version 5 countries can be added while it sells, and the message after payment be changed after the end.
 /// Since state version 6 so can the pickup times, and since state version 7 the closing of a draw whose entries are open.
-/// That version also allows [`corrections`] of its rates and its seller, even after the end.
+/// That version also allows [`corrections`] of its rates and its seller, even after the end, and a new cart while it sells.
 ///
 /// Rejects, in this order: `NotFound`, `WrongStatus`, `ChangedSince`, `BadField`, `WrongCurrency`, those of
 /// [`item_terms::check`], `BadTerms`, `PickupFixed`, `BadPickup`, `NoSlotLeft`, `DrawFixed`, `DrawTooSoon`,
@@ -106,6 +106,12 @@ fn can_change_while_selling(
     } else {
         version_6::can_change_terms(view, drop, command, options)?
     };
+
+    // A new cart takes nothing from buyers, whereas orders with several lines need theirs to stay.
+    let mut options = options.clone();
+    if options.cart == Some(true) && Feature::Parcels.is_active(view)? {
+        options.cart = None;
+    }
 
     Ok(is_selling
         && Feature::DropChanges.is_active(view)?

@@ -182,7 +182,7 @@ drop_options! {
         changes_while_selling: true,
         is_valid: |title| title.chars().count() <= TITLE_MAX && !title.contains(char::is_control),
     }
-    /// Whether its orders can have several lines.
+    /// Whether its orders can have several lines. Since state version 7 it can be turned on while the drop sells.
     #[n(6)]
     cart: bool {
         feature: Feature::Carts,

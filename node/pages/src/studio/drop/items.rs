@@ -110,6 +110,7 @@ pub async fn save(
         })?;
     }
     if errors.is_empty() {
+        new_rows.add_cart(&context).await?;
         return Ok(redirect_after_saving(&id));
     }
     render(&context, &listed, &params, &edits, &new_rows, &errors).await

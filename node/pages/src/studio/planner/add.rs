@@ -4,7 +4,9 @@ use askama::Template;
 use askama::filters::HtmlSafe;
 use bytes::Bytes;
 use livedrop_proto::rest::items::{ITEMS_MAX, NewDropItem, TaxClass};
-use livedrop_proto::rest::models::Drop;
+use livedrop_proto::rest::models::{ChangeDrop, Drop};
+use livedrop_proto::rest::operations as op;
+use livedrop_proto::rest::problem::code;
 use livedrop_texts::{t, text};
 
 use super::check::{Checker, field_of};
@@ -12,6 +14,7 @@ use super::field::Field;
 use super::finder::Finder;
 use super::form::{PlanForm, submitted};
 use super::items::{Cell, ItemsView, Origin, TABLE};
+use super::page::is_first_cart_of_integrator;
 use super::rates::Rates;
 use super::stock::Stock;
 use super::{drafts, shelf, sources, tax};
@@ -40,7 +43,7 @@ pub struct NewRowsView {
     known: usize,
     is_edition: bool,
     ships: bool,
-    has_cart: bool,
+    warns_of_lines: bool,
 }
 
 impl HtmlSafe for NewRowsView {}
@@ -122,6 +125,29 @@ impl<'a> NewRows<'a> {
         Ok(self.stock.main.clone())
     }
 
+    /// As in the planner, the second item brings a cart, and a drop that has several without one stays so.
+    fn brings_cart(&self) -> bool {
+        self.known == 1 && !self.drop.has_cart()
+    }
+
+    /// Gives the drop its cart after the rows were saved. New items of early access are also those of its main drop.
+    pub async fn add_cart(&self, context: &RequestContext) -> Result<(), PageError> {
+        if self.form.items.is_empty() || !self.brings_cart() {
+            return Ok(());
+        }
+
+        for id in self.drop.main_drop_id.iter().chain([&self.drop.id]) {
+            let change = ChangeDrop::builder().cart(true).build();
+            // The items are saved although the drop has just ended, or state version 7 is not active yet.
+            if let Err(error) = context.api().request(op::EditDrop::new(id, change)).execute().await
+                && error.code() != Some(code::WRONG_STATUS)
+            {
+                return Err(error);
+            }
+        }
+        Ok(())
+    }
+
     /// The field for a pointer into the request that had the checked items.
     pub fn field_of(&self, pointer: &[&str]) -> Option<String> {
         field_of(&self.form, &self.stock, &Rates::default(), pointer)
@@ -133,6 +159,7 @@ impl<'a> NewRows<'a> {
         let mut items = ItemsView::new(&form, errors, &drop.product.price.currency, context.bucket().is_some());
         // The table above has one box for all prices of the page.
         items.this_drop_only = None;
+        let warns_of_lines = self.brings_cart() && is_first_cart_of_integrator(context).await;
         Ok(NewRowsView {
             items,
             finder: Finder::load(context, &self.form).await?,
@@ -140,7 +167,7 @@ impl<'a> NewRows<'a> {
             known: drop.items.len(),
             is_edition: drop.is_timed_edition(),
             ships: !drop.ships_to.is_empty(),
-            has_cart: drop.has_cart(),
+            warns_of_lines,
         })
     }
 }

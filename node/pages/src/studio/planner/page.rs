@@ -122,7 +122,7 @@ pub async fn render(
 
 /// Whether the creator has webhooks or API keys, and none of their latest drops has a cart. A list that cannot be read
 /// counts as the case that needs the warning.
-async fn is_first_cart_of_integrator(context: &RequestContext) -> bool {
+pub(super) async fn is_first_cart_of_integrator(context: &RequestContext) -> bool {
     let api = context.api();
     let (endpoints, keys) = tokio::join!(api.get(op::ListWebhookEndpoints::new()), api.get(op::ListApiKeys::new()));
     if endpoints.is_ok_and(|list| list.items.is_empty()) && keys.is_ok_and(|list| list.items.is_empty()) {
