@@ -518,12 +518,14 @@ async fn corrections_apply_to_all_orders_of_a_parcel() {
     pay_to_leipzig(&shop, "ord_1").await;
     let before_joining = ada.get(PAGE).await;
     reserve(&shop, "ord_2", "plate", 1).await;
-    pay_to_leipzig(&shop, "ord_2").await;
+    shop.call("ada", "PUT /v1/orders/ord_2/address", Value::from_iter(LEIPZIG)).await;
     let mut mira = Browser::signed_in(&shop, "mira").await;
 
     let moved = LEIPZIG.map(|(name, value)| (name, if name == "line1" { "Nebenweg 1" } else { value }));
     let refused = press(&mut ada, &before_joining, FORM, FORM, &moved).await;
     assert_page(&refused, 409, &["role=\"alert\"", "value=\"Nebenweg 1\""]);
+
+    pay_to_leipzig(&shop, "ord_2").await;
     let address = "/studio/orders/ord_1/address";
     assert_eq!(mira.submit_form(address, address, &moved).await.status, 303);
     assert_eq!(shop.get("ada", "/v1/orders/ord_2/address").await["line1"], "Nebenweg 1");

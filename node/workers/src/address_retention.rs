@@ -270,7 +270,15 @@ mod tests {
             backend.execute(orders::Command::Place(place));
             let address = keys.seal(order_id.bytes(), backend.now().day() + keys.keep_days(), b"Ada");
             let address = address.await.unwrap();
-            let set = SetAddress { order_id, buyer_id: BUYER, country, address, ships_with: None, region: None };
+            let set = SetAddress {
+                order_id,
+                buyer_id: BUYER,
+                country,
+                address,
+                ships_with: None,
+                region: None,
+                others: None,
+            };
             backend.execute(shipping::Command::SetAddress(set));
         }
         let (gateway, method) = (Gateway::Sandbox, "pm_card_ok".to_owned());

@@ -131,7 +131,7 @@ pub mod code {
     pub const PRODUCT_LIMIT_REACHED: &str = "product_limit_reached";
     /// 409: an operator has taken the item's product down.
     pub const ITEM_UNAVAILABLE: &str = "item_unavailable";
-    /// 409: the order shares a parcel with another one, so only the seller can change its address.
+    /// 409: the order shares a parcel with another one, and one of them is not paid yet.
     pub const SHARED_PARCEL: &str = "shared_parcel";
     /// The pickup slot has as many orders as it takes.
     pub const SLOT_FULL: &str = "slot_full";

@@ -73,6 +73,7 @@ impl Seller {
                 address: sealed.expect("a key"),
                 ships_with: None,
                 region: None,
+                others: None,
             });
         }
         let (gateway, method) = (Gateway::Sandbox, "pm_card_ok".to_owned());

@@ -36,7 +36,7 @@ pub struct Confirmation {
     pub address: Vec<String>,
     /// For changing the address, until all of the order is shipped.
     pub form: Option<AddressForm>,
-    /// Whether another order waits for the same parcel, so that only the seller can change the address.
+    /// Whether another order waits for the same parcel, and so gets a new address too.
     pub shares_parcel: bool,
     /// When, where and by whom it is picked up; empty if it is not.
     pub pickup: Vec<String>,
@@ -132,7 +132,7 @@ impl Confirmation {
     }
 }
 
-/// If this cannot be read, the form is offered, and the API decides.
+/// The page is shown even if this cannot be read.
 async fn shares_parcel(context: &RequestContext, order: &Order) -> bool {
     let list = op::ListOwnOrders::new().with_query(Page::first(RECENT_ORDERS));
     let Ok(recent) = context.api().get(list).await else { return false };

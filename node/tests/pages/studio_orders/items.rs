@@ -179,15 +179,14 @@ async fn a_refund_for_all_ends_the_sale_of_the_item_unless_it_is_restocked() {
 }
 
 #[tokio::test]
-async fn the_buyer_of_a_shared_parcel_is_sent_to_the_seller_for_another_address() {
+async fn the_buyer_of_a_shared_parcel_is_told_that_a_new_address_is_for_all_its_orders() {
     let (shop, _) = farm().await;
     let mut ben = Browser::signed_in(&shop, "ben").await;
     assert_page(&ben.get("/orders/ord_ben").await, 200, &["Change address"]);
 
     buy_tubers(&shop, "ben", "ord_later", "Ben", &["D-18"]).await;
     for url in ["/orders/ord_ben", "/orders/ord_later"] {
-        let page = ben.get(url).await;
-        assert!(page.text.contains("Ask the seller") && !page.text.contains("Change address"), "{}", page.text);
+        assert_page(&ben.get(url).await, 200, &["Change address", "also changes for the other orders"]);
     }
 }
 

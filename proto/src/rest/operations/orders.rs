@@ -13,7 +13,8 @@ operations! {
     /// The postal code of a territory decides over `country`: 97400 in `FR` is stored and charged as `RE`.
     ///
     /// In a drop with a `cart`, a reserved order joins the parcel of the buyer's confirmed, unshipped order to the same
-    /// address, and pays only the rate for further units: see `ships_with`.
+    /// address, and pays only the rate for further units: see `ships_with`. A correction of a paid order applies to its whole
+    /// parcel.
     SetOrderAddress(id: "`ord_…`") {
         PUT "/v1/orders/{id}/address",
         tag: "orders",

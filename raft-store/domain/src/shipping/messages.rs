@@ -2,7 +2,7 @@
 
 use minicbor::{Decode, Encode};
 
-use super::{CorrectRates, MoveParcel, SealedAddress, Swap, SwapRefusal};
+use super::{CorrectRates, MoveParcel, NewAddress, SealedAddress, Swap, SwapRefusal};
 use crate::orders::{LineUnits, Order, Status};
 use crate::typed::replies;
 use crate::{AccountId, Country, OrderId, Region, Timestamp};
@@ -63,6 +63,9 @@ pub struct SetAddress {
     /// Required if the drop's rates depend on it. Since state version 6.
     #[n(5)]
     pub region: Option<Region>,
+    /// The same address for each other [waiting order](super::waiting_orders) of a paid parcel. Since state version 7.
+    #[n(6)]
+    pub others: Option<Vec<NewAddress>>,
 }
 
 /// Has a reserved order picked up, in place of an earlier slot or address. Since state version 6 it also moves a

@@ -42,6 +42,16 @@ pub struct NewAddress {
     pub address: Option<SealedAddress>,
 }
 
+impl NewAddress {
+    /// Rejects, in this order: `AddressChanged`, `KeyDestroyed`, `BadField`.
+    pub(super) fn check(&self, view: &dyn View, before: Option<&StoredAddress>) -> Result<(), ApplyError> {
+        ensure(before.map(|stored| stored.version) == self.replaces, Rejection::AddressChanged)?;
+        let Some(address) = &self.address else { return Ok(()) };
+        ensure(address.day >= table::first_key_day(view)?, Rejection::KeyDestroyed)?;
+        ensure(address.sealed.len() <= SEALED_MAX, Rejection::BadField)
+    }
+}
+
 /// The paid orders that get a new address together with this one, including it, as they have joined its parcel. One
 /// whose units were all refunded may still pay for the parcel, so its tax moves too.
 pub fn waiting_orders(view: &dyn View, order: &Order) -> Result<Vec<Order>, FatalError> {
@@ -189,10 +199,8 @@ pub(super) fn move_parcel(tx: &mut Tx, entry: &Entry, command: MoveParcel) -> Re
 
 fn replace_address(tx: &mut Tx, entry: &Entry, order: &Order, new: &NewAddress) -> Result<(), ApplyError> {
     let before = table::address(tx, order)?;
-    ensure(before.as_ref().map(|stored| stored.version) == new.replaces, Rejection::AddressChanged)?;
+    new.check(tx, before.as_ref())?;
     let Some(address) = new.address.clone() else { return Ok(()) };
-    ensure(address.day >= table::first_key_day(tx)?, Rejection::KeyDestroyed)?;
-    ensure(address.sealed.len() <= SEALED_MAX, Rejection::BadField)?;
 
     let earlier = corrections::corrections(tx, order.id)?;
     corrections::record(tx, entry, order.id, earlier, CorrectionKind::Address)?;

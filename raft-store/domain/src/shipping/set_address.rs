@@ -1,17 +1,19 @@
-use super::{Rejection, Reply, SEALED_MAX, SetAddress, StoredAddress, table};
+use super::{
+    NewAddress, Rejection, Reply, SEALED_MAX, SealedAddress, SetAddress, StoredAddress, table, waiting_orders,
+};
 use crate::error::ensure;
 use crate::orders::{self, Order, Status};
 use crate::transaction::Tx;
-use crate::{ApplyError, Country, Entry, Feature, Location, drops};
+use crate::{ApplyError, Country, Entry, FatalError, Feature, Location, drops};
 
 /// Sets or replaces the address of an order. While it is reserved, its location decides postage and tax; once its
 /// payment was started, they and the country stay. A reserved order that was to be picked up is shipped instead, if
 /// its drop ships all its items.
 ///
 /// Rejects, in this order: `NotFound` (also for other buyers), `NeedsNoParcel`, `WrongStatus`, `AlreadySent`,
-/// `NotServed`, `OtherCountry`, `OtherRates`, `SharedParcel`, `KeyDestroyed`, `BadField`. Emits nothing.
+/// `NotServed`, `OtherCountry`, `OtherRates`, those of [`orders_that_follow`], `KeyDestroyed`, `BadField`. Emits nothing.
 pub(super) fn set_address(tx: &mut Tx, entry: &Entry, command: SetAddress) -> Result<Reply, ApplyError> {
-    let SetAddress { order_id, buyer_id, country, address, ships_with, region } = command;
+    let SetAddress { order_id, buyer_id, country, address, ships_with, region, others } = command;
     let order = orders::get(tx, order_id)?.filter(|order| order.buyer_id == buyer_id).ok_or(Rejection::NotFound)?;
     let drop = drops::get_cached(tx, order.drop_id)?;
     let may_switch = order.pickup.is_some() && order.status == Status::Reserved;
@@ -28,6 +30,7 @@ pub(super) fn set_address(tx: &mut Tx, entry: &Entry, command: SetAddress) -> Re
     let served = if stays { given } else { terms.served_location(country, region).ok_or(Rejection::NotServed)? };
     // The journal names a region even if the rates do not depend on it.
     let location = if tx.has(Feature::Journal) { given } else { served };
+    let mut following = Vec::new();
     if let Some(charged) = order.location().filter(|_| order.status != Status::Reserved) {
         ensure(country == charged.country, Rejection::OtherCountry { country: charged.country })?;
         let is_alike = if tx.has(Feature::Bills) {
@@ -36,18 +39,62 @@ pub(super) fn set_address(tx: &mut Tx, entry: &Entry, command: SetAddress) -> Re
             terms.charges_alike(charged, location)
         };
         ensure(is_alike, Rejection::OtherRates)?;
-        ensure(!orders::same_parcel(tx, &order)?.iter().any(Order::awaits_parcel), Rejection::SharedParcel)?;
+        following = orders_that_follow(tx, &order, location, others)?;
     }
     ensure(address.day >= table::first_key_day(tx)?, Rejection::KeyDestroyed)?;
     ensure(address.sealed.len() <= SEALED_MAX && country != Country::OTHER, Rejection::BadField)?;
     // No rejections from here on.
-    let (before, stored) = (table::address(tx, &order)?, StoredAddress { version: entry.index, address });
+    for (other, new) in following {
+        if let Some(address) = new.address {
+            store_address(tx, entry, &other, address)?;
+        }
+        let other = orders::with_region(tx, other, location.region)?;
+        orders::renew(tx, entry, other);
+    }
+    store_address(tx, entry, &order, address)?;
+    Ok(Reply::AddressSet(orders::set_destination(tx, entry, order, location, ships_with)?))
+}
+
+/// The other orders of the parcel, each with its new address. All must be paid: an unpaid one would stay behind, and get
+/// a parcel of its own for the postage of a shared one.
+///
+/// Rejects: `SharedParcel`, `AddressChanged`, `OtherRates`, `KeyDestroyed`, `BadField`.
+fn orders_that_follow(
+    tx: &Tx,
+    order: &Order,
+    location: Location,
+    addresses: Option<Vec<NewAddress>>,
+) -> Result<Vec<(Order, NewAddress)>, ApplyError> {
+    let mut sharing = orders::same_parcel(tx, order)?;
+    sharing.retain(Order::awaits_parcel);
+    if sharing.is_empty() {
+        return Ok(Vec::new());
+    }
+
+    let are_all_paid = sharing.iter().chain([order]).all(|member| member.status == Status::Confirmed);
+    ensure(tx.has(Feature::Parcels) && are_all_paid, Rejection::SharedParcel)?;
+    let addresses = addresses.ok_or(Rejection::SharedParcel)?;
+
+    let mut others = waiting_orders(tx, order)?;
+    others.retain(|other| other.id != order.id);
+    let names_all = others.iter().map(|other| other.id).eq(addresses.iter().map(|new| new.order_id));
+    ensure(names_all, Rejection::AddressChanged)?;
+    for (other, new) in others.iter().zip(&addresses) {
+        let drop = drops::get(tx, other.drop_id)?.ok_or(Rejection::NotFound)?;
+        ensure(other.costs_the_same_at(&drop, location), Rejection::OtherRates)?;
+        new.check(tx, table::address(tx, other)?.as_ref())?;
+    }
+    Ok(others.into_iter().zip(addresses).collect())
+}
+
+fn store_address(tx: &mut Tx, entry: &Entry, order: &Order, address: SealedAddress) -> Result<(), FatalError> {
+    let (before, stored) = (table::address(tx, order)?, StoredAddress { version: entry.index, address });
     let is_changed = before.as_ref().is_none_or(|before| before.address != stored.address);
     if is_changed && order.status == Status::Confirmed && tx.has(Feature::Parcels) {
         super::corrections::record_by_buyer(tx, entry, order.id)?;
     }
-    table::put_address(tx, &order, before.as_ref(), Some(&stored));
-    Ok(Reply::AddressSet(orders::set_destination(tx, entry, order, location, ships_with)?))
+    table::put_address(tx, order, before.as_ref(), Some(&stored));
+    Ok(())
 }
 
 #[cfg(test)]
@@ -55,7 +102,7 @@ mod tests {
     use super::*;
     use crate::drops::{Command as DropCommand, NewTerms, Schedule};
     use crate::payments::Outcome;
-    use crate::shipping::{Command, Retain, SealedAddress, address};
+    use crate::shipping::{Command, Retain, address};
     use crate::state_machine::testing::{Machine, change_status, drop, terms};
     use crate::{OrderId, Rejection as AnyRejection, Reply as AnyReply};
 
@@ -92,7 +139,8 @@ mod tests {
         let address = SealedAddress { day: 30, key_id: [3; 8], sealed: vec![4; 60] };
         let (order_id, buyer_id) = (OrderId::from_u128(1), machine.buyer(1));
         let country = "DE".parse().expect("two letters");
-        let mut command = SetAddress { order_id, buyer_id, country, address, ships_with: None, region: None };
+        let mut command =
+            SetAddress { order_id, buyer_id, country, address, ships_with: None, region: None, others: None };
         change(&mut command);
         machine.run(Command::SetAddress(command))
     }

@@ -186,7 +186,7 @@ impl Machine {
         let address = shipping::SealedAddress { day: 30, key_id: [3; 8], sealed: vec![4; 60] };
         let (order_id, buyer_id) = (OrderId::from_u128(order), self.buyer(buyer));
         let crate::Location { country, region } = location(place);
-        let set = shipping::SetAddress { order_id, buyer_id, country, address, ships_with: None, region };
+        let set = shipping::SetAddress { order_id, buyer_id, country, address, ships_with: None, region, others: None };
         self.run(shipping::Command::SetAddress(set)).map(|reply| match reply {
             Reply::Shipping(shipping::Reply::AddressSet(order)) => order,
             other => panic!("no address was set: {other:?}"),

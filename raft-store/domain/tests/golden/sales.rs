@@ -11,7 +11,7 @@ use livedrop_domain::{
 };
 
 use crate::golden::file::{check, check_bytes, hex};
-use crate::golden::shipping::{shipment, stored_address};
+use crate::golden::shipping::{set_address, shipment, stored_address};
 use crate::golden::values::{BUYER, CREATOR, NOW, ORDER};
 use crate::golden::{earnings, money};
 use livedrop_domain::state_machine::testing::{Machine, empty_edit, terms};
@@ -202,6 +202,9 @@ fn parcels_and_their_history_keep_their_bytes() {
 
     check("corrected-rates.txt", vec![("correction", CorrectionKind::Rates)]);
     check("changes-by-buyers.txt", vec![("correction", CorrectionKind::ByBuyer { times: 2 })]);
+
+    let others = Some(vec![shipping::NewAddress { order_id: ORDER, replaces: Some(7), address: None }]);
+    check("addresses-of-parcels.txt", vec![("command", shipping::SetAddress { others, ..set_address() })]);
 
     let row = Some(shipping::LabelRow { revision: Some(2) });
     check("label-rows.txt", vec![("row", NewParcel { row, ..NewParcel::new(ORDER, "DHL", None) })]);

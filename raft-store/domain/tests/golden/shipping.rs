@@ -68,6 +68,7 @@ pub fn set_address() -> SetAddress {
         address: sealed_address(),
         ships_with: None,
         region: None,
+        others: None,
     }
 }
 

@@ -179,6 +179,28 @@ async fn a_shared_parcel_has_one_address_and_one_label() {
 }
 
 #[tokio::test]
+async fn a_buyer_corrects_the_address_of_a_whole_parcel_which_outdates_its_label() {
+    let shop = Shop::winter_kiln().await;
+    let first = shop.sell_cart(1).await;
+    let later = shop.sell_cart(2).await;
+    let labels = shop.get_as_creator("/v1/me/shipments.csv").await.expect(200).text;
+
+    for (corrected, name) in [(&first, "Eva"), (&later, "Evi")] {
+        let correction = shop.node.call("PUT", &format!("/v1/orders/{corrected}/address")).token(&shop.buyer);
+        correction.json(address(name, "DE")).send().await.expect(200);
+        for (id, other) in [(&first, &later), (&later, &first)] {
+            let sale = shop.json(&format!("/v1/me/sales/{id}")).await;
+            assert_eq!(sale["address"]["name"], name);
+            assert_eq!(sale["same_parcel"], json!([other]));
+        }
+    }
+
+    let import = shop.node.call("POST", "/v1/me/shipments").token(&shop.creator).header("content-type", "text/csv");
+    let result = import.body(labels.replace(",,,,,,", ",DHL,123,,,,")).send().await.expect(200).json();
+    assert_eq!(result["shipped"], 0);
+}
+
+#[tokio::test]
 async fn orders_with_different_notes_share_a_parcel_and_keep_them() {
     let shop = Shop::new().await.with_winter_kiln().await;
     let first = shop.sell_cart(1).await;

@@ -70,6 +70,7 @@ pub(super) fn reserve(backend: &FakeBackend, n: u128) -> OrderId {
         address,
         ships_with: None,
         region: None,
+        others: None,
     }));
     order_id
 }

@@ -316,7 +316,15 @@ fn set_address(machine: &mut Machine, order: u128) {
     let address = shipping::SealedAddress { day: 30, key_id: [3; 8], sealed: vec![4; 60] };
     let (order_id, country) = (OrderId::from_u128(order), "DE".parse().unwrap());
     machine
-        .run(shipping::SetAddress { order_id, buyer_id: guest(), country, address, ships_with: None, region: None })
+        .run(shipping::SetAddress {
+            order_id,
+            buyer_id: guest(),
+            country,
+            address,
+            ships_with: None,
+            region: None,
+            others: None,
+        })
         .expect("it is reserved");
 }
 

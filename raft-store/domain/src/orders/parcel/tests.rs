@@ -1,10 +1,10 @@
 mod sums;
 
 use super::*;
-use crate::drops::{Destination, NewTerms, Schedule};
+use crate::drops::{Destination, DropOptions, Edit, NewTerms, Schedule};
 use crate::orders::testing::{cart, charge, fill, set, shop};
 use crate::shipping::{self, NewParcel, SealedAddress, SetAddress, Ship};
-use crate::state_machine::testing::{Machine, drop, terms};
+use crate::state_machine::testing::{Machine, drop, empty_edit, terms};
 
 /// Shipping costs 9 euros, and 2 for each further unit. Buyer 1 has paid order 1, to Germany.
 fn with_paid_order(has_cart: bool) -> Machine {
@@ -33,7 +33,9 @@ fn try_to_join(machine: &mut Machine, order: u128, country: &str, first: u128) -
     let (order_id, buyer_id) = (OrderId::from_u128(order), machine.order(order).buyer_id);
     let address = SealedAddress { day: 30, key_id: [3; 8], sealed: vec![4; 60] };
     let (country, ships_with) = (country.parse().expect("two letters"), Some(OrderId::from_u128(first)));
-    machine.run(SetAddress { order_id, buyer_id, country, address, ships_with, region: None }).expect("it is reserved");
+    machine
+        .run(SetAddress { order_id, buyer_id, country, address, ships_with, region: None, others: None })
+        .expect("it is reserved");
     parcel_of(machine, order)
 }
 
@@ -115,6 +117,19 @@ fn only_an_open_parcel_of_the_same_buyer_and_country_is_joined() {
     let mut machine = with_paid_order(false);
     fill(&mut machine, 2, 1, &["b"]);
     assert_eq!(try_to_join(&mut machine, 2, "DE", 1), alone, "the drop has no cart");
+}
+
+#[test]
+fn cart_that_is_added_while_the_drop_sells_opens_earlier_parcels_and_stays() {
+    let mut machine = with_paid_order(false);
+    fill(&mut machine, 2, 1, &["b"]);
+    let set_cart = |has_cart| Edit { options: DropOptions::default().cart(Some(has_cart)), ..empty_edit() };
+    machine.run(set_cart(true)).expect("it takes nothing from buyers");
+
+    set(&mut machine, 2, "c", 1).expect("the order has become a cart");
+    assert_eq!(try_to_join(&mut machine, 2, "DE", 1), (400, Some(FIRST)));
+    let refusal = drops::Rejection::WrongStatus { status: drops::Status::Live };
+    assert_eq!(machine.run(set_cart(false)), Err(refusal.into()));
 }
 
 #[test]

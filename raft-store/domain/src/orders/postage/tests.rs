@@ -61,6 +61,7 @@ fn two_orders_in_a_parcel_pay_as_much_as_one() {
             address: SealedAddress { day: 30, key_id: [3; 8], sealed: vec![4; 60] },
             ships_with: Some(paid.id),
             region: None,
+            others: None,
         };
         machine.run(join).expect("it is reserved");
         assert_eq!(postage(&paid) + postage(&machine.order(2)), 800, "{later} after {first}");

@@ -242,6 +242,7 @@ fn the_first_order_of_a_parcel_keeps_the_shipping_that_the_others_need() {
         address: sealed(&machine),
         ships_with: Some(ORDER),
         region: None,
+        others: None,
     };
     machine.run(joining).expect("it is reserved");
     assert_eq!(charge(&mut machine, 2, 1).amount().amount, 3_000 + 200);

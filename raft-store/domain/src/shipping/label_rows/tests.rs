@@ -94,8 +94,15 @@ fn every_change_by_the_buyer_outdates_a_row_and_uses_up_no_correction() {
     for earlier in 0..12_u8 {
         let address = shipping::SealedAddress { day: 30, key_id: [3; 8], sealed: vec![earlier] };
         let buyer_id = machine.buyer(1);
-        let change =
-            shipping::SetAddress { order_id: ORDER, buyer_id, country, address, ships_with: None, region: None };
+        let change = shipping::SetAddress {
+            order_id: ORDER,
+            buyer_id,
+            country,
+            address,
+            ships_with: None,
+            region: None,
+            others: None,
+        };
         machine.run(change).expect("it is not shipped");
         assert_eq!(import(&mut machine, Some("1"), Some(earlier.into())), Outdated);
     }

@@ -96,6 +96,7 @@ pub fn paid_cart() -> Vec<Command> {
         address,
         ships_with: Some(PAID),
         region: None,
+        others: None,
     };
     let paying =
         paid_order().into_iter().filter(|command| !matches!(command, Command::Orders(orders::Command::Place(_))));
@@ -113,7 +114,7 @@ pub fn cart_commands() -> BoxedStrategy<Command> {
         16 => (order_id(), buyer(), sku(), quantity)
             .prop_map(|(order_id, buyer_id, sku, quantity)| SetLine { order_id, buyer_id, sku, quantity }.into()),
         6 => (order_id(), buyer(), country(), address(), earlier).prop_map(|(order_id, buyer_id, country, address, first)| {
-            SetAddress { order_id, buyer_id, country, address, ships_with: Some(first), region: None }.into()
+            SetAddress { order_id, buyer_id, country, address, ships_with: Some(first), region: None, others: None }.into()
         }),
         2 => (order_id(), buyer(), select(vec!["gift", "gift", ""]), select(vec!["yes", ""])).prop_map(|(order_id, account_id, key, value)| {
             let changes = orders::Metadata([(key.to_owned(), value.to_owned())].into());

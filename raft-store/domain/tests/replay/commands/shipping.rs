@@ -25,7 +25,7 @@ pub fn shipping_commands() -> BoxedStrategy<AnyCommand> {
         .prop_map(|(order_id, version, address)| AddressChange { order_id, version, address });
     prop_oneof![
         12 => (order_id(), buyer(), country(), region(), address()).prop_map(|(order_id, buyer_id, country, region, address)| {
-            Command::SetAddress(SetAddress { order_id, buyer_id, country, address, ships_with: None, region })
+            Command::SetAddress(SetAddress { order_id, buyer_id, country, address, ships_with: None, region, others: None })
         }),
         4 => (creator(), parcels).prop_map(|(creator_id, parcels)| Command::Ship(Ship { creator_id, parcels })),
         2 => (5..20_u32, vec(change, 0..4)).prop_map(|(through, changes)| Command::Retain(Retain { through, changes })),
@@ -67,6 +67,7 @@ pub fn paid_order() -> Vec<AnyCommand> {
             address,
             ships_with: None,
             region: None,
+            others: None,
         })
         .into(),
         payments::Command::Pay(Pay { order_id, buyer_id, terms }).into(),

@@ -9,8 +9,10 @@ use livedrop_consensus::backend::read_state;
 use livedrop_domain::orders;
 use livedrop_domain::payments::Rehearsals;
 use livedrop_domain::sales::{Dispatch, Hold};
-use livedrop_domain::shipping::{self, SealedAddress, SetAddress, StoredAddress};
-use livedrop_domain::{AccountId, Country, FatalError, Location, OrderId, Outcome, Rejection, Request, View, payments};
+use livedrop_domain::shipping::{self, NewAddress, SealedAddress, SetAddress, StoredAddress};
+use livedrop_domain::{
+    AccountId, Country, FatalError, Feature, Location, OrderId, Outcome, Rejection, Request, View, payments,
+};
 use livedrop_proto::input::address::parse_phone;
 use livedrop_proto::input::{country, trim_invisible};
 use livedrop_proto::rest;
@@ -27,11 +29,15 @@ use crate::rest::body::{Json, Params};
 use crate::rest::context::Context;
 use crate::rest::handlers::orders::order_response;
 use crate::rest::handlers::orders::read::may_see;
+use crate::rest::handlers::sales::address::new_addresses;
 use crate::rest::middleware::identity::Caller;
 use crate::rest::problem::Problem;
 use crate::rest::response::ApiResponse;
 use crate::rest::validation::Validator;
 use crate::rest::{AppState, consistency, error_codes, into_reply};
+
+/// One for a shared parcel, and one if the same request came twice at once, or a key has just ended.
+const RETRIES_MAX: usize = 2;
 
 /// Set the shipping address of an order.
 pub async fn set_address(
@@ -44,10 +50,25 @@ pub async fn set_address(
     let (order_id, buyer_id) = (parse_id(&id)?, caller.account_id());
     let (mut address, country) = locate(&state, order_id, Some(buyer_id), checked_address(body)?).await?;
     let location = location_of(&state, order_id, Some(buyer_id), &mut address, country).await?;
-    let mut outcome = propose_address(&state, &context, (order_id, buyer_id), location, &address).await?;
-    if outcome.result == Err(Rejection::Shipping(shipping::Rejection::KeyDestroyed)) {
-        outcome = propose_address(&state, &context, (order_id, buyer_id), location, &address).await?;
+    let mut outcome = propose_address(&state, &context, (order_id, buyer_id), location, &address, None).await?;
+
+    // Few orders share a parcel, so the others are read only once the state machine has asked for them.
+    let mut others: Option<Vec<NewAddress>> = None;
+    for _ in 0..RETRIES_MAX {
+        use shipping::Rejection::{AddressChanged, KeyDestroyed, SharedParcel};
+        let needs_others = match &outcome.result {
+            Err(Rejection::Shipping(SharedParcel)) if others.is_none() && state.is_active(Feature::Parcels) => true,
+            Err(Rejection::Shipping(AddressChanged | KeyDestroyed)) => others.is_some(),
+            _ => break,
+        };
+        if needs_others {
+            let mut addresses = Box::pin(new_addresses(&state, order_id, &address, outcome.index)).await?;
+            addresses.retain(|new| new.order_id != order_id);
+            others = Some(addresses);
+        }
+        outcome = propose_address(&state, &context, (order_id, buyer_id), location, &address, others.clone()).await?;
     }
+
     let (order, index) = into_reply::<SetAddress>(Ok(outcome))?;
     let payment = consistency::read_own_change(&state, index, |view| payments::get(view, order_id)).await?.value;
     Ok(order_response(StatusCode::OK, &order, payment.as_ref()).at(index))
@@ -109,13 +130,14 @@ async fn propose_address(
     (order_id, buyer_id): (OrderId, AccountId),
     Location { country, region }: Location,
     address: &ShippingAddress,
+    others: Option<Vec<NewAddress>>,
 ) -> Result<Outcome, Problem> {
     let ships_with = parcel_to_join(state, (order_id, buyer_id), country, address).await?;
     let address = match unchanged_address(state, (order_id, buyer_id), address).await? {
         Some(stored) => stored,
         None => seal_address(state, order_id, address).await?,
     };
-    let command = SetAddress { order_id, buyer_id, country, address, ships_with, region };
+    let command = SetAddress { order_id, buyer_id, country, address, ships_with, region, others };
     let request = Request::new(context.request_id.as_str(), command);
     Ok(state.backend.proposer().propose_traced(request, context.request_id.span).await?)
 }

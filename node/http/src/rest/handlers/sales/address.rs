@@ -133,7 +133,7 @@ pub async fn correct(
 }
 
 /// Encrypts the address for each waiting order of a parcel that does not have it at `index`.
-async fn new_addresses(
+pub async fn new_addresses(
     state: &AppState,
     id: OrderId,
     address: &ShippingAddress,

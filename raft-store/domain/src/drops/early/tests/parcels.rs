@@ -49,7 +49,9 @@ fn order_again(machine: &mut Machine, sku: &str) -> u64 {
     let country = "DE".parse().unwrap();
     let address = SealedAddress { day: 30, key_id: [3; 8], sealed: vec![4; 60] };
     let (order_id, buyer_id) = (order.id, order.buyer_id);
-    machine.run(SetAddress { order_id, buyer_id, country, address, ships_with: Some(FIRST), region: None }).unwrap();
+    machine
+        .run(SetAddress { order_id, buyer_id, country, address, ships_with: Some(FIRST), region: None, others: None })
+        .unwrap();
     machine.order(2).shipping.unwrap().postage
 }
 
