@@ -1,4 +1,6 @@
 // What buyers do.
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
 import { createDrop, fromNow, placeOrder } from "../support/api.js";
 import { healthyCluster, killNode } from "../support/cluster.js";
 import { scaled, TIMEOUT_MS } from "../support/environment.js";
@@ -100,6 +102,15 @@ test("buying works without JavaScript", { tag: "@first-tier" }, async ({ newVisi
   await reserve(page);
   // The page reloads itself until the order is settled.
   await pay(page);
+});
+
+test("without JavaScript, a button that gives something up ignores taps on a new page", async ({ newVisitor }) => {
+  const page = await newVisitor({ javaScriptEnabled: false, reducedMotion: "reduce" });
+  const styles = readFileSync(join(__dirname, "../../../node/pages/static/layout.css"), "utf8");
+  await page.setContent(`<style>${styles} #new { animation-play-state: paused !important }</style>
+    <button id="new" data-confirm>Remove</button> <button id="later" data-confirm>Remove</button>`);
+  await expect(page.locator("#new")).toHaveCSS("pointer-events", "none");
+  await expect(page.locator("#later")).toHaveCSS("pointer-events", "auto");
 });
 
 test("an order is paid once although the leader is killed during checkout", async ({ newVisitor, nora }) => {
