@@ -22,6 +22,15 @@ pub struct ListedCharge {
     pub refunded: u64,
 }
 
+impl ListedCharge {
+    /// The units in its items, which read like `2 × Mug; 1 × Vase`. Every charge is for at least one.
+    pub fn units(&self) -> u64 {
+        let lines = self.items.as_deref().unwrap_or_default().split("; ");
+        let quantities = lines.filter_map(|line| line.split_once(" × ")?.0.parse::<u32>().ok());
+        quantities.map(u64::from).sum::<u64>().max(1)
+    }
+}
+
 /// The charged payments on one page of the gateway's list. It can be empty although more pages follow.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct ChargePage {

@@ -58,6 +58,9 @@ async fn resuming_after_a_restore_is_confirmed_first() {
     let resume = format!("{PAGE}/resume");
     shop.backend().recover();
 
+    let mut ops = Browser::signed_in(&shop, "ops").await;
+    assert_has(&ops.get("/ops/takedowns/drp_live").await.text, &["Resume with the stock as it is?"]);
+
     assert_has(&mira.get(PAGE).await.text, &[&format!("href=\"{resume}\"")]);
     assert_has(&mira.get(&resume).await.text, &["Resume with the stock as it is?", "which units were sold since"]);
     assert_eq!(shop.get("", "/v1/drops/drp_live").await["status"], "paused");

@@ -195,6 +195,8 @@ pub mod code {
     pub const DISK_FULL: &str = "disk_full";
     /// 409: the creator's Stripe account is missing or cannot take payments.
     pub const SELLER_ACCOUNT_INACTIVE: &str = "seller_account_inactive";
+    /// 409: after a restore, the drop could sell units again that lost orders have paid for.
+    pub const LOST_SALES: &str = "lost_sales";
     /// 503: the payment gateway does not answer; nothing was changed.
     pub const GATEWAY_UNAVAILABLE: &str = "gateway_unavailable";
     /// 503: the node is making its search index; everything else is served.

@@ -12,7 +12,7 @@ use crate::orders::NewestOrderIds;
 use crate::transaction::Tx;
 use crate::view::ScanOrder;
 use crate::write_buffer::{RowKey, WriteBuffer};
-use crate::{Entry, FatalError, Feature, View, codec, event_log, https, members, transaction};
+use crate::{DropId, Entry, FatalError, Feature, Timestamp, View, codec, event_log, https, members, transaction};
 
 /// The gap in the log indices where the new cluster started.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode)]
@@ -46,12 +46,50 @@ pub fn get(view: &dyn View) -> Result<Option<RestoreMarker>, FatalError> {
     transaction::read_row(view, &marker_key(), "the restore marker")
 }
 
-/// Whether the last restore has paused a drop, and nobody has changed it since. Reads nothing unless it is paused.
+/// Whether a drop has been paused since a restore. Before state version 7, any change of the drop hides that. Reads
+/// nothing unless it is paused.
 pub fn has_paused(view: &dyn View, drop: &drops::Drop) -> Result<bool, FatalError> {
     if drop.phase != drops::Phase::Paused {
         return Ok(false);
     }
-    Ok(drop.awaits_early_check.is_some() || get(view)?.is_some_and(|marker| marker.to == drop.version))
+    let is_marked = drop.set_aside_at_restore.is_some() || drop.awaits_early_check.is_some();
+    Ok(is_marked || get(view)?.is_some_and(|marker| marker.to == drop.version))
+}
+
+/// What to compare with the gateway's charges before a restored drop sells again.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct StockCheck {
+    /// The drop, and its early access unless that was resumed: the drop gets its units.
+    pub drop_ids: Vec<DropId>,
+    /// No lost payment began earlier.
+    pub since: Timestamp,
+    /// The units that were set aside since the restore.
+    pub set_aside: u64,
+}
+
+/// `None` if the drop has no unit that could sell twice, or an operator has declared the restore settled.
+pub fn stock_check(view: &dyn View, drop: &drops::Drop) -> Result<Option<StockCheck>, FatalError> {
+    let Some(set_aside) = set_aside_since_restore(drop) else { return Ok(None) };
+    let restore = members::last_restore(view)?;
+    let is_settled = restore.is_some_and(|restore| restore.is_dismissed);
+    if is_settled || drop.is_timed_edition() || drops::stock(view, drop.id)?.available() == 0 {
+        return Ok(None);
+    }
+
+    let since = restore.map(|restore| restore.audit_since()).unwrap_or_default();
+    let mut check = StockCheck { drop_ids: vec![drop.id], since, set_aside };
+    if let Some(early_id) = drop.early_drop_id
+        && let Some(early) = drops::get(view, early_id)?
+        && let Some(units) = set_aside_since_restore(&early)
+    {
+        check.drop_ids.push(early_id);
+        check.set_aside += units;
+    }
+    Ok(Some(check))
+}
+
+fn set_aside_since_restore(drop: &drops::Drop) -> Option<u64> {
+    Some(drop.set_aside.unwrap_or_default().saturating_sub(drop.set_aside_at_restore?))
 }
 
 /// Deletes the members of the old cluster and writes the marker. Returns the number of deleted members.
@@ -103,7 +141,7 @@ mod tests {
     use crate::drops::{ChangeStatus, Phase, Schedule};
     use crate::members::{self, Command, Register};
     use crate::state_machine::testing::{self, Machine, change_status};
-    use crate::{DropId, Feature, OrderId, invariants, orders, scheduler, state_version, waitlist};
+    use crate::{Feature, OrderId, invariants, orders, scheduler, state_version, waitlist};
 
     fn restore(machine: &mut Machine) -> PausedDrops {
         let marker = RestoreMarker { from: machine.index, to: machine.index + 1_000 };
@@ -242,6 +280,44 @@ mod tests {
             (RestoreMarker { from: 500, to: 10_500 }, event_log::Retention { entries: 2_000, ms: 1 });
         assert_eq!(marker.extend_retention(retention, 10_600).entries, 12_000);
         assert_eq!(marker.extend_retention(retention, 12_500), retention);
+    }
+
+    #[test]
+    fn the_stock_is_checked_despite_edits_until_the_restore_is_dismissed() {
+        let ChangeStatus { drop_id, creator_id } = change_status();
+        let stored = |machine: &Machine| drops::get(&machine.view, drop_id).unwrap().unwrap();
+        let check = |machine: &Machine| stock_check(&machine.view, &stored(machine)).unwrap();
+        let withdraw = |quantity| drops::Withdraw { drop_id, creator_id, sku: "default".into(), quantity };
+
+        for was_paused in [false, true] {
+            let mut machine = Machine::with_drop(5);
+            machine.activate_latest_version();
+            machine.run(withdraw(1)).unwrap();
+            if was_paused {
+                machine.run(drops::Command::Pause(change_status())).unwrap();
+            }
+            assert_eq!(check(&machine), None);
+
+            restore(&mut machine);
+            machine.run(withdraw(2)).unwrap();
+            machine.run(drops::Command::Edit(testing::empty_edit())).unwrap();
+            assert!(has_paused(&machine.view, &stored(&machine)).unwrap());
+            assert_eq!(check(&machine).unwrap().set_aside, 2);
+
+            let dismissed = members::LastRestore {
+                id: machine.index,
+                source: members::RestoreSource::Backup,
+                at: machine.now,
+                kept_term: 1,
+                kept_index: 1,
+                kept_until: machine.now,
+                is_dismissed: true,
+            };
+            let mut writes = WriteBuffer::default();
+            dismissed.write(&mut writes);
+            machine.view.apply_writes(&mut writes);
+            assert_eq!(check(&machine), None);
+        }
     }
 
     #[test]

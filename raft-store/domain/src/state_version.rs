@@ -346,6 +346,8 @@ features! {
     StalledRefunds = 7,
     /// Operators can dismiss the notice of a restore or recovery.
     RestoreNotices = 7,
+    /// A drop remembers a restore or recovery until it is resumed.
+    RestoreMarks = 7,
     /// Operators can replace the secret that signs statements and links to confirm an email address.
     ReplacedSecrets = 7,
     /// A creator can choose a style, a colour and a banner.

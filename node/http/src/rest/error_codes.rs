@@ -240,6 +240,13 @@ pub static SELLER_ACCOUNT_INACTIVE: ErrorCode = code(
     "Buyers pay the creator's own Stripe account, which is missing or not active. Nothing was charged. The creator finds \
      the reason at `GET /v1/me/seller/payments`.",
 );
+pub static LOST_SALES: ErrorCode = code(
+    409,
+    named::LOST_SALES,
+    "problem-lost_sales",
+    "After a restore, Stripe has payments for the drop whose orders are lost, or could not be asked. Lower the stock \
+     by their units, or refund them. The check ends when an operator dismisses the notice of the restore.",
+);
 pub static WRONG_STATUS: ErrorCode =
     code(409, named::WRONG_STATUS, "problem-wrong_status", "The current status of the resource does not allow this.");
 pub static AMOUNT_CHANGED: ErrorCode = code(
@@ -472,7 +479,7 @@ pub static BEHIND: ErrorCode = code(
 );
 
 /// All codes.
-pub static ALL: [&ErrorCode; 80] = [
+pub static ALL: [&ErrorCode; 81] = [
     &BAD_REQUEST,
     &IDEMPOTENCY_KEY_REQUIRED,
     &BAD_SIGNATURE,
@@ -511,6 +518,7 @@ pub static ALL: [&ErrorCode; 80] = [
     &DROP_PAUSED,
     &DROP_ENDED,
     &SELLER_ACCOUNT_INACTIVE,
+    &LOST_SALES,
     &WRONG_STATUS,
     &ADDRESS_REQUIRED,
     &AMOUNT_CHANGED,

@@ -62,3 +62,43 @@ async fn each_charge_is_compared_with_the_payment_of_its_order() {
     read(&format!("cursor={cursor}")).await.expect_problem(503, "gateway_unavailable");
     read("since=monday").await.expect_invalid_fields(&["since"]);
 }
+
+#[tokio::test]
+async fn a_restored_drop_resumes_only_without_the_units_of_lost_orders() {
+    let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
+    let settings = Settings::new(format!("http://{}", listener.local_addr().unwrap()), "sk_test_of_this_test");
+    let backend = Arc::new(FakeBackend::at(NOW));
+    let parts = Node::parts(&backend, Default::default(), caller_limits(), (Gateway::Stripe, None), None);
+    let parts = Parts { stripe_gateway: Some(Arc::new(Stripe::new(settings).unwrap())), ..parts };
+    let node = Node::with_parts(backend.clone(), parts);
+    let creator = node.account("ada", "creator").await;
+    let sold = node.drop(&creator, json!({"stock": 5})).await;
+    let refunded = node.drop(&creator, json!({"stock": 5})).await;
+    backend.recover();
+
+    let items = "2 × Mug; 1 × Vase";
+    let intents = [("pi_1", &sold, 0), ("pi_2", &refunded, 4_999)].map(|(id, drop, amount_refunded)| {
+        json!({
+            "id": id, "amount": 4_999, "currency": "eur", "status": "succeeded",
+            "metadata": {"order_id": OrderId::from_u128(7).to_string(), "drop_id": drop, "items": items},
+            "latest_charge": {"amount_refunded": amount_refunded},
+        })
+    });
+    let list = json!({"data": intents, "has_more": false});
+    let stripe = Router::new().route("/v1/payment_intents", get(move || std::future::ready(Json(list.clone()))));
+    tokio::spawn(async move { axum::serve(listener, stripe).await });
+
+    let resume = async |drop: &str, token: &str| {
+        node.call("POST", &format!("/v1/drops/{drop}/resume")).token(token).send().await
+    };
+    resume(&refunded, &creator).await.expect(200);
+    resume(&sold, OPERATOR_TOKEN).await.expect_problem(409, "lost_sales");
+
+    let withdraw = format!("/v1/drops/{sold}/withdraw");
+    for quantity in [2, 1] {
+        let problem = resume(&sold, &creator).await.expect_problem(409, "lost_sales");
+        assert!(problem["detail"].as_str().unwrap().contains(items), "{problem}");
+        node.post(&withdraw, json!({"quantity": quantity})).token(&creator).send().await.expect(200);
+    }
+    resume(&sold, &creator).await.expect(200);
+}

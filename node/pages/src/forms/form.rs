@@ -165,6 +165,7 @@ pub fn refusal(error: PageError, labels: &[(&str, &'static str)]) -> Result<Stri
                 code::SOLD_OUT,
                 code::TOO_MANY_KEYS,
                 code::SELLER_ACCOUNT_INACTIVE,
+                code::LOST_SALES,
                 code::WRONG_STATUS,
             ]
             .contains(&problem.code.as_str()) =>

@@ -2,7 +2,6 @@
 
 use livedrop_consensus::backend::read_state;
 use livedrop_domain::members::{self, RestoreSource};
-use livedrop_domain::{DAY_MS, Timestamp};
 use livedrop_proto::rest::doctor::Finding;
 use livedrop_schema::format;
 
@@ -20,8 +19,7 @@ pub(super) fn check(doctor: &Doctor) -> Option<Finding> {
         return Some(Check::Restore.ok(named));
     }
 
-    // A payment that ended after the last entry may have begun long before it.
-    let audit_since = format::time(Timestamp(restore.kept_until.0.saturating_sub(DAY_MS)));
+    let audit_since = format::time(restore.audit_since());
     Some(Check::Restore.warning(
         format!("{named} Any changes between {} and then are lost.", format::time(restore.kept_until)),
         format!(

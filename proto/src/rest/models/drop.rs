@@ -443,7 +443,8 @@ pub struct Drop {
     /// `true` if they are offered although the limit applies per card; absent otherwise.
     pub methods_despite_card_limit: Option<bool>,
     /// Whether the shop was restored from a backup or an old copy of its data, which has paused it: units may have been
-    /// sold since. Absent once the drop is resumed or changed.
+    /// sold since. Absent once the drop is resumed; after an old copy or before state version 7, also once it is
+    /// changed.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[builder(default)]
     pub paused_by_restore: bool,

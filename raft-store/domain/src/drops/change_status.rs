@@ -38,6 +38,7 @@ pub(super) fn resume(tx: &mut Tx, entry: &Entry, command: ChangeStatus) -> Resul
 pub(super) fn reopen(tx: &mut Tx, entry: &Entry, drop: &mut Drop, stock: &Stock) {
     drop.sold_out = drop.for_sale(stock) == 0;
     drop.awaits_early_check = None;
+    drop.set_aside_at_restore = None;
     transitions::open(tx, entry, drop);
     waitlist_link::notify_units_freed(tx, drop);
 }

@@ -43,18 +43,30 @@ fn row_key(id: DropId) -> Vec<u8> {
 
 /// Pauses all live and scheduled drops as of log index `version`. Emits nothing: a restore is no log entry.
 pub(crate) fn pause_for_restore(tx: &mut Tx, version: u64) -> Result<PausedDrops, FatalError> {
+    let has_marks = Feature::RestoreMarks.is_active(tx)?;
     let (mut paused, mut after) = (PausedDrops::default(), None);
     loop {
         let page = table::list_after(tx, after, PAGE_SIZE)?;
         let Some(last) = page.last() else { return Ok(paused) };
         after = Some(last.id);
         for before in page {
+            let mut drop = before.clone();
+            if has_marks && drop.set_aside_at_restore.is_none() {
+                drop.set_aside_at_restore = Some(drop.set_aside.unwrap_or_default());
+            }
+
             match before.phase {
                 Phase::Live => paused.live += 1,
                 Phase::Scheduled => paused.scheduled += 1,
+                // The old cluster may have resumed it.
+                Phase::Paused if has_marks => {
+                    table::put(tx, &drop, Some(&before));
+                    tx.flush();
+                    continue;
+                }
                 Phase::Paused | Phase::Ended | Phase::Cancelled => continue,
             }
-            table::put(tx, &Drop { phase: Phase::Paused, version, ..before.clone() }, Some(&before));
+            table::put(tx, &Drop { phase: Phase::Paused, version, ..drop }, Some(&before));
             let (drop_id, was_scheduled) = (before.id, before.phase == Phase::Scheduled);
             tx.put(row_key(drop_id), &PausedByRestore { drop_id, was_scheduled, version });
             tx.flush();
@@ -89,7 +101,14 @@ pub(crate) fn finish_restore(tx: &mut Tx, entry: &Entry, limit: usize) -> Result
             // A drop makes no offers when it opens, so it must have no waiters before.
             if was_scheduled && before.starts_at > entry.now && before.waitlisted_items.is_none() {
                 let awaits_early_check = has_paused_early_access(tx, entry, &before)?.then_some(true);
-                let drop = Drop { phase: Phase::Scheduled, version: entry.index, awaits_early_check, ..before.clone() };
+                let set_aside_at_restore = awaits_early_check.and(before.set_aside_at_restore);
+                let drop = Drop {
+                    phase: Phase::Scheduled,
+                    version: entry.index,
+                    awaits_early_check,
+                    set_aside_at_restore,
+                    ..before.clone()
+                };
                 table::put(tx, &drop, Some(&before));
                 super::early::emit_edited(tx, &drop, None);
             } else {
@@ -113,7 +132,9 @@ pub(super) fn after_early_check(tx: &mut Tx, entry: &Entry, early: &Drop) -> Res
     let Some(main_id) = early.main_drop_id else { return Ok(()) };
     let before = super::early::get_linked(tx, main_id)?;
     if before.awaits_early_check.is_some() {
-        table::put(tx, &Drop { awaits_early_check: None, version: entry.index, ..before.clone() }, Some(&before));
+        let set_aside_at_restore = before.set_aside_at_restore.filter(|_| before.phase == Phase::Paused);
+        let main = Drop { awaits_early_check: None, set_aside_at_restore, version: entry.index, ..before.clone() };
+        table::put(tx, &main, Some(&before));
     }
     Ok(())
 }

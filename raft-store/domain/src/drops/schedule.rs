@@ -84,6 +84,7 @@ pub(super) fn schedule(tx: &mut Tx, entry: &Entry, command: Schedule) -> Result<
         settlement: None,
         draw,
         terms_at_opening: None,
+        set_aside_at_restore: None,
     };
     let drafts = item_terms::check(tx, &drop, drop.item_terms(), BTreeSet::from([product.id]))?;
     if drop.is_paid() {

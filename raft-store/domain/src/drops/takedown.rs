@@ -105,7 +105,7 @@ pub(crate) fn set_taken_down(tx: &mut Tx, entry: &Entry, before: &Drop, is_down:
         if !drop.item_terms().iter().any(ItemTerms::is_taken_down) {
             tx.delete(payments_key(drop.id));
         }
-        let resumes = drop.takedown.take().is_some_and(|mark| mark.resumes);
+        let resumes = drop.takedown.take().is_some_and(|mark| mark.resumes) && drop.set_aside_at_restore.is_none();
         if resumes && drop.phase == Phase::Paused && drop.ends_at > entry.now && direct::is_payable(tx, &drop)? {
             change_status::reopen(tx, entry, &mut drop, &stock);
         }

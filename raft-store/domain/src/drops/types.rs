@@ -188,6 +188,10 @@ pub struct Drop {
     /// Present once its rates or its seller were corrected: see [`Drop::uncorrected_terms`]. Since state version 7.
     #[n(39)]
     pub terms_at_opening: Option<Box<super::OpeningTerms>>,
+    /// The value of `set_aside` at a restore that may have lost sales of this drop. Present until the drop is resumed.
+    /// Since state version 7.
+    #[n(40)]
+    pub set_aside_at_restore: Option<u64>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode)]

@@ -8,7 +8,7 @@ use super::Reply;
 use crate::keys::{self, key};
 use crate::transaction::{self, Tx};
 use crate::write_buffer::{RowKey, WriteBuffer};
-use crate::{FatalError, Feature, Timestamp, View, codec};
+use crate::{DAY_MS, FatalError, Feature, Timestamp, View, codec};
 
 /// The stored row. Releases up to 0.5.0 did not write it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode)]
@@ -43,6 +43,11 @@ pub enum RestoreSource {
 }
 
 impl LastRestore {
+    /// From when on payments may be lost. One that ended after the last entry may have begun long before it.
+    pub fn audit_since(&self) -> Timestamp {
+        Timestamp(self.kept_until.0.saturating_sub(DAY_MS))
+    }
+
     /// Replaces the row of an earlier restore or recovery.
     pub fn write(&self, writes: &mut WriteBuffer) {
         writes.put(RowKey::new(&row_key()), codec::encode(self));

@@ -636,6 +636,7 @@ pub fn drop() -> Drop {
         has_main_units: None,
         run: None,
         terms_at_opening: None,
+        set_aside_at_restore: None,
     }
 }
 

@@ -14,6 +14,7 @@ mod item_changes;
 mod item_details;
 pub mod items;
 pub mod ledger;
+mod lost_sales;
 mod moves;
 mod options;
 pub mod orders;

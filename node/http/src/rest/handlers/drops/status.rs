@@ -95,15 +95,20 @@ pub async fn resume(
     idempotency: OptionalIdempotencyKey,
     context: Context,
 ) -> Result<ApiResponse<models::Drop>, Problem> {
-    if let Ok(drop_id) = parse_id(&id) {
+    let drop_id = parse_id(&id)?;
+    let read_drop = || read_state(&*state.backend, |view| drops::get(view, drop_id));
+    if read_drop()?.value.is_some_and(|drop| drop.set_aside_at_restore.is_some()) {
+        // Its stock may just have been lowered through another node.
+        state.backend.linearizable().await?;
+    }
+
+    // Only its managers may cause calls to Stripe about a drop's account.
+    let paused = read_drop()?.value.filter(|drop| drop.phase == drops::Phase::Paused && manager.manages(drop));
+    if let Some(drop) = paused {
         let account = read_state(&*state.backend, |view| {
-            let drop = drops::get(view, drop_id)?.filter(|drop| drop.phase == drops::Phase::Paused);
-            // Otherwise any creator could cause calls to Stripe about somebody else's account.
-            let drop = drop.filter(|drop| manager.manages(drop));
-            drop.as_ref()
-                .and_then(Drop::stripe_account)
-                .map_or(Ok(None), |id| livedrop_domain::connect::account(view, id))
+            drop.stripe_account().map_or(Ok(None), |id| livedrop_domain::connect::account(view, id))
         })?;
+        super::lost_sales::ensure_settled(&state, &drop, account.value.as_ref()).await?;
         crate::rest::handlers::connect::refresh_before_opening(&state, account.value).await;
     }
     change_status(state, manager, id, (idempotency, context), drops::Resume).await

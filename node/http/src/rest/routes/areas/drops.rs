@@ -72,7 +72,7 @@ pub fn register(routes: &mut Registry) {
         .rejects(&[&INVALID_REQUEST])
         .rejects_if(&WRONG_STATUS, "the drop was cancelled, or needs no shipping.");
     routes.add::<op::PauseDrop, _>(drops::status::pause).scope(Right::Sell).rejects(&[&WRONG_STATUS]);
-    routes.add::<op::ResumeDrop, _>(drops::status::resume).scope(Right::Sell).rejects(&[&WRONG_STATUS]);
+    routes.add::<op::ResumeDrop, _>(drops::status::resume).scope(Right::Sell).rejects(&[&WRONG_STATUS, &LOST_SALES]);
     routes.add::<op::EndDrop, _>(drops::status::end).scope(Right::Sell).rejects(&[&WRONG_STATUS]);
     routes.add::<op::CancelDrop, _>(drops::status::cancel).scope(Right::Sell).rejects(&[&WRONG_STATUS]);
     routes
