@@ -71,6 +71,21 @@ async fn less_than_the_price_of_an_unshipped_unit_asks_whether_it_is_still_deliv
 }
 
 #[tokio::test]
+async fn money_off_an_item_is_not_offered_again_when_the_item_is_refunded() {
+    let (shop, mut mira) = shop_that_ships().await;
+    buy(&shop, "ada", "ord_1", "drp_mug", 2, address("Kim Vogel")).await;
+    let reduction = review(&mut mira, "what=part&units=1&amount=5&deliver=yes").await;
+    submit(&mut mira, &reduction, ACTION, &[]).await;
+    shop.finish_payments().await;
+
+    assert_page(&mira.get(ACTION).await, 200, &["Less €5 already refunded"]);
+    let page = review(&mut mira, "what=part&units=1").await;
+    assert_page(&page, 200, &["Already refunded for them", ">Refund €44</button>"]);
+    submit(&mut mira, &page, ACTION, &[]).await;
+    assert_eq!(refunds(&shop).await, [500, 4_400]);
+}
+
+#[tokio::test]
 async fn the_review_shows_the_tax_at_each_of_several_rates() {
     let (shop, mut mira) = shop_that_ships().await;
     shop.add_product("mira", "prd_pot", json!({"name": "Teapot", "price": euros(1_190)})).await;

@@ -5,6 +5,7 @@ refund-undelivered-first = Noch nicht versendete Artikel zählen zuerst.
 refund-undelivered = Davon nicht mehr zu liefern
 refund-shipping-share = Versandanteil dieser Artikel mit erstatten
 refund-amount-or-shipping = Lass den Betrag leer, oder wähle dafür entweder Artikel oder den Versand.
+refund-units-reduced = Abzüglich bereits erstatteter { $amount }
 refund-already = Dafür schon erstattet
 refund-already-note = Eine frühere Erstattung wird auf diese Artikel angerechnet. War sie für etwas anderes, wähle „Ändern“ und gib den Betrag ein.
 refund-kept-shipping = Einbehaltener Versand

@@ -7,6 +7,7 @@ refund-undelivered-first = Items that were not shipped yet count first.
 refund-undelivered = Of these, no longer to be delivered
 refund-shipping-share = Include these items’ share of shipping
 refund-amount-or-shipping = Leave the amount empty, or choose either items or shipping for it.
+refund-units-reduced = Less { $amount } already refunded
 refund-already = Already refunded for them
 refund-already-note = An earlier refund counts towards these items. If it was for something else, choose Change and enter the amount.
 refund-kept-shipping = Shipping kept

@@ -9,6 +9,7 @@ refund-undelivered-first = Primero cuentan los artículos que aún no se han env
 refund-undelivered = De ellos, ya no se entregarán
 refund-shipping-share = Incluir la parte del envío de estos artículos
 refund-amount-or-shipping = Deja el importe vacío, o elige solo artículos o solo el envío.
+refund-units-reduced = Menos { $amount } ya reembolsados
 refund-already = Ya reembolsado por ellos
 refund-already-note = Un reembolso anterior se descuenta de estos artículos. Si era por otro motivo, elige «Cambiar» y escribe el importe.
 refund-kept-shipping = Envío retenido

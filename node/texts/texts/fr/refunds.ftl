@@ -9,6 +9,7 @@ refund-undelivered-first = Les articles pas encore expédiés comptent en premie
 refund-undelivered = Dont articles qui ne seront plus livrés
 refund-shipping-share = Inclure la part de livraison de ces articles
 refund-amount-or-shipping = Laissez le montant vide, ou choisissez soit des articles, soit la livraison.
+refund-units-reduced = Moins { $amount } déjà remboursés
 refund-already = Déjà remboursé pour ces articles
 refund-already-note = Un remboursement antérieur est déduit pour ces articles. S’il concernait autre chose, choisissez « Modifier » et saisissez le montant.
 refund-kept-shipping = Livraison conservée

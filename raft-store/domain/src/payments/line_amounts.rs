@@ -1,6 +1,7 @@
 //! Which units the money of refunds was for. Amounts are in minor units.
 
 use super::line_units::{is_withdrawal_open, unrefunded_withdrawal};
+use super::reductions::Reductions;
 use super::refund::refundable;
 use super::{Payment, Refund, Stage, refundable_shipping, table};
 use crate::orders::{LineUnits, Order, Status};
@@ -33,8 +34,10 @@ impl Refund {
     }
 }
 
-fn paid_back_for_units(payment: &Payment) -> u64 {
-    payment.refunds.iter().map(Refund::units_part).sum()
+/// Without the reductions of units that the order still has.
+fn paid_back_for_units(order: &Order, payment: &Payment) -> u64 {
+    let paid_back: u64 = payment.refunds.iter().map(Refund::units_part).sum();
+    paid_back.saturating_sub(Reductions::after(order, &payment.refunds).of_units_left())
 }
 
 fn cost_of_given_up_units(order: &Order, payment: &Payment) -> u64 {
@@ -43,7 +46,7 @@ fn cost_of_given_up_units(order: &Order, payment: &Payment) -> u64 {
 
 /// Whether the seller has chosen to return less than the price of the units that were given up.
 pub(super) fn has_kept_money(order: &Order, payment: &Payment) -> bool {
-    paid_back_for_units(payment) < cost_of_given_up_units(order, payment)
+    paid_back_for_units(order, payment) < cost_of_given_up_units(order, payment)
 }
 
 /// Notes which refunds came before a withdrawal notice. `order` is as it was before the notice. A notice that adds to
@@ -77,11 +80,16 @@ pub(super) fn already_refunded(order: &Order, payment: &Payment, lines: &[LineUn
     if !is_withdrawal_open(order, payment) {
         return 0;
     }
+    let reductions = Reductions::after(order, &payment.refunds);
     let mut unused: u64 = 0;
     for refund in payment.refunds.iter().skip(refunds_before_withdrawal(order, payment)) {
         unused = match refund.units {
+            None if refund.reduced_lines.is_some() => unused,
             None => unused + refund.units_part(),
-            Some(_) => unused.saturating_sub(refund.cost(order).saturating_sub(refund.units_part())),
+            Some(_) => {
+                let paid_back = refund.units_part() + reductions.counted(refund);
+                unused.saturating_sub(refund.cost(order).saturating_sub(paid_back))
+            }
         };
     }
     let Some(withdrawn) = unrefunded_withdrawal(order, Some(payment)) else {
@@ -105,13 +113,13 @@ pub(crate) fn has_paid_back_withdrawal(order: &Order, payment: &Payment) -> bool
 /// amount, it is without added tax.
 ///
 /// A refund of a mere amount is shared by the units that remain, in proportion to their prices. What was kept of the
-/// price of units that were given up stays with their lines.
+/// price of units that were given up stays with their lines, as reductions do.
 pub fn kept_by_line(order: &Order, payment: &Payment) -> Vec<u64> {
     if order.status != Status::Confirmed || refundable(payment) == refundable_shipping(order, payment) {
         return order.lines().map(|_| 0).collect();
     }
-    let remaining: Vec<u64> = order.lines().map(|line| line.unit_price.amount * u64::from(line.units_left())).collect();
-    let paid_back = paid_back_for_units(payment);
+    let remaining = Reductions::after(order, &payment.refunds).prices_left();
+    let paid_back = paid_back_for_units(order, payment);
     let cost = cost_of_given_up_units(order, payment);
     if paid_back == cost {
         return remaining;

@@ -52,6 +52,7 @@ mod quote;
 mod quoted_rates;
 mod rebill;
 mod redirect;
+mod reductions;
 mod refund;
 mod refund_rates;
 mod report;

@@ -2,6 +2,7 @@
 
 use super::line_amounts::{already_refunded, has_kept_money};
 use super::line_units::{check_lines, keeps_only_free_units};
+use super::reductions::Reductions;
 use super::refund::{refundable, units_as_lines};
 use super::{Dispute, Payment, REFUNDS_MAX, RefundItems, Rejection, version_5};
 use crate::money::{amount_step, rounded_share};
@@ -234,7 +235,8 @@ impl Refundable {
     }
 
     fn of_reduction(&self, reduced_lines: Vec<LineUnits>, amount: u64) -> Result<RefundQuote, Rejection> {
-        let left = self.order.cost_of(&reduced_lines).min(refundable(&self.payment));
+        let reductions = Reductions::after(&self.order, &self.payment.refunds);
+        let left = reductions.limit(&reduced_lines).min(refundable(&self.payment));
         require((1..=left).contains(&amount), Rejection::BadAmount { left })?;
         Ok(RefundQuote { amount, reduced_lines, ..RefundQuote::default() })
     }
@@ -261,7 +263,8 @@ impl Refundable {
         let for_units = if is_last && !has_kept_money(order, payment) {
             left_for_units
         } else {
-            left_for_units.min(cost - already_refunded(order, payment, &lines))
+            let reduction = Reductions::after(order, &payment.refunds).of_units(&lines);
+            left_for_units.min(cost.saturating_sub(reduction + already_refunded(order, payment, &lines)))
         };
 
         let unused_shipping = if !order.is_shipped() && (is_last || self.empties_parcel(&lines)) {

@@ -4,6 +4,7 @@
 //! It stores the result since state version 7. Earlier refunds belong to bills with one rate, where the amount says it all.
 
 use super::rebill::overpayment_left;
+use super::reductions::Reductions;
 use super::{Payment, Refund, kept_postage};
 use crate::money::{apportion, rounded_share};
 use crate::orders::{self, Bill, LineUnits, Order, RateSum};
@@ -81,6 +82,7 @@ pub(super) fn assign_rates(order: &Order, bill: &Bill, refunds: &mut [Refund], k
     let outdated = refunds.iter().filter(|refund| !is_current(refund));
     let mut promised: u64 = outdated.map(Refund::overpaid_part).sum();
 
+    let reductions = Reductions::after(order, refunds);
     let mut held: Vec<_> =
         order.lines().map(|line| LineUnits { sku: line.sku.to_owned(), units: line.quantity }).collect();
     for refund in refunds {
@@ -89,7 +91,7 @@ pub(super) fn assign_rates(order: &Order, bill: &Bill, refunds: &mut [Refund], k
         }
         if !is_current(refund) {
             promised -= refund.overpaid_part();
-            remainder.assign(order, refund, &held, promised);
+            remainder.assign(order, refund, &reductions, &held, promised);
         }
     }
 }
@@ -146,7 +148,14 @@ impl<'a> Remainder<'a> {
     /// Takes a refund out. Shipping and units go back at their own rates. Any further amount comes from what was kept for
     /// units that were given up, then from the units that are still `held`, then from an overpayment that is not `promised` to
     /// other refunds, and last from shipping.
-    fn assign(&mut self, order: &Order, refund: &mut Refund, held: &[LineUnits], promised: u64) {
+    fn assign(
+        &mut self,
+        order: &Order,
+        refund: &mut Refund,
+        reductions: &Reductions,
+        held: &[LineUnits],
+        promised: u64,
+    ) {
         let overpaid_part = refund.overpaid_part();
         let available = minus(&self.gross(), &self.untaxed(self.overpaid));
         let mut open = refund.amount - overpaid_part;
@@ -158,7 +167,8 @@ impl<'a> Remainder<'a> {
         let units = refund.reduced_lines.clone().unwrap_or_else(|| refund.named_units(order));
         let mut cost = minus(&available, &kept_shipping);
         for (cost, sum) in cost.iter_mut().zip(&self.billed) {
-            *cost = order.cost_at_rate(self.bill, &units, sum.rate).min(*cost);
+            let reduction = reductions.counted_at_rate(refund, self.bill, sum.rate);
+            *cost = order.cost_at_rate(self.bill, &units, sum.rate).saturating_sub(reduction).min(*cost);
         }
         let available = take(&mut open, &available, &cost);
 

@@ -3,12 +3,15 @@
 use askama::Template;
 use axum::extract::{Path, Query};
 use http::StatusCode;
+use livedrop_proto::rest::Money;
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::orders::RefundRequest;
-use livedrop_proto::rest::refunds::RefundQuote;
+use livedrop_proto::rest::problem::code;
+use livedrop_proto::rest::refunds::{QuoteRefund, RefundQuote};
 use serde::Deserialize;
 
 use super::order::SellerOrder;
+use super::query::url;
 use super::refund_form::{Choice, RefundForm, Refusal};
 use super::returns;
 use super::row::{Item, items, items_left, product_with_variant};
@@ -42,6 +45,8 @@ struct RefundPage {
     typed: RefundForm,
     refusal: Refusal,
     pictures: Pictures,
+    /// For each line.
+    already_refunded: Vec<Option<Money>>,
 }
 
 /// The field for the units of a line.
@@ -74,6 +79,9 @@ impl RefundPage {
         for (position, (line, (product, variant))) in lines.iter().zip(distinct_names(lines)).enumerate() {
             let hint = text("refund-units-hint").with("amount", format::money(&line.unit_price));
             let mut hint = hint.with("count", line.units_left()).to_string();
+            if let Some(money) = &self.already_refunded[position] {
+                hint = format!("{hint}. {}", text("refund-units-reduced").with("amount", format::money(money)));
+            }
             if line.delivered_units.is_some() && line.owed_units.is_some() {
                 hint = format!("{hint}. {}", t("refund-undelivered-first"));
             }
@@ -188,7 +196,26 @@ async fn render_form(
     refusal: Refusal,
 ) -> Result<Page, PageError> {
     let pictures = Pictures::load(context, [order.sale.drop_id.as_str()].into()).await;
-    Page::render_with_status(status, &RefundPage { frame: context.frame(), order, typed, refusal, pictures })
+    let mut already_refunded = Vec::new();
+    for position in 0..order.sale.lines.len() {
+        already_refunded.push(read_already_refunded(context, &order, position).await);
+    }
+
+    let page = RefundPage { frame: context.frame(), order, typed, refusal, pictures, already_refunded };
+    Page::render_with_status(status, &page)
+}
+
+/// What a refund of the rest of a line would leave out of its price. Errors are left to the review.
+async fn read_already_refunded(context: &RequestContext, order: &SellerOrder, position: usize) -> Option<Money> {
+    let line = &order.sale.lines[position];
+    if line.refunded_amount.is_none() || line.units_left() == 0 {
+        return None;
+    }
+
+    let mut units = vec!["0".to_owned(); order.sale.lines.len()];
+    units[position] = line.units_left().to_string();
+    let query = QuoteRefund::builder().line_units(units.join(",")).build();
+    context.api().get(op::QuoteRefund::new(&order.sale.id).with_query(query)).await.ok()?.already_refunded
 }
 
 /// Shows the sum, and changes nothing.
@@ -209,6 +236,11 @@ pub async fn review(
     };
     let quote = match context.api().get(op::QuoteRefund::new(&id).with_query(choice.to_query(&order))).await {
         Ok(quote) => quote,
+        // Until all nodes are upgraded, a reduction cannot name its units.
+        Err(error) if typed.keeps_units && error.code() == Some(code::WRONG_STATUS) => {
+            let path = format!("{}/refund/review", order.url());
+            return Ok(Page::redirect(&url(&path, &[("what", "part"), ("amount", typed.amount.as_str())])));
+        }
         Err(error) => return render_refusal(&context, &id, typed, error).await,
     };
 

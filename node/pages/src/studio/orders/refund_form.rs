@@ -209,13 +209,8 @@ impl Choice {
         }
     }
 
-    /// Units that are kept are named only to choose among several tax rates, so the form also works during an upgrade.
     fn named_units(&self, order: &SellerOrder) -> Option<Vec<u32>> {
         let Choice::Part(part) = self else { return None };
-        if part.keeps_units && order.sale.taxes.len() < 2 {
-            return None;
-        }
-
         let mut units = part.units.clone();
         units.resize(order.sale.lines.len(), 0);
         units.iter().any(|units| *units > 0).then_some(units)

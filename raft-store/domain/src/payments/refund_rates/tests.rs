@@ -6,7 +6,7 @@ use crate::orders::testing::{cart, charge, fill, set};
 use crate::orders::{Delivery, LineUnits, Status};
 use crate::payments::{
     Dispute, ExternalRefund, ItemizedRefund, RefundItems, RefundOutcome, Rejection, ReportDispute,
-    ReportExternalRefunds, ReportRefund,
+    ReportExternalRefunds, ReportRefund, kept_by_line,
 };
 use crate::shipping::{self, CorrectRates, MoveParcel, MoveQuote, NewAddress, Swap, SwapRefusal};
 use crate::state_machine::testing::{Machine, change_status, drop, empty_edit, location, product};
@@ -114,6 +114,10 @@ fn of_amount(amount: u64) -> RefundItems {
     RefundItems { amount: Some(amount), ..RefundItems::default() }
 }
 
+fn off(amount: u64) -> RefundItems {
+    RefundItems { keeps_units: Some(true), ..of_amount(amount) }
+}
+
 fn of_shipping(amount: u64) -> RefundItems {
     RefundItems { shipping_amount: Some(amount), ..RefundItems::default() }
 }
@@ -170,7 +174,6 @@ fn units_and_shipping_go_back_at_their_own_rates() {
 
 #[test]
 fn reduction_goes_back_at_the_rate_of_its_item_also_after_a_move() {
-    let off = |amount| RefundItems { keeps_units: Some(true), ..of_amount(amount) };
     let mut machine = paid(mixed_rates(true), &[("a", 2), ("b", 1)], "DE");
     assert_eq!(refund(&mut machine, &[], off(535)), Err(Rejection::BadUnits { left: 3 }.into()));
     assert_eq!(refund(&mut machine, &[("b", 1)], off(1_071)), Err(Rejection::BadAmount { left: 1_070 }.into()));
@@ -182,6 +185,33 @@ fn reduction_goes_back_at_the_rate_of_its_item_also_after_a_move() {
     move_to(&mut machine, "FR", false).expect("nothing is shipped");
     let restated = machine.payment(1).refunds.remove(0).rates.expect("it has rates");
     assert_eq!(restated.iter().map(|sum| sum.rate).collect::<Vec<_>>(), [5_500]);
+}
+
+#[test]
+fn reduction_counts_once_and_only_towards_its_own_item() {
+    for (reduced_units, expected) in [(1, [952, 1_190]), (2, [1_071, 1_071])] {
+        let mut machine = paid(mixed_rates(true), &[("a", 2), ("b", 2)], "DE");
+        assert_eq!(refund(&mut machine, &[("a", reduced_units)], off(238)), Ok(238));
+        assert_eq!(kept_by_line(&machine.order(1), &machine.payment(1)), [1_800, 2_000]);
+        assert_eq!(refund(&mut machine, &[("a", 2)], off(2_143)), Err(Rejection::BadAmount { left: 2_142 }.into()));
+
+        assert_eq!(refund_unit(&mut machine, "b"), Ok(1_070));
+        for amount in expected {
+            assert_eq!(refund_unit(&mut machine, "a"), Ok(amount));
+        }
+        assert_eq!(kept_by_line(&machine.order(1), &machine.payment(1)), [0, 1_000]);
+    }
+}
+
+#[test]
+fn reduction_outlasts_a_refund_at_the_full_price_and_counts_at_its_own_rate() {
+    let mut machine = paid(mixed_rates(true), &[("a", 3), ("b", 2)], "DE");
+    assert_eq!(refund(&mut machine, &[("a", 1)], off(595)), Ok(595));
+    assert_eq!(refund(&mut machine, &[("a", 1)], of_amount(1_190)), Ok(1_190));
+    assert_eq!(refund(&mut machine, &[("a", 1), ("b", 1)], RefundItems::default()), Ok(1_665));
+
+    let rates = machine.payment(1).refunds.remove(2).rates.expect("it has rates");
+    assert_eq!(rates.iter().map(RateSum::gross).collect::<Vec<_>>(), [595, 1_070]);
 }
 
 #[test]
