@@ -308,6 +308,9 @@ struct OptionFlags {
     /// A text that only buyers who have paid can read, such as a pickup address; "" removes it
     #[arg(long, value_name = "TEXT")]
     message_after_payment: Option<String>,
+    /// Show that text only to buyers of this product; "" shows it to all
+    #[arg(long, value_name = "PRODUCT")]
+    message_product: Option<String>,
     #[command(flatten)]
     pickup: PickupFlags,
 }
@@ -332,6 +335,7 @@ impl OptionFlags {
             offer_hours,
             price,
             message_after_payment,
+            message_product,
             pickup,
         } = self;
         let price = price.map(|typed| money::read(&typed, currency)).transpose();
@@ -349,6 +353,7 @@ impl OptionFlags {
             methods_despite_card_limit,
             tax_added: (tax_added || tax_included).then_some(tax_added),
             message_after_payment,
+            message_product_id: message_product,
             pickup: pickup.into_pickup(zone)?,
             hold_seconds,
             offer_seconds: offer_hours.map(|hours| hours * HOUR_SECONDS),
@@ -705,6 +710,7 @@ pub(super) fn show(context: &Context, drop: &Drop) -> Result<(), CommandError> {
     fields.extend(drop.seller.iter().map(|seller| ("seller", seller.clone())));
     let message = drop.message_after_payment.iter().flat_map(|message| message.lines());
     fields.extend(message.map(|line| ("after payment", line.to_owned())));
+    fields.extend(drop.message_product_id.iter().map(|id| ("message for", id.clone())));
     Ok(context.output.record(drop, fields)?)
 }
 

@@ -395,6 +395,31 @@
   });
   form.addEventListener("input", ({ isTrusted }) => isTrusted && document.getElementById("preview")?.remove());
 
+  // The message after payment can be for any product of the table. A chosen one stays, or all buyers would get it.
+  form.addEventListener("input", ({ target }) => {
+    const field = document.getElementById("message-product");
+    const products = all(list, ".piece:not(.further)");
+    if (field?.hidden && products.length > 1) {
+      const id = "field-message_product";
+      const label = Object.assign(document.createElement("label"), { htmlFor: id, textContent: field.dataset.label });
+      const control = Object.assign(document.createElement("select"), { id, name: "message_product" });
+      control.add(new Option(field.dataset.any, ""));
+      field.append(label, control);
+      field.hidden = false;
+    }
+
+    const select = form.elements.namedItem("message_product");
+    if (!(select instanceof HTMLSelectElement) || target === select) return;
+
+    const chosen = select.value;
+    const names = new Map([select.options[0], ...select.selectedOptions].map(({ value, text }) => [value, text]));
+    for (const row of products) {
+      const { product } = carried(row);
+      if (product) names.set(product, cell(row, "name").value);
+    }
+    select.replaceChildren(...[...names].map(([id, name]) => new Option(name, id, false, id === chosen)));
+  });
+
   // Before the listener of shop.js, which ignores a second submission.
   /** @param {SubmitEvent} event */
   const waitForPhotos = async (event) => {

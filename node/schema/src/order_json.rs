@@ -271,6 +271,7 @@ pub fn order_with_texts(order: &Order, payment: Option<&Payment>, texts: &[(&str
 /// The drop's message after payment, if this order is confirmed, and neither refunded in full nor charged back. Where
 /// some items cost money, the order must have one of those: a free sticker does not reveal what is for ticket holders.
 /// A ticket that was free until the seller corrected its price is one of those.
+/// A message for one product needs a unit of that instead, whatever it costs.
 pub fn message_of(view: &dyn View, order: &Order, payment: Option<&Payment>) -> Result<Option<String>, FatalError> {
     let is_charged_back = payment.is_some_and(|payment| payment.dispute == Some(Dispute::Lost));
     if order.status != Status::Confirmed || is_charged_back {
@@ -278,7 +279,11 @@ pub fn message_of(view: &dyn View, order: &Order, payment: Option<&Payment>) -> 
     }
 
     let Some(drop) = drops::get(view, order.drop_id)? else { return Ok(None) };
-    if !has_paid_item(order, &drop) && !is_free(&drop) {
+    let may_read = match drops::message_product(view, &drop)? {
+        Some(product_id) => order.lines().any(|line| line.product_id == product_id && line.units_left() > 0),
+        None => has_paid_item(order, &drop) || is_free(&drop),
+    };
+    if !may_read {
         return Ok(None);
     }
     drops::message_for(view, &drop)

@@ -364,6 +364,8 @@ features! {
     Journal = 7,
     /// A drop can offer payment methods that the buyer approves at a bank or in an app.
     PaymentMethods = 7,
+    /// The message after payment can be for the buyers of one product.
+    ProductMessages = 7,
 }
 
 impl Feature {

@@ -98,3 +98,29 @@ async fn the_message_is_on_the_page_and_in_the_receipt_of_a_paid_order() {
     shop.call("mira", "POST /v1/orders/ord_lamp/refund", json!({})).await;
     assert!(!ada.get("/orders/ord_lamp").await.text.contains("Mill Road"));
 }
+
+#[tokio::test]
+async fn a_message_for_one_product_reaches_only_its_buyers() {
+    const EDIT: &str = "/studio/drops/drp_yarn/edit";
+    let shop = sample_shop().await;
+    shop.add_product("mira", "prd_skein", json!({"name": "Skein", "price": euros(2_000)})).await;
+    shop.add_product("mira", "prd_pattern", json!({"name": "Pattern", "price": euros(600)})).await;
+    let items = json!([{"sku": "skein", "stock": 5}, {"sku": "pattern", "stock": 5, "product_id": "prd_pattern"}]);
+    shop.add_drop("mira", "drp_yarn", json!({"product_id": "prd_skein", "items": items, "cart": true})).await;
+    let mut mira = Browser::signed_in(&shop, "mira").await;
+    assert!(mira.get(EDIT).await.text.contains(">Pattern</option>"));
+    submit(&mut mira, EDIT, &[("message", "The link"), ("message_product", "prd_pattern")]).await;
+
+    let cart = shop.call("ada", "POST /v1/orders", json!({"drop_id": "drp_yarn", "sku": "skein", "quantity": 1})).await;
+    shop.name("ord_yarn", cart["id"].as_str().expect("it has an id"));
+    shop.call("ada", "PUT /v1/orders/ord_yarn/lines/pattern", json!({"quantity": 1})).await;
+    shop.pay("ada", "ord_yarn").await;
+    assert_eq!(shop.get("ada", "/v1/orders/ord_yarn").await["message_after_payment"], "The link");
+
+    shop.call("mira", "POST /v1/orders/ord_yarn/refunds", json!({"lines": [{"sku": "pattern", "units": 1}]})).await;
+    assert_eq!(shop.get("ada", "/v1/orders/ord_yarn").await.get("message_after_payment"), None);
+
+    change_status(&shop, "drp_yarn", "end").await;
+    submit(&mut mira, EDIT, &[("message_product", "")]).await;
+    assert_eq!(shop.get("ada", "/v1/orders/ord_yarn").await["message_after_payment"], "The link");
+}

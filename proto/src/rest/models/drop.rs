@@ -76,6 +76,8 @@ pub struct NewDrop {
     /// A text that only buyers who have paid can read, such as a pickup address or a link.
     #[schema(max_length = 2000)]
     pub message_after_payment: Option<String>,
+    /// `prd_…`: only orders with this product show `message_after_payment`, so none do if the drop does not sell it.
+    pub message_product_id: Option<String>,
     /// The maximum number of units that one customer may hold and buy; 0, the default, is no limit.
     #[serde(default)]
     #[builder(default)]
@@ -233,6 +235,8 @@ pub struct ChangeDrop {
     /// An empty text removes it. Buyers see the new text with their orders, and are not notified.
     #[schema(max_length = 2000)]
     pub message_after_payment: Option<String>,
+    /// `prd_…`, or an empty text for all buyers. It can change whenever `message_after_payment` can.
+    pub message_product_id: Option<String>,
     pub per_customer_limit: Option<u32>,
     #[schema(minimum = 1, maximum = 86_400)]
     pub hold_seconds: Option<u32>,
@@ -341,6 +345,8 @@ pub struct Drop {
     pub own_price: Option<bool>,
     /// Only for its creator: in `GET /v1/me/drops`, and in the responses to scheduling and changing it.
     pub message_after_payment: Option<String>,
+    /// `prd_…`: only orders with this product show the message after payment.
+    pub message_product_id: Option<String>,
     /// The maximum number of units that one customer may hold and buy; 0 is no limit.
     pub per_customer_limit: u32,
     /// How long units are held for an order, in seconds.
@@ -554,6 +560,7 @@ drop_options! {
         access_code: String,
         followers_since: String,
         message_after_payment: String,
+        message_product_id: String,
         price: Money,
         timed_edition: bool,
         pickup: Pickup,

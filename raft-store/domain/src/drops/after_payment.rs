@@ -2,7 +2,7 @@
 
 use super::{Drop, DropOptions, Edit, Phase, Reply, early, is_taken_down, table};
 use crate::transaction::Tx;
-use crate::{ApplyError, Entry, FatalError, Feature, View};
+use crate::{ApplyError, Entry, FatalError, Feature, ProductId, View};
 
 /// The message for the buyers of a drop; the caller checks that they have paid. Early access without one has that of
 /// its main drop. A drop that is cancelled or taken down has none.
@@ -15,6 +15,14 @@ pub fn message_for(view: &dyn View, drop: &Drop) -> Result<Option<String>, Fatal
     Ok(message.filter(|_| is_shown))
 }
 
+/// The product whose buyers the message is for, unless it is for all. Early access takes it over with the message.
+pub fn message_product(view: &dyn View, drop: &Drop) -> Result<Option<ProductId>, FatalError> {
+    match (&drop.options.message_after_payment, drop.options.message_product_id, drop.main_drop_id) {
+        (None, None, Some(main_id)) => Ok(early::get_linked(view, main_id)?.options.message_product_id),
+        (_, own, _) => Ok(own),
+    }
+}
+
 /// Whether an edit sets only what still matters to those who have paid: the message and, once the sale is over, the
 /// pickup times and the rates, at which an order goes to another address. `options` are those that the state version knows.
 pub(super) fn is_only_change(tx: &Tx, entry: &Entry, drop: &Drop, command: &Edit, options: &DropOptions) -> bool {
@@ -24,8 +32,10 @@ pub(super) fn is_only_change(tx: &Tx, entry: &Entry, drop: &Drop, command: &Edit
     let sets_tax = takes_rates && options.tax_added.is_some();
     let sets_terms = takes_rates && command.terms.as_ref().is_some_and(|terms| terms.only_correct(drop));
 
-    let allowed =
-        usize::from(options.message_after_payment.is_some()) + usize::from(sets_times) + usize::from(sets_tax);
+    let allowed = usize::from(options.message_after_payment.is_some())
+        + usize::from(options.message_product_id.is_some())
+        + usize::from(sets_times)
+        + usize::from(sets_tax);
     (allowed > 0 || sets_terms)
         && options.rules().count() == allowed
         && command.starts_at.or(command.ends_at).is_none()
@@ -140,6 +150,13 @@ mod tests {
         let terms = Some(NewTerms { code: Some([7; 16]), ..NewTerms::default() });
         machine.run(Schedule { terms, main_drop_id: Some(drop(1).drop_id), ..drop(2) }).expect("they fit");
         assert_eq!(message(&machine, 2).as_deref(), Some("Orchard Lane"));
+
+        let product_id = Some(drop(1).product_id);
+        let options = DropOptions::default().message_product_id(product_id);
+        machine.run(Edit { options, ..empty_edit() }).expect("it is upcoming");
+        let early = drops::get(&machine.view, drop(2).drop_id).expect("reads succeed").expect("it exists");
+        assert_eq!(message_product(&machine.view, &early).expect("reads succeed"), product_id);
+
         machine.run(Edit { drop_id: drop(2).drop_id, ..say("Mill Road") }).expect("it is live");
         assert_eq!(message(&machine, 2).as_deref(), Some("Mill Road"));
     }

@@ -69,7 +69,7 @@ mod types;
 mod version_6;
 mod waitlist_link;
 
-pub use after_payment::message_for;
+pub use after_payment::{message_for, message_product};
 pub(crate) use announcements::{Announcement, Progress, first_announcement};
 pub use blocked::BlockedItems;
 pub(crate) use blocked::count_unpaid_offer;

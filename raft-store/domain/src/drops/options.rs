@@ -10,7 +10,7 @@ use minicbor::{Decode, Encode};
 
 use super::{ItemTerms, PickupTerms, SKU_MAX, Shares, TITLE_MAX};
 use crate::payment_method::Methods;
-use crate::{DAY_MS, Feature, MINUTE_MS, Money, PRICE_MAX};
+use crate::{DAY_MS, Feature, MINUTE_MS, Money, PRICE_MAX, ProductId};
 
 /// The allowed range of `offer_ms`.
 pub const OFFER_MS_RANGE: RangeInclusive<u64> = 10 * MINUTE_MS..=7 * DAY_MS;
@@ -42,6 +42,12 @@ impl Value for u64 {
 impl Value for String {
     fn removes(&self) -> bool {
         self.is_empty()
+    }
+}
+
+impl Value for ProductId {
+    fn removes(&self) -> bool {
+        *self == DropOptions::ANY_PRODUCT
     }
 }
 
@@ -260,6 +266,14 @@ drop_options! {
         changes_while_selling: true,
         is_valid: |_| true,
     }
+    /// Only buyers of this product read the message after payment, so nobody does if the drop has never sold it. Read it
+    /// through [`message_product`](super::message_product). It can also change after the end.
+    #[n(17)]
+    message_product_id: ProductId {
+        feature: Feature::ProductMessages,
+        changes_while_selling: true,
+        is_valid: |_| true,
+    }
 }
 
 /// When an option can be set.
@@ -273,6 +287,9 @@ pub struct OptionRule {
 }
 
 impl DropOptions {
+    /// In a command, this removes `message_product_id`.
+    pub const ANY_PRODUCT: ProductId = ProductId::from_u128(0);
+
     /// Whether all options that are present can be set after the drop has opened.
     pub fn can_change_while_selling(&self) -> bool {
         self.rules().all(|rule| rule.changes_while_selling)

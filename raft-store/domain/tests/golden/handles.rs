@@ -51,3 +51,9 @@ fn description_cover_and_slug_of_a_drop_keep_their_bytes() {
         machine.view.0.into_iter().filter(|(key, _)| key[0] == keys::SLUG || key.starts_with(&keys::SLUG_OF_DROP));
     check_bytes("rows-of-drop-slugs.txt", rows.map(|(key, value)| (hex(&key), value)).collect());
 }
+
+#[test]
+fn product_of_a_message_keeps_its_bytes() {
+    let options = DropOptions::default().message_product_id(Some(testing::drop(1).product_id));
+    check("drop-options-with-a-message-product.txt", vec![("one product", options)]);
+}

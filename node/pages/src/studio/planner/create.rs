@@ -272,6 +272,7 @@ fn plan(context: &RequestContext, checker: &mut Checker, product: Option<&Produc
         }
         // Without its own, it follows the main drop's when they are corrected.
         (early.price, early.message_after_payment) = (None, None);
+        early.message_product_id = None;
     }
     if early.is_some() || form.is(Field::Access, "only") {
         let restricted = early.as_mut().unwrap_or(&mut main);

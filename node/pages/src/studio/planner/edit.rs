@@ -93,6 +93,7 @@ pub async fn save(
     let is_outdated = !is_upcoming && submitted(&fields, Field::Start.name()).is_some();
     let mut after_the_end = ChangeDrop::default();
     after_the_end.message_after_payment.clone_from(&change.message_after_payment);
+    after_the_end.message_product_id.clone_from(&change.message_product_id);
     after_the_end.pickup.clone_from(&change.pickup);
     after_the_end.shipping_rates.clone_from(&change.shipping_rates);
     after_the_end.tax_percent.clone_from(&change.tax_percent);

@@ -158,6 +158,13 @@ fields! {
         send: |checker, options| options.message_after_payment = checker.given(Field::Message).map(str::to_owned),
         remove: Some(|options| options.message_after_payment = Some(String::new())),
     }
+    /// The product whose buyers get the message. Empty if all do.
+    MessageProduct = "message_product" {
+        api_name: Some("message_product_id"),
+        stored: |drop| drop.message_product_id.clone(),
+        send: |checker, options| options.message_product_id = checker.given(Field::MessageProduct).map(str::to_owned),
+        remove: Some(|options| options.message_product_id = Some(String::new())),
+    }
     /// `all`, or the types of payment methods with commas between them.
     Methods = "methods" {
         stored: super::methods::stored,

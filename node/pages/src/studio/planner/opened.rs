@@ -9,6 +9,7 @@ use super::effects::{self, Effects};
 use super::field::Field;
 use super::form::PlanForm;
 use super::kept::{self, KeptOption};
+use super::message::{self, ProductChoice};
 use super::methods::{MethodChoice, Purpose};
 use super::places::place_names;
 use super::rows::RowsView;
@@ -35,6 +36,7 @@ struct OpenedPage<'a> {
     rates: RowsView,
     places: Vec<String>,
     methods: Option<MethodChoice>,
+    message_products: Vec<ProductChoice>,
     slots: RowsView,
     covers: Vec<CoverChoice<'a>>,
     kept: Vec<KeptOption<'a>>,
@@ -87,6 +89,7 @@ pub async fn render(
         rates: form.rates_view(errors),
         places: place_names(),
         methods,
+        message_products: message::choices_of_drop(form, drop),
         slots: form.slots.view(errors).with_notes(slot_notes),
         covers: cover::choices(form, drop),
         kept,

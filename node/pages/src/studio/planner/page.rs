@@ -10,8 +10,9 @@ use super::effects::Effects;
 use super::field::Field;
 use super::finder::Finder;
 use super::form::PlanForm;
-use super::items::{ItemsView, Origin};
+use super::items::{Cell, ItemsView, Origin};
 use super::kept::{self, KeptOption};
+use super::message::{self, ProductChoice};
 use super::methods::{MethodChoice, Purpose};
 use super::places::place_names;
 use super::preview::Preview;
@@ -49,6 +50,7 @@ struct PlannerPage<'a> {
     slots: RowsView,
     places: Vec<String>,
     methods: Option<MethodChoice>,
+    message_products: Vec<ProductChoice>,
     /// How long after the closing of its entries a draw takes place.
     draw_delay: String,
     /// Only a new drop has one.
@@ -108,6 +110,10 @@ pub async fn render(
         slots: form.slots.view(errors),
         places: place_names(),
         methods,
+        message_products: message::choices(
+            form,
+            form.items.iter().map(|row| (row.product.as_str(), row.get(Cell::Name))),
+        ),
         draw_delay: duration(context.draw_delay_s()),
         summary: drop.is_none().then(|| Summary::of(form, currency, context.now())),
         effects: Effects::of(drop),

@@ -4,8 +4,8 @@
 
 use std::ops::RangeInclusive;
 
-use livedrop_domain::Money;
 use livedrop_domain::drops::{Drop, DropOptions, ShareRule, Shares, TITLE_MAX};
+use livedrop_domain::{Money, ProductId};
 use livedrop_proto::input::{format_day, format_percent, is_control, trim_invisible};
 use livedrop_proto::rest::models::{self, DropOptions as ApiOptions};
 use livedrop_schema::format;
@@ -43,6 +43,7 @@ pub fn from_api(state: &AppState, validator: &mut Validator, given: ApiOptions) 
         access_code,
         followers_since,
         message_after_payment,
+        message_product_id,
         price,
         timed_edition,
         pickup,
@@ -63,6 +64,7 @@ pub fn from_api(state: &AppState, validator: &mut Validator, given: ApiOptions) 
         offer_ms,
         message_after_payment: message_after_payment
             .map(|typed| checked_text(validator, &typed, ApiOptions::MESSAGE_LENGTH, "/message_after_payment")),
+        message_product_id: message_product_id.and_then(|typed| checked_message_product(validator, &typed)),
         price: price.and_then(|price| validator.price(&price, "/price", &state.payments)),
         timed_edition,
         pickup: pickup.map(|given| Box::new(pickup::checked(validator, given))),
@@ -105,6 +107,7 @@ fn to_api(drop: &Drop) -> ApiOptions {
     let DropOptions {
         offer_ms,
         message_after_payment,
+        message_product_id,
         price,
         timed_edition,
         pickup,
@@ -137,6 +140,7 @@ fn to_api(drop: &Drop) -> ApiOptions {
         access_code: None,
         followers_since: terms.and_then(|terms| terms.followers_since).map(format::time),
         message_after_payment: message_after_payment.clone(),
+        message_product_id: message_product_id.map(|id| id.to_string()),
         price: price.map(format::money),
         timed_edition: *timed_edition,
         pickup: pickup.as_deref().map(pickup::shape),
@@ -180,6 +184,7 @@ pub fn add_to_response(drop: &Drop, mut response: models::Drop) -> models::Drop 
         followers_since: _,
         // Not public: see `DropDetails::shape_for_manager`.
         message_after_payment: _,
+        message_product_id,
         price,
         timed_edition,
         pickup,
@@ -200,6 +205,7 @@ pub fn add_to_response(drop: &Drop, mut response: models::Drop) -> models::Drop 
     response.title = title;
     response.description = description;
     response.cover_sku = cover_sku;
+    response.message_product_id = message_product_id;
     response.announce = announce;
     response.cart = cart;
     response.pickup = pickup;
@@ -240,6 +246,14 @@ fn checked_title(validator: &mut Validator, typed: &str) -> String {
     let title = trim_invisible(typed);
     validator.line(title, 0..=TITLE_MAX, "/title");
     title.to_owned()
+}
+
+fn checked_message_product(validator: &mut Validator, typed: &str) -> Option<ProductId> {
+    if typed.is_empty() {
+        return Some(DropOptions::ANY_PRODUCT);
+    }
+    let id = typed.parse::<ProductId>().ok().filter(|id| *id != DropOptions::ANY_PRODUCT);
+    validator.require(id, "/message_product_id", text("sales-field-product"))
 }
 
 /// Checks a plain text that may have several lines.
