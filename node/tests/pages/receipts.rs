@@ -1,6 +1,6 @@
 //! A bill with several rates, from the cart to its receipt and its credit notes.
 
-use livedrop_test_shop::{Options, Shop, euros};
+use livedrop_test_shop::{Options, Shop, email, euros};
 use serde_json::{Value, json};
 
 use super::browser::{Browser, PageResponse};
@@ -91,6 +91,42 @@ async fn the_cart_says_what_is_missing_for_free_shipping() {
     shop.call("ada", "PUT /v1/orders/ord_1/lines/honey", json!({"quantity": 3})).await;
     assert_has(&ada.get("/drops/drp_hive").await, &["Free shipping (Germany)"]);
     assert_has(&checkout(&mut ada).await, &["Pay €44"]);
+}
+
+/// Ada has paid for her cart, and holds tea in a second one.
+async fn second_cart() -> (Shop, Browser) {
+    let (shop, mut ada) = cart().await;
+    buy(&shop, &mut ada).await;
+    let held = shop.call("ada", "POST /v1/orders", json!({"drop_id": "drp_hive", "sku": "tea", "quantity": 1})).await;
+    shop.name("ord_2", &shop.with_ids(held["id"].as_str().expect("it has an id")));
+    (shop, ada)
+}
+
+async fn join_parcel(shop: &Shop) {
+    shop.call("ada", "PUT /v1/orders/ord_2/address", Value::from_iter(LEIPZIG)).await;
+}
+
+#[tokio::test]
+async fn the_cart_names_no_missing_sum_that_leaves_out_an_earlier_order() {
+    let (shop, mut ada) = second_cart().await;
+    assert!(!ada.get("/drops/drp_hive").await.text.contains("more for free shipping"));
+
+    join_parcel(&shop).await;
+    assert_has(&ada.get("/drops/drp_hive").await, &["Free shipping (Germany)"]);
+}
+
+#[tokio::test]
+async fn a_withdrawn_order_is_promised_no_parcel() {
+    let (shop, mut ada) = second_cart().await;
+    join_parcel(&shop).await;
+    shop.pay("ada", "ord_2").await;
+    assert_has(&ada.get("/orders/ord_2").await, &["In one parcel"]);
+
+    let notice = json!({"name": "Kim Vogel", "order_id": "ord_2", "email": email("ada")});
+    shop.call("", "POST /v1/withdrawal_notices", notice).await;
+    let page = ada.get("/orders/ord_2").await;
+    assert_has(&page, &["Withdrawal received"]);
+    assert!(!page.text.contains("In one parcel"));
 }
 
 #[tokio::test]

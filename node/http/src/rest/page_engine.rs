@@ -323,7 +323,14 @@ fn free_shipping(view: &dyn View, order: &orders::Order, drop: &Drop) -> Result<
     let location = order.location().unwrap_or(lowest.location());
     let delivery = orders::Delivery::Ship { location, ships_with: order.ships_with() };
     let Some(preview) = orders::preview(view, order, delivery)? else { return Ok(None) };
-    let missing = if preview.bill.postage() == 0 { Some(0) } else { preview.missing_for_free_shipping };
+    let is_free = preview.bill.postage() == 0;
+
+    // Whether an earlier order counts towards the sum depends on the address, which only the checkout compares.
+    if !is_free && order.ships_with().is_none() && !orders::joinable_orders(view, order, location.country)?.is_empty() {
+        return Ok(None);
+    }
+
+    let missing = if is_free { Some(0) } else { preview.missing_for_free_shipping };
     Ok(missing.map(|missing| FreeShipping {
         missing,
         country: location.country.to_string(),

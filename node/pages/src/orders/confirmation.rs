@@ -38,6 +38,8 @@ pub struct Confirmation {
     pub form: Option<AddressForm>,
     /// Whether another order waits for the same parcel, and so gets a new address too.
     pub shares_parcel: bool,
+    /// The first order of its parcel, unless this one was withdrawn before anything was sent.
+    pub ships_with: Option<String>,
     /// When, where and by whom it is picked up; empty if it is not.
     pub pickup: Vec<String>,
     pub pickup_change: Option<PickupChange>,
@@ -120,6 +122,7 @@ impl Confirmation {
             note_field,
             form,
             shares_parcel,
+            ships_with: order.ships_with.clone().filter(|_| was_sent(order) || !is_withdrawn(order)),
         })
     }
 
