@@ -179,7 +179,7 @@ async function orderBread({ arrive, killLeader }, bakery) {
   await addButton(page, "Cinnamon bun").click();
 
   // A press that reaches the dying leader has an unknown outcome. The buyer then does what the page says.
-  const advice = page.getByText("Check your cart and try again.");
+  const advice = page.getByText("Check this page and try again.");
   const both = page.locator("#cart summary").getByText("2 items");
   await expect(advice.or(both).first()).toBeVisible();
   await expect(page.locator("#cart")).not.toHaveAttribute("aria-busy");

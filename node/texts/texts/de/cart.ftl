@@ -56,7 +56,7 @@ cart-new = Dieser Artikel ließ sich deiner anderen Bestellung nicht hinzufügen
 cart-expired = Deine Reservierung ist abgelaufen. Du kannst die Artikel wieder reservieren, solange sie verfügbar sind.
 cart-ordered = Deine Bestellung ist bestätigt. Du findest sie bei deinen Bestellungen.
 cart-changed = Dein Warenkorb hat sich geändert, seit diese Seite geladen wurde. Jetzt ist er aktuell.
-cart-failed = Wir konnten das nicht bestätigen. Prüfe deinen Warenkorb und versuche es noch einmal.
+cart-failed = Wir konnten das nicht bestätigen. Prüfe diese Seite und versuche es noch einmal.
 
 ## The embed
 

@@ -60,7 +60,7 @@ cart-new = This item couldn't be added to your other order, so it is in a new ca
 cart-expired = Your reservation has expired. You can reserve the items again while they are available.
 cart-ordered = Your order is confirmed. You'll find it among your orders.
 cart-changed = Your cart has changed since this page was loaded. It is now up to date.
-cart-failed = We couldn't confirm that. Check your cart and try again.
+cart-failed = We couldn't confirm that. Check this page and try again.
 
 ## The embed
 

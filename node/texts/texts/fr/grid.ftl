@@ -28,4 +28,4 @@ grid-step-pay = Payez tranquillement
 grid-good-to-know = Bon à savoir
 grid-next-drop = Soyez là la prochaine fois
 grid-next-drop-note = Les abonnés sont informés des nouveaux drops.
-grid-visit = Voir la page de <bdi>{ $creator }</bdi>
+grid-visit = Découvrir <bdi>{ $creator }</bdi>

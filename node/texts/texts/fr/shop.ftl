@@ -127,7 +127,7 @@ stock-entries =
         [one] <strong>{ $entries }</strong> participation · { $stock } en vente
        *[other] <strong>{ $entries }</strong> participations · { $stock } en vente
     }
-stock-left = Encore <strong>{ $count }</strong> sur { $stock }
+stock-left = En stock : <strong>{ $count }</strong> sur { $stock }
 stock-sold =
     { $count ->
         [one] <strong>{ $count }</strong> vendu sur { $stock }
