@@ -258,7 +258,9 @@ async fn an_empty_or_foreign_directory_cannot_be_recovered() {
     assert!(error_text(place.path(), common::identity()).contains("nothing to recover"));
     drop(open(&place));
     assert!(error_text(place.path(), new_node(1)).contains("belongs to node 1 of cluster \"test\""));
-    assert!(error_text(place.path(), common::identity()).contains("is not a member of its cluster"));
+    let without_log = error_text(place.path(), common::identity());
+    assert!(without_log.contains("no record of node 1 as a member"), "{without_log}");
+    assert!(without_log.contains("restore a backup"), "{without_log}");
 }
 
 /// Runs `test` in a child process that crashes at fail point `step`. Returns whether it completed instead.

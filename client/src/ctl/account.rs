@@ -132,18 +132,46 @@ impl From<Role> for rest::accounts::Role {
     }
 }
 
-pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandError> {
+impl Command {
+    /// The account that an operator's command names, by its id or its email address.
+    fn account_mut(&mut self) -> Option<&mut String> {
+        match self {
+            Command::Disable { id } | Command::Enable { id } | Command::Role { id, .. } => Some(id),
+            Command::Show { id }
+            | Command::Password { id }
+            | Command::SignOut { id }
+            | Command::Close { id }
+            | Command::Email { of: id, .. }
+            | Command::SecondFactor(SecondFactor::Off { id }) => id.as_mut(),
+            Command::Create(_)
+            | Command::List(_)
+            | Command::Import(_)
+            | Command::Name { .. }
+            | Command::Sessions { .. }
+            | Command::Data { .. } => None,
+        }
+    }
+}
+
+async fn id_by_email(context: &Context, email: &str) -> Result<String, CommandError> {
+    let what = format!("the account {email} cannot be read");
+    let found = context.signed_in(&what, async |client| client.account_by_email(email).await).await?;
+    let missing = || CommandError::new(Exit::NotFound, what.as_str(), "no account has this email address", "");
+    Ok(found.ok_or_else(missing)?.id)
+}
+
+pub async fn run(context: &Context, mut command: Command) -> Result<Exit, CommandError> {
+    if let Some(account) = command.account_mut()
+        && account.contains('@')
+    {
+        *account = id_by_email(context, account).await?;
+    }
+
     match command {
         Command::Create(args) => show(context, &create(context, args).await?)?,
         Command::Show { id: None } => {
             let what = "the account cannot be read";
             show(context, &context.signed_in(what, async |client| client.me().await).await?)?;
-        }
-        Command::Show { id: Some(email) } if email.contains('@') => {
-            let what = format!("the account {email} cannot be read");
-            let found = context.signed_in(&what, async |client| client.account_by_email(&email).await).await?;
-            let missing = || CommandError::new(Exit::NotFound, what.as_str(), "no account has this email address", "");
-            show_admin_account(context, &found.ok_or_else(missing)?)?;
         }
         Command::Show { id: Some(id) } => {
             let what = format!("the account {id} cannot be read");

@@ -8,6 +8,7 @@ use super::context::Context;
 use super::error::{CommandError, Exit};
 use super::output::print_note;
 use super::product::{PageFlags, print_next_cursor};
+use crate::{Client, Error};
 
 #[derive(Debug, Subcommand)]
 pub enum Command {
@@ -68,12 +69,7 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
             let what = format!("the takedown of {id} cannot be shown");
             context.signed_in(&what, async |client| client.takedown(&id).await).await?
         }
-        Command::Restore { id } => {
-            let what = format!("{id} cannot be restored");
-            context.signed_in(&what, async |client| client.restore_takedown(&id).await).await?;
-            print_note(&format!("{id} has no takedown of its own any more"));
-            return Ok(Exit::Ok);
-        }
+        Command::Restore { id } => return restore(context, &id).await,
         Command::List { mine, page } => return list(context, mine, page).await,
     };
     let names = ["id", "type", "name", "ground", "since", "reason"];
@@ -81,9 +77,63 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
     Ok(Exit::Ok)
 }
 
+/// Succeeds also if there was no takedown to end, so that a script can repeat it.
+async fn restore(context: &Context, id: &str) -> Result<Exit, CommandError> {
+    let what = format!("{id} cannot be restored");
+    let had_takedown = context.signed_in(&what, async |client| has_takedown(&client, id).await).await?;
+    context.signed_in(&what, async |client| client.restore_takedown(id).await).await?;
+
+    if had_takedown {
+        print_note(&format!("the takedown of {id} has ended"));
+    } else {
+        print_note(&format!("{id} has no takedown of its own"));
+    }
+
+    // The takedown has ended even if its subject cannot be read.
+    let causes = context.signed_in(&what, async |client| other_causes(&client, id).await).await.unwrap_or_default();
+    for cause in &causes {
+        print_note(cause);
+    }
+    Ok(Exit::Ok)
+}
+
+async fn has_takedown(client: &Client, id: &str) -> Result<bool, Error> {
+    match client.takedown(id).await {
+        Ok(_) => Ok(true),
+        Err(error) if error.status() == Some(404) => Ok(false),
+        Err(error) => Err(error),
+    }
+}
+
+/// What operators have done to the product and the creator of a subject, each with the command that undoes it.
+async fn other_causes(client: &Client, id: &str) -> Result<Vec<String>, Error> {
+    let mut causes = Vec::new();
+    let still_down =
+        |kind: &str, id: &str| format!("its {kind} is still taken down: `livedropctl takedown restore {id}`");
+    let creator_id = if id.starts_with("drp_") {
+        let drop = client.sales().drop(id, None).await?.body;
+        if has_takedown(client, &drop.product.id).await? {
+            causes.push(still_down("product", &drop.product.id));
+        }
+        drop.creator_id
+    } else if id.starts_with("prd_") {
+        client.sales().product(id).await?.body.creator_id
+    } else {
+        id.to_owned()
+    };
+
+    if creator_id != id && has_takedown(client, &creator_id).await? {
+        causes.push(still_down("creator", &creator_id));
+    }
+    if client.account(&creator_id).await?.disabled_at.is_some() {
+        causes.push(format!("the creator's account is still disabled: `livedropctl account enable {creator_id}`"));
+    }
+    Ok(causes)
+}
+
 async fn list(context: &Context, mine: bool, page: PageFlags) -> Result<Exit, CommandError> {
     let page = Page { limit: Some(page.limit), cursor: page.cursor, consistency: None };
-    let read = async |client: crate::Client| {
+    let read = async |client: Client| {
         if mine { client.own_takedowns(&page).await } else { client.takedowns(&page).await }
     };
     let list = context.signed_in("the takedowns cannot be listed", read).await?;

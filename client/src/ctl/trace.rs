@@ -2,6 +2,7 @@
 
 use clap::Args;
 use livedrop_proto::rest::admin::{Happened, Moment, MomentKind};
+use livedrop_proto::rest::order_reference::parse_reference;
 
 use super::context::Context;
 use super::error::{CommandError, Exit};
@@ -19,8 +20,10 @@ pub struct TraceArgs {
 pub async fn run(context: &Context, args: TraceArgs) -> Result<Exit, CommandError> {
     let TraceArgs { request_id } = args;
     let what = format!("the trace of {request_id} cannot be shown");
-    let happened =
-        context.signed_in(&what, async |client| client.happened(&request_id).await).await.map_err(explain_missing)?;
+    let happened = context
+        .signed_in(&what, async |client| client.happened(&request_id).await)
+        .await
+        .map_err(|error| explain_missing(error, &request_id))?;
     let first_day = happened.moments.first().map_or("", day);
     let rows = happened.moments.iter().map(|moment| columns(moment, first_day)).collect();
     context.output.list(&happened, &["AT", "NODE", "TOOK", "WHAT", "DETAILS"], rows)?;
@@ -34,8 +37,16 @@ pub async fn run(context: &Context, args: TraceArgs) -> Result<Exit, CommandErro
 }
 
 /// The usual advice blames the id, but most requests leave no trace.
-fn explain_missing(error: CommandError) -> CommandError {
+fn explain_missing(error: CommandError, typed: &str) -> CommandError {
+    let id = typed.trim_matches(|letter: char| !letter.is_ascii_alphanumeric());
+    let is_order = id.to_ascii_lowercase().starts_with("ord_") || parse_reference(id).is_some();
     match error {
+        CommandError::Report(report) if report.exit == Exit::NotFound && is_order => CommandError::new(
+            Exit::NotFound,
+            report.what,
+            "no such order was found. An old order that was never paid is found only by its id, `ord_…`",
+            "check the spelling, or list the buyer's orders with `livedropctl order list --account ID`",
+        ),
         CommandError::Report(report) if report.exit == Exit::NotFound => CommandError::new(
             Exit::NotFound,
             report.what,

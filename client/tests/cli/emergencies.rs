@@ -26,3 +26,10 @@ async fn a_missing_trace_leads_to_the_logs() {
     let traced = cluster.shell().run("trace req_01KAS0FJX0D2W8NMC0D3F5H7KA --token operator").await;
     assert!(traced.code == 4 && traced.stderr.contains("search the nodes' logs"), "{traced:?}");
 }
+
+#[tokio::test]
+async fn an_unknown_order_number_leads_to_the_orders_of_the_buyer() {
+    let cluster = Cluster::with_nodes(1).await;
+    let traced = cluster.shell().run("trace 6RX7-WDBY --token operator").await;
+    assert!(traced.code == 4 && traced.stderr.contains("order list --account"), "{traced:?}");
+}

@@ -35,3 +35,22 @@ async fn a_buyer_applies_prepares_a_product_and_is_approved_and_taken_down() {
     }
     assert_eq!(olga.run("takedown show usr_nell").await.code, 4);
 }
+
+#[tokio::test]
+async fn restoring_a_drop_names_what_still_hides_it() {
+    let cluster = Cluster::selling(5, 1).await;
+    let shell = cluster.shell();
+    let steps = [
+        ("takedown create usr_ada --ground terms --reason Copies".to_owned(), "takedown restore usr_ada"),
+        ("takedown restore usr_ada".to_owned(), "has no takedown of its own"),
+        (format!("account disable {}", email("ada")), "account enable usr_ada"),
+        (format!("account enable {}", email("ada")), "has no takedown of its own"),
+    ];
+    for (line, words) in steps {
+        let output = shell.run(&format!("{line} --token operator")).await;
+        assert_eq!(output.code, 0, "{line}: {output:?}");
+
+        let restored = shell.run("takedown restore drp_1 --token operator").await;
+        assert!(restored.code == 0 && restored.stderr.contains(words), "{line}: {restored:?}");
+    }
+}

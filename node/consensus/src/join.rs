@@ -27,8 +27,9 @@ const REGISTER_INTERVAL: Duration = Duration::from_millis(500);
 #[derive(Debug, thiserror::Error)]
 pub enum JoinSetupError {
     #[error(
-        "there is nothing in {directory} yet and no token: ask for one with `livedropctl member add` and start with \
-         --join TOKEN; a node that has lost its data comes back as a new one (`livedropctl member replace`)"
+        "there is nothing in {directory} yet and no token: if this node has run before, check the path in \
+         node.data_dir, and that its disk is mounted. For a new node, ask for a token with `livedropctl member add` and \
+         start with --join TOKEN; a node that has lost its data comes back as a new one (`livedropctl member replace`)"
     )]
     NeedsToken { directory: String },
     #[error(

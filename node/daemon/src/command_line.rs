@@ -599,7 +599,7 @@ mod tests {
             [&["--config", file, "--node-id", "4"][..], &["--config", file, "--data-dir", data], &["--data-dir", data]]
         {
             // Its directory was opened, and has received no log yet.
-            assert!(refusal(flags).contains("node 4 is not a member of its cluster"), "{}", refusal(flags));
+            assert!(refusal(flags).contains("no record of node 4 as a member"), "{}", refusal(flags));
         }
         assert!(refusal(&["--config", file, "--node-id", "5"]).contains("--data-dir"));
     }

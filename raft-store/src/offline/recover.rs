@@ -50,7 +50,7 @@ pub struct SurvivingNode {
 impl SurvivingNode {
     /// Reads the directory. Blocks.
     ///
-    /// Errors: as for starting a node in it; `CannotRecover` when it is empty or its node is not a member.
+    /// Errors: as for starting a node in it; `CannotRecover` when it is empty or does not list its node as a member.
     pub fn open(path: &Path, identity: &Identity, options: &Options) -> Result<Self, StoreError> {
         if !path.join("IDENTITY").exists() {
             let why = format!("{} is not the data directory of a node: there is nothing to recover", path.display());
@@ -74,7 +74,13 @@ impl SurvivingNode {
             members: members.nodes().map(|(id, member)| (*id, member.clone())).collect(),
         };
         if !status.members.contains_key(&identity.node_id) {
-            let why = format!("node {} is not a member of its cluster: recover another node", identity.node_id);
+            // A damaged log may end before the entry that added this node, so it may well be a member.
+            let why = format!(
+                "the data here has no record of node {} as a member: that part of the log is lost, or the node had not \
+                 finished joining, or was removed. If the cluster still runs, replace this node. Otherwise recover \
+                 another node, or restore a backup (`livedropd restore`)",
+                identity.node_id
+            );
             return Err(StoreError::CannotRecover(why));
         }
         Ok(SurvivingNode { directory, log, status, options: options.clone() })

@@ -29,12 +29,13 @@ const ANSWER_TIMEOUT: Duration = Duration::from_secs(2);
 #[derive(Debug, thiserror::Error)]
 pub enum JoinError {
     #[error(
-        "node {by} reports that node {node} was part of this cluster with another data directory; a wiped node must \
-        return with a new id"
+        "node {by} reports that node {node} was part of this cluster with another data directory. Check the path in \
+        node.data_dir, and that its disk is mounted; a wiped node must return with a new id"
     )]
     Wiped { node: u64, by: u64 },
     #[error(
-        "node {by} calls node {node} as a member, but this data directory knows no other node. If it was emptied or is \
+        "node {by} calls node {node} as a member, but this data directory knows no other node. Check the path in \
+        node.data_dir, and that its disk is mounted. If the directory was emptied or is \
         an older copy, join as a new node (`livedropctl member invite --replace` or `member replace`). If node {by} \
         is left over from an earlier cluster, stop it and start this node again; nothing was changed"
     )]

@@ -20,9 +20,9 @@ const POLL_INTERVAL: Duration = Duration::from_millis(200);
 
 #[derive(Debug, thiserror::Error)]
 #[error(
-    "the data directory {} is empty, but this node's cluster has had other members, so it opens no new shop. If the \
-     data is on another disk, mount that. Otherwise add this machine as a new node (`livedropctl member replace`), or \
-     restore a backup if all are lost. To begin an empty shop, delete {}",
+    "the data directory {} is empty, but this node's cluster has had other members, so it opens no new shop. Check \
+     the path in node.data_dir, and that its disk is mounted. If the data is gone, add this machine as a new node \
+     (`livedropctl member replace`), or restore a backup if all are lost. To begin an empty shop, delete {}",
     .data.display(),
     .note.display()
 )]
@@ -113,6 +113,7 @@ mod tests {
 
         write(&notes(&shop)[0]).unwrap();
         let error = require_not_emptied(&shop).unwrap_err();
+        assert!(error.to_string().contains("Check the path in node.data_dir"), "{error}");
         assert_eq!(error.note, folder.path().join("data.grown/shop"));
         require_not_emptied(&config("id = \"restored\"")).unwrap();
         require_not_emptied(&config("id = \"shop\"\njoin = [\"127.0.0.2:9090\"]")).unwrap();

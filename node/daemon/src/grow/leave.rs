@@ -55,9 +55,9 @@ pub(crate) fn require_no_second_shop(file: Option<&Path>, config: &NodeConfig) -
     ensure!(
         !(would_found && file.is_some_and(has_invited)),
         UsageError(format!(
-            "{} has no data, but this machine has invited others to its shop, so it opens no new one. If the data is on \
-             another disk, mount that. To use the machine again, run `livedropd leave`, and then `livedropd join` with \
-             an invitation. If all machines are lost, restore a backup",
+            "{} has no data, but this machine has invited others to its shop, so it opens no new one. Check the path in \
+             node.data_dir, and that its disk is mounted. To use the machine again, run `livedropd leave`, and then \
+             `livedropd join` with an invitation. If all machines are lost, restore a backup",
             data.display()
         ))
     );

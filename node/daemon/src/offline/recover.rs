@@ -184,7 +184,7 @@ mod tests {
             recover(&config, true, &mut std::io::sink()).unwrap_err().to_string()
         };
         // This one has received no log yet.
-        assert!(refusal("").contains("node 4 is not a member of its cluster"), "{}", refusal(""));
+        assert!(refusal("").contains("no record of node 4 as a member"), "{}", refusal(""));
         let other = refusal("id = \"other\"\n");
         assert!(other.contains("shop") && other.contains("other"), "{other}");
     }

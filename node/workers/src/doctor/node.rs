@@ -106,7 +106,7 @@ fn backup(doctor: &Doctor) -> Vec<Finding> {
     let age_ms = status.last_success.map(|taken_at| backend.now().0.saturating_sub(taken_at.0));
     findings.push(match age_ms {
         None => check.warning(
-            "No backup has been recorded.",
+            "No backup has been recorded by a scheduled job. One taken by hand with `livedropctl backup` does not count.",
             "Schedule backups, as docs/operators/backups.md describes. If you use another tool, have it run \
              `livedropctl backup record`.",
         ),

@@ -27,16 +27,17 @@ pub async fn read(
     _: Operator,
     Path(id): Path<String>,
 ) -> Result<ApiResponse<Happened>, Problem> {
-    let id = id.trim();
-    let Happened { mut moments, silent } = trace_as_typed(&state, id).await;
+    let typed = id.trim();
+    let id = normalize(typed);
+    let Happened { mut moments, silent } = trace_as_typed(&state, typed).await;
     let mut silent = BTreeSet::from_iter(silent);
-    let mut followed = work_of_request(id, &moments);
-    followed.extend(stored::orders_with_reference(&state, id).await?.iter().map(OrderId::to_string));
+    let mut followed = work_of_request(&id, &moments);
+    followed.extend(stored::orders_with_reference(&state, &id).await?.iter().map(OrderId::to_string));
     for happened in join_all(followed.iter().map(|id| state.backend.trace_request(id))).await {
         moments.extend(happened.moments);
         silent.extend(happened.silent);
     }
-    followed.insert(id.to_owned());
+    followed.insert(id);
     for id in &followed {
         moments.extend(stored::moments(&state, id).await?);
     }
@@ -48,10 +49,33 @@ pub async fn read(
 
 /// The exact spelling comes first, because a client can choose any id for its request.
 async fn trace_as_typed(state: &AppState, typed: &str) -> Happened {
-    let happened = state.backend.trace_request(typed).await;
-    match parse_request_id(typed) {
-        Some(id) if happened.moments.is_empty() && id != typed => state.backend.trace_request(&id).await,
-        _ => happened,
+    let mut happened = state.backend.trace_request(typed).await;
+    for id in other_spellings(typed) {
+        if happened.moments.is_empty() {
+            happened = state.backend.trace_request(&id).await;
+        }
+    }
+    happened
+}
+
+/// A request's id has the prefix `req_` if a node generated it, and none if `livedropctl` did.
+fn other_spellings(typed: &str) -> Vec<String> {
+    let id = normalize(typed);
+    let without_prefix = id.strip_prefix("req_").map(str::to_owned);
+    without_prefix.into_iter().chain([id]).filter(|id| !id.is_empty() && id != typed).collect()
+}
+
+/// An id as the shop writes it, without the punctuation of a sentence that it was copied from.
+fn normalize(typed: &str) -> String {
+    let bare = typed.trim_matches(|letter: char| !letter.is_ascii_alphanumeric());
+    if let Some(id) = parse_request_id(bare) {
+        return id;
+    }
+    match bare.split_once('_') {
+        Some((prefix, random)) if random.len() == ulid::ULID_LEN => {
+            format!("{}_{}", prefix.to_ascii_lowercase(), random.to_ascii_uppercase())
+        }
+        _ => bare.to_owned(),
     }
 }
 
@@ -67,4 +91,22 @@ fn work_of_request(id: &str, moments: &[Moment]) -> BTreeSet<String> {
         }
     }
     ids
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn ids_are_read_as_people_paste_them() {
+        for id in ["req_01KAS0FJX0D2W8NMC0D3F5H7KA", "ord_01KAS0FJX0D2W8NMC0D3F5H7KA"] {
+            for typed in [format!(" {id}."), format!("({id})"), id.to_lowercase(), id.to_uppercase()] {
+                assert_eq!(normalize(&typed), id);
+            }
+        }
+        assert_eq!(normalize("#6rx7-wdby,"), "6rx7-wdby");
+
+        let spellings = other_spellings("4t13jyqtpkcbtrbdap8h8vbmfr.");
+        assert_eq!(spellings, ["4T13JYQTPKCBTRBDAP8H8VBMFR", "req_4T13JYQTPKCBTRBDAP8H8VBMFR"]);
+    }
 }
