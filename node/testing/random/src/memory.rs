@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use livedrop_proto::rest::lines::OrderLine;
 use livedrop_proto::rest::look::Style;
 use livedrop_proto::rest::orders::OrderStatus;
 use livedrop_proto::rest::sales::Sale;
@@ -51,7 +52,11 @@ pub struct Memory {
     pub paid_back: BTreeSet<String>,
     /// The orders that had a refund of any amount since their buyer withdrew.
     pub refunded_since_withdrawal: BTreeSet<String>,
-    /// The orders whose address the seller has corrected.
+    /// The lines that had money off, each as it was then.
+    pub reduced_lines: BTreeMap<String, Vec<OrderLine>>,
+    /// The product whose buyers the message after payment of a drop is for.
+    pub message_products: BTreeMap<Label, String>,
+    /// The orders whose address the seller or the buyer has corrected.
     pub corrected: BTreeSet<String>,
     /// Those that the seller has sent to another place, which the drop need not ship to.
     pub moved: BTreeSet<String>,

@@ -124,6 +124,15 @@ pub enum Manage {
     DuplicateFresh {
         copy: Label,
     },
+    /// Says, before a drop is repeated, that only the product of this item is made fresh in its series.
+    MarkFresh {
+        sku: Sku,
+    },
+    /// Sets a message after payment for the buyers of this item's product.
+    SetMessage {
+        sku: Sku,
+    },
+    AddCart,
     /// Does something with the goods that an item sells.
     Shelf {
         sku: Sku,
@@ -384,6 +393,8 @@ pub enum AfterSale {
         restock: bool,
     },
     CorrectAddress,
+    /// The buyer corrects the street.
+    CorrectOwnAddress,
     /// The seller reads what another place costs, and sends the parcel there.
     MoveParcel {
         to: Destination,
@@ -435,6 +446,8 @@ pub enum Refund {
     ThirdOfShipping,
     /// A small amount, for no unit.
     Goodwill,
+    /// The same amount off the price of one unit, which the buyer keeps.
+    MoneyOff(Sku),
     /// The units of a withdrawal notice, as the studio fills them in.
     WithdrawnUnits,
     /// The price of these units as an amount, as in the payment gateway's dashboard.

@@ -13,10 +13,12 @@ use crate::view::{DropView, Good, OrderView, View};
 pub struct Workshop {
     /// Timed editions are made to order, and have no count.
     pub counts: BTreeMap<Good, Count>,
-    /// The main drops that were run again, or repeat another.
+    /// The main drops that were run again, repeat another, or have a fresh product.
     pub runs: BTreeSet<Label>,
     /// The main drops whose leftovers are thrown away.
     fresh: BTreeSet<Label>,
+    /// The main drops in which that is so for only one product, with its id.
+    fresh_products: BTreeMap<Label, String>,
     /// The main drops that got units from the shelf.
     supplied: BTreeSet<Label>,
 }
@@ -40,7 +42,7 @@ impl Workshop {
         let mut in_drops = 0;
         for (drop, item) in view.items_of(good) {
             in_drops += item.held + item.sold;
-            if !view.drops[&drop.family].is_over() || self.fresh.contains(&drop.family) {
+            if !view.drops[&drop.family].is_over() || self.is_fresh_in(drop.family, good) {
                 in_drops += item.available;
             }
         }
@@ -49,7 +51,11 @@ impl Workshop {
     }
 
     pub fn is_fresh(&self, view: &View, good: &Good) -> bool {
-        view.items_of(good).iter().any(|(drop, _)| self.fresh.contains(&drop.family))
+        view.items_of(good).iter().any(|(drop, _)| self.is_fresh_in(drop.family, good))
+    }
+
+    fn is_fresh_in(&self, main: Label, good: &Good) -> bool {
+        self.fresh.contains(&main) || self.fresh_products.get(&main) == Some(&good.product_id)
     }
 
     pub fn is_one_off(&self, view: &View, good: &Good) -> bool {
@@ -116,6 +122,10 @@ impl Workshop {
     fn follow_seller(&mut self, before: &View, after: &View, drop: &DropView, action: &Manage) {
         let good = |sku: &str| after.good(drop.label, sku);
         match action {
+            Manage::MarkFresh { sku } => {
+                self.runs.insert(drop.label);
+                self.fresh_products.insert(drop.label, good(sku).product_id);
+            }
             Manage::AddItem { sku } => self.count(&good(sku)).made += 1,
             Manage::AddEarlyAccess { skus, .. } => {
                 let goods: Vec<Good> =
@@ -170,6 +180,9 @@ impl Workshop {
         if is_fresh {
             self.fresh.extend([original.label, copy.label]);
         }
+        if let Some(product_id) = self.fresh_products.get(&original.label).cloned() {
+            self.fresh_products.insert(copy.label, product_id);
+        }
         if matches!(action, Manage::RunAgain { .. } | Manage::RunAgainInStudio { .. }) {
             return;
         }
@@ -177,7 +190,7 @@ impl Workshop {
         let mut batches = Vec::new();
         for item in &copy.items {
             let good = after.good(copy.label, &item.sku);
-            if is_fresh {
+            if self.is_fresh_in(copy.label, &good) {
                 let units = units_to_make(before, after, &good).clamp(0, item.stock as i64);
                 batches.push((good, units));
             } else if !self.is_one_off(before, &good) {

@@ -49,6 +49,7 @@ impl Actor<'_> {
                 }
                 Some(act)
             }
+            AfterSale::CorrectOwnAddress => self.correct_own_address(order, sale),
             AfterSale::MoveParcel { to, refund } => self.move_parcel(seller, order, sale, *to, *refund),
             AfterSale::CorrectRates { refund } => self.correct_rates(seller, order, *refund),
             AfterSale::ExportLabel { is_tracked } => self.export_label(seller, order, *is_tracked),
@@ -117,6 +118,14 @@ impl Actor<'_> {
             Refund::Shipping => json!({"shipping": true}),
             Refund::ThirdOfShipping => json!({"shipping_amount": sale.refundable_shipping.amount.div_ceil(3)}),
             Refund::Goodwill => json!({"amount": GOODWILL_CENTS}),
+            Refund::MoneyOff(sku) => {
+                let is_reduced =
+                    self.memory.reduced_lines.get(&order.id).into_iter().flatten().any(|line| line.sku == sku);
+                if is_reduced || order.units_left_of(sku) == 0 {
+                    return None;
+                }
+                json!({"lines": [{"sku": sku, "units": 1}], "amount": GOODWILL_CENTS, "keep_units": true})
+            }
             Refund::WithdrawnUnits => json!({"lines": withdrawn?, "restock": restock}),
             Refund::WithdrawnAmount => {
                 let units = withdrawn?.iter().map(|line| (line.sku.as_str(), line.units));
@@ -131,12 +140,19 @@ impl Actor<'_> {
             Refund::Shipping => "the shipping cost".to_owned(),
             Refund::ThirdOfShipping => "a third of the shipping cost".to_owned(),
             Refund::Goodwill => format!("{GOODWILL_CENTS} cents"),
+            Refund::MoneyOff(sku) => format!("{GOODWILL_CENTS} cents off 1 {sku}"),
             Refund::WithdrawnUnits => "the withdrawn units".to_owned(),
             Refund::WithdrawnAmount => "the price of the withdrawn units, as an amount,".to_owned(),
         };
         let restocks = if body["restock"] == true { ", and restocks" } else { "" };
         let response = self.site.call(drop.seller, &format!("POST /v1/orders/{}/refunds", order.id), body);
         let act = Act::answered(format!("{} refunds {part} of {order}{restocks}", drop.seller), &response);
+        if act.is_accepted()
+            && let Refund::MoneyOff(sku) = what
+        {
+            let line = order.lines.iter().find(|line| line.sku == sku).cloned();
+            self.memory.reduced_lines.entry(order.id.clone()).or_default().extend(line);
+        }
         // The amount may have been for this unit instead.
         if act.is_accepted() && matches!(what, Refund::UnitWithoutMoney(_)) {
             self.memory.paid_back.remove(&order.id);

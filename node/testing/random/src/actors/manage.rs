@@ -24,6 +24,10 @@ impl Actor<'_> {
             Manage::DuplicateFresh { .. } if self.memory.workshop.runs.contains(&drop.label) => return None,
             Manage::DuplicateFresh { copy } => self.duplicate(drop, *copy, true),
             Manage::DuplicateInStudio { copy } => self.copy_in_studio(drop, *copy, Quantities::Same)?,
+            Manage::MarkFresh { sku } => self.mark_fresh(drop, sku)?,
+            Manage::SetMessage { sku } => self.set_message(drop, sku)?,
+            Manage::AddCart if drop.has_cart() || drop.family != drop.label => return None,
+            Manage::AddCart => self.edit(drop, json!({"cart": true}), "adds a cart to"),
             Manage::Shelf { sku, action } => self.use_shelf(drop, sku, *action)?,
             Manage::RefundItem { sku, restock } => self.refund_item(drop, sku, *restock)?,
             Manage::RepriceHereOnly { sku } => {
@@ -145,6 +149,32 @@ impl Actor<'_> {
                 self.post(drop, "items", changes, &format!("sets the tax of the {sku} to {class} in"))
             }
         })
+    }
+
+    fn mark_fresh(&self, drop: &DropView, sku: Sku) -> Option<Act> {
+        drop.item(sku)?;
+        if drop.family != drop.label || drop.is_timed_edition() || self.memory.workshop.runs.contains(&drop.label) {
+            return None;
+        }
+
+        let answer = json!({"fresh": false, "fresh_products": [drop.product_of(sku)]});
+        let response = self.site.call(drop.seller, &format!("PATCH /v1/drops/{}/series", drop.id), answer);
+        Some(Act::answered(format!("{} makes only the {sku} of {} fresh", drop.seller, drop.label), &response))
+    }
+
+    fn set_message(&mut self, drop: &DropView, sku: Sku) -> Option<Act> {
+        drop.item(sku)?;
+        if drop.family != drop.label {
+            return None;
+        }
+
+        let product_id = drop.product_of(sku);
+        let change = json!({"message_after_payment": "Wash it by hand.", "message_product_id": product_id});
+        let act = self.edit(drop, change, &format!("leaves a message for the buyers of the {sku} in"));
+        if act.is_accepted() {
+            self.memory.message_products.insert(drop.label, product_id.to_owned());
+        }
+        Some(act)
     }
 
     fn rebrand(&mut self, drop: &DropView) -> Act {

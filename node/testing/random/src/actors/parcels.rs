@@ -1,9 +1,9 @@
-//! Sellers send parcels elsewhere, apply corrected rates, and work with label files.
+//! Buyers correct addresses. Sellers send parcels elsewhere, apply corrected rates, and work with label files.
 
 use livedrop_proto::rest::address_changes::AddressQuote;
 use livedrop_proto::rest::delivery::ParcelsShipped;
-use livedrop_proto::rest::sales::Sale;
-use serde_json::Value;
+use livedrop_proto::rest::sales::{Fulfillment, Sale};
+use serde_json::{Value, json};
 
 use super::checkout::{address, describe};
 use super::{Act, Actor};
@@ -13,6 +13,22 @@ use crate::steps::{Destination, Subject};
 use crate::view::OrderView;
 
 impl Actor<'_> {
+    pub(super) fn correct_own_address(&mut self, order: &OrderView, sale: &Sale) -> Option<Act> {
+        let buyer = order.buyer;
+        if sale.fulfillment != Fulfillment::ToShip || order.is_delivered() || self.memory.disabled.contains(&buyer) {
+            return None;
+        }
+
+        let mut corrected = json!(sale.address.as_ref()?);
+        corrected["line1"] = json!(format!("Seeweg {}", self.view.log_index));
+        let response = self.site.call(buyer, &format!("PUT /v1/orders/{}/address", order.id), corrected);
+        let act = Act::answered(format!("{buyer} corrects the address of order {}", order.number), &response);
+        if act.is_accepted() {
+            self.memory.corrected.insert(order.id.clone());
+        }
+        Some(act)
+    }
+
     pub(super) fn move_parcel(
         &mut self,
         seller: Person,

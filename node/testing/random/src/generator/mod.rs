@@ -6,6 +6,7 @@
 mod banking;
 mod buying;
 mod finishing;
+mod lead_ins;
 mod operating;
 mod selling;
 mod serving;
@@ -40,6 +41,9 @@ pub struct Generator {
     buyers: Vec<Person>,
     last_buyer: Person,
     labels: RangeFrom<char>,
+    has_lead_ins: bool,
+    /// The step whose lead-in was the last step.
+    postponed: Option<Step>,
 }
 
 /// What a move chooses from.
@@ -50,7 +54,7 @@ struct Scene<'a> {
 }
 
 impl Generator {
-    pub fn new(seed: u64) -> Self {
+    pub fn new(seed: u64, has_lead_ins: bool) -> Self {
         // The shop's ids come from the same seed, and are to be independent of the story.
         let mut rng = Rng::new(!seed);
         let mut moves = Vec::new();
@@ -63,10 +67,26 @@ impl Generator {
         let first = rng.one_of(&[0, 0, 0, 2, 4, 6]);
         let count = rng.one_of(&[1, 2, 3, 4, 4, 5, 8]);
         let buyers: Vec<Person> = BUYERS.into_iter().cycle().skip(first).take(count).collect();
-        Generator { rng, moves, last_buyer: buyers[0], buyers, labels: 'A'.. }
+        Generator { rng, moves, last_buyer: buyers[0], buyers, labels: 'A'.., has_lead_ins, postponed: None }
     }
 
     pub fn next_step(&mut self, view: &View, memory: &Memory) -> Step {
+        if let Some(step) = self.postponed.take() {
+            return step;
+        }
+
+        let step = self.make_move(view, memory);
+        if self.has_lead_ins
+            && let Some(first) = lead_ins::lead_in(&mut self.rng, view, &step)
+            && self.rng.chance(40)
+        {
+            self.postponed = Some(step);
+            return first;
+        }
+        step
+    }
+
+    fn make_move(&mut self, view: &View, memory: &Memory) -> Step {
         let total: usize = self.moves.iter().map(|one| one.weight).sum();
         loop {
             let mut rest = self.rng.below(total);

@@ -63,7 +63,67 @@ pub const MENDED_FAULTS: &[fn() -> Vec<Step>] = &[
     returned_piece_is_sold_before_its_refund,
     piece_in_a_cart_is_sold_at_a_market,
     swap_takes_its_unit_from_a_later_drop,
+    only_one_product_is_fresh,
+    buyer_corrects_a_shared_parcel,
+    cart_is_added_during_a_checkout,
+    message_is_for_one_product,
+    reduced_item_is_refunded,
 ];
+
+fn only_one_product_is_fresh() -> Vec<Step> {
+    let items = vec![PlannedItem { stock: 3, cents: 2_000 }; 2];
+    vec![
+        publish(Plan { items, ..pieces() }),
+        manage(Manage::MarkFresh { sku: "mug" }),
+        manage(Manage::End),
+        manage(Manage::Duplicate { copy: B }),
+        Step::Manage { drop: B, action: Manage::End },
+    ]
+}
+
+fn buyer_corrects_a_shared_parcel() -> Vec<Step> {
+    vec![
+        publish(Plan { ships: true, ..pieces() }),
+        order(Ann, "mug"),
+        ann_pays(A),
+        order(Ann, "bowl"),
+        ann_pays(A),
+        Step::AfterSale { order: ann_in(A), action: AfterSale::CorrectOwnAddress },
+    ]
+}
+
+fn cart_is_added_during_a_checkout() -> Vec<Step> {
+    vec![
+        publish(Plan { has_cart: false, ..pieces() }),
+        order(Ann, "mug"),
+        manage(Manage::AddCart),
+        ann_sets("bowl", 1),
+        ann_pays(A),
+    ]
+}
+
+fn message_is_for_one_product() -> Vec<Step> {
+    vec![
+        publish(pieces()),
+        manage(Manage::SetMessage { sku: "bowl" }),
+        order(Ann, "mug"),
+        ann_sets("bowl", 1),
+        ann_pays(A),
+        refund(Refund::OneUnit("bowl")),
+    ]
+}
+
+fn reduced_item_is_refunded() -> Vec<Step> {
+    vec![
+        publish(pieces()),
+        order(Ann, "mug"),
+        ann_sets("bowl", 1),
+        ann_pays(A),
+        refund(Refund::MoneyOff("mug")),
+        refund(Refund::OneUnit("mug")),
+        refund(Refund::OneUnit("bowl")),
+    ]
+}
 
 fn shelve_mug(action: ShelfAction) -> Step {
     manage(Manage::Shelf { sku: "mug", action })

@@ -15,6 +15,7 @@ pub const LISTS_AGREE: Expectation =
     Expectation("The counts and the export of orders to deliver agree with their lists");
 pub const HOLD_HAS_A_REASON: Expectation = Expectation("An order is on hold only while withdrawn units await a refund");
 pub const PARCEL_HAS_ONE_ADDRESS: Expectation = Expectation("The orders in a parcel have one address");
+pub const BUYER_CORRECTS_PARCEL: Expectation = Expectation("A buyer can correct the street of a whole paid parcel");
 pub const SHIPPED_IS_PACKED: Expectation = Expectation("Only what was packed is marked as shipped");
 
 pub const SHIPPED_AS_CHOSEN: Expectation = Expectation("A shipment has the units that the seller has chosen");
@@ -25,6 +26,7 @@ pub const RULES: &[Rule] = &[
     paid_is_on_one_list,
     pickups_add_up,
     parcel_has_one_address,
+    buyer_corrects_parcel,
     shipped_is_packed,
     shipped_as_chosen,
     delivery_fits_items,
@@ -127,6 +129,31 @@ fn parcel_has_one_address(moment: &Moment, findings: &mut Vec<Finding>) {
             let text =
                 format!("{} and {} go to different streets", moment.name_of(&other.id), moment.name_of(&sale.id));
             findings.push(PARCEL_HAS_ONE_ADDRESS.broken(text).for_order(&sale.id));
+        }
+    }
+}
+
+fn buyer_corrects_parcel(moment: &Moment, findings: &mut Vec<Finding>) {
+    let Step::AfterSale { action: AfterSale::CorrectOwnAddress, .. } = moment.step else { return };
+    let Some(order) = moment.order_before() else { return };
+    let Some(sale) = moment.before.sale(&order.id) else { return };
+    if let Some(code) = &moment.act.refusal {
+        let has_unpaid = moment.before.orders().any(|other| other.buyer == order.buyer && other.is_held());
+        let is_deserved = code == "shared_parcel" && has_unpaid;
+        if !is_deserved && moment.memory.taken_down.is_empty() {
+            findings.push(BUYER_CORRECTS_PARCEL.broken(format!("{order} is refused with {code}")));
+        }
+    }
+
+    for id in sale.same_parcel.iter().chain([&sale.id]) {
+        let (Some(before), Some(after)) = (moment.before.sale(id), moment.after.sale(id)) else { continue };
+        let is_waiting =
+            before.status == OrderStatus::Confirmed && before.address.is_some() && units_to_deliver(before) > 0;
+        let has_moved = before.address != after.address;
+        if is_waiting && has_moved != moment.act.refusal.is_none() {
+            let text =
+                format!("{} goes to {}", moment.name_of(id), if has_moved { "a new street" } else { "the old street" });
+            findings.push(BUYER_CORRECTS_PARCEL.broken(text).for_order(id));
         }
     }
 }

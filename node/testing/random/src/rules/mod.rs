@@ -15,6 +15,7 @@ mod journal;
 mod lists;
 mod messages;
 pub mod news;
+mod options;
 pub mod pages;
 mod parcels;
 pub mod pickups;
@@ -46,6 +47,7 @@ const SUBJECTS: &[&[Rule]] = &[
     stock::RULES,
     shelf::RULES,
     copies::RULES,
+    options::RULES,
     fairness::RULES,
     refusals::RULES,
     places::RULES,

@@ -48,7 +48,11 @@ impl<'a> Accepted<'a> {
             Refund::Everything => self.order.units_left(),
             Refund::OneUnit(_) | Refund::UnitAndShare(_) | Refund::UnitWithoutMoney(_) => 1,
             Refund::WithdrawnUnits => self.before.withdrawn_lines.iter().flatten().map(|line| line.units).sum(),
-            Refund::Shipping | Refund::ThirdOfShipping | Refund::Goodwill | Refund::WithdrawnAmount => 0,
+            Refund::Shipping
+            | Refund::ThirdOfShipping
+            | Refund::MoneyOff(_)
+            | Refund::Goodwill
+            | Refund::WithdrawnAmount => 0,
         }
     }
 
@@ -56,6 +60,27 @@ impl<'a> Accepted<'a> {
     fn has_last_units(&self) -> bool {
         let needs_parcel = |sale: &Sale| sale.lines.iter().any(|line| !line.no_shipping && line.units_left() > 0);
         self.units() == self.order.units_left() || needs_parcel(self.before) && !needs_parcel(self.after)
+    }
+
+    /// The least and the most that has come off its units. The first unit to leave a line is the reduced one.
+    fn money_off(&self, moment: &Moment) -> (u64, u64) {
+        let mut least = 0;
+        let mut most = 0;
+        for reduced in moment.memory.reduced_lines.get(&self.order.id).into_iter().flatten() {
+            let is_named = match self.what {
+                Refund::OneUnit(sku) | Refund::UnitAndShare(sku) => reduced.sku == sku,
+                _ => self.before.withdrawn_lines.iter().flatten().any(|line| line.sku == reduced.sku),
+            };
+            let has_same_units = self.order.units_of(&reduced.sku) == reduced.quantity
+                && self.order.units_left_of(&reduced.sku) == reduced.units_left();
+            if is_named {
+                most += GOODWILL_CENTS;
+            }
+            if is_named && has_same_units {
+                least += GOODWILL_CENTS;
+            }
+        }
+        (least, most)
     }
 
     fn withdrawn_cents(&self) -> u64 {
@@ -91,12 +116,13 @@ fn amount_is_as_meant(moment: &Moment, findings: &mut Vec<Finding>) {
         }
         return;
     }
+    let (least_off, most_off) = refund.money_off(moment);
     // Earlier refunds by amount may have left less than the units cost, or may count towards withdrawn ones.
     let of_units = |price: u64, most_shipping: u64| {
         let may_be_paid = moment.memory.refunded_since_withdrawal.contains(&order.id);
-        let least = if may_be_paid { 0 } else { price.saturating_sub(borne).min(left - shipping) };
+        let least = if may_be_paid { 0 } else { price.saturating_sub(borne + most_off).min(left - shipping) };
         (least + with_last_units - others_may_need).saturating_sub(rounding)
-            ..=price + most_shipping + overpaid + rounding
+            ..=price.saturating_sub(least_off) + most_shipping + overpaid + rounding
     };
     let unit = |sku| order.cost_of([(sku, 1)]);
     let exactly = |cents: u64| cents..=cents;
@@ -107,7 +133,7 @@ fn amount_is_as_meant(moment: &Moment, findings: &mut Vec<Finding>) {
         Refund::UnitWithoutMoney(_) => exactly(0),
         Refund::Shipping => exactly(shipping),
         Refund::ThirdOfShipping => exactly(shipping.div_ceil(3)),
-        Refund::Goodwill => exactly(GOODWILL_CENTS),
+        Refund::Goodwill | Refund::MoneyOff(_) => exactly(GOODWILL_CENTS),
         Refund::WithdrawnUnits => of_units(refund.withdrawn_cents(), with_last_units),
         Refund::WithdrawnAmount => exactly(refund.withdrawn_cents()),
     };
