@@ -12,7 +12,7 @@ use std::collections::BTreeSet;
 
 use livedrop_domain::OrderId;
 use livedrop_domain::orders::Status;
-use livedrop_domain::payments::{self, Command};
+use livedrop_domain::payments::{self, Command, Payment};
 use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::strategy::ValueTree;
@@ -31,6 +31,8 @@ enum Step {
     Place(OrderId),
     Pay(OrderId),
     PayAnotherWay(OrderId),
+    /// A buyer gets to the bank without a fault and turns back. Single steps hardly ever come that far.
+    LeaveBank(OrderId),
     CancelOrder(OrderId),
     Refund(OrderId, Option<u64>),
     CancelDrop,
@@ -40,6 +42,8 @@ enum Step {
     Execute(usize, Card, bool),
     /// A report is committed, and may be committed again.
     Report(usize, bool),
+    /// The calls of a payment are made, executed and reported without a fault, so that enough orders get to their refunds.
+    Complete(usize, Card),
     /// The leader's call times out, but may still be executed.
     TimeOut(usize),
     /// The leader changes: results that were not reported are lost, calls in flight are not.
@@ -54,12 +58,14 @@ fn step() -> impl Strategy<Value = Step> {
         8 => order().prop_map(Step::Place),
         8 => order().prop_map(Step::Pay),
         4 => order().prop_map(Step::PayAnotherWay),
+        2 => order().prop_map(Step::LeaveBank),
         2 => order().prop_map(Step::CancelOrder),
-        2 => (order(), prop_oneof![Just(None), (1..3_000_u64).prop_map(Some)]).prop_map(|(id, part)| Step::Refund(id, part)),
+        4 => (order(), prop_oneof![Just(None), (1..3_000_u64).prop_map(Some)]).prop_map(|(id, part)| Step::Refund(id, part)),
         1 => prop_oneof![9 => Just(Step::AdvanceTime(0)), 1 => Just(Step::CancelDrop)],
         14 => any::<usize>().prop_map(Step::Call),
         20 => (any::<usize>(), card(), any::<bool>()).prop_map(|(n, card, again)| Step::Execute(n, card, again)),
         16 => (any::<usize>(), any::<bool>()).prop_map(|(n, again)| Step::Report(n, again)),
+        8 => (any::<usize>(), card()).prop_map(|(n, card)| Step::Complete(n, card)),
         3 => any::<usize>().prop_map(Step::TimeOut),
         2 => Just(Step::LoseReports),
         2 => any::<bool>().prop_map(Step::Settle),
@@ -98,6 +104,7 @@ impl Simulation {
             Step::Place(order) => self.shop.place(order),
             Step::Pay(order) => self.shop.pay(order),
             Step::PayAnotherWay(order) => self.shop.pay_another_way(order),
+            Step::LeaveBank(order) => self.leave_bank(order),
             Step::CancelOrder(order) => self.shop.cancel(order),
             Step::Refund(order, amount) => self.shop.refund(order, amount),
             Step::CancelDrop => self.shop.cancel_drop(),
@@ -115,6 +122,11 @@ impl Simulation {
                 let Some(report) = take_one(&mut self.reports, n, again) else { return };
                 worker::report(&mut self.shop, report);
             }
+            Step::Complete(n, card) => {
+                if let Some(payment) = pick(&self.shop.payments_with_calls(), n) {
+                    self.complete_calls(payment, card);
+                }
+            }
             Step::TimeOut(n) => {
                 let report = pick(&self.in_flight, n).and_then(worker::timed_out);
                 report.into_iter().for_each(|report| worker::report(&mut self.shop, report));
@@ -125,20 +137,35 @@ impl Simulation {
         }
     }
 
+    fn leave_bank(&mut self, order: OrderId) {
+        self.shop.pay(order);
+
+        // One round of calls creates the intent, and the next confirms it.
+        for _ in 0..2 {
+            let Some(payment) = self.shop.payment(order) else { return };
+            self.complete_calls(&payment, Card::Redirects);
+        }
+
+        self.shop.pay_another_way(order);
+    }
+
+    fn complete_calls(&mut self, payment: &Payment, card: Card) {
+        for call in worker::next_calls(payment) {
+            let report = worker::execute(&call, &mut self.gateway, card);
+            self.all_calls.push(call);
+            worker::report(&mut self.shop, report);
+        }
+    }
+
     /// With a stable leader and a reliable gateway: returns whether all payments are finished.
     fn settle_everything(&mut self, card: Card) -> bool {
         for _ in 0..20 {
             self.shop.advance_time(HOLD_MS);
             self.gateway.settle(card == Card::Approves);
             for payment in self.shop.payments_with_calls() {
-                for call in worker::next_calls(&payment) {
-                    // A refund that is always refused would be retried forever.
-                    let is_refunding = payment.open_refunds().next().is_some() || payment.has_late_refund();
-                    let card = if is_refunding { Card::Approves } else { card };
-                    let report = worker::execute(&call, &mut self.gateway, card);
-                    self.all_calls.push(call);
-                    worker::report(&mut self.shop, report);
-                }
+                // A refund that is always refused would be retried forever.
+                let is_refunding = payment.open_refunds().next().is_some() || payment.has_late_refund();
+                self.complete_calls(&payment, if is_refunding { Card::Approves } else { card });
             }
             let is_busy = self.shop.payments_with_calls().iter().any(|it| it.needs_gateway() || it.has_late_refund());
             if !is_busy && !self.gateway.may_approve_late() {
@@ -180,6 +207,9 @@ fn generated_schedules_cover_every_final_state() {
         }
         sim.gateway.settle(round % 2 == 1);
         sim.settle_everything(Card::Declines);
+        // A buyer who has left a redirect keeps the hold, so that order ends only when the hold does.
+        sim.shop.advance_time(HOLD_MS + payments::REDIRECT_MS);
+
         let payments = payments::list(&sim.shop.machine.view, None, usize::MAX);
         for (payment, order) in payments.expect("in-memory reads do not fail") {
             let charged_late = payment.charged() > 0 && payment.cancel_reason.is_some();
