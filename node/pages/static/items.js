@@ -418,6 +418,7 @@
       if (product) names.set(product, cell(row, "name").value);
     }
     select.replaceChildren(...[...names].map(([id, name]) => new Option(name, id, false, id === chosen)));
+    for (const option of select.options) option.dir = "auto";
   });
 
   // Before the listener of shop.js, which ignores a second submission.
