@@ -304,6 +304,26 @@ async fn the_second_item_brings_a_cart_while_the_drop_sells() {
 }
 
 #[tokio::test]
+async fn a_download_that_is_added_later_is_not_untaxed_by_oversight() {
+    let shop = sample_shop().await;
+    add_clothes(&shop).await;
+    let ships_to = json!([{"country": "DE", "postage": euros(500), "tax_percent": "7"}]);
+    add_drop_of(&shop, "club", "prd_cap", json!({"ships_to": ships_to})).await;
+    let mut mira = Browser::signed_in(&shop, "mira").await;
+    let table = "/studio/drops/drp_club/items";
+
+    let page = submit(&mut mira, table, &[("intent", "piece")]).await;
+    let typed = [("item_name0", "Pattern"), ("item_price0", "4"), ("item_shipping0", "none")];
+    let refused = fill(&mut mira, &page, table, &typed).await;
+    assert!(refused.text.contains("no tax rate for orders without shipping"), "{}", refused.text);
+    assert!(refused.text.contains("name=\"item_tax0\""), "{}", refused.text);
+
+    shop.call("mira", "PATCH /v1/drops/drp_club", json!({"tax_percent": "19"})).await;
+    let saved = fill(&mut mira, &refused, table, &[]).await;
+    assert_eq!(saved.status, StatusCode::SEE_OTHER, "{}", saved.text);
+}
+
+#[tokio::test]
 async fn a_drop_runs_again_with_what_is_unsold_or_with_everything() {
     let shop = sample_shop().await;
     add_clothes(&shop).await;

@@ -52,6 +52,7 @@ planner-rates-fold = Versand und Steuer
 planner-rates-corrected = Eine bezahlte Bestellung ändert sich nur, wenn du die Sätze auf ihrer Seite anwendest. Alle anderen sehen die Summe vor dem Bezahlen.
 planner-error-unshipped-tax = Gib den Steuersatz für Bestellungen ohne Versand ein, oder 0 für keinen.
 planner-error-reduced-tax = Gib den ermäßigten Satz ein, oder den normalen, wenn es keinen gibt.
+items-error-unshipped-tax = Diesem Drop fehlt ein Steuersatz für Bestellungen ohne Versand. Bearbeite zuerst „Versand und Steuer“, oder wähle „Steuerfrei“.
 items-error-reduced-tax = Diesem Drop fehlt ein ermäßigter Satz. Bearbeite zuerst „Versand und Steuer“.
 items-tax = Steuer
 tax-class-standard = Normal

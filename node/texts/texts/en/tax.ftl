@@ -52,6 +52,7 @@ planner-rates-fold = Shipping and tax
 planner-rates-corrected = A paid order changes only if you apply the rates on its page. Everybody else sees the total before paying.
 planner-error-unshipped-tax = Enter the tax rate for orders that need no shipping, or 0 for none.
 planner-error-reduced-tax = Enter the reduced rate, or the standard one if there is none.
+items-error-unshipped-tax = This drop has no tax rate for orders without shipping. First edit its “Shipping and tax”, or choose “Untaxed”.
 items-error-reduced-tax = This drop lacks a reduced rate. First edit its “Shipping and tax”.
 items-tax = Tax
 tax-class-standard = Standard

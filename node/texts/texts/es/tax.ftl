@@ -52,6 +52,7 @@ planner-rates-fold = Envío e impuestos
 planner-rates-corrected = Un pedido pagado solo cambia si aplicas las tarifas en su página. Los demás ven el total antes de pagar.
 planner-error-unshipped-tax = Escribe el impuesto de los pedidos sin envío, o 0 si no hay.
 planner-error-reduced-tax = Escribe el tipo reducido, o el general si no existe.
+items-error-unshipped-tax = A este drop le falta el impuesto de los pedidos sin envío. Edita primero «Envío e impuestos» o elige «Exento».
 items-error-reduced-tax = A este drop le falta un tipo reducido. Edita primero «Envío e impuestos».
 items-tax = Impuesto
 tax-class-standard = General

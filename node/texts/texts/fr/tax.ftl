@@ -52,6 +52,7 @@ planner-rates-fold = Livraison et taxe
 planner-rates-corrected = Une commande payée ne change que si vous appliquez les tarifs sur sa page. Les autres clients voient le total avant de payer.
 planner-error-unshipped-tax = Saisissez le taux de taxe des commandes sans livraison, ou 0 pour aucun.
 planner-error-reduced-tax = Saisissez le taux réduit, ou le taux normal s’il n’y en a pas.
+items-error-unshipped-tax = Il manque à ce drop un taux pour les commandes sans livraison. Modifiez d’abord « Livraison et taxe », ou choisissez « Exonéré ».
 items-error-reduced-tax = Il manque un taux réduit à ce drop. Modifiez d’abord « Livraison et taxe ».
 items-tax = Taxe
 tax-class-standard = Normal

@@ -58,7 +58,8 @@ impl<'a> NewRows<'a> {
         form.set(Field::Pickup, if drop.pickup.is_some() { "on" } else { "" });
         let has_reduced_rate =
             drop.reduced_tax_percent.is_some() || drop.destinations.iter().any(|to| to.reduced_tax_percent.is_some());
-        if has_reduced_rate || drop.item_details.iter().any(|item| !item.tax_class.is_standard()) {
+        let may_need_untaxed = form.sells_without_parcel() && tax::lacks_unshipped_rate(drop);
+        if has_reduced_rate || may_need_untaxed || drop.item_details.iter().any(|item| !item.tax_class.is_standard()) {
             form.set(Field::MoreTax, "on");
         }
         let known = submitted(fields, KNOWN).and_then(|count| count.parse().ok()).unwrap_or(drop.items.len());
@@ -97,6 +98,9 @@ impl<'a> NewRows<'a> {
             let row = stock.rows[&item.sku];
             if item.tax_class == Some(TaxClass::Reduced) && tax::lacks_reduced_rate(drop) {
                 checker.errors.add(&Cell::Tax.field(row), t("items-error-reduced-tax"));
+            }
+            if item.no_shipping && item.tax_class != Some(TaxClass::Untaxed) && tax::lacks_unshipped_rate(drop) {
+                checker.errors.add(&Cell::Tax.field(row), t("items-error-unshipped-tax"));
             }
             let present = details
                 .iter()

@@ -143,6 +143,16 @@ pub fn lacks_reduced_rate(drop: &Drop) -> bool {
     drop.shipping_rates().into_iter().any(|rate| lacks_reduced(&rate.with_general_tax(standard, reduced)))
 }
 
+/// Whether a drop taxes its parcels, and its seller has not yet had to say anything about other orders.
+pub fn lacks_unshipped_rate(drop: &Drop) -> bool {
+    let has_unshipped_item =
+        drop.item_details.iter().any(|item| item.no_shipping && item.tax_class != TaxClass::Untaxed);
+    if drop.general_tax_percent().is_some() || drop.pickup.is_some() || has_unshipped_item {
+        return false;
+    }
+    drop.shipping_rates().iter().any(has_own_tax)
+}
+
 fn lacks_reduced(rate: &ShippingRate) -> bool {
     has_own_tax(rate) && rate.reduced_tax_percent.is_none()
 }
