@@ -21,12 +21,14 @@
   };
 
   const update = () => {
+    const freshBoxes = new Set(all(".fresh-products :checked").map((box) => box.name));
     let hasFewerUnits = false;
     for (const note of all(".split")) {
       const row = note.closest(".list-row") ?? note.parentElement;
       const quantity = /** @type {HTMLInputElement} */ (row?.querySelector("[name*=_units]"));
       const added = Number(quantity.value.replace(/\D/g, "")) - Number(note.dataset.inDrop);
-      const words = split(added, Number(note.dataset.onShelf));
+      const isFresh = freshBoxes.has(`is_fresh_${note.dataset.product}`);
+      const words = split(added, isFresh ? 0 : Number(note.dataset.onShelf));
       if (note.textContent !== words) note.textContent = words;
       hasFewerUnits ||= added < 0 && quantity.value !== "";
     }

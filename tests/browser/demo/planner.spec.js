@@ -175,6 +175,24 @@ test("the planner says which units come from the shelf while they are typed", as
   expect(items[0].counts).toMatchObject([{ made: 10, on_shelf: 0 }]);
 });
 
+test("a repeat names the new units of what keeps while another product is fresh", async ({ newVisitor, nora }) => {
+  const items = [];
+  for (const name of ["Cheddar", "Ricotta"]) {
+    const product = await nora("POST", "/v1/products", { name, price: { amount: 900, currency: "EUR" } });
+    items.push({ sku: name, stock: 8, product_id: product.id });
+  }
+  const drop = await nora("POST", "/v1/drops", { product_id: items[0].product_id, items, cart: true });
+  await nora("POST", `/v1/drops/${drop.id}/end`);
+
+  const page = await newVisitor(PHONE);
+  await signInAs(page, "seller");
+  await page.goto(`/studio/drops/new?from=${drop.id}`);
+  await page.getByRole("radio", { name: "Not all of it" }).check();
+  await page.getByLabel("Cheddar: how many").fill("10");
+  await page.getByRole("checkbox", { name: "Ricotta" }).check();
+  await expect(page.locator(".split:visible")).toHaveText(["8 from your shelf, 2 new"]);
+});
+
 test("the empty planner shows at most 12 controls and has at most 25 settings", async ({ newVisitor }) => {
   const page = await newVisitor(DESK);
   await signUpAsSeller(page, "Pottery");

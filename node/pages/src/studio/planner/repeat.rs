@@ -54,6 +54,7 @@ struct RepeatPage<'a> {
 }
 
 struct RowView {
+    product_id: String,
     name: String,
     image: String,
     inputs: Vec<InputView>,
@@ -168,6 +169,7 @@ impl RowView {
         let former_price = former_price.filter(|price| format::plain_amount(price) != row.get(Cell::Price));
 
         RowView {
+            product_id: row.product.clone(),
             image: row.image_url(160),
             split: row.split(),
             on_shelf: row.shelf.on_shelf.unwrap_or_default(),
