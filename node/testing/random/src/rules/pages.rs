@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use livedrop_proto::rest::bills::Bill;
 use livedrop_proto::rest::drops::Item;
 use livedrop_proto::rest::orders::OrderStatus;
 use livedrop_proto::rest::search::{FoundProduct, FoundStatus, SearchPage};
@@ -116,7 +117,21 @@ impl Visitor<'_> {
         self.open("/inbox");
         for order in self.drop.orders_of(self.who) {
             let page = self.open(&format!("/orders/{}", order.id));
-            let cents = order.amount.amount;
+            let mut cents = order.amount.amount;
+
+            // The checkout offers to join the parcel of an order that was paid after this one got its address.
+            let country = order.shipping.as_ref().and_then(|shipping| shipping.country.as_ref());
+            if let Some(country) = country
+                && order.status == OrderStatus::Reserved
+                && order.ships_with.is_none()
+                && page.contains("Ships with your order")
+            {
+                let mut path = format!("/v1/orders/{}/bill?known_address=true&country={country}", order.id);
+                path.extend(order.shipping_region.iter().map(|region| format!("&region={region}")));
+                let bill: Bill = self.moment.site.get(self.who, &path);
+                cents = bill.total.amount;
+            }
+
             let total = format!("€{}.{:02}", cents / 100, cents % 100);
             let is_open = matches!(order.status, OrderStatus::Reserved | OrderStatus::Confirmed);
             // Without an address, the checkout includes the shipping cost of a country that it has guessed.
