@@ -45,8 +45,8 @@ section! {
         payment: SellerPayment = SellerPayment::Shop, OneOf(PAYMENTS);
         /// The countries in which creators can open a Stripe account. Required with payment = "connect".
         countries: Vec<String> = Vec::new(), Countries;
-        /// The shop's fee on each charge, including shipping and tax. Operators can set another rate for a creator. A
-        /// drop keeps the rate that it was scheduled with.
+        /// The shop's fee on each charge, including shipping but not added tax. Operators can set another rate for a
+        /// creator. A drop keeps the rate that it was scheduled with.
         fee_percent: Percent = Percent::default(), Percentage(50);
         /// Stripe accounts in these countries pay no fee, because Stripe refuses the fees of foreign platforms there.
         /// Remove the country of the shop's own Stripe account.
