@@ -11,7 +11,7 @@ use super::{Expectation, Finding, Moment, Rule};
 use crate::people::Person;
 use crate::site::{html, seconds_of};
 use crate::steps::{Sight, Step, Subject};
-use crate::view::DropView;
+use crate::view::{DropView, OrderView};
 
 pub const PAGE_OPENS: Expectation = Expectation("A page opens for those whom it is for");
 pub const TAKEN_DOWN_IS_HIDDEN: Expectation = Expectation("What is taken down is on no page and in no search");
@@ -117,20 +117,8 @@ impl Visitor<'_> {
         self.open("/inbox");
         for order in self.drop.orders_of(self.who) {
             let page = self.open(&format!("/orders/{}", order.id));
-            let mut cents = order.amount.amount;
-
-            // The checkout offers to join the parcel of an order that was paid after this one got its address.
-            let country = order.shipping.as_ref().and_then(|shipping| shipping.country.as_ref());
-            if let Some(country) = country
-                && order.status == OrderStatus::Reserved
-                && order.ships_with.is_none()
-                && page.contains("Ships with your order")
-            {
-                let mut path = format!("/v1/orders/{}/bill?known_address=true&country={country}", order.id);
-                path.extend(order.shipping_region.iter().map(|region| format!("&region={region}")));
-                let bill: Bill = self.moment.site.get(self.who, &path);
-                cents = bill.total.amount;
-            }
+            let has_checkout = order.status == OrderStatus::Reserved && page.contains("name=\"rates\"");
+            let cents = if has_checkout { self.total_at_checkout(order) } else { order.amount.amount };
 
             let total = format!("€{}.{:02}", cents / 100, cents % 100);
             let is_open = matches!(order.status, OrderStatus::Reserved | OrderStatus::Confirmed);
@@ -140,6 +128,23 @@ impl Visitor<'_> {
                 self.report(ORDER_SHOWS_TOTAL, format!("the page of {order} lacks {total}"));
             }
         }
+    }
+
+    /// The checkout saves the address or the pickup again when the buyer pays. So it shows the drop's current rates, and a
+    /// parcel that was paid meanwhile, while the order still has its earlier amount.
+    fn total_at_checkout(&self, order: &OrderView) -> u64 {
+        let mut path = format!("/v1/orders/{}/bill", order.id);
+        if let Some(country) = order.shipping.as_ref().and_then(|shipping| shipping.country.as_ref()) {
+            path += &format!("?known_address=true&country={country}");
+            path.extend(order.shipping_region.iter().map(|region| format!("&region={region}")));
+        } else if order.pickup.is_some() {
+            path += "?pickup=true";
+        } else {
+            return order.amount.amount;
+        }
+
+        let bill: Bill = self.moment.site.get(self.who, &path);
+        bill.total.amount
     }
 
     fn look_at_studio(&mut self) {
