@@ -37,9 +37,9 @@ use search::Search;
 /// The seeds of every test run. New ones belong to `make random-test`, so that this test cannot fail by chance.
 const SEEDS: Range<u64> = 1..4;
 /// Seeds whose stories have shown a fault in the shop or in a rule. New ones go at the end.
-const REGRESSION_SEEDS: [u64; 24] = [
+const REGRESSION_SEEDS: [u64; 25] = [
     82, 220, 286, 552, 1_028, 1_132, 20_184, 710_910, 711_030, 712_885, 712_925, 714_323, 714_334, 720_118, 730_249,
-    760_044, 800_714, 902_004, 950_460, 950_648, 951_387, 990_070, 770_286, 27_030_218,
+    760_044, 800_714, 902_004, 950_460, 950_648, 951_387, 990_070, 770_286, 27_030_218, 27_030_749,
 ];
 /// So many of them have shown their fault in a story without lead-ins, and keep that story.
 const SEEDS_WITHOUT_LEAD_INS: usize = 22;

@@ -2,6 +2,8 @@
 //!
 //! The picks are those that the shop shows. The rules in `rules/places.rs` check that it changes them only for a reason.
 
+use std::collections::BTreeSet;
+
 use crate::changes::{Changes, Movement};
 use crate::limits::Allowance;
 use crate::people::Person;
@@ -29,7 +31,7 @@ pub struct Wish {
     pub picks: Vec<Pick>,
     /// How many of the picks the buyer wants.
     pub up_to: u32,
-    /// Whether it was made in the waiting room or the draw, and not on the waitlist.
+    /// Whether it was made in the waiting room or the draw, or by one of their entrants during the head start.
     pub is_entry: bool,
     /// Whether the buyer is known to have asked for one order. The released `sku` and `choices` do not.
     pub joins_cart: bool,
@@ -45,6 +47,8 @@ pub struct Wishes {
     earlier: Vec<Wish>,
     /// The drops in whose early access somebody has ever waited.
     with_early_waiters: Vec<Label>,
+    /// Everybody who has entered a drop's waiting room or draw, also if they wait for nothing any more.
+    entrants: BTreeSet<(Label, Person)>,
 }
 
 impl Wish {
@@ -123,6 +127,11 @@ impl Wishes {
             }
             let was_undecided = before.drops.get(&drop.label).is_none_or(DropView::is_undecided);
             for buyer in drop.queue.iter().copied() {
+                if was_undecided {
+                    self.entrants.insert((drop.label, buyer));
+                }
+                let has_head_start = drop.has_head_start() && self.entrants.contains(&(drop.label, buyer));
+
                 let earlier = self.get_earlier(buyer, drop.label);
                 let is_edited = changes.has_edited(buyer, drop.label);
                 let sends_picks = matches!(step, Step::Visit { action: Visit::SendPicks { .. }, .. });
@@ -137,7 +146,7 @@ impl Wishes {
                     drop: drop.label,
                     picks: shown_picks(drop, buyer, earlier.filter(|_| !is_edited)),
                     up_to: drop.lists[&buyer].up_to,
-                    is_entry: was_undecided || earlier.is_some_and(|wish| wish.is_entry),
+                    is_entry: was_undecided || has_head_start || earlier.is_some_and(|wish| wish.is_entry),
                     joins_cart,
                     has_had_turn: earlier.is_some_and(|wish| wish.has_had_turn || !wish.offers(changes).is_empty()),
                 });
