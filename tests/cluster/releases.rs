@@ -10,13 +10,13 @@ use livedrop_harness::cluster::{Cluster, Options, STATE_TIMEOUT};
 /// The data directories that `raft-store/tests/releases.rs` replays.
 const ARCHIVES: &str = "../raft-store/tests/releases";
 /// The state version of the last release, from which a node serves.
-const OLDEST_SERVED: u64 = 6;
+const OLDEST_SERVED: u64 = 7;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn the_data_of_every_release_is_served_backed_up_and_restored() {
     let files = std::fs::read_dir(ARCHIVES).unwrap().map(|file| file.unwrap().path());
     let archives: Vec<PathBuf> = files.filter(|path| path.extension().is_some_and(|it| it == "gz")).collect();
-    assert!(archives.len() >= 5, "{archives:?}");
+    assert!(archives.len() >= 6, "{archives:?}");
 
     for archive in archives {
         let run = async |cluster: &mut Cluster| open_and_restore(cluster, &archive).await;

@@ -11,10 +11,6 @@ use crate::DemoAccount;
 #[derive(Debug, Clone, Copy)]
 pub struct OffersGuests;
 
-/// An extension of the request: a form may be sent to a node of the previous release, which refuses a masked CSRF token.
-#[derive(Debug, Clone, Copy)]
-pub struct NeedsPlainToken;
-
 /// A request extension with the demo accounts that exist. An empty demo has none.
 #[derive(Debug, Clone, Default)]
 pub struct ExistingDemoAccounts(pub Vec<DemoAccount>);

@@ -10,6 +10,6 @@ pub mod reruns;
 mod settings;
 pub mod statement;
 
-pub use extensions::{ExistingDemoAccounts, ForwardedExtensions, NeedsPlainToken, OffersGuests, UnreadForm};
+pub use extensions::{ExistingDemoAccounts, ForwardedExtensions, OffersGuests, UnreadForm};
 pub use request_head::{Shortcut, accepts_gzip};
 pub use settings::{BrandingSources, DemoAccount};

@@ -51,16 +51,6 @@ impl Node {
 }
 
 #[tokio::test]
-async fn forms_have_the_token_that_older_nodes_take_until_all_are_upgraded() {
-    let node = Node::new();
-    for (version, is_plain) in [(6, true), (7, false)] {
-        node.backend.activate_version(version);
-        let page = node.get("/sign-in").header("host", "localhost").send().await.expect(200);
-        assert_eq!(cookies(&page).contains(hidden(&page.text, "form_token")), is_plain, "{version}");
-    }
-}
-
-#[tokio::test]
 async fn page_sessions_are_valid_on_every_node() {
     let first = Node::new();
     let second = Node::with_backend(first.backend.clone());

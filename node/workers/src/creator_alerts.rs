@@ -5,9 +5,7 @@ use std::collections::BTreeMap;
 use livedrop_domain::drops::{self, Drop, Phase};
 use livedrop_domain::messaging::{self, Kind, NewBroadcast};
 use livedrop_domain::sales::{self, Scope};
-use livedrop_domain::{
-    DAY_MS, DropId, FatalError, Feature, MINUTE_MS, OrderId, Timestamp, View, accounts, orders, products,
-};
+use livedrop_domain::{DAY_MS, DropId, FatalError, MINUTE_MS, OrderId, Timestamp, View, accounts, orders, products};
 use livedrop_texts::{t, text};
 
 use crate::wording::drop_name;
@@ -75,7 +73,7 @@ fn lacks_pickup_room(view: &dyn View, drop: &Drop, now: Timestamp) -> Result<boo
 }
 
 fn is_booked_alert_due(view: &dyn View, drop: &Drop, may_repeat: bool, now: Timestamp) -> Result<bool, FatalError> {
-    if drop.pickup().is_none() || !Feature::FullyBookedAlerts.is_active(view)? {
+    if drop.pickup().is_none() {
         return Ok(false);
     }
     if !may_repeat && messaging::broadcast(view, drop.id, Kind::FullyBooked)?.is_some() {

@@ -10,7 +10,7 @@
 
 use livedrop_domain::drops::{self, Drop, Phase};
 use livedrop_domain::messaging::{self, Kind, Progress};
-use livedrop_domain::{DAY_MS, FatalError, Feature, HOUR_MS, MINUTE_MS, Timestamp, View, sellers};
+use livedrop_domain::{DAY_MS, FatalError, HOUR_MS, MINUTE_MS, Timestamp, View, sellers};
 
 /// News that comes so soon after the publication takes the place of the announcement.
 const SOON_MS: u64 = 15 * MINUTE_MS;
@@ -66,7 +66,7 @@ pub fn awaited_time(drop: &Drop) -> Option<Timestamp> {
 /// Whether followers may have heard of a time that has just moved, and no other news is about to set it right.
 pub fn needs_correction(view: &dyn View, drop: &Drop, now: Timestamp) -> Result<bool, FatalError> {
     let is_ahead = awaited_time(drop).is_some_and(|at| at.since_ms(now) > SOON_MS);
-    if !is_ahead || !Feature::TimeCorrections.is_active(view)? {
+    if !is_ahead {
         return Ok(false);
     }
 

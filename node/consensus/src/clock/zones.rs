@@ -6,7 +6,7 @@ use jiff::ToSpan;
 use jiff::civil::date;
 use jiff::tz::TimeZone;
 use livedrop_domain::journal::{self, OFFSETS_MAX, Offset, SetZone};
-use livedrop_domain::{FatalError, Feature, Request, Timestamp, View, drops};
+use livedrop_domain::{FatalError, Request, Timestamp, View, drops};
 use livedrop_proto::input::find_time_zone;
 use livedrop_store::Reader;
 
@@ -19,10 +19,10 @@ const YEARS_AHEAD: i16 = 15;
 /// Applying entries waits for a read, so each one is short.
 const DROPS_AT_ONCE: usize = 100;
 
-/// The command that stores the offsets of a zone, unless the state has them already or cannot store them yet.
+/// The command that stores the offsets of a zone, unless the state has them already.
 pub fn zone_update(view: &dyn View, name: &str, now: Timestamp) -> Result<Option<SetZone>, FatalError> {
     let Some(offsets) = offsets_of(name, now) else { return Ok(None) };
-    if !Feature::Journal.is_active(view)? || journal::offsets(view, name)? == offsets {
+    if journal::offsets(view, name)? == offsets {
         return Ok(None);
     }
     Ok(Some(SetZone { name: name.to_owned(), offsets }))
@@ -48,9 +48,6 @@ fn offsets_of(name: &str, now: Timestamp) -> Option<Vec<Offset>> {
 pub(super) async fn prepare_journal(reader: &Reader, proposer: &Proposer, now: Timestamp) -> bool {
     if reader.try_read(|view| journal::has_begun(view)).unwrap_or(false) {
         return true;
-    }
-    if !reader.try_read(|view| Feature::Journal.is_active(view)).unwrap_or(false) {
-        return false;
     }
 
     let mut names = BTreeSet::new();

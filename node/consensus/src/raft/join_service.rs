@@ -52,9 +52,7 @@ pub async fn fetch_invitation(
     };
     let (metadata, invitation, _) = call_any_member(peers, tls, call).await?.into_parts();
 
-    if !older_release::has_served_state(&metadata) {
-        older_release::check_before_joining(&invitation.peers, tls).await?;
-    }
+    older_release::check_before_joining(&invitation.peers, &metadata)?;
     Ok(invitation)
 }
 

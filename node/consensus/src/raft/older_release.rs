@@ -9,22 +9,19 @@ use std::time::Duration;
 
 use futures_util::future::{BoxFuture, join_all};
 use livedrop_domain::state_version::OLDEST_SERVED;
-use livedrop_proto::tickets::tickets_client::TicketsClient;
-use livedrop_proto::{admin as admin_pb, tickets as tickets_pb};
+use livedrop_proto::admin as admin_pb;
 use livedrop_store::Reader;
 use livedrop_store::types::Member;
 use tokio::time::{Instant, sleep, timeout};
-use tonic::Code;
 use tonic::metadata::MetadataMap;
 
 use super::consensus::Consensus;
-use super::peers::{self, Peers};
+use super::peers::Peers;
 use super::status;
-use crate::tls::PeerTls;
 use crate::upgrade;
 
 /// The first release that supports [`OLDEST_SERVED`].
-const PREVIOUS_RELEASE: &str = "0.5.0";
+const PREVIOUS_RELEASE: &str = "0.6.0";
 /// Comes with a status and an invitation: the version of the sender's state. Releases before 0.6.0 do not send it.
 const ACTIVE_VERSION_HEADER: &str = "livedrop-state-version";
 /// How long an older member may go on responding. Machines that are restarted together are some seconds apart.
@@ -61,28 +58,20 @@ pub(super) fn write_active_version(reader: &Reader, metadata: &mut MetadataMap) 
 }
 
 /// Whether the sender of a response says that its state is served.
-pub(super) fn has_served_state(metadata: &MetadataMap) -> bool {
+fn has_served_state(metadata: &MetadataMap) -> bool {
     let version = metadata.get(ACTIVE_VERSION_HEADER).and_then(|header| header.to_str().ok()?.parse::<u32>().ok());
     version.is_some_and(|version| version >= OLDEST_SERVED)
 }
 
-/// Checks the members at these addresses for a node that is invited, but has not entered the cluster.
+/// Checks the leader's response to a node that is invited, but has not entered the cluster.
 ///
-/// It must not ask for their status: a node that is alone takes the call of an unregistered one for a sign that it has lost
-/// its data (`lone_node.rs`). So it calls a service that came with 0.5.0, without naming itself. Newer releases refuse
-/// that call, and older ones do not know it.
-pub(super) async fn check_before_joining(addresses: &[String], tls: Option<&PeerTls>) -> Result<(), OlderMember> {
-    let checks: Vec<_> = addresses.iter().map(|address| check_services(address, tls)).collect();
-    join_all(checks).await.into_iter().collect()
-}
-
-async fn check_services(address: &str, tls: Option<&PeerTls>) -> Result<(), OlderMember> {
-    let Ok(channel) = peers::channel(None, address, tls) else { return Ok(()) };
-    let mut client = TicketsClient::new(channel);
-    match timeout(ANSWER_TIMEOUT, client.share(tickets_pb::KeyList::default())).await {
-        Ok(Err(status)) if status.code() == Code::Unimplemented => Err(OlderMember { address: address.to_owned() }),
-        _ => Ok(()),
+/// That node must not ask the members for their status: one that is alone takes the call of an unregistered node for a sign
+/// that it has lost its data (`lone_node.rs`). An older follower is therefore only found after entering.
+pub(super) fn check_before_joining(addresses: &[String], response: &MetadataMap) -> Result<(), OlderMember> {
+    if response.contains_key(ACTIVE_VERSION_HEADER) {
+        return Ok(());
     }
+    Err(OlderMember { address: addresses.join(" or ") })
 }
 
 /// Checks the members before this node votes or takes an entry. Those that do not respond are not waited for.
@@ -179,10 +168,6 @@ mod tests {
     use std::cell::RefCell;
 
     use livedrop_domain::state_version::LATEST;
-    use tokio::net::TcpListener;
-    use tonic::service::Routes;
-    use tonic::transport::Server;
-    use tonic::transport::server::TcpIncoming;
 
     use super::*;
 
@@ -196,7 +181,7 @@ mod tests {
     async fn a_member_that_stays_on_an_older_release_is_named_with_advice() {
         let ask = || async { vec![member("two:9090", OLDEST_SERVED), member("three:9090", TOO_OLD)] };
         let advice = wait_until_none_is_older(Duration::ZERO, ask).await.expect_err("the node stops").to_string();
-        for words in ["three:9090", "upgrade all nodes to 0.5.0 first", "stop all nodes"] {
+        for words in ["three:9090", "upgrade all nodes to 0.6.0 first", "stop all nodes"] {
             assert!(advice.contains(words), "{advice}");
         }
     }
@@ -221,14 +206,13 @@ mod tests {
         assert_eq!(older_member(vec![member("two:9090", TOO_OLD), upgraded]), None);
     }
 
-    #[tokio::test]
-    async fn a_new_node_does_not_enter_a_cluster_that_lacks_the_services_of_the_previous_release() {
-        let listener = TcpListener::bind("127.0.0.1:0").await.expect("a port is free");
-        let address = listener.local_addr().expect("it is bound").to_string();
-        let stand_in = Server::builder().add_routes(Routes::default());
-        tokio::spawn(stand_in.serve_with_incoming(TcpIncoming::from(listener)));
+    #[test]
+    fn a_new_node_does_not_enter_a_cluster_whose_leader_names_no_state_version() {
+        let addresses = ["one:9090".to_owned()];
+        let mut response = MetadataMap::new();
+        assert_eq!(check_before_joining(&addresses, &response), Err(OlderMember { address: addresses[0].clone() }));
 
-        let checked = check_before_joining(std::slice::from_ref(&address), None).await;
-        assert_eq!(checked, Err(OlderMember { address }));
+        response.insert(ACTIVE_VERSION_HEADER, OLDEST_SERVED.into());
+        assert_eq!(check_before_joining(&addresses, &response), Ok(()));
     }
 }

@@ -17,8 +17,8 @@ use axum::middleware::{Next, from_fn_with_state};
 use axum::response::{IntoResponse, Response};
 use futures_util::StreamExt;
 use http::{HeaderValue, Method, header};
-use livedrop_bridge::{DemoAccount, ExistingDemoAccounts, ForwardedExtensions, NeedsPlainToken, OffersGuests};
-use livedrop_domain::{Feature, accounts};
+use livedrop_bridge::{DemoAccount, ExistingDemoAccounts, ForwardedExtensions, OffersGuests};
+use livedrop_domain::accounts;
 use livedrop_proto::rest::events::MEDIA_TYPE;
 
 use super::AppState;
@@ -54,9 +54,6 @@ pub(super) fn prepare_request(state: &AppState, context: &Context, request: &mut
     *request.body_mut() = Body::from(context.body.clone());
     if state.mailer.is_some() {
         request.extensions_mut().insert(OffersGuests);
-    }
-    if !state.is_active(Feature::MaskedFormTokens) {
-        request.extensions_mut().insert(NeedsPlainToken);
     }
     if !state.site.demo_accounts().is_empty() && request.uri().path().starts_with("/sign-in") {
         request.extensions_mut().insert(existing_demo_accounts(state));

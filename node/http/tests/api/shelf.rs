@@ -256,18 +256,3 @@ async fn counts_are_only_for_their_seller() {
     node.get(&format!("/v1/me/shelves?drop_id={}", potter.shop.drop)).token(&rival).send().await.expect(404);
     assert!(!node.get(&format!("/v1/products/{}", potter.vase)).send().await.expect(200).text.contains("shelf"));
 }
-
-#[tokio::test]
-async fn before_the_upgrade_drops_work_without_counts() {
-    let mut potter = Potter::with_vases(0).await;
-    potter.shop.node.backend.activate_version(6);
-    potter.change(json!({"kind": "made_more"})).await.expect_problem(409, "wrong_status");
-    potter.schedule(1, 1).await.expect_problem(409, "wrong_status");
-
-    potter.open_drop(1, 0).await;
-    potter.post_to_drop("end", json!({})).await.expect(200);
-    let shelves = potter.get(&format!("/v1/me/shelves?drop_id={}", potter.shop.drop)).await;
-    assert_eq!(json!([shelves["counted"], shelves["drop_items"][0]["one_off"]]), json!([false, true]));
-    potter.post_to_drop("duplicate", json!({})).await.expect(201);
-    potter.post_to_drop("duplicate", json!({})).await.expect_problem(409, "wrong_status");
-}

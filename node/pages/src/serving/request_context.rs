@@ -59,7 +59,6 @@ struct Inner {
     new_csrf_secret: OnceLock<String>,
     /// The token that the forms of this response have.
     csrf_token: OnceLock<String>,
-    needs_plain_token: bool,
     /// Whether the page contains such a form, and so must not be cached.
     has_form: AtomicBool,
     /// Whether the page may contain Stripe's card field, which needs a wider content security policy.
@@ -299,7 +298,7 @@ impl RequestContext {
     pub fn csrf_token(&self) -> &str {
         let secret = self.csrf_secret();
         // A stand-in has a mark, which must stay as it is.
-        if self.0.needs_plain_token || self.0.marks.is_some() {
+        if self.0.marks.is_some() {
             return secret;
         }
         self.0.csrf_token.get_or_init(|| csrf::mask(secret))

@@ -3,7 +3,7 @@
 use livedrop_consensus::backend::{Backend, read_state};
 use livedrop_domain::connect::{self, Account, Rejection, ReportStatus, Status};
 use livedrop_domain::payments::{Capabilities, ReportCapabilities};
-use livedrop_domain::{Feature, Timestamp, View, drops, payments};
+use livedrop_domain::{Timestamp, View, drops, payments};
 
 use super::{AccountReview, ConnectError, gateway_mode, propose};
 use crate::Gateways;
@@ -91,9 +91,7 @@ pub(crate) async fn record_capabilities(
     account_id: Option<&str>,
     capabilities: Capabilities,
 ) -> Result<(), ConnectError> {
-    let is_news = |view: &dyn View| {
-        Ok(Feature::PaymentMethods.is_active(view)? && payments::capabilities(view, account_id)? != Some(capabilities))
-    };
+    let is_news = |view: &dyn View| Ok(payments::capabilities(view, account_id)? != Some(capabilities));
     if read_state(backend, is_news)?.value {
         propose(backend, ReportCapabilities { account_id: account_id.map(str::to_owned), capabilities }).await?;
     }

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use livedrop_domain::{Feature, payments};
+use livedrop_domain::payments;
 use tokio::time::{sleep, timeout};
 
 use super::PaymentWorker;
@@ -35,8 +35,7 @@ impl PaymentWorker {
 
     /// A key of another mode than the shop's has other capabilities.
     fn may_record_capabilities(&self) -> bool {
-        let is_shops_key = self.read(payments::shop_gateway).is_some_and(|shop| shop.mode == self.gateways.key_mode);
-        is_shops_key && self.read(|view| Feature::PaymentMethods.is_active(view))
+        self.read(payments::shop_gateway).is_some_and(|shop| shop.mode == self.gateways.key_mode)
     }
 
     async fn refresh_capabilities(&self, gateway: &dyn Gateway) -> Result<(), ConnectError> {

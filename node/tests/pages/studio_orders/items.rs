@@ -156,13 +156,6 @@ async fn a_wrong_item_or_a_higher_sum_refunds_nothing() {
 }
 
 #[tokio::test]
-async fn a_message_about_an_item_waits_for_the_upgrade() {
-    let shop = shop_with_options(Options { state_version: 6, ..Options::default() }).await;
-    let message = json!({"to": {"product_id": "prd_live"}, "subject": "Recall", "text": "Please send it back."});
-    assert_eq!(shop.try_call("mira", "POST /v1/me/messages", message).await.0, 409);
-}
-
-#[tokio::test]
 async fn a_refund_for_all_ends_the_sale_of_the_item_unless_it_is_restocked() {
     for (url, restock, left) in
         [(PREVIEW, "", 0), ("/studio/orders/refund?product=prd_moon", "", 0), (PREVIEW, "on", 300)]

@@ -18,7 +18,7 @@ use std::time::Duration;
 
 use livedrop_domain::drops::Drop;
 use livedrop_domain::messaging::{self, Advance, Broadcast, FinishedRange, Kind, NextRange, RANGES_MAX, TakenRange};
-use livedrop_domain::{AccountId, FatalError, Feature, MessageId, Timestamp, View, creator_messages};
+use livedrop_domain::{AccountId, FatalError, MessageId, Timestamp, View, creator_messages};
 use tokio::sync::Notify;
 use tokio::task::{JoinError, JoinSet};
 use tokio::time::{Instant, sleep};
@@ -324,9 +324,6 @@ impl NewsSender {
     async fn record_messages(&mut self) -> bool {
         for range in &mut self.ranges {
             while let Some(record) = range.message_record() {
-                if !self.worker.backend.is_active(Feature::MessageMails) {
-                    return true;
-                }
                 if self.worker.propose(record.clone()).await.is_none() {
                     return false;
                 }

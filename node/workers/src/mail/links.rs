@@ -7,7 +7,7 @@ use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 use livedrop_domain::accounts::{self, Account};
 use livedrop_domain::messaging::{self, Keys, Kind};
-use livedrop_domain::{AccountId, AliasId, DAY_MS, DropId, FatalError, Feature, InvitationId, Timestamp, View};
+use livedrop_domain::{AccountId, AliasId, DAY_MS, DropId, FatalError, InvitationId, Timestamp, View};
 use livedrop_proto::rest::messaging::MailingList;
 use subtle::ConstantTimeEq;
 
@@ -102,9 +102,6 @@ pub(super) fn standing_path(
     page: String,
     now: Timestamp,
 ) -> Result<String, FatalError> {
-    if !Feature::StandingLinks.is_active(view)? {
-        return Ok(page);
-    }
     let Some(keys) = messaging::keys(view)? else { return Ok(page) };
 
     let end = (now.after_ms(STANDING_LIFETIME_MS).0 / 1_000) as u32;

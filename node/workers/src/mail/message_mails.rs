@@ -3,7 +3,7 @@
 
 use livedrop_consensus::backend::read_state;
 use livedrop_domain::messaging::{BATCH_MAX, Enqueue, Kind, Mail, RecordMessage};
-use livedrop_domain::{AccountId, FatalError, Feature, MessageId, View, creator_messages};
+use livedrop_domain::{AccountId, FatalError, MessageId, View, creator_messages};
 
 use super::worker::MailWorker;
 use super::{OutgoingMail, ShopIdentity, content};
@@ -15,7 +15,6 @@ impl MailWorker {
         for new in &command.broadcasts {
             if new.kind == Kind::Message
                 && new.by_mail
-                && self.backend.is_active(Feature::MessageMails)
                 && !self.queue_message(MessageId::from_bytes(new.drop_id.bytes())).await
             {
                 return false;

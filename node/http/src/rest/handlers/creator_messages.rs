@@ -11,7 +11,7 @@ use livedrop_domain::creator_messages::{
 use livedrop_domain::messaging::{self, Kind, Progress};
 use livedrop_domain::notifications::Position;
 use livedrop_domain::orders::{self, Order};
-use livedrop_domain::{AccountId, DropId, FatalError, Feature, MessageId, Timestamp, View, accounts, drops, follows};
+use livedrop_domain::{AccountId, DropId, FatalError, MessageId, Timestamp, View, accounts, drops, follows};
 use livedrop_proto::input;
 use livedrop_proto::rest::creator_messages as api;
 use livedrop_proto::rest::notifications::{InboxEntry, Notification};
@@ -52,9 +52,6 @@ pub async fn send(
     let delay_ms = u64::from(body.delay_seconds.unwrap_or(api::NewMessage::DELAY_SECONDS)) * 1_000;
     validator.ensure(delay_ms <= DELAY_MAX_MS, "/delay_seconds", from_to(0, DELAY_MAX_MS / 1_000));
     validator.finish()?;
-    if audience.item().is_set() {
-        state.require(Feature::ItemAudiences)?;
-    }
 
     let is_test = body.test == Some(true);
     if is_test {

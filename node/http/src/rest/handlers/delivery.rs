@@ -12,7 +12,7 @@ use axum::extract::{Path, State};
 use http::HeaderMap;
 use livedrop_domain::orders::{self, LINES_MAX, Order, Status};
 use livedrop_domain::shipping::{self, NewParcel, Ship, ShipResult, TRACKING_MAX};
-use livedrop_domain::{AccountId, FatalError, Feature, OrderId, View, drops, payments};
+use livedrop_domain::{FatalError, OrderId, View, drops, payments};
 use livedrop_proto::input::trim_invisible;
 use livedrop_proto::rest::delivery as api;
 use livedrop_proto::rest::lines::LineUnits;
@@ -49,7 +49,7 @@ pub async fn ship(
         parcel.after = after;
     }
     let names_lines = parcel.lines.is_some();
-    let (results, index) = propose_parcels(&state, &context, creator_id, vec![parcel]).await?;
+    let (results, index) = state.propose(&context.request_id, Ship { creator_id, parcels: vec![parcel] }).await?;
     match results[..] {
         [ShipResult::Recorded | ShipResult::Known] => {}
         [] | [ShipResult::NotFound] => return Err(Problem::not_found("order").at(index)),
@@ -162,21 +162,6 @@ fn checked_lines(lines: Vec<LineUnits>) -> Result<Vec<orders::LineUnits>, Proble
         return Err(Problem::field("/lines", text("field-shipment-lines")));
     }
     Ok(lines.into_iter().map(|named| orders::LineUnits { sku: named.sku, units: named.units }).collect())
-}
-
-/// Records parcels. Returns a result for each, and the log index.
-pub async fn propose_parcels(
-    state: &AppState,
-    context: &Context,
-    creator_id: AccountId,
-    mut parcels: Vec<NewParcel>,
-) -> Result<(Vec<ShipResult>, u64), Problem> {
-    if !state.is_active(Feature::Parcels) {
-        for parcel in &mut parcels {
-            parcel.row = None;
-        }
-    }
-    state.propose(&context.request_id, Ship { creator_id, parcels }).await
 }
 
 /// Why a parcel was not recorded. The text is `detail-parcel-refused`, or contains that.

@@ -3,7 +3,7 @@
 use axum::extract::State;
 use http::HeaderMap;
 use livedrop_domain::profiles::EditLook;
-use livedrop_domain::{AccountId, Feature, View};
+use livedrop_domain::{AccountId, View};
 use livedrop_proto::input;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::look::{ChangeLook, Look};
@@ -36,7 +36,6 @@ pub async fn edit(
     context: Context,
     Json(body): Json<ChangeLook>,
 ) -> Result<ApiResponse<Look>, Problem> {
-    state.require(Feature::Looks)?;
     let command = validate(creator_id, &body)?;
     let (profile, index) = state.propose(&context.request_id, command).await?;
 

@@ -12,7 +12,7 @@ use livedrop_domain::messaging::{
     self, AddDevice, ChangeNews, Channel, Channels, ENDPOINT_MAX, Kind, NewsChange, RemoveDevices, RequestMail,
     SetChannels,
 };
-use livedrop_domain::{AccountId, FatalError, Feature, View, drops};
+use livedrop_domain::{AccountId, FatalError, View, drops};
 use livedrop_proto::input::{normalize_char, trim_invisible};
 use livedrop_proto::rest;
 use livedrop_proto::rest::accounts::Session;
@@ -219,11 +219,6 @@ pub async fn unsubscribe(
         _ => NewsChange::LeaveAll,
     };
 
-    // A mail program does not try again, so during an upgrade its click leaves all lists instead of none.
-    if !state.is_active(Feature::Subscriptions) {
-        let all = bit(Kind::Opening) | bit(Kind::Reminder) | bit(Kind::Draw);
-        return switch_off(&state, &context, account_id, all).await;
-    }
     let (_, index) = state.propose(&context.request_id, ChangeNews { accounts: vec![account_id], change }).await?;
     Ok(ApiResponse::no_content().at(index))
 }

@@ -3,7 +3,7 @@
 use axum::extract::{Path, State};
 use http::HeaderMap;
 use livedrop_domain::payments::{self, Method, Methods};
-use livedrop_domain::{Currency, DropId, Feature, Money, View, connect, drops};
+use livedrop_domain::{Currency, DropId, Money, View, connect, drops};
 use livedrop_proto::rest::payment_methods as api;
 use livedrop_proto::rest::{Consistency, List};
 use livedrop_schema::payment_methods::method_shape;
@@ -45,7 +45,6 @@ pub async fn own(
     Params(query): Params<api::MethodsForCurrency>,
     headers: HeaderMap,
 ) -> Result<ApiResponse<List<api::PaymentMethod>>, Problem> {
-    state.require(Feature::PaymentMethods)?;
     let currency: Currency = query.currency.parse().map_err(|_| Problem::field("currency", text("field-currency")))?;
 
     let gateway = state.payments.gateway;

@@ -4,7 +4,7 @@ use axum::extract::State;
 use futures_util::{StreamExt, stream};
 use http::HeaderMap;
 use livedrop_consensus::backend::read_state;
-use livedrop_domain::{AccountId, Feature, ProductId, products};
+use livedrop_domain::{AccountId, ProductId, products};
 use livedrop_proto::rest::product_batches::{BATCH_MAX, BatchItem, FailedItem, ProductBatch, ProductBatchResult};
 use livedrop_texts::text;
 
@@ -89,11 +89,7 @@ async fn apply_item(
             Err(Problem::field("/id", text("field-batch-retired")))
         }
         (Some(product), None) => {
-            let mut command = checked_create(state, creator_id, new_id, product)?;
-            // A file with quantities could be imported before there was a shelf, so it still can during the upgrade.
-            if !state.is_active(Feature::Shelf) {
-                command.counts = None;
-            }
+            let command = checked_create(state, creator_id, new_id, product)?;
             Ok(idempotency.propose(state, context, creator_id, command).await?.1.index)
         }
         (None, Some(change)) => {

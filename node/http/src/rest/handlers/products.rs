@@ -9,7 +9,7 @@ use livedrop_domain::products::{
     Variant, is_tag,
 };
 use livedrop_domain::sellers::is_product_hidden;
-use livedrop_domain::{AccountId, Currency, Feature, PictureId, ProductId, View};
+use livedrop_domain::{AccountId, Currency, PictureId, ProductId, View};
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::models;
 use livedrop_proto::rest::products as api;
@@ -42,9 +42,6 @@ pub async fn create(
     Json(body): Json<models::NewProduct>,
 ) -> Result<ApiResponse<models::Product>, Problem> {
     let command = checked_create(&state, creator_id, ids::product(state.now()), body)?;
-    if command.counts.is_some() {
-        state.require(Feature::Shelf)?;
-    }
 
     let (product, index) = idempotency.propose(&state, &context, creator_id, command).await?;
     let response = ApiResponse::json(StatusCode::CREATED, &product_shape(&product)).at(index);

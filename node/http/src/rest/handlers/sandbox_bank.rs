@@ -3,7 +3,7 @@
 use axum::extract::{Path, State};
 use livedrop_domain::payments::{self, Gateway};
 use livedrop_domain::sandbox::{self, IntentId};
-use livedrop_domain::{Feature, OrderId, View};
+use livedrop_domain::{OrderId, View};
 use livedrop_payments::redirect::catch_up;
 use livedrop_proto::rest::payment_methods::{SandboxBankDecision, SandboxBankPayment};
 use livedrop_schema::format;
@@ -33,7 +33,6 @@ pub async fn decide(
 ) -> Result<ApiResponse<SandboxBankPayment>, Problem> {
     let id = parse_id(&id)?;
     let (order_id, mut payment) = load(&state, id).await?;
-    state.require(Feature::PaymentMethods)?;
 
     let (intent, index) = state.propose(&context.request_id, sandbox::Decide { id, approves: body.approve }).await?;
     // This stands in for the webhook of a real gateway.

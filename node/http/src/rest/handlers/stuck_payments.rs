@@ -6,7 +6,7 @@ use std::time::Duration;
 use axum::extract::{Path, State};
 use http::StatusCode;
 use livedrop_domain::payments::{self, Command, Payment, Stage, Verdict};
-use livedrop_domain::{AccountId, Feature, OrderId, Request, View, drops, orders};
+use livedrop_domain::{AccountId, OrderId, Request, View, drops, orders};
 use livedrop_payments::gateway::Gateway;
 use livedrop_payments::{redirect, steps};
 use livedrop_proto::rest::payments::{PaymentOutcome, PaymentSettlement};
@@ -63,7 +63,6 @@ pub async fn retry_refunds(
     Path(id): Path<String>,
     context: Context,
 ) -> Result<ApiResponse<models::Order>, Problem> {
-    state.require(Feature::StalledRefunds)?;
     let (creator_id, operator) = manager.parts();
     let order_id: OrderId = id.parse().map_err(|_| Problem::not_found("order"))?;
 
@@ -80,7 +79,6 @@ pub async fn settle(
     context: Context,
     Json(body): Json<PaymentSettlement>,
 ) -> Result<ApiResponse<models::Order>, Problem> {
-    state.require(Feature::StalledRefunds)?;
     let order_id: OrderId = id.parse().map_err(|_| Problem::not_found("order"))?;
     let verdict = match body.outcome {
         PaymentOutcome::Charged => Verdict::Charged,

@@ -5,7 +5,6 @@ use http::header::ACCEPT_LANGUAGE;
 use http::{HeaderMap, Method};
 use jiff::Timestamp;
 use jiff::tz::TimeZone;
-use livedrop_bridge::NeedsPlainToken;
 use livedrop_proto::input::find_time_zone;
 use livedrop_proto::rest::accounts::Account;
 use livedrop_texts::Language;
@@ -26,7 +25,6 @@ pub(super) struct RequestFacts {
     pub has_cached_assets: bool,
     pub accepts_gzip: bool,
     pub offers_guests: bool,
-    pub needs_plain_token: bool,
     /// Whether the response has the header of a page, which shows whether there are unread notifications.
     pub checks_inbox: bool,
     requested_language: Language,
@@ -49,7 +47,6 @@ impl RequestFacts {
             has_cached_assets: has_cached_assets(headers),
             accepts_gzip: livedrop_bridge::accepts_gzip(headers),
             offers_guests: request.extensions().get::<OffersGuests>().is_some(),
-            needs_plain_token: request.extensions().get::<NeedsPlainToken>().is_some(),
             checks_inbox: request.method() == Method::GET && !wants_fragment && request.uri().path() != "/live",
             requested_language: requested_language(jar, headers),
         }

@@ -69,7 +69,6 @@ fn new_context(pages: &Pages, facts: RequestFacts, visitor: Visitor) -> RequestC
         has_cached_assets: facts.has_cached_assets,
         accepts_gzip: facts.accepts_gzip,
         offers_guests: facts.offers_guests,
-        needs_plain_token: facts.needs_plain_token,
         new_csrf_secret: OnceLock::new(),
         csrf_token: OnceLock::new(),
         new_session: Arc::default(),

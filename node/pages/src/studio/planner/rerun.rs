@@ -98,16 +98,14 @@ impl Original {
 
     /// Makes a new drop the next run.
     pub fn link(&self, new: &mut NewDrop, form: &PlanForm) {
-        if self.series.can_continue {
-            new.repeats = Some(self.drop.id.clone());
-            new.fresh = match form.get(Field::Fresh) {
-                "yes" => Some(true),
-                "no" => Some(false),
-                _ => None,
-            };
-            if new.fresh.is_some() {
-                new.fresh_products = form.fresh_products();
-            }
+        new.repeats = Some(self.drop.id.clone());
+        new.fresh = match form.get(Field::Fresh) {
+            "yes" => Some(true),
+            "no" => Some(false),
+            _ => None,
+        };
+        if new.fresh.is_some() {
+            new.fresh_products = form.fresh_products();
         }
         if !self.shelves.counted {
             self.take_leftovers(new);
@@ -215,7 +213,7 @@ impl RerunNotice {
 
         // A seller who ships is asked once there is something left to ask about.
         let may_have_leftovers = batches.iter().any(|item| item.on_shelf > 0 || drop.pickup.is_some());
-        let is_unanswered = series.can_continue && shelves.counted && series.fresh.is_none();
+        let is_unanswered = shelves.counted && series.fresh.is_none();
         let is_new_batch = !is_unsold_only && !drop.is_timed_edition();
         let asks_about_leftovers = is_unanswered && may_have_leftovers && is_new_batch;
 

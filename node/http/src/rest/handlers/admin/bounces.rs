@@ -6,7 +6,7 @@ use base64::prelude::BASE64_STANDARD;
 use http::{HeaderMap, HeaderValue, header};
 use livedrop_consensus::backend::read_state;
 use livedrop_domain::messaging::{self, BATCH_MAX, Bounce, ChangeNews, NewsChange, ReportBounces, ResumeInvitations};
-use livedrop_domain::{FatalError, Feature, OperatorIdentity, View};
+use livedrop_domain::{FatalError, OperatorIdentity, View};
 use livedrop_proto::input;
 use livedrop_proto::rest::bounces::{self as api, BOUNCES_MAX};
 use livedrop_texts::text;
@@ -66,8 +66,6 @@ async fn change_news(
 ) -> Result<(), Problem> {
     let emails = normalized(emails, &mut Vec::new());
     for emails in emails.chunks(BATCH_MAX) {
-        // During an upgrade, the error makes the relay report it again later.
-        state.require(Feature::Subscriptions)?;
         let found = read_state(&*state.backend, |view| bounces(view, emails))?.value.ok_or(Overloaded)?;
         let accounts = found.into_iter().filter_map(|address| address.account_id).collect();
         state.propose(&context.request_id, ChangeNews { accounts, change }).await?;

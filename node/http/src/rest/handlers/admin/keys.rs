@@ -2,7 +2,6 @@
 
 use axum::extract::{Path, State};
 use http::StatusCode;
-use livedrop_domain::Feature;
 use livedrop_domain::accounts::{self, RevokeSigningKey, RotateSigningKey, SigningKey};
 use livedrop_domain::messaging::ReplaceSecret;
 use livedrop_proto::rest::admin as api;
@@ -48,7 +47,6 @@ pub async fn revoke(
     Path(id): Path<String>,
 ) -> Result<ApiResponse<()>, Problem> {
     if id == statements::KEY_ID {
-        state.require(Feature::ReplacedSecrets)?;
         let mut secret = [0; 32];
         aws_lc_rs::rand::fill(&mut secret).expect("the system has random numbers");
         let ((), index) = state.propose_as(&context.request_id, Some(by), ReplaceSecret { secret }).await?;

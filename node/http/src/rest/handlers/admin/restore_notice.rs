@@ -1,7 +1,6 @@
 //! The end of the notice that follows a restore or recovery.
 
 use axum::extract::State;
-use livedrop_domain::Feature;
 use livedrop_domain::members::DismissRestore;
 
 use crate::rest::AppState;
@@ -16,7 +15,6 @@ pub async fn dismiss(
     Operator(by): Operator,
     context: Context,
 ) -> Result<ApiResponse<()>, Problem> {
-    state.require(Feature::RestoreNotices)?;
     let ((), index) = state.propose_as(&context.request_id, Some(by), DismissRestore {}).await?;
     Ok(ApiResponse::no_content().at(index))
 }

@@ -10,9 +10,7 @@ use livedrop_domain::orders;
 use livedrop_domain::payments::Rehearsals;
 use livedrop_domain::sales::{Dispatch, Hold};
 use livedrop_domain::shipping::{self, NewAddress, SealedAddress, SetAddress, StoredAddress};
-use livedrop_domain::{
-    AccountId, Country, FatalError, Feature, Location, OrderId, Outcome, Rejection, Request, View, payments,
-};
+use livedrop_domain::{AccountId, Country, FatalError, Location, OrderId, Outcome, Rejection, Request, View, payments};
 use livedrop_proto::input::address::parse_phone;
 use livedrop_proto::input::{country, trim_invisible};
 use livedrop_proto::rest;
@@ -57,7 +55,7 @@ pub async fn set_address(
     for _ in 0..RETRIES_MAX {
         use shipping::Rejection::{AddressChanged, KeyDestroyed, SharedParcel};
         let needs_others = match &outcome.result {
-            Err(Rejection::Shipping(SharedParcel)) if others.is_none() && state.is_active(Feature::Parcels) => true,
+            Err(Rejection::Shipping(SharedParcel)) if others.is_none() => true,
             Err(Rejection::Shipping(AddressChanged | KeyDestroyed)) => others.is_some(),
             _ => break,
         };

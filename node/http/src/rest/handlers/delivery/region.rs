@@ -1,7 +1,7 @@
 //! The state or province of an address, where the rates of its drop or the tax report depend on it.
 
 use livedrop_domain::orders;
-use livedrop_domain::{AccountId, Country, Feature, Location, OrderId, Region, View, drops};
+use livedrop_domain::{AccountId, Country, Location, OrderId, Region, View, drops};
 use livedrop_proto::input::address;
 use livedrop_proto::rest::models::ShippingAddress;
 use livedrop_texts::text;
@@ -33,7 +33,7 @@ pub async fn location_of(
         drops::get(view, order.drop_id).map(|drop| drop.map(|drop| (drop, charged)))
     };
     let (drop, charged) = consistency::read_existing(state, read).await?.ok_or_else(|| Problem::not_found("order"))?;
-    ensure_postal_code_fits(state, &drop, address, country)?;
+    ensure_postal_code_fits(&drop, address, country)?;
 
     let named = address::Region::find(code, address.region.as_deref().unwrap_or_default());
     let Some(terms) = drop.terms.filter(|terms| terms.depends_on_region(country)) else {
@@ -41,7 +41,7 @@ pub async fn location_of(
         let charged = charged.filter(|charged| charged.country == country);
         let has_region = match charged {
             Some(charged) => charged.region.is_some(),
-            None => COUNTRIES_TAXED_BY_REGION.contains(&code) && state.is_active(Feature::Journal),
+            None => COUNTRIES_TAXED_BY_REGION.contains(&code),
         };
         if !has_region {
             return Ok(country.into());
@@ -54,7 +54,7 @@ pub async fn location_of(
     let named = named.ok_or_else(|| Problem::field("/region", text("field-region").with("country", code)))?;
     let region: Region = named.code().parse().expect("regions have codes");
     let location = Location { country, region: Some(region) };
-    let may_go_anywhere = buyer.is_none() && state.is_active(Feature::Parcels);
+    let may_go_anywhere = buyer.is_none();
     if terms.destination(location).is_none() && !may_go_anywhere && charged != Some(location) {
         return Err(Problem::field("/region", text("field-region-not-served").with("region", named.latin())));
     }
@@ -65,12 +65,7 @@ pub async fn location_of(
 }
 
 /// Rejects a postal code of another state. Where the data on postal codes has gaps, it does so only if the rates differ.
-fn ensure_postal_code_fits(
-    state: &AppState,
-    drop: &drops::Drop,
-    address: &ShippingAddress,
-    country: Country,
-) -> Result<(), Problem> {
+fn ensure_postal_code_fits(drop: &drops::Drop, address: &ShippingAddress, country: Country) -> Result<(), Problem> {
     let named = address::Region::find(country.as_str(), address.region.as_deref().unwrap_or_default());
     let Some(named) = named else { return Ok(()) };
     let Some(actual) = named.other_by_postal_code(&address.postal_code) else { return Ok(()) };
@@ -78,7 +73,7 @@ fn ensure_postal_code_fits(
     let rates_of = |region: &address::Region| {
         drop.terms.as_ref()?.destination(Location { country, region: region.code().parse().ok() })
     };
-    let is_sure = named.has_exact_postal_codes() && state.is_active(Feature::Bills);
+    let is_sure = named.has_exact_postal_codes();
     if is_sure || rates_of(named) != rates_of(actual) {
         return Err(Problem::field("/region", text("field-region-of-postal-code").with("region", actual.written)));
     }

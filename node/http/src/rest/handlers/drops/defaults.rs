@@ -4,7 +4,7 @@ use axum::extract::State;
 use http::HeaderMap;
 use livedrop_domain::drop_defaults::{self, DropDefaults, Set};
 use livedrop_domain::drops::{DropOptions, TERMS_TEXT_MAX};
-use livedrop_domain::{AccountId, Currency, Feature, View};
+use livedrop_domain::{AccountId, Currency, View};
 use livedrop_proto::input;
 use livedrop_proto::rest::{Consistency, planning as api};
 use livedrop_texts::text;
@@ -51,12 +51,6 @@ pub async fn set(
     validator.length(seller, 0..=TERMS_TEXT_MAX, "/seller");
     let payment_methods = body.payment_methods.map(|names| checked_choice(&mut validator, &names));
     validator.finish()?;
-    if payment_methods.is_some() {
-        state.require(Feature::PaymentMethods)?;
-    }
-    if reduced_tax_rate.is_some() || rates.iter().any(|rate| rate.has_special_rates()) {
-        state.require(Feature::Bills)?;
-    }
 
     let tax_added = body.tax_added.filter(|is_added| *is_added);
     let seller = Some(seller.to_owned()).filter(|seller| !seller.is_empty());

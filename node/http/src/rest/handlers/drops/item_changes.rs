@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use livedrop_consensus::backend::read_state;
 use livedrop_domain::drops::{self, Drop, ITEMS_MAX, Item, ItemChange, NewValue, SKU_MAX, STOCK_MAX, Stage, Stock};
-use livedrop_domain::{AccountId, DropId, Feature, PRICE_MAX, View};
+use livedrop_domain::{AccountId, DropId, PRICE_MAX, View};
 use livedrop_proto::rest::Money;
 use livedrop_proto::rest::items::{self as api, NewDropItem};
 use livedrop_texts::text;
@@ -16,7 +16,7 @@ use crate::rest::{AppState, error_codes};
 
 /// The changes to propose for `given`; `None` without any. What depends on the items as they are is left to the domain,
 /// since a repetition must get its first response.
-pub fn checked(state: &AppState, drop: &Drop, given: &[api::ItemChange]) -> Result<Option<Vec<ItemChange>>, Problem> {
+pub fn checked(drop: &Drop, given: &[api::ItemChange]) -> Result<Option<Vec<ItemChange>>, Problem> {
     if given.is_empty() {
         return Ok(None);
     }
@@ -57,12 +57,6 @@ pub fn checked(state: &AppState, drop: &Drop, given: &[api::ItemChange]) -> Resu
     }
     validator.finish()?;
 
-    if changes.iter().any(|change| change.is_for_blocked_item(drop)) {
-        state.require(Feature::BlockedItems)?;
-    }
-    if changes.iter().any(ItemChange::corrects_rates) {
-        state.require(Feature::Bills)?;
-    }
     Ok(Some(changes))
 }
 
@@ -144,9 +138,6 @@ pub async fn take_corrections(
         validator.ensure(!changes.is_empty(), "/price", text("field-price-of-no-item"));
     }
     validator.finish()?;
-    if changes.iter().any(ItemChange::corrects_rates) {
-        state.require(Feature::Bills)?;
-    }
     Ok(Some(changes))
 }
 

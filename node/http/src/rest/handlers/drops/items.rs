@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use axum::extract::{Path, State};
 use livedrop_domain::drops::{self, AddItems, Drop, ITEMS_MAX, ItemTerms, NewItem, SKU_MAX, STOCK_MAX};
 use livedrop_domain::products::{self, Product};
-use livedrop_domain::{AccountId, FatalError, Feature, Money, PictureId, ProductId, TaxClass, View};
+use livedrop_domain::{AccountId, FatalError, Money, PictureId, ProductId, TaxClass, View};
 use livedrop_proto::input::trim_invisible;
 use livedrop_proto::rest::drops::DEFAULT_SKU;
 use livedrop_proto::rest::items::{NewDropItem, NewDropItems};
@@ -52,7 +52,7 @@ pub async fn add(
     state.backend.linearizable().await?;
     let drop = ensure_owner(read_state(&*state.backend, |view| drops::get(view, drop_id))?.value, creator_id)?;
     let mut validator = Validator::default();
-    let changes = super::item_changes::checked(&state, &drop, &body.changes)?;
+    let changes = super::item_changes::checked(&drop, &body.changes)?;
     let has_only_changes = body.items.is_empty() && changes.is_some();
     let items = if has_only_changes { Vec::new() } else { checked(&mut validator, &body.items) };
     check_quantities(&mut validator, &body.items, drop.is_timed_edition());
@@ -157,10 +157,6 @@ fn resolve(
     kept: &BTreeMap<&str, &ItemTerms>,
     sold: &[ProductId],
 ) -> Result<Vec<ItemTerms>, Problem> {
-    if items.iter().filter_map(|item| item.tax_class).any(|class| !class.is_standard()) {
-        state.require(Feature::Bills)?;
-    }
-
     let product_of = |item: &NewDropItem| match (kept.get(item.sku.as_str()), &item.product_id) {
         (Some(terms), _) => Some(terms.product_id),
         (None, Some(id)) => id.parse().ok(),

@@ -28,9 +28,7 @@ use super::status::ensure_owner;
 use crate::rest::AppState;
 use crate::rest::context::Context;
 use crate::rest::handlers::delivery::address::is_same_recipient;
-use crate::rest::handlers::delivery::{
-    checked_parcel, decrypt_with_phone, disclosure, propose_parcels, refused_parcel,
-};
+use crate::rest::handlers::delivery::{checked_parcel, decrypt_with_phone, disclosure, refused_parcel};
 use crate::rest::handlers::sales::drop_cache::DropCache;
 use crate::rest::handlers::sales::named_orders;
 use crate::rest::middleware::identity::Seller;
@@ -381,7 +379,7 @@ async fn record(
             let read = read_state(&*state.backend, |view| preview(view, creator_id, parcels, &mut previewed))?;
             (read.value, read.index)
         } else {
-            propose_parcels(state, context, creator_id, parcels).await.map_err(failed)?
+            state.propose(&context.request_id, shipping::Ship { creator_id, parcels }).await.map_err(failed)?
         };
         index = applied;
         for (result, (place, order_id)) in results.into_iter().zip(places) {

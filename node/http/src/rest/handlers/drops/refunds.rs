@@ -10,7 +10,7 @@ use futures_util::future::join_all;
 use http::{HeaderMap, StatusCode};
 use livedrop_domain::orders::{self, ItemFilter, Order, Status};
 use livedrop_domain::payments::{self, ItemizedRefund, RefundItems, RefundQuote, Refundable};
-use livedrop_domain::{AccountId, DropId, FatalError, Feature, Money, OrderId, Rejection, View, drops};
+use livedrop_domain::{AccountId, DropId, FatalError, Money, OrderId, Rejection, View, drops};
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::shared_addresses::{self as api, ORDERS_MAX};
 use livedrop_schema::format;
@@ -36,7 +36,6 @@ struct Terms {
     creator_id: AccountId,
     item: ItemFilter,
     restock: bool,
-    has_bills: bool,
 }
 
 impl Terms {
@@ -47,7 +46,7 @@ impl Terms {
         let mut items = RefundItems::default();
         if quote.ends_order {
             items.amount = Some(quote.amount);
-        } else if self.has_bills && quote.shipping > 0 {
+        } else if quote.shipping > 0 {
             items.shipping_amount = Some(quote.shipping);
         }
         let names_lines = self.item.is_set() || items.shipping_amount.is_some();
@@ -117,9 +116,7 @@ async fn refund_orders(
     let foreign = || text(if drop.is_some() { "field-order-of-drop" } else { "field-own-order" });
 
     let (mut validator, mut seen, mut plan) = (Validator::default(), HashSet::new(), Vec::<Planned>::new());
-    let has_bills = state.is_active(Feature::Bills);
-    let emptied =
-        found.iter().flatten().filter(|(order, _)| item.is_all_of(order) || has_bills && item.is_all_to_ship(order));
+    let emptied = found.iter().flatten().filter(|(order, _)| item.is_all_of(order) || item.is_all_to_ship(order));
     let emptied: HashSet<OrderId> = emptied.map(|(order, _)| order.id).collect();
     for (index, found) in found.into_iter().enumerate() {
         let own = found.filter(|(order, _)| is_of_drop(order));
@@ -151,7 +148,7 @@ async fn refund_orders(
     }
 
     let restock = body.restock.unwrap_or(!item.is_set());
-    let terms = Terms { creator_id, item, restock, has_bills };
+    let terms = Terms { creator_id, item, restock };
     let index = request_refunds(&state, &context, &terms, &mut plan).await?;
     Ok(ApiResponse::json(StatusCode::ACCEPTED, &shape(&plan)).at(index.max(read.index)))
 }

@@ -3,7 +3,7 @@
 use axum::extract::{Path, State};
 use http::{HeaderMap, StatusCode, header};
 use livedrop_domain::drops::{self, DrawTerms, Edit, ItemTerms, NewItem, NewTerms, STOCK_MAX, Schedule};
-use livedrop_domain::{AccountId, DropId, Feature, Timestamp};
+use livedrop_domain::{AccountId, DropId, Timestamp};
 use livedrop_proto::input::zone;
 use livedrop_proto::rest::draws::DropMode;
 use livedrop_proto::rest::drops as api;
@@ -101,7 +101,7 @@ pub(super) async fn schedule(
         .and_then(|id| validator.require(id.parse().ok(), "/main_drop_id", text("field-main-drop")));
     validator.finish()?;
     let repeats =
-        super::series::checked(state, body.repeats.as_deref(), body.fresh, body.fresh_products.as_deref(), !may_exist)?;
+        super::series::checked(body.repeats.as_deref(), body.fresh, body.fresh_products.as_deref(), !may_exist)?;
     super::cover::ensure_among(&options, &items)?;
     checks::ensure_limit(terms.protected, body.per_customer_limit)?;
     // Loaded first, because the response contains it and a missing product is rejected early.
@@ -185,9 +185,6 @@ pub async fn edit(
     let starts_at = validator.time(body.starts_at.as_deref(), "/starts_at");
     let ends_at = validator.time(body.ends_at.as_deref(), "/ends_at");
     let draw = validator.time(body.draw_at.as_deref(), "/draw_at").map(|closes_at| draw_terms(&state, closes_at));
-    if draw.is_some() {
-        state.require(Feature::MovedDraws)?;
-    }
     let time_zone = zone_of(&[&body.starts_at, &body.ends_at]);
     let mut given = body.take_items();
     let changes =
@@ -208,7 +205,6 @@ pub async fn edit(
     waiting_room::ensure_fits(&state, (drop_id, creator_id), &options).await?;
     let has_new_charges = !terms.is_empty() || options.price.is_some();
     let mut is_upcoming = false;
-    let mut corrects_rates = options.tax_added.is_some();
     let terms = if has_new_charges || items.is_some() {
         // The checks depend on the kind, the price and the rates, which may just have been changed on another node.
         state.backend.linearizable().await?;
@@ -233,7 +229,6 @@ pub async fn edit(
         checks::ensure_limit(terms.protected, body.per_customer_limit.unwrap_or(drop.per_customer_limit))?;
         let cover = Cover { price: options.price.unwrap_or(drop.unit_price), ..Cover::of(&drop) };
         let terms = terms.checked(&state, cover.price)?;
-        corrects_rates |= terms.as_ref().is_some_and(|terms| terms.only_correct(&drop));
         let new_rates = terms.as_ref().and_then(|terms| terms.ships_to.as_deref());
         if let Some(items) = &items {
             let of_others = drop.item_terms().iter().filter(|terms| terms.product_id != drop.product_id);
@@ -279,9 +274,6 @@ pub async fn edit(
     store_zone(&state, &context, command.time_zone.as_deref()).await?;
     let changed = super::status::propose_change(&state, &context.request_id, command).await;
     changed.map_err(|problem| match problem.code().name {
-        code::WRONG_STATUS if corrects_rates && !is_upcoming && !state.is_active(Feature::Bills) => {
-            problem.add_detail(text("detail-upgrade-first"))
-        }
         // An upcoming drop gets this code for units that are held in its early access.
         code::WRONG_STATUS if is_other_offer && !is_upcoming => problem.add_detail(text("detail-drop-before-start")),
         _ => problem,

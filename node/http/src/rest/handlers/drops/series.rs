@@ -3,7 +3,7 @@
 use axum::extract::{Path, State};
 use http::HeaderMap;
 use livedrop_domain::drops::{self, Drop, ITEMS_MAX, ItemElsewhere, Onward, Repeat, Series, SetFresh};
-use livedrop_domain::{AccountId, DropId, FatalError, Feature, ProductId, Timestamp, View, products};
+use livedrop_domain::{AccountId, DropId, FatalError, ProductId, Timestamp, View, products};
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::drops::ReadDrop;
 use livedrop_proto::rest::series as api;
@@ -60,7 +60,6 @@ pub async fn change(
     Json(body): Json<api::SeriesChange>,
 ) -> Result<ApiResponse<api::Series>, Problem> {
     let drop_id = parse_id(&id)?;
-    state.require(Feature::Series)?;
     let fresh_products = checked_products(Some(body.fresh), body.fresh_products.as_deref())?;
     let command = SetFresh { drop_id, creator_id, is_fresh: body.fresh, fresh_products };
     let (_, index) = state.propose(&context.request_id, command).await?;
@@ -76,7 +75,6 @@ pub async fn change(
 
 /// What a request for a new drop says about its series.
 pub(super) fn checked(
-    state: &AppState,
     repeats: Option<&str>,
     is_fresh: Option<bool>,
     fresh_products: Option<&[String]>,
@@ -89,11 +87,6 @@ pub(super) fn checked(
     let drop_id = repeats.and_then(|id| id.parse::<DropId>().ok());
     let drop_id = drop_id.ok_or_else(|| Problem::field("/repeats", text("field-repeats")))?;
 
-    // A plain duplicate also works during an upgrade, though it then continues no series.
-    if !is_only_once && is_fresh.is_none() && !state.is_active(Feature::Series) {
-        return Ok(None);
-    }
-    state.require(Feature::Series)?;
     Ok(Some(Box::new(Repeat { drop_id, is_fresh, is_only_once, fresh_products })))
 }
 
@@ -140,7 +133,7 @@ fn find(view: &dyn View, id: DropId, now: Timestamp) -> Result<Option<Found>, Fa
         .maybe_fresh(stored.is_fresh)
         .maybe_fresh_products(stored.fresh_products.map(|ids| ids.iter().map(ToString::to_string).collect()))
         .own_prices(drops::has_own_prices(view, &drop)?)
-        .can_continue(Feature::Series.is_active(view)?)
+        .can_continue(true)
         .current_drop_id(current.id.to_string())
         .latest_drop_id(runs.last().unwrap_or(&drop).id.to_string())
         .maybe_usual_starts_at(drop.as_run().usual_start.map(format::time))

@@ -3,7 +3,7 @@
 use axum::extract::{Path, State};
 use livedrop_domain::drops::{NewTerms, NewValue, SHIPS_BY_DAYS_MAX, SaleTerms, TERMS_TEXT_MAX};
 use livedrop_domain::orders::Unlock;
-use livedrop_domain::{Feature, Money, Timestamp};
+use livedrop_domain::{Money, Timestamp};
 use livedrop_proto::input;
 use livedrop_proto::rest::draws;
 use livedrop_proto::rest::drops::DropAccess;
@@ -58,9 +58,6 @@ impl RequestedTerms {
     pub fn checked(self, state: &AppState, price: Money) -> Result<Option<NewTerms>, Problem> {
         if self.is_empty() {
             return Ok(None);
-        }
-        if self.reduced_tax_percent.is_some() || self.ships_to.iter().flatten().any(ShippingRate::has_special_rates) {
-            state.require(Feature::Bills)?;
         }
 
         let mut validator = Validator::default();

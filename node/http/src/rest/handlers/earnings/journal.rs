@@ -8,7 +8,7 @@ use livedrop_bridge::periods::Period;
 use livedrop_consensus::backend::read_state;
 use livedrop_domain::journal::{self, DocumentKind, Kind, Position, Row};
 use livedrop_domain::payments::StripeModes;
-use livedrop_domain::{AccountId, FatalError, Feature, View};
+use livedrop_domain::{AccountId, FatalError, View};
 use livedrop_proto::input::format_day;
 use livedrop_proto::rest::List;
 use livedrop_proto::rest::earnings::{OfMonth, signed_decimal};
@@ -90,7 +90,6 @@ pub async fn export(
 
 /// A journal that still lacks older orders would give a wrong tax return.
 pub(super) fn ensure_complete(state: &AppState) -> Result<(), Problem> {
-    state.require(Feature::Journal)?;
     sales::ensure_complete(read_state(&*state.backend, journal::is_complete)?.value)
 }
 

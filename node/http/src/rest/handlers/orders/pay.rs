@@ -3,7 +3,7 @@
 use axum::extract::{OriginalUri, Path, State};
 use http::{HeaderMap, StatusCode, Uri};
 use livedrop_domain::payments::{self, METHOD_MAX, PaymentTerms};
-use livedrop_domain::{AccountId, Feature, Money, OrderId, Rejection, drops, orders};
+use livedrop_domain::{AccountId, Money, OrderId, Rejection, drops, orders};
 use livedrop_proto::rest::models;
 use livedrop_proto::rest::orders as api;
 use livedrop_proto::rest::payment_methods::NewPayment;
@@ -48,7 +48,7 @@ pub async fn payment_terms(
     }
 
     let mut terms = state.payments.terms(method);
-    if terms.method != payments::FREE_METHOD && state.is_active(Feature::PaymentMethods) {
+    if terms.method != payments::FREE_METHOD {
         terms.return_url = Some(redirects::new_return_url(state, order_id));
     }
     Ok(terms)
@@ -93,11 +93,9 @@ pub async fn pay(
     let mut terms = payment_terms(&state, &context, buyer_id, order_id, body.payment_method).await?;
     terms.hold_on_decline = hold_on_decline_requested.then_some(true);
     if let Some(typed) = &body.return_url {
-        state.require(Feature::PaymentMethods)?;
         terms.return_url = Some(redirects::checked_return_url(typed)?);
     }
     if let Some(names) = &body.payment_methods {
-        state.require(Feature::PaymentMethods)?;
         let mut validator = Validator::default();
         terms.listed = Some(checked_choice(&mut validator, names));
         validator.finish()?;

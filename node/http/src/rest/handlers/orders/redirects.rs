@@ -4,7 +4,7 @@ use axum::extract::{Path, State};
 use http::{HeaderValue, StatusCode, header};
 use livedrop_consensus::backend::read_state;
 use livedrop_domain::payments::{self, Payment, RETURN_URL_MAX, Stage};
-use livedrop_domain::{FatalError, Feature, OrderId, View, drops, orders};
+use livedrop_domain::{FatalError, OrderId, View, drops, orders};
 use livedrop_payments::redirect::catch_up;
 use livedrop_proto::rest::models;
 use livedrop_proto::rest::payment_methods::{PaymentReturn, ReturnResult};
@@ -43,7 +43,6 @@ pub async fn cancel_payment(
     Path(id): Path<String>,
     context: Context,
 ) -> Result<ApiResponse<models::Order>, Problem> {
-    state.require(Feature::PaymentMethods)?;
     let order_id: OrderId = id.parse().map_err(|_| Problem::not_found("order"))?;
 
     let command = payments::PayAnotherWay { order_id, buyer_id: caller.account_id() };

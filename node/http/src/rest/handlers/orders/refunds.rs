@@ -5,7 +5,7 @@ use http::{HeaderMap, StatusCode};
 use livedrop_consensus::backend::read_state;
 use livedrop_domain::orders::{self, LineUnits, Order};
 use livedrop_domain::payments::{self, Gateway, ItemizedRefund, Payment, RefundItems, Refundable};
-use livedrop_domain::{AccountId, FatalError, Feature, Money, OrderId, Rejection, View, drops};
+use livedrop_domain::{AccountId, FatalError, Money, OrderId, Rejection, View, drops};
 use livedrop_payments::stripe::amounts;
 use livedrop_proto::rest::refunds as api;
 use livedrop_proto::rest::{Consistency, models};
@@ -147,13 +147,11 @@ fn checked_items(state: &AppState, named: Named, lines: Option<&[LineUnits]>) ->
         return Err(Problem::field("/amount", text("field-amount-or-shipping")));
     }
     if items.shipping_amount.is_some() {
-        state.require(Feature::Bills)?;
         if items.amount.is_some() || items.shipping || has_share {
             return Err(Problem::field("/shipping_amount", text("field-shipping-amount-alone")));
         }
     }
     if items.keeps_units.is_some() {
-        state.require(Feature::Bills)?;
         if items.amount.is_none() || !has_units {
             return Err(Problem::field("/keep_units", text("field-keep-needs-units")));
         }

@@ -1,12 +1,10 @@
 //! The seller's change of a shipping address, to any place.
 
-mod version_6;
-
 use axum::extract::{Path, State};
 use http::HeaderMap;
 use livedrop_domain::accounts::Right;
 use livedrop_domain::shipping::{self, MoveParcel, MoveQuote, NewAddress};
-use livedrop_domain::{ApplyError, FatalError, Feature, Location, Money, OrderId, Rejection, Request, View, orders};
+use livedrop_domain::{ApplyError, FatalError, Location, Money, OrderId, Rejection, Request, View, orders};
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::address_changes::{AcceptDifference, AddressQuote};
 use livedrop_proto::rest::models::ShippingAddress;
@@ -40,7 +38,6 @@ pub async fn quote(
     let (mut address, country) = locate_anywhere(checked_address(body)?);
     let index = catch_up(&state, &headers, None, Consistency::Linearizable).await?;
     read_one(&state, Reader::new(seller, &caller), order_id).await?;
-    state.require(Feature::Parcels)?;
 
     let location = location_of(&state, order_id, None, &mut address, country).await?;
     let read = consistency::read_after(&state, index, |view| read_quote(view, order_id, Some(location))).await?;
@@ -98,17 +95,9 @@ pub async fn correct(
     read_one(&state, reader, order_id).await?;
 
     let difference = accepted.difference;
-    let (mut address, country) = if difference.is_some() {
-        state.require(Feature::Parcels)?;
-        locate_anywhere(checked)
-    } else {
-        locate(&state, order_id, None, checked).await?
-    };
+    let (mut address, country) =
+        if difference.is_some() { locate_anywhere(checked) } else { locate(&state, order_id, None, checked).await? };
     let location = location_of(&state, order_id, None, &mut address, country).await?;
-    if !state.is_active(Feature::Parcels) {
-        index = version_6::correct(&state, &context, reader.creator_id, order_id, (address, location), index).await?;
-        return respond(&state, reader, order_id, index).await;
-    }
 
     // A second try follows if the same request came twice at once, or a key has just ended.
     for is_last_try in [false, true] {

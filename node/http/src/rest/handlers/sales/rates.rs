@@ -2,7 +2,6 @@
 
 use axum::extract::{Path, State};
 use http::HeaderMap;
-use livedrop_domain::Feature;
 use livedrop_domain::shipping::CorrectRates;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::address_changes::{AcceptDifference, AddressQuote};
@@ -29,7 +28,6 @@ pub async fn quote(
     let order_id = parse_id(&id)?;
     let index = catch_up(&state, &headers, None, Consistency::Linearizable).await?;
     read_one(&state, Reader::new(seller, &caller), order_id).await?;
-    state.require(Feature::Bills)?;
 
     let read = consistency::read_after(&state, index, |view| read_quote(view, order_id, None)).await?;
     let quote = read.value?;
@@ -47,7 +45,6 @@ pub async fn correct(
 ) -> Result<ApiResponse<Sale>, Problem> {
     let reader = Reader::new(seller, &caller);
     let order_id = parse_id(&id)?;
-    state.require(Feature::Bills)?;
 
     let command = CorrectRates {
         creator_id: reader.creator_id,
