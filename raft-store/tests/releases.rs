@@ -9,6 +9,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use crate::common::{apply, directory, log_ends, options};
+use livedrop_domain::journal::{DocumentKind, of_order};
 use livedrop_domain::members::ActivateVersion;
 use livedrop_domain::scheduler::{self, Tick};
 use livedrop_domain::sellers::{Subject, Takedown};
@@ -16,7 +17,7 @@ use livedrop_domain::state_machine::testing::Machine;
 use livedrop_domain::view::{Row, ScanOrder};
 use livedrop_domain::{
     View, accounts, claims, codec, connect, creator_messages, draws, drops, event_log, https, invariants, keys, orders,
-    payments, state_version,
+    payments, profiles, shelf, state_version,
 };
 use livedrop_store::types::EntryPayload;
 use livedrop_store::{Identity, Store};
@@ -25,6 +26,7 @@ use openraft::storage::RaftLogReader;
 const RELEASE_0_3_0: &str = "0.3.0.tar.gz";
 const RELEASE_0_4_0: &str = "0.4.0.tar.gz";
 const RELEASE_0_5_0: &str = "0.5.0.tar.gz";
+const RELEASE_0_6_0: &str = "0.6.0.tar.gz";
 
 /// The archives, each named after its release.
 fn release_archives() -> Vec<PathBuf> {
@@ -72,7 +74,7 @@ fn upgrade(machine: &mut Machine) {
 #[tokio::test]
 async fn data_of_every_release_opens_and_replays_to_the_same_state() {
     let releases = release_archives();
-    for expected in [RELEASE_0_3_0, RELEASE_0_4_0, RELEASE_0_5_0] {
+    for expected in [RELEASE_0_3_0, RELEASE_0_4_0, RELEASE_0_5_0, RELEASE_0_6_0] {
         assert!(releases.iter().any(|release| release.ends_with(expected)), "{expected} is missing: {releases:?}");
     }
     for release in releases {
@@ -106,6 +108,8 @@ async fn data_of_every_release_opens_and_replays_to_the_same_state() {
                 store.reader.read(|view| assert_content_of_0_4_0(view)).expect("no fault");
             } else if release.ends_with(RELEASE_0_5_0) {
                 store.reader.read(|view| assert_content_of_0_5_0(view)).expect("no fault");
+            } else if release.ends_with(RELEASE_0_6_0) {
+                store.reader.read(|view| assert_content_of_0_6_0(view)).expect("no fault");
             }
         }
     }
@@ -143,6 +147,31 @@ fn assert_content_of_0_5_0(view: &dyn View) {
     assert_picks(view);
     assert_moved_units(view);
     assert_message_to_buyers(view);
+}
+
+/// Two buyers have ordered a book and a poster by iDEAL. One has paid and got a part back, and one is still at the bank.
+fn assert_content_of_0_6_0(view: &dyn View) {
+    assert_eq!(state_version::current(view).expect("no fault"), 7);
+    assert_connect(view);
+    assert_certificate(view);
+
+    let mut redirected = payments::list(view, None, usize::MAX).expect("no fault");
+    redirected.retain(|(payment, _)| payment.has_redirect());
+    assert!(redirected.iter().any(|(payment, _)| payment.stage == payments::Stage::RequiresAction));
+    let (_, paid) = redirected.iter().find(|(payment, _)| payment.charged() > 0).expect("one was approved");
+
+    let bill = paid.stored_bill.as_ref().expect("it has a bill");
+    assert_eq!(bill.lines.iter().map(|line| line.charge.rate).collect::<Vec<_>>(), [7_000, 19_000]);
+
+    let rows = of_order(view, paid.id).expect("no fault");
+    let documents: Vec<_> = rows.iter().filter_map(|row| Some((row.document?.kind, row.amount))).collect();
+    assert_eq!(documents, [(DocumentKind::Receipt, 4_500), (DocumentKind::CreditNote, -300)]);
+
+    let book = shelf::Good { product_id: paid.product_id, variant: "book".to_owned() };
+    assert_eq!(shelf::Reader::new(view).counts(&book).expect("no fault").on_shelf, 5);
+
+    let profiles: Vec<profiles::Profile> = values(view, keys::PROFILE);
+    assert!(profiles.iter().filter_map(|profile| profile.look.as_ref()).any(|look| look.colour == Some(0x2c_54_46)));
 }
 
 /// Two orders with added tax share a parcel. The first had two small shirts, of which one was swapped for a large one.

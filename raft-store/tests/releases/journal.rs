@@ -47,6 +47,8 @@ fn assert_same_receipt(released: &MemView, view: &MemView, order: &Order, paymen
 
     let rate = drop_in(released).terms.and_then(|terms| terms.tax_rate(order.location()));
     let tax = payment.added_tax.unwrap_or(payment.amount.included_tax(rate.unwrap_or(0)).amount);
+    // Releases since 0.6.0 have stored the bill, which can have several rates.
+    let tax = order.stored_bill.as_ref().map_or(tax, |bill| bill.tax());
     let drop = drop_in(view);
     assert_eq!(order.bill(&drop).total(), payment.charged());
     assert_eq!(order.bill(&drop).tax(), tax);
@@ -54,6 +56,11 @@ fn assert_same_receipt(released: &MemView, view: &MemView, order: &Order, paymen
 
 fn assert_entered(released: &MemView, view: &MemView, payment: &Payment) {
     let rows = journal::of_order(view, payment.order_id).expect("no fault");
+    if journal::is_complete(released).expect("no fault") {
+        assert_eq!(rows, journal::of_order(released, payment.order_id).expect("no fault"));
+        return;
+    }
+
     assert_eq!(rows[0].at, payment.started_at);
     assert_eq!(rows[0].amount, payment.charged() as i64);
     assert_eq!(rows[1..].iter().map(|row| -row.amount).sum::<i64>(), payment.refunded() as i64);
