@@ -99,7 +99,7 @@ async fn wrong_clocks_open_no_drop_early_and_scheduling_works_afterwards() {
         })
         .await
     };
-    Cluster::with(Options::three().with_guarded_clocks().with_slow_elections(), run).await.unwrap();
+    Cluster::with(Options::three().with_guarded_clocks(), run).await.unwrap();
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

@@ -34,7 +34,7 @@ async fn carts_sell_each_piece_once_and_agree_with_the_books() {
     let (seed, mode) = (seed("carts_sell_each_piece_once_and_agree_with_the_books"), Mode::Connect);
     let size = carts::Parameters { mode, buyers: 60, pieces: 40, concurrency: 8, drops: 1, leader_kills: 1 };
     let (gateway, folder) = (Gateway::start().await.unwrap(), tempfile::tempdir().unwrap());
-    let options = earnings::options(Options::three().with_slow_elections(), mode, &gateway, folder.path()).unwrap();
+    let options = earnings::options(Options::three(), mode, &gateway, folder.path()).unwrap();
     let run = async |cluster: &mut Cluster| carts::run(cluster, &gateway, &seed, size).await;
     Cluster::with(options, run).await.unwrap();
 }
@@ -45,7 +45,7 @@ async fn tax_swaps_parcels_and_refunds_agree_with_the_books() {
     let mode = Mode::Connect;
     let size = after_sales::Parameters { mode, orders: 80, concurrency: 16, drops: 2, leader_kills: 1 };
     let (gateway, folder) = (Gateway::start().await.unwrap(), tempfile::tempdir().unwrap());
-    let options = earnings::options(Options::three().with_slow_elections(), mode, &gateway, folder.path()).unwrap();
+    let options = earnings::options(Options::three(), mode, &gateway, folder.path()).unwrap();
     let run = async |cluster: &mut Cluster| after_sales::run(cluster, &gateway, &seed, size).await;
     Cluster::with(options, run).await.unwrap();
 }
@@ -57,7 +57,7 @@ async fn bills_with_several_rates_agree_with_the_journal_and_the_books() {
     let size = bills::Parameters { mode, orders: 80, concurrency: 8, drops: 2, leader_kills: 1 };
     let gateway = Gateway::start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
-    let options = earnings::options(Options::three().with_slow_elections(), mode, &gateway, folder.path()).unwrap();
+    let options = earnings::options(Options::three(), mode, &gateway, folder.path()).unwrap();
     let run = async |cluster: &mut Cluster| bills::run(cluster, &gateway, &seed, size).await;
     Cluster::with(options, run).await.unwrap();
 }
@@ -66,7 +66,7 @@ async fn run_earnings(test: &str, mode: Mode) {
     let seed = seed(test);
     let size = earnings::Parameters { mode, creators: 4, orders: 200, concurrency: 16, rounds: 2 };
     let (gateway, folder) = (Gateway::start().await.unwrap(), tempfile::tempdir().unwrap());
-    let options = earnings::options(Options::three().with_slow_elections(), mode, &gateway, folder.path()).unwrap();
+    let options = earnings::options(Options::three(), mode, &gateway, folder.path()).unwrap();
     let run = async |cluster: &mut Cluster| earnings::run(cluster, &gateway, &seed, size).await;
     Cluster::with(options, run).await.unwrap();
 }

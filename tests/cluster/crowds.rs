@@ -7,7 +7,8 @@ use livedrop_harness::cluster::{Cluster, Options};
 use livedrop_harness::push_service::PushService;
 use livedrop_harness::relay::{Relay, Upstream};
 use livedrop_scenarios::{
-    come_back, many_followers, many_items, many_pages, opening, picks, push, reach, search, sign_in_rush, slow_disk,
+    come_back, many_followers, many_items, many_pages, opening, overload, picks, push, reach, search, sign_in_rush,
+    slow_disk,
 };
 
 use crate::seed;
@@ -17,7 +18,7 @@ const RACE: opening::Sale = opening::Sale::Race { within: Duration::from_secs(3)
 async fn run_opening(test: &str, sale: opening::Sale, kill_leader: bool) {
     let (mut seed, program) = (seed(test), env!("CARGO_BIN_EXE_scenarios").into());
     let size = opening::Parameters { visitors: 200, units: 20, sale, kill_leader, program };
-    let options = if kill_leader { Options::three() } else { Options::three().with_slow_elections() };
+    let options = Options::three();
     opening::run(options, &mut seed, size).await.unwrap();
 }
 
@@ -46,14 +47,14 @@ async fn a_script_gets_only_its_turns_and_the_leftovers_of_a_room_with_picks() {
     let mut seed = seed("a_script_gets_only_its_turns_and_the_leftovers_of_a_room_with_picks");
     let size = picks::Parameters { entrants: 12, drops: 2 };
     let run = async |cluster: &mut Cluster| picks::run(cluster, &mut seed, size).await;
-    Cluster::with(picks::options(Options::three().with_slow_elections()), run).await.unwrap();
+    Cluster::with(picks::options(Options::three()), run).await.unwrap();
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn pages_of_many_drops_are_shown_in_the_right_language() {
     let mut seed = seed("pages_of_many_drops_are_shown_in_the_right_language");
     // In a round without a duration, each connection views one page. Only some of them fit into the cache.
-    let options = Options::three().with_slow_elections().set("http", "page_cache_bytes", 128 << 10);
+    let options = Options::three().set("http", "page_cache_bytes", 128 << 10);
     let size = many_pages::Parameters { drops: 20, rounds: 4, round: Duration::ZERO };
     let run = async |cluster: &mut Cluster| many_pages::run(cluster, &mut seed, size).await;
     Cluster::with(many_pages::options(options), run).await.unwrap();
@@ -64,7 +65,7 @@ async fn all_followers_are_notified_of_a_live_drop_with_few_log_entries() {
     let mut seed = seed("all_followers_are_notified_of_a_live_drop_with_few_log_entries");
     let size = many_followers::Parameters { followers: 5_000, streams: 300, times: 2, within: Duration::from_secs(2) };
     let run = async |cluster: &mut Cluster| many_followers::run(cluster, &mut seed, size).await;
-    Cluster::with(Options::three().with_slow_elections(), run).await.unwrap();
+    Cluster::with(Options::three(), run).await.unwrap();
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -73,21 +74,21 @@ async fn none_of_many_who_sign_in_at_once_is_refused() {
     let (within, p99_max) = (Duration::from_secs(2), Duration::from_millis(250));
     let size = sign_in_rush::Parameters { people: 400, passwords: 100, within, rate: 50, p99_max };
     let run = async |cluster: &mut Cluster| sign_in_rush::run(cluster, &mut seed, size).await;
-    Cluster::with(sign_in_rush::options(Options::three().with_slow_elections()), run).await.unwrap();
+    Cluster::with(sign_in_rush::options(Options::three()), run).await.unwrap();
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn everybody_signs_in_by_passkey_or_session_after_an_opening() {
     let mut seed = seed("everybody_signs_in_by_passkey_or_session_after_an_opening");
     let run = async |cluster: &mut Cluster| come_back::check(cluster, &mut seed, 100, Duration::from_secs(1)).await;
-    Cluster::with(come_back::options(Options::three().with_slow_elections().with_own_clocks()), run).await.unwrap();
+    Cluster::with(come_back::options(Options::three().with_own_clocks()), run).await.unwrap();
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn all_nodes_give_the_same_search_results_even_after_an_index_rebuild() {
     let mut seed = seed("all_nodes_give_the_same_search_results_even_after_an_index_rebuild");
     let run = async |cluster: &mut Cluster| search::check(cluster, &mut seed, 1_000).await;
-    Cluster::with(Options::three().with_slow_elections(), run).await.unwrap();
+    Cluster::with(Options::three(), run).await.unwrap();
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -105,12 +106,12 @@ async fn the_log_does_not_grow_with_each_follower_who_hears() {
     let (relay, service) = (Relay::start(Upstream::Store).unwrap(), PushService::start().unwrap());
     let lead = Duration::from_secs(5);
     let run = async |cluster: &mut Cluster| reach::run(cluster, &relay, &service, &mut seed, 5_000, lead).await;
-    Cluster::with(reach::options(Options::three().with_slow_elections(), &relay), run).await.unwrap();
+    Cluster::with(reach::options(Options::three(), &relay), run).await.unwrap();
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_leader_with_a_slow_disk_steps_down() {
-    let seed = seed("a_leader_with_a_slow_disk_steps_down");
+async fn a_leader_with_a_slow_disk_raises_an_alarm_and_keeps_selling() {
+    let seed = seed("a_leader_with_a_slow_disk_raises_an_alarm_and_keeps_selling");
     let run = async |cluster: &mut Cluster| slow_disk::run(cluster, &seed, false).await;
     Cluster::with(slow_disk::options(Options::three()), run).await.unwrap();
 }
@@ -120,7 +121,7 @@ async fn drops_of_many_items_are_bought_read_and_updated_live() {
     let seed = seed("drops_of_many_items_are_bought_read_and_updated_live");
     let size = many_items::Parameters { items: [10, 120], rounds: 1, round: Duration::from_millis(200) };
     let run = async |cluster: &mut Cluster| many_items::measure(cluster, &seed, size).await;
-    Cluster::with(Options::three().with_slow_elections(), run).await.unwrap();
+    Cluster::with(Options::three(), run).await.unwrap();
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -128,5 +129,13 @@ async fn cancelled_drop_releases_more_full_carts_than_one_tick_takes() {
     let seed = seed("cancelled_drop_releases_more_full_carts_than_one_tick_takes");
     let size = many_items::cancellation::Parameters { items: 120, carts: 12 };
     let run = async |cluster: &mut Cluster| many_items::cancellation::measure(cluster, &seed, size).await;
-    Cluster::with(Options::three().with_slow_elections(), run).await.unwrap();
+    Cluster::with(Options::three(), run).await.unwrap();
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn payments_and_a_quiet_drop_go_before_a_crowd() {
+    let seed = seed("payments_and_a_quiet_drop_go_before_a_crowd");
+    let size = overload::Size { duration: Duration::from_secs(8), sync: Duration::from_millis(80), batch_commands: 16 };
+    let run = async |cluster: &mut Cluster| overload::run(cluster, &seed, size).await;
+    Cluster::with(overload::options(Options::three(), size), run).await.unwrap();
 }

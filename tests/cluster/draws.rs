@@ -19,5 +19,5 @@ async fn purchases_go_on_while_thousands_are_drawn() {
     let mut seed = seed("purchases_go_on_while_thousands_are_drawn");
     let beacon = Beacon::start().await.unwrap();
     let run = async |cluster: &mut Cluster| draw_load::check(cluster, &beacon, &mut seed, 5_000).await;
-    Cluster::with(draw_load::options(Options::three().with_slow_elections(), &beacon), run).await.unwrap();
+    Cluster::with(draw_load::options(Options::three(), &beacon), run).await.unwrap();
 }

@@ -17,7 +17,7 @@ async fn slow_readers_are_disconnected_and_memory_is_bounded() {
         csv: None,
     };
     let run = async |cluster: &mut Cluster| memory_plateau::run(cluster, &seed, size).await;
-    Cluster::with(memory_plateau::options(Options::three().with_slow_elections()), run).await.unwrap();
+    Cluster::with(memory_plateau::options(Options::three()), run).await.unwrap();
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

@@ -29,7 +29,7 @@ async fn no_mail_is_lost_by_a_relay_that_is_down_or_refuses_or_breaks_off() {
 async fn codes_and_receipts_outlast_a_refused_account_and_a_daily_quota() {
     let seed = seed("codes_and_receipts_outlast_a_refused_account_and_a_daily_quota");
     let relay = Relay::start(Upstream::Store).unwrap();
-    let options = mail_quota::options(Options::three().with_own_clocks().with_slow_elections(), &relay, 2_000);
+    let options = mail_quota::options(Options::three().with_own_clocks(), &relay, 2_000);
     let mailbox = || Ok(relay.messages());
     let run = async |cluster: &mut Cluster| mail_quota::run(cluster, &relay, &mailbox, &seed, 2_000, None).await;
     Cluster::with(options, run).await.unwrap();

@@ -16,12 +16,12 @@ async fn a_picture_that_is_taken_off_a_product_is_gone_from_all_disks_a_day_late
 async fn every_upload_gets_a_response_in_little_memory_while_purchases_go_on() {
     let seed = seed("every_upload_gets_a_response_in_little_memory_while_purchases_go_on");
     let run = async |cluster: &mut Cluster| picture_uploads::run(cluster, &seed).await;
-    Cluster::with(Options::three().with_slow_elections(), run).await.unwrap();
+    Cluster::with(Options::three(), run).await.unwrap();
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn purchases_go_on_while_pictures_are_read_and_a_new_node_fetches_them() {
     let seed = seed("purchases_go_on_while_pictures_are_read_and_a_new_node_fetches_them");
     let run = async |cluster: &mut Cluster| pictures::check(cluster, &seed, 20).await;
-    Cluster::with(pictures::options(Options::three().with_slow_elections()), run).await.unwrap();
+    Cluster::with(pictures::options(Options::three()), run).await.unwrap();
 }

@@ -72,7 +72,7 @@ async fn no_node_continues_with_damaged_data() {
     const TIMES: usize = 3;
     let mut seed = seed("no_node_continues_with_damaged_data");
     let run = async |cluster: &mut Cluster| disk_corruption::run(cluster, &mut seed, TIMES).await;
-    Cluster::with(disk_corruption::options(Options::three().with_slow_elections(), TIMES), run).await.unwrap();
+    Cluster::with(disk_corruption::options(Options::three(), TIMES), run).await.unwrap();
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

@@ -57,7 +57,7 @@ async fn entrants_on_one_network_get_all_units_before_latecomers() {
     let mut seed = seed("entrants_on_one_network_get_all_units_before_latecomers");
     let gateway = Gateway::start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
-    let options = room::options(Options::three().with_slow_elections(), &gateway, folder.path()).unwrap();
+    let options = room::options(Options::three(), &gateway, folder.path()).unwrap();
     let run = async |cluster: &mut Cluster| one_network::run(cluster, &gateway, &mut seed).await;
     Cluster::with(options, run).await.unwrap();
 }

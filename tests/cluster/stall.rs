@@ -1,4 +1,4 @@
-//! Recovery from a stall that outlasts the deadline of requests, while purchases keep arriving.
+//! Slow disks: an election on them, and recovery from a stall that outlasts the deadline of requests.
 
 use std::time::Duration;
 
@@ -45,5 +45,25 @@ async fn every_node_sells_again_after_a_stall_under_steady_load() {
         .await?;
         load.finish(0).await
     };
-    Cluster::with(Options::three().with_slow_disks().with_slow_elections(), run).await.unwrap();
+    Cluster::with(Options::three().with_slow_disks(), run).await.unwrap();
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn nodes_with_slow_disks_elect_a_leader_and_sell() {
+    let seed = seed("nodes_with_slow_disks_elect_a_leader_and_sell");
+    let run = async |cluster: &mut Cluster| {
+        let shop = Shop::open(cluster, seed.seed(), 1).await?;
+        let drop_id = shop.open_drop(10, 0).await?;
+        let leader = cluster.wait_leader(STATE_TIMEOUT).await?;
+        cluster.ids().into_iter().try_for_each(|id| cluster.set_sync_delay(id, Duration::from_millis(400)))?;
+        cluster.kill(leader)?;
+
+        wait::until("a sale", STATE_TIMEOUT, async || {
+            let outcome = shop.api.buy(cluster.url(leader % 3 + 1), &shop.buyers[0], "only-one", &drop_id, 1).await;
+            ensure!(outcome.is_ok(), "{outcome:?}");
+            Ok(())
+        })
+        .await
+    };
+    Cluster::with(Options::three().with_slow_disks(), run).await.unwrap();
 }

@@ -17,5 +17,5 @@ async fn everything_in_a_large_studio_is_reached_by_paging() {
 async fn many_of_the_most_expensive_uploads_take_little_memory_while_purchases_go_on() {
     let seed = seed("many_of_the_most_expensive_uploads_take_little_memory_while_purchases_go_on");
     let run = async |cluster: &mut Cluster| large_uploads::run(cluster, &seed).await;
-    Cluster::with(Options::three().with_slow_elections(), run).await.unwrap();
+    Cluster::with(Options::three(), run).await.unwrap();
 }

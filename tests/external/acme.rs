@@ -56,7 +56,6 @@ async fn run(route: Route, test: impl AsyncFnOnce(&mut Cluster, &mut Site) -> Re
     let mut site = Site { ports, route: watch::Sender::new(route), connections: Arc::default(), ca };
     site.forward().await.unwrap();
     let mut options = Options::three()
-        .with_slow_elections()
         .set_text("http", "public_url", format!("https://localhost:{}", site.secure(1).port()))
         .set_text("https", "acme_directory", site.ca.directory())
         .set_text("https", "acme_authority", site.ca.authority().display())

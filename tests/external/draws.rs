@@ -157,7 +157,7 @@ async fn compare_orders(cluster: &mut Cluster, beacon: &Beacon, seed: &mut Seede
 async fn people_are_drawn() {
     let seed = seed(TEST);
     // A demo has a beacon of its own, and an outbox.
-    let options = Options::three().with_slow_elections().with_own_clocks().set("http", "demo_sign_ins", true);
+    let options = Options::three().with_own_clocks().set("http", "demo_sign_ins", true);
     Cluster::with(options, async |cluster: &mut Cluster| draw_people(cluster, &seed).await).await.unwrap();
 }
 

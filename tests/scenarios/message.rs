@@ -153,7 +153,12 @@ async fn send_through_failover(
             asked_at = Instant::now();
             let address = email_of(&person.name);
             // Without a leader the request is refused, and its sender sees that.
-            if shop.api.post(&url, None, json!({ "email": address })).await.is_ok_and(|answer| answer.status == 202) {
+            if shop
+                .api
+                .post_once(&url, None, json!({ "email": address }))
+                .await
+                .is_ok_and(|answer| answer.status == 202)
+            {
                 asked.insert(address, asked_at);
             }
         }

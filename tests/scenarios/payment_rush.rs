@@ -41,7 +41,7 @@ pub struct Parameters {
 pub fn options(options: Options, gateway: &Gateway, folder: &Path) -> Result<Options> {
     let key = folder.join("live.key");
     std::fs::write(&key, "sk_live_double")?;
-    Ok(gateway::with_gateway(options.with_slow_elections(), &gateway.url(), folder)?
+    Ok(gateway::with_gateway(options, &gateway.url(), folder)?
         .set_text("payments", "stripe_key_file", key.display())
         .set_text("payments", "stripe_publishable_key", "pk_live_double")
         .set("payments", "hold_seconds", HOLD.as_secs())

@@ -165,7 +165,7 @@ async fn sell(cluster: &Cluster, shop: &Shop, pieces: &[Piece], entries: Vec<Pic
 async fn enter(shop: &Shop, drop_id: &str, entry: &PickList) -> Result<String> {
     let own = from_own_address(shop, entry.buyer);
     let picks: Vec<Value> = entry.skus.iter().map(|sku| json!({ "sku": sku })).collect();
-    let put = async |url: String| own.api.put(&url, &own.buyers[entry.buyer], json!({ "picks": picks })).await;
+    let put = async |url: String| own.api.put_once(&url, &own.buyers[entry.buyer], json!({ "picks": picks })).await;
     let response = own.until_decided(&format!("/v1/drops/{drop_id}/entry"), put).await?;
     let entered = response.expect_status(200, "joining the room")?.body;
     entered["alias"].as_str().map(str::to_owned).context("an entry has an alias")

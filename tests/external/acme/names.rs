@@ -35,7 +35,6 @@ pub async fn run() {
     let ca = Pebble::start_with(Settings::new(ports.port(0)), accepting).await.unwrap();
     let site = Site { ports, ca };
     let mut options = Options::three()
-        .with_slow_elections()
         .set_text("http", "public_url", site.public_url(OLD))
         .set_text("https", "redirect_domains", format!("{WWW} {NEW}"))
         .set_text("https", "acme_directory", site.ca.directory())

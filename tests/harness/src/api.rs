@@ -1,20 +1,24 @@
-//! A client for the REST API. It keeps connections alive, and neither retries nor validates.
+//! A client for the REST API. It keeps connections alive, and does not validate.
+//!
+//! [`Api::post`], [`Api::put`] and the set-up of accounts, products and drops retry a 503, as any client must. All other
+//! requests are sent once, so that tests see each outcome.
 
 use std::net::IpAddr;
 use std::path::Path;
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use anyhow::{Context, Result, ensure};
 use axum::body::Bytes;
 use reqwest::{Certificate, Client, ClientBuilder, Method, RequestBuilder};
 use serde_json::{Value, json};
 
-use crate::cluster::conversion_timeout;
+use crate::cluster::{STATE_TIMEOUT, conversion_timeout};
 use crate::outcome::Outcome;
 use crate::wait;
 
 /// The request timeout, well above the server's limit of 2 s.
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(10);
+const RETRY_PAUSE: Duration = Duration::from_millis(100);
 
 /// The password of every test account. It meets the server's rules.
 pub const PASSWORD: &str = "seven-copper-lanterns-drift-64";
@@ -100,14 +104,16 @@ impl Api {
         let new = json!({ "email": email, "password": PASSWORD, "display_name": name, "role": role });
         // A node's first password costs ten times as much as later ones, at a low priority: seconds on a busy machine.
         let request = self.request(Method::POST, &format!("{node}/v1/accounts"), None);
-        let answer = send(request.timeout(wait::stretched(REQUEST_TIMEOUT)).json(&new)).await?;
+        let answer =
+            send_until_decided(with_new_key(request)?.timeout(wait::stretched(REQUEST_TIMEOUT)).json(&new)).await?;
         answer.expect_status(201, "registering an account")?;
         Ok(())
     }
 
     /// Signs in an account that [`Api::register`] registered.
     pub async fn sign_in(&self, node: &str, name: &str) -> Result<Account> {
-        let session = self.try_sign_in(node, name, PASSWORD).await?.expect_status(201, "signing in")?;
+        let who = json!({ "email": email_of(name), "password": PASSWORD });
+        let session = self.post(&format!("{node}/v1/sessions"), None, who).await?.expect_status(201, "signing in")?;
         let text = |value: &Value| value.as_str().map(str::to_owned);
         Ok(Account {
             name: name.to_owned(),
@@ -125,7 +131,7 @@ impl Api {
     /// Attempts to sign in with any password.
     pub async fn try_sign_in(&self, node: &str, name: &str, password: &str) -> Result<ApiResponse> {
         let who = json!({ "email": email_of(name), "password": password });
-        self.post(&format!("{node}/v1/sessions"), None, who).await
+        self.post_once(&format!("{node}/v1/sessions"), None, who).await
     }
 
     /// Attempts to sign in with the common password, and waits in line for ten minutes.
@@ -240,6 +246,10 @@ impl Api {
     }
 
     pub async fn post(&self, url: &str, who: Option<&Account>, body: Value) -> Result<ApiResponse> {
+        send_until_decided(with_new_key(self.request(Method::POST, url, who))?.json(&body)).await
+    }
+
+    pub async fn post_once(&self, url: &str, who: Option<&Account>, body: Value) -> Result<ApiResponse> {
         Ok(send(self.request(Method::POST, url, who).json(&body)).await?)
     }
 
@@ -269,6 +279,10 @@ impl Api {
     }
 
     pub async fn put(&self, url: &str, who: &Account, body: Value) -> Result<ApiResponse> {
+        send_until_decided(self.request(Method::PUT, url, Some(who)).json(&body)).await
+    }
+
+    pub async fn put_once(&self, url: &str, who: &Account, body: Value) -> Result<ApiResponse> {
         Ok(send(self.request(Method::PUT, url, Some(who)).json(&body)).await?)
     }
 
@@ -285,6 +299,24 @@ impl Api {
             Some(account) => request.bearer_auth(&account.token),
             None => request,
         }
+    }
+}
+
+fn with_new_key(request: RequestBuilder) -> Result<RequestBuilder> {
+    let key = getrandom::u64().ok().context("the system has no random numbers")?;
+    Ok(request.header("Idempotency-Key", format!("set-up-{key:016x}")))
+}
+
+/// Repeats a request while it gets a 503 or times out, and returns the last result.
+async fn send_until_decided(request: RequestBuilder) -> Result<ApiResponse> {
+    let give_up_at = Instant::now() + wait::stretched(STATE_TIMEOUT);
+    loop {
+        let result = send(request.try_clone().context("the request cannot be repeated")?).await;
+        let is_undecided = result.as_ref().map_or_else(reqwest::Error::is_timeout, |response| response.status == 503);
+        if !is_undecided || Instant::now() >= give_up_at {
+            return Ok(result?);
+        }
+        wait::delay(RETRY_PAUSE).await;
     }
 }
 

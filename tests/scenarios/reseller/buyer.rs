@@ -95,7 +95,7 @@ impl Buyer {
     /// Enters the draw or joins the waitlist, and records a refusal.
     async fn put(&mut self, Sale { shop, drop_id, .. }: &Sale<'_>, what: &str) -> Result<()> {
         let (path, account) = (format!("/v1/drops/{drop_id}/{what}"), &shop.buyers[self.number]);
-        let response = shop.until_decided(&path, async |url| shop.api.put(&url, account, json!({})).await).await?;
+        let response = shop.until_decided(&path, async |url| shop.api.put_once(&url, account, json!({})).await).await?;
         if response.status != 200 {
             self.refusals.push(response.code().to_owned());
         }

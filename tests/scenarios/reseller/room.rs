@@ -197,7 +197,7 @@ impl Person {
         own.api = shop.api.with_forwarded_for(self.address.into());
         let who = json!({ "email": self.account.name, "password": PASSWORD });
         let session =
-            own.until_decided("/v1/sessions", async |url| own.api.post(&url, None, who.clone()).await).await?;
+            own.until_decided("/v1/sessions", async |url| own.api.post_once(&url, None, who.clone()).await).await?;
         let session = session.expect_status(201, "signing in")?.body;
         let token = session["access_token"].as_str().context("a session has a token")?.to_owned();
         own.buyers = Arc::new(vec![Account { name: self.account.name.clone(), id: self.account.id.clone(), token }]);

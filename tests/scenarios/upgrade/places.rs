@@ -128,7 +128,7 @@ impl Places {
     async fn enter(&self, buyer: usize) -> Result<Value> {
         let shop = &self.shop;
         let choices = json!({ "choices": self.room_skus });
-        let put = async |url: String| shop.api.put(&url, &shop.buyers[buyer], choices.clone()).await;
+        let put = async |url: String| shop.api.put_once(&url, &shop.buyers[buyer], choices.clone()).await;
         let response = shop.until_decided(&self.entry_path(), put).await?;
         Ok(response.expect_status(200, "joining the room")?.body)
     }

@@ -27,7 +27,7 @@ use plan::Plan;
 pub use seed::{PICTURES, SIGN_INS};
 
 /// Timeout for all nodes to become ready; a first start needs about two seconds.
-const READY_TIMEOUT: Duration = Duration::from_secs(60);
+const READY_TIMEOUT: Duration = Duration::from_secs(120);
 /// How long a node may take to stop before it is killed.
 const STOP_TIMEOUT: Duration = Duration::from_secs(10);
 

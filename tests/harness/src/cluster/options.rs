@@ -90,16 +90,6 @@ impl Options {
         self.set("pictures", CONVERSION_TIMEOUT_KEY, conversion_timeout().as_millis())
     }
 
-    /// For a test that loads the nodes and expects the leader to stay. Beside other tests a node can stall for longer than
-    /// the default election timeout, and requests then fail with `no_quorum`.
-    pub fn with_slow_elections(self) -> Self {
-        self.set("raft", "heartbeat_ms", 500).set("raft", "election_timeout_min_ms", 600).set(
-            "raft",
-            "election_timeout_max_ms",
-            2_000,
-        )
-    }
-
     /// Sets an option of livedropd to a number or a boolean.
     pub fn set(mut self, section: &str, key: &str, value: impl ToString) -> Self {
         self.settings.insert((section.to_owned(), key.to_owned()), value.to_string());

@@ -51,10 +51,10 @@ impl Authenticator {
 
     /// Asks a node for a challenge, and signs in with the answer.
     pub async fn sign_in(&mut self, api: &Api, node: &str) -> Result<ApiResponse> {
-        let response = api.post(&format!("{node}/v1/passkey_challenges"), None, json!({})).await?;
+        let response = api.post_once(&format!("{node}/v1/passkey_challenges"), None, json!({})).await?;
         let challenge = response.expect_status(200, "asking for a challenge")?.body;
         let answer = self.answer(text(&challenge, "rp_id")?, text(&challenge, "challenge")?, node)?;
-        api.post(&format!("{node}/v1/sessions/by_passkey"), None, answer).await
+        api.post_once(&format!("{node}/v1/sessions/by_passkey"), None, answer).await
     }
 
     /// What a browser sends for a challenge.

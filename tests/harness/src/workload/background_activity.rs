@@ -60,7 +60,7 @@ impl BackgroundActivity {
                     }
                     // Failures do not matter: another node will accept the next change.
                     let url = format!("{}/v1/drops/{drop}/{verb}", shop.urls[number % shop.urls.len()]);
-                    let _steered = shop.api.post(&url, Some(&shop.creator), json!({})).await;
+                    let _steered = shop.api.post_once(&url, Some(&shop.creator), json!({})).await;
                     wait::delay(pace.status_change_interval).await;
                 }
             });

@@ -98,7 +98,7 @@ impl Shop {
         let (path, attempts) = (format!("/v1/orders/{order}/lines/{sku}"), std::cell::Cell::new(0));
         let send = async |url: String| {
             attempts.set(attempts.get() + 1);
-            self.api.put(&url, &self.buyers[buyer], json!({ "quantity": quantity })).await
+            self.api.put_once(&url, &self.buyers[buyer], json!({ "quantity": quantity })).await
         };
         let response = self.until_decided(&path, send).await?;
         Ok((response, attempts.get() > 1))

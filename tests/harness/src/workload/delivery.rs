@@ -35,7 +35,7 @@ impl Shop {
     /// Sets the address of an order.
     pub async fn set_address(&self, order: &str, buyer: usize, address: &Value) -> Result<ApiResponse> {
         let (path, buyer) = (format!("/v1/orders/{order}/address"), &self.buyers[buyer]);
-        self.until_decided(&path, async |url: String| self.api.put(&url, buyer, address.clone()).await).await
+        self.until_decided(&path, async |url: String| self.api.put_once(&url, buyer, address.clone()).await).await
     }
 
     /// Buys one unit, gives an address in Germany, and pays in the shop's own sandbox. Returns the confirmed order.
@@ -52,7 +52,7 @@ impl Shop {
     pub async fn ship(&self, order: &str, number: &str) -> Result<ApiResponse> {
         let path = format!("/v1/orders/{order}/shipments");
         let parcel = json!({ "carrier": "DHL", "number": number });
-        let send = async |url: String| self.api.post(&url, Some(&self.creator), parcel.clone()).await;
+        let send = async |url: String| self.api.post_once(&url, Some(&self.creator), parcel.clone()).await;
         self.until_decided(&path, send).await
     }
 }

@@ -33,7 +33,7 @@ impl Shop {
 
     /// Asks a node once to enter a draw for one unit.
     pub async fn try_enter(&self, drop_id: &str, account: &Account, node: &str) -> Result<ApiResponse> {
-        self.api.put(&format!("{node}/v1/drops/{drop_id}/entry"), account, json!({})).await
+        self.api.put_once(&format!("{node}/v1/drops/{drop_id}/entry"), account, json!({})).await
     }
 
     /// Waits until the draw of a drop is as expected, and returns what is shown of it.

@@ -112,7 +112,7 @@ async fn set_following(shop: &Shop, buyer: usize, follows: bool) -> Result<Follo
         if let Some((after, requested_at)) = before {
             let url = format!("{url}/v1/me/following/{}", shop.creator.id);
             let answer = match follows {
-                true => shop.api.put(&url, account, json!({})).await,
+                true => shop.api.put_once(&url, account, json!({})).await,
                 false => shop.api.delete(&url, account).await,
             };
             if let Some(answer) = answer.ok().filter(|answer| answer.status == 204) {

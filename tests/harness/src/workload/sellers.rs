@@ -10,7 +10,7 @@ impl Shop {
     /// Starts or continues the creator's onboarding, and returns its link.
     pub async fn onboarding_link(&self, country: &str) -> Result<String> {
         let body = json!({ "country": country });
-        let send = async |url: String| self.api.post(&url, Some(&self.creator), body.clone()).await;
+        let send = async |url: String| self.api.post_once(&url, Some(&self.creator), body.clone()).await;
         let response = self.until_decided("/v1/me/seller/onboarding", send).await?.expect_status(200, "onboarding")?;
         response.body["url"].as_str().map(str::to_owned).context("an onboarding has a link")
     }
@@ -32,7 +32,7 @@ impl Shop {
 
     /// The same after the shop has read the account at the gateway.
     pub async fn refresh_seller_payments(&self) -> Result<Value> {
-        let send = async |url: String| self.api.post(&url, Some(&self.creator), json!({})).await;
+        let send = async |url: String| self.api.post_once(&url, Some(&self.creator), json!({})).await;
         let response = self.until_decided("/v1/me/seller/payments/refresh", send).await?;
         Ok(response.expect_status(200, "reading the account")?.body)
     }

@@ -267,7 +267,7 @@ impl<'a> Seller<'a> {
         let quote = if stays {
             read(shop, &shop.creator, &format!("{path}_quote")).await?
         } else {
-            let ask = async |url: String| shop.api.post(&url, Some(&shop.creator), body.clone()).await;
+            let ask = async |url: String| shop.api.post_once(&url, Some(&shop.creator), body.clone()).await;
             let quote = shop.until_decided(&format!("{path}_quote"), ask).await?;
             quote.expect_status(200, "asking for the difference")?.body
         };
@@ -285,7 +285,7 @@ impl<'a> Seller<'a> {
 
         let refunds = difference < 0 && !order.ends_in_dispute() && rng.below(4) > 0;
         let path = format!("{path}?difference={difference}&refund={refunds}");
-        let send = async |url: String| shop.api.put(&url, &shop.creator, body.clone()).await;
+        let send = async |url: String| shop.api.put_once(&url, &shop.creator, body.clone()).await;
         shop.until_decided(&path, send).await?.expect_status(200, "moving an order")?;
 
         order.place = place;

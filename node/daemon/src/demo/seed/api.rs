@@ -1,7 +1,7 @@
 //! The REST requests that create the sample data.
 
 use std::marker::PhantomData;
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use anyhow::{Context, ensure};
 use bytes::Bytes;
@@ -25,17 +25,24 @@ use livedrop_proto::rest::products::ListProducts;
 use livedrop_proto::rest::seller_details::NewSellerDetails;
 use livedrop_proto::rest::sellers::{ApplicationDecision, ApplicationStatus};
 use livedrop_proto::rest::{Consistency, IDEMPOTENCY_KEY_HEADER, Money};
-use reqwest::header::CONTENT_TYPE;
-use reqwest::{Client, RequestBuilder, StatusCode};
+use reqwest::header::{CONTENT_TYPE, HeaderName};
+use reqwest::{Client, Method, Request, RequestBuilder, StatusCode};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use tokio::sync::Semaphore;
+use tokio::time::sleep;
 
 use super::accounts::Account;
 use super::catalogue::{DemoCreator, DemoProduct, Line};
 use super::pictures;
 
-const REQUEST_TIMEOUT: Duration = Duration::from_secs(10);
+/// Passwords are hashed at a low priority, so the first one can take a minute on a busy machine.
+const REQUEST_TIMEOUT: Duration = Duration::from_secs(120);
+/// The simulated buyers rather go on to the next node.
+const SINGLE_TRY_TIMEOUT: Duration = Duration::from_secs(10);
+/// How long a request for the sample data is repeated.
+const RETRY_FOR: Duration = Duration::from_secs(120);
+const RETRY_PAUSE: Duration = Duration::from_millis(250);
 /// A node refuses more than five uploads at a time.
 const UPLOADS_MAX: usize = 4;
 const CONNECT: &str = "open a sandbox account";
@@ -46,6 +53,7 @@ pub(super) struct Api {
     client: Client,
     node: String,
     uploads: Semaphore,
+    retry_for: Duration,
 }
 
 /// A signed-in account.
@@ -79,18 +87,10 @@ struct ApiError {
     problem: Problem,
 }
 
-/// The demo's data is from an older release, and the cluster has not finished its upgrade.
-#[derive(Debug, thiserror::Error)]
-#[error("the cluster still uses state version {version}")]
-struct NotUpgraded {
-    version: u32,
-}
-
-/// Whether a retry may succeed: no response, no leader yet, an unknown outcome, or an unfinished upgrade.
-pub(super) fn is_transient(error: &anyhow::Error) -> bool {
+/// Whether a retry may succeed: no response, no leader yet, or an unknown outcome.
+fn is_transient(error: &anyhow::Error) -> bool {
     match error.downcast_ref::<ApiError>() {
         Some(ApiError { problem, .. }) => problem.status >= 500 || problem.status == 429,
-        None if error.is::<NotUpgraded>() => true,
         None => error.downcast_ref::<reqwest::Error>().is_some_and(|error| !error.is_decode()),
     }
 }
@@ -107,16 +107,31 @@ pub(super) fn json_string(value: &impl Serialize) -> String {
 }
 
 impl Api {
+    /// A client that repeats a request until it is decided.
     pub fn new(node: &str) -> anyhow::Result<Self> {
-        let client = Client::builder().timeout(REQUEST_TIMEOUT).no_proxy().build()?;
-        Ok(Self { client, node: node.to_owned(), uploads: Semaphore::new(UPLOADS_MAX) })
+        Self::with_limits(node, REQUEST_TIMEOUT, RETRY_FOR)
     }
 
-    /// Fails with a transient error until the cluster has the newest state version, which the sample data needs.
-    pub async fn require_newest_state_version(&self) -> anyhow::Result<()> {
-        let version = self.send("read the cluster", self.call(op::ReadCluster::new())).await?.rules;
-        ensure!(version == state_version::LATEST, NotUpgraded { version });
-        Ok(())
+    pub fn without_retries(node: &str) -> anyhow::Result<Self> {
+        Self::with_limits(node, SINGLE_TRY_TIMEOUT, Duration::ZERO)
+    }
+
+    fn with_limits(node: &str, timeout: Duration, retry_for: Duration) -> anyhow::Result<Self> {
+        let client = Client::builder().timeout(timeout).no_proxy().build()?;
+        Ok(Self { client, node: node.to_owned(), uploads: Semaphore::new(UPLOADS_MAX), retry_for })
+    }
+
+    /// Waits until the cluster has the newest state version, which the sample data needs.
+    pub async fn wait_for_newest_state_version(&self) -> anyhow::Result<()> {
+        let began = Instant::now();
+        loop {
+            let version = self.send("read the cluster", self.call(op::ReadCluster::new())).await?.rules;
+            if version == state_version::LATEST {
+                return Ok(());
+            }
+            ensure!(began.elapsed() < self.retry_for, "the cluster still uses state version {version}");
+            sleep(RETRY_PAUSE).await;
+        }
     }
 
     /// Creates an account unless its e-mail address is taken.
@@ -320,8 +335,7 @@ impl Api {
 
     pub async fn follow(&self, reader: &SignedIn, creator: &SignedIn) -> anyhow::Result<()> {
         let call = self.call(op::Follow::new(&creator.id)).with_token(&reader.token);
-        call.request.send().await?.error_for_status()?;
-        Ok(())
+        self.send_until_decided("follow", call.request).await.map(drop)
     }
 
     /// Sets what the page of a creator says, unless it says something.
@@ -383,11 +397,34 @@ impl Api {
     }
 
     async fn send<T: DeserializeOwned>(&self, what: &'static str, call: Call<T>) -> anyhow::Result<T> {
-        let response = call.request.send().await?;
+        let body = self.send_until_decided(what, call.request).await?;
+        serde_json::from_slice(&body).with_context(|| format!("{what}: the response cannot be parsed"))
+    }
+
+    /// Every try of a `POST` has the same idempotency key, so one with an unknown outcome takes effect only once.
+    async fn send_until_decided(&self, what: &'static str, request: RequestBuilder) -> anyhow::Result<Bytes> {
+        let mut request = request.build()?;
+        if request.method() == Method::POST && !request.headers().contains_key(IDEMPOTENCY_KEY_HEADER) {
+            let key = getrandom::u64().ok().context("the system has no random numbers")?;
+            request.headers_mut().insert(HeaderName::try_from(IDEMPOTENCY_KEY_HEADER)?, key.into());
+        }
+
+        let began = Instant::now();
+        loop {
+            let copy = request.try_clone().context("a request cannot be repeated")?;
+            match self.send_once(what, copy).await {
+                Err(error) if is_transient(&error) && began.elapsed() < self.retry_for => sleep(RETRY_PAUSE).await,
+                decided => return decided,
+            }
+        }
+    }
+
+    async fn send_once(&self, what: &'static str, request: Request) -> anyhow::Result<Bytes> {
+        let response = self.client.execute(request).await?;
         let status = response.status();
         let body = response.bytes().await?;
         if status.is_success() {
-            return serde_json::from_slice(&body).with_context(|| format!("{what}: the response cannot be parsed"));
+            return Ok(body);
         }
         let problem = serde_json::from_slice(&body).unwrap_or_else(|_| unreadable_problem(status, &body));
         Err(ApiError { what, problem }.into())

@@ -8,11 +8,8 @@ mod drops;
 mod pictures;
 pub(super) mod traffic;
 
-use std::time::Duration;
-
 use anyhow::Context;
 use futures_util::future::try_join_all;
-use tokio::time::{Instant, sleep};
 
 use crate::demo::output::print_line;
 use crate::demo::plan::Plan;
@@ -24,11 +21,6 @@ use catalogue::{ALWAYS_ON_SALE, CREATORS, DemoCreator};
 use drops::ProductIds;
 use livedrop_http::rest::OPERATOR_TOKEN_FILE;
 pub use pictures::PICTURES;
-
-/// How long to retry while the cluster is starting.
-const RETRY_FOR: Duration = Duration::from_secs(120);
-/// The pause between retries.
-const RETRY_PAUSE: Duration = Duration::from_millis(250);
 
 /// The sample data, as printed to the user.
 #[derive(Debug)]
@@ -56,18 +48,12 @@ impl SeededShop {
 ///
 /// Errors: the cluster of a new demo rejects a request, or is not available for two minutes.
 pub(super) async fn seed_shop(plan: &Plan) -> anyhow::Result<Option<SeededShop>> {
-    let began = Instant::now();
-    loop {
-        match fill(plan).await {
-            Ok(shop) => return Ok(Some(shop)),
-            // Every step checks first what exists, so a retry settles an unknown outcome.
-            Err(error) if api::is_transient(&error) && began.elapsed() < RETRY_FOR => sleep(RETRY_PAUSE).await,
-            Err(error) if !plan.is_new && api::is_refusal(&error) => {
-                print_line(format_args!("the sample data was changed and stays as it is ({error})"));
-                return Ok(None);
-            }
-            Err(error) => return Err(error),
+    match fill(plan).await {
+        Err(error) if !plan.is_new && api::is_refusal(&error) => {
+            print_line(format_args!("the sample data was changed and stays as it is ({error})"));
+            Ok(None)
         }
+        filled => filled.map(Some),
     }
 }
 
@@ -77,7 +63,7 @@ async fn fill(plan: &Plan) -> anyhow::Result<SeededShop> {
     let token = std::fs::read_to_string(&token_file)
         .with_context(|| format!("cannot read the operator token {}", token_file.display()))?;
     let api = Api::new(&first.own_member().http)?;
-    api.require_newest_state_version().await?;
+    api.wait_for_newest_state_version().await?;
     let [operator, others @ ..] = &ACCOUNTS;
     api.create_account_as_operator(token.trim(), operator).await?;
 

@@ -51,7 +51,8 @@ pub(in crate::demo) fn addresses(plan: &Plan) -> Vec<String> {
 impl SimulatedBuyers {
     /// Starts with another node each time, in case one is down.
     async fn sign_in(addresses: &[String], turn: usize) -> anyhow::Result<Self> {
-        let nodes = addresses.iter().map(|address| Api::new(address)).collect::<anyhow::Result<Vec<_>>>()?;
+        let nodes =
+            addresses.iter().map(|address| Api::without_retries(address)).collect::<anyhow::Result<Vec<_>>>()?;
         let node = &nodes[turn % nodes.len()];
         let (mut people, mut sellers) = (Vec::new(), Vec::new());
         for account in &BUYERS {
