@@ -6,6 +6,7 @@
 mod agreement;
 mod entry_clock;
 mod node_clock;
+mod silence;
 mod ticker;
 mod zones;
 

@@ -39,6 +39,8 @@ struct State {
     view: MemView,
     index: u64,
     now: Timestamp,
+    /// The start of the outage that the next entry ends.
+    silent_since: Option<Timestamp>,
     events: Vec<Event>,
     /// The old state that a lagging node reads.
     stale: Option<(MemView, u64)>,
@@ -130,6 +132,13 @@ impl FakeBackend {
     pub fn advance_with_budget(&self, ms: u64, budget: u32) {
         self.state().now.0 += ms;
         self.execute(Command::Scheduler(scheduler::Tick::new(budget)));
+    }
+
+    /// Lets time pass in an outage, which the next entry ends.
+    pub fn be_down_for(&self, ms: u64) {
+        let mut state = self.state();
+        state.silent_since = Some(state.now);
+        state.now.0 += ms;
     }
 
     /// Adds three thousand entries and truncates the event log to a thousand.
@@ -233,6 +242,9 @@ impl State {
     fn apply(&mut self, request: Request) -> (Outcome, CommittedEvents) {
         let mut batch = BatchBuilder::new();
         batch.push(&codec::encode(&request));
+        if let Some(since) = self.silent_since.take() {
+            batch.set_silent_since(since);
+        }
         self.index += 1;
         let mut writes = WriteBuffer::default();
         let applied = apply(&self.view, &mut writes, self.index, &batch.finish(self.now)).expect("applying succeeds");

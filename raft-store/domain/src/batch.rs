@@ -1,12 +1,14 @@
 //! The payload of a log entry: requests that were encoded by the nodes that took them, concatenated by the leader.
 //!
 //! ```text
-//!  version (1 byte) | proposed at, ms (8) | { length (4) | request }*          numbers big-endian
+//!  1 (1 byte) | proposed at, ms (8) | { length (4) | request }*                         numbers big-endian
+//!  2 (1 byte) | proposed at, ms (8) | silent since, ms (8) | { length (4) | request }*  since state version 8
 //! ```
 
 use crate::{FatalError, Timestamp};
 
 const VERSION: u8 = 1;
+const VERSION_AFTER_SILENCE: u8 = 2;
 const HEADER_BYTES: usize = 1 + 8;
 /// About the size of an encoded purchase.
 const TYPICAL_REQUEST_BYTES: usize = 128;
@@ -16,6 +18,8 @@ const TYPICAL_REQUEST_BYTES: usize = 128;
 pub struct Batch<'a> {
     /// By the leader's clock. The time that requests see goes back only by an operator.
     pub proposed_at: Timestamp,
+    /// Since when the leader had seen no entry applied, if that was long enough for an [outage](crate::outages).
+    pub silent_since: Option<Timestamp>,
     /// Encoded by [`crate::codec::encode`]. Decoded one at a time, because requests are large.
     pub requests: Vec<&'a [u8]>,
 }
@@ -58,6 +62,13 @@ impl BatchBuilder {
         self.count == 0
     }
 
+    /// Sets [`Batch::silent_since`], at most once. Programs without state version 8 cannot read such a batch.
+    pub fn set_silent_since(&mut self, since: Timestamp) {
+        debug_assert_eq!(self.bytes[0], VERSION);
+        self.bytes[0] = VERSION_AFTER_SILENCE;
+        self.bytes.splice(HEADER_BYTES..HEADER_BYTES, since.0.to_be_bytes());
+    }
+
     pub fn finish(mut self, proposed_at: Timestamp) -> Vec<u8> {
         self.bytes[1..HEADER_BYTES].copy_from_slice(&proposed_at.0.to_be_bytes());
         // The log keeps entries in memory, most of them small, and counts their bytes without the room behind them.
@@ -70,9 +81,18 @@ impl BatchBuilder {
 pub fn decode(payload: &[u8]) -> Result<Batch<'_>, FatalError> {
     let error = |why: &str| FatalError::new("decoding a batch of requests", why);
     let (header, mut rest) = payload.split_at_checked(HEADER_BYTES).ok_or_else(|| error("it is too short"))?;
-    if header[0] != VERSION {
-        return Err(error(&format!("it has version {}, this binary reads {VERSION}", header[0])));
-    }
+    let silent_since = match header[0] {
+        VERSION => None,
+        VERSION_AFTER_SILENCE => {
+            let (since, tail) = rest.split_first_chunk().ok_or_else(|| error("it is too short"))?;
+            rest = tail;
+            Some(Timestamp(u64::from_be_bytes(*since)))
+        }
+        other => {
+            return Err(error(&format!("it has version {other}, this binary reads up to {VERSION_AFTER_SILENCE}")));
+        }
+    };
+
     let proposed_at = Timestamp(u64::from_be_bytes(header[1..].try_into().expect("eight bytes of nine")));
     let mut requests = Vec::with_capacity(payload.len() / TYPICAL_REQUEST_BYTES);
     while let Some((length, tail)) = rest.split_first_chunk() {
@@ -84,7 +104,7 @@ pub fn decode(payload: &[u8]) -> Result<Batch<'_>, FatalError> {
     if !rest.is_empty() {
         return Err(error("a length is truncated"));
     }
-    Ok(Batch { proposed_at, requests })
+    Ok(Batch { proposed_at, silent_since, requests })
 }
 
 #[cfg(test)]

@@ -48,6 +48,7 @@ mod money;
 pub mod names;
 pub mod notifications;
 pub mod orders;
+pub mod outages;
 mod payment_method;
 pub mod payments;
 pub mod pictures;

@@ -15,9 +15,9 @@ use crate::view::View;
 use crate::write_buffer::WriteBuffer;
 use crate::{
     Timestamp, accounts, audit, backups, batch, cdn, codec, connect, creator_messages, draws, drop_defaults, drops,
-    earnings, handles, https, members, messaging, names, notifications, orders, payments, pictures, products, profiles,
-    reports, restore_marker, sales, sandbox, scheduler, seller_details, sellers, shelf, shipping, waitlist, webhooks,
-    withdrawals,
+    earnings, handles, https, members, messaging, names, notifications, orders, outages, payments, pictures, products,
+    profiles, reports, restore_marker, sales, sandbox, scheduler, seller_details, sellers, shelf, shipping, waitlist,
+    webhooks, withdrawals,
 };
 
 /// The context of a command handler, besides the state.
@@ -61,6 +61,11 @@ pub fn apply(view: &dyn View, writes: &mut WriteBuffer, index: u64, payload: &[u
     let mut tx = Tx::new(view, writes, 4 * payload.len(), newest_order_ids)?;
     tx.add_to_hash(&before.hash);
     tx.add_to_hash(&index.to_be_bytes());
+
+    if let Some(since) = batch.silent_since {
+        // Entries that the leader had not applied yet have accounted for their part of the silence.
+        outages::record(&mut tx, &entry, since.max(before.clock))?;
+    }
 
     let mut outcomes = Vec::with_capacity(batch.requests.len());
     for encoded in batch.requests {
@@ -190,6 +195,7 @@ fn refresh_reply(tx: &mut Tx, reply: Reply) -> Result<Reply, FatalError> {
 /// depend on it.
 fn dispatch(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Reply, ApplyError> {
     restricted::check(tx, &command)?;
+    outages::extend_ahead_of(tx, entry, &command)?;
 
     let reply = match command {
         Command::Scheduler(command) => Reply::Scheduler(scheduler::tick(tx, entry, &command)?),

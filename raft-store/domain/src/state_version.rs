@@ -366,6 +366,9 @@ features! {
     PaymentMethods = 7,
     /// The message after payment can be for the buyers of one product.
     ProductMessages = 7,
+
+    /// Holds, offers and head starts get back the time in which nobody could pay.
+    Outages = 8,
 }
 
 impl Feature {

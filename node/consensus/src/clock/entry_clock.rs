@@ -4,6 +4,10 @@ use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Instant;
 
 use livedrop_domain::Timestamp;
+use livedrop_domain::batch::BatchBuilder;
+use livedrop_store::Reader;
+
+use super::NodeClock;
 
 /// The timestamp for entries that this node proposes.
 ///
@@ -24,6 +28,20 @@ impl EntryClock {
     /// The timestamp for an entry that is proposed now, when this node's time is `own`.
     pub fn stamp(&self, own: Timestamp) -> Timestamp {
         self.at(own, Instant::now())
+    }
+
+    /// The payload of an entry that is proposed now. It has a mark if it may end an outage.
+    pub fn finish(&self, mut batch: BatchBuilder, clock: &NodeClock, reader: &Reader) -> Vec<u8> {
+        let proposed_at = self.stamp(clock.observe());
+
+        // Another task stops the node when the state cannot be read.
+        let mut silence = clock.silence();
+        if silence.may_be_long(proposed_at)
+            && let Ok(Some(since)) = reader.try_read(|view| silence.since(view, proposed_at))
+        {
+            batch.set_silent_since(since);
+        }
+        batch.finish(proposed_at)
     }
 
     fn at(&self, own: Timestamp, moment: Instant) -> Timestamp {

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::atomic::{AtomicBool, AtomicI64, Ordering};
-use std::sync::{Mutex, PoisonError};
+use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 
 use futures_util::StreamExt;
@@ -14,6 +14,7 @@ use livedrop_store::Reader;
 use tokio_util::sync::CancellationToken;
 
 use super::agreement::{Agreement, Readings};
+use super::silence::Silence;
 use crate::raft::Consensus;
 
 const POLL_INTERVAL: Duration = Duration::from_secs(1);
@@ -60,6 +61,7 @@ pub struct NodeClock {
     origin_ms: AtomicI64,
     is_checked: AtomicBool,
     alarms: Mutex<Vec<(u64, String)>>,
+    silence: Mutex<Silence>,
 }
 
 impl NodeClock {
@@ -70,6 +72,7 @@ impl NodeClock {
             origin_ms: AtomicI64::new(super::now().0 as i64),
             is_checked: AtomicBool::new(false),
             alarms: Mutex::default(),
+            silence: Mutex::default(),
         }
     }
 
@@ -88,6 +91,19 @@ impl NodeClock {
     /// The alarms of the last poll, by node, each as "clock: reason".
     pub fn alarms(&self) -> Vec<(u64, String)> {
         self.alarms.lock().unwrap_or_else(PoisonError::into_inner).clone()
+    }
+
+    pub(super) fn silence(&self) -> MutexGuard<'_, Silence> {
+        self.silence.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    /// Like [`now`](Self::now), and notes whether the time has jumped.
+    pub(super) fn observe(&self) -> Timestamp {
+        let mut silence = self.silence();
+        let before = Instant::now();
+        let now = self.now();
+        silence.observe(before, now, Instant::now());
+        now
     }
 
     fn steady(&self, moment: Instant) -> Timestamp {
@@ -110,6 +126,8 @@ struct Watcher {
     /// Of the other members that responded to the last poll.
     readings: BTreeMap<u64, Reading>,
     uptime: Option<(Duration, Instant)>,
+    /// Whether this poll is the first after a suspension of the machine.
+    was_suspended: bool,
     wrong: BTreeSet<u64>,
     offered_at: Option<Instant>,
 }
@@ -123,6 +141,7 @@ pub(crate) fn watch(consensus: Consensus, reader: Reader, stop: CancellationToke
         agreement: Agreement::default(),
         readings: BTreeMap::new(),
         uptime: None,
+        was_suspended: false,
         wrong: BTreeSet::new(),
         offered_at: None,
     };
@@ -142,7 +161,7 @@ pub(crate) fn watch(consensus: Consensus, reader: Reader, stop: CancellationToke
 
 impl Watcher {
     async fn poll(&mut self) {
-        self.notice_suspension();
+        self.was_suspended = self.notice_suspension();
         let consensus = self.consensus.clone();
         let members = consensus.members();
         let voters = consensus.membership().voters;
@@ -156,22 +175,31 @@ impl Watcher {
             self.readings.extend(response.map(|reading| (id, reading)));
             self.decide(&voters);
         }
+
+        // Followers look for jumps too, since any of them may lead after an outage.
+        if consensus.clock().is_checked() {
+            consensus.clock().observe();
+        }
+
         self.raise_alarms();
         self.hand_over_if_wrong().await;
         tokio::time::sleep(if consensus.clock().is_checked() { POLL_INTERVAL } else { FIRST_POLL_INTERVAL }).await;
     }
 
     /// The monotonic clock stands still while the machine is suspended, so the node begins anew.
-    fn notice_suspension(&mut self) {
+    fn notice_suspension(&mut self) -> bool {
         if !self.consensus.clock().settings.reads_uptime {
-            return;
+            return false;
         }
         let uptime = Duration::from_secs(u64::try_from(rustix::system::sysinfo().uptime).unwrap_or_default());
         let before = self.uptime.replace((uptime, Instant::now()));
-        if before.is_some_and(|(before, at)| uptime.saturating_sub(before) > at.elapsed() + SUSPENDED_MIN) {
+        let was_suspended =
+            before.is_some_and(|(before, at)| uptime.saturating_sub(before) > at.elapsed() + SUSPENDED_MIN);
+        if was_suspended {
             self.agreement = Agreement::default();
             self.readings.clear();
         }
+        was_suspended
     }
 
     /// The system clocks of all members that report one.
@@ -196,6 +224,10 @@ impl Watcher {
             tracing::warn!(by_ms = agreed.0 as i64 - steady.0 as i64, "this node's time follows the voters' clocks");
         }
         clock.continue_from(agreed, moment);
+        // The time of a suspension has really passed, although the monotonic clock has missed it.
+        if self.was_suspended {
+            *clock.silence() = Silence::default();
+        }
         let has_responded = |id: &&u64| **id == self.consensus.node_id() || self.readings.contains_key(id);
         if voters.iter().filter(has_responded).count() >= quorum {
             clock.is_checked.store(true, Ordering::Release);

@@ -7,7 +7,7 @@ use livedrop_domain::scheduler::{
     LeaderClock, REWIND_MIN_MS, Retention, Tick, audit_trail_needs_trim, deletion_time, event_log_needs_trim,
     is_draw_due, is_due_besides_draws, needs_backfill, needs_clock,
 };
-use livedrop_domain::{Command, FatalError, Request, Timestamp, drops, event_log, members};
+use livedrop_domain::{Command, FatalError, Request, Timestamp, drops, event_log, members, outages};
 use livedrop_store::{ReadView, Reader};
 use tokio_util::sync::CancellationToken;
 
@@ -195,6 +195,7 @@ fn is_tick_due(reader: &Reader, trimming: Option<RetentionLimits>, times: Times)
             trimming.map_or(Ok(false), is_long)?
                 || is_due_besides_draws(view, times.entry, deleting)?
                 || is_draw_due(view, times.entry)?
+                || outages::needs_pulse(view, times.entry)?
                 || needs_backfill(view)?
                 || needs_clock(view, times.leader)?,
         )

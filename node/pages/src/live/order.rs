@@ -1,6 +1,7 @@
 //! Live updates of an order on its buyer's page.
 
 use std::hash::{DefaultHasher, Hasher};
+use std::time::Duration;
 
 use askama::Template;
 use bytes::Bytes;
@@ -8,6 +9,7 @@ use futures_util::stream::{self, BoxStream, StreamExt};
 use livedrop_proto::rest::models::Order;
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::orders::{OrderStatus, ReadOrder};
+use livedrop_proto::rest::problem::code;
 
 use super::drops::sse_message;
 use crate::orders::cart;
@@ -19,8 +21,10 @@ use crate::t;
 
 /// The event for `pay.js`, which then asks for the checkout with what was typed.
 const CHECKOUT_CHANGED: Bytes = Bytes::from_static(b"event: checkout-changed\ndata:\n\n");
-/// In the version of a reserved order, it separates the part for hold and payment from the part for the lines.
+/// In the version of a reserved order, it separates the part for the payment from the part for deadline and lines.
 const SEPARATOR: char = '-';
+/// How long to wait after the cluster could not answer.
+const RETRY_DELAY: Duration = Duration::from_secs(2);
 
 #[derive(Template)]
 #[template(path = "fragments/order.html")]
@@ -44,28 +48,32 @@ struct OrderPoller {
 pub fn order_version(order: &Order) -> String {
     let mut hasher = DefaultHasher::new();
     let shown = match order.status {
-        OrderStatus::Reserved => serde_json::to_vec(&(&order.hold_expires_at, &order.payment)),
+        OrderStatus::Reserved => serde_json::to_vec(&order.payment),
         _ => serde_json::to_vec(order),
     };
     hasher.write(&shown.expect("API types serialize to JSON"));
     match order.status {
-        OrderStatus::Reserved => format!("{:x}{SEPARATOR}{}", hasher.finish(), cart::version(order)),
+        OrderStatus::Reserved => {
+            let payment = hasher.finish();
+            hasher.write(order.hold_expires_at.as_bytes());
+            format!("{payment:x}{SEPARATOR}{:x}{}", hasher.finish(), cart::version(order))
+        }
         _ => format!("{:x}", hasher.finish()),
     }
 }
 
-/// Whether a page has a checkout whose form must stay, because only the lines have changed or the hold has ended.
+/// Whether a page has a checkout whose form must stay, because only the lines or the hold have changed.
 fn keeps_checkout(shown: &str, order: &Order) -> bool {
-    let Some((hold_and_payment, _)) = shown.split_once(SEPARATOR) else { return false };
+    let Some((payment, _)) = shown.split_once(SEPARATOR) else { return false };
     match order.status {
-        OrderStatus::Reserved => order_version(order).starts_with(hold_and_payment),
+        OrderStatus::Reserved => order_version(order).starts_with(payment),
         OrderStatus::Expired => !may_be_charged(order),
         _ => false,
     }
 }
 
 /// The order's HTML fragment or an event for its checkout, whenever it differs from the version that is shown. Ends when the
-/// API does not respond or the access token has expired: the page then reconnects with a new one.
+/// node is stopping or the access token has expired: the page then reconnects with a new one.
 pub fn follow(context: RequestContext, order_id: &str, shown: String) -> BoxStream<'static, Option<Bytes>> {
     let order_id = order_id.to_owned();
     let poller = OrderPoller { context, order_id, shown, last: None, etag: String::new() };
@@ -85,7 +93,14 @@ impl OrderPoller {
             // The page may be older than the order: the first poll returns at once.
             let query = ReadOrder { wait: Some("20s".to_owned()), ..ReadOrder::default() };
             let poll = self.context.api().request(op::ReadOrder::new(&self.order_id).with_query(query));
-            let Some((etag, order)) = poll.send_unless_known(&self.etag).await.ok()? else { continue };
+            let polled = poll.send_unless_known(&self.etag).await;
+            // A new connection would fare no better. If another node can do more, this one ends all its streams.
+            if polled.as_ref().is_err_and(|error| matches!(error.code(), Some(code::NO_QUORUM | code::OVERLOADED))) {
+                tokio::time::sleep(RETRY_DELAY).await;
+                continue;
+            }
+
+            let Some((etag, order)) = polled.ok()? else { continue };
             self.etag = etag;
             let before = self.last.replace(order.clone());
             let version = order_version(&order);

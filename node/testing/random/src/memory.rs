@@ -44,6 +44,8 @@ pub struct Memory {
     pub offers: BTreeSet<String>,
     /// When each order was to expire at first. A payment may put that off.
     pub first_deadlines: BTreeMap<String, i64>,
+    /// The seconds by which outages have extended holds, by order. `first_deadlines` includes them.
+    pub returned_seconds: BTreeMap<String, i64>,
     /// Oldest first.
     lapses: Vec<Lapse>,
     /// The orders on the last packing slip that was printed for an order.
@@ -124,7 +126,25 @@ impl Memory {
         self.ever_disabled.extend(&after.disabled);
         let new_offers = changes.offered.iter().filter(|offer| before.order(&offer.order_id).is_none());
         self.offers.extend(new_offers.map(|offer| offer.order_id.clone()));
+        if matches!(step, Step::Outage { .. }) {
+            self.note_returned_time(before, after);
+        }
         self.note_lapses(before, after, step);
+    }
+
+    fn note_returned_time(&mut self, before: &View, after: &View) {
+        for earlier in before.orders().filter(|order| order.is_held()) {
+            let Some(order) = after.order(&earlier.id) else { continue };
+            let mut seconds = seconds_of(&order.hold_expires_at) - seconds_of(&earlier.hold_expires_at);
+            // Its hold is over, and what is extended is the wait for the gateway.
+            if seconds_of(&earlier.hold_expires_at) <= before.now {
+                seconds = after.now - before.now;
+            }
+            if seconds > 0 {
+                *self.returned_seconds.entry(order.id.clone()).or_default() += seconds;
+                self.first_deadlines.entry(order.id.clone()).and_modify(|deadline| *deadline += seconds);
+            }
+        }
     }
 
     fn note_lapses(&mut self, before: &View, after: &View, step: &Step) {
@@ -139,7 +159,9 @@ impl Memory {
                 let was_held = before.order(&order.id).is_some_and(OrderView::is_held);
                 let has_ended = was_held && !order.is_held() && order.status != OrderStatus::Confirmed;
                 let is_in_second_half = 2 * after.now >= seconds_of(&order.created_at) + deadline;
-                if has_ended && is_in_second_half && cancelled_by_seller.is_none_or(|other| other.id != order.id) {
+                let is_excused = self.returned_seconds.contains_key(&order.id)
+                    || cancelled_by_seller.is_some_and(|other| other.id == order.id);
+                if has_ended && is_in_second_half && !is_excused {
                     let hold_seconds = drop.hold_seconds.max(before.drops[&drop.label].hold_seconds);
                     self.lapses.push(Lapse { buyer: order.buyer, drop: drop.label, at: after.now, hold_seconds });
                 }

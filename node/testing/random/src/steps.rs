@@ -72,6 +72,10 @@ pub enum Step {
     Wait {
         seconds: i64,
     },
+    /// The shop is down, also beyond the end of holds, but not beyond the next opening or closing.
+    Outage {
+        seconds: i64,
+    },
 }
 
 #[derive(Debug, Clone, Copy, PartialEq)]

@@ -190,6 +190,12 @@ impl View {
 
     /// The next moment at which something opens, closes or expires.
     pub fn next_deadline(&self) -> Option<i64> {
+        let hold_ends = self.orders().filter(|order| order.is_held()).map(|order| seconds_of(&order.hold_expires_at));
+        hold_ends.filter(|time| *time > self.now).chain(self.next_date()).min()
+    }
+
+    /// The next moment at which something opens or closes.
+    pub fn next_date(&self) -> Option<i64> {
         let mut times: Vec<&String> = Vec::new();
         for drop in self.drops.values().filter(|drop| !drop.is_over()) {
             times.push(&drop.starts_at);
@@ -197,7 +203,6 @@ impl View {
             times.extend(&drop.entrants_first_until);
             times.extend(drop.draw.iter().flat_map(|draw| [&draw.draw_at, &draw.round_at]));
         }
-        times.extend(self.orders().filter(|order| order.is_held()).map(|order| &order.hold_expires_at));
         times.into_iter().map(|time| seconds_of(time)).filter(|time| *time > self.now).min()
     }
 }

@@ -117,6 +117,24 @@ pub(crate) fn end_head_start(tx: &mut Tx, entry: &Entry, before: &Drop) {
     }
 }
 
+/// The drops that have a head start, among the first `limit` that are due by `until`.
+pub(crate) fn with_head_start(view: &dyn View, until: Timestamp, limit: usize) -> Result<Vec<Drop>, FatalError> {
+    let mut drops = Vec::new();
+    for id in table::due(view, until, limit)? {
+        drops.extend(table::get(view, id)?.filter(|drop| drop.head_start.is_some()));
+    }
+    Ok(drops)
+}
+
+/// Emits `Edited` if the head start ends later.
+pub(crate) fn move_head_start(tx: &mut Tx, entry: &Entry, before: &Drop, moved: impl Fn(Timestamp) -> Timestamp) {
+    let head_start = before.head_start.map(|head_start| HeadStart { ends_at: moved(head_start.ends_at), ..head_start });
+    if head_start != before.head_start {
+        table::put(tx, &Drop { head_start, version: entry.index, ..before.clone() }, Some(before));
+        early::emit_edited(tx, before, None);
+    }
+}
+
 /// Gives each head start the time that it had left, when the time is set back.
 pub(crate) fn rewind_head_starts(tx: &mut Tx, entry: &Entry, rewind: Rewind) -> Result<(), FatalError> {
     for id in table::due(tx, Timestamp::NEVER, usize::MAX)? {

@@ -86,7 +86,9 @@ pub use direct::live_on_account;
 pub(crate) use direct::{is_payable, pause_on_account};
 pub(crate) use draw_link::{close_draw, fail_draw, finish_draw};
 pub use head_start::{DRAW_HEAD_START_MS, HEAD_START_MS, HeadStart, RANKS, is_entrant, leftovers_until};
-pub(crate) use head_start::{confirm_head_start, end_head_start, is_won_in_draw, rewind_head_starts};
+pub(crate) use head_start::{
+    confirm_head_start, end_head_start, is_won_in_draw, move_head_start, rewind_head_starts, with_head_start,
+};
 pub(crate) use hold::{
     HeldUnits, Hold, ItemUnits, ReturnFrom, hold, hold_more, item_index, note_wait, raise_alerts_after_offers,
     return_units, sell_held, sold_out_variant, total_units, units_for_sale,

@@ -105,7 +105,7 @@ pub(super) fn is_lapse_of_sources(tx: &mut Tx, entry: &Entry, order: &Order) -> 
 
 /// The sold-out items that an order has kept into the second half of its hold. With any, its unpaid end is a lapse.
 fn items_kept_for_long(tx: &mut Tx, entry: &Entry, order: &Order) -> Result<Vec<u16>, FatalError> {
-    if order.is_excused() || !is_in_second_half(entry, order) {
+    if order.is_blameless() || !is_in_second_half(entry, order) {
         return Ok(Vec::new());
     }
 

@@ -291,7 +291,7 @@ pub enum Event {
     /// The seller has corrected the shipping address.
     #[n(13)]
     AddressCorrected(#[n(0)] OrderSummary),
-    /// A line of the reserved order was added, changed or removed. Since state version 5.
+    /// A line of the reserved order was added, changed or removed, or an outage has extended the hold. Since state version 5.
     #[n(14)]
     Changed(#[n(0)] OrderSummary),
     /// The seller has swapped units of the paid order for another item. Since state version 6.

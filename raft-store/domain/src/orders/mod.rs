@@ -87,11 +87,11 @@ pub(crate) use table::{all, any_placed_from, as_placed, first_due_hold, schedule
 pub(crate) use transitions::{
     UnitsAfterRefund, begin_payment, begin_refund, complete_refund, confirm, extend_hold, mark_shipped,
     record_correction, record_refund, refund_units, release_units, renew, report_partial_refund, reserve_again,
-    revert_refund, set_collected, set_no_show, set_slot, set_withdrawn,
+    return_time, revert_refund, set_collected, set_no_show, set_slot, set_withdrawn,
 };
 pub use types::{Order, Pickup, QUANTITY_MAX, Shipping, Status};
 pub(crate) use unpaid::all_unpaid;
-pub use unpaid::{UNPAID_DROPS_MAX, Unpaid};
+pub use unpaid::{ReturnedTime, UNPAID_DROPS_MAX, Unpaid};
 
 use crate::drops::{self, Drop, HeldUnits, Hold, Phase};
 use crate::error::ensure;

@@ -26,12 +26,15 @@ pub(crate) fn rewind_holds(
     for id in ids {
         let order = table::get_indexed(tx, id)?;
         if matches!(order.status, Status::Reserved | Status::Paying) {
-            let order = Order {
+            let mut order = Order {
                 hold_expires_at: rewind.deadline(order.hold_expires_at),
                 extended_to: order.extended_to.map(|at| rewind.deadline(at)),
                 version: entry.index,
                 ..order
             };
+            if let Some(returned) = order.unpaid.as_mut().and_then(|unpaid| unpaid.returned_time.as_mut()) {
+                returned.counted_until = rewind.to;
+            }
             table::put(tx, &order);
             table::schedule_hold_check(tx, entry, order.id, order.held_until());
             tx.flush();

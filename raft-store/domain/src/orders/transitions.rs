@@ -100,7 +100,7 @@ pub(crate) fn begin_payment(tx: &mut Tx, entry: &Entry, order: Order, hold_ms: u
     // hold units forever by paying again and again.
     let mut wanted = entry.now.after_ms(hold_ms);
     if order.extended_to.is_some() {
-        wanted = wanted.min(order.hold_expires_at.after_ms(hold_ms));
+        wanted = wanted.min(order.unpaid_hold_end().after_ms(hold_ms));
     }
 
     let mut held_until = order.held_until();
@@ -115,7 +115,7 @@ pub(crate) fn begin_payment(tx: &mut Tx, entry: &Entry, order: Order, hold_ms: u
     order
 }
 
-/// Extends the hold of an order that is being paid, unless it lasts that long already.
+/// Extends the hold of an order, unless it lasts that long already.
 pub(crate) fn extend_hold(tx: &mut Tx, entry: &Entry, order: &mut Order, until: crate::Timestamp) {
     if until <= order.held_until() {
         return;
@@ -125,6 +125,23 @@ pub(crate) fn extend_hold(tx: &mut Tx, entry: &Entry, order: &mut Order, until: 
     order.version = entry.index;
     table::schedule_hold_check(tx, entry, order.id, until);
     table::put(tx, order);
+}
+
+/// Stores what an unpaid order gets back after an outage. Emits `Changed` if its hold ends later.
+pub(crate) fn return_time(
+    tx: &mut Tx,
+    entry: &Entry,
+    mut order: Order,
+    held_until: crate::Timestamp,
+    returned: unpaid::ReturnedTime,
+) {
+    order.unpaid.get_or_insert_default().returned_time = Some(returned);
+    if held_until <= order.held_until() {
+        return table::put_internal_change(tx, &order);
+    }
+
+    extend_hold(tx, entry, &mut order, held_until);
+    tx.emit(Event::Changed(summary(&order)));
 }
 
 /// Reserves an order again after its payment was declined, until the hold expires.

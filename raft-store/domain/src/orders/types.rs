@@ -68,7 +68,7 @@ pub struct Order {
     pub status: Status,
     #[n(8)]
     pub created_at: Timestamp,
-    /// When the hold ends if no payment is started. Changes only if the time is set back.
+    /// When the hold ends without a payment and without an outage. Changes only if the time is set back.
     #[n(9)]
     pub hold_expires_at: Timestamp,
     /// The log index of the entry that placed it.
@@ -77,7 +77,7 @@ pub struct Order {
     /// The log index of the last change.
     #[n(11)]
     pub version: u64,
-    /// When the hold ends since the payment was started.
+    /// When the hold ends since a payment was started, or an outage has extended it.
     #[n(12)]
     pub extended_to: Option<Timestamp>,
     /// Present if it needs a parcel. Since state version 3.

@@ -9,7 +9,7 @@ use crate::claims::{self, HoldChange, Sources};
 use crate::drops::{self, Drop};
 use crate::transaction::{self, Tx};
 use crate::view::ScanOrder;
-use crate::{AccountId, DropId, Entry, FatalError, Feature, View, codec, keys};
+use crate::{AccountId, DropId, Entry, FatalError, Feature, Timestamp, View, codec, keys};
 
 /// In how many of a creator's drops with a limit a buyer may have unpaid orders.
 pub const UNPAID_DROPS_MAX: u32 = 5;
@@ -34,6 +34,19 @@ pub struct Unpaid {
     /// What it has added to the [delay](claims::SourceUsage::delay) of its sources so far. Since state version 7.
     #[n(5)]
     pub delay: Option<u64>,
+    /// Present once an outage has interrupted the hold. Since state version 8.
+    #[n(6)]
+    pub returned_time: Option<ReturnedTime>,
+}
+
+/// What a hold has got back after outages.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Encode, Decode)]
+pub struct ReturnedTime {
+    #[n(0)]
+    pub ms: u64,
+    /// The end of the last outage that is included.
+    #[n(1)]
+    pub counted_until: Timestamp,
 }
 
 /// The number of a buyer's unpaid orders in one drop. The buyer has a row for each creator, with a list of these.
@@ -128,6 +141,20 @@ impl Order {
         self.unpaid.as_ref().is_some_and(|unpaid| unpaid.is_offer.is_some())
     }
 
+    pub(crate) fn returned_time(&self) -> ReturnedTime {
+        self.unpaid.as_ref().and_then(|unpaid| unpaid.returned_time).unwrap_or_default()
+    }
+
+    /// When the hold ends if no payment is started.
+    pub(crate) fn unpaid_hold_end(&self) -> Timestamp {
+        self.hold_expires_at.after_ms(self.returned_time().ms)
+    }
+
+    /// Whether its unpaid end counts against nobody. A buyer who has met an outage may well have given up.
+    pub(super) fn is_blameless(&self) -> bool {
+        self.is_excused() || self.returned_time().ms > 0
+    }
+
     /// Whether it is still held, and somebody other than its buyer has cancelled it.
     pub(super) fn is_excused(&self) -> bool {
         self.unpaid.as_ref().is_some_and(|unpaid| unpaid.is_excused.is_some())
@@ -146,7 +173,7 @@ pub(super) fn count_delay(tx: &mut Tx, entry: &Entry, order: &mut Order, sku: Op
     if !tx.has(Feature::SourceLapses) {
         return Ok(());
     }
-    if order.sources().is_none() || order.is_excused() || !keeps_others_waiting(tx, order, sku)? {
+    if order.sources().is_none() || order.is_blameless() || !keeps_others_waiting(tx, order, sku)? {
         return Ok(());
     }
 

@@ -5,7 +5,7 @@ use super::{CancelReason, Event, Payment, Stage, table};
 use crate::orders::{self, Order, Status};
 use crate::time::Rewind;
 use crate::transaction::Tx;
-use crate::{Entry, FatalError, OrderId};
+use crate::{Entry, FatalError, OrderId, Timestamp};
 
 /// Handles the end of an order's hold or of its wait for the gateway: an order without a payment expires, a payment is
 /// cancelled, and a payment that is being cancelled is abandoned.
@@ -57,6 +57,24 @@ fn abandon(tx: &mut Tx, entry: &Entry, order: Order, before: Payment) -> Result<
     table::put(tx, entry, payment, Some(&before));
     tx.emit(Event::Due { order_id: order.id });
     Ok(())
+}
+
+/// Lets a payment that is being cancelled wait longer for the gateway, and returns by how many milliseconds.
+pub(crate) fn move_give_up(
+    tx: &mut Tx,
+    entry: &Entry,
+    id: OrderId,
+    moved: impl Fn(Timestamp) -> Timestamp,
+) -> Result<u64, FatalError> {
+    let Some(before) = table::get(tx, id)? else { return Ok(0) };
+    let Some(deadline) = before.give_up_at else { return Ok(0) };
+
+    let give_up_at = moved(deadline);
+    if give_up_at > deadline {
+        table::put(tx, entry, Payment { give_up_at: Some(give_up_at), ..before.clone() }, Some(&before));
+        orders::schedule_hold_check(tx, entry, id, give_up_at);
+    }
+    Ok(give_up_at.since_ms(deadline))
 }
 
 /// Lets a payment that is being cancelled wait no longer than it would have, although the time is set back.

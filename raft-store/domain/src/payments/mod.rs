@@ -70,7 +70,7 @@ pub(crate) use cancel_drop_orders::cancel_drop_order;
 pub use card::{CARD_LIMIT_REACHED, CARD_REQUIRED};
 pub(crate) use direct::on_account_problem;
 pub use direct::refunding_on_account;
-pub(crate) use expire_hold::{expire_hold, rewind_payment};
+pub(crate) use expire_hold::{expire_hold, move_give_up, rewind_payment};
 pub use free_shipping::free_shipping_refund;
 pub(crate) use history::rewind_modes;
 pub use history::{FailedRefund, PaymentHistory, Rehearsals, StripeModes, history};

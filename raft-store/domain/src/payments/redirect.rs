@@ -195,7 +195,7 @@ fn grant_time(tx: &mut Tx, entry: &Entry, order: &mut Order, payment: &mut Payme
     update(tx, entry, payment, |payment| payment.choice.get_or_insert_default().had_redirect = true);
 
     // Earlier payments may have extended the hold already, and that time must not come on top.
-    let latest = order.hold_expires_at.after_ms(REDIRECT_MS - LAST_CALL_MS);
+    let latest = order.unpaid_hold_end().after_ms(REDIRECT_MS - LAST_CALL_MS);
     orders::extend_hold(tx, entry, order, entry.now.after_ms(REDIRECT_MS).min(latest));
 }
 
@@ -204,7 +204,7 @@ pub(super) fn latest_release(order: &Order, payment: &Payment) -> Option<Timesta
     if !had_redirect(payment) {
         return None;
     }
-    Some(order.hold_expires_at.after_ms(REDIRECT_MS).max(order.held_until().after_ms(LAST_CALL_MS)))
+    Some(order.unpaid_hold_end().after_ms(REDIRECT_MS).max(order.held_until().after_ms(LAST_CALL_MS)))
 }
 
 /// Cancels a redirect and keeps the hold. The gateway is asked first, since the buyer may have approved it. Idempotent.

@@ -39,6 +39,7 @@ fn set_back(tx: &mut Tx, entry: &Entry, rewind: Rewind) -> Result<(), FatalError
     for id in orders::rewind_holds(tx, entry, before.holds, rewind)? {
         payments::rewind_payment(tx, entry, id, rewind)?;
     }
+    crate::outages::rewind(tx)?;
     orders::rewind_conduct(tx, rewind)?;
     payments::rewind_modes(tx, rewind)?;
     crate::journal::rewind(tx, rewind)?;

@@ -29,7 +29,7 @@ pub use crate::event_log::Retention;
 use crate::keys::{self, key};
 use crate::{
     DAY_MS, FatalError, Timestamp, View, accounts, audit, claims, creator_messages, draws, drops, event_log,
-    idempotency, messaging, notifications, orders, reports, sales, sellers, transaction, waitlist, webhooks,
+    idempotency, messaging, notifications, orders, outages, reports, sales, sellers, transaction, waitlist, webhooks,
     withdrawals,
 };
 
@@ -221,6 +221,7 @@ pub fn is_due_besides_draws(view: &dyn View, now: Timestamp, deleting: Timestamp
     Ok(!drops::due(view, now, 1)?.is_empty()
         || drops::is_restore_unfinished(view)?
         || sellers::has_work(view)?
+        || outages::is_pending(view)?
         || orders::first_due_hold(view, progress.holds, now)?.is_some()
         || orders::first_due_reminder(view, now)?.is_some()
         || !drops::pending_cancellations(view, 1)?.is_empty()

@@ -8,8 +8,8 @@ use crate::fault_injection::{self, Bug};
 use crate::transaction::Tx;
 use crate::{
     Entry, FatalError, Feature, MailId, OrderId, SessionId, Timestamp, accounts, audit, creator_messages, draws, drops,
-    idempotency, messaging, notifications, orders, payments, reports, sales, sellers, shelf, waitlist, webhooks,
-    withdrawals,
+    idempotency, messaging, notifications, orders, outages, payments, reports, sales, sellers, shelf, waitlist,
+    webhooks, withdrawals,
 };
 
 /// Each task first gets this fraction of the remaining budget.
@@ -216,6 +216,12 @@ impl Sweep<'_, '_> {
     }
 
     fn holds(&mut self) -> Result<(), FatalError> {
+        // This leaves no budget while any hold is still to be extended, so none expires early.
+        if outages::is_pending(self.tx)? {
+            let done = outages::extend_holds(self.tx, self.entry, self.budget)?;
+            self.spend(done);
+        }
+
         while self.budget > 0 {
             let Some((row, at, ids)) = orders::first_due_hold(self.tx, self.progress.holds, self.entry.now)? else {
                 break;

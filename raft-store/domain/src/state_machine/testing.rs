@@ -25,6 +25,8 @@ pub struct Machine {
     pub index: u64,
     pub last: Outcome,
     pub events: Vec<Event>,
+    /// The leader's mark for the next entry.
+    pub silent_since: Option<Timestamp>,
 }
 
 impl Default for Machine {
@@ -36,6 +38,7 @@ impl Default for Machine {
             index: 0,
             last: Outcome { index: 0, replayed: false, result },
             events: Vec::new(),
+            silent_since: None,
         }
     }
 }
@@ -203,6 +206,12 @@ impl Machine {
         self.report(order, payments::Outcome::Succeeded).expect("the attempt is current")
     }
 
+    /// Lets time pass in an outage, which the next entry ends.
+    pub fn be_down_for(&mut self, ms: u64) {
+        self.silent_since = Some(self.now);
+        self.now = self.now.after_ms(ms);
+    }
+
     /// Activates the latest state version.
     pub fn activate_latest_version(&mut self) {
         let adopt = members::ActivateVersion { version: state_version::LATEST };
@@ -250,6 +259,9 @@ impl Machine {
         let mut batch = BatchBuilder::new();
         let request = Request { request_id: "test".into(), idempotency, command, operator };
         batch.push(&codec::encode(&request));
+        if let Some(since) = self.silent_since.take() {
+            batch.set_silent_since(since);
+        }
         self.index += 1;
         let mut writes = WriteBuffer::default();
         let applied = apply(&self.view, &mut writes, self.index, &batch.finish(self.now)).expect("no fault");

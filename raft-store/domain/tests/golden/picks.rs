@@ -101,6 +101,7 @@ fn guards_of_picks_keep_their_bytes() {
         is_excused: Some(true),
         is_offer: None,
         delay: None,
+        returned_time: None,
     };
     let offer = Unpaid { is_offer: Some(true), ..unpaid.clone() };
     let order = Order { unpaid: Some(Box::new(unpaid)), ..values::order() };
@@ -110,6 +111,8 @@ fn guards_of_picks_keep_their_bytes() {
     let usage = SourceUsage { orders: 2, units: 5, paid: 1, lapses: 3, is_site: Some(true), delay: None };
     check("usage-of-sites.txt", vec![("all counts", usage)]);
     check("usage-with-a-delay.txt", vec![("half a hold", SourceUsage { delay: Some(500_000), ..usage })]);
+    let returned_time = Some(livedrop_domain::orders::ReturnedTime { ms: 35_000, counted_until: NOW });
+    check("holds-after-an-outage.txt", vec![("extended", Unpaid { returned_time, ..Unpaid::default() })]);
     check("holds-with-a-delay.txt", vec![("half a hold", Unpaid { delay: Some(500_000), ..Unpaid::default() })]);
 }
 

@@ -63,6 +63,7 @@ fn sources_keep_their_bytes() {
         is_offer: None,
         removed_late: None,
         delay: None,
+        returned_time: None,
     }));
     check("unpaid-orders.txt", vec![("with sources", Order { unpaid, ..values::order() })]);
     check(

@@ -27,10 +27,18 @@ pub struct TestRequest {
     pub command: Command,
 }
 
+impl Proposal {
+    /// Every other long gap is an outage.
+    pub fn ends_outage(&self) -> bool {
+        self.later_ms >= livedrop_domain::outages::SILENCE_MS as i64 && self.later_ms % 2 == 1
+    }
+}
+
 /// One line per request, to make failing histories readable.
 impl fmt::Debug for Proposal {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{} ms later, after {} blank entries:", self.later_ms, self.blank_entries)?;
+        let outage = if self.ends_outage() { "an outage and " } else { "" };
+        write!(f, "{} ms later, after {outage}{} blank entries:", self.later_ms, self.blank_entries)?;
         self.requests.iter().try_for_each(|request| match &request.idempotency {
             Some(key) => {
                 let (account, key, body) = (key.account, key.key_hash[0], key.body_hash[0]);

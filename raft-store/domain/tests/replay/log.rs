@@ -19,6 +19,7 @@ const START: Timestamp = Timestamp(1_000_000_000);
 pub struct LogEntry {
     pub index: u64,
     pub proposed_at: Timestamp,
+    pub silent_since: Option<Timestamp>,
     pub requests: Vec<TestRequest>,
 }
 
@@ -28,6 +29,9 @@ impl LogEntry {
         for TestRequest { idempotency, command } in &self.requests {
             let (idempotency, command) = (idempotency.clone(), command.clone());
             batch.push(&codec::encode(&Request { request_id: "replay".into(), idempotency, command, operator: None }));
+        }
+        if let Some(since) = self.silent_since {
+            batch.set_silent_since(since);
         }
         batch.finish(self.proposed_at)
     }
@@ -49,13 +53,14 @@ impl Default for Leader {
 impl Leader {
     /// Assigns the log index and the time, resolves placeholders, and applies the entry.
     pub fn propose(&mut self, proposal: Proposal) -> LogEntry {
+        let silent_since = proposal.ends_outage().then_some(self.now);
         let Proposal { later_ms, blank_entries, mut requests } = proposal;
         self.index += 1 + blank_entries;
         self.now = Timestamp(self.now.0.saturating_add_signed(later_ms));
         for request in &mut requests {
             resolve_placeholders(&self.replica, self.now, &mut request.command);
         }
-        let entry = LogEntry { index: self.index, proposed_at: self.now, requests };
+        let entry = LogEntry { index: self.index, proposed_at: self.now, silent_since, requests };
         self.replica.apply(std::slice::from_ref(&entry));
         entry
     }
@@ -189,7 +194,12 @@ pub fn rebatch(log: &[LogEntry], sizes: &[usize]) -> Vec<LogEntry> {
                 _ => {
                     remaining = sizes.next().expect("a cycle does not end");
                     let (index, proposed_at) = (rebatched.len() as u64 + 1, entry.proposed_at);
-                    rebatched.push(LogEntry { index, proposed_at, requests: vec![request.clone()] });
+                    rebatched.push(LogEntry {
+                        index,
+                        proposed_at,
+                        silent_since: entry.silent_since,
+                        requests: vec![request.clone()],
+                    });
                 }
             }
             remaining -= 1;

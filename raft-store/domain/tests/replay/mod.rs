@@ -102,7 +102,8 @@ proptest! {
             if entry.requests[0].idempotency.is_some() && is_decided_by(outcome, entry.index) {
                 may_write.extend([keys::IDEMPOTENCY, keys::IDEMPOTENCY_EXPIRY]);
             }
-            if outcome.replayed || outcome.result.is_err() {
+            // The entry that ends an outage extends holds, whatever its requests are.
+            if (outcome.replayed || outcome.result.is_err()) && entry.silent_since.is_none() {
                 prop_assert!(rows.iter().all(|(key, _)| may_write.contains(&key[0])), "{:?} wrote {:?}", outcome, rows);
                 prop_assert_eq!(&applied.events, &[]);
             }
@@ -239,6 +240,7 @@ fn uses_of_picks(replica: &Replica) -> impl Iterator<Item = &'static str> {
 fn uses_of_carts(order: &Order, payment: &Payment) -> impl Iterator<Item = &'static str> {
     let uses = [
         ("with several lines", order.has_several_lines()),
+        ("after an outage", order.unpaid.as_ref().is_some_and(|unpaid| unpaid.returned_time.is_some())),
         ("in a shared parcel", order.ships_with().is_some()),
         ("refunded by line", payment.refunds.iter().any(|refund| refund.lines.is_some())),
         ("withdrawn by line", order.lines().any(|line| line.withdrawn_units > 0)),
@@ -286,5 +288,5 @@ fn is_decided_by(outcome: &Outcome, index: u64) -> bool {
 
 fn tick(index: u64, proposed_at: Timestamp, budget: u32) -> LogEntry {
     let command = Command::Scheduler(Tick::new(budget));
-    LogEntry { index, proposed_at, requests: vec![TestRequest { idempotency: None, command }] }
+    LogEntry { index, proposed_at, silent_since: None, requests: vec![TestRequest { idempotency: None, command }] }
 }

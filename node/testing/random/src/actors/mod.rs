@@ -19,6 +19,9 @@ use crate::site::{Response, Site};
 use crate::steps::{Sight, Step};
 use crate::view::View;
 
+/// A shorter silence is no outage.
+const OUTAGE_SECONDS_MIN: i64 = 4;
+
 pub use after_sale::GOODWILL_CENTS;
 
 /// What a step has done.
@@ -81,6 +84,15 @@ impl Actor<'_> {
                     Sight::Studio => format!("{seller} looks at {drop} in the studio"),
                     Sight::Search => format!("{who} searches for the products of {seller}"),
                 }))
+            }
+            Step::Outage { seconds } => {
+                let until_date = view.next_date().map_or(i64::MAX, |date| date - view.now - 1);
+                let seconds = until_date.min(*seconds);
+                if seconds < OUTAGE_SECONDS_MIN {
+                    return None;
+                }
+                self.site.be_down_for(seconds);
+                Some(Act::done(format!("The shop is down for {seconds} seconds")))
             }
             Step::Wait { seconds } => {
                 let until_deadline = view.next_deadline().map_or(i64::MAX, |deadline| deadline - view.now);

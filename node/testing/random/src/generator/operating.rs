@@ -24,6 +24,9 @@ fn wait(scene: &mut Scene) -> Option<Step> {
     let first_start = scene.view.drops.values().map(|drop| seconds_of(&drop.starts_at)).min()?;
     let seconds =
         if deadline - first_start > STORY_SECONDS_MAX { 20 } else { scene.rng().one_of(&[20, 400, 86_400, 86_400]) };
+    if seconds == 400 && scene.view.orders().any(|order| order.is_held()) && scene.rng().chance(50) {
+        return Some(Step::Outage { seconds: scene.rng().one_of(&[10, 400, 2_000]) });
+    }
     Some(Step::Wait { seconds })
 }
 

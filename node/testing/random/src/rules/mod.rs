@@ -16,6 +16,7 @@ mod lists;
 mod messages;
 pub mod news;
 mod options;
+mod outages;
 pub mod pages;
 mod parcels;
 pub mod pickups;
@@ -60,6 +61,7 @@ const SUBJECTS: &[&[Rule]] = &[
     bills::RULES,
     books::RULES,
     banks::RULES,
+    outages::RULES,
     journal::RULES,
     integrations::RULES,
     prices::RULES,

@@ -154,6 +154,11 @@ impl Site {
         self.shop.do_due_work();
     }
 
+    pub fn be_down_for(&self, seconds: i64) {
+        self.shop.backend().be_down_for(seconds as u64 * 1_000);
+        self.advance(0);
+    }
+
     /// Lets the payment gateway respond to all open payments and refunds.
     pub fn finish_payments(&self) {
         self.runtime.block_on(timers::jump_until(self.shop.finish_payments()));

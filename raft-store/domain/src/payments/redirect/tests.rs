@@ -366,3 +366,16 @@ fn refund_that_is_pending_for_a_week_is_told_once_and_not_given_up() {
     machine.run(refund_report(&machine, done())).unwrap();
     assert_eq!(machine.payment(1).overdue(), 0);
 }
+
+#[test]
+fn an_outage_before_or_during_a_redirect_takes_none_of_its_time() {
+    let mut undisturbed = shop();
+    send_to_bank(&mut undisturbed, 1);
+
+    let mut machine = shop();
+    machine.be_down_for(REDIRECT_MS);
+    send_to_bank(&mut machine, 1);
+    machine.be_down_for(REDIRECT_MS);
+    machine.tick();
+    assert_eq!(machine.order(1).held_until(), undisturbed.order(1).held_until().after_ms(2 * REDIRECT_MS));
+}

@@ -332,3 +332,17 @@ fn a_draw_that_ends_soon_leaves_half_of_its_time_to_everybody() {
     pass(&mut machine, 2 * HOUR_MS);
     machine.place_sku(1, 9, Some("b"), 1).expect("the head start is over");
 }
+
+#[test]
+fn winners_and_the_head_start_of_a_room_outlast_an_outage() {
+    let (mut machine, [winner, loser, _]) = room(&[("a", 1), ("b", 2)]);
+    for buyer in [winner, loser] {
+        enter(&mut machine, buyer, &[("a", 1)]);
+    }
+    machine.open_room(1_000);
+    machine.be_down_for(10 * HEAD_START_MS);
+    machine.tick();
+
+    assert_eq!(machine.held_by(winner), "1 a");
+    assert_eq!(machine.place_sku(1, 9, Some("b"), 1), Err(Rejection::EntrantsFirst { wait_ms: HEAD_START_MS }.into()));
+}

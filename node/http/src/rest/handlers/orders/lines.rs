@@ -41,7 +41,7 @@ pub async fn set(
             code::SHARE_REACHED => problem.with_detail(text("detail-share-reached-line")),
             _ => problem,
         })?;
-    // Only an order that was declined before has a payment.
+    // An order whose hold was never extended has no payment.
     let payment = match order.extended_to {
         Some(_) => consistency::read_own_change(&state, index, |view| payments::get(view, order_id)).await?.value,
         None => None,

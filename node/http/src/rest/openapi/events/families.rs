@@ -92,7 +92,10 @@ fn of_orders() -> Vec<Family> {
             subject: Subject::Order,
             kinds: &[
                 ("order.reserved", "An order was placed, and its units are held."),
-                ("order.changed", "A line of a reserved order was added, changed or removed."),
+                (
+                    "order.changed",
+                    "A line of a reserved order was added, changed or removed, or an outage has extended a hold.",
+                ),
                 ("order.paying", "The payment of an order was started."),
                 ("order.confirmed", "An order was paid, or costs nothing."),
                 ("order.failed", "The payment of an order failed."),
