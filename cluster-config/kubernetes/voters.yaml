@@ -87,15 +87,19 @@ spec:
             httpGet: { path: /livez, port: http }
             periodSeconds: 2
             failureThreshold: 1800
+          # A node refuses no probe, however busy it is. Only one that hangs for a minute is restarted.
           livenessProbe:
             httpGet: { path: /livez, port: http }
             periodSeconds: 10
             timeoutSeconds: 5
             failureThreshold: 6
-          # Without a majority nothing can be sold, but the pods stay in the service, so that the catalogue can be read.
+          # A pod that cannot sell leaves the service if another one can, by the check `not_cut_off`. If none can, all
+          # stay, so that the catalogue can be read.
           readinessProbe:
             httpGet: { path: "/readyz?exclude=leader&exclude=quorum", port: http }
             periodSeconds: 2
+            # A busy pod must stay, or the others would get its load too.
+            timeoutSeconds: 5
             failureThreshold: 1
           resources:
             # The request is enough for a small shop. The limit has room for full caches (see [storage] in

@@ -16,6 +16,7 @@ mod health;
 mod load;
 mod membership;
 mod messaging;
+mod outages;
 mod pictures;
 mod purchases;
 mod recovery;
@@ -29,6 +30,7 @@ mod takedown;
 mod telemetry;
 mod tls_sessions;
 mod trace;
+mod visitors;
 
 use livedrop_harness::rng::SeededRng;
 

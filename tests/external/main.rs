@@ -10,6 +10,7 @@ mod autoscale;
 mod backups;
 mod browser;
 mod clients;
+mod cut_off;
 mod draws;
 mod edge;
 mod init;
@@ -43,6 +44,7 @@ fn main() -> ExitCode {
         backups::tests(),
         browser::tests(),
         clients::tests(),
+        cut_off::tests(),
         draws::tests(),
         edge::tests(),
         init::tests(),

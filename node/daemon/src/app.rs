@@ -6,6 +6,7 @@
 mod access;
 mod api;
 mod background;
+mod client_port;
 mod cluster;
 pub(crate) mod founder;
 pub(crate) mod members_file;
@@ -16,6 +17,7 @@ pub(crate) mod secrets;
 pub(crate) mod settings;
 mod shared_settings;
 mod shutdown;
+mod visitors;
 mod wait_for_space;
 mod workers;
 

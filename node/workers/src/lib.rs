@@ -16,6 +16,7 @@ pub mod picks;
 pub mod pictures;
 mod publication;
 pub mod push;
+pub mod ready_nodes;
 pub mod scaling;
 pub mod search;
 pub mod webhooks;

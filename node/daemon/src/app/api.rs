@@ -5,17 +5,23 @@ use std::sync::atomic::AtomicBool;
 
 use anyhow::Context;
 use livedrop_config::NodeConfig;
+use livedrop_consensus::listen::listen;
 use livedrop_consensus::tls::{HttpTls, PublicTls};
 use livedrop_http::auth::RelyingParty;
 use livedrop_http::rest::site::Site;
 use livedrop_http::rest::{self, AppState, PrometheusHandle};
 use livedrop_workers::doctor::Doctor;
+use livedrop_workers::ready_nodes::ReadyNodes;
+use reqwest::Url;
 use tokio::net::TcpListener;
+use tokio::sync::watch;
 use tokio::task::JoinHandle;
 use tokio_util::sync::CancellationToken;
 
+use super::client_port::ClientPort;
 use super::cluster::Cluster;
 use super::public_ports::PublicPorts;
+use super::visitors::{Reception, VisitorWatch};
 use super::workers::Workers;
 use super::{Purpose, Startup, settings};
 
@@ -87,15 +93,41 @@ impl HttpPorts {
         let HttpPorts { private, private_tls, public, public_tls } = self;
         let service = Arc::new(state.service(settings::http_limits(config)));
         let timeouts = settings::http_timeouts(config);
-        let private = rest::server::serve(private, private_tls, service.clone(), timeouts.clone(), stop.clone());
-        let private = async {
-            private.await;
-            anyhow::Ok(())
+
+        let (sender, reception) = watch::channel(Reception::Selling);
+        let visitors = VisitorWatch { state: state.clone(), ready_nodes: ReadyNodes::new(config), reception: sender };
+        tokio::spawn(stop.clone().run_until_cancelled_owned(visitors.run()));
+
+        let private_port = ClientPort {
+            tls: private_tls,
+            service: service.clone(),
+            timeouts: timeouts.clone(),
+            reception: reception.clone(),
+            closes: is_http_port_in_dns(config),
+            listen,
         };
+        let private = private_port.serve(private, stop.clone());
         let public = async move {
             let Some(ports) = public else { return Ok(()) };
-            ports.serve(public_tls, &service, &timeouts, &stop).await
+            ports.serve(public_tls, &service, &timeouts, reception, &stop).await
         };
         tokio::spawn(async move { tokio::try_join!(private, public).map(drop) })
     }
+}
+
+/// Whether browsers connect straight to `http.listen`, by a name that the nodes share. Otherwise that port is for load
+/// balancers, probes and operators, who need it most when the node is cut off.
+fn is_http_port_in_dns(config: &NodeConfig) -> bool {
+    let http = &config.http;
+    if config.https.is_on() || !http.trusted_proxies.is_empty() {
+        return false;
+    }
+
+    let mut node_urls = config.cluster.members.iter().map(|member| &member.http).chain([&config.node.http_address]);
+    if node_urls.any(|url| *url == http.public_url) {
+        return false;
+    }
+
+    let Ok(url) = Url::parse(&http.public_url) else { return false };
+    url.domain().is_some_and(|name| name != "localhost") && url.port_or_known_default() == Some(http.listen.port())
 }

@@ -9,8 +9,11 @@ use livedrop_config::{IpNetwork, NodeConfig};
 use rustix::io::Errno;
 use socket2::SockRef;
 use tokio::net::{TcpListener, TcpSocket};
+use tokio::sync::watch;
 use tokio_util::sync::CancellationToken;
 
+use super::client_port::ClientPort;
+use super::visitors::Reception;
 use livedrop_consensus::listen::BACKLOG;
 use livedrop_consensus::tls::PublicTls;
 use livedrop_http::rest::HttpService;
@@ -45,21 +48,27 @@ impl PublicPorts {
         tls: PublicTls,
         service: &HttpService,
         timeouts: &Timeouts,
+        reception: watch::Receiver<Reception>,
         stop: &CancellationToken,
     ) -> anyhow::Result<()> {
-        let serve = |listener, tls, port| {
-            server::serve(listener, tls, Arc::new(service.at(port)), timeouts.clone(), stop.clone())
-        };
         let PublicPorts { secure, redirect, hsts_seconds, proxies } = self;
-        let redirect_port = Port::Redirect { proxies: proxies.clone() };
+        let redirects = Arc::new(service.at(Port::Redirect { proxies: proxies.clone() }));
         let redirecting = async {
-            serve(redirect.listen()?, None, redirect_port).await;
+            server::serve(redirect.listen()?, None, redirects, timeouts.clone(), stop.clone()).await;
             anyhow::Ok(())
         };
         let serving = async {
             if let Some(acceptor) = stop.run_until_cancelled(tls.installed()).await {
                 tracing::info!(https = %secure.address, "serving HTTPS");
-                serve(secure.listen()?, Some(acceptor), Port::secure(hsts_seconds, tls.clone(), proxies)).await;
+                let port = ClientPort {
+                    tls: Some(acceptor),
+                    service: Arc::new(service.at(Port::secure(hsts_seconds, tls.clone(), proxies))),
+                    timeouts: timeouts.clone(),
+                    reception,
+                    closes: true,
+                    listen: |address| BoundPort::new("https.listen", address)?.listen(),
+                };
+                port.serve(secure.listen()?, stop.clone()).await?;
             }
             anyhow::Ok(())
         };

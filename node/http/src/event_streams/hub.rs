@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 use std::net::IpAddr;
-use std::sync::atomic::{AtomicUsize, Ordering};
+use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard};
 
 use livedrop_domain::{FatalError, View, event_log, restore_marker};
@@ -27,6 +27,7 @@ pub struct Hub {
     pub(super) log_readers: Arc<Semaphore>,
     /// Notified when a stream is opened for a drop without a stock sample.
     pub(super) joined: Notify,
+    is_cut_off: AtomicBool,
     state: Mutex<State>,
 }
 
@@ -87,6 +88,7 @@ impl Hub {
             metrics,
             log_readers: Arc::new(Semaphore::new(LOG_READERS)),
             joined: Notify::new(),
+            is_cut_off: AtomicBool::new(false),
             state: Mutex::new(state),
         }))
     }
@@ -110,13 +112,16 @@ impl Hub {
     /// Opens a stream. Without a start position it begins after everything that this node has applied, which may be
     /// ahead of what was routed.
     ///
-    /// Errors: `ShuttingDown`, `OutOfSync`, `Full`, `AccountLimit`, `AddressLimit`, in this order.
+    /// Errors: `ShuttingDown`, `CutOff`, `OutOfSync`, `Full`, `AccountLimit`, `AddressLimit`, in this order.
     pub fn subscribe(self: &Arc<Self>, request: SubscribeRequest) -> Result<Subscription, SubscribeError> {
         let SubscribeRequest { topic, origin, after, connection } = request;
         let applied = self.backend.applied();
         let mut state = self.state();
         if state.closed {
             return Err(SubscribeError::ShuttingDown);
+        }
+        if self.is_cut_off() && origin.is_client() {
+            return Err(SubscribeError::CutOff);
         }
         if state.out_of_sync {
             return Err(SubscribeError::OutOfSync);
@@ -156,6 +161,28 @@ impl Hub {
         let mut state = self.state();
         state.closed = true;
         state.registry.all().for_each(|subscriber| subscriber.close());
+    }
+
+    /// Whether this node cannot sell while another one can. It then refuses new streams of clients.
+    pub fn is_cut_off(&self) -> bool {
+        self.is_cut_off.load(Ordering::Relaxed)
+    }
+
+    pub fn set_cut_off(&self, is_cut_off: bool) {
+        self.is_cut_off.store(is_cut_off, Ordering::Relaxed);
+    }
+
+    /// Ends the streams of all pages and other clients gracefully, so that they connect again.
+    pub fn end_client_streams(&self) {
+        let mut state = self.state();
+        while let Some((_, signal)) = state.pages.pop_first() {
+            let _gone = signal.send(());
+        }
+        state
+            .registry
+            .all()
+            .filter(|subscriber| subscriber.origin.is_client())
+            .for_each(|subscriber| subscriber.shed());
     }
 
     /// Ends up to `count` streams gracefully, so that their readers connect again. The oldest pages come first.
@@ -252,11 +279,14 @@ impl ConnectionSlot {
 impl Hub {
     /// Counts a connected page as a stream of this address. Its events are sent by the page itself.
     ///
-    /// Errors: `ShuttingDown`, `Full`, `AddressLimit`, in this order.
+    /// Errors: `ShuttingDown`, `CutOff`, `Full`, `AddressLimit`, in this order.
     pub fn acquire_slot(self: &Arc<Self>, address: IpAddr) -> Result<ConnectionSlot, SubscribeError> {
         let mut state = self.state();
         if state.closed {
             return Err(SubscribeError::ShuttingDown);
+        }
+        if self.is_cut_off() {
+            return Err(SubscribeError::CutOff);
         }
         state.registry.admit(&self.settings, None, Some(address))?;
         state.registry.acquire_slot(address);

@@ -18,6 +18,8 @@ use super::subscriber::{Subscriber, Topic};
 pub enum SubscribeError {
     /// The node is stopping.
     ShuttingDown,
+    /// The node cannot reach the leader, but another one can.
+    CutOff,
     /// The node has missed events and does not know its current position yet.
     OutOfSync,
     /// The node has reached its maximum number of streams.

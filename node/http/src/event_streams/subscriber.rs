@@ -66,6 +66,13 @@ pub struct Origin {
     pub address: Option<IpAddr>,
 }
 
+impl Origin {
+    /// The other streams are the node's own, which feed its pages.
+    pub fn is_client(&self) -> bool {
+        self.session.is_some() || self.address.is_some()
+    }
+}
+
 /// A connection that can be closed from outside, even if its peer does not read.
 pub trait Disconnect: Send + Sync {
     fn disconnect(&self);

@@ -162,6 +162,7 @@ impl From<SubscribeError> for Problem {
             |who: &str| Problem::new(&error_codes::TOO_MANY_REQUESTS, text("detail-streams-full").with("who", who));
         match refused {
             SubscribeError::ShuttingDown => Problem::new(&error_codes::STOPPING, text("detail-stream-stopping")),
+            SubscribeError::CutOff => Problem::new(&error_codes::BEHIND, text("detail-stream-stopping")),
             SubscribeError::OutOfSync => Problem::new(&error_codes::BEHIND, text("detail-stream-behind")),
             SubscribeError::Full => Problem::new(&error_codes::OVERLOADED, text("detail-stream-no-room")),
             SubscribeError::AccountLimit => too_many("account"),

@@ -27,6 +27,9 @@ pub async fn livez(RawQuery(query): RawQuery) -> ApiResponse<Raw> {
 /// Check whether the node is ready for requests.
 pub async fn readyz(State(state): State<AppState>, RawQuery(query): RawQuery) -> ApiResponse<Raw> {
     let mut checks = state.backend.checks();
+    // A probe that excludes `leader` and `quorum` still fails by this one, unless no node can sell.
+    let problem = || "this node cannot sell, but another one is ready".to_owned();
+    checks.push(Check::new("not_cut_off", !state.event_hub.is_cut_off(), problem));
     checks.push(not_draining(&state));
     report(query.as_deref().unwrap_or_default(), checks)
 }

@@ -105,12 +105,13 @@ pub(super) struct Accepted {
 /// Serves connections until `stop`, then waits for requests in flight. With `tls`, plain connections are refused,
 /// and HTTP/2 is offered.
 pub fn serve(
-    listener: TcpListener,
+    listener: impl Into<Arc<TcpListener>>,
     tls: Option<HttpTls>,
     service: Arc<HttpService>,
     timeouts: Timeouts,
     stop: CancellationToken,
 ) -> BoxFuture<'static, ()> {
+    let listener: Arc<TcpListener> = listener.into();
     Box::pin(async move {
         let permits = timeouts.connections.permits.clone();
         let open = metrics::gauge!("livedrop_http_connections");
