@@ -7,6 +7,7 @@ use std::io;
 use std::path::Path;
 use std::sync::{Arc, OnceLock};
 use std::thread::JoinHandle;
+use std::time::Duration;
 
 use crate::mark_diverged;
 
@@ -55,6 +56,7 @@ pub enum FailPoint {
 type FailPointHook = dyn Fn(FailPoint) -> io::Result<()> + Send + Sync;
 type StopHook = dyn Fn(&str) + Send + Sync;
 type SpawnHook = dyn Fn(BackgroundTask) + Send + Sync;
+type SyncTimeHook = dyn Fn() -> Duration + Send + Sync;
 
 /// Runs everything that is pending of one background worker, without waiting for more.
 pub type BackgroundTask = Box<dyn FnMut() + Send>;
@@ -74,6 +76,7 @@ pub struct Hooks {
     stop: Option<Arc<StopHook>>,
     fail_points: Option<Arc<FailPointHook>>,
     spawn: Option<Arc<SpawnHook>>,
+    sync_time: Option<Arc<SyncTimeHook>>,
     allow_gaps: bool,
 }
 
@@ -93,6 +96,12 @@ impl Hooks {
     /// For simulations: passes background work to `take` instead of starting threads.
     pub fn without_threads(mut self, take: impl Fn(BackgroundTask) + Send + Sync + 'static) -> Self {
         self.spawn = Some(Arc::new(take));
+        self
+    }
+
+    /// For simulations without threads, where nothing can block: how long the next sync of the log takes.
+    pub fn with_sync_time(mut self, sync_time: impl Fn() -> Duration + Send + Sync + 'static) -> Self {
+        self.sync_time = Some(Arc::new(sync_time));
         self
     }
 
@@ -137,6 +146,10 @@ pub(crate) struct FailStop {
 impl FailStop {
     pub(crate) fn new(hooks: Hooks) -> Self {
         FailStop { hooks, stop_reason: Arc::default() }
+    }
+
+    pub(crate) fn simulated_sync_time(&self) -> Duration {
+        self.hooks.sync_time.as_ref().map_or(Duration::ZERO, |sync_time| sync_time())
     }
 
     /// Why the store stopped, if it did.

@@ -16,6 +16,7 @@ use crate::carts;
 use crate::draw;
 use crate::marketplace;
 use crate::node::Node;
+use crate::progress;
 use crate::redirects;
 use crate::request::{DecidedRequest, PendingRead, PendingRequest, RequestResult};
 use crate::rng::SeededRng;
@@ -442,6 +443,7 @@ fn setup_commands(drops: u64, random: &mut SeededRng) -> Vec<Command> {
         members::Command::ActivateVersion(newest).into(),
         accounts::Command::Register(ada).into(),
         product(PRODUCT, CREATOR),
+        progress::schedule(random),
     ];
     plans.extend((1..drops).map(|number| drops::Command::Schedule(sale(number, random)).into()));
     plans

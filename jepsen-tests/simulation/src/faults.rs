@@ -4,6 +4,7 @@ use livedrop_domain::Timestamp;
 use livedrop_domain::batch::BatchBuilder;
 use livedrop_store::FailPoint;
 
+use crate::grey_faults;
 use crate::network::{Link, Network};
 use crate::node::{self, CrashPoint, Node};
 use crate::rng::SeededRng;
@@ -55,7 +56,7 @@ impl Faults {
     ) -> Option<String> {
         if self.heal_at != 0 && self.heal_at <= now {
             self.heal_at = 0;
-            network.heal();
+            heal_links_and_machines(nodes, network);
         }
         if now < self.next_at {
             return None;
@@ -63,12 +64,10 @@ impl Faults {
         self.next_at = now + self.random.in_range(50 * MS..900 * MS);
         self.count += 1;
         let victim = self.random.in_range(0..nodes.len() as u64) as usize;
-        let leader = nodes
-            .iter()
-            .position(|node| node.services().is_some_and(|running| running.consensus.leadership().borrow().is_leader));
+        let leader = nodes.iter().position(Node::is_leader);
         let victim = if self.random.chance(400) { leader.unwrap_or(victim) } else { victim };
         let id = nodes[victim].id;
-        Some(match self.random.in_range(0..16) {
+        Some(match self.random.in_range(0..17) {
             0..3 => {
                 let power = self.random.chance(500);
                 self.crash(now, &mut nodes[victim], power);
@@ -115,6 +114,10 @@ impl Faults {
                 nodes[victim].clocks.wall_offset = self.random.in_range(0..3_000 * MS);
                 format!("clock of {id} runs at {rate}")
             }
+            15 => {
+                self.schedule_heal(now);
+                grey_faults::inject(nodes, victim, network, &mut self.random).what
+            }
             _ => {
                 if let (Some(running), Some(handle)) = (nodes[victim].services(), nodes[victim].handle()) {
                     let consensus = running.consensus.clone();
@@ -123,6 +126,21 @@ impl Faults {
                 format!("{id} transfers leadership")
             }
         })
+    }
+
+    /// Injects a fault into a healthy cluster that leaves a majority connected and lasts until [`Faults::heal_all`].
+    pub fn inject_lasting(&mut self, now: u64, nodes: &mut [Node], network: &Network) -> String {
+        self.count += 1;
+        let leader = nodes.iter().position(Node::is_leader).unwrap_or_default();
+        let id = nodes[leader].id;
+        let fault = grey_faults::inject(nodes, leader, network, &mut self.random);
+        if !fault.can_lose_a_node || self.random.chance(400) {
+            return format!("{id} of {} leads, {}", nodes.len(), fault.what);
+        }
+
+        nodes[leader].crash(now, false, &mut self.random);
+        self.restarts.push((id, u64::MAX));
+        format!("{id} of {} leads and is killed, {}", nodes.len(), fault.what)
     }
 
     /// Restarts nodes that are due. A node that crashed at its fail point is marked as stopped first.
@@ -142,8 +160,9 @@ impl Faults {
 
     /// Ends all faults and restarts all nodes.
     pub fn heal_all(&mut self, now: u64, nodes: &mut [Node], network: &Network, crash_points: &[CrashPoint]) {
-        network.heal();
+        heal_links_and_machines(nodes, network);
         self.next_at = u64::MAX;
+        self.heal_at = 0;
         self.restarts.iter_mut().for_each(|(_, due)| *due = now);
         for (node, crash_point) in nodes.iter_mut().zip(crash_points) {
             *crash_point.lock().unwrap_or_else(std::sync::PoisonError::into_inner) = None;
@@ -197,8 +216,16 @@ impl Faults {
     }
 }
 
+fn heal_links_and_machines(nodes: &mut [Node], network: &Network) {
+    network.heal();
+    for node in nodes {
+        node.set_sync_ms(0);
+        node.stutter = None;
+    }
+}
+
 /// Changes every link between two nodes.
-fn links(nodes: &[Node], network: &Network, change: impl Fn(u64, u64, &mut Link)) {
+pub fn links(nodes: &[Node], network: &Network, mut change: impl FnMut(u64, u64, &mut Link)) {
     for from in nodes {
         for to in nodes.iter().filter(|to| to.id != from.id) {
             network.set(from.id, to.id, |link| change(from.id, to.id, link));

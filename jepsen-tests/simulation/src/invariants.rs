@@ -25,6 +25,14 @@ pub struct Violation {
     pub details: String,
 }
 
+impl std::fmt::Display for Violation {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        write!(f, "{}: {}", self.invariant, self.details)
+    }
+}
+
+impl std::error::Error for Violation {}
+
 pub fn violation<T>(invariant: &'static str, details: impl std::fmt::Display) -> Result<T, Violation> {
     Err(Violation { invariant, details: details.to_string() })
 }

@@ -2,7 +2,7 @@
 //! are simulated; the domain, the store, consensus, the write path and the payment worker are the server's own code.
 //!
 //! In reading order: [`simulation`] (one run), [`node`], [`network`], [`faults`], [`clients`], [`draw`],
-//! [`marketplace`], [`carts`], [`room`], [`invariants`], [`campaign`] (many runs).
+//! [`marketplace`], [`carts`], [`room`], [`invariants`], [`grey_faults`], [`progress`], [`campaign`] (many runs).
 
 mod campaign;
 mod carts;
@@ -10,6 +10,7 @@ mod clients;
 mod draw;
 mod faults;
 mod faulty_gateway;
+mod grey_faults;
 mod injected_bugs;
 mod invariants;
 mod ledger;
@@ -17,6 +18,9 @@ mod libc_overrides;
 mod marketplace;
 mod network;
 mod node;
+mod progress;
+#[path = "../../src/checker/progress/rules.rs"]
+mod progress_rules;
 mod redirects;
 mod regressions;
 mod request;

@@ -30,11 +30,19 @@ pub struct Link {
     /// Lost packets per thousand.
     pub lost_per_mille: u64,
     pub is_cut: bool,
+    /// Cuts only the connections that the sender has opened, as a firewall does.
+    pub drops_calls: bool,
 }
 
 impl Default for Link {
     fn default() -> Self {
-        Link { delay: MS / 5..2 * MS, lost_per_mille: 0, is_cut: false }
+        Link { delay: MS / 5..2 * MS, lost_per_mille: 0, is_cut: false, drops_calls: false }
+    }
+}
+
+impl Link {
+    fn blocks(&self, is_call: bool) -> bool {
+        self.is_cut || self.drops_calls && is_call
     }
 }
 
@@ -53,6 +61,8 @@ struct State {
 struct Pipe {
     from: u64,
     to: u64,
+    /// Whether `from` has opened the connection.
+    is_call: bool,
     chunks: VecDeque<(u64, Bytes)>,
     buffered_bytes: usize,
     reader: Option<Waker>,
@@ -90,7 +100,7 @@ impl Network {
         let mut awake = Vec::new();
         pipes.retain(|pipe| {
             let mut pipe = lock(pipe);
-            let cut = links.get(&(pipe.from, pipe.to)).is_some_and(|link| link.is_cut);
+            let cut = links.get(&(pipe.from, pipe.to)).is_some_and(|link| link.blocks(pipe.is_call));
             let due = pipe.chunks.front().map(|(at, _)| *at).or(pipe.closed_at).is_some_and(|at| at <= now);
             if pipe.broken || due && !cut {
                 awake.extend(pipe.reader.take());
@@ -142,17 +152,18 @@ impl Network {
 
     fn connect(&self, from: u64, to: u64) -> io::Result<Option<Box<dyn Transport>>> {
         let mut state = self.state();
-        let cut = |link| state.links.get(&link).is_some_and(|link: &Link| link.is_cut);
-        if cut((from, to)) || cut((to, from)) {
+        let cut = |link, is_call| state.links.get(&link).is_some_and(|link: &Link| link.blocks(is_call));
+        if cut((from, to), true) || cut((to, from), false) {
             return Ok(None);
         }
         let refused = || io::Error::from(io::ErrorKind::ConnectionRefused);
         let listener = state.listeners.get(&to).cloned().ok_or_else(refused)?;
-        let [there, back] = [(from, to), (to, from)].map(|(from, to)| {
+        let [there, back] = [(from, to, true), (to, from, false)].map(|(from, to, is_call)| {
             let (chunks, reader, writer) = (VecDeque::new(), None, None);
             Arc::new(Mutex::new(Pipe {
                 from,
                 to,
+                is_call,
                 chunks,
                 buffered_bytes: 0,
                 reader,
@@ -194,8 +205,8 @@ impl Connector for NodeConnector {
         let (from, to, network) = (self.node, node_at(address), self.network.clone());
         Box::pin(async move {
             let to = to.ok_or(io::ErrorKind::InvalidInput)?;
-            // A round trip.
-            tokio::time::sleep(std::time::Duration::from_millis(1)).await;
+            let round_trip = 2 * network.state().links.get(&(from, to)).map_or(0, |link| link.delay.start);
+            tokio::time::sleep(std::time::Duration::from_nanos(round_trip.max(MS))).await;
             match network.connect(from, to)? {
                 Some(line) => Ok(line),
                 // There is no response: the caller has a timeout.
@@ -219,7 +230,8 @@ impl AsyncRead for PipeStream {
         if pipe.broken {
             return Poll::Ready(Err(io::ErrorKind::ConnectionReset.into()));
         }
-        let (now, cut) = (state.now, state.links.get(&(pipe.from, pipe.to)).is_some_and(|link| link.is_cut));
+        let (now, cut) =
+            (state.now, state.links.get(&(pipe.from, pipe.to)).is_some_and(|link| link.blocks(pipe.is_call)));
         drop(state);
         let mut read = 0;
         while let Some((at, chunk)) = pipe.chunks.front_mut() {

@@ -3,16 +3,18 @@
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
+use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 use std::time::Duration;
 
+use livedrop_config::NodeConfig;
 use livedrop_consensus::backend::{self, NodeBackend};
 use livedrop_consensus::consistent_reader::ConsistentReader;
 use livedrop_consensus::propose::{Proposer, WritePathLimits};
 use livedrop_consensus::raft::{self, Consensus, ConsensusSettings, PeerServices, StartParams};
 use livedrop_consensus::readiness::Readiness;
 use livedrop_consensus::telemetry::Telemetry;
-use livedrop_consensus::{clock, join};
+use livedrop_consensus::{clock, join, upgrade};
 use livedrop_domain::{DAY_MS, event_log, members};
 use livedrop_payments::Gateways;
 use livedrop_payments::gateway::Gateway;
@@ -46,14 +48,14 @@ pub struct NodeOptions {
     pub network: Network,
     pub gateway: Arc<dyn Gateway>,
     pub telemetry: Telemetry,
+    pub config: Arc<NodeConfig>,
 }
 
-/// Telemetry that keeps recent failures, as on any node, and exports nothing.
-pub fn telemetry() -> anyhow::Result<Telemetry> {
+/// The server's default configuration.
+pub fn default_config() -> anyhow::Result<NodeConfig> {
     let text = "[cluster]\nid = \"simulated\"\nmembers = [{ id = 1, http = \"http://127.0.0.1:1\", peer = \"127.0.0.1:2\" }]\n";
     let flags = livedrop_config::Flags::default();
-    let config = livedrop_config::NodeConfig::parse(Some(("simulated", text)), std::iter::empty(), flags)?;
-    Ok(Telemetry::new(&config.telemetry))
+    Ok(NodeConfig::parse(Some(("simulated", text)), std::iter::empty(), flags)?)
 }
 
 /// A node's clocks, relative to true time: they run at `rate` millionths of it, and the wall clock is ahead by an
@@ -102,6 +104,14 @@ pub struct NodeServices {
     pub consensus: Consensus,
     pub proposer: Proposer,
     pub reads: ConsistentReader,
+    pub backend: Arc<NodeBackend>,
+}
+
+/// A process repeatedly stops and runs for these times, in nanoseconds.
+#[derive(Debug, Clone, Copy)]
+pub struct Stutter {
+    pub stops: u64,
+    pub runs: u64,
 }
 
 pub struct Node {
@@ -111,6 +121,8 @@ pub struct Node {
     process: Option<Process>,
     /// The node is paused until then.
     pub paused_until: u64,
+    pub stutter: Option<Stutter>,
+    sync_ms: Arc<AtomicU64>,
 }
 
 struct Process {
@@ -129,7 +141,24 @@ pub type CrashPoint = Arc<Mutex<Option<(FailPoint, u64)>>>;
 
 impl Node {
     pub fn new(id: u64, options: NodeOptions) -> Self {
-        Node { id, clocks: NodeClocks::default(), options, process: None, paused_until: 0 }
+        Node {
+            id,
+            clocks: NodeClocks::default(),
+            options,
+            process: None,
+            paused_until: 0,
+            stutter: None,
+            sync_ms: Arc::default(),
+        }
+    }
+
+    /// Sets how long each sync of its log takes.
+    pub fn set_sync_ms(&self, sync_ms: u64) {
+        self.sync_ms.store(sync_ms, Ordering::Relaxed);
+    }
+
+    pub fn is_leader(&self) -> bool {
+        self.services().is_some_and(|running| running.consensus.leadership().borrow().is_leader)
     }
 
     pub fn is_up(&self) -> bool {
@@ -230,7 +259,9 @@ impl Node {
         crash_point: CrashPoint,
     ) -> Options {
         let (take, stop) = (tasks.clone(), ended.clone());
+        let sync_ms = self.sync_ms.clone();
         let hooks = Hooks::default()
+            .with_sync_time(move || Duration::from_millis(sync_ms.load(Ordering::Relaxed)))
             .without_threads(move |task| take.lock().unwrap_or_else(PoisonError::into_inner).push(task))
             .with_stop(move |reason| drop(stop.set(reason.to_owned())))
             .with_fail_points(move |step| {
@@ -262,7 +293,8 @@ impl Node {
     /// Runs the process until `now`.
     pub fn run_until(&mut self, now: u64, random: &mut SeededRng) {
         let Some(process) = &mut self.process else { return };
-        if self.paused_until > now || process.stop_reason.get().is_some() {
+        let stutters = self.stutter.is_some_and(|Stutter { stops, runs }| now % (stops + runs) < stops);
+        if stutters || self.paused_until > now || process.stop_reason.get().is_some() {
             return;
         }
         self.clocks.apply(now);
@@ -324,13 +356,13 @@ fn start_services(
     incarnation: [u8; 16],
 ) -> NodeServices {
     let (stop, telemetry) = (CancellationToken::new(), options.telemetry.clone());
-    let deadline = Duration::from_secs(3);
+    let deadline = Duration::from_millis(options.config.limits.request_deadline_ms);
     let bounds = WritePathLimits {
         batch_commands: 64,
         batch_bytes: 1 << 20,
         queue_commands: 10_000,
-        queue_wait: Duration::from_millis(500),
-        in_flight: 1,
+        queue_wait: Duration::from_millis(options.config.batch.queue_wait_ms),
+        in_flight: options.config.batch.in_flight,
         deadline,
     };
     let proposer = Proposer::start(consensus.clone(), bounds, Handle::current(), telemetry.clone());
@@ -339,6 +371,7 @@ fn start_services(
     let keep = clock::RetentionSettings { limits: of, event_log_bytes: 1 << 30 };
     tokio::spawn(clock::run_ticker(consensus.clone(), reader.clone(), proposer.clone(), keep, stop.clone()));
     tokio::spawn(join::join_and_register(None, consensus.clone(), proposer.clone(), incarnation, stop.clone()));
+    tokio::spawn(upgrade::run(consensus.clone(), reader.clone(), proposer.clone(), stop.clone()));
     let reads = ConsistentReader::new(consensus.clone(), reader.clone(), deadline);
     let shop = Arc::new(NodeBackend::new(backend::Parts {
         cluster_id: CLUSTER.to_owned(),
@@ -351,6 +384,11 @@ fn start_services(
         readiness: Readiness::default(),
         peer_tls: None,
     }));
+    let backend = shop.clone();
+    tokio::spawn({
+        let backend = backend.clone();
+        async move { tokio::join!(backend.wait_recovered(), backend.poll_peers()) }
+    });
     let gateways = Gateways::with_stripe(shop.clone(), options.gateway.clone());
     let worker = PaymentWorker::new(
         shop,
@@ -358,7 +396,7 @@ fn start_services(
         &worker::WorkerLimits { concurrent_calls: 16, backoff_max: Duration::from_secs(1) },
     );
     tokio::spawn(worker.run(consensus.leadership(), reader, stop));
-    NodeServices { consensus, proposer, reads }
+    NodeServices { consensus, proposer, reads, backend }
 }
 
 /// The initial members of a cluster.

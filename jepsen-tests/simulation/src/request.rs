@@ -39,14 +39,19 @@ pub struct PendingRequest {
     until_decided: bool,
 }
 
+/// A request and its idempotency key, which is derived from `number`. An account uses each number once.
+pub fn with_key(account: AccountId, number: u64, command: Command) -> (Request, Idempotency) {
+    let mut key_hash = [0; 16];
+    key_hash[..8].copy_from_slice(&number.to_be_bytes());
+    let idempotency = Idempotency { account, key_hash, body_hash: [1; 16] };
+    let request_id = format!("client-{number}");
+    let request = Request { request_id, idempotency: Some(idempotency.clone()), command, operator: None };
+    (request, idempotency)
+}
+
 impl PendingRequest {
-    /// `number` is unique; the idempotency key is derived from it.
     pub fn new(account: AccountId, number: u64, command: Command, floor: u64) -> Self {
-        let mut key_hash = [0; 16];
-        key_hash[..8].copy_from_slice(&number.to_be_bytes());
-        let idempotency = Idempotency { account, key_hash, body_hash: [1; 16] };
-        let request_id = format!("client-{number}");
-        let request = Request { request_id, idempotency: Some(idempotency.clone()), command, operator: None };
+        let (request, idempotency) = with_key(account, number, command);
         PendingRequest {
             request,
             idempotency,

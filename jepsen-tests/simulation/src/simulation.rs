@@ -3,7 +3,9 @@
 use std::path::Path;
 use std::sync::Arc;
 
+use anyhow::bail;
 use livedrop_consensus::raft::ConsensusSettings;
+use livedrop_consensus::telemetry::Telemetry;
 
 use crate::clients::{self, Clients};
 use crate::draw;
@@ -13,6 +15,8 @@ use crate::invariants::{self, Invariants, Violation};
 use crate::marketplace;
 use crate::network::Network;
 use crate::node::{self, CrashPoint, Node, NodeOptions};
+use crate::progress::Probes;
+use crate::progress_rules::{PATIENCE, fault_duration};
 use crate::redirects;
 use crate::rng::SeededRng;
 use crate::room;
@@ -80,6 +84,7 @@ pub fn run(seed: u64, root: &Path, verbose: bool) -> anyhow::Result<Report> {
         purge_batch: random.in_range(1..40),
         ..ConsensusSettings::default()
     };
+    let config = Arc::new(node::default_config()?);
     let plan = NodeOptions {
         root: root.to_owned(),
         members: node::initial_members(size),
@@ -87,7 +92,8 @@ pub fn run(seed: u64, root: &Path, verbose: bool) -> anyhow::Result<Report> {
         write_buffer_bytes: random.in_range(4_000..200_000) as usize,
         network: network.clone(),
         gateway: Arc::new(gateway.clone()),
-        telemetry: node::telemetry()?,
+        telemetry: Telemetry::new(&config.telemetry),
+        config,
     };
     let mut world = Simulation {
         nodes: (1..=size).map(|id| Node::new(id, plan.clone())).collect(),
@@ -110,9 +116,9 @@ pub fn run(seed: u64, root: &Path, verbose: bool) -> anyhow::Result<Report> {
         node.start(0, crash_point.clone())?;
     }
     let mut now = 0;
-    let broken = world.run(&mut now)?;
-    if let Some(Violation { invariant: name, details }) = &broken {
-        world.trace.record(now, format_args!("broken: {name}: {details}"));
+    let broken = world.run(&mut now).err().map(anyhow::Error::downcast::<Violation>).transpose()?;
+    if let Some(violation) = &broken {
+        world.trace.record(now, format_args!("broken: {violation}"));
     }
     let entries = world.applied.iter().copied().max().unwrap_or_default();
     let report = Report {
@@ -130,36 +136,66 @@ pub fn run(seed: u64, root: &Path, verbose: bool) -> anyhow::Result<Report> {
 }
 
 impl Simulation {
-    fn run(&mut self, now: &mut u64) -> anyhow::Result<Option<Violation>> {
+    /// The error is a [`Violation`], unless the simulation itself has failed.
+    fn run(&mut self, now: &mut u64) -> anyhow::Result<()> {
         while *now < FAULT_PHASE {
-            if let Err(broken) = self.step(now)? {
-                return Ok(Some(broken));
-            }
+            self.step(now)?;
         }
-        self.trace.record(*now, "healed");
-        self.faults.heal_all(*now, &mut self.nodes, &self.network, &self.crash_points);
+        self.heal(*now);
         self.gateway.ledger().faults_per_mille = 0;
         self.clients.closing = true;
+
+        // Holds and payments need seconds to end anyway, so a lasting fault costs least here.
+        self.check_progress(now)?;
+        self.heal(*now);
+
+        let deadline = *now + RECOVERY_MAX;
         while !self.is_quiescent()? {
-            if let Err(broken) = self.step(now)? {
-                return Ok(Some(broken));
-            }
-            if *now > FAULT_PHASE + RECOVERY_MAX {
-                return Ok(Some(Violation {
-                    invariant: "a healed cluster comes to rest",
-                    details: self.pending_work(),
-                }));
+            self.step(now)?;
+            if *now > deadline {
+                bail!(Violation { invariant: "a healed cluster comes to rest", details: self.pending_work() });
             }
         }
         for node in &self.nodes {
-            if let Err(broken) = invariants::check_final_state(node, &self.clients, &self.gateway.ledger()) {
-                return Ok(Some(broken));
-            }
+            invariants::check_final_state(node, &self.clients, &self.gateway.ledger())?;
         }
-        Ok(None)
+        Ok(())
     }
 
-    fn step(&mut self, now: &mut u64) -> anyhow::Result<Result<(), Violation>> {
+    fn heal(&mut self, now: u64) {
+        self.trace.record(now, "healed");
+        self.faults.heal_all(now, &mut self.nodes, &self.network, &self.crash_points);
+    }
+
+    /// Waits until all nodes sell, and checks that most go on selling during a lasting fault.
+    fn check_progress(&mut self, now: &mut u64) -> anyhow::Result<()> {
+        let mut probes = Probes::default();
+        let deadline = *now + RECOVERY_MAX;
+        while !probes.do_all_sell(self.nodes.len()) {
+            self.step_with_probes(now, &mut probes)?;
+            if *now > deadline {
+                bail!(Violation { invariant: "all nodes of a healed cluster sell", details: self.pending_work() });
+            }
+        }
+
+        let fault = self.faults.inject_lasting(*now, &mut self.nodes, &self.network);
+        self.trace.record(*now, format_args!("lasting: {fault}"));
+        let lasts = *now..*now + fault_duration(PATIENCE);
+        while *now < lasts.end {
+            self.step_with_probes(now, &mut probes)?;
+        }
+        Ok(probes.check(self.nodes.len(), &fault, lasts)?)
+    }
+
+    fn step_with_probes(&mut self, now: &mut u64, probes: &mut Probes) -> anyhow::Result<()> {
+        self.step(now)?;
+        for failure in probes.step(*now, &self.nodes) {
+            self.trace.record(*now, failure);
+        }
+        Ok(())
+    }
+
+    fn step(&mut self, now: &mut u64) -> anyhow::Result<()> {
         *now += MS;
         if let Some(fault) = self.faults.step(*now, &mut self.nodes, &self.network, &self.crash_points) {
             self.trace.record(*now, fault);
@@ -172,7 +208,7 @@ impl Simulation {
         }
         self.clients.step(*now, &self.nodes);
         self.faults.restart(*now, &mut self.nodes, &self.crash_points)?;
-        Ok(self.check_invariants(*now))
+        Ok(self.check_invariants(*now)?)
     }
 
     fn check_invariants(&mut self, now: u64) -> Result<(), Violation> {

@@ -21,7 +21,7 @@ struct Arguments {
     nemesis: Vec<Nemesis>,
     #[arg(long, default_value_t = 3)]
     nodes: usize,
-    /// Duration of the faults of a round. Access tokens are not renewed meanwhile.
+    /// How long a round starts new faults; a lasting one may follow. Access tokens are not renewed meanwhile.
     #[arg(long, default_value_t = 60, value_parser = clap::value_parser!(u64).range(1..=600))]
     seconds: u64,
     /// Purchases per second.

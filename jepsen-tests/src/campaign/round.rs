@@ -18,8 +18,9 @@ use livedrop_harness::workload::small_drops::SmallDropLoad;
 use tokio::task::JoinSet;
 
 use super::background_load::BackgroundLoad;
+use super::probes::Probes;
 use super::{Environment, Round, RoundResult};
-use crate::checker::{UNDER_FAULTS, Verdict};
+use crate::checker::{UNDER_FAULTS, Verdict, progress};
 use crate::disks::Disks;
 use crate::ledger;
 use crate::nemesis::supervisor::Supervisor;
@@ -62,6 +63,7 @@ pub async fn run(round: &Round, environment: &Environment, folder: &Path) -> Res
         let (history, of_others) = sold?;
         history.save(&folder.join("history.jsonl"))?;
         let mut verdicts: Vec<_> = UNDER_FAULTS.iter().map(|(name, check)| (*name, check(&history))).collect();
+        verdicts.extend(progress::check(&history, round.nodes, round.nemesis.promise()));
         verdicts.extend(of_others);
         Ok(RoundResult { round: round.clone(), commit: ledger::commit(), verdicts, history })
     })
@@ -82,6 +84,7 @@ async fn sell_under_faults(
     shop.api = Api::with_timeout(REQUEST_TIMEOUT)?;
     let background = BackgroundLoad::start(cluster, &shop, gateway, &mut rng).await?;
     let last_drop = shop.open_drop(10_000, 0).await?;
+    let probes = Probes::start(&shop).await?;
     let (stock, purchases_per_second) = ((round.rate * SECONDS_TO_SELL_OUT) as u64, round.rate);
     let hot = HotDropLoad::start(&shop, Pace { purchases_per_second, stock }, "hot", SeededRng::new(rng.next_u64()));
     let small = SmallDropLoad::start(&shop, SMALL_DROPS, STEP_INTERVAL, "small", SeededRng::new(rng.next_u64()));
@@ -93,6 +96,7 @@ async fn sell_under_faults(
     recover(cluster, &shop, &mut supervisor, &last_drop).await?;
     hot.finish().await;
     small.finish().await;
+    probes.finish().await?;
     let of_others = background.finish(cluster, gateway).await?;
     shop.read_everything(cluster).await?;
     Ok((shop.recorder.history(), of_others))

@@ -14,6 +14,7 @@ pub mod no_lost_order;
 pub mod no_oversell;
 pub mod no_unexpected_exit;
 pub mod one_outcome_per_key;
+pub mod progress;
 pub mod recovers;
 pub mod replay;
 pub mod replica_hash;

@@ -44,6 +44,19 @@ pub async fn slow(field: &mut FaultContext<'_>) -> Result<Injection> {
     Ok(Injection::Done(InjectedFault { what, nodes: vec![victim], active: ActiveFault::Repeating(task, times) }))
 }
 
+/// Delays each sync, on all nodes or on a random set of them.
+pub fn slow_syncs(field: &mut FaultContext<'_>) -> Result<Injection> {
+    let mut nodes = field.shuffled();
+    if field.rng.below(3) > 0 {
+        nodes.truncate(1 + field.rng.below(nodes.len() as u64) as usize);
+    }
+
+    let delay = Duration::from_millis(100 * (1 + field.rng.below(4)));
+    nodes.iter().try_for_each(|id| field.cluster.set_sync_delay(*id, delay))?;
+    let what = format!("syncs of {} ms", delay.as_millis());
+    Ok(Injection::Done(InjectedFault { what, nodes: nodes.clone(), active: ActiveFault::SlowSyncs(nodes) }))
+}
+
 /// All writes of a node fail until its disk is restored.
 pub async fn failing(field: &mut FaultContext<'_>) -> Result<Injection> {
     let Some((disks, victim)) = target(field, Target::One).await else { return Ok(skipped()) };

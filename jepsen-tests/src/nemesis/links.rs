@@ -8,7 +8,7 @@ use anyhow::Result;
 use livedrop_harness::wait;
 use tokio::task::JoinSet;
 
-use super::{ActiveFault, FaultContext, InjectedFault, Injection};
+use super::{ActiveFault, FaultContext, InjectedFault, Injection, Target};
 use crate::network::links::{Direction, LinkQuality};
 
 /// The duration of each state of a flapping link.
@@ -36,6 +36,22 @@ pub async fn partition(field: &mut FaultContext<'_>, split: Split) -> Result<Inj
     let faults = network.add_faults(ways.into_iter().map(|way| (way, LinkQuality::CUT)).collect());
     let what = format!("node {leader} leads, isolated: {apart:?}");
     Ok(Injection::Done(InjectedFault { what, nodes: apart, active: ActiveFault::Links(faults) }))
+}
+
+/// Drops the connections that are opened to the leader, or those that a follower opens. Replication still works.
+pub async fn firewall(field: &mut FaultContext<'_>, target: Target) -> Result<Injection> {
+    let Some(victim) = field.choose_nodes(target).await.first().copied() else {
+        return Ok(Injection::Skipped("no such node runs".to_owned()));
+    };
+    let Some(network) = &field.hardware.network else { return Ok(Injection::Skipped(NO_NETWORK.to_owned())) };
+
+    let others = field.cluster.ids().into_iter().filter(|id| *id != victim);
+    let ways = others.map(|other| if target == Target::Leader { (other, victim) } else { (victim, other) });
+    let link = LinkQuality { drops_calls: true, ..LinkQuality::default() };
+    let active = ActiveFault::Links(network.add_faults(ways.map(|way| (way, link)).collect()));
+
+    let what = if target == Target::Leader { "a leader that no node can call" } else { "a follower that cannot call" };
+    Ok(Injection::Done(InjectedFault { what: what.to_owned(), nodes: vec![victim], active }))
 }
 
 /// Why network faults are not possible.
@@ -124,6 +140,7 @@ pub enum PacketFault {
     Loss,
     Duplicates,
     Delay,
+    Latency,
     SlowLink,
 }
 
@@ -132,13 +149,21 @@ pub async fn degrade(field: &mut FaultContext<'_>, fault: PacketFault) -> Result
     let Some(network) = &field.hardware.network else { return Ok(Injection::Skipped(NO_NETWORK.to_owned())) };
     let usual = LinkQuality::default();
     let (link, what) = match fault {
-        PacketFault::Loss => (LinkQuality { lost_per_mille: 200, ..usual }, "one in five packets lost"),
-        PacketFault::Duplicates => (LinkQuality { doubled_per_mille: 330, ..usual }, "one in three packets duplicated"),
+        PacketFault::Loss => (LinkQuality { lost_per_mille: 200, ..usual }, "one in five packets lost".to_owned()),
+        PacketFault::Duplicates => {
+            (LinkQuality { doubled_per_mille: 330, ..usual }, "one in three packets duplicated".to_owned())
+        }
         PacketFault::Delay => {
             let (delay, jitter) = (Duration::from_millis(20), Duration::from_millis(100));
-            (LinkQuality { delay, jitter, ..usual }, "packets delayed by 20 to 120 ms, reordered")
+            (LinkQuality { delay, jitter, ..usual }, "packets delayed by 20 to 120 ms, reordered".to_owned())
         }
-        PacketFault::SlowLink => (LinkQuality { bytes_per_second: Some(65_536), ..usual }, "64 KiB a second"),
+        PacketFault::Latency => {
+            let delay = Duration::from_millis(50 * (1 + field.rng.below(4)));
+            (LinkQuality { delay, ..usual }, format!("{} ms each way", delay.as_millis()))
+        }
+        PacketFault::SlowLink => {
+            (LinkQuality { bytes_per_second: Some(65_536), ..usual }, "64 KiB a second".to_owned())
+        }
     };
     let ids = field.cluster.ids();
     let ways = ids.iter().flat_map(|from| ids.iter().map(move |to| (*from, *to))).filter(|(from, to)| from != to);
@@ -148,7 +173,7 @@ pub async fn degrade(field: &mut FaultContext<'_>, fault: PacketFault) -> Result
     let links = ways.filter(touched).map(|way| (way, link)).collect();
     let nodes = if fault == PacketFault::SlowLink { leader.into_iter().collect() } else { ids };
     let active = ActiveFault::Links(network.add_faults(links));
-    Ok(Injection::Done(InjectedFault { what: what.to_owned(), nodes, active }))
+    Ok(Injection::Done(InjectedFault { what, nodes, active }))
 }
 
 /// The interval of the resets.

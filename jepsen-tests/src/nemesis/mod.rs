@@ -10,6 +10,7 @@ pub mod supervisor;
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
+use std::time::Duration;
 
 use anyhow::Result;
 use clap::ValueEnum;
@@ -18,6 +19,7 @@ use livedrop_harness::history::FaultEffect;
 use livedrop_harness::rng::SeededRng;
 use tokio::task::JoinSet;
 
+use crate::checker::progress::Promise;
 use crate::disks::Disks;
 use crate::network::{self, Network};
 
@@ -45,6 +47,8 @@ pub enum Nemesis {
     PauseOne,
     /// SIGSTOP of the leader, which continues later as a stale leader.
     PauseLeader,
+    /// A node, mostly the leader, repeatedly stops for up to 900 ms and runs for up to 400 ms.
+    Stutter,
     /// The leader is in the minority of a partition.
     LeaderWithMinority,
     /// A minority without the leader is partitioned.
@@ -59,6 +63,10 @@ pub enum Nemesis {
     OneWayIn,
     /// The leader receives but does not send.
     OneWayOut,
+    /// A firewall drops the connections that a follower opens: it hears the leader, but cannot call it.
+    FirewallFollower,
+    /// A firewall drops the connections that are opened to the leader, which must hand over.
+    FirewallLeader,
     /// The leader is disconnected and reconnected every 200 ms.
     Flapping,
     /// One in five packets between nodes is lost.
@@ -67,6 +75,10 @@ pub enum Nemesis {
     Duplicates,
     /// Packets between nodes take 20 to 120 ms and are reordered.
     Delay,
+    /// Packets between nodes take 50 to 200 ms each way, in order.
+    Latency,
+    /// The same, and the leader is killed.
+    LatencyKillLeader,
     /// The leader's links are limited to 64 KiB per second.
     SlowLink,
     /// All connections between nodes are reset repeatedly.
@@ -77,6 +89,10 @@ pub enum Nemesis {
     PowerAll,
     /// The leader's disk stalls for 400 ms repeatedly.
     SlowDisk,
+    /// Each sync takes 100 to 400 ms, on some nodes or on all.
+    SlowSyncs,
+    /// The same, and the leader is killed.
+    SlowSyncsKillLeader,
     /// A node's disk fails until it is restored.
     FailingDisk,
     /// A node's disk is full.
@@ -91,7 +107,7 @@ pub enum Nemesis {
     Members,
     /// One file of a stopped node is corrupted, once per round, and the node is replaced.
     Damage,
-    /// Random faults of all kinds, up to three at the same time.
+    /// Random faults of most kinds, up to three at the same time.
     Chaos,
 }
 
@@ -108,7 +124,11 @@ impl Nemesis {
             Nemesis::Chaos => {
                 let others = Nemesis::value_variants().iter().copied();
                 // Replacing a corrupted node needs an operator, and a cluster without other faults.
-                others.filter(|it| !matches!(it, Nemesis::None | Nemesis::Chaos | Nemesis::Damage)).collect()
+                let others = others.filter(|it| !matches!(it, Nemesis::None | Nemesis::Chaos | Nemesis::Damage));
+                // A stutter would end a pause, and nodes preload the library for clocks in place of that for syncs.
+                others
+                    .filter(|it| !matches!(it, Nemesis::Stutter | Nemesis::SlowSyncs | Nemesis::SlowSyncsKillLeader))
+                    .collect()
             }
             one => vec![one],
         }
@@ -127,6 +147,38 @@ impl Nemesis {
         }
     }
 
+    /// What the nodes must do while it lasts.
+    pub fn promise(self) -> Promise {
+        match self {
+            // These are events or keep changing, so nothing settles.
+            Nemesis::None
+            | Nemesis::RestartLeader
+            | Nemesis::Transfer
+            | Nemesis::Members
+            | Nemesis::Damage
+            | Nemesis::Chaos => Promise::Nothing,
+            // No node is left to ask.
+            Nemesis::KillAll | Nemesis::PowerAll => Promise::Nothing,
+            // No two nodes have a connection that they can rely on.
+            Nemesis::KillMajority | Nemesis::Loss | Nemesis::Resets => Promise::Readiness,
+            _ => Promise::Sales,
+        }
+    }
+
+    /// Whether all faults of its round last, because they threaten progress more than safety.
+    fn always_lasts(self) -> bool {
+        matches!(
+            self,
+            Nemesis::Stutter
+                | Nemesis::FirewallFollower
+                | Nemesis::FirewallLeader
+                | Nemesis::Latency
+                | Nemesis::LatencyKillLeader
+                | Nemesis::SlowSyncs
+                | Nemesis::SlowSyncsKillLeader
+        )
+    }
+
     /// Whether it may make a node exit by itself.
     fn may_stop_nodes(self) -> bool {
         matches!(self, Nemesis::FailingDisk | Nemesis::FullDisk | Nemesis::Damage)
@@ -136,6 +188,7 @@ impl Nemesis {
     pub fn prepare(self, options: Options) -> Options {
         match self {
             Nemesis::Clock => options.with_guarded_clocks(),
+            Nemesis::SlowSyncs | Nemesis::SlowSyncsKillLeader => options.with_slow_disks(),
             Nemesis::Snapshots => options.with_a_short_log(),
             Nemesis::Members => options.with_extra_nodes(JOINING_NODES_MAX),
             // Small buffers, so that there are files of every kind.
@@ -158,6 +211,7 @@ impl Nemesis {
             Nemesis::KillAll => processes::kill(field, Target::All).await,
             Nemesis::PauseOne => processes::pause(field, Target::Follower).await,
             Nemesis::PauseLeader => processes::pause(field, Target::Leader).await,
+            Nemesis::Stutter => processes::stutter(field).await,
             Nemesis::LeaderWithMinority => links::partition(field, links::Split::LeaderWithMinority).await,
             Nemesis::LeaderWithMajority => links::partition(field, links::Split::LeaderWithMajority).await,
             Nemesis::LeaderReachesMinority => links::partition(field, links::Split::LeaderReachesMinority).await,
@@ -165,15 +219,27 @@ impl Nemesis {
             Nemesis::Bridge => links::partition(field, links::Split::Bridge).await,
             Nemesis::OneWayIn => links::partition(field, links::Split::OneWayIn).await,
             Nemesis::OneWayOut => links::partition(field, links::Split::OneWayOut).await,
+            Nemesis::FirewallFollower => links::firewall(field, Target::Follower).await,
+            Nemesis::FirewallLeader => links::firewall(field, Target::Leader).await,
             Nemesis::Flapping => links::flap(field).await,
             Nemesis::Loss => links::degrade(field, links::PacketFault::Loss).await,
             Nemesis::Duplicates => links::degrade(field, links::PacketFault::Duplicates).await,
             Nemesis::Delay => links::degrade(field, links::PacketFault::Delay).await,
+            Nemesis::Latency => links::degrade(field, links::PacketFault::Latency).await,
+            Nemesis::LatencyKillLeader => {
+                let latency = links::degrade(field, links::PacketFault::Latency).await?;
+                processes::also_kill_leader(field, latency).await
+            }
             Nemesis::SlowLink => links::degrade(field, links::PacketFault::SlowLink).await,
             Nemesis::Resets => links::reset_connections(field).await,
             Nemesis::PowerOne => processes::cut_power(field, Target::One).await,
             Nemesis::PowerAll => processes::cut_power(field, Target::All).await,
             Nemesis::SlowDisk => disk::slow(field).await,
+            Nemesis::SlowSyncs => disk::slow_syncs(field),
+            Nemesis::SlowSyncsKillLeader => {
+                let slow_syncs = disk::slow_syncs(field)?;
+                processes::also_kill_leader(field, slow_syncs).await
+            }
             Nemesis::FailingDisk => disk::failing(field).await,
             Nemesis::FullDisk => disk::full(field).await,
             Nemesis::Clock => processes::shift_clock(field).await,
@@ -225,6 +291,9 @@ pub enum ActiveFault {
     /// A failed disk.
     DiskGone(Arc<Disks>, usize),
     DiskFull(Arc<Disks>, usize),
+    SlowSyncs(Vec<usize>),
+    /// Another fault, during which these nodes were stopped.
+    AlsoDown(Box<ActiveFault>, Vec<usize>),
     /// A shifted clock.
     Clock(usize),
     /// A node that joined, or why it did not.
@@ -270,6 +339,15 @@ impl ActiveFault {
                 Ok(FaultEffect::Installed)
             }
             ActiveFault::DiskFull(disks, id) => disks.free(id).map(|()| FaultEffect::Installed),
+            ActiveFault::SlowSyncs(nodes) => {
+                nodes.into_iter().try_for_each(|id| cluster.set_sync_delay(id, Duration::ZERO))?;
+                Ok(FaultEffect::Installed)
+            }
+            ActiveFault::AlsoDown(other, nodes) => {
+                let effect = Box::pin(other.heal(cluster)).await?;
+                Box::pin(ActiveFault::Down(nodes).heal(cluster)).await?;
+                Ok(effect)
+            }
             ActiveFault::Clock(id) => cluster.move_clock(id, 0).map(|()| FaultEffect::Installed),
             ActiveFault::JoinedNode(id, joined) => {
                 membership::remove_member(cluster, id).await?;

@@ -1,6 +1,13 @@
 //! Faults of processes and their machines: crashes, pauses, power loss and wrong clocks.
 
-use anyhow::Result;
+use std::sync::Arc;
+use std::sync::atomic::{AtomicU64, Ordering};
+use std::time::Duration;
+
+use anyhow::{Context, Result};
+use livedrop_harness::wait;
+use rustix::process::{Pid, Signal, kill_process};
+use tokio::task::JoinSet;
 
 use super::disk::NO_DISKS;
 use super::{ActiveFault, FaultContext, InjectedFault, Injection, Target};
@@ -30,6 +37,18 @@ pub async fn restart(field: &mut FaultContext<'_>, target: Target) -> Result<Inj
     Ok(Injection::Done(InjectedFault { what, nodes: victims, active: ActiveFault::Over(Ok(())) }))
 }
 
+/// Forces an election during another fault.
+pub async fn also_kill_leader(field: &mut FaultContext<'_>, other: Injection) -> Result<Injection> {
+    let Injection::Done(other) = other else { return Ok(other) };
+    let victims = field.choose_nodes(Target::Leader).await;
+    victims.iter().try_for_each(|id| field.cluster.kill(*id))?;
+    Ok(Injection::Done(InjectedFault {
+        what: format!("{}, and the leader {victims:?} killed", other.what),
+        nodes: other.nodes,
+        active: ActiveFault::AlsoDown(Box::new(other.active), victims),
+    }))
+}
+
 pub async fn pause(field: &mut FaultContext<'_>, target: Target) -> Result<Injection> {
     let victims = field.choose_nodes(target).await;
     if victims.is_empty() {
@@ -43,6 +62,42 @@ pub async fn pause(field: &mut FaultContext<'_>, target: Target) -> Result<Injec
         nodes: victims.clone(),
         active: ActiveFault::Paused(victims),
     }))
+}
+
+/// A stopped process, which continues when this is dropped.
+struct Stopped(Pid);
+
+impl Drop for Stopped {
+    fn drop(&mut self) {
+        let _has_exited = kill_process(self.0, Signal::CONT);
+    }
+}
+
+/// Stops and continues a node repeatedly, as a machine does that swaps or has used up its share of the CPU.
+pub async fn stutter(field: &mut FaultContext<'_>) -> Result<Injection> {
+    let target = if field.rng.below(2) == 0 { Target::Leader } else { Target::One };
+    let Some(victim) = field.choose_nodes(target).await.first().copied() else {
+        return Ok(Injection::Skipped("no node runs".to_owned()));
+    };
+    let pid = Pid::from_raw(field.cluster.process_id(victim)?.try_into()?).context("a node has a process id")?;
+    let stops_ms = 100 + field.rng.below(800);
+    let runs_ms = 100 + field.rng.below(300);
+
+    let times = Arc::new(AtomicU64::new(0));
+    let count = times.clone();
+    let mut task = JoinSet::new();
+    task.spawn(async move {
+        while kill_process(pid, Signal::STOP).is_ok() {
+            let stopped = Stopped(pid);
+            count.fetch_add(1, Ordering::Relaxed);
+            wait::delay(Duration::from_millis(stops_ms)).await;
+            drop(stopped);
+            wait::delay(Duration::from_millis(runs_ms)).await;
+        }
+    });
+
+    let what = format!("repeatedly stops for {stops_ms} ms and runs for {runs_ms} ms");
+    Ok(Injection::Done(InjectedFault { what, nodes: vec![victim], active: ActiveFault::Repeating(task, times) }))
 }
 
 pub async fn cut_power(field: &mut FaultContext<'_>, target: Target) -> Result<Injection> {

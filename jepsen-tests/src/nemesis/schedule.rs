@@ -2,8 +2,8 @@
 
 use std::time::{Duration, Instant};
 
-use anyhow::Result;
-use livedrop_harness::cluster::Cluster;
+use anyhow::{Result, ensure};
+use livedrop_harness::cluster::{Cluster, STATE_TIMEOUT};
 use livedrop_harness::history::{FaultEffect, FaultPeriod, Record};
 use livedrop_harness::rng::SeededRng;
 use livedrop_harness::wait;
@@ -11,6 +11,7 @@ use livedrop_harness::workload::recorder::Recorder;
 
 use super::supervisor::Supervisor;
 use super::{FaultContext, Hardware, InjectedFault, Injection, Nemesis};
+use crate::checker::progress::{self, Promise};
 
 /// The duration of a fault and the pause after it, in milliseconds: minimum, and maximum random addition.
 const FAULT_MS: (u64, u64) = (1_000, 2_000);
@@ -31,6 +32,8 @@ struct OpenFault {
 }
 
 /// Injects faults for the given time, then heals all of them. Nodes that exit by themselves are left to the supervisor.
+///
+/// Short faults test safety best, and only lasting ones test progress. So where progress is promised, the last fault lasts.
 pub async fn run(
     cluster: &mut Cluster,
     hardware: &Hardware,
@@ -46,7 +49,16 @@ pub async fn run(
     let (over, mut next) = (Instant::now() + lasts, Instant::now());
     let (mut sold, mut sells_by) = (0, next);
     let mut open: Vec<OpenFault> = Vec::new();
-    while Instant::now() < over {
+    let checks_progress = nemesis.promise() != Promise::Nothing;
+    let mut has_lasted = false;
+    loop {
+        let is_overtime = Instant::now() >= over;
+        let owes_lasting_fault = checks_progress && !has_lasted && !able.is_empty();
+        let waits_for_fault = checks_progress && !open.is_empty();
+        if is_overtime && !owes_lasting_fault && !waits_for_fault {
+            break;
+        }
+
         supervisor.poll(cluster, recorder)?;
         let now = Instant::now();
         if let Some(place) = open.iter().position(|fault| fault.until <= now) {
@@ -56,12 +68,19 @@ pub async fn run(
         }
         let sells = recorder.acknowledged() > sold || now >= sells_by;
         if now >= next && (sells || !open.is_empty()) && open.len() < at_once && !able.is_empty() {
+            let is_lasting = is_overtime || nemesis.always_lasts();
+            if is_lasting {
+                wait_until_whole(cluster, recorder, supervisor).await?;
+            }
+
             let one = able[rng.below(able.len() as u64) as usize];
             let began_ns = recorder.now_ns();
             let mut field = FaultContext { cluster, hardware, rng: SeededRng::new(rng.next_u64()) };
             match one.inject(&mut field).await? {
                 Injection::Done(struck) => {
-                    let lasts = random_duration(FAULT_MS, &mut rng);
+                    has_lasted |= is_lasting;
+                    let lasts =
+                        if is_lasting { progress::fault_duration() } else { random_duration(FAULT_MS, &mut rng) };
                     if one.may_stop_nodes() {
                         supervisor.excuse(&struck.nodes, lasts);
                     }
@@ -94,6 +113,18 @@ pub async fn run(
         heal(cluster, recorder, fault).await?;
     }
     Ok(())
+}
+
+/// A fault only leaves a majority if the victims of the one before are back.
+async fn wait_until_whole(cluster: &mut Cluster, recorder: &Recorder, supervisor: &mut Supervisor) -> Result<()> {
+    wait::until("all nodes to be ready before a lasting fault", STATE_TIMEOUT, async || {
+        supervisor.poll(cluster, recorder)?;
+        for id in cluster.ids() {
+            ensure!(cluster.is_ready(id).await, "node {id} is not");
+        }
+        Ok(())
+    })
+    .await
 }
 
 async fn heal(cluster: &mut Cluster, recorder: &Recorder, fault: OpenFault) -> Result<()> {

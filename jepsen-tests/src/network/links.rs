@@ -12,6 +12,8 @@ use livedrop_harness::rng::SeededRng;
 pub struct LinkQuality {
     /// Drops all packets.
     pub is_cut: bool,
+    /// Drops the packets of connections that the sender has opened, as a firewall does. Its responses still pass.
+    pub drops_calls: bool,
     pub lost_per_mille: u64,
     /// Duplicated packets per thousand.
     pub doubled_per_mille: u64,
@@ -41,6 +43,7 @@ impl LinkQuality {
     /// A link that drops everything.
     pub const CUT: LinkQuality = LinkQuality {
         is_cut: true,
+        drops_calls: false,
         lost_per_mille: 0,
         doubled_per_mille: 0,
         delay: Duration::ZERO,
@@ -52,12 +55,18 @@ impl LinkQuality {
     pub fn combined_with(self, other: LinkQuality) -> LinkQuality {
         LinkQuality {
             is_cut: self.is_cut || other.is_cut,
+            drops_calls: self.drops_calls || other.drops_calls,
             lost_per_mille: self.lost_per_mille.max(other.lost_per_mille),
             doubled_per_mille: self.doubled_per_mille.max(other.doubled_per_mille),
             delay: self.delay + other.delay,
             jitter: self.jitter.max(other.jitter),
             bytes_per_second: [self.bytes_per_second, other.bytes_per_second].into_iter().flatten().min(),
         }
+    }
+
+    /// The link as one connection finds it. `is_call` says whether the sender has opened that connection.
+    pub fn for_connection(self, is_call: bool) -> LinkQuality {
+        if self.drops_calls && is_call { LinkQuality::CUT } else { self }
     }
 
     /// Decides at random what happens to the next packet.

@@ -72,16 +72,23 @@ impl Proxy {
         let mut resets = self.resets.subscribe();
         let (((ask, answer), (asked, answered)), seed) = ((caller.into_split(), called.into_split()), from ^ to);
         tokio::select! {
-            () = self.copy(ask, answered, (from, to), SeededRng::new(seed as u64)) => {}
-            () = self.copy(asked, answer, (to, from), SeededRng::new(seed as u64 + 1)) => {}
+            () = self.copy(ask, answered, (from, to), true, SeededRng::new(seed as u64)) => {}
+            () = self.copy(asked, answer, (to, from), false, SeededRng::new(seed as u64 + 1)) => {}
             _ = resets.changed() => {}
         }
     }
 
-    async fn copy(&self, mut from: OwnedReadHalf, mut to: OwnedWriteHalf, way: Direction, mut rng: SeededRng) {
+    async fn copy(
+        &self,
+        mut from: OwnedReadHalf,
+        mut to: OwnedWriteHalf,
+        way: Direction,
+        is_call: bool,
+        mut rng: SeededRng,
+    ) {
         let mut bytes = vec![0; BUFFER_BYTES];
         while let Ok(count @ 1..) = from.read(&mut bytes).await {
-            while self.links.get(way).is_cut {
+            while self.links.get(way).for_connection(is_call).is_cut {
                 self.links.record_affected();
                 wait::delay(POLL_INTERVAL).await;
             }

@@ -11,6 +11,7 @@ use std::time::{Duration, Instant};
 
 use livedrop_harness::rng::SeededRng;
 
+use super::PEER_PORT;
 use super::links::{Delivery, Direction, LinkQuality, Links, QUEUE_MAX};
 
 /// Larger than the MTU.
@@ -71,7 +72,7 @@ impl Switch {
             let address = packet.get(16..20).filter(|_| packet[0] >> 4 == 4);
             let to = address.and_then(|it| to([it[0], it[1], it[2], it[3]])).filter(|to| *to < self.ports.len());
             let Some(to) = to else { continue };
-            let link = self.links.get((from, to));
+            let link = self.links.get((from, to)).for_connection(is_call(packet));
             if link == LinkQuality::default() {
                 self.deliver(to, packet);
             } else {
@@ -141,6 +142,12 @@ impl Switch {
         // An interface that is down does not accept packets: they are lost, as for a stopped machine.
         let _lost = (&self.ports[to]).write(packet);
     }
+}
+
+/// Whether an IPv4 packet goes to a node's peer port, so that its sender has opened the connection.
+fn is_call(packet: &[u8]) -> bool {
+    let tcp_header = usize::from(packet[0] & 0x0f) * 4;
+    packet.get(tcp_header + 2..tcp_header + 4) == Some(&PEER_PORT.to_be_bytes()[..])
 }
 
 fn lock<T>(what: &Mutex<T>) -> MutexGuard<'_, T> {

@@ -36,7 +36,7 @@ pub fn render(judged: &RoundResult) -> String {
         round.seed
     );
     figures(&mut page, judged);
-    let _ = write!(page, "<div class=card>{}{LEGEND}</div>", plot::draw(history, &series, round.nodes));
+    let _ = write!(page, "<div class=card>{}{LEGEND}</div>", plot::draw(history, &series, round));
     verdicts(&mut page, judged);
     faults(&mut page, judged);
     let _ = write!(

@@ -1,4 +1,4 @@
-//! Charts of a run: responses, latencies and nodes on a common time axis, with all faults.
+//! Charts of a run: responses, latencies, nodes and their progress on a common time axis, with all faults.
 
 use std::fmt::Write;
 
@@ -6,6 +6,9 @@ use livedrop_harness::history::{FaultEffect, FaultPeriod, History};
 
 use super::series::{SECOND, Series, Slice};
 use super::text::{count, duration, escape};
+use crate::campaign::Round;
+use crate::checker::progress::rules::PROBE_INTERVAL;
+use crate::checker::progress::{self, Promise};
 
 const WIDTH: f64 = 1_080.0;
 const LEFT: f64 = 58.0;
@@ -14,6 +17,7 @@ const ANSWERS: (f64, f64) = (26.0, 150.0);
 const WAITS: (f64, f64) = (210.0, 150.0);
 const NODES: f64 = 396.0;
 const ROW: f64 = 22.0;
+const HEADING: f64 = 36.0;
 /// Latencies are on a logarithmic scale, from a millisecond to a hundred seconds.
 const DECADES: f64 = 5.0;
 const SHORTEST_NS: f64 = 1e6;
@@ -31,9 +35,11 @@ impl Axis {
 }
 
 /// Renders the charts as an SVG element.
-pub fn draw(history: &History, series: &Series, nodes: usize) -> String {
+pub fn draw(history: &History, series: &Series, round: &Round) -> String {
+    let nodes = round.nodes;
     let axis = Axis { from_ns: series.from_ns, length_ns: (series.until_ns - series.from_ns) as f64 };
-    let bottom = NODES + ROW * nodes as f64;
+    let progress_top = NODES + ROW * nodes as f64 + HEADING;
+    let bottom = progress_top + ROW * nodes as f64;
     let height = bottom + 24.0;
     let mut svg = format!(r#"<svg viewBox="0 0 {WIDTH} {height}" role="img" aria-label="The run over time">"#);
     let fault_periods: Vec<&FaultPeriod> =
@@ -52,6 +58,10 @@ pub fn draw(history: &History, series: &Series, nodes: usize) -> String {
     answers(&mut svg, &axis, series);
     latencies(&mut svg, &axis, series);
     node_rows(&mut svg, &axis, history, &fault_periods, nodes);
+    progress_rows(&mut svg, &axis, history, nodes, progress_top);
+    if round.nemesis.promise() != Promise::Nothing {
+        judged_frames(&mut svg, &axis, history, progress_top, bottom);
+    }
     svg.push_str("</svg>");
     svg
 }
@@ -158,6 +168,48 @@ fn latencies(svg: &mut String, axis: &Axis, series: &Series) {
             }
         }
         let _ = write!(svg, r#"<path class="wait {class}" d="{path}"><title>{name}</title></path>"#);
+    }
+}
+
+/// A row for each node, with a mark for each probe.
+fn progress_rows(svg: &mut String, axis: &Axis, history: &History, nodes: usize, top: f64) {
+    let _ = write!(
+        svg,
+        r#"<text class="lane" x="{LEFT}" y="{:.1}">who sells: <tspan class="sells">ready and sold</tspan>, <tspan class="fails">ready but did not sell</tspan>, <tspan class="hides">sold but not ready</tspan>, <tspan class="out">neither</tspan>; progress is checked within the frames</text>"#,
+        top - 8.0
+    );
+    for node in 1..=nodes {
+        let y = top + ROW * (node - 1) as f64;
+        let _ = write!(
+            svg,
+            r#"<text class="tick" x="{:.1}" y="{:.1}" text-anchor="end">node {node}</text>"#,
+            LEFT - 6.0,
+            y + 15.0
+        );
+        for probe in history.probes().filter(|probe| probe.node == node) {
+            let class = match (probe.is_ready, probe.sold_ns) {
+                (true, Some(_)) => "sells",
+                (true, None) => "fails",
+                (false, Some(_)) => "hides",
+                (false, None) => "out",
+            };
+            let x = axis.x(probe.sent_ns);
+            let width = axis.x(probe.sent_ns + PROBE_INTERVAL) - x;
+            let _ = write!(
+                svg,
+                r#"<rect class="{class}" x="{x:.1}" y="{:.1}" width="{width:.1}" height="{:.1}"/>"#,
+                y + 4.0,
+                ROW - 8.0
+            );
+        }
+    }
+}
+
+fn judged_frames(svg: &mut String, axis: &Axis, history: &History, top: f64, bottom: f64) {
+    for period in history.fault_periods().filter_map(progress::judged_period) {
+        let left = axis.x(period.start);
+        let right = axis.x(period.end);
+        let _ = write!(svg, r#"<path class="judged" d="M{left:.1} {top:.1}H{right:.1}V{bottom:.1}H{left:.1}Z"/>"#);
     }
 }
 

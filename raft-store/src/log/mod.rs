@@ -353,6 +353,8 @@ struct Writer {
     pending_purge: Option<LogId>,
     files_deleted_up_to: u64,
     syncs: SyncCount,
+    /// In a simulation: the group that waits for a slow disk, and since when.
+    syncing: Option<(WriteGroup, Instant)>,
 }
 
 impl Worker for Writer {
@@ -361,7 +363,7 @@ impl Worker for Writer {
         let mut is_healthy = true;
         while let Some(group) = self.log.queue.recv() {
             if is_healthy {
-                is_healthy = self.commit(group);
+                is_healthy = self.commit(group, Instant::now());
             } else {
                 self.reject(group);
             }
@@ -369,9 +371,17 @@ impl Worker for Writer {
     }
 
     fn run_pending(&mut self) {
-        while let Some(group) = self.log.queue.try_recv() {
+        loop {
+            let next = self.syncing.take().or_else(|| Some((self.log.queue.try_recv()?, Instant::now())));
+            let Some((group, started)) = next else { return };
+            if group.urgent && started.elapsed() < self.log.stop.simulated_sync_time() {
+                self.log.metrics.group_started(started);
+                self.syncing = Some((group, started));
+                return;
+            }
+
             if self.log.stop.check().is_ok() {
-                self.commit(group);
+                self.commit(group, started);
             } else {
                 self.reject(group);
             }
@@ -390,12 +400,12 @@ impl Writer {
             purged: found.purged,
             pending_purge: None,
             files_deleted_up_to: 0,
+            syncing: None,
         }
     }
 
     /// Writes a group and completes its operations. Returns `false` after a failure, when nothing more may be written.
-    fn commit(&mut self, group: WriteGroup) -> bool {
-        let started = Instant::now();
+    fn commit(&mut self, group: WriteGroup, started: Instant) -> bool {
         let purged_before = self.purged;
         let is_urgent = group.urgent;
 

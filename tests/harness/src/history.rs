@@ -24,6 +24,7 @@ pub enum Record {
     FaultPeriod(FaultPeriod),
     Exit(ProcessExit),
     Recovery(Recovery),
+    Probe(NodeProbe),
 }
 
 /// A drop was opened. A limit of 0 is none.
@@ -179,6 +180,16 @@ pub struct Recovery {
     pub sold_ns: Option<u64>,
 }
 
+/// A node was asked whether it is ready, and was sent a new purchase at the same time.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+pub struct NodeProbe {
+    pub node: usize,
+    pub sent_ns: u64,
+    pub is_ready: bool,
+    /// When the purchase was acknowledged, if it was. It is not retried.
+    pub sold_ns: Option<u64>,
+}
+
 /// The records of one run.
 #[derive(Debug, Clone, Default, PartialEq)]
 pub struct History {
@@ -232,6 +243,10 @@ impl History {
 
     pub fn recoveries(&self) -> impl Iterator<Item = &Recovery> {
         self.records.iter().filter_map(|record| if let Record::Recovery(it) = record { Some(it) } else { None })
+    }
+
+    pub fn probes(&self) -> impl Iterator<Item = &NodeProbe> {
+        self.records.iter().filter_map(|record| if let Record::Probe(probe) = record { Some(probe) } else { None })
     }
 
     /// Writes the history to a file, one record a line.

@@ -1,8 +1,10 @@
 /* Makes a disk slow for one process: each sync first waits for as many milliseconds as the file SLOW_SYNC says. */
 #define _GNU_SOURCE
+#include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <sys/syscall.h>
+#include <time.h>
 #include <unistd.h>
 
 static void wait_before_sync(void) {
@@ -12,7 +14,8 @@ static void wait_before_sync(void) {
   if (!file) return;
   if (fscanf(file, "%u", &ms) != 1) ms = 0;
   fclose(file);
-  for (; ms > 0; ms--) usleep(1000);
+  struct timespec left = {ms / 1000, ms % 1000 * 1000000L};
+  while (ms > 0 && nanosleep(&left, &left) != 0 && errno == EINTR) continue;
 }
 
 int fsync(int fd) {

@@ -208,7 +208,7 @@ impl Cluster {
         Ok(values.filter_map(|value| value.parse::<f64>().ok()).sum())
     }
 
-    pub(super) fn process_id(&self, id: usize) -> Result<u32> {
+    pub fn process_id(&self, id: usize) -> Result<u32> {
         Ok(self.nodes[id - 1].as_ref().with_context(|| format!("node {id} does not run"))?.id())
     }
 }
