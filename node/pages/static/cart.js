@@ -83,6 +83,9 @@
     true,
   );
 
+  // `drop.js` has learnt of the opening without live updates.
+  document.addEventListener("opened", () => loadItems().then(() => find(OWN_ITEMS) && refreshInView()));
+
   // The bar
 
   const OWNERS = "[data-item], [data-line], [data-pick]";
@@ -190,7 +193,10 @@
   // One request at a time: two first presses would place two orders.
   let queue = Promise.resolve();
   let waiting = 0;
+  const root = document.documentElement;
   const enqueue = (/** @type {() => Promise<void>} */ task) => {
+    // Timers outlive a page that `retry.js` has replaced.
+    if (!root.isConnected) return;
     waiting += 1;
     bar().ariaBusy = "true";
     const start = () => {
@@ -209,8 +215,9 @@
   document.addEventListener("standing-changed", () => enqueue(refresh));
   const refreshInView = () => !document.hidden && !waiting && enqueue(refresh);
   document.addEventListener("visibilitychange", () => find(OWN_ITEMS) && refreshInView());
+  document.addEventListener("reconnected", () => find(OWN_ITEMS) && refreshInView());
   addEventListener("pageshow", ({ persisted }) => persisted && refreshInView());
-  const ahead = Number(document.documentElement.dataset.now) - Date.now();
+  const ahead = Number(root.dataset.now) - Date.now();
   setInterval(() => {
     const hasExpired = Date.parse(find("#cart .held")?.dataset.expires ?? "") < Date.now() + ahead;
     // The request for a winner's cart has failed, as when the node has stopped.
@@ -257,8 +264,8 @@
     const picks = notePicks();
     if (picks !== undefined) fields.set("picks_shown", picks);
     try {
-      const response = await fetch(url, { method: "POST", headers, body: fields });
-      const next = parse(await response.text()).getElementById("cart");
+      const { response, html } = await postWithRetries(url, fields, headers);
+      const next = parse(html).getElementById("cart");
       if (!next && !response.ok) throw new Error(response.statusText);
       if (!next) return location.assign(response.url);
       const present = next.querySelector("[name=prices]")?.getAttribute("value");

@@ -79,13 +79,14 @@
       document.getElementById(part.id)?.replaceWith(part);
     }
     document.dispatchEvent(new Event("htmx:after:swap"));
+    document.dispatchEvent(new Event("opened"));
     if (document.querySelector("#room .turn")) document.dispatchEvent(new Event("standing-changed"));
   };
 
   const watch = async () => {
     // Pages ask at different moments, and more rarely while the drop does not open.
     let spread = 10_000;
-    while (countdown()) {
+    while (root.isConnected && countdown()) {
       await sleep(1_000);
       if (!isDue()) continue;
       // Entrants of a waiting room need not hurry, so they wait out a slow opening.

@@ -170,6 +170,9 @@
     const page = await readPage(response).catch(() => location.assign(orderUrl()));
     if (!page) return;
     if (isBusy || state() !== before) return followOrder();
+    // An outage extends the hold.
+    const timeLeft = page.querySelector("#hold .dock-label");
+    if (timeLeft && !isExpired()) document.querySelector("#hold .dock-label")?.replaceWith(timeLeft.cloneNode(true));
     if (cartOf(page) === cartOf() && isExpired(page) === isExpired()) return;
     const focused = document.activeElement?.id;
     showTotals(page);
@@ -181,11 +184,11 @@
     if (!field("country") && !field("slot") && !cartOf()) return true;
     const body = formBody();
     body.set("check", "");
-    const response = await fetch(`${orderUrl()}/address`, { method: "POST", body, redirect: "manual" }).catch(() => {
+    const { response, html } = await postWithRetries(`${orderUrl()}/address`, body).catch(() => {
       throw new Error(part("card-message").dataset.offline);
     });
     if (![409, 422].includes(response.status)) return true;
-    show(await readPage(response));
+    show(await readPage(new Response(html)));
     /** @type {HTMLElement} */ (form().querySelector("[aria-invalid]") ?? part("item")).focus();
     return false;
   };

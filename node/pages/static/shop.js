@@ -5,7 +5,7 @@
   const announcements = /** @type {HTMLElement} */ (document.getElementById("announcements"));
   const { opens = "", copied = "" } = announcements.dataset;
   /** @type {(selector: string) => NodeListOf<HTMLElement>} */
-  const all = (selector) => document.querySelectorAll(selector);
+  const all = (selector) => page.querySelectorAll(selector);
   /** @type {(event: Event, selector: string) => HTMLElement | null} */
   const closest = ({ target }, selector) => (target instanceof Element ? target.closest(selector) : null);
   const announce = (text = "") => announcements.replaceChildren(text);

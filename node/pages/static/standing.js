@@ -57,12 +57,16 @@
     if (standing().dataset.refresh && !document.hidden) await refresh().catch(() => {});
   };
   document.addEventListener("visibilitychange", refreshInView);
+  document.addEventListener("reconnected", refreshInView);
 
   const follow = async () => {
+    const root = document.documentElement;
     // A visitor can join the waitlist from the grid at any time.
     while (standing().dataset.refresh || find("#cart")) {
       const delay = Number(standing().dataset.refresh || 3) * 1_000 + Math.random() * 2_000;
       await new Promise((resolve) => setTimeout(resolve, delay));
+      // Timers outlive a page that `retry.js` has replaced.
+      if (!root.isConnected) return;
       await refreshInView();
     }
   };

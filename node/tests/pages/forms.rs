@@ -238,3 +238,31 @@ async fn a_form_that_a_busy_shop_refuses_is_sent_again_as_it_was() {
         assert!(!busy.text.contains("Try again</a>"), "{}", busy.text);
     }
 }
+
+#[tokio::test]
+async fn a_click_and_a_payment_with_an_unknown_outcome_come_back_with_their_fields() {
+    let shop = sample_shop().await;
+    let mut ada = Browser::signed_in(&shop, "ada").await;
+    let mut page = "/drops/drp_live".to_owned();
+
+    for (button, typed) in [("buy", ("quantity", "1")), ("pay", ("payment_method", "pm_card_ok"))] {
+        let action = format!("{page}/{button}");
+        let mut sent = ada.get(&page).await.form(&action);
+        sent.push((typed.0.to_owned(), typed.1.to_owned()));
+        let fields: Vec<(&str, &str)> = sent.iter().map(|(name, value)| (name.as_str(), value.as_str())).collect();
+        shop.inject(Fault::ApplyThenRefuse(503, "outcome_unknown").on("POST /v1/orders").times(1));
+        let unknown = ada.post(&action, &fields).await;
+        assert_eq!(unknown.status.as_u16(), 503, "{action}");
+
+        let kept = unknown.form(&action);
+        assert!(kept.starts_with(&sent), "{kept:?}");
+        let fields: Vec<(&str, &str)> = kept.iter().map(|(name, value)| (name.as_str(), value.as_str())).collect();
+        page = ada.post(&action, &fields).await.location().to_owned();
+        assert!(page.starts_with("/orders/"), "{action}");
+    }
+
+    // This form has no token, so it may be that of another site.
+    shop.inject(Fault::Refuse(503, "no_quorum"));
+    let foreign = ada.post("/drops/drp_live/buy", &[("quantity", "2")]).await;
+    assert!(!foreign.text.contains("id=\"resend\""), "{}", foreign.text);
+}

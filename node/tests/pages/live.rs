@@ -2,6 +2,7 @@
 
 use std::time::{Duration, Instant};
 
+use livedrop_test_shop::Fault;
 use serde_json::json;
 use tokio::time::{sleep, timeout};
 
@@ -123,4 +124,13 @@ async fn buyers_are_read_when_an_order_has_changed_and_once_a_second() {
         updates.read_until("/studio/orders/ord_1").await;
     }
     assert!(count_reads() as u64 <= 1 + began.elapsed().as_secs(), "{} reads", count_reads());
+}
+
+#[tokio::test]
+async fn the_stream_of_an_order_outlasts_an_outage() {
+    let shop = sample_shop().await;
+    shop.reserve("ada", "ord_1", "drp_live", 1).await;
+    let ada = Browser::signed_in(&shop, "ada").await;
+    shop.inject(Fault::Refuse(503, "no_quorum").on("GET /v1/orders").times(1));
+    ada.connect("/live?order=ord_1").await.read_until("id: ").await;
 }

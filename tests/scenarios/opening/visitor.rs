@@ -21,7 +21,7 @@ pub use entrant::piece;
 const FIRST_ADDRESS: Ipv4Addr = Ipv4Addr::new(127, 1, 0, 0);
 /// How long a person waits before sending a form again.
 const RETRY_DELAY: Duration = Duration::from_secs(1);
-/// How long htmx waits before it opens a stream again: half a second, give or take 30 %.
+/// How long a page waits before it opens a stream again: about half a second.
 const RECONNECT_DELAY_MIN: Duration = Duration::from_millis(350);
 const RECONNECT_SPREAD_MS: u64 = 300;
 /// How long a visitor tries to get a result.

@@ -4,7 +4,7 @@ use axum::extract::multipart::MultipartError;
 use axum::extract::{FromRequest, Multipart, Request};
 use bytes::Bytes;
 use http::HeaderMap;
-use http::header::CONTENT_TYPE;
+use http::header::{CONTENT_TYPE, HOST, ORIGIN};
 use http_body_util::BodyExt;
 pub use livedrop_bridge::UnreadForm;
 use livedrop_proto::rest::Problem;
@@ -191,6 +191,15 @@ fn parse<T: DeserializeOwned>(body: &[u8]) -> Result<T, PageError> {
 /// Browsers send this header; for older ones the CSRF token decides.
 pub fn is_cross_site(headers: &HeaderMap) -> bool {
     headers.get("sec-fetch-site").is_some_and(|site| site != "same-origin" && site != "none")
+}
+
+/// Browsers without `Sec-Fetch-Site` send `Origin` with every form.
+pub fn is_same_origin(headers: &HeaderMap) -> bool {
+    if let Some(site) = headers.get("sec-fetch-site") {
+        return site == "same-origin";
+    }
+    let origin = headers.get(ORIGIN).and_then(|origin| origin.to_str().ok()?.split_once("://"));
+    origin.zip(headers.get(HOST)).is_some_and(|((_, origin), host)| host == origin)
 }
 
 #[cfg(test)]

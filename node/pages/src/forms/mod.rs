@@ -7,3 +7,4 @@ pub mod form_errors;
 pub mod note;
 pub mod outside_refund;
 pub mod pickup;
+pub mod resend;

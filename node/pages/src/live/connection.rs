@@ -21,9 +21,9 @@ use crate::{Pages, ops, studio};
 
 /// The most drops that one page may follow.
 const DROPS_MAX: usize = 24;
-/// How often an idle connection sends a keep-alive comment.
+/// How often an idle connection sends a keep-alive comment. `stream.js` gives up on one that stays silent for longer.
 const HEARTBEAT: Duration = Duration::from_secs(15);
-/// How soon the browser reconnects. htmx ignores a message without data, so this states its default, which it varies by 30 %.
+/// The first message, which makes proxies pass the response on. It states how soon `stream.js` reconnects on average.
 const RETRY: Bytes = Bytes::from_static(b"retry: 500\n\n");
 const KEEP_ALIVE: Bytes = Bytes::from_static(b":\n\n");
 

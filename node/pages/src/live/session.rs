@@ -24,6 +24,11 @@ pub fn signed_out_event(context: &RequestContext) -> Option<Bytes> {
 /// Ends the connection once its access token is refused. The token may only have expired, so the next connection decides: it
 /// renews the session, or finds that there is none.
 pub fn watch(context: &RequestContext) -> Option<BoxStream<'static, Option<Bytes>>> {
+    // A session that could not be renewed gets no results. The next connection tries again.
+    if context.ensure_known().is_err() {
+        return Some(stream::once(sleep(CHECK_INTERVAL)).map(|()| None).boxed());
+    }
+
     let api = context.account().map(|_| context.api().clone())?;
     let until_refused = async move {
         loop {

@@ -115,11 +115,10 @@ struct Asset {
 /// Files that are served as one, so that a page needs fewer requests: the name, and the parts in their order. Their
 /// scripts get no `TEXTS`.
 const BUNDLES: [(&str, &[&str]); 4] = [
-    // For live updates. The second script extends the first and must be there when that starts.
-    ("live.js", &["vendor/htmx-4.0.1.min.js", "vendor/hx-sse-4.0.1.min.js"]),
+    ("live.js", &["vendor/htmx-4.0.1.min.js", "stream.js"]),
     ("shop.css", &["tokens.css", "layout.css", "components.css"]),
     ("admin.css", &["tables.css", "admin.css"]),
-    ("shop.js", &["components.js", "shop.js"]),
+    ("shop.js", &["components.js", "retry.js", "shop.js"]),
 ];
 
 static ASSETS: LazyLock<BTreeMap<String, Asset>> = LazyLock::new(|| {
@@ -129,13 +128,22 @@ static ASSETS: LazyLock<BTreeMap<String, Asset>> = LazyLock::new(|| {
     let alone = Embedded::iter().filter(|name| !is_part(name));
     let files = alone.filter_map(|name| Some((name.to_string(), embedded(&name)?)));
     let bundles = BUNDLES.into_iter().map(|(name, parts)| {
-        let parts: Vec<Cow<[u8]>> = parts.iter().copied().filter_map(embedded).collect();
+        let parts: Vec<Cow<[u8]>> = parts.iter().copied().filter_map(bundle_part).collect();
         let separator: &[u8] = if name.ends_with(".js") { b";\n" } else { b"\n" };
         (name.to_owned(), parts.join(separator).into())
     });
     let ready = files.chain(bundles).map(|(name, bytes)| (prepare(&name, bytes), name));
     ready.filter_map(|(file, name)| Some((name, file?))).collect()
 });
+
+fn bundle_part(name: &str) -> Option<Cow<'static, [u8]>> {
+    let bytes = Embedded::get(name)?.data;
+    // Its bundle has vendored code, and so cannot be compacted as a whole.
+    if name == "stream.js" {
+        return Some(compact_script(std::str::from_utf8(&bytes).ok()?).into_bytes().into());
+    }
+    Some(bytes)
+}
 
 fn prepare(name: &str, bytes: Cow<'static, [u8]>) -> Option<Asset> {
     let ending = name.rsplit('.').next().unwrap_or_default();
@@ -445,7 +453,6 @@ mod tests {
     fn vendored_scripts_are_the_published_ones() {
         let published = [
             ("vendor/htmx-4.0.1.min.js", "a0abb04f2f45a1f89d1d4844023245537e5e6014c87b144553e0607b4cc32130"),
-            ("vendor/hx-sse-4.0.1.min.js", "18ef2761356ec1fe0bb6d92612315b37517a7c1e9856b661c5ae81fef239d103"),
             ("vendor/drand-client-1.4.2.mjs", "c5f6eff0d5692efd8f2e19953a49713d17554739016f9d0f3235380aab9ea904"),
         ];
         for (name, sha256) in published {

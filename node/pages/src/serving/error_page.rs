@@ -10,6 +10,7 @@ use livedrop_proto::rest::Problem;
 use livedrop_proto::rest::problem::code;
 
 use crate::forms::form::{UnreadForm, field_error_text};
+use crate::forms::resend::SentForm;
 use crate::render::format;
 use crate::render::layout::{Frame, Page};
 use crate::serving::request_context::RequestContext;
@@ -56,6 +57,8 @@ struct ErrorPage {
     again: bool,
     /// Whether it helps to reload the page, which sends a form as it was. A link would lead to an empty one.
     reload: bool,
+    /// The fields of a form that a button sends again.
+    resend: Option<Vec<(String, String)>>,
     /// After how many seconds the browser loads the page again.
     refresh_s: Option<u32>,
     /// Where to sign in before the reload.
@@ -159,7 +162,7 @@ impl PageError {
     }
 
     /// The error page, or a redirect to sign in.
-    pub fn into_response_for(self, context: &RequestContext) -> Response {
+    pub fn into_response_for(self, context: &RequestContext, form: Option<&SentForm>) -> Response {
         let unknown = matches!(self.code(), Some(code::UNAUTHENTICATED)) && context.account().is_none();
         let is_long_ago = self.code() == Some(code::SIGN_IN_AGAIN);
         if unknown || is_long_ago || matches!(self, PageError::SignInRequired) {
@@ -178,8 +181,11 @@ impl PageError {
         }
         let is_busy = self.is_busy();
         let order_title = unread_order_title(context).filter(|_| is_busy);
+        let resend =
+            form.filter(|_| self.status() == StatusCode::SERVICE_UNAVAILABLE).and_then(|form| form.fields(context));
         let (title, detail) = match order_title {
             Some(title) => (title.to_owned(), t("page-error-order-detail").to_owned()),
+            None if resend.is_some() => (self.title_and_detail().0, t("error-resend").to_owned()),
             None => self.title_and_detail(),
         };
         let request_id = match &self {
@@ -193,7 +199,8 @@ impl PageError {
             detail,
             again: is_busy && !context.is_form(),
             // The detail of an unknown outcome says so, and more.
-            reload: is_busy && context.is_form() && self.code() != Some(code::OUTCOME_UNKNOWN),
+            reload: is_busy && context.is_form() && resend.is_none() && self.code() != Some(code::OUTCOME_UNKNOWN),
+            resend,
             refresh_s: order_title.map(|_| ORDER_RELOAD_S),
             sign_in: None,
             other_account: other_account_url(context).filter(|_| self.code() == Some(code::NOT_FOUND)),
@@ -242,6 +249,7 @@ impl ErrorPage {
             detail: t("page-error-sign-in-detail").to_owned(),
             again: false,
             reload: false,
+            resend: None,
             refresh_s: None,
             sign_in: Some("/sign-in?next=/studio"),
             other_account: None,

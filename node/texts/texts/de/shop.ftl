@@ -29,11 +29,14 @@ layout-served-by = Server { $node } · Eintrag { $entry }
 # For screen readers, ten minutes before a drop opens.
 layout-opens-in = Noch { $minutes } min bis zum Start
 layout-copied = Kopiert.
+layout-reconnecting = Verbindung wird wiederhergestellt …
+layout-retrying = Wir versuchen es weiter. Lass diese Seite offen.
 dialog-close = Schließen
 error-try-again = Erneut versuchen
 error-to-shop = Weiter einkaufen
 error-other-account = Mit einer anderen E-Mail-Adresse bestellt? Melde dich damit an
 error-reload = Lade diese Seite neu, um das Formular noch einmal zu senden.
+error-resend = Deine Eingaben bleiben erhalten. Ein neuer Versuch führt nie zu einer doppelten Bestellung oder Abbuchung.
 error-cluster-status = In einem Terminal fragt <code data-copy>livedropctl status</code> alle Server.
 error-request-id = Wenn du uns schreibst, gib bitte diese Nummer an: <code data-copy>{ $id }</code>
 

@@ -26,11 +26,14 @@ layout-served-by = Served by node { $node } · entry { $entry }
 # For screen readers, ten minutes before a drop opens.
 layout-opens-in = Opens in { $minutes } min
 layout-copied = Copied.
+layout-reconnecting = Reconnecting…
+layout-retrying = Still trying. Keep this page open.
 dialog-close = Close
 error-try-again = Try again
 error-to-shop = Continue shopping
 error-other-account = Ordered with another email address? Sign in with that one
 error-reload = Reload this page to send it again.
+error-resend = We have kept what you entered. Trying again never orders or charges twice.
 error-cluster-status = In a terminal, <code data-copy>livedropctl status</code> asks all nodes.
 error-request-id = If you contact us, please include this request id: <code data-copy>{ $id }</code>
 

@@ -27,11 +27,14 @@ layout-served-by = Servidor { $node } · entrada { $entry }
 # For screen readers, ten minutes before a drop opens.
 layout-opens-in = Empieza en { $minutes } min
 layout-copied = Copiado.
+layout-reconnecting = Reconectando…
+layout-retrying = Seguimos intentándolo. Deja esta página abierta.
 dialog-close = Cerrar
 error-try-again = Reintentar
 error-to-shop = Seguir comprando
 error-other-account = ¿Hiciste el pedido con otro correo? Inicia sesión con él
 error-reload = Vuelve a cargar esta página para enviarlo de nuevo.
+error-resend = Conservamos lo que has escrito. Al reintentar nunca se pide ni se cobra dos veces.
 error-cluster-status = En un terminal, <code data-copy>livedropctl status</code> pregunta a todos los servidores.
 error-request-id = Si nos escribes, incluye este número de solicitud: <code data-copy>{ $id }</code>
 

@@ -29,11 +29,14 @@ layout-served-by = Réponse du serveur { $node } · entrée { $entry }
 # For screen readers, ten minutes before a drop opens.
 layout-opens-in = Ouverture dans { $minutes } min
 layout-copied = Copié.
+layout-reconnecting = Reconnexion…
+layout-retrying = Nous réessayons. Gardez cette page ouverte.
 dialog-close = Fermer
 error-try-again = Réessayer
 error-to-shop = Continuer mes achats
 error-other-account = Vous avez commandé avec une autre adresse e-mail ? Connectez-vous avec celle-ci
 error-reload = Rechargez cette page pour renvoyer le formulaire.
+error-resend = Votre saisie est conservée. Réessayer ne crée jamais de commande ni de débit en double.
 error-cluster-status = Dans un terminal, <code data-copy>livedropctl status</code> interroge tous les serveurs.
 error-request-id = Si vous nous contactez, indiquez cet identifiant : <code data-copy>{ $id }</code>
 

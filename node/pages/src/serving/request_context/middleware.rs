@@ -16,6 +16,7 @@ use super::{Inner, RequestContext, response_headers};
 use crate::Pages;
 use crate::api::ApiClient;
 use crate::forms::form::UnreadForm;
+use crate::forms::resend::{self, SentForm};
 use crate::serving::dispatch::Handler;
 use crate::serving::error_page::{PageError, not_found};
 
@@ -31,6 +32,8 @@ pub async fn provide_context(pages: &Pages, mut request: Request, handler: Handl
     let session_cookie = visitor.cookie.take();
     let language = facts.language(visitor.account.as_ref());
     let context = new_context(pages, facts, visitor);
+    let sent_form = SentForm::keep(&context, &mut request).await.filter(|_| unread_form.is_none());
+    let is_from_script = sent_form.is_some() && resend::is_from_script(request.headers());
 
     let mut response = if let Some(error) = refusal {
         error.into_response()
@@ -43,7 +46,10 @@ pub async fn provide_context(pages: &Pages, mut request: Request, handler: Handl
     };
 
     if let Some(error) = response.extensions_mut().remove::<PageError>() {
-        response = language.within(|| error.into_response_for(&context));
+        response = language.within(|| error.into_response_for(&context, sent_form.as_ref()));
+    }
+    if is_from_script {
+        resend::leave_redirect_to_script(&mut response);
     }
     let mut response = stream_in(language, response);
     response_headers::set(&mut response, &context, session_cookie, language);

@@ -19,6 +19,7 @@ use super::refusal::offer_way_out;
 use crate::drop_page::{ItemState, Listing, SharedDrop, Visitor, cart_update, item_label};
 use crate::engine::UnpaidOrder;
 use crate::forms::form::UploadForm;
+use crate::forms::resend::default_click;
 use crate::render::format::percent_encode;
 use crate::render::layout::Page;
 use crate::serving::error_page::PageError;
@@ -27,9 +28,6 @@ use crate::shop::drop::render;
 use crate::shop::feedback::{Action, CartFeedback, Choice, CodeStep, Feedback, PendingField};
 use crate::views::drop_view::{DropView, awaits_room};
 use crate::{t, text};
-
-/// For so many seconds, a press that is repeated before its response has come is the same order.
-const REPEAT_S: i64 = 10;
 
 /// What a form asks of the cart, and the order whose line it changes, if it is for one.
 pub fn read_choice(form: &UploadForm, choice: Choice) -> (Choice, Option<String>) {
@@ -103,8 +101,9 @@ async fn change(context: &RequestContext, press: &Press) -> Result<Option<String
             Err(error) => return Err(error),
         },
     };
-    // A shared page has no key, and one page serves many presses. Each response moves the index on.
-    let moment = format!("{quantity} {:?} {}", context.min_index_before(), context.now().as_second() / REPEAT_S);
+    // A shared page has no key, and one page serves many presses.
+    let click = press.click.clone().unwrap_or_else(|| default_click(context));
+    let moment = format!("{quantity} {click}");
     let key = browser_key(context, &["cart", &press.drop_id, sku, &moment]);
     let order = PlaceOrder { drop_id: press.drop_id.clone(), sku: Some(sku.clone()), quantity, payment_method: None };
     context.api().place_order(&key, order).await?;

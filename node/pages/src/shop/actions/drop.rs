@@ -19,6 +19,7 @@ use crate::drop_page::shown_prices::PRICES_SHOWN;
 use crate::drop_page::{PICKS_SHOWN, SharedDrop};
 use crate::forms::email_typos::ASKED_EMAIL;
 use crate::forms::form::{EmptyForm, Form};
+use crate::forms::resend::CLICK_FIELD;
 use crate::render::layout::Page;
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
@@ -51,6 +52,9 @@ pub struct Press {
     /// The minor units that the page showed for the item.
     #[serde(default)]
     pub shown_price: Option<u64>,
+    /// For the cart: what stays the same when this click is sent again.
+    #[serde(skip)]
+    pub click: Option<String>,
 }
 
 impl Press {
@@ -148,6 +152,7 @@ async fn submit(
         edit,
         picks_shown: field(PICKS_SHOWN),
         shown_price: None,
+        click: field(CLICK_FIELD),
     };
     let typed_email = form.fields.field("email").unwrap_or_default();
     if let Some(page) = new_price::check_form(context, &mut press, form.fields.field(PRICES_SHOWN), typed_email).await?

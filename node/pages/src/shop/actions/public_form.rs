@@ -5,10 +5,8 @@ use axum::extract::{FromRequest, Request};
 use axum::response::{IntoResponse, Redirect, Response};
 use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
-use http::HeaderMap;
-use http::header::{HOST, ORIGIN};
 
-use crate::forms::form::{UploadForm, is_cross_site};
+use crate::forms::form::{UploadForm, is_cross_site, is_same_origin};
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
 
@@ -48,15 +46,6 @@ impl<S: Send + Sync> FromRequest<S> for PublicForm {
         context.csrf_secret();
         Err(Redirect::temporary(&format!("{}?{RETRY_QUERY}", uri.path())).into_response())
     }
-}
-
-/// Browsers without `Sec-Fetch-Site` send `Origin` with every form.
-fn is_same_origin(headers: &HeaderMap) -> bool {
-    if let Some(site) = headers.get("sec-fetch-site") {
-        return site == "same-origin";
-    }
-    let origin = headers.get(ORIGIN).and_then(|origin| origin.to_str().ok()?.split_once("://"));
-    origin.zip(headers.get(HOST)).is_some_and(|((_, origin), host)| host == origin)
 }
 
 /// An idempotency key that is the same whenever this browser sends these `parts`, and that nobody else can compute.
