@@ -16,7 +16,7 @@ use crate::rest::{AppState, error_codes};
 
 /// The changes to propose for `given`; `None` without any. What depends on the items as they are is left to the domain,
 /// since a repetition must get its first response.
-pub fn checked(drop: &Drop, given: &[api::ItemChange]) -> Result<Option<Vec<ItemChange>>, Problem> {
+pub fn checked(state: &AppState, drop: &Drop, given: &[api::ItemChange]) -> Result<Option<Vec<ItemChange>>, Problem> {
     if given.is_empty() {
         return Ok(None);
     }

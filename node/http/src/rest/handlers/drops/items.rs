@@ -52,7 +52,7 @@ pub async fn add(
     state.backend.linearizable().await?;
     let drop = ensure_owner(read_state(&*state.backend, |view| drops::get(view, drop_id))?.value, creator_id)?;
     let mut validator = Validator::default();
-    let changes = super::item_changes::checked(&drop, &body.changes)?;
+    let changes = super::item_changes::checked(&state, &drop, &body.changes)?;
     let has_only_changes = body.items.is_empty() && changes.is_some();
     let items = if has_only_changes { Vec::new() } else { checked(&mut validator, &body.items) };
     check_quantities(&mut validator, &body.items, drop.is_timed_edition());

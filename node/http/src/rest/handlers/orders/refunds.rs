@@ -51,7 +51,7 @@ pub async fn quote(
         amount: query.amount,
         keep_units: query.keep_units,
     };
-    let items = checked_items(&state, named, lines.as_deref())?;
+    let items = checked_items(named, lines.as_deref())?;
     let lines = lines.unwrap_or_default();
     let quote = refundable.quote(items, &lines);
     let quote = quote.map_err(|rejection| about_items(Rejection::Payments(rejection).into(), items))?;
@@ -101,7 +101,7 @@ pub async fn create(
         amount: body.amount,
         keep_units: body.keep_units,
     };
-    let items = checked_items(&state, named, lines.as_deref())?;
+    let items = checked_items(named, lines.as_deref())?;
     // Everything else is left to the state machine, so that a repeated request gets its first response.
     if let Some((_, Some(payment))) = read_state(&*state.backend, |view| managed_order(view, &manager, order_id))?.value
     {
@@ -128,7 +128,7 @@ struct Named {
 }
 
 /// Only a request that names nothing refunds everything; one that names no units and no shipping is a mistake.
-fn checked_items(state: &AppState, named: Named, lines: Option<&[LineUnits]>) -> Result<RefundItems, Problem> {
+fn checked_items(named: Named, lines: Option<&[LineUnits]>) -> Result<RefundItems, Problem> {
     let items = RefundItems {
         units: named.units.filter(|units| *units > 0),
         shipping: named.shipping == Some(true),
