@@ -30,8 +30,8 @@ groups:
         for: 1m
         labels: {severity: ticket}
         annotations:
-          summary: "Node {{ $labels.peer }} does not keep up with the leader; if it votes, the cluster survives one failure fewer"
-          action: "`livedropctl status` says why, and how many failures the cluster survives; restart or replace the node"
+          summary: "Node {{ $labels.peer }} cannot call the leader or keep up with it; if it votes, the cluster survives one failure fewer"
+          action: "`livedropctl status` says why, and how many failures the cluster survives; repair the link that it names, or restart or replace the node"
       - alert: LivedropSettingsDiffer
         # Nodes differ for some minutes while a change is rolled out.
         expr: max by (peer) (livedrop_member_differing_options) > 0
@@ -63,7 +63,7 @@ groups:
         for: 1m
         labels: {severity: ticket}
         annotations:
-          summary: "{{ $value | humanize }} commands per second are rejected because the queue is full"
+          summary: "{{ $value | humanize }} commands per second are refused because they would wait too long"
           action: "the leader's disk or CPU is at its limit; let fewer drops open at the same time"
       - alert: LivedropDiskSlow
         expr: histogram_quantile(0.99, sum by (le, instance) (rate(livedrop_log_sync_duration_seconds_bucket[5m]))) > 0.1
@@ -71,7 +71,7 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: "Syncing the log takes {{ $value | humanizeDuration }} (p99) on {{ $labels.instance }}"
-          action: "look at the disk; if the node is the leader, run `livedropctl leader transfer`"
+          action: "look at the disk, and leave the leader where it is; if most disks are slow, raise limits.request_deadline_ms"
       - alert: LivedropLagging
         expr: max by (peer) (livedrop_raft_replication_lag_entries) > 10000
         for: 2m

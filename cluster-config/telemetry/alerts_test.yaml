@@ -84,8 +84,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: ticket, peer: "3"}
             exp_annotations:
-              summary: "Node 3 does not keep up with the leader; if it votes, the cluster survives one failure fewer"
-              action: "`livedropctl status` says why, and how many failures the cluster survives; restart or replace the node"
+              summary: "Node 3 cannot call the leader or keep up with it; if it votes, the cluster survives one failure fewer"
+              action: "`livedropctl status` says why, and how many failures the cluster survives; repair the link that it names, or restart or replace the node"
       - {eval_time: 2m, alertname: LivedropWritesBlocked, exp_alerts: []}
       - eval_time: 3m
         alertname: LivedropWritesBlocked

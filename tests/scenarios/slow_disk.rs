@@ -1,5 +1,5 @@
-//! The leader's disk becomes slow: leadership moves to another node with little effect on buyers, and not back to the
-//! slow one.
+//! The leader's disk becomes slow: it raises an alarm, and goes on leading and selling. An operator's transfers do not
+//! bring leadership back to it.
 
 use std::time::{Duration, Instant};
 
@@ -31,23 +31,32 @@ pub async fn run(cluster: &mut Cluster, seed: &SeededRng, until_cleared: bool) -
     let slow = cluster.wait_leader(STATE_TIMEOUT).await?;
     cluster.set_sync_delay(slow, SLOW_SYNC)?;
     let began = Instant::now();
-    let leader = wait::until("another leader", STATE_TIMEOUT, async || {
-        let leader = cluster.wait_leader(STATE_TIMEOUT).await?;
-        ensure!(leader != slow, "the slow node leads");
-        Ok(leader)
+    wait::until("the alarm", STATE_TIMEOUT, async || {
+        ensure!(cluster.metric(slow, "livedrop_disk_slow").await? > 0.0, "node {slow} raises none");
+        Ok(())
     })
     .await?;
-    report.add_line(format!("node {leader} leads instead of {slow} after {:.1} s", began.elapsed().as_secs_f32()));
-    ensure!(cluster.metric(slow, "livedrop_disk_slow").await? > 0.0, "node {slow} raises no alarm");
-    ensure!(cluster.metric(leader, "livedrop_disk_slow").await? == 0.0, "node {leader} is not slow");
+    report.add_line(format!("node {slow} raised the alarm after {:.1} s", began.elapsed().as_secs_f32()));
     let status = cluster.operate(&["status"])?;
     ensure!(status.contains("disk_slow: "), "the status does not report it: {status}");
     shop.recorder.wait_acknowledged(shop.recorder.acknowledged() + 50, STATE_TIMEOUT).await?;
-    let healthy = cluster.ids().into_iter().filter(|id| *id != slow);
-    let expected: Vec<String> = healthy.map(|id| format!("node {id} is the leader")).collect();
-    let output = cluster.operate(&["leader", "transfer"])?;
-    ensure!(expected.iter().any(|text| output.contains(text)), "leadership went back to the slow node: {output}");
-    shop.recorder.wait_acknowledged(shop.recorder.acknowledged() + 50, STATE_TIMEOUT).await?;
+    ensure!(cluster.wait_leader(STATE_TIMEOUT).await? == slow, "node {slow} has handed over");
+
+    // The other nodes learn of the alarm by their next poll.
+    wait::until("all nodes to know of the alarm", STATE_TIMEOUT, async || {
+        for id in cluster.ids() {
+            let url = format!("{}/v1/admin/nodes", cluster.url(id));
+            let nodes = shop.api.get(&url, Some(&cluster.operator(id)?)).await?.body;
+            ensure!(nodes.to_string().contains(r#""disk_slow":true"#), "node {id} knows only {nodes}");
+        }
+        Ok(())
+    })
+    .await?;
+    for _ in 0..2 {
+        cluster.operate(&["leader", "transfer"])?;
+        ensure!(cluster.wait_leader(STATE_TIMEOUT).await? != slow, "leadership went to the slow node");
+        shop.recorder.wait_acknowledged(shop.recorder.acknowledged() + 50, STATE_TIMEOUT).await?;
+    }
     cluster.set_sync_delay(slow, Duration::ZERO)?;
     if until_cleared {
         let began = Instant::now();

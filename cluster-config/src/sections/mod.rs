@@ -49,7 +49,8 @@ section! {
         /// the listen backlog. The limit is lower if the system allows too few open files. HTTP/2 connections together
         /// may have as many requests open beside their first.
         max_connections: usize = 40_000, count("connections", 1..=1_000_000);
-        /// The maximum number of concurrent requests. Further ones get 503 with Retry-After at once.
+        /// The maximum number of concurrent requests. Further ones get 503 with Retry-After at once, except for
+        /// probes. Checkouts have a reserve of the same size, and so have drops, of which each gets an eighth.
         max_in_flight: usize = 8_192, count("requests", 1..=1_000_000);
         /// How long a stopping node fails /readyz but still serves requests. Set it a little above the time that the
         /// load balancer takes to notice.
@@ -97,15 +98,15 @@ section! {
 section! {
     /// Consensus. The timers should be the same on every node.
     Raft = "raft", own {
-        /// The interval of the leader's heartbeats. Also the timeout for a response of a peer.
+        /// The interval of the leader's heartbeats.
         heartbeat_ms: u64 = 150, milliseconds(10..=10_000);
         /// The minimum additional time that a node waits, after election_timeout_max_ms without a heartbeat, before it
         /// starts an election.
         election_timeout_min_ms: u64 = 200, milliseconds(30..=60_000);
-        /// The time without a heartbeat after which the leader is considered dead; a leader also steps down after this
-        /// time without contact to a majority. Each node then waits for a random time between the minimum and this
-        /// value, and starts an election. Lower values elect a new leader sooner, and cause unnecessary elections on a
-        /// busy machine. At least three heartbeats.
+        /// The time without a heartbeat after which the leader is considered dead; a leader also takes no writes after
+        /// this time without contact to a majority. Each node then waits for a random time between the minimum and this
+        /// value, and starts an election. While heartbeats are late, the time grows by itself, up to fourfold. At least
+        /// three heartbeats.
         election_timeout_max_ms: u64 = 500, milliseconds(40..=120_000);
         /// The number of entries between two snapshots. Lower values make restarts faster, higher ones write less.
         snapshot_every_entries: u64 = 50_000, count("entries", 100..=100_000_000);
@@ -143,7 +144,7 @@ section! {
         /// The minimum free space on the data disk. With less, the node is not ready and transfers leadership; when a
         /// majority has less, writes get 503 disk_full. Normal operation resumes with a quarter more. 0 disables it.
         reserve_bytes: usize = 128 * MIB, bytes(0..=1024 * 1024 * MIB);
-        /// A leader whose syncs take longer than this on average, five seconds in a row, transfers leadership. 0
+        /// A node whose syncs take longer than this on average, five seconds in a row, raises the alarm disk_slow. 0
         /// disables it.
         slow_sync_ms: u64 = 500, milliseconds(0..=60_000);
         /// The size of a file that reserves disk space. The node deletes it when the disk is full, to continue for a
@@ -160,12 +161,14 @@ section! {
         /// The maximum size of an entry. At least twice limits.body_bytes, so that every command fits.
         // A batch that crosses to the leader may have 8 MiB, and one command may come on top of these.
         max_bytes: usize = 1_048_576, bytes(65_536..=4_194_304);
-        /// The maximum number of commands that wait for a batch. Further ones get 503 with Retry-After at once.
+        /// The maximum number of commands that wait for a batch. Further ones get 503 with Retry-After at once. Payments
+        /// and drops with few waiting commands share a reserve of the same size.
         queue_commands: usize = 16_384, count("commands", 1..=1_000_000);
-        /// The maximum estimated time that a command waits for its entry, by the current throughput. Beyond it, new
-        /// requests get 503 with Retry-After at once, because a long queue only adds latency.
+        /// While the oldest waiting command of a drop is older than this, and not all fit into one entry, its new
+        /// requests get 503 with Retry-After at once, because a long queue only adds latency. Payments are exempt.
         queue_wait_ms: u64 = 500, milliseconds(10..=60_000);
-        /// The maximum number of entries in flight. With one, batches are largest and cheapest.
+        /// The maximum number of entries in flight. With one, batches are largest and cheapest. While entries take
+        /// over 100 ms, several small ones count as one.
         in_flight: usize = 1, count("entries", 1..=64);
     }
 }
@@ -181,9 +184,9 @@ section! {
         header_bytes: usize = 16_384, bytes(8_192..=262_144);
         /// The maximum length of the path with its query; a longer one gets 414.
         uri_bytes: usize = 8_192, bytes(256..=65_536);
-        /// The maximum time that a request waits for the cluster, before it gets 503. Responses are promised within 2
-        /// seconds, so this must be less.
-        request_deadline_ms: u64 = 1_800, milliseconds(100..=1_950);
+        /// The maximum time that a request waits for the cluster, before it gets 503. Raise it for slow disks or
+        /// distant nodes, and keep the timeouts of proxies and clients above it.
+        request_deadline_ms: u64 = 1_800, milliseconds(100..=30_000);
         /// The rate limit of an account in requests per minute, across all nodes: a token bucket with the size
         /// account_burst. Beyond it requests get 429 with Retry-After. After a pause an account can send account_burst
         /// and account_per_minute together in the first minute.

@@ -19,7 +19,7 @@ use tonic::Status;
 
 use crate::consistent_reader::ConsistentReader;
 use crate::exposition::Exposition;
-use crate::health::{Agreement, Assessor, Poll, Reported};
+use crate::health::{Agreement, Assessor, Poll, Reported, Unreached};
 use crate::propose::{Propose, ProposeError, Proposer};
 use crate::raft::{
     self, Consensus, LeaseProvider, OperatorCaller, OperatorCommand, OperatorRole, PeerServices, TraceLookup,
@@ -33,6 +33,8 @@ pub use interface::{Backend, EventLogPage, ReadFn, Versioned, read_event_log, re
 
 /// How often the status of the other members is polled.
 const PEER_POLL_INTERVAL: Duration = Duration::from_secs(1);
+/// The pause after a leader that cannot be called has tried to hand over.
+const HAND_OVER_RETRY: Duration = Duration::from_secs(10);
 /// Largest lag in log entries at which a node is ready. Under load an entry holds about a hundred purchases, so this is
 /// a few seconds of them.
 const READY_LAG_ENTRIES: u64 = 1_000;
@@ -126,6 +128,7 @@ impl NodeBackend {
             let mut interval = clock::interval(PEER_POLL_INTERVAL);
             let mut assessor = Assessor::default();
             let mut polled_at = tokio::time::Instant::now();
+            let mut hand_over_from = polled_at;
             loop {
                 interval.tick().await;
                 let members = self.consensus.members();
@@ -134,20 +137,28 @@ impl NodeBackend {
                     .map(async |id| (id, join(self.consensus.report_of(id), self.consensus.settings_of(id)).await));
                 let (mut statuses, mut settings) = (BTreeMap::new(), BTreeMap::new());
                 let mut loads = BTreeMap::new();
+                let mut unreached = BTreeMap::new();
+                let mut own_unreached = Unreached::default();
                 for (id, (report, digests)) in join_all(requests).await {
                     if let Ok(report) = report {
                         statuses.insert(id, report.status);
                         loads.extend(report.load.map(|load| (id, load)));
+                        unreached.insert(id, report.unreached);
+                    } else {
+                        own_unreached.0.insert(id);
                     }
                     settings.extend(digests.map(|digests| (id, digests)));
                 }
                 let own = self.consensus.status();
                 let health = self.consensus.health();
                 settings.extend(health.settings().map(|digests| (own.node_id, digests.clone())));
+                health.set_unreached(own_unreached.clone());
+                unreached.insert(own.node_id, own_unreached);
                 let mut assessment = assessor.assess(&Poll {
                     own: &own,
                     others: &statuses,
                     settings: settings.iter().map(|(id, digests)| (*id, digests)).collect(),
+                    unreached,
                     elapsed: polled_at.elapsed(),
                 });
                 for (id, alarm) in self.consensus.clock().alarms() {
@@ -174,12 +185,36 @@ impl NodeBackend {
                     limits.set_owners(voters.len(), &answering, owns);
                 }
                 self.peer_statuses.store(statuses.into());
+
+                if polled_at >= hand_over_from && self.hand_over_if_unreachable().await {
+                    hand_over_from = polled_at + HAND_OVER_RETRY;
+                }
             }
         })
     }
 }
 
 impl NodeBackend {
+    /// A leader that its followers cannot call keeps them from selling, and its heartbeats keep them from electing
+    /// another. Returns whether it has tried to hand over.
+    async fn hand_over_if_unreachable(&self) -> bool {
+        let assessment = self.consensus.health().latest();
+        if assessment.leader != Some(self.consensus.node_id()) || assessment.better_leaders.is_empty() {
+            return false;
+        }
+
+        let excluded =
+            assessment.members.keys().copied().filter(|id| !assessment.better_leaders.contains(id)).collect();
+        match self.consensus.hand_over_excluding(&excluded).await {
+            Err(raft::TransferError::NoCandidate) => false,
+            // The new leader cannot call this node either, so the outcome says nothing.
+            _ => {
+                tracing::warn!("no majority can call this leader, so it has asked another node to take over");
+                true
+            }
+        }
+    }
+
     /// The records of all members about a request; names the members that did not respond.
     async fn trace_request_on_all_nodes(&self, request_id: &str) -> Happened {
         let own = self.consensus.node_id();
@@ -261,7 +296,7 @@ impl Backend for NodeBackend {
     }
 
     fn collect(&self, to: &mut Exposition) {
-        let has_quorum = self.consensus.knows_quorum(&self.peer_statuses.load());
+        let has_quorum = self.consensus.knows_quorum();
         let status = self.consensus.status();
         collector::collect(&status, has_quorum, &self.reads.reader().metrics(), to);
         let leads = has_quorum && status.role == raft::Role::Leader;
@@ -291,16 +326,15 @@ impl Backend for NodeBackend {
     }
 
     fn checks(&self) -> Vec<Check> {
-        let leadership = self.consensus.leadership().borrow().clone();
         let recovered = self.recovered.load(Ordering::Acquire);
         let member = self.consensus.members().contains_key(&self.consensus.node_id());
-        let known = leadership.leader.is_some();
+        let [leader, quorum] = self.consensus.leader_checks();
         let behind = self.applied_lag();
         let mut checks = vec![
             Check::new("recovered", recovered, || "catching up with the entries from before the start".to_owned()),
             Check::new("member", member, || "this node is not a member of the cluster (yet)".to_owned()),
-            Check::new("leader", known, || "no leader is known".to_owned()),
-            Check::new("quorum", leadership.has_quorum, || "the leader has no quorum or does not respond".to_owned()),
+            leader,
+            quorum,
             Check::new("applied_lag", behind <= READY_LAG_ENTRIES, || {
                 format!("{behind} entries behind; the limit is {READY_LAG_ENTRIES}")
             }),

@@ -126,7 +126,7 @@ pub fn health(assessment: &Assessment, leads: bool, exposition: &mut Exposition)
     let members = || assessment.members.iter();
     let healthy = members().filter(|_| leads).map(|(id, member)| (*id, one_if(member.healthy)));
     let help =
-        "On the leader: 1 for a member that responds, has free disk space, and stores and applies entries in time.";
+        "On the leader: 1 for a member that responds, can call it, has free disk space, and keeps up with the log.";
     exposition.gauges("livedrop_member_healthy", help, "peer", healthy);
     let help = "On the leader: 1 while no majority takes its entries, or it does not commit or apply them.";
     exposition.gauge("livedrop_raft_writes_blocked", help, leads.then(|| one_if(assessment.writes_blocked)));
@@ -226,7 +226,7 @@ mod tests {
 
     fn collected(status: &NodeStatus) -> String {
         let mut exposition = Exposition::default();
-        collect(status, status.leads_quorum(500), &store(), &mut exposition);
+        collect(status, status.quorum_age().is_some_and(|age| age.as_millis() < 500), &store(), &mut exposition);
         exposition.text().to_owned()
     }
 
@@ -266,7 +266,7 @@ mod tests {
         assert!(text.contains("\nlivedrop_raft_has_quorum 0\n") && text.contains("\nlivedrop_raft_has_leader 1\n"));
         let member = crate::raft::MemberStatus { member: Default::default(), voter: true };
         let alone = NodeStatus { quorum_age_ms: None, members: BTreeMap::from([(1, member)]), ..leader() };
-        assert!(alone.leads_quorum(500), "no other node is asked");
+        assert!(alone.quorum_age().is_some_and(|age| age.is_zero()), "no other node is asked");
     }
 
     #[test]
@@ -292,7 +292,7 @@ mod tests {
             alarms: vec![],
         };
         let members = BTreeMap::from([(1, member(true, Some(2))), (2, member(false, None))]);
-        let assessment = Assessment { leader: Some(1), writes_blocked: true, members };
+        let assessment = Assessment { leader: Some(1), writes_blocked: true, members, ..Assessment::default() };
         let samples = |leads| {
             let mut exposition = Exposition::default();
             health(&assessment, leads, &mut exposition);

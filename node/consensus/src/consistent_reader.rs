@@ -27,7 +27,8 @@ impl ConsistentReader {
     }
 
     /// Waits until this node's state includes every write that was acknowledged before the call (ReadIndex, Raft
-    /// dissertation section 6.4), and returns the log index that it has at least reached. Errors: `NoQuorum`.
+    /// dissertation section 6.4), and returns the log index that it has at least reached. Errors: `NoQuorum`
+    /// or `Overloaded`.
     pub async fn linearizable(&self) -> Result<u64, ProposeError> {
         if fault_injection::is_active(Bug::LocalReads) {
             return Ok(self.reader.applied_index());
@@ -37,14 +38,14 @@ impl ConsistentReader {
         // All errors have the same consequence: nothing could confirm in time that the state is up to date.
         let index = self.consensus.read_index(deadline).await.map_err(|obstacle| {
             tracing::debug!(%obstacle, "a linearizable read failed");
-            ProposeError::NoQuorum
+            ProposeError::out_of_time(&self.consensus)
         })?;
 
         self.wait_applied_until(index, deadline).await?;
         Ok(index)
     }
 
-    /// Waits until this node has applied `min_index`. Fails with `NoQuorum` if that takes more than a second.
+    /// Waits until this node has applied `min_index`. Fails if that takes more than a second.
     pub async fn wait_applied(&self, min_index: Option<u64>) -> Result<(), ProposeError> {
         match min_index {
             Some(index) => self.wait_applied_until(index, Instant::now() + CATCH_UP_TIMEOUT).await,
@@ -58,7 +59,7 @@ impl ConsistentReader {
         }
 
         let waited = tokio::time::timeout_at(deadline, self.reader.wait_applied(index)).await;
-        waited.map_err(|_| ProposeError::NoQuorum)
+        waited.map_err(|_| ProposeError::out_of_time(&self.consensus))
     }
 
     /// This node's current state.

@@ -62,7 +62,7 @@ impl ClusterPlan {
             members: BTreeMap::new(),
             register: RegisteredIncarnations::default(),
             proxies: BTreeMap::new(),
-            settings: settings(),
+            settings: ConsensusSettings::default(),
             certificates: None,
             network: None,
             listeners: BTreeMap::new(),
@@ -147,11 +147,6 @@ impl ClusterPlan {
         let reader = store.reader;
         StartingNode { id, address, directory, services, stop, served, reader, incarnation, fatal, start_up }
     }
-}
-
-/// Short enough for a test, long enough for a busy machine.
-pub fn settings() -> ConsensusSettings {
-    ConsensusSettings { heartbeat_ms: 100, election_min_ms: 500, election_max_ms: 1000, ..Default::default() }
 }
 
 /// Unique for each call in this process.
@@ -275,7 +270,7 @@ pub struct Cluster {
 impl Cluster {
     /// Starts `size` nodes and waits for a leader.
     pub async fn of(size: u64) -> Self {
-        Self::with(size, settings()).await
+        Self::with(size, ConsensusSettings::default()).await
     }
 
     pub async fn with(size: u64, settings: ConsensusSettings) -> Self {

@@ -89,19 +89,3 @@ async fn a_new_leader_is_elected_when_the_leader_stops() {
     cluster.assert_states_equal(after.index).await;
     cluster.stop().await;
 }
-
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_leader_without_a_quorum_rejects_proposals() {
-    let mut cluster = Cluster::of(3).await;
-    let leader = cluster.leader().await;
-    for follower in cluster.followers_of(leader) {
-        cluster.nodes.remove(&follower).unwrap().stop().await;
-    }
-    let isolated = &cluster.nodes[&leader];
-    isolated.consensus.leadership().wait_for(|now| !now.has_quorum).await.unwrap();
-    // Its lease may end slightly later than by its own clock.
-    let result = isolated.consensus.propose(payload(&[request()])).await.unwrap_err();
-    assert_eq!(result, WriteError::NoQuorum);
-    assert!(result.certainly_not_proposed());
-    cluster.stop().await;
-}

@@ -35,9 +35,13 @@ impl Network {
 
     /// Changes the link between two nodes in both directions.
     pub fn set(&self, one: u64, other: u64, state: LinkState) {
-        for (from, to) in [(one, other), (other, one)] {
-            self.proxies[&(from, self.members[&to].peer.clone())].set(state);
-        }
+        self.set_calls(one, other, state);
+        self.set_calls(other, one, state);
+    }
+
+    /// Changes only the connections that `from` opens.
+    pub fn set_calls(&self, from: u64, to: u64, state: LinkState) {
+        self.proxies[&(from, self.members[&to].peer.clone())].set(state);
     }
 }
 

@@ -1,6 +1,6 @@
-use livedrop_consensus::raft::ConsensusSettings;
+use std::time::Duration;
 
-use super::cluster::{Cluster, ClusterPlan, payload, request};
+use super::cluster::{Cluster, ClusterPlan, Node, TIMEOUT, payload, request};
 use super::network::Network;
 use super::proxy::LinkState;
 
@@ -9,7 +9,6 @@ use super::proxy::LinkState;
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_partitioned_leader_does_not_prevent_an_election() {
     let mut plan = ClusterPlan::of(5).await;
-    plan.settings = ConsensusSettings::default();
     let ways = Network::between(&plan.members).await;
     plan.network = Some(ways.clone());
     let mut cluster = Cluster::start(plan).await;
@@ -29,5 +28,41 @@ async fn a_partitioned_leader_does_not_prevent_an_election() {
 
     lost.iter().for_each(|node| ways.set(old, *node, LinkState::Up));
     cluster.assert_states_equal(last).await;
+    cluster.stop().await;
+}
+
+async fn wait_for_readiness(node: &Node, is_ready: bool) {
+    let polling = async {
+        while node.consensus.leader_checks().iter().all(|check| check.problem.is_none()) != is_ready {
+            tokio::time::sleep(Duration::from_millis(20)).await;
+        }
+    };
+    assert!(tokio::time::timeout(TIMEOUT, polling).await.is_ok(), "{:?}", node.consensus.leader_checks());
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_follower_is_ready_only_while_calls_work_in_both_directions() {
+    let mut plan = ClusterPlan::of(3).await;
+    let ways = Network::between(&plan.members).await;
+    plan.network = Some(ways.clone());
+    let cluster = Cluster::start(plan).await;
+
+    for is_outgoing in [true, false] {
+        let follower = cluster.followers_of(cluster.leader().await)[0];
+        let set_calls = |state| {
+            for other in cluster.followers_of(follower) {
+                let (from, to) = if is_outgoing { (follower, other) } else { (other, follower) };
+                ways.set_calls(from, to, state);
+            }
+        };
+
+        wait_for_readiness(&cluster.nodes[&follower], true).await;
+        set_calls(LinkState::BlackHole);
+        // A log that is behind keeps the follower from winning an election.
+        cluster.write().await;
+        wait_for_readiness(&cluster.nodes[&follower], false).await;
+        set_calls(LinkState::Up);
+        wait_for_readiness(&cluster.nodes[&follower], true).await;
+    }
     cluster.stop().await;
 }

@@ -1,7 +1,7 @@
 use std::time::Duration;
 
 use livedrop_config::{Flags, NodeConfig};
-use livedrop_consensus::propose::{Proposer, WritePathLimits};
+use livedrop_consensus::propose::{ProposeError, Proposer, WritePathLimits};
 use livedrop_consensus::raft::{ForwardOutcome, ForwardedBatch, ProposeForwarded, Refusal};
 use livedrop_consensus::telemetry::Telemetry;
 use livedrop_domain::{AccountId, Idempotency, Request, codec};
@@ -24,14 +24,14 @@ fn telemetry() -> Telemetry {
     Telemetry::new(&config.unwrap().telemetry)
 }
 
-fn start_proposer(cluster: &Cluster, node: u64) -> Proposer {
+fn start_proposer(cluster: &Cluster, node: u64, deadline: Duration) -> Proposer {
     let limits = WritePathLimits {
         batch_commands: 10,
         batch_bytes: 1 << 20,
         queue_commands: 10,
         queue_wait: TIMEOUT,
         in_flight: 1,
-        deadline: 100 * TIMEOUT,
+        deadline,
     };
     Proposer::start(cluster.nodes[&node].consensus.clone(), limits, Handle::current(), telemetry())
 }
@@ -40,7 +40,7 @@ fn start_proposer(cluster: &Cluster, node: u64) -> Proposer {
 async fn a_leader_with_a_quorum_refuses_a_late_batch_as_expired() {
     let cluster = Cluster::of(1).await;
     let leader = cluster.leader().await;
-    let proposer = start_proposer(&cluster, leader);
+    let proposer = start_proposer(&cluster, leader, 100 * TIMEOUT);
     proposer.propose(idempotent_request(1)).await.expect("the leader applies the command");
 
     let batch = ForwardedBatch { from: 2, requests: vec![request()], traced: Vec::new(), deadline: Instant::now() };
@@ -53,7 +53,7 @@ async fn a_proposal_to_a_frozen_leader_is_answered_by_the_next_one() {
     let cluster = Cluster::of(3).await;
     let frozen = cluster.leader().await;
     let [follower, next] = cluster.followers_of(frozen)[..] else { panic!("there are two followers") };
-    let proposer = start_proposer(&cluster, follower);
+    let proposer = start_proposer(&cluster, follower, 100 * TIMEOUT);
     proposer.propose(idempotent_request(1)).await.expect("the leader applies the command");
 
     // From now on no messages pass in either direction, though the connections stay open.
@@ -78,5 +78,31 @@ async fn a_proposal_to_a_frozen_leader_is_answered_by_the_next_one() {
         .expect("the leader applies the command");
     assert!(outcome.result.is_ok());
     cluster.set_link(frozen, LinkState::Up);
+    cluster.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_missed_deadline_is_not_blamed_on_a_quorum_that_exists() {
+    let cluster = Cluster::of(1).await;
+    let proposer = start_proposer(&cluster, 1, Duration::ZERO);
+    assert_eq!(proposer.propose(idempotent_request(1)).await, Err(ProposeError::Overloaded));
+    cluster.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_leader_without_a_quorum_proposes_nothing() {
+    let mut cluster = Cluster::of(3).await;
+    let leader = cluster.leader().await;
+    let proposer = start_proposer(&cluster, leader, Duration::from_millis(200));
+    while proposer.propose(idempotent_request(1)).await.is_err() {}
+    for follower in cluster.followers_of(leader) {
+        cluster.nodes.remove(&follower).unwrap().stop().await;
+    }
+
+    let isolated = &cluster.nodes[&leader].consensus;
+    while isolated.leader_checks().iter().all(|check| check.problem.is_none()) {
+        tokio::time::sleep(Duration::from_millis(20)).await;
+    }
+    assert_eq!(proposer.propose(idempotent_request(2)).await, Err(ProposeError::NoQuorum));
     cluster.stop().await;
 }

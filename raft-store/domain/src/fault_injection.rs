@@ -85,6 +85,10 @@ bugs! {
     Overtaking,
     /// An entrant who was served keeps their place for the next pick.
     SecondHelping,
+    /// A request for a vote is abandoned before a slow disk has synced the vote.
+    ShortVoteTimeout,
+    /// A follower is ready as long as it hears the leader, even if it cannot call it.
+    ReadyWithoutRoundTrip,
 }
 
 /// Whether the fault is active: never, in this build.

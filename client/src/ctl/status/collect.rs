@@ -71,7 +71,8 @@ impl Row {
 
     /// Whether it knows no leader that a majority answers.
     pub fn lacks_quorum(&self) -> bool {
-        self.alarms.iter().any(|alarm| name_of(alarm) == "quorum")
+        // The check also fails while a majority responds but its disks hang, which other alarms explain.
+        self.alarms.iter().any(|alarm| name_of(alarm) == "quorum" && !alarm.ends_with("commits no entries"))
     }
 
     /// Whether the certificate of its public port has expired. Only operators are told.
@@ -262,7 +263,10 @@ fn merge(
         row.alarms = failing_checks.get(&row.id).or(failing_checks.get(&row.http)).cloned().unwrap_or_default();
         row.is_behind = row.alarms.iter().any(|alarm| BEHIND_CHECKS.contains(&name_of(alarm)));
         let seen = health.and_then(|health| health.node(&row.id)).filter(|_| row.is_alive());
-        let seen_alarms = seen.iter().flat_map(|seen| &seen.alarms).filter(|alarm| name_of(alarm) != "unreachable");
+        // If a node responds here and lacks the leader, that alarm names the broken link. Otherwise it is outdated.
+        let is_cut_off = row.lacks_quorum();
+        let seen_alarms = seen.iter().flat_map(|seen| &seen.alarms);
+        let seen_alarms = seen_alarms.filter(|alarm| is_cut_off || name_of(alarm) != "unreachable");
         // Those of its status include what does not make the node unready.
         for alarm in row.status.iter().flat_map(|status| &status.alarms) {
             if !row.alarms.iter().any(|known| name_of(known) == name_of(alarm)) {

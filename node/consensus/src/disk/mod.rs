@@ -106,7 +106,7 @@ impl DiskHealth {
 
     /// Warnings for operators that do not make the node unready.
     pub fn warnings(&self) -> impl Iterator<Item = String> {
-        let slow = "disk_slow: syncs take longer than storage.slow_sync_ms; this node avoids leadership";
+        let slow = "disk_slow: syncs take longer than storage.slow_sync_ms";
         let tight = "disk_tight: less space is free than the state takes; merging its files can need as much";
         let raised = [(self.alarms().slow, slow), (self.tight.load(Ordering::Relaxed), tight)];
         raised.into_iter().filter(|(is_raised, _)| *is_raised).map(|(_, text)| text.to_owned())

@@ -62,7 +62,8 @@ pub fn watch(
             }
             let flags = disk.alarms();
             let leads = consensus.leadership().borrow().is_leader;
-            if (flags.full || flags.slow) && leads && offered.is_none_or(|at| at.elapsed() >= TRANSFER_RETRY) {
+            // A slow disk is no reason: the followers commit without it, and an election would have to wait for it.
+            if flags.full && leads && offered.is_none_or(|at| at.elapsed() >= TRANSFER_RETRY) {
                 offered = Some(Instant::now());
                 match consensus.hand_over_excluding(&disk.unfit_leaders()).await {
                     Ok(leader) => tracing::warn!(?leader, ?flags, "leadership was transferred"),

@@ -6,6 +6,8 @@
 //! ```text
 //!  alarm         the node                                                     healthy   takes entries
 //!  unreachable   does not respond to the poll                                 no
+//!  link          cannot call the leader                                       no
+//!                cannot call another member that is up
 //!  disk          has a full disk                                              no
 //!  replication   acknowledges no heartbeats, or stores no entries it lacks    no        no
 //!                stores them too slowly                                       no
@@ -15,6 +17,7 @@
 //!  clock         has a wrong clock; added from `clock/node_clock.rs`
 //! ```
 
+mod links;
 mod load;
 mod progress;
 mod settings;
@@ -25,6 +28,8 @@ use std::time::Duration;
 
 use arc_swap::{ArcSwap, ArcSwapOption};
 
+use self::links::Links;
+pub(crate) use self::links::Unreached;
 pub use self::load::Load;
 use self::progress::{Pace, Progress, SLOW_AFTER, STALLED_AFTER};
 pub(crate) use self::settings::Reported;
@@ -41,6 +46,7 @@ pub struct Health {
     latest: ArcSwap<Assessment>,
     load: ArcSwapOption<Load>,
     peer_loads: ArcSwap<BTreeMap<u64, Load>>,
+    unreached: ArcSwap<Unreached>,
 }
 
 impl Health {
@@ -77,6 +83,15 @@ impl Health {
         self.peer_loads.store(Arc::new(loads));
     }
 
+    /// The members that did not respond to this node's last poll.
+    pub(crate) fn unreached(&self) -> Arc<Unreached> {
+        self.unreached.load_full()
+    }
+
+    pub(crate) fn set_unreached(&self, unreached: Unreached) {
+        self.unreached.store(Arc::new(unreached));
+    }
+
     pub(crate) fn publish(&self, assessment: Assessment) {
         self.latest.store(assessment.into());
     }
@@ -89,6 +104,8 @@ pub struct Assessment {
     pub leader: Option<u64>,
     /// No majority takes the leader's entries, or it does not commit or apply them.
     pub writes_blocked: bool,
+    /// If no majority can call the leader, the voters that should take over.
+    pub better_leaders: BTreeSet<u64>,
     pub members: BTreeMap<u64, MemberHealth>,
 }
 
@@ -123,6 +140,8 @@ pub(crate) struct Poll<'a> {
     pub others: &'a BTreeMap<u64, NodeStatus>,
     /// Of this node too. Nodes before version 0.3.0 report none.
     pub settings: BTreeMap<u64, &'a Digests>,
+    /// Of this node and of those that responded.
+    pub unreached: BTreeMap<u64, Unreached>,
     /// Since the previous poll.
     pub elapsed: Duration,
 }
@@ -141,7 +160,10 @@ impl Poll<'_> {
 
 /// Remembers the earlier polls.
 #[derive(Debug, Default)]
-pub(crate) struct Assessor(BTreeMap<u64, History>);
+pub(crate) struct Assessor {
+    histories: BTreeMap<u64, History>,
+    links: Links,
+}
 
 #[derive(Debug, Default)]
 struct History {
@@ -158,7 +180,13 @@ impl Assessor {
         let is_voter = |id: u64| members.get(&id).is_some_and(|member| member.voter);
         let elapsed = poll.elapsed.min(POLL_TIME_MAX);
         let leader = poll.leader();
-        self.0.retain(|id, _| members.contains_key(id));
+        for id in poll.others.keys().copied() {
+            if self.links.has_failed(poll.own.node_id, id) {
+                self.links.forget_calls_to(id);
+            }
+        }
+        self.links.observe(&poll.unreached, elapsed);
+        self.histories.retain(|id, _| members.contains_key(id));
         let mut assessment = Assessment { leader: leader.map(|leader| leader.node_id), ..Assessment::default() };
         for id in members.keys().copied() {
             let status = poll.status(id);
@@ -169,7 +197,14 @@ impl Assessor {
                 Some(status) if status.disk.full => health.fail("disk: its data disk is full".to_owned()),
                 Some(_) => {}
             }
-            let history = self.0.entry(id).or_default();
+            let responding = members.iter().filter(|(to, _)| poll.status(**to).is_some());
+            for (to, called) in responding.filter(|(to, _)| self.links.is_broken(id, **to)) {
+                health.alarms.push(format!("link: it cannot call node {to} at {}", called.member.peer));
+                if assessment.leader == Some(*to) {
+                    health.healthy = false;
+                }
+            }
+            let history = self.histories.entry(id).or_default();
             match leader {
                 Some(leader) if leader.node_id == id => {
                     assessment.writes_blocked = history.check_leader(leader, elapsed, &mut health);
@@ -191,6 +226,10 @@ impl Assessor {
         let voters = members.keys().filter(|id| is_voter(**id)).count();
         let stalled = assessment.stalled().into_iter().filter(|id| is_voter(*id)).count();
         assessment.writes_blocked |= stalled > 0 && voters - stalled <= voters / 2;
+        if let Some(leader) = assessment.leader {
+            let voter_ids = members.keys().copied().filter(|id| is_voter(*id)).collect();
+            assessment.better_leaders = self.links.better_leaders(leader, &voter_ids);
+        }
         assessment
     }
 }

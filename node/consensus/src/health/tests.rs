@@ -46,6 +46,7 @@ fn poll(assessor: &mut Assessor, mut others: Statuses, seconds: u64) -> Assessme
         own: &own,
         others: &others,
         settings: BTreeMap::new(),
+        unreached: BTreeMap::new(),
         elapsed: Duration::from_secs(seconds),
     })
 }
@@ -145,11 +146,60 @@ fn a_node_with_other_settings_is_named_with_the_options_and_one_that_reports_non
     let (stripe, sandbox, mut others) = (digests("stripe"), digests("sandbox"), cluster_at(50));
     let own = others.remove(&1).unwrap();
     let settings = [(1, &stripe), (3, &sandbox)].into();
-    let assessment =
-        Assessor::default().assess(&Poll { own: &own, others: &others, settings, elapsed: Duration::ZERO });
+    let assessment = Assessor::default().assess(&Poll {
+        own: &own,
+        others: &others,
+        settings,
+        unreached: BTreeMap::new(),
+        elapsed: Duration::ZERO,
+    });
     assert_eq!(alarms(&assessment), ["3 settings"]);
     let third = &assessment.members[&3];
     assert_eq!(third.alarms, ["settings: differs from node 1 in payments.gateway"]);
     assert!(third.healthy && third.differing_options == Some(1));
     assert_eq!(assessment.members[&2].differing_options, None);
+}
+
+/// The assessment after some polls, in which the nodes that are up have reported whom they cannot call.
+fn with_links(polls: usize, reports: &[(u64, &[u64])]) -> Assessment {
+    let mut unreached = BTreeMap::new();
+    for (id, others) in reports {
+        let mut headers = tonic::metadata::MetadataMap::new();
+        Unreached(others.iter().copied().collect()).write(&mut headers);
+        unreached.insert(*id, Unreached::read(&headers));
+    }
+    let mut others = cluster_at(50);
+    let own = others.remove(&1).unwrap();
+    others.retain(|id, _| unreached.contains_key(id));
+
+    let mut assessor = Assessor::default();
+    let poll =
+        Poll { own: &own, others: &others, settings: BTreeMap::new(), unreached, elapsed: Duration::from_secs(1) };
+    for _ in 1..polls {
+        assessor.assess(&poll);
+    }
+    assessor.assess(&poll)
+}
+
+#[test]
+fn a_link_that_stays_broken_is_named() {
+    let reports: [(u64, &[u64]); 3] = [(1, &[]), (2, &[1, 3]), (3, &[2])];
+    assert!(alarms(&with_links(2, &reports)).is_empty());
+
+    let assessment = with_links(3, &reports);
+    assert_eq!(alarms(&assessment), ["2 link", "2 link", "3 link"]);
+    assert!(assessment.members[&2].alarms[0].starts_with("link: it cannot call node 1"));
+    assert!(!assessment.members[&2].healthy);
+    assert!(assessment.members[&3].healthy, "it can call the leader");
+    assert!(assessment.better_leaders.is_empty());
+}
+
+#[test]
+fn a_leader_that_nobody_can_call_hands_over_only_to_a_node_that_can_win() {
+    assert_eq!(with_links(3, &[(1, &[]), (2, &[1]), (3, &[1])]).better_leaders, [2, 3].into());
+    assert_eq!(with_links(3, &[(1, &[3]), (2, &[1])]).better_leaders, [2].into(), "only node 2 reaches node 3");
+
+    let with_one_down = with_links(3, &[(1, &[3]), (2, &[1, 3])]);
+    assert!(with_one_down.better_leaders.is_empty());
+    assert_eq!(alarms(&with_one_down), ["2 link", "3 unreachable"]);
 }

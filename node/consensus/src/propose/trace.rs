@@ -83,14 +83,7 @@ impl BatchTracer {
         if let Some(first) = items.first() {
             self.wait.record(left.saturating_duration_since(first.enqueued_at).as_secs_f64());
         }
-        BatchTrace {
-            dequeued_at: left,
-            attempt_started_at: left,
-            leader: None,
-            commands,
-            forwarded: Vec::new(),
-            log_lines: 0,
-        }
+        BatchTrace::new(commands)
     }
 
     /// Records the end of a forwarding attempt.
@@ -141,6 +134,10 @@ impl BatchTracer {
 
     /// Records an item that ends without outcomes.
     pub fn record_failure(&self, item: &Item, failure: &BatchFailure, trace: &mut BatchTrace) {
+        if matches!(item.responder, Responder::Answered) {
+            return;
+        }
+
         let why = match failure {
             BatchFailure::Refused(refusal) => refusal.to_string(),
             BatchFailure::Unknown => "it is unknown whether it was or will be applied".to_owned(),
@@ -185,7 +182,7 @@ impl BatchTracer {
     fn item_span(&self, item: &Item, request: &[u8], trace: &BatchTrace) -> Span {
         let queued = trace.dequeued_at.saturating_duration_since(item.enqueued_at);
         let span = match item.responder {
-            Responder::Caller(_) => self.span(request, "propose", item.enqueued_at),
+            Responder::Caller(_) | Responder::Answered => self.span(request, "propose", item.enqueued_at),
             Responder::Peer(from, _) => {
                 self.span(request, "lead", item.enqueued_at).with_kind(Kind::Server).with_attribute("from", from)
             }
@@ -221,7 +218,7 @@ impl BatchTracer {
         }
         let applying = self.consensus.when_applied(index).filter(|_| trace.leader.is_none());
         let from = match item.responder {
-            Responder::Caller(_) => None,
+            Responder::Caller(_) | Responder::Answered => None,
             Responder::Peer(from, _) => Some(from),
         };
         tracing::warn!(
@@ -249,6 +246,19 @@ impl Item {
 }
 
 impl BatchTrace {
+    /// For commands that leave the queue now.
+    pub fn new(commands: usize) -> Self {
+        let now = Instant::now();
+        BatchTrace {
+            dequeued_at: now,
+            attempt_started_at: now,
+            leader: None,
+            commands,
+            forwarded: Vec::new(),
+            log_lines: 0,
+        }
+    }
+
     /// An attempt at this node starts.
     pub fn start_local_attempt(&mut self) {
         (self.attempt_started_at, self.leader) = (Instant::now(), None);

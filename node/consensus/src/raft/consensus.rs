@@ -1,8 +1,8 @@
 //! The consensus API for the rest of the node. openraft is an implementation detail of this module.
 
-use std::collections::{BTreeMap, BTreeSet};
-use std::sync::atomic::{AtomicBool, Ordering};
-use std::sync::{Arc, OnceLock};
+use std::collections::BTreeSet;
+use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
+use std::sync::{Arc, Mutex, OnceLock};
 use std::time::Duration;
 
 use bytes::Bytes;
@@ -14,14 +14,16 @@ use openraft::errors::{ClientWriteError, ForwardReason, RaftError};
 use tokio::sync::watch;
 use tokio::time::{Instant, timeout_at};
 
+use super::failure_detector::FailureDetector;
 use super::forward::Forwarder;
 use super::identity::Identity;
 use super::identity_check::JoinError;
-use super::leadership::{LeaderContact, Leadership};
+use super::leadership::Leadership;
 use super::lone_node::LoneNode;
 use super::lost_entries::LostEntries;
 use super::peers::Peers;
 use super::read_index::{ReadError, ReadIndex};
+use super::round_trip::RoundTrips;
 use super::settings::ConsensusSettings;
 use super::status::{self, NodeStatus};
 use super::transfer::{self, TransferError};
@@ -62,13 +64,16 @@ pub(super) struct Inner {
     pub(super) reader: Reader,
     pub(super) peers: Arc<Peers>,
     pub(super) leadership: watch::Receiver<Leadership>,
-    pub(super) leader_contact: Arc<LeaderContact>,
+    /// The leader's id, 0 without one. Every response names it, and a watch costs a lock.
+    pub(super) leader_id: AtomicU64,
+    pub(super) detector: Arc<FailureDetector>,
+    pub(super) round_trips: Mutex<RoundTrips>,
     pub(super) lone_node: Arc<LoneNode>,
     pub(super) lost_entries: Arc<LostEntries>,
     pub(super) leader_reads: ReadIndex,
     pub(super) follower_reads: ReadIndex,
     pub(super) settings: ConsensusSettings,
-    pub(super) stopping: Arc<AtomicBool>,
+    pub(super) stopping: AtomicBool,
     pub(super) disk: Arc<DiskHealth>,
     pub(super) health: Arc<Health>,
     pub(super) clock: NodeClock,
@@ -134,7 +139,12 @@ impl Consensus {
             let known = leadership.borrow_and_update().clone();
             let round = match known {
                 Leadership { is_leader: true, .. } => self.0.leader_reads.next_round(deadline).await,
-                Leadership { leader: Some(_), .. } => self.0.follower_reads.next_round(deadline).await,
+                Leadership { leader: Some(_), .. } => tokio::select! {
+                    biased;
+                    round = self.0.follower_reads.next_round(deadline) => round,
+                    // A leader that has frozen never responds.
+                    _ = leadership.wait_for(|now| now.leader != known.leader) => Err(ReadError::NotLeader { leader: None }),
+                },
                 Leadership { leader: None, .. } => Err(ReadError::NotLeader { leader: None }),
             };
             let error = match round {
@@ -154,7 +164,7 @@ impl Consensus {
 
     /// The current leader, as [`leadership`](Consensus::leadership) has it.
     pub fn leader(&self) -> Option<u64> {
-        self.0.leader_contact.leader()
+        Some(self.0.leader_id.load(Ordering::Relaxed)).filter(|id| *id != 0)
     }
 
     /// Watches the current leader.
@@ -179,7 +189,7 @@ impl Consensus {
     /// Fails when this node does not lead, or when the target is no voter, lags by more than 100 entries, or has not
     /// responded to a heartbeat within an election timeout.
     pub async fn transfer_leader(&self, to: u64) -> Result<(), TransferError> {
-        let alive_ms = self.0.settings.election_max_ms;
+        let alive_ms = self.0.detector.timeout(Instant::now()).as_millis() as u64;
         transfer::transfer_to(&self.0.raft, &self.status(), self.leadership(), to, alive_ms).await
     }
 
@@ -202,7 +212,7 @@ impl Consensus {
         }
 
         let status = self.status();
-        let alive_ms = self.0.settings.election_max_ms;
+        let alive_ms = self.0.detector.timeout(Instant::now()).as_millis() as u64;
         let best = transfer::best_follower(&status, alive_ms, excluded).ok_or(TransferError::NoCandidate)?;
         transfer::transfer_to(&self.0.raft, &status, self.leadership(), best, alive_ms).await?;
         Ok(Some(best))
@@ -233,21 +243,6 @@ impl Consensus {
 }
 
 impl Consensus {
-    /// Whether a leader with a quorum is known, so that orders can be processed. `others` are the latest statuses of
-    /// the other nodes: the followers alone cannot tell whether their leader still has a quorum.
-    pub fn knows_quorum(&self, others: &BTreeMap<u64, NodeStatus>) -> bool {
-        let known = self.0.leadership.borrow().clone();
-        if !known.has_quorum {
-            return false;
-        }
-        if known.is_leader {
-            return true;
-        }
-
-        let leader_status = known.leader.and_then(|leader| others.get(&leader));
-        leader_status.is_some_and(|status| status.leads_quorum(self.0.settings.election_max_ms))
-    }
-
     /// The disk alarms of this node and its peers.
     pub fn disk(&self) -> &Arc<DiskHealth> {
         &self.0.disk

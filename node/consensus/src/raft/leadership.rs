@@ -1,16 +1,18 @@
 //! Tracks the current leader in a watch channel that is updated only on changes.
 
 use std::sync::Arc;
-use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
-use std::time::{Duration, Instant};
+use std::sync::atomic::Ordering;
+use std::time::Duration;
 
 use livedrop_store::types::Raft;
 use openraft::Instant as _;
 use openraft::async_runtime::watch::WatchReceiver;
 use tokio::sync::watch;
+use tokio::time::Instant;
 use tokio_util::sync::CancellationToken;
 
-use super::settings::ConsensusSettings;
+use super::consensus::{Consensus, Inner};
+use super::failure_detector::FailureDetector;
 
 /// What this node knows about the leader.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -46,42 +48,6 @@ async fn wait_for_leadership(leadership: &mut watch::Receiver<Leadership>, wante
     leadership.wait_for(|seen| seen.is_leader == wanted).await.is_ok()
 }
 
-/// The last contact with a leader. A follower that lost its leader and cannot win an election would otherwise keep
-/// naming it.
-pub(super) struct LeaderContact {
-    started_at: Instant,
-    /// Milliseconds since `started_at`.
-    last_ms: AtomicU64,
-    /// The leader's id, 0 without one. Every response names it, and a watch costs a lock.
-    leader: AtomicU64,
-}
-
-impl Default for LeaderContact {
-    fn default() -> Self {
-        LeaderContact { started_at: Instant::now(), last_ms: AtomicU64::new(0), leader: AtomicU64::new(0) }
-    }
-}
-
-impl LeaderContact {
-    /// The same as [`Leadership::leader`].
-    pub(super) fn leader(&self) -> Option<u64> {
-        Some(self.leader.load(Ordering::Relaxed)).filter(|id| *id != 0)
-    }
-
-    fn set_leader(&self, leader: Option<u64>) {
-        self.leader.store(leader.unwrap_or(0), Ordering::Relaxed);
-    }
-
-    /// Records a contact with the leader.
-    pub(super) fn record(&self) {
-        self.last_ms.store(self.started_at.elapsed().as_millis() as u64, Ordering::Relaxed);
-    }
-
-    fn age(&self) -> Duration {
-        self.started_at.elapsed().saturating_sub(Duration::from_millis(self.last_ms.load(Ordering::Relaxed)))
-    }
-}
-
 /// Called with the reason when consensus ended unexpectedly. It must end the process.
 pub type OnFatal = Arc<dyn Fn(&str) + Send + Sync>;
 
@@ -97,23 +63,15 @@ pub fn abort_process() -> OnFatal {
 }
 
 /// Keeps `leadership` up to date until consensus ends; an unexpected end is fatal.
-pub(super) async fn watch_leadership(
-    raft: Raft,
-    own: u64,
-    leader_contact: Arc<LeaderContact>,
-    settings: ConsensusSettings,
-    leadership: watch::Sender<Leadership>,
-    stopping: Arc<AtomicBool>,
-    on_fatal: OnFatal,
-) {
+pub(super) async fn watch_leadership(consensus: Consensus, leadership: watch::Sender<Leadership>, on_fatal: OnFatal) {
+    let Inner { raft, detector, leader_id, settings, stopping, .. } = &*consensus.0;
     let (mut server, mut data) = (raft.server_metrics(), raft.data_metrics());
-    let quorum_age_max = Duration::from_millis(settings.election_max_ms);
-    let mut interval = crate::clock::interval(Duration::from_millis(settings.heartbeat_ms));
+    let mut interval = crate::clock::interval(settings.heartbeat());
     loop {
-        let now = current_leadership(&raft, own, &leader_contact, quorum_age_max);
+        let now = current_leadership(raft, consensus.node_id(), detector);
         // A new leader accepts commands only after a quorum has responded, so it reacts to that at once.
         let awaits_quorum = now.is_leader && !now.has_quorum;
-        leader_contact.set_leader(now.leader);
+        leader_id.store(now.leader.unwrap_or(0), Ordering::Relaxed);
         leadership.send_if_modified(|known| {
             let changed = *known != now;
             *known = now;
@@ -128,7 +86,7 @@ pub(super) async fn watch_leadership(
             break;
         }
     }
-    leader_contact.set_leader(None);
+    leader_id.store(0, Ordering::Relaxed);
     leadership.send_replace(Leadership::default());
     if !stopping.load(Ordering::Acquire) {
         let state = raft.metrics().borrow_watched().running_state.clone();
@@ -137,19 +95,20 @@ pub(super) async fn watch_leadership(
     }
 }
 
-fn current_leadership(raft: &Raft, own: u64, leader_contact: &LeaderContact, quorum_age_max: Duration) -> Leadership {
+fn current_leadership(raft: &Raft, own: u64, detector: &FailureDetector) -> Leadership {
     let (vote, leader, is_leader, voters) = {
         let server = raft.server_metrics();
         let server = server.borrow_watched();
         let voters = server.membership_config.membership().voter_ids().count();
         (server.vote, server.current_leader, server.state.is_leader(), voters)
     };
+    let quorum_age_max = detector.timeout(Instant::now());
     let has_quorum = match (is_leader, voters) {
         // A single voter is its own quorum.
         (true, 1) => true,
         (true, _) => quorum_age(raft).is_some_and(|age| age < quorum_age_max),
         // Twice the election timeout, so that one late heartbeat does not matter.
-        (false, _) => leader.is_some() && leader_contact.age() < 2 * quorum_age_max,
+        (false, _) => leader.is_some() && detector.heard_at().elapsed() < 2 * quorum_age_max,
     };
     Leadership { term: vote.leader_id.term, leader, is_leader: is_leader && leader == Some(own), has_quorum }
 }

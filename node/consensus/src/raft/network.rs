@@ -5,15 +5,15 @@
 //!            ◄─ responses ──               ◄──             a missing response ends the stream
 //! ```
 //!
-//! openraft waits for a late response, so each call has a timeout here: unary calls the one that openraft suggests,
-//! streams one for their oldest unanswered request. A peer that cannot be reached is reported as `Unreachable`, so that
-//! openraft backs off.
+//! openraft waits for a late response, so each call has a timeout here, and each stream has one for its oldest
+//! unanswered request. A peer that cannot be reached is reported as `Unreachable`, so that openraft backs off.
 
 use std::future::Future;
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
 use futures_util::{Stream, StreamExt, stream};
+use livedrop_domain::fault_injection::{self, Bug};
 use livedrop_proto::raft as pb;
 use livedrop_proto::raft::raft_client::RaftClient;
 use livedrop_store::SnapshotHandle;
@@ -35,6 +35,7 @@ use tokio_stream::wrappers::ReceiverStream;
 use tonic::{Code, Status, Streaming};
 
 use super::commit_piggyback::coalesce_commits;
+use super::failure_detector::FailureDetector;
 use super::lost_entries::Acknowledged;
 use super::peers::{Link, PeerChannel, Peers};
 use super::{convert, lost_entries, snapshot, vote_request};
@@ -42,21 +43,19 @@ use super::{convert, lost_entries, snapshot, vote_request};
 pub(super) type RpcError = RPCError<TypeConfig>;
 pub(super) type AppendResponse = Result<AppendResult<TypeConfig>, RpcError>;
 
-/// The timeout of a streamed request as a multiple of openraft's timeout for one call (a heartbeat interval). A peer
-/// whose disk stalls briefly keeps its stream; a dead peer loses it well within a second.
-const STREAM_TIMEOUT_FACTOR: u32 = 3;
-
 /// A member is logged as silent after this many heartbeats without a response.
-const SILENT_HEARTBEATS: u32 = 5;
+const SILENT_HEARTBEATS: u32 = 2;
 
 /// Creates the clients that openraft asks for.
 pub(super) struct Network {
     peers: Arc<Peers>,
+    detector: Arc<FailureDetector>,
+    timeout: Duration,
 }
 
 impl Network {
-    pub(super) fn new(peers: Arc<Peers>) -> Self {
-        Self { peers }
+    pub(super) fn new(peers: Arc<Peers>, detector: Arc<FailureDetector>, timeout: Duration) -> Self {
+        Self { peers, detector, timeout }
     }
 }
 
@@ -71,6 +70,8 @@ impl RaftNetworkFactory<TypeConfig> for Network {
             target,
             link,
             peers: self.peers.clone(),
+            detector: self.detector.clone(),
+            timeout: self.timeout,
             heartbeats_only: false,
             heartbeats: None,
             missed_heartbeats: 0,
@@ -89,6 +90,8 @@ pub(super) struct PeerNetwork {
     target: u64,
     link: Result<Arc<Link>, String>,
     peers: Arc<Peers>,
+    detector: Arc<FailureDetector>,
+    timeout: Duration,
     /// Whether this client only sends heartbeats.
     heartbeats_only: bool,
     /// The open heartbeat stream.
@@ -121,9 +124,11 @@ impl PeerNetwork {
                 self.check_status(HeartbeatStream::open(client).await)?
             }
         };
+        let sent_at = Instant::now();
         let response = heartbeats.send(convert::append_to_pb(request)).await;
         let response = self.check_status(response)?;
         let response = convert::appended_from_pb(response).map_err(network_error)?;
+        self.detector.record_delay(sent_at.elapsed(), Instant::now());
 
         if self.missed_heartbeats > SILENT_HEARTBEATS {
             tracing::info!(node = self.target, "a member responds again");
@@ -201,16 +206,17 @@ impl PeerNetwork {
         })
     }
 
-    /// Runs one call with openraft's timeout.
+    /// Runs one call with a timeout.
     async fn call<T>(
         &self,
         action: RPCTypes,
-        option: &RPCOption,
         call: impl Future<Output = Result<tonic::Response<T>, Status>>,
     ) -> Result<T, RpcError> {
-        match tokio::time::timeout(option.soft_ttl(), call).await {
+        let is_short = fault_injection::is_active(Bug::ShortVoteTimeout);
+        let timeout = if is_short { Duration::from_millis(150) } else { self.timeout };
+        match tokio::time::timeout(timeout, call).await {
             Ok(response) => Ok(self.check_status(response)?.into_inner()),
-            Err(_) => Err(self.timeout_error(action, option.soft_ttl()).into()),
+            Err(_) => Err(self.timeout_error(action, timeout).into()),
         }
     }
 }
@@ -219,12 +225,17 @@ impl NetStreamAppend<TypeConfig> for PeerNetwork {
     fn stream_append<'s, S>(
         &'s mut self,
         requests: S,
-        option: RPCOption,
+        _option: RPCOption,
     ) -> BoxFuture<'s, Result<BoxStream<'s, AppendResponse>, RpcError>>
     where
         S: Stream<Item = AppendEntriesRequest<TypeConfig>> + OptionalSend + Unpin + 'static,
     {
-        let timeout = option.hard_ttl() * STREAM_TIMEOUT_FACTOR;
+        if self.peers.is_silenced() {
+            let silenced = Unreachable::from_string("this leader reaches no majority");
+            return Box::pin(std::future::ready(Err(silenced.into())));
+        }
+
+        let timeout = self.timeout;
         if self.heartbeats_only {
             Box::pin(self.stream_heartbeat(requests, timeout))
         } else {
@@ -237,22 +248,22 @@ impl NetVote<TypeConfig> for PeerNetwork {
     async fn vote(
         &mut self,
         request: VoteRequest<TypeConfig>,
-        option: RPCOption,
+        _option: RPCOption,
     ) -> Result<VoteResponse<TypeConfig>, RpcError> {
         let mut client = self.link()?.raft();
         let call = client.vote(vote_request::to_grpc(&request));
-        let response = self.call(RPCTypes::Vote, &option, call).await?;
+        let response = self.call(RPCTypes::Vote, call).await?;
         convert::vote_response_from_pb(response).map_err(network_error)
     }
 
     async fn pre_vote(
         &mut self,
         request: VoteRequest<TypeConfig>,
-        option: RPCOption,
+        _option: RPCOption,
     ) -> Result<VoteResponse<TypeConfig>, RpcError> {
         let mut client = self.link()?.raft();
         let call = client.pre_vote(vote_request::to_grpc(&request));
-        let response = self.call(RPCTypes::Vote, &option, call).await?;
+        let response = self.call(RPCTypes::Vote, call).await?;
         convert::vote_response_from_pb(response).map_err(network_error)
     }
 }
@@ -261,11 +272,11 @@ impl NetTransferLeader<TypeConfig> for PeerNetwork {
     async fn transfer_leader(
         &mut self,
         request: TransferLeaderRequest<TypeConfig>,
-        option: RPCOption,
+        _option: RPCOption,
     ) -> Result<TransferLeaderResponse<TypeConfig>, RpcError> {
         let mut client = self.link()?.raft();
         let call = client.transfer_leader(convert::transfer_to_pb(&request));
-        let response = self.call(RPCTypes::TransferLeader, &option, call).await?;
+        let response = self.call(RPCTypes::TransferLeader, call).await?;
         convert::transferred_from_pb(response).map_err(network_error)
     }
 }
@@ -463,7 +474,9 @@ mod tests {
         let identity = Identity { cluster_id: "shop".to_owned(), node_id: 1, incarnation: [1; 16] };
         let peers = Peers::new(Arc::new(identity), None, Some(Arc::new(SilentPeer)));
         let member = Member { peer: "127.0.0.1:1".to_owned(), http: String::new() };
-        let mut client = Network::new(Arc::new(peers)).new_heartbeat_client(2, &member).await;
+        let detector = FailureDetector::new(&Default::default(), Instant::now());
+        let mut network = Network::new(Arc::new(peers), Arc::new(detector), Duration::from_millis(1));
+        let mut client = network.new_heartbeat_client(2, &member).await;
         let vote = Vote::new_committed(1, 1);
         let heartbeat = AppendEntriesRequest { vote, prev_log_id: None, entries: Vec::new(), leader_commit: None };
 

@@ -15,7 +15,7 @@ use super::identity_check;
 use super::network::describe;
 use super::peers::{Link, Peers};
 use super::status::{self, NodeStatus};
-use crate::health::Load;
+use crate::health::{Load, Unreached};
 
 /// Timeout of a call with small messages.
 const PEER_TIMEOUT: Duration = Duration::from_secs(2);
@@ -41,6 +41,7 @@ pub struct StateHash {
 pub(crate) struct PeerReport {
     pub status: NodeStatus,
     pub load: Option<Load>,
+    pub unreached: Unreached,
 }
 
 impl Consensus {
@@ -70,7 +71,8 @@ impl Consensus {
         let call = async {
             let response = client.status(admin_pb::StatusRequest {}).await?;
             let load = Load::read(response.metadata());
-            Ok(response.map(|response| PeerReport { status: status::from_pb(response), load }))
+            let unreached = Unreached::read(response.metadata());
+            Ok(response.map(|response| PeerReport { status: status::from_pb(response), load, unreached }))
         };
         call_peer(node, call).await
     }

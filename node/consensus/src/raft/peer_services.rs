@@ -15,10 +15,10 @@ use openraft::async_runtime::watch::WatchReceiver;
 use tokio_util::sync::CancellationToken;
 use tonic::{Request, Status};
 
+use super::failure_detector::FailureDetector;
 use super::forward::ProposeForwarded;
 use super::identity::{self, Identity, Registration, RegistrationLookup};
 use super::join_service::JoinHandler;
-use super::leadership::LeaderContact;
 use super::limits::LeaseProvider;
 use super::lone_node::{self, LoneNode};
 use super::lost_entries::LostEntries;
@@ -55,7 +55,6 @@ struct Inner {
     ticket_keys: OnceLock<TicketKeys>,
     pictures: OnceLock<PictureFiles>,
     closing: CancellationToken,
-    leader_contact: Arc<LeaderContact>,
     lone_node: Arc<LoneNode>,
     lost_entries: Arc<LostEntries>,
     disk: Arc<DiskHealth>,
@@ -69,6 +68,7 @@ pub(super) struct ConsensusHandles {
     pub(super) snapshots: Snapshots,
     pub(super) read_index: ReadIndex,
     pub(super) peers: Arc<Peers>,
+    pub(super) detector: Arc<FailureDetector>,
 }
 
 impl ConsensusHandles {
@@ -106,7 +106,6 @@ impl PeerServices {
             ticket_keys: OnceLock::new(),
             pictures: OnceLock::new(),
             closing: CancellationToken::new(),
-            leader_contact: Arc::default(),
             lone_node: Arc::default(),
             lost_entries: Arc::default(),
             disk: Arc::default(),
@@ -171,11 +170,6 @@ impl PeerServices {
 
     pub(super) fn set_consensus(&self, handles: ConsensusHandles) {
         let _ = self.0.consensus.set(handles);
-    }
-
-    /// The time of the last contact with a leader.
-    pub(super) fn leader_contact(&self) -> &Arc<LeaderContact> {
-        &self.0.leader_contact
     }
 
     /// What calls have shown while this node is alone in its cluster.

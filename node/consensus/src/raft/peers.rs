@@ -3,6 +3,7 @@
 
 use std::collections::BTreeMap;
 use std::io;
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
@@ -30,8 +31,8 @@ use super::accept::READ_BYTES;
 use super::identity::{self, Identity, IdentityHeaders, InvalidClusterId};
 use crate::tls::{self, PeerTls, TlsEndpoint, reject_reason};
 
-/// Connect timeout.
-const CONNECT_TIMEOUT: Duration = Duration::from_secs(1);
+/// The timeout for connecting, which takes two round trips with TLS.
+const CONNECT_TIMEOUT: Duration = Duration::from_millis(1_500);
 /// Interval and timeout of HTTP/2 keep-alive pings.
 pub(super) const KEEPALIVE: Duration = Duration::from_secs(2);
 /// HTTP/2 flow-control windows per stream and per connection. A slow receiver blocks only its own stream, not the
@@ -59,13 +60,33 @@ pub(super) struct Peers {
     links: Mutex<BTreeMap<u64, Arc<Link>>>,
     /// The peer that reported that the cluster was recovered without this node.
     evicted_by: watch::Sender<Option<u64>>,
+    is_silenced: AtomicBool,
 }
 
 impl Peers {
     /// With `tls` every connection is encrypted and verified to reach the intended node. With `connector` a custom
     /// transport replaces TCP.
     pub(super) fn new(identity: Arc<Identity>, tls: Option<PeerTls>, connector: Option<Arc<dyn Connector>>) -> Self {
-        Self { identity, tls, connector, links: Mutex::default(), evicted_by: watch::Sender::new(None) }
+        Self {
+            identity,
+            tls,
+            connector,
+            links: Mutex::default(),
+            evicted_by: watch::Sender::new(None),
+            is_silenced: AtomicBool::new(false),
+        }
+    }
+
+    /// Whether this leader must send neither heartbeats nor entries (see `election.rs`).
+    pub(super) fn is_silenced(&self) -> bool {
+        self.is_silenced.load(Ordering::Relaxed)
+    }
+
+    pub(super) fn set_silenced(&self, is_silenced: bool) {
+        let was_silenced = self.is_silenced.swap(is_silenced, Ordering::Relaxed);
+        if is_silenced && !was_silenced {
+            tracing::warn!("this leader reaches no majority, and sends no heartbeats until it does");
+        }
     }
 
     /// Records a rejection by a cluster that was recovered without this node.

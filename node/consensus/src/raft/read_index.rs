@@ -6,9 +6,9 @@
 //!  rounds    [── 1 ──]     [──── 2 ────] [── 3 ──]
 //! ```
 //!
-//! A round starts after all of its reads have arrived, so its result is never older than they are. One round runs at a
-//! time; reads that arrive meanwhile share the next one. On the leader a round confirms its leadership with a quorum;
-//! on a follower it asks the leader.
+//! A round starts after all of its reads have arrived, so its result is never older than they are. Reads that arrive
+//! during a round share the next one. On the leader a round confirms its leadership with a quorum; on a follower it asks
+//! the leader.
 
 use std::future::Future;
 use std::sync::Arc;
@@ -21,7 +21,7 @@ use openraft::LinearizerOption;
 use openraft::async_runtime::watch::WatchReceiver;
 use openraft::errors::{LinearizableReadError, RaftError};
 use tokio::sync::{mpsc, oneshot};
-use tokio::time::{Instant, timeout_at};
+use tokio::time::{Instant, timeout, timeout_at};
 
 use super::network::describe;
 use super::peer_client::link;
@@ -29,8 +29,8 @@ use super::peers::Peers;
 
 /// Most reads that may wait for the next round; more are rejected.
 const READS_MAX: usize = 16 * 1024;
-/// The timeout of a round. It is short, because the next round may find another leader.
-const ROUND_MAX: Duration = Duration::from_millis(500);
+/// The next round waits for the current one at most this long, so that distant nodes or a frozen leader do not hold it up.
+const OVERLAP_AFTER: Duration = Duration::from_millis(100);
 
 /// Why no index was determined.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
@@ -91,19 +91,25 @@ impl ReadIndex {
 async fn run<F, Asking>(mut reads: mpsc::Receiver<PendingRead>, ask: F)
 where
     F: Fn(Instant) -> Asking,
-    Asking: Future<Output = Result<u64, ReadError>>,
+    Asking: Future<Output = Result<u64, ReadError>> + Send + 'static,
 {
     let mut round = Vec::new();
     while reads.recv_many(&mut round, READS_MAX).await > 0 {
         let Some(last_deadline) = round.iter().map(|read| read.deadline).max() else {
             continue;
         };
-        let until = last_deadline.min(Instant::now() + ROUND_MAX);
-        let result = timeout_at(until, ask(until)).await.unwrap_or(Err(ReadError::TimedOut));
 
-        for read in round.drain(..) {
-            // The reader may have given up.
-            let _ = read.sender.send(result.clone());
+        let asking = timeout_at(last_deadline, ask(last_deadline));
+        let waiting = std::mem::take(&mut round);
+        let mut answering = Box::pin(async move {
+            let result = asking.await.unwrap_or(Err(ReadError::TimedOut));
+            for read in waiting {
+                // The reader may have given up.
+                let _ = read.sender.send(result.clone());
+            }
+        });
+        if timeout(OVERLAP_AFTER, &mut answering).await.is_err() {
+            tokio::spawn(answering);
         }
     }
 }
@@ -199,7 +205,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn a_hanging_round_times_out_and_the_next_one_starts() {
+    async fn a_hanging_round_does_not_hold_up_the_next() {
         let rounds = Arc::new(AtomicU64::new(0));
         let index = ReadIndex::start({
             let rounds = rounds.clone();
@@ -214,8 +220,13 @@ mod tests {
             }
         });
         let deadline = Instant::now() + Duration::from_secs(10);
-        assert_eq!(index.next_round(deadline).await, Err(ReadError::TimedOut));
+        let mut hanging = std::pin::pin!(index.next_round(deadline));
+        while rounds.load(Ordering::SeqCst) == 0 {
+            assert!(futures_util::poll!(&mut hanging).is_pending());
+            tokio::task::yield_now().await;
+        }
         assert_eq!(index.next_round(deadline).await, Ok(1));
+        assert!(futures_util::poll!(&mut hanging).is_pending());
     }
 
     #[tokio::test]

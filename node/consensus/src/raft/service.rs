@@ -8,7 +8,7 @@ use livedrop_proto::{admin as admin_pb, raft as pb};
 use livedrop_store::types::TypeConfig;
 use openraft::async_runtime::watch::WatchReceiver;
 use openraft::errors::Fatal;
-use openraft::raft::{AppendEntriesRequest, AppendError};
+use openraft::raft::{AppendEntriesRequest, AppendError, VoteResponse};
 use tokio::sync::Mutex;
 use tokio::time::Instant;
 use tonic::{Request, Response, Status, Streaming};
@@ -16,12 +16,12 @@ use tonic::{Request, Response, Status, Streaming};
 use super::convert;
 use super::lost_entries::{self, LostEntry};
 use super::network::describe;
-use super::peer_services::PeerServices;
+use super::peer_services::{ConsensusHandles, PeerServices};
 use super::read_index::ReadError;
-use super::{inquiry, lone_node, older_release, picture_service, snapshot, status, vote_request};
+use super::{election, inquiry, lone_node, older_release, picture_service, snapshot, status, vote_request};
 
 /// Upper limit of a read's deadline.
-const READ_WAIT_MAX: Duration = Duration::from_secs(10);
+const READ_WAIT_MAX: Duration = Duration::from_secs(30);
 
 /// The Raft service.
 pub(super) struct RaftService {
@@ -60,14 +60,16 @@ impl pb::raft_server::Raft for RaftService {
     ) -> Result<Response<Self::AppendStream>, Status> {
         let leader = self.services.authorize(&request)?;
         let raft = &self.services.consensus()?.raft;
-        let leader_contact = self.services.leader_contact().clone();
+        let detector = self.services.consensus()?.detector.clone();
         let is_heartbeats = lost_entries::is_heartbeats(&request);
 
         // An unreadable message ends the stream; the leader opens another one and resends what was not acknowledged.
         let requests = request.into_inner().map(move |message| match message {
             Ok(message) => {
-                leader_contact.record();
                 let request = convert::append_from_pb(message).map(drop_foreign_commit);
+                if let Ok(request) = &request {
+                    detector.record_leader(request.vote.leader_id.term, Instant::now());
+                }
                 request.inspect_err(|error| tracing::error!(leader, %error, "an append request cannot be read")).ok()
             }
             Err(status) => {
@@ -97,10 +99,14 @@ impl pb::raft_server::Raft for RaftService {
     async fn vote(&self, request: Request<pb::VoteRequest>) -> Result<Response<pb::VoteResponse>, Status> {
         self.services.authorize(&request)?;
         self.services.lost_entries().ensure_none()?;
-        let raft = &self.services.consensus()?.raft;
+        let ConsensusHandles { raft, detector, .. } = self.services.consensus()?;
 
         let own_vote = raft.server_metrics().borrow_watched().vote;
         let request = vote_request::from_grpc(request, own_vote)?;
+        if detector.is_leader_silent(Instant::now()) {
+            election::end_lease(raft, own_vote).await.map_err(stopped)?;
+        }
+
         let response = raft.vote(request).await.map_err(stopped)?;
         Ok(Response::new(convert::vote_response_to_pb(&response)))
     }
@@ -108,11 +114,21 @@ impl pb::raft_server::Raft for RaftService {
     async fn pre_vote(&self, request: Request<pb::VoteRequest>) -> Result<Response<pb::VoteResponse>, Status> {
         self.services.authorize(&request)?;
         self.services.lost_entries().ensure_none()?;
-        let raft = &self.services.consensus()?.raft;
+        let ConsensusHandles { raft, detector, .. } = self.services.consensus()?;
 
         let own_vote = raft.server_metrics().borrow_watched().vote;
         let request = vote_request::from_grpc(request, own_vote)?;
+        // openraft does not renew a lease that was ended once, so it cannot be left to refuse.
+        if own_vote.committed && !detector.is_leader_silent(Instant::now()) {
+            let refusal = VoteResponse::new(own_vote, None, false);
+            return Ok(Response::new(convert::vote_response_to_pb(&refusal)));
+        }
+
+        election::end_lease(raft, own_vote).await.map_err(stopped)?;
         let response = raft.pre_vote(request).await.map_err(stopped)?;
+        if response.vote_granted {
+            detector.record_promise(Instant::now());
+        }
         Ok(Response::new(convert::vote_response_to_pb(&response)))
     }
 
@@ -236,6 +252,7 @@ impl admin_pb::admin_server::Admin for AdminService {
         let mut response = Response::new(status::to_pb(status));
         response.metadata_mut().insert(status::CLOCK_HEADER, crate::clock::now().0.into());
         older_release::write_active_version(&self.services.consensus()?.reader, response.metadata_mut());
+        self.services.health().unreached().write(response.metadata_mut());
         if let Some(load) = self.services.health().load() {
             load.write(response.metadata_mut());
         }

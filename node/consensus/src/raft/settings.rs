@@ -1,5 +1,7 @@
 //! Settings of consensus.
 
+use std::time::Duration;
+
 use openraft::{Config, ConfigError, SnapshotPolicy};
 
 use crate::clock::ClockSettings;
@@ -9,9 +11,9 @@ use crate::clock::ClockSettings;
 pub struct ConsensusSettings {
     /// Heartbeat interval.
     pub heartbeat_ms: u64,
-    /// A follower that hears nothing for `election_max_ms` (the leader's lease) waits another `election_min_ms` to
+    /// A follower that hears nothing for `election_max_ms` waits another `election_min_ms` to
     /// `election_max_ms` before it starts an election. A leader accepts no new commands when no quorum has responded
-    /// for `election_max_ms`.
+    /// for `election_max_ms`. Recent delays lengthen both silences (see `failure_detector.rs`).
     pub election_min_ms: u64,
     pub election_max_ms: u64,
     /// A snapshot is taken after this many new entries.
@@ -47,13 +49,24 @@ impl Default for ConsensusSettings {
 }
 
 impl ConsensusSettings {
+    pub(super) fn heartbeat(&self) -> Duration {
+        Duration::from_millis(self.heartbeat_ms)
+    }
+
+    /// openraft's lease, which `election.rs` usually ends early. It is also the timeout of Raft's calls: a late vote or
+    /// acknowledgement is still useful, and to ask again would only repeat the wait for the peer's disk.
+    pub(super) fn lease(&self) -> Duration {
+        Duration::from_millis(6 * self.election_max_ms)
+    }
+
     /// Converts to openraft's configuration; fails when the times contradict each other.
     pub(super) fn config(&self, cluster_id: &str) -> Result<Config, ConfigError> {
+        let lease_ms = self.lease().as_millis() as u64;
         let config = Config {
             cluster_name: cluster_id.to_owned(),
             heartbeat_interval: self.heartbeat_ms,
-            election_timeout_min: self.election_min_ms,
-            election_timeout_max: self.election_max_ms,
+            election_timeout_min: lease_ms - self.election_max_ms,
+            election_timeout_max: lease_ms,
             install_snapshot_timeout: self.snapshot_ms,
             max_payload_entries: self.entries_per_message,
             max_append_entries: Some(self.entries_per_write),
@@ -64,10 +77,6 @@ impl ConsensusSettings {
             enable_leader_restore: Some(false),
             // A node that cannot win an election must not disrupt the leader with a higher term.
             enable_pre_vote: Some(true),
-            // A leader that has lost its majority must not block an election: followers that still hear it grant no
-            // votes. So it stops sending heartbeats for long enough that they forget it and can vote, then looks for
-            // its majority for as long, and so on.
-            quorum_loss_probe_interval: Some(3 * self.election_max_ms),
             // Replication to a recovered peer resumes within half a second.
             backoff: Some("50ms 100ms 200ms ...400ms".to_owned()),
             ..Config::default()
@@ -87,7 +96,7 @@ mod tests {
 
     #[test]
     fn an_election_shorter_than_a_heartbeat_is_rejected() {
-        let settings = ConsensusSettings { election_min_ms: 50, ..ConsensusSettings::default() };
+        let settings = ConsensusSettings { election_min_ms: 10, election_max_ms: 20, ..ConsensusSettings::default() };
         assert!(settings.config("shop").is_err());
     }
 }

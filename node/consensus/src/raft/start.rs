@@ -1,8 +1,8 @@
 //! Starts consensus on a node.
 
 use std::collections::BTreeMap;
-use std::sync::atomic::AtomicBool;
-use std::sync::{Arc, OnceLock};
+use std::sync::atomic::{AtomicBool, AtomicU64};
+use std::sync::{Arc, Mutex, OnceLock};
 
 use futures_util::future::BoxFuture;
 use livedrop_store::types::{Member, Raft, TypeConfig};
@@ -11,8 +11,10 @@ use openraft::StorageHelper;
 use openraft::errors::{InitializeError, RaftError};
 use openraft::storage::{RaftLogReader, RaftLogStorage};
 use tokio::sync::watch;
+use tokio::time::Instant;
 
 use super::consensus::{Consensus, Inner};
+use super::failure_detector::FailureDetector;
 use super::identity_check::{self, JoinError};
 use super::leadership::{self, Leadership, OnFatal};
 use super::network::Network;
@@ -21,6 +23,7 @@ use super::peer_services::{ConsensusHandles, PeerServices};
 use super::peers::{PeerError, Peers};
 use super::read_index::{ReadIndex, ask_leader_for_index, confirm_quorum};
 use super::settings::ConsensusSettings;
+use super::{election, round_trip};
 use crate::clock::NodeClock;
 use crate::upgrade;
 
@@ -92,7 +95,9 @@ impl Consensus {
             older_release::check_before_start(&peers, &known).await?;
         }
 
-        let started = Raft::new(own, Arc::new(config), Network::new(peers.clone()), log, machine).await;
+        let detector = Arc::new(FailureDetector::new(&settings, Instant::now()));
+        let network = Network::new(peers.clone(), detector.clone(), settings.lease());
+        let started = Raft::new(own, Arc::new(config), network, log, machine).await;
         let raft = started.map_err(|error| StartError::Fatal(error.to_string()))?;
         // Once the core answers, its metrics have the membership, by which calls of other nodes are judged.
         raft.with_raft_state(|_| ()).await.map_err(|error| StartError::Fatal(error.to_string()))?;
@@ -104,20 +109,7 @@ impl Consensus {
             }
         }
 
-        let stopping = Arc::new(AtomicBool::new(false));
         let (changed, leadership) = watch::channel(Leadership::default());
-        let (leader_contact, watched) = (services.leader_contact().clone(), settings.clone());
-        let watching = leadership::watch_leadership(
-            raft.clone(),
-            own,
-            leader_contact.clone(),
-            watched,
-            changed,
-            stopping.clone(),
-            on_fatal,
-        );
-        tokio::spawn(watching);
-
         let leader_reads = ReadIndex::start({
             let raft = raft.clone();
             move |until| confirm_quorum(raft.clone(), until)
@@ -132,6 +124,7 @@ impl Consensus {
             snapshots,
             read_index: leader_reads.clone(),
             peers: peers.clone(),
+            detector: detector.clone(),
         });
         let (disk, lone_node) = (services.disk().clone(), services.lone_node().clone());
         let inner = Inner {
@@ -140,19 +133,35 @@ impl Consensus {
             reader,
             peers,
             leadership,
-            leader_contact,
+            leader_id: AtomicU64::new(0),
+            detector,
+            round_trips: Mutex::default(),
             lone_node,
             lost_entries: services.lost_entries().clone(),
             leader_reads,
             follower_reads,
             clock: NodeClock::new(settings.clock.clone()),
             settings,
-            stopping,
+            stopping: AtomicBool::new(false),
             disk,
             health: services.health().clone(),
             diverged: OnceLock::new(),
         };
-        Ok(Self(Arc::new(inner)))
+
+        let consensus = Self(Arc::new(inner));
+        tokio::spawn(leadership::watch_leadership(consensus.clone(), changed, on_fatal));
+        tokio::spawn(watch_for_failures(consensus.clone()));
+        Ok(consensus)
+    }
+}
+
+/// Runs until one of its parts notices that consensus has ended.
+async fn watch_for_failures(consensus: Consensus) {
+    tokio::select! {
+        biased;
+        _ = election::run_timer(&consensus) => {}
+        () = election::silence_without_majority(&consensus) => {}
+        () = round_trip::run(&consensus) => {}
     }
 }
 

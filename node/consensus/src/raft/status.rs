@@ -1,6 +1,7 @@
 //! The status that a node reports to operators and peers.
 
 use std::collections::BTreeMap;
+use std::time::Duration;
 
 use livedrop_domain::state_version;
 use livedrop_proto::admin as pb;
@@ -45,11 +46,15 @@ pub struct NodeStatus {
 }
 
 impl NodeStatus {
-    /// Whether it leads and a quorum has responded within this many milliseconds.
-    pub fn leads_quorum(&self, age_max_ms: u64) -> bool {
-        let voters = self.members.values().filter(|member| member.voter).count();
+    /// The age of the latest message that a quorum has acknowledged; `None` unless it leads and there is one.
+    pub fn quorum_age(&self) -> Option<Duration> {
+        if self.role != Role::Leader {
+            return None;
+        }
+
         // A single voter is its own quorum.
-        self.role == Role::Leader && (voters == 1 || self.quorum_age_ms.is_some_and(|age| age < age_max_ms))
+        let voters = self.members.values().filter(|member| member.voter).count();
+        if voters == 1 { Some(Duration::ZERO) } else { self.quorum_age_ms.map(Duration::from_millis) }
     }
 }
 

@@ -435,7 +435,8 @@ pub static NO_QUORUM: ErrorCode = code(
     503,
     named::NO_QUORUM,
     "problem-no_quorum",
-    "No majority of the nodes responds, so nothing was changed. Try again, or read with ?consistency=local.",
+    "This node reaches no majority of the nodes, so nothing was changed. Try again, also on another node, or read \
+     with ?consistency=local.",
 );
 pub static OUTCOME_UNKNOWN: ErrorCode = code(
     503,

@@ -156,11 +156,11 @@ detail-no-refusal = Einen solchen abgelehnten Kauf gibt es nicht.
 detail-no-request = Mit diesem Schlüssel wurde keine Anfrage verarbeitet.
 detail-nothing-here = Unter diesem Pfad gibt es nichts.
 detail-logged = Der Fehler wurde mit der ID der Anfrage protokolliert.
-detail-no-quorum = Keine Mehrheit der Server antwortet. Diese Anfrage hat nichts geändert.
+detail-no-quorum = Dieser Server erreicht keine Mehrheit der Server. Diese Anfrage hat nichts geändert.
 detail-disk-full = Die Festplatten zu vieler Server sind voll. Diese Anfrage hat nichts geändert.
 detail-outcome-unknown = Vielleicht wurde die Änderung gemacht. Prüfe das, bevor du die Anfrage wiederholst, oder wiederhole sie mit demselben Idempotency-Key, wenn sie einen annimmt.
 detail-unfinished = Die Änderung wurde ganz oder teilweise gemacht, aber dieser Server konnte die Anfrage nicht abschließen. Lies den aktuellen Stand, bevor du sie wiederholst.
-detail-overloaded = Zu viele Anfragen warten. Diese Anfrage hat nichts geändert.
+detail-overloaded = Der Shop ist gerade ausgelastet oder zu langsam. Diese Anfrage hat nichts geändert.
 detail-sign-in-line = Viele andere melden sich auch gerade an. Diese Anfrage hat nichts geändert.
 detail-key-reused = Der Schlüssel wurde mit einem anderen Inhalt verwendet.
 

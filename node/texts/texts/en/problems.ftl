@@ -141,11 +141,11 @@ detail-no-refusal = There is no such refused purchase.
 detail-no-request = There is no such processed request with this key.
 detail-nothing-here = There is nothing at this path.
 detail-logged = The error was logged with the request id.
-detail-no-quorum = No majority of the nodes responds. This request changed nothing.
+detail-no-quorum = This node reaches no majority of the nodes. This request changed nothing.
 detail-disk-full = The disks of too many nodes are full. This request changed nothing.
 detail-outcome-unknown = The change may have been made. Check before you repeat the request, or repeat it with the same Idempotency-Key if it takes one.
 detail-unfinished = The change was made in whole or in part, but this node could not finish the request. Read the current state before you repeat it.
-detail-overloaded = Too many requests are waiting. This request changed nothing.
+detail-overloaded = The shop is too busy or too slow right now. This request changed nothing.
 detail-sign-in-line = Too many people are signing in. This request changed nothing.
 detail-key-reused = The key was used with another body.
 

@@ -156,11 +156,11 @@ detail-no-refusal = No se ha rechazado ninguna compra así.
 detail-no-request = No se ha procesado ninguna solicitud con esta clave.
 detail-nothing-here = No hay nada en esta ruta.
 detail-logged = El error se ha registrado con el número de la solicitud.
-detail-no-quorum = No responde una mayoría de los servidores. Esta solicitud no ha cambiado nada.
+detail-no-quorum = Este servidor no alcanza a una mayoría de los servidores. Esta solicitud no ha cambiado nada.
 detail-disk-full = Los discos de demasiados servidores están llenos. Esta solicitud no ha cambiado nada.
 detail-outcome-unknown = Puede que el cambio se haya hecho. Compruébalo antes de repetir la solicitud, o repítela con la misma Idempotency-Key si la admite.
 detail-unfinished = El cambio se ha hecho del todo o en parte, pero este servidor no ha podido terminar la solicitud. Consulta el estado actual antes de repetirla.
-detail-overloaded = Hay demasiadas solicitudes en espera. Esta solicitud no ha cambiado nada.
+detail-overloaded = La tienda está demasiado ocupada o lenta en este momento. Esta solicitud no ha cambiado nada.
 detail-sign-in-line = Mucha gente está iniciando sesión ahora. Esta solicitud no ha cambiado nada.
 detail-key-reused = La clave se usó con otro contenido.
 

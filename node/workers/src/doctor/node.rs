@@ -83,7 +83,7 @@ fn disk(doctor: &Doctor) -> Vec<Finding> {
     }
     if has_alarm("disk_slow:") {
         problems.push(check.warning(
-            "Syncs take longer than storage.slow_sync_ms, so this node avoids leadership.",
+            "Syncs take longer than storage.slow_sync_ms. Purchases wait for this disk when a majority needs it.",
             "Check what else uses the disk, or move the data to a faster one.",
         ));
     }
@@ -137,7 +137,13 @@ fn cluster(doctor: &Doctor) -> Vec<Finding> {
     }
     for node in &health.nodes {
         problems.extend(node.alarms.iter().map(|alarm| {
-            let advice = if alarm.starts_with("settings:") { "Use the same settings on every node." } else { status };
+            let advice = match alarm.split(':').next() {
+                Some("settings") => "Use the same settings on every node.",
+                Some("link") => {
+                    "Check the firewalls and routes between the two. Every node must reach every peer port."
+                }
+                _ => status,
+            };
             check.warning(format!("Node {}: {alarm}.", node.id), advice)
         }));
     }

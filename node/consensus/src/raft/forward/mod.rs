@@ -45,11 +45,11 @@ pub enum ForwardOutcome {
 pub enum Refusal {
     #[error("the node is not the leader")]
     NotLeader { leader: Option<u64> },
-    #[error("the leader has no quorum")]
+    #[error("no leader with a quorum was reached")]
     NoQuorum,
     #[error("too many commands are under way")]
     Overloaded,
-    #[error("the deadline passed before it was proposed")]
+    #[error("too little time was left to propose it")]
     Expired,
     #[error("the node is stopping")]
     Stopping,

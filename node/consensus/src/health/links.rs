@@ -1,0 +1,78 @@
+//! Finds links that work in one direction only, or between some nodes only.
+//!
+//! Each node reports the members that did not respond to its last poll. That is a header of the status response, because
+//! the message is a released type, which cannot gain a field.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::time::Duration;
+
+use tonic::metadata::MetadataMap;
+
+const HEADER: &str = "livedrop-unreached";
+/// A link is broken once it has been reported for this long, since the reports are outdated when a node has just returned.
+const BROKEN_AFTER: Duration = Duration::from_millis(1_500);
+
+/// The members that one node could not call.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub(crate) struct Unreached(pub BTreeSet<u64>);
+
+impl Unreached {
+    pub(crate) fn write(&self, headers: &mut MetadataMap) {
+        for id in &self.0 {
+            headers.append(HEADER, (*id).into());
+        }
+    }
+
+    /// Nodes before version 0.7.0 report none.
+    pub(crate) fn read(headers: &MetadataMap) -> Self {
+        Unreached(headers.get_all(HEADER).iter().filter_map(|id| id.to_str().ok()?.parse().ok()).collect())
+    }
+}
+
+/// For how long calls have been reported to fail, by the calling and the called node.
+#[derive(Debug, Default)]
+pub(super) struct Links(BTreeMap<(u64, u64), Duration>);
+
+impl Links {
+    /// `reports` are those of the nodes that responded, `elapsed` after the previous ones.
+    pub(super) fn observe(&mut self, reports: &BTreeMap<u64, Unreached>, elapsed: Duration) {
+        let before = std::mem::take(&mut self.0);
+        for (from, Unreached(unreached)) in reports {
+            for to in unreached {
+                let failing_for = before.get(&(*from, *to)).map_or(Duration::ZERO, |earlier| *earlier + elapsed);
+                self.0.insert((*from, *to), failing_for);
+            }
+        }
+    }
+
+    /// Forgets the calls to a node that has only just responded again. They failed because it was down.
+    pub(super) fn forget_calls_to(&mut self, node: u64) {
+        self.0.retain(|(_, to), _| *to != node);
+    }
+
+    pub(super) fn is_broken(&self, from: u64, to: u64) -> bool {
+        self.0.get(&(from, to)).is_some_and(|failing_for| *failing_for >= BROKEN_AFTER)
+    }
+
+    pub(super) fn has_failed(&self, from: u64, to: u64) -> bool {
+        self.0.contains_key(&(from, to))
+    }
+
+    /// The voters that should take over from `leader`. That is nobody while its links to a majority work in both
+    /// directions, and otherwise those that it can call and whose links do.
+    pub(super) fn better_leaders(&self, leader: u64, voters: &BTreeSet<u64>) -> BTreeSet<u64> {
+        let has_majority = |id: u64, fails: fn(&Self, u64, u64) -> bool| {
+            let connected = voters.iter().filter(|other| !fails(self, id, **other) && !fails(self, **other, id));
+            connected.count() > voters.len() / 2
+        };
+        if has_majority(leader, Self::is_broken) {
+            return BTreeSet::new();
+        }
+
+        voters
+            .iter()
+            .copied()
+            .filter(|id| !self.has_failed(leader, *id) && has_majority(*id, Self::has_failed))
+            .collect()
+    }
+}
