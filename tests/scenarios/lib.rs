@@ -40,6 +40,7 @@ pub mod memory_plateau;
 pub mod message;
 pub mod metrics;
 pub mod opening;
+pub mod overload;
 pub mod payment_rush;
 pub mod payments;
 pub mod picks;

@@ -21,6 +21,7 @@ mod port;
 mod proxy_protocol;
 mod request;
 mod request_body;
+mod reserve;
 mod service;
 mod timeouts;
 mod uploader;

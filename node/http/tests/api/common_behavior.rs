@@ -104,6 +104,16 @@ async fn those_who_come_back_wait_in_line_and_keep_nobody_from_reading() {
 }
 
 #[tokio::test]
+async fn a_node_that_takes_no_more_requests_answers_its_probes() {
+    let mut node = Node::new();
+    node.service = Arc::new(node.state.service(RequestLimits { in_flight: 0, ..RequestLimits::default() }));
+    node.get("/v1/products").send().await.expect_problem(503, "overloaded");
+    for probe in ["/livez", "/readyz", "/metrics"] {
+        node.get(probe).send().await.expect(200);
+    }
+}
+
+#[tokio::test]
 async fn a_page_knows_the_id_of_its_request() {
     // Browsers send none.
     let page = Node::new().get("/header/x-request-id").send().await.expect(200);

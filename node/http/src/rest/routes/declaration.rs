@@ -78,10 +78,10 @@ impl Declaration {
         self
     }
 
-    /// Declares that load balancers and monitoring poll the route. It has no rate limit, and needs no `Host` header,
-    /// which the health checks of some load balancers omit.
+    /// Declares that load balancers and monitoring poll the route. It is served under any load, has no rate limit,
+    /// and needs no `Host` header, which the health checks of some load balancers omit.
     pub fn probe(&mut self) -> &mut Self {
-        self.policy.skips_host_check = true;
+        self.policy.is_probe = true;
         self.no_rate_limit()
     }
 }

@@ -26,7 +26,7 @@ pub struct Policy {
     pub wait: Wait,
     pub is_event_stream: bool,
     pub skips_rate_limit: bool,
-    pub skips_host_check: bool,
+    pub is_probe: bool,
 }
 
 /// What a body may contain, which decides its maximum size.

@@ -11,6 +11,7 @@ use tokio::sync::SemaphorePermit;
 
 use super::HttpService;
 use super::head::has_valid_host;
+use super::reserve::Place;
 use crate::auth::Overloaded;
 use crate::rest::error_codes;
 use crate::rest::middleware::client_address::subnet;
@@ -53,7 +54,7 @@ impl HttpService {
             return Err(self.too_many_fields());
         }
 
-        if !policy.skips_host_check && !has_valid_host(parts.version, headers) {
+        if !policy.is_probe && !has_valid_host(parts.version, headers) {
             return Err(Problem::new(&error_codes::BAD_REQUEST, text("detail-host")));
         }
         if self.port.hides(uri.path()) {
@@ -62,19 +63,24 @@ impl HttpService {
         Ok(())
     }
 
-    /// Refuses a request for which the node is too busy.
-    pub(super) fn check_load(&self, headers: &HeaderMap) -> Result<(), Overloaded> {
+    /// Refuses a request for which the node is too busy. One that is admitted beyond the limit gets a place in the reserve.
+    pub(super) fn check_load(&self, parts: &Parts, policy: Policy) -> Result<Option<Place<'_>>, Overloaded> {
+        // A refused probe would get a busy node restarted, or its visitors sent to the others.
+        if policy.is_probe {
+            return Ok(None);
+        }
+
         let in_flight = self.state.in_flight();
-        let limit = self.limits.in_flight;
+        if in_flight > PREFETCH_IN_FLIGHT && is_prefetch(&parts.headers) {
+            return Err(Overloaded);
+        }
 
         // The first comparison spares most requests the reads of three more shared counters.
+        let limit = self.limits.in_flight;
         if in_flight > limit && in_flight.saturating_sub(self.waiting_to_sign_in()) > limit {
-            return Err(Overloaded);
+            return self.reserve.enter(parts.uri.path()).map(Some);
         }
-        if in_flight > PREFETCH_IN_FLIGHT && is_prefetch(headers) {
-            return Err(Overloaded);
-        }
-        Ok(())
+        Ok(None)
     }
 
     /// The requests in flight that wait in line to sign in. They use no CPU, and must not keep others from buying.

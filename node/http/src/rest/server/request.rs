@@ -198,7 +198,7 @@ impl HttpService {
         let policy = received.route.policy;
         self.check_head(&parts, policy)?;
         version_gate::check(&*self.state.backend, parts.uri.path())?;
-        self.check_load(&parts.headers)?;
+        let mut place_in_reserve = self.check_load(&parts, policy)?;
         if let Some(rate_limiter) = &self.rate_limiter
             && !policy.skips_rate_limit
         {
@@ -218,6 +218,10 @@ impl HttpService {
                 ReadBody::default()
             }
         };
+
+        if let Some(place) = &mut place_in_reserve {
+            self.reserve.check_body(place, parts.uri.path(), &bytes)?;
+        }
 
         let _session_slot = self.session_slot(policy).await?;
         let context = Context {

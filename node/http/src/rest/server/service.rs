@@ -11,6 +11,7 @@ use tokio::sync::Semaphore;
 use super::admission::SESSIONS_AT_ONCE;
 use super::large_bodies::LargeBodies;
 use super::port::Port;
+use super::reserve::Reserve;
 use crate::rest::AppState;
 use crate::rest::handlers::orders;
 use crate::rest::middleware::client_address::TrustedProxies;
@@ -77,6 +78,7 @@ pub struct Shared {
     pub session_slots: Semaphore,
     /// How many requests wait for one of these slots.
     pub(super) waiting_for_session: AtomicUsize,
+    pub(super) reserve: Reserve,
 }
 
 impl HttpService {
@@ -93,6 +95,7 @@ impl HttpService {
             node: state.node_id.into(),
             purchase_route: routes.find(&Method::POST, orders::PATH),
             drop_route: routes.find(&Method::GET, "/v1/drops/id"),
+            reserve: Reserve::new(limits.in_flight),
             state,
             router,
             pages,
