@@ -1,6 +1,8 @@
 //! Measures the time without purchases after a leader failure: under constant load the leader is killed, paused or shut
 //! down.
 
+pub mod beside_etcd;
+
 use std::time::Instant;
 
 use anyhow::{Result, ensure};

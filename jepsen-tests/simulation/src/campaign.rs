@@ -19,7 +19,7 @@ const SEEDS_PER_REPORT: u64 = 1_000;
 /// One seed in so many is run twice, to check that the simulation is deterministic.
 const REPEAT_EVERY: u64 = 50;
 
-/// Real seconds after which a seed counts as hung. One usually takes about a second.
+/// Real seconds after which a seed counts as hung. One usually takes a few seconds.
 const SECONDS_MAX: u32 = 300;
 
 /// Runs one seed. Fails when an invariant is violated.
