@@ -62,6 +62,11 @@ enum Scenario {
         #[arg(long, default_value_t = 20)]
         times: usize,
     },
+    /// Time from the leader's death to the next write on slow disks, beside etcd. Needs `scripts/set-up etcd`.
+    FailoverBesideEtcd {
+        #[arg(long, default_value = "5")]
+        rounds: std::num::NonZeroUsize,
+    },
     /// All nodes killed at once under load.
     Blackout {
         #[arg(long, default_value_t = 50_000)]
@@ -496,6 +501,16 @@ enum Scenario {
     },
     /// The leader's disk becomes slow, until the alarm clears.
     SlowDisk,
+    /// Twice as many orders as the cluster can take, beside payments, probes and a quiet drop.
+    Overload {
+        #[arg(long, default_value_t = 30)]
+        seconds: u64,
+        /// The time of each sync. With 0 and batches of 1024, the CPUs are the limit.
+        #[arg(long, default_value_t = 50)]
+        sync_ms: u64,
+        #[arg(long, default_value_t = 32)]
+        batch_commands: usize,
+    },
     /// A node is killed while all CPUs are busy: how soon its ports are free.
     CpuStarvation,
     /// Size limits of the log and the event feed.
@@ -657,6 +672,7 @@ fn all_scenarios() -> Vec<Scenario> {
         Scenario::Membership { transfers: 50 },
         Scenario::InterruptedChanges,
         Scenario::SlowDisk,
+        Scenario::Overload { seconds: 30, sync_ms: 50, batch_commands: 32 },
         Scenario::CpuStarvation,
         Scenario::DiskCorruption { times: 100 },
         Scenario::RetentionLimits,

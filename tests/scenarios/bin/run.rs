@@ -20,7 +20,7 @@ use livedrop_scenarios::{
     Report, addresses, blackout, catch_up, closing, come_back, cpu_starvation, crash_matrix, disk_corruption, draw,
     draw_load, earnings, failover, http_cache, interrupted_changes, kubernetes, large_room, large_studio,
     load_balancer, lost_entries, mail, mail_quota, many_followers, many_items, many_pages, membership, memory_plateau,
-    message, opening, payment_rush, payments, picks, pictures, push, quorum, race, rate_limits, reach,
+    message, opening, overload, payment_rush, payments, picks, pictures, push, quorum, race, rate_limits, reach,
     rejected_refunds, reseller, restore_mid_sale, retention_limits, rolling_restart, sale, search, search_load,
     sell_out, sign_in_load, sign_in_rush, slow_disk, streams, upgrade, waitlist, wiped_node,
 };
@@ -50,6 +50,9 @@ pub async fn run(scenario: Scenario, options: &Options, seed: &mut SeededRng) ->
         Scenario::Failover { how, times } => {
             let run = async |cluster: &mut Cluster| failover::run(cluster, seed, how, times).await;
             reports.push(Cluster::with(options, run).await?);
+        }
+        Scenario::FailoverBesideEtcd { rounds } => {
+            reports.push(failover::beside_etcd::run(&options, seed, rounds.get()).await?);
         }
         Scenario::Blackout { units } => {
             reports.push(
@@ -421,6 +424,12 @@ pub async fn run(scenario: Scenario, options: &Options, seed: &mut SeededRng) ->
         Scenario::SlowDisk => {
             let run = async |cluster: &mut Cluster| slow_disk::run(cluster, seed, true).await;
             reports.push(Cluster::with(slow_disk::options(options), run).await?);
+        }
+        Scenario::Overload { seconds, sync_ms, batch_commands } => {
+            let duration = Duration::from_secs(seconds);
+            let size = overload::Size { duration, sync: Duration::from_millis(sync_ms), batch_commands };
+            let run = async |cluster: &mut Cluster| overload::run(cluster, seed, size).await;
+            reports.push(Cluster::with(overload::options(options, size), run).await?);
         }
         Scenario::CpuStarvation => {
             let run = async |cluster: &mut Cluster| cpu_starvation::run(cluster, 3).await;
