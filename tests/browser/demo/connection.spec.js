@@ -32,7 +32,11 @@ async function createGrid(seller) {
   return seller("POST", "/v1/drops", { product_id: items[0].product_id, title: "Kiln", cart: true, items });
 }
 
-test("clicks and a payment are sent again as they were, and count once @first-tier", async ({ page, nora, ada }) => {
+test("clicks and a payment are sent again as they were, and count once", { tag: "@first-tier" }, async ({
+  page,
+  nora,
+  ada,
+}) => {
   const drop = await createDrop(nora, { stock: 5 });
   const grid = await createGrid(nora);
   await signInAs(page, "buyer");
