@@ -19,11 +19,11 @@ use tonic::Status;
 
 use crate::consistent_reader::ConsistentReader;
 use crate::exposition::Exposition;
-use crate::health::{Agreement, Assessor, Poll, Reported, Unreached};
+use crate::health::{Agreement, Assessor, Digests, Poll, Reported, Unreached};
 use crate::propose::{Propose, ProposeError, Proposer};
 use crate::raft::{
-    self, Consensus, LeaseProvider, OperatorCaller, OperatorCommand, OperatorRole, PeerServices, TraceLookup,
-    merge_moments, to_rest,
+    self, Consensus, LeaseProvider, OperatorCaller, OperatorCommand, OperatorRole, PeerReport, PeerServices,
+    TraceLookup, merge_moments, to_rest,
 };
 use crate::readiness::{Check, Readiness};
 use crate::telemetry::Telemetry;
@@ -133,14 +133,13 @@ impl NodeBackend {
                 interval.tick().await;
                 let members = self.consensus.members();
                 let others = members.keys().copied().filter(|id| *id != self.consensus.node_id());
-                let requests = others
-                    .map(async |id| (id, join(self.consensus.report_of(id), self.consensus.settings_of(id)).await));
+                let requests = others.map(async |id| (id, self.poll_peer(id).await));
                 let (mut statuses, mut settings) = (BTreeMap::new(), BTreeMap::new());
                 let mut loads = BTreeMap::new();
                 let mut unreached = BTreeMap::new();
                 let mut own_unreached = Unreached::default();
                 for (id, (report, digests)) in join_all(requests).await {
-                    if let Ok(report) = report {
+                    if let Some(report) = report {
                         statuses.insert(id, report.status);
                         loads.extend(report.load.map(|load| (id, load)));
                         unreached.insert(id, report.unreached);
@@ -195,6 +194,19 @@ impl NodeBackend {
 }
 
 impl NodeBackend {
+    async fn poll_peer(&self, id: u64) -> (Option<PeerReport>, Option<Digests>) {
+        let asking = async {
+            let (report, digests) = join(self.consensus.report_of(id), self.consensus.settings_of(id)).await;
+            (report.ok(), digests)
+        };
+
+        // With the usual timeout, a member that stays silent would delay all news of the others.
+        if self.consensus.health().unreached().0.contains(&id) {
+            return tokio::time::timeout(PEER_POLL_INTERVAL, asking).await.unwrap_or_default();
+        }
+        asking.await
+    }
+
     /// A leader that its followers cannot call keeps them from selling, and its heartbeats keep them from electing
     /// another. Returns whether it has tried to hand over.
     async fn hand_over_if_unreachable(&self) -> bool {

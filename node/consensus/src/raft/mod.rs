@@ -67,6 +67,7 @@ pub use self::operator_auth::{OperatorAuth, OperatorCaller, OperatorRole, bearer
 pub use self::operator_service::{
     OperatorCommand, OperatorHandler, ProgressChannel, is_outcome_unknown, mark_unknown, outcome_unknown,
 };
+pub(crate) use self::peer_client::PeerReport;
 pub use self::peer_client::{PeerCallError, StateHash};
 pub use self::peer_services::PeerServices;
 pub use self::peers::PeerError;
