@@ -146,15 +146,11 @@ fn checked_items(named: Named, lines: Option<&[LineUnits]>) -> Result<RefundItem
     if items.amount.is_some() && (items.shipping || has_share) {
         return Err(Problem::field("/amount", text("field-amount-or-shipping")));
     }
-    if items.shipping_amount.is_some() {
-        if items.amount.is_some() || items.shipping || has_share {
-            return Err(Problem::field("/shipping_amount", text("field-shipping-amount-alone")));
-        }
+    if items.shipping_amount.is_some() && (items.amount.is_some() || items.shipping || has_share) {
+        return Err(Problem::field("/shipping_amount", text("field-shipping-amount-alone")));
     }
-    if items.keeps_units.is_some() {
-        if items.amount.is_none() || !has_units {
-            return Err(Problem::field("/keep_units", text("field-keep-needs-units")));
-        }
+    if items.keeps_units.is_some() && (items.amount.is_none() || !has_units) {
+        return Err(Problem::field("/keep_units", text("field-keep-needs-units")));
     }
     if has_share && !has_units {
         return Err(Problem::field("/shipping_share", text("field-share-needs-units")));
