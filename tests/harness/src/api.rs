@@ -1,6 +1,6 @@
 //! A client for the REST API. It keeps connections alive, and does not validate.
 //!
-//! [`Api::post`], [`Api::put`] and the set-up of accounts, products and drops retry a 503, as any client must. All other
+//! [`Api::post`], [`Api::put`], [`Api::patch`] and the set-up of accounts retry a 503, as any client must. All other
 //! requests are sent once, so that tests see each outcome.
 
 use std::net::IpAddr;
@@ -269,7 +269,7 @@ impl Api {
     /// Changes a resource unconditionally (`If-Match: *`).
     pub async fn patch(&self, url: &str, who: &Account, body: Value) -> Result<ApiResponse> {
         let request = self.request(Method::PATCH, url, Some(who));
-        Ok(send(request.header("If-Match", "*").json(&body)).await?)
+        send_until_decided(request.header("If-Match", "*").json(&body)).await
     }
 
     /// Changes a resource if it still has this ETag.
