@@ -2,7 +2,7 @@
 //!
 //! ```text
 //!  full    less free space than the reserve    unready, transfers leadership; on a majority: writes are rejected
-//!  slow    syncs take too long for a while     transfers leadership
+//!  slow    syncs take too long for a while     is the last choice in a transfer of leadership
 //!  tight   less free space than the state      only reported
 //! ```
 //!
