@@ -1,4 +1,4 @@
-// The grid and the cart bar of a drop. Both work without this script, by loading the page after each press.
+// The items and the cart bar of a drop. Both work without this script, by loading the page after each press.
 (() => {
   /** @typedef {{ fingerprint: string, groups: [state: string, text: string, items: number[]][] }} Update */
   /** @typedef {{ item?: string, step?: string, fields: URLSearchParams }} Press */
@@ -10,7 +10,7 @@
   const bar = () => /** @type {HTMLElement} */ (find("#cart"));
   const form = () => /** @type {HTMLFormElement} */ (find("#picks"));
   const parse = (html = "") => new DOMParser().parseFromString(html, "text/html");
-  const url = form().action;
+  const url = new URL(bar().dataset.url ?? "", location.href).href;
   const pageUrl = location.pathname.endsWith("/cart") ? url.slice(0, -"/cart".length) : location.pathname;
   const shown = /** @type {HTMLInputElement | null} */ (find("#picks [name=shown]"))?.value;
   const headers = { "HX-Request": "true" };
@@ -34,7 +34,7 @@
       const words = item.querySelector(".avail");
       if (!state || !words || (item.dataset.state === state && words.textContent === text)) continue;
       item.dataset.state = state;
-      item.classList.toggle("gone", state !== "free");
+      if (state === "free") find(`#late[data-index="${item.dataset.item}"]`)?.remove();
       words.textContent = text ?? "";
     }
   };
@@ -46,13 +46,11 @@
     const page = parse(await response?.text().catch(() => ""));
     const [former, items] = [find("#items"), page.getElementById("items")];
     if (!items || (wanted && items.dataset.fingerprint !== wanted)) return;
-    if (items.tagName !== former?.tagName) return location.assign(pageUrl);
-    const selected = /** @type {HTMLInputElement | null} */ (former.querySelector(":checked"))?.value;
+    if (items.className !== former?.className) return location.assign(pageUrl);
     document.dispatchEvent(new CustomEvent("items-loaded", { detail: items }));
     former.replaceWith(items);
     prices = pricesIn(page);
     notePrices();
-    for (const input of items.querySelectorAll("input")) input.checked ||= input.value === selected;
     find(".price")?.replaceChildren(page.querySelector(".price")?.textContent ?? "");
   };
 
@@ -95,12 +93,8 @@
   const isVisible = (/** @type {Element | null} */ element) =>
     element instanceof HTMLElement && !!element.offsetParent && getComputedStyle(element).visibility === "visible";
 
-  /** Sets the field that tells the server which picks this page shows. */
-  const notePicks = () => {
-    const [current] = /** @type {HTMLInputElement[]} */ (all("#picks [name=picks_shown]"));
-    for (const field of all("#buy [name=picks_shown]")) field.setAttribute("value", current?.value ?? "");
-    return current?.value;
-  };
+  /** The field that tells the server which picks this page shows. */
+  const shownPicks = () => find("#picks [name=picks_shown]")?.getAttribute("value") ?? undefined;
 
   // A result that the waiting room pushes during a request may be newer than the response.
   let isResultNewer = false;
@@ -123,7 +117,9 @@
       for (const part of response.querySelectorAll("#verdict, #room")) find(`#${part.id}`)?.replaceWith(part);
     }
 
-    if (keepsGrid) scrollBy(0, gridTop() - before);
+    // A single item has its button in the dock, and the result of joining is at the top of the page.
+    if (keepsGrid && find(".only") && find("#cart-picks")) scrollTo(0, 0);
+    else if (keepsGrid) scrollBy(0, gridTop() - before);
     document.dispatchEvent(new Event("htmx:after:swap"));
   };
 
@@ -136,7 +132,6 @@
     const scrolled = find("#cart [open] ul")?.scrollTop ?? 0;
     bar().replaceChildren(...next.children);
     find("#cart [open] ul")?.scrollTo(0, scrolled);
-    notePicks();
     notePrices();
     for (const controls of all("#items .mine")) controls.remove();
     for (const row of [...all("#cart [data-line]"), ...next.ownerDocument.querySelectorAll("li")]) {
@@ -147,7 +142,6 @@
 
     // A stranger has made a first pick. Their page and its stream are still everybody's, so they get their own.
     if (find("#pick-count") && !find("#room")) return location.assign(url);
-    if (!find("#cart [name=email]")) all("form.buy .field:has([name=email])").at(0)?.remove();
     const asked = find("#cart [autofocus]");
     if (asked) return asked.focus();
     if (focused === document.body || isVisible(focused)) return;
@@ -245,11 +239,31 @@
   const DOUBLE_TAP_MS = 600;
   /** Keeps the second half of a double tap from the buttons that have just appeared. `disabled` would lose the focus. */
   const pauseButtons = (item = "") => {
-    for (const button of all(`[data-item="${item}"] .mine button, #cart-picks .unchoose`)) {
+    for (const button of all(`[data-item="${item}"] :is(.mine button, .wait), #cart-picks .unchoose`)) {
       button.setAttribute("aria-disabled", "true");
       setTimeout(() => button.removeAttribute("aria-disabled"), DOUBLE_TAP_MS);
     }
   };
+
+  // An update that has come during a click may be newer than the response.
+  let latestAtClick = new Map(latest);
+  document.addEventListener("late", (event) => {
+    const notice = /** @type {HTMLElement} */ (parse(/** @type {CustomEvent} */ (event).detail).getElementById("late"));
+    const { index = "", state = "", text = "" } = notice.dataset;
+    const hadFocus = find(".add:focus");
+    for (const former of all(".dock .notice")) former.remove();
+    find(".dock")?.prepend(notice);
+
+    if (latest.get(index) === latestAtClick.get(index)) latest.set(index, { state, text });
+    if (isCurrent()) showAvailability();
+    pauseButtons(index);
+    if (hadFocus) find(`[data-item="${index}"] .wait`)?.focus({ preventScroll: true });
+    // `shop.js` would ignore the click for another item.
+    delete form().dataset.sent;
+  });
+
+  // All clicks of a stranger have one key, so they fill one cart even if the response with the cookie is lost.
+  const strangerKey = randomKey();
 
   const send = async (/** @type {Press} */ { item, step, fields }) => {
     // Earlier presses may have changed the line or the picks since this one was made.
@@ -261,13 +275,15 @@
     // A press for one less must not turn into a removal, which nobody has confirmed.
     if (button?.dataset.confirm && button.value !== fields.get("line")) return;
     if (button) fields.set("line", button.value);
-    const picks = notePicks();
+    const picks = shownPicks();
     if (picks !== undefined) fields.set("picks_shown", picks);
+    if (!fields.get("key")) fields.set("key", strangerKey);
     try {
       const { response, html } = await postWithRetries(url, fields, headers);
+      if (reportIfLate(html)) return;
       const next = parse(html).getElementById("cart");
       if (!next && !response.ok) throw new Error(response.statusText);
-      if (!next) return location.assign(response.url);
+      if (!next) return location.assign(response.headers.get("location") ?? response.url);
       const present = next.querySelector("[name=prices]")?.getAttribute("value");
       // A refusal may be about a new price, which the next press must show and state, also without live updates.
       const isStale = response.status === 409 && present !== prices;
@@ -276,7 +292,7 @@
       saveCodeStep().catch(() => {});
       if (isStale) await loadItems();
       announce();
-      if (notePicks() !== picks && (picks || notePicks())) document.dispatchEvent(new Event("picks-edited"));
+      if (shownPicks() !== picks && (picks || shownPicks())) document.dispatchEvent(new Event("picks-edited"));
       tabs.postMessage("changed");
     } catch {
       showNotice(bar().dataset.failed);
@@ -293,7 +309,10 @@
 
     const question = find("#ask-email");
     const field = question?.querySelector("input");
-    if (question && field && (question.hidden || !field.value)) {
+    // A hold comes before the address, unless the server asks for it.
+    if (button.matches(".add")) {
+      field?.removeAttribute("required");
+    } else if (question && field && (question.hidden || !field.value)) {
       event.preventDefault();
       const src = button.closest(".tile")?.querySelector("img")?.src;
       question.querySelector("img")?.remove();
@@ -331,16 +350,12 @@
       setTimeout(() => chosen.click());
       return;
     }
+    if (source === form()) find("#late")?.remove();
+    latestAtClick = new Map(latest);
+
     const action = button?.hasAttribute("formaction") ? button.formAction : source.action;
     // While an access code is asked for, a press changes more than the bar.
-    if (action.split("#")[0] !== url || find("#field-code")) {
-      // A stranger's page is shared, so it comes without an idempotency key.
-      const key = /** @type {HTMLInputElement | null} */ (find("#picks [name=key]"));
-      if (key && source === form()) key.value = crypto.getRandomValues(new Uint32Array(4)).join("-");
-      return;
-    }
-    // The Enter key can press a button of another status, which `drop.js` replaces.
-    if (button && !button.offsetParent) return;
+    if (action.split("#")[0] !== url || find("#field-code")) return;
     event.preventDefault();
     const fields = new URLSearchParams();
     for (const [name, value] of new FormData(source)) fields.append(name, String(value));

@@ -1,8 +1,7 @@
-// The purchase form, the dock and the opening of a drop, which also work without this script.
+// The dock and the opening of a drop, which also work without this script.
 (() => {
   const root = document.documentElement;
   const dock = /** @type {HTMLElement} */ (document.querySelector(".dock"));
-  const buttons = () => [...dock.querySelectorAll("button")];
   const sleep = (/** @type {number} */ ms) => new Promise((resolve) => setTimeout(resolve, ms));
   const load = async (url = "") => {
     const response = await fetch(url, { cache: "no-store" });
@@ -20,7 +19,7 @@
 
   // Where the dock is not fixed, as at a high zoom, the page goes to the result.
   if (getComputedStyle(dock).position !== "fixed" && !location.hash) {
-    const results = [...dock.querySelectorAll(".notice, .hold")];
+    const results = [...dock.querySelectorAll(".notice, .held")];
     results.find((result) => result.clientHeight)?.scrollIntoView({ block: "nearest" });
   }
 
@@ -35,35 +34,27 @@
   addEventListener("resize", keepHeights);
   document.addEventListener("htmx:after:swap", keepHeights);
 
-  const prepare = (/** @type {HTMLFormElement} */ form) => {
-    // A live update replaces the attribute `checked`, but not what a script or the visitor has selected.
-    const selected = /** @type {HTMLInputElement | null} */ (form.querySelector(".sizes :checked"));
-    if (selected) selected.checked = true;
+  // One page serves many clicks, and a stranger's comes without an idempotency key. The history entry remembers the
+  // key, so that the same choice is the same order after the back button too.
+  const keyField = () => /** @type {HTMLInputElement} */ (document.querySelector("#picks [name=key]"));
+  /** @type {{ choice: string, key: string } | null} */
+  let sent = keyField().value ? null : history.state;
+  dock.addEventListener("submit", ({ target, submitter, defaultPrevented }) => {
+    const key = keyField();
+    if (defaultPrevented || !key.form || target !== key.form) return;
 
-    // A stranger's page is shared, so it comes without an idempotency key. The history entry remembers the key, so that
-    // the same choice is the same order after the back button too.
-    const key = /** @type {HTMLInputElement} */ (form.elements.namedItem("key"));
-    /** @type {{ choice: string, key: string } | null} */
-    let sent = key.value ? null : history.state;
-
-    form.addEventListener("submit", (event) => {
-      // The Enter key presses the first button, which may belong to an earlier status.
-      if (event.submitter && !event.submitter.offsetParent) {
-        event.preventDefault();
-        const visible = buttons().find((button) => button.form === form && button.offsetParent);
-        setTimeout(() => visible?.click());
-        return;
-      }
-      const fields = new FormData(form);
-      const choice = ["sku", "quantity", "email"].map((name) => fields.get(name)).join();
-      if (sent?.choice === choice) key.value = sent.key;
-      else if (sent || !key.value) key.value = crypto.getRandomValues(new Uint32Array(4)).join("-");
-      sent = { choice, key: key.value };
-      history.replaceState(sent, "");
-    });
-  };
-  const form = /** @type {HTMLFormElement | null} */ (document.querySelector("form.buy"));
-  if (form) prepare(form);
+    const fields = new FormData(key.form);
+    const choice = [submitter?.getAttribute("value"), fields.get("quantity"), fields.get("email")].join();
+    if (sent?.choice === choice) key.value = sent.key;
+    else if (sent || !key.value) key.value = randomKey();
+    sent = { choice, key: key.value };
+    history.replaceState(sent, "");
+  });
+  // A key that was refused may be refused again, also once the item is back.
+  document.addEventListener("late", () => {
+    sent = { choice: "", key: "" };
+    history.replaceState(sent, "");
+  });
 
   // Usually the live updates report the opening. If they have failed, the page asks once the countdown is over.
   const countdown = () => document.querySelector(".state [data-opens]");
@@ -75,7 +66,7 @@
     // Reloading would discard what the visitor has typed.
     const page = await load(`/drops/${dropId}`);
     if (!countdown()) return;
-    for (const part of page.querySelectorAll(".state, .price, .stock, .phase, #room, #verdict, #buy [name=prices]")) {
+    for (const part of page.querySelectorAll(".state, .price, .stock, .phase, #room, #verdict")) {
       document.getElementById(part.id)?.replaceWith(part);
     }
     document.dispatchEvent(new Event("htmx:after:swap"));
@@ -83,11 +74,27 @@
     if (document.querySelector("#room .turn")) document.dispatchEvent(new Event("standing-changed"));
   };
 
+  // A click that had to renew its session would lose the race. After a page load or this request, the session is good
+  // for five minutes. Pages ask at different moments before the opening.
+  const SESSION_READY_MS = 240_000;
+  const lead = 30_000 + Math.random() * 180_000;
+  const ahead = Number(root.dataset.now) - Date.now();
+  let readyUntil = Date.now() + SESSION_READY_MS;
+  const prepareSession = async () => {
+    const opensAt = Date.parse(countdown()?.getAttribute("data-until") ?? "") - ahead;
+    const isNeeded = opensAt > readyUntil && opensAt - Date.now() < lead;
+    if (!isNeeded || !dock.querySelector("[name=picks_shown]")) return;
+
+    readyUntil = Date.now() + SESSION_READY_MS;
+    await fetch(`/drops/${dropId}/buy`, { headers: { "Livedrop-Script": "1" }, cache: "no-store" });
+  };
+
   const watch = async () => {
     // Pages ask at different moments, and more rarely while the drop does not open.
     let spread = 10_000;
     while (root.isConnected && countdown()) {
       await sleep(1_000);
+      prepareSession().catch(() => {});
       if (!isDue()) continue;
       // Entrants of a waiting room need not hurry, so they wait out a slow opening.
       await sleep((document.querySelector("#room .entered") ? 30_000 : 3_000) + Math.random() * spread);

@@ -1,8 +1,8 @@
-// Sends the purchase form for the embed that has opened this window, if that is on one of the creator's sites.
-// Otherwise the visitor sends it.
+// Clicks "Reserve" for the embed that has opened this window, if that is on one of the creator's sites.
+// Otherwise the visitor does.
 (() => {
   const { sites = "", email: accountEmail } = /** @type {HTMLElement} */ (document.currentScript).dataset;
-  const form = /** @type {HTMLFormElement | null} */ (document.querySelector("form.buy"));
+  const form = /** @type {HTMLFormElement | null} */ (document.querySelector("#picks"));
   if (!form || !window.opener) return;
 
   addEventListener("message", ({ origin, source, data }) => {
@@ -14,8 +14,8 @@
     // The visitor has seen the price of the embed, and not yet that of this window.
     const prices = form.elements.namedItem("prices");
     if (prices instanceof HTMLInputElement && Number.isInteger(data.price)) prices.value = String(data.price);
-    const reserve = /** @type {HTMLButtonElement | null} */ (document.querySelector(".in-stock button"));
-    if (reserve?.offsetParent) reserve.click();
+    const reserve = document.querySelector(":is(.only, [aria-current]) .add");
+    if (reserve instanceof HTMLElement && reserve.offsetParent) reserve.click();
   });
 
   window.opener.postMessage("livedrop:ready", "*");

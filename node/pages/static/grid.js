@@ -70,6 +70,20 @@
   document.fonts.ready.then(keepHeights);
   addEventListener("resize", keepHeights);
 
+  // At the opening, the tall hero makes way for the items. For somebody who is among them already, nothing moves.
+  let isUpcoming = hero.matches(".tall");
+  document.addEventListener("htmx:after:swap", () => {
+    if (!isUpcoming || !document.querySelector(".state:is(.live, .entering, .sold-out)")) return;
+    isUpcoming = false;
+    if (items().getBoundingClientRect().top < innerHeight / 2) return;
+
+    hero.querySelector("h1")?.after(...hero.querySelectorAll(".phase"));
+    for (const part of document.querySelectorAll(".hero-action, .grid-heading h2")) part.remove();
+    for (const part of parts) part.style.minHeight = "";
+    hero.classList.replace("tall", "short");
+    scrollTo(0, 0);
+  });
+
   // The list of sizes covers a photo, so it closes like a menu.
   const openChoices = () => document.querySelector(".choices[open]");
   document.addEventListener("click", ({ target }) => {

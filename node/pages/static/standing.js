@@ -61,13 +61,12 @@
 
   const follow = async () => {
     const root = document.documentElement;
-    // A visitor can join the waitlist from the grid at any time.
-    while (standing().dataset.refresh || find("#cart")) {
+    // A visitor can join the waitlist at any time.
+    while (root.isConnected) {
       const delay = Number(standing().dataset.refresh || 3) * 1_000 + Math.random() * 2_000;
       await new Promise((resolve) => setTimeout(resolve, delay));
       // Timers outlive a page that `retry.js` has replaced.
-      if (!root.isConnected) return;
-      await refreshInView();
+      if (root.isConnected) await refreshInView();
     }
   };
   follow();

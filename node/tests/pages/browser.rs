@@ -217,10 +217,11 @@ impl PageResponse {
         let begin = self
             .text
             .find(&format!("action=\"{action}\""))
+            .or_else(|| self.text.find(&format!("action=\"{}\"", action.replace('&', "&#38;"))))
             .unwrap_or_else(|| panic!("no form for {action} in\n{}", self.text));
-        // The buttons of a drop's purchase form stand outside of it.
-        let is_outside = self.text[..begin].ends_with("form=\"buy\" form");
-        let begin = if is_outside { self.text.find("id=\"buy\"").unwrap() } else { begin };
+        // The buttons of a drop's items stand outside of their form.
+        let is_outside = self.text[..begin].ends_with("form=\"picks\" form");
+        let begin = if is_outside { self.text.find("id=\"picks\"").unwrap() } else { begin };
         let form = self.text[begin..].split("</form>").next().unwrap();
         let inputs = form.split("<input ").skip(1).filter(|input| input.contains("type=\"hidden\""));
         let attribute =

@@ -39,7 +39,7 @@ async fn a_draw_is_entered_and_left_without_scripts() {
     assert!(!stranger.text.to_lowercase().contains("first come"), "{}", stranger.text);
 
     let mut ada = Browser::signed_in(&shop, "ada").await;
-    assert_eq!(ada.submit_form(PAGE, "/drops/drp_live/enter", &[]).await.location(), PAGE);
+    assert_eq!(ada.submit_form(PAGE, "/drops/drp_live/cart", &[("choose", "default")]).await.location(), PAGE);
     assert_eq!(shop.count_requests(r#"PUT /v1/drops/drp_live/entry {"picks":[{"sku":"default","quantity":1}]"#), 1);
     // The page may still be open when the draw has taken place.
     assert_contains(&ada.get(PAGE).await, &["You're in the draw.", "See your result"]);
@@ -131,13 +131,8 @@ async fn a_buyer_who_came_too_late_reads_why() {
     let refused_entry = shop.backend().applied();
     assert_eq!(refused.status, StatusCode::CONFLICT);
     let form = refused.form("/drops/drp_live/why");
-    assert!(form.contains(&("key".to_owned(), "key_of_the_purchase".to_owned())), "{form:?}");
     let fields: Vec<_> = form.iter().map(|(name, value)| (name.as_str(), value.as_str())).collect();
     let asked = ada.post("/drops/drp_live/why", &fields).await;
-    let purchase = r#"{"drop_id":"drp_live","quantity":1}"#;
-    for path in ["orders", "statements"] {
-        assert_eq!(shop.count_requests(&format!("POST /v1/{path} {purchase}")), 1, "{path}");
-    }
     let statement = asked.location().strip_prefix("/drops/drp_live/line?statement=").expect("it leads to the reason");
 
     shop.call("fan", "PUT /v1/drops/drp_live/waitlist", json!({})).await;
@@ -147,7 +142,9 @@ async fn a_buyer_who_came_too_late_reads_why() {
     let text = "The last one was reserved 0.4 s before your request arrived. 1 became available again and went to \
                 the waitlist.";
     let (plain, details) = why.text.split_once(text).and_then(|(_, rest)| rest.split_once("<details")).expect(text);
-    let entries = format!("Your request is log entry {refused_entry}. The last reservation is log entry {last_entry}.");
+    let entries = format!(
+        "Your request was decided at log entry {refused_entry}. The last reservation is log entry {last_entry}."
+    );
     assert!(details.contains(&entries) && details.contains(statement) && !plain.contains("log entry"), "{}", why.text);
 }
 
@@ -226,7 +223,7 @@ async fn a_code_opens_early_access() {
         assert_eq!(wrong.status, StatusCode::UNPROCESSABLE_ENTITY);
         assert_contains(&wrong, &[why, "name=\"code\""]);
     }
-    assert_eq!(ada.submit_form(page, unlock, &[("code", "LANTERN")]).await.location(), format!("{page}?quantity=1"));
+    assert_eq!(ada.submit_form(page, unlock, &[("code", "LANTERN")]).await.location(), format!("{page}?sku=default"));
 }
 
 #[tokio::test]
@@ -238,14 +235,14 @@ async fn people_wait_for_a_size_that_is_sold_out_while_others_are_left() {
     let mut ada = Browser::signed_in(&shop, "ada").await;
     let page = "/drops/drp_sizes";
     let text = ada.get(page).await.text;
-    assert!(text.contains(r#"<label class="gone"><input type="radio" name="sku" value="S""#), "{text}");
-    assert!(text.contains(r#"<label><input type="radio" name="sku" value="M""#), "{text}");
-    assert_eq!(ada.submit_form(page, "/drops/drp_sizes/wait", &[("sku", "S")]).await.location(), page);
+    assert!(text.contains(r#"data-item="0" data-state="held""#), "{text}");
+    assert!(text.contains(r#"data-item="1" data-state="free""#), "{text}");
+    assert_eq!(ada.submit_form(page, "/drops/drp_sizes/cart", &[("choose", "S")]).await.location(), page);
     assert_eq!(shop.count_requests("PUT /v1/drops/drp_sizes/waitlist"), 1);
     // One is offered to Ada, and one is for sale.
     shop.call("mira", "POST /v1/drops/drp_sizes/restock", json!({"sku": "S", "quantity": 2})).await;
     shop.advance(1);
     let restocked = Browser::signed_in(&shop, "fan").await.get(page).await;
-    assert!(!restocked.text.contains("class=\"gone\""), "{}", restocked.text);
-    assert!(!ada.get("/drops/drp_live").await.text.contains("id=\"sizes-"), "it has no sizes");
+    assert!(restocked.text.contains(r#"data-item="0" data-state="free""#), "{}", restocked.text);
+    assert!(!ada.get("/drops/drp_live").await.text.contains("class=\"sizes"), "it has no sizes");
 }

@@ -64,7 +64,7 @@ async fn the_public_part_is_byte_identical_for_all_visitors() {
     let public = stranger(&shop).get(PAGE).await;
     let refused = visitors[2].1.submit_form(PAGE, "/drops/drp_live/buy", &[("sku", "S")]).await;
     assert_eq!((refused.status, public_part(&refused)), (StatusCode::CONFLICT, public_part(&public)));
-    for (visitor, personal) in [(0, "You have 1 reserved."), (1, "1st in line."), (4, "Manage in studio")] {
+    for (visitor, personal) in [(0, "1 reserved for you"), (1, "1st in line."), (4, "Manage in studio")] {
         let page = visitors[visitor].1.get(PAGE).await;
         assert!(page.text.contains(personal) && !public.text.contains(personal), "{personal} in\n{}", page.text);
     }
@@ -73,7 +73,7 @@ async fn the_public_part_is_byte_identical_for_all_visitors() {
 }
 
 #[tokio::test]
-async fn strangers_share_one_page_with_sizes_an_email_field_and_no_token() {
+async fn strangers_share_one_page_with_a_button_for_each_size_and_no_token() {
     let shop = shop_with_terms(sizes()).await;
     add_upcoming(&shop, "later", sizes()).await;
     for url in [PAGE, "/drops/drp_later"] {
@@ -82,17 +82,17 @@ async fn strangers_share_one_page_with_sizes_an_email_field_and_no_token() {
         let (page, other) = (stranger(&shop).get(url).await, with_cookie.get(url).await);
         assert_eq!(page.text, other.text);
         assert!(page.header(header::CACHE_CONTROL).starts_with("public") && page.header(header::SET_COOKIE).is_empty());
-        let form = between(&page, "<form class=\"buy\"", "</form>");
-        for part in ["<bdi>S</bdi>", "<bdi>M &#38; L</bdi>", "name=\"email\"", "name=\"key\" value=\"\""] {
-            assert!(form.contains(part), "{part} in\n{form}");
+        for part in ["· S\">Reserve<", "· M &#38; L\">Reserve<", "class=\"question\" hidden", "name=\"key\" value=\"\""]
+        {
+            assert!(page.text.contains(part), "{part} in\n{}", page.text);
         }
-        assert!(!page.text.contains("form_token") && !form.contains(" checked"), "{form}");
+        assert!(!page.text.contains("form_token") && !page.text.contains(" required"), "{}", page.text);
     }
     let without_guests = Browser::new(&shop).get(PAGE).await;
-    assert!(without_guests.text.contains("<bdi>S</bdi>") && !without_guests.text.contains("name=\"email\""));
+    assert!(without_guests.text.contains(">Reserve<") && !without_guests.text.contains("name=\"email\""));
     change_status(&shop, "drp_live", "end").await;
     let ended = stranger(&shop).get(PAGE).await.text;
-    assert!(ended.contains("<bdi>S</bdi>, <bdi>M &#38; L</bdi>") && !ended.contains("class=\"buy"), "{ended}");
+    assert!(ended.contains("<bdi>S</bdi>, <bdi>M &#38; L</bdi>") && !ended.contains(">Reserve<"), "{ended}");
 }
 
 #[tokio::test]
@@ -102,7 +102,6 @@ async fn quantities_reach_the_limit_or_the_stock_and_many_are_typed() {
         (50, 900, "max=\"50\""),
         (0, 40, "max=\"40\""),
         (0, 5_000, "max=\"1000\""),
-        (0, 1, "type=\"hidden\" name=\"quantity\" value=\"1\""),
     ] {
         let shop = shop_with_terms(json!({"stock": stock, "per_customer_limit": limit})).await;
         let page = stranger(&shop).get("/drops/drp_live?quantity=7").await.text;
@@ -114,9 +113,9 @@ async fn quantities_reach_the_limit_or_the_stock_and_many_are_typed() {
 async fn a_link_preselects_size_and_quantity() {
     let shop = shop_with_terms(sizes()).await;
     let page = stranger(&shop).get("/drops/drp_live?sku=M+%26+L&quantity=2").await.text;
-    assert!(page.contains("value=\"M &#38; L\" required checked>") && page.contains("<option selected>2<"), "{page}");
+    assert!(page.contains("\"1\" data-state=\"free\" aria-current") && page.contains("<option selected>2<"), "{page}");
     let page = stranger(&shop).get("/drops/drp_live?sku=XXL&quantity=many").await;
-    assert!(page.status == StatusCode::OK && !page.text.contains(" checked>"), "{}", page.text);
+    assert!(page.status == StatusCode::OK && !page.text.contains("\"free\" aria-current"), "{}", page.text);
 }
 
 #[tokio::test]
@@ -223,7 +222,7 @@ async fn only_what_the_limit_still_allows_is_offered() {
     assert!(page.contains("<option>2</option>") && !page.contains("<option>3</option>"), "{page}");
     shop.buy("ada", "ord_2", "drp_live", 2).await;
     let page = ada.get(PAGE).await.text;
-    assert!(page.contains("reached the limit per customer") && !page.contains("formaction="), "{page}");
+    assert!(page.contains("reached the limit per customer") && page.contains("standing barred"), "{page}");
 }
 
 #[tokio::test]
@@ -233,15 +232,15 @@ async fn an_access_code_keeps_the_choice_and_says_that_it_was_right() {
     let shop = shop_with_terms(terms).await;
     let mut ada = Browser::signed_in(&shop, "ada").await;
     let locked = ada.get(PAGE).await.text;
-    assert!(locked.contains("name=\"code\"") && !locked.contains(">Reserve<"), "{locked}");
+    assert!(locked.contains("name=\"code\"") && locked.contains("standing locked"), "{locked}");
     let unlock = "/drops/drp_live/unlock";
     let wrong = ada.submit_form(PAGE, unlock, &[("code", "ANCHOR"), ("sku", "S")]).await.text;
-    assert!(wrong.contains("value=\"S\" required checked>") && !wrong.contains("You have access"), "{wrong}");
+    assert!(wrong.contains("\"0\" data-state=\"free\" aria-current") && !wrong.contains("You have access"), "{wrong}");
     let right = ada.submit_form(PAGE, unlock, &[("code", "LANTERN"), ("sku", "S"), ("quantity", "2")]).await;
     assert_eq!(right.location(), "/drops/drp_live?sku=S&quantity=2");
     let page = ada.get(PAGE).await.text;
     assert!(
-        page.contains("You have access") && page.contains(">Reserve<") && !page.contains("name=\"code\""),
+        page.contains("You have access") && !page.contains("standing locked") && !page.contains("name=\"code\""),
         "{page}"
     );
 

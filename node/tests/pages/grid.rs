@@ -341,3 +341,41 @@ async fn the_studio_keeps_a_reserved_piece_in_the_range_of_prices() {
     let page = Browser::signed_in(&shop, "mira").await.get("/studio/drops/drp_kiln").await;
     assert_has(&page.text, &["€20 – €64"]);
 }
+
+#[tokio::test]
+async fn her_own_piece_is_shown_as_hers_and_she_never_waits_behind_herself() {
+    const MUG: &str = "/drops/drp_kiln?sku=mug";
+    let shop = kiln(json!({})).await;
+    let mut ada = Browser::signed_in(&shop, "ada").await;
+    assert_eq!(ada.submit_form(MUG, CART, &[]).await.location(), MUG);
+    let page = ada.get(MUG).await;
+    assert!(pick(&page, 0).contains("In cart") && !page.text.contains("In someone"), "{}", page.text);
+
+    ada.submit_form(MUG, CART, &[("choose", "mug")]).await;
+    send(&mut ada, "/drops/drp_kiln/wait", &[("sku", "mug")], false).await;
+    assert_eq!(shop.count_requests("PUT /v1/drops/drp_kiln/waitlist"), 0);
+
+    let mut ben = Browser::signed_in(&shop, "ben").await;
+    assert_has(pick(&ben.get(MUG).await, 0), &["In someone"]);
+    ben.submit_form(MUG, CART, &[("choose", "mug")]).await;
+    assert_has(&ben.get(MUG).await.text, &["You're next for"]);
+}
+
+#[tokio::test]
+async fn every_page_leads_to_a_running_cart_until_it_is_paid() {
+    const BAND: &str = "class=\"running-cart\"";
+    let shop = kiln(json!({})).await;
+    let mut ada = Browser::signed_in(&shop, "ada").await;
+    let order = order_id(&add(&mut ada, "mug").await);
+    let checkout = format!("/orders/{order}");
+    for url in ["/", "/@mira", "/search?q=mug", "/inbox", "/help", "/drops/drp_live", "/drops/drp_over"] {
+        assert_has(&ada.get(url).await.text, &[BAND, &checkout, "left to pay"]);
+        assert!(!stranger(&shop).get(url).await.text.contains(BAND), "{url}");
+    }
+    for url in [PAGE, checkout.as_str()] {
+        assert!(!ada.get(url).await.text.contains(BAND), "{url} has its own timer");
+    }
+
+    shop.pay("ada", &order).await;
+    assert!(!ada.get("/@mira").await.text.contains(BAND));
+}

@@ -216,22 +216,14 @@ async fn the_price_of_an_item_without_shipping_names_no_postage() {
 async fn an_item_is_not_offered_after_its_last_pickup_time() {
     let shop = shop_with_unshipped_plate(market_hall("2026-11-23T13:20:00Z", "2026-11-23T13:30:00Z")).await;
     let mut ada = Browser::signed_in(&shop, "ada").await;
-    let (plate, button) = ("/drops/drp_kiln?sku=plate", "class=\"order when live in-stock\"");
-    assert_page(&ada.get(plate).await, 200, &["data-item=\"1\" data-state=\"free\"", button]);
+    let plate = "/drops/drp_kiln?sku=plate";
+    assert_page(&ada.get(plate).await, 200, &["data-item=\"1\" data-state=\"free\""]);
 
     shop.advance_to("2026-11-23T13:30:00Z");
     let grid = ada.get("/drops/drp_kiln").await;
     assert_page(&grid, 200, &["data-item=\"0\" data-state=\"free\"", "No pickup times left"]);
     let page = ada.get(plate).await;
-    assert_page(&page, 200, &["No pickup times left"]);
-    assert!(!page.text.contains("class=\"order when"), "{}", page.text);
-    assert_page(&ada.get("/drops/drp_kiln?sku=mug").await, 200, &[button]);
-
-    let mut stranger = Browser::new(&shop);
-    stranger.offers_guests = true;
-    let email_field = "<div class=\"inputs\">";
-    assert_page(&stranger.get("/drops/drp_kiln?sku=mug").await, 200, &[email_field]);
-    assert!(!stranger.get(plate).await.text.contains(email_field));
+    assert_page(&page, 200, &["data-item=\"1\" data-state=\"no-pickup-time\"", "No pickup times left"]);
 }
 
 #[tokio::test]
@@ -539,4 +531,24 @@ async fn corrections_apply_to_all_orders_of_a_parcel() {
     assert_eq!(tracking_numbers(&shop).await, ["002", "002"]);
     mira.submit_form(&edit, &format!("{edit}/undo"), &[]).await;
     assert_eq!(tracking_numbers(&shop).await, [Value::Null, Value::Null]);
+}
+
+#[tokio::test]
+async fn a_notice_about_an_order_has_the_photo_of_its_item() {
+    let shop = sample_shop().await;
+    let mut items = Vec::new();
+    for sku in ["jug", "vase"] {
+        let id = format!("prd_{sku}");
+        let product =
+            json!({"name": sku, "price": euros(2_000), "image_url": format!("https://images.example/{sku}.jpg")});
+        shop.add_product("mira", &id, product).await;
+        items.push(json!({"sku": sku, "stock": 3, "product_id": id}));
+    }
+    add_drop_of(&shop, "kiln", "prd_jug", json!({"items": items, "stock": null, "low_stock_threshold": 0})).await;
+    reserve(&shop, "ord_1", "vase", 1).await;
+    shop.pay("ada", "ord_1").await;
+
+    let inbox = Browser::signed_in(&shop, "ada").await.get("/inbox").await.text;
+    let notice = inbox.split("<li>").find(|notice| notice.contains("paid and confirmed")).unwrap();
+    assert!(notice.contains("vase.jpg"), "{notice}");
 }

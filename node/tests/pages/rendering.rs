@@ -332,10 +332,10 @@ async fn every_drop_status_shows_its_actions() {
         let page = browser.get(&format!("/drops/{id}")).await.text;
         assert!(page.contains(&format!("id=\"state-{id}\" class=\"state {class}\"")), "{id}");
         assert!(page.contains(text), "{id}: {page}");
-        // All forms are present: the status changes which of them is visible, not the page.
-        for form in ["buy", "wait"] {
+        // All buttons are present: the status changes which of them is visible, not the page.
+        for form in ["buy", "cart"] {
             let is_open = !["ended", "cancelled"].contains(&class);
-            assert_eq!(page.contains(&format!("action=\"/drops/{id}/{form}\"")), is_open, "{id}");
+            assert_eq!(page.contains(&format!("formaction=\"/drops/{id}/{form}\"")), is_open, "{id}");
         }
     }
 }

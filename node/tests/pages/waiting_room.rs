@@ -83,7 +83,7 @@ async fn the_page_says_when_the_room_opens_and_its_stream_opens_it() {
     let mut kim = stranger(&shop);
     let page = kim.get(PAGE).await;
     assert_has(&page.text, &["class=\"state upcoming\"", "The waiting room opens <time", "13:18:02", "no advantage"]);
-    assert_has(&page.text, &["Confirm email address", "http-equiv=\"refresh\" content=\"3\""]);
+    assert_has(&page.text, &["Confirm your email address now", "http-equiv=\"refresh\" content=\"3\""]);
     assert!(!page.text.contains("First come"), "{}", page.text);
 
     let mut updates = watch(&mut kim).await;
@@ -98,7 +98,7 @@ async fn a_stranger_joins_with_a_code_and_the_public_page_stays_shared() {
     let shop = shop_with_room(sizes()).await;
     let mut kim = stranger(&shop);
     let page = kim.get(PAGE).await;
-    assert_has(&page.text, &["class=\"state upcoming entering\"", "Join the waiting room"]);
+    assert_has(&page.text, &["class=\"state upcoming entering\"", "Choose: Heron Tee · M"]);
     assert!(page.header(header::CACHE_CONTROL).starts_with("public") && !page.text.contains("id=\"room\""));
 
     let asked = press(&mut kim, ENTER, &[("sku", "M"), ("email", "kim@demo.example")]).await;
@@ -107,7 +107,7 @@ async fn a_stranger_joins_with_a_code_and_the_public_page_stays_shared() {
     let joined = go_on(&mut kim, &asked, ENTER, &[("sku", "M"), ("email_code", &shop.mailed_code("kim"))]).await;
     assert_eq!(joined.location(), PAGE);
     let page = kim.get(PAGE).await.text;
-    assert_has(&page, &["You're in the waiting room.", "Your pick: <bdi>M</bdi>", "value=\"M\" required checked"]);
+    assert_has(&page, &["You're in the waiting room.", "Your pick: <bdi>M</bdi>", &heart(1, "M")]);
     assert!(!page.contains("Join the waitlist"), "{page}");
     assert_has(&stranger(&shop).get(PAGE).await.text, &["1 waiting."]);
 }
@@ -123,13 +123,10 @@ async fn an_entrant_hears_of_a_higher_price_and_a_later_start_and_can_change_or_
     shop.call("mira", "PATCH /v1/drops/drp_room", json!({"price": euros(5_500)})).await;
     second_device.read_until("has risen from €49 to €55.").await;
     shop.call("mira", "PATCH /v1/drops/drp_room", json!({"starts_at": "2026-11-23T16:00:00Z"})).await;
-    assert_has(
-        &ada.get(PAGE).await.text,
-        &["The waiting room opens", "You're in the waiting room.", "Add to my picks"],
-    );
+    assert_has(&ada.get(PAGE).await.text, &["The waiting room opens", "You're in the waiting room.", &heart(1, "S")]);
     assert_eq!(press(&mut ada, ENTER, &[("sku", "M")]).await.location(), PAGE);
     assert_eq!(shop.get("ada", ENTRY).await["choices"], json!(["S", "M"]));
-    second_device.read_until("Make first pick: M").await;
+    assert_has(&ada.get(PAGE).await.text, &["Make first pick: M"]);
     press(&mut ada, CART, &[("unchoose", "S")]).await;
     assert_eq!(shop.get("ada", ENTRY).await["choices"], json!(["M"]));
     let refused = press(&mut Browser::signed_in(&shop, "ben").await, ENTER, &[("sku", "M")]).await;
@@ -407,13 +404,7 @@ async fn a_stranger_goes_back_from_the_code_and_enters_once_with_the_right_addre
         assert_has(&asked.text, &["name=\"other_email\""]);
         let again = go_on(&mut kim, &asked, url, &[("email_code", ""), ("other_email", "1")]).await;
         assert_has(&again.text, &["type=\"email\" value=\"kin@demo.example\""]);
-        let mut fields = vec![("email", "kim@demo.example")];
-        // A size is no hidden field, so the browser sends what is selected.
-        if url == ENTER {
-            assert_has(&again.text, &["value=\"M\" required checked"]);
-            fields.push(field);
-        }
-        let asked = go_on(&mut kim, &again, url, &fields).await;
+        let asked = go_on(&mut kim, &again, url, &[("email", "kim@demo.example")]).await;
         assert_eq!(go_on(&mut kim, &asked, url, &[("email_code", &shop.mailed_code("kim"))]).await.location(), PAGE);
         assert_has(&kim.get(PAGE).await.text, &[shown]);
         assert_eq!(shop.get("", "/v1/drops/drp_room").await["waiting_room"]["entrants"], 1);
@@ -584,4 +575,49 @@ async fn a_fallback_that_was_not_needed_is_not_missed() {
     shop.advance_to(OPENING);
     let page = Browser::signed_in(&shop, "ada").await.get(PAGE).await.text;
     assert!(page.contains("It's yours.") && !page.contains("went to"), "{page}");
+}
+
+#[tokio::test]
+async fn one_pick_in_a_grid_invites_a_second() {
+    let shop = shop_with_grid().await;
+    let mut ada = Browser::signed_in(&shop, "ada").await;
+    for (sku, is_invited) in [("a", true), ("b", false)] {
+        ada.submit_form(&format!("{PAGE}?sku={sku}"), CART, &[("choose", sku)]).await;
+        assert_eq!(ada.get(PAGE).await.text.contains("Add a second favourite"), is_invited);
+    }
+}
+
+#[tokio::test]
+async fn a_stranger_confirms_during_the_countdown_of_a_grid_and_later_joins_with_one_click() {
+    const VERIFY: &str = "/drops/drp_room/verify";
+    let shop = shop_with_grid().await;
+    let mut kim = stranger(&shop);
+    assert_has(&kim.get(PAGE).await.text, &[VERIFY]);
+
+    let question = press(&mut kim, VERIFY, &[("email", "")]).await;
+    let asked = go_on(&mut kim, &question, VERIFY, &[("email", "kim@demo.example")]).await;
+    shop.send_mails().await;
+    go_on(&mut kim, &asked, VERIFY, &[("email_code", &shop.mailed_code("kim"))]).await;
+    assert!(!kim.get(PAGE).await.text.contains(VERIFY));
+    assert_eq!(press(&mut kim, CART, &[("choose", "a")]).await.location(), PAGE);
+}
+
+#[tokio::test]
+async fn a_failed_payment_says_nothing_of_a_pick_that_was_lost_before() {
+    let shop = shop_with_grid().await;
+    for name in ["ada", "ben"] {
+        shop.call(name, &format!("PUT {ENTRY}"), json!({"picks": [{"sku": "a"}, {"sku": "b"}]})).await;
+    }
+    shop.advance_to(OPENING);
+    shop.take_draw_steps();
+    shop.sign_in("ada").await;
+    let cart = shop.get("ada", "/v1/drops/drp_room/cart").await;
+    let url = shop.with_names(&format!("/orders/{}", cart["id"].as_str().unwrap()));
+    let mut ada = Browser::signed_in(&shop, "ada").await;
+    assert_has(&ada.get(&url).await.text, &["went to someone else"]);
+
+    ada.submit_form(&url, &format!("{url}/pay"), &[("payment_method", "pm_card_declined")]).await;
+    shop.finish_payments().await;
+    let page = ada.get(&url).await.text;
+    assert!(page.contains("still reserved") && !page.contains("went to someone else"), "{page}");
 }

@@ -3,7 +3,7 @@ import { apiClient, createDrop, fromNow } from "../support/api.js";
 import { nodes, scaled } from "../support/environment.js";
 import { expect, test } from "../support/fixtures.js";
 import { PHONE } from "../support/selling.js";
-import { isLiveStreamOf, mailedCode, pay } from "../support/steps.js";
+import { giveEmail, isLiveStreamOf, mailedCode, pay } from "../support/steps.js";
 
 const { SHOP, CUT, PASSWORD } = process.env;
 
@@ -13,8 +13,8 @@ test("an entrant whose node is cut off sees her win, and pays", async ({ newVisi
   const page = await newVisitor({ ...PHONE, baseURL: SHOP, ignoreHTTPSErrors: true });
 
   await page.goto(`/drops/${drop.id}`);
-  await page.getByLabel("Email").first().fill("kim@example.com");
   await page.getByRole("button", { name: "Join the waiting room" }).click();
+  await giveEmail(page, "kim@example.com");
   await page.getByLabel("Code").fill(await mailedCode(nodes[0], "kim@example.com"));
   await page.getByRole("button", { name: "Continue" }).click();
   await expect(page.locator("#room .entered")).toBeAttached();

@@ -9,7 +9,7 @@ const { DROP, PEOPLE = "", PASSWORD } = process.env;
 const people = PEOPLE.split(" ");
 
 const openDropAs = (page, email) => signIn(page, email, PASSWORD, `/drops/${DROP}`);
-const checkoutLink = (page) => page.getByRole("link", { name: "Go to checkout" });
+const checkoutLink = (page) => page.getByRole("link", { name: "Checkout" });
 
 test("three people enter a draw", async ({ newVisitor }) => {
   const enter = async (email, index) => {
@@ -25,7 +25,7 @@ test("three people enter a draw", async ({ newVisitor }) => {
 
 test("the winner pays and checks the draw", async ({ page }) => {
   await openDropAs(page, people[0]);
-  await expect(page.getByText("You won!")).toBeVisible();
+  await expect(page.getByRole("heading", { name: "It's yours" })).toBeVisible();
   await checkoutLink(page).click();
   await pay(page);
   await page.goto(`/drops/${DROP}`);

@@ -4,7 +4,7 @@ import { accessibilityViolations, horizontalScroll } from "../support/audits.js"
 import { expect, test } from "../support/fixtures.js";
 import { addDestination, addItem, day, findDrop, openPlanner, setDates, setTitle } from "../support/month.js";
 import { capture, cell, PHONE, publish } from "../support/selling.js";
-import { idInUrl, pay, payButton, reserveButton, signIn } from "../support/steps.js";
+import { checkoutEmail, idInUrl, pay, payButton, reserveButton, signIn } from "../support/steps.js";
 
 const { PASSWORD } = process.env;
 const AMERICAN = { locale: "en-US", timezoneId: "America/Los_Angeles" };
@@ -18,10 +18,9 @@ async function signedIn(newVisitor, name, path, device = {}) {
 /** Reserves a plant, and fills in an address. A guest leaves an email address. */
 async function orderTo(page, dropId, state, zip) {
   await page.goto(`/drops/${dropId}`);
-  const email = page.getByLabel("Email").first();
-  if (await email.isVisible()) await email.fill(`${crypto.randomUUID()}@example.com`);
   await reserveButton(page).click();
   await expect(page.locator("#totals")).toContainText("plus tax");
+  if (await checkoutEmail(page).isVisible()) await checkoutEmail(page).fill(`${crypto.randomUUID()}@example.com`);
   await page.getByLabel("Full name").fill("Robin Alder");
   await page.getByLabel("Street address").fill("12 Elm Street");
   await page.getByLabel("City").fill("Springfield");

@@ -2,7 +2,7 @@
 import { apiClient, createDrop, expectDropStatus, fromNow } from "../support/api.js";
 import { healthyCluster } from "../support/cluster.js";
 import { expect, test } from "../support/fixtures.js";
-import { paidOrder, payButton, reserve, signIn, signUpFromDrop } from "../support/steps.js";
+import { checkoutEmail, mailedCode, paidOrder, payButton, reserve, signIn, signUpFromDrop } from "../support/steps.js";
 
 const { DROP, CREATOR, STRANGER, PASSWORD } = process.env;
 const TRACKING_URL = "https://parcels.example/JD014600";
@@ -271,4 +271,54 @@ test("a card field that cannot load says so", async ({ newVisitor }) => {
   await checkOut(page);
   await expect(page.locator("#card-message")).toContainText("The payment form did not load");
   await expect(page.locator("#pay")).toBeHidden();
+});
+
+test("the checkout asks a guest who she is", async ({ newVisitor, baseURL }) => {
+  const seller = await apiClient(CREATOR, PASSWORD);
+  const ships_to = [{ country: "US", postage: { amount: 800, currency: "EUR" } }];
+  const [parcel, ticket] = [await createDrop(seller, { stock: 2, ships_to }), await createDrop(seller, { stock: 2 })];
+  await expectDropStatus(seller, ticket.id, "live");
+  const holdInNewBrowser = async (drop) => {
+    const page = await newVisitor();
+    await page.addInitScript(() => {
+      const address = { line1: "1 Elm Street", city: "Oakland", state: "CA", postal_code: "94607", country: "US" };
+      window.testWallet = { number: "4242424242424242", name: "Robin Alder", address, email: "robin@example.com" };
+    });
+    await page.goto(`/drops/${drop.id}`);
+    await reserve(page);
+    return page;
+  };
+  const payByWallet = async (page) => {
+    await page.getByRole("button", { name: "Buy with wallet" }).click();
+    await page.getByRole("button", { name: "Confirm 3200 in the wallet" }).click();
+  };
+
+  // The wallet's email address is new at first, and needs its code the second time.
+  let page = await holdInNewBrowser(parcel);
+  await payByWallet(page);
+  await expect(paidOrder(page)).toContainText("robin@example.com");
+  page = await holdInNewBrowser(parcel);
+  await payByWallet(page);
+  await page.locator("[name=email_code]").fill(await mailedCode(baseURL, "robin@example.com"));
+  await payByWallet(page);
+  await expect(paidOrder(page)).toContainText("Oakland");
+
+  // The same with a card, whose number stays through a wrong code and the right one.
+  for (const isKnown of [false, true]) {
+    page = await holdInNewBrowser(ticket);
+    await checkoutEmail(page).fill("mara@example.com");
+    await payByCard(page, "4242424242424242");
+    if (isKnown) {
+      const code = page.locator("[name=email_code]");
+      await code.fill("12345");
+      await code.press("Enter");
+      await expect(page.getByText("This code is incorrect")).toBeVisible();
+      await code.fill(await mailedCode(baseURL, "mara@example.com"));
+      await code.press("Enter");
+      await expect(page.locator(".order-email")).toContainText("mara@example.com");
+      await payButton(page).click();
+    }
+    await expect(paidOrder(page)).toBeVisible();
+    expect(await page.evaluate(() => sessionStorage.testTokenParams)).toContain("mara@example.com");
+  }
 });

@@ -4,7 +4,7 @@ import { accessibilityViolations, horizontalScroll } from "../support/audits.js"
 import { expect, test } from "../support/fixtures.js";
 import * as month from "../support/month.js";
 import * as selling from "../support/selling.js";
-import { signIn, signInLink } from "../support/steps.js";
+import { checkoutEmail, signIn, signInLink } from "../support/steps.js";
 
 const { PASSWORD } = process.env;
 const { addButton, capture, expectInCart, PHONE } = selling;
@@ -35,13 +35,10 @@ async function checkOut(buyer, items) {
   for (const [index, item] of items.entries()) {
     await selling.showSizes(buyer, item);
     await addButton(buyer, item).click();
-    if (isGuest && index === 0) {
-      await buyer.locator("#cart").getByLabel("Email").fill(`${crypto.randomUUID()}@example.com`);
-      await buyer.locator("#cart").getByRole("button", { name: "Continue" }).click();
-    }
     await expectInCart(buyer, index + 1);
   }
   await selling.goToCheckout(buyer);
+  if (isGuest) await checkoutEmail(buyer).fill(`${crypto.randomUUID()}@example.com`);
 }
 
 async function buy(buyer, items, total) {

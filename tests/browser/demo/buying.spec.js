@@ -58,7 +58,7 @@ test("a countdown opens the drop", async ({ page, nora }) => {
   const { opensAt, offeredAt, wasUpcoming } = await beforeOpening(nora, async (dropId) => {
     await watchDrop(page, dropId);
     return {
-      offeredAt: await recordAppearance(page, ".in-stock"),
+      offeredAt: await recordAppearance(page, ".add"),
       wasUpcoming: await page.locator(".state.upcoming").isVisible(),
     };
   });

@@ -10,7 +10,7 @@ import {
 import { expect, test } from "../support/fixtures.js";
 import { photograph } from "../support/photos.js";
 import { capture, PHONE } from "../support/selling.js";
-import { mailedCode, reserveButton, signIn, signInAs, watchDrop } from "../support/steps.js";
+import { giveEmail, mailedCode, reserveButton, signIn, signInAs, sizeButton, watchDrop } from "../support/steps.js";
 
 const MINUTE = 60_000;
 const PORTRAIT = { width: 800, height: 1000 };
@@ -21,7 +21,7 @@ const price = { amount: 4_200, currency: "EUR" };
 const newEmail = () => `${crypto.randomUUID()}@example.com`;
 const button = (page, name) => page.getByRole("button", { name, exact: true });
 const link = (page, name) => page.getByRole("link", { name, exact: true });
-const size = (page, sku) => page.locator(`[name=sku][value=${sku}]`);
+const size = (page, sku) => sizeButton(page, "Reserve", sku);
 const countdown = (page) => page.locator(":is(.state, .phase) [role=timer]:visible");
 const statement = (page, text) => page.locator("#statement").getByText(text);
 const sizes = (stock) => ["S", "M", "L"].map((sku) => ({ sku, stock }));
@@ -62,39 +62,30 @@ test("from the countdown to the limit", async ({ newVisitor, nora, ada, ben }) =
   await button(own, "Remind me").click();
   await expectFirstScreen(own, "scheduled-following", /when it opens\./, countdown(own));
 
-  await link(page, "Get ready").click();
-  await expectInView(page.getByLabel("Email"), "getting ready");
-  await size(page, "M").check();
-  await page.getByLabel("Email").fill(newEmail());
-  await capture(page, "scheduled-ready");
-  const track = await countdown(page).boundingBox();
   const opening = async () => {
     await open(nora, drop);
-    for (const visitor of [page, own, desktop]) await expect(reserveButton(visitor)).toBeVisible();
+    for (const visitor of [page, own, desktop]) await expect(size(visitor, "M")).toBeVisible();
   };
   await expectNothingMoves(page, () => expectNothingMoves(own, () => expectNothingMoves(desktop, opening)));
-  await capture(page, "live-ready");
-  const { y, height } = await reserveButton(page).boundingBox();
-  expect(y <= track.y && track.y + track.height <= y + height, "the countdown becomes the button").toBe(true);
-  await expectFirstScreen(page, "live", "Live now", reserveButton(page));
-  await expectFirstScreen(desktop, "live-desktop", reserveButton(desktop));
+  await expectFirstScreen(page, "live", "Live now", size(page, "M"));
+  await expectFirstScreen(desktop, "live-desktop", size(desktop, "M"));
 
   // The live updates of this page fail, so it still offers the size.
   await page.route("**/live?*", (route) => route.abort());
   await page.goto(`/drops/${drop.id}?sku=S`);
   await placeOrder(ben, drop.id, { sku: "S", quantity: 2, payment_method: undefined });
   await nora("POST", `/v1/drops/${drop.id}/withdraw`, { sku: "S", quantity: 1 });
-  await page.getByLabel("Email").fill(newEmail());
-  await reserveButton(page).click();
-  await expectFirstScreen(page, "size-gone", "S is sold out. Choose another", button(page, "Join the waitlist"));
+  await size(page, "S").click();
+  await expectFirstScreen(page, "size-gone", page.locator("#late"));
+  await expect(sizeButton(page, "Waitlist", "S")).toBeVisible();
 
   await hold(ada, drop, { sku: "M" });
   await own.reload();
-  await expectFirstScreen(own, "held", "You have 1 reserved.", link(own, "Go to checkout"), reserveButton(own));
+  await expectFirstScreen(own, "held", "1 item", link(own, "Checkout"), own.locator(".sizes .mine"));
   const single = await create({ stock: 9, per_customer_limit: 1 });
   const order = await hold(ada, single);
   await own.goto(`/drops/${single.id}`);
-  await expectFirstScreen(own, "held-at-limit", "You have 1 reserved.", link(own, "Go to checkout"));
+  await expectFirstScreen(own, "held-at-limit", "1 item", link(own, "Checkout"));
   const photo = await own.locator(".stage").boundingBox();
   expect(photo.height, "a portrait photo fills half of the screen").toBeGreaterThan(own.viewportSize().height / 2);
   await expect(reserveButton(own)).toHaveCount(0);
@@ -135,7 +126,7 @@ test("from sold out to an offer, and to the end, with long names", async ({ newV
   await expectFirstScreen(stranger, "rerun", link(stranger, "The next drop"), button(stranger, "Join the waitlist"));
 
   await ben("POST", `/v1/orders/${order.id}/cancel`);
-  await expectFirstScreen(page, "offer", "It's your turn.", link(page, "Go to checkout"));
+  await expectFirstScreen(page, "offer", statement(page, "It's yours"), link(page, "Checkout"));
   await expect(page.getByText("1st in line")).toHaveCount(0);
 
   const more = stranger.getByRole("link", { name: /^More by/ });
@@ -158,7 +149,7 @@ test("a waiting room, before and after joining", async ({ newVisitor, nora }) =>
   const terms = { items: sizes(1), per_customer_limit: 1, waiting_room: true };
   const drop = await create({ ...terms, starts_at: fromNow(90 * MINUTE) });
   const [guest, member, onlooker] = [await newVisitor(PHONE), await adasPhone(newVisitor), await newVisitor(PHONE)];
-  const join = (page) => button(page, "Join the waiting room");
+  const join = (page) => sizeButton(page, "Choose", "M");
   await watchDrop(guest, drop.id);
   await expectFirstScreen(guest, "room-announced", "The waiting room opens", countdown(guest));
   await nora("PATCH", `/v1/drops/${drop.id}`, { starts_at: fromNow(20 * MINUTE) });
@@ -166,11 +157,7 @@ test("a waiting room, before and after joining", async ({ newVisitor, nora }) =>
 
   const email = newEmail();
   await join(guest).click();
-  await expect(size(guest, "S"), "a press leads to what is missing").toBeFocused();
-  await expectInView(size(guest, "S"), "what is missing");
-  await size(guest, "M").check();
-  await guest.getByLabel("Email").fill(email);
-  await join(guest).click();
+  await giveEmail(guest, email);
   await expectFirstScreen(guest, "room-code", guest.getByLabel("Confirmation code"), button(guest, "Continue"));
   await guest.getByLabel("Confirmation code").fill(await mailedCode(nodes[0], email));
   await button(guest, "Continue").click();
@@ -178,7 +165,7 @@ test("a waiting room, before and after joining", async ({ newVisitor, nora }) =>
     guest,
     "room-joined",
     "You're in the waiting room.",
-    statement(guest, "Your pick: M"),
+    guest.locator("#cart-picks bdi"),
     countdown(guest),
   );
   await member.goto(`/drops/${drop.id}?sku=M`);
@@ -188,15 +175,15 @@ test("a waiting room, before and after joining", async ({ newVisitor, nora }) =>
   await watchDrop(onlooker, drop.id);
   await expectNothingMoves(onlooker, async () => {
     await open(nora, drop);
-    await expect(reserveButton(onlooker)).toBeVisible();
-    await expect(onlooker.getByRole("radio", { name: "M sold out" })).toBeVisible();
+    await expect(onlooker.getByText("Live now")).toBeVisible();
+    await expect(sizeButton(onlooker, "Waitlist", "M")).toBeVisible();
   });
-  const hasWon = (page) => link(page, "Go to checkout").isVisible();
+  const hasWon = (page) => link(page, "Checkout").isVisible();
   await expect.poll(async () => (await hasWon(guest)) !== (await hasWon(member))).toBe(true);
   const [winner, loser] = (await hasWon(guest)) ? [guest, member] : [member, guest];
   await expectFirstScreen(loser, "room-lost", "You're on the waitlist", button(loser, "Leave waitlist"));
   await winner.goto(`/drops/${drop.id}`);
-  await expectFirstScreen(winner, "room-won", "It's your turn.", link(winner, "Go to checkout"));
+  await expectFirstScreen(winner, "room-won", statement(winner, "It's yours"), link(winner, "Checkout"));
 });
 
 test("the stages of a draw", async ({ newVisitor, nora, ben }) => {
@@ -215,11 +202,11 @@ test("the stages of a draw", async ({ newVisitor, nora, ben }) => {
   await expectDropStatus(nora, drop.id, "sold_out");
   const hasWon = async (visitor) => {
     await visitor.goto(`/drops/${drop.id}`);
-    return visitor.getByText("You won!").isVisible();
+    return visitor.locator(".win").isVisible();
   };
   await expect.poll(async () => (await hasWon(page)) !== (await hasWon(rival))).toBe(true);
   const [winner, loser] = (await hasWon(page)) ? [page, rival] : [rival, page];
-  await expectFirstScreen(winner, "draw-won", "You won!", link(winner, "Go to checkout"));
+  await expectFirstScreen(winner, "draw-won", winner.locator(".win h2"), link(winner, "Checkout"));
   await loser.reload();
   await expectFirstScreen(loser, "draw-lost", statement(loser, "Not this time"), button(loser, "Leave waitlist"));
 });
@@ -235,16 +222,14 @@ test("early access with a code", async ({ newVisitor, nora }) => {
   await link(page, "Early access").click();
   const code = page.getByLabel("Access code");
   await expectFirstScreen(page, "early-locked", "Only for people with a code.", code, button(page, "Unlock"));
-  await expect(reserveButton(page)).toHaveCount(0);
-  await size(page, "L").check();
-  await page.getByLabel("Email").fill(newEmail());
+  await expect(size(page, "S")).toHaveCount(0);
   await code.fill("anchor");
   await code.press("Enter");
+  await giveEmail(page, newEmail());
   await expectFirstScreen(page, "early-wrong-code", "This is not the code", code);
   await code.fill("lantern");
   await code.press("Enter");
-  await expectFirstScreen(page, "early-unlocked", "You have access", reserveButton(page));
-  await expect(size(page, "L")).toBeChecked();
+  await expectFirstScreen(page, "early-unlocked", "You have access", size(page, "S"));
 });
 
 test("a grid whose units are in early access", async ({ newVisitor, nora }) => {
@@ -282,14 +267,14 @@ test("a grid with a cart", async ({ newVisitor, nora, ben }) => {
     await open(nora, drop);
     for (const visitor of [page, desktop]) await expect(button(visitor, "Add: Mug")).toBeVisible();
   };
-  await expectNothingMoves(page, () => expectNothingMoves(desktop, opening));
-  await expectFirstScreen(page, "grid-opened", page.getByText("Open now"), page.locator(".hero [href='#items']"));
+  // The items come to somebody who watches the countdown, and stay in place for somebody who is among them.
+  await desktop.locator("#items").evaluate((grid) => grid.scrollIntoView());
+  await expectNothingMoves(desktop, opening);
+  await expectFirstScreen(page, "grid-opened", page.getByText("Open now"), add("Mug"));
   await expectFirstScreen(desktop, "grid-desktop", desktop.getByText("Open now"));
   await watchDrop(page, drop.id);
   await expectFirstScreen(page, "grid-live", page.getByText("Open now"), add("Mug"));
   await add("Mug").click();
-  await page.locator("#cart").getByLabel("Email").fill(newEmail());
-  await button(page, "Continue").click();
   await expectFirstScreen(page, "grid-cart", "1 item", link(page, "Checkout"));
   await hold(ben, drop, { sku: "piece-3" });
   await add("Vase").click();
@@ -327,15 +312,12 @@ test("the dock works without JavaScript, with a keyboard and at 200 % zoom", asy
   for (const [name, options] of Object.entries(screens)) {
     const page = await newVisitor(options);
     await page.goto(`/drops/${drop.id}`);
-    if (name === "no-script") await expectInView(reserveButton(page), name);
+    if (name === "no-script") await expectInView(size(page, "M"), name);
     else await expectFirstScreen(page, name);
     await expectFocusIsNeverHidden(page);
-    await size(page, "M").press("Space");
-    await page.getByLabel("Email").fill(newEmail());
-    await capture(page, `${name}-form`);
-    await page.getByLabel("Email").press("Enter");
+    await size(page, "M").press("Enter");
     await page.waitForURL("**/orders/*");
     await page.goto(`/drops/${drop.id}`);
-    await expectInView(link(page, "Go to checkout"), name);
+    await expectInView(link(page, "Checkout"), name);
   }
 });

@@ -41,11 +41,9 @@ test("a price, a quantity and a new item are saved in one table", async ({ page,
   expect(saved.items.map(({ stock }) => stock)).toEqual([8, 1, 1]);
 
   await addButton(buyer, "Vase").click();
-  await buyer.locator("#cart").getByLabel("Email").fill(`${crypto.randomUUID()}@example.com`);
-  await buyer.getByRole("button", { name: "Continue" }).click();
   await expect(buyer.locator("#cart .notice")).toContainText("Vase now costs €340");
   await expect(buyer.locator("#items")).toContainText("€340");
   await capture(buyer, "table-new-price");
-  await buyer.getByRole("button", { name: "Continue" }).click();
+  await addButton(buyer, "Vase").click();
   await expectInCart(buyer, 1);
 });

@@ -1,7 +1,9 @@
-// The page of a drop: its photos, and its form while the drop changes.
-import { createDrop, fromNow, placeOrder } from "../support/api.js";
+// The page of a drop: its photos, and its buttons while the drop changes.
+import { copyDrop, createDrop, demoDrop, fromNow, placeOrder } from "../support/api.js";
+import { expectFirstScreen } from "../support/first-screen.js";
 import { expect, test } from "../support/fixtures.js";
-import { reserveButton, watchDrop } from "../support/steps.js";
+import * as selling from "../support/selling.js";
+import { giveEmail, reserve, reserveButton, sizeButton, watchDrop } from "../support/steps.js";
 
 const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true };
 const items = ["S", "M"].map((sku) => ({ sku, stock: 1 }));
@@ -46,31 +48,48 @@ test("photos keep their ratio, swipe and zoom, also without JavaScript", async (
   }
 });
 
-test("what was filled in during the countdown is reserved with one key press", async ({ page, nora }) => {
-  const drop = await createDrop(nora, { items, starts_at: fromNow(3_600_000) });
+test("the quantity that was chosen during the countdown is reserved with one click", async ({ page, nora }) => {
+  const drop = await createDrop(nora, { stock: 5, starts_at: fromNow(3_600_000) });
   await watchDrop(page, drop.id);
-  await page.getByRole("radio", { name: "M" }).check();
-  await page.getByLabel("Email").fill(`${crypto.randomUUID()}@example.com`);
+  await page.getByLabel("Quantity").selectOption("3");
   await expect(reserveButton(page)).toBeHidden();
   await nora("PATCH", `/v1/drops/${drop.id}`, { starts_at: fromNow(1_000) });
-  await expect(reserveButton(page)).toBeVisible();
-  await page.getByLabel("Email").press("Enter");
-  await page.waitForURL("**/orders/*");
-  expect((await nora("GET", `/v1/drops/${drop.id}`)).items).toMatchObject([{ held: 0 }, { held: 1 }]);
+  await reserve(page);
+  expect((await nora("GET", `/v1/drops/${drop.id}`)).items).toMatchObject([{ held: 3 }]);
 });
 
-test("a size that sells out stays selected and offers its waitlist", async ({ page, nora, ben }) => {
+test("a size that sells out offers its waitlist", async ({ page, nora, ben }) => {
   const drop = await createDrop(nora, { items });
-  await Promise.all([page.waitForResponse(/\/live\?/), page.goto(`/drops/${drop.id}?sku=S`)]);
+  await watchDrop(page, drop.id);
   await placeOrder(ben, drop.id, { sku: "S" });
-  await expect(page.getByRole("radio", { name: "S sold out" })).toBeChecked();
-  await expect(reserveButton(page)).toBeHidden();
-  await page.getByRole("radio", { name: /^M/ }).check();
-  await expect(reserveButton(page)).toBeVisible();
+  await expect(sizeButton(page, "Reserve", "S")).toBeHidden();
+  await expect(sizeButton(page, "Reserve", "M")).toBeVisible();
 
   await placeOrder(ben, drop.id, { sku: "M" });
   await expect(page.locator("#announcements")).toHaveText("Sold out.");
-  await page.getByLabel("Email").fill(`${crypto.randomUUID()}@example.com`);
-  await page.getByLabel("Email").press("Enter");
+  await sizeButton(page, "Waitlist", "S").click();
+  await giveEmail(page, `${crypto.randomUUID()}@example.com`);
   await expect(page.getByText("You're on the waitlist, 1st in line.")).toBeVisible();
+});
+
+test("one tap on the page of a piece makes it hers, and the cart follows her", async ({ newVisitor, nora }) => {
+  for (const javaScriptEnabled of [true, false]) {
+    const drop = await copyDrop(nora, await demoDrop(nora, "River Firing"));
+    const page = await newVisitor({ ...selling.PHONE, javaScriptEnabled });
+    const add = page.getByRole("button", { name: "Add to cart" });
+    await page.goto(`/drops/${drop.id}?sku=piece-2`);
+    if (javaScriptEnabled) await expectFirstScreen(page, "piece", page.locator("h1"), "Only one", add);
+
+    await add.tap();
+    await selling.expectInCart(page, 1);
+    await expect(page.locator("#items").getByText("In cart")).toBeVisible();
+    await expect(page.getByText(/In someone's cart|Join the waitlist/).filter({ visible: true })).toHaveCount(0);
+    if (javaScriptEnabled) await expectFirstScreen(page, "piece-hers", "left to pay");
+
+    await page.locator(".maker").tap();
+    const timer = page.locator(".running-cart").getByRole("timer");
+    await expect(timer).toBeInViewport();
+    if (javaScriptEnabled) await expectFirstScreen(page, "running-cart", timer);
+    await selling.goToCheckout(page);
+  }
 });

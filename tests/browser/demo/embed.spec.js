@@ -3,7 +3,7 @@ import { createDrop } from "../support/api.js";
 import { nodes } from "../support/environment.js";
 import { expect } from "../support/fixtures.js";
 import { openPopup, test } from "../support/sites.js";
-import { pay, reserveButton, signInAs } from "../support/steps.js";
+import { pay, signInAs } from "../support/steps.js";
 
 const items = ["S", "M"].map((sku) => ({ sku, stock: 6 }));
 
@@ -45,8 +45,7 @@ test("an embed orders nothing for a visitor who did not ask", async ({ page, nor
   const expectOnlyTheForm = async (popup) => {
     await popup.waitForURL("**/express?sku=M");
     await popup.waitForFunction(() => window.htmx);
-    await expect(popup.getByRole("radio", { name: /^M/ })).toBeChecked();
-    await expect(reserveButton(popup)).toBeVisible();
+    await expect(popup.locator("[aria-current] .add[value=M]")).toBeVisible();
     expect(await stockOf(nora, drop)).toMatchObject([{ held: 0 }, { held: 0 }]);
   };
 
@@ -67,7 +66,7 @@ test("an embed orders nothing for a visitor who did not ask", async ({ page, nor
     const first = await press(page, site, "Ada@demo.example");
     await first.waitForURL("**/orders/*");
     const second = await press(page, site, "ada@demo.example");
-    await second.getByRole("link", { name: "Go to checkout" }).click();
+    await second.getByRole("link", { name: "Checkout" }).click();
     await second.waitForURL(first.url());
     expect(await stockOf(nora, drop)).toMatchObject([{ held: 0 }, { held: 1 }]);
   });

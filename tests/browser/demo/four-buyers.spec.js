@@ -6,7 +6,7 @@ import { scaled } from "../support/environment.js";
 import { isInView } from "../support/first-screen.js";
 import { expect, test } from "../support/fixtures.js";
 import { addButton, capture, expectInCart, fillAddress, goToCheckout, PHONE, payTotal } from "../support/selling.js";
-import { mailedCode } from "../support/steps.js";
+import { checkoutEmail, mailedCode, sizeButton } from "../support/steps.js";
 
 const MINUTE = 60_000;
 
@@ -45,7 +45,7 @@ class Stranger {
     await capture(this.page, `${this.name}-${String(this.steps).padStart(2, "0")}-${step}`);
   }
 
-  /** Answers the question that follows a first press in a grid. */
+  /** Answers the question that follows a first pick. */
   async giveEmail() {
     await this.sees("email", "Where can we reach you?", this.field("Email"), this.button("Continue"));
     await this.field("Email").fill(this.email);
@@ -172,7 +172,6 @@ async function orderBread({ arrive, killLeader }, bakery) {
   const { page } = buyer;
   await buyer.sees("menu", buyer.heading("Porch Bake"), "Open now", addButton(page, "Country loaf"));
   await addButton(page, "Country loaf").click();
-  await buyer.giveEmail();
   await expectInCart(page, 1);
 
   killLeader();
@@ -189,6 +188,7 @@ async function orderBread({ arrive, killLeader }, bakery) {
 
   await goToCheckout(page);
   await buyer.sees("checkout", buyer.heading("When will you pick it up?"), "Maple Street");
+  await checkoutEmail(page).fill(buyer.email);
   await page.getByLabel("Name for pickup").fill("Mara Lind");
   await page.getByLabel("Pickup time").selectOption({ index: 1 });
   await payTotal(page, "€12");
@@ -199,15 +199,15 @@ async function orderBread({ arrive, killLeader }, bakery) {
 async function enterDraw({ arrive, killLeader }, label) {
   const drop = await demoDrop(label, "No Service");
   const buyer = await arrive("draw", drop);
-  await buyer.sees("open", buyer.heading("No Service"), "You're not in the draw yet.", buyer.button("Enter the draw"));
-  await buyer.page.locator("[name=sku][value=M]").check();
-  await buyer.field("Email").fill(buyer.email);
-  await buyer.button("Enter the draw").click();
+  const heart = sizeButton(buyer.page, "Choose", "M");
+  await buyer.sees("open", buyer.heading("No Service"), "You're not in the draw yet.", heart);
+  await heart.click();
+  await buyer.giveEmail();
   await mailedCode(buyer.node, buyer.email);
 
   killLeader();
   await buyer.enterCode();
-  await buyer.sees("in", buyer.heading("You're in."), "If you win", "Your pick: M");
+  await buyer.sees("in", buyer.heading("You're in."), "If you win", buyer.page.locator("#cart-picks bdi"));
 
   const { draw } = await label("GET", `/v1/drops/${drop.id}?consistency=linearizable`);
   expect(draw.entrants).toBe(drop.draw.entrants + 1);

@@ -3,7 +3,7 @@ import { createDrop } from "../support/api.js";
 import { healthyCluster, killNode } from "../support/cluster.js";
 import { expect } from "../support/fixtures.js";
 import { test } from "../support/sites.js";
-import { mailedCode, paidOrder, payButton, reserveButton } from "../support/steps.js";
+import { checkoutEmail, mailedCode, paidOrder, payButton, reserveButton, sizeButton } from "../support/steps.js";
 
 const PHONE = { viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true, locale: "en-GB" };
 const ADDRESS = { name: "Mara Lind", line1: "Hauptstraße 5", postal_code: "01067", city: "Dresden" };
@@ -45,7 +45,7 @@ function createShirts(seller, fields = {}) {
 }
 
 const newEmail = () => `${crypto.randomUUID()}@example.com`;
-const sizeM = (page) => page.locator("label", { has: page.locator("[name=sku][value=M]") });
+const sizeM = (page) => sizeButton(page, "Reserve", "M");
 
 /** Waits for the result of a form. Until there is a new leader, the error page asks the buyer to send it again. */
 async function expectAfterElection(page, result) {
@@ -79,9 +79,9 @@ async function buyAsStranger({ newVisitor, nora }, { javaScriptEnabled, isProtec
   const [journey, email] = [new Journey(), newEmail()];
   await page.goto(`/drops/${drop.id}`);
   await journey.tap(sizeM(page));
-  await journey.fill(page.getByLabel("Email"), email);
-  await journey.tap(reserveButton(page));
   if (isProtected) {
+    await journey.fill(page.getByRole("textbox", { name: "Email" }), email);
+    await journey.tap(page.getByRole("button", { name: "Continue" }));
     const code = await mailedCode(follower.http, email);
     await expectUnitsOfM(nora, drop, { held: 0 });
     await journey.fill(page.locator("[name=email_code]"), code);
@@ -90,11 +90,12 @@ async function buyAsStranger({ newVisitor, nora }, { javaScriptEnabled, isProtec
   } else {
     await page.waitForURL("**/orders/*");
     await expectUnitsOfM(nora, drop, { held: 1 });
+    await journey.fill(checkoutEmail(page), email);
     killNode(leaderId);
   }
   await checkOut(journey, page);
   await expectUnitsOfM(nora, drop, { available: 2, held: 0, sold: 1 });
-  expect(journey.counts).toEqual(isProtected ? { screens: 3, fields: 6, taps: 4 } : { screens: 3, fields: 5, taps: 3 });
+  expect(journey.counts).toEqual(isProtected ? { screens: 3, fields: 6, taps: 4 } : { screens: 3, fields: 5, taps: 2 });
 }
 
 test("a stranger pays while the leader is killed", ({ newVisitor, nora }) =>
@@ -130,34 +131,23 @@ test("a stranger buys in an embed and returns for another drop", async ({ newVis
   const returning = new Journey();
   await page.goto(`/drops/${second.id}`);
   await returning.tap(sizeM(page));
-  await returning.tap(reserveButton(page));
   await checkOut(returning, page, {});
   await expectUnitsOfM(nora, second, { sold: 1 });
-  expect(returning.counts).toEqual({ screens: 3, fields: 0, taps: 3 });
+  expect(returning.counts).toEqual({ screens: 3, fields: 0, taps: 2 });
 });
 
 test("going back and pressing again leads to the same order", async ({ newVisitor, nora }) => {
   for (const javaScriptEnabled of [true, false]) {
     const drop = await createShirts(nora);
     const page = await newVisitor({ ...PHONE, javaScriptEnabled });
-    const email = newEmail();
     await page.goto(`/drops/${drop.id}`);
-    await sizeM(page).tap();
-    await page.getByLabel("Email").fill(email);
-    await reserveButton(page).dblclick();
+    await sizeM(page).dblclick();
     await page.waitForURL("**/orders/*");
     const orderUrl = page.url();
     await page.goBack();
     // The browser shows either the stranger's page from its cache, or a new one with the reservation.
     const checkoutLink = page.getByRole("link", { name: /checkout/i });
-    await expect(checkoutLink.or(page.getByLabel("Email"))).toBeVisible();
-    if (await checkoutLink.isVisible()) {
-      await checkoutLink.tap();
-    } else {
-      await sizeM(page).tap();
-      await page.getByLabel("Email").fill(email);
-      await reserveButton(page).tap();
-    }
+    await checkoutLink.or(sizeM(page)).first().tap();
     await page.waitForURL(orderUrl);
     await expectUnitsOfM(nora, drop, { held: 1 });
   }

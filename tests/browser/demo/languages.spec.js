@@ -72,9 +72,7 @@ async function buy(page, audit, drop, soldOutDrop) {
   await account.locator("button.big").click();
   await page.waitForURL((url) => url.pathname === `/drops/${drop.id}`);
 
-  const purchase = page.locator("form.buy");
-  await choose(purchase, LONG_SKU);
-  await page.locator(".in-stock button").click();
+  await page.locator(`.add[value=${LONG_SKU}]`).click();
   await page.waitForURL("**/orders/*");
   const address = page.locator("form[action$='/address']");
   await expect(address).toBeVisible();

@@ -128,7 +128,7 @@ test("the planner adds and removes rows in place and uses the local time zone", 
   await page.getByRole("button", { name: "Description", exact: true }).click();
   await field("Description 1").fill("Waxed cotton");
   await month.expectDemand(page, "rush");
-  await expect(field("Limit per customer")).toHaveAttribute("placeholder", "6");
+  await expect(field("Limit per customer")).toHaveAttribute("placeholder", "1");
   await month.shipNothing(page);
   const year = new Date().getFullYear() + 1;
   await month.setDates(page, { opens: `${year}-06-15T18:00` });

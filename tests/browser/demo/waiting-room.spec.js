@@ -5,7 +5,7 @@ import { nodes } from "../support/environment.js";
 import { expect } from "../support/fixtures.js";
 import { addButton, capture, expectInCart, PHONE } from "../support/selling.js";
 import { openPopup, test } from "../support/sites.js";
-import { isLiveStreamOf, mailedCode, pay, payButton } from "../support/steps.js";
+import { giveEmail, isLiveStreamOf, mailedCode, pay, payButton, sizeButton } from "../support/steps.js";
 
 const MINUTE = 60_000;
 const newEmail = () => `${crypto.randomUUID()}@example.com`;
@@ -43,10 +43,10 @@ test("a waiting room shows one stranger the win and another their place", async 
   const first = await newVisitor(PHONE);
   await Promise.all([first.waitForResponse(isLiveStreamOf(drop.id)), first.goto(`/drops/${drop.id}`)]);
   await expect(first.getByText("The waiting room opens")).toBeVisible();
-  await expect(button(first, "Join the waiting room")).toBeHidden();
+  await expect(sizeButton(first, "Choose", "M")).toBeHidden();
   await capture(first, "room-before", { fullPage: true });
   await nora("PATCH", `/v1/drops/${drop.id}`, { starts_at: fromNow(20 * MINUTE) });
-  await expect(button(first, "Join the waiting room")).toBeVisible();
+  await expect(sizeButton(first, "Choose", "M")).toBeVisible();
   await capture(first, "room-open", { fullPage: true });
   await audit(first);
 
@@ -61,9 +61,8 @@ test("a waiting room shows one stranger the win and another their place", async 
   const requests = new Map();
   for (const page of pages) {
     const email = newEmail();
-    await page.locator("[name=sku][value=M]").check();
-    await page.getByLabel("Email").fill(email);
-    await button(page, "Join the waiting room").click();
+    await sizeButton(page, "Choose", "M").click();
+    await giveEmail(page, email);
     await confirm(page, email, drop);
   }
   await capture(first, "room-entered", { fullPage: true });
@@ -89,7 +88,7 @@ test("a waiting room shows one stranger the win and another their place", async 
 
   // A winner can look at the drop again without being sent back.
   await Promise.all([winner.waitForResponse(isLiveStreamOf(drop.id)), winner.goBack()]);
-  await expect(winner.getByRole("link", { name: "Go to checkout" })).toBeVisible();
+  await expect(checkoutLink(winner)).toBeVisible();
   await expect(winner).toHaveURL(new RegExp(drop.id));
 });
 

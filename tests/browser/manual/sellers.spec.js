@@ -4,6 +4,7 @@ import { fromNow } from "../support/api.js";
 import { expect, test } from "../support/fixtures.js";
 import * as month from "../support/month.js";
 import * as selling from "../support/selling.js";
+import { giveEmail } from "../support/steps.js";
 
 const { addButton, capture, cell, expectInCart, PHONE } = selling;
 const DAY_MS = 86_400_000;
@@ -56,16 +57,13 @@ async function fillFromGrid(buyer, name, first, items) {
 
 /** A drop of one product has no grid, but a choice of its variants. */
 async function fillFromItemView(buyer, name, first, variants) {
-  const choose = (variant) => buyer.locator("#items label", { hasText: variant }).click();
-  const add = buyer.getByRole("button", { name: "Add to cart" });
+  const add = (variant) => buyer.locator(".pick", { hasText: variant }).locator(".add").click();
   const email = `${crypto.randomUUID()}@example.com`;
-  await choose(first);
-  await buyer.getByLabel("Email").first().fill(email);
-  await add.click();
+  await add(first);
+  await giveEmail(buyer, email);
   await selling.enterCode(buyer, email);
   for (const [index, variant] of variants.entries()) {
-    await choose(variant);
-    await add.click();
+    await add(variant);
     await expectInCart(buyer, index + 2);
   }
   return checkOut(buyer, name);

@@ -44,6 +44,6 @@ test("delay of an opening", async ({ page, nora }) => {
   await signInAs(page, "buyer");
   const drop = await createDrop(nora, { stock: 1, starts_at: fromNow(10_000) });
   await watchDrop(page, drop.id);
-  const offeredAt = await recordAppearance(page, ".in-stock");
+  const offeredAt = await recordAppearance(page, ".add");
   console.log(`the buy button appeared ${(await offeredAt()) - Date.parse(drop.starts_at)} ms after the opening`);
 });

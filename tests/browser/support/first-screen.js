@@ -38,7 +38,7 @@ export async function expectFirstScreen(page, name, ...expected) {
   await capture(page, name);
 }
 
-const PARTS = ".stage, h1, .price, .stock, .sizes label, input:not([type=hidden]), select, .status, .tile, .about";
+const PARTS = ".stage, h1, .price, .stock, .sizes .pick, input:not([type=hidden]), select, .status, .tile, .about";
 
 /** Checks that no part of the page changes its place or size while `change` runs. */
 export async function expectNothingMoves(page, change) {

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { expect } from "@playwright/test";
 
 import { CONVERSION, takePhoto } from "./photos.js";
-import { idInUrl, mailedCode, pay } from "./steps.js";
+import { giveEmail, idInUrl, mailedCode, pay } from "./steps.js";
 
 export const PHONE = { viewport: { width: 390, height: 664 }, isMobile: true, hasTouch: true, locale: "en-GB" };
 
@@ -85,8 +85,7 @@ export async function addAsStranger(page, item) {
   const email = `${crypto.randomUUID()}@example.com`;
   await showSizes(page, item);
   await addButton(page, item).click();
-  await page.locator("#cart").getByLabel("Email").fill(email);
-  await page.locator("#cart").getByRole("button", { name: "Continue" }).click();
+  await giveEmail(page, email);
   await enterCode(page, email);
 }
 

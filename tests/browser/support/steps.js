@@ -77,6 +77,18 @@ export async function signUpFromDrop(page, email, password) {
 
 export const reserveButton = (page) => page.getByRole("button", { name: "Reserve", exact: true });
 
+/** The button of one size, such as "Reserve", "Waitlist" or "Choose". */
+export const sizeButton = (page, action, size) => page.getByRole("button", { name: RegExp(`^${action}: .* ${size}$`) });
+
+/** Answers the dock's question, which follows a stranger's click if that needs an address. */
+export async function giveEmail(page, email) {
+  await page.locator("#cart").getByLabel("Email").fill(email);
+  await page.locator("#cart").getByRole("button", { name: "Continue" }).click();
+}
+
+/** Where the checkout asks a guest who they are. */
+export const checkoutEmail = (page) => page.locator("#buyer [name=email]");
+
 export const payButton = (page) => page.getByRole("button", { name: /^Pay / });
 
 /** Goes from the page of a drop to an unpaid order. */

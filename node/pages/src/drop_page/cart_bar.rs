@@ -1,26 +1,28 @@
-//! The part of the dock for a drop with items: what the visitor holds, the result of their last press, and the fields by
-//! which a stranger says who they are. Its form is also that of the grid's buttons.
+//! The cart in the dock: what the visitor holds, the result of their last press, and the fields by which a stranger says
+//! who they are. Its form is that of all items' buttons.
 
-use std::collections::HashMap;
+use std::collections::{BTreeMap, HashMap};
 
 use askama::Template;
 use askama::filters::HtmlSafe;
 use livedrop_proto::rest::Money;
+use livedrop_proto::rest::drops::DropStatus;
 use livedrop_proto::rest::items::ItemDetails;
+use livedrop_proto::rest::models::Drop;
 
-use super::dock::deadline;
 use super::pick_list::PickList;
-use super::purchase_form::hidden_fields;
 use super::shown_prices::PRICES_SHOWN;
+use super::tile::add_action;
 use super::{Listing, PICKS_SHOWN, Visitor, items, list_fingerprint};
 use crate::render::format;
 use crate::render::html::HtmlText;
 use crate::serving::request_context::RequestContext;
 use crate::shop::actions::needs_confirmed_email;
-use crate::shop::feedback::{Action, CartFeedback, Feedback};
+use crate::shop::feedback::{Action, CartFeedback, Choice, Feedback};
 use crate::text;
 use crate::views::bill;
-use crate::views::drop_view::render;
+use crate::views::drop_view::{awaits_room, render};
+use crate::views::running_cart::deadline;
 
 /// The pictures that fit into the closed bar.
 const PICTURES_MAX: usize = 3;
@@ -29,7 +31,11 @@ const PICTURES_MAX: usize = 3;
 #[template(path = "drop/cart_bar.html")]
 pub struct CartBar<'a> {
     url: String,
+    /// Where the form goes unless its button says otherwise: to the click that waits for an answer, or to a purchase.
+    form_url: String,
     page_url: String,
+    /// The page without the question.
+    dismiss_url: String,
     feedback: &'a CartFeedback,
     links_unpaid: bool,
     held: Option<Held>,
@@ -114,10 +120,17 @@ impl<'a> CartBar<'a> {
         shown: Option<&str>,
     ) -> Self {
         let (drop, cart, account) = (&listing.drop, &feedback.cart, context.account());
-        let mut hidden = hidden_fields(context, &Feedback::default());
+        let shown = shown.filter(|_| listing.has_items());
+        let shown_index = if listing.has_items() { shown.and_then(|sku| listing.shown_item(sku)) } else { Some(0) };
+
+        let mut hidden = token_fields(context);
         hidden.push((PRICES_SHOWN, listing.prices.clone()));
         let waitlist = feedback.over_share.as_ref().map(|choice| [hidden.clone(), choice.fields()].concat());
         hidden.extend(shown.map(|sku| ("shown", sku.to_owned())));
+        // With one item on the page, the Enter key needs no button to name it.
+        if let Some([only]) = shown_index.and_then(|index| listing.tile_of(index)) {
+            hidden.push(("sku", listing.items[*only].sku.clone()));
+        }
         hidden.extend(cart.pending.clone().map(|pending| (pending.name, pending.value)));
         if cart.asks_again && !feedback.access_code.is_empty() {
             hidden.push(("code", feedback.access_code.clone()));
@@ -125,9 +138,8 @@ impl<'a> CartBar<'a> {
         hidden.extend(cart.code.as_ref().map(|_| ("email", cart.email.clone())));
         hidden.extend(cart.email_error.as_ref().map(|_| (crate::forms::email_typos::ASKED_EMAIL, cart.email.clone())));
         hidden.extend(cart.code.iter().flat_map(|step| step.hidden.iter().cloned()));
-        // The purchase form has these, on an item's view and for an access code.
-        let has_form = shown.is_some() || feedback.code.is_some() || (listing.has_code() && account.is_none());
-        let identifies = !has_form && context.offers_guests() && !visitor.is_creator;
+
+        let identifies = context.offers_guests() && !visitor.is_creator;
         let held = Held::new(context, listing, visitor);
         let asks_for_email = account.is_none() && (identifies || cart.asks_again);
         let picks = visitor.picks.as_ref();
@@ -136,36 +148,67 @@ impl<'a> CartBar<'a> {
         }
         let is_held = |index: &usize| held.iter().flat_map(|held| &held.lines).any(|line| line.index == *index);
         let full_items = visitor.allowance.items_at_limit.iter().copied().filter(|index| !is_held(index)).collect();
-        let is_unconfirmed = account.is_some_and(|account| account.email_verified_at.is_none());
+        let usual_action = if cart.pending.is_some() { Action::Cart } else { add_action(drop) };
+        let is_over = matches!(drop.status, DropStatus::Ended | DropStatus::Cancelled);
+
         CartBar {
             url: Action::Cart.url(&drop.id),
             page_url: format!("/drops/{}", drop.id),
+            form_url: cart.action.unwrap_or(usual_action).url(&drop.id),
+            dismiss_url: Choice { sku: shown.map(str::to_owned), quantity: None }.url(&drop.id),
             feedback: cart,
             links_unpaid: feedback.links_unpaid,
             held,
-            is_at_limit: visitor.is_at_limit(shown.and_then(|sku| listing.shown_item(sku))),
+            is_at_limit: !is_over && visitor.is_at_limit(shown_index),
             full_items,
             full_html: render(&FullItem),
-            pick_list: picks.and_then(|picks| PickList::new(drop, Some(listing), picks)),
-            is_on_grid: shown.is_none(),
+            pick_list: picks.and_then(|picks| PickList::new(listing, picks)),
+            is_on_grid: shown_index.is_none(),
             is_entrant: visitor.is_entrant(),
             waitlist,
             wait_url: Action::Wait.url(&drop.id),
             asks_for_email,
             shows_email: cart.asks_again || !cart.email.is_empty(),
-            offers_confirmation: identifies && is_unconfirmed && needs_confirmed_email(drop),
+            offers_confirmation: identifies && will_need_code(context, drop),
             is_signed_in: account.is_some(),
             has_outbox: context.has_outbox(),
             hidden,
         }
     }
 
+    /// Whether the bar waits for an email address or a mailed code.
+    pub fn has_question(&self) -> bool {
+        self.feedback.code.is_some() || self.feedback.asks_again
+    }
+
     /// The HTML of the visitor's picks and lines, by the indexes of their items. Of two for one item, the last counts.
-    pub fn controls(&self) -> impl Iterator<Item = (usize, &str)> {
+    pub fn controls(&self) -> BTreeMap<usize, &str> {
         let lines = self.held.iter().flat_map(|held| &held.lines).map(|line| (line.index, line.controls.as_str()));
         let full = self.full_items.iter().map(|index| (*index, self.full_html.as_str()));
-        self.pick_list.iter().flat_map(PickList::controls).chain(full).chain(lines)
+        self.pick_list.iter().flat_map(PickList::controls).chain(full).chain(lines).collect()
     }
+}
+
+/// A page that a stranger has only opened has no token and no key, so that caches can share it.
+fn token_fields(context: &RequestContext) -> Vec<(&'static str, String)> {
+    if context.account().is_none() && !context.is_form() {
+        return vec![("key", String::new())];
+    }
+    vec![
+        ("form_token", context.csrf_token().to_owned()),
+        ("press", context.idempotency_key()),
+        ("key", context.idempotency_key()),
+    ]
+}
+
+/// Whether the drop is still to open, and the visitor's first click would then have to wait for a mailed code.
+fn will_need_code(context: &RequestContext, drop: &Drop) -> bool {
+    let is_confirmed = context.account().is_some_and(|account| account.email_verified_at.is_some());
+    if is_confirmed || drop.status != DropStatus::Upcoming {
+        return false;
+    }
+    let is_guest = context.account().is_none_or(|account| account.is_guest());
+    needs_confirmed_email(drop) || (is_guest && awaits_room(drop))
 }
 
 impl Held {
@@ -215,7 +258,7 @@ impl Held {
             other_order_ids: others.map(|order| order.id.clone()).collect(),
             units: orders.iter().map(|order| order.quantity).sum(),
             subtotal: money(orders.iter().flat_map(|order| &order.lines).map(|line| line.amount).sum()),
-            deadline: deadline(context, urgent),
+            deadline: deadline(context.now(), &urgent.hold_expires_at),
             expires_at: urgent.hold_expires_at.clone(),
             is_paying: urgent.is_paying,
             lines: lines.collect(),

@@ -5,15 +5,14 @@ use std::collections::BTreeMap;
 use askama::Template;
 
 use super::cart_bar::CartBar;
-use super::tile::{Pick, Supply, Tile};
+use super::tile::{Buttons, Pick, Supply, Tile};
 use super::{GridFilter, Listing, items};
 use crate::render::html::{HtmlText, t};
 use crate::render::page_writer::{PageWriter, Piece};
-use crate::shop::feedback::Action;
-use crate::views::drop_view::{awaits_room, render};
+use crate::views::drop_view::render;
 
 /// Marks a gap in the template. What users wrote is escaped, so it cannot contain this.
-const GAP: &str = "<slot></slot>";
+pub const GAP: &str = "<slot></slot>";
 /// An upper estimate of an item's markup, in bytes.
 pub const ITEM_BYTES: usize = 2_048;
 /// Longer blocks compress better, but a block with a line of the visitor is sent uncompressed.
@@ -46,13 +45,7 @@ struct GridTemplate<'a> {
     has_matches: bool,
     fingerprint: String,
     page_url: String,
-    action_url: String,
-    /// The id of the text on the buttons.
-    action: &'static str,
-    /// Where a pick is sent.
-    pick_url: String,
-    /// Whether the drop has a draw, or a waiting room and is still to open.
-    takes_entries: bool,
+    buttons: Buttons,
 }
 
 /// Tiles that are listed together.
@@ -119,17 +112,13 @@ impl Grid {
         let has_matches = tiles.iter().any(|tile| !tile.is_hidden);
         let groups = arrange(listing, tiles);
 
-        let (action, words) = if drop.has_cart() { (Action::Cart, "item-add") } else { (Action::Buy, "drop-reserve") };
         let html = render(&GridTemplate {
             groups: &groups,
             filter_text: listing.has_large_grid().then_some(filter_text),
             has_matches,
             fingerprint: items::fingerprint(drop),
             page_url: format!("/drops/{}", drop.id),
-            action_url: action.url(&drop.id),
-            action: words,
-            pick_url: Action::Cart.url(&drop.id),
-            takes_entries: drop.draw.is_some() || awaits_room(drop),
+            buttons: Buttons::in_grid(drop),
         });
 
         let parts: Vec<&str> = html.split(GAP).collect();
@@ -140,8 +129,7 @@ impl Grid {
 
     /// Writes the grid with the picks and lines of this cart.
     pub fn write(&self, writer: &mut PageWriter, cart: Option<&CartBar>) {
-        let mut own = BTreeMap::new();
-        own.extend(cart.into_iter().flat_map(|cart| cart.controls()));
+        let own = cart.map(CartBar::controls).unwrap_or_default();
         for block in &self.blocks {
             block.write(writer, &own);
         }

@@ -9,7 +9,7 @@ use super::{Listing, items};
 use crate::serving::assets;
 use crate::serving::request_context::RequestContext;
 use crate::views::banner::{Banner, ROW_PHOTOS_MAX, title_class};
-use crate::views::drop_view::DropView;
+use crate::views::drop_view::{DropView, has_items};
 use crate::views::product_image::ProductImage;
 
 /// The tiles have the same, so the browser loads each photo once.
@@ -47,7 +47,7 @@ pub fn banner(
     items: &[ItemDetails],
 ) -> Banner {
     let mut urls = Vec::new();
-    if items.is_empty() {
+    if !has_items(drop) {
         return Banner::row(urls);
     }
 

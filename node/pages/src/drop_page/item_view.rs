@@ -1,16 +1,12 @@
-//! An item's own view: its product with all photos, and that product's items to choose from.
+//! An item's own view: its product with all photos.
 
-use askama::Template;
 use livedrop_proto::rest::drops::{DropProduct, DropStatus};
 use livedrop_proto::rest::models::{Drop, Product};
 use livedrop_proto::rest::operations as op;
 
 use super::Listing;
-use super::items::{self, Availability, ItemState};
-use crate::render::format;
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
-use crate::views::drop_view::render;
 use crate::views::gallery::Shape;
 
 pub struct ItemView {
@@ -25,32 +21,14 @@ pub struct ItemView {
     pub price: String,
     /// The item's place in the grid; absent if the drop has nothing else to show.
     pub grid_url: Option<String>,
-    /// The indexes of the product's items in the whole drop.
-    indexes: Vec<usize>,
-}
-
-#[derive(Template)]
-#[template(path = "drop/item_options.html")]
-struct Options<'a> {
-    fingerprint: String,
-    options: Vec<ItemOption<'a>>,
-}
-
-struct ItemOption<'a> {
-    index: usize,
-    sku: &'a str,
-    name: &'a str,
-    /// Only if the others have another.
-    price: Option<String>,
-    /// Its URL, only if the others have another.
-    picture: Option<String>,
-    availability: Availability,
-    is_selected: bool,
 }
 
 impl ItemView {
     /// The index of the item with this sku, or of the only tile. `None` where the page shows the grid, or has none.
     pub fn index_of(listing: &Listing, sku: Option<&str>) -> Option<usize> {
+        if !listing.has_items() {
+            return None;
+        }
         let chosen = sku.and_then(|sku| listing.shown_item(sku));
         chosen.or_else(|| (listing.tiles.len() == 1).then(|| listing.tiles[0][0]))
     }
@@ -75,40 +53,10 @@ impl ItemView {
             sku: item.sku.clone(),
             index,
             shape: Shape::of(context, &product),
-            price: listing.price_of(&indexes),
+            price: listing.price_of(listing.tile_of(index).unwrap_or(&indexes)),
             grid_url: (!has_one_tile).then(|| format!("/drops/{}{}", listing.drop.id, listing.anchor(index))),
             product,
-            indexes,
         }))
-    }
-
-    /// Whether all of its items wait for a new pickup time.
-    pub fn lacks_pickup_time(&self, listing: &Listing) -> bool {
-        self.indexes.iter().all(|index| listing.availability(*index).state == ItemState::NoPickupTime)
-    }
-
-    /// The radio buttons of the purchase form.
-    pub fn options_html(&self, listing: &Listing, selected: Option<&str>) -> String {
-        let is_alone = self.indexes.len() == 1;
-        let prices_differ = self.drop.item_details.windows(2).any(|pair| pair[0].price != pair[1].price);
-        let pictures_differ = self
-            .drop
-            .item_details
-            .windows(2)
-            .any(|pair| pair[0].picture_id != pair[1].picture_id || pair[0].image_url != pair[1].image_url);
-        let options = self.indexes.iter().map(|index| {
-            let item = &listing.items[*index];
-            ItemOption {
-                index: *index,
-                sku: &item.sku,
-                name: item.variant.as_deref().unwrap_or(if is_alone { &item.name } else { &item.sku }),
-                price: prices_differ.then(|| format::money(&item.price)),
-                picture: pictures_differ.then(|| items::picture_url(item, 160)),
-                availability: listing.availability(*index),
-                is_selected: is_alone || selected == Some(item.sku.as_str()),
-            }
-        });
-        render(&Options { fingerprint: items::fingerprint(&listing.drop), options: options.collect() })
     }
 }
 

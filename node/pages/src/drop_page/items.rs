@@ -1,4 +1,4 @@
-//! The items of a drop that has item details or a cart: their names, pictures, prices and availability.
+//! The items of a drop: their names, pictures, prices and availability.
 
 use aws_lc_rs::digest::{Context, SHA256};
 use jiff::Timestamp;
@@ -9,14 +9,14 @@ use livedrop_proto::rest::models::Drop;
 
 use crate::serving::assets;
 use crate::shop::feedback::Choice;
-use crate::views::drop_view::{LOW_STOCK_MAX, has_items};
+use crate::views::drop_view::LOW_STOCK_MAX;
 use crate::views::product_image::ProductImage;
 use crate::views::sale_terms;
 use crate::{t, text};
 
-/// The details of each item. Empty for a drop that sells the sizes of one product, one in each order.
+/// The details of each item. The sizes of one product get them from that product.
 pub fn details(drop: &Drop) -> Vec<ItemDetails> {
-    if !has_items(drop) || !drop.item_details.is_empty() {
+    if !drop.item_details.is_empty() {
         return drop.item_details.clone();
     }
     let of_product = |item: &Item| {

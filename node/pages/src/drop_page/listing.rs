@@ -17,7 +17,7 @@ use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
 use crate::t;
 use crate::views::banner::Banner;
-use crate::views::drop_view::{advertised_prices, price_range};
+use crate::views::drop_view::{advertised_prices, has_items, price_range};
 use crate::views::gallery::Shape;
 use crate::views::links::Links;
 
@@ -29,7 +29,6 @@ pub struct Listing {
     pub drop: Drop,
     /// The drop's product; while that is taken down, the first that is still on sale.
     pub product: Product,
-    /// Empty unless the drop has item details or a cart.
     pub items: Vec<ItemDetails>,
     /// The indexes of the items on each tile of the grid.
     pub tiles: Vec<Vec<usize>>,
@@ -95,8 +94,9 @@ impl Listing {
         })
     }
 
+    /// Whether the drop has item details or a cart. Only then are there a grid and views of single items.
     pub fn has_items(&self) -> bool {
-        !self.items.is_empty()
+        has_items(&self.drop)
     }
 
     /// Whether the grid has a filter, and keeps the seller's order.
@@ -104,7 +104,7 @@ impl Listing {
         self.tiles.len() >= LARGE_GRID_TILES
     }
 
-    /// The hero fills the first screen until the tiles can be pressed. An open page keeps the one that it was loaded with.
+    /// The hero fills the first screen until the tiles can be pressed. On an open page, `grid.js` then shortens it.
     pub fn has_tall_hero(&self) -> bool {
         let room_opens_at = self.drop.waiting_room.as_ref().and_then(|room| format::parse_time(&room.opens_at));
         self.drop.status == DropStatus::Upcoming && room_opens_at.is_none_or(|at| at > self.loaded_at)
@@ -124,20 +124,19 @@ impl Listing {
         price_range(&advertised_prices(&self.drop, indexes.iter().map(|index| (*index, &self.items[*index]))))
     }
 
+    /// The indexes of the items that share a tile with this one.
+    pub fn tile_of(&self, index: usize) -> Option<&[usize]> {
+        self.tiles.iter().find(|tile| tile.contains(&index)).map(Vec::as_slice)
+    }
+
     /// The place of an item in the grid, with its `#`.
     pub fn anchor(&self, index: usize) -> String {
-        let tile = self.tiles.iter().find(|tile| tile.contains(&index));
-        tile.map(|tile| format!("#item-{}", tile[0])).unwrap_or_default()
+        self.tile_of(index).map(|tile| format!("#item-{}", tile[0])).unwrap_or_default()
     }
 
     /// The frame of a whole page, in the creator's look.
     pub fn frame(&self, context: &RequestContext) -> Frame {
         context.frame().with_creator(self.creator.as_ref(), &self.creator_path)
-    }
-
-    /// Whether some have to enter an access code.
-    pub fn has_code(&self) -> bool {
-        self.drop.access.as_ref().is_some_and(|access| access.code)
     }
 
     pub fn creator_name(&self) -> &str {

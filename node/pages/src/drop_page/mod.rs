@@ -9,11 +9,11 @@
 //!
 //! For signed-in visitors, `shop::drop` caches the page and the common panels as stencils.
 //!
-//! A drop with item details or a cart shows a `Grid`, or the `ItemView` that the link names.
+//! A drop with item details or a cart shows a `Grid`, or the `ItemView` that the link names. Every page
+//! buys in the same way: the buttons of a `Tile` send the form of the `CartBar`.
 
-mod buttons;
 mod cart_bar;
-mod code_form;
+mod controls;
 mod dock;
 mod grid;
 mod grid_filter;
@@ -27,7 +27,7 @@ mod panel;
 mod personal;
 mod pick_list;
 mod public_part;
-mod purchase_form;
+mod quantity;
 mod related;
 mod sale;
 mod shared_drop;
@@ -40,7 +40,6 @@ mod visitor;
 mod words;
 
 pub use cart_bar::CartBar;
-pub use dock::deadline;
 pub use grid::Grid;
 pub use grid_filter::GridFilter;
 pub use item_view::ItemView;
@@ -51,7 +50,7 @@ pub use panel::Panel;
 pub use personal::{PersonalHtml, cart_update};
 pub use pick_list::{PICKS_SHOWN, item_name, list_fingerprint, open_picks, up_to_max};
 pub use public_part::{PublicPart, RELOAD_MIN_S};
-pub use purchase_form::PLACE_MAX;
+pub use quantity::PLACE_MAX;
 pub use shared_drop::{SharedDrop, SharedItem, load_drop};
 pub use standing::{Standing, StandingLine, Verdict};
 pub use tile_shape::TileShape;

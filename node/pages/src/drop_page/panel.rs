@@ -1,4 +1,4 @@
-//! The personal part of a drop's page: the purchase form, the dock, and what explains them.
+//! The personal part of a drop's page: the controls of a product, the dock, and what explains them.
 //!
 //! It has the actions for every status of the drop. The class of the status element selects the visible ones, so when a
 //! drop opens or sells out, one small update is enough and what was typed stays.
@@ -6,9 +6,7 @@
 use askama::Template;
 use askama::filters::HtmlSafe;
 
-use super::buttons::{Button, Buttons};
 use super::dock::Dock;
-use super::purchase_form::PurchaseForm;
 use super::{CartBar, ItemView, Listing, Visitor};
 use crate::render::layout::Frame;
 use crate::serving::request_context::RequestContext;
@@ -20,10 +18,7 @@ pub struct Panel<'a> {
     frame: Frame,
     listing: &'a Listing,
     visitor: &'a Visitor,
-    form: Option<PurchaseForm<'a>>,
     pub(super) dock: Dock<'a>,
-    /// The buttons that are not the next step for most.
-    aside: Vec<Button>,
 }
 
 impl HtmlSafe for Panel<'_> {}
@@ -35,23 +30,9 @@ impl<'a> Panel<'a> {
         item: Option<&ItemView>,
         visitor: &'a Visitor,
         feedback: &'a Feedback,
-        cart: Option<&'a CartBar<'a>>,
+        cart: &'a CartBar<'a>,
     ) -> Self {
-        let mut dock = Dock::new(context, listing, item, visitor, feedback, cart);
-        let can_choose = dock.drop.is_open() && !dock.is_on_grid && feedback.code.is_none();
-        let has_form = can_choose || dock.asks_for_access_code;
-        let form = has_form.then(|| PurchaseForm::new(context, listing, item, &dock.drop, visitor, feedback));
-        let has_fields = form.as_ref().is_some_and(|form| form.has_fields);
-        // Removing a line from a cart does not load the page, so there the styles hide the button.
-        let is_at_limit = !listing.drop.has_cart() && visitor.is_at_limit(item.map(|item| item.index));
-        let lacks_pickup_time = item.is_some_and(|item| item.lacks_pickup_time(listing));
-        let can_order = can_choose && !visitor.is_creator && !dock.is_locked_out && !is_at_limit && !lacks_pickup_time;
-        let Buttons { main, aside } = match can_order {
-            true => Buttons::new(context, listing, item, &dock.drop, visitor, has_fields),
-            false => Buttons::default(),
-        };
-        dock.buttons = main;
-        dock.can_prepare = can_order && has_fields && dock.drop.class() == "upcoming" && dock.drop.room.is_none();
-        Panel { frame: context.frame(), listing, visitor, form, dock, aside }
+        let dock = Dock::new(context, listing, item, visitor, feedback, cart);
+        Panel { frame: context.frame(), listing, visitor, dock }
     }
 }

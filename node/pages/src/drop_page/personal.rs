@@ -43,7 +43,7 @@ impl PersonalHtml {
         item: Option<&ItemView>,
         visitor: &Visitor,
         feedback: &Feedback,
-        cart: Option<&CartBar>,
+        cart: &CartBar,
     ) -> Self {
         let panel = Panel::new(context, listing, item, visitor, feedback, cart);
         let dock = &panel.dock;
@@ -75,8 +75,8 @@ pub fn cart_update(
     let standing = visitor.standing(&listing.drop, context.now());
     let update = CartUpdate {
         bar: &bar,
-        line: standing.line(context, &listing.drop.id, true),
-        statement: StatementBand::new(context, listing, &view, visitor, &standing, Some(&bar)),
+        line: standing.line(context, &listing.drop.id, listing.has_items()),
+        statement: StatementBand::new(context, listing, &view, visitor, &standing, &bar),
     };
     Page::render_with_status(status, &update)
 }

@@ -5,7 +5,7 @@ use askama::filters::HtmlSafe;
 use livedrop_proto::rest::drops::DEFAULT_SKU;
 use livedrop_proto::rest::models::Drop;
 
-use super::purchase_form::PLACE_MAX;
+use super::quantity::PLACE_MAX;
 use super::sale::full_name;
 use super::{Listing, items};
 use crate::engine::{Pick, PickState, Picks};
@@ -18,7 +18,7 @@ use crate::views::drop_view::render;
 pub const PICKS_SHOWN: &str = "picks_shown";
 
 /// Its buttons belong to the form `picks`.
-#[derive(Template, PartialEq)]
+#[derive(Template)]
 #[template(path = "drop/pick_list.html")]
 pub struct PickList {
     pub rows: Vec<Row>,
@@ -26,11 +26,11 @@ pub struct PickList {
     up_to: u32,
     /// The most that they can ask for.
     up_to_max: u32,
+    url: String,
 }
 
 impl HtmlSafe for PickList {}
 
-#[derive(PartialEq)]
 pub struct Row {
     index: usize,
     sku: String,
@@ -64,16 +64,17 @@ impl PickControls<'_> {
 }
 
 impl PickList {
-    /// `None` if no pick is open. `listing` is absent for a drop that sells the sizes of one product.
-    pub fn new(drop: &Drop, listing: Option<&Listing>, picks: &Picks) -> Option<Self> {
+    /// `None` if no pick is open.
+    pub fn new(listing: &Listing, picks: &Picks) -> Option<Self> {
+        let drop = &listing.drop;
+        let url = Action::Cart.url(&drop.id);
         let is_waiting = !picks.is_pending;
         let mut rows = Vec::new();
         for pick in open_picks(picks) {
             let Some(item) = drop.items.get(pick.item) else { continue };
-            let details = listing.and_then(|listing| listing.items.get(pick.item));
+            let details = listing.items.get(pick.item).filter(|_| listing.has_items());
             let label = item_name(drop, pick.item);
-            let anchor = listing.map(|listing| listing.anchor(pick.item)).unwrap_or_default();
-            let url = format!("{}{anchor}", Action::Cart.url(&drop.id));
+            let url = format!("{url}{}", listing.anchor(pick.item));
             let controls =
                 render(&PickControls { number: rows.len() + 1, is_waiting, sku: &item.sku, label: &label, url });
             let product_limit = details.and_then(|details| details.product_limit).unwrap_or(PLACE_MAX);
@@ -93,7 +94,7 @@ impl PickList {
             });
         }
         let up_to_max = up_to_max(drop, rows.len());
-        (!rows.is_empty()).then_some(PickList { rows, up_to: picks.up_to, up_to_max })
+        (!rows.is_empty()).then_some(PickList { rows, up_to: picks.up_to, up_to_max, url })
     }
 
     fn one_fewer(&self) -> u32 {

@@ -43,13 +43,13 @@ pub struct PublicPart {
     pub next_run: Option<String>,
     pub gallery: Safe<String>,
     pub tile_shape: TileShape,
-    /// Name, price and stock, above the purchase form. For a grid it is the `Hero`.
+    /// Name, price and stock, above the controls. For a grid it is the `Hero`.
     pub summary: Safe<String>,
     /// Present if the page has a tall hero.
     pub announcement: Option<Announcement>,
     /// The description of the drop, or of the item that is shown. For a grid it is the `Preface`.
     pub words: Safe<String>,
-    /// How the sale goes, below the form or the grid.
+    /// How the sale goes, below the controls or the grid.
     pub conditions: Safe<String>,
     /// The description and the facts.
     pub details: Safe<String>,
@@ -145,7 +145,7 @@ struct Details<'a> {
     /// Whether the product's description is about all that the page shows.
     describes_page: bool,
     is_grid: bool,
-    /// The view of one of several products has its description above the form.
+    /// The view of one of several products has its description above the controls.
     is_part: bool,
     /// Shipping and tax in one line; empty without them.
     terms: &'a str,

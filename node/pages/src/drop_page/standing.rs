@@ -11,9 +11,8 @@ use livedrop_proto::rest::Money;
 use livedrop_proto::rest::drops::DEFAULT_SKU;
 use livedrop_proto::rest::models::Drop;
 
-use super::dock::deadline_at;
 use super::items;
-use super::pick_list::{PickList, item_name, list_fingerprint, open_picks};
+use super::pick_list::{item_name, open_picks};
 use super::sale::{full_name, statement_of};
 use crate::engine::{Pick, Picks};
 use crate::render::format;
@@ -22,6 +21,7 @@ use crate::render::layout::Frame;
 use crate::serving::request_context::RequestContext;
 use crate::views::drop_view::has_items;
 use crate::views::product_image::ProductImage;
+use crate::views::running_cart::deadline;
 
 /// The photos of missed picks that fit beside their sentence on a phone.
 const MISSED_PICTURES_MAX: usize = 3;
@@ -34,11 +34,9 @@ pub struct Standing {
     prizes: Vec<Prize>,
     /// For a winner. Others see the list of their picks.
     missed_pictures: Vec<String>,
-    /// The size and the quantity of the only pick in a drop of one product, and the time of the draw.
-    facts: Vec<HtmlText>,
-    /// Several sizes of one product. The list of a drop with items is not pushed, since it is large.
-    sizes: Option<PickList>,
-    list_fingerprint: String,
+    /// The size and the quantity of the only pick in a drop of one product, for a page without the list of picks.
+    choice: Vec<HtmlText>,
+    draw_time: Option<HtmlText>,
 }
 
 #[derive(PartialEq)]
@@ -85,13 +83,13 @@ impl Standing {
         let mut standing = Standing::default();
         match statement.stage {
             Stage::Won { .. } => standing.add_photos(drop, &statement),
-            Stage::InRoom | Stage::InDraw | Stage::Waiting if !has_items(drop) => standing.add_sizes(drop, picks),
+            Stage::InRoom | Stage::InDraw | Stage::Waiting if !has_items(drop) => standing.add_choice(drop, picks),
             _ => {}
         }
         if let Some(draw) = &drop.draw
             && statement.stage == Stage::InDraw
         {
-            standing.facts.push(t("drop-draw-at").with("time", format::near(&draw.round_at)));
+            standing.draw_time = Some(t("drop-draw-at").with("time", format::near(&draw.round_at)));
         }
 
         standing.statement = Some(statement);
@@ -128,19 +126,15 @@ impl Standing {
         }
     }
 
-    fn add_sizes(&mut self, drop: &Drop, picks: &Picks) {
+    fn add_choice(&mut self, drop: &Drop, picks: &Picks) {
         let open: Vec<&Pick> = open_picks(picks).collect();
-        let [only] = open.as_slice() else {
-            self.sizes = PickList::new(drop, None, picks);
-            self.list_fingerprint = list_fingerprint(Some(picks));
-            return;
-        };
+        let [only] = open.as_slice() else { return };
 
         if drop.items.get(only.item).is_some_and(|item| item.sku != DEFAULT_SKU) {
-            self.facts.push(t("picks-only").with("item", item_name(drop, only.item)));
+            self.choice.push(t("picks-only").with("item", item_name(drop, only.item)));
         }
         if only.quantity > 1 {
-            self.facts.push(t("picks-quantity").with("count", only.quantity.saturating_sub(only.offered)));
+            self.choice.push(t("picks-quantity").with("count", only.quantity.saturating_sub(only.offered)));
         }
     }
 }
@@ -184,7 +178,7 @@ impl Verdict<'_> {
 
 impl StandingLine<'_> {
     fn deadline(&self, expires_at: &str) -> HtmlText {
-        deadline_at(self.now, expires_at)
+        deadline(self.now, expires_at)
     }
 }
 

@@ -35,9 +35,9 @@ impl<'a> StatementBand<'a> {
         view: &DropView,
         visitor: &Visitor,
         standing: &'a Standing,
-        cart: Option<&'a CartBar<'a>>,
+        cart: &'a CartBar<'a>,
     ) -> Self {
-        let is_grid = cart.is_some_and(|cart| cart.is_on_grid);
+        let is_grid = cart.is_on_grid;
         StatementBand {
             listing,
             is_grid,
@@ -45,7 +45,7 @@ impl<'a> StatementBand<'a> {
             is_room_open: view.is_room_open(),
             pickup_hours: if view.is_room_open() { pickup_hours(listing, context.now()) } else { None },
             verdict: standing.verdict(context, &listing.drop.id),
-            picks: cart.and_then(|cart| cart.pick_list.as_ref()),
+            picks: cart.pick_list.as_ref(),
         }
     }
 

@@ -3,10 +3,14 @@
 use std::collections::HashMap;
 
 use livedrop_proto::rest::items::ItemDetails;
+use livedrop_proto::rest::models::Drop;
 
 use super::Listing;
 use super::items::{self, Availability, ItemState};
 use crate::render::format;
+use crate::shop::feedback::Action;
+use crate::t;
+use crate::views::drop_view::awaits_room;
 
 /// The items that have the same product and picture: the sizes of a shirt share a tile, the colours of a yarn do not.
 pub struct Tile<'a> {
@@ -37,6 +41,63 @@ pub struct Pick<'a> {
     pub price: Option<String>,
     pub availability: Availability,
     pub has_waitlist: bool,
+    /// Whether it is the size that the link to the page names.
+    pub is_linked: bool,
+}
+
+/// The words and targets of each item's buttons. The styles show the one that suits the drop's status and the item's.
+pub struct Buttons {
+    pub add: &'static str,
+    pub wait: &'static str,
+    pub enter: &'static str,
+    pub add_url: String,
+    pub pick_url: String,
+    /// Whether the drop has a draw, or a waiting room and is still to open.
+    pub takes_entries: bool,
+    /// Whether a page without JavaScript returns to the tile.
+    pub has_anchors: bool,
+    pub is_large: bool,
+}
+
+impl Buttons {
+    pub fn in_list(drop: &Drop) -> Self {
+        Buttons {
+            add: t(if drop.has_cart() { "item-add" } else { "drop-reserve" }),
+            wait: t("item-waitlist"),
+            enter: t("picks-choose"),
+            add_url: add_action(drop).url(&drop.id),
+            pick_url: Action::Cart.url(&drop.id),
+            takes_entries: drop.draw.is_some() || awaits_room(drop),
+            has_anchors: false,
+            is_large: false,
+        }
+    }
+
+    pub fn in_grid(drop: &Drop) -> Self {
+        Buttons { has_anchors: true, ..Buttons::in_list(drop) }
+    }
+
+    pub fn in_dock(drop: &Drop) -> Self {
+        let enter = if drop.items.len() > 1 {
+            "picks-add"
+        } else if drop.draw.is_some() {
+            "drop-enter"
+        } else {
+            "room-page-join"
+        };
+        Buttons {
+            add: t(if drop.has_cart() { "cart-add" } else { "drop-reserve" }),
+            wait: t("drop-wait"),
+            enter: t(enter),
+            is_large: true,
+            ..Buttons::in_list(drop)
+        }
+    }
+}
+
+/// Without a cart nothing can be added later, so the first click leads to the checkout.
+pub fn add_action(drop: &Drop) -> Action {
+    if drop.has_cart() { Action::Cart } else { Action::Buy }
 }
 
 /// What is left of a tile's items, in the order in which a grid shows its tiles.
@@ -93,6 +154,7 @@ impl<'a> Tile<'a> {
                 price: (is_alone || prices_differ).then(|| format::money(&item.price)),
                 availability: listing.availability(*index),
                 has_waitlist: listing.is_waitlist_open(&item.sku),
+                is_linked: false,
             }
         };
 

@@ -14,8 +14,6 @@ use crate::serving::request_context::RequestContext;
 /// A waiter's page asks for news after this many seconds for each place in line, so a long waitlist causes few requests.
 const REFRESH_PER_PLACE_S: i64 = 3;
 const REFRESH_MAX_S: i64 = 600;
-/// The end of a hold in a stencil, which shows marks in place of all that follows from it.
-const ANY_TIME: &str = "1970-01-01T00:00:00Z";
 
 /// The default is a stranger. It is read from this node: the min-index cookie covers the visitor's own changes.
 #[derive(Default, Hash)]
@@ -54,26 +52,16 @@ impl Visitor {
         }
     }
 
-    /// The visitor without the values that a stencil has slots for. `None` if few others have the same panel: with a
-    /// place in line, or with anything of their own in a grid.
+    /// The visitor as the key of a stencil. `None` if few others have the same panel: with an order, a place in line, or
+    /// picks in a grid.
     pub fn common(&self, has_items: bool) -> Option<Visitor> {
-        let has_own_items = self.picks.is_some() || !self.unpaid_orders.is_empty();
-        let has_place = self.picks.as_ref().is_some_and(|picks| !picks.is_pending || picks.offer.is_some());
-        if has_place || (has_items && has_own_items) || !self.allowance.items_at_limit.is_empty() {
+        let has_own_picks =
+            self.picks.as_ref().is_some_and(|picks| has_items || !picks.is_pending || picks.offer.is_some());
+        if has_own_picks || !self.unpaid_orders.is_empty() || !self.allowance.items_at_limit.is_empty() {
             return None;
         }
-        // The dock shows only the newest order.
-        let hold = self.unpaid_orders.first().map(|order| UnpaidOrder {
-            id: String::new(),
-            quantity: order.quantity,
-            lines: Vec::new(),
-            is_paying: order.is_paying,
-            is_early: order.is_early,
-            hold_expires_at: ANY_TIME.to_owned(),
-            free_shipping: None,
-        });
         Some(Visitor {
-            unpaid_orders: hold.into_iter().collect(),
+            unpaid_orders: Vec::new(),
             picks: self.picks.clone().map(|picks| Picks { version: 0, ..picks }),
             allowance: self.allowance.clone(),
             ..*self

@@ -3,10 +3,10 @@
 use livedrop_proto::rest::models::Order;
 use livedrop_proto::rest::orders::OrderStatus;
 
-use crate::drop_page::deadline;
 use crate::render::format;
 use crate::render::html::HtmlText;
 use crate::serving::request_context::RequestContext;
+use crate::views::running_cart::deadline;
 
 pub struct StillToPay {
     pub url: String,
@@ -29,7 +29,7 @@ impl StillToPay {
             .map(|other| StillToPay {
                 url: format!("/orders/{}", other.id),
                 units: other.quantity,
-                deadline: deadline(context, other),
+                deadline: deadline(context.now(), &other.hold_expires_at),
             })
             .collect()
     }

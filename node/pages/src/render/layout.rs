@@ -10,7 +10,7 @@ use axum::body::Body;
 use axum::response::{IntoResponse, Response};
 use http::header::{CONTENT_ENCODING, CONTENT_TYPE, LOCATION};
 use http::{HeaderValue, StatusCode};
-use livedrop_proto::rest::accounts::Role;
+use livedrop_proto::rest::accounts::{Account, Role};
 use livedrop_proto::rest::look::Style;
 use livedrop_proto::rest::models::Creator;
 use livedrop_texts::Language;
@@ -169,7 +169,12 @@ impl Frame {
 
     /// Whether the visitor has yet to prove to read mail at their address.
     pub fn has_unconfirmed_address(&self) -> bool {
-        self.sends_mail() && self.account().is_some_and(|account| account.email_verified_at.is_none())
+        self.sends_mail() && self.known_account().is_some_and(|account| account.email_verified_at.is_none())
+    }
+
+    /// The account, unless it is a guest who has only a cart and has not said who they are.
+    pub fn known_account(&self) -> Option<&Account> {
+        self.account().filter(|account| !account.email.is_empty())
     }
 
     pub fn account_id(&self) -> &str {
@@ -247,6 +252,13 @@ impl Page {
         let address = HeaderValue::try_from(address).unwrap_or(HeaderValue::from_static("/"));
         response.headers_mut().insert(LOCATION, address);
         Page(response)
+    }
+
+    /// Makes the browser send its form again, to this address.
+    pub fn repeat_form(address: &str) -> Self {
+        let mut page = Page::redirect(address);
+        *page.0.status_mut() = StatusCode::TEMPORARY_REDIRECT;
+        page
     }
 
     pub fn with_cookie(mut self, cookie: HeaderValue) -> Self {

@@ -33,10 +33,7 @@ pub enum Slot {
     Grid,
     /// The idempotency key of a purchase that came too late.
     LateKey,
-    /// The id of the order that the visitor has yet to pay.
-    HeldOrderId,
-    HoldDeadline,
-    RefreshAfterS,
+    RunningCart,
 }
 
 impl Slot {
@@ -57,9 +54,7 @@ impl Slot {
         Slot::Panel,
         Slot::Grid,
         Slot::LateKey,
-        Slot::HeldOrderId,
-        Slot::HoldDeadline,
-        Slot::RefreshAfterS,
+        Slot::RunningCart,
     ];
 
     fn starts_section(self) -> bool {

@@ -21,6 +21,7 @@ use livedrop_texts::Language;
 
 use crate::api::ApiClient;
 use crate::branding::Branding;
+use crate::engine::RunningCart;
 use crate::render::clock::Clock;
 use crate::render::layout::Frame;
 use crate::render::stencil::{Marks, Slot};
@@ -54,6 +55,8 @@ struct Inner {
     address: String,
     /// Whether the request sends a form.
     is_form: bool,
+    /// Whether `retry.js` has sent the request, so that the page stays where it is.
+    is_from_script: bool,
     /// The CSRF secret that the browser sent, or a new one that is set with the first form.
     csrf_cookie: Option<String>,
     new_csrf_secret: OnceLock<String>,
@@ -74,6 +77,7 @@ struct Inner {
     accepts_gzip: bool,
     /// Whether there are unread notifications.
     has_unread: bool,
+    carts: Arc<[RunningCart]>,
     offers_guests: bool,
     jar: CookieJar,
     /// The cookie of a session that was opened during the request. It is set whatever the response is.
@@ -149,16 +153,21 @@ impl RequestContext {
         self.0.offers_guests
     }
 
-    /// Signs the browser in, and returns the context for the rest of the request. The browser must have sent its CSRF
-    /// cookie.
+    /// Signs the browser in, and returns the context for the rest of the request. The browser must have its CSRF
+    /// secret.
     pub fn sign_in(&self, session: &Session) -> RequestContext {
         let Inner { settings, now, jar, .. } = *self.0;
         self.0.new_session.get_or_init(|| Tokens::new(session, now).to_cookie(jar, &settings));
+        self.with_account(self.0.api.clone().with_token(&session.access_token), &session.account)
+    }
+
+    /// The context for the rest of a request that has changed the visitor's account.
+    pub fn with_account(&self, api: ApiClient, account: &Account) -> RequestContext {
         RequestContext(Arc::new(Inner {
-            api: self.0.api.clone().with_token(&session.access_token),
-            account: Some(Account { email: display_email(&session.account.email), ..session.account.clone() }),
+            api,
+            account: Some(Account { email: display_email(&account.email), ..account.clone() }),
             address: self.0.address.clone(),
-            csrf_cookie: self.0.csrf_cookie.clone(),
+            csrf_cookie: self.0.csrf_cookie.clone().or_else(|| self.0.new_csrf_secret.get().cloned()),
             new_session: self.0.new_session.clone(),
             style_permit: self.0.style_permit.clone(),
             ..self.without_visitor()
@@ -182,6 +191,7 @@ impl RequestContext {
             uploads: AtomicBool::new(false),
             style_permit: Arc::default(),
             has_unread: false,
+            carts: Arc::default(),
             new_session: Arc::default(),
             marks: None,
             ..*self.0
@@ -245,6 +255,11 @@ impl RequestContext {
         self.0.account.as_ref()
     }
 
+    /// Whether the visitor is a guest who has yet to give an email address.
+    pub fn lacks_address(&self) -> bool {
+        self.account().is_some_and(|account| account.email.is_empty())
+    }
+
     /// The account; `SignInRequired` without one, or why it is not known.
     pub fn require_account(&self) -> Result<&Account, PageError> {
         self.account().ok_or_else(|| self.0.obstacle.clone().unwrap_or(PageError::SignInRequired))
@@ -275,6 +290,10 @@ impl RequestContext {
     /// Whether the request sends a form, which a reload sends again as it was.
     pub fn is_form(&self) -> bool {
         self.0.is_form
+    }
+
+    pub fn is_from_script(&self) -> bool {
+        self.0.is_from_script
     }
 
     pub fn wants_fragment(&self) -> bool {
@@ -313,6 +332,11 @@ impl RequestContext {
         }
     }
 
+    /// Gives a browser without a CSRF cookie this secret instead of a random one.
+    pub fn adopt_csrf_secret(&self, secret: String) {
+        self.0.new_csrf_secret.get_or_init(|| secret);
+    }
+
     /// Whether the browser has sent a CSRF cookie.
     pub fn has_csrf_cookie(&self) -> bool {
         self.0.csrf_cookie.is_some()
@@ -325,6 +349,11 @@ impl RequestContext {
 
     pub fn has_unread(&self) -> bool {
         self.0.has_unread
+    }
+
+    /// The most urgent comes first. They are read only for a request that opens a whole page.
+    pub fn carts(&self) -> &[RunningCart] {
+        &self.0.carts
     }
 
     pub fn frame(&self) -> Frame {

@@ -16,6 +16,7 @@ use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
 use crate::t;
 use crate::views::drop_view::awaits_room;
+use crate::views::running_cart;
 
 /// A waiter's page may stay open for days, so without JavaScript it reloads rarely.
 const WAITER_RELOAD_MIN_S: i64 = 60;
@@ -26,8 +27,8 @@ struct DropPage<'a> {
     frame: Frame,
     public: &'a PublicPart,
     personal: PersonalHtml,
-    /// Whether the drop has item details or a cart.
-    has_items: bool,
+    /// HTML for a cart in another drop.
+    running_cart: String,
     /// HTML; absent on the view of one item.
     grid: Option<String>,
     /// The way from an item's view back to the grid, and the drop's name.
@@ -74,11 +75,16 @@ impl<'a> Shown<'a> {
         Some(Grid::render(&self.drop.listing, Some(&filter)))
     }
 
-    /// `None` for a drop without items.
-    fn cart_bar<'f>(self, context: &RequestContext, visitor: &Visitor, feedback: &'f Feedback) -> Option<CartBar<'f>> {
+    /// The dock has the orders of this drop and of its early access.
+    fn running_cart(self, context: &RequestContext) -> String {
+        let drop = &self.drop.listing.drop;
+        running_cart::band(context, &[drop.id.as_str(), drop.early_drop_id.as_deref().unwrap_or_default()])
+    }
+
+    fn cart_bar<'f>(self, context: &RequestContext, visitor: &Visitor, feedback: &'f Feedback) -> CartBar<'f> {
         let listing = &self.drop.listing;
         let sku = self.item_view().map(|item| item.sku.as_str());
-        listing.has_items().then(|| CartBar::new(context, listing, visitor, feedback, sku))
+        CartBar::new(context, listing, visitor, feedback, sku)
     }
 
     fn personal_html(
@@ -86,7 +92,7 @@ impl<'a> Shown<'a> {
         context: &RequestContext,
         visitor: &Visitor,
         feedback: &Feedback,
-        cart: Option<&CartBar>,
+        cart: &CartBar,
     ) -> PersonalHtml {
         PersonalHtml::new(context, &self.drop.listing, self.item_view(), visitor, feedback, cart)
     }
@@ -97,17 +103,17 @@ impl<'a> Shown<'a> {
             frame: listing.frame(context),
             public: self.item.map_or(&self.drop.public, |item| &item.public),
             personal: parts.html,
-            has_items: listing.has_items(),
+            running_cart: self.running_cart(context),
             grid: parts.grid,
             back: self.item_view().and_then(|item| Some((item.grid_url.as_deref()?, listing.drop.name()))),
-            shows_own_items: parts.is_creator && listing.has_items(),
+            shows_own_items: parts.is_creator,
             takes_entries: listing.drop.waiting_room.is_some() || listing.drop.draw.is_some(),
             refresh: parts.refresh,
         }
     }
 }
 
-/// The window that `embed.js` opens: the purchase form alone, which the embed fills in and sends.
+/// The window that `embed.js` opens: the controls alone, which the embed fills in and clicks.
 #[derive(Template)]
 #[template(path = "shop/express.html")]
 struct ExpressPage<'a> {
@@ -163,11 +169,8 @@ pub async fn render(
     }
     let cart = shown.cart_bar(context, visitor, feedback);
     let parts = PersonalParts {
-        html: shown.personal_html(context, visitor, feedback, cart.as_ref()),
-        grid: cart
-            .as_ref()
-            .filter(|_| shown.has_grid())
-            .map(|cart| filtered.as_ref().unwrap_or_else(|| shared.grid()).html(cart)),
+        html: shown.personal_html(context, visitor, feedback, &cart),
+        grid: shown.has_grid().then(|| filtered.as_ref().unwrap_or_else(|| shared.grid()).html(&cart)),
         is_creator: visitor.is_creator,
         refresh: refresh(context, shared, visitor),
     };
@@ -197,10 +200,11 @@ pub async fn express(context: RequestContext, Path(id): Path<String>) -> Result<
     let feedback = Feedback { choice: Choice::from_url(context.address()), ..Feedback::default() };
     // A visitor who has closed the checkout and presses again gets back to it, and no second order.
     let sites = listing.creator.as_ref().filter(|_| visitor.unpaid_orders.is_empty());
+    let cart = CartBar::new(&context, listing, &visitor, &feedback, None);
     Page::render(&ExpressPage {
         frame: listing.frame(&context),
         public,
-        panel: Panel::new(&context, listing, None, &visitor, &feedback, None),
+        panel: Panel::new(&context, listing, None, &visitor, &feedback, &cart),
         sites: sites.map(|creator| creator.sites.join(" ")).unwrap_or_default(),
     })
 }

@@ -113,20 +113,6 @@ struct RoomFragment<'a> {
     drop: &'a DropView,
 }
 
-/// The variants to choose from.
-#[derive(Template)]
-#[template(path = "fragments/sizes.html")]
-struct SizesFragment<'a> {
-    drop: &'a DropView,
-    selected: Option<&'a str>,
-}
-
-impl SizesFragment<'_> {
-    fn is_selected(&self, sku: &str) -> bool {
-        self.selected == Some(sku) || self.drop.items.len() == 1
-    }
-}
-
 /// The status in a word or two, for product cards.
 #[derive(Template)]
 #[template(path = "fragments/badge.html")]
@@ -307,11 +293,6 @@ impl DropView {
         self.class() == "live" && self.left() <= LOW_STOCK_MAX
     }
 
-    /// Whether variants say how few are left. They do before the opening too, so that they keep their widths.
-    pub fn counts_sizes(&self) -> bool {
-        self.class() == "live" || (self.status == DropStatus::Upcoming && self.draw.is_none())
-    }
-
     /// Whether there are several variants to choose from.
     pub fn has_sizes(&self) -> bool {
         self.items.len() > 1 || self.items.iter().any(|item| item.sku != DEFAULT_SKU)
@@ -383,10 +364,6 @@ impl DropView {
     /// Empty without a waiting room.
     pub fn room_html(&self) -> String {
         render(&RoomFragment { drop: self })
-    }
-
-    pub fn sizes_html(&self, selected: Option<&str>) -> String {
-        render(&SizesFragment { drop: self, selected })
     }
 
     pub fn badge_html(&self) -> String {

@@ -12,6 +12,7 @@ pub mod link_preview;
 pub mod links;
 pub mod product_image;
 pub mod product_lookup;
+pub mod running_cart;
 pub mod sale_terms;
 pub mod seller;
 pub mod tax;

@@ -50,8 +50,6 @@ room-page-unavailable = Dieser Drop wurde gesperrt. Solange er gesperrt ist, wir
 
 picks-choose = Wählen
 picks-add = Zur Auswahl hinzufügen
-picks-change = Menge ändern
-picks-change-note = Wann du drankommst, hängt nicht davon ab, ob du deine Auswahl änderst.
 picks-number = { $number }. Wahl
 picks-on-waitlist = Auf der Warteliste
 picks-count = { $count } Artikel gewählt
@@ -129,6 +127,8 @@ standing-and = { $first } und { $last }
 
 standing-opens = Start: { $time }
 standing-tap-heart = Tippe bei deinen Favoriten aufs Herz, beim liebsten zuerst.
+standing-second-pick = Wähle einen zweiten Favoriten
+standing-second-pick-why = Dein erster kann an jemand anderen gehen.
 standing-up-to = Wähle bis zu { $count } Artikel.
 standing-random = Die Reihenfolge ist zufällig.
 standing-choose = Favoriten wählen

@@ -126,13 +126,10 @@ stock-total = <strong>{ $count }</strong> insgesamt
 ## Kaufen
 
 drop-choose = Wähle eine Variante
-drop-size-sold-out = ausverkauft
-drop-size-left = noch { $count }
 drop-how-many = Anzahl
 drop-reserve = Reservieren
 drop-limit = Höchstens { $limit } pro Person
 drop-minutes = { $minutes } min zum Bezahlen
-drop-in-checkout = Für dich reserviert: { $count } Stück.
 drop-held-until = Bezahle bis { $time }.
 drop-held-for = Noch { $time } zum Bezahlen
 drop-checkout = Zur Kasse
@@ -176,7 +173,6 @@ drop-unfollow = <bdi>{ $creator }</bdi> nicht mehr folgen
 drop-calendar = In den Kalender eintragen
 drop-code = Zugangscode
 drop-unlock = Freischalten
-drop-unlock-email = Gib auch deine E-Mail-Adresse ein.
 drop-only-for =
     { $who ->
         [code] Nur für Leute mit einem Code.
@@ -325,7 +321,7 @@ ledger-order = Bestellungen werden in der Reihenfolge ihres Eingangs bearbeitet.
 ledger-see = Verkaufsprotokoll ansehen
 ledger-see-later = Das Verkaufsprotokoll wird veröffentlicht, wenn der Drop endet.
 ledger-signed-use = Dieser signierte Beleg beweist, wann deine Anfrage eingegangen ist. Du kannst ihn mit dem Verkaufsprotokoll vergleichen:
-ledger-asked = Deine Anfrage ist Protokolleintrag { $entry }.
+ledger-asked = Deine Anfrage wurde bei Protokolleintrag { $entry } entschieden.
 ledger-last = Das letzte Stück wurde vor deiner Anfrage reserviert.
 # { $time } is as "0.4 s" or "12 min".
 ledger-last-before = Das letzte Stück wurde { $time } vor deiner Anfrage reserviert.

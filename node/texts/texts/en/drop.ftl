@@ -1,4 +1,4 @@
-### The page of a drop: photos, the purchase form, and the results of draws.
+### The page of a drop: photos, the controls, and the results of draws.
 
 ## The top of the page
 
@@ -15,13 +15,12 @@ gallery-photos = Photos
 gallery-photo = Photo { $number }
 gallery-zoom = Zoom
 
-## The purchase form
+## The controls
 
 drop-options = Options
 drop-email = Email
-drop-prepare = Get ready now. This page updates when the drop opens.
-drop-verify = Confirm email address
-drop-verify-why = This drop needs a confirmed email address. Confirm yours now to save time when it opens.
+drop-verify = Confirm
+drop-verify-why = Confirm your email address now to save time later.
 drop-email-code = Confirmation code
 drop-code-sent = Enter the 6-digit code we sent to <bdi>{ $email }</bdi>.
 drop-continue = Continue
@@ -29,7 +28,6 @@ drop-resend = Resend code
 drop-other-email = Use a different email address
 drop-use-password = Sign in with a password
 drop-signed-in-as = You're signed in as <bdi>{ $email }</bdi>.
-drop-get-ready = Get ready
 drop-size-gone = { $item } is sold out. Choose another option, or join the waitlist for this one.
 drop-at-limit = You've reached the limit per customer.
 item-at-limit = Limit reached

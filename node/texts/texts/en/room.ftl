@@ -46,8 +46,6 @@ room-page-unavailable = This drop has been taken down. Nothing is handed out unl
 
 picks-choose = Choose
 picks-add = Add to my picks
-picks-change = Change the quantity
-picks-change-note = Changing your picks doesn't affect your turn.
 picks-number = Pick { $number }
 picks-on-waitlist = On the waitlist
 picks-count =
@@ -133,6 +131,8 @@ standing-and = { $first } and { $last }
 
 standing-opens = Opens { $time }
 standing-tap-heart = Tap the heart on your favourites, best first.
+standing-second-pick = Add a second favourite
+standing-second-pick-why = Your first may go to someone else.
 standing-up-to = Pick up to { $count } items.
 standing-random = Who goes first is random.
 standing-choose = Choose favourites

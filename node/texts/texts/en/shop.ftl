@@ -129,13 +129,10 @@ stock-total = <strong>{ $count }</strong> in total
 ## Buying
 
 drop-choose = Select an option
-drop-size-sold-out = sold out
-drop-size-left = { $count } left
 drop-how-many = Quantity
 drop-reserve = Reserve
 drop-limit = Limit { $limit } per customer
 drop-minutes = { $minutes } min to pay
-drop-in-checkout = You have { $count } reserved.
 drop-held-until = Pay by { $time }.
 drop-held-for = { $time } left to pay
 drop-checkout = Go to checkout
@@ -179,7 +176,6 @@ drop-unfollow = Unfollow <bdi>{ $creator }</bdi>
 drop-calendar = Add to calendar
 drop-code = Access code
 drop-unlock = Unlock
-drop-unlock-email = Enter your email address too.
 drop-only-for =
     { $who ->
         [code] Only for people with a code.
@@ -328,7 +324,7 @@ ledger-order = Orders are processed in the order they arrive.
 ledger-see = See the sales record
 ledger-see-later = The sales record is published when the drop ends.
 ledger-signed-use = This signed receipt proves when your request arrived. You can compare it with the sales record:
-ledger-asked = Your request is log entry { $entry }.
+ledger-asked = Your request was decided at log entry { $entry }.
 ledger-last = The last one was reserved before your request arrived.
 # { $time } is as "0.4 s" or "12 min".
 ledger-last-before = The last one was reserved { $time } before your request arrived.

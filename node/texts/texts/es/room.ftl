@@ -50,8 +50,6 @@ room-page-unavailable = Este drop se ha retirado. No se reparte nada a menos que
 
 picks-choose = Elegir
 picks-add = Añadir a mi selección
-picks-change = Cambiar la cantidad
-picks-change-note = Cambiar tu selección no afecta a tu turno.
 picks-number = Opción { $number }
 picks-on-waitlist = En lista de espera
 picks-count =
@@ -133,6 +131,8 @@ standing-and = { $first } y { $last }
 
 standing-opens = Empieza: { $time }
 standing-tap-heart = Toca el corazón de tus favoritos, por orden de preferencia.
+standing-second-pick = Añade un segundo favorito
+standing-second-pick-why = El primero puede ser para otra persona.
 standing-up-to = Elige hasta { $count } artículos.
 standing-random = El orden es aleatorio.
 standing-choose = Elegir favoritos

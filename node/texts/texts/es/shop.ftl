@@ -147,21 +147,10 @@ stock-total = <strong>{ $count }</strong> en total
 ## Comprar
 
 drop-choose = Elige una opción
-drop-size-sold-out = agotada
-drop-size-left =
-    { $count ->
-        [one] queda { $count }
-       *[other] quedan { $count }
-    }
 drop-how-many = Cantidad
 drop-reserve = Reservar
 drop-limit = Máximo { $limit } por persona
 drop-minutes = { $minutes } min para pagar
-drop-in-checkout =
-    { $count ->
-        [one] Tienes { $count } unidad por pagar.
-       *[other] Tienes { $count } unidades por pagar.
-    }
 drop-held-until = Puedes pagar hasta { $time }.
 drop-held-for = Quedan { $time } para pagar
 drop-checkout = Ir a pagar
@@ -205,7 +194,6 @@ drop-unfollow = Dejar de seguir a <bdi>{ $creator }</bdi>
 drop-calendar = Añadir al calendario
 drop-code = Código de acceso
 drop-unlock = Acceder
-drop-unlock-email = Escribe también tu correo electrónico.
 drop-only-for =
     { $who ->
         [code] Solo con un código.
@@ -373,7 +361,7 @@ ledger-order = Los pedidos se tramitan por orden de llegada.
 ledger-see = Ver el registro de ventas
 ledger-see-later = El registro de ventas se publica cuando termina el drop.
 ledger-signed-use = Este comprobante firmado demuestra cuándo llegó tu solicitud. Puedes compararlo con el registro de ventas:
-ledger-asked = Tu solicitud es la entrada { $entry } del registro.
+ledger-asked = Tu solicitud se resolvió en la entrada { $entry } del registro.
 ledger-last = La última unidad se reservó antes de que llegara tu solicitud.
 # { $time } is as "0.4 s" or "12 min".
 ledger-last-before = La última unidad se reservó { $time } antes de que llegara tu solicitud.

@@ -50,8 +50,6 @@ room-page-unavailable = Ce drop a été retiré. Rien n'est attribué tant qu'il
 
 picks-choose = Choisir
 picks-add = Ajouter à ma sélection
-picks-change = Modifier la quantité
-picks-change-note = Modifier votre sélection ne change rien à votre tour.
 picks-number = Choix { $number }
 picks-on-waitlist = Sur liste d'attente
 picks-count =
@@ -133,6 +131,8 @@ standing-and = { $first } et { $last }
 
 standing-opens = Ouverture : { $time }
 standing-tap-heart = Touchez le cœur de vos favoris, par ordre de préférence.
+standing-second-pick = Ajoutez un deuxième favori
+standing-second-pick-why = Le premier peut revenir à une autre personne.
 standing-up-to = Choisissez jusqu'à { $count } articles.
 standing-random = L'ordre est tiré au sort.
 standing-choose = Choisir mes favoris

@@ -141,17 +141,10 @@ stock-total = <strong>{ $count }</strong> au total
 ## Acheter
 
 drop-choose = Choisissez une variante
-drop-size-sold-out = épuisé
-drop-size-left = encore { $count }
 drop-how-many = Quantité
 drop-reserve = Réserver
 drop-limit = Au plus { $limit } par personne
 drop-minutes = { $minutes } min pour payer
-drop-in-checkout =
-    { $count ->
-        [one] Vous avez { $count } exemplaire à payer.
-       *[other] Vous avez { $count } exemplaires à payer.
-    }
 drop-held-until = Date limite : { $time }.
 drop-held-for = Il reste { $time } pour payer
 drop-checkout = Passer au paiement
@@ -195,7 +188,6 @@ drop-unfollow = Ne plus suivre <bdi>{ $creator }</bdi>
 drop-calendar = Ajouter au calendrier
 drop-code = Code d'accès
 drop-unlock = Accéder au drop
-drop-unlock-email = Saisissez aussi votre adresse e-mail.
 drop-only-for =
     { $who ->
         [code] Seulement pour ceux qui ont un code.
@@ -352,7 +344,7 @@ ledger-order = Les commandes sont traitées dans leur ordre d'arrivée.
 ledger-see = Voir le registre des ventes
 ledger-see-later = Le registre des ventes sera publié à la fin du drop.
 ledger-signed-use = Ce reçu signé prouve quand votre demande est arrivée. Vous pouvez le comparer au registre des ventes :
-ledger-asked = Votre demande est l'entrée { $entry } du journal.
+ledger-asked = Votre demande a été traitée à l'entrée { $entry } du journal.
 ledger-last = Le dernier exemplaire a été réservé avant l'arrivée de votre demande.
 # { $time } is as "0.4 s" or "12 min".
 ledger-last-before = Le dernier exemplaire a été réservé { $time } avant l'arrivée de votre demande.

@@ -5,6 +5,7 @@ use askama::Template;
 use askama::filters::Safe;
 
 use super::Frame;
+use crate::views::running_cart;
 
 #[derive(Template)]
 #[template(path = "layout/icons.html")]
@@ -75,6 +76,15 @@ impl Frame {
 
     pub fn account_links(&self) -> Safe<AccountLinks<'_>> {
         Safe(AccountLinks { frame: self })
+    }
+
+    /// The pages of an order need no way to that order, and nobody shops in the studio.
+    pub fn running_cart(&self) -> Safe<String> {
+        if self.is_in_studio() {
+            return Safe(String::new());
+        }
+        let order_id = self.address().strip_prefix("/orders/").and_then(|rest| rest.split(['/', '?']).next());
+        Safe(running_cart::band(self, order_id.as_slice()))
     }
 
     pub fn footer(&self) -> Safe<Footer<'_>> {

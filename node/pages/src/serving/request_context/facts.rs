@@ -10,6 +10,7 @@ use livedrop_proto::rest::accounts::Account;
 use livedrop_texts::Language;
 
 use super::OffersGuests;
+use crate::forms::resend;
 use crate::serving::cookies::{CSRF_COOKIE, CookieJar, LANGUAGE_COOKIE, ZONE_COOKIE};
 
 /// The fields that the context takes over are described there.
@@ -21,6 +22,7 @@ pub(super) struct RequestFacts {
     pub csrf_cookie: Option<String>,
     pub address: String,
     pub is_form: bool,
+    pub is_from_script: bool,
     pub wants_fragment: bool,
     pub has_cached_assets: bool,
     pub accepts_gzip: bool,
@@ -43,6 +45,7 @@ impl RequestFacts {
             csrf_cookie: jar.read(headers, CSRF_COOKIE).map(str::to_owned),
             address: request.uri().path_and_query().map_or("/", |address| address.as_str()).to_owned(),
             is_form: !request.method().is_safe(),
+            is_from_script: resend::is_from_script(headers),
             wants_fragment,
             has_cached_assets: has_cached_assets(headers),
             accepts_gzip: livedrop_bridge::accepts_gzip(headers),

@@ -33,7 +33,6 @@ pub async fn provide_context(pages: &Pages, mut request: Request, handler: Handl
     let language = facts.language(visitor.account.as_ref());
     let context = new_context(pages, facts, visitor);
     let sent_form = SentForm::keep(&context, &mut request).await.filter(|_| unread_form.is_none());
-    let is_from_script = sent_form.is_some() && resend::is_from_script(request.headers());
 
     let mut response = if let Some(error) = refusal {
         error.into_response()
@@ -48,7 +47,7 @@ pub async fn provide_context(pages: &Pages, mut request: Request, handler: Handl
     if let Some(error) = response.extensions_mut().remove::<PageError>() {
         response = language.within(|| error.into_response_for(&context, sent_form.as_ref()));
     }
-    if is_from_script {
+    if context.is_from_script() {
         resend::leave_redirect_to_script(&mut response);
     }
     let mut response = stream_in(language, response);
@@ -64,6 +63,7 @@ fn new_context(pages: &Pages, facts: RequestFacts, visitor: Visitor) -> RequestC
         account: visitor.account,
         obstacle: visitor.obstacle,
         has_unread: visitor.has_unread,
+        carts: visitor.carts,
         now: facts.now,
         reader_zone: facts.reader_zone,
         jar: facts.jar,
@@ -71,6 +71,7 @@ fn new_context(pages: &Pages, facts: RequestFacts, visitor: Visitor) -> RequestC
         csrf_cookie: facts.csrf_cookie,
         address: facts.address,
         is_form: facts.is_form,
+        is_from_script: facts.is_from_script,
         wants_fragment: facts.wants_fragment,
         has_cached_assets: facts.has_cached_assets,
         accepts_gzip: facts.accepts_gzip,

@@ -65,7 +65,7 @@ impl RequestContext {
         [inner.is_form, inner.wants_fragment, inner.has_cached_assets, inner.has_unread, inner.offers_guests].hash(key);
         self.account().map(|account| discriminant(&account.role)).hash(key);
         if let Some(account) = self.account() {
-            [account.is_guest(), account.email_verified_at.is_some()].hash(key);
+            [account.is_guest(), account.email.is_empty(), account.email_verified_at.is_some()].hash(key);
             account.language.hash(key);
         }
     }
@@ -73,7 +73,7 @@ impl RequestContext {
     fn stand_in(&self, marks: &Marks) -> RequestContext {
         let account = self.account().map(|account| Account {
             id: marks.of(Slot::AccountId),
-            email: marks.of(Slot::Email),
+            email: if account.email.is_empty() { String::new() } else { marks.of(Slot::Email) },
             // All guests have the same name, by which pages recognize them.
             display_name: if account.is_guest() { account.display_name.clone() } else { marks.of(Slot::Name) },
             role: account.role,

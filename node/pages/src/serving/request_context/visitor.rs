@@ -1,5 +1,7 @@
 //! Finds the visitor's account by the session cookie, and renews the session when that is due.
 
+use std::sync::Arc;
+
 use http::{HeaderMap, HeaderValue};
 use livedrop_proto::input::display_email;
 use livedrop_proto::rest::accounts::Account;
@@ -7,7 +9,7 @@ use livedrop_proto::rest::accounts::Account;
 use super::facts::RequestFacts;
 use crate::Pages;
 use crate::api::ApiClient;
-use crate::engine::SignedIn;
+use crate::engine::{RunningCart, SignedIn};
 use crate::serving::cookies::SESSION_COOKIE;
 use crate::serving::error_page::PageError;
 use crate::serving::session::{RefreshOutcome, Tokens};
@@ -16,6 +18,7 @@ pub(super) struct Visitor {
     pub api: ApiClient,
     pub account: Option<Account>,
     pub has_unread: bool,
+    pub carts: Arc<[RunningCart]>,
     /// The session cookie to set, if it has changed. It is set after an error too: the former tokens are used up.
     pub cookie: Option<HeaderValue>,
     /// Why the account is not known, though the browser has a session.
@@ -25,7 +28,8 @@ pub(super) struct Visitor {
 impl Visitor {
     /// `api` is the client of a visitor who is not signed in.
     pub async fn identify(pages: &Pages, facts: &RequestFacts, headers: &HeaderMap, api: ApiClient) -> Self {
-        let mut visitor = Visitor { api, account: None, has_unread: false, cookie: None, obstacle: None };
+        let mut visitor =
+            Visitor { api, account: None, has_unread: false, carts: Arc::default(), cookie: None, obstacle: None };
         if let Some(tokens) = Tokens::from_cookie(facts.jar, headers) {
             visitor.obstacle = visitor.resume_session(pages, facts, headers, tokens).await.err();
         }
@@ -41,7 +45,10 @@ impl Visitor {
     ) -> Result<(), PageError> {
         // Without this header a page load is assumed.
         let whole_page = headers.get("sec-fetch-dest").is_none_or(|what| what == "document");
-        match pages.0.sessions.refresh_if_due(&self.api, &tokens, facts.now, whole_page).await? {
+        // A click must not wait for a commit while its token is good. A script asks for the renewal during the countdown.
+        let is_click = facts.is_form && facts.address.starts_with("/drops/");
+        let renews_early = !is_click && (whole_page || facts.is_from_script);
+        match pages.0.sessions.refresh_if_due(&self.api, &tokens, facts.now, renews_early).await? {
             RefreshOutcome::Unchanged => {}
             RefreshOutcome::Renewed(next) => {
                 self.cookie = Some(next.to_cookie(facts.jar, &pages.0.settings));
@@ -54,7 +61,7 @@ impl Visitor {
         }
         let signed_in = self.api.clone().with_token(&tokens.access);
         match signed_in.read_account(facts.checks_inbox).await {
-            Ok(SignedIn { mut account, has_unread }) => {
+            Ok(SignedIn { mut account, has_unread, carts }) => {
                 // The API stores internationalised domains in ASCII form.
                 if account.email.contains("xn--") {
                     account.email = display_email(&account.email);
@@ -62,6 +69,7 @@ impl Visitor {
                 self.api = signed_in;
                 self.account = Some(account);
                 self.has_unread = has_unread;
+                self.carts = carts;
             }
             Err(PageError::Refused(problem)) if problem.status == 401 => {
                 self.cookie = Some(facts.jar.remove(SESSION_COOKIE));

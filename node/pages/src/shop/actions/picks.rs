@@ -11,7 +11,7 @@ use serde::{Deserialize, Serialize};
 use super::drop::Press;
 use super::identify::request_confirmation;
 use crate::drop_page::{PLACE_MAX, SharedDrop, list_fingerprint, open_picks, up_to_max};
-use crate::engine::Picks;
+use crate::engine::{Picks, UnpaidOrder};
 use crate::forms::form::UploadForm;
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
@@ -41,7 +41,7 @@ pub enum Outcome {
     Left {
         is_draw: bool,
     },
-    /// Units of the item became available at that moment, and are in this order.
+    /// Units of the item are in this order, which had them already or got them at that moment.
     Offered(String),
     /// Nothing was changed, for this reason.
     Refused(String),
@@ -71,12 +71,14 @@ impl PickEdit {
         if let Some((units, sku)) = form.field("pick_quantity").and_then(|field| field.split_once(':')) {
             return Some((PickEdit::Add, choice(sku, Some(units.parse().unwrap_or(0)))));
         }
-        // The bar keeps an earlier pick in a hidden `choose`, which gives way to the button of any item.
-        if form.field("sku").is_some() || form.field("line").is_some() {
+        let fields = [("unchoose", PickEdit::Remove), ("prefer", PickEdit::Prefer), ("choose", PickEdit::Add)];
+        let (edit, sku) = fields.into_iter().find_map(|(name, edit)| Some((edit, form.last_field(name)?)))?;
+
+        // The bar keeps an earlier pick in a hidden `choose`, which gives way to the button of any other item.
+        if form.field("sku").is_some_and(|added| added != sku) || form.field("line").is_some() {
             return None;
         }
-        let fields = [("unchoose", PickEdit::Remove), ("prefer", PickEdit::Prefer), ("choose", PickEdit::Add)];
-        fields.into_iter().find_map(|(name, edit)| Some((edit, choice(form.last_field(name)?, quantity))))
+        Some((edit, choice(sku, quantity)))
     }
 }
 
@@ -184,7 +186,16 @@ impl Change<'_> {
         let api = self.context.api();
         let id = &self.press.drop_id;
         let quantity = self.press.choice.quantity;
-        let stored = api.read_participation(id).await?.picks;
+        let participation = api.read_participation(id).await?;
+        // Nobody waits in line behind themselves, as after a click in a second tab.
+        if self.edit == PickEdit::Add
+            && !self.is_entry
+            && let Some(order) = participation.unpaid_orders.iter().find(|order| self.has_all_unsold(order))
+        {
+            return Ok(Outcome::Offered(order.id.clone()));
+        }
+
+        let stored = participation.picks;
         let before = stored.as_ref().map(|stored| List::new(self.drop, stored)).unwrap_or_default();
         let mut list = before.clone();
         list.apply(self.edit, self.sku, quantity);
@@ -214,6 +225,11 @@ impl Change<'_> {
             request_confirmation(self.context).await;
         }
         Ok(done)
+    }
+
+    fn has_all_unsold(&self, order: &UnpaidOrder) -> bool {
+        let units = u64::from(order.units_of(self.sku));
+        units > 0 && self.drop.items.iter().any(|item| item.sku == self.sku && item.sold + units >= item.stock)
     }
 
     async fn leave(&self) -> Result<(), PageError> {

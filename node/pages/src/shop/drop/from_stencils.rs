@@ -5,7 +5,7 @@
 use std::sync::Arc;
 
 use super::{PersonalParts, Shown, refresh};
-use crate::drop_page::{CartBar, PersonalHtml, Visitor, deadline};
+use crate::drop_page::{CartBar, PersonalHtml, Visitor};
 use crate::render::format;
 use crate::render::page_writer::PageWriter;
 use crate::render::stencil::{Slot, Stencil};
@@ -43,11 +43,10 @@ enum Personal {
 struct Values<'a> {
     context: &'a RequestContext,
     shown: Shown<'a>,
-    visitor: &'a Visitor,
     feedback: &'a Feedback,
     reload: Option<String>,
     personal: Personal,
-    /// For parts that are rendered for this request, if the drop has items.
+    /// For parts that are rendered for this request.
     cart: Option<&'a CartBar<'a>>,
 }
 
@@ -62,13 +61,16 @@ pub(super) fn write(
     let reload = refresh(context, shown.drop, visitor);
     let page = page_stencil(context, shown, source, visitor.is_creator, reload.is_some());
     let panel = panel_stencil(context, shown, source, visitor, feedback);
-    let cart = if panel.is_none() { shown.cart_bar(context, visitor, feedback) } else { None };
+    let mut cart = None;
     let personal = match panel {
         Some(stencil) => Personal::Shared(stencil),
-        None => Personal::Own(shown.personal_html(context, visitor, feedback, cart.as_ref())),
+        None => {
+            let cart = cart.insert(shown.cart_bar(context, visitor, feedback));
+            Personal::Own(shown.personal_html(context, visitor, feedback, cart))
+        }
     };
 
-    let values = Values { context, shown, visitor, feedback, reload, personal, cart: cart.as_ref() };
+    let values = Values { context, shown, feedback, reload, personal, cart: cart.as_ref() };
     let mut writer = PageWriter::new(context.accepts_gzip());
     page.write(&mut writer, &|slot, writer| values.write(slot, writer));
     writer
@@ -107,7 +109,7 @@ fn panel_stencil(
     Some(context.stencil(source, &inputs, |stand_in| {
         let feedback = feedback.common(stand_in.mark(Slot::LateKey)).unwrap_or_default();
         let cart = shown.cart_bar(stand_in, &visitor, &feedback);
-        let html = shown.personal_html(stand_in, &visitor, &feedback, cart.as_ref());
+        let html = shown.personal_html(stand_in, &visitor, &feedback, &cart);
         let marks = marks(stand_in);
         [marks.statement, html.statement, marks.reminder, html.reminder, marks.panel, html.panel].concat()
     }))
@@ -117,7 +119,6 @@ impl Values<'_> {
     fn write(&self, slot: Slot, writer: &mut PageWriter) {
         let context = self.context;
         let Some(account) = context.account() else { return };
-        let hold = self.visitor.unpaid_orders.first();
         match slot {
             Slot::AccountId => writer.write_text(&account.id),
             Slot::Name => writer.write_text(&account.display_name),
@@ -133,13 +134,7 @@ impl Values<'_> {
             Slot::Statement | Slot::Reminder | Slot::Panel => self.write_section(slot, writer),
             Slot::Grid => self.shown.drop.grid().write(writer, self.cart),
             Slot::LateKey => writer.write_text(self.feedback.sold_out.as_ref().map_or("", |late| &late.key)),
-            Slot::HeldOrderId => writer.write_text(hold.map_or("", |order| &order.id)),
-            Slot::HoldDeadline => {
-                writer.write_html(&hold.map(|order| deadline(context, order).to_string()).unwrap_or_default());
-            }
-            Slot::RefreshAfterS => {
-                writer.write_html(&self.visitor.refresh_after_s(context.now()).unwrap_or_default().to_string());
-            }
+            Slot::RunningCart => writer.write_html(&self.shown.running_cart(context)),
         }
     }
 

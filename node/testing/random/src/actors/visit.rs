@@ -27,6 +27,7 @@ impl Actor<'_> {
                 Some(Act::answered(format!("{buyer} orders {units} {sku} in {}", drop.label), &response))
             }
             Visit::Press { sku } => self.press(buyer, drop, sku),
+            Visit::Tap { sku, units } => self.tap(buyer, drop, sku, *units),
             Visit::Choose { sku } => self.choose_on_page(buyer, drop, sku),
             Visit::Unchoose { sku } => self.change_on_page(buyer, drop, sku, "unchoose", "removes"),
             Visit::Prefer { sku } => self.change_on_page(buyer, drop, sku, "prefer", "prefers"),
@@ -49,16 +50,25 @@ impl Actor<'_> {
         if !drop.is_selling() || buyer.is_guest() || drop.item(sku).is_none() {
             return None;
         }
-        self.press_button(buyer, drop, sku, "sku", &["/buy", "/cart"])?;
+        self.press_button(buyer, drop, sku, "sku")?;
         Some(Act::done(format!("{buyer} presses the button of the {sku} on the page of {}", drop.label)))
+    }
+
+    fn tap(&self, buyer: Person, drop: &DropView, sku: Sku, units: u32) -> Option<Act> {
+        if !drop.is_selling() || buyer.is_guest() || drop.item(sku).is_none() {
+            return None;
+        }
+        let action = format!("/drops/{}/{}", drop.id, if drop.has_cart() { "cart" } else { "buy" });
+        let fields = vec![("sku".to_owned(), sku.to_owned()), ("quantity".to_owned(), units.to_string())];
+        self.site.submit_before_sign_in(buyer, &Form { action, fields });
+        Some(Act::done(format!("{buyer} taps {units} {sku} in {} in a new browser, and signs in there", drop.label)))
     }
 
     fn choose_on_page(&self, buyer: Person, drop: &DropView, sku: Sku) -> Option<Act> {
         if !shows_picks(buyer, drop, sku) {
             return None;
         }
-        let paths: &[&str] = if drop.is_undecided() { &["/enter"] } else { &["/wait"] };
-        let does = match self.press_button(buyer, drop, sku, "choose", paths) {
+        let does = match self.press_button(buyer, drop, sku, "choose") {
             Some(_) => "chooses",
             None => "finds no button to choose",
         };
@@ -68,26 +78,17 @@ impl Actor<'_> {
     /// Presses the button with this name beside one of the buyer's picks.
     fn change_on_page(&self, buyer: Person, drop: &DropView, sku: Sku, name: &str, does: &str) -> Option<Act> {
         self.memory.wishes.get(buyer, drop.label).filter(|wish| wish.wants(sku) && shows_picks(buyer, drop, sku))?;
-        self.press_button(buyer, drop, sku, name, &[])?;
+        self.press_button(buyer, drop, sku, name)?;
         Some(Act::done(format!("{buyer} {does} the {sku} among their picks on the page of {}", drop.label)))
     }
 
-    /// Presses the item's button with this name on the grid, or else the one for such a path in the item's own view.
-    fn press_button(&self, buyer: Person, drop: &DropView, sku: Sku, name: &str, paths: &[&str]) -> Option<Response> {
-        let grid = self.site.open_page(buyer, &format!("/drops/{}", drop.id)).text;
+    /// Presses the item's button with this name on the drop's page.
+    fn press_button(&self, buyer: Person, drop: &DropView, sku: Sku, name: &str) -> Option<Response> {
+        let page = self.site.open_page(buyer, &format!("/drops/{}", drop.id)).text;
         let has = |button: &str, attribute, wanted| html::attribute(button, attribute).as_deref() == Some(wanted);
-        let mut buttons = html::elements(&grid, "<button", ">");
-        if let Some(button) = buttons.find(|button| has(button, "name", name) && has(button, "value", sku)) {
-            return Some(self.site.submit(buyer, &Form::of_button(&grid, button)?));
-        }
-        let item = self.site.open_page(buyer, &format!("/drops/{}?sku={sku}", drop.id)).text;
-        let is_for_other_pick = |button: &str| {
-            html::attribute(button, "name").is_some_and(|name| matches!(name.as_str(), "unchoose" | "prefer"))
-        };
-        let buttons = html::elements(&item, "<button", ">").filter(|button| !is_for_other_pick(button));
-        let mut forms = buttons.filter_map(|button| Form::of_button(&item, button));
-        let form = forms.find(|form| paths.iter().any(|path| form.action.ends_with(path)))?;
-        Some(self.site.submit(buyer, &form))
+        let mut buttons = html::elements(&page, "<button", ">");
+        let button = buttons.find(|button| has(button, "name", name) && has(button, "value", sku))?;
+        Some(self.site.submit(buyer, &Form::of_button(&page, button)?))
     }
 
     fn enter(&self, buyer: Person, drop: &DropView, choices: &[Sku], units: u32) -> Option<Act> {
