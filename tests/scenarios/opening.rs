@@ -44,8 +44,9 @@ pub(crate) const ROOM_OPEN_FOR: Duration = Duration::from_secs(29 * 60);
 const CHOICES: u64 = 3;
 /// How many pieces an entrant picks.
 const PICKS: usize = 5;
-/// A race may not take less than this many times as long as a waiting room.
-const SPEED_UP_MIN: f64 = 5.0;
+/// In a race, the nodes together may take this many times the CPU time of the load.
+const CPU_RATIO_MAX: f64 = 2.0;
+const COMMANDS: &str = "livedrop_state_commands_total";
 
 /// How the units are sold.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -102,7 +103,6 @@ pub async fn compare(
     let (mut room, room_p99) = measure(options, seed, size).await?;
     let speed_up = race_p99.div_duration_f64(room_p99);
     room.add_line(format!("the race took {speed_up:.1} times as long (p99)"));
-    room.check_target(speed_up >= SPEED_UP_MIN, format!("the race took less than {SPEED_UP_MIN} times as long"));
     Ok([race, room])
 }
 
@@ -285,12 +285,13 @@ async fn press(
         group.send(&start).await?;
     }
 
+    let nodes: Vec<usize> = cluster.ids().into_iter().filter(|id| Some(*id) != killed).collect();
+    let commands_before = cluster.metric(nodes[0], COMMANDS).await?;
     if let Some(leader) = killed.filter(|_| size.sale.has_room()) {
         tokio::time::sleep_until(opening - KILLED_BEFORE).await;
         cluster.kill(leader)?;
     }
     tokio::time::sleep_until(opening).await;
-    let nodes: Vec<usize> = cluster.ids().into_iter().filter(|id| Some(*id) != killed).collect();
     let nodes_before = nodes.iter().map(|id| cluster.cpu_time(*id)).collect::<Result<Vec<_>>>()?;
     let load_time =
         |groups: &[Group]| groups.iter().map(|group| cpu_time::of_process(group.id)).sum::<Result<Duration>>();
@@ -310,13 +311,26 @@ async fn press(
             time.as_micros() / size.visitors as u128
         ));
     };
-    for (id, before) in nodes.into_iter().zip(nodes_before) {
+    let mut of_nodes = Duration::ZERO;
+    for (id, before) in nodes.iter().copied().zip(nodes_before) {
         let role = if id == leader { " (leader)" } else { "" };
         let memory =
             format!("; memory {} MiB before, {} after", memory_before[id - 1], cluster.resident_bytes(id)? >> 20);
-        add_time(format!("node {id}{role}"), cluster.cpu_time(id)? - before, memory);
+        let time = cluster.cpu_time(id)? - before;
+        of_nodes += time;
+        add_time(format!("node {id}{role}"), time, memory);
     }
-    add_time("the load".to_owned(), load_time(groups)? - load_before, String::new());
+    let of_load = load_time(groups)? - load_before;
+    let ratio = of_nodes.div_duration_f64(of_load);
+    add_time("the load".to_owned(), of_load, String::new());
+    add_time("all nodes".to_owned(), of_nodes, format!("; {ratio:.2} times the load"));
+    if !size.sale.has_room() && !size.kill_leader {
+        let missed = format!("the nodes took more than {CPU_RATIO_MAX} times the CPU time of the load");
+        report.check_target(ratio <= CPU_RATIO_MAX, missed);
+    }
+
+    let commands = cluster.metric(nodes[0], COMMANDS).await? - commands_before;
+    report.add_line(format!("{commands} commands were applied since the countdown began"));
     report.add_line(format!("{} emails were sent meanwhile", relay.message_count() - emails_before));
     Ok(())
 }

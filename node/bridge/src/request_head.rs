@@ -8,6 +8,7 @@ use http::{HeaderMap, Method};
 pub enum Shortcut {
     View(String),
     Buy(String),
+    Cart(String),
 }
 
 impl Shortcut {
@@ -15,7 +16,11 @@ impl Shortcut {
         let rest = request.uri.path().strip_prefix("/drops/")?;
         let (id, shortcut): (_, fn(String) -> Self) = match request.method {
             Method::GET => (rest, Shortcut::View),
-            Method::POST => (rest.strip_suffix("/buy")?, Shortcut::Buy),
+            Method::POST => match rest.split_once('/')? {
+                (id, "buy") => (id, Shortcut::Buy),
+                (id, "cart") => (id, Shortcut::Cart),
+                _ => return None,
+            },
             _ => return None,
         };
         let is_id = !id.is_empty() && id.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'_');

@@ -15,14 +15,25 @@ function backOff(failures = 0, longestMs = 0) {
   return new Promise((resolve) => setTimeout(resolve, ms));
 }
 
+/** A key that nobody can guess. A browser without a cookie gets its secret from it, so one that keeps none has no key. */
+function randomKey() {
+  return navigator.cookieEnabled ? crypto.getRandomValues(new Uint32Array(4)).join("-") : "";
+}
+
+/** Whether a response says that a click was too late. `cart.js` then shows it, and the page stays. */
+function reportIfLate(html = "") {
+  return html.startsWith('<div id="late"') && document.dispatchEvent(new CustomEvent("late", { detail: html }));
+}
+
 /**
  * Posts a form until there is a result. Throws if there is none after eight attempts, or after a minute.
- * With the default header, a redirect comes as status 204 and is not followed.
- * @param {string} url @param {URLSearchParams} body @param {Record<string, string>} headers
+ * A redirect comes as status 204 and is not followed.
+ * @param {string} url @param {URLSearchParams} body @param {Record<string, string>} moreHeaders
  */
-async function postWithRetries(url, body, headers = { "Livedrop-Script": "1" }) {
+async function postWithRetries(url, body, moreHeaders = {}) {
+  const headers = { "Livedrop-Script": "1", ...moreHeaders };
   const giveUpAt = performance.now() + 60_000;
-  body.set("click", crypto.getRandomValues(new Uint32Array(4)).join("-"));
+  body.set("click", randomKey());
   try {
     for (let attempt = 1; ; attempt += 1) {
       try {
@@ -58,10 +69,11 @@ async function postWithRetries(url, body, headers = { "Livedrop-Script": "1" }) 
     const next = response.headers.get("location");
     if (next === location.pathname) scrollTo(0, 0);
     if (next) return location.assign(next);
+    if (reportIfLate(html)) return;
 
     // Stripe's script cannot start twice in one window. A payment that was refused is refused again.
     if (action.endsWith("/pay") || !html.startsWith("<!")) return submitPlainly(action, fields);
-    // Asking for this page again would double the load of a sold-out drop, and mail a second code.
+    // Asking for this page again would mail a second code.
     document.open();
     document.write(html);
     document.close();

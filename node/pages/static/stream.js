@@ -4,7 +4,7 @@
   const source = document.querySelector("[hx-sse\\:connect]");
   if (!source) return;
   const { htmx } = /** @type {any} */ (window);
-  /** A node sends a keep-alive every 15 seconds. */
+  /** A node sends a keep-alive after 15 seconds of silence at most. */
   const SILENCE_MS = 20_000;
   /** A stream that ends sooner counts as a failure. */
   const STEADY_MS = 10_000;

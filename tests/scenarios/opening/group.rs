@@ -17,7 +17,7 @@ use tokio::process::{Child, ChildStdin, ChildStdout, Command};
 use tokio::runtime::Runtime;
 use tokio::time::Instant;
 
-use super::visitor::{Outcome, Person, Visitor, email};
+use super::visitor::{Outcome, Person, Pressed, Visitor, email};
 
 /// How many visitors of a group arrive or pay at the same time.
 const CONCURRENCY: usize = 64;
@@ -116,7 +116,7 @@ pub fn serve() -> Result<()> {
 
     // Pages are read and orders paid only when all groups have pressed. People take longer than that for a checkout.
     next_step::<()>()?;
-    let outcomes: Vec<Outcome> = run_all(&runtime, pressed.into_iter().map(|one| one.finish(&plan.drop_id)))?;
+    let outcomes: Vec<Outcome> = run_all(&runtime, pressed.into_iter().map(Pressed::finish))?;
     reply(&outcomes)
 }
 

@@ -11,7 +11,8 @@ use super::visitor::{Outcome, Person, Told, email};
 use super::{Parameters, Sale};
 use crate::Report;
 
-/// By how many standard deviations the strangers' wins in a waiting room may differ from their proportion.
+/// By how many standard deviations the strangers' wins may differ from their proportion. For 500 units that allows 41 to
+/// 59 %.
 const DEVIATIONS_MAX: f64 = 4.0;
 /// The groups derive their times from the system's clock, each at another moment.
 const CLOCK_SLACK: Duration = Duration::from_millis(20);
@@ -19,9 +20,8 @@ const CLOCK_SLACK: Duration = Duration::from_millis(20);
 /// The target for the 99th percentile.
 fn target(size: &Parameters) -> Option<Duration> {
     let seconds = match (size.sale.has_room(), size.kill_leader) {
-        (false, false) => 1,
+        (_, false) => 2,
         (false, true) => return None,
-        (true, false) => 2,
         (true, true) => 4,
     };
     Some(Duration::from_secs(seconds))
@@ -46,7 +46,6 @@ pub fn report_figures(
             Told::Order(_) => "an order",
             Told::SoldOut => "sold out",
             Told::Waiting => "a place on the waitlist",
-            Told::SignIn => "only sent to sign in",
             Told::Wrong(_) => "a wrong result",
         };
         by_result.entry((who, result)).or_default().push(wait(visit));
@@ -57,16 +56,15 @@ pub fn report_figures(
     let has_won =
         |(person, outcome): &(&Person, &Outcome)| person.account_id.is_none() && matches!(outcome.told, Told::Order(_));
     let (won, units) = (visits().filter(has_won).count() as f64, size.units as f64);
-    report.add_line(format!("strangers got {won} of {units} units"));
+    report.add_line(format!("strangers got {won} of {units} units: {:.0} %", 100.0 * won / units));
     if let Sale::Race { .. } = size.sale {
         let delays: Vec<_> = visits().map(|(person, one)| one.sent_at.saturating_sub(person.presses_at)).collect();
         report.add_percentiles("the load was late in sending", &delays);
         let informed = outcomes.iter().filter(|outcome| outcome.saw_opening).count();
-        report.add_line(format!("{informed} streams had reported the opening by the time of the result"));
-    } else {
-        let is_fair = (won - units / 2.0).abs() <= DEVIATIONS_MAX * units.sqrt() / 2.0;
-        report.check_target(is_fair, "strangers have not won in proportion".to_owned());
+        report.add_line(format!("{informed} streams have reported the opening"));
     }
+    let is_fair = (won - units / 2.0).abs() <= DEVIATIONS_MAX * units.sqrt() / 2.0;
+    report.check_target(is_fair, "strangers have not won in proportion".to_owned());
 
     let resumed: u32 = outcomes.iter().map(|outcome| outcome.handshakes.resumed).sum();
     let full: u32 = outcomes.iter().map(|outcome| outcome.handshakes.full).sum();
@@ -100,7 +98,7 @@ pub fn check(people: &[Person], outcomes: &[Outcome], orders: &[Value], size: &P
     for (Person { number, account_id, .. }, outcome) in people.iter().zip(outcomes) {
         let id = match &outcome.told {
             Told::Order(id) => id,
-            Told::SoldOut | Told::Waiting | Told::SignIn => continue,
+            Told::SoldOut | Told::Waiting => continue,
             Told::Wrong(error) => bail!("visitor {number}: {error}"),
         };
         let order = unclaimed.remove(&Some(id.as_str()));

@@ -1,4 +1,6 @@
 //! One visitor of an opening: arrives, presses, reads the result, and pays.
+//!
+//! `tests/browser/demo/race.spec.js` checks that a real browser sends the same requests, with the fields in `click.json`.
 
 mod entrant;
 
@@ -10,9 +12,10 @@ use anyhow::{Context, Result, bail, ensure};
 use livedrop_harness::api::PASSWORD;
 use livedrop_harness::browser::html::{self, Form, pattern};
 use livedrop_harness::browser::{Browser, ClosedStream, Handshakes, LiveStream, Page, Tls};
-use livedrop_harness::wait::{self, GiveUp};
+use livedrop_harness::wait;
 use regex::Regex;
 use serde::{Deserialize, Serialize};
+use serde_json::{Value, json};
 use tokio::time::{Instant, sleep_until, timeout, timeout_at};
 
 pub use entrant::piece;
@@ -30,8 +33,10 @@ const PATIENCE: Duration = Duration::from_secs(120);
 static NAME: LazyLock<Regex> = LazyLock::new(|| pattern("visitor[.][0-9]+"));
 static OPENED: LazyLock<Regex> = LazyLock::new(|| pattern(r#"class="state (live|sold-out)""#));
 static MESSAGE: LazyLock<Regex> = LazyLock::new(|| pattern(r#"(?s)(role="alert"|<h1).{0,200}"#));
-/// Only the page of a press that was too late has the form that asks why.
-static TOO_LATE: LazyLock<Regex> = LazyLock::new(|| pattern(r#"action="/drops/[^/"]+/why""#));
+static CLICK_FIELDS: LazyLock<Value> =
+    LazyLock::new(|| serde_json::from_str(include_str!("click.json")).expect("the file is JSON"));
+/// How the response to a click that was too late begins.
+const TOO_LATE: &str = r#"<div id="late""#;
 
 /// A visitor's display name, and the local part of their email address.
 pub fn name(number: usize) -> String {
@@ -64,8 +69,6 @@ pub enum Told {
     SoldOut,
     /// A place on the waitlist, after a waiting room.
     Waiting,
-    /// Before 0.3.0, the button of strangers is a link to the sign-in page.
-    SignIn,
     /// Anything else, or nothing.
     Wrong(String),
 }
@@ -77,7 +80,7 @@ pub struct Outcome {
     pub result_at: Duration,
     /// The status of each failed request, or none if the connection failed.
     pub failures: Vec<Option<u16>>,
-    /// Whether the stream had reported the opening when the result came.
+    /// Whether the stream has reported the opening.
     pub saw_opening: bool,
     /// From the countdown to the result.
     pub handshakes: Handshakes,
@@ -135,16 +138,15 @@ impl Visitor {
     pub async fn arrive(person: Person, tls: &Tls, nodes: &[SocketAddr], drop_id: &str) -> Result<Self> {
         let (number, is_stranger) = (person.number, person.account_id.is_none());
         let (mut visitor, html) = Visitor::open_page(person, tls, nodes, drop_id).await?;
-        let sign_in_path = format!("/sign-in?next=/drops/{drop_id}");
-        visitor.button = match Form::find(&html, &format!("/drops/{drop_id}/buy")) {
-            Some(form) => {
-                // The page's script makes the key of a stranger.
-                let form = form.fill("email", &email(number)).fill("key", &format!("key-{number}"));
-                (form.action.clone(), Some(form.encode()?))
-            }
-            None if is_stranger && html.contains(&sign_in_path) => (sign_in_path, None),
-            None => bail!("the page of visitor {number} has no button"),
-        };
+        let form = Form::find(&html, &format!("/drops/{drop_id}/buy")).context("the page has no button")?;
+
+        // The page's scripts make the key of a stranger, and name the click.
+        let key = format!("{number:042}");
+        let form = form.fill("key", &key).with("sku", "default").with("click", &key);
+        let expected = &CLICK_FIELDS[if is_stranger { "signed_out" } else { "signed_in" }];
+        ensure!(json!(form.names()) == *expected, "a browser sends {expected}, and not {:?}", form.names());
+
+        visitor.button = (form.action.clone(), Some(form.encode()?));
         visitor.start_stream().await?;
         Ok(visitor)
     }
@@ -162,21 +164,25 @@ impl Visitor {
         Ok(())
     }
 
-    /// This is the part that is measured, so it looks at nothing but headers.
+    /// This is the part that is measured, so it reads no body but a winner's.
     pub async fn press(mut self, first_press: Instant, killed_node: Option<usize>) -> Pressed {
         self.browser.handshakes = Handshakes::default();
         let due = first_press + self.person.presses_at;
-        if killed_node == Some(self.node) {
-            let _pressed_before = timeout_at(due, self.replace_stream()).await;
-        }
+        let must_reconnect = killed_node == Some(self.node) && timeout_at(due, self.replace_stream()).await.is_err();
         sleep_until(due).await;
         let sent_at = first_press.elapsed();
         let page = timeout(PATIENCE, self.send_until_decided()).await.context("there was no result in time");
         let result_at = first_press.elapsed();
 
-        // The new page replaces the old one, and with it the stream. A late visitor is on the drop's page again.
-        let old_stream = self.stream.take().map(LiveStream::close);
-        if page.as_ref().is_ok_and(|page| page.status == 409) {
+        // The checkout replaces a winner's page, and with it the stream. A late visitor keeps both.
+        let mut old_stream = None;
+        if let Some(checkout) = page.as_ref().ok().filter(|page| page.status == 200) {
+            old_stream = self.stream.take().map(LiveStream::close);
+            if let Some(path) = checkout.html().ok().as_deref().and_then(html::live_path) {
+                self.live_path = path;
+                self.open_stream().await;
+            }
+        } else if must_reconnect {
             self.open_stream().await;
         }
         Pressed { visitor: self, page: page.map(Some), old_stream, sent_at, result_at }
@@ -217,7 +223,11 @@ impl Visitor {
     /// Sends the same form again after every error page and every failed connection.
     async fn send_until_decided(&mut self) -> Page {
         loop {
-            match self.browser.navigate(&self.button.0, self.button.1.as_deref()).await {
+            let response = match &self.button {
+                (path, Some(form)) => self.browser.send_by_script(path, form).await,
+                (path, None) => self.browser.get(path).await,
+            };
+            match response {
                 Ok(page) if page.status < 500 && page.status != 429 => return page,
                 failed => self.failures.push(failed.ok().map(|page| page.status)),
             }
@@ -226,13 +236,18 @@ impl Visitor {
     }
 
     /// Reads the result, and pays if it is an order.
-    async fn act_on(&mut self, page: Page, drop_id: &str) -> Result<Told> {
+    async fn act_on(&mut self, page: Page) -> Result<Told> {
+        if page.status == 409 && page.fragment().is_ok_and(|html| html.starts_with(TOO_LATE)) {
+            return Ok(Told::SoldOut);
+        }
+
         let html = page.html()?;
         check_names(&html, &self.person)?;
         match (page.status, page.path.strip_prefix("/orders/")) {
             (200, Some(order_id)) => {
                 // The sandbox's first card is selected, and its payments succeed.
                 let form = Form::find(&html, &format!("{}/pay", page.path)).context("the order cannot be paid")?;
+                let form = form.fill("email", &email(self.person.number));
                 self.button = (form.action.clone(), Some(form.encode()?));
                 // The node may have closed the connection by now.
                 self.browser.disconnect();
@@ -241,10 +256,6 @@ impl Visitor {
                 ensure!(paid.path == page.path, "paying for {order_id} has led to {}", paid.path);
                 Ok(Told::Order(order_id.to_owned()))
             }
-            (409, None) if TOO_LATE.find(&html).is_some_and(|form| form.as_str().contains(drop_id)) => {
-                Ok(Told::SoldOut)
-            }
-            (200, None) if self.button == (page.path.clone(), None) => Ok(Told::SignIn),
             (status, _) => {
                 bail!("{} has status {status}: {}", page.path, MESSAGE.find(&html).map_or("", |it| it.as_str()))
             }
@@ -253,14 +264,15 @@ impl Visitor {
 }
 
 impl Pressed {
-    pub async fn finish(self, drop_id: &str) -> Result<Outcome> {
+    pub async fn finish(self) -> Result<Outcome> {
         let Pressed { mut visitor, page, old_stream, sent_at, result_at } = self;
         let handshakes = visitor.browser.handshakes;
+        let old_stream = old_stream.or_else(|| visitor.stream.take().map(LiveStream::close));
         let saw_opening = old_stream.map(ClosedStream::text).transpose()?.is_some_and(|text| OPENED.is_match(&text));
         let told = match page {
             Ok(Some(page)) => {
                 visitor.check_stream().await;
-                visitor.act_on(page, drop_id).await
+                visitor.act_on(page).await
             }
             other => other.map(|_| Told::Waiting),
         };
@@ -269,10 +281,10 @@ impl Pressed {
     }
 }
 
-/// Loads a page before the opening. On a busy machine a node may miss its deadline.
+/// Loads a page before the opening. On a busy machine a node may miss its deadline, or close its connections.
 async fn load(browser: &mut Browser, path: &str, form: Option<&str>) -> Result<Page> {
     wait::until_every(RETRY_DELAY, path, PATIENCE, async || {
-        let page = browser.navigate(path, form).await.map_err(|error| GiveUp(format!("{error:#}")))?;
+        let page = browser.navigate(path, form).await?;
         ensure!(page.status != 503, "it has status 503");
         Ok(page)
     })

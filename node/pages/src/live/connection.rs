@@ -1,28 +1,32 @@
 //! The event stream of a page: one connection for all of its live updates.
 
 use std::convert::Infallible;
+use std::ops::RangeInclusive;
 use std::time::Duration;
 
 use axum::body::Body;
 use axum::extract::{Query, State};
 use axum::response::{IntoResponse, Response};
 use bytes::Bytes;
-use futures_util::stream::{self, Stream, StreamExt, select_all};
+use futures_util::stream::{self, StreamExt, select_all};
 use http::header::{CACHE_CONTROL, CONTENT_TYPE};
 use http::{HeaderMap, HeaderName, HeaderValue};
 use livedrop_proto::rest::events::MEDIA_TYPE;
 use serde::Deserialize;
+use tokio::sync::watch;
 use tokio::time::{Instant, interval_at};
-use tokio_stream::wrappers::{IntervalStream, WatchStream};
+use tokio_stream::wrappers::WatchStream;
 
+use super::drops::Subscription;
 use super::{items, order, session};
 use crate::serving::request_context::RequestContext;
 use crate::{Pages, ops, studio};
 
 /// The most drops that one page may follow.
 const DROPS_MAX: usize = 24;
-/// How often an idle connection sends a keep-alive comment. `stream.js` gives up on one that stays silent for longer.
-const HEARTBEAT: Duration = Duration::from_secs(15);
+/// After how long a silence a connection sends a keep-alive comment. `stream.js` gives up on one that stays silent for
+/// longer. Each has its own time, since all get their updates at the same moment.
+const HEARTBEAT_MS: RangeInclusive<u64> = 12_000..=15_000;
 /// The first message, which makes proxies pass the response on. It states how soon `stream.js` reconnects on average.
 const RETRY: Bytes = Bytes::from_static(b"retry: 500\n\n");
 const KEEP_ALIVE: Bytes = Bytes::from_static(b":\n\n");
@@ -73,30 +77,33 @@ pub async fn follow(
     let shown = last_event.unwrap_or(params.shown);
     let order = is_id(&params.order).then(|| order::follow(context.clone(), &params.order, shown.clone()));
     let numbers = is_id(&params.numbers).then(|| {
-        let changes = pages.0.drop_feeds.subscribe(&params.numbers);
+        let changes = pages.0.drop_feeds.subscribe(&params.numbers).changes;
         studio::drop::live::follow(context.clone(), params.numbers.clone(), &params.show, shown, changes)
     });
     let cluster = params.cluster.then(|| ops::dashboard::follow(context.clone(), pages.0.monitor.clone()));
     let mut sources = Vec::new();
     for (place, id) in ids.take(DROPS_MAX).enumerate() {
-        let (fragments, item_updates) = pages.0.drop_feeds.subscribe_with_items(id);
-        sources.push(with_end_marker(WatchStream::new(fragments)));
+        let Subscription { changes, fragments, items: item_updates } = pages.0.drop_feeds.subscribe(id);
+        sources.push(follow_fragments(fragments, changes));
         sources.extend((params.items && place == 0).then(|| items::follow(item_updates)));
         sources.extend((params.room && place == 0).then(|| pages.0.room_feeds.follow(&context, id)).flatten());
     }
     let needs_session = params.room || order.is_some();
     let signed_out = needs_session.then(|| session::signed_out_event(&context)).flatten();
     sources.extend(needs_session.then(|| session::watch(&context)).flatten());
-    let beats =
-        IntervalStream::new(interval_at(Instant::now() + HEARTBEAT, HEARTBEAT)).map(|_| Some(KEEP_ALIVE)).boxed();
-    let all = select_all(sources.into_iter().chain(order).chain(numbers).chain(cluster).chain([beats]));
+    let all = select_all(sources.into_iter().chain(order).chain(numbers).chain(cluster)).chain(stream::pending());
     // When one source ends, the node is stopping or the access token is no longer valid, and the page reconnects.
     let chunks = all.take_while(|chunk| std::future::ready(chunk.is_some())).filter_map(std::future::ready);
     let chunks = stream::iter([RETRY])
         .chain(stream::iter(signed_out))
         .chain(chunks)
         .filter(|chunk| std::future::ready(!chunk.is_empty()));
-    let mut response = Body::from_stream(chunks.map(Ok::<_, Infallible>)).into_response();
+
+    let silence = Duration::from_millis(rand::random_range(HEARTBEAT_MS));
+    let chunks = tokio_stream::StreamExt::timeout_repeating(chunks, interval_at(Instant::now() + silence, silence));
+    let chunks = chunks.map(|chunk| Ok::<_, Infallible>(chunk.unwrap_or(KEEP_ALIVE)));
+
+    let mut response = Body::from_stream(chunks).into_response();
     let headers = response.headers_mut();
     headers.insert(CONTENT_TYPE, HeaderValue::from_static(MEDIA_TYPE));
     headers.insert(CACHE_CONTROL, HeaderValue::from_static("no-store"));
@@ -110,9 +117,12 @@ fn is_id(text: &str) -> bool {
     (1..64).contains(&text.len()) && text.bytes().all(|letter| letter.is_ascii_alphanumeric() || letter == b'_')
 }
 
-/// Marks the end of a stream with `None`, which `select_all` would hide.
-fn with_end_marker(chunks: impl Stream<Item = Bytes> + Send + 'static) -> stream::BoxStream<'static, Option<Bytes>> {
-    chunks.map(Some).chain(stream::iter([None])).boxed()
+/// Marks the end with `None`, which `select_all` would hide. Until then `changes` is kept, so that the feed runs.
+fn follow_fragments(
+    fragments: watch::Receiver<Bytes>,
+    changes: watch::Receiver<bool>,
+) -> stream::BoxStream<'static, Option<Bytes>> {
+    WatchStream::new(fragments).map(Some).chain(stream::iter([changes]).map(|_| None)).boxed()
 }
 
 #[cfg(test)]

@@ -51,10 +51,34 @@ type Feeds = HashMap<(Language, String), Feed>;
 
 #[derive(Clone, Default)]
 struct Feed {
-    /// The latest fragments, ready to be sent; empty until they are rendered for the first time. The feed runs while they
-    /// have a subscriber.
+    /// Whether the drop has been read, sent again whenever it may have changed. The feed runs while it has a subscriber.
+    changes: watch::Sender<bool>,
+    /// The latest fragments, ready to be sent; empty until they are rendered for the first time.
     fragments: watch::Sender<Bytes>,
     items: watch::Sender<Arc<ItemsUpdate>>,
+}
+
+/// A page's end of a [`Feed`].
+pub(super) struct Subscription {
+    pub changes: watch::Receiver<bool>,
+    pub fragments: watch::Receiver<Bytes>,
+    pub items: watch::Receiver<Arc<ItemsUpdate>>,
+}
+
+impl Feed {
+    fn subscribe(&self) -> Subscription {
+        Subscription {
+            changes: self.changes.subscribe(),
+            fragments: self.fragments.subscribe(),
+            items: self.items.subscribe(),
+        }
+    }
+
+    /// An update is one write for each page, so none is sent that they have already.
+    fn publish(&self, fragments: Bytes) {
+        self.fragments.send_if_modified(|sent| std::mem::replace(sent, fragments) != *sent);
+        self.changes.send_replace(true);
+    }
 }
 
 /// All fragments of a drop that change. Each page updates those that it contains.
@@ -70,22 +94,14 @@ impl DropFeeds {
     }
 
     /// The current fragments of a drop in the current language, and every update. Ends when the node stops.
-    pub fn subscribe(&self, drop_id: &str) -> watch::Receiver<Bytes> {
-        self.subscribe_with_items(drop_id).0
-    }
-
-    /// As [`subscribe`](DropFeeds::subscribe), and the updates of its grid.
-    pub(super) fn subscribe_with_items(
-        &self,
-        drop_id: &str,
-    ) -> (watch::Receiver<Bytes>, watch::Receiver<Arc<ItemsUpdate>>) {
+    pub(super) fn subscribe(&self, drop_id: &str) -> Subscription {
         let (language, mut feeds) = (Language::current(), self.feeds());
         let key = (language, drop_id.to_owned());
         if let Some(feed) = feeds.get(&key) {
-            return (feed.fragments.subscribe(), feed.items.subscribe());
+            return feed.subscribe();
         }
         let feed = Feed::default();
-        let receivers = (feed.fragments.subscribe(), feed.items.subscribe());
+        let receivers = feed.subscribe();
         feeds.insert(key.clone(), feed.clone());
         tokio::spawn(language.scope(self.clone().run_feed(key, feed)));
         receivers
@@ -96,41 +112,35 @@ impl DropFeeds {
     }
 
     /// Follows a drop for as long as it has subscribers.
-    async fn run_feed(self, feed: (Language, String), Feed { fragments: sender, items }: Feed) {
+    async fn run_feed(self, key: (Language, String), feed: Feed) {
         let mut before = None;
         loop {
             tokio::select! {
-                ended = self.publish_changes(&feed.1, &sender, &items, &mut before) => match ended {
+                ended = self.publish_changes(&key.1, &feed, &mut before) => match ended {
                     FeedEnd::Closed => break,
                     FeedEnd::Retry => tokio::time::sleep(RETRY_DELAY).await,
                     FeedEnd::Missing => {
                         // Pages that are open must stop offering a drop that was taken down.
                         if let Some(mut drop) = before.take() {
                             drop.status = DropStatus::Paused;
-                            sender.send_replace(sse_message(&DropUpdate { drop }));
+                            feed.publish(sse_message(&DropUpdate { drop }));
                         }
-                        let _timed_out = timeout(MISSING_DELAY, sender.closed()).await;
+                        let _timed_out = timeout(MISSING_DELAY, feed.changes.closed()).await;
                     }
                 },
-                () = sender.closed() => {}
+                () = feed.changes.closed() => {}
             }
             let mut feeds = self.feeds();
-            if sender.receiver_count() == 0 {
-                feeds.remove(&feed);
+            if feed.changes.receiver_count() == 0 {
+                feeds.remove(&key);
                 return;
             }
         }
-        self.feeds().remove(&feed);
+        self.feeds().remove(&key);
     }
 
     /// Renders and publishes the drop after every event of the API's stream.
-    async fn publish_changes(
-        &self,
-        drop_id: &str,
-        sender: &watch::Sender<Bytes>,
-        items: &watch::Sender<Arc<ItemsUpdate>>,
-        before: &mut Option<DropView>,
-    ) -> FeedEnd {
+    async fn publish_changes(&self, drop_id: &str, feed: &Feed, before: &mut Option<DropView>) -> FeedEnd {
         let mut events = match self.0.api.request(op::StreamDropEvents::new(drop_id)).stream().await {
             Ok(events) => events.into_body(),
             Err(PageError::Refused(problem)) if problem.status == 404 => return FeedEnd::Missing,
@@ -165,21 +175,27 @@ impl DropFeeds {
             let event = match overtaken_by {
                 Some(event) => event,
                 None => {
-                    let changed = drop.has_items.then(|| items.borrow().next(&current, now)).flatten();
+                    let changed = drop.has_items.then(|| feed.items.borrow().next(&current, now)).flatten();
                     let may_be_held_early = current.early_drop_id.is_some() && drop.held() > 0;
                     let update = DropUpdate { drop };
-                    let fragments = sse_message(&update);
+                    let mut fragments = sse_message(&update);
+                    // The few sizes of one product are not worth a subscription of their own.
+                    if !update.drop.has_items
+                        && let Some(sizes) = ItemsUpdate::default().next(&current, now)
+                    {
+                        fragments = [sizes.since(None), fragments].concat().into();
+                    }
                     // Nothing slow comes between these three, so that most pages get them in one write.
                     if std::mem::take(&mut has_results) {
                         self.0.rooms.publish_results(drop_id, current);
                     }
                     if let Some(changed) = changed {
-                        items.send_replace(Arc::new(changed));
+                        feed.items.send_replace(Arc::new(changed));
                     }
-                    sender.send_replace(fragments);
+                    feed.publish(fragments);
                     let refresh_in = room_refresh_in(&update.drop).or(may_be_held_early.then_some(EARLY_HOLD_INTERVAL));
                     *before = Some(update.drop);
-                    quiet_until = Instant::now() + pause(sender.receiver_count());
+                    quiet_until = Instant::now() + pause(feed.changes.receiver_count());
                     match refresh_in {
                         Some(delay) => timeout(delay, next).await.unwrap_or(Some(FeedEvent::Changed)),
                         None => next.await,

@@ -45,7 +45,7 @@ impl ItemsUpdate {
     }
 
     /// The message for a connection whose last update had this number.
-    fn since(&self, sent: Option<u64>) -> Bytes {
+    pub fn since(&self, sent: Option<u64>) -> Bytes {
         if sent.is_some_and(|sent| sent + 1 == self.number) { self.changed.clone() } else { self.all.clone() }
     }
 }

@@ -1,4 +1,4 @@
-//! Finds the handler of a page. A drop's page and its button skip the router, since a crowd requests little else.
+//! Finds the handler of a page. A drop's page and its buttons skip the router, since a crowd requests little else.
 
 use axum::extract::{FromRequest, Path, Request, State};
 use axum::middleware::Next;
@@ -7,7 +7,7 @@ use livedrop_bridge::Shortcut;
 
 use crate::Pages;
 use crate::serving::request_context::RequestContext;
-use crate::shop::actions::{PublicForm, buy};
+use crate::shop::actions::{ClickForm, buy, change_cart};
 use crate::shop::drop::show;
 
 pub enum Handler {
@@ -33,9 +33,13 @@ impl Handler {
         match self {
             Handler::Router(next) => next.run(request).await,
             Handler::Shortcut(Shortcut::View(id)) => Box::pin(show(context, Path(id))).await.into_response(),
-            Handler::Shortcut(Shortcut::Buy(id)) => match PublicForm::from_request(request, &()).await {
+            Handler::Shortcut(Shortcut::Buy(id)) => match ClickForm::from_request(request, &()).await {
                 Ok(form) => Box::pin(buy(context, Path(id), form)).await.into_response(),
-                Err(response) => response,
+                Err(error) => error.into_response(),
+            },
+            Handler::Shortcut(Shortcut::Cart(id)) => match ClickForm::from_request(request, &()).await {
+                Ok(form) => Box::pin(change_cart(context, Path(id), form)).await.into_response(),
+                Err(error) => error.into_response(),
             },
         }
     }

@@ -110,8 +110,8 @@ struct Renewals {
 type NextTokens = Option<Tokens>;
 
 impl SessionRefresher {
-    /// Renews tokens that expire soon. Requests for anything but a page leave that to the next page while they can:
-    /// their responses may be cached, and must not set cookies.
+    /// Renews tokens that have expired, and with `renews_early` those that expire soon. That is not for requests whose
+    /// responses may be cached, and so must not set cookies.
     ///
     /// Errors: the access token has expired, and the cluster does not respond.
     pub async fn refresh_if_due(
@@ -119,10 +119,10 @@ impl SessionRefresher {
         api: &ApiClient,
         tokens: &Tokens,
         now: Timestamp,
-        is_page_load: bool,
+        renews_early: bool,
     ) -> Result<RefreshOutcome, PageError> {
         let remaining_s = tokens.remaining_s(now);
-        if remaining_s > if is_page_load { REFRESH_EARLY_S } else { 0 } {
+        if remaining_s > if renews_early { REFRESH_EARLY_S } else { 0 } {
             return Ok(RefreshOutcome::Unchanged);
         }
         let next = self.pending_renewal(tokens);

@@ -8,13 +8,6 @@ pub struct Feedback {
     /// Plain text, shown in the dock.
     pub notice: Option<String>,
     pub choice: Choice,
-    /// The email address as it was typed.
-    pub email: String,
-    pub email_error: Option<String>,
-    /// Set if the form needs a mailed code before it can go on.
-    pub code: Option<CodeStep>,
-    /// The idempotency key of the purchase, if sending the form again must not make a second one.
-    pub key: Option<String>,
     pub sold_out: Option<LatePress>,
     /// Whether the drop's early access code is missing or wrong.
     pub needs_access_code: bool,
@@ -32,9 +25,8 @@ pub struct Feedback {
 impl Feedback {
     /// The same outcome, with another key for a late press. `None` if it has what the visitor has typed or was mailed.
     pub fn common(&self, late_key: String) -> Option<Feedback> {
-        let typed = [&self.email, &self.access_code, &self.cart.email];
-        let awaits_code = self.code.is_some() || self.cart.code.is_some();
-        if awaits_code || self.key.is_some() || typed.iter().any(|text| !text.is_empty()) {
+        let typed = [&self.access_code, &self.cart.email];
+        if self.cart.code.is_some() || typed.iter().any(|text| !text.is_empty()) {
             return None;
         }
         let mut common = self.clone();
@@ -60,6 +52,8 @@ pub struct CartFeedback {
     /// Whether a stranger is to correct the address. The bar then has its field on an item's view too.
     pub asks_again: bool,
     pub pending: Option<PendingField>,
+    /// Where the form goes while it asks for the address or the code.
+    pub action: Option<Action>,
 }
 
 /// A hidden field with what to add to the cart or to the picks once the visitor is known.
@@ -112,7 +106,6 @@ impl Choice {
 /// The form that was sent, shown again with a field for the mailed code.
 #[derive(Clone, Hash)]
 pub struct CodeStep {
-    pub action: Action,
     pub error: Option<String>,
     /// More fields for the handler, as names and values.
     pub hidden: Vec<(&'static str, String)>,
@@ -150,6 +143,7 @@ impl Action {
 /// A purchase that came after the last unit was taken.
 #[derive(Clone, Hash)]
 pub struct LatePress {
+    /// Its ticket, or the idempotency key under which the refusal is stored.
     pub key: String,
     pub choice: Choice,
 }

@@ -3,15 +3,15 @@
 use std::borrow::Borrow;
 
 use askama::Template;
-use axum::extract::{Path, Query};
-use livedrop_proto::rest::draws::{LatePurchase, ReadLatePurchase, Signed};
+use axum::extract::{Path, Query, Request};
+use livedrop_proto::rest::draws::{LatePurchase, ReadLatePurchase};
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::orders::PlaceOrder;
 use serde::Deserialize;
 
 use super::record::{self, BackToDrop};
 use crate::drop_page::{item_label, load_drop};
-use crate::forms::form::Form;
+use crate::forms::form::UploadForm;
 use crate::render::format;
 use crate::render::layout::{Frame, Page};
 use crate::serving::error_page::PageError;
@@ -69,7 +69,8 @@ pub async fn show(context: RequestContext, Path(id): Path<String>) -> Result<Pag
     })
 }
 
-/// The purchase as it was sent: the API recognizes it by its key and its body.
+/// The purchase as it was sent: the API recognizes it by its key and its body. A click that was refused without
+/// a command has its ticket in place of the key.
 #[derive(Deserialize)]
 pub struct LatePurchaseForm {
     key: String,
@@ -77,17 +78,18 @@ pub struct LatePurchaseForm {
     quantity: Option<u32>,
 }
 
-/// Asks for a statement that a purchase came too late, and shows why.
-pub async fn explain(
-    context: RequestContext,
-    Path(id): Path<String>,
-    Form(purchase): Form<LatePurchaseForm>,
-) -> Result<Page, PageError> {
-    context.require_account()?;
-    let LatePurchaseForm { key, sku, quantity } = purchase;
+/// Asks for a statement that a purchase came too late, and shows why. That changes nothing, so it needs no CSRF token.
+pub async fn explain(context: RequestContext, Path(id): Path<String>, request: Request) -> Result<Page, PageError> {
+    let LatePurchaseForm { key, sku, quantity } = UploadForm::read(request, &()).await?.parse()?;
     let order = PlaceOrder { drop_id: id.clone(), sku, quantity: quantity.unwrap_or(1), payment_method: None };
-    let call = context.api().request(op::SignSoldOut::new(order)).idempotency_key(&key);
-    let Signed { token, .. } = call.send().await?;
+
+    let token = match context.api().sign_late_click(&key, &order).await? {
+        Some(token) => token,
+        None => {
+            context.require_account()?;
+            context.api().request(op::SignSoldOut::new(order)).idempotency_key(&key).send().await?.token
+        }
+    };
     Ok(Page::redirect(&format!("/drops/{id}/line?statement={}", format::percent_encode(&token))))
 }
 
@@ -194,7 +196,10 @@ mod tests {
         let expected = "The last one was reserved 0.4 s before your request arrived. 2 became available again and went \
                         to the waitlist.";
         assert_eq!(describe(&late), expected);
-        assert_eq!(log_entries(&late), "Your request is log entry 48,213. The last reservation is log entry 48,190.");
+        assert_eq!(
+            log_entries(&late),
+            "Your request was decided at log entry 48,213. The last reservation is log entry 48,190."
+        );
         let forgotten = Moment { log_index: Wide(48_190), at: None };
         for (other, part) in [
             (LatePurchase { last: Some(forgotten), ..late.clone() }, "was reserved before your request arrived. 2"),

@@ -11,20 +11,21 @@ use livedrop_domain::{DropId, FatalError, View};
 
 /// How many waiters are counted for a position.
 const COUNTED: usize = 10;
+/// With more waitlists than this, all are forgotten.
+const FRONTS_MAX: usize = 4_096;
 
-/// What was read of the waitlists since the last log entry was applied.
+/// What was read of the waitlists.
 #[derive(Default)]
 pub struct RoomPositions(Mutex<Fronts>);
 
-#[derive(Default)]
-struct Fronts {
-    applied: u64,
-    by_item: HashMap<(DropId, u16), Front>,
-}
+/// By drop and item.
+type Fronts = HashMap<(DropId, u16), Front>;
 
 /// The beginning of an item's waitlist.
 #[derive(Clone, Copy)]
 struct Front {
+    /// It is at least as new as this log index.
+    applied: u64,
     waitlist: Waitlist,
     /// The place of the last waiter who is counted; absent if there are fewer.
     last_counted: Option<Sequence>,
@@ -47,7 +48,7 @@ impl RoomPositions {
         pick: &Pick,
     ) -> Result<Option<RoomPosition>, FatalError> {
         let Some(sequence) = pick.sequence else { return Ok(None) };
-        let Front { waitlist, last_counted } = self.front(view, applied, drop, pick.item)?;
+        let Front { waitlist, last_counted, .. } = self.front(view, applied, drop, pick.item)?;
         if sequence >= FIRST_AFTER_DRAW || last_counted.is_none_or(|last| sequence <= last) {
             let standing = waitlist::standing(view, drop, pick, COUNTED)?;
             return Ok(standing.map(|standing| RoomPosition { standing, estimate: None }));
@@ -61,27 +62,32 @@ impl RoomPositions {
     }
 
     fn front(&self, view: &dyn View, applied: u64, drop: DropId, item: u16) -> Result<Front, FatalError> {
-        let known = self.fronts(applied).by_item.get(&(drop, item)).copied();
-        if let Some(front) = known {
+        let known = self.fronts().get(&(drop, item)).copied();
+        if let Some(front) = known.filter(|front| front.applied >= applied) {
             return Ok(front);
         }
+
+        // Entrants who reconnect come between many log entries, few of which change a waitlist. Its row shows that without
+        // a scan, unless waiters have changed places.
         let waitlist = waitlist::get(view, drop, item)?;
-        let first = waitlist::waiters(view, drop, item, waitlist.first, COUNTED)?;
-        let front = Front { waitlist, last_counted: first.get(COUNTED - 1).map(|(sequence, _)| *sequence) };
-        let mut fronts = self.fronts(applied);
-        if fronts.applied == applied {
-            fronts.by_item.insert((drop, item), front);
+        let last_counted = match known {
+            Some(front) if front.waitlist == waitlist && waitlist.is_irregular.is_none() => front.last_counted,
+            _ => {
+                let first = waitlist::waiters(view, drop, item, waitlist.first, COUNTED)?;
+                first.get(COUNTED - 1).map(|(sequence, _)| *sequence)
+            }
+        };
+
+        let front = Front { applied, waitlist, last_counted };
+        let mut fronts = self.fronts();
+        if fronts.len() >= FRONTS_MAX {
+            fronts.clear();
         }
+        fronts.insert((drop, item), front);
         Ok(front)
     }
 
-    /// What was read at this index or later.
-    fn fronts(&self, applied: u64) -> MutexGuard<'_, Fronts> {
-        let mut fronts = self.0.lock().unwrap_or_else(PoisonError::into_inner);
-        if fronts.applied < applied {
-            fronts.applied = applied;
-            fronts.by_item.clear();
-        }
-        fronts
+    fn fronts(&self) -> MutexGuard<'_, Fronts> {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }

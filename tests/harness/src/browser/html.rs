@@ -54,6 +54,11 @@ impl Form {
         self
     }
 
+    /// The names of its fields, in order.
+    pub fn names(&self) -> Vec<&str> {
+        self.fields.iter().map(|(name, _)| name.as_str()).collect()
+    }
+
     /// The body of its request.
     pub fn encode(&self) -> Result<String> {
         Ok(serde_urlencoded::to_string(&self.fields)?)
@@ -71,7 +76,9 @@ pub fn link(html: &str, prefix: &str) -> Option<String> {
 }
 
 fn attribute(tag: &str, name: &str) -> Option<String> {
-    let (_, rest) = tag.split_once(&format!(" {name}=\""))?;
+    let start = format!("{name}=\"");
+    let (at, _) = tag.match_indices(start.as_str()).find(|(at, _)| tag[..*at].ends_with([' ', '\n']))?;
+    let rest = &tag[at + start.len()..];
     Some(rest.split_once('"')?.0.replace("&#38;", "&").replace("&amp;", "&"))
 }
 

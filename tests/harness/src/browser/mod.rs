@@ -17,7 +17,8 @@ use connection::{Connection, Head};
 const REDIRECTS_MAX: usize = 5;
 const PAGE_HEADERS: &str = "Accept: text/html,application/xhtml+xml,application/xml;q=0.9,*/*;q=0.8\r\n\
                             Sec-Fetch-Mode: navigate\r\nSec-Fetch-Dest: document\r\n";
-const STREAM_HEADERS: &str = "Accept: text/event-stream\r\nSec-Fetch-Mode: cors\r\nSec-Fetch-Dest: empty\r\n";
+const STREAM_HEADERS: &str = "Accept: */*\r\nHX-Request: true\r\nSec-Fetch-Mode: cors\r\nSec-Fetch-Dest: empty\r\n";
+const SCRIPT_HEADERS: &str = "Accept: */*\r\nLivedrop-Script: 1\r\nSec-Fetch-Mode: cors\r\nSec-Fetch-Dest: empty\r\n";
 
 /// One visitor's browser.
 pub struct Browser {
@@ -67,6 +68,11 @@ impl Page {
         Ok(html)
     }
 
+    /// The part of a page that a script has got.
+    pub fn fragment(&self) -> Result<&str> {
+        std::str::from_utf8(&self.body).context("the response is no fragment")
+    }
+
     /// As [`Page::html`], and fails unless the status is 200.
     pub fn expect_ok(&self) -> Result<String> {
         ensure!(self.status == 200, "{} has status {}", self.path, self.status);
@@ -104,12 +110,7 @@ impl Browser {
     pub async fn navigate(&mut self, path: &str, mut form: Option<&str>) -> Result<Page> {
         let mut path = path.to_owned();
         for _ in 0..=REDIRECTS_MAX {
-            let mut connection = self.connection().await?;
-            connection.send(&self.request(&path, PAGE_HEADERS, form)).await?;
-            let head = connection.read_head().await?;
-            self.store_cookies(&head);
-            let body = connection.read_body(&head).await?;
-            self.idle = (!head.closes).then_some(connection);
+            let (head, body) = self.exchange(&path, PAGE_HEADERS, form).await?;
             match (head.status, head.location) {
                 (307 | 308, Some(location)) => path = location,
                 (301..=303, Some(location)) => (path, form) = (location, None),
@@ -117,6 +118,25 @@ impl Browser {
             }
         }
         bail!("too many redirects, the last to {path}")
+    }
+
+    /// Sends an encoded form as `retry.js` does, and loads the page that the response names, if any.
+    pub async fn send_by_script(&mut self, path: &str, form: &str) -> Result<Page> {
+        let (head, body) = self.exchange(path, SCRIPT_HEADERS, Some(form)).await?;
+        match (head.status, head.location) {
+            (204, Some(location)) => self.get(&location).await,
+            (status, _) => Ok(Page { path: path.to_owned(), status, body, is_gzip: head.is_gzip }),
+        }
+    }
+
+    async fn exchange(&mut self, path: &str, headers: &str, form: Option<&str>) -> Result<(Head, Vec<u8>)> {
+        let mut connection = self.connection().await?;
+        connection.send(&self.request(path, headers, form)).await?;
+        let head = connection.read_head().await?;
+        self.store_cookies(&head);
+        let body = connection.read_body(&head).await?;
+        self.idle = (!head.closes).then_some(connection);
+        Ok((head, body))
     }
 
     /// Requests a live stream, without waiting for the response. It occupies the idle connection, so the next page needs

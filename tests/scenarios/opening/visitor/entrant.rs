@@ -18,12 +18,9 @@ impl Visitor {
     /// Joins with the first choice. A stranger only gets as far as the form for the code.
     pub async fn enter(person: Person, tls: &Tls, nodes: &[SocketAddr], drop_id: &str) -> Result<Self> {
         let (mut visitor, html) = Visitor::open_page(person, tls, nodes, drop_id).await?;
-        let action = if visitor.person.choices.is_empty() { "enter" } else { "cart" };
-        let form = Form::find(&html, &format!("/drops/{drop_id}/{action}")).context("the room has no button")?;
-        let mut form = form.fill("email", &email(visitor.person.number));
-        if let Some(first) = visitor.person.choices.first() {
-            form = form.with("choose", &piece(*first));
-        }
+        let form = Form::find(&html, &format!("/drops/{drop_id}/cart")).context("the room has no button")?;
+        let first = visitor.person.choices.first().copied().map_or_else(|| "default".to_owned(), piece);
+        let form = form.fill("email", &email(visitor.person.number)).with("choose", &first);
         visitor.send(&form).await?;
         // The node closes it before the code arrives.
         visitor.browser.disconnect();

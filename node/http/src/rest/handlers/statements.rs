@@ -157,6 +157,22 @@ pub async fn sold_out(
     };
     let read = consistency::read(&state, &headers, None, Consistency::Linearizable, get).await?;
     let (asked, sku) = read.value.ok_or_else(|| Problem::missing("detail-no-refusal").at(read.index))?;
+    let request = LateRequest { drop_id, buyer: Some(account_id), sku, quantity: purchase.quantity, asked };
+    Ok(ApiResponse::ok(&sign_sold_out(&state, request)?).at(read.index))
+}
+
+/// A purchase that came too late.
+pub struct LateRequest {
+    pub drop_id: DropId,
+    /// Absent for a visitor who was not signed in.
+    pub buyer: Option<AccountId>,
+    pub sku: Option<String>,
+    pub quantity: u32,
+    pub asked: Moment,
+}
+
+pub fn sign_sold_out(state: &AppState, request: LateRequest) -> Result<Signed, Problem> {
+    let LateRequest { drop_id, buyer, sku, quantity, asked } = request;
     let key = state.statement_key()?;
     let statement = Statement {
         iss: state.public_url.clone(),
@@ -165,11 +181,11 @@ pub async fn sold_out(
         log_index: asked.log_index,
         at: asked.at,
         sku,
-        quantity: Some(purchase.quantity),
-        alias: Some(key.alias(drop_id, account_id).to_string()),
+        quantity: Some(quantity),
+        alias: buyer.map(|buyer| key.alias(drop_id, buyer).to_string()),
         root: None,
     };
-    Ok(ApiResponse::ok(&Signed { token: key.sign(&statement), statement }).at(read.index))
+    Ok(Signed { token: key.sign(&statement), statement })
 }
 
 /// Read the public key of statements.

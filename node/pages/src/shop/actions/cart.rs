@@ -6,13 +6,14 @@ use axum::extract::{Path, Query};
 use http::StatusCode;
 use livedrop_proto::rest::lines::LineQuantity;
 use livedrop_proto::rest::operations as op;
-use livedrop_proto::rest::orders::{OrderStatus, PlaceOrder};
+use livedrop_proto::rest::orders::OrderStatus;
 use livedrop_proto::rest::problem::code;
 use serde::Deserialize;
 
 use super::drop::Press;
-use super::identify::{Prompt, send_code};
+use super::identify::{Prompt, address_url, send_code};
 use super::intent::Intent;
+use super::late;
 use super::picks::{self, Outcome, PickEdit};
 use super::public_form::browser_key;
 use super::refusal::offer_way_out;
@@ -39,15 +40,19 @@ pub fn read_choice(form: &UploadForm, choice: Choice) -> (Choice, Option<String>
     match line.and_then(|(order_id, units)| Some((units_of(units)?, Some(order_id.to_owned())))) {
         Some(line) => line,
         None if choice.sku.is_some() => (choice, None),
-        None => (form.field("pending").and_then(units_of).unwrap_or_default(), None),
+        None => (form.field("pending").and_then(units_of).unwrap_or(choice), None),
     }
 }
 
 pub async fn carry_out(context: &RequestContext, press: &Press) -> Result<Page, PageError> {
-    let notice = match change(context, press).await {
-        Ok(notice) => notice,
-        Err(error) => return refuse(context, press, error).await,
-    };
+    match change(context, press).await {
+        Ok(notice) => accept(context, press, notice).await,
+        Err(error) => refuse(context, press, error).await,
+    }
+}
+
+/// Shows the cart after a press that was carried out.
+pub async fn accept(context: &RequestContext, press: &Press, notice: Option<String>) -> Result<Page, PageError> {
     if notice.is_none() && !context.wants_fragment() {
         return Ok(Page::redirect(&press.page_url()));
     }
@@ -105,8 +110,7 @@ async fn change(context: &RequestContext, press: &Press) -> Result<Option<String
     let click = press.click.clone().unwrap_or_else(|| default_click(context));
     let moment = format!("{quantity} {click}");
     let key = browser_key(context, &["cart", &press.drop_id, sku, &moment]);
-    let order = PlaceOrder { drop_id: press.drop_id.clone(), sku: Some(sku.clone()), quantity, payment_method: None };
-    context.api().place_order(&key, order).await?;
+    context.api().place_order(&key, press.order()).await?;
     Ok(notice.map(str::to_owned))
 }
 
@@ -139,18 +143,15 @@ async fn what_became_of(context: &RequestContext, order_id: &str) -> &'static st
     }
 }
 
-async fn refuse(context: &RequestContext, press: &Press, error: PageError) -> Result<Page, PageError> {
+pub async fn refuse(context: &RequestContext, press: &Press, error: PageError) -> Result<Page, PageError> {
+    if let Some(page) = late::after_refusal(context, press, &error).await {
+        return Ok(page);
+    }
+
     let mut feedback = feedback(press.shown.clone(), CartFeedback::default());
     match error.code() {
-        Some(code::EMAIL_NOT_VERIFIED) if context.offers_guests() => {
-            let prompt = send_code(context, &context.require_account()?.email).await?;
-            return ask(context, press, prompt).await;
-        }
-        Some(code::SOLD_OUT) => {
-            let shared = SharedDrop::latest(context, &press.drop_id).await?;
-            let visitor = Visitor::load(context, &shared.listing.drop).await;
-            feedback.cart = explain_shortage(&shared.listing, &visitor, &press.choice);
-        }
+        Some(code::EMAIL_NOT_VERIFIED) if context.offers_guests() => return ask_for_code(context, press).await,
+        Some(code::SOLD_OUT) => return refuse_shortage(context, press).await,
         Some(code::SHARE_REACHED | code::TOO_MANY_UNPAID | code::ENTRANTS_FIRST) => {
             let shared = SharedDrop::get(context, &press.drop_id).await?;
             let drop = &shared.listing.drop;
@@ -184,14 +185,19 @@ pub async fn refuse_with(
     email: &str,
 ) -> Result<Page, PageError> {
     // The button beside a stranger's email address repeats the press.
-    let pending = pending_field(press).filter(|_| context.account().is_none());
+    let pending = pending_field(press).filter(|_| context.account().is_none() && !email.is_empty());
     let cart = CartFeedback { notice: Some(notice), email: email.to_owned(), pending, ..CartFeedback::default() };
-    let mut feedback = feedback(press.shown.clone(), cart);
-    email.clone_into(&mut feedback.email);
-    respond(context, &press.drop_id, StatusCode::CONFLICT, feedback).await
+    respond(context, &press.drop_id, StatusCode::CONFLICT, feedback(press.shown.clone(), cart)).await
 }
 
-fn explain_shortage(listing: &Listing, visitor: &Visitor, choice: &Choice) -> CartFeedback {
+pub async fn refuse_shortage(context: &RequestContext, press: &Press) -> Result<Page, PageError> {
+    let shared = SharedDrop::latest(context, &press.drop_id).await?;
+    let visitor = Visitor::load(context, &shared.listing.drop).await;
+    let cart = explain_shortage(&shared.listing, &visitor, &press.choice);
+    respond(context, &press.drop_id, StatusCode::CONFLICT, feedback(press.shown.clone(), cart)).await
+}
+
+pub fn explain_shortage(listing: &Listing, visitor: &Visitor, choice: &Choice) -> CartFeedback {
     let sku = choice.sku.as_deref().unwrap_or_default();
     let Some(index) = listing.shown_item(sku) else {
         return CartFeedback { notice: Some(t("item-not-found").to_owned()), ..CartFeedback::default() };
@@ -214,15 +220,31 @@ fn explain_shortage(listing: &Listing, visitor: &Visitor, choice: &Choice) -> Ca
     }
 }
 
-/// Asks for the email address again, or for the mailed code. The bar remembers what was pressed.
+/// Has the visitor confirm their address, or give one first.
+pub async fn ask_for_code(context: &RequestContext, press: &Press) -> Result<Page, PageError> {
+    if let Some(url) = address_url(context, &Intent::Drop(press.clone())) {
+        return Ok(Page::redirect(&url));
+    }
+    let prompt = match context.account() {
+        Some(account) => send_code(context, &account.email).await?,
+        None => Prompt::default(),
+    };
+    ask(context, press, prompt).await
+}
+
+/// Asks for the email address, or for the mailed code. The bar remembers what was pressed.
 pub async fn ask(context: &RequestContext, press: &Press, prompt: Prompt) -> Result<Page, PageError> {
     let status = prompt.status();
     let Prompt { email, awaits_code, error } = prompt;
-    let cart = CartFeedback { email, pending: pending_field(press), ..CartFeedback::default() };
+    let cart =
+        CartFeedback { email, pending: pending_field(press), action: Some(press.action), ..CartFeedback::default() };
     let mut feedback = feedback(press.shown.clone(), cart);
+    feedback.choice.quantity = press.choice.quantity;
     if awaits_code {
+        let mut hidden = press.access_code_field();
+        hidden.extend(press.price_field().filter(|_| press.action != Action::Cart));
         let resume = percent_encode(&Intent::Drop(press.clone()).url(context));
-        feedback.cart.code = Some(CodeStep { action: Action::Cart, error, hidden: press.access_code_field(), resume });
+        feedback.cart.code = Some(CodeStep { error, hidden, resume });
     } else if context.account().is_some() {
         feedback.cart.notice = error;
     } else {

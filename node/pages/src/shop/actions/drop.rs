@@ -5,16 +5,18 @@ use http::StatusCode;
 use livedrop_proto::rest::draws::Unlock;
 use livedrop_proto::rest::models::Drop;
 use livedrop_proto::rest::operations as op;
+use livedrop_proto::rest::orders::PlaceOrder;
 use livedrop_proto::rest::problem::code;
 use serde::{Deserialize, Serialize};
 
-use super::identify::{Credentials, Identity, Prompt, identify};
+use super::guest::{self, Tap};
+use super::identify::{Credentials, Identity, identify};
 use super::intent::Intent;
 use super::picks::{self, Outcome, PickEdit};
-use super::public_form::{PublicForm, browser_key};
-use super::refusal::{render_notice, render_prompt, render_refusal};
+use super::public_form::{ClickForm, PublicForm, ask_for_cookie, browser_key};
+use super::refusal::{render_notice, render_refusal};
 use super::reserve::reserve;
-use super::{cart, new_price};
+use super::{cart, late, new_price};
 use crate::drop_page::shown_prices::PRICES_SHOWN;
 use crate::drop_page::{PICKS_SHOWN, SharedDrop};
 use crate::forms::email_typos::ASKED_EMAIL;
@@ -58,6 +60,57 @@ pub struct Press {
 }
 
 impl Press {
+    fn read(context: &RequestContext, drop_id: String, action: Action, form: &PublicForm) -> Self {
+        let field = |name| form.fields.field(name).map(str::to_owned);
+
+        // The API refuses 0, so that what is no number gets the same message beside the form.
+        let quantity = form.fields.field("quantity").map(|typed| typed.trim().parse::<u32>().unwrap_or(0));
+        let (choice, order_id) = cart::read_choice(&form.fields, Choice { sku: field("sku"), quantity });
+        let (edit, choice) = match PickEdit::read(&form.fields, quantity).filter(|_| action == Action::Cart) {
+            Some((edit, choice)) => (Some(edit), choice),
+            None => (None, choice),
+        };
+
+        // A shared page has no key without JavaScript.
+        let mut key = field("key").unwrap_or_default();
+        if !form.is_personal || key.is_empty() {
+            key = browser_key(context, &[&key, &choice.url(&drop_id)]);
+        }
+
+        Press {
+            drop_id,
+            action,
+            choice,
+            key,
+            access_code: field("code").unwrap_or_default(),
+            is_personal: form.is_personal,
+            shown: field("shown"),
+            order_id,
+            edit,
+            picks_shown: field(PICKS_SHOWN),
+            shown_price: None,
+            click: field(CLICK_FIELD),
+        }
+    }
+
+    /// Whether it is a purchase, or adds an item to the cart.
+    pub fn asks_for_hold(&self) -> bool {
+        match self.action {
+            Action::Buy => true,
+            Action::Cart => self.choice.sku.is_some() && self.order_id.is_none() && self.edit.is_none(),
+            Action::Enter | Action::Wait | Action::Verify | Action::Unlock => false,
+        }
+    }
+
+    pub fn order(&self) -> PlaceOrder {
+        PlaceOrder {
+            drop_id: self.drop_id.clone(),
+            sku: self.choice.sku.clone(),
+            quantity: self.choice.quantity.unwrap_or(1),
+            payment_method: None,
+        }
+    }
+
     /// The access code as a hidden field, if one was typed.
     pub fn access_code_field(&self) -> Vec<(&'static str, String)> {
         if self.access_code.is_empty() { Vec::new() } else { vec![("code", self.access_code.clone())] }
@@ -85,86 +138,65 @@ pub fn needs_confirmed_email(drop: &Drop) -> bool {
 }
 
 /// Reserves units, and redirects to the checkout.
-pub async fn buy(context: RequestContext, Path(id): Path<String>, form: PublicForm) -> Result<Page, PageError> {
+pub async fn buy(context: RequestContext, Path(id): Path<String>, form: ClickForm) -> Result<Page, PageError> {
     submit(&context, id, Action::Buy, form).await
 }
 
-pub async fn change_cart(context: RequestContext, Path(id): Path<String>, form: PublicForm) -> Result<Page, PageError> {
+pub async fn change_cart(context: RequestContext, Path(id): Path<String>, form: ClickForm) -> Result<Page, PageError> {
     submit(&context, id, Action::Cart, form).await
 }
 
-pub async fn enter(context: RequestContext, Path(id): Path<String>, form: PublicForm) -> Result<Page, PageError> {
+pub async fn enter(context: RequestContext, Path(id): Path<String>, form: ClickForm) -> Result<Page, PageError> {
     submit(&context, id, Action::Enter, form).await
 }
 
-pub async fn wait(context: RequestContext, Path(id): Path<String>, form: PublicForm) -> Result<Page, PageError> {
+pub async fn wait(context: RequestContext, Path(id): Path<String>, form: ClickForm) -> Result<Page, PageError> {
     submit(&context, id, Action::Wait, form).await
 }
 
 /// Opens an early access for a visitor who knows its code.
-pub async fn unlock(context: RequestContext, Path(id): Path<String>, form: PublicForm) -> Result<Page, PageError> {
+pub async fn unlock(context: RequestContext, Path(id): Path<String>, form: ClickForm) -> Result<Page, PageError> {
     submit(&context, id, Action::Unlock, form).await
 }
 
 /// Confirms the email address during the countdown, so that no code is needed at the opening.
-pub async fn verify(context: RequestContext, Path(id): Path<String>, form: PublicForm) -> Result<Page, PageError> {
+pub async fn verify(context: RequestContext, Path(id): Path<String>, form: ClickForm) -> Result<Page, PageError> {
     submit(&context, id, Action::Verify, form).await
 }
 
-async fn submit(
-    context: &RequestContext,
-    drop_id: String,
-    action: Action,
-    form: PublicForm,
-) -> Result<Page, PageError> {
+/// All but the answer to a late click is boxed, so that the future of such a click stays small.
+async fn submit(context: &RequestContext, drop_id: String, action: Action, form: ClickForm) -> Result<Page, PageError> {
+    let ClickForm { form, needs_cookie } = form;
+    let mut press = Press::read(context, drop_id, action, &form);
     let field = |name| form.fields.field(name).map(str::to_owned);
-    let (key, code) = (field("key").unwrap_or_default(), field("code").unwrap_or_default());
-    // The API refuses 0, so that what is no number gets the same message beside the form.
-    let quantity = form.fields.field("quantity").map(|typed| typed.trim().parse::<u32>().unwrap_or(0));
-    let choice = Choice { sku: field("sku"), quantity };
-    let (choice, order_id) =
-        if action == Action::Cart { cart::read_choice(&form.fields, choice) } else { (choice, None) };
-    let (edit, choice) = match PickEdit::read(&form.fields, quantity).filter(|_| action == Action::Cart) {
-        Some((edit, choice)) => (Some(edit), choice),
-        None => (None, choice),
-    };
     let credentials = Credentials {
-        email: field("email"),
+        // A page hides its email field until it is needed, so an empty one is no mistake.
+        email: field("email").filter(|email| !email.is_empty()),
         email_code: field("email_code"),
         resend: field("resend"),
         asked_email: field(ASKED_EMAIL),
         other_email: field("other_email"),
     };
-    let key = match form.is_personal && !key.is_empty() {
-        true => key,
-        // A shared page has no key without JavaScript, and an embed's key is known to its site.
-        false => browser_key(context, &[&key, &choice.url(&drop_id)]),
-    };
-    let mut press = Press {
-        drop_id,
-        action,
-        choice,
-        key,
-        access_code: code,
-        is_personal: form.is_personal,
-        shown: field("shown"),
-        order_id,
-        edit,
-        picks_shown: field(PICKS_SHOWN),
-        shown_price: None,
-        click: field(CLICK_FIELD),
-    };
-    let typed_email = form.fields.field("email").unwrap_or_default();
-    if let Some(page) = new_price::check_form(context, &mut press, form.fields.field(PRICES_SHOWN), typed_email).await?
-    {
+
+    // A code is used even if nothing is left, since the waitlist needs it too.
+    let has_code = credentials.wants_code(false) || !press.access_code.trim().is_empty();
+    let is_plain_hold = press.asks_for_hold() && !has_code;
+    if is_plain_hold && let Some(page) = late::answer(context, &press).await? {
+        return Ok(page);
+    }
+    if needs_cookie {
+        return ask_for_cookie(context);
+    }
+
+    let email = credentials.email.as_deref();
+    let prices = form.fields.field(PRICES_SHOWN);
+    if let Some(page) = Box::pin(new_price::check_form(context, &mut press, prices, email.unwrap_or_default())).await? {
         return Ok(page);
     }
 
-    // A grid hides its email field until the first click, so an empty one is no mistake.
-    let is_first_click = action == Action::Cart && credentials.email.as_deref() == Some("");
-    if is_first_click && context.account().is_none() && context.offers_guests() {
-        context.ensure_known()?;
-        return Box::pin(cart::ask(context, &press, Prompt::default())).await;
+    let needs_no_address = is_plain_hold || (action == Action::Cart && press.order_id.is_some() && !has_code);
+    if needs_no_address && context.account().is_some() {
+        return Box::pin(carry_out(context, &press)).await;
     }
 
     let needs_proof = match action {
@@ -176,17 +208,36 @@ async fn submit(
             needs_confirmed_email(drop) || awaits_room(drop)
         }
     };
-    // The rare paths are boxed, so that the future of a press stays small.
-    let identity = match context.account().is_some() && !credentials.wants_code(needs_proof) {
-        true => Identity::Known(context.clone()),
-        false => Box::pin(identify(context, credentials, needs_proof, &Intent::Drop(press.clone()))).await?,
-    };
-    match identity {
-        Identity::Known(context) => carry_out(&context, &press).await,
-        Identity::Incomplete(prompt) if action == Action::Cart => Box::pin(cart::ask(context, &press, prompt)).await,
-        Identity::Incomplete(prompt) => Box::pin(render_prompt(context, &press, prompt)).await,
+    if is_plain_hold
+        && !needs_proof
+        && let Some(page) = Box::pin(hold_for_stranger(context, &press, email)).await?
+    {
+        return Ok(page);
+    }
+
+    match Box::pin(identify(context, credentials, needs_proof, &Intent::Drop(press.clone()))).await? {
+        Identity::Known(context) => Box::pin(carry_out(&context, &press)).await,
+        Identity::Incomplete(prompt) => Box::pin(cart::ask(context, &press, prompt)).await,
         Identity::Elsewhere(url) => Ok(Page::redirect(&url)),
     }
+}
+
+/// `None` if the visitor has to say who they are first.
+async fn hold_for_stranger(
+    context: &RequestContext,
+    press: &Press,
+    email: Option<&str>,
+) -> Result<Option<Page>, PageError> {
+    let has_cart = press.action == Action::Cart;
+    let page = match guest::hold(context, press.order(), email).await {
+        Ok(Tap::NeedsAddress) => return Ok(None),
+        Ok(Tap::Held(held)) if has_cart => cart::accept(&held.context, press, None).await?,
+        Ok(Tap::Held(held)) => Page::redirect(&held.checkout_url().await),
+        Ok(Tap::Resumed(context)) => carry_out(&context, press).await?,
+        Err(error) if has_cart => cart::refuse(context, press, error).await?,
+        Err(error) => render_refusal(context, press, error).await?,
+    };
+    Ok(Some(page))
 }
 
 /// Does what was pressed, for a visitor who is signed in.

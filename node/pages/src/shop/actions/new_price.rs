@@ -36,7 +36,7 @@ pub async fn check_form(
     compare_prices(context, &shared, press, email).await
 }
 
-fn pressed_item(drop: &Drop, press: &Press) -> Option<usize> {
+pub fn pressed_item(drop: &Drop, press: &Press) -> Option<usize> {
     match &press.choice.sku {
         Some(sku) => drop.items.iter().position(|item| item.sku == *sku),
         None => (drop.items.len() == 1 && press.action != Action::Cart).then_some(0),
@@ -76,8 +76,8 @@ async fn compare_prices(
     if press.action == Action::Cart {
         return Box::pin(cart::refuse_with(context, press, notice, email)).await.map(Some);
     }
-    let feedback =
-        Feedback { notice: Some(notice), choice: press.choice.clone(), email: email.to_owned(), ..Feedback::default() };
+    let mut feedback = Feedback { notice: Some(notice), choice: press.choice.clone(), ..Feedback::default() };
+    email.clone_into(&mut feedback.cart.email);
     let visitor = Visitor::load(context, drop).await;
     Box::pin(render(context, shared, &visitor, StatusCode::CONFLICT, &feedback)).await.map(Some)
 }

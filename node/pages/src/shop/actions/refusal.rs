@@ -1,4 +1,4 @@
-//! The drop's page after a form that was not carried out: with the reason, or with the field that is still needed.
+//! The drop's page after a form that was not carried out: with the reason.
 
 use http::StatusCode;
 use livedrop_proto::rest::drops::DropStatus;
@@ -6,16 +6,14 @@ use livedrop_proto::rest::models::Drop;
 use livedrop_proto::rest::problem::code;
 
 use super::drop::Press;
-use super::identify::{Prompt, send_code};
-use super::intent::Intent;
 use super::picks::room_refusal;
+use super::{cart, late};
 use crate::drop_page::{Listing, PLACE_MAX, SharedDrop, Visitor, item_label};
-use crate::render::format::percent_encode;
 use crate::render::layout::Page;
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
 use crate::shop::drop::render;
-use crate::shop::feedback::{Action, Choice, CodeStep, Feedback, LatePress};
+use crate::shop::feedback::{Action, Choice, Feedback, LatePress};
 use crate::{t, text};
 
 /// The problems that are shown on the drop's page. Others get the error page.
@@ -44,33 +42,16 @@ const ABOUT_THE_DROP: [&str; 22] = [
     code::ACCESS_NEEDED,
 ];
 
-/// Asks for the email address again, or for the mailed code.
-pub async fn render_prompt(context: &RequestContext, press: &Press, prompt: Prompt) -> Result<Page, PageError> {
-    let status = prompt.status();
-    let Prompt { email, awaits_code, error } = prompt;
-    let mut feedback = Feedback { choice: press.choice.clone(), email, ..Feedback::default() };
-    if awaits_code {
-        let mut hidden = press.access_code_field();
-        hidden.extend(press.price_field());
-        let resume = percent_encode(&Intent::Drop(press.clone()).url(context));
-        feedback.code = Some(CodeStep { action: press.action, error, hidden, resume });
-    } else if context.account().is_some() {
-        feedback.notice = error;
-    } else {
-        feedback.email_error = error;
-        feedback.access_code.clone_from(&press.access_code);
-    }
-    let shared = SharedDrop::get(context, &press.drop_id).await?;
-    render(context, &shared, &Visitor::load(context, &shared.listing.drop).await, status, &feedback).await
-}
-
 /// Shows the drop's current state with the reason why the API refused a press.
 pub async fn render_refusal(context: &RequestContext, press: &Press, error: PageError) -> Result<Page, PageError> {
+    if let Some(page) = late::after_refusal(context, press, &error).await {
+        return Ok(page);
+    }
+
     let mut feedback = Feedback { choice: press.choice.clone(), ..Feedback::default() };
     let (status, notice) = match (press.action, error.code()) {
         (_, Some(code::EMAIL_NOT_VERIFIED)) if context.offers_guests() => {
-            let prompt = send_code(context, &context.require_account()?.email).await?;
-            return render_prompt(context, press, prompt).await;
+            return cart::ask_for_code(context, press).await;
         }
         // A second press, whose first one has done it.
         (Action::Wait, Some(code::ALREADY_WAITING)) if !press.is_personal => {
@@ -107,8 +88,10 @@ pub async fn render_refusal(context: &RequestContext, press: &Press, error: Page
             // The back button has led to a form that was too late, and its key keeps that outcome.
             1.. if !press.is_personal => feedback.notice = Some(t("guest-available-again").to_owned()),
             _ => {
-                feedback.notice = only_this_is_gone(&shared.listing, &press.choice).or(feedback.notice);
-                feedback.sold_out = Some(LatePress { key: press.key.clone(), choice: press.choice.clone() });
+                feedback.notice = Some(sold_out_notice(&shared.listing, &press.choice));
+                // Only the refusal of an account is stored.
+                let late = LatePress { key: press.key.clone(), choice: press.choice.clone() };
+                feedback.sold_out = context.account().map(|_| late);
             }
         }
     }
@@ -116,12 +99,15 @@ pub async fn render_refusal(context: &RequestContext, press: &Press, error: Page
 }
 
 /// Names what was chosen, if other options are still on sale.
-fn only_this_is_gone(listing: &Listing, choice: &Choice) -> Option<String> {
-    let sku = choice.sku.as_deref()?;
-    let has_others = listing.drop.items.iter().any(|item| item.sku != sku && item.available > 0);
-    let name = listing.items.iter().find(|item| item.sku == sku).map_or_else(|| sku.to_owned(), item_label);
-    (has_others && listing.drop.status == DropStatus::Live)
-        .then(|| text("drop-size-gone").with("item", name).to_string())
+pub fn sold_out_notice(listing: &Listing, choice: &Choice) -> String {
+    if let Some(sku) = choice.sku.as_deref()
+        && listing.drop.status == DropStatus::Live
+        && listing.drop.items.iter().any(|item| item.sku != sku && item.available > 0)
+    {
+        let item = listing.items.iter().find(|item| listing.has_items() && item.sku == sku);
+        return text("drop-size-gone").with("item", item.map_or_else(|| sku.to_owned(), item_label)).to_string();
+    }
+    t("page-error-sold-out-detail").to_owned()
 }
 
 /// Adds what the visitor can do about a share, about entrants going first, or about too many unpaid orders.
@@ -135,9 +121,8 @@ pub fn offer_way_out(feedback: &mut Feedback, drop: &Drop, visitor: &Visitor, ch
 /// Whether a drop from the cache, which may be a moment behind, is in the state that the press was refused for.
 fn shows_reason(drop: &Drop, choice: &Choice, error: &PageError) -> bool {
     match (error.code(), drop.status) {
-        (Some(code::SOLD_OUT), DropStatus::Live) => units_left(drop, choice) == 0,
-        (Some(code::SOLD_OUT), DropStatus::SoldOut)
-        | (Some(code::DROP_NOT_OPEN), DropStatus::Upcoming)
+        (Some(code::SOLD_OUT), _) => shows_gone(drop, choice),
+        (Some(code::DROP_NOT_OPEN), DropStatus::Upcoming)
         | (Some(code::DROP_PAUSED), DropStatus::Paused)
         | (Some(code::DROP_ENDED), DropStatus::Ended) => true,
         _ => false,
@@ -168,6 +153,10 @@ fn message(error: &PageError) -> Result<String, PageError> {
         Some(code) if ABOUT_THE_DROP.contains(&code) => Ok(error.message()),
         _ => Err(error.clone()),
     }
+}
+
+pub fn shows_gone(drop: &Drop, choice: &Choice) -> bool {
+    matches!(drop.status, DropStatus::Live | DropStatus::SoldOut) && units_left(drop, choice) == 0
 }
 
 /// How many units of the chosen size are on sale.

@@ -14,9 +14,7 @@ const ORDERS_SEARCHED: u32 = 10;
 
 /// Reserves the units, and returns the id of the order.
 pub async fn reserve(context: &RequestContext, press: &Press) -> Result<String, PageError> {
-    let (drop_id, sku, quantity) =
-        (press.drop_id.clone(), press.choice.sku.clone(), press.choice.quantity.unwrap_or(1));
-    let wanted = PlaceOrder { drop_id, sku, quantity, payment_method: None };
+    let wanted = press.order();
     // The back button leads to a page from before the sign-in, whose key may not be that of the order.
     if !press.is_personal
         && !context.has_new_session()

@@ -39,7 +39,7 @@ struct OpenPage {
     context: RequestContext,
     drop_id: String,
     filter: Filter,
-    changes: watch::Receiver<Bytes>,
+    changes: watch::Receiver<bool>,
     /// The version of the heading that the page shows. Replacing a heading closes its menu.
     heading: String,
     /// When the newest orders were read last, and the figures at that time.
@@ -57,10 +57,10 @@ pub fn follow(
     drop_id: String,
     filter: &str,
     heading: String,
-    mut changes: watch::Receiver<Bytes>,
+    mut changes: watch::Receiver<bool>,
 ) -> BoxStream<'static, Option<Bytes>> {
     // The page may have missed a change before it connected. Without any fragments yet, the first ones are a change.
-    if !changes.borrow().is_empty() {
+    if *changes.borrow() {
         changes.mark_changed();
     }
     let page = OpenPage {
