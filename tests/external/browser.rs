@@ -20,7 +20,29 @@ const TERMS: &str = "# Terms\n\nA sale is **final** once it is paid.\n\n- Parcel
                      answered [here](https://example.com/help).\n";
 
 pub fn tests() -> Vec<Trial> {
-    vec![external_test("browser::demo", missing_requirement(), || async { run_demo_specs().await.unwrap() })]
+    vec![
+        external_test("browser::demo", missing_requirement(), || async { run_demo_specs().await.unwrap() }),
+        external_test("browser::webkit", missing_for_webkit(), || async { run_webkit_specs().await.unwrap() }),
+    ]
+}
+
+fn missing_for_webkit() -> Option<String> {
+    match ["WebKitWebDriver", "Xvfb"].into_iter().find(|name| !is_installed(name)) {
+        Some(name) => Some(format!("{name} is not installed; `scripts/set-up webkit` does it where apt is")),
+        None => missing_requirement(),
+    }
+}
+
+async fn run_webkit_specs() -> Result<()> {
+    let folder = tempfile::Builder::new().prefix("livedrop-webkit-").tempdir()?;
+    let ports = Ports::reserve(Demo::PORTS)?;
+    let driver_ports = Ports::reserve(1)?;
+    let mut demo = Demo::run(Demo::command(&folder.path().join("shop"), Some(&ports))?)?;
+    demo.wait_line("ready")?;
+
+    let mut command = playwright("webkit", &[format!("http://127.0.0.1:{}", ports.port(0))]);
+    command.env("WEBDRIVER_PORT", driver_ports.port(0).to_string());
+    run_playwright(command).await
 }
 
 pub fn missing_requirement() -> Option<String> {

@@ -2,12 +2,15 @@
 //!
 //! The node implements them with the code of the API's handlers, so authorization, limits and errors are the same.
 
+use std::sync::Arc;
+
 use futures_util::future::BoxFuture;
-use http::Extensions;
+use http::{Extensions, HeaderValue};
 pub use jiff::Timestamp;
 use livedrop_proto::rest::Problem;
-use livedrop_proto::rest::accounts::Account;
+use livedrop_proto::rest::accounts::{Account, Session};
 use livedrop_proto::rest::messaging::Channels;
+use livedrop_proto::rest::models::Order;
 use livedrop_proto::rest::orders::PlaceOrder;
 
 /// The node that serves the pages.
@@ -47,8 +50,47 @@ pub trait Engine: Send + Sync + 'static {
     /// Reads the picks that the token of a link in a mail stands for. Absent if it is wrong or has ended.
     fn read_mailed_picks<'a>(&'a self, token: &'a str) -> Pending<'a, Option<MailedPicks>>;
 
+    /// Reads the order that such a token stands for, with the names of its lines.
+    fn read_mailed_order<'a>(&'a self, token: &'a str) -> Pending<'a, Option<Order>>;
+
+    /// Finds out whether a click is too late, and writes nothing. `key` is its idempotency key. A visitor who is not
+    /// signed in has the secret of their browser's guest instead.
+    fn check_click<'a>(&'a self, call: Call<'a>, key: &'a str, order: &'a PlaceOrder) -> Pending<'a, ClickCheck>;
+
+    /// The signed statement for the ticket of a late click. `None` if it is no ticket for this caller and this order.
+    fn sign_late_click<'a>(
+        &'a self,
+        call: Call<'a>,
+        ticket: &'a str,
+        order: &'a PlaceOrder,
+    ) -> Pending<'a, Option<String>>;
+
+    /// Creates a guest and its order with one command. Absent while the cluster cannot do that yet.
+    fn hold_as_guest<'a>(&'a self, call: Call<'a>, tap: GuestTap<'a>) -> Pending<'a, Option<GuestHold>>;
+
+    /// Gives the unpaid orders of the calling guest to the account with this access token. Returns the ids of those that
+    /// have lost units to the account's limits.
+    fn take_over_carts<'a>(&'a self, call: Call<'a>, account_token: &'a str) -> Pending<'a, Vec<String>>;
+
     /// Places an order, as `POST /v1/orders` does, and returns its id.
     fn place_order<'a>(&'a self, call: Call<'a>, idempotency_key: &'a str, order: PlaceOrder) -> Pending<'a, String>;
+}
+
+/// What a visitor asks for who is not signed in.
+pub struct GuestTap<'a> {
+    /// Known only to the browser. The same secret gets the same guest.
+    pub secret: &'a str,
+    pub order: PlaceOrder,
+    /// Empty if the form had none.
+    pub email: &'a str,
+    pub language: &'a str,
+    pub user_agent: Option<&'a HeaderValue>,
+}
+
+pub struct GuestHold {
+    pub session: Session,
+    /// Absent if the browser had its guest already, and that does not hold the units.
+    pub order_id: Option<String>,
 }
 
 /// On whose behalf the engine is called.
@@ -70,11 +112,31 @@ pub struct Reply<T> {
     pub index: u64,
 }
 
+/// What a read can say about a click.
+pub enum ClickCheck {
+    /// It has to be carried out.
+    Undecided,
+    /// No unit is left, but the visitor holds some in this order.
+    Held { order_id: String },
+    /// No unit is left, and no earlier attempt has got one. The ticket stands for that answer, since nothing is stored.
+    Late { ticket: String },
+}
+
 /// What the header of every page shows.
 #[derive(Clone)]
 pub struct SignedIn {
     pub account: Account,
     pub has_unread: bool,
+    /// The most urgent comes first.
+    pub carts: Arc<[RunningCart]>,
+}
+
+/// An order that is reserved, and that nobody is paying yet.
+pub struct RunningCart {
+    pub order_id: String,
+    pub drop_id: String,
+    pub units: u32,
+    pub hold_expires_at: String,
 }
 
 /// What one account has to do with a drop.

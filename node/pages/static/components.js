@@ -14,6 +14,17 @@
     }
   });
 
+  // Safari on iOS 16 has dialogs, but neither commands nor popovers to open them.
+  document.addEventListener("click", (event) => {
+    if ("popover" in HTMLElement.prototype) return;
+    const button = event.target instanceof Element ? event.target.closest("[commandfor]") : null;
+    const dialog = button && document.getElementById(button.getAttribute("commandfor") ?? "");
+    if (!(dialog instanceof HTMLDialogElement)) return;
+
+    if (dialog.open) dialog.close();
+    else dialog.showModal();
+  });
+
   // A button with `data-confirm` asks that question first, unless the page has what `data-confirm-unless` selects.
   document.addEventListener("click", (event) => {
     const button = event.target instanceof Element ? event.target.closest("button") : null;

@@ -171,9 +171,14 @@
   const form = create("form", {}, picture, ...terms, grid, sizeField, quantityField, emailField, button, waitlist);
 
   const root = create("div").attachShadow({ mode: "open" });
-  const style = new CSSStyleSheet();
-  style.replaceSync(STYLES);
-  root.adoptedStyleSheets = [style];
+  const setStyles = (/** @type {string} */ css) => {
+    // Safari before 16.4 needs an element, which the site's content security policy may forbid.
+    if (!root.adoptedStyleSheets) return root.append(create("style", {}, css));
+    const sheet = new CSSStyleSheet();
+    sheet.replaceSync(css);
+    root.adoptedStyleSheets = [sheet];
+  };
+  setStyles(STYLES);
   script.after(root.host);
 
   /** @type {Drop | undefined} */
@@ -201,7 +206,7 @@
     if (![...document.fonts].some((font) => font.family === family)) {
       document.fonts.add(new FontFace(family, `url(${shop}${look.font})`, { weight: "100 900", display: "swap" }));
     }
-    style.replaceSync(`${STYLES} ${look.rules} b { font-family: ${family}, var(--face); }`);
+    setStyles(`${STYLES} ${look.rules} b { font-family: ${family}, var(--face); }`);
     form.dataset.style = look.style;
   };
 
@@ -410,7 +415,7 @@
     else button.textContent = t(isOnSale() ? "embed-reserve" : "embed-draw");
     showRoom(drop);
     showHeadStart(drop);
-    if (!root.firstChild) root.append(form);
+    if (!form.parentNode) root.append(form);
   };
 
   const read = async () => {

@@ -21,8 +21,19 @@
     });
   });
 
+  // Safari on iOS 16 has no popovers, so a class takes their place.
+  const hasPopovers = "popover" in HTMLElement.prototype;
+  const isZoomed = () => photos.matches(hasPopovers ? ":popover-open" : ".zoomed");
+  const zoomOut = () => (hasPopovers ? photos.hidePopover() : photos.classList.remove("zoomed"));
+  if (!hasPopovers) {
+    photos.addEventListener("click", () => {
+      photos.classList.toggle("zoomed");
+      photos.dispatchEvent(new Event("toggle"));
+    });
+  }
+
   photos.addEventListener("toggle", () => {
-    if (!photos.matches(":popover-open")) return;
+    if (!isZoomed()) return;
     for (const image of photos.querySelectorAll("img")) image.sizes = "1600px";
     const slide = slides.children[current()];
     slide.scrollTo((slide.scrollWidth - slide.clientWidth) / 2, (slide.scrollHeight - slide.clientHeight) / 2);
@@ -30,6 +41,6 @@
 
   // The zoomed photo would hide the focus.
   document.addEventListener("focusin", (event) => {
-    if (photos.matches(":popover-open") && !event.composedPath().includes(photos)) photos.hidePopover();
+    if (isZoomed() && !event.composedPath().includes(photos)) zoomOut();
   });
 })();

@@ -32,6 +32,8 @@
     if (!colour || !rules || code.value !== typed) return;
 
     picker.value = colour;
+    // Safari before 16.4 shows the colour once it is saved.
+    if (!document.adoptedStyleSheets) return;
     const sheet = new CSSStyleSheet();
     sheet.replaceSync(rules);
     document.adoptedStyleSheets = [sheet];

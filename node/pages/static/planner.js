@@ -85,15 +85,37 @@
   if (zone && "detect" in zone.dataset) zone.value = Intl.DateTimeFormat().resolvedOptions().timeZone || zone.value;
   showZone();
 
-  // The same rule as in `demand.rs`, which applies it.
+  /** @param {string} name */
+  const count = (name) => Number(field(name)?.value.replace(/\D/g, "") ?? 0);
+
+  /** The units of each product, and what a customer gets of it in a rush. */
+  const supplies = () => {
+    /** @type {Map<string, {units: number, share: number}>} */
+    const products = new Map();
+    for (const { name } of /** @type {NodeListOf<HTMLInputElement>} */ (form.querySelectorAll("[name^=item_units]"))) {
+      const row = name.replace("item_units", "");
+      const product = field(`item${row}`)?.value.split("\t")[0] || row;
+      const share = field(`item_limit${row}`)?.value.trim() ? count(`item_limit${row}`) || LIMIT_MAX : 1;
+      const supply = products.get(product) ?? { units: 0, share };
+      supply.units += count(name);
+      products.set(product, supply);
+    }
+    return [...products.values()].filter(({ units }) => units > 0);
+  };
+
+  // The same rules as in `demand.rs` and `methods.rs`, which apply them.
   const showLimit = () => {
     const limit = field("limit");
     const demand = field("demand")?.value;
     if (!limit || !demand) return;
-    const quantities = /** @type {NodeListOf<HTMLInputElement>} */ (form.querySelectorAll("[name^=item_units]"));
-    const units = [...quantities].reduce((sum, { value }) => sum + Number(value.replace(/\D/g, "")), 0);
+    const isOwn = count("limit") > 0 && count("limit") < (count("methods_limit") || Infinity);
+    limit.toggleAttribute("data-own-limit", isOwn && !demand.endsWith("-email"));
+
+    const products = supplies();
+    const units = products.reduce((sum, product) => sum + product.units, 0);
+    const oneOfEach = products.reduce((sum, product) => sum + product.share, 0);
     const isSteady = /^(steady|first)/.test(demand);
-    const share = isSteady ? Math.max(units / 4, STEADY_LIMIT_MIN) : Math.min(units / 10, LIMIT_MAX);
+    const share = isSteady ? Math.max(units / 4, STEADY_LIMIT_MIN) : Math.min(oneOfEach, units / 10, LIMIT_MAX);
     const isEdition = form.querySelector("[name=edition]:checked");
     limit.placeholder = String(isEdition ? LIMIT_MAX : Math.max(1, Math.floor(share)));
   };

@@ -45,3 +45,23 @@ async fn a_creator_refunds_one_of_two_orders_to_an_address_after_seeing_the_amou
     assert_eq!(shop.get("ben", "/v1/orders/ord_ben").await["status"], json!("refunded"));
     assert_eq!(shop.get("", "/v1/drops/drp_live").await["items"][0]["available"], json!(35));
 }
+
+#[tokio::test]
+async fn today_names_an_address_once_its_orders_exceed_the_limit() {
+    let ships_to = json!([{"country": "US", "postage": euros(490)}]);
+    let shop = shop_with_terms(json!({"ships_to": ships_to, "per_customer_limit": 2})).await;
+    let mut mira = Browser::signed_in(&shop, "mira").await;
+    for (buyer, line1) in [("ada", "5 Main St."), ("ben", "5 Mian Street"), ("greta", "5 Main Stret")] {
+        assert!(!mira.get("/studio").await.text.contains("go to one address"));
+        let order = format!("ord_{buyer}");
+        shop.reserve(buyer, &order, "drp_live", 1).await;
+        let address =
+            json!({"name": buyer, "line1": line1, "postal_code": "10001", "city": "New York", "country": "US"});
+        shop.call(buyer, &format!("PUT /v1/orders/{order}/address"), address).await;
+        shop.pay(buyer, &order).await;
+    }
+
+    let today = mira.get("/studio").await.text;
+    assert!(today.contains("3 orders go to one address"), "{today}");
+    assert!(mira.get("/studio/shipping/shared-addresses").await.text.contains("Over your limit"));
+}

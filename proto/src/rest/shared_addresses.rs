@@ -10,7 +10,7 @@ use super::delivery::Address;
 /// The most orders that a group lists, and that are refunded at once.
 pub const ORDERS_MAX: usize = 200;
 
-/// Paid orders with the same country, postal code, street and house number, however these are spelled. Their buyers may
+/// Paid orders with the same country, postal code and house number, and a similar street. Their buyers may
 /// well be different people.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, bon::Builder)]
 #[non_exhaustive]
@@ -19,6 +19,10 @@ pub struct SharedAddress {
     pub order_count: u64,
     /// The number of accounts that have placed them.
     pub account_count: u64,
+    /// Whether they together exceed the limit per customer of a drop, or of a product in it.
+    #[serde(default)]
+    #[builder(default)]
+    pub over_limit: bool,
     /// At most 200: first those that were not shipped, each kind oldest first.
     pub orders: Vec<SharedAddressOrder>,
 }

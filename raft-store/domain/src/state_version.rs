@@ -369,6 +369,16 @@ features! {
 
     /// Holds, offers and head starts get back the time in which nobody could pay.
     Outages = 8,
+    /// News counts for its creator, begins at another follower each time, may remind early, and records whom it missed.
+    FairNews = 8,
+    /// An open drop with a limit per card also counts payments per mailbox, confirmed or not.
+    PaidMailboxes = 8,
+    /// Draws, waiting rooms, announcements and messages take turns within a tick.
+    TurnsInTicks = 8,
+    /// The state knows since when sales have been waiting for a backup.
+    UnsavedSales = 8,
+    /// A guest is created with its first hold and gives its address later, and an account can take over its cart.
+    GuestCarts = 8,
 }
 
 impl Feature {

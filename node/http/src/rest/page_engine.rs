@@ -1,17 +1,23 @@
 //! The typed calls of pages. They use the code of the handlers, without JSON or the router.
 
 mod caches;
+mod late_clicks;
+mod mailed_order;
+mod shared_reads;
+mod unread;
+
+use std::sync::Arc;
 
 use bytes::Bytes;
 use http::{Extensions, HeaderMap};
 use livedrop_bridge::engine::{
-    Allowance, Call, Engine, FreeShipping, MailedPicks, Participation, Pending, PickState, Picks, Reply, SignedIn,
-    UnpaidOrder,
+    Allowance, Call, ClickCheck, Engine, FreeShipping, GuestHold, GuestTap, MailedPicks, Participation, Pending,
+    PickState, Picks, Reply, RunningCart, SignedIn, UnpaidOrder,
 };
 use livedrop_consensus::backend::{Versioned, read_state};
 use livedrop_domain::drops::{self, Drop, Phase};
-use livedrop_domain::notifications::InboxQuery;
 use livedrop_domain::{AccountId, DropId, FatalError, View, accounts, follows, messaging, orders, pictures};
+use livedrop_proto::rest::models;
 use livedrop_proto::rest::orders::PlaceOrder;
 use livedrop_schema::format;
 use livedrop_texts::text;
@@ -19,9 +25,10 @@ use livedrop_workers::mail::links;
 use livedrop_workers::picks::{self, Lookup, Ranks, RoomPositions};
 
 use super::context::{Context, RequestId};
+use super::handlers;
 use super::handlers::accounts::{account_shape, load_account};
 use super::handlers::messaging::channels_shape;
-use super::handlers::{self, inbox};
+use super::handlers::orders::guest_cart;
 use super::middleware::identity::{Caller, identify};
 use super::middleware::rate_limit::RateLimiter;
 use super::problem::Problem;
@@ -29,9 +36,13 @@ use super::web::INTERNAL_CLIENT;
 use super::{AppState, consistency};
 use crate::auth::ApiKeyToken;
 use caches::{LargeDrops, RecentReads};
+use late_clicks::LateClicks;
+use unread::UnreadMarks;
 
 /// Unpaid orders are looked for among this many of the buyer's newest.
 const ORDERS_SEARCHED: usize = 20;
+/// The header of every page looks among fewer.
+const ORDERS_SEARCHED_FOR_HEADER: usize = 8;
 /// What an account has to do with a drop is cached only up to this many lines and full items, which bounds the memory.
 const CACHED_LINES_MAX: usize = 10;
 
@@ -41,8 +52,10 @@ pub struct PageEngine {
     room_positions: RoomPositions,
     /// Only those with the unread mark, which takes several scans.
     accounts: RecentReads<AccountId, SignedIn>,
+    unread_marks: UnreadMarks,
     participations: RecentReads<(AccountId, DropId), Participation>,
     large_drops: LargeDrops,
+    late_clicks: LateClicks,
 }
 
 impl PageEngine {
@@ -51,8 +64,10 @@ impl PageEngine {
             rate_limiter: state.limits.clone().map(RateLimiter::new),
             room_positions: RoomPositions::default(),
             accounts: RecentReads::new(),
+            unread_marks: UnreadMarks::new(),
             participations: RecentReads::new(),
             large_drops: LargeDrops::new(),
+            late_clicks: LateClicks::new(),
             state,
         }
     }
@@ -71,19 +86,18 @@ impl PageEngine {
             return Ok(read);
         }
         consistency::wait_for(state, call.min_index).await?;
-        let Versioned { value: (account, query), index } = read_state(&*state.backend, |view| {
-            Ok((accounts::get(view, id)?, checks_inbox.then(|| InboxQuery::new(view, id, None, 1)).transpose()?))
-        })?;
+        let Versioned { value: account, index } = read_state(&*state.backend, |view| accounts::get(view, id))?;
         let account = match account {
             Some(account) => account,
             // The token is valid, so the account exists and this node has not applied it yet.
             None => load_account(state, id).await?,
         };
-        let has_unread = match query {
-            Some(query) => inbox::is_newest_unread(state, query).await?,
-            None => false,
-        };
-        let signed_in = SignedIn { account: account_shape(&account), has_unread };
+        let has_unread = checks_inbox && self.unread_marks.has_unread(&*state.backend, id).await?;
+        let mut carts = Arc::default();
+        if checks_inbox {
+            carts = read_state(&*state.backend, |view| running_carts(view, id))?.value;
+        }
+        let signed_in = SignedIn { account: account_shape(&account), has_unread, carts };
         if checks_inbox {
             self.accounts.insert(id, &signed_in, index);
         }
@@ -243,11 +257,44 @@ impl Engine for PageEngine {
         })
     }
 
+    fn read_mailed_order<'a>(&'a self, token: &'a str) -> Pending<'a, Option<models::Order>> {
+        Box::pin(async move {
+            let call = Call { token: "", min_index: None, extensions: &Extensions::new() };
+            self.reply(call, mailed_order::read(&self.state, token).await)
+        })
+    }
+
     fn read_mailed_picks<'a>(&'a self, token: &'a str) -> Pending<'a, Option<MailedPicks>> {
         Box::pin(async move {
             let call = Call { token: "", min_index: None, extensions: &Extensions::new() };
             self.reply(call, self.mailed_picks(token).await)
         })
+    }
+
+    fn check_click<'a>(&'a self, call: Call<'a>, key: &'a str, order: &'a PlaceOrder) -> Pending<'a, ClickCheck> {
+        Box::pin(async move { self.reply(call, self.check(call, key, order).await) })
+    }
+
+    fn sign_late_click<'a>(
+        &'a self,
+        call: Call<'a>,
+        ticket: &'a str,
+        order: &'a PlaceOrder,
+    ) -> Pending<'a, Option<String>> {
+        Box::pin(async move { self.reply(call, self.sign_ticket(call, ticket, order).await) })
+    }
+
+    fn hold_as_guest<'a>(&'a self, call: Call<'a>, tap: GuestTap<'a>) -> Pending<'a, Option<GuestHold>> {
+        Box::pin(async move { self.reply(call, guest_cart::hold(&self.state, &self.context(call), tap).await) })
+    }
+
+    fn take_over_carts<'a>(&'a self, call: Call<'a>, account_token: &'a str) -> Pending<'a, Vec<String>> {
+        let taken = async move {
+            let guest = self.authenticate(call).await?;
+            let account = self.authenticate(Call { token: account_token, ..call }).await?;
+            guest_cart::take_over(&self.state, &self.context(call), guest.account_id(), account.account_id()).await
+        };
+        Box::pin(async move { self.reply(call, taken.await) })
     }
 
     fn place_order<'a>(&'a self, call: Call<'a>, idempotency_key: &'a str, order: PlaceOrder) -> Pending<'a, String> {
@@ -347,6 +394,20 @@ fn unpaid_orders(view: &dyn View, drop: &Drop, account: AccountId) -> Result<Vec
     let mut recent = orders::recent(view, account, ORDERS_SEARCHED)?;
     recent.retain(|order| (order.drop_id == drop.id || Some(order.drop_id) == drop.early_drop_id) && is_unpaid(order));
     Ok(recent)
+}
+
+fn running_carts(view: &dyn View, account: AccountId) -> Result<Arc<[RunningCart]>, FatalError> {
+    let mut recent = orders::recent(view, account, ORDERS_SEARCHED_FOR_HEADER)?;
+    recent.retain(|order| order.status == orders::Status::Reserved);
+    recent.sort_by_key(orders::Order::held_until);
+
+    let carts = recent.iter().map(|order| RunningCart {
+        order_id: order.id.to_string(),
+        drop_id: order.drop_id.to_string(),
+        units: order.units(),
+        hold_expires_at: format::time(order.held_until()),
+    });
+    Ok(carts.collect())
 }
 
 fn is_unpaid(order: &orders::Order) -> bool {

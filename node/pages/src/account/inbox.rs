@@ -1,5 +1,7 @@
 //! The inbox of notifications.
 
+use std::collections::BTreeSet;
+
 use askama::Template;
 use axum::extract::Query;
 use futures_util::future::join_all;
@@ -10,6 +12,7 @@ use livedrop_texts::Text;
 use serde::Deserialize;
 
 use crate::forms::form::Form;
+use crate::orders::lines::Pictures;
 use crate::orders::names::NameLookup;
 use crate::render::format;
 use crate::render::layout::{Frame, Page};
@@ -50,6 +53,9 @@ pub async fn show(context: RequestContext, Query(from): Query<PageParams>) -> Re
     let about_drops = || items.iter().filter(|entry| entry.message.is_none()).map(|entry| &entry.notification);
     let drop_ids: Vec<&str> = about_drops().map(|notice| notice.drop_id.as_str()).collect();
     let order_ids: Vec<&str> = about_drops().filter_map(|notice| notice.order_id.as_deref()).collect();
+    let ordered_from: BTreeSet<&str> =
+        about_drops().filter(|notice| notice.order_id.is_some()).map(|notice| notice.drop_id.as_str()).collect();
+    let pictures = Pictures::load(&context, ordered_from).await;
     let products = ProductLookup::for_drops(&context, drop_ids.into_iter()).await;
     let names = NameLookup::load(&context, &order_ids).await?;
     let draw_results = join_all(items.iter().map(|entry| draw_result::inbox_text(&context, &entry.notification))).await;
@@ -58,6 +64,9 @@ pub async fn show(context: RequestContext, Query(from): Query<PageParams>) -> Re
         let mut product = products.get(&notification.drop_id);
         if let Some(order_id) = &notification.order_id {
             product.name = names.product(order_id, &product.name);
+            if let Some(sku) = names.first_sku(order_id) {
+                product.picture = pictures.thumbnail(&notification.drop_id, sku);
+            }
         }
         let sentence = match notification.kind.as_str() {
             // Nothing was drawn, and the item may never have been sold out.

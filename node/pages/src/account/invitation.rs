@@ -10,7 +10,8 @@ use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::problem::code;
 use serde::Deserialize;
 
-use super::{link_ended, notice, to_the_shop};
+use super::{NoticePage, link_ended, notice, to_the_shop};
+use crate::orders::frame;
 use crate::render::layout::{Frame, Page};
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
@@ -36,7 +37,8 @@ async fn render_page(context: &RequestContext, id: &str, status: StatusCode, nam
         Ok(invitation) => {
             let email = display_email(&invitation.email);
             let name_error = (!status.is_success()).then(|| t("account-wrong-name"));
-            let page = InvitationPage { frame: context.frame(), invitation, email, name, name_error };
+            let frame = frame::of_creator(context, Some(&invitation.creator_id)).await;
+            let page = InvitationPage { frame, invitation, email, name, name_error };
             Page::render_with_status(status, &page)
         }
         Err(error) => ended(context, error),
@@ -56,10 +58,19 @@ pub async fn answer(context: RequestContext, Path(id): Path<String>, body: Bytes
     let form: AnswerForm = serde_urlencoded::from_bytes(&body).unwrap_or_default();
     let (accept, name) = (form.answer == "yes", form.name.trim());
     let display_name = Some(name.to_owned()).filter(|name| accept && !name.is_empty());
+    // It cannot be read once it is answered.
+    let invitation = context.api().get(op::ReadInvitation::new(&id)).await.ok();
     let call = context.api().request(op::AnswerInvitation::new(&id, AnswerInvitation { accept, display_name }));
     match call.execute().await {
         Ok(()) if accept => {
-            notice(&context, t("account-invited-follows"), t("account-invited-follows-text"), to_the_shop())
+            let creator_id = invitation.map(|invitation| invitation.creator_id);
+            let frame = frame::of_creator(&context, creator_id.as_deref()).await;
+            let (button, next) = match creator_id {
+                Some(id) => (t("confirm-view-drops"), format!("/creators/{id}")),
+                None => (t("account-to-shop"), "/".to_owned()),
+            };
+            let title = t("account-invited-follows");
+            Page::render(&NoticePage { frame, title, text: t("account-invited-follows-text"), button, next: &next })
         }
         Ok(()) => notice(&context, t("account-done"), t("account-invited-declined"), to_the_shop()),
         Err(error) if error.code() == Some(code::INVALID_REQUEST) => {

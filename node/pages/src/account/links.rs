@@ -4,17 +4,20 @@ use askama::Template;
 use axum::extract::{Path, Query};
 use livedrop_proto::input::display_email;
 use livedrop_proto::rest::accounts::Account;
+use livedrop_proto::rest::models::Order;
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::problem::code;
 use serde::Deserialize;
 
-use super::{Button, link_ended, notice, to_the_shop};
+use super::{Button, NoticePage, link_ended, notice, to_the_shop};
 use crate::forms::form::{EmptyForm, Form};
+use crate::orders::frame;
+use crate::orders::mailed::{self, Onward};
 use crate::render::format::percent_encode;
 use crate::render::layout::{Frame, Page};
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
-use crate::t;
+use crate::{t, text};
 
 /// The page of a link, with the button that uses it.
 #[derive(Template)]
@@ -48,8 +51,12 @@ pub async fn show_confirm(
         (Ok(account), Some(url)) if account.email_verified_at.is_some() => Ok(Page::redirect(&url)),
         (Err(error), Some(url)) if error.code() == Some(code::NOT_FOUND) => Ok(Page::redirect(&url)),
         (Ok(account), _) => {
+            if let Some(order) = params.read_order(&context).await?.filter(|order| order.buyer_id == account.id) {
+                return mailed::render(&context, order, Onward::Confirm).await;
+            }
+            let frame = frame::of_creator(&context, params.creator.as_deref()).await;
             let account = Account { email: display_email(&account.email), ..account };
-            Page::render(&ConfirmPage { frame: context.frame(), account })
+            Page::render(&ConfirmPage { frame, account })
         }
         (Err(error), _) => verification_ended(&context, error),
     }
@@ -65,13 +72,29 @@ pub struct ConfirmForm {
 pub struct ConfirmParams {
     /// The order whose receipt had the link.
     order: Option<String>,
+    /// The token that shows that order. Receipts of earlier releases have none.
+    view: Option<String>,
     /// The creator whom a guest has asked to follow.
     creator: Option<String>,
 }
 
 impl ConfirmParams {
     fn order_url(&self) -> Option<String> {
-        self.order.as_ref().map(|id| format!("/orders/{}", percent_encode(id)))
+        let page = format!("/orders/{}", percent_encode(self.order.as_ref()?));
+        let Some(token) = &self.view else { return Some(page) };
+        Some(format!("{page}/standing/{}", percent_encode(token)))
+    }
+
+    async fn read_order(&self, context: &RequestContext) -> Result<Option<Order>, PageError> {
+        let Some(token) = &self.view else { return Ok(None) };
+        context.api().read_mailed_order(token).await
+    }
+
+    /// Whose look the page has. It is neutral if that cannot be read.
+    async fn creator_id(&self, context: &RequestContext) -> Option<String> {
+        let Some(order) = self.read_order(context).await.ok()? else { return self.creator.clone() };
+        let drop = context.api().get(op::ReadDrop::new(&order.drop_id)).await.ok()?;
+        Some(drop.creator_id)
     }
 }
 
@@ -84,15 +107,27 @@ pub async fn confirm(
     if form.answer.is_some() {
         return disown(&context, &token).await;
     }
-    let (text, label, url) = match (params.order_url(), &params.creator) {
-        (Some(url), _) => (t("confirm-done-text"), t("confirm-view-order"), url),
-        (_, Some(id)) => (t("follow-done-text"), t("confirm-view-drops"), format!("/creators/{}", percent_encode(id))),
-        _ => (t("confirm-done-text"), t("account-to-shop"), "/".to_owned()),
-    };
-    match context.api().request(op::VerifyEmail::new(&token)).execute().await {
-        Ok(()) => notice(&context, t("confirm-done"), text, (label, &url)),
-        Err(error) => verification_ended(&context, error),
+    if let Err(error) = context.api().request(op::VerifyEmail::new(&token)).execute().await {
+        return verification_ended(&context, error);
     }
+
+    let followed = match &params.creator {
+        Some(id) => context.api().get(op::ReadCreatorWithLook::new(id)).await.ok(),
+        None => None,
+    };
+    let lead = match &followed {
+        Some(creator) => text("confirm-follow-done").with("creator", &creator.display_name).to_string(),
+        None => t("confirm-done-text").to_owned(),
+    };
+    let (button, next) = match (params.order_url(), &followed) {
+        (Some(url), _) => (t("confirm-view-order"), url),
+        (_, Some(creator)) => (t("confirm-view-drops"), format!("/creators/{}", creator.id)),
+        _ => (t("account-to-shop"), "/".to_owned()),
+    };
+
+    let creator_id = params.creator_id(&context).await;
+    let frame = frame::of_creator(&context, creator_id.as_deref()).await;
+    Page::render(&NoticePage { frame, title: t("confirm-done"), text: &lead, button, next: &next })
 }
 
 /// Keeps the person out who has opened an account with the address of the visitor.

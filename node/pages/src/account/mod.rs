@@ -42,7 +42,7 @@ use crate::t;
 struct NoticePage<'a> {
     frame: Frame,
     title: &'static str,
-    text: &'static str,
+    text: &'a str,
     /// The text of the link to go on, and its address.
     button: &'static str,
     next: &'a str,

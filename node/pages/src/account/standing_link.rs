@@ -1,14 +1,16 @@
-//! The link in a mail about a place or an offer. It shows any browser where the recipient stands.
+//! The link in a mail about a place, an offer or an order. It shows any browser where the recipient stands.
 //!
 //! Mails are forwarded, and scanners open their links. So this one starts no session, changes nothing and does not say
 //! whose it is. To pay or to change picks, the visitor signs in with a code.
 
 use askama::Template;
-use axum::extract::Path;
+use axum::extract::{Path, Query};
 use livedrop_bridge::statement::Stage;
 use livedrop_proto::rest::problem::code;
+use serde::Deserialize;
 
 use crate::drop_page::{Listing, Standing, Verdict, load_drop};
+use crate::orders::mailed::{self, Onward};
 use crate::render::format::{near, percent_encode};
 use crate::render::html::{HtmlText, t};
 use crate::render::layout::{Frame, Page};
@@ -37,11 +39,26 @@ pub async fn show_for_drop(
     show(&context, &token, &format!("/drops/{}", percent_encode(&id))).await
 }
 
+#[derive(Deserialize)]
+pub struct OrderParams {
+    /// `withdrawal` in the mail about one.
+    part: Option<String>,
+}
+
 pub async fn show_for_order(
     context: RequestContext,
     Path((id, token)): Path<(String, String)>,
+    Query(params): Query<OrderParams>,
 ) -> Result<Page, PageError> {
-    show(&context, &token, &format!("/orders/{}", percent_encode(&id))).await
+    let part = if params.part.as_deref() == Some("withdrawal") { "/withdrawal" } else { "" };
+    let page = format!("/orders/{}{part}", percent_encode(&id));
+
+    let order = context.api().read_mailed_order(&token).await?.filter(|order| order.id == id);
+    let Some(order) = order else { return show(&context, &token, &page).await };
+    if context.account().is_some_and(|account| account.id == order.buyer_id) {
+        return Ok(Page::redirect(&page));
+    }
+    mailed::render(&context, order, Onward::SignIn(page)).await
 }
 
 /// Leads on to `page` if the recipient is signed in, if the link has ended, or if there is nothing to state.

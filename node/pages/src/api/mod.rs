@@ -11,6 +11,7 @@ use http::header::{ACCEPT_LANGUAGE, AUTHORIZATION, CONTENT_TYPE, ETAG, USER_AGEN
 use http::{Extensions, HeaderMap, HeaderName, HeaderValue, Request, Response, StatusCode};
 use http_body_util::BodyExt;
 use livedrop_bridge::ForwardedExtensions;
+use livedrop_proto::rest::models::Order;
 use livedrop_proto::rest::operations::{self as op, Operation};
 use livedrop_proto::rest::orders::PlaceOrder;
 use livedrop_proto::rest::{
@@ -20,7 +21,9 @@ use livedrop_texts::Language;
 use serde::de::DeserializeOwned;
 use tower::ServiceExt;
 
-use crate::engine::{Call, Engine, MailedPicks, Participation, Picks, Reply, SignedIn};
+use crate::engine::{
+    Call, ClickCheck, Engine, GuestHold, GuestTap, MailedPicks, Participation, Picks, Reply, SignedIn,
+};
 use crate::serving::error_page::PageError;
 
 /// The two ways to the API of this node.
@@ -172,9 +175,42 @@ impl ApiClient {
         self.result_of(false, self.api.engine.read_room_picks(drop_id, account_id, has_opened).await)
     }
 
+    /// See [`Engine::read_mailed_order`].
+    pub async fn read_mailed_order(&self, token: &str) -> Result<Option<Order>, PageError> {
+        self.result_of(false, self.api.engine.read_mailed_order(token).await)
+    }
+
     /// See [`Engine::read_mailed_picks`].
     pub async fn read_mailed_picks(&self, token: &str) -> Result<Option<MailedPicks>, PageError> {
         self.result_of(false, self.api.engine.read_mailed_picks(token).await)
+    }
+
+    /// See [`Engine::check_click`].
+    pub async fn check_click(&self, key: &str, order: &PlaceOrder) -> Result<ClickCheck, PageError> {
+        self.result_of(false, self.api.engine.check_click(self.call(), key, order).await)
+    }
+
+    /// See [`Engine::sign_late_click`].
+    pub async fn sign_late_click(&self, ticket: &str, order: &PlaceOrder) -> Result<Option<String>, PageError> {
+        self.result_of(false, self.api.engine.sign_late_click(self.call(), ticket, order).await)
+    }
+
+    /// Makes the visitor's further reads at least as new as the last response, as if that had been to a write.
+    pub fn keep_up_with_last_response(&self) {
+        if let Some((node, index)) = self.last_response() {
+            self.record_index(true, node, index);
+        }
+    }
+
+    /// See [`Engine::hold_as_guest`].
+    pub async fn hold_as_guest(&self, tap: GuestTap<'_>) -> Result<Option<GuestHold>, PageError> {
+        let tap = GuestTap { user_agent: self.user_agent.as_ref(), ..tap };
+        self.result_of(true, self.api.engine.hold_as_guest(self.call(), tap).await)
+    }
+
+    /// See [`Engine::take_over_carts`].
+    pub async fn take_over_carts(&self, account_token: &str) -> Result<Vec<String>, PageError> {
+        self.result_of(true, self.api.engine.take_over_carts(self.call(), account_token).await)
     }
 
     /// See [`Engine::place_order`].

@@ -98,13 +98,7 @@ impl Confirmation {
         let has_cart = drop.is_some_and(Drop::has_cart);
         let shares_parcel = form.is_some() && has_cart && shares_parcel(context, order).await;
 
-        let awaits_pickup = pickup_change.is_some() && order.lines.iter().any(|line| line.units_to_deliver() > 0);
-        let promise = match drop {
-            _ if is_withdrawn(order) => None,
-            Some(drop) if awaits_parcel(order) => shipping_promise(context, drop),
-            Some(drop) if awaits_pickup => pickup_delay(context, drop),
-            _ => None,
-        };
+        let promise = drop.and_then(|drop| promise(context, order, drop));
         let is_pickup_too_early = promise.is_some() && drop.is_some_and(|drop| is_pickup_too_early(order, drop));
 
         let (creator, is_following) = creator.unzip();
@@ -147,6 +141,20 @@ async fn shares_parcel(context: &RequestContext, order: &Order) -> bool {
             && is_open
             && awaits_parcel(other)
     })
+}
+
+/// See [`Confirmation::promise`].
+pub fn promise(context: &RequestContext, order: &Order, drop: &Drop) -> Option<String> {
+    if is_withdrawn(order) {
+        return None;
+    }
+    if awaits_parcel(order) {
+        return shipping_promise(context, drop);
+    }
+
+    let is_open = order.pickup.is_some() && !pickup::is_collected(order) && !pickup::is_no_show(order);
+    let is_owed = order.lines.iter().any(|line| line.units_to_deliver() > 0);
+    if is_open && is_owed { pickup_delay(context, drop) } else { None }
 }
 
 fn pickup_delay(context: &RequestContext, drop: &Drop) -> Option<String> {

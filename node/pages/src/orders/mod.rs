@@ -1,14 +1,16 @@
 //! A buyer's orders: the list, the checkout, the confirmation, receipts and withdrawals.
 
 pub mod actions;
+mod buyer;
 pub mod card_payments;
 pub mod cart;
 pub mod checkout;
 mod confirmation;
 pub mod countries;
-mod frame;
+pub mod frame;
 pub mod lines;
 pub mod list;
+pub mod mailed;
 pub mod names;
 mod offered_methods;
 mod payment_method;

@@ -45,6 +45,10 @@ impl NameLookup {
         lines
     }
 
+    pub fn first_sku(&self, order_id: &str) -> Option<&str> {
+        Some(&self.0.get(order_id)?.lines.first()?.sku)
+    }
+
     /// `1 × Mug · 2 × Hoodie, M`, if the order has more than one line.
     pub fn several_items(&self, order_id: &str) -> Option<String> {
         let lines = &self.0.get(order_id).filter(|names| names.lines.len() > 1)?.lines;

@@ -34,6 +34,7 @@ use crate::render::html::{HtmlText, t};
 use crate::render::layout::{Frame, Page};
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
+use crate::shop::actions::Prompt;
 use crate::views::seller;
 
 /// An order with more lines lists them with small photos, so that its total stays near.
@@ -143,7 +144,8 @@ impl OrderFragment {
         let still_to_pay = if checkout.is_none() { StillToPay::load(context, &order).await } else { Vec::new() };
         let is_reserved = order.status == OrderStatus::Reserved;
         let offer = match &drop {
-            Some(drop) if is_reserved => OfferNote::load(context, drop, &order.id).await,
+            // After a failed payment, a pick that was lost earlier would read as its result.
+            Some(drop) if is_reserved && !was_declined(&order) => OfferNote::load(context, drop, &order.id).await,
             _ => None,
         };
         let (now, until) = (context.current_time(), &order.hold_expires_at);
@@ -217,7 +219,8 @@ impl OrderFragment {
 
     /// Where the checkout is posted, unless its pay button says otherwise.
     fn form_action(&self) -> String {
-        let has_fields = self.checkout.as_ref().is_some_and(Checkout::has_delivery);
+        let has_fields =
+            self.checkout.as_ref().is_some_and(|checkout| checkout.has_delivery() || checkout.awaits_code());
         self.url(if has_fields { "/address" } else { "/pay" })
     }
 
@@ -233,7 +236,7 @@ impl OrderFragment {
     }
 }
 
-fn title(order: &Order, checkout: Option<&Checkout>, offer: Option<&OfferNote>) -> HtmlText {
+pub(super) fn title(order: &Order, checkout: Option<&Checkout>, offer: Option<&OfferNote>) -> HtmlText {
     let declined = if is_by_card(order) { t("order-your-card-declined") } else { t("method-not-completed") };
     let is_cancelling = order.payment.as_ref().is_some_and(|payment| payment.status == PaymentStatus::Cancelling);
 
@@ -298,6 +301,10 @@ pub struct CheckoutParams {
     country: Option<String>,
     /// `pickup` or `shipping`.
     delivery: Option<String>,
+    /// A sealed [`Prompt`].
+    prompt: Option<String>,
+    /// Present after a sign-in that has cost the order units.
+    reduced: Option<String>,
 }
 
 /// `site` is the page of a creator that has placed the order. Its key may belong to another buyer, who has used this
@@ -306,12 +313,21 @@ pub async fn show(
     context: RequestContext,
     Path(id): Path<String>,
     Query(site): Query<ConnectParams>,
-    Query(CheckoutParams { country, delivery }): Query<CheckoutParams>,
+    Query(CheckoutParams { country, delivery, prompt, reduced }): Query<CheckoutParams>,
     headers: HeaderMap,
 ) -> Result<Page, PageError> {
     let languages = headers.get(ACCEPT_LANGUAGE).and_then(|value| value.to_str().ok()).unwrap_or_default();
     let wants_pickup = delivery.map(|delivery| delivery == "pickup");
-    let input = Input { country, wants_pickup, likely_countries: likely_countries(languages), ..Input::default() };
+    let prompt = prompt.filter(|_| context.lacks_address()).and_then(|sealed| Prompt::open(&context, &sealed));
+    let refusal = reduced.map(|_| Refusal::Other(crate::t("checkout-reduced").to_owned()));
+    let input = Input {
+        country,
+        wants_pickup,
+        prompt,
+        refusal,
+        likely_countries: likely_countries(languages),
+        ..Input::default()
+    };
     match render_page(&context, &id, StatusCode::OK, input).await {
         Err(error) if error.code() == Some(code::NOT_FOUND) => {
             site.address().map(|address| Page::redirect(&address)).ok_or(error)

@@ -38,6 +38,16 @@ impl Sums {
         })
     }
 
+    /// The stored amounts, for a page that must not say where the order goes.
+    pub fn without_country(order: &Order) -> Self {
+        let mut parts = Vec::new();
+        if let Some(bill) = &order.bill {
+            parts.extend(bill.shipping.iter().map(|postage| (t("order-shipping").to_owned(), exact(postage))));
+            parts.extend(bill::adjustments(bill, exact));
+        }
+        Sums { parts, total: exact(&order.amount), tax_note: None, free_shipping: None }
+    }
+
     /// A checkout has its own bill, since it may show another `country` than the order has.
     pub fn new(order: &Order, bill: &Bill, country: Option<&str>) -> Self {
         let mut parts = Vec::new();

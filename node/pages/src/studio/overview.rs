@@ -85,6 +85,9 @@ pub async fn show(context: RequestContext, Query(params): Query<OverviewParams>)
     let checklist = if has_orders { Vec::new() } else { progress.checklist() };
 
     let mut tasks = summary.as_ref().map(|summary| tasks::about_orders(&summary.counts)).unwrap_or_default();
+    if let Some(summary) = &summary {
+        tasks.extend(tasks::about_addresses(&context, summary.counts.to_ship).await);
+    }
     if has_orders {
         let due = pickups::to_do(&context).await?;
         tasks.extend(due.into_iter().map(Task::of_pickup));

@@ -29,8 +29,13 @@ impl Allowance<'_> {
     }
 
     pub fn mailbox_allows(&self, units: u32) -> bool {
+        self.drop.protected != Some(true) || self.mailbox_can_pay(units)
+    }
+
+    /// An open drop may count the mailbox too, but only when an order is paid.
+    pub fn mailbox_can_pay(&self, units: u32) -> bool {
         let shared = self.counted_orders().filter(|order| order.buyer.mailbox_owner() == self.buyer.mailbox_owner());
-        self.drop.protected != Some(true) || self.is_within_limit(units + shared.map(OrderView::units).sum::<u32>())
+        self.is_within_limit(units + shared.map(OrderView::units).sum::<u32>())
     }
 
     pub fn product_allows(&self, sku: &str, units: u32) -> bool {

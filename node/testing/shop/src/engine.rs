@@ -2,8 +2,12 @@
 
 use std::sync::Arc;
 
-use livedrop_bridge::engine::{Call, Engine, MailedPicks, Participation, Pending, Picks, Reply, SignedIn, Timestamp};
+use livedrop_bridge::engine::{
+    Call, ClickCheck, Engine, GuestHold, GuestTap, MailedPicks, Participation, Pending, Picks, Reply, SignedIn,
+    Timestamp,
+};
 use livedrop_http::rest::PageEngine;
+use livedrop_proto::rest::models::Order;
 use livedrop_proto::rest::orders::PlaceOrder;
 
 use crate::Shop;
@@ -81,8 +85,33 @@ impl Engine for FaultyEngine {
         self.engine.read_room_picks(drop_id, account_id, has_opened)
     }
 
+    fn read_mailed_order<'a>(&'a self, token: &'a str) -> Pending<'a, Option<Order>> {
+        self.engine.read_mailed_order(token)
+    }
+
     fn read_mailed_picks<'a>(&'a self, token: &'a str) -> Pending<'a, Option<MailedPicks>> {
         self.engine.read_mailed_picks(token)
+    }
+
+    fn check_click<'a>(&'a self, call: Call<'a>, key: &'a str, order: &'a PlaceOrder) -> Pending<'a, ClickCheck> {
+        self.engine.check_click(call, key, order)
+    }
+
+    fn sign_late_click<'a>(
+        &'a self,
+        call: Call<'a>,
+        ticket: &'a str,
+        order: &'a PlaceOrder,
+    ) -> Pending<'a, Option<String>> {
+        self.engine.sign_late_click(call, ticket, order)
+    }
+
+    fn hold_as_guest<'a>(&'a self, call: Call<'a>, tap: GuestTap<'a>) -> Pending<'a, Option<GuestHold>> {
+        self.call("POST /v1/guests".into(), String::new(), self.engine.hold_as_guest(call, tap))
+    }
+
+    fn take_over_carts<'a>(&'a self, call: Call<'a>, account_token: &'a str) -> Pending<'a, Vec<String>> {
+        self.call("POST /take-over".into(), String::new(), self.engine.take_over_carts(call, account_token))
     }
 
     fn place_order<'a>(&'a self, call: Call<'a>, idempotency_key: &'a str, order: PlaceOrder) -> Pending<'a, String> {

@@ -2,6 +2,7 @@
 //!
 //! Each test causes one group of kinds; those for buyers do so for a guest and for a member.
 
+mod orders;
 mod pictures;
 mod reader;
 mod standing;
@@ -303,9 +304,15 @@ async fn the_receipt_of_a_cart_for_pickup_leads_to_its_order_for_good() {
 
         if let Some((_, rest)) = receipt.split_once("/confirm/") {
             let link = format!("/confirm/{}", rest.lines().next().unwrap());
-            assert_eq!(stranger(&shop).get(&link).await.location(), "/orders/ord_1", "once it is used");
+            assert!(
+                stranger(&shop).get(&link).await.location().starts_with("/orders/ord_1/standing/"),
+                "once it is used"
+            );
             shop.advance_to("2026-12-17T12:00:00Z");
-            assert_eq!(stranger(&shop).get(&link).await.location(), "/orders/ord_1", "once it has ended");
+            assert!(
+                stranger(&shop).get(&link).await.location().starts_with("/orders/ord_1/standing/"),
+                "once it has ended"
+            );
         }
     }
 }

@@ -49,9 +49,7 @@ fn promise(label: &str, path: &str) -> Promise {
         "Unsubscribe" if path.starts_with("/invited/") => Promise::Button("ask me again</button>"),
         "Unsubscribe" => Promise::Button(">Unsubscribe</button>"),
         "Confirm email and view order" => Promise::DoneThen("Email address confirmed", "/orders/ord_"),
-        "Confirm email address" if path.contains("creator=") => {
-            Promise::DoneThen("Email address confirmed", "/creators/")
-        }
+        "Confirm email address" if path.contains("creator=") => Promise::DoneThen("when Mira", "/creators/"),
         "Confirm email address" => Promise::Done("Email address confirmed"),
         "Use this address" => Promise::Done("Email address changed"),
         "That wasn't me" => Promise::Done("Email address restored"),

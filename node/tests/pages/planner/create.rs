@@ -139,7 +139,7 @@ async fn early_access_and_a_draw_are_scheduled_and_duplicated_together() {
 
     let copy = mira.get(&format!("{PLANNER}?from={early_id}")).await;
     let values = ["item_units0", "access", "since", "code", "demand", "limit"];
-    let expected = ["40", "early", "2026-11-01", "", "draw", ""];
+    let expected = ["40", "early", "2026-11-01", "", "draw", "1"];
     assert_eq!(values.map(|name| value_of(&copy, PLANNER, name)), expected);
 }
 

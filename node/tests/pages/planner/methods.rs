@@ -5,7 +5,7 @@ use serde_json::json;
 
 use super::super::browser::Browser;
 use super::super::sample_shop::{add_drop, change_status, sample_shop};
-use super::{NEW_DROP, PLANNER, SIMPLE, created_drop, fields_of, fill, submit};
+use super::{NEW_DROP, PLANNER, SIMPLE, created_drop, fields_of, fill, submit, value_of};
 
 const IN_EUROS: [&str; 5] = ["card", "ideal", "bancontact", "klarna", "paypal"];
 
@@ -35,6 +35,41 @@ async fn a_protected_drop_takes_only_cards_until_the_seller_allows_more() {
     let editor = shop.with_names(&format!("/studio/drops/{id}/edit"));
     submit(&mut mira, &editor, &[("despite_limit", "on")]).await;
     assert_eq!(offered(&shop, &id).await, IN_EUROS);
+}
+
+#[tokio::test]
+async fn a_typed_limit_takes_only_cards_until_the_seller_allows_more() {
+    let shop = sample_shop().await;
+    let mut mira = Browser::signed_in(&shop, "mira").await;
+    // The automatic limit would be the same.
+    let typed = [&SIMPLE[..], &[("limit", "2")]].concat();
+    let id = text_at(&created_drop(&shop, &submit(&mut mira, NEW_DROP, &typed).await).await, "id");
+    assert_eq!(offered(&shop, &id).await, ["card"]);
+
+    let copy = mira.get(&format!("{PLANNER}?from={id}")).await;
+    assert_eq!(value_of(&copy, PLANNER, "limit"), "2");
+
+    let editor = shop.with_names(&format!("/studio/drops/{id}/edit"));
+    for (change, expected) in [
+        (("limit", "3"), &IN_EUROS[..1]),
+        (("despite_limit", "on"), &IN_EUROS[..]),
+        (("title", "Lamps"), &IN_EUROS[..]),
+        (("limit", "4"), &IN_EUROS[..]),
+    ] {
+        submit(&mut mira, &editor, &[change]).await;
+        assert_eq!(offered(&shop, &id).await, expected, "{change:?}");
+    }
+}
+
+#[tokio::test]
+async fn lowering_the_automatic_limit_leaves_only_cards() {
+    let shop = sample_shop().await;
+    let mut mira = Browser::signed_in(&shop, "mira").await;
+    let typed = [&SIMPLE[..], &[("starts", "2026-11-23T13:30")]].concat();
+    let id = text_at(&created_drop(&shop, &submit(&mut mira, NEW_DROP, &typed).await).await, "id");
+
+    submit(&mut mira, &shop.with_names(&format!("/studio/drops/{id}/edit")), &[("limit", "1")]).await;
+    assert_eq!(offered(&shop, &id).await, ["card"]);
 }
 
 #[tokio::test]

@@ -52,15 +52,15 @@ async fn the_answer_about_demand_sets_turns_protection_and_limit() {
     let cases: [(Fields, Fields, Value); 7] = [
         (LATER, &[], json!([false, false, null, 15])),
         (LATER, &[("limit", "0")], json!([false, false, null, 0])),
-        (LATER, rush, json!([true, false, true, 6])),
+        (LATER, rush, json!([true, false, true, 1])),
         (LATER, &[("demand", "rush"), ("limit", "2")], json!([true, false, true, 2])),
         (
             LATER,
             &[("demand", "rush"), ("edition", "on"), ("ends", "2026-11-24T18:00")],
             json!([false, false, true, 10]),
         ),
-        (&[], rush, json!([false, false, true, 6])),
-        (&[], &[("demand", "draw"), ("draws", "2026-11-24T18:00")], json!([false, true, true, 6])),
+        (&[], rush, json!([false, false, true, 1])),
+        (&[], &[("demand", "draw"), ("draws", "2026-11-24T18:00")], json!([false, true, true, 1])),
     ];
     for (start, answer, expected) in cases {
         let typed = [&[("item_units0", "60"), ("ships", "no")][..], start, answer].concat();

@@ -29,20 +29,26 @@ follow-continue = Weiter
 
 ## The email address of an order
 
+checkout-contact-title = Kontakt
+checkout-reduced = Wir haben die Artikel freigegeben, die dein Konto gerade nicht reservieren kann. Deine früheren Bestellungen und Reservierungen in diesem Drop zählen mit.
+checkout-other-order = Du hast in diesem Drop noch eine unbezahlte Bestellung. Du kannst sie danach bezahlen.
+order-email-title = Gib deine E-Mail-Adresse an
 order-email-receipt = Beleg und Updates gehen an <bdi>{ $email }</bdi>.
 order-email-missing = Die angegebene E-Mail-Adresse gehört jemand anderem. Gib deine an, um den Beleg zu bekommen.
 order-email-change = E-Mail-Adresse korrigieren
 order-email-hint = Wenn du schon bezahlt hast, schicken wir den Beleg noch einmal.
 order-email-save = E-Mail-Adresse speichern
 order-email-back = Zurück
-order-email-taken = Diese E-Mail-Adresse gehört zu einem anderen Konto, und Bestellungen lassen sich nicht übertragen. Verwende eine andere.
+order-email-taken = Diese E-Mail-Adresse gehört zu einem anderen Konto, und bezahlte Bestellungen lassen sich nicht übertragen. Verwende eine andere.
 
 ## Confirming
 
-confirm-lead-guest = <bdi>{ $email }</bdi> wurde am { $date } in diesem Shop angegeben. Bestätige nur, wenn du das warst.
+confirm-lead-guest = Deine E-Mail-Adresse wurde am { $date } in diesem Shop angegeben. Bestätige nur, wenn du das warst.
+confirm-lead-order = Wenn du das bestellt hast, bestätige bitte deine E-Mail-Adresse.
 confirm-disowned-guest = Wir haben deine E-Mail-Adresse aus diesem Konto entfernt. Du bekommst dazu keine E-Mails mehr.
 confirm-view-order = Bestellung ansehen
 confirm-view-drops = Drops ansehen
+confirm-follow-done = Wir sagen dir Bescheid, wenn { $creator } einen Drop startet.
 mail-guest-confirm = Bestätige deine E-Mail-Adresse mit dem Button unten. Du brauchst kein Passwort: Auf jedem Gerät kannst du dich mit einem Code per E-Mail anmelden.
 mail-guest-button = Bestätigen und Bestellung ansehen
 mail-guest-reason = Diese E-Mail-Adresse wurde bei einer Bestellung angegeben. Warst du das nicht? Klick auf den Button und wähle „{ confirm-not-me }“.

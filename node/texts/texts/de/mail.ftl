@@ -236,4 +236,5 @@ inbox-pickup-soon = Deine Abholung von <b dir="auto">{ $product }</b> steht bevo
 
 mail-link-checkout = Um in diesem Browser zur Kasse zu gehen, gib die Adresse ein, an die unsere E-Mail ging. Wir schicken dir einen Code.
 mail-link-continue = Um in diesem Browser weiterzumachen, gib die Adresse ein, an die unsere E-Mail ging. Wir schicken dir einen Code.
+mail-link-order = Für alle Details oder eine Änderung gib die Adresse ein, an die unsere E-Mail ging. Wir schicken dir einen Code.
 mail-link-drop = { $drop } ansehen

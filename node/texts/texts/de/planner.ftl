@@ -82,6 +82,7 @@ planner-receipt-note-hint = Steht nach deinen Verkäuferangaben, ohne sie statt 
 planner-summary-units = { $count } Stück
 planner-summary-early = { $count } für den Vorabzugang
 planner-summary-limit = Höchstens { $count } pro Person
+planner-summary-one-each = Ein Stück pro Produkt
 planner-summary-protected = Kunden bestätigen ihre E-Mail-Adresse
 planner-summary-no-shipping = Kein Versand
 planner-summary-worldwide = Weltweiter Versand

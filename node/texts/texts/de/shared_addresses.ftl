@@ -2,6 +2,10 @@
 
 shared-title = Bestellungen an dieselbe Adresse
 shared-note = Eine Person mit mehreren Konten, oder Familie oder Nachbarn? Prüfe das, bevor du erstattest.
+shared-task = { $count } Bestellungen gehen an eine Adresse
+shared-task-detail = Über deinem Limit. Prüfe sie vor dem Versand.
+shared-task-check = Bestellungen an dieselbe Adresse prüfen
+shared-over-limit = Über deinem Limit
 shared-group =
     { $accounts ->
         [one] { $orders } Bestellungen von einem Konto

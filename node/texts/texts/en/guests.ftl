@@ -29,20 +29,26 @@ follow-continue = Continue
 
 ## The email address of an order
 
+checkout-contact-title = Contact
+checkout-reduced = We released the items that your account can't reserve right now. Your earlier orders and reservations in this drop count too.
+checkout-other-order = You have another unpaid order in this drop. You can pay for it after this one.
+order-email-title = Enter your email address
 order-email-receipt = Receipt and updates go to <bdi>{ $email }</bdi>.
 order-email-missing = The email address you entered belongs to someone else. Enter yours to get your receipt.
 order-email-change = Correct email address
 order-email-hint = If you've already paid, we'll send the receipt again.
 order-email-save = Save email address
 order-email-back = Go back
-order-email-taken = This email address belongs to another account, and orders can't be moved between accounts. Use a different one.
+order-email-taken = This email address belongs to another account, and paid orders can't be moved between accounts. Use a different one.
 
 ## Confirming
 
-confirm-lead-guest = <bdi>{ $email }</bdi> was entered in this shop on { $date }. Confirm only if that was you.
+confirm-lead-guest = Your email address was entered in this shop on { $date }. Confirm only if that was you.
+confirm-lead-order = If you placed this order, please confirm your email address.
 confirm-disowned-guest = We've removed your email address from that account. You won't get any more emails about it.
 confirm-view-order = View your order
 confirm-view-drops = View their drops
+confirm-follow-done = We'll let you know when { $creator } opens a drop.
 mail-guest-confirm = Confirm your email address with the button below. You don't need a password: on any device, you can sign in with an emailed code.
 mail-guest-button = Confirm email and view order
 mail-guest-reason = This email address was entered for an order. If that wasn't you, use the button and choose “{ confirm-not-me }”.

@@ -235,4 +235,5 @@ inbox-pickup-soon = Your pickup of <b dir="auto">{ $product }</b> is coming up
 
 mail-link-checkout = To check out in this browser, enter the address that got our email. We'll send you a code.
 mail-link-continue = To continue in this browser, enter the address that got our email. We'll send you a code.
+mail-link-order = For all details, or to make a change, enter the address that got our email. We'll send you a code.
 mail-link-drop = View { $drop }

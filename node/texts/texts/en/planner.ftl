@@ -85,6 +85,7 @@ planner-summary-units = { $count ->
 }
 planner-summary-early = { $count } for early access
 planner-summary-limit = Limit { $count } per customer
+planner-summary-one-each = One of each product
 planner-summary-protected = Customers confirm their email address
 planner-summary-no-shipping = No shipping
 planner-summary-worldwide = Ships worldwide

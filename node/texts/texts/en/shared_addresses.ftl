@@ -2,6 +2,10 @@
 
 shared-title = Orders to the same address
 shared-note = One person with several accounts, or a family or neighbors? Check before you refund.
+shared-task = { $count } orders go to one address
+shared-task-detail = Over your limit. Check before you ship.
+shared-task-check = Check for orders to the same address
+shared-over-limit = Over your limit
 shared-group =
     { $accounts ->
         [one] { $orders } orders from one account

@@ -29,20 +29,26 @@ follow-continue = Continuar
 
 ## The email address of an order
 
+checkout-contact-title = Contacto
+checkout-reduced = Hemos liberado los artículos que tu cuenta no puede reservar ahora. También cuentan tus pedidos y reservas anteriores en este drop.
+checkout-other-order = Tienes otro pedido sin pagar en este drop. Puedes pagarlo después de este.
+order-email-title = Escribe tu correo electrónico
 order-email-receipt = El recibo y los avisos se envían a <bdi>{ $email }</bdi>.
 order-email-missing = El correo que escribiste es de otra persona. Escribe el tuyo para recibir el recibo.
 order-email-change = Corregir el correo
 order-email-hint = Si ya has pagado, te enviaremos el recibo de nuevo.
 order-email-save = Guardar correo
 order-email-back = Volver
-order-email-taken = Este correo pertenece a otra cuenta y los pedidos no se pueden trasladar. Usa otro.
+order-email-taken = Este correo pertenece a otra cuenta y los pedidos pagados no se pueden trasladar. Usa otro.
 
 ## Confirming
 
-confirm-lead-guest = <bdi>{ $email }</bdi> se usó en esta tienda el { $date }. Confirma solo si fuiste tú.
+confirm-lead-guest = Tu correo se usó en esta tienda el { $date }. Confirma solo si fuiste tú.
+confirm-lead-order = Si hiciste este pedido, confirma tu correo.
 confirm-disowned-guest = Hemos quitado tu correo de esa cuenta. No recibirás más mensajes sobre ella.
 confirm-view-order = Ver tu pedido
 confirm-view-drops = Ver sus drops
+confirm-follow-done = Te avisaremos cuando { $creator } abra un drop.
 mail-guest-confirm = Confirma tu correo con el botón de abajo. No necesitas contraseña: en cualquier dispositivo puedes iniciar sesión con un código por correo.
 mail-guest-button = Confirmar y ver el pedido
 mail-guest-reason = Este correo se indicó en un pedido. Si no fuiste tú, usa el botón y elige «{ confirm-not-me }».

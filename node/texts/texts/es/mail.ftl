@@ -244,4 +244,5 @@ inbox-pickup-soon = Se acerca tu recogida de <b dir="auto">{ $product }</b>
 
 mail-link-checkout = Para completar el pedido en este navegador, escribe la dirección que recibió nuestro correo. Te enviaremos un código.
 mail-link-continue = Para continuar en este navegador, escribe la dirección que recibió nuestro correo. Te enviaremos un código.
+mail-link-order = Para ver todos los detalles o hacer un cambio, escribe la dirección que recibió nuestro correo. Te enviaremos un código.
 mail-link-drop = Ver { $drop }

@@ -85,6 +85,7 @@ planner-summary-units = { $count ->
 }
 planner-summary-early = { $count } para el acceso anticipado
 planner-summary-limit = Máximo { $count } por persona
+planner-summary-one-each = Una unidad de cada producto
 planner-summary-protected = Los clientes confirman su correo
 planner-summary-no-shipping = Sin envío
 planner-summary-worldwide = Envío a todo el mundo

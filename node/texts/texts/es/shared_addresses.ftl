@@ -2,6 +2,10 @@
 
 shared-title = Pedidos a la misma dirección
 shared-note = ¿Una persona con varias cuentas, o una familia o vecinos? Compruébalo antes de reembolsar.
+shared-task = { $count } pedidos van a una misma dirección
+shared-task-detail = Superan tu límite. Revísalos antes de enviar.
+shared-task-check = Revisa si hay pedidos a la misma dirección
+shared-over-limit = Supera tu límite
 shared-group =
     { $accounts ->
         [one] { $orders } pedidos de una cuenta

@@ -29,20 +29,26 @@ follow-continue = Continuer
 
 ## The email address of an order
 
+checkout-contact-title = Coordonnées
+checkout-reduced = Nous avons libéré les articles que votre compte ne peut pas réserver pour le moment. Vos commandes et réservations précédentes dans ce drop comptent aussi.
+checkout-other-order = Vous avez une autre commande non payée dans ce drop. Vous pourrez la payer après celle-ci.
+order-email-title = Saisissez votre adresse e-mail
 order-email-receipt = Le reçu et le suivi sont envoyés à <bdi>{ $email }</bdi>.
 order-email-missing = L'adresse e-mail saisie appartient à une autre personne. Saisissez la vôtre pour recevoir le reçu.
 order-email-change = Corriger l'adresse e-mail
 order-email-hint = Si vous avez déjà payé, nous vous renverrons le reçu.
 order-email-save = Enregistrer l'adresse
 order-email-back = Retour
-order-email-taken = Cette adresse appartient à un autre compte, et les commandes ne peuvent pas être transférées. Utilisez-en une autre.
+order-email-taken = Cette adresse appartient à un autre compte, et les commandes payées ne peuvent pas être transférées. Utilisez-en une autre.
 
 ## Confirming
 
-confirm-lead-guest = <bdi>{ $email }</bdi> a été saisie dans cette boutique le { $date }. Ne confirmez que si c'était vous.
+confirm-lead-guest = Votre adresse e-mail a été saisie dans cette boutique le { $date }. Ne confirmez que si c'était vous.
+confirm-lead-order = Si vous avez passé cette commande, confirmez votre adresse e-mail.
 confirm-disowned-guest = Nous avons retiré votre adresse de ce compte. Vous ne recevrez plus d'e-mails à son sujet.
 confirm-view-order = Voir votre commande
 confirm-view-drops = Voir ses drops
+confirm-follow-done = Nous vous préviendrons quand { $creator } ouvrira un drop.
 mail-guest-confirm = Confirmez votre adresse e-mail avec le bouton ci-dessous. Pas besoin de mot de passe : sur tout appareil, vous pouvez vous connecter avec un code reçu par e-mail.
 mail-guest-button = Confirmer et voir la commande
 mail-guest-reason = Cette adresse a été saisie pour une commande. Si ce n'était pas vous, utilisez le bouton et choisissez « { confirm-not-me } ».

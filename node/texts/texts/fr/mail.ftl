@@ -239,4 +239,5 @@ inbox-pickup-soon = Votre retrait de <b dir="auto">{ $product }</b> approche
 
 mail-link-checkout = Pour finaliser la commande dans ce navigateur, saisissez l'adresse qui a reçu notre e-mail. Nous vous enverrons un code.
 mail-link-continue = Pour continuer dans ce navigateur, saisissez l'adresse qui a reçu notre e-mail. Nous vous enverrons un code.
+mail-link-order = Pour tous les détails ou une modification, saisissez l'adresse qui a reçu notre e-mail. Nous vous enverrons un code.
 mail-link-drop = Voir { $drop }

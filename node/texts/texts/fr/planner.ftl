@@ -85,6 +85,7 @@ planner-summary-units = { $count ->
 }
 planner-summary-early = { $count } pour l'accès anticipé
 planner-summary-limit = { $count } par personne au plus
+planner-summary-one-each = Un exemplaire par produit
 planner-summary-protected = Les clients confirment leur e-mail
 planner-summary-no-shipping = Sans livraison
 planner-summary-worldwide = Livraison dans le monde entier

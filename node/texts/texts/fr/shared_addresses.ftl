@@ -2,6 +2,10 @@
 
 shared-title = Commandes à la même adresse
 shared-note = Une personne avec plusieurs comptes, ou une famille, des voisins ? Vérifiez avant de rembourser.
+shared-task = { $count } commandes vont à la même adresse
+shared-task-detail = Au-delà de votre limite. Vérifiez avant l'envoi.
+shared-task-check = Vérifier les commandes à la même adresse
+shared-over-limit = Au-delà de votre limite
 shared-group =
     { $accounts ->
         [one] { $orders } commandes d’un seul compte

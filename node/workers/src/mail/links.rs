@@ -7,7 +7,7 @@ use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 use livedrop_domain::accounts::{self, Account};
 use livedrop_domain::messaging::{self, Keys, Kind};
-use livedrop_domain::{AccountId, AliasId, DAY_MS, DropId, FatalError, InvitationId, Timestamp, View};
+use livedrop_domain::{AccountId, AliasId, DAY_MS, DropId, FatalError, InvitationId, OrderId, Timestamp, View};
 use livedrop_proto::rest::messaging::MailingList;
 use subtle::ConstantTimeEq;
 
@@ -26,12 +26,15 @@ pub enum Purpose {
     LostFactor = 6,
 }
 
-/// Separate the hashes of invitations, aliases and statements from those of the links to an account.
+/// Separate the hashes of invitations, aliases, statements and orders from those of the links to an account.
 const INVITATION: u8 = 0x10;
 const ALIAS: u8 = 0x11;
 const STANDING: u8 = 0x12;
+const ORDER: u8 = 0x13;
 /// How long a link shows where its recipient stands.
 const STANDING_LIFETIME_MS: u64 = 7 * DAY_MS;
+/// How long a link shows an order, which may ship months after its receipt.
+const ORDER_LIFETIME_MS: u64 = 365 * DAY_MS;
 /// The end of a link without one.
 const NO_END: u32 = u32::MAX;
 /// Bytes of a hash that are part of a link.
@@ -93,8 +96,6 @@ pub fn open(view: &dyn View, purpose: Purpose, token: &str, now: Timestamp) -> R
 }
 
 /// A link to `page` that shows any browser where the account stands in the drop. It opens nothing else.
-///
-/// Its token has the account, the drop, the end in seconds and a keyed hash.
 pub(super) fn standing_path(
     view: &dyn View,
     account: &Account,
@@ -102,35 +103,88 @@ pub(super) fn standing_path(
     page: String,
     now: Timestamp,
 ) -> Result<String, FatalError> {
-    let Some(keys) = messaging::keys(view)? else { return Ok(page) };
+    let token = viewing_token(view, STANDING, account, drop.bytes(), now.after_ms(STANDING_LIFETIME_MS))?;
+    Ok(with_token(page, token))
+}
 
-    let end = (now.after_ms(STANDING_LIFETIME_MS).0 / 1_000) as u32;
-    let proof = standing_proof(&keys, account, drop, end);
-    let token = [&account.id.bytes()[..], &drop.bytes()[..], &end.to_be_bytes()[..], &proof[..]].concat();
-    Ok(format!("{page}/standing/{}", BASE64_URL_SAFE_NO_PAD.encode(token)))
+/// A link that shows any browser the items and the status of an order. It opens nothing else.
+pub(super) fn order_path(
+    view: &dyn View,
+    buyer: &Account,
+    order: OrderId,
+    now: Timestamp,
+) -> Result<String, FatalError> {
+    Ok(with_token(format!("/orders/{order}"), order_token(view, buyer, order, now)?))
+}
+
+pub(super) fn order_token(
+    view: &dyn View,
+    buyer: &Account,
+    order: OrderId,
+    now: Timestamp,
+) -> Result<Option<String>, FatalError> {
+    viewing_token(view, ORDER, buyer, order.bytes(), now.after_ms(ORDER_LIFETIME_MS))
+}
+
+fn with_token(page: String, token: Option<String>) -> String {
+    match token {
+        Some(token) => format!("{page}/standing/{token}"),
+        None => page,
+    }
 }
 
 /// The account and the drop of a valid token from [`standing_path`].
 pub fn open_standing(view: &dyn View, token: &str, now: Timestamp) -> Result<Option<(AccountId, DropId)>, FatalError> {
+    let opened = open_viewing(view, STANDING, token, now)?;
+    Ok(opened.map(|(account, drop)| (account, DropId::from_bytes(drop))))
+}
+
+/// The account and the order of a valid token from [`order_token`].
+pub fn open_order(view: &dyn View, token: &str, now: Timestamp) -> Result<Option<(AccountId, OrderId)>, FatalError> {
+    let opened = open_viewing(view, ORDER, token, now)?;
+    Ok(opened.map(|(account, order)| (account, OrderId::from_bytes(order))))
+}
+
+/// The account, the id of what is shown, the end in seconds and a keyed hash.
+fn viewing_token(
+    view: &dyn View,
+    kind: u8,
+    account: &Account,
+    id: [u8; 16],
+    end: Timestamp,
+) -> Result<Option<String>, FatalError> {
+    let Some(keys) = messaging::keys(view)? else { return Ok(None) };
+
+    let end = (end.0 / 1_000) as u32;
+    let proof = viewing_proof(&keys, kind, account, id, end);
+    let token = [&account.id.bytes()[..], &id[..], &end.to_be_bytes()[..], &proof[..]].concat();
+    Ok(Some(BASE64_URL_SAFE_NO_PAD.encode(token)))
+}
+
+fn open_viewing(
+    view: &dyn View,
+    kind: u8,
+    token: &str,
+    now: Timestamp,
+) -> Result<Option<(AccountId, [u8; 16])>, FatalError> {
     let bytes = BASE64_URL_SAFE_NO_PAD.decode(token).unwrap_or_default();
     let Some((account_id, rest)) = bytes.split_first_chunk() else { return Ok(None) };
-    let Some((drop_id, rest)) = rest.split_first_chunk() else { return Ok(None) };
+    let Some((id, rest)) = rest.split_first_chunk() else { return Ok(None) };
     let Some((end, given)) = rest.split_first_chunk() else { return Ok(None) };
     let Some(account) = accounts::get(view, AccountId::from_bytes(*account_id))? else { return Ok(None) };
     let Some(keys) = messaging::keys(view)? else { return Ok(None) };
 
-    let drop = DropId::from_bytes(*drop_id);
     let end = u32::from_be_bytes(*end);
-    let is_genuine = bool::from(standing_proof(&keys, &account, drop, end)[..].ct_eq(given));
+    let is_genuine = bool::from(viewing_proof(&keys, kind, &account, *id, end)[..].ct_eq(given));
     let is_open = now.0 / 1_000 < u64::from(end) && account.disabled_at.is_none();
-    Ok((is_genuine && is_open).then_some((account.id, drop)))
+    Ok((is_genuine && is_open).then_some((account.id, *id)))
 }
 
 /// The address is part of it, so that a link to a mistyped address ends when that is corrected.
-fn standing_proof(keys: &Keys, account: &Account, drop: DropId, end: u32) -> [u8; PROOF_BYTES] {
+fn viewing_proof(keys: &Keys, kind: u8, account: &Account, id: [u8; 16], end: u32) -> [u8; PROOF_BYTES] {
     keyed_hash(
         keys.signing_secret(),
-        &[&[STANDING], &account.id.bytes(), &drop.bytes(), &end.to_be_bytes(), account.email.as_bytes()],
+        &[&[kind], &account.id.bytes(), &id, &end.to_be_bytes(), account.email.as_bytes()],
     )
 }
 

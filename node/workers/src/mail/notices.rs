@@ -23,6 +23,7 @@ use livedrop_texts::{Language, TimeStyle, t, text};
 
 use super::byline::Byline;
 use super::content::{Head, Layout, MailContent, line_label, name};
+use super::links;
 use crate::wording::{instant, language_of};
 
 /// The recipient's email address, and the mail. `None` if there is nothing to say any more.
@@ -122,6 +123,8 @@ struct Withdrawal {
     recipient: Account,
     byline: Option<Byline>,
     order: Order,
+    /// Opens the order for its buyer in any browser.
+    order_path: String,
     drop: Drop,
     product: String,
     /// What is withdrawn, if the name of the product does not say it.
@@ -144,7 +147,8 @@ impl Withdrawal {
         };
         let items = named_lines(view, &order, &drop)?.iter().filter_map(item).collect();
         let byline = Byline::for_mail(view, mail)?;
-        Ok(Some(Withdrawal { recipient, byline, order, drop, product, items, notice, seller_email }))
+        let order_path = links::order_path(view, &recipient, order_id, mail.created_at)?;
+        Ok(Some(Withdrawal { recipient, byline, order, order_path, drop, product, items, notice, seller_email }))
     }
 
     fn content(&self, kind: Kind, sender: Option<NewWithdrawalNotice>) -> Option<MailContent> {
@@ -155,7 +159,7 @@ impl Withdrawal {
             (Kind::WithdrawalReceived, Some(_)) => (
                 "mail-withdrawal-subject",
                 &["mail-withdrawal-text", "mail-withdrawal-not-you"],
-                ("withdrawal-view", format!("/orders/{}/withdrawal", order.id)),
+                ("withdrawal-view", format!("{}?part=withdrawal", self.order_path)),
                 "mail-withdrawal-reason",
             ),
             (Kind::OrderWithdrawn, Some(_)) if is_partial(order) => (

@@ -142,7 +142,7 @@ impl HighlightTerm {
 }
 
 /// Whether the edit distance is at most `most`: insertions, deletions, substitutions, and swaps of neighbours.
-fn within_edit_distance(one: &[char], other: &[char], most: usize) -> bool {
+pub fn within_edit_distance(one: &[char], other: &[char], most: usize) -> bool {
     if most == 0 || one.len().abs_diff(other.len()) > most {
         return one == other;
     }

@@ -40,7 +40,7 @@ use livedrop_domain::{AccountId, Currency};
 
 pub use collector::SortKey;
 pub use facets::{Facets, PRICE_RANGES};
-pub use highlight::Highlighter;
+pub use highlight::{Highlighter, within_edit_distance};
 pub use index_dir::IndexIdentity;
 pub use indexer::{IndexSource, IndexerThread, Settings, spawn};
 pub use normalize::fold;

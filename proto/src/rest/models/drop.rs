@@ -126,8 +126,8 @@ pub struct NewDrop {
     /// `true`: `per_customer_limit`, which must be set, also applies per mailbox and per card. This includes
     /// `verified_email`, which alone makes the limit apply per mailbox.
     pub protected: Option<bool>,
-    /// `true`: `per_customer_limit` applies per card although the drop is not protected. Early access takes this from its
-    /// main drop.
+    /// `true`: `per_customer_limit` applies per card although the drop is not protected, and payments also count per
+    /// mailbox, confirmed or not. Early access takes this from its main drop.
     pub limit_per_card: Option<bool>,
     /// The ways to pay besides cards: `["all"]`, or some of `ideal`, `bancontact`, `twint`, `swish`, `klarna`, `cashapp`,
     /// `link` and `paypal`. Each is offered while the Stripe account and the currency allow it. When absent, only cards.

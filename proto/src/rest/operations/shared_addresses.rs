@@ -6,9 +6,10 @@ use crate::rest::{List, shared_addresses};
 operations! {
     /// List the addresses to which several orders of a drop go.
     ///
-    /// Paid orders are grouped by country, postal code, street and house number, however these are spelled. Names and
-    /// apartments are ignored, so families and neighbours are grouped too. The largest group comes first; groups whose orders
-    /// were all shipped are left out. The drop must be the caller's own. Linearizable, unless `consistency` is `local`.
+    /// Paid orders are grouped by country, postal code, house number and street, despite spellings and typos. Names and
+    /// apartments are ignored, so families and neighbours are grouped too. Groups over a limit come first, and otherwise
+    /// the largest; groups whose orders were all shipped are left out. The drop must be the caller's own.
+    /// Linearizable, unless `consistency` is `local`.
     ListSharedAddresses(id: "`drp_…`") {
         GET "/v1/drops/{id}/shared_addresses",
         tag: "drops",

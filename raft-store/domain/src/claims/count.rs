@@ -10,7 +10,7 @@ use super::{Claims, Digest, DropClaims, Key, Kind, MailboxPlace, mailbox, retent
 use crate::drops::{self, Drop};
 use crate::fault_injection::{self, Bug};
 use crate::transaction::Tx;
-use crate::{DropId, Entry, FatalError, Feature, View, keys};
+use crate::{AccountId, DropId, Entry, FatalError, Feature, View, accounts, keys};
 
 /// Separates the keys of drops from everything else that is derived from the cluster's secret.
 const KEY_CONTEXT: &str = "livedrop 2026-12-26 claims";
@@ -18,6 +18,12 @@ const KEY_CONTEXT: &str = "livedrop 2026-12-26 claims";
 /// Whether the drop counts units per mailbox in the active state version.
 pub(crate) fn is_active(view: &dyn View, drop: &Drop) -> Result<bool, FatalError> {
     Ok(drop.limits_mailboxes() && Feature::Claims.is_active(view)?)
+}
+
+/// Whether the drop counts a mailbox only once its buyer pays. Its addresses need no confirmation, so a mere hold would let
+/// anybody use up the limit of somebody else.
+fn counts_payers(tx: &Tx, drop: &Drop) -> bool {
+    drop.limits_cards() && !drop.limits_mailboxes() && tx.has(Feature::PaidMailboxes)
 }
 
 /// A buyer's mailbox in one drop. Reading it changes nothing.
@@ -52,6 +58,23 @@ impl Mailbox {
 
         let Some(email) = email else { return Ok(None) };
         Mailbox::of_email(tx, drop, email)
+    }
+
+    /// The mailbox of a buyer who begins to pay. `None` unless the drop counts it at that moment.
+    pub(crate) fn of_payer(tx: &Tx, drop: &Drop, buyer_id: AccountId) -> Result<Option<Self>, FatalError> {
+        if !counts_payers(tx, drop) {
+            return Ok(None);
+        }
+
+        let buyer = accounts::get(tx, buyer_id)?.filter(|buyer| !buyer.email.is_empty());
+        let Some(buyer) = buyer else { return Ok(None) };
+        let Some(mut mailbox) = Mailbox::of_email(tx, drop, &buyer.email)? else { return Ok(None) };
+
+        // Earlier orders are counted when they are paid, so none has escaped the check.
+        if let Some(row) = &mut mailbox.new_row {
+            row.is_partial = false;
+        }
+        Ok(Some(mailbox))
     }
 
     /// The mailbox that a reserved order was placed with, if it counts against one.
@@ -192,16 +215,20 @@ pub(crate) fn claim_card(tx: &mut Tx, drop_id: DropId, claims: &mut Claims, card
     Ok(true)
 }
 
-/// Releases the card of an order whose payment was declined.
+/// Releases the card of an order whose payment was declined, and the mailbox if that payment had claimed it.
 pub(crate) fn release_card(
     tx: &mut Tx,
     drop_id: DropId,
     order_claims: &mut Option<Box<Claims>>,
 ) -> Result<(), FatalError> {
     let Some(claims) = order_claims else { return Ok(()) };
-    let Some(card) = claims.card.take() else { return Ok(()) };
-
     let drop = existing_drop(tx, drop_id)?;
+    if counts_payers(tx, &drop) {
+        let units = claims.units;
+        return release(tx, drop_id, order_claims, units);
+    }
+
+    let Some(card) = claims.card.take() else { return Ok(()) };
     subtract(tx, (drop.limit_drop_id(), Kind::Card, card), claims.units)?;
 
     if claims.mailbox.is_none() {

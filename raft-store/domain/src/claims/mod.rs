@@ -7,6 +7,7 @@
 //! | Claim | Taken | Released |
 //! |---|---|---|
 //! | mailbox | when units are held, by a purchase, an offer or a new line | whenever the account's own count falls |
+//! | mailbox, in an open drop | when a payment begins | likewise, and when the payment is declined |
 //! | card | when the payment is created, before it can be charged | likewise, and when the payment is declined |
 //!
 //! A mailbox also has one [`MailboxPlace`] in the draw or the waitlists of a drop. Otherwise its accounts could fill them, and

@@ -56,7 +56,7 @@ impl fmt::Debug for Key {
 pub struct Claims {
     #[n(0)]
     pub units: u32,
-    /// Absent if the drop counts only cards. The order then has claims only while it has a card. Since state version 5.
+    /// Absent if the payment of an open drop began in state versions 5 to 7, which counted only its card.
     #[n(1)]
     pub mailbox: Option<Digest>,
     /// Absent until a payment is created, and after it was declined.

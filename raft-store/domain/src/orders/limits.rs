@@ -1,9 +1,25 @@
 //! The mailbox and the card of an order: see the `claims` module.
 
-use super::{Order, table};
-use crate::FatalError;
-use crate::claims::{self, Digest};
+use super::{Order, Rejection, table};
+use crate::claims::{self, Digest, Mailbox};
+use crate::error::ensure;
 use crate::transaction::Tx;
+use crate::{ApplyError, Entry, FatalError, drops};
+
+/// Counts an order whose payment begins against its buyer's mailbox, unless its hold has done that. The caller stores the
+/// order. Rejects: `MailboxLimitReached`.
+pub(crate) fn claim_mailbox(tx: &mut Tx, entry: &Entry, mut order: Order) -> Result<Order, ApplyError> {
+    if order.claims.is_some() {
+        return Ok(order);
+    }
+    let Some(drop) = drops::get_cached(tx, order.drop_id)? else { return Ok(order) };
+    let Some(mailbox) = Mailbox::of_payer(tx, &drop, order.buyer_id)? else { return Ok(order) };
+
+    let units = order.units();
+    ensure(units <= mailbox.remaining(), Rejection::MailboxLimitReached { limit: drop.per_customer_limit })?;
+    order.claims = Some(mailbox.claim(tx, entry, units));
+    Ok(order)
+}
 
 /// Counts the units of an order against the card that it is being paid with. Returns `false`, and changes nothing, if
 /// that would exceed the limit.

@@ -28,6 +28,8 @@ mod bill;
 mod billing;
 mod bookings;
 mod conduct;
+mod gone;
+mod guest_carts;
 mod id_filter;
 mod item_filter;
 mod limits;
@@ -63,12 +65,14 @@ pub(crate) use billing::with_final_bill;
 pub(crate) use bookings::{expected_booking, first_due_reminder, reminder_key, update_booking};
 pub use conduct::{DECLINES_PER_HOUR, had_recent_decline, wait_after_declines};
 pub(crate) use conduct::{excuse, forget, may_be_of_stranger, record_decline, record_hand_over, rewind_conduct};
+pub use gone::gone_item;
 pub(crate) use id_filter::{NewestOrderIds, is_taken};
 pub use item_filter::ItemFilter;
-pub(crate) use limits::{claim_card, forget_claims};
+pub(crate) use limits::{claim_card, claim_mailbox, forget_claims};
 pub use lines::{LINES_MAX, Line, LineUnits, StoredLine};
 pub use messages::{
-    Command, Event, LeaveParcel, OrderSummary, PlaceOrder, Rejection, Reply, SetLine, SetMetadata, Unlock,
+    Command, Event, GuestHold, LeaveParcel, OrderSummary, PlaceAsGuest, PlaceOrder, Rejection, Reply, SetLine,
+    SetMetadata, TakeOver, Unlock,
 };
 pub use metadata::Metadata;
 pub(crate) use metadata::forget_metadata;
@@ -105,6 +109,8 @@ pub(crate) fn apply(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Repl
             // A repeated request restores this reply from the order's row, so it leaves out what may have changed by then.
             Ok(Reply::Placed(Order { claims: None, unpaid: None, metadata: None, ..order }))
         }
+        Command::PlaceAsGuest(command) => Ok(Reply::PlacedAsGuest(guest_carts::place_as_guest(tx, entry, *command)?)),
+        Command::TakeOver(command) => guest_carts::take_over(tx, entry, command),
         Command::Unlock(command) => access::unlock(tx, command),
         Command::SetLine(command) => Ok(Reply::Changed(set_line::set_line(tx, entry, command)?)),
         Command::SetMetadata(command) => Ok(Reply::Changed(metadata::set_metadata(tx, entry, command)?)),
@@ -234,6 +240,7 @@ fn reserve(
         added_tax_rate: None,
         metadata,
         stored_bill: None,
+        placed_by: None,
     };
     order.set_rate_of_hold(request.drop);
 

@@ -17,7 +17,8 @@ use crate::{ApplyError, Entry, FatalError, Feature, orders};
 ///
 /// Rejects, in this order: `BadMethod`, `NotFound` (also for other buyers), `WrongStatus`, `HoldOver`,
 /// `drops::TakenDown`, `orders::ItemUnavailable`, `AddressRequired`, `SlotRequired`, `orders::ParcelClosed`,
-/// `AmountChanged` (if it does not cost `expected`), `WrongGateway`. Emits `Paying`, then `Due`; for a free order `Confirmed`.
+/// `AmountChanged` (if it does not cost `expected`), `WrongGateway`, `orders::MailboxLimitReached`. Emits `Paying`,
+/// then `Due`; for a free order `Confirmed`.
 pub(super) fn pay(tx: &mut Tx, entry: &Entry, command: Pay, expected: Option<u64>) -> Result<Reply, ApplyError> {
     let Pay { order_id, buyer_id, terms } = command;
     ensure(are_valid(&terms), Rejection::BadMethod)?;
@@ -45,6 +46,7 @@ pub(super) fn pay(tx: &mut Tx, entry: &Entry, command: Pay, expected: Option<u64
     ensure(expected.is_none_or(|amount| amount == order.amount().amount), Rejection::AmountChanged)?;
     ensure_accepted(tx, terms.gateway, order.amount().amount)?;
     let settlement = super::direct::settlement_of(tx, entry, &order)?;
+    let order = orders::claim_mailbox(tx, entry, order)?;
     // No rejections from here on.
     let (order, payment) = begin_payment(tx, entry, order, terms, settlement)?;
     Ok(Reply::Changed(order, payment.into()))
@@ -140,7 +142,8 @@ pub(super) fn begin_payment(
 /// Places an order and starts its payment, atomically.
 ///
 /// Rejects `BadMethod`, then with the rejections of placing an order, then `AddressRequired`, `SlotRequired`,
-/// `AmountChanged` or `orders::AmountRequired`, and `WrongGateway`. Emits the events of placing, then those of paying.
+/// `AmountChanged` or `orders::AmountRequired`, `WrongGateway` and `orders::MailboxLimitReached`. Emits the events of
+/// placing, then those of paying.
 pub(super) fn place_and_pay(
     tx: &mut Tx,
     entry: &Entry,
@@ -167,6 +170,7 @@ pub(super) fn place_and_pay(
     }
     ensure_accepted(tx, terms.gateway, order.amount().amount)?;
     let settlement = super::direct::settlement_of(tx, entry, &order)?;
+    let order = orders::claim_mailbox(tx, entry, order)?;
     // No rejections from here on.
     let (order, payment) = begin_payment(tx, entry, order, terms, settlement)?;
     Ok(Reply::Placed(order, payment.into()))

@@ -1,6 +1,9 @@
 //! What "Today" asks a creator to do: the steps of getting started, and what waits afterwards.
 
+use std::time::Duration;
+
 use livedrop_proto::rest::connect::PaymentRoute;
+use livedrop_proto::rest::list::Page;
 use livedrop_proto::rest::look::Look;
 use livedrop_proto::rest::models::Drop;
 use livedrop_proto::rest::operations as op;
@@ -13,6 +16,12 @@ use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
 use crate::studio::payments;
 use crate::studio::shipping::pickups::PickupTask;
+
+/// Comparing addresses reads every unshipped order, and may wait for downloads. Beyond these bounds the page only links to it.
+const COMPARED_ORDERS_MAX: u64 = 5_000;
+const COMPARING_MAX: Duration = Duration::from_secs(3);
+/// How many addresses over a limit are named.
+const ADDRESSES_MAX: u32 = 3;
 
 /// A step of the checklist.
 pub struct Step {
@@ -148,6 +157,28 @@ pub fn about_orders(counts: &SalesCounts) -> Vec<Task> {
     if counts.open_withdrawals > 0 {
         let label = text("task-withdrawals").with("count", counts.open_withdrawals).to_string();
         tasks.push(Task::new("money", &label, "/studio/orders?status=withdrawn"));
+    }
+    tasks
+}
+
+/// The addresses whose unshipped orders together exceed a limit.
+pub async fn about_addresses(context: &RequestContext, to_ship: u64) -> Vec<Task> {
+    let url = "/studio/shipping/shared-addresses";
+    let unchecked = || vec![Task::new("pin", t("shared-task-check"), url)];
+    if to_ship < 2 {
+        return Vec::new();
+    }
+    if to_ship > COMPARED_ORDERS_MAX {
+        return unchecked();
+    }
+
+    let list = context.api().get(op::ListOwnSharedAddresses::new().with_query(Page::first(ADDRESSES_MAX)));
+    let Ok(Ok(groups)) = tokio::time::timeout(COMPARING_MAX, list).await else { return unchecked() };
+
+    let mut tasks = Vec::new();
+    for group in groups.items.iter().filter(|group| group.over_limit) {
+        let label = text("shared-task").with("count", group.order_count).to_string();
+        tasks.push(Task { detail: Some(t("shared-task-detail").to_owned()), ..Task::new("alert", &label, url) });
     }
     tasks
 }

@@ -3,6 +3,8 @@
 //! An answer stands for a way to take turns and a level of protection. The form holds those two, so that it can keep a
 //! combination that no answer has.
 
+use std::collections::{BTreeMap, BTreeSet};
+
 use livedrop_proto::input::parse_count;
 use livedrop_proto::rest::drops::DropStatus;
 use livedrop_proto::rest::models::Drop;
@@ -11,6 +13,8 @@ use livedrop_texts::t;
 use super::field::Field;
 use super::form::PlanForm;
 use super::items::Cell;
+use super::methods;
+use crate::studio::wording::item_details;
 
 /// The name of the question's radio buttons.
 pub const DEMAND: &str = "demand";
@@ -47,6 +51,29 @@ impl Demand {
 
     fn protection(self) -> &'static str {
         if self == Demand::Steady { "open" } else { "protected" }
+    }
+}
+
+/// What is on sale of one product.
+struct Supply {
+    units: u64,
+    /// Its own limit per customer. A typed 0 allows any number.
+    limit: Option<u64>,
+}
+
+impl Supply {
+    /// What a customer gets of it in a rush. A turn serves a whole quantity, so more than one would leave others with none.
+    fn share(&self) -> u64 {
+        match self.limit {
+            _ if self.units == 0 => 0,
+            None => 1,
+            Some(0) => LIMIT_MAX,
+            Some(limit) => limit.min(LIMIT_MAX),
+        }
+    }
+
+    fn lacks_limit(&self) -> bool {
+        self.units > 1 && self.limit.is_none()
     }
 }
 
@@ -130,17 +157,40 @@ impl PlanForm {
 
     /// The limit per customer unless one is typed. `planner.js` has the same rule.
     pub fn automatic_limit(&self) -> u32 {
-        let quantities = self.items.iter().filter_map(|row| parse_count(row.get(Cell::Units)).ok());
-        self.limit_for(quantities.fold(0, u64::saturating_add))
+        self.limit_for(&self.supplies())
     }
 
-    fn limit_for(&self, units: u64) -> u32 {
+    /// The products that get a limit of one, because the automatic limit alone would allow several of them.
+    pub fn products_limited_to_one(&self) -> BTreeSet<&str> {
+        if self.has(Field::Limit) || !self.gives_one_of_each() || self.automatic_limit() == 1 {
+            return BTreeSet::new();
+        }
+        self.supplies().into_iter().filter(|(_, supply)| supply.lacks_limit()).map(|(product, _)| product).collect()
+    }
+
+    fn gives_one_of_each(&self) -> bool {
+        !self.is_first_come() && !self.has(Field::Edition)
+    }
+
+    fn supplies(&self) -> BTreeMap<&str, Supply> {
+        let mut supplies = BTreeMap::new();
+        for row in &self.items {
+            let limit = parse_count(row.get(Cell::Limit)).ok();
+            let supply = supplies.entry(row.product.as_str()).or_insert(Supply { units: 0, limit });
+            supply.units = supply.units.saturating_add(parse_count(row.get(Cell::Units)).unwrap_or_default());
+        }
+        supplies
+    }
+
+    fn limit_for(&self, supplies: &BTreeMap<&str, Supply>) -> u32 {
+        let units = supplies.values().map(|supply| supply.units).fold(0, u64::saturating_add);
         let limit = if self.has(Field::Edition) {
             LIMIT_MAX
         } else if self.is_first_come() {
             (units / 4).max(STEADY_LIMIT_MIN)
         } else {
-            (units / 10).min(LIMIT_MAX)
+            let one_of_each: u64 = supplies.values().map(Supply::share).sum();
+            one_of_each.min(units / 10).min(LIMIT_MAX)
         };
         u32::try_from(limit).unwrap_or(u32::MAX).max(1)
     }
@@ -151,11 +201,28 @@ impl PlanForm {
         if drop.starts_at <= drop.created_at && self.is_first_come() && self.is(Field::Protection, "protected") {
             self.set(Field::Mode, "room");
         }
-        let items = drop.items.iter().chain(early.into_iter().flat_map(|early| &early.items));
-        let automatic = self.limit_for(items.map(|item| item.stock).fold(0, u64::saturating_add));
+
+        let parts: Vec<_> = [Some(drop), early].into_iter().flatten().map(|part| (part, item_details(part))).collect();
+        let mut supplies = BTreeMap::new();
+        for (item, details) in parts.iter().flat_map(|(part, details)| part.items.iter().zip(details.iter())) {
+            let limit = details.product_limit.map(u64::from);
+            let supply = supplies.entry(details.product_id.as_str()).or_insert(Supply { units: 0, limit });
+            supply.units = supply.units.saturating_add(item.stock);
+        }
+
+        // Either shows that the limit was typed, even if it equals the automatic one.
+        if self.gives_one_of_each() && supplies.values().any(Supply::lacks_limit) {
+            return;
+        }
+        if methods::are_off_for_own_limit(drop) {
+            return;
+        }
+
+        let automatic = self.limit_for(&supplies);
         // One per customer is more likely a rule of the seller than a share of the stock.
         if drop.per_customer_limit == automatic && automatic > 1 {
             self.set(Field::Limit, "");
+            self.set(Field::MethodsLimit, "");
         }
     }
 }
@@ -167,7 +234,7 @@ mod tests {
 
     #[test]
     fn limit_is_a_share_of_the_units_and_allows_a_pair_unless_there_is_a_rush() {
-        for (answer, expected) in [("steady", [2, 2, 7, 250]), ("rush", [1, 1, 3, 10]), ("draw", [1, 1, 3, 10])] {
+        for (answer, expected) in [("steady", [2, 2, 7, 250]), ("rush", [1, 1, 1, 1]), ("draw", [1, 1, 1, 1])] {
             let limit = |units: u64| {
                 let mut form = PlanForm::empty();
                 form.answer(answer);
@@ -176,5 +243,23 @@ mod tests {
             };
             assert_eq!([1, 3, 30, 1_000].map(limit), expected, "{answer}");
         }
+    }
+
+    #[test]
+    fn a_rush_gives_one_of_each_product_until_a_limit_is_typed() {
+        let row =
+            |(product, units): (&str, u64)| ItemRow::piece(product.to_owned(), Vec::new()).with(Cell::Units, units);
+        let mut form = PlanForm::empty();
+        form.answer("rush");
+        form.items = [("print", 100), ("tee", 1), ("tee", 1), ("vase", 1), ("gone", 0)].map(row).to_vec();
+        assert_eq!(form.automatic_limit(), 3);
+        assert_eq!(Vec::from_iter(form.products_limited_to_one()), ["print", "tee"]);
+
+        form.items[0].set(Cell::Limit, 4);
+        assert_eq!(form.automatic_limit(), 6);
+        assert_eq!(Vec::from_iter(form.products_limited_to_one()), ["tee"]);
+
+        form.set(Field::Limit, "5");
+        assert!(form.products_limited_to_one().is_empty());
     }
 }

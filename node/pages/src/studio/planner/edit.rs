@@ -393,7 +393,8 @@ fn change_items(checker: &mut Checker, change: &mut ChangeDrop, current: &PlanFo
     let is_new_kind = is_edition != current.has(Field::Edition);
     let has_same_rows = form.items.len() == current.items.len()
         && form.items.iter().zip(&current.items).all(|(row, known)| row.sells_same(known));
-    if has_same_rows && !is_new_kind {
+    let gains_limits = drop.status == DropStatus::Upcoming && !form.products_limited_to_one().is_empty();
+    if has_same_rows && !is_new_kind && !gains_limits {
         return Stock::default();
     }
     if is_edition {

@@ -170,8 +170,10 @@ fields! {
         stored: super::methods::stored,
         send: |checker, options| options.payment_methods = checker.form.methods(),
     }
-    /// `on` if a protected drop offers them too.
+    /// `on` if they are offered despite protection or the seller's own limit.
     DespiteLimit = "despite_limit" { stored: super::methods::stored_despite_limit }
+    /// The limit with which the stored drop offers them. Keeping or raising it does not turn them off.
+    MethodsLimit = "methods_limit" { stored: super::methods::stored_limit }
     SaveDefaults = "save_defaults" {}
     /// `on` or `off` in the edit of a drop that has the default rates.
     CorrectsDefaults = "corrects_defaults" {}

@@ -28,6 +28,7 @@ impl Checker<'_> {
         }
         let mut skus = Skus::new(&form.items, taken, products.len() == 1 && taken.is_empty());
         let mut listed = BTreeSet::new();
+        let limited_to_one = form.products_limited_to_one();
         for (index, row) in form.items.iter().enumerate().filter(|(_, row)| is_edition || !is_left_out(row)) {
             if row.product.is_empty() {
                 self.errors.add(&Cell::Name.field(index), t("items-error-no-photo"));
@@ -52,6 +53,7 @@ impl Checker<'_> {
                 self.errors.parsed(&Cell::Price.field(index), parse_amount(row.get(Cell::Price), self.currency));
             let limit = Some(form.items[first].get(Cell::Limit)).filter(|typed| !matches!(*typed, "" | "0"));
             let limit = limit.and_then(|typed| self.count(&Cell::Limit.field(first), typed, 1..=u64::from(u32::MAX)));
+            let limit = limit.or(limited_to_one.contains(row.product.as_str()).then_some(1));
             let mut item = NewDropItem::builder()
                 .sku(skus.of(row, name))
                 .product_id(row.product.as_str())

@@ -1,9 +1,11 @@
 //! The ways to pay that a drop offers besides cards.
 //!
 //! Nearly every drop of the studio has a limit per card, which other methods get around. A drop that sells steadily
-//! offers them all the same, and the form says what that gives up. A protected one does so only if the seller asks.
+//! offers them all the same, and the form says what that gives up. One that is protected, or whose seller has typed its
+//! limit, does so only if the seller asks.
 
 use askama::Template;
+use livedrop_proto::input::parse_count;
 use livedrop_proto::rest::drops::DropStatus;
 use livedrop_proto::rest::models::{ChangeDrop, Drop};
 use livedrop_proto::rest::operations as op;
@@ -34,12 +36,13 @@ pub enum Purpose<'a> {
 pub struct MethodChoice {
     /// The choice so far, which can name methods that have no checkbox.
     value: String,
+    stored_limit: String,
     boxes: Vec<MethodBox>,
     /// The form of a new drop only names the methods, until the seller asks to choose.
     shows_boxes: bool,
     has_focus: bool,
     /// Both are true until the question about demand is settled, and the stylesheet shows the part that applies.
-    may_be_protected: bool,
+    may_be_strict: bool,
     may_be_steady: bool,
     is_despite_limit: bool,
 }
@@ -57,11 +60,11 @@ struct MethodBox {
 impl MethodChoice {
     /// Absent for early access, which follows its main drop, and while the cluster waits for an upgrade.
     pub async fn load(context: &RequestContext, form: &PlanForm, currency: &str, purpose: Purpose<'_>) -> Option<Self> {
-        let (may_be_protected, may_be_steady) = match purpose {
+        let (may_be_strict, may_be_steady) = match purpose {
             Purpose::Edit(drop) if drop.main_drop_id.is_some() => return None,
             Purpose::Edit(drop) if drop.status != DropStatus::Upcoming => {
-                let is_protected = drop.protected == Some(true);
-                (is_protected, !is_protected && limits_cards(drop))
+                let is_strict = form.has_strict_limit();
+                (is_strict, !is_strict && limits_cards(drop))
             }
             Purpose::Edit(_) | Purpose::NewDrop => (true, true),
             Purpose::Defaults => (false, false),
@@ -81,10 +84,11 @@ impl MethodChoice {
         let is_usual = matches!(purpose, Purpose::NewDrop) && form.is(Field::Methods, ALL) && !is_despite_limit;
         Some(MethodChoice {
             value: form.get(Field::Methods).to_owned(),
+            stored_limit: form.get(Field::MethodsLimit).to_owned(),
             boxes: others.map(|method| MethodBox::new(form, method)).collect(),
             shows_boxes: has_focus || !is_usual,
             has_focus,
-            may_be_protected,
+            may_be_strict,
             may_be_steady,
             is_despite_limit,
         })
@@ -104,7 +108,7 @@ impl MethodChoice {
         self.boxes.is_empty()
     }
 
-    /// Whether protection would take methods away.
+    /// Whether a strict limit would take methods away.
     pub fn yields_to_limit(&self) -> bool {
         !self.is_despite_limit && self.boxes.iter().any(|method| method.is_checked)
     }
@@ -146,7 +150,18 @@ impl PlanForm {
         if !self.has(Field::Methods) || self.is(Field::Methods, CARD) {
             return None;
         }
-        Some(self.has(Field::DespiteLimit) || !self.is(Field::Protection, "protected"))
+        Some(self.has(Field::DespiteLimit) || !self.has_strict_limit())
+    }
+
+    fn has_strict_limit(&self) -> bool {
+        self.is(Field::Protection, "protected") || self.has_own_limit()
+    }
+
+    /// Whether the seller has typed a limit, and so cares that it holds. `planner.js` has the same rule.
+    pub fn has_own_limit(&self) -> bool {
+        let typed = parse_count(self.get(Field::Limit)).unwrap_or_default();
+        let stored = parse_count(self.get(Field::MethodsLimit)).unwrap_or(u64::MAX);
+        self.limits_cards() && typed > 0 && typed < stored
     }
 
     /// Takes over the checkboxes, if the seller has changed any.
@@ -180,12 +195,23 @@ fn limits_cards(drop: &Drop) -> bool {
     drop.checks.is_some_and(|checks| checks.card)
 }
 
-/// The choice of a stored drop. Without protection the form has no checkbox for the limit per card, so methods that
-/// the limit keeps off are shown as off.
-pub fn stored(drop: &Drop) -> Option<String> {
-    if limits_cards(drop) && drop.protected != Some(true) && drop.methods_despite_card_limit != Some(true) {
+fn allows_only_cards(drop: &Drop) -> bool {
+    limits_cards(drop) && drop.methods_despite_card_limit != Some(true)
+}
+
+/// Whether a drop without protection has chosen methods that its limit keeps off.
+pub fn are_off_for_own_limit(drop: &Drop) -> bool {
+    drop.protected != Some(true) && allows_only_cards(drop) && stored(drop).is_some_and(|methods| methods != CARD)
+}
+
+pub fn stored_limit(drop: &Drop) -> Option<String> {
+    if drop.per_customer_limit == 0 || drop.protected == Some(true) || allows_only_cards(drop) {
         return None;
     }
+    Some(drop.per_customer_limit.to_string())
+}
+
+pub fn stored(drop: &Drop) -> Option<String> {
     drop.payment_methods.as_ref().map(|methods| methods.join(","))
 }
 

@@ -4,6 +4,7 @@ use askama::Template;
 use askama::filters::HtmlSafe;
 use jiff::Timestamp;
 use livedrop_proto::rest::models::DropOptions;
+use livedrop_proto::rest::reach::ReachQuery;
 use livedrop_texts::{t, text};
 
 use super::check::Checker;
@@ -11,6 +12,7 @@ use super::field::Field;
 use super::form::PlanForm;
 use super::stock::units;
 use crate::render::clock::Clock;
+use crate::serving::request_context::RequestContext;
 use crate::studio::wording::{duration, price_range};
 
 #[derive(Template)]
@@ -21,9 +23,22 @@ pub struct Summary {
 
 impl HtmlSafe for Summary {}
 
+/// The warning for a drop whose emails would not reach all followers in time.
+pub async fn reach(context: &RequestContext, form: &PlanForm) -> Option<String> {
+    let starts_at = Checker::new(form, form.get(Field::Currency), context.now()).start().map(|at| at.to_string());
+    let query = ReachQuery::builder().maybe_starts_at(starts_at).waiting_room(form.has_room()).build();
+    crate::studio::reach::notice(context, query).await
+}
+
 impl Summary {
+    pub async fn load(context: &RequestContext, form: &PlanForm, currency: &str) -> Self {
+        let mut summary = Summary::of(form, currency, context.now());
+        summary.lines.extend(reach(context, form).await);
+        summary
+    }
+
     /// Leaves out what is missing or invalid so far.
-    pub fn of(form: &PlanForm, currency: &str, now: Timestamp) -> Self {
+    fn of(form: &PlanForm, currency: &str, now: Timestamp) -> Self {
         let mut checker = Checker::new(form, currency, now);
         let is_edition = form.has(Field::Edition);
         let stock = checker.listing(&[]);
@@ -45,6 +60,8 @@ impl Summary {
         let countries: std::collections::BTreeSet<&str> = served.map(|to| to.country.as_str()).collect();
         let is_worldwide = countries.contains(livedrop_proto::input::country::OTHER);
         let prices: Vec<_> = stock.main.iter().chain(&stock.early).filter_map(|item| item.price.clone()).collect();
+        let is_one_of_each = stock.main.iter().any(|item| item.product_limit == Some(1))
+            && stock.main.iter().all(|item| item.product_limit == Some(1) || matches!(item.stock, Some(0 | 1)));
         let lines = [
             counted("items-count", items as u64).filter(|_| items > 1),
             price_range(&prices),
@@ -55,6 +72,7 @@ impl Summary {
             counted("planner-summary-early", units(&stock.early)),
             counted("planner-summary-limit", limit.into())
                 .filter(|_| items > 0 && checker.errors.of(Field::Limit.name()).is_none()),
+            when(is_one_of_each, "planner-summary-one-each"),
             when(checker.is_protected(limit), "planner-summary-protected"),
             when(form.is(Field::Access, "only"), "planner-access-only"),
             since.map(|day| text("planner-summary-since").with("day", day).to_string()),

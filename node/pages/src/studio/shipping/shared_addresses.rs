@@ -63,6 +63,7 @@ impl GroupsPage {
 struct Group {
     order_count: u64,
     account_count: u64,
+    is_over_limit: bool,
     rows: Vec<Row>,
     /// The URL of more of its orders.
     more: Option<String>,
@@ -188,6 +189,7 @@ async fn groups_page(context: &RequestContext, params: GroupsParams) -> Result<G
         Group {
             order_count: shared.order_count,
             account_count: shared.account_count,
+            is_over_limit: shared.over_limit,
             rows: shared
                 .orders
                 .iter()

@@ -91,6 +91,11 @@ impl Actor<'_> {
         if plan.limit > 0 && plan.has_shares {
             terms["share_per_source"] = json!(true);
         }
+        // As in a steady drop of the studio.
+        if plan.limit > 0 && plan.has_shares && !plan.is_protected {
+            terms["limit_per_card"] = json!(true);
+            terms["methods_despite_card_limit"] = json!(true);
+        }
         if plan.ships {
             terms["ships_to"] = json!([
                 {"country": "DE", "postage": euros(490), "additional_postage": euros(150)},

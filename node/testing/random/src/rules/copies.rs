@@ -1,5 +1,7 @@
 //! A copy of a drop sells as its original did.
 
+use std::collections::BTreeMap;
+
 use serde_json::{Value, json};
 
 use super::{Expectation, Finding, Moment, Rule};
@@ -58,12 +60,26 @@ fn terms(drop: &DropView) -> Value {
 fn limit_by_stock(original: &DropView, copy: &DropView) -> Option<u64> {
     let expects_rush =
         original.waiting_room.is_some() || original.protected == Some(true) && has_opened_at_once(original);
+    if expects_rush && products(original).iter().any(|(units, limit)| *units > 1 && limit.is_none()) {
+        return None;
+    }
     let share = |drop: &DropView| {
+        let one_of_each: u64 = products(drop).iter().map(|(_, limit)| u64::from(limit.unwrap_or(1))).sum();
         let units: u64 = drop.items.iter().map(|item| item.stock).sum();
-        if expects_rush { (units / 10).clamp(1, 10) } else { (units / 4).max(2) }
+        if expects_rush { (units / 10).min(one_of_each).clamp(1, 10) } else { (units / 4).max(2) }
     };
     let limit = u64::from(original.per_customer_limit);
     (limit > 1 && limit == share(original)).then(|| share(copy))
+}
+
+/// The units and the limit of each product that has units.
+fn products(drop: &DropView) -> Vec<(u64, Option<u32>)> {
+    let mut products = BTreeMap::new();
+    for item in drop.items.iter().filter(|item| item.stock > 0) {
+        let limit = drop.details(&item.sku).and_then(|details| details.product_limit);
+        products.entry(drop.product_of(&item.sku)).or_insert((0, limit)).0 += item.stock;
+    }
+    products.into_values().collect()
 }
 
 fn has_opened_at_once(drop: &DropView) -> bool {

@@ -6,11 +6,11 @@ use super::{Expectation, Finding, Moment, Rule};
 use crate::view::OrderView;
 
 pub const LIMITS_HOLD: Expectation = Expectation("No buyer gets more than a limit allows");
-pub const ONE_SHARE_PER_MAILBOX: Expectation = Expectation("In a protected drop, one mailbox gets one limit");
+pub const ONE_SHARE_PER_MAILBOX: Expectation = Expectation("Where cards are compared, one mailbox gets one limit");
 pub const NETWORK_HOLDS_A_SHARE: Expectation =
     Expectation("A network holds unpaid at most a tenth of the units, or one more than a customer's limit");
 
-pub const RULES: &[Rule] = &[limits_hold, network_holds_a_share];
+pub const RULES: &[Rule] = &[limits_hold, mailbox_pays_for_one_share, network_holds_a_share];
 
 fn limits_hold(moment: &Moment, findings: &mut Vec<Finding>) {
     for gain in moment.changes.taken.iter().chain(&moment.changes.offered) {
@@ -37,6 +37,22 @@ fn limits_hold(moment: &Moment, findings: &mut Vec<Finding>) {
         let of_product: u32 = of_product.map(|line| line.units_left()).sum();
         if drop.details(gain.sku).and_then(|details| details.product_limit).is_some_and(|limit| of_product > limit) {
             findings.push(LIMITS_HOLD.broken_in(drop, format!("{buyer} has {of_product} of a limited product")));
+        }
+    }
+}
+
+fn mailbox_pays_for_one_share(moment: &Moment, findings: &mut Vec<Finding>) {
+    let is_paid = |order: &&OrderView| order.status == OrderStatus::Confirmed && order.amount.amount > 0;
+
+    for drop in moment.after.drops.values().filter(|drop| drop.checks.is_some_and(|checks| checks.card)) {
+        for buyer in drop.orders.iter().filter(is_paid).map(|order| order.buyer) {
+            let paid = moment.after.family(drop).flat_map(|member| &member.orders).filter(is_paid);
+            let of_mailbox = paid.filter(|order| order.buyer.mailbox_owner() == buyer.mailbox_owner());
+            let units: u32 = of_mailbox.map(|order| order.units_left()).sum();
+            if moment.after.family(drop).all(|member| units > member.per_customer_limit) {
+                let text = format!("the mailbox of {buyer} has paid for {units} units");
+                findings.push(ONE_SHARE_PER_MAILBOX.broken_in(drop, text).for_buyer(buyer));
+            }
         }
     }
 }

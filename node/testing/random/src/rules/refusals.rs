@@ -71,7 +71,8 @@ impl<'a> Request<'a> {
             "mailbox_limit_reached" => {
                 let mut others = memory.wishes.earlier().filter(|wish| wish.drop == drop.label && wish.buyer != buyer);
                 others.any(|wish| wish.buyer.mailbox_owner() == buyer.mailbox_owner())
-                    || self.picks.iter().any(|pick| !allowance.mailbox_allows(pick.units))
+                    || self.picks.iter().any(|pick| !allowance.mailbox_can_pay(pick.units))
+                    || self.order.is_some() && !allowance.mailbox_can_pay(0)
             }
             "share_reached" => self.picks.iter().any(|pick| allowance.may_exceed_share(pick.units)),
             "too_many_unpaid_holds" => memory.may_have_to_wait(buyer, drop.label, moment.before.now),

@@ -68,7 +68,7 @@ impl Parts {
             () => "message-mail-reason-buyer",
         };
         let button = match recipient.order_id {
-            Some(order) => (t("mail-order-button"), format!("/orders/{order}")),
+            Some(order) => (t("mail-order-button"), links::order_path(view, account, order, now)?),
             None if is_news => (t("mail-news-button-all"), format!("/creators/{}", creator.id)),
             // A test has no order.
             None => (t("mail-order-button"), "/orders".to_owned()),

@@ -74,6 +74,14 @@ impl Occasion<'_> {
         }
 
         let Some(mut content) = write()? else { return Ok(None) };
+        // Mail apps open links in a browser of their own, where nobody is signed in.
+        if let Some(order_id) = mail.order_id
+            && let Some((_, path)) = &mut content.button
+            && *path == format!("/orders/{order_id}")
+        {
+            *path = links::order_path(view, account, order_id, self.now)?;
+        }
+
         content.byline = Byline::for_mail(view, mail)?;
         if content.byline.is_some() && content.head.is_none() {
             content.head = Some(Head::of_subject(Layout::Notice, &content.subject));

@@ -15,7 +15,7 @@ use livedrop_texts::{TimeStyle, decimal, t, text};
 
 use super::order_mails::{OrderMail, row};
 use super::{Head, Items, Layout, MailContent, Occasion, Written, date, name, quoted};
-use crate::mail::links::Purpose;
+use crate::mail::links::{self, Purpose};
 use crate::wording::{self, money};
 
 /// What an order costs besides its items, and in total. Each has a label and an amount.
@@ -77,12 +77,13 @@ pub(super) fn content(occasion: &Occasion, order: &Order) -> Written {
         has_terms: true,
         ..about.content("mail-receipt-subject", paragraphs, Vec::new())
     };
-    // A guest gets no mail when the account is created, so this one confirms the address. Its page leads on to the order.
+    // A guest gets no mail when the account is created, so this one confirms the address. Its page shows the order.
     if occasion.account.is_unconfirmed_guest()
         && let Some(token) = occasion.token(Purpose::VerifyEmail)?
+        && let Some(shown) = links::order_token(view, occasion.account, order.id, occasion.now)?
     {
         content.paragraphs.push(t("mail-guest-confirm").to_owned());
-        content.button = Some((t("mail-guest-button"), format!("/confirm/{token}?order={}", order.id)));
+        content.button = Some((t("mail-guest-button"), format!("/confirm/{token}?order={}&view={shown}", order.id)));
         content.reason = t("mail-guest-reason").to_owned();
     }
     Ok(Some(content))

@@ -165,7 +165,7 @@ fn a_mail_about_an_order_says_what_is_true_now() {
         Receipt number: TEST-R-1, 4 March 2027
 
         View your order:
-        https://shop.example/orders/ord_00000000000000000000000001
+        https://shop.example/orders/ord_00000000000000000000000001/standing/TOKEN
 
         You are receiving this email because you ordered from this shop.
         Email settings: https://shop.example/settings
@@ -189,7 +189,7 @@ fn a_mail_about_an_order_says_what_is_true_now() {
         https://dhl.example/0034
 
         View your order:
-        https://shop.example/orders/ord_00000000000000000000000001
+        https://shop.example/orders/ord_00000000000000000000000001/standing/TOKEN
 
         You are receiving this email because you ordered from this shop.
         Email settings: https://shop.example/settings
@@ -229,7 +229,7 @@ fn a_mail_about_an_order_says_what_is_true_now() {
         Receipt number: TEST-R-1, 4 March 2027
 
         View your order:
-        https://shop.example/orders/ord_00000000000000000000000001
+        https://shop.example/orders/ord_00000000000000000000000001/standing/TOKEN
 
         You are receiving this email because you ordered from this shop.
         Email settings: https://shop.example/settings
@@ -396,7 +396,7 @@ fn mails_are_in_the_language_of_their_reader() {
         Belegnummer: TEST-R-1, 4. März 2027
 
         Bestellung ansehen:
-        https://shop.example/orders/ord_00000000000000000000000001
+        https://shop.example/orders/ord_00000000000000000000000001/standing/TOKEN
 
         Du erhältst diese E-Mail, weil du in diesem Shop bestellt hast.
         E-Mail-Einstellungen: https://shop.example/settings
@@ -683,7 +683,17 @@ fn news_for(
     created_at: Timestamp,
 ) -> Option<(String, String)> {
     let (mail, push) = (Progress::default(), Progress::default());
-    let broadcast = Broadcast { drop_id, kind, creator_id: CREATOR, created_at, mail, push };
+    let broadcast = Broadcast {
+        drop_id,
+        kind,
+        creator_id: CREATOR,
+        created_at,
+        mail,
+        push,
+        starts_after: None,
+        reminds_of: None,
+        cutoff: None,
+    };
     let now = backend.now();
     let written = read_state(backend, |view| content::NewsWriter::default().write(view, &broadcast, reader, now));
     written.unwrap().value.map(|(address, content)| (address, whole_text(&content)))
@@ -732,6 +742,9 @@ fn followers_share_a_draft_but_not_their_language_or_their_link() {
         created_at: NOW,
         mail: Progress::default(),
         push: Progress::default(),
+        starts_after: None,
+        reminds_of: None,
+        cutoff: None,
     };
     let write = |writer: &mut content::NewsWriter, n| {
         read_state(&backend, |view| writer.write(view, &broadcast, buyer(n), NOW)).unwrap().value.unwrap()

@@ -1,4 +1,4 @@
-use super::{checks_of, claim_count, mailbox_limit, protected, shop};
+use super::{change_email, checks_of, claim_count, mailbox_limit, protected, shop};
 use crate::claims::{Checks, RETENTION_MS, card_digest};
 use crate::drops::{self, Schedule};
 use crate::orders::{Order, Status};
@@ -78,6 +78,50 @@ fn an_open_drop_can_count_cards_without_mailboxes() {
         machine.settle(1_000);
     }
     assert_eq!((machine.order(3).claims, claim_count(&machine)), (None, 0));
+}
+
+fn open_shop(version: u32, limit: u32) -> Machine {
+    let options = drops::DropOptions::default().limit_per_card(Some(true));
+    shop(version, Schedule { terms: None, options, ..protected(9, limit) })
+}
+
+#[test]
+fn an_open_drop_counts_a_mailbox_from_the_start_of_its_payment() {
+    let mut machine = open_shop(8, 2);
+    change_email(&mut machine, 2, "kim+unconfirmed@example.com", false);
+    for buyer in 1..=3 {
+        machine.place(buyer, buyer, 2).expect("a hold uses up nothing");
+    }
+    pay_with(&mut machine, 1, "visa");
+    assert_eq!(machine.pay(2, 2), mailbox_limit(2));
+    assert_eq!(machine.order(2).status, Status::Reserved);
+
+    machine.report(1, Outcome::Declined { code: "card_declined".into() }).expect("the attempt is current");
+    machine.report(1, Outcome::Canceled).expect("the attempt is current");
+    assert_eq!(claim_count(&machine), 0);
+
+    machine.pay(2, 2).expect("the decline has released the mailbox");
+    machine.report(2, Outcome::Created { intent_id: "pi_2".into() }).expect("the attempt is current");
+    machine.report(2, Outcome::Succeeded).expect("the attempt is current");
+    assert_eq!(machine.pay(3, 3), mailbox_limit(2), "it counts without a card");
+
+    refund(&mut machine, 2, None, true);
+    machine.pay(3, 3).expect("the units were restocked");
+}
+
+#[test]
+fn an_open_drop_counts_the_mailboxes_of_payments_after_the_upgrade() {
+    let mut machine = open_shop(7, 1);
+    for buyer in 1..=3 {
+        machine.place(buyer, buyer, 1).expect("it is within the limit");
+    }
+    pay_with(&mut machine, 1, "visa");
+    machine.activate_latest_version();
+    pay_with(&mut machine, 2, "amex");
+
+    machine.report(1, Outcome::Declined { code: "card_declined".into() }).expect("the attempt is current");
+    machine.report(1, Outcome::Canceled).expect("the attempt is current");
+    assert_eq!(machine.pay(3, 3), mailbox_limit(1));
 }
 
 #[test]

@@ -2,9 +2,10 @@
 //! it is stored, and no order is refused for it.
 
 mod building;
+mod limits;
 
 use std::cmp::Reverse;
-use std::collections::{HashMap, HashSet};
+use std::collections::{BTreeMap, HashSet};
 
 use axum::extract::{Path, State};
 use livedrop_domain::orders::{self, Order, Position, Status};
@@ -27,11 +28,19 @@ use crate::rest::middleware::identity::Seller;
 use crate::rest::pagination::{Cursor, Paged};
 use crate::rest::problem::Problem;
 use crate::rest::response::ApiResponse;
-use building::Building;
+use building::{Building, join_similar};
+use limits::LimitUse;
 
-/// The position of a group in the list: by its number of orders, then by its oldest order.
+/// The position of a group in the list: those over a limit first, then by its number of orders, then by its oldest order.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Rank(Reverse<u64>, OrderId);
+
+impl Rank {
+    fn of(members: &[Member]) -> Self {
+        let weight = (u64::from(is_over_limit(members)) << 63) | members.len() as u64;
+        Rank(Reverse(weight), members[members.len() - 1].order_id)
+    }
+}
 
 impl Cursor for Rank {
     const KIND: u8 = b'G';
@@ -54,10 +63,39 @@ struct Member {
     is_shipped: bool,
     /// The first order of its parcel. Orders that merely share one are no finding.
     parcel: OrderId,
+    /// How many newer orders there are.
+    age: usize,
+    limit_uses: Vec<LimitUse>,
 }
 
-/// The orders to each building, newest first.
-type Buildings = HashMap<Building, Vec<Member>>;
+fn is_over_limit(members: &[Member]) -> bool {
+    limits::is_any_exceeded(members.iter().flat_map(|member| &member.limit_uses))
+}
+
+/// An order that is paid and not refunded.
+struct Paid {
+    order: Order,
+    address: Option<shipping::StoredAddress>,
+    limit_uses: Vec<LimitUse>,
+}
+
+/// The orders to each building.
+#[derive(Default)]
+struct Buildings {
+    members: BTreeMap<Building, Vec<Member>>,
+    order_count: usize,
+}
+
+impl Buildings {
+    /// Each group has its newest order first.
+    fn into_groups(self) -> Vec<Vec<Member>> {
+        let mut groups = join_similar(self.members);
+        for members in &mut groups {
+            members.sort_by_key(|member| member.age);
+        }
+        groups
+    }
+}
 
 /// List the addresses to which several orders of a drop go.
 pub async fn list(
@@ -70,7 +108,7 @@ pub async fn list(
     let found = paged.read_latest(&state, |view| drops::get(view, id)).await?;
     let drop = ensure_owner(found.value, creator_id)?;
     let read = state.begin_long_read().await?;
-    let mut buildings = Buildings::new();
+    let mut buildings = Buildings::default();
     if drop.ships() {
         add_orders(&state, &read, id, &mut buildings).await?;
     }
@@ -85,7 +123,7 @@ pub async fn list_own(
 ) -> Result<ApiResponse<rest::List<api::SharedAddress>>, Problem> {
     let index = catch_up(&state, &paged.headers, paged.consistency, Consistency::Linearizable).await?;
     let read = state.begin_long_read().await?;
-    let mut buildings = Buildings::new();
+    let mut buildings = Buildings::default();
     let mut before = Some((Timestamp::NEVER, OrderId::from_u128(0)));
     while let Some(end) = before {
         let step = move |view: &dyn View| {
@@ -109,12 +147,13 @@ async fn respond(
     paged: &Paged<Rank>,
     buildings: Buildings,
 ) -> Result<ApiResponse<rest::List<api::SharedAddress>>, Problem> {
-    let rank = |members: &[Member]| Rank(Reverse(members.len() as u64), members[members.len() - 1].order_id);
-    let mut groups: Vec<(Rank, Vec<Member>)> = buildings
-        .into_values()
+    let groups = tokio::task::spawn_blocking(move || buildings.into_groups()).await;
+    let mut groups: Vec<(Rank, Vec<Member>)> = groups
+        .map_err(|error| FatalError::new("grouping addresses", error))?
+        .into_iter()
         .filter(|members| members.iter().any(|member| member.parcel != members[0].parcel))
         .filter(|members| members.iter().any(|member| !member.is_shipped))
-        .map(|members| (rank(&members), members))
+        .map(|members| (Rank::of(&members), members))
         .filter(|(rank, _)| paged.request.after.is_none_or(|after| *rank > after))
         .collect();
     let limit = paged.request.limit;
@@ -152,28 +191,33 @@ async fn add_orders(
     }
 }
 
-async fn add_members(
-    state: &AppState,
-    paid: Vec<(Order, Option<shipping::StoredAddress>)>,
-    buildings: &mut Buildings,
-) -> Result<(), Problem> {
-    for (order, stored) in paid {
-        if let Some(address) = decrypt(state, order.id, stored).await? {
-            let (is_shipped, parcel) = (!order.awaits_parcel(), order.ships_with().unwrap_or(order.id));
-            let member = Member { order_id: order.id, buyer_id: order.buyer_id, is_shipped, parcel };
-            buildings.entry(Building::of(&address)).or_default().push(member);
-        }
+async fn add_members(state: &AppState, paid: Vec<Paid>, buildings: &mut Buildings) -> Result<(), Problem> {
+    for Paid { order, address, limit_uses } in paid {
+        let Some(address) = decrypt(state, order.id, address).await? else { continue };
+        let member = Member {
+            order_id: order.id,
+            buyer_id: order.buyer_id,
+            is_shipped: !order.awaits_parcel(),
+            parcel: order.ships_with().unwrap_or(order.id),
+            age: buildings.order_count,
+            limit_uses,
+        };
+        buildings.members.entry(Building::of(&address)).or_default().push(member);
+        buildings.order_count += 1;
     }
     Ok(())
 }
 
 /// The orders that are paid and not refunded, each with its encrypted address.
-fn with_addresses(
-    view: &dyn View,
-    orders: impl Iterator<Item = Order>,
-) -> Result<Vec<(Order, Option<shipping::StoredAddress>)>, FatalError> {
-    let paid = orders.filter(|order| order.status == Status::Confirmed);
-    paid.map(|order| disclosure::recipient(view, &order).map(|address| (order, address))).collect()
+fn with_addresses(view: &dyn View, orders: impl Iterator<Item = Order>) -> Result<Vec<Paid>, FatalError> {
+    let mut drops = DropCache::default();
+    let mut paid = Vec::new();
+    for order in orders.filter(|order| order.status == Status::Confirmed) {
+        let address = disclosure::recipient(view, &order)?;
+        let limit_uses = limits::used_by(&order, drops.of(view, &order)?);
+        paid.push(Paid { order, address, limit_uses });
+    }
+    Ok(paid)
 }
 
 /// Reads the listed orders again, so that the addresses of a whole drop are never in memory at once.
@@ -189,7 +233,7 @@ async fn group_shape(
         let found = listed.iter().map(|id| orders::get(view, *id)).collect::<Result<Vec<_>, _>>()?;
         let paid = with_addresses(view, found.into_iter().flatten())?.into_iter();
         let mut drops = DropCache::default();
-        paid.map(|(order, stored)| Ok((drops.named_lines(view, &order)?, order, stored)))
+        paid.map(|Paid { order, address, .. }| Ok((drops.named_lines(view, &order)?, order, address)))
             .collect::<Result<Vec<_>, FatalError>>()
     };
     let mut orders = Vec::new();
@@ -210,5 +254,5 @@ async fn group_shape(
     }
     let accounts: HashSet<AccountId> = members.iter().map(|member| member.buyer_id).collect();
     let group = api::SharedAddress::builder().order_count(members.len() as u64).account_count(accounts.len() as u64);
-    Ok(group.orders(orders).build())
+    Ok(group.over_limit(is_over_limit(&members)).orders(orders).build())
 }

@@ -1,9 +1,15 @@
 //! Reduces a shipping address to its building, so that different spellings compare as equal. This is a heuristic;
 //! `docs/fairness.md` lists its limits.
 
+use std::collections::BTreeMap;
+
 use livedrop_proto::input::normalize_char;
 use livedrop_proto::rest::delivery::Address;
-use livedrop_workers::search::fold;
+use livedrop_workers::search::{fold, within_edit_distance};
+
+/// How many other streets with its postal code and house number a street is compared with, and how many of its letters.
+const COMPARED_STREETS_MAX: usize = 100;
+const COMPARED_LETTERS_MAX: usize = 32;
 
 /// Street types with their other spellings, folded.
 const STREET_TYPES: &[(&str, &[&str])] = &[
@@ -56,8 +62,59 @@ const UNITS: &[&str] = &[
 ];
 
 /// Country, postal code, street and house number, without the name and the apartment.
-#[derive(Debug, PartialEq, Eq, Hash)]
-pub struct Building(String);
+#[derive(Debug, PartialEq, Eq, Hash, PartialOrd, Ord)]
+pub struct Building {
+    /// All but the street. A parcel with a typo here would not arrive.
+    place: String,
+    street: String,
+}
+
+/// Joins the lists of buildings whose streets differ only by typos, also by way of a third spelling.
+pub fn join_similar<T>(buildings: BTreeMap<Building, Vec<T>>) -> Vec<Vec<T>> {
+    let (buildings, mut lists): (Vec<Building>, Vec<Vec<T>>) = buildings.into_iter().unzip();
+    // The index of the list that has the entries of each building.
+    let mut homes: Vec<usize> = (0..buildings.len()).collect();
+
+    for (index, building) in buildings.iter().enumerate() {
+        let at_same_place = (0..index).rev().take_while(|other| buildings[*other].place == building.place);
+        let others: Vec<usize> = at_same_place.take(COMPARED_STREETS_MAX).collect();
+        for other in &others {
+            let home = homes[*other];
+            if home == index || !are_similar(&building.street, &buildings[*other].street) {
+                continue;
+            }
+
+            let entries = std::mem::take(&mut lists[home]);
+            lists[index].extend(entries);
+            for moved in &others {
+                if homes[*moved] == home {
+                    homes[*moved] = index;
+                }
+            }
+        }
+    }
+
+    lists.retain(|list| !list.is_empty());
+    lists
+}
+
+fn are_similar(one: &str, other: &str) -> bool {
+    // 42nd Street is no typo of 43rd Street.
+    if !one.matches(char::is_numeric).eq(other.matches(char::is_numeric)) {
+        return false;
+    }
+
+    let one: Vec<char> = one.chars().take(COMPARED_LETTERS_MAX).collect();
+    let other: Vec<char> = other.chars().take(COMPARED_LETTERS_MAX).collect();
+    let typos = if one.len().max(other.len()) >= 7 { 2 } else { 1 };
+    if within_edit_distance(&one, &other, typos) {
+        return true;
+    }
+
+    // A street type that is mistyped was not shortened, and one may be left out.
+    let common = one.len().min(other.len());
+    common >= 4 && within_edit_distance(&one[..common], &other[..common], 1)
+}
 
 #[derive(Debug, PartialEq, Eq)]
 enum Token {
@@ -80,7 +137,7 @@ impl Building {
             }
             country => street_and_house(&street_part(parts), country),
         };
-        Building(format!("{} {} {street} {house}", address.country, area(address)))
+        Building { place: format!("{} {} {house}", address.country, area(address)), street }
     }
 }
 
@@ -286,11 +343,36 @@ mod tests {
         }
     }
 
+    #[test]
+    fn typos_in_the_street_are_joined_and_other_streets_are_not() {
+        let doors: [&[&str]; 8] = [
+            &["Hauptstraße 5", "Haubtstr. 5", "Hauptstrase 5", "Huaptstrasse 5", "Auptstr 5", "Hauptsrtasse 5"],
+            &["Hauptstraße 6"],
+            &["Lindenweg 5", "Lindnweg 5", "Linden Wegg 5", "Am Lindenweg 5"],
+            &["Birkenweg 5"],
+            &["5 Main Street", "5 Mian St", "5 Main Stret", "5 Main"],
+            &["5 Oak St"],
+            &["5 W 42nd St"],
+            &["5 W 43rd St"],
+        ];
+        let mut buildings = BTreeMap::<Building, Vec<usize>>::new();
+        for (door, spellings) in doors.iter().enumerate() {
+            for spelling in *spellings {
+                buildings.entry(building(&format!("DE|01067|{spelling}"))).or_default().push(door);
+            }
+        }
+
+        let mut groups = join_similar(buildings);
+        groups.sort();
+        let expected: Vec<_> = doors.iter().enumerate().map(|(door, spellings)| vec![door; spellings.len()]).collect();
+        assert_eq!(groups, expected);
+    }
+
     proptest! {
         #[test]
         fn any_text_has_a_building_of_its_country(lines in "([ ,|/0-9a-cß-]|\\PC|apt|nr|str){0,30}") {
-            let Building(key) = building(&format!("DE|{lines}"));
-            prop_assert!(key.starts_with("DE "));
+            let Building { place, .. } = building(&format!("DE|{lines}"));
+            prop_assert!(place.starts_with("DE "));
         }
     }
 }
