@@ -20,6 +20,7 @@ use super::{browser, seed};
 
 const TEST: &str = "a_stranger_pays_by_card_and_gets_a_parcel_while_the_leader_is_killed";
 const BANK_TEST: &str = "a_stranger_pays_at_a_bank";
+const GUEST_TEST: &str = "guests_say_who_they_are_beside_a_card_or_in_a_wallet";
 /// How long a browser may take to its second card.
 const TEST_TIMEOUT: Duration = Duration::from_secs(180);
 
@@ -27,7 +28,27 @@ pub fn tests() -> Vec<Trial> {
     vec![
         external_test(TEST, browser::missing_requirement(), a_stranger_gets_a_parcel),
         external_test(BANK_TEST, browser::missing_requirement(), a_stranger_pays_at_a_bank),
+        external_test(GUEST_TEST, browser::missing_requirement(), guests_say_who_they_are),
     ]
+}
+
+async fn guests_say_who_they_are() {
+    let seed = seed(GUEST_TEST);
+    let gateway = Gateway::start().await.unwrap();
+    let folder = tempfile::tempdir().unwrap();
+    let options = gateway::options(&gateway.url(), folder.path()).unwrap().set("payments", "hold_seconds", 300);
+    // A demo has an outbox.
+    let options = options.set("http", "demo_sign_ins", true);
+
+    let run = async |cluster: &mut Cluster| {
+        let shop = Shop::open(cluster, seed.seed(), 0).await?;
+        let urls = cluster.urls().to_vec();
+        browser::run("the checkout asks a guest who she is", &urls, |command| {
+            command.env("CREATOR", format!("{}@example.com", shop.creator.name));
+        })
+        .await
+    };
+    Cluster::with(options, run).await.unwrap();
 }
 
 async fn a_stranger_pays_at_a_bank() {

@@ -1,10 +1,13 @@
 //! Two drops of a [marketplace](crate::marketplace) have a cart, and items with their own products and prices. Buyers add,
 //! change and remove lines at any time, also too late, and the seller refunds single lines.
+//!
+//! In every run, some orders are placed by a new guest, and then taken over by their buyer.
 
+use livedrop_domain::accounts::{RegisterGuest, SignIn, guest_id};
 use livedrop_domain::drops::{ItemTerms, NewItem, Schedule};
-use livedrop_domain::orders::{self, LineUnits, Order, SetLine};
+use livedrop_domain::orders::{self, LineUnits, Order, PlaceAsGuest, PlaceOrder, SetLine};
 use livedrop_domain::payments::{self, ItemizedRefund, RefundItems};
-use livedrop_domain::{AccountId, Command, Currency, DropId, Money, ProductId};
+use livedrop_domain::{AccountId, Command, Currency, DropId, Money, ProductId, SessionId};
 
 use crate::clients::drop_id;
 use crate::rng::SeededRng;
@@ -42,6 +45,21 @@ pub fn add_to(sale: &mut Schedule, random: &mut SeededRng) {
 
 pub fn any_sku(random: &mut SeededRng) -> String {
     random.choose(&ITEMS).0.into()
+}
+
+/// The same order from a new browser that is not signed in.
+pub fn place_as_guest(place: PlaceOrder) -> Command {
+    let buyer_id = guest_id(AccountId::from_bytes(place.order_id.bytes()));
+    let sign_in = SignIn {
+        session_id: SessionId::from_bytes(place.order_id.bytes()),
+        account_id: buyer_id,
+        refresh_hash: [1; 32],
+        lifetime_ms: 3_600_000,
+        session_epoch: None,
+        device: None,
+    };
+    let guest = RegisterGuest { email: String::new(), language: None, sign_in };
+    PlaceAsGuest { guest, place: PlaceOrder { buyer_id, ..place } }.into()
 }
 
 pub fn change_line(order: &Order, random: &mut SeededRng) -> Command {

@@ -245,6 +245,7 @@ impl Clients {
         };
         match self.random.in_range(0..4) {
             0 => payments::Command::PlaceAndPay(payments::PlaceAndPay { place, terms: self.payment_terms() }).into(),
+            1 if drop_id != DRAW => carts::place_as_guest(place),
             _ => orders::Command::Place(place).into(),
         }
     }
@@ -271,6 +272,9 @@ impl Clients {
         }
         if self.closing {
             return;
+        }
+        if let Ok(Reply::Orders(orders::Reply::PlacedAsGuest(hold))) = &decided.outcome.result {
+            return self.plan_take_over(at, hold);
         }
         let Ok(Reply::Orders(orders::Reply::Placed(order))) = &decided.outcome.result else { return };
         let (order_id, buyer_id) = (order.id, order.buyer_id);
@@ -304,6 +308,20 @@ impl Clients {
             };
             self.people[0].planned.push(payments::Command::Refund(refund).into());
         }
+    }
+
+    /// The guest may add a line, where its drop has a cart. Then its buyer signs in.
+    fn plan_take_over(&mut self, at: usize, hold: &orders::GuestHold) {
+        let Some(order_id) = hold.order_id else { return };
+        let (guest_id, account_id) = (hold.session.account_id, self.people[at].id);
+        if self.is_marketplace && self.random.chance(500) {
+            let sku = carts::any_sku(&mut self.random);
+            self.people[at].planned.push(orders::SetLine { order_id, buyer_id: guest_id, sku, quantity: 2 }.into());
+        }
+
+        self.people[at].planned.push(orders::TakeOver { order_id, guest_id, account_id }.into());
+        let next = self.pay_or_cancel(order_id, account_id);
+        self.people[at].planned.extend(next);
     }
 
     fn has_cart(&self, drop_id: DropId) -> bool {

@@ -90,6 +90,13 @@
     if (isNews) part("announcements").textContent = part("heading").textContent;
   };
 
+  /** Leaves the page for one that has what was typed. @param {"update" | "identify"} name */
+  const reloadWith = (name) => {
+    form().action = `${orderUrl()}/address`;
+    form().append(Object.assign(document.createElement("input"), { type: "hidden", name }));
+    form().submit();
+  };
+
   /** Shows the lines and the total of another version of the page. @param {Document} page */
   const showTotals = (page) => {
     if (isExpired(page)) return showExpiry(page);
@@ -97,10 +104,7 @@
     if (isExpired()) return;
     // The order begins or ceases to cost something, or to need an address.
     if (["method", "delivery"].some((name) => part("totals", page).dataset[name] !== part("totals").dataset[name])) {
-      form().action = `${orderUrl()}/address`;
-      form().append(Object.assign(document.createElement("input"), { type: "hidden", name: "update" }));
-      form().submit();
-      return;
+      return reloadWith("update");
     }
     const canPay = part("pay") && !part("pay").hidden;
     for (const id of ["heading", "item", "totals"]) part(id).replaceWith(part(id, page));
@@ -193,8 +197,42 @@
     return false;
   };
 
+  /** Sends a guest's email address or code, and shows what is asked next. Returns whether the buyer is known now. */
+  const identify = async (button = "identify") => {
+    if (!part("buyer")) return true;
+    const body = formBody();
+    body.set(button, "1");
+    const { response, html } = await postWithRetries(`${orderUrl()}/address`, body).catch(() => {
+      throw new Error(part("card-message")?.dataset.offline);
+    });
+    const next = response.headers.get("location");
+    if (next) {
+      location.assign(next);
+      return false;
+    }
+
+    const page = await readPage(new Response(html));
+    if (part("buyer", page)) {
+      part("buyer").replaceWith(part("buyer", page));
+      (field("email_code") ?? field("email"))?.focus();
+      return false;
+    }
+
+    part("buyer").remove();
+    form().before(page.querySelector(".order-email") ?? "");
+    if (part("card-field")) part("card-field").dataset.email = part("card-field", page)?.dataset.email;
+    // An account may have a parcel that this order joins. The buyer sees a new total before she pays it.
+    const shown = () => [field("total")?.value, cartOf()].join();
+    const before = shown();
+    showTotals(page);
+    if (shown() === before && !isExpired()) return true;
+    part("item").focus();
+    return false;
+  };
+
   /** The fields of the address or the pickup, and the note. @returns {NodeListOf<HTMLInputElement>} */
-  const deliveryFields = () => form().querySelectorAll(":is(#address, #pickup) :is(input, select), #field-note");
+  const deliveryFields = () =>
+    form().querySelectorAll(":is(#address, #pickup) :is(input, select), #field-note, #field-email");
   const DRAFT = "checkout-draft";
 
   /** Keeps what was typed in this tab, for a buyer who goes back for more items. */
@@ -319,7 +357,7 @@
     // Stripe would add Link to the card field by itself, although it also takes other methods than cards.
     const wallets = { link: offeredTypes().includes("link") ? "auto" : "never", applePay: "never", googlePay: "never" };
     // The token gets the email address of the order, so no method has to ask for it.
-    const fields = { billingDetails: { email: data.email ? "never" : "auto" } };
+    const fields = { billingDetails: { email: "never" } };
     const card = elements.create("payment", {
       wallets,
       fields,
@@ -348,7 +386,8 @@
       try {
         const { error } = await elements.submit();
         if (error) throw error;
-        return (await checkForm()) ? await createToken(elements, buyerParams(data)) : undefined;
+        const canPay = (await identify()) && (await checkForm());
+        return canPay ? await createToken(elements, buyerParams(data)) : undefined;
       } catch (error) {
         fallBackToCards(error);
         throw error;
@@ -403,6 +442,7 @@
       buttonType: { applePay: "buy", googlePay: "buy" },
       buttonHeight: 52,
       billingAddressRequired: true,
+      ...(part("buyer") && { emailRequired: true }),
       ...(ships && { shippingAddressRequired: true, allowedShippingCountries: countries }),
       ...prices(),
     });
@@ -411,8 +451,9 @@
     });
     wallets.on("click", (/** @type {StripeObject} */ event) => {
       cart = cartOf();
-      // A wallet supplies an address, but not the name and the slot of a pickup.
-      if (!field("slot") || form().reportValidity()) event.resolve(prices());
+      // A wallet supplies both addresses, but neither a mailed code nor the name and the slot of a pickup.
+      const isReady = field("slot") ? form().reportValidity() : (field("email_code")?.reportValidity() ?? true);
+      if (isReady) event.resolve(prices());
       else event.reject();
     });
     wallets.on("cancel", () => setTotal());
@@ -443,6 +484,9 @@
           fillAddress(event);
         }
         if (cartOf() !== cart) throw new Error(data.changed);
+        const email = field("email");
+        if (email) email.value ||= event.billingDetails?.email ?? "";
+        if (!(await identify())) return event.paymentFailed({ reason: "fail" });
         const isServed = !ships || (countries.includes(event.shippingAddress.address.country) && !part("lost-country"));
         if (!isServed || amountOf() !== confirmed || !(await checkForm())) {
           return event.paymentFailed({ reason: ships ? "invalid_shipping_address" : "fail" });
@@ -584,6 +628,18 @@
           form().submit();
         });
         isBusy = false;
+        return;
+      }
+      // Stripe's field asks for the buyer when it makes its token.
+      const isAboutBuyer = Boolean(button?.closest("#buyer"));
+      if (isAboutBuyer || (part("buyer") && !part("card-field"))) {
+        event.preventDefault();
+        isBusy = true;
+        // A new page says what went wrong.
+        const isKnown = await identify(isAboutBuyer ? button?.name : undefined).catch(() => reloadWith("identify"));
+        isBusy = false;
+        if (isKnown && isAboutBuyer) goOnward();
+        else if (isKnown) form().requestSubmit(part("pay"));
         return;
       }
       if (Date.now() - surprisedAt < READING_MS) {

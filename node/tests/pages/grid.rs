@@ -127,10 +127,7 @@ async fn the_creators_words_come_before_the_terms_and_the_grid() {
 async fn a_stranger_fills_one_order_without_javascript() {
     let shop = kiln(json!({})).await;
     let mut kim = stranger(&shop);
-    let wrong = send(&mut kim, CART, &[("sku", "mug"), ("email", "kim")], false).await;
-    assert_eq!(wrong.status, StatusCode::UNPROCESSABLE_ENTITY);
-    let pending = wrong.hidden(CART, "pending");
-    let first = send(&mut kim, CART, &[("pending", &pending), ("email", "kim@demo.example")], false).await;
+    let first = send(&mut kim, CART, &[("sku", "mug")], false).await;
     assert_eq!(first.location(), PAGE, "{}", first.text);
     assert_eq!(kim.submit_form(PAGE, CART, &[("sku", "bowl: 1/2")]).await.location(), PAGE);
     let item = "/drops/drp_kiln?sku=tee-m";
@@ -147,8 +144,8 @@ async fn a_stranger_fills_one_order_without_javascript() {
 }
 
 #[tokio::test]
-async fn a_known_address_gets_its_code_in_the_bar_and_then_its_item() {
-    let shop = kiln(json!({})).await;
+async fn a_protected_drop_takes_the_code_in_the_bar_and_then_holds_the_item() {
+    let shop = kiln(json!({"protected": true})).await;
     let (mut ada, address) = (stranger(&shop), email("ada"));
     let asked = send(&mut ada, CART, &[("sku", "mug"), ("email", &address)], true).await;
     assert!(asked.text.contains("name=\"email_code\"") && !asked.text.contains("<html"), "{}", asked.text);

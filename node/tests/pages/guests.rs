@@ -70,7 +70,7 @@ async fn an_email_address_and_one_press_hold_the_unit_and_the_receipt_confirms_t
     let _worker = shop.run_mail_worker().await;
     let mut kim = stranger(&shop);
     let page = kim.get("/drops/drp_live").await;
-    assert!(page.text.contains("type=\"email\"") && page.header(header::CACHE_CONTROL).starts_with("public"));
+    assert!(page.header(header::CACHE_CONTROL).starts_with("public"));
     assert!(kim.cookies.is_empty());
     let order_url = press(&mut kim, BUY, &[KIM]).await.location().to_owned();
     assert!(order_url.starts_with("/orders/") && units(&shop, "held").await == 1, "{order_url}");
@@ -100,15 +100,10 @@ async fn a_double_press_a_lost_response_and_the_back_button_give_one_order() {
     assert!(first.location().starts_with("/orders/"), "{}", first.text);
     assert_eq!([second.location(), after_back.location()], [first.location(); 2]);
     assert_eq!(units(&shop, "held").await, 1);
-
-    shop.advance(11 * 60_000);
-    let late = press(&mut kim, BUY, &[KIM]).await;
-    assert_eq!((late.location(), units(&shop, "held").await), (first.location(), json!(0)));
-    assert!(kim.get(late.location()).await.text.contains("expired"));
 }
 
 #[tokio::test]
-async fn other_sites_and_bad_addresses_create_nothing() {
+async fn other_sites_create_nothing() {
     let shop = sample_shop().await;
     let mut kim = stranger(&shop);
     for site in ["cross-site", "same-site"] {
@@ -118,31 +113,7 @@ async fn other_sites_and_bad_addresses_create_nothing() {
     let no_cookies = post_from(&mut kim, "same-origin", "/drops/drp_live/buy?retry=1", &[KIM]).await;
     assert!(no_cookies.text.contains("This shop needs cookies"), "{}", no_cookies.text);
     assert_eq!(shop.count("POST /v1/guests"), 0);
-    let refused = press(&mut kim, BUY, &[("email", "kim<at>demo")]).await;
-    assert_eq!(refused.status, StatusCode::UNPROCESSABLE_ENTITY);
-    assert!(refused.text.contains("Enter a valid email address.") && refused.text.contains("kim&#60;at&#62;demo"));
     assert!(!is_signed_in(&mut kim).await && units(&shop, "held").await == 0);
-}
-
-#[tokio::test]
-async fn a_known_address_needs_its_code_and_the_choice_survives() {
-    let items = json!([{"sku": "S", "stock": 5}, {"sku": "M", "stock": 5}]);
-    let shop = shop_with_terms(json!({"stock": null, "items": items, "per_customer_limit": 3})).await;
-    let (mut ada, choice) = (stranger(&shop), [("sku", "M"), ("quantity", "2")]);
-    let asked = press(&mut ada, BUY, &[choice[0], choice[1], ADA]).await;
-    let kept = asked.form(BUY);
-    assert!(choice.iter().all(|(name, value)| kept.contains(&(name.to_string(), value.to_string()))), "{kept:?}");
-    assert!(!is_signed_in(&mut ada).await);
-    let wrong = go_on(&mut ada, &asked, BUY, &[choice[0], choice[1], ("email_code", "12345")]).await;
-    assert!(wrong.status == StatusCode::UNPROCESSABLE_ENTITY && wrong.text.contains("This code is incorrect"));
-    let code = shop.mailed_code("ada");
-    let fields = [choice[0], choice[1], ("email_code", &code)];
-    let first = go_on(&mut ada.window(), &wrong, BUY, &fields).await;
-    let second = go_on(&mut ada, &wrong, BUY, &fields).await;
-    assert_eq!(first.location(), second.location(), "a double press: {}", second.text);
-    let orders = shop.get("ada", "/v1/me/orders").await;
-    let [order] = &orders["items"].as_array().unwrap()[..] else { panic!("{orders}") };
-    assert_eq!((&order["sku"], &order["quantity"]), (&json!("M"), &json!(2)));
 }
 
 #[tokio::test]
@@ -172,9 +143,9 @@ async fn the_countdown_takes_the_code_beforehand() {
     let shop = shop_with_terms(json!({"protected": true, "starts_at": "2026-11-23T13:20:00Z"})).await;
     let (mut kim, verify) = (stranger(&shop), "/drops/drp_live/verify");
     assert!(kim.get("/drops/drp_live").await.text.contains(verify));
-    let asked = press(&mut kim, verify, &[KIM, ("quantity", "1")]).await;
+    let asked = press(&mut kim, verify, &[KIM]).await;
     let done = go_on(&mut kim, &asked, verify, &[("email_code", &shop.mailed_code("kim"))]).await;
-    assert_eq!(done.location(), "/drops/drp_live?quantity=1");
+    assert_eq!(done.location(), "/drops/drp_live?sku=default");
     shop.advance_to("2026-11-23T13:20:00Z");
     assert!(kim.submit_form("/drops/drp_live", BUY, &[]).await.location().starts_with("/orders/"));
 }
@@ -185,24 +156,12 @@ async fn a_stranger_who_is_too_late_joins_the_waitlist() {
     shop.reserve("ben", "ord_ben", "drp_live", 1).await;
     let mut kim = stranger(&shop);
     let late = press(&mut kim, BUY, &[KIM]).await;
-    assert!(late.status == StatusCode::CONFLICT && is_signed_in(&mut kim).await, "{}", late.text);
-    for mut visitor in [kim, stranger(&shop)] {
-        let joined = press(&mut visitor, "/drops/drp_live/wait", &[("email", "lou@demo.example")]).await;
+    assert!(late.status == StatusCode::CONFLICT && !is_signed_in(&mut kim).await, "{}", late.text);
+    for (mut visitor, name) in [(kim, "kim"), (stranger(&shop), "lou")] {
+        let joined = press(&mut visitor, "/drops/drp_live/wait", &[("email", &email(name))]).await;
         assert!(visitor.get(joined.location()).await.text.contains("/drops/drp_live/leave"));
     }
     assert_eq!((mails_to(&shop, "kim").await.len(), mails_to(&shop, "lou").await.len()), (1, 1));
-}
-
-#[tokio::test]
-async fn a_repeated_late_press_says_that_units_have_come_back() {
-    let shop = shop_with_terms(json!({"stock": 1})).await;
-    shop.reserve("ben", "ord_ben", "drp_live", 1).await;
-    let mut kim = stranger(&shop);
-    assert_eq!(press(&mut kim, BUY, &[KIM]).await.status, StatusCode::CONFLICT);
-    shop.advance(11 * 60_000);
-    let again = press(&mut kim, BUY, &[KIM]).await;
-    assert!(again.text.contains("it is available now"), "{}", again.text);
-    assert!(go_on(&mut kim, &again, BUY, &[]).await.location().starts_with("/orders/"));
 }
 
 #[tokio::test]
@@ -239,19 +198,6 @@ async fn without_guests_the_press_is_carried_out_after_signing_in_and_only_in_th
 }
 
 #[tokio::test]
-async fn a_second_factor_comes_between_the_code_and_the_hold() {
-    let shop = sample_shop().await;
-    shop.sign_in("ada").await;
-    let app = shop.add_app("ada").await;
-    let mut ada = stranger(&shop);
-    let asked = press(&mut ada, BUY, &[ADA]).await;
-    let step = go_on(&mut ada, &asked, BUY, &[("email_code", &shop.mailed_code("ada"))]).await;
-    assert_eq!(units(&shop, "held").await, 0);
-    let resume = ada.submit_form(step.location(), "/second-step", &[("code", &shop.next_code(&app))]).await;
-    assert!(ada.get(resume.location()).await.location().starts_with("/orders/"));
-}
-
-#[tokio::test]
 async fn following_takes_an_address_and_subscribes_nobody_else() {
     let shop = sample_shop().await;
     let (page, form) = ("/creators/usr_mira/follow?next=/drops/drp_soon", "/creators/usr_mira/follow");
@@ -262,8 +208,9 @@ async fn following_takes_an_address_and_subscribes_nobody_else() {
 
     // The owner of the mailbox comes to buy something, and inherits no subscription.
     let mut kim = stranger(&shop);
-    let asked = press(&mut kim, BUY, &[KIM]).await;
-    go_on(&mut kim, &asked, BUY, &[("email_code", &shop.mailed_code("kim"))]).await;
+    let checkout = press(&mut kim, BUY, &[KIM]).await.location().to_owned();
+    let action = format!("{}/address", checkout.split('?').next().unwrap());
+    kim.submit_form(&checkout, &action, &[("email_code", &shop.mailed_code("kim"))]).await;
     assert_eq!((followers(&shop).await, units(&shop, "held").await), (json!(0), json!(1)));
 
     let mut ada = stranger(&shop);
@@ -298,7 +245,8 @@ async fn the_owner_of_an_address_signs_up_and_the_squatter_is_out() {
     let done = go_on(&mut kim, &asked, "/sign-up", &[fields[0], fields[1], fields[2], ("email_code", &code)]).await;
     assert_eq!(done.location(), "/", "{}", done.text);
     assert!(is_signed_in(&mut kim).await && !is_signed_in(&mut squatter).await);
-    assert!(press(&mut squatter, BUY, &[KIM]).await.text.contains("name=\"email_code\""));
+    let again = press(&mut squatter, BUY, &[KIM]).await;
+    assert!(squatter.get(again.location()).await.text.contains("name=\"email_code\""));
     assert_eq!(shop.sign_in("kim").await["account"]["display_name"], "Kim Lee");
 }
 
@@ -331,8 +279,9 @@ async fn a_mistyped_address_is_corrected_on_the_order() {
 
 #[tokio::test]
 async fn a_mistyped_provider_is_asked_about_once_and_an_address_without_an_ending_never_passes() {
-    let shop = sample_shop().await;
-    for (url, typo) in [(BUY, "kim@gmial.com"), ("/creators/usr_mira/follow", "lou@gmail.con")] {
+    let shop = shop_with_terms(json!({"stock": 1})).await;
+    shop.reserve("ben", "ord_ben", "drp_live", 1).await;
+    for (url, typo) in [("/drops/drp_live/wait", "kim@gmial.com"), ("/creators/usr_mira/follow", "lou@gmail.con")] {
         let (mut browser, incomplete) = (stranger(&shop), [("email", "kim@gmail")]);
         let page = press(&mut browser, url, &incomplete).await;
         let page = go_on(&mut browser, &page, url, &incomplete).await;

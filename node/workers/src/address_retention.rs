@@ -186,6 +186,7 @@ mod tests {
             unpaid: None,
             added_tax_rate: None,
             stored_bill: None,
+            placed_by: None,
             metadata: None,
         }
     }

@@ -225,6 +225,11 @@ fn dispatch(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Reply, Apply
             }
             sellers::mark_copied_items(tx, entry, reply)?.into()
         }
+        Command::Orders(command @ orders::Command::TakeOver(take_over)) => {
+            let reply = orders::apply(tx, entry, command)?;
+            shipping::follow_take_over(tx, take_over)?;
+            reply.into()
+        }
         Command::Orders(command) => orders::apply(tx, entry, command)?.into(),
         Command::Payments(command) => {
             let reply = payments::apply(tx, entry, command)?;

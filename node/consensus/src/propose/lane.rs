@@ -21,6 +21,7 @@ impl Lane {
     pub(super) fn of(command: &Command) -> Self {
         match command {
             Command::Orders(orders::Command::Place(place)) => Lane::Drop(place.drop_id),
+            Command::Orders(orders::Command::PlaceAsGuest(tap)) => Lane::Drop(tap.place.drop_id),
             Command::Payments(payments::Command::PlaceAndPay(purchase)) => Lane::Drop(purchase.place.drop_id),
             Command::Payments(payments::Command::PlaceAndPayAmount(priced)) => {
                 Lane::Drop(priced.purchase.place.drop_id)
@@ -31,7 +32,8 @@ impl Lane {
             Command::Payments(_)
             | Command::Sandbox(_)
             | Command::Shipping(shipping::Command::SetAddress(_) | shipping::Command::SetPickup(_))
-            | Command::Orders(orders::Command::LeaveParcel(_))
+            | Command::Orders(orders::Command::LeaveParcel(_) | orders::Command::TakeOver(_))
+            | Command::Accounts(accounts::Command::CorrectEmail(_))
             | Command::Scheduler(_)
             | Command::Members(_) => Lane::Urgent,
             _ => Lane::Other,

@@ -597,6 +597,7 @@ fn order(rejection: orders::Rejection) -> Problem {
             Problem::new(&error_codes::CART_FULL, detail.with("units", orders::QUANTITY_MAX))
         }
         AmountRequired => Problem::new(&error_codes::AMOUNT_CHANGED, text("detail-line-own-price")),
+        EmailMissing => Problem::new(&error_codes::EMAIL_NOT_VERIFIED, text("guest-no-email")),
         ParcelBusy => Problem::new(&error_codes::SHARED_PARCEL, text("detail-parcel-busy")),
         ParcelClosed => Problem::new(&error_codes::AMOUNT_CHANGED, text("detail-parcel-closed")),
         BadMetadata => bad_metadata(),

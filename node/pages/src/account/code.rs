@@ -62,7 +62,7 @@ pub async fn submit(
             (wrong.is_none().then_some(""), wrong)
         }
         Some(code) => match sign_in_by_code(&context, email, code).await {
-            Ok(session) => return Ok(start_session(&pages, &context, &headers, &session, next).await),
+            Ok(session) => return start_session(&pages, &context, &headers, &session, next).await,
             Err(error) => match second_step::address(&context, &error, next) {
                 Some(address) => return Ok(Page::redirect(&address)),
                 None => (Some(code.as_str()), Some(refusal(error, t("account-code-wrong"))?)),

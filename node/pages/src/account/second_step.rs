@@ -83,7 +83,7 @@ pub async fn submit(
     let second = SecondFactor { ticket: form.ticket, code, passkey: serde_json::from_str(&form.answer).ok() };
     let call = context.api().request(op::SignInBySecondFactor::new(second.clone()));
     match call.send().await {
-        Ok(session) => Ok(start_session(&pages, &context, &headers, &session, next).await),
+        Ok(session) => start_session(&pages, &context, &headers, &session, next).await,
         Err(error) => refuse(&context, &second.ticket, next, error, if_wrong),
     }
 }

@@ -151,7 +151,8 @@ pub async fn change_email(context: RequestContext, Form(form): Form<EmailForm>) 
     let account = context.require_account()?;
     // A change needs a new sign-in by mail, which a guest with a mistyped address cannot do.
     if account.is_guest() && account.email_verified_at.is_none() && context.offers_guests() {
-        return crate::shop::actions::correct_email::correct(&context, &form.email, None, "/settings?saved=yes").await;
+        let credentials = crate::shop::actions::Credentials { email: Some(form.email), ..Default::default() };
+        return crate::shop::actions::correct_email::correct(&context, credentials, "/settings?saved=yes").await;
     }
     let new_email = form.email.trim().to_owned();
     let call = context.api().request(op::ChangeEmail::new(NewEmail { email: new_email.clone() }));

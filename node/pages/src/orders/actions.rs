@@ -1,5 +1,7 @@
 //! The forms of an order's page: lines, address or pickup, payment and cancellation.
 
+use std::ops::ControlFlow;
+
 use axum::extract::{Path, Query};
 use http::StatusCode;
 use livedrop_proto::rest::lines::LineQuantity;
@@ -13,7 +15,7 @@ use serde::Deserialize;
 use super::checkout::{Input, Refusal};
 use super::quote::rates_version;
 use super::show::render_page;
-use super::{cart, pickup};
+use super::{buyer, cart, pickup};
 use crate::forms::address::{self, TypedAddress};
 use crate::forms::form::{EmptyForm, Form};
 use crate::render::layout::Page;
@@ -36,6 +38,15 @@ pub async fn set_address(
     if typed.contains_key("update") {
         return show_again(&context, &id, typed, None).await;
     }
+    let context = match buyer::identify(&context, &id, &typed).await? {
+        ControlFlow::Continue(context) => context,
+        ControlFlow::Break(page) => return Ok(page),
+    };
+    // A checkout without delivery is sent here only with its code.
+    if typed.contains_key("email_code") && !has_address(&typed) {
+        return Ok(to_order(&id));
+    }
+
     // The total of a cart depends on its lines, and on whether the address is that of an earlier order. That of any
     // order depends on a postal code that is in another country, and can depend on the state. A slot may be gone.
     let needs_saving = typed.contains_key(CART)
@@ -81,7 +92,10 @@ pub async fn pay(
     Path(id): Path<String>,
     Form(typed): Form<TypedAddress>,
 ) -> Result<Page, PageError> {
-    context.require_account()?;
+    let context = match buyer::identify(&context, &id, &typed).await? {
+        ControlFlow::Continue(context) => context,
+        ControlFlow::Break(page) => return Ok(page),
+    };
     let field = |name: &str| typed.get(name).cloned().ok_or_else(|| PageError::InvalidForm(format!("no `{name}`")));
     let (key, payment_method) = (field("key")?, field("payment_method")?);
     // Forms of earlier versions have neither an address nor a total.
@@ -104,7 +118,8 @@ pub async fn pay(
             show_again(&context, &id, typed, Some(Refusal::NewTotal)).await
         }
         Err(PageError::Refused(problem))
-            if problem.code == code::ITEM_UNAVAILABLE || problem.code == code::SHARED_PARCEL =>
+            if [code::ITEM_UNAVAILABLE, code::SHARED_PARCEL, code::MAILBOX_LIMIT_REACHED]
+                .contains(&problem.code.as_str()) =>
         {
             show_again(&context, &id, typed, Some(Refusal::Other(problem.detail))).await
         }
@@ -239,13 +254,13 @@ pub(super) async fn show_again(
     refusal: Option<Refusal>,
 ) -> Result<Page, PageError> {
     let status = if refusal.is_some() { StatusCode::CONFLICT } else { StatusCode::OK };
-    render_page(context, id, status, Input { refusal, ..input_of(typed) }).await
+    render_page(context, id, status, Input { refusal, ..input_of(context, typed) }).await
 }
 
 /// Shows an order that a form could not change. If it is still unpaid, the address or the pickup stays in the form.
 async fn show_with_typed(context: &RequestContext, order: &Order, typed: TypedAddress) -> Result<Page, PageError> {
     if has_address(&typed) && is_unpaid(order) {
-        return render_page(context, &order.id, StatusCode::CONFLICT, input_of(typed)).await;
+        return render_page(context, &order.id, StatusCode::CONFLICT, input_of(context, typed)).await;
     }
     Ok(to_order(&order.id))
 }
@@ -255,11 +270,18 @@ pub(super) fn is_unpaid(order: &Order) -> bool {
     matches!(order.status, OrderStatus::Reserved | OrderStatus::Expired)
 }
 
-fn input_of(typed: TypedAddress) -> Input {
+pub(super) fn input_of(context: &RequestContext, typed: TypedAddress) -> Input {
+    let prompt = buyer::open_prompt(context, &typed);
     let shown_lines = typed.get(CART).cloned();
     let shown_total = typed.get("total").and_then(|total| total.parse::<u64>().ok());
     let shown_rates = typed.get(RATES).cloned().zip(shown_total);
-    Input { typed: has_address(&typed).then_some((typed, Vec::new())), shown_lines, shown_rates, ..Input::default() }
+    Input {
+        typed: has_address(&typed).then_some((typed, Vec::new())),
+        shown_lines,
+        shown_rates,
+        prompt,
+        ..Input::default()
+    }
 }
 
 async fn ask_again(
@@ -268,7 +290,7 @@ async fn ask_again(
     typed: TypedAddress,
     wrong: Vec<String>,
 ) -> Result<Page, PageError> {
-    let input = Input { typed: Some((typed.clone(), wrong)), ..input_of(typed) };
+    let input = Input { typed: Some((typed.clone(), wrong)), ..input_of(context, typed) };
     render_page(context, id, StatusCode::UNPROCESSABLE_ENTITY, input).await
 }
 

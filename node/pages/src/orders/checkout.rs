@@ -23,6 +23,7 @@ use crate::forms::note::NoteField;
 use crate::render::format;
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::{RequestContext, random_token};
+use crate::shop::actions::Prompt;
 use crate::views::seller::SellerView;
 use crate::views::{bill, sale_terms};
 use crate::{t, text};
@@ -44,6 +45,10 @@ pub struct Input {
     pub shown_lines: Option<String>,
     /// The [version](rates_version) of its rates, and its total.
     pub shown_rates: Option<(String, u64)>,
+    /// What a guest is asked about herself.
+    pub prompt: Option<Prompt>,
+    /// Whether the buyer has just said who she is.
+    pub names_buyer: bool,
 }
 
 #[derive(Clone)]
@@ -70,6 +75,12 @@ impl Refusal {
 }
 
 pub struct Checkout {
+    /// Present until the buyer has an email address.
+    pub prompt: Option<Prompt>,
+    /// Whether it says where the receipt goes, although that address is confirmed.
+    pub names_buyer: bool,
+    /// Whether the buyer has another reserved order in the drop, as from another browser.
+    pub has_other_order: bool,
     /// If the order is shipped.
     pub address: Option<AddressForm>,
     /// If it is picked up.
@@ -111,8 +122,13 @@ impl Checkout {
         drop: &Drop,
         names: &NameLookup,
         lines: &[LineView],
-        input: Input,
+        mut input: Input,
     ) -> Result<Self, PageError> {
+        let prompt = input.prompt.take().or_else(|| context.lacks_address().then(Prompt::default));
+        let names_buyer = input.names_buyer;
+        let unpaid = context.api().read_participation(&drop.id).await.unwrap_or_default().unpaid_orders;
+        let has_other_order = unpaid.iter().any(|other| other.id != order.id && !other.is_paying);
+
         let chosen_method = input.typed.as_ref().and_then(|(typed, _)| typed.get("payment_method").cloned());
         let submitted = input.typed.as_ref().map(|(typed, _)| typed);
         let note = NoteField::new(submitted, pickup::stored_note(context, order).await?);
@@ -174,6 +190,9 @@ impl Checkout {
         let until = &order.hold_expires_at;
         let legal_pages = context.branding().contract_pages(Language::current());
         Ok(Checkout {
+            prompt,
+            names_buyer,
+            has_other_order,
             known_address: known.map(|known| address::lines(&known.postal())).unwrap_or_default(),
             sums,
             note: if address.is_some() || pickup.is_some() { Some(note) } else { None },
@@ -199,6 +218,10 @@ impl Checkout {
     /// Whether it asks for an address or a pickup.
     pub fn has_delivery(&self) -> bool {
         self.address.is_some() || self.pickup.is_some()
+    }
+
+    pub fn awaits_code(&self) -> bool {
+        self.prompt.as_ref().is_some_and(|prompt| prompt.awaits_code)
     }
 
     pub fn is_expired(&self) -> bool {

@@ -18,6 +18,7 @@ use crate::serving::cookies::{CookieJar, SESSION_COOKIE};
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::{RequestContext, local_redirect};
 use crate::serving::session::Tokens;
+use crate::shop::actions::take_carts_along;
 use crate::shop::sign_in_queue::{self, SessionOutcome, SessionRequest};
 use crate::{DemoAccount, ExistingDemoAccounts, Pages, t};
 
@@ -75,7 +76,7 @@ pub async fn show(context: RequestContext, demo: Demo, Query(params): Query<Sign
     context.ensure_known()?;
     let next = local_redirect(params.next.as_deref());
     let account = context.account();
-    if account.is_some() && params.again.is_none() {
+    if account.is_some() && !context.lacks_address() && params.again.is_none() {
         return Ok(Page::redirect(next));
     }
     let email = account.map_or("", |account| account.email.as_str());
@@ -102,7 +103,7 @@ pub async fn submit(
     let sign_in = SignIn { email: email.to_owned(), password: form.password };
     match sign_in_queue::open_session(&context, SessionRequest::SignIn(sign_in)).await {
         Ok(SessionOutcome::Session(session)) => {
-            Ok(start_session(&pages, &context, &headers, &session, next).await.into_response())
+            Ok(start_session(&pages, &context, &headers, &session, next).await?.into_response())
         }
         Ok(SessionOutcome::Queued(waiting)) => waiting.respond(&pages, &context, next, wrong_password),
         Err(error) => match second_step::address(&context, &error, next) {
@@ -150,7 +151,7 @@ pub async fn submit_passkey(
         Ok(answer) => {
             let call = context.api().request(op::SignInByPasskey::new(answer));
             match call.send().await {
-                Ok(session) => return Ok(start_session(&pages, &context, &headers, &session, next).await),
+                Ok(session) => return start_session(&pages, &context, &headers, &session, next).await,
                 Err(error) => refusal(error, wrong_passkey)?,
             }
         }
@@ -169,21 +170,30 @@ pub fn refusal(error: PageError, if_wrong: &'static str) -> Result<&'static str,
     }
 }
 
-/// Sets the session cookie and redirects. The session that the browser had before ends: nobody could use it any more, but
-/// it would be in the list of sessions.
+/// Sets the session cookie and redirects.
 pub async fn start_session(
     pages: &Pages,
     context: &RequestContext,
     headers: &HeaderMap,
     session: &Session,
     next: &str,
-) -> Page {
-    if context.account().is_some() {
-        close_session(context).await;
-    }
+) -> Result<Page, PageError> {
+    let reduced_url = leave_session(context, &session.access_token).await?;
     let settings = &pages.0.settings;
     let cookie = Tokens::new(session, pages.now()).to_cookie(CookieJar::for_request(headers), settings);
-    Page::redirect(next).with_cookie(cookie)
+    Ok(Page::redirect(reduced_url.as_deref().unwrap_or(next)).with_cookie(cookie))
+}
+
+/// Leaves the browser's session for the one with this token, and returns what [`take_carts_along`] does.
+pub async fn leave_session(context: &RequestContext, access_token: &str) -> Result<Option<String>, PageError> {
+    let reduced_url = take_carts_along(context, access_token).await?;
+
+    // Nobody could use the former session any more, but it would be in the list of sessions. That of a guest without an
+    // address stays, so that its checkout can be sent again after a lost response.
+    if context.account().is_some() && !context.lacks_address() {
+        close_session(context).await;
+    }
+    Ok(reduced_url)
 }
 
 pub async fn sign_out(context: RequestContext, headers: HeaderMap, Form(EmptyForm {}): Form<EmptyForm>) -> Page {
@@ -197,7 +207,7 @@ pub async fn end_session(context: &RequestContext, headers: &HeaderMap, next: &s
 }
 
 /// Ends the session of the request on the cluster, and leaves the cookie as it is.
-pub async fn close_session(context: &RequestContext) {
+async fn close_session(context: &RequestContext) {
     if let Err(error) = context.api().request(op::EndCurrentSession::new()).execute().await {
         tracing::debug!(%error, "the session was not closed and will expire");
     }

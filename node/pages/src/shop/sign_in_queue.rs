@@ -217,7 +217,7 @@ pub async fn done(
     context: RequestContext,
     headers: HeaderMap,
     Query(params): Query<DoneParams>,
-) -> Page {
+) -> Result<Page, PageError> {
     let (next, settings) = (local_redirect(params.next.as_deref()), &pages.0.settings);
     let opened = sealed::open(context.csrf_secret(), &params.key);
     let tokens = opened.as_deref().and_then(|text| {
@@ -225,8 +225,9 @@ pub async fn done(
         let is_fresh = until.parse::<i64>().is_ok_and(|until| context.now().as_second() < until);
         Tokens::parse(tokens).filter(|_| is_fresh)
     });
-    match tokens {
-        Some(tokens) => Page::redirect(next).with_cookie(tokens.to_cookie(CookieJar::for_request(&headers), settings)),
-        None => Page::redirect(&format!("/sign-in?next={}", percent_encode(next))),
-    }
+    let Some(tokens) = tokens else { return Ok(Page::redirect(&format!("/sign-in?next={}", percent_encode(next)))) };
+
+    let reduced_url = super::actions::take_carts_along(&context, &tokens.access).await?;
+    let cookie = tokens.to_cookie(CookieJar::for_request(&headers), settings);
+    Ok(Page::redirect(reduced_url.as_deref().unwrap_or(next)).with_cookie(cookie))
 }

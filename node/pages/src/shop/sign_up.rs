@@ -13,7 +13,7 @@ use livedrop_proto::rest::problem::code;
 use serde::Deserialize;
 
 use super::actions::{send_code, sign_in_by_code};
-use super::sign_in::{NextParams, refusal, start_session};
+use super::sign_in::{NextParams, leave_session, refusal, start_session};
 use crate::forms::form::Form;
 use crate::render::layout::{Frame, Page};
 use crate::serving::error_page::PageError;
@@ -61,7 +61,7 @@ pub struct SignUpForm {
 pub async fn show(context: RequestContext, Query(NextParams { next }): Query<NextParams>) -> Result<Page, PageError> {
     context.ensure_known()?;
     let next = local_redirect(next.as_deref());
-    if context.account().is_some() {
+    if context.account().is_some() && !context.lacks_address() {
         return Ok(Page::redirect(next));
     }
     let sells = next.starts_with("/studio");
@@ -100,7 +100,7 @@ pub async fn submit(
     }
     match sign_in_queue::open_session(&context, SessionRequest::SignUp(account.clone())).await {
         Ok(SessionOutcome::Session(session)) => {
-            Ok(start_session(&pages, &context, &headers, &session, next).await.into_response())
+            Ok(start_session(&pages, &context, &headers, &session, next).await?.into_response())
         }
         Ok(SessionOutcome::Queued(waiting)) => waiting.respond(&pages, &context, next, late_refusal),
         Err(error) => {
@@ -110,7 +110,11 @@ pub async fn submit(
                 _ if !awaits_code => field_errors(error)?,
                 "" => with_code(send_code(&context, email).await?.error),
                 code => match sign_in_by_code(&context, email, code).await {
-                    Ok(session) => return complete(&context.sign_in(&session), account, next).await,
+                    Ok(session) => {
+                        let reduced_url = leave_session(&context, &session.access_token).await?;
+                        return complete(&context.sign_in(&session), account, reduced_url.as_deref().unwrap_or(next))
+                            .await;
+                    }
                     Err(error) => with_code(Some(refusal(error, t("sign-up-code-wrong"))?.to_owned())),
                 },
             };

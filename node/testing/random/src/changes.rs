@@ -68,9 +68,11 @@ fn kept_units(order: &OrderView, sku: Sku) -> u32 {
 
 fn asks_for(before: &View, step: &Step, gain: &Movement) -> bool {
     match step {
-        Step::Visit { buyer, drop, action: Visit::Order { sku, .. } | Visit::Press { sku } } => {
-            *buyer == gain.buyer && *drop == gain.drop && *sku == gain.sku
-        }
+        Step::Visit {
+            buyer,
+            drop,
+            action: Visit::Order { sku, .. } | Visit::Press { sku } | Visit::Tap { sku, .. },
+        } => *buyer == gain.buyer && *drop == gain.drop && *sku == gain.sku,
         // The page puts an item that is chosen while it is for sale into the cart.
         Step::Visit { buyer, drop, action: Visit::Choose { sku } } => {
             *buyer == gain.buyer && *drop == gain.drop && *sku == gain.sku && before.drops[drop].free_units(sku) > 0

@@ -43,6 +43,8 @@ impl Search {
     }
 
     fn report(&self, seed: u64, run: &Run, fault: &Fault) {
+        // Shrinking can take minutes.
+        println!("\nSeed {seed}: {}. Looking for the shortest story.", fault.finding.text);
         let shrunk = shrink(seed, run, fault);
         let finding = &shrunk.fault.finding;
         println!("\nSeed {seed} breaks the rule: {}.", finding.expectation.0);

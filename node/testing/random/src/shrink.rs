@@ -112,7 +112,9 @@ fn simpler(step: &Step) -> Vec<Step> {
 
 fn simpler_visits(action: Visit) -> Vec<Visit> {
     match action {
-        Visit::Order { sku, .. } | Visit::Press { sku } => vec![Visit::Order { sku, units: 1 }],
+        Visit::Order { sku, .. } | Visit::Press { sku } | Visit::Tap { sku, .. } => {
+            vec![Visit::Order { sku, units: 1 }]
+        }
         Visit::JoinWaitlist { sku, .. } => vec![Visit::JoinWaitlist { sku, units: 1 }],
         Visit::Enter { choices, units } => vec![
             Visit::Enter { choices: choices.clone(), units: 1 },

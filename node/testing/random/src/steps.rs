@@ -287,6 +287,11 @@ pub enum Visit {
     Press {
         sku: Sku,
     },
+    /// Reserves in a browser that is signed out, and then signs in there.
+    Tap {
+        sku: Sku,
+        units: u32,
+    },
     JoinWaitlist {
         sku: Sku,
         units: u32,
@@ -501,6 +506,7 @@ impl Visit {
             Visit::Enter { choices, units } => choices.iter().map(|sku| AskedPick { sku, units: *units }).collect(),
             Visit::SendPicks { picks, .. } => picks.clone(),
             Visit::Press { .. }
+            | Visit::Tap { .. }
             | Visit::Choose { .. }
             | Visit::Unchoose { .. }
             | Visit::Prefer { .. }

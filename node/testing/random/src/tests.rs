@@ -43,6 +43,8 @@ const REGRESSION_SEEDS: [u64; 25] = [
 ];
 /// So many of them have shown their fault in a story without lead-ins, and keep that story.
 const SEEDS_WITHOUT_LEAD_INS: usize = 22;
+/// The same for stories in which everybody signs in first.
+const SEEDS_WITHOUT_TAPS: usize = 25;
 
 fn setting(name: &str) -> Option<String> {
     env::var(name).ok().filter(|value| !value.is_empty())

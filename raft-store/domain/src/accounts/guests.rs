@@ -1,4 +1,5 @@
 //! Guests: accounts that are created from an email address alone, and signed in at once. Since state version 4.
+//! Since version 8, a guest that comes with its first hold may give its address later.
 //!
 //! ```text
 //!  register ──► unconfirmed ──link──► confirmed ──mailed code, new password──► ordinary account
@@ -19,7 +20,7 @@ use crate::error::ensure;
 use crate::keys::{self, key};
 use crate::transaction::Tx;
 use crate::view::ScanOrder;
-use crate::{AccountId, ApplyError, DAY_MS, Entry, FatalError, HOUR_MS, Timestamp, View};
+use crate::{AccountId, ApplyError, DAY_MS, Entry, FatalError, HOUR_MS, SessionId, Timestamp, View};
 
 /// The display name of a guest. Names are public, so it is not taken from the email address.
 pub const GUEST_NAME: &str = "Guest";
@@ -58,6 +59,11 @@ pub(crate) fn is_unconfirmed_guest(view: &dyn View, id: AccountId) -> Result<boo
     Ok(guest_id(id) == id && table::get(view, id)?.is_some_and(|account| account.is_unconfirmed_guest()))
 }
 
+/// Whether the account is a guest without an email address.
+pub(crate) fn lacks_address(view: &dyn View, id: AccountId) -> Result<bool, FatalError> {
+    Ok(guest_id(id) == id && table::get(view, id)?.is_some_and(|account| account.email.is_empty()))
+}
+
 /// Rejects a guest with `Guest`.
 pub(crate) fn ensure_no_guest(view: &dyn View, id: AccountId) -> Result<(), ApplyError> {
     let is_guest = guest_id(id) == id && table::get(view, id)?.is_some_and(|account| account.is_guest());
@@ -70,20 +76,66 @@ pub(crate) fn ensure_no_guest(view: &dyn View, id: AccountId) -> Result<(), Appl
 /// Rejects, in this order: `BadField`, `EmailTaken`.
 pub(super) fn register_guest(tx: &mut Tx, entry: &Entry, command: RegisterGuest) -> Result<Reply, ApplyError> {
     let RegisterGuest { email, language, sign_in } = command;
-    let account_id = sign_in.account_id;
-    let is_valid = is_email(&email) && language.as_deref().is_none_or(is_language);
-    ensure(is_valid && guest_id(account_id) == account_id && sign_in.session_epoch.is_none(), Rejection::BadField)?;
+    ensure(is_email(&email), Rejection::BadField)?;
+    ensure_valid(language.as_deref(), &sign_in)?;
     if let Some(existing) = table::by_email(tx, &email)? {
         let first = repeated_session(tx, entry, existing.id, &sign_in)?.filter(|_| existing.is_guest());
         return Ok(Reply::SignedIn(first.ok_or(Rejection::EmailTaken)?));
     }
+    Ok(Reply::SignedIn(insert_guest(tx, entry, RegisterGuest { email, language, sign_in })?))
+}
+
+/// Registers the guest of a first hold. It has no address if the given one is empty, wrong or another account's, because
+/// none of that may cost the hold.
+///
+/// Rejects: `BadField`.
+pub(crate) fn register_holder(tx: &mut Tx, entry: &Entry, mut guest: RegisterGuest) -> Result<Session, ApplyError> {
+    ensure_valid(guest.language.as_deref(), &guest.sign_in)?;
+    if !is_email(&guest.email) || table::by_email(tx, &guest.email)?.is_some() {
+        guest.email.clear();
+    }
+    insert_guest(tx, entry, guest)
+}
+
+fn ensure_valid(language: Option<&str>, sign_in: &SignIn) -> Result<(), ApplyError> {
+    let is_of_new_guest = guest_id(sign_in.account_id) == sign_in.account_id && sign_in.session_epoch.is_none();
+    ensure(is_of_new_guest && language.is_none_or(is_language), Rejection::BadField)
+}
+
+fn insert_guest(tx: &mut Tx, entry: &Entry, guest: RegisterGuest) -> Result<Session, ApplyError> {
+    let RegisterGuest { email, language, sign_in } = guest;
+    let account_id = sign_in.account_id;
     ensure(!table::exists(tx, account_id)?, Rejection::BadField)?;
-    // No rejections from here on.
+
     let (display_name, password_hash) = (GUEST_NAME.to_owned(), String::new());
     let register = Register { account_id, email, display_name, role: Role::Buyer, password_hash, language };
-    table::insert(tx, &Account { guest: Some(true), ..new_account(entry, register) });
+    let account = Account { guest: Some(true), ..new_account(entry, register) };
+    if account.email.is_empty() {
+        tx.put(table::account_key(account_id), &account);
+    } else {
+        table::insert(tx, &account);
+    }
+
     put_guest_expiry(tx, entry.now.after_ms(GUEST_LIFETIME_MS), account_id);
-    Ok(Reply::SignedIn(open_session(tx, entry, sign_in)?))
+    Ok(open_session(tx, entry, sign_in)?)
+}
+
+/// The session that a browser has got with its first hold, if it is recent and was neither refreshed nor closed. The
+/// browser derives the id and the token from its own secret, so it finds its guest although the response was lost.
+pub(crate) fn holder_session(
+    view: &dyn View,
+    id: SessionId,
+    refresh_hash: [u8; 32],
+    now: Timestamp,
+) -> Result<Option<Session>, FatalError> {
+    let Some((session, account)) = table::active_session(view, id)? else { return Ok(None) };
+    let is_found = account.is_guest() && is_repeatable(&session, refresh_hash, now);
+    Ok(is_found.then_some(session))
+}
+
+fn is_repeatable(session: &Session, refresh_hash: [u8; 32], now: Timestamp) -> bool {
+    let is_recent = now.since_ms(session.opened_at) < REPEAT_MS && now < session.expires_at;
+    is_recent && session.refresh_hash == refresh_hash
 }
 
 /// The session that an earlier attempt of this sign-in has opened, if it is recent and was neither refreshed nor closed.
@@ -93,10 +145,7 @@ pub(crate) fn repeated_session(
     account: AccountId,
     sign_in: &SignIn,
 ) -> Result<Option<Session>, FatalError> {
-    let is_same = |session: &Session| {
-        let is_recent = entry.now.since_ms(session.opened_at) < REPEAT_MS && entry.now < session.expires_at;
-        is_recent && session.refresh_hash == sign_in.refresh_hash
-    };
+    let is_same = |session: &Session| is_repeatable(session, sign_in.refresh_hash, entry.now);
     Ok(table::sessions_of(view, account, SESSIONS_COMPARED)?.into_iter().find(is_same))
 }
 

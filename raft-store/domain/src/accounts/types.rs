@@ -104,7 +104,8 @@ pub struct Account {
     #[n(16)]
     pub language: Option<String>,
     /// Whether it was created from an email address alone, and nobody has signed in by mail since. Absent for `false`.
-    /// A guest's `email` is empty if its owner has disowned the account. Since state version 4, like the next one.
+    /// A guest's `email` is empty until it gives one, and if its owner has disowned the account. Since state version 4,
+    /// like the next one.
     #[n(17)]
     pub guest: Option<bool>,
     /// How often its unconfirmed address was corrected. Absent for never.

@@ -141,6 +141,30 @@ pub(super) fn hold_units(tx: &mut Tx, hold: &Hold, expires_at: Timestamp) -> Res
     })
 }
 
+/// Counts held units against the limits of another buyer.
+///
+/// # Panics
+///
+/// If they do not count against `from`.
+pub(crate) fn change_holder(
+    tx: &mut Tx,
+    drop: &Drop,
+    item: u16,
+    quantity: u32,
+    from: AccountId,
+    to: AccountId,
+) -> Result<(), FatalError> {
+    for (buyer, change) in [(from, -i64::from(quantity)), (to, i64::from(quantity))] {
+        if drop.per_customer_limit != 0 {
+            let before = table::units_of(tx, drop.limit_drop_id(), buyer)?;
+            let units = u32::try_from(i64::from(before) + change).expect("no count is ever negative");
+            table::put_units(tx, drop.limit_drop_id(), buyer, units);
+        }
+        product_limit::count(tx, drop, item.into(), buyer, change)?;
+    }
+    waitlist_link::queue_limit_reviews(tx, drop, from, &[])
+}
+
 /// Opens the drop if this is the first purchase, and emits `LowStock` and `SoldOut` once each.
 ///
 /// Neither is emitted while the units are kept for a draw, because they are not for sale yet.

@@ -70,7 +70,7 @@ mod version_6;
 mod waitlist_link;
 
 pub use after_payment::{message_for, message_product};
-pub(crate) use announcements::{Announcement, Progress, first_announcement};
+pub(crate) use announcements::{Announcement, Progress, first_announcement, with_announcements};
 pub use blocked::BlockedItems;
 pub(crate) use blocked::count_unpaid_offer;
 pub(crate) use cache::{DecodedDropCache, get as get_cached, write_stock};
@@ -90,8 +90,8 @@ pub(crate) use head_start::{
     confirm_head_start, end_head_start, is_won_in_draw, move_head_start, rewind_head_starts, with_head_start,
 };
 pub(crate) use hold::{
-    HeldUnits, Hold, ItemUnits, ReturnFrom, hold, hold_more, item_index, note_wait, raise_alerts_after_offers,
-    return_units, sell_held, sold_out_variant, total_units, units_for_sale,
+    HeldUnits, Hold, ItemUnits, ReturnFrom, change_holder, hold, hold_more, item_index, note_wait,
+    raise_alerts_after_offers, return_units, sell_held, sold_out_variant, total_units, units_for_sale,
 };
 pub use item_takedown::is_item_taken_down;
 pub(crate) use item_takedown::{is_item_stopped, is_item_stopped_at, set_items_taken_down};

@@ -60,6 +60,18 @@ pub(crate) fn admit(tx: &mut Tx, entry: &Entry, request: &Request) -> Result<Adm
     Ok(admission.admitted)
 }
 
+/// How many of the requested units, which a guest holds already, the buyer may take over. Changes nothing.
+pub(super) fn units_to_take_over(tx: &mut Tx, entry: &Entry, request: &Request) -> Result<u32, FatalError> {
+    let admitted = Admitted { quantity: request.quantity, customer_units: 0, mailbox: None, allowance: None };
+    let mut admission = Admission { tx, entry, request, email: None, admitted };
+    for rule in rules::OF_NEW_OWNER {
+        if let Some(excess) = (rule.check)(&mut admission)? {
+            admission.admitted.quantity = excess.allowed;
+        }
+    }
+    Ok(admission.admitted.quantity)
+}
+
 /// A limit, and its effect on each kind of request.
 struct Rule {
     check: fn(&mut Admission) -> Result<Option<Excess>, FatalError>,

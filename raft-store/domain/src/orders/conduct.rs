@@ -361,6 +361,13 @@ pub(crate) fn may_be_of_stranger(view: &dyn View, order: &Order) -> Result<bool,
     Ok(!has_confirmed_receipt)
 }
 
+/// Whether a guest has placed the order with nothing but a typed address, whose owner has got the account since.
+pub(super) fn is_of_unproven_guest(view: &dyn View, order: &Order) -> Result<bool, FatalError> {
+    let Some(hand_over) = get(view, order.buyer_id)?.hand_over else { return Ok(false) };
+    let is_of_guest = accounts::guest_id(order.buyer_id) == order.buyer_id && order.placed_by.is_none();
+    Ok(is_of_guest && !hand_over.was_confirmed && order.placed_index <= hand_over.index)
+}
+
 /// Deletes the row of a closed account, if `limit` allows it, and returns the number of deleted rows.
 pub(crate) fn forget(tx: &mut Tx, _: &Entry, account: AccountId, limit: usize) -> Result<usize, FatalError> {
     tx.delete_rows(&key(account), limit)

@@ -3,6 +3,7 @@
 use minicbor::{Decode, Encode};
 
 use super::{Metadata, Order, Status};
+use crate::accounts::{RegisterGuest, Session};
 use crate::claims::Sources;
 use crate::typed::replies;
 use crate::{AccountId, DropId, Money, OrderId, Timestamp};
@@ -23,6 +24,11 @@ pub enum Command {
     /// Since state version 6.
     #[n(10)]
     SetMetadata(#[n(0)] SetMetadata),
+    /// Since state version 8, like the next one.
+    #[n(11)]
+    PlaceAsGuest(#[n(0)] Box<PlaceAsGuest>),
+    #[n(12)]
+    TakeOver(#[n(0)] TakeOver),
 }
 
 /// Places an order and holds its units.
@@ -45,6 +51,38 @@ pub struct PlaceOrder {
     /// Since state version 6.
     #[n(6)]
     pub metadata: Option<Box<Metadata>>,
+}
+
+/// Registers a guest and places its first order, or does neither.
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+pub struct PlaceAsGuest {
+    /// Its address may be empty.
+    #[n(0)]
+    pub guest: RegisterGuest,
+    /// Its buyer is that guest.
+    #[n(1)]
+    pub place: PlaceOrder,
+}
+
+/// Gives a guest's unpaid order to the account that its browser has signed in to.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode)]
+pub struct TakeOver {
+    #[n(0)]
+    pub order_id: OrderId,
+    #[n(1)]
+    pub guest_id: AccountId,
+    #[n(2)]
+    pub account_id: AccountId,
+}
+
+/// A guest that has asked for units.
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+pub struct GuestHold {
+    #[n(0)]
+    pub session: Session,
+    /// The order with those units. Absent if the browser had its guest already, and that does not hold them.
+    #[n(1)]
+    pub order_id: Option<OrderId>,
 }
 
 /// Adds, replaces and removes keys of an order's metadata.
@@ -105,11 +143,22 @@ pub enum Reply {
     /// Also if nothing had to be changed. Since state version 5.
     #[n(8)]
     Changed(#[n(0)] Order),
+    /// Since state version 8, like the next one.
+    #[n(9)]
+    PlacedAsGuest(#[n(0)] GuestHold),
+    #[n(10)]
+    TakenOver {
+        /// The units that the account may not have.
+        #[n(0)]
+        released_units: u32,
+    },
 }
 
 replies! {
     Orders:
     Place(PlaceOrder) -> Order { Reply::Placed(order) => order }
+    PlaceAsGuest(PlaceAsGuest) -> GuestHold { Reply::PlacedAsGuest(hold) => hold }
+    TakeOver(TakeOver) -> u32 { Reply::TakenOver { released_units } => released_units }
     Unlock(Unlock) -> () { Reply::Unlocked => () }
     SetLine(SetLine) -> Order { Reply::Changed(order) => order }
     SetMetadata(SetMetadata) -> Order { Reply::Changed(order) => order }
@@ -235,6 +284,9 @@ pub enum Rejection {
     /// The postage depends on whether the running payment of another order in the parcel succeeds. Since state version 7.
     #[n(45)]
     ParcelBusy,
+    /// A guest has to give an email address before it pays. Since state version 8.
+    #[n(46)]
+    EmailMissing,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
@@ -291,7 +343,8 @@ pub enum Event {
     /// The seller has corrected the shipping address.
     #[n(13)]
     AddressCorrected(#[n(0)] OrderSummary),
-    /// A line of the reserved order was added, changed or removed, or an outage has extended the hold. Since state version 5.
+    /// A line of the reserved order was added, changed or removed, an outage has extended the hold, or an account has
+    /// taken the order over. Since state version 5.
     #[n(14)]
     Changed(#[n(0)] OrderSummary),
     /// The seller has swapped units of the paid order for another item. Since state version 6.

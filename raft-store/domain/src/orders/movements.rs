@@ -86,7 +86,8 @@ pub fn movements(
             let line = order.as_first_held();
             let item = items.get(line.sku).copied();
             let item = item.ok_or_else(|| FatalError::new("reading a stock ledger", "an order of no variant"))?;
-            let account_id = Some(order.buyer_id);
+            // A line that was published never changes.
+            let account_id = Some(order.first_buyer_id());
             let quantity = line.quantity.into();
             match offers.get_mut(&(index, item, quantity, account_id)).filter(|offers| **offers > 0) {
                 Some(offers) => *offers -= 1,

@@ -21,7 +21,7 @@ use crate::{ApplyError, Entry, FatalError, claims};
 pub(super) fn set_line(tx: &mut Tx, entry: &Entry, command: SetLine) -> Result<Order, ApplyError> {
     let SetLine { order_id, buyer_id, sku, quantity } = command;
     ensure(quantity <= QUANTITY_MAX, Rejection::BadQuantity)?;
-    let mut order = table::get(tx, order_id)?.filter(|order| order.buyer_id == buyer_id).ok_or(Rejection::NotFound)?;
+    let order = table::get(tx, order_id)?.filter(|order| order.buyer_id == buyer_id).ok_or(Rejection::NotFound)?;
     let drop = drops::get_cached(tx, order.drop_id)?.filter(|drop| drop.has_cart()).ok_or(Rejection::NoCart)?;
     if order.status == Status::Cancelled && quantity == 0 {
         return Ok(order);
@@ -31,16 +31,27 @@ pub(super) fn set_line(tx: &mut Tx, entry: &Entry, command: SetLine) -> Result<O
     let before = order.line(&sku).map_or(0, |line| line.quantity);
     match quantity.cmp(&before) {
         Ordering::Equal => Ok(order),
-        Ordering::Less if quantity == 0 && !order.has_several_lines() => {
-            Ok(release_units(tx, entry, order, Status::Cancelled)?)
-        }
-        Ordering::Less => {
-            release_some(tx, entry, &mut order, &sku, before - quantity)?;
-            let lines = order.stored_lines();
-            Ok(store_line(tx, entry, order, lines, &sku, quantity)?)
-        }
+        Ordering::Less => Ok(reduce_line(tx, entry, order, &sku, before - quantity)?),
         Ordering::Greater => hold_more(tx, entry, &drop, order, &sku, quantity - before),
     }
+}
+
+/// Releases `units` of a line of a reserved order. The last unit of the order cancels it.
+pub(super) fn reduce_line(
+    tx: &mut Tx,
+    entry: &Entry,
+    mut order: Order,
+    sku: &str,
+    units: u32,
+) -> Result<Order, FatalError> {
+    if units == order.units() {
+        return release_units(tx, entry, order, Status::Cancelled);
+    }
+
+    let left = order.line(sku).map_or(0, |line| line.quantity) - units;
+    release_some(tx, entry, &mut order, sku, units)?;
+    let lines = order.stored_lines();
+    store_line(tx, entry, order, lines, sku, left)
 }
 
 /// Stores an order with these lines, of which one gets a new quantity. Emits `Changed`.

@@ -33,6 +33,13 @@ pub(super) fn insert(tx: &mut Tx, entry: &Entry, order: &Order) {
     schedule_hold_check(tx, entry, order.id, order.hold_expires_at);
 }
 
+/// Stores an order that has another buyer than `before`.
+pub(super) fn put_for_new_buyer(tx: &mut Tx, order: &Order, before: AccountId) {
+    put(tx, order);
+    tx.delete(keys::of_ids(keys::ORDER_BY_BUYER, before.bytes(), order.id.bytes()));
+    tx.put_empty(keys::of_ids(keys::ORDER_BY_BUYER, order.buyer_id.bytes(), order.id.bytes()));
+}
+
 /// Schedules a check of an order's hold.
 pub(crate) fn schedule_hold_check(tx: &mut Tx, entry: &Entry, id: OrderId, at: Timestamp) {
     tx.append(keys::of_time_at(keys::HOLD_DUE, at, entry.index), &id.bytes());
@@ -70,6 +77,7 @@ pub(crate) fn as_placed(view: &dyn View, id: OrderId) -> Result<Order, FatalErro
         order.set_rate_of_hold(drop);
     }
     Ok(Order {
+        buyer_id: order.first_buyer_id(),
         status: Status::Reserved,
         version: order.placed_index,
         extended_to: None,
@@ -85,6 +93,7 @@ pub(crate) fn as_placed(view: &dyn View, id: OrderId) -> Result<Order, FatalErro
         delivered_units: None,
         metadata: None,
         stored_bill: None,
+        placed_by: None,
         ..order
     })
 }

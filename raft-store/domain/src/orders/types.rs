@@ -127,6 +127,9 @@ pub struct Order {
     /// Read it through [`Order::bill`]. Since state version 7.
     #[n(27)]
     pub stored_bill: Option<Box<Bill>>,
+    /// The guest that has placed it, if an account has taken it over. Since state version 8.
+    #[n(28)]
+    pub placed_by: Option<Box<AccountId>>,
 }
 
 /// The pickup of an order. The buyer's name is stored in place of an address.
@@ -167,6 +170,11 @@ pub struct Shipping {
 }
 
 impl Order {
+    /// Its buyer when it was placed.
+    pub(super) fn first_buyer_id(&self) -> AccountId {
+        self.placed_by.as_deref().copied().unwrap_or(self.buyer_id)
+    }
+
     /// When the hold ends.
     pub fn held_until(&self) -> Timestamp {
         self.extended_to.unwrap_or(self.hold_expires_at)

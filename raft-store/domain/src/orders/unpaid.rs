@@ -208,7 +208,25 @@ pub(super) fn end(tx: &mut Tx, order: &mut Order, how: fn(u32) -> HoldChange) ->
     if !unpaid.is_of_limited_drop {
         return Ok(());
     }
+    leave_buyer_row(tx, order)
+}
 
+/// Counts a reserved order against the account that is about to get it. Its sources stay, so that signing in frees no share.
+pub(super) fn move_to(tx: &mut Tx, drop: &Drop, order: &mut Order, account: AccountId) -> Result<(), FatalError> {
+    if !order.unpaid.as_ref().is_some_and(|unpaid| unpaid.is_of_limited_drop) {
+        return Ok(());
+    }
+    leave_buyer_row(tx, order)?;
+
+    let row = Allowance::read(tx, drop, account, None)?.row;
+    if let Some(row) = &row {
+        row.store(tx);
+    }
+    order.unpaid.get_or_insert_default().is_of_limited_drop = row.is_some();
+    Ok(())
+}
+
+fn leave_buyer_row(tx: &mut Tx, order: &Order) -> Result<(), FatalError> {
     let not_counted = || FatalError::new("ending a hold", format!("{} is not counted", order.id));
     let drop = drops::get_cached(tx, order.drop_id)?.ok_or_else(not_counted)?;
     let mut row = BuyerRow::read(tx, order.buyer_id, drop.creator_id)?;

@@ -216,6 +216,7 @@ pub(crate) fn extend_holds(tx: &mut Tx, entry: &Entry, budget: usize) -> Result<
 pub(crate) fn extend_ahead_of(tx: &mut Tx, entry: &Entry, command: &Command) -> Result<(), FatalError> {
     let id = match command {
         Command::Orders(orders::Command::SetLine(it)) => it.order_id,
+        Command::Orders(orders::Command::TakeOver(it)) => it.order_id,
         Command::Payments(payments::Command::Pay(it)) => it.order_id,
         Command::Payments(payments::Command::PayAmount(it)) => it.pay.order_id,
         Command::Payments(payments::Command::PayAnotherWay(it)) => it.order_id,

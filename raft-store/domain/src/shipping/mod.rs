@@ -40,7 +40,7 @@ pub use ship::preview_parcel;
 pub use slot_room::full_slots;
 pub use swap::{Swap, SwapRefusal};
 pub use table::{address, awaited_drops, due_addresses, first_key_day, latest_address, shipments};
-pub(crate) use table::{all_addresses, all_days, all_shipments};
+pub(crate) use table::{all_addresses, all_days, all_shipments, follow_take_over};
 pub use types::{PARCELS_MAX, SEALED_MAX, SHIPMENTS_MAX, SealedAddress, Shipment, StoredAddress, TRACKING_MAX};
 
 use crate::transaction::Tx;

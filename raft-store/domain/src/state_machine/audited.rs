@@ -30,6 +30,10 @@ pub(super) fn event_for(
         operator => operator,
     };
     Ok(match command {
+        Command::Orders(crate::orders::Command::PlaceAsGuest(it)) => {
+            let id = it.place.buyer_id;
+            Some(event(Actor::Account(id), Action::AccountRegistered, id, "role=buyer guest=true"))
+        }
         Command::Orders(_)
         | Command::Waitlist(_)
         | Command::Scheduler(_)

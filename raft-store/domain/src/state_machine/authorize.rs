@@ -58,6 +58,8 @@ fn writes_rows_of_account(command: &Command) -> bool {
 fn actor(command: &Command) -> Option<AccountId> {
     match command {
         Command::Orders(orders::Command::Place(it)) => Some(it.buyer_id),
+        Command::Orders(orders::Command::PlaceAsGuest(_)) => None,
+        Command::Orders(orders::Command::TakeOver(it)) => Some(it.account_id),
         Command::Orders(orders::Command::SetLine(it)) => Some(it.buyer_id),
         Command::Orders(orders::Command::LeaveParcel(it)) => Some(it.buyer_id),
         Command::Orders(orders::Command::SetMetadata(it)) => Some(it.account_id),

@@ -1,12 +1,12 @@
 //! Rejects what a creator who is not approved may not do, and what would sell or advertise something that is taken down.
-//! Purchases, payments and resuming a drop are checked where the drop is read anyway.
+//! Purchases, payments and resuming a drop are checked where the drop is read anyway. A guest is restricted too.
 
 use crate::error::ensure;
 use crate::messages::Command;
 use crate::transaction::Tx;
 use crate::{
-    AccountId, ApplyError, DropId, FatalError, Feature, ProductId, creator_messages, draws, drops, follows, handles,
-    messaging, products, sellers, waitlist,
+    AccountId, ApplyError, DropId, FatalError, Feature, ProductId, accounts, creator_messages, draws, drops, follows,
+    handles, messaging, orders, payments, products, sellers, waitlist,
 };
 
 pub(super) fn check(tx: &Tx, command: &Command) -> Result<(), ApplyError> {
@@ -41,8 +41,25 @@ pub(super) fn check(tx: &Tx, command: &Command) -> Result<(), ApplyError> {
             ensure(!sellers::is_creator_hidden(tx, it.creator_id)?, follows::Rejection::CreatorNotFound)
         }
         Command::Handles(handles::Command::Set(it)) => ensure_may_choose_handle(tx, it),
+        Command::Payments(payments::Command::Pay(it)) => ensure_address(tx, it.buyer_id),
+        Command::Payments(payments::Command::PayAmount(it)) => ensure_address(tx, it.pay.buyer_id),
+        Command::Payments(payments::Command::PlaceAndPay(it)) => ensure_address(tx, it.place.buyer_id),
+        Command::Payments(payments::Command::PlaceAndPayAmount(it)) => ensure_address(tx, it.purchase.place.buyer_id),
+        Command::Orders(orders::Command::TakeOver(it)) => ensure_no_offer(tx, it),
         _ => Ok(()),
     }
+}
+
+/// A payment needs a mailbox, for its receipt and for the limit.
+fn ensure_address(tx: &Tx, buyer: AccountId) -> Result<(), ApplyError> {
+    let is_missing = tx.has(Feature::GuestCarts) && accounts::lacks_address(tx, buyer)?;
+    ensure(!is_missing, orders::Rejection::EmailMissing)
+}
+
+/// An offer belongs to a place in line, which stays the guest's.
+fn ensure_no_offer(tx: &Tx, command: &orders::TakeOver) -> Result<(), ApplyError> {
+    let Some(order) = orders::get(tx, command.order_id)? else { return Ok(()) };
+    ensure(waitlist::offer_of(tx, order.drop_id, command.guest_id)? != Some(order.id), orders::Rejection::NotFound)
 }
 
 /// A product that does not exist, or belongs to another creator, is left to the command.

@@ -1,5 +1,6 @@
 //! Items with their own terms, orders with several lines, and parcels that are shared.
 
+use livedrop_domain::accounts::{RegisterGuest, guest_id};
 use livedrop_domain::drops::{self, Destination, Drop, DropOptions, ItemTerms, NewItem, Schedule};
 use livedrop_domain::orders::{self, LineUnits, Order, OrderSummary, Shipping, StoredLine};
 use livedrop_domain::payments::{self, BadLine, ItemizedRefund, Refund, RefundItems};
@@ -19,18 +20,25 @@ pub fn commands() -> Vec<Command> {
     let (items, terms) = (vec![NewItem { sku: "mug".into(), stock: 3 }], vec![item_terms()]);
     let seller_terms = Some(Box::new(livedrop_domain::connect::SellerTerms::default()));
     let purchase = payments::PlaceAndPay { place: values::place(), terms: money::payment_terms() };
+    let guest = RegisterGuest { email: String::new(), language: Some("de".into()), sign_in: values::sign_in() };
     vec![
         drops::AddItems { drop_id: DROP, creator_id: CREATOR, items, terms, seller_terms, changes: None, shelf: None }
             .into(),
         orders::SetLine { order_id: ORDER, buyer_id: BUYER, sku: "mug".into(), quantity: 2 }.into(),
         orders::LeaveParcel { order_id: ORDER, buyer_id: BUYER }.into(),
         orders::SetMetadata { order_id: ORDER, account_id: CREATOR, changes: super::metadata::metadata() }.into(),
+        orders::PlaceAsGuest { guest, place: values::place() }.into(),
+        orders::TakeOver { order_id: ORDER, guest_id: guest_id(BUYER), account_id: BUYER }.into(),
         payments::PlaceAndPayAmount { purchase, amount: 9_998 }.into(),
     ]
 }
 
 pub fn replies() -> Vec<Reply> {
-    vec![orders::Reply::Changed(cart()).into()]
+    vec![
+        orders::Reply::Changed(cart()).into(),
+        orders::Reply::PlacedAsGuest(orders::GuestHold { session: values::session(), order_id: Some(ORDER) }).into(),
+        orders::Reply::TakenOver { released_units: 2 }.into(),
+    ]
 }
 
 pub fn rejections() -> Vec<Rejection> {
@@ -53,6 +61,7 @@ pub fn rejections() -> Vec<Rejection> {
         orders::Rejection::AmountRequired.into(),
         orders::Rejection::ParcelClosed.into(),
         orders::Rejection::ParcelBusy.into(),
+        orders::Rejection::EmailMissing.into(),
         shipping::Rejection::SharedParcel.into(),
         shipping::Rejection::DifferenceChanged.into(),
         shipping::Rejection::OtherRates.into(),

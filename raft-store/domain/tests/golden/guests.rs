@@ -5,6 +5,7 @@ use livedrop_domain::accounts::{
 };
 use livedrop_domain::batch::BatchBuilder;
 use livedrop_domain::messaging::SignInByCode;
+use livedrop_domain::orders::Order;
 use livedrop_domain::{MailId, MemView, WriteBuffer, apply, keys, members};
 
 use super::file::{check, check_bytes, hex};
@@ -43,6 +44,8 @@ fn guests_keep_their_bytes() {
     check_bytes("rows-of-guests.txt", rows.map(|(key, value)| (hex(&key), value)).collect());
     let guest = Account { guest: Some(true), email_corrections: Some(1), ..values::account() };
     check("guests.txt", vec![("with a corrected address", guest)]);
+    let order = Order { placed_by: Some(Box::new(guest_id(BUYER))), ..values::order() };
+    check("orders-of-guests.txt", vec![("taken over", order)]);
     let (session, is_repeatable) = (Some(SESSION), Some(true));
     let by_code = SignInByCode { sign_in: values::sign_in(), code: 123_456, session, is_repeatable };
     check("sign-ins-by-code.txt", vec![("in a guest's browser", by_code)]);

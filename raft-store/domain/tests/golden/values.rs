@@ -751,6 +751,7 @@ pub fn order() -> Order {
         unpaid: None,
         added_tax_rate: None,
         stored_bill: None,
+        placed_by: None,
         metadata: None,
     }
 }

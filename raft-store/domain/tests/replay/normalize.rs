@@ -43,7 +43,7 @@ pub fn without_versioned_requests(mut log: Vec<LogEntry>) -> Vec<LogEntry> {
         entry.requests.retain_mut(|request| match &mut request.command {
             Command::Products(products::Command::Edit(_)) | Command::Cdn(_) => false,
             Command::Notifications(notifications::Command::MarkRead(_)) => false,
-            Command::Shipping(shipping::Command::Retain(_)) => false,
+            Command::Shipping(shipping::Command::Retain(_) | shipping::Command::MoveParcel(_)) => false,
             Command::Payments(payments::Command::ReportExternalRefunds(_)) => false,
             Command::Drops(drops::Command::Edit(edit)) => {
                 edit.expected_version = None;
@@ -241,7 +241,9 @@ fn reply(reply: Reply) -> Reply {
         Reply::Drops(drops::Reply::Changed(row, stock)) => drops::Reply::Changed(drop(row), stock).into(),
         Reply::Orders(orders::Reply::Placed(row)) => orders::Reply::Placed(order(row)).into(),
         Reply::Orders(orders::Reply::Changed(row)) => orders::Reply::Changed(order(row)).into(),
-        Reply::Orders(orders::Reply::Unlocked) => reply,
+        Reply::Orders(orders::Reply::Unlocked | orders::Reply::PlacedAsGuest(_) | orders::Reply::TakenOver { .. }) => {
+            reply
+        }
         Reply::Payments(payments::Reply::Changed(row, paid)) => {
             payments::Reply::Changed(order(row), payment(*paid).into()).into()
         }

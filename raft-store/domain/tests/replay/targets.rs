@@ -129,6 +129,9 @@ pub fn resolve_target(replica: &Replica, command: &mut Command) {
 /// Resolves the order of a line or a parcel, and its buyer.
 pub fn resolve_order_target(replica: &Replica, command: &mut orders::Command) {
     use orders::Command::*;
+    if let TakeOver(orders::TakeOver { order_id, guest_id, .. }) = command {
+        resolve_order(replica, order_id, |order, _| order.buyer_id == *guest_id);
+    }
     if let SetLine(orders::SetLine { order_id, buyer_id, .. })
     | SetMetadata(orders::SetMetadata { order_id, account_id: buyer_id, .. })
     | LeaveParcel(orders::LeaveParcel { order_id, buyer_id }) = command

@@ -19,7 +19,7 @@
     if (!Number.isInteger(amount) || amount <= 0) throw misuse("The amount must be a positive number of the smallest unit.");
   };
 
-  // The Express Checkout Element. It has a wallet if a test has set `window.testWallet` to { number, name, address }.
+  // The Express Checkout Element. It has a wallet if a test has set `window.testWallet` to { number, name, address, email }.
   const expressCheckout = (state, options) => {
     if (options.paymentMethods?.link !== "never") throw misuse("Only Apple Pay and Google Pay have buttons of their own.");
     const [handlers, wallet] = [{}, window.testWallet];
@@ -47,7 +47,7 @@
           answered.add(state.own);
           place.append(`The wallet shows ${reason}.`);
         };
-        handlers.confirm({ expressPaymentType: "google_pay", billingDetails: person, shippingAddress: options.shippingAddressRequired ? person : undefined, paymentFailed });
+        handlers.confirm({ expressPaymentType: "google_pay", billingDetails: { ...person, email: options.emailRequired ? wallet.email : undefined }, shippingAddress: options.shippingAddressRequired ? person : undefined, paymentFailed });
       });
       place.append(confirm);
     };

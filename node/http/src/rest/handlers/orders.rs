@@ -9,6 +9,7 @@ pub mod by_reference;
 pub mod cart;
 mod declines;
 mod free_items;
+pub mod guest_cart;
 pub mod line_units;
 pub mod lines;
 pub mod metadata;

@@ -1,19 +1,15 @@
-//! Correcting a mistyped email address: from an order, or after following.
+//! Giving a first email address, or correcting a mistyped one: from an order, or after following.
 
 use askama::Template;
 use axum::extract::{Path, Query};
-use http::StatusCode;
-use livedrop_proto::rest::accounts::NewEmail;
-use livedrop_proto::rest::operations as op;
-use livedrop_proto::rest::problem::code;
 use serde::Deserialize;
 
+use super::identify::{Credentials, Identity, Prompt, give_address};
 use crate::forms::form::Form;
 use crate::render::format::percent_encode;
 use crate::render::layout::{Frame, Page};
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::{RequestContext, local_redirect};
-use crate::shop::sign_in::NextParams;
 use crate::t;
 
 #[derive(Template)]
@@ -21,27 +17,35 @@ use crate::t;
 struct CorrectEmailPage<'a> {
     frame: Frame,
     next: &'a str,
-    email: &'a str,
-    error: Option<String>,
+    title: &'static str,
+    prompt: Prompt,
+}
+
+#[derive(Deserialize)]
+pub struct EmailParams {
+    next: Option<String>,
+    /// A sealed [`Prompt`].
+    prompt: Option<String>,
 }
 
 #[derive(Deserialize)]
 pub struct EmailForm {
-    email: String,
-    asked_email: Option<String>,
+    #[serde(flatten)]
+    credentials: Credentials,
     next: Option<String>,
 }
 
-pub async fn show(context: RequestContext, Query(params): Query<NextParams>) -> Result<Page, PageError> {
+pub async fn show(context: RequestContext, Query(params): Query<EmailParams>) -> Result<Page, PageError> {
     let (account, next) = (context.require_account()?, local_redirect(params.next.as_deref()));
     if account.email_verified_at.is_some() || !context.offers_guests() {
         return Ok(Page::redirect(next));
     }
-    Page::render(&CorrectEmailPage { frame: context.frame(), next, email: &account.email, error: None })
+    let prompt = params.prompt.and_then(|sealed| Prompt::open(&context, &sealed));
+    ask(&context, prompt.unwrap_or_else(|| Prompt { email: account.email.clone(), ..Prompt::default() }), next)
 }
 
 pub async fn submit(context: RequestContext, Form(form): Form<EmailForm>) -> Result<Page, PageError> {
-    correct(&context, &form.email, form.asked_email.as_deref(), local_redirect(form.next.as_deref())).await
+    correct(&context, form.credentials, local_redirect(form.next.as_deref())).await
 }
 
 /// The URL of an order's form, opened as a page.
@@ -54,32 +58,20 @@ pub async fn submit_for_order(
     Path(id): Path<String>,
     Form(form): Form<EmailForm>,
 ) -> Result<Page, PageError> {
-    correct(&context, &form.email, form.asked_email.as_deref(), &format!("/orders/{id}")).await
+    correct(&context, form.credentials, &format!("/orders/{id}")).await
 }
 
-/// Redirects to `next`, or shows the form with the reason why the address was refused.
-pub async fn correct(
-    context: &RequestContext,
-    email: &str,
-    asked: Option<&str>,
-    next: &str,
-) -> Result<Page, PageError> {
+/// Redirects to `next`, or shows the form with what is missing.
+pub async fn correct(context: &RequestContext, credentials: Credentials, next: &str) -> Result<Page, PageError> {
     context.require_account()?;
-    let email = email.trim();
-    let ask_again = |error| {
-        let page = CorrectEmailPage { frame: context.frame(), next, email, error: Some(error) };
-        Page::render_with_status(StatusCode::UNPROCESSABLE_ENTITY, &page)
-    };
-    if let Some(question) = crate::forms::email_typos::question(email, asked) {
-        return ask_again(question);
+    match give_address(context, credentials, next).await? {
+        Identity::Known(_) => Ok(Page::redirect(next)),
+        Identity::Incomplete(prompt) => ask(context, prompt, next),
+        Identity::Elsewhere(url) => Ok(Page::redirect(&url)),
     }
-    let correction = context.api().request(op::CorrectEmail::new(NewEmail { email: email.to_owned() }));
-    let Err(error) = correction.execute().await else { return Ok(Page::redirect(next)) };
-    let error = match (error.code(), &error) {
-        (Some(code::INVALID_REQUEST), _) => t("account-wrong-email").to_owned(),
-        (Some(code::EMAIL_TAKEN), _) => t("order-email-taken").to_owned(),
-        (Some(code::WRONG_STATUS | code::TOO_MANY_REQUESTS), PageError::Refused(problem)) => problem.detail.clone(),
-        _ => return Err(error),
-    };
-    ask_again(error)
+}
+
+fn ask(context: &RequestContext, prompt: Prompt, next: &str) -> Result<Page, PageError> {
+    let title = if context.lacks_address() { t("order-email-title") } else { t("order-email-change") };
+    Page::render_with_status(prompt.status(), &CorrectEmailPage { frame: context.frame(), next, title, prompt })
 }

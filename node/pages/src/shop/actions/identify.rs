@@ -1,20 +1,27 @@
 //! Finds the account for a form: the one that is signed in, a new guest, or the one that a mailed code opens.
 
 use http::StatusCode;
-use livedrop_proto::rest::accounts::{Account, Session};
+use livedrop_proto::rest::accounts::{Account, NewEmail, Session};
 use livedrop_proto::rest::guests::NewGuest;
+use livedrop_proto::rest::list::Page;
 use livedrop_proto::rest::messaging::{MailRequest, SignInByCode};
 use livedrop_proto::rest::operations as op;
+use livedrop_proto::rest::orders::OrderStatus;
 use livedrop_proto::rest::problem::code;
-use serde::Deserialize;
+use serde::{Deserialize, Serialize};
 
 use super::intent::Intent;
 use super::public_form::browser_key;
 use crate::account::second_step;
+use crate::render::format::percent_encode;
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
-use crate::shop::sign_in::{close_session, refusal};
+use crate::serving::sealed;
+use crate::shop::sign_in::{leave_session, refusal};
 use crate::t;
+
+/// How many of a guest's newest orders decide whether it may change to another account.
+const ORDERS_SEARCHED: u32 = 20;
 
 /// The fields by which a visitor says who they are.
 #[derive(Default, Deserialize)]
@@ -39,12 +46,12 @@ pub enum Identity {
     Known(RequestContext),
     /// The form is shown again.
     Incomplete(Prompt),
-    /// The visitor signs in at this URL, and the intent is carried out afterwards.
+    /// The visitor goes on at this URL, mostly to sign in before the intent is carried out.
     Elsewhere(String),
 }
 
 /// What the form asks for next.
-#[derive(Default)]
+#[derive(Default, Serialize, Deserialize)]
 pub struct Prompt {
     pub email: String,
     /// Whether it asks for the code. Otherwise it asks for the address again.
@@ -55,6 +62,15 @@ pub struct Prompt {
 impl Prompt {
     pub fn status(&self) -> StatusCode {
         if self.error.is_some() { StatusCode::UNPROCESSABLE_ENTITY } else { StatusCode::OK }
+    }
+
+    /// For a URL, which then shows the address only in this browser.
+    pub(super) fn seal(&self, context: &RequestContext) -> String {
+        sealed::seal(context.csrf_secret(), &serde_json::to_string(self).expect("it has only text"))
+    }
+
+    pub fn open(context: &RequestContext, text: &str) -> Option<Self> {
+        serde_json::from_str(&sealed::open(context.csrf_secret(), text)?).ok()
     }
 
     fn for_email(email: &str, error: String) -> Self {
@@ -75,6 +91,18 @@ pub async fn identify(
     intent: &Intent,
 ) -> Result<Identity, PageError> {
     context.ensure_known()?;
+    if let Some(url) = address_url(context, intent) {
+        if credentials.email.as_deref().is_none_or(str::is_empty) {
+            return Ok(Identity::Elsewhere(url));
+        }
+        // The page is from before the guest's first hold, so it had a field for the address.
+        return match give_address(context, credentials, &intent.url(context)).await? {
+            Identity::Known(context) => Box::pin(identify(&context, Credentials::default(), needs_proof, intent)).await,
+            Identity::Incomplete(prompt) => Ok(Identity::Elsewhere(format!("{url}&prompt={}", prompt.seal(context)))),
+            elsewhere => Ok(elsewhere),
+        };
+    }
+
     let wants_code = credentials.wants_code(needs_proof);
     let Credentials { email, email_code, resend, asked_email, other_email } = credentials;
     let email = match (context.account(), &email) {
@@ -83,13 +111,16 @@ pub async fn identify(
         }
         (Some(_), _) => return Ok(Identity::Known(context.clone())),
         (None, Some(email)) if context.offers_guests() => email.trim(),
+        (None, None) if context.offers_guests() && matches!(intent, Intent::Drop(_)) => {
+            return Ok(Identity::Incomplete(Prompt::default()));
+        }
         (None, _) => return Ok(Identity::Elsewhere(intent.sign_in_url(context))),
     };
     if context.account().is_none() && other_email.is_some() {
         return Ok(Identity::Incomplete(Prompt { email: email.to_owned(), ..Prompt::default() }));
     }
     if let Some(code) = email_code.filter(|_| resend.is_none()) {
-        return check_code(context, email, &code, intent).await;
+        return check_code(context, email, &code, &intent.url(context)).await;
     }
     if context.account().is_none() && resend.is_none() {
         if let Some(question) = crate::forms::email_typos::question(email, asked_email.as_deref()) {
@@ -105,6 +136,58 @@ pub async fn identify(
         }
     }
     send_code(context, email).await.map(Identity::Incomplete)
+}
+
+/// Where a guest without an address gives one, before the intent is carried out.
+pub fn address_url(context: &RequestContext, intent: &Intent) -> Option<String> {
+    context.lacks_address().then(|| format!("/correct-email?next={}", percent_encode(&intent.url(context))))
+}
+
+/// Gives the visitor's unconfirmed account an address. That of another account needs its code, which signs the browser in
+/// with its carts. `next` is where the visitor goes on after a second factor.
+pub async fn give_address(
+    context: &RequestContext,
+    credentials: Credentials,
+    next: &str,
+) -> Result<Identity, PageError> {
+    let Credentials { email, email_code, resend, asked_email, other_email } = credentials;
+    let email = email.as_deref().unwrap_or_default().trim();
+    if other_email.is_some() {
+        return Ok(Identity::Incomplete(Prompt { email: email.to_owned(), ..Prompt::default() }));
+    }
+    if resend.is_some() {
+        return send_code(context, email).await.map(Identity::Incomplete);
+    }
+    if let Some(code) = email_code {
+        return check_code(context, email, &code, next).await;
+    }
+    if let Some(question) = crate::forms::email_typos::question(email, asked_email.as_deref()) {
+        return Ok(Identity::Incomplete(Prompt::for_email(email, question)));
+    }
+
+    let correction = context.api().request(op::CorrectEmail::new(NewEmail { email: email.to_owned() }));
+    let error = match correction.send().await {
+        Ok(account) => return Ok(Identity::Known(context.with_account(context.api().clone(), &account))),
+        Err(error) if error.code() == Some(code::EMAIL_TAKEN) => {
+            if has_only_carts(context).await? {
+                return send_code(context, email).await.map(Identity::Incomplete);
+            }
+            t("order-email-taken").to_owned()
+        }
+        Err(PageError::Refused(problem)) if problem.code == code::WRONG_STATUS => problem.detail,
+        Err(error) => email_error(error)?,
+    };
+    Ok(Identity::Incomplete(Prompt::for_email(email, error)))
+}
+
+/// Whether the visitor is a guest who would leave no purchase behind by changing to another account.
+async fn has_only_carts(context: &RequestContext) -> Result<bool, PageError> {
+    use OrderStatus::{Cancelled, Expired, Failed, Reserved};
+
+    let orders = context.api().get(op::ListOwnOrders::new().with_query(Page::first(ORDERS_SEARCHED))).await?.items;
+    let are_unpaid = orders.iter().all(|order| matches!(order.status, Reserved | Expired | Cancelled | Failed));
+    let has_cart = orders.iter().any(|order| order.status == Reserved);
+    Ok(are_unpaid && (context.lacks_address() || has_cart && context.require_account()?.is_guest()))
 }
 
 /// A link confirms the address of a guest, but only a code allows a key, which outlasts the guest's session.
@@ -132,15 +215,14 @@ fn email_error(error: PageError) -> Result<String, PageError> {
     }
 }
 
-async fn check_code(context: &RequestContext, email: &str, code: &str, intent: &Intent) -> Result<Identity, PageError> {
+async fn check_code(context: &RequestContext, email: &str, code: &str, next: &str) -> Result<Identity, PageError> {
     match sign_in_by_code(context, email, code).await {
         Ok(session) => {
-            if context.account().is_some() {
-                close_session(context).await;
-            }
-            Ok(Identity::Known(context.sign_in(&session)))
+            let reduced_url = leave_session(context, &session.access_token).await?;
+            let context = context.sign_in(&session);
+            Ok(reduced_url.map_or(Identity::Known(context), Identity::Elsewhere))
         }
-        Err(error) => Ok(match second_step::address(context, &error, &intent.url(context)) {
+        Err(error) => Ok(match second_step::address(context, &error, next) {
             Some(url) => Identity::Elsewhere(url),
             None => {
                 let error = refusal(error, t("account-code-wrong"))?.to_owned();

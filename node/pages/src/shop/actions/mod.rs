@@ -1,5 +1,5 @@
 //! What visitors do in the shop: reserve, fill a cart, enter a waiting room or a draw, join a waitlist, follow.
-//! A stranger needs only an email address.
+//! A stranger's hold comes first where the drop allows that (`guest`). All else needs only an email address.
 //!
 //! ```text
 //!  form ──► identify ──new address───────────► guest ────────────────┐
@@ -11,8 +11,10 @@ mod cart;
 pub mod correct_email;
 mod drop;
 pub mod follow;
+mod guest;
 mod identify;
 mod intent;
+mod late;
 mod new_price;
 mod picks;
 mod public_form;
@@ -21,6 +23,7 @@ mod reserve;
 
 pub use cart::show_cart;
 pub use drop::{buy, change_cart, enter, leave, needs_confirmed_email, quit, unlock, verify, wait};
-pub use identify::{Credentials, Identity, Prompt, identify, send_code, sign_in_by_code};
+pub use guest::take_carts_along;
+pub use identify::{Credentials, Identity, Prompt, give_address, identify, send_code, sign_in_by_code};
 pub use intent::{Intent, resume};
-pub use public_form::PublicForm;
+pub use public_form::ClickForm;

@@ -42,6 +42,8 @@ pub struct Generator {
     last_buyer: Person,
     labels: RangeFrom<char>,
     has_lead_ins: bool,
+    /// Whether buyers also reserve before they sign in.
+    has_taps: bool,
     /// The step whose lead-in was the last step.
     postponed: Option<Step>,
 }
@@ -54,7 +56,7 @@ struct Scene<'a> {
 }
 
 impl Generator {
-    pub fn new(seed: u64, has_lead_ins: bool) -> Self {
+    pub fn new(seed: u64, has_lead_ins: bool, has_taps: bool) -> Self {
         // The shop's ids come from the same seed, and are to be independent of the story.
         let mut rng = Rng::new(!seed);
         let mut moves = Vec::new();
@@ -67,7 +69,7 @@ impl Generator {
         let first = rng.one_of(&[0, 0, 0, 2, 4, 6]);
         let count = rng.one_of(&[1, 2, 3, 4, 4, 5, 8]);
         let buyers: Vec<Person> = BUYERS.into_iter().cycle().skip(first).take(count).collect();
-        Generator { rng, moves, last_buyer: buyers[0], buyers, labels: 'A'.., has_lead_ins, postponed: None }
+        Generator { rng, moves, last_buyer: buyers[0], buyers, labels: 'A'.., has_lead_ins, has_taps, postponed: None }
     }
 
     pub fn next_step(&mut self, view: &View, memory: &Memory) -> Step {

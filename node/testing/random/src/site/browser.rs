@@ -15,13 +15,26 @@ impl Site {
     pub fn open_page(&self, who: Person, path: &str) -> Response {
         let is_signed_out = self.accounts.borrow().get(&who).is_some_and(|account| account.cookies.is_empty());
         if is_signed_out {
-            let page = self.navigate(who, "/sign-in", None);
-            let mut form = Form::with_action(&page.text, "/sign-in").expect("the page has its form");
-            form.set("email", &who.email());
-            form.set("password", PASSWORD);
-            self.submit(who, &form).expect_success();
+            self.sign_browser_in(who);
         }
         self.navigate(who, path, None)
+    }
+
+    /// Sends a form from a new browser, which then signs in.
+    pub fn submit_before_sign_in(&self, who: Person, form: &Form) {
+        if let Some(account) = self.accounts.borrow_mut().get_mut(&who) {
+            account.cookies.clear();
+        }
+        self.submit(who, form);
+        self.sign_browser_in(who);
+    }
+
+    fn sign_browser_in(&self, who: Person) {
+        let page = self.navigate(who, "/sign-in", None);
+        let mut form = Form::with_action(&page.text, "/sign-in").expect("the page has its form");
+        form.set("email", &who.email());
+        form.set("password", PASSWORD);
+        self.submit(who, &form).expect_success();
     }
 
     pub fn submit(&self, who: Person, form: &Form) -> Response {

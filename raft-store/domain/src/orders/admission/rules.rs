@@ -50,6 +50,9 @@ pub(super) fn apply_all(admission: &mut Admission) -> Result<(), ApplyError> {
     admission.apply(&PICKUP_TIME)
 }
 
+/// The rules for an account that takes over a guest's units. The guest has passed the others.
+pub(super) const OF_NEW_OWNER: [Rule; 3] = [CUSTOMER_LIMIT, PRODUCT_LIMIT, WAIT];
+
 /// The buyer has what the drop asks for: a confirmed address, its code, or to follow its creator. A waiter had that when
 /// they joined.
 const ACCESS: Rule =

@@ -33,6 +33,12 @@ pub fn guest_commands() -> BoxedStrategy<AnyCommand> {
         }),
         2 => (guest(), super::any_place_order())
             .prop_map(|(buyer_id, place)| orders::Command::Place(orders::PlaceOrder { buyer_id, ..place }).into()),
+        8 => (email(), sign_in(), super::any_place_order()).prop_map(|(email, sign_in, place)| {
+            let place = orders::PlaceOrder { buyer_id: sign_in.account_id, ..place };
+            orders::PlaceAsGuest { guest: accounts::RegisterGuest { email, language: None, sign_in }, place }.into()
+        }),
+        8 => (super::shipping::order_id(), guest(), super::buyer())
+            .prop_map(|(order_id, guest_id, account_id)| orders::TakeOver { order_id, guest_id, account_id }.into()),
         2 => (guest(), mail_id()).prop_map(|(account_id, mail_id)| {
             let request = messaging::RequestMail { mail_id, account_id, kind: Kind::SignInCode, secret: [3; 16], email: None };
             messaging::Command::RequestMail(request).into()

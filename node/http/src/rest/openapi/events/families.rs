@@ -94,7 +94,7 @@ fn of_orders() -> Vec<Family> {
                 ("order.reserved", "An order was placed, and its units are held."),
                 (
                     "order.changed",
-                    "A line of a reserved order was added, changed or removed, or an outage has extended a hold.",
+                    "A reserved order has other lines, a longer hold after an outage, or an account as its new buyer.",
                 ),
                 ("order.paying", "The payment of an order was started."),
                 ("order.confirmed", "An order was paid, or costs nothing."),
