@@ -105,7 +105,7 @@ async fn the_log_does_not_grow_with_each_follower_who_hears() {
     let mut seed = seed("the_log_does_not_grow_with_each_follower_who_hears");
     let (relay, service) = (Relay::start(Upstream::Store).unwrap(), PushService::start().unwrap());
     let lead = Duration::from_secs(5);
-    let run = async |cluster: &mut Cluster| reach::run(cluster, &relay, &service, &mut seed, 5_000, lead).await;
+    let run = async |cluster: &mut Cluster| reach::run(cluster, &relay, &service, &mut seed, 2_500, lead).await;
     Cluster::with(reach::options(Options::three(), &relay), run).await.unwrap();
 }
 

@@ -1,4 +1,4 @@
-//! The cost of notifying all followers of a creator that a drop has opened, a tenth of them by mail, and a tenth by push.
+//! The cost of notifying all followers of a creator that a drop has opened, all of them by mail, and some by push too.
 //! The log must not grow with each of them.
 
 use std::time::{Duration, Instant};
@@ -18,8 +18,9 @@ use super::many_followers::wait_quiescent;
 use super::push::{schedule_drop, wait_heard, wait_notified};
 use super::{Report, mail, push};
 
-/// One in so many followers gets mail, and as many others have a device.
+/// One in so many followers has a device, up to a number.
 const SHARE: usize = 10;
+const DEVICES_MAX: usize = 10_000;
 /// The most log entries for so many devices or mails.
 const ENTRIES_PER_RANGE: u64 = 3;
 const DEVICES_PER_RANGE: u64 = 500;
@@ -33,11 +34,11 @@ const NOTIFY_TIMEOUT: Duration = Duration::from_secs(900);
 #[derive(Debug, Clone, Copy)]
 pub struct Reach {
     followers: usize,
-    /// By mail, and as many by push.
-    reached: usize,
+    devices: usize,
     used: Usage,
-    /// Of the largest node, at the end.
-    memory_mib: u64,
+    /// The leader's resident memory before the opening, and its peak while sending.
+    before_mib: u64,
+    peak_mib: u64,
     /// From the opening to the last one.
     last_push: Duration,
     last_mail: Duration,
@@ -72,11 +73,11 @@ pub async fn run(
     let mut report = Report::new(&format!("a drop opens for {followers} followers, with mail and push"));
     wait_first_mail(cluster, relay).await?;
     let mut shop = Shop::open(cluster, seed.seed(), 0).await?;
-    let (people, reached) = (bulk_accounts::generate(seed, followers), followers / SHARE);
-    let (by_mail, others) = people.split_at(reached);
-    let (by_push, silent) = others.split_at(reached);
+    let people = bulk_accounts::generate(seed, followers);
+    let devices = (followers / SHARE).min(DEVICES_MAX);
+    let (by_push, others) = people.split_at(devices);
     let began = Instant::now();
-    for (people, known) in [(by_mail, Known::Verified), (by_push, Known::Password), (silent, Known::Nothing)] {
+    for (people, known) in [(by_push, Known::PasswordAndVerified), (others, Known::Verified)] {
         bulk_accounts::import_accounts(cluster, people, known).await?;
     }
     bulk_accounts::import_follows(cluster, &shop.creator.id, people.iter().map(|person| person.id.as_str())).await?;
@@ -86,48 +87,53 @@ pub async fn run(
 
     shop.sign_in_again().await?;
     wait_mail_to(relay, &shop.creator).await?;
+    relay.keep_only_recipients();
     let earlier = relay.message_count();
     let before = Usage::read(cluster).await?;
+    let leader = cluster.leader_now().await.context("there is no leader")?;
+    let before_mib = resident_mib(cluster, leader).await?;
     let (drop_id, opens_at) = schedule_drop(&shop, lead).await?;
-    let (heard, mailed) =
-        tokio::join!(wait_heard(service, reached, NOTIFY_TIMEOUT), wait_mails(relay, earlier + reached));
-    heard?;
-    let last_mail = mailed?.saturating_duration_since(opens_at);
-    for channel in ["mail", "push"] {
+    let mut peak_mib = before_mib;
+    let mut sampled_at = Instant::now();
+    wait::until(&format!("{followers} mails"), NOTIFY_TIMEOUT, async || {
+        if sampled_at.elapsed() >= Duration::from_secs(1) {
+            sampled_at = Instant::now();
+            peak_mib = peak_mib.max(resident_mib(cluster, leader).await?);
+        }
+        ensure!(relay.message_count() >= earlier + followers, "there are {}", relay.message_count() - earlier);
+        Ok(())
+    })
+    .await?;
+    let last_mail = opens_at.elapsed();
+
+    wait_heard(service, devices, NOTIFY_TIMEOUT).await?;
+    for (channel, reached) in [("mail", followers), ("push", devices)] {
         let counted = wait_notified(&shop, &drop_id, channel).await?;
         ensure!(counted == reached as u64, "the shop counts {counted} of {reached} by {channel}");
     }
     let (mails, pushes) = (relay.message_count() - earlier, service.requests());
-    ensure!(
-        (mails, pushes.len()) == (reached, reached),
-        "{mails} mails and {} pushes for {reached} each",
-        pushes.len()
-    );
+    let recipients = relay.distinct_recipients();
+    ensure!(mails == followers && recipients == followers, "{mails} mails went to {recipients} of {followers}");
+    ensure!(pushes.len() == devices, "{} pushes for {devices} devices", pushes.len());
     let last_push = pushes.iter().map(|push| push.at).max().context("some have devices")?;
     let used = Usage::read(cluster).await?.since(&before);
-    let memory_mib = cluster.resident_mib()?.into_iter().max().unwrap_or_default();
     let last_push = last_push.saturating_duration_since(opens_at);
-    report.add_line(format!("{reached} heard by mail, and {reached} by push; {} log entries", used.entries));
-    let ranges = (reached as u64).div_ceil(DEVICES_PER_RANGE) + (reached as u64).div_ceil(MAILS_PER_RANGE);
+    report.add_line(format!("{followers} heard by mail, and {devices} by push; {} log entries", used.entries));
+    let ranges = (devices as u64).div_ceil(DEVICES_PER_RANGE) + (followers as u64).div_ceil(MAILS_PER_RANGE);
     let most = ENTRIES_PER_RANGE * ranges + OTHER_ENTRIES;
     ensure!(used.entries <= most, "the log grew by {} entries; the limit is {most}", used.entries);
-    Ok((report, Reach { followers, reached, used, memory_mib, last_push, last_mail }))
+    Ok((report, Reach { followers, devices, used, before_mib, peak_mib, last_push, last_mail }))
 }
 
-/// Waits until the relay took this many messages, and returns when it had them.
-async fn wait_mails(relay: &Relay, count: usize) -> Result<Instant> {
-    wait::until(&format!("{count} mails"), NOTIFY_TIMEOUT, async || {
-        ensure!(relay.message_count() >= count, "there are {}", relay.message_count());
-        Ok(Instant::now())
-    })
-    .await
+async fn resident_mib(cluster: &Cluster, node: usize) -> Result<u64> {
+    Ok(cluster.metric(node, "process_resident_memory_bytes").await? as u64 >> 20)
 }
 
 /// A table of several runs.
 pub fn compare(runs: &[Reach]) -> Report {
     let mut report = Report::new("an opening, by the number of followers");
     report.add_line(
-        " followers  each by mail, push  entries   log KB  state KB  memory MiB  processor s  last push s  last mail s",
+        " followers  devices  entries   log KB  state KB  MiB before  at peak  processor s  last push s  mails/s",
     );
     runs.iter().for_each(|run| run.add_to(&mut report));
     report
@@ -135,14 +141,14 @@ pub fn compare(runs: &[Reach]) -> Report {
 
 impl Reach {
     fn add_to(&self, report: &mut Report) {
-        let Reach { followers, reached, used, memory_mib, last_push, last_mail } = self;
+        let Reach { followers, devices, used, before_mib, peak_mib, last_push, last_mail } = self;
         let Usage { entries, log_bytes, state_bytes, cpu_seconds } = used;
         report.add_line(format!(
-            "{followers:>10}  {reached:>18}  {entries:>7}  {:>7.0}  {:>8.0}  {memory_mib:>10}  {cpu_seconds:>11.1}  {:>11.1}  {:>11.1}",
+            "{followers:>10}  {devices:>7}  {entries:>7}  {:>7.0}  {:>8.0}  {before_mib:>10}  {peak_mib:>7}  {cpu_seconds:>11.1}  {:>11.1}  {:>7.0}",
             log_bytes / 1e3,
             state_bytes / 1e3,
             last_push.as_secs_f32(),
-            last_mail.as_secs_f32()
+            *followers as f32 / last_mail.as_secs_f32()
         ));
     }
 }

@@ -23,5 +23,6 @@ pub mod resources;
 pub mod retention;
 pub mod telemetry;
 pub mod tls;
+pub mod turns;
 pub mod upgrade;
 pub mod version;

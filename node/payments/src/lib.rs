@@ -15,6 +15,7 @@ pub mod gateway;
 mod gateway_setting;
 mod instrument;
 mod metrics;
+pub mod payee;
 mod queue;
 pub mod redirect;
 mod sandbox;

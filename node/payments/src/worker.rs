@@ -28,13 +28,14 @@ use livedrop_domain::{Event, OrderId, Rejection, Reply, Request, Timestamp, View
 use livedrop_schema::order_json::named_lines;
 use livedrop_store::{EventGroup, EventReceiver, Reader};
 use tokio::sync::broadcast::error::RecvError;
-use tokio::sync::{Notify, Semaphore, SemaphorePermit, watch};
+use tokio::sync::{Notify, watch};
 use tokio::task::{Id, JoinSet, yield_now};
 use tokio::time::{Instant, sleep_until, timeout};
 use tokio_util::sync::CancellationToken;
 use tracing::{Instrument, Span};
 
 use super::gateway::{Gateway, Goods};
+use super::payee::{self, Payee};
 use super::queue::{PaymentQueue, Retry, WorkKind};
 use super::steps::{self, Step};
 use super::{Gateways, instrument, metrics};
@@ -42,6 +43,7 @@ use livedrop_consensus::backend::{Backend, read_state};
 use livedrop_consensus::backoff::Backoff;
 use livedrop_consensus::clock::sleep_until_due;
 use livedrop_consensus::raft::{Leadership, run_leader_term};
+use livedrop_consensus::turns::{Permit, Permits};
 
 /// Interval between scans for open payments that were missed.
 const SCAN_INTERVAL: Duration = Duration::from_secs(2);
@@ -76,11 +78,11 @@ pub struct WorkerLimits {
 pub struct PaymentWorker {
     backend: Arc<dyn Backend>,
     gateways: Gateways,
-    call_permits: Semaphore,
+    call_permits: Permits<Payee>,
     /// For charges that have begun, and are continued or cancelled after a pause.
-    resume_permits: Semaphore,
-    wait_permits: Semaphore,
-    refund_permits: Semaphore,
+    resume_permits: Permits<Payee>,
+    wait_permits: Permits<Payee>,
+    refund_permits: Permits<Payee>,
     backoff_max: Duration,
     /// Whether webhooks seem to arrive, so that polling can be rare.
     webhooks_arrive: AtomicBool,
@@ -116,12 +118,12 @@ struct OpenPaymentsScan {
 
 impl PaymentWorker {
     pub fn new(backend: Arc<dyn Backend>, gateways: Gateways, limits: &WorkerLimits) -> Arc<Self> {
-        let semaphore = || Semaphore::new(limits.concurrent_calls.div_ceil(OTHER_CALLS_SHARE));
+        let semaphore = || Permits::new(limits.concurrent_calls.div_ceil(OTHER_CALLS_SHARE));
         Arc::new(PaymentWorker {
             backend,
             gateways,
-            call_permits: Semaphore::new(limits.concurrent_calls),
-            resume_permits: Semaphore::new(limits.concurrent_calls),
+            call_permits: Permits::new(limits.concurrent_calls),
+            resume_permits: Permits::new(limits.concurrent_calls),
             wait_permits: semaphore(),
             refund_permits: semaphore(),
             backoff_max: limits.backoff_max,
@@ -175,7 +177,7 @@ impl PaymentWorker {
             if missed_events && scan.is_none() {
                 (scan, missed_events) = (Some(OpenPaymentsScan::start()), false);
             }
-            while let Some((order_id, rest)) = in_flight.queue.pop_due() {
+            while let Some((order_id, rest)) = in_flight.queue.pop_due(|order_id| self.payee_of(order_id)) {
                 let worker = self.clone();
                 let task = in_flight.tasks.spawn(async move { worker.process(order_id, rest).await });
                 in_flight.order_of_task.insert(task.id(), order_id);
@@ -313,10 +315,11 @@ impl PaymentWorker {
             };
             // The sandbox is part of the cluster, which has its own limits, and it can be slow on purpose.
             let needs_turn = payment.gateway == payments::Gateway::Stripe;
+            let payee = if needs_turn { self.payee_of(order_id) } else { None };
             if needs_turn && turn.as_ref().is_none_or(|(of, _)| *of != kind) {
                 // The old one ends first: others may wait for it, and have what is needed here.
                 drop(turn.take());
-                let Some(permits) = self.wait_for_turn_unless_settled(&payment).await else { continue };
+                let Some(permits) = self.wait_for_turn_unless_settled(&payment, payee).await else { continue };
                 turn = Some((kind, permits));
                 // That may have taken minutes, and a buyer who has cancelled meanwhile must not be charged.
                 let is_newer = |seen: Payment| seen.version >= payment.version && seen != payment;
@@ -329,10 +332,13 @@ impl PaymentWorker {
             }
             // The span puts what Stripe says into the trace of this order.
             let span = if needs_turn { tracing::error_span!("payment", %order_id) } else { Span::none() };
-            let step = match payment.stage {
-                Stage::Creating => self.create(&*gateway, &payment).instrument(span).await,
-                _ => steps::next_step(&*gateway, &payment, just_reported).instrument(span).await,
+            let calls = async {
+                match payment.stage {
+                    Stage::Creating => self.create(&*gateway, &payment).await,
+                    _ => steps::next_step(&*gateway, &payment, just_reported).await,
+                }
             };
+            let step = payee::on_behalf_of(payee, calls).instrument(span).await;
             self.note_found(&payment, !matches!(step, Step::NotFound(_)));
             let wait = self.after_direct_step(&payment, &step).await;
             match wait {
@@ -368,7 +374,7 @@ impl PaymentWorker {
             }
             if latest.is_none() {
                 let is_reported = kind == WorkKind::Wait && self.webhooks_arrive.load(Ordering::Relaxed);
-                if is_reported && self.call_permits.available_permits() == 0 {
+                if is_reported && self.call_permits.available() == 0 {
                     at_least = at_least.max(RUSH_POLL_DELAY);
                 }
                 let backoff_factor = if is_reported { WEBHOOK_BACKOFF_FACTOR } else { 1 };
@@ -416,8 +422,12 @@ impl PaymentWorker {
 
     /// Returns `None` if a webhook makes the poll needless that a payment is queued for. A buyer whose bank has said no
     /// would otherwise wait for the polls of all others.
-    async fn wait_for_turn_unless_settled(&self, payment: &Payment) -> Option<[Option<SemaphorePermit<'_>>; 2]> {
-        let mut turn = pin!(self.wait_for_turn(payment.stage));
+    async fn wait_for_turn_unless_settled(
+        &self,
+        payment: &Payment,
+        payee: Payee,
+    ) -> Option<[Option<Permit<Payee>>; 2]> {
+        let mut turn = pin!(self.wait_for_turn(payment.stage, payee));
         if payment.stage != Stage::RequiresAction {
             return Some(turn.await);
         }
@@ -433,17 +443,16 @@ impl PaymentWorker {
     }
 
     /// Waits until Stripe may be called for such a payment, and as long as the result is held.
-    async fn wait_for_turn(&self, stage: Stage) -> [Option<SemaphorePermit<'_>>; 2] {
-        // They are never closed.
+    async fn wait_for_turn(&self, stage: Stage, payee: Payee) -> [Option<Permit<Payee>>; 2] {
         let of_kind = match WorkKind::of_stage(stage) {
             WorkKind::Charge if stage == Stage::Creating => None,
             // A buyer whose bank has said no must not queue a second time to learn it.
-            WorkKind::Charge => return [self.resume_permits.acquire().await.ok(), None],
+            WorkKind::Charge => return [Some(self.resume_permits.acquire(payee).await), None],
             // A buyer whose bank has charged them must not wait for all who have yet to be charged.
-            WorkKind::Wait => return [self.wait_permits.acquire().await.ok(), None],
-            WorkKind::Refund => self.refund_permits.acquire().await.ok(),
+            WorkKind::Wait => return [Some(self.wait_permits.acquire(payee).await), None],
+            WorkKind::Refund => Some(self.refund_permits.acquire(payee).await),
         };
-        [of_kind, self.call_permits.acquire().await.ok()]
+        [of_kind, Some(self.call_permits.acquire(payee).await)]
     }
 
     /// Processes one payment until it no longer needs the gateway, including delays.
@@ -484,6 +493,11 @@ impl PaymentWorker {
                 None
             }
         }
+    }
+
+    /// Another task stops the node when the state cannot be read.
+    fn payee_of(&self, order_id: OrderId) -> Payee {
+        read_state(&*self.backend, |view| payee::of_order(view, order_id)).ok()?.value
     }
 
     fn read_payment(&self, order_id: OrderId) -> Option<Payment> {

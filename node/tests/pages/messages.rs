@@ -362,7 +362,8 @@ async fn a_creator_brings_followers() {
 
     let drop_id = shop.with_ids("drp_live").parse().unwrap();
     let creator_id = shop.with_ids("usr_mira").parse().unwrap();
-    let broadcasts = vec![NewBroadcast { drop_id, creator_id, kind: Kind::Opening, by_mail: false }];
+    let broadcasts =
+        vec![NewBroadcast { drop_id, creator_id, kind: Kind::Opening, by_mail: false, starts_after: None }];
     shop.backend().execute(messaging::Command::Enqueue(Enqueue { from: None, through: 1, mails: vec![], broadcasts }));
     // No push service is there to take them.
     shop.inject(Fault::Replace(r#""channel":"push","sent":0"#, r#""channel":"push","sent":1203"#));

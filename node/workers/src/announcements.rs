@@ -104,10 +104,14 @@ impl Subject {
     /// `None` if the drop of the broadcast does not exist.
     pub fn read(view: &dyn View, broadcast: &Broadcast, now: Timestamp) -> Result<Option<Self>, FatalError> {
         let Some(lead) = drops::get(view, broadcast.drop_id)? else { return Ok(None) };
-        // The reminder of the waiting room takes over, also for the companions.
+        // A later reminder takes over, also for the companions.
         if lead.has_room() && broadcast.is_outdated(view, &lead, now)? {
             return Ok(Some(Subject { drop: lead, relevance: Relevance::Over }));
         }
+        if broadcast.kind == Kind::Published && own_broadcast(view, &lead, Kind::Reminder, now)?.is_some() {
+            return Ok(Some(Subject { drop: lead, relevance: Relevance::Over }));
+        }
+
         let mut subject = Subject { relevance: relevance(&lead, broadcast, now), drop: lead };
         if matches!(subject.relevance, Relevance::Until(_)) {
             // What is left for followers is known once the waiting room has been served.

@@ -84,7 +84,7 @@ fn is_booked_alert_due(view: &dyn View, drop: &Drop, may_repeat: bool, now: Time
 
 fn alert(drop: &Drop, kind: Kind) -> NewBroadcast {
     // Its email follows from its event.
-    NewBroadcast { drop_id: drop.id, creator_id: drop.creator_id, kind, by_mail: false }
+    NewBroadcast { drop_id: drop.id, creator_id: drop.creator_id, kind, by_mail: false, starts_after: None }
 }
 
 /// Whether the state machine would raise it. Others would cost a log entry each time they are found.

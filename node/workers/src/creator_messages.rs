@@ -24,17 +24,6 @@ pub(crate) fn relevance(view: &dyn View, id: MessageId, now: Timestamp) -> Resul
     Ok(sendable(view, id, now)?.map_or(Relevance::Over, until))
 }
 
-/// The next `limit` recipients, whatever their settings.
-pub(crate) fn recipients(
-    view: &dyn View,
-    id: MessageId,
-    after: Option<AccountId>,
-    limit: usize,
-) -> Result<Vec<AccountId>, FatalError> {
-    let Some(message) = creator_messages::get(view, id)? else { return Ok(Vec::new()) };
-    creator_messages::recipients(view, &message, after, limit)
-}
-
 /// Where replies go: to the address in the seller details, or else to the confirmed one of the account.
 pub fn reply_address(view: &dyn View, creator: AccountId) -> Result<Option<String>, FatalError> {
     if let Some(details) = seller_details::get(view, creator)? {

@@ -4,6 +4,7 @@
 
 pub mod acme;
 pub mod address_retention;
+mod agenda;
 mod announcements;
 pub mod cdn;
 mod creator_alerts;
@@ -16,6 +17,7 @@ pub mod picks;
 pub mod pictures;
 mod publication;
 pub mod push;
+pub mod reach;
 pub mod ready_nodes;
 pub mod scaling;
 pub mod search;

@@ -6,6 +6,8 @@
 //! | within 36 hours | the announcement | nothing: it would repeat the announcement |
 //! | later | the announcement | the reminder |
 //!
+//! A reminder whose emails need more than that day begins earlier, and the 36 hours grow by as much.
+//!
 //! If a time that they were told of moves, they get a correction, which counts as a new announcement.
 
 use livedrop_domain::drops::{self, Drop, Phase};
@@ -13,12 +15,15 @@ use livedrop_domain::messaging::{self, Kind, Progress};
 use livedrop_domain::{DAY_MS, FatalError, HOUR_MS, MINUTE_MS, Timestamp, View, sellers};
 
 /// News that comes so soon after the publication takes the place of the announcement.
-const SOON_MS: u64 = 15 * MINUTE_MS;
+pub const SOON_MS: u64 = 15 * MINUTE_MS;
 /// The least time between the announcement and the reminder of the day before.
 const REMINDER_GAP_MS: u64 = 12 * HOUR_MS;
 
+/// No news goes on for longer than this.
+pub const LEAD_MAX_MS: u64 = 7 * DAY_MS;
+
 /// When followers can first take part: at the opening of the waiting room, or else of the sale.
-fn first_opening(drop: &Drop) -> Timestamp {
+pub fn first_opening(drop: &Drop) -> Timestamp {
     if drop.has_room() { drop.room_opens_at() } else { drop.starts_at }
 }
 
@@ -33,25 +38,34 @@ pub fn is_announced(view: &dyn View, drop: &Drop) -> Result<bool, FatalError> {
         && !sellers::is_drop_hidden(view, drop)?)
 }
 
-/// When it is too late for the announcement, because the next news is due.
-pub fn announcement_ends_at(drop: &Drop) -> Timestamp {
-    if leaves_time_for_both(drop) { Timestamp(drop.starts_at.0 - DAY_MS) } else { first_opening(drop) }
+/// Whether a drop that is published so long before its start gets an announcement, but no reminder with this lead.
+pub fn is_only_announced(ahead_ms: u64, lead_ms: u64) -> bool {
+    ahead_ms > SOON_MS && ahead_ms <= lead_ms + REMINDER_GAP_MS
 }
 
-fn leaves_time_for_both(drop: &Drop) -> bool {
-    drop.starts_at.since_ms(drop.created_at) > DAY_MS + REMINDER_GAP_MS
-}
-
-/// Whether a drop that opens within a day is due for a reminder.
-pub fn is_reminder_due(view: &dyn View, drop: &Drop, now: Timestamp) -> Result<bool, FatalError> {
+/// Whether a drop is due for a reminder, which is to begin `lead_ms` before the start.
+pub fn is_reminder_due(view: &dyn View, drop: &Drop, lead_ms: u64, now: Timestamp) -> Result<bool, FatalError> {
     if drop.has_room() && drop.room_opens_at() <= now {
         return Ok(true);
     }
-    if let Some(correction) = messaging::broadcast(view, drop.id, Kind::Correction)? {
-        return Ok(drop.starts_at.since_ms(correction.created_at) > DAY_MS + REMINDER_GAP_MS);
+    Ok(reminder_at(view, drop, lead_ms)?.is_some_and(|at| at <= now))
+}
+
+/// When that reminder begins. `None` if it would only repeat other news.
+pub fn reminder_at(view: &dyn View, drop: &Drop, lead_ms: u64) -> Result<Option<Timestamp>, FatalError> {
+    let planned = Timestamp(drop.starts_at.0.saturating_sub(lead_ms));
+    let correction = messaging::broadcast(view, drop.id, Kind::Correction)?;
+    let told_at = correction.as_ref().map_or(drop.created_at, |correction| correction.created_at);
+    if planned.since_ms(told_at) > REMINDER_GAP_MS {
+        return Ok(Some(planned));
     }
-    let is_planned_ahead = drop.starts_at.since_ms(drop.created_at) > DAY_MS;
-    Ok(leaves_time_for_both(drop) || is_planned_ahead && !is_announced(view, drop)?)
+
+    let day_before = Timestamp(drop.starts_at.0.saturating_sub(DAY_MS));
+    if correction.is_some() || day_before <= drop.created_at || is_announced(view, drop)? {
+        return Ok(None);
+    }
+    // It must not become the announcement that the creator did not want.
+    Ok(Some(day_before.min(drop.created_at.after_ms(REMINDER_GAP_MS))))
 }
 
 /// The time that followers must not miss: the opening, and then the closing of a draw.

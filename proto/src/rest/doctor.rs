@@ -33,6 +33,27 @@ pub struct DoctorReport {
     pub findings: Vec<Finding>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub waiting: Option<WaitingWork>,
+    /// The longest queues of creators at shared services, as of a few seconds ago.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[builder(default)]
+    pub queues: Vec<CreatorQueue>,
+}
+
+/// What one creator has waiting at a service that all share.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
+#[non_exhaustive]
+pub struct CreatorQueue {
+    /// One of `news`, `push`, `mail`, `payments` and `webhooks`. More may be added.
+    pub queue: String,
+    /// `usr_…`
+    pub creator_id: String,
+    pub creator_name: String,
+    /// For `news` an upper bound of the emails, and for `push` the announcements. Of the others, only the first 1,000 of
+    /// all creators are counted.
+    pub count: u64,
+    /// Since when the oldest has waited.
+    #[schema(format = DateTime)]
+    pub since: String,
 }
 
 /// What waits for an operator's decision.
@@ -77,7 +98,7 @@ pub struct SelfTestReport {
 #[non_exhaustive]
 pub struct Finding {
     /// One of `lost_sales`, `payments`, `gateway`, `keys`, `webhook`, `wallets`, `payment_methods`,
-    /// `sellers`, `relay`, `public_url`, `proxy`,
+    /// `sellers`, `relay`, `news`, `public_url`, `proxy`,
     /// `public_certificate`, `http_certificate`, `peer_certificate`, `clock`, `disk`, `legal_pages`, `backup`,
     /// `capacity` and `cluster`; with `[https]` also `dns`, `ports` and `renewal`; or a step of the self-test. More may be
     /// added.

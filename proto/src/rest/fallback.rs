@@ -8,7 +8,7 @@ use serde::de::DeserializeOwned;
 use serde::de::value::StrDeserializer;
 use serde::{Deserialize, Deserializer};
 
-use super::{abuse_reports, connect, doctor, items, payment_methods, payments, sales, seller_details, sellers};
+use super::{abuse_reports, connect, doctor, items, payment_methods, payments, reach, sales, seller_details, sellers};
 
 /// An enum with a variant for the values that this version does not know.
 pub(super) trait Fallback: DeserializeOwned {
@@ -33,6 +33,7 @@ fall_back_to_unknown![
     items::TaxClass,
     payment_methods::ReturnResult,
     payments::ChargeFinding,
+    reach::MissedBecause,
     sales::Fulfillment,
     sales::SaleEventKind,
     sales::ShippingHold,

@@ -58,6 +58,7 @@ pub mod planning;
 pub mod problem;
 pub mod product_batches;
 pub mod products;
+pub mod reach;
 pub mod refunds;
 pub mod room_file;
 pub mod sales;

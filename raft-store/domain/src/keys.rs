@@ -426,7 +426,7 @@ pub const RENAMED_DROP: u8 = 0xdb;
 /// `order` → the corrections of its shipments and its address.
 pub const SHIPPING_CORRECTIONS: u8 = 0xe7;
 
-/// The mails that the relay has accepted in each recent hour: one row.
+/// The mails that the relay has accepted in each recent hour: one row for all, and one with the id of each creator.
 pub const MAIL_USAGE: u8 = 0xf0;
 /// `creator` → how many of their invitations were sent, bounced and were reported as spam.
 pub const INVITATION_DELIVERY: u8 = 0xf1;
@@ -443,6 +443,8 @@ pub const MESSAGE_COMPLAINTS: u8 = 0xf5;
 pub const BACKUP_STATUS: u8 = 0xf8;
 /// The log index that a backup must reach to have all sales: one row. Since state version 7.
 pub const LAST_SALE: [u8; 2] = [BACKUP_STATUS, 1];
+/// The times of the sales that no recorded backup has: one row, if there are any. Since state version 8.
+pub const UNSAVED_SALES: [u8; 2] = [BACKUP_STATUS, 2];
 /// The certificate of the public ports, and the order of the next one: one row.
 pub const HTTPS: u8 = 0xfa;
 

@@ -75,7 +75,11 @@ enum Scenario {
     /// One and two of three nodes down, stopped or paused, with the leader or a follower left.
     Quorum,
     /// A node that was down until its log entries were purged.
-    CatchUp,
+    CatchUp {
+        /// Instead measure a backup, a restart and a join during a sale, with this many paid orders. It needs restic.
+        #[arg(long)]
+        orders: Option<usize>,
+    },
     /// A wiped data directory under the old node id.
     WipedNode,
     /// A log that was cut short, and an older copy of a data directory.
@@ -96,6 +100,16 @@ enum Scenario {
         /// Duration of the gateway outage, in seconds.
         #[arg(long, default_value_t = 30)]
         outage: u64,
+    },
+    /// Potters sell during a star's race, emails and payments, and the leader is killed.
+    Star {
+        #[arg(long, default_value_t = 100_000)]
+        followers: usize,
+        /// The followers who click, within four seconds.
+        #[arg(long, default_value_t = 20_000)]
+        fans: usize,
+        #[arg(long, default_value_t = 1_000)]
+        units: usize,
     },
     /// All buyers pay at once, at Stripe's rate limits, with declines and 3-D Secure.
     PaymentRush {
@@ -275,7 +289,7 @@ enum Scenario {
         #[arg(long, default_value_t = 5)]
         rounds: usize,
     },
-    /// The cost of notifying a thousand followers of a drop, and `followers`: log, state, memory and time.
+    /// An opening is emailed to all followers: its rate, memory and log entries, beside those for a tenth as many.
     Reach {
         #[arg(long, default_value_t = 1_000_000)]
         followers: usize,
@@ -628,11 +642,12 @@ fn all_scenarios() -> Vec<Scenario> {
         Scenario::Failover { how: failover::FailureMode::Stop, times: 10 },
         Scenario::Blackout { units: 50_000 },
         Scenario::Quorum,
-        Scenario::CatchUp,
+        Scenario::CatchUp { orders: None },
         Scenario::WipedNode,
         Scenario::LostEntries,
         Scenario::CrashMatrix { times: 5 },
         Scenario::Payments { orders: 5_000, at_once: 32, kills: 10, outage: 30 },
+        Scenario::Star { followers: 100_000, fans: 20_000, units: 1_000 },
         Scenario::PaymentRush { buyers: 4_000, bank_seconds: 20 },
         Scenario::RejectedRefunds { orders: 20_000, at_once: 32, calls_per_second: 2_000 },
         Scenario::Sale { orders: 5_000, at_once: 32, kills: 5 },

@@ -22,7 +22,7 @@ use livedrop_scenarios::{
     load_balancer, lost_entries, mail, mail_quota, many_followers, many_items, many_pages, membership, memory_plateau,
     message, opening, overload, payment_rush, payments, picks, pictures, push, quorum, race, rate_limits, reach,
     rejected_refunds, reseller, restore_mid_sale, retention_limits, rolling_restart, sale, search, search_load,
-    sell_out, sign_in_load, sign_in_rush, slow_disk, streams, upgrade, waitlist, wiped_node,
+    sell_out, sign_in_load, sign_in_rush, slow_disk, star, streams, upgrade, waitlist, wiped_node,
 };
 
 use super::Scenario;
@@ -66,7 +66,11 @@ pub async fn run(scenario: Scenario, options: &Options, seed: &mut SeededRng) ->
                 reports.push(Cluster::with(options.clone(), run).await?);
             }
         }
-        Scenario::CatchUp => {
+        Scenario::CatchUp { orders: Some(orders) } => {
+            let run = async |cluster: &mut Cluster| catch_up::large_shop::run(cluster, seed, orders).await;
+            reports.push(Cluster::with(catch_up::large_shop::options(options), run).await?);
+        }
+        Scenario::CatchUp { orders: None } => {
             let options = options.with_a_short_log();
             reports.push(
                 Cluster::with(options, async |cluster: &mut Cluster| catch_up::run(cluster, seed, 2_000).await).await?,
@@ -93,6 +97,15 @@ pub async fn run(scenario: Scenario, options: &Options, seed: &mut SeededRng) ->
                 outage: Duration::from_secs(outage),
             };
             let run = async |cluster: &mut Cluster| payments::run(cluster, &gateway, seed, size).await;
+            reports.push(Cluster::with(options, run).await?);
+        }
+        Scenario::Star { followers, fans, units } => {
+            let gateway = Gateway::start().await?;
+            let relay = Relay::start(Upstream::Store)?;
+            let folder = tempfile::tempdir()?;
+            let size = star::Parameters { followers, fans, units };
+            let options = star::options(options, &gateway, &relay, folder.path(), size)?;
+            let run = async |cluster: &mut Cluster| star::run(cluster, &gateway, &relay, seed, size).await;
             reports.push(Cluster::with(options, run).await?);
         }
         Scenario::PaymentRush { buyers, bank_seconds } => {
@@ -233,7 +246,7 @@ pub async fn run(scenario: Scenario, options: &Options, seed: &mut SeededRng) ->
         }
         Scenario::Reach { followers } => {
             let mut runs = Vec::new();
-            for followers in [1_000, followers] {
+            for followers in [followers / 10, followers] {
                 let (relay, service) = (Relay::start(Upstream::Store)?, PushService::start()?);
                 let run = async |cluster: &mut Cluster| {
                     reach::run(cluster, &relay, &service, seed, followers, PUSH_LEAD).await

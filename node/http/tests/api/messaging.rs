@@ -316,12 +316,17 @@ async fn a_creator_sees_how_many_followers_heard_of_a_drop() {
     let path = format!("/v1/drops/{drop}/alerts");
     assert_eq!(node.get(&path).token(&ada).send().await.expect(200).json()["items"], json!([]));
     let (drop_id, creator_id): (DropId, AccountId) = (drop.parse().expect("it is an id"), node.account_id("ada"));
-    let broadcasts = vec![NewBroadcast { drop_id, creator_id, kind: Kind::Opening, by_mail: true }];
+    let broadcasts = vec![NewBroadcast { drop_id, creator_id, kind: Kind::Opening, by_mail: true, starts_after: None }];
     node.backend.execute(Command::Enqueue(Enqueue { from: None, through: 1, mails: vec![], broadcasts }));
     let counts = node.get(&path).token(&ada).send().await.expect(200).json();
     assert_eq!(items(&counts, "type"), ["opening", "opening"]);
     assert_eq!(items(&counts, "channel"), ["mail", "push"]);
     assert_eq!((&counts["items"][0]["sent"], &counts["items"][0]["done"]), (&json!(0), &json!(false)));
+
+    let path = format!("/v1/me/followers/reach?drop_id={drop}");
+    assert_eq!(node.get(&path).token(&ada).send().await.expect(200).json(), json!({"followers": 0, "seconds": 0}));
+    node.get(&path).token(&node.account("eve", "creator").await).send().await.expect(404);
+    node.get("/v1/me/followers/reach?starts_at=soon").token(&ada).send().await.expect(422);
 }
 
 #[tokio::test]

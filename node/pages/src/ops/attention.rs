@@ -2,7 +2,7 @@
 
 use std::cmp::Reverse;
 
-use livedrop_proto::rest::doctor::{DoctorQuery, FindingStatus};
+use livedrop_proto::rest::doctor::{CreatorQueue, DoctorQuery, FindingStatus};
 use livedrop_proto::rest::operations as op;
 
 use crate::render::format;
@@ -14,10 +14,11 @@ pub struct Item {
     pub label: &'static str,
     pub tone: &'static str,
     pub message: String,
-    pub path: &'static str,
+    pub path: String,
 }
 
-/// Errors, then waiting work, then warnings. Empty if the report cannot be read: the rest of the dashboard is still of use.
+/// Errors, waiting work, warnings, then queues. Empty if the report cannot be read: the rest of the dashboard is still
+/// of use.
 pub async fn load(context: &RequestContext) -> Vec<Item> {
     let query = DoctorQuery::builder().cached(true).build();
     let Ok(mut report) = context.api().get(op::ReadDoctorReport::new().with_query(query)).await else {
@@ -29,7 +30,7 @@ pub async fn load(context: &RequestContext) -> Vec<Item> {
     let problems = report.findings.into_iter().map(|finding| {
         let (label, tone) =
             if finding.status == FindingStatus::Error { ("Error", "bad") } else { ("Warning", "warning") };
-        Item { title: finding.title, label, tone, message: finding.message, path: "/ops/checklist" }
+        Item { title: finding.title, label, tone, message: finding.message, path: "/ops/checklist".to_owned() }
     });
     let mut items: Vec<Item> = problems.collect();
     let work = report.waiting.into_iter().flat_map(|waiting| {
@@ -40,8 +41,28 @@ pub async fn load(context: &RequestContext) -> Vec<Item> {
     });
     let work = work.filter(|(_, count, ..)| *count > 0).map(|(title, count, noun, path)| {
         let message = format!("{} to decide.", format::count(u64::from(count), noun));
-        Item { title: title.to_owned(), label: "Waiting", tone: "", message, path }
+        Item { title: title.to_owned(), label: "Waiting", tone: "", message, path: path.to_owned() }
     });
     items.splice(errors..errors, work);
+    items.extend(report.queues.into_iter().map(|queue| queue_item(context, queue)));
     items
+}
+
+fn queue_item(context: &RequestContext, queue: CreatorQueue) -> Item {
+    let counted = |noun| format::count(queue.count, noun);
+    let what = match queue.queue.as_str() {
+        "news" => format!("Up to {} with news", counted("email")),
+        "push" => format!("Push notifications for {}", counted("announcement")),
+        "mail" => format!("At least {}", counted("email")),
+        "payments" => format!("At least {}", counted("payment")),
+        _ => format!("At least {}", counted("webhook")),
+    };
+
+    Item {
+        title: format!("Queue of {}", queue.creator_name),
+        label: "Waiting",
+        tone: "",
+        message: format!("{what}. The oldest was due {}.", format::ago(context.current_time(), &queue.since)),
+        path: format!("/ops/accounts/{}", queue.creator_id),
+    }
 }

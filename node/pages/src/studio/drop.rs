@@ -18,6 +18,7 @@ use livedrop_proto::rest::drops::DropStatus;
 use livedrop_proto::rest::messaging::AlertCounts;
 use livedrop_proto::rest::models::Drop;
 use livedrop_proto::rest::operations as op;
+use livedrop_proto::rest::reach::ReachQuery;
 use livedrop_texts::{t, text};
 use serde::Deserialize;
 
@@ -60,6 +61,8 @@ struct DropPage {
     uncorrected_url: Option<String>,
     /// Why its draw did not take place, as the API names it.
     draw_failure: Option<String>,
+    /// Says which followers its emails miss.
+    reach: Option<String>,
     heading: Heading,
     blocked: Vec<blocked::Row>,
     numbers: Numbers,
@@ -96,9 +99,10 @@ pub async fn show(
     let drop = load_own(&context, &id).await?;
     let view = DropView::new(&drop, context.now());
     let filter = Filter::named(&params.show);
-    let (sales, alerts, orders, unlinked, link, unchecked_cards) = tokio::join!(
+    let (sales, alerts, reach, orders, unlinked, link, unchecked_cards) = tokio::join!(
         Sales::load(&context, &drop, filter),
         context.api().get(op::ReadDropAlerts::new(&id)),
+        super::reach::notice(&context, ReachQuery::builder().drop_id(id.clone()).build()),
         RecentOrders::load(&context, &drop),
         find_early_access(&context, &drop, &view),
         links::url(&context, &id),
@@ -114,6 +118,7 @@ pub async fn show(
         name: drop_name(&drop),
         feedback,
         uncorrected_url,
+        reach,
         draw_failure: drop.draw.as_ref().and_then(|draw| draw.failed_because.clone()),
         heading: Heading::new(&context, &drop, numbers.to_ship),
         blocked: if view.is_open() { blocked::rows(&drop) } else { Vec::new() },
@@ -204,7 +209,7 @@ fn facts(context: &RequestContext, drop: &Drop, alerts: &[AlertCounts]) -> Vec<(
     facts.into_iter().filter_map(|(id, value)| Some((t(id), value?))).collect()
 }
 
-/// How many devices and emails the opening has reached, or the reminder before it: `1,203 devices, 10,003 emails`.
+/// How many devices and emails the opening has reached, or the news before it: `1,203 devices, 10,003 emails`.
 fn reached(alerts: &[AlertCounts]) -> Option<String> {
     let sent = |kind: &str, channel: &str| -> u64 {
         alerts.iter().filter(|alert| alert.kind == kind && alert.channel == channel).map(|alert| alert.sent).sum()
@@ -214,7 +219,7 @@ fn reached(alerts: &[AlertCounts]) -> Option<String> {
         let parts = counts.into_iter().filter(|(_, count)| *count > 0);
         parts.map(|(id, count)| text(id).with("count", count).to_string()).collect::<Vec<_>>().join(", ")
     };
-    ["opening", "reminder"].into_iter().map(in_words).find(|words| !words.is_empty())
+    ["opening", "reminder", "published"].into_iter().map(in_words).find(|words| !words.is_empty())
 }
 
 #[cfg(test)]

@@ -29,6 +29,7 @@ pub mod product;
 pub mod product_import;
 pub mod products;
 pub mod profile;
+mod reach;
 mod revenue;
 pub mod seller_details;
 pub mod shelf;

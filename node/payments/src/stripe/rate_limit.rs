@@ -1,6 +1,5 @@
 //! Makes this node's calls wait for the cluster's [budget](super::budget), and pauses them after a 429.
 
-use std::sync::atomic::{AtomicU32, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
@@ -9,6 +8,8 @@ use tokio::time::{Instant, sleep, timeout};
 
 use super::budget::{Budget, Claim, Grant, Limits, Priority, Scope};
 use crate::gateway::GatewayError;
+use crate::payee::{self, Payee};
+use livedrop_consensus::turns::Permits;
 use livedrop_outbound::http_response::retry_after;
 
 /// The pause after a 429 without `Retry-After`.
@@ -94,10 +95,9 @@ pub(super) struct RateLimiter {
     wait_max: Duration,
 }
 
-/// The calls of one kind, in the order of their arrival. The first one asks the budget for all of them.
-#[derive(Default)]
+/// The calls of one kind, by turns among creators. The first one asks the budget for all of them.
 struct Queue {
-    waiting: AtomicU32,
+    first_place: Permits<Payee>,
     lease: tokio::sync::Mutex<Option<Lease>>,
 }
 
@@ -107,19 +107,9 @@ struct Lease {
     until: Instant,
 }
 
-/// Counts a call as waiting until it is dropped.
-struct Waiting<'a>(&'a AtomicU32);
-
-impl<'a> Waiting<'a> {
-    fn new(count: &'a AtomicU32) -> Self {
-        count.fetch_add(1, Ordering::Relaxed);
-        Waiting(count)
-    }
-}
-
-impl Drop for Waiting<'_> {
-    fn drop(&mut self) {
-        self.0.fetch_sub(1, Ordering::Relaxed);
+impl Default for Queue {
+    fn default() -> Self {
+        Queue { first_place: Permits::new(1), lease: Default::default() }
     }
 }
 
@@ -156,7 +146,7 @@ impl RateLimiter {
 
     async fn wait_in_queue(&self, budget: &dyn Budget, endpoint: Endpoint) -> Result<(), GatewayError> {
         let queue = &self.queues[endpoint as usize];
-        let _waiting = Waiting::new(&queue.waiting);
+        let _first_place = queue.first_place.acquire(payee::current()).await;
         let mut lease = queue.lease.lock().await;
         loop {
             self.wait_out_pause(endpoint).await?;
@@ -164,7 +154,7 @@ impl RateLimiter {
                 lease.calls -= 1;
                 return Ok(());
             }
-            match budget.take(self.claim(endpoint), queue.waiting.load(Ordering::Relaxed)).await {
+            match budget.take(self.claim(endpoint), 1 + queue.first_place.waiting() as u32).await {
                 Grant::Calls(calls) => *lease = Some(Lease { calls, until: Instant::now() + LEASE_TIME }),
                 Grant::Wait(time) => sleep(time).await,
             }
@@ -241,6 +231,8 @@ pub(super) fn is_brief_and_global(headers: &HeaderMap) -> bool {
 
 #[cfg(test)]
 mod tests {
+    use std::sync::atomic::{AtomicU32, Ordering};
+
     use futures_util::future::{BoxFuture, join_all};
     use http::HeaderValue;
     use http::header::RETRY_AFTER;
@@ -291,10 +283,24 @@ mod tests {
     }
 
     #[tokio::test]
+    async fn a_creators_call_does_not_wait_for_the_crowd_of_another() {
+        let limiter = rate_limiter(&Arc::default(), Duration::from_secs(60));
+        let served = Mutex::new(Vec::new());
+        let call = async |creator: u128| {
+            let payee = Some(livedrop_domain::AccountId::from_u128(creator));
+            payee::on_behalf_of(payee, limiter.acquire(Endpoint::Create)).await.unwrap();
+            served.lock().unwrap().push(creator);
+        };
+
+        join_all([call(1), call(1), call(1), call(1), call(2)]).await;
+        assert_eq!(*served.lock().unwrap(), [1, 1, 2, 1, 1]);
+    }
+
+    #[tokio::test]
     async fn a_call_without_budget_fails_and_leaves_its_queue() {
         let limiter = rate_limiter(&Arc::default(), Duration::from_millis(1));
         assert!(matches!(limiter.acquire(Endpoint::Refund).await, Err(GatewayError::Unavailable(_))));
-        assert_eq!(limiter.queues[Endpoint::Refund as usize].waiting.load(Ordering::Relaxed), 0);
+        assert_eq!(limiter.queues[Endpoint::Refund as usize].first_place.available(), 1);
     }
 
     #[tokio::test]

@@ -120,7 +120,7 @@ async fn each_payment_is_confirmed_before_the_next_one_is_created() {
     let (backend, gateway) = (shop_with_refunds(0), Arc::new(FakeGateway::default()));
     let (worker, orders) = (worker(&backend, &gateway), [1, 2].map(OrderId::from_u128));
     [1, 2].iter().for_each(|n| buy(&backend, *n));
-    let other_call = worker.call_permits.acquire().await.unwrap();
+    let other_call = worker.call_permits.acquire(None).await;
     let mut paying = pin!(join(worker.process_until_done(orders[0]), worker.process_until_done(orders[1])));
     assert_eq!(paying.as_mut().now_or_never(), None, "both wait for the other call");
     drop(other_call);
@@ -132,19 +132,19 @@ async fn each_payment_is_confirmed_before_the_next_one_is_created() {
 #[tokio::test]
 async fn a_payment_that_has_begun_does_not_wait_for_new_ones() {
     let worker = worker(&shop_with_refunds(0), &Arc::new(FakeGateway::default()));
-    let _charge = worker.wait_for_turn(Stage::Creating).await;
-    assert!(worker.wait_for_turn(Stage::Creating).now_or_never().is_none());
+    let _charge = worker.wait_for_turn(Stage::Creating, None).await;
+    assert!(worker.wait_for_turn(Stage::Creating, None).now_or_never().is_none());
     for stage in [Stage::Cancelling, Stage::Confirming, Stage::Unknown] {
-        assert!(worker.wait_for_turn(stage).now_or_never().is_some(), "{stage:?}");
+        assert!(worker.wait_for_turn(stage, None).now_or_never().is_some(), "{stage:?}");
     }
 }
 
 #[tokio::test]
 async fn a_poll_does_not_wait_for_charges() {
     let worker = worker(&shop_with_refunds(0), &Arc::new(FakeGateway::default()));
-    let _charge = worker.wait_for_turn(Stage::Creating).await;
-    assert!(worker.wait_for_turn(Stage::Charged).now_or_never().is_none());
-    assert!(worker.wait_for_turn(Stage::RequiresAction).now_or_never().is_some());
+    let _charge = worker.wait_for_turn(Stage::Creating, None).await;
+    assert!(worker.wait_for_turn(Stage::Charged, None).now_or_never().is_none());
+    assert!(worker.wait_for_turn(Stage::RequiresAction, None).now_or_never().is_some());
 }
 
 #[tokio::test]
@@ -154,7 +154,7 @@ async fn a_payment_that_is_cancelled_while_it_waits_is_not_charged() {
     buy(&backend, 1);
     let created = Outcome::Created { intent_id: "pi_1".to_owned() };
     backend.execute(Command::Report(Report { order_id, attempt: 1, result: created }));
-    let other_call = worker.resume_permits.acquire().await.unwrap();
+    let other_call = worker.resume_permits.acquire(None).await;
     let mut paying = pin!(worker.process_until_done(order_id));
     assert_eq!(paying.as_mut().now_or_never(), None, "it waits for the other call");
     backend.execute(Command::Cancel(Cancel { order_id, buyer_id: BUYER }));

@@ -137,6 +137,18 @@ watch-early-access = Vorabzugang
 watch-with-early = Zahlen und Bestellungen enthalten den <a href="/studio/drops/{ $drop }">Vorabzugang</a>. Er endet mit dem Start des Hauptverkaufs, und sein Restbestand kommt hierher. Das Limit gilt für beide Teile. Sagst du diesen Drop ab, ist auch der Vorabzugang abgesagt. Den Vorabzugang pausierst du auf seiner Seite.
 watch-of-main = Das ist der Vorabzugang zum <a href="/studio/drops/{ $drop }">Haupt-Drop</a>, der alle Bestellungen auflistet und Limit und Ende bestimmt. Mit seinem Start geht der Restbestand dorthin.
 watch-unlinked = <a href="/studio/drops/{ $drop }" dir="auto">{ $name }</a> ist ein eigener Drop. Er läuft weiter, wenn du diesen absagst oder verschiebst.
+reach-sent = Die letzte Mail zu diesem Drop ging an { $count } Follower.
+reach-missed = Nicht erreicht: bis zu { $count }.
+reach-waiting = Noch offen: bis zu { $count }.
+reach-quota = Dein Anteil am täglichen Mail-Limit des Shops hat nicht gereicht.
+reach-little-quota = Vom täglichen Mail-Limit des Shops ist zu wenig übrig.
+reach-not-on-sale = Die Mails pausieren, solange nichts im Verkauf ist.
+reach-outdated = Die Nachricht war überholt, bevor der Shop alle verschicken konnte.
+reach-undelivered = Die Zustellung wurde abgelehnt oder nicht bestätigt.
+reach-takes = Eine Mail an deine { $count } Follower braucht etwa { $time }.
+reach-none-before = Vor dem Start erreicht sie keine Mail. Ein späterer Start gibt ihnen Zeit.
+reach-before = Nur etwa { $count } können vor dem Start davon erfahren. Ein späterer Start erreicht mehr.
+reach-room = Nur etwa { $count } können die letzte Erinnerung bekommen, solange der Warteraum offen ist.
 unchecked-title = Ungeprüfte Karten
 unchecked-notice =
     { $count ->

@@ -135,6 +135,30 @@ watch-early-access = Early access
 watch-with-early = Figures and orders include <a href="/studio/drops/{ $drop }">early access</a>. It ends when the main sale starts, and its unsold units move here. The limit counts both parts. Cancelling this drop also cancels early access. To pause early access, open its page.
 watch-of-main = This is the early access of <a href="/studio/drops/{ $drop }">the main drop</a>, which lists all orders and sets the limit and the end. Unsold units move there when its sale starts.
 watch-unlinked = <a href="/studio/drops/{ $drop }" dir="auto">{ $name }</a> is a separate drop. It continues if you cancel or reschedule this one.
+reach-sent =
+    { $count ->
+        [one] The latest email about this drop went to { $count } follower.
+       *[other] The latest email about this drop went to { $count } followers.
+    }
+reach-missed =
+    { $count ->
+        [one] One may have missed it.
+       *[other] Up to { $count } were not reached.
+    }
+reach-waiting =
+    { $count ->
+        [one] One may still be waiting.
+       *[other] Up to { $count } are still waiting.
+    }
+reach-quota = Your part of the shop's daily email limit ran out.
+reach-little-quota = Too little is left of the shop's daily email limit.
+reach-not-on-sale = Emails pause while nothing is on sale.
+reach-outdated = The news was out of date before the shop could send them all.
+reach-undelivered = Delivery was refused or wasn't confirmed.
+reach-takes = Emailing your { $count } followers takes about { $time }.
+reach-none-before = No email can reach them before the opening. A later start gives them time.
+reach-before = Only about { $count } can hear before the opening. A later start reaches more.
+reach-room = Only about { $count } can get the last reminder, while the waiting room is open.
 unchecked-title = Unchecked cards
 unchecked-notice =
     { $count ->

@@ -136,6 +136,22 @@ watch-early-access = Acceso anticipado
 watch-with-early = Las cifras y los pedidos incluyen el <a href="/studio/drops/{ $drop }">acceso anticipado</a>. Termina cuando empieza la venta principal, y sus unidades sin vender pasan aquí. El límite cuenta ambas partes. Cancelar este drop cancela también el acceso anticipado. Para pausar el acceso anticipado, abre su página.
 watch-of-main = Es el acceso anticipado del <a href="/studio/drops/{ $drop }">drop principal</a>, que muestra todos los pedidos y fija el límite y el fin. Las unidades sin vender pasan allí cuando empieza su venta.
 watch-unlinked = <a href="/studio/drops/{ $drop }" dir="auto">{ $name }</a> es un drop aparte. Continúa aunque canceles o reprogrames este.
+reach-sent =
+    { $count ->
+        [one] El último correo sobre este drop se envió a { $count } seguidor.
+       *[other] El último correo sobre este drop se envió a { $count } seguidores.
+    }
+reach-missed = Sin avisar: hasta { $count }.
+reach-waiting = Pendientes: hasta { $count }.
+reach-quota = Se agotó tu parte del límite diario de correos de la tienda.
+reach-little-quota = Queda muy poco del límite diario de correos de la tienda.
+reach-not-on-sale = Los correos se pausan mientras no hay nada a la venta.
+reach-outdated = El aviso caducó antes de que la tienda pudiera enviarlos todos.
+reach-undelivered = La entrega se rechazó o no se confirmó.
+reach-takes = Escribir a tus { $count } seguidores lleva aproximadamente { $time }.
+reach-none-before = Ningún correo les llegará antes de la apertura. Empezar más tarde les da tiempo.
+reach-before = Solo unos { $count } pueden enterarse antes de la apertura. Si empiezas más tarde, llegarás a más.
+reach-room = Solo unos { $count } pueden recibir el último recordatorio, mientras la sala de espera está abierta.
 unchecked-title = Tarjetas sin comprobar
 unchecked-notice =
     { $count ->

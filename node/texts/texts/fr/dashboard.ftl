@@ -136,6 +136,22 @@ watch-early-access = Accès anticipé
 watch-with-early = Les chiffres et les commandes incluent l’<a href="/studio/drops/{ $drop }">accès anticipé</a>. Il se termine à l’ouverture de la vente principale, qui reprend ses invendus. La limite vaut pour les deux. Annuler ce drop annule aussi l’accès anticipé. Pour le mettre en pause, ouvrez sa page.
 watch-of-main = C’est l’accès anticipé du <a href="/studio/drops/{ $drop }">drop principal</a>, qui liste toutes les commandes et fixe la limite et la fin. Il reprend les invendus à son ouverture.
 watch-unlinked = <a href="/studio/drops/{ $drop }" dir="auto">{ $name }</a> est un drop distinct. Il continue si vous annulez ou reportez celui-ci.
+reach-sent =
+    { $count ->
+        [one] Le dernier e-mail sur ce drop a été envoyé à { $count } abonné.
+       *[other] Le dernier e-mail sur ce drop a été envoyé à { $count } abonnés.
+    }
+reach-missed = Non prévenus : jusqu’à { $count }.
+reach-waiting = En attente : jusqu’à { $count }.
+reach-quota = Votre part de la limite quotidienne d’e-mails de la boutique n’a pas suffi.
+reach-little-quota = La limite quotidienne d’e-mails de la boutique est presque atteinte.
+reach-not-on-sale = Les e-mails sont en pause tant que rien n’est en vente.
+reach-outdated = L’annonce était périmée avant que la boutique ait pu tout envoyer.
+reach-undelivered = L’envoi a été refusé ou n’a pas été confirmé.
+reach-takes = Écrire à vos { $count } abonnés prend environ { $time }.
+reach-none-before = Aucun e-mail ne leur parviendra avant l’ouverture. Ouvrir plus tard leur laisse du temps.
+reach-before = Seuls { $count } environ peuvent être prévenus avant l’ouverture. Ouvrir plus tard permet d’en prévenir davantage.
+reach-room = Seuls { $count } environ peuvent recevoir le dernier rappel, pendant que la salle d’attente est ouverte.
 unchecked-title = Cartes non vérifiées
 unchecked-notice =
     { $count ->

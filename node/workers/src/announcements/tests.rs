@@ -18,7 +18,7 @@ fn open(backend: &FakeBackend, n: u128, creator: u128, terms: Option<NewTerms>) 
     backend.execute(products::Command::Create(livedrop_testing::product(100 + n, creator)));
     let (creator_id, product_id) = (AccountId::from_u128(creator), ProductId::from_u128(100 + n));
     backend.execute(drops::Command::Schedule(Schedule { creator_id, product_id, terms, ..livedrop_testing::drop(n) }));
-    NewBroadcast { drop_id: DropId::from_u128(n), creator_id, kind: Kind::Opening, by_mail: true }
+    NewBroadcast { drop_id: DropId::from_u128(n), creator_id, kind: Kind::Opening, by_mail: true, starts_after: None }
 }
 
 /// Enqueues what is left of these broadcasts, and returns its drops.

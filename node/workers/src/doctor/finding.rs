@@ -14,6 +14,7 @@ pub(super) enum Check {
     PaymentMethods,
     Sellers,
     Relay,
+    News,
     Dns,
     Ports,
     Renewal,
@@ -31,7 +32,7 @@ pub(super) enum Check {
 }
 
 /// Name and title of each check, in the order of the report.
-const NAMES: [(Check, &str, &str); 24] = [
+const NAMES: [(Check, &str, &str); 25] = [
     (Check::Restore, "restore", "Restore"),
     (Check::LostSales, "lost_sales", "Lost sales"),
     (Check::Payments, "payments", "Payments"),
@@ -42,6 +43,7 @@ const NAMES: [(Check, &str, &str); 24] = [
     (Check::PaymentMethods, "payment_methods", "Ways to pay"),
     (Check::Sellers, "sellers", "Sellers"),
     (Check::Relay, "relay", "Mail relay"),
+    (Check::News, "news", "Emails to followers"),
     (Check::Dns, "dns", "DNS"),
     (Check::Ports, "ports", "Ports"),
     (Check::Renewal, "renewal", "Certificate renewal"),
@@ -93,6 +95,7 @@ impl Check {
             }
             Check::Payments
             | Check::Sellers
+            | Check::News
             | Check::Renewal
             | Check::Restore
             | Check::LegalPages

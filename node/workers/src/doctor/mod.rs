@@ -10,11 +10,13 @@ mod finding;
 mod keys;
 mod legal_pages;
 mod lost_sales;
+mod news;
 mod node;
 mod note_file;
 mod payment_methods;
 mod public_ports;
 mod public_url;
+mod queues;
 mod renewal;
 mod restore;
 mod self_test;
@@ -35,7 +37,7 @@ use futures_util::future::{BoxFuture, join_all};
 use livedrop_config::NodeConfig;
 use livedrop_domain::Timestamp;
 use livedrop_payments::stripe::refusals::Refusals;
-use livedrop_proto::rest::doctor::{DoctorQuery, DoctorReport, Finding};
+use livedrop_proto::rest::doctor::{CreatorQueue, DoctorQuery, DoctorReport, Finding};
 use tokio::sync::watch::{Receiver, Sender, channel};
 use tokio::time::{Instant, timeout};
 
@@ -60,6 +62,8 @@ const REQUEST_TIMEOUT: Duration = Duration::from_secs(6);
 const SHORT_WAIT: Duration = Duration::from_secs(1);
 /// The period of the checks that ask no other service.
 const LOCAL_PERIOD: Duration = Duration::from_secs(5);
+/// The period of the check that reads the queues. That is too much work to repeat for each view of the dashboard.
+const QUEUES_PERIOD: Duration = Duration::from_secs(4);
 const MAX_AGE_DEFAULT_S: u32 = 30;
 const MAX_AGE_MIN_S: u32 = 2;
 
@@ -88,6 +92,8 @@ pub struct Doctor {
     /// The latest findings of each group that has run, and when it ended.
     known: Mutex<BTreeMap<usize, (Vec<Finding>, Instant)>>,
     lost_sales: LostSales,
+    /// The longest queues at the latest check.
+    queues: Mutex<Vec<CreatorQueue>>,
     self_testing: tokio::sync::Mutex<()>,
 }
 
@@ -106,7 +112,7 @@ struct Group {
 }
 
 /// The periods keep a node below a thousand reads a month, of the 10,000 that Stripe allows a quiet account.
-const GROUPS: [Group; 7] = [
+const GROUPS: [Group; 8] = [
     Group { checks: &[Check::Gateway, Check::Clock], period: minutes(60), run: |doctor| stripe::check(doctor).boxed() },
     Group {
         checks: &[Check::Keys, Check::Wallets],
@@ -114,6 +120,7 @@ const GROUPS: [Group; 7] = [
         run: |doctor| keys::check(doctor).boxed(),
     },
     Group { checks: &[Check::Webhook], period: minutes(12 * 60), run: |doctor| webhook::check(doctor).boxed() },
+    Group { checks: &[Check::News], period: QUEUES_PERIOD, run: |doctor| queues::check(doctor).boxed() },
     Group { checks: &[Check::Relay], period: minutes(60), run: |doctor| node::relay(doctor).boxed() },
     Group {
         checks: &[Check::PublicUrl, Check::Proxy, Check::PublicCertificate],
@@ -139,6 +146,7 @@ impl Doctor {
         let roots = if config.https.is_on() { crate::acme::read_authority(&config.https)? } else { Vec::new() };
         let public_url = PublicUrl::new(&parts.public_url, roots).context("preparing the check of the public URL")?;
         let stripe = StripeSetup::new(&config.payments).context("preparing the check of Stripe")?;
+        queues::describe_metrics();
         Ok(Arc::new(Doctor {
             config: config.clone(),
             parts,
@@ -146,6 +154,7 @@ impl Doctor {
             stripe,
             latest: Mutex::default(),
             known: Mutex::default(),
+            queues: Mutex::default(),
             lost_sales: LostSales::read(&config.node.data_dir),
             self_testing: Default::default(),
         }))
@@ -174,6 +183,7 @@ impl Doctor {
         findings.sort_by_key(Check::position_of);
         let node_id = self.config.node.id.to_string();
         let report = DoctorReport::builder().node_id(node_id).checked_at(format::time(checked_at)).findings(findings);
+        let report = report.queues(self.queues.lock().unwrap_or_else(PoisonError::into_inner).clone());
         report.maybe_waiting(Waiting::read(&*self.parts.backend).map(Waiting::shape)).build()
     }
 

@@ -42,7 +42,7 @@ impl Doctor {
 
     async fn repeat_group(&self, index: usize) {
         let period = GROUPS[index].period;
-        sleep(if period == LOCAL_PERIOD { period } else { FIRST_REQUESTS_AFTER }).await;
+        sleep(if period <= LOCAL_PERIOD { period } else { FIRST_REQUESTS_AFTER }).await;
         let mut before = None;
         loop {
             let findings = self.run_group(index).await;

@@ -12,6 +12,7 @@ use livedrop_domain::messaging::Usage;
 use tokio::time::Instant;
 
 use super::pace::Priority;
+use super::quota::Quota;
 use super::relay::Delivery;
 
 /// After refusals of so many recipients in a row, they are not about single mails.
@@ -21,28 +22,6 @@ const REFUSED_MAX: usize = 10_000;
 /// The pauses between two mails to a relay that is down. They are short, because a sign-in code may be next.
 const PAUSE_MIN: Duration = Duration::from_secs(1);
 const PAUSE_MAX: Duration = Duration::from_secs(15);
-
-/// How many mails the relay allows in 24 hours.
-#[derive(Debug, Clone, Copy, Default)]
-pub struct Quota {
-    /// Zero for no limit.
-    pub per_day: u32,
-    pub reserve_percent: u32,
-}
-
-impl Quota {
-    /// The number of recent mails from which these wait. Codes and receipts never do: the relay knows its count better.
-    fn limit(self, priority: Priority) -> u64 {
-        let for_news = u64::from(self.per_day) * u64::from(100 - self.reserve_percent) / 100;
-        match priority {
-            _ if self.per_day == 0 => u64::MAX,
-            Priority::Orders => u64::MAX,
-            Priority::News => for_news,
-            // One creator's list must not keep the openings of all others from being announced.
-            Priority::Invitations => for_news / 2,
-        }
-    }
-}
 
 #[derive(Default)]
 pub struct Allowance {
@@ -93,12 +72,8 @@ impl Allowance {
     /// Whether a mail may be begun now.
     pub fn permits(&mut self, priority: Priority, now: Timestamp) -> bool {
         let is_paused = self.breaker(priority).ask_at.is_some_and(|at| Instant::now() < at);
-        !is_paused && self.usage.total(now) < self.quota.limit(priority)
-    }
-
-    /// Whether less than this share of the quota for news is used.
-    pub fn is_below(&self, percent: u64, now: Timestamp) -> bool {
-        self.quota.per_day == 0 || self.usage.total(now) < self.quota.limit(Priority::News) * percent / 100
+        // Codes and receipts never wait for the quota: the relay knows its count better.
+        !is_paused && (priority == Priority::Orders || self.usage.total(now) < self.quota.for_news())
     }
 
     /// A mail is begun. If the relay is down, it is the only one until the next pause has passed.
@@ -166,11 +141,11 @@ mod tests {
             };
             (0..2_000).take_while(send).count()
         };
-        assert_eq!(send_all(Priority::Invitations, NOW), 400);
-        assert_eq!(send_all(Priority::News, NOW), 400);
+        assert_eq!(send_all(Priority::Invitations, NOW), 800);
+        assert_eq!(send_all(Priority::News, NOW), 0);
         assert_eq!(send_all(Priority::Orders, NOW), 2_000);
         assert_eq!(send_all(Priority::News, NOW.after_ms(86_400_000)), 0);
-        assert_eq!(send_all(Priority::Invitations, NOW.after_ms(90_000_000)), 400);
+        assert_eq!(send_all(Priority::Invitations, NOW.after_ms(90_000_000)), 800);
     }
 
     #[test]

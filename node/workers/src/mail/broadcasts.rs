@@ -16,9 +16,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::time::Duration;
 
-use livedrop_domain::drops::Drop;
-use livedrop_domain::messaging::{self, Advance, Broadcast, FinishedRange, Kind, NextRange, RANGES_MAX, TakenRange};
-use livedrop_domain::{AccountId, FatalError, MessageId, Timestamp, View, creator_messages};
+use livedrop_domain::messaging::{Advance, Broadcast, FinishedRange, Kind, NextRange, RANGES_MAX, TakenRange};
+use livedrop_domain::{AccountId, Feature, MessageId, Timestamp, View};
 use tokio::sync::Notify;
 use tokio::task::{JoinError, JoinSet};
 use tokio::time::{Instant, sleep};
@@ -27,11 +26,12 @@ use tokio_util::sync::CancellationToken;
 use super::connections::Connections;
 use super::content::NewsWriter;
 use super::pace::{Pace, Priority};
-use super::ranges::{self, BroadcastKey, OpenRange, Outcome, Range};
+use super::quota::Unreported;
+use super::ranges::{self, OpenRange, Outcome, Range};
 use super::relay::{Delivery, RelayError};
 use super::worker::{BLOCKED_RETRY_MS, MailWorker, retry_in_ms};
 use super::{Connection, Mailer, OutgoingMail, Sender, content, message_mails, metrics};
-use crate::announcements::Subject;
+use crate::agenda::{self, Agenda, BroadcastKey, Seen, key};
 use crate::push::{Relevance, read_relevance};
 use livedrop_consensus::backend::read_state;
 use livedrop_consensus::backoff::Backoff;
@@ -39,8 +39,8 @@ use livedrop_consensus::backoff::Backoff;
 const POLL_INTERVAL: Duration = Duration::from_millis(100);
 /// How often the open broadcasts are looked at while there is no news.
 const LOOK_INTERVAL: Duration = Duration::from_secs(1);
-/// Broadcasts that are looked at, openings first. Those of drops that are sold out stay open for half a day.
-const BROADCASTS_MAX: usize = 1_000;
+/// So many creators have a range at a time, and alternate with each mail. Further ones wait for the end of a range.
+const CREATORS_MAX: usize = 8;
 /// Tries for each follower.
 const TRIES_MAX: u32 = 3;
 /// After so many recipients in a row whom the relay has put off, it gets a pause: this is not about them.
@@ -62,18 +62,19 @@ pub struct NewsSender {
     news: Arc<Notify>,
     /// Cancelled when this node leads no more. Then it only finishes its ranges.
     ended: CancellationToken,
-    /// Those that are being sent to. Only the last one has recipients without a try.
+    /// Those that are being sent to, with the next one first. One of each creator has recipients without a try.
     ranges: Vec<OpenRange>,
-    /// Whether the last look has found a broadcast with people left.
+    /// Whether more ranges may be taken at once.
     has_more: bool,
     look_at: Instant,
+    /// Not even news causes a look before.
+    rested_at: Instant,
     /// No command is proposed before.
     propose_at: Instant,
     backoff: Backoff,
-    /// The number of ranges so far, and what it was when each broadcast had its last turn.
+    /// The number of ranges so far.
     count: u64,
-    turns: BTreeMap<BroadcastKey, u64>,
-    writer: NewsWriter,
+    agenda: Agenda,
     connections: Connections,
     tasks: JoinSet<Done>,
     /// Recipients in a row whom the relay has put off, and the end of its pause.
@@ -83,16 +84,6 @@ pub struct NewsSender {
     refused: Vec<AccountId>,
     /// Since when this node sees ranges that it does not send to.
     silent: BTreeMap<(BroadcastKey, u64, Option<AccountId>), Instant>,
-}
-
-/// An open broadcast, as it is now.
-struct Seen {
-    broadcast: Broadcast,
-    relevance: Relevance,
-    /// The lowest goes first.
-    rank: u8,
-    /// No range is taken once this share of the quota for news is used, in percent. Absent for no limit of its own.
-    quota_share: Option<u64>,
 }
 
 /// A range whose node is gone or says nothing.
@@ -125,11 +116,11 @@ impl NewsSender {
             ranges: Vec::new(),
             has_more: false,
             look_at: now,
+            rested_at: now,
             propose_at: now,
             backoff: Backoff::new(PAUSE),
             count: 0,
-            turns: BTreeMap::new(),
-            writer: NewsWriter::default(),
+            agenda: Agenda::default(),
             connections: Connections::new(),
             tasks: JoinSet::new(),
             refusals: 0,
@@ -158,7 +149,8 @@ impl NewsSender {
                 }
             }
             let pause = self.begin_mails();
-            self.wait(pause).await;
+            let has_more = std::mem::take(&mut self.has_more);
+            self.wait(if has_more { Duration::ZERO } else { pause }).await;
         }
     }
 
@@ -175,7 +167,7 @@ impl NewsSender {
 
     /// After the term: reports all ranges, also those with people left.
     async fn finish(mut self) {
-        self.pace.set_waiting(Priority::News, false);
+        self.pace.set_announcing(BTreeSet::new());
         let now = self.worker.backend.now();
         self.ranges.iter_mut().for_each(|range| range.put_off_rest(now));
         while !self.record_messages().await {
@@ -190,40 +182,52 @@ impl NewsSender {
         self.connections.quit().await;
     }
 
-    /// Reports ranges, and takes the next one once everybody had a try. Returns `false` if something was not accepted.
+    /// Reports ranges, and takes one for each creator who has none. Returns `false` if something was not accepted.
     async fn use_log(&mut self) -> bool {
-        while self.report().await {
-            let is_needed = self.look_at <= Instant::now() || self.has_more && self.fresh() == 0;
-            if !is_needed || self.ended.is_cancelled() {
+        for _ in 0..CREATORS_MAX {
+            if !self.report().await {
+                return false;
+            }
+            if self.ended.is_cancelled() {
                 return true;
             }
-            let next = self.look().await;
-            self.has_more = next.is_some();
-            let Some(broadcast) = next.filter(|_| self.fresh() == 0) else { return true };
-            if !self.take(broadcast).await {
+            if self.look_at <= Instant::now() {
+                self.look().await;
+            }
+
+            let sending = self.sending_creators();
+            if sending.len() >= CREATORS_MAX {
+                return true;
+            }
+            let Some(key) = self.agenda.take_turn(|creator| !sending.contains(&creator)) else { return true };
+            if !self.take(key, sending.len() + 1).await {
                 return false;
             }
         }
-        false
+
+        self.has_more = true;
+        true
     }
 
-    /// The number of recipients who had no try.
-    fn fresh(&self) -> usize {
-        self.ranges.iter().map(OpenRange::fresh).sum()
+    /// The creators with recipients who had no try.
+    fn sending_creators(&self) -> Vec<AccountId> {
+        self.ranges.iter().filter(|range| range.fresh() > 0).map(|range| range.broadcast.creator_id).collect()
     }
 
-    /// Looks at the open broadcasts: ends those that are over, and gives up silent ranges. Returns whose turn it is.
-    async fn look(&mut self) -> Option<Broadcast> {
+    /// Looks at the open broadcasts: ends those that are over, gives up silent ranges, and renews the agenda.
+    async fn look(&mut self) {
         self.look_at = Instant::now() + LOOK_INTERVAL;
         self.worker.mark_refused(&mut self.refused).await;
-        let now = self.worker.backend.now();
-        let open = match read_state(&*self.worker.backend, |view| read_open(view, now)) {
-            Ok(seen) => seen.value,
+        let open = match agenda::read_open(&*self.worker.backend).await {
+            Ok(open) => open,
             Err(fault) => {
                 tracing::error!(%fault, "open broadcasts could not be read");
-                return None;
+                return;
             }
         };
+        self.rested_at = Instant::now() + agenda::rest_after(&open);
+        self.look_at = self.look_at.max(self.rested_at);
+
         self.update_ranges(&open);
         let mut advances = Vec::new();
         for Abandoned { seen, range } in self.abandoned_ranges(&open) {
@@ -233,11 +237,15 @@ impl NewsSender {
             }
             let TakenRange { node, after, recipients: unknown, .. } = *range;
             let finished = Some(FinishedRange { node, after, sent: 0, failed: 0, unknown, given_back: None });
-            advances.push(Advance { finished, ..ranges::advance(ranges::key(&seen.broadcast)) });
+            advances.push(Advance { finished, ..ranges::advance(key(&seen.broadcast)) });
         }
-        let is_over = |seen: &&Seen| seen.relevance == Relevance::Over && !seen.broadcast.mail.is_complete;
-        let close = |seen: &Seen| Advance { close: true, ..ranges::advance(ranges::key(&seen.broadcast)) };
-        advances.extend(open.iter().filter(is_over).map(close));
+        for seen in &open {
+            if seen.relevance == Relevance::Over && !seen.broadcast.mail.is_complete {
+                let by_quota = self.quota_room(seen) == 0 && self.worker.backend.is_active(Feature::FairNews);
+                let by_quota = by_quota.then_some(true);
+                advances.push(Advance { close: true, by_quota, ..ranges::advance(key(&seen.broadcast)) });
+            }
+        }
         for advance in advances {
             let unreported = advance.finished.as_ref().map_or(0, |range| range.unknown);
             // Otherwise the next look finds it again.
@@ -245,19 +253,21 @@ impl NewsSender {
                 metrics::count_unreported(unreported);
             }
         }
-        self.choose(open)
+
+        let ready: Vec<&Seen> = open.iter().filter(|seen| self.room(seen) > 0).collect();
+        self.agenda.replace(ready);
     }
 
     /// Gives recipients back whose news is not true at the moment, and ends ranges whose news is over.
     fn update_ranges(&mut self, open: &[Seen]) {
-        let find = |range: &OpenRange| open.iter().find(|seen| ranges::key(&seen.broadcast) == range.key());
+        let find = |range: &OpenRange| open.iter().find(|seen| key(&seen.broadcast) == range.key());
         // News of a draw that began anew reaches the same people.
         let is_current = |seen: &Seen, range: &OpenRange| seen.broadcast.created_at == range.broadcast.created_at;
         self.ranges.retain(|range| find(range).is_none_or(|seen| is_current(seen, range)));
         for range in &mut self.ranges {
             match find(range).map(|seen| seen.relevance) {
                 Some(Relevance::NotNow) => range.give_back(),
-                Some(Relevance::Over) => range.skip_rest(),
+                Some(Relevance::Over) => range.cut_off(),
                 Some(Relevance::Until(_)) | None => {}
             }
         }
@@ -279,7 +289,7 @@ impl NewsSender {
                 if range.node == own && self.ranges.iter().any(|open| open.begins_after(broadcast, range.after)) {
                     continue;
                 }
-                let name = (ranges::key(broadcast), range.node, range.after);
+                let name = (key(broadcast), range.node, range.after);
                 let since = self.silent.get(&name).copied().unwrap_or_else(Instant::now);
                 if since.elapsed() < SILENCE_MAX && (range.node == own || is_reachable(range.node)) {
                     silent.insert(name, since);
@@ -301,22 +311,36 @@ impl NewsSender {
         }
     }
 
-    /// Of the most urgent broadcasts that have people left, the one that has waited for the longest time.
-    fn choose(&mut self, open: Vec<Seen>) -> Option<Broadcast> {
-        let known: BTreeSet<BroadcastKey> = open.iter().map(|seen| ranges::key(&seen.broadcast)).collect();
-        self.turns.retain(|key, _| known.contains(key));
-        // A former leader may be about to give recipients back, which it can until the next range is taken.
-        if self.silent.values().any(|since| since.elapsed() < HANDOVER_TIME) {
-            return None;
+    /// How many recipients of a broadcast may be taken now.
+    fn room(&self, seen: &Seen) -> u64 {
+        let progress = &seen.broadcast.mail;
+        if !matches!(seen.relevance, Relevance::Until(_)) || progress.is_complete || progress.ranges.len() >= RANGES_MAX
+        {
+            return 0;
         }
-        let now = self.worker.backend.now();
-        let is_open = |seen: &Seen| {
-            let is_true = matches!(seen.relevance, Relevance::Until(_));
-            let has_quota = seen.quota_share.is_none_or(|percent| self.worker.allowance().is_below(percent, now));
-            is_true && has_quota && !seen.broadcast.mail.is_complete && seen.broadcast.mail.ranges.len() < RANGES_MAX
+
+        // A former leader may be about to give recipients back, which it can until the next range is taken.
+        let is_handed_over = |range: &TakenRange| {
+            let since = self.silent.get(&(key(&seen.broadcast), range.node, range.after));
+            since.is_some_and(|since| since.elapsed() < HANDOVER_TIME)
         };
-        let turn = |seen: &Seen| (seen.rank, self.turns.get(&ranges::key(&seen.broadcast)).copied());
-        open.into_iter().filter(is_open).min_by_key(turn).map(|seen| seen.broadcast)
+        if progress.ranges.iter().any(is_handed_over) {
+            return 0;
+        }
+        self.quota_room(seen)
+    }
+
+    fn quota_room(&self, seen: &Seen) -> u64 {
+        let creator = seen.broadcast.creator_id;
+        let own = self.ranges.iter().filter(|range| range.broadcast.creator_id == creator);
+        let unreported = Unreported {
+            all: self.ranges.iter().map(OpenRange::unreported).sum(),
+            own: own.map(OpenRange::unreported).sum(),
+        };
+
+        let now = self.worker.backend.now();
+        let room = |view: &dyn View| self.mailer.quota.room(view, creator, seen.share, unreported, now);
+        read_state(&*self.worker.backend, room).map_or(0, |read| read.value)
     }
 
     /// Proposes who got a creator's message, and queues it for those who were put off. Returns `false` if something was
@@ -350,16 +374,26 @@ impl NewsSender {
         true
     }
 
-    /// Takes the next range of a broadcast: as many recipients as two seconds allow, or fewer for a message.
-    /// Returns `false` if there was none.
-    async fn take(&mut self, broadcast: Broadcast) -> bool {
-        let per_second = self.mailer.per_second as usize;
+    /// Takes the next range of a broadcast: as many recipients as two seconds allow each of so many creators, or fewer for
+    /// a message. Returns `false` if that failed.
+    async fn take(&mut self, key: BroadcastKey, creators: usize) -> bool {
+        let now = self.worker.backend.now();
+        let Ok(read) = read_state(&*self.worker.backend, |view| Seen::read(view, key, now)) else { return false };
+        let room = read.value.as_ref().map_or(0, |seen| self.room(seen));
+        let Some(Seen { broadcast, .. }) = read.value.filter(|_| room > 0) else {
+            self.agenda.remove(key);
+            return true;
+        };
+
+        let per_second = u64::from(self.mailer.per_second) / creators as u64;
         let max = match broadcast.kind {
             // These are the people who may get it twice if this node dies.
             Kind::Message => (per_second / 4).clamp(4, 100),
             _ => (2 * per_second).clamp(10, 1_000),
         };
-        let Some(range) = Range::find(&*self.worker.backend, broadcast, max).await else { return false };
+        let Some(range) = Range::find(&*self.worker.backend, broadcast, max.min(room) as usize).await else {
+            return false;
+        };
         let advance = Advance { next: Some(range.to_next(self.worker.node_id)), ..ranges::advance(range.key()) };
         // Without an answer it may be in the log. A command that is repeated has the same answer.
         let is_taken = loop {
@@ -376,9 +410,7 @@ impl NewsSender {
 
     /// Begins with a range that was taken.
     fn open(&mut self, range: Range) {
-        self.writer = NewsWriter::default();
         self.count += 1;
-        self.turns.insert(range.key(), self.count);
         // Recipients who are put off keep the first range open for minutes, and not each its own.
         let mut earlier = self.ranges.iter_mut().filter(|open| open.key() == range.key());
         if let Some(first) = earlier.next() {
@@ -393,9 +425,9 @@ impl NewsSender {
         let now = self.worker.backend.now();
         let is_waiting = self.ranges.iter().any(|range| range.is_ready(now));
         // Messages share the rate with invitations and updates, which a long one would otherwise hold up for hours.
-        let is_announcing =
-            self.ranges.iter().any(|range| range.broadcast.kind != Kind::Message && range.is_ready(now));
-        self.pace.set_waiting(Priority::News, is_announcing);
+        let announcing =
+            self.ranges.iter().filter(|range| range.broadcast.kind != Kind::Message && range.is_ready(now));
+        self.pace.set_announcing(announcing.map(|range| range.broadcast.creator_id).collect());
         if !is_waiting {
             self.worker.set_relay_up(Priority::News, true);
         }
@@ -412,7 +444,7 @@ impl NewsSender {
             if !self.worker.allowance().permits(Priority::News, now) {
                 return POLL_INTERVAL;
             }
-            if !self.pace.is_free(Priority::News) {
+            if !self.pace.is_free() {
                 return self.pace.pause();
             }
             if self.connections.ready() == 0 {
@@ -426,7 +458,7 @@ impl NewsSender {
             let Some((connection, (account, tries))) = connection.zip(range.take(now, is_probe)) else { break };
             let written = match range.broadcast.message_id() {
                 Some(id) => write_message(&self.worker, &self.mailer, &range.broadcast, id, account, tries),
-                None => write(&self.worker, &mut self.writer, &range.broadcast, account, tries),
+                None => write(&self.worker, &mut range.writer, &range.broadcast, account, tries),
             };
             match written {
                 Ok(mail) => {
@@ -443,6 +475,7 @@ impl NewsSender {
                     self.connections.add(connection);
                 }
             }
+            self.ranges[at..].rotate_left(1);
         }
         POLL_INTERVAL
     }
@@ -460,7 +493,7 @@ impl NewsSender {
         // A fixed order lets a random story repeat exactly. Results are collected below in any case.
         tokio::select! {
             biased;
-            () = self.news.notified() => self.look_at = Instant::now(),
+            () = self.news.notified() => self.look_at = self.rested_at,
             Some(done) = self.tasks.join_next() => self.record(done),
             () = sleep(pause) => {}
         }
@@ -531,44 +564,6 @@ fn connections_max(per_second: u32) -> usize {
     (per_second as usize).div_ceil(10).clamp(4, 32)
 }
 
-fn read_open(view: &dyn View, now: Timestamp) -> Result<Vec<Seen>, FatalError> {
-    let mut open = Vec::new();
-    for broadcast in messaging::open_broadcasts(view, BROADCASTS_MAX)? {
-        if let Some(id) = broadcast.message_id() {
-            open.push(see_message(view, broadcast, id, now)?);
-            continue;
-        }
-        let (relevance, rank) = match Subject::read(view, &broadcast, now)? {
-            Some(Subject { drop, relevance }) => (relevance, rank(&drop, broadcast.kind, now)),
-            None => (Relevance::Over, 0),
-        };
-        // An announcement has time, and must not use up the quota that today's openings need.
-        let quota_share = matches!(broadcast.kind, Kind::Published | Kind::Correction).then_some(75);
-        open.push(Seen { broadcast, relevance, rank, quota_share });
-    }
-    Ok(open)
-}
-
-/// A message leaves the relay's rate and a part of its quota to the announcements of all creators. One to buyers may be
-/// about today's pickup, so it takes turns with reminders. A creator waits for a test.
-fn see_message(view: &dyn View, broadcast: Broadcast, id: MessageId, now: Timestamp) -> Result<Seen, FatalError> {
-    let relevance = read_relevance(view, &broadcast, now)?;
-    Ok(match creator_messages::get(view, id)? {
-        Some(message) if message.is_for_followers() => Seen { broadcast, relevance, rank: 3, quota_share: Some(50) },
-        Some(message) if message.is_test => Seen { broadcast, relevance, rank: 1, quota_share: Some(75) },
-        _ => Seen { broadcast, relevance, rank: 2, quota_share: Some(75) },
-    })
-}
-
-/// Which broadcasts go first. Entrants must know the root of their list before the number comes that decides.
-fn rank(drop: &Drop, kind: Kind, now: Timestamp) -> u8 {
-    match (kind, &drop.draw) {
-        (Kind::Draw, Some(draw)) if now < draw.round_at => 0,
-        (Kind::Reminder | Kind::Published | Kind::Correction, _) => 2,
-        _ => 1,
-    }
-}
-
 /// Writes a mail from the current state, or returns what becomes of the recipient, who had so many tries before.
 fn write(
     worker: &MailWorker,
@@ -589,7 +584,7 @@ fn write(
             return Err(Outcome::Skipped);
         }
     };
-    if relevance == Relevance::NotNow {
+    if !matches!(relevance, Relevance::Until(_)) {
         // Who was put off gets another try when it can be bought.
         return Err(if tries == 0 { Outcome::GivenBack } else { Outcome::Later(now.after_ms(retry_in_ms(1))) });
     }

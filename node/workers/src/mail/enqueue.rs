@@ -1,6 +1,7 @@
 //! Turns events into mails and broadcasts: reads the event log from the cursor on.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Range;
 use std::time::Duration;
 
 use livedrop_domain::event_log::EntryRecord;
@@ -14,16 +15,20 @@ use tokio::sync::Notify;
 use tokio::time::Instant;
 
 use super::worker::MailWorker;
-use super::{delays, metrics, reruns};
+use super::{delays, first_follower, metrics, reruns};
 use crate::announcements::{Leads, own_broadcast};
+use crate::reach::RelayLimits;
 use crate::{CURSOR_INTERVAL_ENTRIES, ENTRIES_PER_READ, creator_alerts, publication, push};
 use livedrop_consensus::backend::{Backend, EventLogPage, read_event_log, read_state};
 use livedrop_consensus::clock;
 
 const POLL_INTERVAL: Duration = Duration::from_millis(100);
-/// How often drops that open within a day are searched for.
+/// How often drops that need a reminder are searched for.
 const REMINDER_INTERVAL: Duration = Duration::from_secs(10);
-/// Drops of the next day per search, the earliest first.
+/// How far ahead the drops open. Later days have their own search, so that their many drops delay no waiting room.
+const NEXT_DAY: Range<u64> = 0..DAY_MS;
+const LATER_DAYS: Range<u64> = DAY_MS..publication::LEAD_MAX_MS;
+/// Drops per search, the earliest first.
 const REMINDERS_MAX: usize = 1_000;
 /// A search ends between two start times, so it also takes so many drops that start with its last one.
 const SAME_START_MAX: usize = 10_000;
@@ -56,10 +61,12 @@ impl MailWorker {
         }
         let (mut seen, mut idle_since, mut remind_at) = (0, None, Instant::now());
         let (mut searched_for_reminders, mut searched_for_shipments) = (None, None);
+        let mut searched_later_days = None;
         loop {
             interval.tick().await;
             if remind_at <= Instant::now() {
-                searched_for_reminders = self.enqueue_reminders(searched_for_reminders).await;
+                searched_for_reminders = self.enqueue_reminders(NEXT_DAY, searched_for_reminders).await;
+                searched_later_days = self.enqueue_reminders(LATER_DAYS, searched_later_days).await;
                 searched_for_shipments = self.enqueue_due_shipments(searched_for_shipments).await;
                 remind_at = Instant::now() + REMINDER_INTERVAL;
             }
@@ -111,7 +118,11 @@ impl MailWorker {
 
     /// Proposes commands in their order. Returns `false` if one was not accepted, as when another leader was faster.
     async fn enqueue(&self, commands: Vec<Enqueue>) -> bool {
-        for command in commands {
+        for mut command in commands {
+            for new in &mut command.broadcasts {
+                // Another task stops the node when the state cannot be read.
+                new.starts_after = first_follower::choose(&*self.backend, new).await.unwrap_or_default();
+            }
             if !self.queue_for_open_orders(&command).await || self.propose(command).await.is_none() {
                 return false;
             }
@@ -137,10 +148,12 @@ impl MailWorker {
     }
 
     /// Searches the drops that start after `after`, and returns where to continue next time.
-    async fn enqueue_reminders(&self, after: Option<Timestamp>) -> Option<Timestamp> {
-        let (now, by_mail) = (self.backend.now(), self.mailer.is_some());
-        let read =
-            |view: &dyn View| Ok((messaging::cursor(view)?, due_reminders(view, &self.leads, after, now, by_mail)?));
+    async fn enqueue_reminders(&self, ahead_ms: Range<u64>, after: Option<Timestamp>) -> Option<Timestamp> {
+        let now = self.backend.now();
+        let relay = self.mailer.as_ref().map(|mailer| mailer.limits());
+        let read = |view: &dyn View| {
+            Ok((messaging::cursor(view)?, due_reminders(view, &self.leads, &ahead_ms, after, now, relay)?))
+        };
         match read_state(&*self.backend, read).map(|seen| seen.value) {
             Ok((Some(cursor), (broadcasts, next))) if !broadcasts.is_empty() => {
                 let command = Enqueue { from: Some(cursor), through: cursor, mails: vec![], broadcasts };
@@ -176,7 +189,7 @@ fn collect_messages(worker: &MailWorker, seen: u64) -> Result<MessageBatch, Fata
         let mut offered = BTreeSet::new();
         for (ordinal, event) in (0..).zip(&entry.events) {
             if let Some((drop_id, creator_id, kind)) = broadcast_of(event) {
-                let new = NewBroadcast { drop_id, creator_id, kind, by_mail };
+                let new = NewBroadcast { drop_id, creator_id, kind, by_mail, starts_after: None };
                 // The result of a draw is an event for each entrant, but one broadcast.
                 if broadcasts.last() != Some(&new) {
                     broadcasts.push(new);
@@ -394,17 +407,19 @@ fn broadcast_of(event: &Event) -> Option<(DropId, AccountId, Kind)> {
     Some((*drop_id, *creator_id, kind))
 }
 
-/// Reminders of drops that open within a day and were scheduled earlier, and of waiting rooms that have opened. People are
+/// Reminders of drops that open so far ahead and are due for one, and of waiting rooms that have opened. People are
 /// reminded again of a drop that was moved to another day. Also returns the start after which the next search goes on, so
 /// that the many drops of one creator hide no others.
 fn due_reminders(
     view: &dyn View,
     leads: &Leads,
+    ahead_ms: &Range<u64>,
     after: Option<Timestamp>,
     now: Timestamp,
-    by_mail: bool,
+    relay: Option<RelayLimits>,
 ) -> Result<(Vec<NewBroadcast>, Option<Timestamp>), FatalError> {
-    let (after, until) = (after.map_or(now, |after| after.max(now)), now.after_ms(DAY_MS));
+    let after = after.unwrap_or_default().max(now.after_ms(ahead_ms.start));
+    let until = now.after_ms(ahead_ms.end);
     let mut starting = drops::starting(view, after.min(until), until, REMINDERS_MAX)?;
     let next = starting.get(REMINDERS_MAX - 1).map(|last| last.starts_at);
     if let Some(last) = next {
@@ -417,14 +432,21 @@ fn due_reminders(
             leads.remember(&drop, Kind::Reminder);
             continue;
         }
-        if !publication::is_reminder_due(view, &drop, now)? {
+        let lead_ms = relay.map_or(Ok(DAY_MS), |relay| relay.reminder_lead_ms(view, drop.creator_id))?;
+        if !publication::is_reminder_due(view, &drop, lead_ms, now)? {
             continue;
         }
         // Without this, the drop of a disabled creator would cause a command at every search.
         let is_active = accounts::get(view, drop.creator_id)?.is_some_and(|creator| creator.disabled_at.is_none());
         if is_active && drop.takedown.is_none() {
             let (drop_id, creator_id) = (drop.id, drop.creator_id);
-            reminders.push(NewBroadcast { drop_id, creator_id, kind: Kind::Reminder, by_mail });
+            reminders.push(NewBroadcast {
+                drop_id,
+                creator_id,
+                kind: Kind::Reminder,
+                by_mail: relay.is_some(),
+                starts_after: None,
+            });
         }
     }
     let mut reminders = leads.combine(view, reminders, now)?;
@@ -478,7 +500,7 @@ mod tests {
             subject: None,
             reason: None,
         };
-        let closed = NewBroadcast { drop_id, creator_id: CREATOR, kind, by_mail: true };
+        let closed = NewBroadcast { drop_id, creator_id: CREATOR, kind, by_mail: true, starts_after: None };
         let sizes = |mails: usize, broadcasts: usize| -> Vec<(u64, usize)> {
             let commands = commands(7, 9, vec![mail.clone(); mails], vec![closed.clone(); broadcasts]);
             commands.into_iter().map(|command| (command.through, command.broadcasts.len())).collect()
@@ -522,7 +544,7 @@ mod tests {
     }
 
     fn due(backend: &FakeBackend, after: Option<Timestamp>, now: Timestamp) -> (Vec<NewBroadcast>, Option<Timestamp>) {
-        read_state(backend, |view| due_reminders(view, &Leads::default(), after, now, true)).unwrap().value
+        read_state(backend, |view| due_reminders(view, &Leads::default(), &NEXT_DAY, after, now, None)).unwrap().value
     }
 
     #[test]

@@ -17,8 +17,10 @@ mod byline;
 mod connections;
 mod content;
 mod delays;
+pub(crate) mod due;
 mod enqueue;
 mod failure_log;
+mod first_follower;
 pub mod links;
 mod message_mails;
 mod metrics;
@@ -27,6 +29,7 @@ mod operator_alerts;
 mod outbox;
 pub(crate) mod overdue;
 mod pace;
+pub(crate) mod quota;
 mod ranges;
 mod receipt_address;
 mod relay;
@@ -55,11 +58,12 @@ use livedrop_texts::Language;
 pub(crate) use self::content::{line_label, variant_label};
 pub use self::worker::MailWorker;
 
-use self::allowance::Quota;
 use self::bodies::{Bodies, SharedBodies};
 use self::content::MailContent;
 use self::outbox::Outbox;
+use self::quota::Quota;
 use self::relay::{Delivery, ReadyConnection, Relay, RelayError};
+use crate::reach::RelayLimits;
 use livedrop_consensus::clock;
 use livedrop_schema::format;
 
@@ -266,6 +270,10 @@ impl Mailer {
         Ok(())
     }
 
+    pub fn limits(&self) -> RelayLimits {
+        RelayLimits { per_second: self.per_second.into(), quota: self.quota }
+    }
+
     pub fn has_outbox(&self) -> bool {
         matches!(self.transport, Transport::Outbox(_))
     }
@@ -388,4 +396,4 @@ impl Mailer {
 }
 
 #[cfg(test)]
-mod tests;
+pub(crate) mod tests;

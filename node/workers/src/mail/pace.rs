@@ -1,9 +1,11 @@
-//! The rate that the relay allows, for all mails together. The more urgent ones go first.
+//! The rate that the relay allows, for all mails together. Codes and receipts go first. News and other bulk mails
+//! alternate, since they may be of different creators.
 
-use std::sync::atomic::{AtomicBool, Ordering};
+use std::collections::BTreeSet;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
+use livedrop_domain::AccountId;
 use tokio::time::Instant;
 
 /// How much of the rate may be caught up on after a pause.
@@ -25,27 +27,46 @@ pub enum Priority {
 pub struct Pace {
     /// Between two mails.
     interval: Duration,
-    next_at: Mutex<Instant>,
-    /// Whether orders and news have mails that wait for their turn.
-    waiting: [AtomicBool; 2],
+    state: Mutex<State>,
+}
+
+struct State {
+    next_at: Instant,
+    are_orders_waiting: bool,
+    /// Whether news was sent since the last other bulk mail.
+    is_turn_of_bulk: bool,
+    announcing: BTreeSet<AccountId>,
 }
 
 impl Pace {
     pub fn new(per_second: u32) -> Self {
-        let interval = Duration::from_secs(1) / per_second;
-        Pace { interval, next_at: Mutex::new(Instant::now()), waiting: Default::default() }
+        let state = State {
+            next_at: Instant::now(),
+            are_orders_waiting: false,
+            is_turn_of_bulk: false,
+            announcing: BTreeSet::new(),
+        };
+        Pace { interval: Duration::from_secs(1) / per_second, state: Mutex::new(state) }
     }
 
-    /// Less urgent mails wait while this is set.
-    pub fn set_waiting(&self, priority: Priority, is_waiting: bool) {
-        if let Some(waiting) = self.waiting.get(priority as usize) {
-            waiting.store(is_waiting, Ordering::Relaxed);
-        }
+    /// All other mails wait while this is set.
+    pub fn set_orders_waiting(&self, are_waiting: bool) {
+        self.state().are_orders_waiting = are_waiting;
     }
 
-    /// Whether a mail may be sent now.
-    pub fn is_free(&self, priority: Priority) -> bool {
-        !self.is_behind(priority) && *self.next_at() <= Instant::now()
+    /// Names the creators whose announcements are being sent. Their own bulk mails wait for those.
+    pub fn set_announcing(&self, creators: BTreeSet<AccountId>) {
+        self.state().announcing = creators;
+    }
+
+    pub fn is_announcing(&self, creator: AccountId) -> bool {
+        self.state().announcing.contains(&creator)
+    }
+
+    /// Whether news may be sent now.
+    pub fn is_free(&self) -> bool {
+        let state = self.state();
+        !state.are_orders_waiting && state.next_at <= Instant::now()
     }
 
     /// How long to wait before another look whether one may be.
@@ -59,25 +80,28 @@ impl Pace {
     }
 
     fn try_take_at(&self, priority: Priority, now: Instant) -> bool {
-        if self.is_behind(priority) {
+        let mut state = self.state();
+        if priority != Priority::Orders && state.are_orders_waiting {
             return false;
         }
-        let mut next_at = self.next_at();
-        if *next_at > now {
+
+        // The sender of news asks more often, and would get every slot. So the other one may take its slot in advance.
+        let is_own_turn = priority == Priority::Invitations && state.is_turn_of_bulk;
+        let advance = if is_own_turn { self.interval } else { Duration::ZERO };
+        if state.next_at > now + advance {
             return false;
         }
+
         // After a pause, mails of the last moment are caught up on.
-        *next_at = (*next_at).max(now.checked_sub(BURST).unwrap_or(now)) + self.interval;
+        state.next_at = state.next_at.max(now.checked_sub(BURST).unwrap_or(now)) + self.interval;
+        if priority != Priority::Orders {
+            state.is_turn_of_bulk = priority == Priority::News;
+        }
         true
     }
 
-    /// Whether more urgent mails wait for their turn.
-    fn is_behind(&self, priority: Priority) -> bool {
-        self.waiting.iter().take(priority as usize).any(|waiting| waiting.load(Ordering::Relaxed))
-    }
-
-    fn next_at(&self) -> MutexGuard<'_, Instant> {
-        self.next_at.lock().unwrap_or_else(PoisonError::into_inner)
+    fn state(&self) -> MutexGuard<'_, State> {
+        self.state.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 
@@ -94,11 +118,15 @@ mod tests {
         };
         assert_eq!(take_all(Priority::News, 60_000), 21, "only the last moment is caught up on");
         assert_eq!(take_all(Priority::News, 60_050), 5);
-        assert!(!pace.is_free(Priority::News), "that was in the future");
-        pace.set_waiting(Priority::Orders, true);
+        assert!(!pace.is_free(), "that was in the future");
+        pace.set_orders_waiting(true);
         assert_eq!((take_all(Priority::News, 60_100), take_all(Priority::Invitations, 60_100)), (0, 0));
         assert_eq!(take_all(Priority::Orders, 60_100), 5);
-        pace.set_waiting(Priority::Orders, false);
+        pace.set_orders_waiting(false);
         assert_eq!(take_all(Priority::Invitations, 60_200), 10);
+
+        let both =
+            [60_210, 60_220, 60_230].map(|ms| (take_all(Priority::News, ms), take_all(Priority::Invitations, ms)));
+        assert_eq!(both, [(1, 1), (0, 0), (1, 1)], "they alternate, although news always asks first");
     }
 }

@@ -6,11 +6,12 @@ use livedrop_domain::draws::{self, EntrantStatus};
 use livedrop_domain::messaging::{
     self, Advance, BATCH_MAX, Broadcast, Channel, FinishedRange, GivenBack, Kind, NextRange, RecordMessage, TakenRange,
 };
-use livedrop_domain::{AccountId, DropId, FatalError, Timestamp, View, follows};
+use livedrop_domain::{AccountId, DropId, FatalError, Timestamp, View};
 use tokio::task::yield_now;
 
+use super::content::NewsWriter;
 use super::links;
-use crate::creator_messages;
+use crate::agenda::{BroadcastKey, key};
 use livedrop_consensus::backend::{Backend, read_state};
 
 /// Followers per read: applying waits meanwhile.
@@ -18,16 +19,9 @@ const FOLLOWERS_PER_READ: usize = 200;
 /// Reads for a range. So a broadcast that few followers get by mail holds up no other.
 const READS_MAX: usize = 50;
 
-/// What names a broadcast.
-pub type BroadcastKey = (DropId, Kind);
-
-pub fn key(broadcast: &Broadcast) -> BroadcastKey {
-    (broadcast.drop_id, broadcast.kind)
-}
-
 /// A command that changes nothing yet.
 pub fn advance((drop_id, kind): BroadcastKey) -> Advance {
-    Advance { drop_id, kind, channel: Channel::Mail, finished: None, next: None, close: false }
+    Advance { drop_id, kind, channel: Channel::Mail, finished: None, next: None, close: false, by_quota: None }
 }
 
 /// The next people who get a broadcast by mail.
@@ -67,9 +61,7 @@ impl Range {
 
     /// Finds the recipients of a range that another node has not reported. Not for entrants, who have another order.
     pub async fn find_again(backend: &dyn Backend, broadcast: Broadcast, taken: &TakenRange) -> Option<Range> {
-        let is_within = |account: &AccountId| {
-            taken.through.is_none_or(|last| follows::position(*account) <= follows::position(last))
-        };
+        let is_within = |account: &AccountId| broadcast.is_up_to(*account, taken.through);
         let mut recipients = Vec::new();
         let mut after = taken.after;
         loop {
@@ -101,6 +93,7 @@ pub struct OpenRange {
     /// Of this node, since a broadcast about a draw can begin anew.
     pub id: u64,
     pub broadcast: Broadcast,
+    pub writer: NewsWriter,
     after: Option<AccountId>,
     /// In their order. Those from `next` on had no try.
     recipients: Vec<AccountId>,
@@ -140,6 +133,7 @@ impl OpenRange {
             broadcast,
             after,
             recipients,
+            writer: NewsWriter::default(),
             next: 0,
             later: BTreeSet::new(),
             in_flight: 0,
@@ -167,6 +161,11 @@ impl OpenRange {
 
     pub fn in_flight(&self) -> usize {
         self.in_flight
+    }
+
+    /// The mails that it has sent or may still send. The log counts them when it ends.
+    pub fn unreported(&self) -> u64 {
+        u64::from(self.sent + self.unknown) + (self.fresh() + self.later.len() + self.in_flight) as u64
     }
 
     /// Whether no recipient is left.
@@ -228,8 +227,16 @@ impl OpenRange {
         self.later.append(&mut other.later);
     }
 
-    /// Ends it without those who are left, since the news is over.
-    pub fn skip_rest(&mut self) {
+    /// Ends it, since the news is over. Those without a try are given back, so the log learns that some were missed.
+    pub fn cut_off(&mut self) {
+        if self.broadcast.kind != Kind::Message {
+            self.give_back();
+            self.failed += self.later.len() as u32;
+        }
+        self.skip_rest();
+    }
+
+    fn skip_rest(&mut self) {
         self.recipients.truncate(self.next);
         self.later.clear();
     }
@@ -289,16 +296,11 @@ fn find_recipients(
     after: Option<AccountId>,
     room: usize,
 ) -> Result<(Vec<AccountId>, Option<AccountId>), FatalError> {
-    let people = match (broadcast.kind, broadcast.message_id()) {
-        (Kind::Draw, _) => entrants(view, broadcast.drop_id, after)?,
-        (_, Some(id)) => {
-            let recipients = creator_messages::recipients(view, id, after, FOLLOWERS_PER_READ)?;
-            recipients.into_iter().map(|recipient| (recipient, true)).collect()
-        }
-        _ => {
-            let followers = follows::followers(view, broadcast.creator_id, after, FOLLOWERS_PER_READ)?;
-            followers.into_iter().map(|follower| (follower, true)).collect()
-        }
+    let people = if broadcast.kind == Kind::Draw {
+        entrants(view, broadcast.drop_id, after)?
+    } else {
+        let audience = messaging::audience(view, broadcast, after, FOLLOWERS_PER_READ)?;
+        audience.into_iter().map(|person| (person, true)).collect()
     };
     let mut found = Vec::new();
     for (account, is_concerned) in &people {

@@ -7,6 +7,7 @@ mod reruns;
 mod rooms;
 mod strangers;
 mod texts;
+mod turns;
 mod updates;
 
 use anyhow::Context;
@@ -37,12 +38,12 @@ use livedrop_testing::captured_log::CapturedLog;
 
 /// Thursday, 4 March 2027, 17:00 UTC.
 const NOW: Timestamp = Timestamp(1_804_179_600_000);
-pub(super) const DROP: DropId = DropId::from_u128(1);
+pub(crate) const DROP: DropId = DropId::from_u128(1);
 /// Longer than any test; nothing waits for it to pass.
 const TIMEOUT: Duration = Duration::from_secs(60);
 
 /// A creator, a drop, and buyers who have confirmed their addresses.
-pub(super) fn backend(buyers: u128) -> FakeBackend {
+pub(crate) fn backend(buyers: u128) -> FakeBackend {
     let backend = FakeBackend::at(NOW);
     backend.add_product();
     backend.add_drop(DROP, 100);
@@ -56,7 +57,7 @@ pub(super) fn backend(buyers: u128) -> FakeBackend {
     backend
 }
 
-pub(super) fn buyer(n: u128) -> AccountId {
+pub(crate) fn buyer(n: u128) -> AccountId {
     AccountId::from_u128(100 + n)
 }
 
@@ -73,15 +74,16 @@ fn ask_for_passkey(backend: &FakeBackend, account_id: AccountId, required: bool)
 }
 
 /// The first buyers follow the creator.
-pub(super) fn follow(backend: &FakeBackend, buyers: u128) {
+pub(crate) fn follow(backend: &FakeBackend, buyers: u128) {
     for n in 1..=buyers {
         backend.execute(follows::Command::Follow(Follow { follower_id: buyer(n), creator_id: CREATOR }));
     }
 }
 
 /// Broadcasts that were not sent yet. The worker starts behind them.
-pub(super) fn announce(backend: &FakeBackend, news: &[(DropId, AccountId, Kind)]) {
-    let broadcast = |(drop_id, creator_id, kind)| NewBroadcast { drop_id, creator_id, kind, by_mail: true };
+pub(crate) fn announce(backend: &FakeBackend, news: &[(DropId, AccountId, Kind)]) {
+    let broadcast =
+        |(drop_id, creator_id, kind)| NewBroadcast { drop_id, creator_id, kind, by_mail: true, starts_after: None };
     let broadcasts = news.iter().copied().map(broadcast).collect();
     backend.execute(Command::Enqueue(Enqueue { from: None, through: backend.applied(), mails: vec![], broadcasts }));
 }
@@ -94,7 +96,8 @@ fn skip_alert_of_first_sale(backend: &FakeBackend) {
     }
 
     let before = backend.applied();
-    let alert = NewBroadcast { drop_id: DROP, creator_id: CREATOR, kind: Kind::FirstSale, by_mail: false };
+    let alert =
+        NewBroadcast { drop_id: DROP, creator_id: CREATOR, kind: Kind::FirstSale, by_mail: false, starts_after: None };
     let through = backend.execute(Enqueue { from: None, through: before, mails: vec![], broadcasts: vec![alert] });
     backend.execute(Enqueue { from: Some(before), through, mails: vec![], broadcasts: vec![] });
 }
@@ -517,7 +520,8 @@ async fn the_range_of_a_dead_leader_is_given_up() {
     let (kind, channel) = (Kind::Opening, Channel::Mail);
     announce(&backend, &[(DROP, CREATOR, kind)]);
     let range = NextRange { node: 9, after: None, through: Some(buyer(1)), recipients: 1, taken_from: None };
-    let advance = Advance { drop_id: DROP, kind, channel, finished: None, next: Some(range), close: false };
+    let advance =
+        Advance { drop_id: DROP, kind, channel, finished: None, next: Some(range), close: false, by_quota: None };
     backend.execute(Command::Advance(advance));
     let shop = Shop::start(backend).await;
     let broadcast = shop.finished(DROP, Kind::Opening).await;
@@ -571,30 +575,6 @@ async fn the_next_leader_goes_on_with_an_opening_that_was_sold_out_when_the_last
     shop.leadership.send_replace(Leadership { is_leader: true, ..Leadership::default() });
     let opening = shop.finished(DROP, Kind::Opening).await;
     assert_eq!((opening.mail.sent, opening.mail.failed, opening.mail.unknown), (24, 0, 0));
-}
-
-#[tokio::test]
-async fn a_small_opening_begins_after_the_first_range_of_a_large_one() {
-    let backend = backend(1_005);
-    follow(&backend, 1_000);
-    let (creator_id, product_id, other) = (AccountId::from_u128(2), ProductId::from_u128(2), DropId::from_u128(2));
-    backend.execute(accounts::Command::Register(livedrop_testing::account(2, Role::Creator)));
-    backend.execute(products::Command::Create(livedrop_testing::product(2, 2)));
-    let schedule = Schedule { creator_id, product_id, ..livedrop_testing::drop(2) };
-    backend.execute(drops::Command::Schedule(schedule));
-    for n in 1_001..=1_005 {
-        backend.execute(follows::Command::Follow(Follow { follower_id: buyer(n), creator_id }));
-    }
-    announce(&backend, &[(DROP, CREATOR, Kind::Opening), (other, creator_id, Kind::Opening)]);
-    let shop = Shop::start_at(backend, 50).await;
-    let few: Vec<String> = (1_001..=1_005).map(|n| format!("ben-{n}@example.com")).collect();
-    let count_mails = |shop: &Shop| {
-        let messages = shop.relay.messages();
-        let to_few = messages.iter().filter(|message| few.contains(&message.to)).count();
-        (to_few == 5).then_some(messages.len())
-    };
-    let before = shop.wait_for("the small opening", count_mails).await;
-    assert!((100..200).contains(&before), "{before} mails");
 }
 
 #[tokio::test]

@@ -10,7 +10,7 @@ use std::time::Duration;
 
 use futures_util::future::BoxFuture;
 use livedrop_domain::messaging::{self, BATCH_MAX, Kind, Mail, MailResult, MailState, MarkUnreachable, RecordMail};
-use livedrop_domain::{AccountId, FatalError, HOUR_MS, MailId, Timestamp, TypedCommand};
+use livedrop_domain::{AccountId, FatalError, HOUR_MS, MailId, Timestamp, TypedCommand, View};
 use quick_cache::sync::Cache;
 use tokio::sync::{Mutex, Notify, watch};
 use tokio::task::{JoinError, JoinSet};
@@ -21,7 +21,9 @@ use super::allowance::Allowance;
 use super::broadcasts::NewsSender;
 use super::connections::Connections;
 use super::content::{self, Recipient};
+use super::due::{Creator, DueMails};
 use super::pace::{Pace, Priority};
+use super::quota::{Share, Unreported};
 use super::relay::{Delivery, RelayError};
 use super::unproven::UnprovenMailboxes;
 use super::{Connection, Mailer, OutgoingMail, Sender, ShopIdentity, metrics, notices, receipt_address};
@@ -68,6 +70,7 @@ pub struct MailWorker {
     /// Whether the relay refuses connections for mails of each priority.
     is_down: [AtomicBool; 3],
     allowance: std::sync::Mutex<Allowance>,
+    due: std::sync::Mutex<DueMails>,
     /// The day of the last mail of a kind that is limited, and how many of it the account got on that day.
     counts: Cache<(AccountId, Kind), (u32, u32)>,
     /// The same for the news of each creator: follower, creator and kind.
@@ -98,6 +101,7 @@ impl MailWorker {
             node_id,
             is_down,
             allowance,
+            due: Default::default(),
             counts,
             news_counts: Cache::new(COUNTED_ACCOUNTS),
             leads: Leads::default(),
@@ -121,6 +125,7 @@ impl MailWorker {
         Box::pin(async move {
             while run_leader_term(&mut leadership, &stop, self.lead()).await {
                 self.reset_metrics();
+                *self.due() = DueMails::default();
             }
         })
     }
@@ -159,6 +164,10 @@ impl MailWorker {
 
     pub(super) fn allowance(&self) -> MutexGuard<'_, Allowance> {
         self.allowance.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    fn due(&self) -> MutexGuard<'_, DueMails> {
+        self.due.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     /// Counts a try in the metrics, the quota and the circuit breaker.
@@ -349,9 +358,12 @@ impl MailSender {
             if let Err(fault) = self.step().await {
                 tracing::error!(%fault, "due emails could not be read");
             }
+            if self.worker.due().is_behind() {
+                interval.reset_after(ENTRY_INTERVAL);
+            }
             if self.ended.is_cancelled() {
                 // No mail is begun here any more, and news that are being sent would wait for it.
-                self.pace.set_waiting(self.priority, false);
+                self.pace.set_orders_waiting(false);
                 let give_up_at = *give_up_at.get_or_insert_with(|| Instant::now() + FINISH_TIMEOUT);
                 if self.tasks.is_empty() && self.results.is_empty() || give_up_at <= Instant::now() {
                     break;
@@ -390,29 +402,32 @@ impl MailSender {
     /// The due mails to begin now: one for each connection, if the relay's rate allows it.
     fn choose_mails(&mut self) -> Result<Vec<MailId>, FatalError> {
         self.connections.close_unused();
-        let (backend, now) = (&*self.worker.backend, self.worker.backend.now());
+        let now = self.worker.backend.now();
         let is_down = self.worker.allowance().is_down(self.priority);
-        let mut limit = DUE_MAX;
-        if is_down && self.next_probe_search_at <= Instant::now() {
+        let needs_probe = is_down && self.next_probe_search_at <= Instant::now();
+        if needs_probe {
             self.next_probe_search_at = Instant::now() + PROBE_SEARCH_INTERVAL;
-            limit = PROBE_SEARCH_MAX;
         }
-        let due = read_state(backend, |view| messaging::due_mails(view, now, limit))?.value;
-        let is_ours = |mail: &Mail| mail.is_bulk() == (self.priority == Priority::Invitations);
-        let mut due: Vec<Mail> =
-            due.into_iter().filter(|mail| is_ours(mail) && !self.open.contains(&mail.id)).collect();
+
+        let limit = if needs_probe { PROBE_SEARCH_MAX } else { DUE_MAX };
+        let mut due = read_state(&*self.worker.backend, |view| self.read_due(view, limit, now))?.value;
+        due.retain(|(_, mail)| !self.open.contains(&mail.id));
         if is_down {
-            due.sort_by_key(|mail| mail.tries > 0);
+            due.sort_by_key(|(_, mail)| mail.tries > 0);
         }
         if self.priority == Priority::Orders {
             self.worker.report_relay();
-            metrics::set_oldest_due(due.iter().filter_map(|mail| mail.due_at).min().map_or(0, |at| now.since_ms(at)));
+            metrics::set_oldest_due(
+                due.iter().filter_map(|(_, mail)| mail.due_at).min().map_or(0, |at| now.since_ms(at)),
+            );
         }
         if due.is_empty() {
             self.worker.set_relay_up(self.priority, true);
         }
         let (mut begin, mut needs_connection, mut is_waiting) = (Vec::new(), false, false);
-        for mail in due {
+        for (creator, mail) in due {
+            // All who waited for a star's drop hear of its rerun, and that must not stop the news of others.
+            let pace = if mail.kind == Kind::Rerun { Priority::Invitations } else { self.priority };
             if mail.state == MailState::Sending {
                 // Its try was not reported, and the relay may have taken it.
                 metrics::count_unreported(1);
@@ -424,18 +439,34 @@ impl MailSender {
                 continue;
             } else if begin.len() == self.connections.ready() {
                 needs_connection = true;
-            } else if self.pace.try_take(self.priority) {
+            } else if self.pace.try_take(pace) {
+                self.worker.due().end_turn(creator, &mail);
                 self.worker.allowance().begin(self.priority);
                 begin.push(mail.id);
             } else {
-                is_waiting = true;
+                is_waiting = pace == self.priority;
             }
         }
-        self.pace.set_waiting(self.priority, is_waiting);
+        if self.priority == Priority::Orders {
+            self.pace.set_orders_waiting(is_waiting);
+        }
         if needs_connection {
             self.connect();
         }
         Ok(begin)
+    }
+
+    fn read_due(&self, view: &dyn View, limit: usize, now: Timestamp) -> Result<Vec<(Creator, Mail)>, FatalError> {
+        let unreported = Unreported { all: self.open.len() as u64, own: self.open.len() as u64 };
+        let may_send_bulk = |creator: AccountId| {
+            let room = self.mailer.quota.room(view, creator, Share::Bulk, unreported, now);
+            room.is_ok_and(|room| room > 0) && !self.pace.is_announcing(creator)
+        };
+        let is_ready = |creator: Creator| self.priority == Priority::Orders || creator.is_none_or(may_send_bulk);
+
+        let mut due = self.worker.due();
+        due.read_on(view, now)?;
+        due.next(view, self.priority, limit, is_ready)
     }
 
     /// The first try of a code or a receipt never waits for the circuit breaker, which wrong addresses may have tripped.
@@ -547,7 +578,7 @@ mod tests {
         let backend = Arc::new(FakeBackend::at(Timestamp(1_800_000_000_000)));
         let worker = MailWorker::new(backend, Some(mailer.clone()), AddressKeys::in_memory(), 1);
         let (pace, ended) = (Arc::new(Pace::new(1)), CancellationToken::new());
-        pace.set_waiting(Priority::Orders, true);
+        pace.set_orders_waiting(true);
         assert!(!pace.try_take(Priority::News));
         ended.cancel();
         MailSender::new(worker, mailer, pace.clone(), Priority::Orders, ended).run().await;

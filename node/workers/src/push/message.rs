@@ -19,8 +19,6 @@ use crate::{creator_alerts, creator_messages, publication};
 
 /// The longest list of items, in characters. A push service takes 4 KB.
 const BODY_MAX: usize = 500;
-/// How long a publication is news.
-const ANNOUNCED_MS: u64 = 48 * HOUR_MS;
 
 /// The same for all devices whose owners read one language.
 pub struct Message {
@@ -197,11 +195,11 @@ pub fn relevance(drop: &Drop, broadcast: &Broadcast, now: Timestamp) -> Relevanc
             (true, drop.starts_at)
         }
         Kind::Published if drop.phase == Phase::Scheduled && drop.options.unannounced.is_none() => {
-            (true, publication::announcement_ends_at(drop).min(begun_at.after_ms(ANNOUNCED_MS)))
+            (true, publication::first_opening(drop).min(begun_at.after_ms(publication::LEAD_MAX_MS)))
         }
         Kind::Correction => {
             let Some(corrected) = publication::awaited_time(drop) else { return Relevance::Over };
-            (begun_at <= now, corrected.min(begun_at.after_ms(ANNOUNCED_MS)))
+            (begun_at <= now, corrected.min(begun_at.after_ms(publication::LEAD_MAX_MS)))
         }
         Kind::Draw => {
             let Some(draw) = &drop.draw else { return Relevance::Over };

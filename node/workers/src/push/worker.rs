@@ -21,7 +21,7 @@ use livedrop_domain::messaging::{
     self, Advance, BATCH_MAX, Broadcast, Channel, Device, FinishedRange, Keys, Kind, MarkUnreachable, NextRange,
     Progress, RANGES_MAX, TakenRange,
 };
-use livedrop_domain::{AccountId, DropId, FatalError, Timestamp, View, follows};
+use livedrop_domain::{AccountId, DropId, FatalError, View, follows};
 use livedrop_proto::rest::cluster::NodeRole;
 use livedrop_texts::Language;
 use tokio::sync::{Mutex, watch};
@@ -31,8 +31,8 @@ use tokio_util::sync::CancellationToken;
 
 use super::message::{Message, Relevance, read_relevance};
 use super::sender::{PushSender, Report, Sending};
+use crate::agenda::{self, Agenda, BroadcastKey, Seen, key};
 use crate::announcements::{Subject, is_told_as_entrant};
-use crate::creator_messages;
 use crate::wording::language_of;
 
 const POLL_INTERVAL: Duration = Duration::from_millis(100);
@@ -40,8 +40,6 @@ const POLL_INTERVAL: Duration = Duration::from_millis(100);
 const LANES: usize = 2;
 /// Earlier ranges of a lane whose last devices have not answered, or are to be tried again.
 const UNFINISHED_MAX: usize = 8;
-/// Most open broadcasts that are read. Those that wait for mails only are among them.
-const BROADCASTS_MAX: usize = 1_000;
 /// Followers per read. Applying and the requests of a thread wait for it, so it takes about a millisecond.
 const FOLLOWERS_PER_READ: usize = 50;
 /// A range ends after this many devices or followers.
@@ -70,7 +68,6 @@ pub struct PushWorker {
     observed: Mutex<Observed>,
 }
 
-type BroadcastKey = (DropId, Kind);
 /// With the languages of their owners.
 type Devices = Vec<(AccountId, Device, Language)>;
 
@@ -85,6 +82,9 @@ struct Observed {
     changes: BTreeMap<BroadcastKey, LastChange>,
     /// Nothing was to be done at this log index.
     idle_since: Option<u64>,
+    agenda: Agenda,
+    /// The open broadcasts are not read again before.
+    rested_at: Option<Instant>,
 }
 
 struct LastChange {
@@ -179,28 +179,28 @@ impl PushWorker {
         leadership: &watch::Receiver<Leadership>,
     ) -> Result<Option<Range>, FatalError> {
         let mut observed = self.observed.lock().await;
+        // The broadcast whose turn it is keeps it while the ranges of others are reported.
+        let mut turn = None;
         loop {
-            let applied = self.backend.applied();
-            if sent.is_empty() && observed.idle_since == Some(applied) {
-                return Ok(None);
-            }
-            let now = self.backend.now();
-            let open = read_state(&*self.backend, |view| open_broadcasts(view, now))?.value;
-            observed.update(&open);
-            observed.idle_since = open.is_empty().then_some(applied);
             let is_leader = leadership.borrow().is_leader;
-            let found =
-                open.iter().find_map(|broadcast| Some((broadcast, self.work_on(broadcast, &observed, is_leader)?)));
-            let of_found = found.map(|(broadcast, _)| key(broadcast));
-            let Some(of_entry) = sent.front().map(|sent| sent.broadcast).or(of_found) else { return Ok(None) };
-            let (range, close) = match found.filter(|_| of_found == Some(of_entry)) {
-                Some((broadcast, work)) => match self.read_range(broadcast, work).await? {
-                    Found::Range(range) => (Some(range), false),
-                    Found::NoneLeft => (None, true),
-                    Found::NotNow if sent.is_empty() => return Ok(None),
-                    Found::NotNow => (None, false),
-                },
-                None => (None, false),
+            if turn.is_none() {
+                self.look(&mut observed, is_leader).await?;
+                turn = observed.agenda.take_turn(|_| true);
+            }
+
+            let Some(of_entry) = sent.front().map(|sent| sent.broadcast).or(turn) else { return Ok(None) };
+            let found = match turn.take_if(|turn| *turn == of_entry) {
+                Some(key) => self.find_range(key, &mut observed, is_leader).await?,
+                None => Found::NotNow,
+            };
+            let (range, close) = match found {
+                Found::Range(range) => (Some(range), false),
+                Found::NoneLeft => (None, true),
+                Found::NotNow if sent.is_empty() => {
+                    tokio::task::yield_now().await;
+                    continue;
+                }
+                Found::NotNow => (None, false),
             };
             let advance = Advance {
                 drop_id: of_entry.0,
@@ -209,6 +209,7 @@ impl PushWorker {
                 finished: sent.front().map(|sent| sent.result.clone()),
                 next: range.as_ref().map(|range| range.next.clone()),
                 close,
+                by_quota: None,
             };
             let outcome = match self.backend.propose_typed("push", advance).await {
                 Ok(outcome) => outcome,
@@ -235,6 +236,54 @@ impl PushWorker {
                 }
             }
         }
+    }
+
+    /// Renews the agenda, unless that was done a moment ago.
+    async fn look(&self, observed: &mut Observed, is_leader: bool) -> Result<(), FatalError> {
+        let applied = self.backend.applied();
+        if observed.idle_since == Some(applied) || observed.rested_at.is_some_and(|at| Instant::now() < at) {
+            return Ok(());
+        }
+
+        let mut open = agenda::read_open(&*self.backend).await?;
+        observed.rested_at = Some(Instant::now() + agenda::rest_after(&open));
+        // The log index moves when a broadcast can be sent again.
+        open.retain(|Seen { broadcast, relevance, .. }| {
+            let is_finished = broadcast.push.is_complete && broadcast.push.ranges.is_empty();
+            !is_finished && *relevance != Relevance::NotNow
+        });
+        observed.idle_since = open.is_empty().then_some(applied);
+
+        let keys: BTreeSet<BroadcastKey> = open.iter().map(|seen| key(&seen.broadcast)).collect();
+        observed.changes.retain(|known, _| keys.contains(known));
+        open.iter().for_each(|seen| observed.update(&seen.broadcast));
+        open.retain(|seen| self.work_on(&seen.broadcast, observed, is_leader).is_some());
+        observed.agenda.replace(&open);
+        Ok(())
+    }
+
+    /// Finds a range of the broadcast whose turn it is. Without one, the broadcast leaves the agenda.
+    async fn find_range(
+        &self,
+        key: BroadcastKey,
+        observed: &mut Observed,
+        is_leader: bool,
+    ) -> Result<Found, FatalError> {
+        let (drop, kind) = key;
+        let broadcast = read_state(&*self.backend, |view| messaging::broadcast(view, drop, kind))?.value;
+
+        let mut found = Found::NotNow;
+        if let Some(broadcast) = broadcast {
+            observed.update(&broadcast);
+            if let Some(work) = self.work_on(&broadcast, observed, is_leader) {
+                found = self.read_range(&broadcast, work).await?;
+            }
+        }
+
+        if !matches!(found, Found::Range(_)) {
+            observed.agenda.remove(key);
+        }
+        Ok(found)
     }
 
     fn work_on<'a>(&self, broadcast: &'a Broadcast, observed: &Observed, is_leader: bool) -> Option<Work<'a>> {
@@ -316,17 +365,8 @@ impl PushWorker {
         last: Option<AccountId>,
     ) -> Result<(Devices, Option<AccountId>), FatalError> {
         let read = |view: &dyn View| {
-            let mut followers = if broadcast.kind.is_creator_alert() {
-                // The only recipient.
-                vec![broadcast.creator_id]
-            } else if let Some(id) = broadcast.message_id() {
-                creator_messages::recipients(view, id, after, FOLLOWERS_PER_READ)?
-            } else {
-                follows::followers(view, broadcast.creator_id, after, FOLLOWERS_PER_READ)?
-            };
-            if let Some(last) = last.map(follows::position) {
-                followers.retain(|follower| follows::position(*follower) <= last);
-            }
+            let mut followers = messaging::audience(view, broadcast, after, FOLLOWERS_PER_READ)?;
+            followers.retain(|follower| broadcast.is_up_to(*follower, last));
             let mut devices = Vec::new();
             for follower in &followers {
                 if let Some((account, of_account)) = messaging::push_recipient(view, *follower, broadcast)?
@@ -427,34 +467,14 @@ impl PushWorker {
 }
 
 impl Observed {
-    fn update(&mut self, open: &[Broadcast]) {
-        self.changes.retain(|known, _| open.iter().any(|broadcast| key(broadcast) == *known));
-        for broadcast in open {
-            let seen_now = || LastChange { progress: broadcast.push.clone(), at: Instant::now(), needs_leader: false };
-            let last = self.changes.entry(key(broadcast)).or_insert_with(seen_now);
-            last.needs_leader |= last.at.elapsed() >= LEADER_WAITS;
-            if last.progress != broadcast.push {
-                (last.progress, last.at) = (broadcast.push.clone(), Instant::now());
-            }
+    fn update(&mut self, broadcast: &Broadcast) {
+        let seen_now = || LastChange { progress: broadcast.push.clone(), at: Instant::now(), needs_leader: false };
+        let last = self.changes.entry(key(broadcast)).or_insert_with(seen_now);
+        last.needs_leader |= last.at.elapsed() >= LEADER_WAITS;
+        if last.progress != broadcast.push {
+            (last.progress, last.at) = (broadcast.push.clone(), Instant::now());
         }
     }
-}
-
-fn key(broadcast: &Broadcast) -> BroadcastKey {
-    (broadcast.drop_id, broadcast.kind)
-}
-
-/// The broadcasts that are not finished on this channel, openings first. Those that cannot be sent at the moment are left
-/// out: the log index moves when that changes.
-fn open_broadcasts(view: &dyn View, now: Timestamp) -> Result<Vec<Broadcast>, FatalError> {
-    let mut open = Vec::new();
-    for broadcast in messaging::open_broadcasts(view, BROADCASTS_MAX)? {
-        let is_finished = broadcast.push.is_complete && broadcast.push.ranges.is_empty();
-        if !is_finished && read_relevance(view, &broadcast, now)? != Relevance::NotNow {
-            open.push(broadcast);
-        }
-    }
-    Ok(open)
 }
 
 /// The devices of the next followers that may hear of an opening, and the follower to go on after if there may be more.

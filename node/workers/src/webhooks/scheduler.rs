@@ -1,4 +1,5 @@
-//! Schedules deliveries fairly. Each endpoint has its own queue, so a slow or dead one only delays its own deliveries.
+//! Schedules deliveries by turns among creators. Each endpoint has its own queue, so a slow or dead one only delays its
+//! own deliveries.
 //!
 //! ```text
 //!  due ──► a queue per endpoint ──► fast: `concurrency`, at most half of it for one creator
@@ -13,6 +14,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
+use livedrop_consensus::turns::Turns;
 use livedrop_domain::webhooks::{self, ATTEMPTS_MAX, DueDelivery, Position};
 use livedrop_domain::{AccountId, FatalError, Timestamp, View, WebhookId, event_log};
 use tokio::time::Instant;
@@ -40,6 +42,8 @@ const FORGET_AFTER: Duration = Duration::from_secs(600);
 pub(super) struct DeliveryScheduler {
     concurrency: usize,
     queues: BTreeMap<WebhookId, EndpointQueue>,
+    /// Each endpoint in `queues`, with its `last_served`.
+    turns: Turns<AccountId, (u64, WebhookId)>,
     in_flight: BTreeMap<(WebhookId, Position), InFlight>,
     /// Number of deliveries that were started.
     sent: u64,
@@ -57,7 +61,7 @@ struct EndpointQueue {
     /// More deliveries are due from here on, but not in memory.
     unread_from: Option<DueDelivery>,
     in_flight: usize,
-    /// The value of `sent` at its last delivery: the lowest is served next.
+    /// The value of `sent` at its last delivery: of one creator, the lowest is served next.
     last_served: u64,
     /// It receives several deliveries at a time.
     healthy: bool,
@@ -117,7 +121,13 @@ pub(super) struct AttemptResult {
 impl DeliveryScheduler {
     /// `concurrency` limits the deliveries in flight, not counting slow ones.
     pub fn new(concurrency: usize) -> Self {
-        DeliveryScheduler { concurrency, queues: BTreeMap::new(), in_flight: BTreeMap::new(), sent: 0 }
+        DeliveryScheduler {
+            concurrency,
+            queues: BTreeMap::new(),
+            turns: Turns::default(),
+            in_flight: BTreeMap::new(),
+            sent: 0,
+        }
     }
 
     /// Whether an endpoint only receives resends now.
@@ -135,6 +145,7 @@ impl DeliveryScheduler {
         }
         let queue =
             self.queues.entry(waiting.endpoint_id).or_insert_with(|| EndpointQueue::new(waiting.creator_id, self.sent));
+        self.turns.push(queue.creator, (queue.last_served, waiting.endpoint_id));
         if asked_for && queue.resends.len() < QUEUE_MAX {
             queue.resends.insert(waiting);
         } else if queue.most_tried.is_some_and(|(_, position)| position == waiting.position()) {
@@ -171,13 +182,21 @@ impl DeliveryScheduler {
     /// The deliveries to send now, up to the limits. Each must be ended by [`DeliveryScheduler::record_result`],
     /// [`DeliveryScheduler::requeue`] or [`DeliveryScheduler::discard`].
     pub fn take_ready(&mut self, now: Instant) -> Vec<DueDelivery> {
-        self.queues.retain(|_, line| !line.is_idle(now));
+        for (endpoint, line) in self.queues.extract_if(.., |_, line| line.is_idle(now)) {
+            self.turns.remove(line.creator, (line.last_served, endpoint));
+        }
+
         let mut capacity = Capacity::remaining(self.in_flight.values(), self.concurrency, now);
         let mut taken = Vec::new();
         loop {
-            let ready =
-                self.queues.values_mut().filter(|line| line.is_ready(now) && capacity.allows(line.creator, line.slow));
-            let Some(line) = ready.min_by_key(|line| line.last_served) else { return taken };
+            let is_ready = |line: &EndpointQueue| line.is_ready(now) && capacity.allows(line.creator, line.slow);
+            let next = self.turns.pop_where(|_, (_, endpoint)| self.queues.get(&endpoint).is_some_and(is_ready));
+            let Some((_, (_, endpoint))) = next else { return taken };
+            let Some(line) = self.queues.get_mut(&endpoint) else { return taken };
+            self.sent += 1;
+            line.last_served = self.sent;
+            self.turns.push(line.creator, (line.last_served, endpoint));
+
             let asked_for = line.resends.pop_first();
             let waiting = asked_for.or_else(|| line.retry.take()).or_else(|| line.pending.pop_first());
             let Some(waiting) = waiting else { return taken };
@@ -187,8 +206,7 @@ impl DeliveryScheduler {
                 continue;
             }
             capacity.take(line.creator, line.slow);
-            self.sent += 1;
-            (line.last_served, line.in_flight) = (self.sent, line.in_flight + 1);
+            line.in_flight += 1;
             let (creator, slow, asked_for) = (line.creator, line.slow, asked_for.is_some());
             let sent =
                 InFlight { delivery: waiting, creator, started_at: now, slow, is_resend: asked_for, due_again: None };

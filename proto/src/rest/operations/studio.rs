@@ -1,7 +1,7 @@
 //! A creator's own drops, followers and alerts.
 
 use crate::rest::list::Page;
-use crate::rest::{List, follows, models, studio};
+use crate::rest::{List, follows, models, reach, studio};
 
 operations! {
     /// List or search the caller's drops, newest first.
@@ -34,6 +34,15 @@ operations! {
         query: studio::LastDays,
         response: studio::FollowerHistory,
         200: "The history.",
+    }
+
+    /// Read how many followers the caller's emails about a drop reach.
+    ReadReach {
+        GET "/v1/me/followers/reach",
+        tag: "creators",
+        query: reach::ReachQuery,
+        response: reach::Reach,
+        200: "The forecast, and whom the latest email has missed.",
     }
 
     /// Read which notifications about their own drops the caller gets.

@@ -8,6 +8,7 @@
 //!  not following ──follow, import──► following ──unfollow──► not following
 //! ```
 
+mod changed;
 mod follow;
 mod history;
 mod messages;
@@ -15,13 +16,14 @@ mod share_email;
 mod table;
 mod types;
 
+pub use changed::is_unchanged_after;
 pub(crate) use follow::{follow, forget, unfollow};
 pub use history::{FollowerDay, days, newest_followers};
 pub(crate) use history::{forget_history, time_key_of_row};
 pub use messages::{Command, Event, Follow, Import, ImportCounts, Rejection, Reply, ShareEmail, Unfollow};
 pub(crate) use share_email::stop_sharing_email;
+pub use table::{BUCKETS, are_others_followed, bucket_start, counts, edge, followers, following, position};
 pub(crate) use table::{all_counts, all_followers, all_following};
-pub use table::{counts, edge, followers, following, position};
 pub use types::{Counts, Edge, FOLLOWING_MAX, IMPORT_MAX};
 
 use crate::transaction::Tx;

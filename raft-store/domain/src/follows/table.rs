@@ -7,10 +7,25 @@ use crate::transaction::Tx;
 use crate::view::ScanOrder;
 use crate::{AccountId, FatalError, Feature, View, codec, transaction};
 
-/// The followers of a creator are partitioned into 16 buckets of about the same size, which can be processed in
+pub const BUCKETS: u8 = 16;
+
+/// The followers of a creator are partitioned into buckets of about the same size, which can be processed in
 /// parallel. The last bytes of a ULID are random, so no hash is needed.
 fn bucket(follower: AccountId) -> u8 {
-    follower.bytes()[15] & 0x0f
+    follower.bytes()[15] % BUCKETS
+}
+
+/// An id that comes before all followers of a bucket.
+pub fn bucket_start(bucket: u8) -> AccountId {
+    AccountId::from_u128(bucket.into())
+}
+
+/// Whether any other creator has a follower.
+pub fn are_others_followed(view: &dyn View, creator: AccountId) -> Result<bool, FatalError> {
+    let own = keys::of_id(keys::FOLLOWER, creator.bytes());
+    let before = view.scan(&[keys::FOLLOWER], &own, ScanOrder::Forward, 1)?;
+    let behind = view.scan(&keys::prefix_end(&own), &[keys::FOLLOWER + 1], ScanOrder::Forward, 1)?;
+    Ok(!before.is_empty() || !behind.is_empty())
 }
 
 /// The place of a follower in the order of [`followers`]: the bucket and the id.

@@ -30,7 +30,7 @@ pub(super) fn check(view: &dyn View) -> Result<(), Violation> {
 
 fn check_broadcasts(view: &dyn View) -> Result<(), Violation> {
     let key = |broadcast: &Broadcast| (broadcast.drop_id, broadcast.kind);
-    let mut open: BTreeSet<_> = messaging::open_broadcasts(view, usize::MAX)?.iter().map(key).collect();
+    let mut open: BTreeSet<_> = messaging::open_broadcasts(view, None, usize::MAX)?.iter().map(key).collect();
     for broadcast in messaging::all_broadcasts(view)? {
         let is_doubled = |channel| {
             let ranges = &broadcast.progress(channel).ranges;

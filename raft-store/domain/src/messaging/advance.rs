@@ -1,22 +1,28 @@
 //! Shares the recipients of a broadcast out among the nodes.
 
 use super::{
-    Advance, Channel, FinishedRange, NextRange, Progress, RANGES_MAX, Rejection, Reply, TakenRange, table, usage,
+    Advance, Channel, Cutoff, FinishedRange, NextRange, Progress, RANGES_MAX, Rejection, Reply, TakenRange, table,
+    usage,
 };
 use crate::transaction::Tx;
-use crate::{ApplyError, Entry, creator_messages};
+use crate::{ApplyError, Entry, Feature, creator_messages, follows};
 
 /// Counts a range that was sent to, and takes the next one. Of two nodes that take the same one, the second gets none.
 /// A node that repeats its command gets the same answer.
 ///
 /// Rejects: `NotFound`.
 pub(super) fn advance(tx: &mut Tx, entry: &Entry, command: Advance) -> Result<Reply, ApplyError> {
-    let Advance { drop_id, kind, channel, finished, next, close } = command;
+    let Advance { drop_id, kind, channel, finished, next, close, by_quota } = command;
     let before = table::broadcast(tx, drop_id, kind)?.ok_or(Rejection::NotFound)?;
     if let Some(id) = before.message_id().filter(|_| close && !before.progress(channel).is_complete) {
         creator_messages::stop_if_obstructed(tx, entry, id)?;
     }
     let mut broadcast = before.clone();
+    if close && channel == Channel::Mail && !before.mail.is_complete && tx.has(Feature::FairNews) {
+        let followers = follows::counts(tx, before.creator_id)?.followers;
+        broadcast.cutoff = Some(Cutoff { followers, by_quota: by_quota == Some(true) });
+    }
+
     let progress = broadcast.progress_mut(channel);
     if let Some(finished) = finished {
         finish(progress, &finished);
@@ -26,7 +32,7 @@ pub(super) fn advance(tx: &mut Tx, entry: &Entry, command: Advance) -> Result<Re
     if broadcast != before {
         let accepted = |progress: &Progress| progress.sent + progress.unknown;
         if channel == Channel::Mail {
-            usage::count(tx, entry.now, accepted(&broadcast.mail) - accepted(&before.mail))?;
+            usage::count(tx, entry.now, Some(before.creator_id), accepted(&broadcast.mail) - accepted(&before.mail))?;
         }
         table::put_broadcast(tx, &broadcast, before.is_open());
     }
@@ -86,7 +92,8 @@ mod tests {
     /// A command about the pushes for the opening of drop 1.
     fn advance(machine: &mut Machine, finished: Option<FinishedRange>, next: Option<NextRange>) -> bool {
         let (drop_id, kind, channel) = (drop(1).drop_id, Kind::Opening, Channel::Push);
-        let command = Command::Advance(Advance { drop_id, kind, channel, finished, next, close: false });
+        let command =
+            Command::Advance(Advance { drop_id, kind, channel, finished, next, close: false, by_quota: None });
         match machine.messaging(command) {
             Ok(Reply::Advanced { is_taken }) => is_taken,
             other => panic!("the broadcast exists: {other:?}"),
@@ -143,10 +150,10 @@ mod tests {
         for (channel, open) in [(Channel::Mail, 1), (Channel::Push, 0)] {
             let (drop_id, kind) = (drop(1).drop_id, Kind::Opening);
             for (finished, next) in [(None, next(1, None, None)), (finished(1, None), None)] {
-                let advance = Advance { drop_id, kind, channel, finished, next, close: false };
+                let advance = Advance { drop_id, kind, channel, finished, next, close: false, by_quota: None };
                 machine.messaging(Command::Advance(advance)).expect("it exists");
             }
-            assert_eq!(open_broadcasts(&machine.view, 9).expect("in-memory reads do not fail").len(), open);
+            assert_eq!(open_broadcasts(&machine.view, None, 9).expect("in-memory reads do not fail").len(), open);
         }
     }
 
@@ -234,7 +241,7 @@ mod tests {
         let mut machine = announced(3);
         let close = |drop_id| {
             let (kind, channel, next) = (Kind::Opening, Channel::Push, next(1, None, None));
-            Command::Advance(Advance { drop_id, kind, channel, finished: None, next, close: true })
+            Command::Advance(Advance { drop_id, kind, channel, finished: None, next, close: true, by_quota: None })
         };
         assert_eq!(machine.messaging(close(drop(1).drop_id)), Ok(Reply::Advanced { is_taken: false }));
         assert_eq!(machine.messaging(close(DropId::from_u128(9))), Err(Rejection::NotFound.into()));

@@ -60,7 +60,21 @@ pub(super) fn raise(tx: &mut Tx, entry: &Entry, drop_id: DropId, kind: Kind) -> 
     let mail = Progress { is_complete: true, ..Progress::default() };
     let push = Progress { is_complete: !is_pushed, ..Progress::default() };
     let was_open = table::broadcast(tx, drop_id, kind)?.is_some_and(|before| before.is_open());
-    table::put_broadcast(tx, &Broadcast { drop_id, kind, creator_id, created_at: entry.now, mail, push }, was_open);
+    table::put_broadcast(
+        tx,
+        &Broadcast {
+            drop_id,
+            kind,
+            creator_id,
+            created_at: entry.now,
+            mail,
+            push,
+            starts_after: None,
+            reminds_of: None,
+            cutoff: None,
+        },
+        was_open,
+    );
     tx.emit(notifications::Event::ForCreator { kind: notification, drop_id, creator_id });
     Ok(())
 }

@@ -152,6 +152,9 @@ pub struct NewBroadcast {
     /// Whether mails go out, too.
     #[n(3)]
     pub by_mail: bool,
+    /// See [`super::Broadcast::starts_after`]. Since state version 8.
+    #[n(4)]
+    pub starts_after: Option<AccountId>,
 }
 
 /// Proposed by the leader: the results of tries, and the next ones, before their recipients are named to the relay.
@@ -276,6 +279,9 @@ pub struct Advance {
     /// It is outdated: no other follower gets it.
     #[n(5)]
     pub close: bool,
+    /// With `close`: whether the daily quota was holding its mails back. Since state version 8.
+    #[n(6)]
+    pub by_quota: Option<bool>,
 }
 
 /// `node` and `after` name the range.

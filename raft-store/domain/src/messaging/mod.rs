@@ -50,22 +50,22 @@ pub use messages::{
     RequestMail, Resend, ResumeInvitations, SetChannels, SetCreatorChannels, SignInByCode,
 };
 pub(crate) use notices::{mail_about_order, mail_about_unmatched_withdrawal, mail_reporter};
-pub use recipients::{mail_recipient, message_recipient, push_recipient};
+pub use recipients::{audience, creator_of, mail_recipient, message_recipient, push_recipient};
 pub(crate) use request_mail::forget;
 pub(crate) use rewind::rewind;
 pub(crate) use subscriptions::apply_to_follows;
 pub use subscriptions::{Subscriptions, channels_for, subscriptions};
 pub(crate) use table::{all_broadcasts, all_due, all_expiries, expire_mail, first_expired};
 pub use table::{
-    broadcast, channels, cursor, due_mails, invitation, invitation_counts, keys, mail, mails, may_invite,
+    broadcast, channels, cursor, due_from, due_mails, invitation, invitation_counts, keys, mail, mails, may_invite,
     open_broadcasts, requests,
 };
 pub use types::{
-    ANSWER_MAX, BATCH_MAX, Broadcast, CODE_GUESSES, Channel, Channels, DEVICES_MAX, Device, ENDPOINT_MAX,
+    ANSWER_MAX, BATCH_MAX, Broadcast, CODE_GUESSES, Channel, Channels, Cutoff, DEVICES_MAX, Device, ENDPOINT_MAX,
     INVITATIONS_MAX, Invitation, InvitationCounts, InvitationStatus, Keys, Kind, Mail, MailState, Progress, RANGES_MAX,
     RETENTION_MS, Requests, SENDING_MS, TRIES_MAX, TRIES_MS, TakenRange,
 };
-pub use usage::{Usage, usage};
+pub use usage::{CreatorUsage, Usage, creator_usage, usage};
 
 use crate::transaction::Tx;
 use crate::{ApplyError, Entry, Feature};

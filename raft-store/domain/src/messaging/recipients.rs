@@ -1,12 +1,65 @@
 //! Which followers and entrants hear of a broadcast. An inbox where the creator or the kind of news is muted mutes mails
 //! and pushes, too.
 
-use super::{Broadcast, Channel, Device, Kind, channels_for, table};
+use super::{Broadcast, Channel, Device, Kind, Mail, channels_for, table};
 use crate::accounts::{self, Account};
-use crate::{AccountId, FatalError, MailId, MessageId, View, creator_messages, notifications};
+use crate::{AccountId, FatalError, MailId, MessageId, View, creator_messages, drops, follows, notifications, sellers};
 
 /// Messages of creators share this setting, so that those who have unsubscribed before there were any get none.
 const MESSAGE_SETTING: Kind = Kind::Opening;
+
+/// The next `limit` people whom a broadcast is for, whatever their settings. Entrants have a list of their own.
+pub fn audience(
+    view: &dyn View,
+    broadcast: &Broadcast,
+    after: Option<AccountId>,
+    limit: usize,
+) -> Result<Vec<AccountId>, FatalError> {
+    let creator = broadcast.creator_id;
+    if broadcast.kind.is_creator_alert() {
+        return Ok(vec![creator]);
+    }
+    if let Some(id) = broadcast.message_id() {
+        let Some(message) = creator_messages::get(view, id)? else { return Ok(Vec::new()) };
+        if !message.is_for_followers() {
+            return creator_messages::recipients(view, &message, after, limit);
+        }
+    }
+
+    let after_wrap = after.filter(|after| broadcast.comes_after_wrap(*after));
+    let mut found = Vec::new();
+    if after_wrap.is_none() {
+        found = follows::followers(view, creator, after.or(broadcast.starts_after), limit)?;
+    }
+    if found.len() < limit && broadcast.starts_after.is_some() {
+        let from_beginning = follows::followers(view, creator, after_wrap, limit - found.len())?;
+        found.extend(from_beginning.into_iter().take_while(|follower| broadcast.comes_after_wrap(*follower)));
+    }
+    Ok(found)
+}
+
+impl Broadcast {
+    /// Whether a person comes no later than `last` in the order of [`audience`]. Without `last`, everybody does.
+    pub fn is_up_to(&self, person: AccountId, last: Option<AccountId>) -> bool {
+        let place = |account| (self.comes_after_wrap(account), follows::position(account));
+        last.is_none_or(|last| place(person) <= place(last))
+    }
+
+    fn comes_after_wrap(&self, follower: AccountId) -> bool {
+        self.starts_after.is_some_and(|start| follows::position(follower) <= follows::position(start))
+    }
+}
+
+/// The creator whose invitation, message or drop a mail names.
+pub fn creator_of(view: &dyn View, mail: &Mail) -> Result<Option<AccountId>, FatalError> {
+    if let Some(id) = mail.message_id {
+        return Ok(creator_messages::get(view, id)?.map(|message| message.creator_id));
+    }
+    if let Some(sellers::Subject::Drop(id)) = mail.subject {
+        return Ok(drops::get(view, id)?.map(|drop| drop.creator_id));
+    }
+    Ok((mail.kind == Kind::Invitation).then_some(mail.account_id))
+}
 
 /// The account of a follower with its devices, if it gets the broadcast there. One read for one without devices.
 pub fn push_recipient(

@@ -50,13 +50,14 @@ pub(super) fn enqueue(tx: &mut Tx, entry: &Entry, command: Enqueue) -> Result<Re
 }
 
 fn add_broadcast(tx: &mut Tx, entry: &Entry, new: NewBroadcast) -> Result<(), FatalError> {
-    let NewBroadcast { drop_id, creator_id, kind, by_mail } = new;
+    let NewBroadcast { drop_id, creator_id, kind, by_mail, starts_after } = new;
     if kind.is_creator_alert() {
         return creator_alerts::raise(tx, entry, drop_id, kind);
     }
     let before = table::broadcast(tx, drop_id, kind)?;
-    let is_outdated = match (&before, drops::get(tx, drop_id)?) {
-        (Some(before), Some(drop)) => before.is_outdated(tx, &drop, entry.now)?,
+    let drop = drops::get(tx, drop_id)?;
+    let is_outdated = match (&before, &drop) {
+        (Some(before), Some(drop)) => before.is_outdated(tx, drop, entry.now)?,
         _ => false,
     };
     let results_at = if kind == Kind::Draw { draws::get(tx, drop_id)?.and_then(|draw| draw.results_at) } else { None };
@@ -78,7 +79,24 @@ fn add_broadcast(tx: &mut Tx, entry: &Entry, new: NewBroadcast) -> Result<(), Fa
             }
             _ => entry.now,
         };
-        let broadcast = Broadcast { drop_id, kind, creator_id, created_at, mail, push };
+        let mut broadcast = Broadcast {
+            drop_id,
+            kind,
+            creator_id,
+            created_at,
+            mail,
+            push,
+            starts_after: None,
+            reminds_of: None,
+            cutoff: None,
+        };
+        if tx.has(Feature::FairNews) {
+            broadcast.starts_after = starts_after;
+            broadcast.reminds_of = drop.filter(|_| kind == Kind::Reminder).map(|drop| drop.starts_at);
+            if starts_after.is_some() {
+                usage::count_broadcast(tx, creator_id, kind)?;
+            }
+        }
         table::put_broadcast(tx, &broadcast, before.is_some_and(|before| before.is_open()));
     }
     Ok(())
@@ -124,7 +142,8 @@ fn record_result(tx: &mut Tx, entry: &Entry, result: MailResult) -> Result<(), F
         return Ok(());
     }
     if !is_late {
-        usage::count(tx, entry.now, matches!(state, MailState::Sent | MailState::Unknown).into())?;
+        let creator = if before.is_bulk() { super::creator_of(tx, &before)? } else { None };
+        usage::count(tx, entry.now, creator, matches!(state, MailState::Sent | MailState::Unknown).into())?;
         bounces::count_result(tx, &before, state)?;
     }
     // Nothing makes up for a lost message of a creator, so it is tried until the message itself is outdated.
@@ -188,8 +207,13 @@ mod tests {
     fn malformed_batches_are_rejected() {
         let mut machine = Machine::with_followers(1);
         let of_kind = |kind| vec![NewMail { kind, ..receipt(1) }];
-        let broadcast =
-            NewBroadcast { drop_id: drop(1).drop_id, creator_id: CREATOR, kind: Kind::Receipt, by_mail: true };
+        let broadcast = NewBroadcast {
+            drop_id: drop(1).drop_id,
+            creator_id: CREATOR,
+            kind: Kind::Receipt,
+            by_mail: true,
+            starts_after: None,
+        };
         let result = |state, answer: String| {
             let (id, answer) = (MailId::from_u128(1), Some(answer));
             let results = vec![MailResult { id, try_number: 1, state, retry_in_ms: 0, answer }];
@@ -213,7 +237,7 @@ mod tests {
     fn each_broadcast_is_created_once_and_openings_come_first() {
         let mut machine = Machine::with_followers(1);
         let open = |machine: &Machine| -> Vec<Kind> {
-            let open = open_broadcasts(&machine.view, 9).expect("in-memory reads do not fail");
+            let open = open_broadcasts(&machine.view, None, 9).expect("in-memory reads do not fail");
             open.into_iter().map(|broadcast| broadcast.kind).collect()
         };
         machine.announce(Kind::SoldOut);
@@ -244,7 +268,7 @@ mod tests {
             machine.announce(Kind::Draw);
             assert_eq!(machine.broadcast(Kind::Draw), first);
             let (drop_id, kind, channel) = (first.drop_id, Kind::Draw, Channel::Mail);
-            let advance = Advance { drop_id, kind, channel, finished: None, next, close };
+            let advance = Advance { drop_id, kind, channel, finished: None, next, close, by_quota: None };
             machine.messaging(Command::Advance(advance)).expect("it exists");
             machine.announce(Kind::Draw);
             assert_eq!(machine.broadcast(Kind::Draw), Broadcast { created_at: machine.now, ..first });

@@ -177,6 +177,25 @@ pub fn due_mails(view: &dyn View, now: Timestamp, limit: usize) -> Result<Vec<Ma
     Ok(due)
 }
 
+/// The times and ids of at most `limit` mails of one urgency that are due by `now`, from `first` on.
+pub fn due_from(
+    view: &dyn View,
+    urgency: u8,
+    first: (Timestamp, MailId),
+    now: Timestamp,
+    limit: usize,
+) -> Result<Vec<(Timestamp, MailId)>, FatalError> {
+    let (at, id) = first;
+    if at > now {
+        return Ok(Vec::new());
+    }
+
+    let from = key(keys::MAIL_DUE, &[&[urgency], &at.0.to_be_bytes(), &id.bytes()]);
+    let to = key(keys::MAIL_DUE, &[&[urgency], &now.after_ms(1).0.to_be_bytes()]);
+    let rows = view.scan(&from, &to, ScanOrder::Forward, limit)?;
+    rows.iter().map(|(row, _)| parse_due(row).map(|(_, at, id)| (at, id))).collect()
+}
+
 /// The urgency, the time and the mail of a row of the due index.
 fn parse_due(row: &[u8]) -> Result<(u8, Timestamp, MailId), FatalError> {
     match (row.get(1), keys::u64_at(row, 2), keys::id_at(row, 10)) {
@@ -207,10 +226,15 @@ pub fn broadcast(view: &dyn View, drop: DropId, kind: Kind) -> Result<Option<Bro
     transaction::read_row(view, &broadcast_key(drop, kind), "a broadcast")
 }
 
-/// At most `limit` broadcasts that are not complete, openings first.
-pub fn open_broadcasts(view: &dyn View, limit: usize) -> Result<Vec<Broadcast>, FatalError> {
+/// At most `limit` broadcasts that are not complete, after that of a drop and a kind.
+pub fn open_broadcasts(
+    view: &dyn View,
+    after: Option<(DropId, Kind)>,
+    limit: usize,
+) -> Result<Vec<Broadcast>, FatalError> {
     let error = || FatalError::new("reading open broadcasts", "a row without a broadcast");
-    view.scan(&[keys::BROADCAST_OPEN], &[keys::BROADCAST_OPEN + 1], ScanOrder::Forward, limit)?
+    let from = after.map_or(vec![keys::BROADCAST_OPEN], |(drop, kind)| [open_key(drop, kind), vec![0]].concat());
+    view.scan(&from, &[keys::BROADCAST_OPEN + 1], ScanOrder::Forward, limit)?
         .iter()
         .map(|(row, _)| {
             let kind = row.get(1).and_then(|number| Kind::ALL.into_iter().find(|kind| *kind as u8 == *number));

@@ -59,7 +59,8 @@ impl Machine {
 
     /// Announces something about drop 1 to all followers, also by mail.
     pub fn announce(&mut self, kind: Kind) {
-        let broadcast = NewBroadcast { drop_id: drop(1).drop_id, creator_id: CREATOR, kind, by_mail: true };
+        let broadcast =
+            NewBroadcast { drop_id: drop(1).drop_id, creator_id: CREATOR, kind, by_mail: true, starts_after: None };
         self.create_messages(vec![], vec![broadcast]);
     }
 

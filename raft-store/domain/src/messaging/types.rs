@@ -35,7 +35,7 @@ pub const RANGES_MAX: usize = 64;
 pub const INVITATIONS_MAX: u64 = 100_000;
 /// The retention of emails.
 pub const RETENTION_MS: u64 = 30 * DAY_MS;
-/// A reminder is made on the day before the start. One that is older than this when the drop opens was about another day.
+/// A reminder that is older than this when the drop opens was about another day, unless it began early on purpose.
 const REMINDED_MS: u64 = 2 * DAY_MS;
 
 /// What people hear of. The numbers are stored; they are also the bits of [`Channels`].
@@ -208,7 +208,7 @@ impl Kind {
     ];
 
     /// The values of [`Mail::urgency`] in the order of sending. They are stored, so a new one cannot renumber the others.
-    pub(super) const URGENCIES: [u8; 7] = [0, 5, 1, 2, 4, 6, 3];
+    pub const URGENCIES: [u8; 7] = [0, 5, 1, 2, 4, 6, 3];
 
     pub const fn name(self) -> &'static str {
         match self {
@@ -595,6 +595,25 @@ pub struct Broadcast {
     pub mail: Progress,
     #[n(5)]
     pub push: Progress,
+    /// It begins behind this follower, and wraps around. Since state version 8, like the next two.
+    #[n(6)]
+    pub starts_after: Option<AccountId>,
+    /// For a reminder: the start that its drop had when it began.
+    #[n(7)]
+    pub reminds_of: Option<Timestamp>,
+    #[n(8)]
+    pub cutoff: Option<Cutoff>,
+}
+
+/// The news was outdated before each follower had their turn for a mail.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode)]
+pub struct Cutoff {
+    /// The number of the creator's followers at that time.
+    #[n(0)]
+    pub followers: u64,
+    /// Whether the daily quota was holding the mails back.
+    #[n(1)]
+    pub by_quota: bool,
 }
 
 impl Broadcast {
@@ -619,7 +638,8 @@ impl Broadcast {
 
     /// Whether it is a reminder of an earlier start: the drop, which opens at `starts_at`, was moved by more than a day.
     pub fn is_of_earlier_start(&self, starts_at: Timestamp) -> bool {
-        self.kind == Kind::Reminder && starts_at.since_ms(self.created_at) > REMINDED_MS
+        let has_moved = self.reminds_of.is_none_or(|planned| starts_at.since_ms(planned) > DAY_MS);
+        self.kind == Kind::Reminder && has_moved && starts_at.since_ms(self.created_at) > REMINDED_MS
     }
 
     /// Whether it is a reminder that another one replaces: that of a new day, or since state version 6 that of the waiting
@@ -639,7 +659,7 @@ impl Broadcast {
 /// How far a broadcast has come on one channel.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Encode, Decode)]
 pub struct Progress {
-    /// Followers up to here were taken, in the order of [`crate::follows::followers`], or entrants, in that of their
+    /// Followers up to here were taken, in the order of [`super::audience`], or entrants, in that of their
     /// aliases.
     #[n(0)]
     pub after: Option<AccountId>,

@@ -1,10 +1,14 @@
 //! How many mails the relay has accepted lately. The count is replicated, so that a new leader keeps the daily quota.
 
+use std::collections::BTreeMap;
+
 use minicbor::{Decode, Encode};
 
+use super::Kind;
 use crate::time::Rewind;
 use crate::transaction::{self, Tx};
-use crate::{FatalError, Feature, HOUR_MS, Timestamp, View, keys};
+use crate::view::ScanOrder;
+use crate::{AccountId, FatalError, Feature, HOUR_MS, Timestamp, View, codec, keys};
 
 /// Relays count the last 24 hours, which the current hour and the 24 before it always include.
 const HOURS: u64 = 25;
@@ -17,7 +21,22 @@ pub struct Usage {
     hours: Vec<(u64, u64)>,
 }
 
+/// What one creator has sent. Since state version 8.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Encode, Decode)]
+pub struct CreatorUsage {
+    /// Only news and other bulk mails count.
+    #[n(0)]
+    pub mails: Usage,
+    /// The number of broadcasts to followers of each kind, ever.
+    #[n(1)]
+    pub broadcasts: BTreeMap<Kind, u32>,
+}
+
 impl Usage {
+    fn rewind(&mut self, rewind: Rewind) {
+        self.hours.iter_mut().for_each(|(hour, _)| *hour = (*hour).min(rewind.to.0 / HOUR_MS));
+    }
+
     pub fn add(&mut self, now: Timestamp, mails: u64) {
         let hour = now.0 / HOUR_MS;
         self.hours.retain(|(earlier, _)| earlier + HOURS > hour);
@@ -38,13 +57,37 @@ pub fn usage(view: &dyn View) -> Result<Usage, FatalError> {
     Ok(transaction::read_row(view, &[keys::MAIL_USAGE], "the number of recent mails")?.unwrap_or_default())
 }
 
-/// Counts mails that the relay has accepted, or may have.
-pub(super) fn count(tx: &mut Tx, now: Timestamp, mails: u64) -> Result<(), FatalError> {
-    if mails > 0 && Feature::MailQuota.is_active(tx)? {
-        let mut usage = usage(tx)?;
-        usage.add(now, mails);
-        tx.put([keys::MAIL_USAGE], &usage);
+fn creator_key(creator: AccountId) -> [u8; 17] {
+    keys::of_id(keys::MAIL_USAGE, creator.bytes())
+}
+
+pub fn creator_usage(view: &dyn View, creator: AccountId) -> Result<CreatorUsage, FatalError> {
+    Ok(transaction::read_row(view, &creator_key(creator), "what a creator has sent")?.unwrap_or_default())
+}
+
+/// Counts mails that the relay has accepted, or may have. With a creator, they also count as theirs.
+pub(super) fn count(tx: &mut Tx, now: Timestamp, creator: Option<AccountId>, mails: u64) -> Result<(), FatalError> {
+    if mails == 0 || !Feature::MailQuota.is_active(tx)? {
+        return Ok(());
     }
+
+    let mut usage = usage(tx)?;
+    usage.add(now, mails);
+    tx.put([keys::MAIL_USAGE], &usage);
+
+    if let Some(creator) = creator.filter(|_| tx.has(Feature::FairNews)) {
+        let mut own = creator_usage(tx, creator)?;
+        own.mails.add(now, mails);
+        tx.put(creator_key(creator), &own);
+    }
+    Ok(())
+}
+
+pub(super) fn count_broadcast(tx: &mut Tx, creator: AccountId, kind: Kind) -> Result<(), FatalError> {
+    let mut own = creator_usage(tx, creator)?;
+    let count = own.broadcasts.entry(kind).or_default();
+    *count = count.wrapping_add(1);
+    tx.put(creator_key(creator), &own);
     Ok(())
 }
 
@@ -52,8 +95,15 @@ pub(super) fn count(tx: &mut Tx, now: Timestamp, mails: u64) -> Result<(), Fatal
 pub(super) fn rewind(tx: &mut Tx, rewind: Rewind) -> Result<(), FatalError> {
     let mut usage = usage(tx)?;
     if !usage.hours.is_empty() {
-        usage.hours.iter_mut().for_each(|(hour, _)| *hour = (*hour).min(rewind.to.0 / HOUR_MS));
+        usage.rewind(rewind);
         tx.put([keys::MAIL_USAGE], &usage);
+    }
+
+    for (row, bytes) in tx.scan(&[keys::MAIL_USAGE, 0], &[keys::MAIL_USAGE + 1], ScanOrder::Forward, usize::MAX)? {
+        let mut own: CreatorUsage = codec::decode(&bytes, "what a creator has sent")?;
+        own.mails.rewind(rewind);
+        tx.put(row, &own);
+        tx.flush();
     }
     Ok(())
 }

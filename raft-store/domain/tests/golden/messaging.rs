@@ -3,10 +3,10 @@
 use livedrop_domain::accounts::{self, VerifyEmail};
 use livedrop_domain::batch::BatchBuilder;
 use livedrop_domain::messaging::{
-    AddDevice, Advance, AnswerInvitation, Broadcast, Channel, Channels, Command, Device, Enqueue, FinishedRange,
-    GivenBack, GoneDevice, Invitation, InvitationCounts, InvitationStatus, Invite, Keys, Kind, Mail, MailResult,
-    MailState, MarkUnreachable, NewBroadcast, NewFollower, NewInvitation, NewMail, NextRange, Progress, RecordMail,
-    Rejection, RemoveDevices, Reply, RequestMail, Requests, Resend, SetChannels, SignInByCode, TakenRange,
+    AddDevice, Advance, AnswerInvitation, Broadcast, Channel, Channels, Command, CreatorUsage, Cutoff, Device, Enqueue,
+    FinishedRange, GivenBack, GoneDevice, Invitation, InvitationCounts, InvitationStatus, Invite, Keys, Kind, Mail,
+    MailResult, MailState, MarkUnreachable, NewBroadcast, NewFollower, NewInvitation, NewMail, NextRange, Progress,
+    RecordMail, Rejection, RemoveDevices, Reply, RequestMail, Requests, Resend, SetChannels, SignInByCode, TakenRange,
 };
 use livedrop_domain::shipping::SealedAddress;
 use livedrop_domain::{self as domain, InvitationId, MailId};
@@ -94,7 +94,13 @@ pub fn request_mail_to_another_address() -> RequestMail {
 fn enqueue() -> Enqueue {
     let (id, account_id, order_id) = (MailId::of_event(NOW, (6, 1)), BUYER, Some(ORDER));
     let mails = vec![NewMail { id, kind: Kind::Receipt, account_id, order_id, subject: None, reason: None }];
-    let broadcasts = vec![NewBroadcast { drop_id: DROP, creator_id: CREATOR, kind: Kind::Opening, by_mail: true }];
+    let broadcasts = vec![NewBroadcast {
+        drop_id: DROP,
+        creator_id: CREATOR,
+        kind: Kind::Opening,
+        by_mail: true,
+        starts_after: None,
+    }];
     Enqueue { from: Some(0), through: 6, mails, broadcasts }
 }
 
@@ -110,7 +116,7 @@ fn advance() -> Advance {
     let finished = FinishedRange { node: 3, after: Some(BUYER), sent: 4, failed: 5, unknown: 6, given_back };
     let next = NextRange { node: 3, after: Some(BUYER), through: Some(CREATOR), recipients: 500, taken_from: Some(2) };
     let (drop_id, kind, channel) = (DROP, Kind::Opening, Channel::Push);
-    Advance { drop_id, kind, channel, finished: Some(finished), next: Some(next), close: true }
+    Advance { drop_id, kind, channel, finished: Some(finished), next: Some(next), close: true, by_quota: None }
 }
 
 fn mark_unreachable() -> MarkUnreachable {
@@ -187,7 +193,17 @@ pub fn device() -> Device {
 
 pub fn broadcast() -> Broadcast {
     let (kind, mail) = (Kind::Opening, Progress { is_complete: true, ..Progress::default() });
-    Broadcast { drop_id: DROP, kind, creator_id: CREATOR, created_at: NOW, mail, push: progress() }
+    Broadcast {
+        drop_id: DROP,
+        kind,
+        creator_id: CREATOR,
+        created_at: NOW,
+        mail,
+        push: progress(),
+        starts_after: None,
+        reminds_of: None,
+        cutoff: None,
+    }
 }
 
 /// With all optional fields.
@@ -237,4 +253,18 @@ pub fn log_entry() -> Vec<u8> {
         log_entry.push(&request(command, None));
     }
     log_entry.finish(NOW.after_ms(7 * 60 * 60 * 1_000))
+}
+
+/// The values with the fields of state version 8.
+pub fn fair_news() -> (NewBroadcast, Advance, Broadcast, CreatorUsage) {
+    let starts_after = Some(BUYER);
+    let cutoff = Some(Cutoff { followers: 600, by_quota: true });
+    let mut usage = CreatorUsage { broadcasts: [(Kind::Opening, 3)].into(), ..CreatorUsage::default() };
+    usage.mails.add(NOW, 240);
+    (
+        NewBroadcast { drop_id: DROP, creator_id: CREATOR, kind: Kind::Opening, by_mail: true, starts_after },
+        Advance { by_quota: Some(true), ..advance() },
+        Broadcast { starts_after, reminds_of: Some(NOW), cutoff, ..broadcast() },
+        usage,
+    )
 }

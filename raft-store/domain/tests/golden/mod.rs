@@ -380,6 +380,7 @@ fn rows_of_messages_keep_their_bytes() {
     check("mail-requests.txt", vec![("requests", messaging::requests())]);
     check("requests-for-mails.txt", vec![("to another address", messaging::request_mail_to_another_address())]);
     check("channels.txt", vec![("channels", messaging::channels())]);
+    check("fair_news.txt", vec![("all", messaging::fair_news())]);
     check("broadcasts.txt", vec![("broadcast", messaging::broadcast())]);
     check("follower-invitations.txt", vec![("invitation", messaging::invitation())]);
     check("invitation-counts.txt", vec![("counts", messaging::invitation_counts())]);

@@ -141,6 +141,8 @@ struct State {
     /// How it refuses addresses that end with `.invalid`. Without one it takes them.
     dialect: Option<Dialect>,
     messages: Vec<StoredMessage>,
+    /// Present once only the recipients of messages are kept.
+    recipients: Option<Vec<String>>,
     /// So far, and those of them that have ended.
     connections: usize,
     ended_connections: usize,
@@ -188,9 +190,20 @@ impl Relay {
         self.inner.state().messages.get(count..).unwrap_or_default().to_vec()
     }
 
-    /// Their number.
+    /// Keeps only the recipients of further messages, since a million texts would not fit into memory.
+    pub fn keep_only_recipients(&self) {
+        self.inner.state().recipients = Some(Vec::new());
+    }
+
+    /// The number of different recipients since then.
+    pub fn distinct_recipients(&self) -> usize {
+        self.inner.state().recipients.iter().flatten().collect::<std::collections::HashSet<_>>().len()
+    }
+
+    /// The number of messages that the relay took.
     pub fn message_count(&self) -> usize {
-        self.inner.state().messages.len()
+        let state = self.inner.state();
+        state.messages.len() + state.recipients.as_ref().map_or(0, Vec::len)
     }
 
     /// Number of connections so far.

@@ -91,8 +91,13 @@ impl Inner {
             answer = server.request(message).await?;
         }
         if answer.starts_with(b"250") {
-            let message = StoredMessage { to: recipient.to_owned(), ..StoredMessage::parse(message) };
-            self.state().messages.push(message);
+            let mut state = self.state();
+            match &mut state.recipients {
+                Some(recipients) => recipients.push(recipient.to_owned()),
+                None => {
+                    state.messages.push(StoredMessage { to: recipient.to_owned(), ..StoredMessage::parse(message) })
+                }
+            }
         }
         Ok(self.apply_fault(Step::Answer).await?.unwrap_or(answer))
     }

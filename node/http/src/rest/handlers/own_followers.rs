@@ -1,18 +1,22 @@
-//! A creator's own followers: their order in lists, and their number over time.
+//! A creator's own followers: their order in lists, their number over time, and how many get an email.
 
 use axum::extract::State;
 use http::HeaderMap;
 use livedrop_domain::follows::{self, FollowerDay};
-use livedrop_domain::{AccountId, Timestamp, View};
+use livedrop_domain::{AccountId, Timestamp, View, drops};
 use livedrop_proto::input::format_day;
 use livedrop_proto::rest::Consistency;
+use livedrop_proto::rest::reach::{Reach, ReachQuery};
 use livedrop_proto::rest::studio::{self as api, HISTORY_DAYS_MAX};
+use livedrop_workers::reach::Plan;
 
+use super::drops::parse_id;
 use crate::rest::body::Params;
 use crate::rest::middleware::identity::Seller;
 use crate::rest::pagination::Cursor;
 use crate::rest::problem::{Problem, from_to};
 use crate::rest::response::ApiResponse;
+use crate::rest::validation::Validator;
 use crate::rest::{AppState, consistency};
 
 const HISTORY_DAYS_DEFAULT: u32 = 30;
@@ -68,4 +72,35 @@ pub async fn history(
     };
     let history = api::FollowerHistory::builder().followers(now).names_are_public(!state.sellers.hides_followers);
     Ok(ApiResponse::ok(&history.days((first..=today).map(shape).collect()).build()).at(read.index))
+}
+
+/// Read how many followers the caller's emails about a drop reach.
+pub async fn reach(
+    State(state): State<AppState>,
+    Seller(creator): Seller,
+    Params(query): Params<ReachQuery>,
+    headers: HeaderMap,
+) -> Result<ApiResponse<Reach>, Problem> {
+    let now = state.now();
+    let mut validator = Validator::default();
+    let starts_at = validator.time(query.starts_at.as_deref(), "starts_at").unwrap_or(now);
+    validator.finish()?;
+    let drop_id = query.drop_id.as_deref().map(parse_id).transpose()?;
+    let plan = Plan { creator, starts_at, has_room: query.waiting_room == Some(true) };
+
+    let get = |view: &dyn View| {
+        let drop = drop_id.map(|id| drops::get(view, id)).transpose()?.flatten();
+        if drop_id.is_some() && drop.as_ref().is_none_or(|drop| drop.creator_id != creator) {
+            return Ok(None);
+        }
+
+        Ok(Some(match (&state.mailer, drop) {
+            (Some(mailer), Some(drop)) => mailer.limits().of_drop(view, &drop, now)?,
+            (Some(mailer), None) => mailer.limits().of_plan(view, plan, now)?,
+            (None, _) => Reach::builder().followers(follows::counts(view, creator)?.followers).seconds(0).build(),
+        }))
+    };
+    let read = consistency::read(&state, &headers, None, Consistency::Local, get).await?;
+    let reach = read.value.ok_or_else(|| Problem::not_found("drop"))?;
+    Ok(ApiResponse::ok(&reach).at(read.index))
 }

@@ -282,6 +282,7 @@ pub const TABLE: &[Row] = &[
     row("GET /v1/me/email_shares", "401 200 200 200 200", ""),
     row("PUT /v1/me/email_shares/{creator_id}", "401 204 422 204 204", "401 404 404 404 404"),
     row("DELETE /v1/me/email_shares/{creator_id}", "401 204 204 204 204", "401 204 204 204 204"),
+    row("GET /v1/me/followers/reach", "401 403 200 200 403", ""),
     row("GET /v1/me/followers/history", "401 403 200 200 403", ""),
     row("GET /v1/me/seller/alerts", "401 403 200 200 403", ""),
     row("PUT /v1/me/seller/alerts", "401 403 200 200 403", ""),

@@ -137,7 +137,7 @@ pub async fn create(context: RequestContext, UploadForm { fields, files, .. }: U
     form.lacks_mail = !context.sends_mail();
     rerun_dates::follow(&mut form, context.now());
     if form.is(Field::Intent, "summary") {
-        return Page::render(&Summary::of(&form, currency, context.now()));
+        return Page::render(&Summary::load(&context, &form, currency).await);
     }
     if form.has(Field::From) && matches!(form.get(Field::Intent), "fresh" | "leftovers") {
         rerun::set_fresh(&context, &form, form.is(Field::Intent, "fresh")).await?;

@@ -92,6 +92,7 @@ pub async fn render(
     let has_currency = drop.is_some() || form.items.iter().any(|row| row.origin == Origin::Catalog);
     let back_url = drop.map_or_else(|| "/studio/drops".to_owned(), |drop| format!("/studio/drops/{}", drop.id));
     let methods = MethodChoice::load(context, form, currency, drop.map_or(Purpose::NewDrop, Purpose::Edit)).await;
+    let summary = if drop.is_none() { Some(Summary::load(context, form, currency).await) } else { None };
     let page = PlannerPage {
         frame: context.frame().with_linked_styles().without_live_updates(),
         action: format!("{back_url}/{}", if drop.is_some() { "edit" } else { "new" }),
@@ -115,7 +116,7 @@ pub async fn render(
             form.items.iter().map(|row| (row.product.as_str(), row.get(Cell::Name))),
         ),
         draw_delay: duration(context.draw_delay_s()),
-        summary: drop.is_none().then(|| Summary::of(form, currency, context.now())),
+        summary,
         effects: Effects::of(drop),
         answers: form.answers(drop),
         kept: kept::options(form, drop),

@@ -49,6 +49,7 @@ struct RepeatPage<'a> {
     units: u64,
     /// How many followers hear of it.
     followers: u64,
+    reach: Option<String>,
     /// Its ways to pay, if the repeated drop took only cards and this one takes more.
     new_methods: Option<String>,
 }
@@ -108,6 +109,7 @@ pub async fn render(
         new_methods = MethodChoice::of_first_rerun(context, form, &original.drop).await.map(|choice| choice.names());
     }
 
+    let reach = super::summary::reach(context, &shown).await;
     let page = RepeatPage {
         frame: context.frame().with_linked_styles().without_live_updates(),
         form: &shown,
@@ -122,6 +124,7 @@ pub async fn render(
         offers_cart: original.drop.items.len() > 1 && !original.drop.has_cart(),
         units,
         followers,
+        reach,
         new_methods,
     };
     Page::render_with_status(errors.status(), &page)

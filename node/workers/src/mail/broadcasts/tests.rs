@@ -1,4 +1,4 @@
-use livedrop_domain::messaging::{Command, NextRange};
+use livedrop_domain::messaging::{self, Command, NextRange};
 use livedrop_testing::{CREATOR, FakeBackend};
 
 use super::*;
@@ -30,7 +30,7 @@ async fn a_range_is_sent_to_though_the_answer_of_the_log_was_lost() {
     };
     // The first one waits with its second try when the other one begins.
     let (is_accepted, ()) = futures_util::future::join(sender.use_log(), lose_answer).await;
-    assert_eq!((is_accepted, sender.fresh()), (true, 5));
+    assert_eq!((is_accepted, sender.ranges[0].fresh()), (true, 5));
 }
 
 #[tokio::test]

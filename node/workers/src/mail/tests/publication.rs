@@ -22,7 +22,7 @@ fn published(lead_ms: u64, options: DropOptions) -> FakeBackend {
 }
 
 fn is_emailed(backend: &FakeBackend, kind: Kind) -> bool {
-    let new = vec![NewBroadcast { drop_id: NEW, creator_id: CREATOR, kind, by_mail: true }];
+    let new = vec![NewBroadcast { drop_id: NEW, creator_id: CREATOR, kind, by_mail: true, starts_after: None }];
     let kept = read_state(backend, |view| Leads::default().combine(view, new, NOW)).unwrap().value;
     kept.iter().any(|broadcast| broadcast.by_mail)
 }
@@ -54,7 +54,11 @@ fn the_reminder_comes_a_day_ahead_unless_the_announcement_just_did() {
         let backend = published(lead_ms, options);
         let drop = read_state(&backend, |view| drops::get(view, NEW)).unwrap().value.unwrap();
         let now = NOW.after_ms(lead_ms - DAY_MS);
-        assert_eq!(read_state(&backend, |view| is_reminder_due(view, &drop, now)).unwrap().value, is_due, "{lead_ms}");
+        assert_eq!(
+            read_state(&backend, |view| is_reminder_due(view, &drop, DAY_MS, now)).unwrap().value,
+            is_due,
+            "{lead_ms}"
+        );
     }
 }
 
@@ -69,6 +73,9 @@ fn the_announcement_quotes_the_description_as_text() {
         created_at: NOW,
         mail: Progress::default(),
         push: Progress::default(),
+        starts_after: None,
+        reminds_of: None,
+        cutoff: None,
     };
     let (_, mail) = read_state(&backend, |view| content::NewsWriter::default().write(view, &broadcast, buyer(1), NOW))
         .unwrap()
@@ -116,6 +123,9 @@ fn a_takedown_reaches_the_very_next_follower() {
         created_at: NOW,
         mail: Progress::default(),
         push: Progress::default(),
+        starts_after: None,
+        reminds_of: None,
+        cutoff: None,
     };
     let mut writer = content::NewsWriter::default();
     let mut shows_copy = |n| {

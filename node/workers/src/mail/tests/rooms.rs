@@ -25,7 +25,17 @@ fn with_room(stock: u64) -> FakeBackend {
 
 fn broadcast(kind: Kind) -> Broadcast {
     let progress = Progress::default();
-    Broadcast { drop_id: ROOM, kind, creator_id: CREATOR, created_at: NOW, mail: progress.clone(), push: progress }
+    Broadcast {
+        drop_id: ROOM,
+        kind,
+        creator_id: CREATOR,
+        created_at: NOW,
+        mail: progress.clone(),
+        push: progress,
+        starts_after: None,
+        reminds_of: None,
+        cutoff: None,
+    }
 }
 
 fn news(backend: &FakeBackend, kind: Kind, follower: u128) -> Option<MailContent> {

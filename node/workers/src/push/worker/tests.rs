@@ -45,7 +45,8 @@ fn shop(service: &PushService, followers: u128) -> Arc<FakeBackend> {
 
 fn announce(backend: &FakeBackend, drop_id: DropId) {
     let from = read_state(backend, messaging::cursor).expect("in-memory reads do not fail").value;
-    let opening = NewBroadcast { drop_id, creator_id: CREATOR, kind: Kind::Opening, by_mail: false };
+    let opening =
+        NewBroadcast { drop_id, creator_id: CREATOR, kind: Kind::Opening, by_mail: false, starts_after: None };
     backend.execute(Command::Enqueue(Enqueue { from, through: 1, mails: vec![], broadcasts: vec![opening] }));
 }
 
@@ -138,6 +139,7 @@ async fn a_range_from_before_a_restart_is_sent_again() {
         finished: None,
         next: Some(next),
         close: false,
+        by_quota: None,
     }));
     let push = finish(&backend).await;
     assert_eq!((push.sent, push.unknown, service.pushes().len()), (3, 0, 3));
@@ -234,19 +236,19 @@ async fn a_device_that_is_gone_is_removed() {
 async fn the_leader_and_the_heirs_of_a_dead_node_wait_before_they_help() {
     let backend = shop(&PushService::start().await, 1);
     let (worker, mut observed, opening) = (worker(&backend), Observed::default(), opening(&backend));
-    observed.update(std::slice::from_ref(&opening));
+    observed.update(&opening);
     assert!(worker.work_on(&opening, &observed, false).is_some());
     assert!(worker.work_on(&opening, &observed, true).is_none());
     let age = |observed: &mut Observed, by: Duration| observed.changes.values_mut().for_each(|change| change.at -= by);
     age(&mut observed, LEADER_WAITS);
-    observed.update(std::slice::from_ref(&opening));
+    observed.update(&opening);
     assert!(worker.work_on(&opening, &observed, true).is_some());
 
     // Node 7 is no member.
     let range = TakenRange { node: 7, after: None, through: None, recipients: 1 };
     let push = Progress { is_complete: true, ranges: vec![range], ..Progress::default() };
     let taken = Broadcast { push, ..opening };
-    observed.update(std::slice::from_ref(&taken));
+    observed.update(&taken);
     assert!(worker.work_on(&taken, &observed, false).is_none());
     age(&mut observed, GONE_AFTER);
     assert!(matches!(worker.work_on(&taken, &observed, false), Some(Work::Abandoned(_))));
@@ -310,7 +312,8 @@ async fn an_alert_for_a_creator_goes_to_the_creators_device_only() {
     finish(&backend).await;
     let Device { endpoint, p256dh, auth, .. } = service.device(77);
     backend.execute(Command::AddDevice(AddDevice { account_id: CREATOR, endpoint: endpoint.clone(), p256dh, auth }));
-    let alert = NewBroadcast { drop_id: DROP, creator_id: CREATOR, kind: Kind::FirstSale, by_mail: false };
+    let alert =
+        NewBroadcast { drop_id: DROP, creator_id: CREATOR, kind: Kind::FirstSale, by_mail: false, starts_after: None };
     backend.execute(Command::Enqueue(Enqueue { from: Some(1), through: 1, mails: vec![], broadcasts: vec![alert] }));
     let read = || read_state(&*backend, |view| messaging::broadcast(view, DROP, Kind::FirstSale)).expect("readable");
     let sent = run_until(&backend, || read().value.filter(|alert| alert.push.sent > 0)).await;
@@ -339,7 +342,8 @@ async fn a_message_of_a_creator_is_pushed_to_followers_with_the_beginning_of_its
     });
     backend.advance(1);
     let drop_id = message_id.broadcast();
-    let broadcasts = vec![NewBroadcast { drop_id, creator_id: CREATOR, kind: Kind::Message, by_mail: false }];
+    let broadcasts =
+        vec![NewBroadcast { drop_id, creator_id: CREATOR, kind: Kind::Message, by_mail: false, starts_after: None }];
     backend.execute(Command::Enqueue(Enqueue { from: Some(1), through: 1, mails: vec![], broadcasts }));
     let read = || read_state(&*backend, |view| messaging::broadcast(view, drop_id, Kind::Message)).unwrap().value;
     let sent = run_until(&backend, || read().filter(|broadcast| broadcast.push.sent > 0)).await;
@@ -348,4 +352,63 @@ async fn a_message_of_a_creator_is_pushed_to_followers_with_the_beginning_of_its
     let content: Value = serde_json::from_slice(&message.unwrap().value.unwrap().content).unwrap();
     assert_eq!(content["title"], "Ada · Friday");
     assert_eq!(content["body"], "陶".repeat(200) + "…");
+}
+
+/// Makes a worker take one look, whatever the speed of the machine.
+async fn with_fixed_agenda(backend: &Arc<FakeBackend>) -> Arc<PushWorker> {
+    let worker = worker(backend);
+    let mut observed = worker.observed.lock().await;
+    worker.look(&mut observed, false).await.unwrap();
+    observed.rested_at = Some(Instant::now() + TIMEOUT);
+    drop(observed);
+    worker
+}
+
+#[tokio::test]
+async fn a_potters_opening_does_not_wait_for_all_those_of_a_star() {
+    let backend = shop(&PushService::start().await, 1);
+    for drop in (10..15).map(DropId::from_u128) {
+        backend.add_drop(drop, 5);
+        announce(&backend, drop);
+    }
+    let creator_id = AccountId::from_u128(2);
+    let product_id = livedrop_domain::ProductId::from_u128(2);
+    backend.execute(livedrop_testing::account(2, Role::Creator));
+    backend.execute(livedrop_testing::product(2, 2));
+    backend.execute(Follow { follower_id: AccountId::from_u128(100), creator_id });
+    backend.execute(Schedule { creator_id, product_id, ..livedrop_testing::drop(99) });
+    let drop_id = DropId::from_u128(99);
+    let opening = NewBroadcast { drop_id, creator_id, kind: Kind::Opening, by_mail: false, starts_after: None };
+    backend.execute(Enqueue { from: Some(1), through: 1, mails: vec![], broadcasts: vec![opening] });
+
+    let (_leadership, follower) = watch::channel(Leadership::default());
+    let worker = worker(&backend);
+    for expected in [DROP, drop_id] {
+        let range = worker.take_range(&mut VecDeque::new(), &follower).await.unwrap().unwrap();
+        assert_eq!(range.broadcast, (expected, Kind::Opening));
+    }
+}
+
+#[tokio::test]
+async fn ten_times_the_openings_cost_at_most_twelve_times_the_reads() {
+    let service = PushService::start().await;
+    let (_leadership, follower) = watch::channel(Leadership::default());
+    let reads = async |openings: u128| {
+        let backend = shop(&service, 1);
+        for drop in (11..10 + openings).map(DropId::from_u128) {
+            backend.add_drop(drop, 5);
+            announce(&backend, drop);
+        }
+
+        backend.take_reads();
+        let worker = with_fixed_agenda(&backend).await;
+        for _ in 0..openings {
+            assert!(worker.take_range(&mut VecDeque::new(), &follower).await.unwrap().is_some());
+        }
+        backend.take_reads()
+    };
+
+    // Each text looks at up to 50 drops of its creator, so both sizes have that many.
+    let (few, many) = (reads(50).await, reads(500).await);
+    assert!(many <= 12 * few, "{few} and {many}");
 }

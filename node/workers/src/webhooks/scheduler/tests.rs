@@ -61,9 +61,9 @@ fn slow_deliveries_free_capacity() {
 }
 
 #[test]
-fn one_creator_uses_at_most_half_of_the_capacity() {
+fn creators_take_turns_and_one_uses_at_most_half_of_the_capacity() {
     let mut turns = scheduler_with(4, [due(10, 1), due(11, 1), due(12, 1), due(13, 1), due(20, 1)]);
-    assert_eq!(ready_endpoints(&mut turns, Instant::now()), [10, 11, 20]);
+    assert_eq!(ready_endpoints(&mut turns, Instant::now()), [10, 20, 11]);
 }
 
 #[test]

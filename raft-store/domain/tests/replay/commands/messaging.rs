@@ -62,8 +62,10 @@ fn enqueue() -> BoxedStrategy<Command> {
         reason: Some(reason),
     });
     let mail = prop_oneof![4 => mail, 1 => update];
-    let broadcast = (drop_id(), super::creator(), news(), any::<bool>())
-        .prop_map(|(drop_id, creator_id, kind, by_mail)| NewBroadcast { drop_id, creator_id, kind, by_mail });
+    let broadcast =
+        (drop_id(), super::creator(), news(), any::<bool>()).prop_map(|(drop_id, creator_id, kind, by_mail)| {
+            NewBroadcast { drop_id, creator_id, kind, by_mail, starts_after: by_mail.then_some(creator_id) }
+        });
     (from, 0..4_u64, vec(mail, 0..3), vec(broadcast, 0..3))
         .prop_map(|(from, through, mails, broadcasts)| Command::Enqueue(Enqueue { from, through, mails, broadcasts }))
         .boxed()
@@ -90,7 +92,7 @@ fn advance() -> BoxedStrategy<Command> {
     let channel = prop_oneof![Just(Channel::Mail), Just(Channel::Push)];
     (drop_id(), news(), channel, option::of(finished), option::weighted(0.8, next), prop::bool::weighted(0.05))
         .prop_map(|(drop_id, kind, channel, finished, next, close)| {
-            Command::Advance(Advance { drop_id, kind, channel, finished, next, close })
+            Command::Advance(Advance { drop_id, kind, channel, finished, next, close, by_quota: close.then_some(true) })
         })
         .boxed()
 }

@@ -44,6 +44,7 @@ pub fn register(routes: &mut Registry) {
     routes.add::<op::ReadFollower, _>(audience::followers::read).scope(Right::Read).rejects_if(&NOT_FOUND, "no.");
     routes.add::<op::ListCustomers, _>(audience::customers::list).scope(Right::Read);
     routes.add::<op::ExportCustomers, _>(audience::customers::export).scope(Right::Read);
+    routes.add::<op::ReadReach, _>(own_followers::reach).scope(Right::Read).rejects(&[&NOT_FOUND]);
     routes.add::<op::ReadFollowerHistory, _>(own_followers::history).scope(Right::Read);
     routes.add::<op::ListFollowing, _>(follows::following).scope(Right::Read);
     routes.add::<op::CheckFollowing, _>(follows::follows).scope(Right::Read).rejects_if(&NOT_FOUND, "no.");
