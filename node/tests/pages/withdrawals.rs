@@ -149,7 +149,7 @@ async fn the_buyer_takes_back_a_notice_of_a_stranger_until_the_refund() {
     let shop = shop_with_order("ada").await;
     withdraw(&shop, "Mallory", "ord_1").await;
     let url = "/orders/ord_1/withdrawal";
-    assert_eq!(mails(&shop, &email("ada"), url).await.len(), 1);
+    assert_eq!(mails(&shop, &email("ada"), "?part=withdrawal").await.len(), 1);
     for other in ["ben", "mira"] {
         assert_eq!(Browser::signed_in(&shop, other).await.get(url).await.status, StatusCode::NOT_FOUND);
         assert_eq!(shop.try_call(other, "DELETE /v1/orders/ord_1/withdrawal_notice", Value::Null).await.0, 404);
