@@ -33,7 +33,7 @@ pub use interface::{Backend, EventLogPage, ReadFn, Versioned, read_event_log, re
 
 /// How often the status of the other members is polled.
 const PEER_POLL_INTERVAL: Duration = Duration::from_secs(1);
-/// The pause after a leader that cannot be called has tried to hand over.
+/// The pause after a leader has tried to hand over to a better one.
 const HAND_OVER_RETRY: Duration = Duration::from_secs(10);
 /// Largest lag in log entries at which a node is ready. Under load an entry holds about a hundred purchases, so this is
 /// a few seconds of them.
@@ -185,7 +185,7 @@ impl NodeBackend {
                 }
                 self.peer_statuses.store(statuses.into());
 
-                if polled_at >= hand_over_from && self.hand_over_if_unreachable().await {
+                if polled_at >= hand_over_from && self.hand_over_to_better_leader().await {
                     hand_over_from = polled_at + HAND_OVER_RETRY;
                 }
             }
@@ -207,9 +207,9 @@ impl NodeBackend {
         asking.await
     }
 
-    /// A leader that its followers cannot call keeps them from selling, and its heartbeats keep them from electing
-    /// another. Returns whether it has tried to hand over.
-    async fn hand_over_if_unreachable(&self) -> bool {
+    /// A leader that is behind, or that its followers cannot call, keeps them from selling, and its heartbeats keep
+    /// them from electing another. Returns whether it has tried to hand over.
+    async fn hand_over_to_better_leader(&self) -> bool {
         let assessment = self.consensus.health().latest();
         if assessment.leader != Some(self.consensus.node_id()) || assessment.better_leaders.is_empty() {
             return false;
@@ -219,6 +219,10 @@ impl NodeBackend {
             assessment.members.keys().copied().filter(|id| !assessment.better_leaders.contains(id)).collect();
         match self.consensus.hand_over_excluding(&excluded).await {
             Err(raft::TransferError::NoCandidate) => false,
+            outcome if assessment.behind.contains(&self.consensus.node_id()) => {
+                tracing::warn!(?outcome, "this leader is still applying older entries, and has tried to hand over");
+                true
+            }
             // The new leader cannot call this node either, so the outcome says nothing.
             _ => {
                 tracing::warn!("no majority can call this leader, so it has asked another node to take over");

@@ -58,21 +58,19 @@ impl Links {
         self.0.contains_key(&(from, to))
     }
 
-    /// The voters that should take over from `leader`. That is nobody while its links to a majority work in both
-    /// directions, and otherwise those that it can call and whose links do.
-    pub(super) fn better_leaders(&self, leader: u64, voters: &BTreeSet<u64>) -> BTreeSet<u64> {
-        let has_majority = |id: u64, fails: fn(&Self, u64, u64) -> bool| {
-            let connected = voters.iter().filter(|other| !fails(self, id, **other) && !fails(self, **other, id));
-            connected.count() > voters.len() / 2
-        };
-        if has_majority(leader, Self::is_broken) {
-            return BTreeSet::new();
-        }
+    /// Whether the links between `leader` and each majority are broken, in at least one direction.
+    pub(super) fn lacks_majority(&self, leader: u64, voters: &BTreeSet<u64>) -> bool {
+        !self.has_majority(leader, voters, Self::is_broken)
+    }
 
-        voters
-            .iter()
-            .copied()
-            .filter(|id| !self.has_failed(leader, *id) && has_majority(*id, Self::has_failed))
-            .collect()
+    /// The voters that `leader` can call, and whose links to a majority work in both directions.
+    pub(super) fn successors(&self, leader: u64, voters: &BTreeSet<u64>) -> BTreeSet<u64> {
+        let called = voters.iter().copied().filter(|id| !self.has_failed(leader, *id));
+        called.filter(|id| self.has_majority(*id, voters, Self::has_failed)).collect()
+    }
+
+    fn has_majority(&self, id: u64, voters: &BTreeSet<u64>, fails: fn(&Self, u64, u64) -> bool) -> bool {
+        let connected = voters.iter().filter(|other| !fails(self, id, **other) && !fails(self, **other, id));
+        connected.count() > voters.len() / 2
     }
 }

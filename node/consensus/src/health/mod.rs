@@ -38,6 +38,8 @@ use crate::raft::{NodeStatus, Role};
 
 /// The most time that one poll accounts for. If this node was paused, it has seen nothing of the others meanwhile.
 const POLL_TIME_MAX: Duration = Duration::from_secs(2);
+/// A member is behind if it has yet to apply more than this many entries that another had applied a poll ago.
+const BEHIND_ENTRIES: u64 = 64;
 
 /// This node's shared options and load, and what it last saw of the cluster.
 #[derive(Debug, Default)]
@@ -104,7 +106,10 @@ pub struct Assessment {
     pub leader: Option<u64>,
     /// No majority takes the leader's entries, or it does not commit or apply them.
     pub writes_blocked: bool,
-    /// If no majority can call the leader, the voters that should take over.
+    /// The members that may have the whole log, but are far from having applied it, as after a restart. No order would
+    /// get its outcome from such a leader.
+    pub behind: BTreeSet<u64>,
+    /// If no majority can call the leader, or it is behind, the voters that should take over.
     pub better_leaders: BTreeSet<u64>,
     pub members: BTreeMap<u64, MemberHealth>,
 }
@@ -163,6 +168,8 @@ impl Poll<'_> {
 pub(crate) struct Assessor {
     histories: BTreeMap<u64, History>,
     links: Links,
+    /// The highest applied index of the previous poll.
+    most_applied: u64,
 }
 
 #[derive(Debug, Default)]
@@ -226,11 +233,28 @@ impl Assessor {
         let voters = members.keys().filter(|id| is_voter(**id)).count();
         let stalled = assessment.stalled().into_iter().filter(|id| is_voter(*id)).count();
         assessment.writes_blocked |= stalled > 0 && voters - stalled <= voters / 2;
+
+        assessment.behind = self.find_behind(poll);
         if let Some(leader) = assessment.leader {
             let voter_ids = members.keys().copied().filter(|id| is_voter(*id)).collect();
-            assessment.better_leaders = self.links.better_leaders(leader, &voter_ids);
+            if self.links.lacks_majority(leader, &voter_ids) || assessment.behind.contains(&leader) {
+                assessment.better_leaders = &self.links.successors(leader, &voter_ids) - &assessment.behind;
+            }
         }
         assessment
+    }
+
+    fn find_behind(&mut self, poll: &Poll<'_>) -> BTreeSet<u64> {
+        let applied_before = std::mem::take(&mut self.most_applied);
+        let mut behind = BTreeSet::new();
+        for status in poll.others.values().chain([poll.own]) {
+            let applied = status.applied_index.unwrap_or(0);
+            self.most_applied = self.most_applied.max(applied);
+            if applied + BEHIND_ENTRIES < applied_before {
+                behind.insert(status.node_id);
+            }
+        }
+        behind
     }
 }
 

@@ -203,3 +203,22 @@ fn a_leader_that_nobody_can_call_hands_over_only_to_a_node_that_can_win() {
     assert!(with_one_down.better_leaders.is_empty());
     assert_eq!(alarms(&with_one_down), ["2 link", "3 unreachable"]);
 }
+
+#[test]
+fn a_leader_that_is_still_applying_its_log_hands_over_to_a_node_that_is_not() {
+    let with_applied = |applied: [u64; 3]| {
+        with_fault(|all| {
+            *all = cluster_at(600);
+            for (id, index) in (1..).zip(applied) {
+                node(all, id).applied_index = Some(index);
+            }
+        })
+    };
+
+    assert_eq!(with_applied([100, 200, 600]).better_leaders, [3].into());
+    assert!(with_applied([100, 110, 120]).better_leaders.is_empty(), "all are equally busy");
+
+    let after_a_followers_restart = with_applied([600, 100, 600]);
+    assert_eq!(after_a_followers_restart.behind, [2].into());
+    assert!(after_a_followers_restart.better_leaders.is_empty());
+}

@@ -193,11 +193,12 @@ impl Consensus {
         transfer::transfer_to(&self.0.raft, &self.status(), self.leadership(), to, alive_ms).await
     }
 
-    /// Transfers leadership to the most up-to-date follower, preferably one without disk alarms. Returns the current
-    /// leader, if known.
+    /// Transfers leadership to the most up-to-date follower, preferably one that is not behind and has no disk alarm.
+    /// Returns the current leader, if known.
     pub fn hand_over(&self) -> BoxFuture<'_, Result<Option<u64>, TransferError>> {
         Box::pin(async move {
-            match self.hand_over_excluding(&self.0.disk.unfit_leaders()).await {
+            let unfit = &self.0.disk.unfit_leaders() | &self.health().latest().behind;
+            match self.hand_over_excluding(&unfit).await {
                 Err(TransferError::NoCandidate) => self.hand_over_excluding(&BTreeSet::new()).await,
                 outcome => outcome,
             }
