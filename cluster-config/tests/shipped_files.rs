@@ -81,7 +81,7 @@ fn both_backup_jobs_of_kubernetes_have_the_same_pod() {
     let pod = |file: &str| {
         let text = std::fs::read_to_string(format!("kubernetes/backup/{file}")).expect("the file is shipped");
         let lines = text.lines().skip_while(|line| line.trim() != "template:").take_while(|line| *line != "---");
-        lines.collect::<Vec<_>>().join("\n")
+        lines.filter(|line| !line.contains("{ name: pictures,")).collect::<Vec<_>>().join("\n")
     };
     assert_eq!(pod("sales.yaml"), pod("backup.yaml").replace("[livedrop-backup, run]", "[livedrop-backup, follow]"));
 }

@@ -3,13 +3,14 @@
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
+use livedrop_domain::changes::Table;
 use livedrop_domain::keys::SCAN_PREFIX_BYTES;
 use livedrop_domain::view::{Row, ScanOrder};
 use livedrop_domain::{Event, FatalError, Timestamp, View, event_log};
 use tokio::sync::broadcast;
 
 use crate::log::{LogMetrics, LogStore};
-use crate::state::{ApplyMetrics, ApplyTiming, MergedView, SharedState, read_applied};
+use crate::state::{ApplyMetrics, ApplyTiming, MergedView, SharedState, StateDatabase, read_applied};
 use crate::{EventGroup, Payload, StoreError};
 
 /// Reads the state. Clones are cheap and follow installed snapshots.
@@ -21,6 +22,7 @@ pub struct Reader {
 
 /// A consistent view of the rows, as of the entry at [`ReadView::index`].
 pub struct ReadView<'a> {
+    state: &'a StateDatabase,
     rows: MergedView<'a>,
     index: u64,
 }
@@ -65,7 +67,7 @@ impl Reader {
         let state = self.state.current.get();
         let rows = state.rows_or_fail_stop();
         let index = read_applied(&rows)?.map_or(0, |id| id.index);
-        Ok(read(&ReadView { rows, index }))
+        Ok(read(&ReadView { state: &state, rows, index }))
     }
 
     /// Like [`Reader::read`], for a `read` that can fail.
@@ -161,5 +163,9 @@ impl View for ReadView<'_> {
 
     fn recent(&self, group: &[u8; SCAN_PREFIX_BYTES], limit: usize) -> Result<Vec<Row>, FatalError> {
         self.rows.recent(group, limit)
+    }
+
+    fn changed(&self, table: Table, after: u64, limit: usize) -> Option<Vec<[u8; 16]>> {
+        self.state.recent_changes().list(table, after, limit)
     }
 }

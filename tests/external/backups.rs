@@ -11,6 +11,7 @@ use futures_util::{StreamExt, stream};
 use livedrop_harness::api::{Account, Api};
 use livedrop_harness::cluster::{KilledOnDrop, Ports, STATE_TIMEOUT, binary};
 use livedrop_harness::external::{Trial, external_test, is_installed};
+use livedrop_harness::photos::photo;
 use livedrop_harness::wait;
 use rustix::process::{Pid, Signal, kill_process};
 use serde_json::json;
@@ -73,12 +74,22 @@ impl Machine {
         node
     }
 
-    /// Does what the timer does within any five minutes. Returns the number of stored backups.
+    /// Does what the timer does within any five minutes. Returns the number of stored backups, and lists the
+    /// files that it has opened in `opened`.
     fn let_five_minutes_pass(&self) -> usize {
         assert!(TIMER.contains("\nOnCalendar=*:1/5\n") && TIMER.contains("\nFixedRandomDelay=true\n"));
         let command = SERVICE.lines().find_map(|line| line.strip_prefix("ExecStart=/usr/bin/")).unwrap();
-        self.run(&format!("{AS_OPERATOR} {command}"));
+        self.run(&format!("{AS_OPERATOR} strace -f --seccomp-bpf -e trace=openat -o opened {command}"));
         fs::read_dir(self.path("repository/data/snapshots")).unwrap().count()
+    }
+
+    async fn show_photo(&self, creator: &Account) -> String {
+        let uploaded = self.api.upload(&self.url(), creator, photo(1, 200, 150).into()).await.unwrap();
+        let id = uploaded.body["id"].as_str().unwrap().to_owned();
+        let product = json!({ "name": "Print", "price": { "amount": 4_000, "currency": "EUR" }, "pictures": [id] });
+        let created = self.api.post(&format!("{}/v1/products", self.url()), Some(creator), product).await.unwrap();
+        created.expect_status(201, "a product").unwrap();
+        id
     }
 
     async fn sell(&self, buyer: &Account, drop_id: &str, number: usize) -> String {
@@ -135,9 +146,13 @@ async fn loses_no_sale() {
     let buyer = api.open_account(&url, "ben", "buyer").await.unwrap();
     let sales = stream::iter(1..ORDERS).map(|number| machine.sell(&buyer, &drop_id, number));
     let mut orders: Vec<String> = sales.buffered(4).collect().await;
+    let old_photo = machine.show_photo(&creator).await;
     assert_eq!(machine.let_five_minutes_pass(), 2);
+    let new_photo = machine.show_photo(&creator).await;
     orders.push(machine.sell(&buyer, &drop_id, ORDERS).await);
     assert_eq!(machine.let_five_minutes_pass(), 3, "one order is enough");
+    let opened = fs::read_to_string(machine.path("opened")).unwrap();
+    assert!(opened.contains(&new_photo) && !opened.contains(&old_photo), "only new photos are read or copied");
     assert_eq!(machine.let_five_minutes_pass(), 3, "the shop is at rest");
 
     rehearse(&machine, &orders[ORDERS - 1]).await;
@@ -149,6 +164,9 @@ async fn loses_no_sale() {
     let creator = api.sign_in(&url, "nora").await.unwrap();
     for order in &orders {
         machine.wait_until_confirmed(&url, &creator, order).await;
+    }
+    for id in [old_photo, new_photo] {
+        api.get_bytes(&format!("{url}/pictures/{id}/160")).await.unwrap();
     }
 }
 

@@ -2,7 +2,7 @@
 //! and the documented commands restore the shop from the bucket and the settings file alone.
 
 mod alerts;
-mod job;
+pub(crate) mod job;
 
 use std::fs;
 use std::process::Stdio;

@@ -1,5 +1,7 @@
 //! A node that was down until its log entries were purged catches up by snapshot, while the others continue to sell.
 
+pub mod large_shop;
+
 use std::time::Instant;
 
 use anyhow::{Result, ensure};

@@ -67,6 +67,7 @@ pub mod sell_out;
 pub mod sign_in_load;
 pub mod sign_in_rush;
 pub mod slow_disk;
+pub mod star;
 pub mod streams;
 pub mod streams_through_cache;
 pub mod takedown;

@@ -11,6 +11,7 @@ use livedrop_harness::api::Api;
 use livedrop_harness::cluster::{Cluster, Options, STATE_TIMEOUT};
 use livedrop_harness::photos::photo;
 use livedrop_harness::rng::SeededRng;
+use livedrop_harness::wait;
 use livedrop_harness::workload::background_purchases::{PAUSE, buy_beside};
 use livedrop_harness::workload::shop::Shop;
 use livedrop_harness::workload::throughput::{PairedRounds, buy, keep_buying, median};
@@ -203,7 +204,7 @@ async fn read(
     Ok(took)
 }
 
-/// Adds a node. Returns its number, and how long it took until it was ready, with all pictures.
+/// Adds a node. Returns its number, and how long it took until it had all pictures.
 async fn join(cluster: &mut Cluster, pictures: &[String]) -> Result<(usize, Duration)> {
     let (began, (id, peer, http)) = (Instant::now(), cluster.next_node());
     let mut progress = cluster.start_livedropctl(&["member", "add", &peer, "--http", &http, "--learner"])?;
@@ -215,9 +216,16 @@ async fn join(cluster: &mut Cluster, pictures: &[String]) -> Result<(usize, Dura
     }
     progress.finish().await?;
     cluster.wait_ready(JOIN_TIMEOUT).await?;
-    // Not by their number: an upload that timed out was sent again, and may be stored twice.
-    let missing = pictures.iter().filter(|picture| !folder(cluster, id).join(picture).exists()).count();
-    ensure!(missing == 0, "node {id} is ready without {missing} pictures");
+    // A learner is ready without them, and fetches the newest one last unless it is asked for it.
+    let newest = pictures.iter().max().context("there are pictures")?;
+    cluster.api().get_bytes(&format!("{http}/pictures/{newest}/{WIDTH}")).await?;
+
+    wait::until("the new node to have all pictures", JOIN_TIMEOUT, async || {
+        // Not by their number: an upload that timed out was sent again, and may be stored twice.
+        ensure!(pictures.iter().rev().all(|picture| folder(cluster, id).join(picture).exists()), "some are missing");
+        Ok(())
+    })
+    .await?;
     Ok((id, began.elapsed()))
 }
 

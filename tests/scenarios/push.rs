@@ -149,10 +149,15 @@ async fn notify_during_failover(
 
 /// Schedules a drop. Returns its id, and when it opens.
 pub(super) async fn schedule_drop(shop: &Shop, lead: Duration) -> Result<(String, Instant)> {
+    schedule_units(shop, lead, 1_000).await
+}
+
+/// The same with this stock.
+pub(super) async fn schedule_units(shop: &Shop, lead: Duration, units: usize) -> Result<(String, Instant)> {
     // A whole second, and not before the time is over.
     let opens = (since_epoch() + lead).as_secs() + 1;
     let starts_at = jiff::Timestamp::from_second(i64::try_from(opens)?)?.to_string();
-    let new = json!({ "product_id": shop.product(), "stock": 1_000, "starts_at": starts_at });
+    let new = json!({ "product_id": shop.product(), "stock": units, "starts_at": starts_at });
     let drop_id = shop.open_drop_with(new).await?;
     Ok((drop_id, Instant::now() + Duration::from_secs(opens).saturating_sub(since_epoch())))
 }

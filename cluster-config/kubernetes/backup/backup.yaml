@@ -27,6 +27,7 @@ spec:
             runAsUser: 10001
             runAsGroup: 10001
             fsGroup: 10001
+            fsGroupChangePolicy: OnRootMismatch
             seccompProfile: { type: RuntimeDefault }
           initContainers:
             # Only this container sees the CA's key. A certificate per run cannot expire unnoticed.
@@ -62,7 +63,7 @@ spec:
                 - { name: LIVEDROPCTL_AUTHORITY, value: /credentials/authority.pem }
                 - { name: LIVEDROPCTL_CERTIFICATE, value: /credentials/operator-backup.pem }
               resources:
-                # The disk holds the state and the pictures twice: as a backup, and restored.
+                # The disk holds the state twice, as a backup and restored, and in a full run the pictures.
                 requests: { cpu: 250m, memory: 512Mi, ephemeral-storage: 5Gi }
                 limits: { memory: 2Gi }
               securityContext: *confined

@@ -1,4 +1,4 @@
-# A backup if the newest one lacks a sale. Apart from its command, the pod is that of backup.yaml.
+# A backup if the newest one lacks a sale. Apart from its command and the volume for pictures, the pod is that of backup.yaml.
 apiVersion: batch/v1
 kind: CronJob
 metadata:
@@ -27,6 +27,7 @@ spec:
             runAsUser: 10001
             runAsGroup: 10001
             fsGroup: 10001
+            fsGroupChangePolicy: OnRootMismatch
             seccompProfile: { type: RuntimeDefault }
           initContainers:
             # Only this container sees the CA's key. A certificate per run cannot expire unnoticed.
@@ -62,13 +63,14 @@ spec:
                 - { name: LIVEDROPCTL_AUTHORITY, value: /credentials/authority.pem }
                 - { name: LIVEDROPCTL_CERTIFICATE, value: /credentials/operator-backup.pem }
               resources:
-                # The disk holds the state and the pictures twice: as a backup, and restored.
+                # The disk holds the state twice, as a backup and restored, and in a full run the pictures.
                 requests: { cpu: 250m, memory: 512Mi, ephemeral-storage: 5Gi }
                 limits: { memory: 2Gi }
               securityContext: *confined
               volumeMounts:
                 - { name: credentials, mountPath: /credentials, readOnly: true }
                 - { name: work, mountPath: /work }
+                - { name: pictures, mountPath: /work/pictures, subPath: pictures }
           volumes:
             - name: authority
               secret: { secretName: livedrop-authority, defaultMode: 0440 }
@@ -76,3 +78,15 @@ spec:
               emptyDir: { medium: Memory, sizeLimit: 1Mi }
             - name: work
               emptyDir: {}
+            - { name: pictures, persistentVolumeClaim: { claimName: livedrop-backup-pictures } }
+---
+# The pictures stay here between runs, so that only new ones are copied.
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata:
+  name: livedrop-backup-pictures
+  labels: { app.kubernetes.io/name: livedrop-backup }
+spec:
+  accessModes: [ReadWriteOnce]
+  resources:
+    requests: { storage: 10Gi }

@@ -1,5 +1,6 @@
 //! An in-memory backend that runs the real domain, with one log entry per request.
 
+use std::cell::Cell;
 use std::sync::{Arc, Mutex};
 use std::time::Instant;
 
@@ -7,11 +8,13 @@ use futures_util::FutureExt;
 use futures_util::future::BoxFuture;
 use livedrop_domain::accounts::{self, Role};
 use livedrop_domain::batch::BatchBuilder;
+use livedrop_domain::changes::{RecentChanges, Table};
 use livedrop_domain::drops::{self, ChangeStatus, NewItem, Schedule};
 use livedrop_domain::members::EvictMembers;
+use livedrop_domain::view::{Row, ScanOrder};
 use livedrop_domain::{
-    AccountId, Command, DropId, Event, FatalError, Feature, MemView, Outcome, Request, Timestamp, WriteBuffer, apply,
-    codec, keys, products, scheduler, state_version,
+    AccountId, Command, DropId, Event, FatalError, Feature, MemView, Outcome, Request, Timestamp, View, WriteBuffer,
+    apply, codec, keys, products, scheduler, state_version,
 };
 use livedrop_proto::rest::admin::NodeStatus;
 use livedrop_proto::rest::cluster::{Cluster, ClusterNode, NodeRole};
@@ -37,6 +40,9 @@ pub struct FakeBackend(Mutex<State>, broadcast::Sender<Arc<CommittedEvents>>);
 #[derive(Default)]
 struct State {
     view: MemView,
+    changes: RecentChanges,
+    /// The lookups, scans and scanned rows of readers.
+    reads: Cell<usize>,
     index: u64,
     now: Timestamp,
     /// The start of the outage that the next entry ends.
@@ -191,7 +197,13 @@ impl FakeBackend {
     /// Another backend with the same state.
     pub fn fork(&self) -> Self {
         let State { view, index, now, .. } = &*self.state();
-        let state = State { view: view.clone(), index: *index, now: *now, ..State::default() };
+        let state = State {
+            view: view.clone(),
+            changes: RecentChanges::new(*index),
+            index: *index,
+            now: *now,
+            ..State::default()
+        };
         FakeBackend(Mutex::new(state), broadcast::Sender::new(EVENT_CHANNEL_CAPACITY))
     }
 
@@ -233,6 +245,11 @@ impl FakeBackend {
         self.state().stays_stale = true;
     }
 
+    /// The lookups, scans and scanned rows of all readers since the last call.
+    pub fn take_reads(&self) -> usize {
+        self.state().reads.take()
+    }
+
     pub fn take_events(&self) -> Vec<Event> {
         std::mem::take(&mut self.state().events)
     }
@@ -249,12 +266,30 @@ impl State {
         let mut writes = WriteBuffer::default();
         let applied = apply(&self.view, &mut writes, self.index, &batch.finish(self.now)).expect("applying succeeds");
         if !std::mem::take(&mut self.loses_next_write) {
+            self.changes.record(self.index, &writes);
             self.view.apply_writes(&mut writes);
         }
         self.events.extend(applied.events.iter().cloned());
         let (index, proposed_at, events) = (applied.index, applied.at, applied.events);
         let committed = CommittedEvents { index, proposed_at, events, applied_at: Instant::now(), resync: false };
         (applied.outcomes.into_iter().next().expect("one result per request"), committed)
+    }
+}
+
+impl View for State {
+    fn get(&self, key: &[u8]) -> Result<Option<Vec<u8>>, FatalError> {
+        self.reads.set(self.reads.get() + 1);
+        self.view.get(key)
+    }
+
+    fn scan(&self, from: &[u8], to: &[u8], order: ScanOrder, limit: usize) -> Result<Vec<Row>, FatalError> {
+        let rows = self.view.scan(from, to, order, limit)?;
+        self.reads.set(self.reads.get() + 1 + rows.len());
+        Ok(rows)
+    }
+
+    fn changed(&self, table: Table, after: u64, limit: usize) -> Option<Vec<[u8; 16]>> {
+        self.changes.list(table, after, limit)
     }
 }
 
@@ -306,7 +341,7 @@ impl Backend for FakeBackend {
         }
         match &state.stale {
             Some((view, index)) => look(view, *index),
-            None => look(&state.view, state.index),
+            None => look(&*state, state.index),
         }
     }
 

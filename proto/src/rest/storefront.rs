@@ -28,9 +28,9 @@ pub struct StorefrontQuery {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
 #[non_exhaustive]
 pub struct Storefront {
-    /// The latest opening first. Those that cannot be bought at the moment come last.
+    /// After those that many wait for, the latest opening first. Those that cannot be bought at the moment come last.
     pub on_sale: Vec<ListedDrop>,
-    /// The earliest opening first.
+    /// After those that many wait for, the earliest opening first.
     pub upcoming: Vec<ListedDrop>,
     /// The node's time when it responded, to count down against.
     #[schema(format = DateTime)]

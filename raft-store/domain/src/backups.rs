@@ -9,10 +9,14 @@ use crate::keys::{self, key};
 use crate::time::Rewind;
 use crate::transaction::{self, Tx};
 use crate::typed::replies;
-use crate::{ApplyError, Entry, FatalError, Feature, HOUR_MS, Timestamp, View};
+use crate::{ApplyError, Entry, FatalError, Feature, HOUR_MS, MINUTE_MS, Timestamp, View};
 
 /// The age at which the last good backup is overdue. It leaves a daily job two hours; the shipped alerts use it too.
 pub const OVERDUE_AFTER_MS: u64 = 26 * HOUR_MS;
+/// A sale should be in a stored backup after this long.
+const BEHIND_AFTER_MS: u64 = 10 * MINUTE_MS;
+/// A backup has the time of the node that took it, and a sale has that of the leader.
+const CLOCK_MARGIN_MS: u64 = 2_000;
 /// The longest reason for a failure, in characters.
 pub const REASON_MAX: usize = 200;
 
@@ -33,6 +37,16 @@ pub struct Failure {
     pub at: Timestamp,
     #[n(1)]
     pub reason: String,
+}
+
+/// The stored row of the sales that no recorded backup has.
+#[derive(Debug, Clone, Copy, Encode, Decode)]
+struct UnsavedSales {
+    /// The first of them, or the time of the backup during which they began.
+    #[n(0)]
+    since: Timestamp,
+    #[n(1)]
+    last: Timestamp,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
@@ -90,9 +104,32 @@ pub fn last_sale_index(view: &dyn View) -> Result<u64, FatalError> {
     Ok(transaction::read_row(view, &keys::LAST_SALE, "the index of the last sale")?.unwrap_or(0))
 }
 
+/// For how many milliseconds sales have been waiting for a backup, if that is too long.
+pub fn behind_ms(view: &dyn View, now: Timestamp) -> Result<Option<u64>, FatalError> {
+    Ok(unsaved_sales(view)?.map(|sales| now.since_ms(sales.since)).filter(|ms| *ms > BEHIND_AFTER_MS))
+}
+
+fn unsaved_sales(view: &dyn View) -> Result<Option<UnsavedSales>, FatalError> {
+    transaction::read_row(view, &keys::UNSAVED_SALES, "the sales that no backup has")
+}
+
 pub(crate) fn note_sale(tx: &mut Tx, entry: &Entry) -> Result<(), FatalError> {
     if Feature::BackupsAfterSales.is_active(tx)? {
         tx.put(keys::LAST_SALE, &entry.index);
+    }
+    if Feature::UnsavedSales.is_active(tx)? {
+        let since = unsaved_sales(tx)?.map_or(entry.now, |sales| sales.since);
+        tx.put(keys::UNSAVED_SALES, &UnsavedSales { since, last: entry.now });
+    }
+    Ok(())
+}
+
+fn note_backup(tx: &mut Tx, taken_at: Timestamp) -> Result<(), FatalError> {
+    let Some(sales) = unsaved_sales(tx)? else { return Ok(()) };
+    if sales.last.since_ms(taken_at) <= CLOCK_MARGIN_MS {
+        tx.delete(keys::UNSAVED_SALES);
+    } else {
+        tx.put(keys::UNSAVED_SALES, &UnsavedSales { since: sales.since.max(taken_at), ..sales });
     }
     Ok(())
 }
@@ -104,6 +141,7 @@ pub(crate) fn apply(tx: &mut Tx, entry: &Entry, Command::Record(record): Command
     let status = match record {
         // A time in the future would silence the alert until then.
         Record::Succeeded { taken_at } => {
+            note_backup(tx, taken_at)?;
             Status { last_success: last_success.max(Some(taken_at.min(entry.now))), failure: None }
         }
         Record::Failed { reason } => {
@@ -121,6 +159,9 @@ pub(crate) fn rewind(tx: &mut Tx, rewind: Rewind) -> Result<(), FatalError> {
     let before = status(tx)?;
     if let Some(at) = before.last_success {
         tx.put(row_key(), &Status { last_success: Some(rewind.past(at)), ..before });
+    }
+    if let Some(UnsavedSales { since, last }) = unsaved_sales(tx)? {
+        tx.put(keys::UNSAVED_SALES, &UnsavedSales { since: rewind.past(since), last: rewind.past(last) });
     }
     Ok(())
 }
@@ -185,6 +226,27 @@ mod tests {
         machine.tick();
         record(&mut machine, succeeded(5)).expect("it is valid");
         assert_eq!(last_sale(&machine), paid_index);
+    }
+
+    #[test]
+    fn backups_are_behind_while_a_sale_has_waited_for_over_ten_minutes() {
+        let mut machine = Machine::with_parcels(9);
+        let start = machine.now;
+        let minute = |minutes: u64| start.after_ms(minutes * MINUTE_MS);
+        let behind = |machine: &Machine, at| behind_ms(&machine.view, minute(at)).unwrap().map(|ms| ms / MINUTE_MS);
+        assert_eq!(behind(&machine, 300), None, "nothing was sold");
+
+        machine.paid_parcel(1, 1, 1);
+        machine.now = minute(8);
+        machine.paid_parcel(2, 2, 1);
+        assert_eq!([behind(&machine, 10), behind(&machine, 11)], [None, Some(11)]);
+
+        record(&mut machine, succeeded(minute(5).0)).expect("it is valid");
+        record(&mut machine, failed("disk full")).expect("it is valid");
+        assert_eq!([behind(&machine, 15), behind(&machine, 20)], [None, Some(15)], "it lacks the second sale");
+
+        record(&mut machine, succeeded(minute(8).0)).expect("it is valid");
+        assert_eq!(behind(&machine, 300), None);
     }
 
     #[test]

@@ -17,6 +17,7 @@ pub mod backups;
 pub mod batch;
 mod budget;
 pub mod cdn;
+pub mod changes;
 pub mod claims;
 pub mod codec;
 pub mod connect;

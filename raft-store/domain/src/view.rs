@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use crate::FatalError;
+use crate::changes::Table;
 use crate::keys::{self, SCAN_PREFIX_BYTES};
 use crate::write_buffer::WriteBuffer;
 
@@ -36,6 +37,12 @@ pub trait View {
     fn recent(&self, group: &[u8; SCAN_PREFIX_BYTES], limit: usize) -> Result<Vec<Row>, FatalError> {
         self.scan(group, &keys::prefix_end(group), ScanOrder::Backward, limit)
     }
+
+    /// The ids whose rows in a table may have changed after a log index, some of them more than once. `None` if that is
+    /// unknown, or there were more than `limit` writes. Nodes differ in that, so applying must not call it.
+    fn changed(&self, _table: Table, _after: u64, _limit: usize) -> Option<Vec<[u8; 16]>> {
+        None
+    }
 }
 
 impl<V: View + ?Sized> View for &V {
@@ -53,6 +60,10 @@ impl<V: View + ?Sized> View for &V {
 
     fn recent(&self, group: &[u8; SCAN_PREFIX_BYTES], limit: usize) -> Result<Vec<Row>, FatalError> {
         (**self).recent(group, limit)
+    }
+
+    fn changed(&self, table: Table, after: u64, limit: usize) -> Option<Vec<[u8; 16]>> {
+        (**self).changed(table, after, limit)
     }
 }
 

@@ -10,11 +10,12 @@
 //! state as of some entry, and applies the entries after it again.
 
 use std::path::{Path, PathBuf};
-use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::{Arc, Mutex, MutexGuard};
 use std::thread::JoinHandle;
 
 use arc_swap::ArcSwap;
+use livedrop_domain::changes::RecentChanges;
 use livedrop_domain::fault_injection::Bug;
 use livedrop_domain::view::ScanOrder;
 use livedrop_domain::{View, WriteBuffer, event_log, fault_injection, keys, state_version};
@@ -44,6 +45,7 @@ pub(crate) struct StateMetadata {
 #[derive(Debug)]
 pub(crate) struct StateDatabase {
     layers: Arc<LayeredStore>,
+    recent_changes: Mutex<RecentChanges>,
     threads: Vec<JoinHandle<()>>,
     // Declared after the database, so that this is closed before its directory is removed.
     directory: StateDirectory,
@@ -94,11 +96,14 @@ impl StateDatabase {
         let db = DB::open(&tuning::state(options), &path).map_err(StoreError::reading("the state"))?;
         let layers = Arc::new(LayeredStore::new(db, path.clone(), options, stop));
         let directory = StateDirectory { path: path.clone(), number, is_retired: AtomicBool::new(false) };
-        let mut state = StateDatabase { layers: layers.clone(), threads: Vec::new(), directory };
+        let mut state =
+            StateDatabase { layers: layers.clone(), recent_changes: Mutex::default(), threads: Vec::new(), directory };
         let writer = options.hooks.spawn("state-writer", layers.clone());
         state.threads.extend(writer.map_err(StoreError::file("starting to write to", &path))?);
         let filler = options.hooks.spawn("key-filter", FilterWorker(layers));
         state.threads.extend(filler.map_err(StoreError::file("starting to read", &path))?);
+        let applied = read_applied(&state.rows())?.map_or(0, |id| id.index);
+        *state.recent_changes() = RecentChanges::new(applied);
         // Applying the next entry by an older version would make this state diverge.
         let adopted = state_version::current(&state.rows())?;
         if adopted > state_version::LATEST {
@@ -118,6 +123,10 @@ impl StateDatabase {
     pub(crate) fn rows_or_fail_stop(&self) -> MergedView<'_> {
         let rows = self.rows();
         MergedView { database: DatabaseView { stop: Some(&self.layers.stop), ..rows.database }, ..rows }
+    }
+
+    pub(crate) fn recent_changes(&self) -> MutexGuard<'_, RecentChanges> {
+        self.recent_changes.lock().expect("no panic while it is locked")
     }
 
     /// The number in the name of its directory.
@@ -148,6 +157,7 @@ impl StateDatabase {
             .into_iter()
             .filter(|_| writes_index)
             .chain(membership.as_ref().map(|row| (MEMBERSHIP, Some(&row[..]))));
+        self.recent_changes().record(changes.applied.index, changes.writes);
         self.layers.write(changes.writes.iter().chain(own))
     }
 

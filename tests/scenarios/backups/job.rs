@@ -31,6 +31,14 @@ impl Job {
         Ok(Job { folder })
     }
 
+    /// With a repository on its own disk.
+    pub fn local() -> Result<Self> {
+        let folder = tempfile::Builder::new().prefix("livedrop-backup-").tempdir()?;
+        let settings = format!("BACKUP_REPOSITORY={}/stored\nRESTIC_PASSWORD=secret\n", folder.path().display());
+        fs::write(folder.path().join("backup.env"), settings)?;
+        Ok(Job { folder })
+    }
+
     pub fn folder(&self) -> &Path {
         self.folder.path()
     }
@@ -82,8 +90,9 @@ impl Job {
         Ok(())
     }
 
+    /// Besides the pictures, which it keeps.
     pub fn has_files(&self) -> Result<bool> {
-        Ok(fs::read_dir(self.folder().join("work"))?.next().is_some())
+        Ok(fs::read_dir(self.folder().join("work"))?.flatten().any(|entry| entry.file_name() != "pictures"))
     }
 
     /// The ids of all snapshots, packs or locks of a repository.

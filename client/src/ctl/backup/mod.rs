@@ -39,6 +39,9 @@ pub struct BackupArgs {
     /// CLUSTER.pictures beside the backup]
     #[arg(long, value_name = "DIR")]
     pictures: Option<PathBuf>,
+    /// For `livedrop-backup`: do not read the pictures that the folder has already
+    #[arg(long, hide = true)]
+    trust_pictures: bool,
     /// A node's configuration, which is saved without its secrets in FILE.config [default: that of this machine's node]
     #[arg(long, value_name = "TOML")]
     config: Option<PathBuf>,
@@ -88,7 +91,12 @@ pub async fn run(context: &Context, args: BackupArgs) -> Result<Exit, CommandErr
         (Some(Command::Record(result)), _) => record::run(context, result, &args.reach).await,
         (Some(Command::Status), _) => status::run(context).await,
         (None, Some(file)) => {
-            let beside = Beside { keys: args.keys, pictures: args.pictures, config: args.config };
+            let beside = Beside {
+                keys: args.keys,
+                pictures: args.pictures,
+                trusts_pictures: args.trust_pictures,
+                config: args.config,
+            };
             take(context, &file, beside, &args.reach).await
         }
         (None, None) => {
@@ -98,10 +106,11 @@ pub async fn run(context: &Context, args: BackupArgs) -> Result<Exit, CommandErr
     }
 }
 
-/// The paths that flags give for what is saved beside a backup.
+/// What flags say about what is saved beside a backup.
 struct Beside {
     keys: Option<PathBuf>,
     pictures: Option<PathBuf>,
+    trusts_pictures: bool,
     config: Option<PathBuf>,
 }
 
@@ -115,7 +124,13 @@ async fn take(context: &Context, file: &Path, beside: Beside, reach: &PeerArgs) 
     let folder = beside.pictures.unwrap_or_else(|| pictures::default_path(file, &manifest.cluster_id));
     // Each part is saved also when another one fails.
     let keys_saved = keys::save(context, &keys_path, reach).await;
-    let lacking = needs.as_ref().map_or_else(Vec::new, |needs| needs.missing_pictures(&folder));
+    let lacking = match &needs {
+        Some(needs) if beside.trusts_pictures => {
+            needs.pictures.iter().map(|(name, _)| name.as_str()).filter(|name| !folder.join(name).exists()).collect()
+        }
+        Some(needs) => needs.missing_pictures(&folder),
+        None => Vec::new(),
+    };
     let pictures_saved = pictures::save(context, &folder, &lacking, reach).await;
     let contents = needs.as_ref().map(|needs| {
         // Only those that were copied are read again.

@@ -7,6 +7,7 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::io::{self, ErrorKind};
 use std::path::{Path, PathBuf};
+use std::time::{Duration, UNIX_EPOCH};
 
 use indicatif::{ProgressBar, ProgressStyle};
 use livedrop_proto::backup as pb;
@@ -104,7 +105,14 @@ fn known_ids(folder: &Path, damaged: &[&str]) -> io::Result<Vec<u8>> {
 
 fn write(folder: &Path, id: [u8; 16], content: &[u8]) -> io::Result<()> {
     fs::create_dir_all(folder)?;
-    text_file::write_private(&folder.join(format!("{ID_PREFIX}{}", Ulid::from_bytes(id))), content)
+    let id = Ulid::from_bytes(id);
+    let path = folder.join(format!("{ID_PREFIX}{id}"));
+    text_file::write_private(&path, content)?;
+
+    // With the time of its upload, restic recognises a picture that another machine has stored, and does not read it.
+    let uploaded_at = UNIX_EPOCH + Duration::from_millis(id.timestamp_ms());
+    let _optional = fs::File::open(path).and_then(|file| file.set_modified(uploaded_at));
+    Ok(())
 }
 
 #[cfg(test)]

@@ -203,12 +203,17 @@ fn readiness(consensus: &Consensus, reader: &Reader, pictures: &Pictures, backfi
     readiness.add("backfill", move || backfill.problem());
     let disk = consensus.disk().clone();
     readiness.add("disk", move || disk.problem());
+    let compared = consensus.clone();
+    readiness.add("hash", move || compared.divergence().map(str::to_owned));
     let consensus = consensus.clone();
-    readiness.add("hash", move || consensus.divergence().map(str::to_owned));
     let pictures = pictures.clone();
     let reader = reader.clone();
     readiness.add("pictures", move || {
         let problem = pictures.problem()?;
+        // Any node fetches a picture that is asked for. Only a voter waits, since operators rely on its copies.
+        if !consensus.membership().voters.contains(&consensus.node_id()) {
+            return None;
+        }
         // The worker that fetches them waits for the state version, which has a check of its own.
         if upgrade::is_served(&reader) { Some(problem) } else { None }
     });

@@ -1,6 +1,7 @@
 //! Offline commands on a data directory. They are in this program because they need the node's configuration and
 //! storage engine; livedropctl only talks to running nodes.
 
+mod kept_pictures;
 pub(crate) mod new_machine;
 pub(crate) mod ownership;
 mod recover;

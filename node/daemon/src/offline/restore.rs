@@ -14,6 +14,7 @@ use livedrop_proto::backup_file::{self, BackupFileError, KeyFile, Manifest, Need
 use livedrop_schema::format::{hex, unhex};
 use livedrop_store::{RestoreRequest, RestoreSummary, StoreError};
 
+use super::kept_pictures::{self, PictureCheck};
 use crate::app;
 use crate::init::layout::PACKAGE_DATA_DIR;
 
@@ -39,6 +40,9 @@ pub struct RestoreArgs {
     /// exists. One node is enough, the others fetch them
     #[arg(long, value_name = "DIR")]
     pub pictures: Option<PathBuf>,
+    /// For `livedrop-backup`: check and tidy its folder of pictures instead of copying it
+    #[arg(long, hide = true, requires = "pictures")]
+    pub kept_pictures: Option<PictureCheck>,
 }
 
 /// Creates the directory that `config` names, which must be empty. Blocks. The file is read twice, so that nothing is
@@ -82,26 +86,15 @@ pub fn restore(
             format!("all but the address keys was restored; copy {from} to {} before you start the node", to.display())
         })?;
     }
-    if let Some(folder) = &pictures {
-        let directory = &config.node.data_dir;
-        copy_pictures(folder, directory).with_context(|| {
-            let (from, to) = (folder.display(), directory.join(PICTURES_FOLDER));
-            format!("all but the pictures was restored; copy {from} to {} before you start the node", to.display())
-        })?;
-    }
     let listed = restored.needs.pictures.iter().map(|(id, hash)| (id.to_string(), *hash));
     let needs = Needs::new(restored.needs.address_keys.clone(), listed);
-    let own_pictures = config.node.data_dir.join(PICTURES_FOLDER);
-    let missing_pictures = needs.missing_pictures(&own_pictures);
-    for name in &missing_pictures {
-        // The node would serve a damaged file, while it fetches an absent one from the other nodes.
-        let file = own_pictures.join(name);
-        if file.exists() {
-            std::fs::remove_file(&file).with_context(|| format!("removing the damaged picture {}", file.display()))?;
-        }
-    }
+    let missing_pictures = match (pictures.as_deref(), args.kept_pictures) {
+        (Some(folder), Some(depth)) => kept_pictures::check(folder, &needs, depth, livedrop_consensus::clock::now())
+            .with_context(|| format!("checking {}", folder.display()))?,
+        (folder, _) => restore_pictures(folder, &config.node.data_dir, &needs)?,
+    };
     print_summary(config, &plan, &restored, to)
-        .and_then(|()| print_contents(&needs, keys.as_ref(), (pictures.as_ref(), missing_pictures.len()), to))
+        .and_then(|()| print_contents(&needs, keys.as_ref(), (pictures.as_ref(), missing_pictures), to))
         .and_then(|()| print_next_steps(config, config_file, manifest, to))
         .context("writing to standard output")
 }
@@ -114,6 +107,27 @@ fn read_keys(args: &RestoreArgs, backup_cluster_id: &str) -> anyhow::Result<Opti
     let keys = KeyFile::parse(&String::from_utf8_lossy(&keys));
     let keys = keys.with_context(|| format!("{} has no address keys", file.display()))?;
     Ok(Some((file, keys)))
+}
+
+/// Copies the pictures into the data directory, and returns how many of the needed ones are missing there.
+fn restore_pictures(folder: Option<&Path>, data_dir: &Path, needs: &Needs) -> anyhow::Result<usize> {
+    let own_pictures = data_dir.join(PICTURES_FOLDER);
+    if let Some(folder) = folder {
+        copy_pictures(folder, data_dir).with_context(|| {
+            let (from, to) = (folder.display(), own_pictures.display());
+            format!("all but the pictures was restored; copy {from} to {to} before you start the node")
+        })?;
+    }
+
+    let missing = needs.missing_pictures(&own_pictures);
+    for name in &missing {
+        // The node would serve a damaged file, while it fetches an absent one from the other nodes.
+        let file = own_pictures.join(name);
+        if file.exists() {
+            std::fs::remove_file(&file).with_context(|| format!("removing the damaged picture {}", file.display()))?;
+        }
+    }
+    Ok(missing.len())
 }
 
 /// The folder with the pictures.
@@ -274,7 +288,8 @@ mod tests {
     async fn address_keys_are_found_beside_the_backup() {
         let dir = tempfile::tempdir().unwrap();
         let file = |name: &str| dir.path().join(name);
-        let args = |keys| RestoreArgs { from: file("monday.backup"), of: None, keys, pictures: None };
+        let args =
+            |keys| RestoreArgs { from: file("monday.backup"), of: None, keys, pictures: None, kept_pictures: None };
         let found = |keys| {
             let found = read_keys(&args(keys), "shop").map_err(|error| error.to_string());
             found.map(|found| found.map(|(file, keys)| (file, keys.to_node_text())))
@@ -294,7 +309,8 @@ mod tests {
     fn pictures_are_found_beside_the_backup() {
         let dir = tempfile::tempdir().unwrap();
         let file = |name: &str| dir.path().join(name);
-        let args = |pictures| RestoreArgs { from: file("monday.backup"), of: None, keys: None, pictures };
+        let args =
+            |pictures| RestoreArgs { from: file("monday.backup"), of: None, keys: None, pictures, kept_pictures: None };
         let found = |pictures| find_pictures(&args(pictures), "shop").ok();
         assert_eq!(found(None), Some(None));
         assert_eq!(found(Some(file("elsewhere"))), None, "a folder that is named must exist");

@@ -5,6 +5,7 @@
 //! each checks an entry when it reads it, or keeps only what cannot change.
 
 use super::handlers::draws::Places;
+use super::handlers::drops::storefront::Highlights;
 use super::handlers::drops::{ItemCache, ResponseCache};
 use super::handlers::orders::FreeItems;
 use super::sources::ShareRules;
@@ -21,4 +22,6 @@ pub(super) struct DropCaches {
     pub free_items: FreeItems,
     /// The places of its entrants are final after the draw or the opening.
     pub places: Places,
+    /// Its place on the home page is valid until its row or the number of those who wait for it changes.
+    pub highlights: Highlights,
 }

@@ -1,4 +1,5 @@
-//! The home page: what is on sale, then what opens next, each with followed creators first. Creators take turns.
+//! The home page: what is on sale, then what opens next, each with followed creators first, and then the drops that many
+//! wait for. Creators take turns.
 
 use std::collections::BTreeSet;
 
@@ -20,6 +21,8 @@ use crate::views::product_image::ProductImage;
 const CARDS_MAX: usize = 24;
 /// Upcoming drops get this many of the cards, if there are as many.
 const UPCOMING_MIN: usize = 8;
+/// Followed creators leave room for this many others among them, which are the most awaited ones.
+const PUBLIC_MIN: usize = 4;
 /// The cards of one creator on a shelf that has others too.
 const PER_CREATOR_MAX: usize = 4;
 
@@ -102,6 +105,7 @@ fn share_out(all: Vec<ProductCard>) -> Vec<ProductCard> {
 pub async fn show(context: RequestContext) -> Result<Page, PageError> {
     let public = context.shared(Subject::Home, context.min_index_before(), PublicHome::load).await?;
     let followed = Shelves::load_followed(&context).await;
+    let upcoming_min = UPCOMING_MIN.max(followed.upcoming.len() + PUBLIC_MIN);
     // The set spans both shelves, since a drop may have opened after the public part was cached.
     let mut seen = BTreeSet::new();
     let mut shelf = |followed: Vec<ProductCard>, public: &[ProductCard]| {
@@ -110,7 +114,7 @@ pub async fn show(context: RequestContext) -> Result<Page, PageError> {
     };
     let mut on_sale = shelf(followed.on_sale, &public.shelves.on_sale);
     let mut upcoming = shelf(followed.upcoming, &public.shelves.upcoming);
-    on_sale.truncate(CARDS_MAX - upcoming.len().min(UPCOMING_MIN));
+    on_sale.truncate(CARDS_MAX - upcoming.len().min(upcoming_min));
     upcoming.truncate(CARDS_MAX - on_sale.len());
     let live = card::stream_url(on_sale.iter().chain(&upcoming));
 

@@ -96,26 +96,35 @@ fn size(bytes: u64) -> String {
 
 fn backup(doctor: &Doctor) -> Vec<Finding> {
     let (check, backend) = (Check::Backup, &*doctor.parts.backend);
-    let Ok(status) = read_state(backend, backups::status).map(|read| read.value) else {
+    let now = backend.now();
+    let read = read_state(backend, |view| Ok((backups::status(view)?, backups::behind_ms(view, now)?)));
+    let Ok((status, behind_ms)) = read.map(|read| read.value) else {
         return vec![check.unknown("The state could not be read.", "See this node's log.")];
     };
+    // A failure is reported already, and explains the delay.
+    let behind_ms = behind_ms.filter(|_| status.failure.is_none());
     let mut findings = Vec::from_iter(status.failure.map(|failure| {
         let message = format!("The last backup failed: {}", failure.reason);
         check.error(message, "See the job's log, for example with `journalctl -t livedrop-backup`.")
     }));
-    let age_ms = status.last_success.map(|taken_at| backend.now().0.saturating_sub(taken_at.0));
-    findings.push(match age_ms {
-        None => check.warning(
+    let age_ms = status.last_success.map(|taken_at| now.since_ms(taken_at));
+    findings.push(match (age_ms, behind_ms) {
+        (None, _) => check.warning(
             "No backup has been recorded by a scheduled job. One taken by hand with `livedropctl backup` does not count.",
             "Schedule backups, as docs/operators/backups.md describes. If you use another tool, have it run \
              `livedropctl backup record`.",
         ),
-        Some(age_ms) if age_ms > backups::OVERDUE_AFTER_MS => check.error(
+        (Some(age_ms), _) if age_ms > backups::OVERDUE_AFTER_MS => check.error(
             format!("The last good backup is {} old.", duration(age_ms / 1_000)),
             "Check that the job runs, for example with `systemctl list-timers livedrop-backup.timer`.",
         ),
-        Some(age_ms) if age_ms < 120_000 => check.ok("The last good backup is less than 2 minutes old."),
-        Some(age_ms) => check.ok(format!("The last good backup is {} old.", duration(age_ms / 1_000))),
+        (_, Some(behind_ms)) => check.warning(
+            format!("Backups have fallen behind: the sales of the last {} are in none.", duration(behind_ms / 1_000)),
+            "Check that `livedrop-backup follow` runs every five minutes and takes less than that, for example with \
+             `journalctl -t livedrop-backup`.",
+        ),
+        (Some(age_ms), None) if age_ms < 120_000 => check.ok("The last good backup is less than 2 minutes old."),
+        (Some(age_ms), None) => check.ok(format!("The last good backup is {} old.", duration(age_ms / 1_000))),
     });
     findings
 }

@@ -12,6 +12,7 @@
 mod bucket;
 mod converter;
 mod metrics;
+mod queue;
 mod worker;
 
 use std::collections::BTreeMap;
@@ -24,20 +25,17 @@ use futures_util::FutureExt;
 use futures_util::future::{BoxFuture, Shared};
 use livedrop_config::PictureStore;
 use livedrop_domain::pictures::PictureFile;
-use livedrop_domain::{PictureId, Timestamp};
+use livedrop_domain::{AccountId, PictureId, Timestamp};
 use livedrop_files::pictures::{CONTENT_MAX, PictureFileError, PictureFiles};
 use livedrop_pictures::Unusable;
 use livedrop_proto::rest::pictures::UPLOAD_MAX;
 use livedrop_texts::{Text, text};
-use tokio::sync::{Mutex as AsyncMutex, Semaphore};
 
 use self::bucket::Bucket;
 pub use self::bucket::read_keys;
 pub use self::converter::{Converter, PreparedPicture, run_converter};
+use self::queue::Queue;
 pub use self::worker::PictureWorker;
-
-/// Uploads that are converted or wait for it: one, and four.
-const CONVERSIONS_MAX: usize = 5;
 
 /// What a node does with pictures. Cheap to clone.
 #[derive(Clone)]
@@ -52,9 +50,7 @@ struct Inner {
     store: PictureStore,
     quota_bytes: u64,
     cache_bytes: u64,
-    waiting: Semaphore,
-    /// Held by the upload that is converted.
-    converting: AsyncMutex<()>,
+    queue: Queue,
     fetching: Mutex<BTreeMap<PictureId, Attempt>>,
     /// Whether this node has had all pictures once since its start.
     is_complete: AtomicBool,
@@ -127,8 +123,7 @@ impl Pictures {
             store: config.store,
             quota_bytes: config.quota_bytes as u64,
             cache_bytes: config.cache_bytes as u64,
-            waiting: Semaphore::new(CONVERSIONS_MAX),
-            converting: AsyncMutex::new(()),
+            queue: Queue::new(),
             fetching: Mutex::default(),
             is_complete: AtomicBool::new(false),
         })))
@@ -149,9 +144,9 @@ impl Pictures {
     }
 
     /// Re-encodes an upload in all sizes. One is converted at a time, and few may wait.
-    pub async fn convert(&self, upload: Bytes) -> Result<Converted, PictureError> {
-        let _place = self.0.waiting.try_acquire().map_err(|_| PictureError::Busy)?;
-        let _turn = self.0.converting.lock().await;
+    pub async fn convert(&self, creator: AccountId, upload: Bytes) -> Result<Converted, PictureError> {
+        let place = self.0.queue.enter(creator).ok_or(PictureError::Busy)?;
+        let _turn = place.turn().await;
         let converted = self.0.converter.convert_within(self.0.conversion_timeout, upload).await;
         metrics::count_upload(&converted);
         let converter::ConvertedPicture { width, height, content } = converted?;

@@ -113,7 +113,7 @@ fn add(backend: &FakeBackend, id: PictureId, file: Option<PictureFile>) {
 
 /// Uploads a photo through a node.
 async fn upload(backend: &FakeBackend, node: &Node) {
-    let converted = node.pictures.convert(photo(1, 200, 150).into()).await.unwrap();
+    let converted = node.pictures.convert(CREATOR, photo(1, 200, 150).into()).await.unwrap();
     add(backend, ID, Some(converted.file));
     node.pictures.store(ID, &converted).await.unwrap();
     backend.execute(Command::Confirm(Confirm { id: ID }));
@@ -204,25 +204,6 @@ async fn copies_of_pictures_in_a_bucket_are_limited() {
 }
 
 #[tokio::test]
-async fn few_uploads_wait_for_their_turn() {
-    let (node, photo) = (Node::new(|_| on_nodes()), Bytes::from(photo(1, 40, 30)));
-    let turn = node.pictures.0.converting.lock().await;
-    let convert = || {
-        let (pictures, photo) = (node.pictures.clone(), photo.clone());
-        tokio::spawn(async move { pictures.convert(photo).await.map(|converted| converted.file.width) })
-    };
-    let waiting: Vec<_> = (0..CONVERSIONS_MAX).map(|_| convert()).collect();
-    while node.pictures.0.waiting.available_permits() > 0 {
-        tokio::task::yield_now().await;
-    }
-    assert!(matches!(convert().await.unwrap(), Err(PictureError::Busy)));
-    drop(turn);
-    for converted in waiting {
-        assert_eq!(converted.await.unwrap().unwrap(), 40);
-    }
-}
-
-#[tokio::test]
 async fn a_conversion_is_given_up_after_the_configured_time() {
     let dir = tempfile::tempdir().unwrap();
     // Within the default limit it would end without output, which means a file that cannot be read.
@@ -232,5 +213,5 @@ async fn a_conversion_is_given_up_after_the_configured_time() {
     let config = livedrop_config::Pictures { conversion_timeout_ms: 50, ..on_nodes() };
     let files = PictureFiles::open(dir.path()).unwrap();
     let pictures = Pictures::open(&config, files, Converter::Process(program)).unwrap();
-    assert!(matches!(pictures.convert(Bytes::new()).await, Err(PictureError::Unavailable(_))));
+    assert!(matches!(pictures.convert(CREATOR, Bytes::new()).await, Err(PictureError::Unavailable(_))));
 }

@@ -1,14 +1,14 @@
 //! Notices when a product sells out or comes back while its drop goes on.
 //!
 //! No event says so, and the events of orders do not reach the indexer, so that purchases do not wake it. Instead it
-//! looks at the rows of the open drops with item terms before each commit. The cost depends on the number of those drops
-//! and not on that of purchases, and a document is replaced only when one of its items has run out or come back.
+//! asks the store before each commit which drops have changed, and reads those that have item terms. A document is
+//! replaced only when one of its items has run out or come back.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::hash::{BuildHasher, Hasher};
 use std::time::Instant;
 
 use livedrop_consensus::backend::{Backend, read_state};
+use livedrop_domain::changes::Table;
 use livedrop_domain::drops::{self, Drop, Stage, Stock};
 use livedrop_domain::{DropId, FatalError, ProductId, View};
 
@@ -22,33 +22,16 @@ const REST_FACTOR: u32 = 10;
 
 #[derive(Default)]
 pub(super) struct StockWatch {
-    drops: BTreeMap<DropId, WatchedDrop>,
+    drops: BTreeMap<DropId, ItemsOnSale>,
+    /// The watched drop of each early access, whose units count for it.
+    main_drops: BTreeMap<DropId, DropId>,
     /// The log index at the last check.
     checked: u64,
     rests_until: Option<Instant>,
 }
 
-#[derive(Default)]
-struct WatchedDrop {
-    /// Absent until the products were compared with the rows.
-    digest: Option<RowsDigest>,
-    /// The indices of each product's items that were on sale when its document was made.
-    indexed: BTreeMap<ProductId, Vec<usize>>,
-}
-
-/// A hash of the rows that [`drops::expected_stock`] and a drop's status come from.
-#[derive(Clone, Copy, PartialEq, Eq)]
-struct RowsDigest {
-    early_drop_id: Option<DropId>,
-    hash: u64,
-}
-
-/// The current rows of a drop that may have changed.
-struct ChangedDrop {
-    drop: Drop,
-    stock: Stock,
-    digest: RowsDigest,
-}
+/// The indices of each product's items that were on sale when its document was made.
+type ItemsOnSale = BTreeMap<ProductId, Vec<usize>>;
 
 /// A drop without item terms has one product at one price, and its own events say when that sells out.
 fn needs_watching(drop: &Drop) -> bool {
@@ -77,8 +60,8 @@ impl StockWatch {
     pub fn add(&mut self, document: &ProductDocument) {
         for offer in document.offers().filter(|offer| needs_watching(offer.drop)) {
             let watched = self.drops.entry(offer.drop.id).or_default();
-            watched.digest = None;
-            watched.indexed.insert(offer.product, offer.items_on_sale().collect());
+            watched.insert(offer.product, offer.items_on_sale().collect());
+            self.main_drops.extend(offer.drop.early_drop_id.map(|early| (early, offer.drop.id)));
         }
     }
 
@@ -96,33 +79,43 @@ impl StockWatch {
     pub fn outdated_products(&mut self, backend: &dyn Backend, index: u64) -> Result<Vec<ProductId>, FatalError> {
         let mut outdated = Vec::new();
         if !self.needs_check(index) {
+            self.checked = index;
             return Ok(outdated);
         }
+
         let began = Instant::now();
-        let mut all: Vec<_> = self.drops.iter_mut().collect();
-        for some in all.chunks_mut(DROPS_PER_READ) {
-            let changes = |view: &dyn View| {
-                let read = some.iter().map(|(id, watched)| read_if_changed(view, **id, watched.digest));
-                read.collect::<Result<Vec<_>, _>>()
-            };
-            let changes = read_state(backend, changes)?.value;
-            for ((_, watched), changed) in some.iter_mut().zip(changes) {
-                outdated.extend(changed.map(|changed| watched.take_outdated(&changed)).unwrap_or_default());
+        for some in self.changed_drops(backend)?.chunks(DROPS_PER_READ) {
+            let read = |view: &dyn View| some.iter().map(|id| read_drop(view, *id)).collect::<Result<Vec<_>, _>>();
+            for (drop, stock) in read_state(backend, read)?.value.into_iter().flatten() {
+                outdated.extend(self.take_outdated(&drop, &stock));
             }
         }
-        self.drops.retain(|_, watched| !watched.indexed.is_empty());
         self.checked = index;
         self.rests_until = Some(began + began.elapsed() * REST_FACTOR);
         Ok(outdated)
     }
-}
 
-impl WatchedDrop {
-    fn take_outdated(&mut self, changed: &ChangedDrop) -> Vec<ProductId> {
-        let ChangedDrop { drop, stock, digest } = changed;
-        self.digest = Some(*digest);
+    /// The watched drops whose rows may have changed since the last check.
+    fn changed_drops(&self, backend: &dyn Backend) -> Result<Vec<DropId>, FatalError> {
+        let list = |view: &dyn View| {
+            Ok([Table::Drops, Table::Stock].map(|table| view.changed(table, self.checked, usize::MAX)))
+        };
+        let [Some(drops), Some(stock)] = read_state(backend, list)?.value else {
+            return Ok(self.drops.keys().copied().collect());
+        };
+
+        let mut changed = BTreeSet::new();
+        for id in drops.into_iter().chain(stock).map(DropId::from_bytes) {
+            changed.insert(id);
+            changed.extend(self.main_drops.get(&id).copied());
+        }
+        Ok(changed.into_iter().filter(|id| self.drops.contains_key(id)).collect())
+    }
+
+    fn take_outdated(&mut self, drop: &Drop, stock: &Stock) -> Vec<ProductId> {
+        let mut watched = self.drops.remove(&drop.id).unwrap_or_default();
         let mut outdated = Vec::new();
-        self.indexed.retain(|product, indexed| {
+        watched.retain(|product, indexed| {
             let offer = Offer { drop, stock, product: *product };
             let is_current = needs_watching(drop) && offer.items_on_sale().eq(indexed.iter().copied());
             if !is_current {
@@ -130,26 +123,19 @@ impl WatchedDrop {
             }
             is_current
         });
+
+        if !watched.is_empty() {
+            self.drops.insert(drop.id, watched);
+            self.main_drops.extend(drop.early_drop_id.map(|early| (early, drop.id)));
+        } else if let Some(early) = drop.early_drop_id {
+            self.main_drops.remove(&early);
+        }
         outdated
     }
 }
 
-fn read_if_changed(view: &dyn View, id: DropId, known: Option<RowsDigest>) -> Result<Option<ChangedDrop>, FatalError> {
-    if let Some(known) = known
-        && known == rows_digest(view, id, known.early_drop_id)?
-    {
-        return Ok(None);
-    }
+fn read_drop(view: &dyn View, id: DropId) -> Result<Option<(Drop, Stock)>, FatalError> {
     let Some(drop) = drops::get(view, id)? else { return Ok(None) };
     let stock = drops::expected_stock(view, &drop)?;
-    let digest = rows_digest(view, id, drop.early_drop_id)?;
-    Ok(Some(ChangedDrop { drop, stock, digest }))
-}
-
-fn rows_digest(view: &dyn View, id: DropId, early_drop_id: Option<DropId>) -> Result<RowsDigest, FatalError> {
-    let mut hasher = foldhash::quality::FixedState::default().build_hasher();
-    for id in early_drop_id.into_iter().chain([id]) {
-        drops::visit_encoded(view, id, &mut |row| hasher.write(row))?;
-    }
-    Ok(RowsDigest { early_drop_id, hash: hasher.finish() })
+    Ok(Some((drop, stock)))
 }

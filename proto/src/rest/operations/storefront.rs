@@ -6,7 +6,8 @@ use crate::rest::{List, storefront};
 operations! {
     /// List the drops that are on sale, and those that open next.
     ///
-    /// This is what the home page shows, or with `creator_id` a creator's page. It has one page.
+    /// This is what the home page shows, or with `creator_id` a creator's page. It has one page. Without `creator_id`,
+    /// each list begins with up to four drops that many wait for, as followers or entrants.
     ReadStorefront {
         GET "/v1/storefront",
         tag: "drops",
@@ -17,7 +18,7 @@ operations! {
 
     /// List the drops of followed creators that are on sale, and those that open next.
     ///
-    /// At most 8 of each, also restricted ones. They are chosen from the newest drops of the first 200 followed creators.
+    /// At most 8 of each, also restricted ones.
     ReadFollowedStorefront {
         GET "/v1/me/storefront",
         tag: "creators",

@@ -198,7 +198,19 @@ pub(super) fn after_edit(tx: &mut Tx, before: &Drop, drop: &Drop, changes: &[Slo
 }
 
 /// The announcement that ticks continue next, with its key.
-pub(crate) fn first_announcement(view: &dyn View) -> Result<Option<(Vec<u8>, Announcement)>, FatalError> {
-    let row = view.scan(&[keys::ANNOUNCEMENT], &[keys::ANNOUNCEMENT + 1], ScanOrder::Forward, 1)?.pop();
+pub(crate) fn first_announcement(
+    view: &dyn View,
+    of: Option<DropId>,
+) -> Result<Option<(Vec<u8>, Announcement)>, FatalError> {
+    let prefix = of.map_or(vec![keys::ANNOUNCEMENT], |id| keys::key(keys::ANNOUNCEMENT, &[&id.bytes()]));
+    let row = view.scan(&prefix, &keys::prefix_end(&prefix), ScanOrder::Forward, 1)?.pop();
     row.map(|(key, bytes)| Ok((key, codec::decode(&bytes, "an announcement")?))).transpose()
+}
+
+/// The drops of the first `limit` announcements.
+pub(crate) fn with_announcements(view: &dyn View, limit: usize) -> Result<Vec<DropId>, FatalError> {
+    let rows = view.scan(&[keys::ANNOUNCEMENT], &[keys::ANNOUNCEMENT + 1], ScanOrder::Forward, limit)?;
+    let mut ids: Vec<_> = rows.iter().filter_map(|(key, _)| keys::id_at(key, 1)).map(DropId::from_bytes).collect();
+    ids.dedup();
+    Ok(ids)
 }

@@ -14,7 +14,7 @@ pub(super) fn check(view: &dyn View) -> Result<(), Violation> {
     let mut bookings = stored_keys(view, keys::PICKUP_BOOKING)?;
     let mut reminders = stored_keys(view, keys::PICKUP_REMINDER)?;
     // An announcement books the orders from before state version 6.
-    let is_complete = drops::first_announcement(view)?.is_none();
+    let is_complete = drops::first_announcement(view, None)?.is_none();
     for order in orders::all(view)? {
         if let Some(key) = orders::reminder_key(&order) {
             reminders.remove(&key);

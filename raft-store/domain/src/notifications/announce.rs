@@ -5,7 +5,7 @@ use crate::drops::{self, Announcement, Drop, Phase, Progress, Stage};
 use crate::orders::{self, Order, Status};
 use crate::transaction::Tx;
 use crate::updates::{self, Reason};
-use crate::{AccountId, Entry, FatalError, shipping, waitlist};
+use crate::{AccountId, DropId, Entry, FatalError, shipping, waitlist};
 
 /// One part of an announcement.
 struct Step {
@@ -14,10 +14,15 @@ struct Step {
     progress: Option<Progress>,
 }
 
-/// Continues the first announcement for at most `limit` recipients. Returns the cost, or 0 if there is no announcement.
-/// Earlier writes are flushed: only for ticks.
-pub(crate) fn continue_announcement(tx: &mut Tx, entry: &Entry, limit: usize) -> Result<usize, FatalError> {
-    let Some((key, announcement)) = drops::first_announcement(tx)? else { return Ok(0) };
+/// Continues the first announcement of a drop, or of all, for at most `limit` recipients. Returns the cost, or 0 if there is
+/// none. Earlier writes are flushed: only for ticks.
+pub(crate) fn continue_announcement(
+    tx: &mut Tx,
+    entry: &Entry,
+    of: Option<DropId>,
+    limit: usize,
+) -> Result<usize, FatalError> {
+    let Some((key, announcement)) = drops::first_announcement(tx, of)? else { return Ok(0) };
     let missing = || FatalError::new("announcing a change", format!("{} does not exist", announcement.drop_id));
     let drop = drops::get_cached(tx, announcement.drop_id)?.ok_or_else(missing)?;
     let step = if !is_still_true(tx, &drop, announcement.reason)? {

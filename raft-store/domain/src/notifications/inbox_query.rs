@@ -6,11 +6,11 @@ use super::{Inbox, Kind, Notification, Position, Reason, table};
 use crate::{AccountId, Event, FatalError, View, creator_messages, drops, event_log, follows, shipping, waitlist};
 
 /// The maximum number of notifications scanned for a page, including filtered ones.
-const SCANNED_MAX: usize = 1_000;
+pub(super) const SCANNED_MAX: usize = 1_000;
 /// The maximum number of sources read in one step.
-const SOURCES_PER_STEP: usize = 64;
+pub(super) const SOURCES_PER_STEP: usize = 64;
 /// The number of notifications read from a source at a time, after the first one.
-const READ_AHEAD: usize = 16;
+pub(super) const READ_AHEAD: usize = 16;
 
 /// A page of an inbox, newest first.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -120,12 +120,12 @@ impl InboxQuery {
     }
 }
 
-fn is_enabled(inbox: &Inbox, notification: &Notification) -> bool {
+pub(super) fn is_enabled(inbox: &Inbox, notification: &Notification) -> bool {
     Kind::of(&notification.event).is_some_and(|kind| inbox.wants(None, kind))
 }
 
 /// A message leaves all inboxes when it is withdrawn or taken down.
-fn is_readable(view: &dyn View, event: &Event) -> Result<bool, FatalError> {
+pub(super) fn is_readable(view: &dyn View, event: &Event) -> Result<bool, FatalError> {
     let Event::Notifications(event) = event else { return Ok(true) };
     let Some(id) = event.message_id() else { return Ok(true) };
     creator_messages::get(view, id)?.map_or(Ok(false), |message| creator_messages::is_readable(view, &message))

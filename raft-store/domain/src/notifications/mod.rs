@@ -24,6 +24,7 @@ mod messages;
 mod record;
 mod table;
 mod types;
+mod unread;
 
 pub use crate::updates::Reason;
 pub(crate) use announce::continue_announcement;
@@ -34,6 +35,7 @@ pub(crate) use record::record;
 pub(crate) use table::{all, all_expiries, all_inboxes, first_expired, list_until};
 pub use table::{inbox, wants};
 pub use types::{Inbox, KINDS, Kind, MUTED_MAX, Notification, Position, RETENTION_MS};
+pub use unread::UnreadCheck;
 
 use crate::transaction::Tx;
 use crate::{ApplyError, Entry};

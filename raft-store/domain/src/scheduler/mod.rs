@@ -10,6 +10,7 @@ mod backfill;
 mod claims_retention;
 mod confirmed_time;
 mod creator_indexes;
+mod crowds;
 mod forget;
 mod guests;
 mod jumps;
@@ -209,7 +210,7 @@ pub fn is_due(view: &dyn View, now: Timestamp) -> Result<bool, FatalError> {
 /// Whether a step of a draw, an announcement or a message is due. Those can wait for purchases.
 pub fn is_draw_due(view: &dyn View, now: Timestamp) -> Result<bool, FatalError> {
     Ok(!draws::due(view, now, 1)?.is_empty()
-        || drops::first_announcement(view)?.is_some()
+        || drops::first_announcement(view, None)?.is_some()
         || creator_messages::first_due(view, now)?.is_some())
 }
 

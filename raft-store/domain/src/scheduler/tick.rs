@@ -1,6 +1,6 @@
 use super::{
-    SweepProgress, Tick, TickReport, backfill, claims_retention, confirmed_time, creator_indexes, forget, jumps,
-    pickup_reminders, release, sweep_progress, sweep_progress_key,
+    SweepProgress, Tick, TickReport, backfill, claims_retention, confirmed_time, creator_indexes, crowds, forget,
+    jumps, pickup_reminders, release, sweep_progress, sweep_progress_key,
 };
 use crate::budget::Meter;
 use crate::event_log::{self, Retention};
@@ -28,7 +28,7 @@ const TASKS: [Task; 20] = [
     |sweep, _| sweep.drops(),
     |sweep, _| sweep.takedowns(),
     |sweep, _| sweep.waitlists().and_then(|()| sweep.reviews()),
-    |sweep, _| sweep.draws().and_then(|()| sweep.announcements()).and_then(|()| sweep.messages()),
+    |sweep, _| sweep.crowds(),
     |sweep, _| sweep.holds(),
     |sweep, _| sweep.cancelled_drops(),
     |sweep, _| sweep.disabled_accounts(),
@@ -162,6 +162,37 @@ impl Sweep<'_, '_> {
         Ok(())
     }
 
+    fn crowds(&mut self) -> Result<(), FatalError> {
+        if self.tx.has(Feature::TurnsInTicks) {
+            self.crowds_in_turns()?;
+        }
+        self.draws()?;
+        self.announcements()?;
+        self.messages()
+    }
+
+    /// Shares out half of what is left, so that a small crowd does not wait for a large one. The other half is spent in
+    /// order, because large draws that all advance alike could all miss their beacon.
+    fn crowds_in_turns(&mut self) -> Result<(), FatalError> {
+        let due = crowds::due(self.tx, self.entry.now)?;
+        if due.len() < 2 {
+            return Ok(());
+        }
+
+        let each = self.budget.min(self.entrants).div_ceil(2 * due.len());
+        for crowd in due {
+            let limit = each.min(self.budget).min(self.entrants);
+            if limit == 0 {
+                break;
+            }
+            let done = crowd.advance(self.tx, self.entry, limit)?;
+            self.entrants = self.entrants.saturating_sub(done);
+            self.spend(done);
+            self.offer_freed_units()?;
+        }
+        Ok(())
+    }
+
     fn draws(&mut self) -> Result<(), FatalError> {
         while self.budget.min(self.entrants) > 0 {
             let Some(id) = draws::due(self.tx, self.entry.now, 1)?.pop() else { break };
@@ -175,7 +206,7 @@ impl Sweep<'_, '_> {
 
     fn announcements(&mut self) -> Result<(), FatalError> {
         while self.budget.min(self.entrants) > 0 {
-            let done = notifications::continue_announcement(self.tx, self.entry, self.budget.min(self.entrants))?;
+            let done = notifications::continue_announcement(self.tx, self.entry, None, self.budget.min(self.entrants))?;
             if done == 0 {
                 break;
             }

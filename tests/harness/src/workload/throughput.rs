@@ -23,7 +23,7 @@ pub async fn buy(shop: &Shop, drop_id: &str, mark: &str, duration: Duration) -> 
 
 /// Runs clients in a thread of their own: beside thousands of others on one runtime, they would measure that runtime.
 /// The second argument of `clients` is gone when the caller no longer waits for them.
-pub(super) async fn in_own_thread<T: Send + 'static>(
+pub async fn in_own_thread<T: Send + 'static>(
     shop: &Shop,
     clients: impl AsyncFnOnce(Shop, Weak<()>) -> Result<T> + Send + 'static,
 ) -> Result<T> {

@@ -60,12 +60,6 @@ async fn finish(state: &AppState, query: &mut InboxQuery) -> Result<notification
     }
 }
 
-/// Whether the newest notification that a query finds is unread.
-pub async fn is_newest_unread(state: &AppState, mut query: InboxQuery) -> Result<bool, Problem> {
-    let page = finish(state, &mut query).await?;
-    Ok(page.notifications.first().is_some_and(|(position, _)| Some(*position) > page.read_through))
-}
-
 /// Mark a notification and all older ones as read.
 pub async fn mark_read(
     State(state): State<AppState>,

@@ -50,7 +50,7 @@ pub async fn upload(
     if body.len() > UPLOAD_MAX {
         return Err(too_large());
     }
-    let converted = state.pictures.convert(body).await?;
+    let converted = state.pictures.convert(creator_id, body).await?;
     let id = ids::picture(state.now());
     store(&state, &request_id, (id, creator_id), &converted).await?;
     confirm(&state, &request_id, id, StatusCode::CREATED).await
@@ -96,7 +96,7 @@ pub async fn complete_upload(
     }
     state.pictures.bucket_origin().ok_or_else(no_bucket)?;
     if let Some(upload) = state.pictures.take_upload(id).await? {
-        let converted = state.pictures.convert(upload).await?;
+        let converted = state.pictures.convert(creator_id, upload).await?;
         store(&state, &context.request_id, (id, creator_id), &converted).await?;
         // The original may say where it was taken, so it must not outlive this request.
         state.pictures.delete_upload(id).await?;

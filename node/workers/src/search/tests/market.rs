@@ -272,3 +272,31 @@ async fn pieces_are_counted_as_sold_across_a_restart() {
     market.refresh();
     assert_eq!(count_in_stock(&market.indexer.search).await, kiln.products.len() as u64 - 2);
 }
+
+#[tokio::test]
+async fn the_work_after_a_purchase_does_not_grow_with_the_open_drops() {
+    let mug = |number| MarketProduct {
+        number,
+        name: "Mug",
+        tags: "clay",
+        description: "",
+        variants: vec![None],
+        is_sold: false,
+    };
+    let mut reads = Vec::new();
+    for open_drops in [5, 50] {
+        let root = tempfile::tempdir().unwrap();
+        let mut market = Market::empty(root.path());
+        for number in 0..open_drops {
+            let drop = MarketDrop { seller: "Mira", status: "live", title: None, products: vec![mug(number)] };
+            market.publish(&drop, 5).await;
+        }
+        market.refresh();
+
+        market.buy(&mug(0), &mug(0));
+        market.shop.backend.take_reads();
+        market.refresh();
+        reads.push(market.shop.backend.take_reads());
+    }
+    assert_eq!(reads[0], reads[1]);
+}

@@ -2,9 +2,11 @@
 //!
 //! A shop can have more open drops than one read may look at. So a list is chosen from candidates: the newest and the
 //! next drops in the state and, if those may not be all, the drops of the products that the search index finds, where
-//! creators take turns. What is listed is always read from the state.
+//! creators take turns. The [`Highlights`] are candidates too. What is listed is always read from the state.
 
+mod highlights;
 mod listed;
+mod open_drops;
 mod sections;
 
 use std::collections::BTreeMap;
@@ -14,7 +16,7 @@ use http::HeaderMap;
 use livedrop_consensus::backend::{Versioned, read_state};
 use livedrop_domain::accounts::{self, Role};
 use livedrop_domain::drops::{self, Drop, Filter, Stage};
-use livedrop_domain::{AccountId, DropId, FatalError, ProductId, Timestamp, View, follows, sellers};
+use livedrop_domain::{AccountId, DropId, FatalError, ProductId, Timestamp, View, sellers};
 use livedrop_proto::rest::storefront::{ListedDrop, Storefront, StorefrontQuery};
 use livedrop_proto::rest::{Consistency, List};
 use livedrop_schema::format;
@@ -29,20 +31,17 @@ use crate::rest::problem::Problem;
 use crate::rest::response::ApiResponse;
 use crate::rest::visibility::{Listing, ensure_insider, private, visible_page};
 use crate::rest::{AppState, consistency};
+pub use highlights::Highlights;
 use sections::{Audience, Sections};
 
 /// How many drops of each stage are taken from the state, beyond the limit of a list.
 const SPARE_CANDIDATES: usize = 40;
-/// How many drops of each stage are taken from the state for one creator, or for all followed creators together.
+/// How many drops of each stage are taken from the state for one creator.
 const CREATOR_CANDIDATES: usize = 200;
 /// How many products of each status are taken from the search index.
 const FOUND_PRODUCTS_MAX: usize = 32;
 /// The newest drops of a found product that are looked at: this week's menu, and those of the next weeks.
 const DROPS_PER_PRODUCT: usize = 6;
-/// Applying waits for a read, so it looks at no more followed creators than this.
-const FOLLOWED_CREATORS_MAX: usize = 200;
-/// The fewest drops of each followed creator and stage that are looked at.
-const DROPS_PER_FOLLOWED_MIN: usize = 4;
 /// The length of each list of followed creators' drops.
 const FOLLOWED_LIMIT: usize = 8;
 
@@ -59,6 +58,14 @@ pub async fn read(
     };
     let audience = if creator.is_some() { Audience::CreatorPage } else { Audience::Everybody };
     let per_stage = if creator.is_some() { CREATOR_CANDIDATES } else { limit + SPARE_CANDIDATES };
+
+    // The highlights must have the caller's own writes too.
+    consistency::read(&state, &headers, None, Consistency::Local, |_| Ok(())).await?;
+    let awaited = match creator {
+        Some(_) => Vec::new(),
+        None => state.drop_caches().highlights.awaited(&*state.backend).await?,
+    };
+
     let from_state = |view: &dyn View| match creator {
         Some(creator) => of_creator(view, creator, per_stage),
         None => of_shop(view, per_stage),
@@ -68,9 +75,9 @@ pub async fn read(
         if candidates.len() >= per_stage {
             return Ok(None);
         }
-        Sections::choose(view, with_drops_of(view, candidates, &[])?, audience, limit).map(Some)
+        Sections::choose(view, with_drops_of(view, candidates, &[])?, &awaited, audience, limit).map(Some)
     };
-    let first = consistency::read(&state, &headers, None, Consistency::Local, choose_if_complete).await?;
+    let first = read_state(&*state.backend, choose_if_complete)?;
     let read = if let Some(sections) = first.value {
         Versioned { value: sections, index: first.index }
     } else {
@@ -78,7 +85,9 @@ pub async fn read(
         products.extend(find_products(&state, creator, Status::Upcoming, limit).await);
         // The drops may have changed during the search, and the response shows them as of one log index.
         read_state(&*state.backend, |view| {
-            Sections::choose(view, with_drops_of(view, from_state(view)?, &products)?, audience, limit)
+            let mut known = from_state(view)?;
+            known.extend(load(view, &awaited)?);
+            Sections::choose(view, with_drops_of(view, known, &products)?, &awaited, audience, limit)
         })?
     };
     let response = ApiResponse::ok(&shape(read.value, state.now()));
@@ -91,16 +100,11 @@ pub async fn read_followed(
     caller: Caller,
     headers: HeaderMap,
 ) -> Result<ApiResponse<Storefront>, Problem> {
-    let choose = |view: &dyn View| {
-        let followed = follows::following(view, caller.account_id(), None, FOLLOWED_CREATORS_MAX)?;
-        let share = (CREATOR_CANDIDATES / followed.len().max(1)).max(DROPS_PER_FOLLOWED_MIN);
-        let mut candidates = Vec::new();
-        for (creator, _) in followed {
-            candidates.extend(of_creator(view, creator, share)?);
-        }
-        Sections::choose(view, candidates, Audience::Follower, FOLLOWED_LIMIT)
-    };
-    let read = consistency::read(&state, &headers, None, Consistency::Local, choose).await?;
+    consistency::read(&state, &headers, None, Consistency::Local, |_| Ok(())).await?;
+    let ids = state.drop_caches().highlights.followed(&*state.backend, caller.account_id()).await?;
+
+    let choose = |view: &dyn View| Sections::choose(view, load(view, &ids)?, &[], Audience::Follower, FOLLOWED_LIMIT);
+    let read = read_state(&*state.backend, choose)?;
     Ok(ApiResponse::ok(&shape(read.value, state.now())).at(read.index))
 }
 
@@ -160,6 +164,10 @@ fn of_creator(view: &dyn View, creator: AccountId, limit: usize) -> Result<Vec<D
     let mut found = drops::list_of_creator(view, creator, Some(Stage::Live), None, limit)?;
     found.extend(drops::list_of_creator(view, creator, Some(Stage::Upcoming), None, limit)?);
     Ok(found)
+}
+
+fn load(view: &dyn View, ids: &[DropId]) -> Result<Vec<Drop>, FatalError> {
+    ids.iter().filter_map(|id| drops::get(view, *id).transpose()).collect()
 }
 
 /// Adds the newest drops of these products. Each drop is in the result once.

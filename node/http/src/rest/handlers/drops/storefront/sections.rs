@@ -4,10 +4,13 @@ use std::cmp::Reverse;
 use std::collections::HashMap;
 
 use livedrop_domain::drops::{self, Drop, Status};
-use livedrop_domain::{AccountId, FatalError, View, sellers};
+use livedrop_domain::{AccountId, DropId, FatalError, View, sellers};
 use livedrop_proto::rest::storefront::ListedDrop;
 
 use super::listed;
+
+/// A list begins with at most this many awaited drops.
+const AWAITED_MAX: usize = 4;
 
 /// Whom a list is for.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -25,10 +28,11 @@ pub struct Sections {
 }
 
 impl Sections {
-    /// At most `limit` of the candidates in each list.
+    /// At most `limit` of the candidates in each list, which begins with the first of them in `awaited`.
     pub fn choose(
         view: &dyn View,
         candidates: Vec<Drop>,
+        awaited: &[DropId],
         audience: Audience,
         limit: usize,
     ) -> Result<Self, FatalError> {
@@ -46,8 +50,8 @@ impl Sections {
         on_sale.sort_by_key(|drop| (drop.status() != Status::Live, Reverse((drop.starts_at, drop.id))));
         upcoming.sort_by_key(|drop| (drop.starts_at, drop.id));
         Ok(Sections {
-            on_sale: first_shown(view, &take_turns(on_sale), limit)?,
-            upcoming: first_shown(view, &take_turns(upcoming), limit)?,
+            on_sale: first_shown(view, &arrange(view, on_sale, awaited)?, limit)?,
+            upcoming: first_shown(view, &arrange(view, upcoming, awaited)?, limit)?,
         })
     }
 }
@@ -74,12 +78,25 @@ fn is_hidden(view: &dyn View, drop: &Drop) -> Result<bool, FatalError> {
     Ok(drops::is_taken_down(view, drop)? || sellers::is_creator_hidden(view, drop.creator_id)?)
 }
 
+fn arrange(view: &dyn View, mut drops: Vec<Drop>, awaited: &[DropId]) -> Result<Vec<Drop>, FatalError> {
+    let mut arranged = Vec::with_capacity(drops.len());
+    for id in awaited {
+        let Some(position) = drops.iter().position(|drop| drop.id == *id) else { continue };
+        if arranged.len() < AWAITED_MAX && !is_hidden(view, &drops[position])? {
+            arranged.push(drops.remove(position));
+        }
+    }
+
+    arranged.append(&mut drops);
+    Ok(take_turns(arranged, |drop| drop.creator_id))
+}
+
 /// The first drop of each creator, then the second of each, and so on, so that one with many leaves room for the others.
-fn take_turns(drops: Vec<Drop>) -> Vec<Drop> {
+pub fn take_turns<T>(drops: Vec<T>, creator_of: impl Fn(&T) -> AccountId) -> Vec<T> {
     let mut counts: HashMap<AccountId, usize> = HashMap::new();
-    let mut turns: Vec<(usize, Drop)> = Vec::with_capacity(drops.len());
+    let mut turns: Vec<(usize, T)> = Vec::with_capacity(drops.len());
     for drop in drops {
-        let count = counts.entry(drop.creator_id).or_default();
+        let count = counts.entry(creator_of(&drop)).or_default();
         *count += 1;
         turns.push((*count, drop));
     }
