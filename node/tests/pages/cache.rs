@@ -166,7 +166,7 @@ async fn a_key_has_one_outcome_on_the_page_and_in_the_api() {
     let shop = sample_shop().await;
     let mut ada = Browser::signed_in(&shop, "ada").await;
     let pressed = ada.submit_form("/drops/drp_low", "/drops/drp_low/buy", &[("key", "same")]).await;
-    let body = shop.with_ids(r#"{"drop_id":"drp_low","quantity":1}"#);
+    let body = shop.with_ids(r#"{"drop_id":"drp_low","sku":"default","quantity":1}"#);
     assert_eq!(shop.sent_bodies("POST /v1/orders"), [body.as_str()]);
     let request = http::Request::post("/v1/orders")
         .header(header::AUTHORIZATION, format!("Bearer {}", shop.token("ada")))

@@ -191,10 +191,12 @@ async fn a_cart_of_early_access_stays_on_the_page_after_the_opening() {
 }
 
 #[tokio::test]
-async fn a_stranger_reads_that_the_code_needs_an_email_address() {
+async fn a_stranger_who_enters_the_code_is_asked_for_an_email_address() {
     let shop = shop_with_early_sale().await;
     let mut stranger = Browser::new(&shop);
     stranger.offers_guests = true;
-    let page = stranger.get("/drops/drp_early").await.text;
-    assert!(page.contains("Enter your email address too."), "{page}");
+    let unlock = "/drops/drp_early/unlock";
+    let asked = super::guests::press(&mut stranger, unlock, &[("code", "LANTERN"), ("email", "")]).await;
+    assert!(asked.text.contains("id=\"ask-email\" class=\"question\">"), "{}", asked.text);
+    assert_eq!(asked.hidden(unlock, "code"), "LANTERN");
 }

@@ -21,7 +21,7 @@ async fn buying_and_paying_work_without_scripts() {
     assert_eq!(paid.location(), "/orders/ord_1");
     assert!(ada.get("/orders/ord_1").await.text.contains("Order confirmed"));
     let requests = shop.requests().join("\n");
-    assert!(requests.contains(r#"POST /v1/orders {"drop_id":"drp_live","quantity":1}"#), "{requests}");
+    assert!(requests.contains(r#"POST /v1/orders {"drop_id":"drp_live","sku":"default","quantity":1}"#), "{requests}");
     assert!(
         requests.contains(
             r#"POST /v1/orders/ord_1/pay?hold_on_decline=true&expected_amount=4900 {"payment_method":"pm_card_ok"}"#
@@ -158,6 +158,20 @@ async fn only_page_loads_renew_a_session_that_is_still_valid() {
         assert_eq!(ada.send(request).await.status, StatusCode::OK);
         assert_eq!(shop.count_requests("POST /v1/sessions/refresh"), renewals, "{asks_for}");
     }
+}
+
+#[tokio::test]
+async fn the_countdown_renews_a_session_and_a_click_does_not() {
+    let shop = sample_shop().await;
+    let mut ada = Browser::signed_in(&shop, "ada").await;
+    let now: jiff::Timestamp = NOW.parse().expect("a time");
+    set_token_expiry(&mut ada, now.as_second() + 60);
+    assert!(super::guests::press(&mut ada, "/drops/drp_live/buy", &[]).await.location().starts_with("/orders/"));
+    assert_eq!(shop.count_requests("POST /v1/sessions/refresh"), 0);
+
+    let request = Request::get("/drops/drp_soon/buy").header("sec-fetch-dest", "empty").header("livedrop-script", "1");
+    assert_eq!(ada.send(request.body(Body::empty()).unwrap()).await.status, StatusCode::NO_CONTENT);
+    assert_eq!(shop.count_requests("POST /v1/sessions/refresh"), 1);
 }
 
 #[tokio::test]

@@ -63,7 +63,7 @@ async fn available_pieces_come_first_and_sold_ones_stand_apart() {
     assert!(unsold.split_once("id=\"item-1\"").unwrap().1.contains("class=\"mine\""), "his line moves with its tile");
     assert!(page.contains("viewBox=\"0 0 28 16\"") && page.contains("<rect width=\"14\""), "two of four marks are lit");
     assert!(
-        page.contains("#item-3\" name=\"sku\"\nvalue=\"2\""),
+        page.contains("#item-3\"\nname=\"sku\" value=\"2\""),
         "adding a piece leads to the one that takes its place"
     );
     assert!(!page.contains("name=\"filter\""));

@@ -32,9 +32,8 @@ async fn all_viewers_of_a_drop_share_one_event_stream() {
     for viewer in &mut viewers {
         let update = viewer.read_until("data-announce=\"The drop is paused.").await;
         assert!(update.contains("state paused"), "{update}");
-        assert!(
-            update.lines().all(|line| line.is_empty() || line.starts_with("data: ") || line.starts_with("retry: "))
-        );
+        let is_field = |line: &str| ["data: ", "retry: ", "event: items"].iter().any(|name| line.starts_with(name));
+        assert!(update.lines().all(|line| line.is_empty() || is_field(line)), "{update}");
     }
     assert_eq!(shop.count_requests("GET /v1/drops/drp_low/events"), 1);
     assert_eq!(count_reads(), 3);

@@ -141,7 +141,7 @@ async fn busy_shop() -> Shop {
     shop.send_mails().await;
 
     let mut ben = Browser::signed_in(&shop, "ben").await;
-    let purchase = [("key", "late"), ("quantity", "4")];
+    let purchase = [("key", "late"), ("sku", "default"), ("quantity", "4")];
     let refused = ben.submit_form("/drops/drp_low", "/drops/drp_low/buy", &purchase).await;
     let token = refused.hidden("/drops/drp_low/buy", "form_token");
     let asked = ben.post("/drops/drp_low/why", &[&purchase[..], &[("form_token", &token)]].concat()).await;

@@ -174,7 +174,7 @@ async fn every_kind_of_visitor_gets_their_own_page_of_every_kind_of_drop() {
 }
 
 #[tokio::test]
-async fn a_late_press_gets_the_page_with_its_own_key() {
+async fn a_late_press_gets_the_page_with_its_ticket() {
     let shop = sample_shop().await;
     add_drop(&shop, "last", "Last Lantern", json!({"stock": 1})).await;
     shop.reserve("fan", "ord_last", "drp_last", 1).await;
@@ -189,7 +189,7 @@ async fn a_late_press_gets_the_page_with_its_own_key() {
         };
         let sent = assert_same(&person, &mut keys, press).await;
         assert!(sent.status == StatusCode::CONFLICT && sent.is_compressed);
-        assert!(sent.html().contains(&format!("name=\"key\" value=\"{key}\"")));
+        assert!(sent.html().contains("/why\""));
     }
 }
 

@@ -127,7 +127,7 @@ test("a stranger follows a day ahead, joins, gets three pieces and pays once", a
   const page = await newVisitor(PHONE);
   const email = newEmail();
   await page.goto(`/drops/${drop.id}`);
-  await expect(page.locator(".dock")).toBeHidden();
+  await expect(button(page, "Confirm")).toBeInViewport();
   await capture(page, "picks-day-ahead");
   await page.locator(".reminder summary").click();
   await expect(page.getByLabel("Your email address")).toBeFocused();

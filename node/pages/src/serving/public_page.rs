@@ -24,6 +24,8 @@ use crate::shop::feedback::Choice;
 
 /// Estimated size of the headers. The long ones are shared between pages.
 const HEADER_BYTES: usize = 2_048;
+/// Most pages are looked at once, so a fast level pays. With the fastest, a drop's page would take a second round trip.
+const GZIP_LEVEL: u32 = 3;
 
 struct PublicPage {
     headers: HeaderMap,
@@ -107,8 +109,7 @@ impl PublicPage {
         let mut headers = head.headers;
         headers.remove(CONTENT_LENGTH);
         headers.append(VARY, HeaderValue::from_static("Accept-Encoding"));
-        // Most pages are looked at once, so the faster level pays.
-        let compressed = gzip.then(|| assets::gzip(&html, Compression::fast()).ok()).flatten();
+        let compressed = gzip.then(|| assets::gzip(&html, Compression::new(GZIP_LEVEL)).ok()).flatten();
         if compressed.is_some() {
             headers.insert(CONTENT_ENCODING, HeaderValue::from_static("gzip"));
         }
