@@ -192,13 +192,15 @@ impl Site {
     fn send(&self, who: Person, request: Request<Body>) -> Response {
         self.sent.set(self.sent.get() + 1);
         let path = request.uri().to_string();
+        let is_click = request.method() == http::Method::POST && path.starts_with("/drops/");
         let serve = async {
             let (head, body) = self.shop.serve_from(who.network(), request).await.into_parts();
             let body = to_bytes(body, usize::MAX).await.expect("the body is in memory");
             let text = String::from_utf8_lossy(&body).into_owned();
             Response { path, status: head.status, headers: head.headers, text }
         };
-        let response = self.runtime.block_on(serve);
+        let response =
+            if is_click { self.runtime.block_on(timers::with_pause(serve)) } else { self.runtime.block_on(serve) };
         if response.status.is_server_error() {
             fail(format!("{} gets {}", response.path, response.status));
         }
