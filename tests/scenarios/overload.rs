@@ -44,14 +44,22 @@ pub async fn run(cluster: &mut Cluster, seed: &SeededRng, size: Size) -> Result<
     let crowded = shop.open_drop(STOCK, 0).await?;
     let quiet = shop.with_new_creator("potter").await?.open_drop(STOCK, 0).await?;
     let others = (OTHERS_PER_SECOND * size.duration.as_secs_f64()) as usize;
-    let holds = try_join_all((0..others).map(|number| hold(&shop, &crowded, number))).await?;
+    let per_trial = others / 4;
+    let all_holds = others + CLIENTS.len() * per_trial;
+    let holds = try_join_all((0..all_holds).map(|number| hold(&shop, &crowded, number))).await?;
+    let pay_hold = |number: usize| pay(shop.clone(), holds[number].clone(), number);
     for id in cluster.ids() {
         cluster.set_sync_delay(id, size.sync)?;
     }
 
+    // Payments take a part of each batch, so the two rates compare only if both have them.
     let mut best_rate = 0_f64;
-    for clients in CLIENTS {
-        best_rate = best_rate.max(rate_of(&shop, &crowded, clients, size.duration / 4).await);
+    for (trial, clients) in CLIENTS.into_iter().enumerate() {
+        let first_hold = others + trial * per_trial;
+        let paying = spread(per_trial, size.duration / 4, |number| pay_hold(first_hold + number));
+        let (rate, payments) = tokio::join!(rate_of(&shop, &crowded, clients, size.duration / 4), paying);
+        payments?;
+        best_rate = best_rate.max(rate);
     }
 
     // Like a real prober, this one does not share the connections of the crowd.
@@ -61,7 +69,7 @@ pub async fn run(cluster: &mut Cluster, seed: &SeededRng, size: Size) -> Result<
     let (crowd, quiet_orders, payments, probes) = tokio::try_join!(
         spread(orders, size.duration, |number| order(shop.clone(), crowded.clone(), "crowd", number)),
         spread(others, size.duration, |number| order(shop.clone(), quiet.clone(), "quiet", number)),
-        spread(others, size.duration, |number| pay(shop.clone(), holds[number].clone(), number)),
+        spread(others, size.duration, pay_hold),
         spread(others, size.duration, |number| probe(shop.clone(), prober.clone(), number)),
     )?;
     let took = began.elapsed();
