@@ -71,9 +71,8 @@ impl Row {
 
     /// Whether it knows no leader that a majority answers.
     pub fn lacks_quorum(&self) -> bool {
-        // The check also fails while a majority responds, if its disks hang or this node stutters.
-        let has_other_cause = |alarm: &str| alarm.ends_with("commits no entries") || alarm.contains("is stalled");
-        self.alarms.iter().any(|alarm| name_of(alarm) == "quorum" && !has_other_cause(alarm))
+        // The check also fails while a majority responds but its disks hang, which other alarms explain.
+        self.alarms.iter().any(|alarm| name_of(alarm) == "quorum" && !alarm.ends_with("commits no entries"))
     }
 
     /// Whether the certificate of its public port has expired. Only operators are told.

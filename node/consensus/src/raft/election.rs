@@ -18,6 +18,7 @@ use openraft::raft::TransferLeaderRequest;
 use tokio::time::{Instant, sleep, sleep_until, timeout};
 
 use super::consensus::{Consensus, Inner};
+use super::failure_detector::Stalls;
 use super::peer_client::call_peer;
 use super::settings::ConsensusSettings;
 use crate::backoff::random_u32;
@@ -40,26 +41,23 @@ pub(super) async fn run_timer(consensus: &Consensus) -> Result<(), Fatal<TypeCon
     let Inner { raft, detector, settings, lost_entries, .. } = &*consensus.0;
     let current_vote = || raft.server_metrics().borrow_watched().vote;
     let mut timer = Timer::new(current_vote(), random_wait(settings), Instant::now());
-    let mut caught_up_at = Instant::now();
+    let mut stalls = Stalls::default();
     let due_at = |timer: &Timer| timer.due_at(detector.last_sign_at(), detector.timeout(Instant::now()));
 
     loop {
         let now = Instant::now();
         let leads = consensus.leader() == Some(consensus.node_id());
         let next_check = now + settings.heartbeat();
-        let wake_at = if leads { next_check } else { due_at(&timer).max(caught_up_at).clamp(now, next_check) };
+        let wake_at = if leads { next_check } else { due_at(&timer).clamp(now, next_check) };
         sleep_until(wake_at).await;
 
         let stall = wake_at.elapsed();
         if stall > settings.heartbeat() {
-            // This node has not read its messages yet, and the leader may have been stalled with it.
-            // Further stalls do not extend that wait, since it may be the only node that can win an election.
-            if wake_at > caught_up_at {
-                caught_up_at = Instant::now() + 2 * settings.heartbeat();
-            }
-
-            let stutters = detector.record_stall(stall, Instant::now());
-            if leads && stutters {
+            detector.record_delay(stall, Instant::now());
+            if !leads {
+                // It has not read its messages yet, and the leader may have been stalled with it.
+                sleep(2 * settings.heartbeat()).await;
+            } else if stalls.are_too_many_with(stall, Instant::now()) {
                 // The followers have learnt to wait for this leader, so they would never replace it.
                 let outcome = consensus.hand_over().await;
                 tracing::warn!(?outcome, "this leader is stalled most of the time, and has tried to hand over");
@@ -67,7 +65,7 @@ pub(super) async fn run_timer(consensus: &Consensus) -> Result<(), Fatal<TypeCon
         }
 
         timer.observe(current_vote(), Instant::now());
-        if leads || Instant::now() < due_at(&timer).max(caught_up_at) {
+        if leads || Instant::now() < due_at(&timer) {
             continue;
         }
 

@@ -35,22 +35,12 @@ struct Seen {
     delayed_at: Instant,
     /// When this node first promised its vote after `heard_at`.
     promised_at: Option<Instant>,
-    /// The recent stalls of this process, each with its end.
-    stalls: Vec<(Duration, Instant)>,
-    stuttered_at: Option<Instant>,
 }
 
 impl FailureDetector {
     pub(super) fn new(settings: &ConsensusSettings, now: Instant) -> Self {
-        let seen = Seen {
-            term: None,
-            heard_at: now,
-            longest_delay: Duration::ZERO,
-            delayed_at: now,
-            promised_at: None,
-            stalls: Vec::new(),
-            stuttered_at: None,
-        };
+        let seen =
+            Seen { term: None, heard_at: now, longest_delay: Duration::ZERO, delayed_at: now, promised_at: None };
         FailureDetector {
             heartbeat: settings.heartbeat(),
             configured_timeout: Duration::from_millis(settings.election_max_ms),
@@ -96,28 +86,6 @@ impl FailureDetector {
         }
     }
 
-    /// Records a stall of this process, and returns whether that makes it a stutter. If so, the count begins anew.
-    pub(super) fn record_stall(&self, stall: Duration, now: Instant) -> bool {
-        self.record_delay(stall, now);
-
-        let mut seen = self.seen();
-        seen.stalls.retain(|(_, ended_at)| now < *ended_at + STUTTER_WINDOW);
-        seen.stalls.push((stall, now));
-
-        let stalled: Duration = seen.stalls.iter().map(|(stall, _)| *stall).sum();
-        let stutters = seen.stalls.len() >= STUTTER_STALLS && stalled >= STUTTER_WINDOW / 2;
-        if stutters {
-            seen.stalls.clear();
-            seen.stuttered_at = Some(now);
-        }
-        stutters
-    }
-
-    /// Stays true until a stutter that goes on has been noticed again, so that readiness does not flap.
-    pub(super) fn stutters(&self, now: Instant) -> bool {
-        self.seen().stuttered_at.is_some_and(|at| now < at + STUTTER_WINDOW + STUTTER_WINDOW / 4)
-    }
-
     /// Records a granted pre-vote. Only the first counts, or a candidate that never wins would keep this node from
     /// standing itself.
     pub(super) fn record_promise(&self, now: Instant) {
@@ -150,6 +118,25 @@ impl FailureDetector {
     }
 }
 
+/// The recent stalls of this process, each with its end.
+#[derive(Default)]
+pub(super) struct Stalls(Vec<(Duration, Instant)>);
+
+impl Stalls {
+    /// Adds a stall, and returns whether the process stutters. If so, the count begins anew.
+    pub(super) fn are_too_many_with(&mut self, stall: Duration, now: Instant) -> bool {
+        self.0.retain(|(_, ended_at)| now < *ended_at + STUTTER_WINDOW);
+        self.0.push((stall, now));
+
+        let stalled: Duration = self.0.iter().map(|(stall, _)| *stall).sum();
+        let stutters = self.0.len() >= STUTTER_STALLS && stalled >= STUTTER_WINDOW / 2;
+        if stutters {
+            self.0.clear();
+        }
+        stutters
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -170,26 +157,13 @@ mod tests {
     fn only_a_process_that_is_mostly_stalled_stutters() {
         let start = Instant::now();
         let noticed_at = |stall_ms: u32, every_ms: u32| {
-            let detector = FailureDetector::new(&ConsensusSettings::default(), start);
-            (1..20).find(|number| detector.record_stall(stall_ms * MS, start + number * every_ms * MS))
+            let mut stalls = Stalls::default();
+            (1..20).find(|number| stalls.are_too_many_with(stall_ms * MS, start + number * every_ms * MS))
         };
 
         assert_eq!(noticed_at(800, 1_000), Some(3));
         assert_eq!(noticed_at(300, 1_000), None);
         assert_eq!(noticed_at(2_500, 10_000), None);
-    }
-
-    #[test]
-    fn a_stutter_is_reported_without_a_gap_until_shortly_after_its_end() {
-        let start = Instant::now();
-        let detector = FailureDetector::new(&ConsensusSettings::default(), start);
-
-        for second in 1..=12 {
-            let now = start + second * 1_000 * MS;
-            assert_eq!(detector.stutters(now), second > 4, "in second {second}");
-            detector.record_stall(600 * MS, now);
-        }
-        assert!(!detector.stutters(start + 17_000 * MS));
     }
 
     #[test]

@@ -103,15 +103,12 @@ impl Consensus {
             round_trips.is_in_touch(grace)
         };
         let is_stuck = is_in_touch && round_trips.stuck.is_some_and(|(_, since)| since.elapsed() >= grace);
-        // A leader that stutters hands over instead, so one node stays ready even if all of them stutter.
-        let stutters = is_in_touch && !known.is_leader && self.0.detector.stutters(Instant::now());
 
         [
             Check::new("leader", is_in_touch || known.leader.is_some(), || "no leader is known".to_owned()),
             // What fails on all nodes together must have one of these two names, which probes for the catalogue exclude.
-            Check::new("quorum", is_in_touch && !is_stuck && !stutters, || match known.leader {
+            Check::new("quorum", is_in_touch && !is_stuck, || match known.leader {
                 _ if is_stuck => "the leader commits no entries".to_owned(),
-                _ if stutters => "this node is stalled most of the time".to_owned(),
                 Some(leader) if known.has_quorum && !known.is_leader => {
                     format!("this node hears node {leader}, which leads, but reaches no majority through it")
                 }
