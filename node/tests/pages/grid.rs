@@ -145,7 +145,7 @@ async fn a_stranger_fills_one_order_without_javascript() {
 
 #[tokio::test]
 async fn a_protected_drop_takes_the_code_in_the_bar_and_then_holds_the_item() {
-    let shop = kiln(json!({"protected": true})).await;
+    let shop = kiln(json!({"protected": true, "per_customer_limit": 3})).await;
     let (mut ada, address) = (stranger(&shop), email("ada"));
     let asked = send(&mut ada, CART, &[("sku", "mug"), ("email", &address)], true).await;
     assert!(asked.text.contains("name=\"email_code\"") && !asked.text.contains("<html"), "{}", asked.text);
