@@ -387,7 +387,8 @@ fn start_services(
     let backend = shop.clone();
     tokio::spawn({
         let backend = backend.clone();
-        async move { tokio::join!(backend.wait_recovered(), backend.poll_peers()) }
+        let consensus = consensus.clone();
+        async move { tokio::join!(backend.wait_recovered(), backend.poll_peers(), consensus.health().stalls().watch()) }
     });
     let gateways = Gateways::with_stripe(shop.clone(), options.gateway.clone());
     let worker = PaymentWorker::new(

@@ -137,12 +137,14 @@ impl NodeBackend {
                 let (mut statuses, mut settings) = (BTreeMap::new(), BTreeMap::new());
                 let mut loads = BTreeMap::new();
                 let mut unreached = BTreeMap::new();
+                let mut steadiness = BTreeMap::new();
                 let mut own_unreached = Unreached::default();
                 for (id, (report, digests)) in join_all(requests).await {
                     if let Some(report) = report {
                         statuses.insert(id, report.status);
                         loads.extend(report.load.map(|load| (id, load)));
                         unreached.insert(id, report.unreached);
+                        steadiness.insert(id, report.steadiness);
                     } else {
                         own_unreached.0.insert(id);
                     }
@@ -153,11 +155,13 @@ impl NodeBackend {
                 settings.extend(health.settings().map(|digests| (own.node_id, digests.clone())));
                 health.set_unreached(own_unreached.clone());
                 unreached.insert(own.node_id, own_unreached);
+                steadiness.insert(own.node_id, health.stalls().steadiness(tokio::time::Instant::now()));
                 let mut assessment = assessor.assess(&Poll {
                     own: &own,
                     others: &statuses,
                     settings: settings.iter().map(|(id, digests)| (*id, digests)).collect(),
                     unreached,
+                    steadiness,
                     elapsed: polled_at.elapsed(),
                 });
                 for (id, alarm) in self.consensus.clock().alarms() {
@@ -207,8 +211,8 @@ impl NodeBackend {
         asking.await
     }
 
-    /// A leader that is behind, or that its followers cannot call, keeps them from selling, and its heartbeats keep
-    /// them from electing another. Returns whether it has tried to hand over.
+    /// A leader that is behind, that stutters, or that its followers cannot call, keeps them from selling, and its
+    /// heartbeats keep them from electing another. Returns whether it has tried to hand over.
     async fn hand_over_to_better_leader(&self) -> bool {
         let assessment = self.consensus.health().latest();
         if assessment.leader != Some(self.consensus.node_id()) || assessment.better_leaders.is_empty() {
@@ -221,6 +225,10 @@ impl NodeBackend {
             Err(raft::TransferError::NoCandidate) => false,
             outcome if assessment.behind.contains(&self.consensus.node_id()) => {
                 tracing::warn!(?outcome, "this leader is still applying older entries, and has tried to hand over");
+                true
+            }
+            outcome if assessment.stuttering.contains(&self.consensus.node_id()) => {
+                tracing::warn!(?outcome, "this leader is stalled most of the time, and has tried to hand over");
                 true
             }
             // The new leader cannot call this node either, so the outcome says nothing.
@@ -345,12 +353,14 @@ impl Backend for NodeBackend {
         let recovered = self.recovered.load(Ordering::Acquire);
         let member = self.consensus.members().contains_key(&self.consensus.node_id());
         let [leader, quorum] = self.consensus.leader_checks();
+        let stutters = self.consensus.health().latest().stuttering.contains(&self.consensus.node_id());
         let behind = self.applied_lag();
         let mut checks = vec![
             Check::new("recovered", recovered, || "catching up with the entries from before the start".to_owned()),
             Check::new("member", member, || "this node is not a member of the cluster (yet)".to_owned()),
             leader,
             quorum,
+            Check::new("stalls", !stutters, || "its process is stalled most of the time".to_owned()),
             Check::new("applied_lag", behind <= READY_LAG_ENTRIES, || {
                 format!("{behind} entries behind; the limit is {READY_LAG_ENTRIES}")
             }),

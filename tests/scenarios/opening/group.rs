@@ -19,8 +19,8 @@ use tokio::time::Instant;
 
 use super::visitor::{Outcome, Person, Pressed, Visitor, email};
 
-/// How many visitors of a group arrive or pay at the same time. More would stall the nodes of an unoptimised build.
-const CONCURRENCY: usize = if cfg!(debug_assertions) { 16 } else { 64 };
+/// How many visitors of a group arrive or pay at the same time.
+const CONCURRENCY: usize = 64;
 
 /// The first step.
 #[derive(Serialize, Deserialize)]

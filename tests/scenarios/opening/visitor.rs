@@ -151,14 +151,10 @@ impl Visitor {
         Ok(visitor)
     }
 
-    /// On a busy machine a node may refuse streams for a moment, and a page then asks again.
     async fn start_stream(&mut self) -> Result<()> {
-        wait::until_every(RETRY_DELAY, "a stream", PATIENCE, async || {
-            let status = self.stream.insert(self.browser.open_stream(&self.live_path).await?).status().await?;
-            ensure!(status == 200, "the stream of visitor {} has status {status}", self.person.number);
-            Ok(())
-        })
-        .await
+        let status = self.stream.insert(self.browser.open_stream(&self.live_path).await?).status().await?;
+        ensure!(status == 200, "the stream of visitor {} has status {status}", self.person.number);
+        Ok(())
     }
 
     /// Opens the second connection, which a browser has left from loading the page's files.

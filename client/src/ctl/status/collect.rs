@@ -273,9 +273,13 @@ fn merge(
                 row.alarms.push(alarm.clone());
             }
         }
-        let disk_is_full = row.disk_is_full();
-        for alarm in seen_alarms.filter(|alarm| !(disk_is_full && name_of(alarm) == "disk")) {
-            row.is_behind |= matches!(name_of(alarm), "replication" | "apply");
+        for alarm in seen_alarms {
+            // The node's own checks have these two as well.
+            let name = name_of(alarm);
+            if matches!(name, "disk" | "stalls") && row.alarms.iter().any(|known| name_of(known) == name) {
+                continue;
+            }
+            row.is_behind |= matches!(name, "replication" | "apply");
             row.alarms.push(alarm.clone());
         }
         row.takes_entries = seen.is_none_or(|seen| seen.takes_entries);

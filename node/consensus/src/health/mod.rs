@@ -12,6 +12,7 @@
 //!  replication   acknowledges no heartbeats, or stores no entries it lacks    no        no
 //!                stores them too slowly                                       no
 //!  apply         applies no committed entries, or too slowly                  no
+//!  stalls        is stalled most of the time, while a voter runs steadily      no
 //!  commit        leads, and commits no entries
 //!  settings      differs in options that must be the same on every node
 //!  clock         has a wrong clock; added from `clock/node_clock.rs`
@@ -21,6 +22,7 @@ mod links;
 mod load;
 mod progress;
 mod settings;
+mod stalls;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, OnceLock};
@@ -34,6 +36,8 @@ pub use self::load::Load;
 use self::progress::{Pace, Progress, SLOW_AFTER, STALLED_AFTER};
 pub(crate) use self::settings::Reported;
 pub use self::settings::{Agreement, Digests};
+pub use self::stalls::Stalls;
+pub(crate) use self::stalls::Steadiness;
 use crate::raft::{NodeStatus, Role};
 
 /// The most time that one poll accounts for. If this node was paused, it has seen nothing of the others meanwhile.
@@ -49,6 +53,7 @@ pub struct Health {
     load: ArcSwapOption<Load>,
     peer_loads: ArcSwap<BTreeMap<u64, Load>>,
     unreached: ArcSwap<Unreached>,
+    stalls: Stalls,
 }
 
 impl Health {
@@ -94,6 +99,10 @@ impl Health {
         self.unreached.store(Arc::new(unreached));
     }
 
+    pub fn stalls(&self) -> &Stalls {
+        &self.stalls
+    }
+
     pub(crate) fn publish(&self, assessment: Assessment) {
         self.latest.store(assessment.into());
     }
@@ -109,7 +118,10 @@ pub struct Assessment {
     /// The members that may have the whole log, but are far from having applied it, as after a restart. No order would
     /// get its outcome from such a leader.
     pub behind: BTreeSet<u64>,
-    /// If no majority can call the leader, or it is behind, the voters that should take over.
+    /// The members that are stalled most of the time, while a voter runs steadily. When all machines lack CPU time,
+    /// neither another leader nor another node for the visitors would help.
+    pub stuttering: BTreeSet<u64>,
+    /// If no majority can call the leader, or it is behind or stutters, the voters that should take over.
     pub better_leaders: BTreeSet<u64>,
     pub members: BTreeMap<u64, MemberHealth>,
 }
@@ -118,6 +130,11 @@ impl Assessment {
     /// The members that do not count towards a majority, even if they respond.
     pub fn stalled(&self) -> BTreeSet<u64> {
         self.members.iter().filter(|(_, member)| !member.takes_entries).map(|(id, _)| *id).collect()
+    }
+
+    /// The members that would hardly sell if they led.
+    pub fn unfit_leaders(&self) -> BTreeSet<u64> {
+        &self.behind | &self.stuttering
     }
 }
 
@@ -147,6 +164,8 @@ pub(crate) struct Poll<'a> {
     pub settings: BTreeMap<u64, &'a Digests>,
     /// Of this node and of those that responded.
     pub unreached: BTreeMap<u64, Unreached>,
+    /// Of this node and of those that responded.
+    pub steadiness: BTreeMap<u64, Steadiness>,
     /// Since the previous poll.
     pub elapsed: Duration,
 }
@@ -154,6 +173,10 @@ pub(crate) struct Poll<'a> {
 impl Poll<'_> {
     fn status(&self, id: u64) -> Option<&NodeStatus> {
         if id == self.own.node_id { Some(self.own) } else { self.others.get(&id) }
+    }
+
+    fn with_steadiness(&self, wanted: Steadiness) -> BTreeSet<u64> {
+        self.steadiness.iter().filter(|(_, reported)| **reported == wanted).map(|(id, _)| *id).collect()
     }
 
     /// The leader of the highest term that has one.
@@ -234,11 +257,24 @@ impl Assessor {
         let stalled = assessment.stalled().into_iter().filter(|id| is_voter(*id)).count();
         assessment.writes_blocked |= stalled > 0 && voters - stalled <= voters / 2;
 
+        let voter_ids: BTreeSet<u64> = members.keys().copied().filter(|id| is_voter(*id)).collect();
+        let steady = &poll.with_steadiness(Steadiness::Steady) & &voter_ids;
+        if steady.iter().any(|id| assessment.members[id].healthy) {
+            assessment.stuttering = poll.with_steadiness(Steadiness::Stuttering);
+        }
+        for (id, health) in &mut assessment.members {
+            if assessment.stuttering.contains(id) {
+                health.fail("stalls: its process is stalled most of the time".to_owned());
+            }
+        }
+
         assessment.behind = self.find_behind(poll);
         if let Some(leader) = assessment.leader {
-            let voter_ids = members.keys().copied().filter(|id| is_voter(*id)).collect();
+            let successors = &self.links.successors(leader, &voter_ids) - &assessment.unfit_leaders();
             if self.links.lacks_majority(leader, &voter_ids) || assessment.behind.contains(&leader) {
-                assessment.better_leaders = &self.links.successors(leader, &voter_ids) - &assessment.behind;
+                assessment.better_leaders = successors;
+            } else if assessment.stuttering.contains(&leader) {
+                assessment.better_leaders = &successors & &steady;
             }
         }
         assessment

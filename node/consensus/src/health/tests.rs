@@ -47,6 +47,7 @@ fn poll(assessor: &mut Assessor, mut others: Statuses, seconds: u64) -> Assessme
         others: &others,
         settings: BTreeMap::new(),
         unreached: BTreeMap::new(),
+        steadiness: BTreeMap::new(),
         elapsed: Duration::from_secs(seconds),
     })
 }
@@ -151,6 +152,7 @@ fn a_node_with_other_settings_is_named_with_the_options_and_one_that_reports_non
         others: &others,
         settings,
         unreached: BTreeMap::new(),
+        steadiness: BTreeMap::new(),
         elapsed: Duration::ZERO,
     });
     assert_eq!(alarms(&assessment), ["3 settings"]);
@@ -173,8 +175,14 @@ fn with_links(polls: usize, reports: &[(u64, &[u64])]) -> Assessment {
     others.retain(|id, _| unreached.contains_key(id));
 
     let mut assessor = Assessor::default();
-    let poll =
-        Poll { own: &own, others: &others, settings: BTreeMap::new(), unreached, elapsed: Duration::from_secs(1) };
+    let poll = Poll {
+        own: &own,
+        others: &others,
+        settings: BTreeMap::new(),
+        unreached,
+        steadiness: BTreeMap::new(),
+        elapsed: Duration::from_secs(1),
+    };
     for _ in 1..polls {
         assessor.assess(&poll);
     }
@@ -221,4 +229,39 @@ fn a_leader_that_is_still_applying_its_log_hands_over_to_a_node_that_is_not() {
     let after_a_followers_restart = with_applied([600, 100, 600]);
     assert_eq!(after_a_followers_restart.behind, [2].into());
     assert!(after_a_followers_restart.better_leaders.is_empty());
+}
+
+fn with_steadiness(reports: [Steadiness; 3]) -> Assessment {
+    let mut others = cluster_at(50);
+    let own = others.remove(&1).unwrap();
+    Assessor::default().assess(&Poll {
+        own: &own,
+        others: &others,
+        settings: BTreeMap::new(),
+        unreached: BTreeMap::new(),
+        steadiness: (1..).zip(reports).collect(),
+        elapsed: Duration::from_secs(1),
+    })
+}
+
+#[test]
+fn a_node_that_stutters_is_named_and_leaves_the_lead_to_a_steady_one() {
+    use Steadiness::{Steady, Stuttering, Uneven};
+
+    let of_follower = with_steadiness([Steady, Stuttering, Uneven]);
+    assert_eq!(alarms(&of_follower), ["2 stalls"]);
+    assert_eq!(of_follower.unfit_leaders(), [2].into());
+    assert!(of_follower.better_leaders.is_empty());
+
+    assert_eq!(with_steadiness([Stuttering, Uneven, Steady]).better_leaders, [3].into());
+}
+
+#[test]
+fn nothing_changes_while_all_nodes_lack_cpu_time() {
+    use Steadiness::{Stuttering, Uneven};
+
+    let assessment = with_steadiness([Stuttering, Stuttering, Uneven]);
+    assert_eq!(alarms(&assessment), [""; 0]);
+    assert!(assessment.stuttering.is_empty());
+    assert!(assessment.better_leaders.is_empty());
 }

@@ -193,11 +193,11 @@ impl Consensus {
         transfer::transfer_to(&self.0.raft, &self.status(), self.leadership(), to, alive_ms).await
     }
 
-    /// Transfers leadership to the most up-to-date follower, preferably one that is not behind and has no disk alarm.
+    /// Transfers leadership to the most up-to-date follower, preferably one that keeps up and has no disk alarm.
     /// Returns the current leader, if known.
     pub fn hand_over(&self) -> BoxFuture<'_, Result<Option<u64>, TransferError>> {
         Box::pin(async move {
-            let unfit = &self.0.disk.unfit_leaders() | &self.health().latest().behind;
+            let unfit = &self.0.disk.unfit_leaders() | &self.health().latest().unfit_leaders();
             match self.hand_over_excluding(&unfit).await {
                 Err(TransferError::NoCandidate) => self.hand_over_excluding(&BTreeSet::new()).await,
                 outcome => outcome,

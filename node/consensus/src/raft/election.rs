@@ -18,7 +18,6 @@ use openraft::raft::TransferLeaderRequest;
 use tokio::time::{Instant, sleep, sleep_until, timeout};
 
 use super::consensus::{Consensus, Inner};
-use super::failure_detector::Stalls;
 use super::peer_client::call_peer;
 use super::settings::ConsensusSettings;
 use crate::backoff::random_u32;
@@ -41,7 +40,6 @@ pub(super) async fn run_timer(consensus: &Consensus) -> Result<(), Fatal<TypeCon
     let Inner { raft, detector, settings, lost_entries, .. } = &*consensus.0;
     let current_vote = || raft.server_metrics().borrow_watched().vote;
     let mut timer = Timer::new(current_vote(), random_wait(settings), Instant::now());
-    let mut stalls = Stalls::default();
     let due_at = |timer: &Timer| timer.due_at(detector.last_sign_at(), detector.timeout(Instant::now()));
 
     loop {
@@ -57,10 +55,6 @@ pub(super) async fn run_timer(consensus: &Consensus) -> Result<(), Fatal<TypeCon
             if !leads {
                 // It has not read its messages yet, and the leader may have been stalled with it.
                 sleep(2 * settings.heartbeat()).await;
-            } else if stalls.are_too_many_with(stall, Instant::now()) {
-                // The followers have learnt to wait for this leader, so they would never replace it.
-                let outcome = consensus.hand_over().await;
-                tracing::warn!(?outcome, "this leader is stalled most of the time, and has tried to hand over");
             }
         }
 

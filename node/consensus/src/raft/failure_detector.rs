@@ -14,9 +14,6 @@ use super::settings::ConsensusSettings;
 const MEMORY: Duration = Duration::from_secs(30);
 /// The timeout grows to at most this multiple of the configured one, which is less than openraft's lease.
 const GROWTH_MAX: u32 = 4;
-/// A process stutters if at least this many stalls have taken half of this time.
-const STUTTER_STALLS: usize = 3;
-const STUTTER_WINDOW: Duration = Duration::from_secs(4);
 
 pub(super) struct FailureDetector {
     heartbeat: Duration,
@@ -118,25 +115,6 @@ impl FailureDetector {
     }
 }
 
-/// The recent stalls of this process, each with its end.
-#[derive(Default)]
-pub(super) struct Stalls(Vec<(Duration, Instant)>);
-
-impl Stalls {
-    /// Adds a stall, and returns whether the process stutters. If so, the count begins anew.
-    pub(super) fn are_too_many_with(&mut self, stall: Duration, now: Instant) -> bool {
-        self.0.retain(|(_, ended_at)| now < *ended_at + STUTTER_WINDOW);
-        self.0.push((stall, now));
-
-        let stalled: Duration = self.0.iter().map(|(stall, _)| *stall).sum();
-        let stutters = self.0.len() >= STUTTER_STALLS && stalled >= STUTTER_WINDOW / 2;
-        if stutters {
-            self.0.clear();
-        }
-        stutters
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -151,19 +129,6 @@ mod tests {
             detector.record_leader(*term, start + *ms * MS);
         }
         detector.timeout(start + asked_ms * MS)
-    }
-
-    #[test]
-    fn only_a_process_that_is_mostly_stalled_stutters() {
-        let start = Instant::now();
-        let noticed_at = |stall_ms: u32, every_ms: u32| {
-            let mut stalls = Stalls::default();
-            (1..20).find(|number| stalls.are_too_many_with(stall_ms * MS, start + number * every_ms * MS))
-        };
-
-        assert_eq!(noticed_at(800, 1_000), Some(3));
-        assert_eq!(noticed_at(300, 1_000), None);
-        assert_eq!(noticed_at(2_500, 10_000), None);
     }
 
     #[test]

@@ -15,7 +15,7 @@ use super::identity_check;
 use super::network::describe;
 use super::peers::{Link, Peers};
 use super::status::{self, NodeStatus};
-use crate::health::{Load, Unreached};
+use crate::health::{Load, Steadiness, Unreached};
 
 /// Timeout of a call with small messages.
 const PEER_TIMEOUT: Duration = Duration::from_secs(2);
@@ -42,6 +42,7 @@ pub(crate) struct PeerReport {
     pub status: NodeStatus,
     pub load: Option<Load>,
     pub unreached: Unreached,
+    pub steadiness: Steadiness,
 }
 
 impl Consensus {
@@ -72,7 +73,8 @@ impl Consensus {
             let response = client.status(admin_pb::StatusRequest {}).await?;
             let load = Load::read(response.metadata());
             let unreached = Unreached::read(response.metadata());
-            Ok(response.map(|response| PeerReport { status: status::from_pb(response), load, unreached }))
+            let steadiness = Steadiness::read(response.metadata());
+            Ok(response.map(|response| PeerReport { status: status::from_pb(response), load, unreached, steadiness }))
         };
         call_peer(node, call).await
     }

@@ -253,6 +253,7 @@ impl admin_pb::admin_server::Admin for AdminService {
         response.metadata_mut().insert(status::CLOCK_HEADER, crate::clock::now().0.into());
         older_release::write_active_version(&self.services.consensus()?.reader, response.metadata_mut());
         self.services.health().unreached().write(response.metadata_mut());
+        self.services.health().stalls().steadiness(tokio::time::Instant::now()).write(response.metadata_mut());
         if let Some(load) = self.services.health().load() {
             load.write(response.metadata_mut());
         }

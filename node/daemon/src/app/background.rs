@@ -6,7 +6,7 @@ use anyhow::Context;
 use livedrop_config::NodeConfig;
 use livedrop_domain::shipping;
 use livedrop_store::Reader;
-use tokio::runtime::Runtime;
+use tokio::runtime::{Builder, Runtime};
 use tokio_util::sync::CancellationToken;
 
 use super::cluster::Cluster;
@@ -48,6 +48,19 @@ pub(super) fn spawn_all(
     founder::spawn_noting(config, consensus, stop);
     let log_max_bytes = config.raft.keep_bytes as u64;
     tokio::spawn(retention::run_log_trimmer(consensus.clone(), reader.clone(), log_max_bytes, stop.clone()));
+}
+
+/// Watches for stalls of this process, on a thread of its own.
+pub(super) fn spawn_stall_watch(consensus: &Consensus, stop: &CancellationToken) -> anyhow::Result<()> {
+    let consensus = consensus.clone();
+    let stop = stop.clone();
+    let watch = move || {
+        let runtime = Builder::new_current_thread().enable_time().build().expect("timers need nothing of the system");
+        runtime.block_on(stop.run_until_cancelled(consensus.health().stalls().watch()));
+    };
+
+    std::thread::Builder::new().name("stall-watch".to_owned()).spawn(watch).context("starting a thread")?;
+    Ok(())
 }
 
 /// The keys of delivery addresses on this node, without those that are over.

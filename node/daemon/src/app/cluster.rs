@@ -92,6 +92,7 @@ impl Cluster {
         let pictures = background::open_pictures(config, &consensus)?;
         peer_services.set_pictures(pictures.files().clone());
         background::spawn_all(config, &consensus, &reader, &proposer, consensus_runtime, stop);
+        background::spawn_stall_watch(&consensus, stop)?;
 
         spawn_membership(startup, &consensus, &reader, &proposer, &peer_services);
         let removal = members::wait_until_removed(consensus.clone(), reader.clone(), stop.clone());

@@ -46,7 +46,8 @@ impl VisitorWatch {
     /// The other checks do not count. A node that fails them still passes orders on, and under load all may lag at once.
     fn can_sell(&self) -> bool {
         let checks = self.state.backend.checks();
-        checks.iter().filter(|check| matches!(check.name, "leader" | "quorum")).all(|check| check.problem.is_none())
+        let mut decisive = checks.iter().filter(|check| matches!(check.name, "leader" | "quorum" | "stalls"));
+        decisive.all(|check| check.problem.is_none())
     }
 
     async fn wait_until_unable_to_sell(&self) {

@@ -151,6 +151,7 @@ fn cluster(doctor: &Doctor) -> Vec<Finding> {
                 Some("link") => {
                     "Check the firewalls and routes between the two. Every node must reach every peer port."
                 }
+                Some("stalls") => "Check whether its machine swaps, or has used up its share of the CPU.",
                 _ => status,
             };
             check.warning(format!("Node {}: {alarm}.", node.id), advice)
