@@ -7,10 +7,9 @@
 //!         └──── log: those without a mail are given back ◄── the drop is sold out or paused
 //! ```
 //!
-//! The log has a cursor for each broadcast and the ranges of people that are being written to, whatever their number. The
-//! ranges of a leader that died are given up: it is unknown which of them got their mail, and a second one would annoy
-//! them. A creator's message is never repeated by later news, so its ranges are small, and those of a dead leader are sent
-//! again with the same `Message-ID`. Its recipients whom the relay puts off move to the mail queue.
+//! The log has a cursor for each broadcast and the ranges of people that are being written to, whatever their number. It
+//! is unknown who in the ranges of a dead leader got their mail. One range may be all that a small creator has, so they are
+//! sent again with the same `Message-ID`. Recipients of a creator's message whom the relay puts off move to the mail queue.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -47,11 +46,11 @@ const TRIES_MAX: u32 = 3;
 const REFUSALS_MAX: u32 = 5;
 /// That pause, and the longest one after a command that was not accepted.
 const PAUSE: Duration = Duration::from_secs(5);
-/// A range of a node that does not report it is given up after this time.
+/// A range of a node that does not report it is taken over after this time.
 const SILENCE_MAX: Duration = Duration::from_secs(60);
 /// How long the next leader takes no range while a former one may give people back.
 const HANDOVER_TIME: Duration = Duration::from_secs(5);
-/// How long a former leader finishes its ranges. It is less than the time after which the next one gives them up.
+/// How long a former leader finishes its ranges. It is less than the time after which the next one takes them over.
 const FINISH_TIMEOUT: Duration = Duration::from_secs(45);
 
 pub struct NewsSender {
@@ -214,7 +213,7 @@ impl NewsSender {
         self.ranges.iter().filter(|range| range.fresh() > 0).map(|range| range.broadcast.creator_id).collect()
     }
 
-    /// Looks at the open broadcasts: ends those that are over, gives up silent ranges, and renews the agenda.
+    /// Looks at the open broadcasts: ends those that are over, takes silent ranges over, and renews the agenda.
     async fn look(&mut self) {
         self.look_at = Instant::now() + LOOK_INTERVAL;
         self.worker.mark_refused(&mut self.refused).await;
@@ -231,8 +230,11 @@ impl NewsSender {
         self.update_ranges(&open);
         let mut advances = Vec::new();
         for Abandoned { seen, range } in self.abandoned_ranges(&open) {
-            if seen.broadcast.kind == Kind::Message && seen.relevance != Relevance::Over {
-                self.take_again(&seen.broadcast, range).await;
+            // Entrants are listed by their aliases, so their range cannot be found again.
+            if seen.broadcast.kind != Kind::Draw && seen.relevance != Relevance::Over {
+                if seen.relevance != Relevance::NotNow {
+                    self.take_again(&seen.broadcast, range).await;
+                }
                 continue;
             }
             let TakenRange { node, after, recipients: unknown, .. } = *range;
@@ -302,7 +304,7 @@ impl NewsSender {
         abandoned
     }
 
-    /// Takes over a range of a message, and sends to all of it. If that fails, a later look finds the range again.
+    /// Takes over a range, and sends to all of it. If that fails, a later look finds the range again.
     async fn take_again(&mut self, broadcast: &Broadcast, taken: &TakenRange) {
         let Some(range) = Range::find_again(&*self.worker.backend, broadcast.clone(), taken).await else { return };
         let next = NextRange { taken_from: Some(taken.node), ..range.to_next(self.worker.node_id) };
@@ -380,14 +382,17 @@ impl NewsSender {
         let now = self.worker.backend.now();
         let Ok(read) = read_state(&*self.worker.backend, |view| Seen::read(view, key, now)) else { return false };
         let room = read.value.as_ref().map_or(0, |seen| self.room(seen));
-        let Some(Seen { broadcast, .. }) = read.value.filter(|_| room > 0) else {
-            self.agenda.remove(key);
-            return true;
+        let broadcast = match read.value {
+            Some(seen) if room > 0 => seen.broadcast,
+            _ => {
+                self.agenda.remove(key);
+                return true;
+            }
         };
 
         let per_second = u64::from(self.mailer.per_second) / creators as u64;
+        // These are the people who may get it twice if this node dies.
         let max = match broadcast.kind {
-            // These are the people who may get it twice if this node dies.
             Kind::Message => (per_second / 4).clamp(4, 100),
             _ => (2 * per_second).clamp(10, 1_000),
         };
@@ -436,22 +441,19 @@ impl NewsSender {
         }
         // A recipient who was refused before may have a wrong address, and so is a poor probe of the relay.
         let is_probe = self.worker.allowance().is_down(Priority::News);
-        let next_range = |ranges: &[OpenRange]| {
-            let with_fresh = ranges.iter().position(|range| is_probe && range.fresh() > 0);
-            with_fresh.or_else(|| ranges.iter().position(|range| range.is_ready(now)))
-        };
-        while let Some(at) = next_range(&self.ranges) {
+        while let Some(at) = self.next_range(now, is_probe) {
             if !self.worker.allowance().permits(Priority::News, now) {
                 return POLL_INTERVAL;
             }
-            if !self.pace.is_free() {
+            let is_first_range = self.ranges[at].is_first();
+            if !self.pace.is_free(is_first_range) {
                 return self.pace.pause();
             }
             if self.connections.ready() == 0 {
                 self.connect();
                 return POLL_INTERVAL;
             }
-            if !self.pace.try_take(Priority::News) {
+            if !self.pace.try_take_for_news(is_first_range) {
                 return self.pace.pause();
             }
             let (connection, range) = (self.connections.take(), &mut self.ranges[at]);
@@ -478,6 +480,19 @@ impl NewsSender {
             self.ranges[at..].rotate_left(1);
         }
         POLL_INTERVAL
+    }
+
+    /// The position of the range whose turn it is.
+    fn next_range(&self, now: Timestamp, is_probe: bool) -> Option<usize> {
+        if is_probe && let Some(at) = self.ranges.iter().position(|range| range.fresh() > 0) {
+            return Some(at);
+        }
+        if self.pace.are_orders_waiting()
+            && let Some(at) = self.ranges.iter().position(|range| range.is_first() && range.is_ready(now))
+        {
+            return Some(at);
+        }
+        self.ranges.iter().position(|range| range.is_ready(now))
     }
 
     /// Begins to open another connection, unless there are enough or the relay has refused one a moment ago.

@@ -1,5 +1,8 @@
 //! The rate that the relay allows, for all mails together. Codes and receipts go first. News and other bulk mails
 //! alternate, since they may be of different creators.
+//!
+//! The first range of a broadcast alternates with the receipts. It is all of a small creator's news, which would otherwise
+//! wait for a star's thousands of receipts.
 
 use std::collections::BTreeSet;
 use std::sync::{Mutex, MutexGuard, PoisonError};
@@ -35,7 +38,16 @@ struct State {
     are_orders_waiting: bool,
     /// Whether news was sent since the last other bulk mail.
     is_turn_of_bulk: bool,
+    /// Whether the last mail was news.
+    is_turn_of_orders: bool,
     announcing: BTreeSet<AccountId>,
+}
+
+impl State {
+    /// Whether a mail that is no code or receipt has to wait for those.
+    fn yields_to_orders(&self, is_first_range: bool) -> bool {
+        self.are_orders_waiting && (self.is_turn_of_orders || !is_first_range)
+    }
 }
 
 impl Pace {
@@ -44,14 +56,19 @@ impl Pace {
             next_at: Instant::now(),
             are_orders_waiting: false,
             is_turn_of_bulk: false,
+            is_turn_of_orders: false,
             announcing: BTreeSet::new(),
         };
         Pace { interval: Duration::from_secs(1) / per_second, state: Mutex::new(state) }
     }
 
-    /// All other mails wait while this is set.
+    /// Other mails wait while this is set.
     pub fn set_orders_waiting(&self, are_waiting: bool) {
         self.state().are_orders_waiting = are_waiting;
+    }
+
+    pub fn are_orders_waiting(&self) -> bool {
+        self.state().are_orders_waiting
     }
 
     /// Names the creators whose announcements are being sent. Their own bulk mails wait for those.
@@ -64,9 +81,9 @@ impl Pace {
     }
 
     /// Whether news may be sent now.
-    pub fn is_free(&self) -> bool {
+    pub fn is_free(&self, is_first_range: bool) -> bool {
         let state = self.state();
-        !state.are_orders_waiting && state.next_at <= Instant::now()
+        !state.yields_to_orders(is_first_range) && state.next_at <= Instant::now()
     }
 
     /// How long to wait before another look whether one may be.
@@ -76,12 +93,16 @@ impl Pace {
 
     /// Whether a mail may be sent now, which is then counted.
     pub fn try_take(&self, priority: Priority) -> bool {
-        self.try_take_at(priority, Instant::now())
+        self.try_take_at(priority, false, Instant::now())
     }
 
-    fn try_take_at(&self, priority: Priority, now: Instant) -> bool {
+    pub fn try_take_for_news(&self, is_first_range: bool) -> bool {
+        self.try_take_at(Priority::News, is_first_range, Instant::now())
+    }
+
+    fn try_take_at(&self, priority: Priority, is_first_range: bool, now: Instant) -> bool {
         let mut state = self.state();
-        if priority != Priority::Orders && state.are_orders_waiting {
+        if priority != Priority::Orders && state.yields_to_orders(is_first_range) {
             return false;
         }
 
@@ -94,6 +115,7 @@ impl Pace {
 
         // After a pause, mails of the last moment are caught up on.
         state.next_at = state.next_at.max(now.checked_sub(BURST).unwrap_or(now)) + self.interval;
+        state.is_turn_of_orders = priority == Priority::News;
         if priority != Priority::Orders {
             state.is_turn_of_bulk = priority == Priority::News;
         }
@@ -114,11 +136,11 @@ mod tests {
         let (pace, begin) = (Pace::new(100), Instant::now());
         let take_all = |priority, after_ms| {
             let now = begin + Duration::from_millis(after_ms);
-            (0..1_000).take_while(|_| pace.try_take_at(priority, now)).count()
+            (0..1_000).take_while(|_| pace.try_take_at(priority, false, now)).count()
         };
         assert_eq!(take_all(Priority::News, 60_000), 21, "only the last moment is caught up on");
         assert_eq!(take_all(Priority::News, 60_050), 5);
-        assert!(!pace.is_free(), "that was in the future");
+        assert!(!pace.is_free(false), "that was in the future");
         pace.set_orders_waiting(true);
         assert_eq!((take_all(Priority::News, 60_100), take_all(Priority::Invitations, 60_100)), (0, 0));
         assert_eq!(take_all(Priority::Orders, 60_100), 5);
@@ -128,5 +150,19 @@ mod tests {
         let both =
             [60_210, 60_220, 60_230].map(|ms| (take_all(Priority::News, ms), take_all(Priority::Invitations, ms)));
         assert_eq!(both, [(1, 1), (0, 0), (1, 1)], "they alternate, although news always asks first");
+    }
+
+    #[test]
+    fn the_first_range_of_news_alternates_with_waiting_orders() {
+        let pace = Pace::new(100);
+        let now = Instant::now() + Duration::from_secs(60);
+        pace.set_orders_waiting(true);
+
+        for _ in 0..3 {
+            assert!(!pace.try_take_at(Priority::News, false, now));
+            assert!(pace.try_take_at(Priority::News, true, now));
+            assert!(!pace.try_take_at(Priority::News, true, now));
+            assert!(pace.try_take_at(Priority::Orders, false, now));
+        }
     }
 }

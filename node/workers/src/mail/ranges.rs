@@ -154,6 +154,11 @@ impl OpenRange {
         (self.key(), self.after) == (key(broadcast), after)
     }
 
+    /// Whether its broadcast begins with it.
+    pub fn is_first(&self) -> bool {
+        self.after.is_none()
+    }
+
     /// The number of recipients who had no try.
     pub fn fresh(&self) -> usize {
         self.recipients.len() - self.next

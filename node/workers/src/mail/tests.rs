@@ -514,7 +514,7 @@ async fn each_entrant_gets_one_mail_with_the_result_of_a_draw() {
 }
 
 #[tokio::test]
-async fn the_range_of_a_dead_leader_is_given_up() {
+async fn the_range_of_a_dead_leader_is_sent_again() {
     let backend = backend(2);
     follow(&backend, 2);
     let (kind, channel) = (Kind::Opening, Channel::Mail);
@@ -525,8 +525,10 @@ async fn the_range_of_a_dead_leader_is_given_up() {
     backend.execute(Command::Advance(advance));
     let shop = Shop::start(backend).await;
     let broadcast = shop.finished(DROP, Kind::Opening).await;
-    assert_eq!((broadcast.mail.sent, broadcast.mail.failed, broadcast.mail.unknown), (1, 0, 1));
-    assert_eq!(shop.relay.messages()[0].to, "ben-2@example.com");
+    assert_eq!((broadcast.mail.sent, broadcast.mail.failed, broadcast.mail.unknown), (2, 0, 0));
+    let mut recipients: Vec<_> = shop.relay.messages().into_iter().map(|mail| mail.to).collect();
+    recipients.sort();
+    assert_eq!(recipients, ["ben-1@example.com", "ben-2@example.com"]);
 }
 
 /// A shop that writes to the first of 24 followers about an opening, slowly. Buyer 25 is none.

@@ -56,6 +56,22 @@ async fn a_potters_reminder_alternates_with_a_stars_opening() {
 }
 
 #[tokio::test]
+async fn a_potters_news_does_not_wait_for_all_of_a_stars_receipts() {
+    const ORDERS: u128 = 60;
+    let backend = star_and_potter(ORDERS);
+    backend.execute(Command::AddKeys(crate::push::generate_keys()));
+    let shop = Shop::start_at(backend, 10).await;
+    for n in 1..=ORDERS {
+        shop.buy(n);
+    }
+    shop.wait_for("the first receipts", |shop| (shop.relay.message_count() >= 10).then_some(())).await;
+
+    shop.backend.execute(teapot());
+    assert_eq!(shop.finished(TEAPOT, Kind::Opening).await.mail.sent, 5);
+    assert!(shop.relay.message_count() < ORDERS as usize);
+}
+
+#[tokio::test]
 async fn a_star_leaves_some_quota_to_others_and_learns_whom_she_has_missed() {
     let backend = star_and_potter(80);
     announce(&backend, &[(DROP, CREATOR, Kind::Opening)]);
