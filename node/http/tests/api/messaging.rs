@@ -253,6 +253,25 @@ async fn a_code_ends_after_five_wrong_guesses() {
 }
 
 #[tokio::test]
+async fn a_strangers_wrong_codes_do_not_make_the_owner_wait() {
+    let (node, _outbox) = with_mail(caller_limits());
+    node.account("ada", "buyer").await;
+    node.ask("/v1/sign_in_codes", "ada").await.expect(202);
+    let right = node.code("ada");
+    let wrong = if right == "000000" { "000001" } else { "000000" };
+
+    let body = json!({"email": "ada@example.com", "code": wrong});
+    let guess = || node.post("/v1/sessions/by_code", body.clone()).with_peer("198.51.100.7").send();
+    for _ in 0..3 {
+        guess().await.expect_problem(401, "bad_credentials");
+    }
+    guess().await.expect_problem(429, "too_many_requests");
+
+    node.post("/v1/sessions", json!({"email": "ada@example.com", "password": PASSWORD})).send().await.expect(201);
+    node.sign_in_by_code("ada", &right).await.expect(201);
+}
+
+#[tokio::test]
 async fn without_mail_nothing_is_promised() {
     let node = Node::new();
     let ada = node.account("ada", "buyer").await;

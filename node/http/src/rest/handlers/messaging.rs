@@ -160,7 +160,7 @@ pub async fn sign_in_by_code(
     Json(body): Json<api::SignInByCode>,
 ) -> Result<ApiResponse<Session>, Problem> {
     let code = parse_code(&body.code).ok_or_else(|| Problem::field("/code", text("field-mailed-code")))?;
-    let mut attempt = state.begin_login_attempt(&body.email, context.client).await?;
+    let mut attempt = state.begin_code_attempt(&body.email, context.client).await?;
     attempt.check_begins();
     match create_session(&state, &context, &headers, &body.email, code).await {
         Ok(Some(response)) => {

@@ -35,6 +35,19 @@ impl AppState {
         self.begin_attempt(email_digest(email), client).await.map_err(sign_in_held_back)
     }
 
+    /// Starts a check of a mailed code. Guesses count for each client, because a checkout asks anybody who types the email
+    /// address, and that must not make its owner wait. The state machine bounds the guesses of all clients together.
+    ///
+    /// Rejects as [`begin_login_attempt`](AppState::begin_login_attempt).
+    pub(in crate::rest) async fn begin_code_attempt(
+        &self,
+        email: &str,
+        client: IpAddr,
+    ) -> Result<LoginAttempt, Problem> {
+        let name = digest(&[email_digest(email).to_be_bytes(), address_key(client).to_be_bytes()].concat());
+        self.begin_attempt(name, client).await.map_err(sign_in_held_back)
+    }
+
     /// Starts a check of a code of an authenticator app. It counts under a name that no typed address has: ids of
     /// creators are public, and anybody could make them wait.
     ///
