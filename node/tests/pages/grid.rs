@@ -373,6 +373,9 @@ async fn every_page_leads_to_a_running_cart_until_it_is_paid() {
         assert!(!ada.get(url).await.text.contains(BAND), "{url} has its own timer");
     }
 
+    let refused = ada.submit_form("/sign-in?again=1", "/sign-in", &[("password", "wrong")]).await;
+    assert_has(&refused.text, &[BAND]);
+
     shop.pay("ada", &order).await;
     assert!(!ada.get("/@mira").await.text.contains(BAND));
 }

@@ -27,7 +27,7 @@ pub(super) struct RequestFacts {
     pub has_cached_assets: bool,
     pub accepts_gzip: bool,
     pub offers_guests: bool,
-    /// Whether the response has the header of a page, which shows whether there are unread notifications.
+    /// Whether the response has the header of a page, which shows unread notifications and a running cart.
     pub checks_inbox: bool,
     requested_language: Language,
 }
@@ -50,7 +50,7 @@ impl RequestFacts {
             has_cached_assets: has_cached_assets(headers),
             accepts_gzip: livedrop_bridge::accepts_gzip(headers),
             offers_guests: request.extensions().get::<OffersGuests>().is_some(),
-            checks_inbox: request.method() == Method::GET && !wants_fragment && request.uri().path() != "/live",
+            checks_inbox: !wants_fragment && has_header(request),
             requested_language: requested_language(jar, headers),
         }
     }
@@ -63,6 +63,15 @@ impl RequestFacts {
         let chosen = account.and_then(|account| Language::from_code(account.language.as_deref()?));
         chosen.unwrap_or(self.requested_language)
     }
+}
+
+/// The forms of a drop and of an order do without, because a crowd sends them and their pages show the cart themselves.
+fn has_header(request: &Request) -> bool {
+    let path = request.uri().path();
+    if request.method() == Method::POST {
+        return !path.starts_with("/drops/") && !path.starts_with("/orders/");
+    }
+    request.method() == Method::GET && path != "/live"
 }
 
 /// Only the studio and its live updates use it, so the pages of a crowd do not look for it.
