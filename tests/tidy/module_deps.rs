@@ -30,7 +30,7 @@ pub const ALLOWED_DEPENDENCIES: &[(&str, &[&str])] = &[
     ("webhooks", &[]),
     ("cdn", &[]),
     ("https", &["shipping"]),
-    ("claims", &["accounts", "drops"]),
+    ("claims", &["drops"]),
     ("follows", &["accounts"]),
     ("waitlist", &["accounts", "claims", "drops", "orders", "payments"]),
     ("draws", &["claims", "accounts", "drops", "orders", "waitlist"]),

@@ -120,7 +120,7 @@ impl<'a> CartBar<'a> {
         shown: Option<&str>,
     ) -> Self {
         let (drop, cart, account) = (&listing.drop, &feedback.cart, context.account());
-        let shown = shown.filter(|_| listing.has_items());
+        let shown = if listing.has_items() { shown } else { None };
         let shown_index = if listing.has_items() { shown.and_then(|sku| listing.shown_item(sku)) } else { Some(0) };
 
         let mut hidden = token_fields(context);

@@ -74,7 +74,8 @@ impl<'a> Dock<'a> {
         }
 
         let frame = context.frame();
-        let access = listing.drop.access.as_ref().filter(|_| drop.is_open() && !cart.has_question());
+        let shows_access = drop.is_open() && !cart.has_question();
+        let access = if shows_access { listing.drop.access.as_ref() } else { None };
         let is_admitted = visitor.allowance.has_access == Some(true);
         let is_refused = visitor.allowance.has_access == Some(false);
         let needed = access.filter(|_| !is_admitted && !visitor.is_creator);

@@ -72,7 +72,7 @@ impl PickList {
         let mut rows = Vec::new();
         for pick in open_picks(picks) {
             let Some(item) = drop.items.get(pick.item) else { continue };
-            let details = listing.items.get(pick.item).filter(|_| listing.has_items());
+            let details = if listing.has_items() { listing.items.get(pick.item) } else { None };
             let label = item_name(drop, pick.item);
             let url = format!("{url}{}", listing.anchor(pick.item));
             let controls =

@@ -20,7 +20,7 @@ impl Quantity {
     /// `None` if there is no choice.
     pub fn new(drop: &Drop, view: &DropView, visitor: &Visitor, chosen: Option<u32>) -> Option<Self> {
         // A cart can shrink while the page stays, so what it leaves of the limit does not count.
-        let allowed = visitor.allowance.units.filter(|_| !drop.has_cart()).unwrap_or(u32::MAX);
+        let allowed = if drop.has_cart() { u32::MAX } else { visitor.allowance.units.unwrap_or(u32::MAX) };
         let most = most_units(drop, view).min(allowed);
         if most <= 1 || visitor.is_creator {
             return None;

@@ -64,6 +64,10 @@ pub async fn identify(
 
 /// The question as the form has left it, if it is still open.
 pub fn open_prompt(context: &RequestContext, typed: &TypedAddress) -> Option<Prompt> {
-    let email = typed.get("email").filter(|_| context.lacks_address())?;
+    if !context.lacks_address() {
+        return None;
+    }
+
+    let email = typed.get("email")?;
     Some(Prompt { email: email.clone(), awaits_code: typed.contains_key("email_code"), error: None })
 }

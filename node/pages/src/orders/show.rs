@@ -318,7 +318,10 @@ pub async fn show(
 ) -> Result<Page, PageError> {
     let languages = headers.get(ACCEPT_LANGUAGE).and_then(|value| value.to_str().ok()).unwrap_or_default();
     let wants_pickup = delivery.map(|delivery| delivery == "pickup");
-    let prompt = prompt.filter(|_| context.lacks_address()).and_then(|sealed| Prompt::open(&context, &sealed));
+    let prompt = match prompt {
+        Some(sealed) if context.lacks_address() => Prompt::open(&context, &sealed),
+        _ => None,
+    };
     let refusal = reduced.map(|_| Refusal::Other(crate::t("checkout-reduced").to_owned()));
     let input = Input {
         country,

@@ -61,10 +61,10 @@ mod tests {
 
     #[test]
     fn no_stylesheet_keeps_a_range() {
-        for file in std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/static")).unwrap() {
-            let path = file.unwrap().path();
+        for file in std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/static")).expect("the folder exists") {
+            let path = file.expect("the folder can be listed").path();
             if path.extension().is_some_and(|extension| extension == "css") {
-                let css = rewrite(&std::fs::read_to_string(&path).unwrap());
+                let css = rewrite(&std::fs::read_to_string(&path).expect("it is text"));
                 let range = css.lines().find(|line| line.starts_with("@media") && line.contains(['<', '>']));
                 assert_eq!(range, None, "{}", path.display());
             }

@@ -60,14 +60,14 @@ mod tests {
         let star = || Reach::builder().followers(1_000_000).seconds(100_000);
         assert_eq!(describe(&star().build()), None);
         assert_eq!(
-            describe(&star().before_opening(36_000).build()).unwrap(),
+            describe(&star().before_opening(36_000).build()).expect("some are missed"),
             "Emailing your 1,000,000 followers takes about 28 hours. Only about 36,000 can hear before the opening. \
              A later start reaches more."
         );
 
         let missed = Missed::builder().sent(240).count(360).because(MissedBecause::Quota).done(true).build();
         assert_eq!(
-            describe(&star().missed(missed).build()).unwrap(),
+            describe(&star().missed(missed).build()).expect("some are missed"),
             "The latest email about this drop went to 240 followers. Up to 360 were not reached. \
              Your part of the shop's daily email limit ran out."
         );

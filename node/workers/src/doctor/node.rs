@@ -102,7 +102,7 @@ fn backup(doctor: &Doctor) -> Vec<Finding> {
         return vec![check.unknown("The state could not be read.", "See this node's log.")];
     };
     // A failure is reported already, and explains the delay.
-    let behind_ms = behind_ms.filter(|_| status.failure.is_none());
+    let behind_ms = if status.failure.is_none() { behind_ms } else { None };
     let mut findings = Vec::from_iter(status.failure.map(|failure| {
         let message = format!("The last backup failed: {}", failure.reason);
         check.error(message, "See the job's log, for example with `journalctl -t livedrop-backup`.")

@@ -115,7 +115,7 @@ impl Tally {
         let payments = read_state(backend, |view| payments::open(view, None, COUNTED_MAX))?.value;
         visit(backend, &payments, |view, payment| {
             let waits_for_buyer = payment.stage == payments::Stage::RequiresAction;
-            if let Some(since) = waits_since(payment).filter(|_| !waits_for_buyer) {
+            if !waits_for_buyer && let Some(since) = waits_since(payment) {
                 tally.add("payments", payee::of_order(view, payment.order_id)?, 1, since);
             }
             Ok(())

@@ -10,7 +10,7 @@ use super::{Claims, Digest, DropClaims, Key, Kind, MailboxPlace, mailbox, retent
 use crate::drops::{self, Drop};
 use crate::fault_injection::{self, Bug};
 use crate::transaction::Tx;
-use crate::{AccountId, DropId, Entry, FatalError, Feature, View, accounts, keys};
+use crate::{DropId, Entry, FatalError, Feature, View, keys};
 
 /// Separates the keys of drops from everything else that is derived from the cluster's secret.
 const KEY_CONTEXT: &str = "livedrop 2026-12-26 claims";
@@ -22,7 +22,7 @@ pub(crate) fn is_active(view: &dyn View, drop: &Drop) -> Result<bool, FatalError
 
 /// Whether the drop counts a mailbox only once its buyer pays. Its addresses need no confirmation, so a mere hold would let
 /// anybody use up the limit of somebody else.
-fn counts_payers(tx: &Tx, drop: &Drop) -> bool {
+pub(crate) fn counts_payers(tx: &Tx, drop: &Drop) -> bool {
     drop.limits_cards() && !drop.limits_mailboxes() && tx.has(Feature::PaidMailboxes)
 }
 
@@ -60,15 +60,9 @@ impl Mailbox {
         Mailbox::of_email(tx, drop, email)
     }
 
-    /// The mailbox of a buyer who begins to pay. `None` unless the drop counts it at that moment.
-    pub(crate) fn of_payer(tx: &Tx, drop: &Drop, buyer_id: AccountId) -> Result<Option<Self>, FatalError> {
-        if !counts_payers(tx, drop) {
-            return Ok(None);
-        }
-
-        let buyer = accounts::get(tx, buyer_id)?.filter(|buyer| !buyer.email.is_empty());
-        let Some(buyer) = buyer else { return Ok(None) };
-        let Some(mut mailbox) = Mailbox::of_email(tx, drop, &buyer.email)? else { return Ok(None) };
+    /// The mailbox of a buyer who begins to pay, in a drop that [counts payers](counts_payers).
+    pub(crate) fn of_payer(tx: &Tx, drop: &Drop, email: &str) -> Result<Option<Self>, FatalError> {
+        let Some(mut mailbox) = Mailbox::of_email(tx, drop, email)? else { return Ok(None) };
 
         // Earlier orders are counted when they are paid, so none has escaped the check.
         if let Some(row) = &mut mailbox.new_row {

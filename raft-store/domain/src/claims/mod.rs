@@ -27,7 +27,7 @@ mod types;
 pub use checks::{Checks, checks};
 pub use count::card_digest;
 pub(crate) use count::{
-    Mailbox, claim_card, derive_key, is_active, prepare_cards, release, release_card, without_mailbox,
+    Mailbox, claim_card, counts_payers, derive_key, is_active, prepare_cards, release, release_card, without_mailbox,
 };
 pub use mailbox::{canonical as canonical_mailbox, user_subdomain};
 pub(crate) use retention::{advance, begin_step, delete_places};

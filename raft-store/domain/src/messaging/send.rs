@@ -92,7 +92,9 @@ fn add_broadcast(tx: &mut Tx, entry: &Entry, new: NewBroadcast) -> Result<(), Fa
         };
         if tx.has(Feature::FairNews) {
             broadcast.starts_after = starts_after;
-            broadcast.reminds_of = drop.filter(|_| kind == Kind::Reminder).map(|drop| drop.starts_at);
+            if kind == Kind::Reminder {
+                broadcast.reminds_of = drop.map(|drop| drop.starts_at);
+            }
             if starts_after.is_some() {
                 usage::count_broadcast(tx, creator_id, kind)?;
             }

@@ -75,7 +75,9 @@ pub(super) fn count(tx: &mut Tx, now: Timestamp, creator: Option<AccountId>, mai
     usage.add(now, mails);
     tx.put([keys::MAIL_USAGE], &usage);
 
-    if let Some(creator) = creator.filter(|_| tx.has(Feature::FairNews)) {
+    if tx.has(Feature::FairNews)
+        && let Some(creator) = creator
+    {
         let mut own = creator_usage(tx, creator)?;
         own.mails.add(now, mails);
         tx.put(creator_key(creator), &own);

@@ -4,7 +4,7 @@ use super::{Order, Rejection, table};
 use crate::claims::{self, Digest, Mailbox};
 use crate::error::ensure;
 use crate::transaction::Tx;
-use crate::{ApplyError, Entry, FatalError, drops};
+use crate::{ApplyError, Entry, FatalError, accounts, drops};
 
 /// Counts an order whose payment begins against its buyer's mailbox, unless its hold has done that. The caller stores the
 /// order. Rejects: `MailboxLimitReached`.
@@ -13,7 +13,13 @@ pub(crate) fn claim_mailbox(tx: &mut Tx, entry: &Entry, mut order: Order) -> Res
         return Ok(order);
     }
     let Some(drop) = drops::get_cached(tx, order.drop_id)? else { return Ok(order) };
-    let Some(mailbox) = Mailbox::of_payer(tx, &drop, order.buyer_id)? else { return Ok(order) };
+    if !claims::counts_payers(tx, &drop) {
+        return Ok(order);
+    }
+
+    let buyer = accounts::get(tx, order.buyer_id)?.filter(|buyer| !buyer.email.is_empty());
+    let Some(buyer) = buyer else { return Ok(order) };
+    let Some(mailbox) = Mailbox::of_payer(tx, &drop, &buyer.email)? else { return Ok(order) };
 
     let units = order.units();
     ensure(units <= mailbox.remaining(), Rejection::MailboxLimitReached { limit: drop.per_customer_limit })?;

@@ -185,7 +185,8 @@ pub async fn refuse_with(
     email: &str,
 ) -> Result<Page, PageError> {
     // The button beside a stranger's email address repeats the press.
-    let pending = pending_field(press).filter(|_| context.account().is_none() && !email.is_empty());
+    let has_strangers_email = context.account().is_none() && !email.is_empty();
+    let pending = if has_strangers_email { pending_field(press) } else { None };
     let cart = CartFeedback { notice: Some(notice), email: email.to_owned(), pending, ..CartFeedback::default() };
     respond(context, &press.drop_id, StatusCode::CONFLICT, feedback(press.shown.clone(), cart)).await
 }
@@ -242,7 +243,9 @@ pub async fn ask(context: &RequestContext, press: &Press, prompt: Prompt) -> Res
     feedback.choice.quantity = press.choice.quantity;
     if awaits_code {
         let mut hidden = press.access_code_field();
-        hidden.extend(press.price_field().filter(|_| press.action != Action::Cart));
+        if press.action != Action::Cart {
+            hidden.extend(press.price_field());
+        }
         let resume = percent_encode(&Intent::Drop(press.clone()).url(context));
         feedback.cart.code = Some(CodeStep { error, hidden, resume });
     } else if context.account().is_some() {

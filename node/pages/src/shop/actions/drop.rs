@@ -66,9 +66,9 @@ impl Press {
         // The API refuses 0, so that what is no number gets the same message beside the form.
         let quantity = form.fields.field("quantity").map(|typed| typed.trim().parse::<u32>().unwrap_or(0));
         let (choice, order_id) = cart::read_choice(&form.fields, Choice { sku: field("sku"), quantity });
-        let (edit, choice) = match PickEdit::read(&form.fields, quantity).filter(|_| action == Action::Cart) {
-            Some((edit, choice)) => (Some(edit), choice),
-            None => (None, choice),
+        let (edit, choice) = match PickEdit::read(&form.fields, quantity) {
+            Some((edit, choice)) if action == Action::Cart => (Some(edit), choice),
+            _ => (None, choice),
         };
 
         // A shared page has no key without JavaScript.

@@ -62,7 +62,7 @@ pub async fn hold(
     let (held, commit) = propose_idempotent(state, context, key, PlaceAsGuest { guest, place }).await?;
 
     let account = load_account(state, held.session.account_id).await?;
-    let ticket = Some(ticket).filter(|_| account.id == guest_id);
+    let ticket = if account.id == guest_id { Some(ticket) } else { None };
     let session = session_shape(state, &context.request_id, &held.session, &account, &token, ticket).await?;
     let order_id = held.order_id.map(|id| id.to_string());
     Ok(Versioned { value: Some(GuestHold { session, order_id }), index: commit.index })
