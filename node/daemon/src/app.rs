@@ -11,6 +11,7 @@ mod cluster;
 pub(crate) mod founder;
 pub(crate) mod members_file;
 mod public_ports;
+mod replay_limit;
 mod runtimes;
 mod scaling;
 pub(crate) mod secrets;

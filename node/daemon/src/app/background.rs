@@ -10,7 +10,7 @@ use tokio::runtime::{Builder, Runtime};
 use tokio_util::sync::CancellationToken;
 
 use super::cluster::Cluster;
-use super::{founder, members_file, settings};
+use super::{founder, members_file, replay_limit, settings};
 use livedrop_consensus::backend::NodeBackend;
 use livedrop_consensus::propose::Proposer;
 use livedrop_consensus::raft::{Consensus, abort_process};
@@ -48,6 +48,7 @@ pub(super) fn spawn_all(
     founder::spawn_noting(config, consensus, stop);
     let log_max_bytes = config.raft.keep_bytes as u64;
     tokio::spawn(retention::run_log_trimmer(consensus.clone(), reader.clone(), log_max_bytes, stop.clone()));
+    tokio::spawn(replay_limit::run(reader.clone(), stop.clone()));
 }
 
 /// Watches for stalls of this process, on a thread of its own.
