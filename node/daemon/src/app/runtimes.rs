@@ -8,6 +8,10 @@ use anyhow::Context;
 use rustix::thread::{CpuSet, sched_getaffinity, sched_setaffinity};
 use tokio::runtime::{Builder, Runtime};
 
+/// A busy thread looks for ready sockets after every 61 tasks, and takes only so many. The rest of a crowd then waits in
+/// the kernel, in order. In the run queue it would be ahead of each further step of the requests that have begun.
+const IO_EVENTS_PER_TICK: usize = 16;
+
 /// Consensus, the write path and the traffic between nodes.
 pub fn start_consensus(threads: usize) -> anyhow::Result<Runtime> {
     builder("consensus", threads).build().context("starting the consensus threads")
@@ -21,8 +25,10 @@ pub fn start_http(threads: usize) -> anyhow::Result<Runtime> {
     // Some sandboxes do not say it.
     let allowed = sched_getaffinity(None).unwrap_or_else(|_| CpuSet::new());
     let cpus: Vec<usize> = (0..CpuSet::MAX_CPU).filter(|cpu| allowed.is_set(*cpu)).collect();
+    let mut builder = builder("http", threads);
+    builder.max_io_events_per_tick(IO_EVENTS_PER_TICK);
     if cpus.len() != threads {
-        return builder("http", threads).build().context("starting the http threads");
+        return builder.build().context("starting the http threads");
     }
     let (placed, workers) = mpsc::sync_channel(threads);
     let started = AtomicUsize::new(0);
@@ -37,7 +43,7 @@ pub fn start_http(threads: usize) -> anyhow::Result<Runtime> {
             let _ = placed.send(());
         }
     };
-    let runtime = builder("http", threads).on_thread_start(place).build().context("starting the http threads")?;
+    let runtime = builder.on_thread_start(place).build().context("starting the http threads")?;
     workers.iter().take(threads).for_each(drop);
     Ok(runtime)
 }

@@ -83,9 +83,9 @@ pub async fn follow(
     let cluster = params.cluster.then(|| ops::dashboard::follow(context.clone(), pages.0.monitor.clone()));
     let mut sources = Vec::new();
     for (place, id) in ids.take(DROPS_MAX).enumerate() {
-        let Subscription { changes, fragments, items: item_updates } = pages.0.drop_feeds.subscribe(id);
-        sources.push(follow_fragments(fragments, changes));
-        sources.extend((params.items && place == 0).then(|| items::follow(item_updates)));
+        let Subscription { changes, updates } = pages.0.drop_feeds.subscribe(id);
+        sources.push(follow_fragments(updates.fragments, changes));
+        sources.extend((params.items && place == 0).then(|| items::follow(updates.items)));
         sources.extend((params.room && place == 0).then(|| pages.0.room_feeds.follow(&context, id)).flatten());
     }
     let needs_session = params.room || order.is_some();

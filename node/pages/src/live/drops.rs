@@ -16,6 +16,7 @@ use livedrop_texts::Language;
 use tokio::sync::watch;
 use tokio::time::{Instant, timeout, timeout_at};
 
+use super::audience::{Audience, Update, Updates};
 use super::items::ItemsUpdate;
 use super::room::RoomFeeds;
 use crate::api::{ApiClient, ApiHandle};
@@ -53,30 +54,24 @@ type Feeds = HashMap<(Language, String), Feed>;
 struct Feed {
     /// Whether the drop has been read, sent again whenever it may have changed. The feed runs while it has a subscriber.
     changes: watch::Sender<bool>,
-    /// The latest fragments, ready to be sent; empty until they are rendered for the first time.
-    fragments: watch::Sender<Bytes>,
-    items: watch::Sender<Arc<ItemsUpdate>>,
+    audience: Arc<Audience>,
 }
 
 /// A page's end of a [`Feed`].
 pub(super) struct Subscription {
     pub changes: watch::Receiver<bool>,
-    pub fragments: watch::Receiver<Bytes>,
-    pub items: watch::Receiver<Arc<ItemsUpdate>>,
+    pub updates: Updates,
 }
 
 impl Feed {
     fn subscribe(&self) -> Subscription {
-        Subscription {
-            changes: self.changes.subscribe(),
-            fragments: self.fragments.subscribe(),
-            items: self.items.subscribe(),
-        }
+        Subscription { changes: self.changes.subscribe(), updates: self.audience.join() }
     }
 
-    /// An update is one write for each page, so none is sent that they have already.
-    fn publish(&self, fragments: Bytes) {
-        self.fragments.send_if_modified(|sent| std::mem::replace(sent, fragments) != *sent);
+    /// Without `items`, those stay as they are.
+    fn publish(&self, fragments: Bytes, items: Option<ItemsUpdate>) {
+        let items = items.map_or_else(|| self.audience.items(), Arc::new);
+        self.audience.publish(Update { fragments, items });
         self.changes.send_replace(true);
     }
 }
@@ -103,7 +98,15 @@ impl DropFeeds {
         let feed = Feed::default();
         let receivers = feed.subscribe();
         feeds.insert(key.clone(), feed.clone());
-        tokio::spawn(language.scope(self.clone().run_feed(key, feed)));
+
+        let feeds = self.clone();
+        tokio::spawn(language.scope(async move {
+            tokio::select! {
+                biased;
+                () = feeds.run_feed(key, &feed) => {}
+                () = feed.audience.deliver() => {}
+            }
+        }));
         receivers
     }
 
@@ -112,18 +115,18 @@ impl DropFeeds {
     }
 
     /// Follows a drop for as long as it has subscribers.
-    async fn run_feed(self, key: (Language, String), feed: Feed) {
+    async fn run_feed(self, key: (Language, String), feed: &Feed) {
         let mut before = None;
         loop {
             tokio::select! {
-                ended = self.publish_changes(&key.1, &feed, &mut before) => match ended {
+                ended = self.publish_changes(&key.1, feed, &mut before) => match ended {
                     FeedEnd::Closed => break,
                     FeedEnd::Retry => tokio::time::sleep(RETRY_DELAY).await,
                     FeedEnd::Missing => {
                         // Pages that are open must stop offering a drop that was taken down.
                         if let Some(mut drop) = before.take() {
                             drop.status = DropStatus::Paused;
-                            feed.publish(sse_message(&DropUpdate { drop }));
+                            feed.publish(sse_message(&DropUpdate { drop }), None);
                         }
                         let _timed_out = timeout(MISSING_DELAY, feed.changes.closed()).await;
                     }
@@ -175,7 +178,7 @@ impl DropFeeds {
             let event = match overtaken_by {
                 Some(event) => event,
                 None => {
-                    let changed = drop.has_items.then(|| feed.items.borrow().next(&current, now)).flatten();
+                    let changed = drop.has_items.then(|| feed.audience.items().next(&current, now)).flatten();
                     let may_be_held_early = current.early_drop_id.is_some() && drop.held() > 0;
                     let update = DropUpdate { drop };
                     let mut fragments = sse_message(&update);
@@ -185,14 +188,12 @@ impl DropFeeds {
                     {
                         fragments = [sizes.since(None), fragments].concat().into();
                     }
-                    // Nothing slow comes between these three, so that most pages get them in one write.
+                    feed.publish(fragments, changed);
+                    // Nothing slow comes between these two, so that most pages get them in one write.
                     if std::mem::take(&mut has_results) {
                         self.0.rooms.publish_results(drop_id, current);
+                        feed.audience.deliver_at_once();
                     }
-                    if let Some(changed) = changed {
-                        feed.items.send_replace(Arc::new(changed));
-                    }
-                    feed.publish(fragments);
                     let refresh_in = room_refresh_in(&update.drop).or(may_be_held_early.then_some(EARLY_HOLD_INTERVAL));
                     *before = Some(update.drop);
                     quiet_until = Instant::now() + pause(feed.changes.receiver_count());

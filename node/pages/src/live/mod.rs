@@ -7,6 +7,7 @@
 //! An update contains the current state and not the change. So a page that reconnects or reads slowly gets the latest
 //! state, and no backlog is kept for it. Only the items of a grid are sent as changes, to a page that has missed none.
 
+mod audience;
 mod connection;
 mod drops;
 mod items;
