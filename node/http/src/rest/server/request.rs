@@ -16,7 +16,7 @@ use http::request::Parts;
 use http::{HeaderMap, Method, Request, StatusCode, Uri};
 use livedrop_bridge::{Shortcut, accepts_gzip};
 use livedrop_consensus::clock;
-use livedrop_consensus::telemetry::{InlineRequestId, Kind, Span};
+use livedrop_consensus::telemetry::{InlineRequestId, Kind, LogBudget, Span};
 use livedrop_domain::Timestamp;
 use livedrop_texts::{Language, text};
 use tower::Service;
@@ -41,6 +41,9 @@ use crate::rest::{error_codes, web};
 
 /// The largest unread body that does not close its connection. A body of this size usually arrives with its head.
 const SKIPPED_BODY_BYTES: u64 = 4 << 10;
+
+/// In a crowd all requests are slow together, and a line for each would make them slower.
+static SLOW_REQUESTS: LogBudget = LogBudget::per_second(100);
 
 /// A request extension for tests. The response then has the [`Problem`] that it was rendered from as an extension.
 #[derive(Clone, Copy)]
@@ -347,7 +350,7 @@ impl HttpService {
 
         if status == 500 {
             tracing::error!(%request_id, trace_id, %method, route, status, ms, "answered");
-        } else if status > 500 || is_unexpectedly_slow {
+        } else if status > 500 || (is_unexpectedly_slow && SLOW_REQUESTS.admits()) {
             tracing::warn!(%request_id, trace_id, %method, route, status, ms, "answered");
         } else {
             tracing::debug!(%request_id, trace_id, %method, route, status, ms, "answered");

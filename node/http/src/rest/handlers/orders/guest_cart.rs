@@ -24,9 +24,9 @@ fn session_of(secret: &str) -> SessionId {
     SessionId::from_bytes(fingerprint(&[b"session of a first hold", secret.as_bytes()]))
 }
 
-/// Whether an earlier tap of the browser with this secret may have created a guest.
+/// Whether an earlier tap of the browser with this secret has created a guest. Only from state version 8 on.
 pub fn has_guest(view: &dyn View, secret: &str) -> Result<bool, FatalError> {
-    Ok(accounts::session(view, session_of(secret))?.is_some() || !Feature::GuestCarts.is_active(view)?)
+    Ok(accounts::session(view, session_of(secret))?.is_some())
 }
 
 /// Creates a guest with its order, or finds those of an earlier tap. `None` before state version 8.
