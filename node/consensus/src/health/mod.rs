@@ -12,7 +12,7 @@
 //!  replication   acknowledges no heartbeats, or stores no entries it lacks    no        no
 //!                stores them too slowly                                       no
 //!  apply         applies no committed entries, or too slowly                  no
-//!  stalls        is stalled most of the time, while a voter runs steadily      no
+//!  stalls        is stalled most of the time, while a voter runs steadily     no
 //!  commit        leads, and commits no entries
 //!  settings      differs in options that must be the same on every node
 //!  clock         has a wrong clock; added from `clock/node_clock.rs`
