@@ -82,8 +82,7 @@ impl Pace {
 
     /// Whether news may be sent now.
     pub fn is_free(&self, is_first_range: bool) -> bool {
-        let state = self.state();
-        !state.yields_to_orders(is_first_range) && state.next_at <= Instant::now()
+        self.has_slot(&self.state(), Priority::News, is_first_range, Instant::now())
     }
 
     /// How long to wait before another look whether one may be.
@@ -102,14 +101,7 @@ impl Pace {
 
     fn try_take_at(&self, priority: Priority, is_first_range: bool, now: Instant) -> bool {
         let mut state = self.state();
-        if priority != Priority::Orders && state.yields_to_orders(is_first_range) {
-            return false;
-        }
-
-        // The sender of news asks more often, and would get every slot. So the other one may take its slot in advance.
-        let is_own_turn = priority == Priority::Invitations && state.is_turn_of_bulk;
-        let advance = if is_own_turn { self.interval } else { Duration::ZERO };
-        if state.next_at > now + advance {
+        if !self.has_slot(&state, priority, is_first_range, now) {
             return false;
         }
 
@@ -120,6 +112,21 @@ impl Pace {
             state.is_turn_of_bulk = priority == Priority::News;
         }
         true
+    }
+
+    fn has_slot(&self, state: &State, priority: Priority, is_first_range: bool, now: Instant) -> bool {
+        if priority != Priority::Orders && state.yields_to_orders(is_first_range) {
+            return false;
+        }
+
+        // A sender that always asks first would get every slot. So the one whose turn it is may take its slot in advance.
+        let is_own_turn = match priority {
+            Priority::Orders => false,
+            Priority::News => state.are_orders_waiting,
+            Priority::Invitations => state.is_turn_of_bulk,
+        };
+        let advance = if is_own_turn { self.interval } else { Duration::ZERO };
+        state.next_at <= now + advance
     }
 
     fn state(&self) -> MutexGuard<'_, State> {
@@ -150,6 +157,23 @@ mod tests {
         let both =
             [60_210, 60_220, 60_230].map(|ms| (take_all(Priority::News, ms), take_all(Priority::Invitations, ms)));
         assert_eq!(both, [(1, 1), (0, 0), (1, 1)], "they alternate, although news always asks first");
+    }
+
+    #[test]
+    fn the_first_range_of_news_gets_every_other_slot_although_orders_always_ask_first() {
+        let pace = Pace::new(100);
+        let begin = Instant::now() + Duration::from_secs(60);
+        while pace.try_take_at(Priority::Orders, false, begin) {}
+        pace.set_orders_waiting(true);
+
+        let mut orders = 0;
+        let mut news = 0;
+        for slot in 1..=20 {
+            let now = begin + Duration::from_millis(10 * slot);
+            orders += u32::from(pace.try_take_at(Priority::Orders, false, now));
+            news += u32::from(pace.try_take_at(Priority::News, true, now));
+        }
+        assert_eq!((orders, news), (10, 10));
     }
 
     #[test]
