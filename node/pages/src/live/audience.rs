@@ -13,6 +13,8 @@ use super::items::ItemsUpdate;
 
 /// A thread runs 61 tasks before it returns to one that has yielded, so pages get about half of a busy thread.
 const PAGES_PER_GROUP: usize = 32;
+/// A new page looks at so many groups for room, however large the crowd is.
+const GROUPS_SEARCHED: usize = 8;
 
 #[derive(Default)]
 pub(super) struct Audience {
@@ -28,6 +30,27 @@ struct State {
     next: usize,
     /// So many groups, from `next` on, may lack the latest update.
     outdated: usize,
+    /// The group that was joined last.
+    joined: usize,
+    /// The group that was last looked at for places that pages have left.
+    searched: usize,
+}
+
+impl State {
+    fn find_room(&mut self) -> Option<usize> {
+        let has_room = |group: &Group| group.fragments.receiver_count() < PAGES_PER_GROUP;
+        if has_room(self.groups.get(self.joined)?) {
+            return Some(self.joined);
+        }
+
+        for _ in 0..GROUPS_SEARCHED {
+            self.searched = (self.searched + 1) % self.groups.len();
+            if has_room(&self.groups[self.searched]) {
+                return Some(self.searched);
+            }
+        }
+        None
+    }
 }
 
 #[derive(Default)]
@@ -64,7 +87,7 @@ impl Group {
 impl Audience {
     pub fn join(&self) -> Updates {
         let mut state = self.state();
-        let with_room = state.groups.iter().position(|group| group.fragments.receiver_count() < PAGES_PER_GROUP);
+        let with_room = state.find_room();
         let number = with_room.unwrap_or(state.groups.len());
         if with_room.is_none() {
             state.groups.push(Group::default());
@@ -72,6 +95,8 @@ impl Audience {
                 state.outdated += 1;
             }
         }
+
+        state.joined = number;
 
         // The page was rendered a moment ago, and must not go back to an older state.
         let group = &state.groups[number];
@@ -134,6 +159,15 @@ mod tests {
 
     fn count(pages: &[Updates], text: &str) -> usize {
         pages.iter().filter(|page| *page.fragments.borrow() == text).count()
+    }
+
+    #[test]
+    fn new_pages_take_the_places_of_those_that_have_left() {
+        let audience = Audience::default();
+        for _ in 0..3 {
+            let pages: Vec<Updates> = (0..20 * PAGES_PER_GROUP).map(|_| audience.join()).collect();
+            assert_eq!(audience.state().groups.len(), pages.len() / PAGES_PER_GROUP);
+        }
     }
 
     #[test]
