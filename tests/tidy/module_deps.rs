@@ -22,6 +22,7 @@ pub const ALLOWED_DEPENDENCIES: &[(&str, &[&str])] = &[
     ("outages", &["drops", "orders", "payments"]),
     ("sellers", &["accounts", "drops", "handles", "orders", "payments", "pictures", "products"]),
     ("shelf", &["drops", "orders", "payments", "products"]),
+    ("planning", &["drops", "products", "shelf"]),
     ("shipping", &["accounts", "drops", "orders", "payments", "shelf"]),
     ("earnings", &["drops", "orders", "payments"]),
     ("journal", &["drops", "earnings", "orders", "payments"]),

@@ -482,6 +482,7 @@ pub fn product(product_id: ProductId, creator_id: AccountId) -> Command {
         variants: None,
         more_image_urls: None,
         counts: None,
+        settings: None,
     };
     products::Command::Create(lamp).into()
 }

@@ -138,6 +138,7 @@ mod tests {
             draft: None,
             variants: None,
             more_image_urls: None,
+            settings: None,
         }))
     }
 

@@ -34,6 +34,7 @@ pub fn product(n: u128, creator: u128) -> Create {
         variants: None,
         more_image_urls: None,
         counts: None,
+        settings: None,
     }
 }
 

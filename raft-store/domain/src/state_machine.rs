@@ -15,9 +15,9 @@ use crate::view::View;
 use crate::write_buffer::WriteBuffer;
 use crate::{
     Timestamp, accounts, audit, backups, batch, cdn, codec, connect, creator_messages, draws, drop_defaults, drops,
-    earnings, handles, https, members, messaging, names, notifications, orders, outages, payments, pictures, products,
-    profiles, reports, restore_marker, sales, sandbox, scheduler, seller_details, sellers, shelf, shipping, waitlist,
-    webhooks, withdrawals,
+    earnings, handles, https, members, messaging, names, notifications, orders, outages, payments, pictures, planning,
+    products, profiles, reports, restore_marker, sales, sandbox, scheduler, seller_details, sellers, shelf, shipping,
+    waitlist, webhooks, withdrawals,
 };
 
 /// The context of a command handler, besides the state.
@@ -153,6 +153,7 @@ fn execute(
     }
 
     let audit_event = audited::event_for(tx, &command, operator)?;
+    let audited_steps = audited::later_steps(tx, &command)?;
     let bytes_before = tx.bytes_written();
     let reply = match dispatch(tx, entry, command) {
         Ok(reply) => reply,
@@ -169,6 +170,9 @@ fn execute(
         && audited::took_effect(&event, &reply)
     {
         audit::record(tx, entry, request_id, event)?;
+        for event in audited_steps {
+            audit::record(tx, entry, request_id, event)?;
+        }
     }
 
     // The shelf comes first, since it removes a restocked piece that had come back already.
@@ -217,8 +221,9 @@ fn dispatch(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Reply, Apply
             reply.into()
         }
         Command::Drops(command) => {
-            let may_set_title = matches!(command, drops::Command::Schedule(_) | drops::Command::Edit(_));
-            let reply = shelf::apply_to_drop(tx, entry, command)?;
+            let may_set_title =
+                matches!(command, drops::Command::Schedule(_) | drops::Command::Edit(_) | drops::Command::Save(_));
+            let reply = planning::apply(tx, entry, command)?;
             if may_set_title {
                 let (drops::Reply::Scheduled(drop, _) | drops::Reply::Changed(drop, _)) = &reply;
                 handles::follow_drop(tx, drop)?;

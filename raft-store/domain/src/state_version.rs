@@ -379,6 +379,9 @@ features! {
     UnsavedSales = 8,
     /// A guest is created with its first hold and gives its address later, and an account can take over its cart.
     GuestCarts = 8,
+    /// A drop is saved in one command, and takes units over from open drops. A count follows a variant's new name, and a
+    /// product remembers whether it is made fresh and how it is delivered.
+    KeptStock = 8,
 }
 
 impl Feature {

@@ -46,7 +46,7 @@ impl Drop {
     }
 
     /// Whether an item with a quantity is off sale. In a timed edition the stock says that.
-    pub(super) fn is_off_sale(&self, item: u16) -> bool {
+    pub(crate) fn is_off_sale(&self, item: u16) -> bool {
         self.blocked_items.as_ref().is_some_and(|blocked| blocked.off_sale.contains(&item))
     }
 

@@ -11,7 +11,8 @@ use crate::error::ensure;
 use crate::fault_injection::Bug;
 use crate::transaction::Tx;
 use crate::{
-    AccountId, ApplyError, DropId, Entry, FatalError, Feature, Money, OrderId, ProductId, Timestamp, fault_injection,
+    AccountId, ApplyError, DropId, Entry, FatalError, Feature, Money, OrderId, ProductId, Timestamp, Unshipped,
+    fault_injection,
 };
 
 /// Units of a drop that are held for an order.
@@ -25,7 +26,7 @@ pub(crate) struct HeldUnits {
     /// Whether it needs a slot instead.
     pub is_pickup_only: bool,
     /// Whether the item is never in a parcel.
-    pub no_shipping: bool,
+    pub no_shipping: Option<Unshipped>,
 }
 
 /// Units that a buyer was admitted to hold.
@@ -129,14 +130,14 @@ pub(super) fn hold_units(tx: &mut Tx, hold: &Hold, expires_at: Timestamp) -> Res
     cache::put_stock(tx);
 
     let (product_id, unit_price) = drop.product_and_price(item);
-    let no_shipping = drop.item_terms().get(item).is_some_and(|terms| !terms.needs_shipping());
+    let no_shipping = drop.item_terms().get(item).and_then(|terms| terms.no_shipping);
     Ok(HeldUnits {
         product_id,
         sku,
         unit_price,
         expires_at,
-        ships: drop.ships() && !no_shipping,
-        is_pickup_only: drop.requires_pickup(no_shipping),
+        ships: drop.ships() && no_shipping.is_none(),
+        is_pickup_only: drop.requires_pickup([no_shipping]),
         no_shipping,
     })
 }

@@ -10,7 +10,7 @@ use super::{Drop, Rejection, Stock, TaxClass};
 use crate::error::ensure;
 use crate::products::{self, Product};
 use crate::transaction::Tx;
-use crate::{ApplyError, Entry, FatalError, Feature, Money, PRICE_MAX, PictureId, ProductId, View};
+use crate::{ApplyError, Entry, FatalError, Feature, Money, PRICE_MAX, PictureId, ProductId, Unshipped, View};
 
 /// The longest title of a drop, in characters.
 pub const TITLE_MAX: usize = 200;
@@ -41,9 +41,9 @@ pub struct ItemTerms {
     /// version 6, like the next one.
     #[n(7)]
     pub postage: Option<u64>,
-    /// Whether it is neither shipped nor picked up, like a download. Absent for `false`.
+    /// Absent if it is shipped.
     #[n(8)]
-    pub no_shipping: Option<bool>,
+    pub no_shipping: Option<Unshipped>,
     /// Since state version 7.
     #[n(9)]
     pub tax_class: TaxClass,
@@ -65,7 +65,6 @@ impl ItemTerms {
             && self.product_limit != Some(0)
             && self.taken_down.is_none()
             && self.postage.is_none_or(|postage| postage <= PRICE_MAX && self.needs_shipping())
-            && self.no_shipping != Some(false)
     }
 }
 
@@ -169,13 +168,16 @@ pub(super) fn are_for<'a>(terms: &'a [ItemTerms], skus: impl Iterator<Item = &'a
 /// Checks the terms of a command for `drop`, and returns the products that are drafts. The products in `known` were
 /// checked when the drop got them: one that was retired since must not block a correction of another item.
 ///
-/// Rejects, for the first flawed item: `ItemProduct`, `ItemCurrency`, `ItemLimit`.
+/// Rejects: `BadField`, and for the first flawed item `ItemProduct`, `ItemCurrency`, `ItemLimit`.
 pub(super) fn check(
     view: &dyn View,
     drop: &Drop,
     terms: &[ItemTerms],
     mut known: BTreeSet<ProductId>,
 ) -> Result<Vec<Product>, ApplyError> {
+    let has_downloads = terms.iter().any(|terms| terms.no_shipping == Some(Unshipped::Download));
+    ensure(!has_downloads || Feature::KeptStock.is_active(view)?, Rejection::BadField)?;
+
     let currency = drop.unit_price.currency;
     let (mut drafts, mut limits) = (Vec::new(), BTreeMap::new());
     for (item, terms) in (0..).zip(terms) {

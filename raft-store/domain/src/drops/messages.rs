@@ -34,6 +34,25 @@ pub enum Command {
     /// Since state version 7.
     #[n(14)]
     SetFresh(#[n(0)] SetFresh),
+    /// Since state version 8.
+    #[n(15)]
+    Save(#[n(0)] Save),
+}
+
+/// What one form asks of a drop and its early access: all of it is done, or nothing.
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+pub struct Save {
+    /// The drop in the reply.
+    #[n(0)]
+    pub drop_id: DropId,
+    #[n(1)]
+    pub creator_id: AccountId,
+    /// Each is a `Schedule`, an `Edit` or an `AddItems` of that creator.
+    #[n(2)]
+    pub steps: Vec<Command>,
+    /// Whether a corrected tax class also reaches the other open drops that have the item with the same mistake.
+    #[n(3)]
+    pub corrects_other_drops: bool,
 }
 
 /// Schedules a drop. It goes live at `starts_at`, or with this entry if that is not in the future.
@@ -304,6 +323,10 @@ replies! {
     SetFresh(SetFresh) -> (Drop, Stock) { Reply::Changed(drop, stock) => (drop, stock) }
     Delay(Delay) -> (Drop, Stock) { Reply::Changed(drop, stock) => (drop, stock) }
     Withdraw(Withdraw) -> (Drop, Stock) { Reply::Changed(drop, stock) => (drop, stock) }
+    Save(Save) -> (Drop, Stock) {
+        Reply::Scheduled(drop, stock) => (drop, stock),
+        Reply::Changed(drop, stock) => (drop, stock),
+    }
     AddItems(AddItems) -> (Drop, Stock) { Reply::Changed(drop, stock) => (drop, stock) }
 }
 
@@ -466,6 +489,14 @@ pub enum Rejection {
     /// The repeated drop is not one of the creator's, or one of the two drops is early access.
     #[n(61)]
     BadRepeat,
+    /// A corrected item is also in this drop, which has no reduced rate for it. Since state version 8.
+    #[n(62)]
+    NoReducedRateIn {
+        #[n(0)]
+        drop_id: DropId,
+        #[n(1)]
+        name: String,
+    },
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]

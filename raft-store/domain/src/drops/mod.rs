@@ -100,7 +100,7 @@ pub(crate) use ledger::stock_changes_before;
 pub use ledger::{ChangeKind, StockChange, stock_changes};
 pub use messages::{
     AddItems, Cancel, ChangeStatus, Command, Delay, Edit, End, Event, NewItem, NewTerms, NewValue, Pause, Rejection,
-    Reply, Restock, Resume, Schedule, Withdraw,
+    Reply, Restock, Resume, Save, Schedule, Withdraw,
 };
 pub(crate) use moves::take as move_units;
 pub use moves::{MovedItem, UnitsFrom, early_units, expected_stock};
@@ -111,10 +111,12 @@ pub use pickup::{CAPACITY_MAX, PLACE_MAX, PickupTerms, SLOTS_MAX, Slot};
 pub use product_limit::{items_at_limit, product_units_of};
 pub use restore::PausedDrops;
 pub(crate) use restore::{finish_restore, is_restore_unfinished, pause_for_restore};
+pub(crate) use room::has_room_entrants;
 pub use room::{ROOM_MS, ShareRule, Shares};
 pub(crate) use schedule::{storable_destinations, terms_are_well_formed};
+pub(crate) use series::mark_products;
 pub use series::{Repeat, Run, Series, SetFresh, has_own_prices, main_drop};
-pub use shelf_link::ShelfUse;
+pub use shelf_link::{RenamedVariant, ShelfUse};
 pub(crate) use shelf_link::{add_for_swap, set_aside, stock_with_early_access};
 pub(crate) use slot_changes::SlotChange;
 pub use slot_changes::{booked_orders, is_fully_booked, is_slot_full};
@@ -170,6 +172,8 @@ fn dispatch(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Reply, Apply
         Command::Delay(command) => change_status::delay(tx, entry, command),
         Command::Withdraw(command) => hold::withdraw(tx, entry, command),
         Command::AddItems(command) => change_items::with_new_items(tx, entry, command),
+        // The `planning` module takes it apart.
+        Command::Save(_) => Err(Rejection::BadField.into()),
     }
 }
 

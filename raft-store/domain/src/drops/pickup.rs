@@ -5,7 +5,7 @@ use minicbor::{Decode, Encode};
 use super::{Drop, DropOptions, Rejection};
 use crate::error::ensure;
 use crate::transaction::Tx;
-use crate::{ApplyError, Feature, Timestamp};
+use crate::{ApplyError, Feature, Timestamp, Unshipped};
 
 /// The maximum number of slots of a drop.
 pub const SLOTS_MAX: usize = 50;
@@ -113,17 +113,22 @@ impl Drop {
         self.pickup().is_some() && !self.ships()
     }
 
-    /// Whether an order can only be picked up. An item that needs no shipping is picked up if the drop offers that, and
-    /// takes the rest of its order along, because an order has one delivery.
-    pub fn requires_pickup(&self, has_item_without_shipping: bool) -> bool {
-        self.pickup().is_some() && (has_item_without_shipping || !self.ships())
+    /// Whether an order with these items can only be picked up. One that must be takes the rest of its order along,
+    /// because an order has one delivery.
+    pub fn requires_pickup(&self, items: impl IntoIterator<Item = Option<Unshipped>>) -> bool {
+        let must_be_picked_up = |item| match item {
+            None => !self.ships(),
+            Some(Unshipped::PickedUp) => true,
+            Some(Unshipped::Download) => false,
+        };
+        self.pickup().is_some() && items.into_iter().any(must_be_picked_up)
     }
 
     /// Whether the item at this index can only be picked up, and all times are over.
     #[inline]
     pub fn lacks_pickup_time(&self, item: usize, now: Timestamp) -> bool {
         self.pickup().is_some_and(|pickup| pickup.last_end() <= Some(now))
-            && self.requires_pickup(self.item_terms().get(item).is_some_and(|terms| !terms.needs_shipping()))
+            && self.requires_pickup([self.item_terms().get(item).and_then(|terms| terms.no_shipping)])
     }
 
     /// Shortens a hold or an offer that begins now, so that it ends while its order can still be picked up.

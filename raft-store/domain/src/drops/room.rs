@@ -7,7 +7,7 @@ use minicbor::{Decode, Encode};
 use super::{Drop, Rejection, Stock, table};
 use crate::error::ensure;
 use crate::view::ScanOrder;
-use crate::{ApplyError, MINUTE_MS, Timestamp, View, keys};
+use crate::{ApplyError, FatalError, MINUTE_MS, Timestamp, View, keys};
 
 /// How long before the start a waiting room opens.
 pub const ROOM_MS: u64 = 30 * MINUTE_MS;
@@ -78,6 +78,12 @@ pub(super) fn ensure_well_formed(drop: &Drop) -> Result<(), ApplyError> {
     ensure(!drop.has_room() || !drop.is_timed_edition(), Rejection::BadEdition)
 }
 
+/// Whether somebody has joined its waiting room, and the opening is still ahead.
+pub(crate) fn has_room_entrants(view: &dyn View, drop: &Drop) -> Result<bool, FatalError> {
+    let entrants = keys::of_id(keys::DRAW_ENTRANT, drop.id.bytes());
+    Ok(drop.awaits_room() && !view.scan(&entrants, &keys::prefix_end(&entrants), ScanOrder::Forward, 1)?.is_empty())
+}
+
 /// Checks an edit, before its stock is stored. Entrants name their items by index, and were admitted under the checks of
 /// that time. Rejects: `HasEntrants`.
 pub(super) fn ensure_entrants_stay(
@@ -86,8 +92,7 @@ pub(super) fn ensure_entrants_stay(
     edited: &Drop,
     stock: &Stock,
 ) -> Result<(), ApplyError> {
-    let entrants = keys::of_id(keys::DRAW_ENTRANT, before.id.bytes());
-    if !before.awaits_room() || view.scan(&entrants, &keys::prefix_end(&entrants), ScanOrder::Forward, 1)?.is_empty() {
+    if !has_room_entrants(view, before)? {
         return Ok(());
     }
     let checks = |drop: &Drop| (drop.has_room(), drop.needs_verified_email(), drop.limits_mailboxes());

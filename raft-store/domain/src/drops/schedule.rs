@@ -5,14 +5,15 @@ use super::types::{
     SHIPS_BY_DAYS_MAX, SKU_MAX, STOCK_MAX, TAX_RATE_MAX, TERMS_TEXT_MAX, ZONE_MAX,
 };
 use super::{
-    Destination, Drop, DropOptions, Event, NewItem, NewTerms, Phase, Rejection, Reply, SaleTerms, Schedule, item_terms,
-    ledger, moves, table, transitions,
+    Destination, Drop, DropOptions, Event, NewItem, NewTerms, Phase, Rejection, Reply, SaleTerms, Schedule, UnitsFrom,
+    item_terms, ledger, moves, table, transitions,
 };
 use crate::error::ensure;
 use crate::products;
 use crate::transaction::Tx;
 use crate::{
-    ApplyError, Entry, FatalError, Feature, PRICE_MAX, Timestamp, View, connect, length, seller_details, state_version,
+    ApplyError, DropId, Entry, FatalError, Feature, PRICE_MAX, Timestamp, View, connect, length, seller_details,
+    state_version,
 };
 
 /// Schedules a drop of a product, by default at the product's current price; it is live at once if it starts now or
@@ -131,6 +132,41 @@ pub(super) fn schedule(tx: &mut Tx, entry: &Entry, command: Schedule) -> Result<
     }
     super::series::note_new_drop(tx, &drop)?;
     Ok(Reply::Scheduled(drop, stock))
+}
+
+impl Schedule {
+    /// Early access that has the first pick of all units of this main drop. `access` says who may buy in it.
+    pub fn early_access(&self, drop_id: DropId, starts_at: Option<Timestamp>, access: &NewTerms) -> Schedule {
+        let mut terms = self.terms.clone().unwrap_or_default();
+        terms.code = access.code;
+        terms.followers_since = access.followers_since;
+
+        // Without a price and a message of its own, it follows those of the main drop when they are corrected.
+        let mut options = self.options.clone();
+        options.price = None;
+        options.message_after_payment = None;
+        options.message_product_id = None;
+        options.waiting_room = None;
+
+        let mut units_from = None;
+        if options.timed_edition != Some(true) {
+            let items = self.items.iter().filter(|item| item.stock > 0).cloned().collect();
+            units_from = Some(Box::new(UnitsFrom { drop_id: self.drop_id, items }));
+        }
+        Schedule {
+            drop_id,
+            starts_at,
+            ends_at: None,
+            terms: Some(terms),
+            options,
+            draw: None,
+            main_drop_id: Some(self.drop_id),
+            units_from,
+            repeats: None,
+            shelf: None,
+            ..self.clone()
+        }
+    }
 }
 
 /// The maximum number of items of a drop in the active state version.

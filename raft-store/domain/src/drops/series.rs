@@ -282,6 +282,18 @@ fn apply_answer(tx: &mut Tx, series: &Series, named: &Drop) -> Result<(), FatalE
     Ok(())
 }
 
+/// Says anew which products of a main drop are made fresh.
+pub(crate) fn mark_products(tx: &mut Tx, drop: &Drop, is_fresh: impl Fn(ProductId) -> bool) {
+    let mut products = Vec::from_iter(drop.product_ids());
+    if products.iter().all(|id| drop.is_fresh(*id) == is_fresh(*id)) {
+        return;
+    }
+
+    products.retain(|id| is_fresh(*id));
+    let fresh_products = if products.is_empty() { None } else { Some(products) };
+    mark(tx, drop, Run { is_fresh: false, fresh_products, ..drop.as_run() });
+}
+
 /// The drop keeps its version, because nothing changes for its buyers or for an edit that is under way.
 fn mark(tx: &mut Tx, before: &Drop, run: Run) {
     if before.as_run() != run {

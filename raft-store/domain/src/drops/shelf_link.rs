@@ -7,7 +7,7 @@ use minicbor::{Decode, Encode};
 use super::hold::raise_stock_alerts;
 use super::{ChangeKind, Drop, NewItem, STOCK_MAX, Stage, Stock, announcements, early, ledger, table};
 use crate::transaction::Tx;
-use crate::{DropId, Entry, FatalError, View};
+use crate::{DropId, Entry, FatalError, ProductId, View};
 
 /// What a command of a drop means for the shelf.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Encode, Decode)]
@@ -25,6 +25,26 @@ pub struct ShelfUse {
     /// The items whose price becomes their product's although the command does not change it, as for a new item.
     #[n(3)]
     pub corrected_skus: Vec<String>,
+    /// The items that get what the shelf lacks from the creator's other open drops. Since state version 8, like the next
+    /// ones.
+    #[n(4)]
+    pub takeover_skus: Option<Vec<String>>,
+    /// The products that are made fresh.
+    #[n(5)]
+    pub fresh_products: Option<Vec<ProductId>>,
+    #[n(6)]
+    pub renamed: Option<Vec<RenamedVariant>>,
+}
+
+/// A variant that keeps its count under another name.
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+pub struct RenamedVariant {
+    #[n(0)]
+    pub product_id: ProductId,
+    #[n(1)]
+    pub from: String,
+    #[n(2)]
+    pub to: String,
 }
 
 /// The stock of a main drop, with that of its early access added.

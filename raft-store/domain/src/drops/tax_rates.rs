@@ -28,6 +28,18 @@ impl Drop {
         self.terms_of(sku).map_or(TaxClass::Standard, |terms| terms.tax_class)
     }
 
+    /// Whether an item of the reduced class would be taxed at a standard rate somewhere.
+    pub fn lacks_reduced_rate(&self) -> bool {
+        let lacks = |rates: TaxRates| rates.standard > Some(0) && rates.reduced.is_none();
+        let sells_without_parcel = !self.ships() || self.pickup().is_some();
+        if sells_without_parcel && lacks(self.tax_rates(None)) {
+            return true;
+        }
+
+        let mut served = self.terms.iter().flat_map(|terms| &terms.ships_to).filter(|to| to.is_shipped());
+        served.any(|to| lacks(self.tax_rates(Some(to.location()))))
+    }
+
     /// The rates for a location, or for an order without a parcel.
     pub fn tax_rates(&self, location: Option<Location>) -> TaxRates {
         let Some(terms) = self.terms.as_deref() else {

@@ -375,7 +375,7 @@ impl Drop {
     }
 
     /// Its end does not wait for the tick.
-    pub(super) fn is_over_at(&self, now: Timestamp) -> bool {
+    pub(crate) fn is_over_at(&self, now: Timestamp) -> bool {
         self.stage() == Stage::Ended || self.ends_at <= now
     }
 

@@ -3,7 +3,7 @@
 use minicbor::{Decode, Encode};
 
 use super::Order;
-use crate::{Money, ProductId};
+use crate::{Money, ProductId, Unshipped};
 
 /// The maximum number of lines of an order.
 pub const LINES_MAX: usize = 100;
@@ -77,7 +77,7 @@ pub struct StoredLine {
     pub delivered_units: Option<u32>,
     /// Whether its item needs no shipping. Absent for `false`.
     #[n(8)]
-    pub no_shipping: Option<bool>,
+    pub no_shipping: Option<Unshipped>,
 }
 
 /// Some units of one line, in a shipment, a refund or a withdrawal notice.
@@ -114,7 +114,11 @@ macro_rules! line {
             } else {
                 $stored.delivered_units.unwrap_or_default()
             },
-            needs_shipping: $delivery.is_picked_up || $delivery.is_shipped && $stored.no_shipping.is_none(),
+            needs_shipping: match $stored.no_shipping {
+                None => $delivery.is_picked_up || $delivery.is_shipped,
+                Some(Unshipped::PickedUp) => $delivery.is_picked_up,
+                Some(Unshipped::Download) => false,
+            },
         }
     };
 }
@@ -186,6 +190,11 @@ impl Order {
     /// Whether any of its items is marked as needing no shipping.
     pub fn has_item_without_shipping(&self) -> bool {
         self.no_shipping.is_some() || self.more_lines.iter().flatten().any(|line| line.no_shipping.is_some())
+    }
+
+    /// For each line, why it is not shipped, if it is not.
+    pub fn unshipped(&self) -> impl Iterator<Item = Option<Unshipped>> {
+        std::iter::once(self.no_shipping).chain(self.more_lines.iter().flatten().map(|line| line.no_shipping))
     }
 
     /// Counts these units as delivered.

@@ -234,7 +234,7 @@ fn reserve(
         more_lines: None,
         withdrawn_units: None,
         delivered_units: None,
-        no_shipping: if held.no_shipping { Some(true) } else { None },
+        no_shipping: held.no_shipping,
         placed_line: None,
         unpaid,
         added_tax_rate: None,

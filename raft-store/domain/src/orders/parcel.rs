@@ -76,7 +76,7 @@ pub(super) fn update_postage(tx: &mut Tx, entry: &Entry, order: &mut Order) -> R
 /// order.
 pub(super) fn fit_delivery(tx: &mut Tx, entry: &Entry, order: &mut Order) -> Result<(), FatalError> {
     let Some(drop) = drops::get_cached(tx, order.drop_id)? else { return Ok(()) };
-    let is_picked_up = order.slot().is_some() || drop.requires_pickup(order.has_item_without_shipping());
+    let is_picked_up = order.slot().is_some() || drop.requires_pickup(order.unshipped());
     let ships = !is_picked_up && drop.ships() && order.has_physical_items();
     if order.shipping.is_some() != ships || order.pickup.is_some() != is_picked_up {
         leave(tx, entry, order)?;

@@ -148,7 +148,7 @@ pub(super) fn add_held(
             restocked_units: None,
             withdrawn_units: None,
             delivered_units: None,
-            no_shipping: held.no_shipping.then_some(true),
+            no_shipping: held.no_shipping,
         });
     }
     store_line(tx, entry, order, lines, &held.sku, before + quantity)

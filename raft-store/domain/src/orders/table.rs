@@ -64,7 +64,7 @@ pub(crate) fn as_placed(view: &dyn View, id: OrderId) -> Result<Order, FatalErro
     let has_lost_rate = held_rate.is_none() && !is_delivered;
     let needs_drop = has_lost_rate || order.pickup.is_some() || !has_physical_items || order.no_shipping.is_some();
     let drop = if needs_drop { crate::drops::get(view, order.drop_id)? } else { None };
-    let is_pickup_only = drop.as_ref().is_some_and(|drop| drop.requires_pickup(order.no_shipping.is_some()));
+    let is_pickup_only = drop.as_ref().is_some_and(|drop| drop.requires_pickup([order.no_shipping]));
     let ships = !is_pickup_only
         && order.no_shipping.is_none()
         && (is_delivered || drop.as_ref().is_some_and(|drop| drop.ships()));

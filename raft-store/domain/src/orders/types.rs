@@ -5,7 +5,7 @@ use minicbor::{Decode, Encode};
 use super::{Bill, Metadata, StoredLine};
 use crate::claims::Claims;
 use crate::drops::Slot;
-use crate::{AccountId, Country, DropId, Location, Money, OrderId, ProductId, Region, Timestamp};
+use crate::{AccountId, Country, DropId, Location, Money, OrderId, ProductId, Region, Timestamp, Unshipped};
 
 /// The maximum number of units of an order, in all its lines.
 pub const QUANTITY_MAX: u32 = 1_000;
@@ -115,7 +115,7 @@ pub struct Order {
     pub delivered_units: Option<u32>,
     /// Whether the item needs no shipping. Absent for `false`.
     #[n(24)]
-    pub no_shipping: Option<bool>,
+    pub no_shipping: Option<Unshipped>,
     /// The rate of the tax that is added to its units and its postage, in thousandths of a percent. Absent if prices include
     /// the tax, if the rate is 0, and while the address is missing. Since state version 6. Beside a stored bill it is the
     /// highest rate that was charged.

@@ -68,6 +68,7 @@ impl Machine {
                 draft: None,
                 variants: None,
                 more_image_urls: None,
+                settings: None,
             }),
         };
         self.run(command).map(|reply| match reply {

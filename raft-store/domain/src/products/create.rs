@@ -13,7 +13,7 @@ pub(super) fn create(tx: &mut Tx, entry: &Entry, command: Create) -> Result<Repl
     let account = accounts::get(tx, command.creator_id)?;
     let sells = |account: Account| account.role == Role::Creator && account.disabled_at.is_none();
     ensure(account.is_some_and(sells), Rejection::NotACreator)?;
-    let product = Product {
+    let mut product = Product {
         id: command.product_id,
         creator_id: command.creator_id,
         name: command.name,
@@ -30,7 +30,10 @@ pub(super) fn create(tx: &mut Tx, entry: &Entry, command: Create) -> Result<Repl
         variants: storable_list(tx, super::given_variants(tx, command.variants)?, None)?,
         more_image_urls: storable_list(tx, command.more_image_urls, None)?,
         tax_class: crate::TaxClass::Standard,
+        fresh: None,
+        delivery: None,
     };
+    super::apply_settings(tx, &mut product, command.settings);
     ensure(product.is_well_formed(tx)?, Rejection::BadField)?;
     ensure(table::get(tx, product.id)?.is_none(), Rejection::IdTaken)?;
     let are_found = pictures::change_uses(tx, entry, product.creator_id, &[], product.pictures())?;

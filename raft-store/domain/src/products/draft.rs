@@ -65,6 +65,7 @@ mod tests {
             draft: Some(is_draft),
             variants: None,
             more_image_urls: None,
+            settings: None,
         };
         machine.run(Command::Edit(edit)).map(|_| ())
     }

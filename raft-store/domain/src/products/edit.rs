@@ -24,7 +24,7 @@ pub(super) fn edit(tx: &mut Tx, entry: &Entry, command: Edit, was_in_drop: WasIn
         more_image_urls,
         ..
     } = before.clone();
-    let product = Product {
+    let mut product = Product {
         name: command.name.unwrap_or(name),
         description: command.description.unwrap_or(description),
         image_url: command.image_url.or(image_url).filter(|url| !url.is_empty()),
@@ -36,8 +36,9 @@ pub(super) fn edit(tx: &mut Tx, entry: &Entry, command: Edit, was_in_drop: WasIn
         variants: storable_list(tx, given_variants(tx, command.variants)?, variants)?,
         more_image_urls: storable_list(tx, command.more_image_urls, more_image_urls)?,
         version: entry.index,
-        ..before
+        ..before.clone()
     };
+    super::apply_settings(tx, &mut product, command.settings);
     ensure(product.is_well_formed(tx)?, Rejection::BadField)?;
     // Drops are public and show their product, also after they were cancelled.
     ensure(!product.is_draft() || !was_in_drop(tx, product.id)?, Rejection::InDrop)?;
@@ -49,7 +50,7 @@ pub(super) fn edit(tx: &mut Tx, entry: &Entry, command: Edit, was_in_drop: WasIn
     Ok(Reply::Edited(product))
 }
 
-/// Stores a product whose prices or tax class were corrected in a drop. Emits `Edited` if they differ.
+/// Stores a product that was corrected in a drop. Emits `Edited` if they differ.
 pub(crate) fn store_correction(
     tx: &mut Tx,
     entry: &Entry,
@@ -85,6 +86,7 @@ mod tests {
             draft: None,
             variants: None,
             more_image_urls: None,
+            settings: None,
         }
     }
 

@@ -4,7 +4,7 @@ use minicbor::{Decode, Encode};
 
 use super::{Product, Variant};
 use crate::typed::replies;
-use crate::{AccountId, Money, PictureId, ProductId};
+use crate::{AccountId, Money, PictureId, ProductId, TaxClass};
 
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
 pub enum Command {
@@ -51,6 +51,21 @@ pub struct Create {
     /// The units that are on its shelf. Since state version 7.
     #[n(12)]
     pub counts: Option<Vec<StartingCount>>,
+    /// Since state version 8.
+    #[n(13)]
+    pub settings: Option<Settings>,
+}
+
+/// What the drops of a product start from. Absent fields do not change.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Encode, Decode)]
+pub struct Settings {
+    #[n(0)]
+    pub fresh: Option<bool>,
+    /// For all who have paid for it. An empty text removes it.
+    #[n(1)]
+    pub message: Option<String>,
+    #[n(2)]
+    pub tax_class: Option<TaxClass>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
@@ -98,6 +113,9 @@ pub struct Edit {
     /// Replaces all. Since state version 5.
     #[n(12)]
     pub more_image_urls: Option<Vec<String>>,
+    /// Since state version 8.
+    #[n(13)]
+    pub settings: Option<Settings>,
 }
 
 /// Retires a product. Its drops and orders do not change, but show only the first of its pictures.

@@ -22,13 +22,13 @@ mod words;
 pub use catalog::{CatalogPosition, CatalogQuery, catalog};
 pub(crate) use draft::publish;
 pub(crate) use edit::store_correction;
-pub use messages::{Command, Create, Edit, Event, Rejection, Reply, Retire, StartingCount};
+pub use messages::{Command, Create, Edit, Event, Rejection, Reply, Retire, Settings, StartingCount};
 pub(crate) use retire::forget;
 pub(crate) use table::all;
 pub use table::{Filter, created_by, get, list};
 pub use types::{
-    DESCRIPTION_MAX, IMAGE_URL_MAX, MORE_IMAGES_MAX, NAME_MAX, PICTURES_MAX, Product, SAFETY_INFORMATION_MAX, TAG_MAX,
-    TAGS_MAX, VARIANT_IMAGE_URL_MAX, VARIANT_NAME_MAX, VARIANTS_MAX, Variant, is_tag,
+    DESCRIPTION_MAX, Delivery, IMAGE_URL_MAX, MESSAGE_MAX, MORE_IMAGES_MAX, NAME_MAX, PICTURES_MAX, Product,
+    SAFETY_INFORMATION_MAX, TAG_MAX, TAGS_MAX, VARIANT_IMAGE_URL_MAX, VARIANT_NAME_MAX, VARIANTS_MAX, Variant, is_tag,
 };
 pub(crate) use word_index::{backfill, is_complete as is_word_index_complete, keys_of as word_keys, needs_backfill};
 
@@ -44,6 +44,27 @@ pub(crate) fn apply(tx: &mut Tx, entry: &Entry, command: Command, was_in_drop: W
         Command::Create(command) => create::create(tx, entry, command),
         Command::Edit(command) => edit::edit(tx, entry, command, was_in_drop),
         Command::Retire(command) => retire::retire(tx, entry, command, was_in_drop),
+    }
+}
+
+/// Older programs do not know the settings, so they count only since state version 8.
+fn apply_settings(tx: &Tx, product: &mut Product, settings: Option<Settings>) {
+    let Some(Settings { fresh, message, tax_class }) = settings else { return };
+    if !tx.has(Feature::KeptStock) {
+        return;
+    }
+
+    product.fresh = fresh.or(product.fresh);
+    product.tax_class = tax_class.unwrap_or(product.tax_class);
+    if let Some(text) = message {
+        let mut delivery = product.delivery();
+        if text.is_empty() {
+            delivery.message = None;
+            delivery.message_since = None;
+        } else {
+            delivery.message = Some(text);
+        }
+        product.set_delivery(delivery);
     }
 }
 

@@ -32,7 +32,7 @@ pub(crate) fn forget(tx: &mut Tx, entry: &Entry, account: AccountId, limit: usiz
     }
     for before in &listed {
         pictures::change_uses(tx, entry, account, before.pictures(), &[])?;
-        let product = Product { retired: true, pictures: None, version: entry.index, ..before.clone() };
+        let product = Product { retired: true, pictures: None, delivery: None, version: entry.index, ..before.clone() };
         table::put(tx, &product, Some(before))?;
         tx.emit(Event::Retired { product_id: product.id });
         tx.flush();

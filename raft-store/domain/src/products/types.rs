@@ -4,7 +4,9 @@ use std::collections::BTreeSet;
 
 use minicbor::{Decode, Encode};
 
-use crate::{AccountId, FatalError, Money, PRICE_MAX, PictureId, ProductId, TaxClass, Timestamp, View, length};
+use crate::{
+    AccountId, FatalError, Money, PRICE_MAX, PictureId, ProductId, TaxClass, Timestamp, Unshipped, View, length,
+};
 
 /// The longest name, in characters.
 pub const NAME_MAX: usize = 200;
@@ -12,6 +14,8 @@ pub const NAME_MAX: usize = 200;
 pub const DESCRIPTION_MAX: usize = 20_000;
 /// The longest safety information, in characters.
 pub const SAFETY_INFORMATION_MAX: usize = 2_000;
+/// The longest message for buyers, in characters.
+pub const MESSAGE_MAX: usize = 2_000;
 /// The longest image URL, in characters.
 pub const IMAGE_URL_MAX: usize = 2_000;
 /// The maximum number of tags of a product.
@@ -85,9 +89,45 @@ pub struct Product {
     /// What its items were last given in a drop. Since state version 7.
     #[n(15)]
     pub tax_class: TaxClass,
+    /// Whether it is made fresh for each drop. Absent until the seller has said so of the product, and not only of a
+    /// series. Since state version 8, like the next field.
+    #[n(16)]
+    pub fresh: Option<bool>,
+    #[n(17)]
+    pub delivery: Option<Box<Delivery>>,
+}
+
+/// How a product reaches its buyers, as its last drop had it.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Encode, Decode)]
+pub struct Delivery {
+    #[n(0)]
+    pub no_shipping: Option<Unshipped>,
+    /// For each unit, in place of a drop's rates.
+    #[n(1)]
+    pub postage: Option<Money>,
+    /// Only for those who have paid for it.
+    #[n(2)]
+    pub message: Option<String>,
+    /// Earlier orders do not show the message, which may be the link to an event that they were not for.
+    #[n(3)]
+    pub message_since: Option<Timestamp>,
 }
 
 impl Product {
+    pub fn delivery(&self) -> Delivery {
+        self.delivery.as_deref().cloned().unwrap_or_default()
+    }
+
+    pub(crate) fn set_delivery(&mut self, delivery: Delivery) {
+        self.delivery = if delivery == Delivery::default() { None } else { Some(Box::new(delivery)) };
+    }
+
+    /// The message for an order that was placed at this time.
+    pub fn message_for(&self, ordered_at: Timestamp) -> Option<&str> {
+        let delivery = self.delivery.as_deref()?;
+        if delivery.message_since > Some(ordered_at) { None } else { delivery.message.as_deref() }
+    }
+
     /// Whether it is hidden because it has not been published.
     pub fn is_draft(&self) -> bool {
         self.draft == Some(true)
@@ -156,6 +196,7 @@ impl Product {
             && length::at_most(view, NAME_MAX, &self.name)?
             && length::at_most(view, DESCRIPTION_MAX, &self.description)?
             && length::each_at_most(view, SAFETY_INFORMATION_MAX, self.safety_information.as_deref())?
+            && length::each_at_most(view, MESSAGE_MAX, self.delivery().message.as_deref())?
             && length::each_at_most(view, IMAGE_URL_MAX, self.image_url.as_deref())?
             && length::each_at_most(view, TAG_MAX, self.tags.iter().map(String::as_str))?)
     }

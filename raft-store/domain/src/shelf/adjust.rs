@@ -7,7 +7,7 @@ use super::recount::{self, Removed};
 use super::table::{self, DropList};
 use super::take::{self, Purpose, Wanted};
 use super::types::Tally;
-use super::{Adjust, Change, Command, Good, Reader, Rejection, Reply, is_ready, read};
+use super::{Adjust, Change, Command, Good, Reader, Rejection, Reply, fresh, is_ready, read, renames, returns};
 use crate::drops::{self, STOCK_MAX};
 use crate::error::ensure;
 use crate::orders::{Order, Status};
@@ -23,9 +23,13 @@ pub(crate) fn apply(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Repl
     let product = products::get(tx, good.product_id)?.filter(|product| product.creator_id == creator_id);
     let product = product.ok_or(Rejection::NotFound)?;
 
-    for id in table::drop_ids(tx, &good, DropList::Open)? {
-        recount::recount(tx, entry, id, Removed::Gone)?;
+    let spellings = table::spellings(tx, &good)?;
+    for good in &spellings {
+        for id in table::drop_ids(tx, good, DropList::Open)? {
+            recount::recount(tx, entry, id, Removed::Gone)?;
+        }
     }
+    let good = spelling_for(tx, spellings, change)?;
     let tally = table::tally(tx, &good)?;
     ensure(has_variant(&product, &good.variant) || tally != Tally::default(), Rejection::NotFound)?;
 
@@ -35,11 +39,16 @@ pub(crate) fn apply(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Repl
             ensure((1..=STOCK_MAX).contains(&units), Rejection::BadUnits)?;
             sell_elsewhere(tx, entry, creator_id, &good, units, cancels_holds)?;
         }
-        Change::CameBack { units } => {
+        Change::CameBack { units } | Change::Returned { units, .. } => {
             let away = tally.gone + tally.sold();
             ensure(units > 0, Rejection::BadUnits)?;
             ensure(units <= away, Rejection::NoneAway { away })?;
             take_back(tx, creator_id, &good, &tally, units)?;
+
+            if let Change::Returned { drop_id, .. } = change {
+                ensure(tx.has(Feature::KeptStock), Rejection::NotReady)?;
+                returns::put_on_sale(tx, entry, creator_id, drop_id, &good, units)?;
+            }
         }
         Change::MadeMore { units } => {
             ensure((1..=STOCK_MAX.saturating_sub(on_shelf)).contains(&units), Rejection::BadUnits)?;
@@ -59,6 +68,24 @@ pub(crate) fn apply(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Repl
         }
     }
     Ok(Reply::Adjusted(Reader::new(tx).counts(&good)?))
+}
+
+/// The name under which a change finds its units. The first one is the present name, which has the shelf.
+fn spelling_for(view: &dyn View, mut spellings: Vec<Good>, change: Change) -> Result<Good, FatalError> {
+    for good in &spellings {
+        let tally = table::tally(view, good)?;
+        let has_units = match change {
+            Change::SoldElsewhere { units, .. } => {
+                tally.on_shelf() + tally.in_drops.available + tally.in_drops.held >= units
+            }
+            Change::CameBack { units } | Change::Returned { units, .. } => tally.gone + tally.sold() >= units,
+            Change::MadeMore { .. } | Change::Counted { .. } => true,
+        };
+        if has_units {
+            return Ok(good.clone());
+        }
+    }
+    Ok(spellings.swap_remove(0))
 }
 
 fn has_variant(product: &Product, name: &str) -> bool {
@@ -161,7 +188,8 @@ fn find_hold(view: &dyn View, good: &Good, units: u64) -> Result<Option<Order>, 
     Ok(None)
 }
 
-/// Applies a command of products, and fills the shelf of a new one. Rejects: those of the command, `BadUnits`.
+/// Applies a command of products. It fills the shelf of a new one, and follows the names and the freshness of an edited one.
+/// Rejects: those of the command, `BadUnits`.
 pub(crate) fn apply_to_product(
     tx: &mut Tx,
     entry: &Entry,
@@ -171,7 +199,20 @@ pub(crate) fn apply_to_product(
         products::Command::Create(create) if tx.has(Feature::Shelf) => create.counts.take().unwrap_or_default(),
         _ => Vec::new(),
     };
+    let before = match &command {
+        products::Command::Edit(edit) if tx.has(Feature::KeptStock) => products::get(tx, edit.product_id)?,
+        _ => None,
+    };
     let reply = products::apply(tx, entry, command, drops::was_in_drop)?;
+
+    if let (Some(before), products::Reply::Edited(product)) = (&before, &reply) {
+        renames::in_product(tx, before, product)?;
+        if let Some(is_fresh) = product.fresh
+            && product.fresh != before.fresh
+        {
+            fresh::pass_on(tx, entry, &BTreeSet::from([product.id]), is_fresh)?;
+        }
+    }
     let products::Reply::Created(product) = &reply else { return Ok(reply) };
 
     let mut named = BTreeSet::new();

@@ -4,7 +4,7 @@ use minicbor::{Decode, Encode};
 
 use super::{Counts, Good};
 use crate::typed::replies;
-use crate::{AccountId, OrderId};
+use crate::{AccountId, DropId, OrderId};
 
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
 pub enum Command {
@@ -53,6 +53,14 @@ pub enum Change {
         /// The units that the seller was shown.
         #[n(1)]
         expected: Option<u64>,
+    },
+    /// As `CameBack`, but the units go on sale in the drop that sold them, if that still sells them. Since state version 8.
+    #[n(4)]
+    Returned {
+        #[n(0)]
+        units: u64,
+        #[n(1)]
+        drop_id: DropId,
     },
 }
 
@@ -114,5 +122,11 @@ pub enum Rejection {
         sku: String,
         #[n(1)]
         left: u64,
+    },
+    /// Another variant of the product has this name, or had it. Since state version 8.
+    #[n(9)]
+    NameTaken {
+        #[n(0)]
+        variant: String,
     },
 }

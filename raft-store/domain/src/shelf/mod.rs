@@ -11,15 +11,19 @@
 mod adjust;
 mod backfill;
 mod check;
+mod fresh;
 mod messages;
 mod pieces;
 mod prices;
 mod read;
 mod recount;
+mod renames;
+mod returns;
 mod stock_drop;
 mod swap;
 mod table;
 mod take;
+mod takeover;
 #[cfg(test)]
 mod tests;
 mod types;

@@ -4,11 +4,15 @@ use std::collections::BTreeMap;
 use std::collections::btree_map::Entry;
 
 use super::table::{self, DropList};
+use super::takeover::OpenDrops;
 use super::types::{Record, Tally, Units};
-use super::{Counts, Good, is_ready};
+use super::{Counts, Good, fresh, is_ready};
 use crate::drops::{self, Drop, Stage};
 use crate::orders::{self, Order};
-use crate::{DropId, FatalError, ProductId, View};
+use crate::products::Product;
+use crate::{DropId, FatalError, Feature, ProductId, View};
+
+type DropWithUnits = (Drop, BTreeMap<Good, Units>);
 
 /// How many of a drop's newest orders are searched for a sale or a hold.
 pub(super) const ORDERS_MAX: usize = 2_000;
@@ -20,6 +24,9 @@ pub struct Reader<'a> {
     /// Whether all goods of a product are single units.
     has_only_pieces: BTreeMap<ProductId, bool>,
     last_sales: BTreeMap<DropId, BTreeMap<Good, Order>>,
+    free: OpenDrops,
+    /// The newest drops of products, as main drops with their units.
+    newest: BTreeMap<DropId, DropWithUnits>,
 }
 
 struct OpenDrop {
@@ -29,18 +36,87 @@ struct OpenDrop {
 
 impl<'a> Reader<'a> {
     pub fn new(view: &'a dyn View) -> Self {
-        Reader { view, drops: BTreeMap::new(), has_only_pieces: BTreeMap::new(), last_sales: BTreeMap::new() }
+        Reader {
+            view,
+            drops: BTreeMap::new(),
+            has_only_pieces: BTreeMap::new(),
+            last_sales: BTreeMap::new(),
+            free: OpenDrops::default(),
+            newest: BTreeMap::new(),
+        }
     }
 
     /// The counts of the variants that have had units, ordered by name. Drops can name variants that the product does not.
     pub fn product(&mut self, product_id: ProductId) -> Result<Vec<Counts>, FatalError> {
-        let tallies = table::tallies(self.view, product_id)?;
-        tallies.into_iter().map(|(good, tally)| self.counts_of(&good, tally)).collect()
+        let mut tallies = table::tallies(self.view, product_id)?;
+        tallies.retain(|(_, tally)| tally.renamed_to.is_none());
+        tallies.into_iter().map(|(good, tally)| self.counts_with_former_names(&good, tally)).collect()
     }
 
+    /// Under the present name of the variant.
     pub fn counts(&mut self, good: &Good) -> Result<Counts, FatalError> {
-        let tally = table::tally(self.view, good)?;
-        self.counts_of(good, tally)
+        let good = table::current(self.view, good)?;
+        let tally = table::tally(self.view, &good)?;
+        self.counts_with_former_names(&good, tally)
+    }
+
+    /// The earlier names of a variant, which drops may still use.
+    pub fn former_names(&self, good: &Good) -> Result<Vec<String>, FatalError> {
+        Ok(table::tally(self.view, good)?.former_names.unwrap_or_default())
+    }
+
+    /// The units that another drop can take over, by their main drops, in the order in which it would.
+    pub fn free_in_drops(&mut self, good: &Good) -> Result<BTreeMap<DropId, u64>, FatalError> {
+        let mut by_drop = BTreeMap::new();
+        if Feature::KeptStock.is_active(self.view)? {
+            for (id, _, units) in self.free.with_free(self.view, good)? {
+                *by_drop.entry(id).or_default() += units;
+            }
+        }
+        Ok(by_drop)
+    }
+
+    /// Whether a product is made fresh for each drop.
+    pub fn is_fresh(&mut self, product: &Product) -> Result<bool, FatalError> {
+        match product.fresh {
+            Some(is_fresh) => Ok(is_fresh),
+            None => Ok(self.newest_drop(product.id)?.is_some_and(|(drop, _)| drop.is_fresh(product.id))),
+        }
+    }
+
+    /// The units of a good in the newest drop of its product.
+    pub fn last_batch(&mut self, good: &Good) -> Result<u64, FatalError> {
+        let spellings = table::spellings(self.view, good)?;
+        let Some((_, units)) = self.newest_drop(good.product_id)? else { return Ok(0) };
+        Ok(spellings.iter().filter_map(|good| units.get(good)).map(Units::total).sum())
+    }
+
+    fn newest_drop(&mut self, product_id: ProductId) -> Result<Option<&DropWithUnits>, FatalError> {
+        let Some(id) = fresh::newest_drop_id(self.view, product_id)? else { return Ok(None) };
+        Ok(Some(match self.newest.entry(id) {
+            Entry::Occupied(known) => known.into_mut(),
+            Entry::Vacant(unknown) => {
+                let drop = table::main_drop(self.view, id)?;
+                let units = table::record(self.view, drop.id)?.by_good();
+                unknown.insert((drop, units))
+            }
+        }))
+    }
+
+    fn counts_with_former_names(&mut self, good: &Good, mut tally: Tally) -> Result<Counts, FatalError> {
+        let former_names = tally.former_names.take().unwrap_or_default();
+        let mut counts = self.counts_of(good, tally)?;
+        for name in former_names {
+            let former = good.named(&name);
+            let part = self.counts_of(&former, table::tally(self.view, &former)?)?;
+            counts.made += part.made;
+            counts.available += part.available;
+            counts.held += part.held;
+            counts.sold += part.sold;
+            counts.gone += part.gone;
+            counts.drop_ids.extend(part.drop_ids);
+        }
+        Ok(counts)
     }
 
     /// Whether it is a one-off piece: one unit of it was ever made. The only XL among many shirts is none.

@@ -3,13 +3,14 @@
 //! The command is applied first. Comparing the drop with its record then shows what each item has gained or lost, however
 //! the command and early access brought that about. If the shelf lacks units, the whole command is rolled back.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::recount::{self, Removed};
 use super::table::{self, DropList};
 use super::take::{self, Purpose, Wanted};
+use super::takeover::OpenDrops;
 use super::types::{Lot, Record};
-use super::{Reader, Rejection, is_ready, pieces, prices, read};
+use super::{Reader, Rejection, fresh, is_ready, pieces, prices, read, renames};
 use crate::drops::{self, Command, Drop, NewItem, Phase, Reply, ShelfUse, Stage, UnitsFrom, Withdraw};
 use crate::error::ensure;
 use crate::transaction::Tx;
@@ -19,7 +20,8 @@ use crate::{ApplyError, Entry, FatalError, Feature};
 /// the record, and so they would stay open for ever.
 const SETTLED_AT_ONCE: usize = 4;
 
-/// Applies a command of drops. Rejects: `NotReady`, those of the command, `drops::UnitsGone`, `BadUnits`, `NotOnShelf`.
+/// Applies a command of drops. Rejects: `NotReady`, those of the command, `drops::UnitsGone`, `BadUnits`, `NotOnShelf`,
+/// `NotFound`, `NameTaken`.
 pub(crate) fn apply_to_drop(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Reply, ApplyError> {
     if !tx.has(Feature::Shelf) {
         return drops::apply(tx, entry, command);
@@ -37,9 +39,18 @@ pub(crate) fn apply_to_drop(tx: &mut Tx, entry: &Entry, command: Command) -> Res
         Command::AddItems(add) => add.shelf.clone(),
         Command::Restock(_) => None,
         Command::Withdraw(command) => return withdraw(tx, entry, command.clone()),
+        Command::SetFresh(_) if tx.has(Feature::KeptStock) => {
+            let reply = drops::apply(tx, entry, command)?;
+            let (Reply::Scheduled(drop, _) | Reply::Changed(drop, _)) = &reply;
+            fresh::follow_series(tx, entry, drop)?;
+            return Ok(reply);
+        }
         _ => return drops::apply(tx, entry, command),
     };
-    let shelf_use = *shelf_use.unwrap_or_default();
+    let mut shelf_use = *shelf_use.unwrap_or_default();
+    if !tx.has(Feature::KeptStock) {
+        shelf_use = ShelfUse { takeover_skus: None, fresh_products: None, renamed: None, ..shelf_use };
+    }
 
     if !is_ready(tx)? {
         ensure(shelf_use.from_shelf.is_empty() && !shelf_use.shelves_removed_units, Rejection::NotReady)?;
@@ -50,7 +61,7 @@ pub(crate) fn apply_to_drop(tx: &mut Tx, entry: &Entry, command: Command) -> Res
     }
 
     let old_prices = prices::before(tx, &command)?;
-    let reply = drops::apply(tx, entry, command)?;
+    let reply = apply_with_products(tx, entry, command, &shelf_use)?;
     let (Reply::Scheduled(drop, _) | Reply::Changed(drop, _)) = &reply;
     let main = table::main_drop(tx, drop.id)?;
 
@@ -64,6 +75,44 @@ pub(crate) fn apply_to_drop(tx: &mut Tx, entry: &Entry, command: Command) -> Res
             tx.count_again(id);
         }
     }
+    Ok(reply)
+}
+
+/// Applies a command after what it says about its products, and gives the drop what those say about themselves.
+fn apply_with_products(
+    tx: &mut Tx,
+    entry: &Entry,
+    command: Command,
+    shelf_use: &ShelfUse,
+) -> Result<Reply, ApplyError> {
+    let (drop_id, creator_id) = match &command {
+        _ if !tx.has(Feature::KeptStock) => return drops::apply(tx, entry, command),
+        Command::Schedule(it) => (it.main_drop_id.unwrap_or(it.drop_id), it.creator_id),
+        Command::Edit(it) => (it.drop_id, it.creator_id),
+        Command::AddItems(it) => (it.drop_id, it.creator_id),
+        _ => return drops::apply(tx, entry, command),
+    };
+    let answers_for_series = match &command {
+        Command::Schedule(it) => it.repeats.as_ref().is_some_and(|repeat| repeat.is_fresh.is_some()),
+        _ => false,
+    };
+    let mut known = BTreeSet::new();
+    if let Some(drop) = drops::get(tx, drop_id)? {
+        known = drops::main_drop(tx, drop)?.product_ids();
+    }
+
+    let named = shelf_use.fresh_products.as_deref().unwrap_or_default();
+    renames::in_drop(tx, entry, creator_id, shelf_use.renamed.as_deref().unwrap_or_default())?;
+    if !named.is_empty() {
+        fresh::mark(tx, entry, creator_id, named)?;
+    }
+    let reply = drops::apply(tx, entry, command)?;
+
+    let main = table::main_drop(tx, drop_id)?;
+    if answers_for_series {
+        fresh::follow_series(tx, entry, &main)?;
+    }
+    fresh::follow_products(tx, &main, &(&main.product_ids() - &known), named)?;
     Ok(reply)
 }
 
@@ -171,21 +220,31 @@ impl Stocking<'_> {
         })
     }
 
-    /// Takes the units for each item of the stored `record` from the shelf. Rejects: `NotOnShelf`.
+    /// Takes the units for each item of the stored `record` from the shelf, and then from open drops if the command says so.
+    /// Rejects: `NotOnShelf`.
     fn take_asked(&self, tx: &mut Tx, entry: &Entry, record: &Record, asked: &[u64]) -> Result<(), ApplyError> {
+        let takeover_skus: BTreeSet<&String> = self.shelf_use.takeover_skus.iter().flatten().collect();
         let mut stocked = record.clone();
         let mut wanted = Wanted::new();
+        let mut open_drops = OpenDrops::default();
         for (lot, units) in stocked.lots.iter_mut().zip(asked.iter().copied()).filter(|(_, units)| *units > 0) {
-            let taken = wanted.entry(lot.good.clone()).or_default();
-            let left = table::tally(tx, &lot.good)?.on_shelf() - *taken;
+            let good = table::current(tx, &lot.good)?;
+            let taken = wanted.entry(good.clone()).or_default();
+            let on_shelf = table::tally(tx, &good)?.on_shelf() - *taken;
+
+            let mut left = on_shelf;
+            if units > on_shelf && takeover_skus.contains(&lot.sku) {
+                left += open_drops.reserve(tx, self.main.id, &good, units - on_shelf)?;
+            }
             ensure(units <= left, Rejection::NotOnShelf { sku: lot.sku.clone(), left })?;
-            *taken += units;
+            *taken += units.min(on_shelf);
             lot.from_shelf += units;
         }
 
         if !wanted.is_empty() {
             table::put_record(tx, self.main, record, &stocked);
             take::from_shelf(tx, entry, self.main.creator_id, wanted, Purpose::Sale(self.main))?;
+            open_drops.take(tx, entry)?;
         }
         Ok(())
     }

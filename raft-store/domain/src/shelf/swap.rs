@@ -112,7 +112,7 @@ impl OtherDrops {
 }
 
 /// The available units of a main drop that neither a waiter nor the entrants of a draw are owed.
-fn spare_units(view: &dyn View, id: DropId) -> Result<BTreeMap<Good, u64>, FatalError> {
+pub(super) fn spare_units(view: &dyn View, id: DropId) -> Result<BTreeMap<Good, u64>, FatalError> {
     let drop = table::main_drop(view, id)?;
     let mut spare: BTreeMap<Good, u64> = BTreeMap::new();
     if drop.stage() == Stage::Live && drop.awaits_draw() {

@@ -84,6 +84,11 @@ pub(super) fn change_tally(
     let before = tally(tx, good)?;
     let mut after = before.clone();
     change(&mut after);
+    if let Some(name) = &after.renamed_to {
+        let units = after.on_shelf() as i64;
+        after.loose -= units;
+        add_loose(tx, creator, &good.named(name), units)?;
+    }
     if after == before {
         return Ok(());
     }
@@ -95,6 +100,23 @@ pub(super) fn change_tally(
     }
     set_listed(tx, check_key(creator, good), before.needs_check, after.needs_check);
     Ok(())
+}
+
+fn add_loose(tx: &mut Tx, creator: AccountId, good: &Good, units: i64) -> Result<(), FatalError> {
+    change_tally(tx, creator, good, |tally| tally.loose += units)
+}
+
+/// The good under its present name.
+pub(super) fn current(view: &dyn View, good: &Good) -> Result<Good, FatalError> {
+    Ok(tally(view, good)?.renamed_to.map_or_else(|| good.clone(), |name| good.named(&name)))
+}
+
+/// The good under its present name, and then under its former ones, which drops may still use.
+pub(super) fn spellings(view: &dyn View, good: &Good) -> Result<Vec<Good>, FatalError> {
+    let mut all = vec![current(view, good)?];
+    let former = tally(view, &all[0])?.former_names.unwrap_or_default();
+    all.extend(former.iter().map(|name| good.named(name)));
+    Ok(all)
 }
 
 /// The goods of a product that have a row, ordered by variant.

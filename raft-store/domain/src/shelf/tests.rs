@@ -1,6 +1,7 @@
 //! The machine compares all records and tallies with the drops after every command.
 
 mod backfill;
+mod kept_stock;
 
 use super::*;
 use crate::drops::{self, ChangeStatus, Edit, ItemChange, NewItem, NewTerms, Schedule, ShelfUse, UnitsFrom};

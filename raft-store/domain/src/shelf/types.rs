@@ -18,6 +18,10 @@ pub struct Good {
 }
 
 impl Good {
+    pub(super) fn named(&self, variant: &str) -> Good {
+        Good { product_id: self.product_id, variant: variant.to_owned() }
+    }
+
     /// What the item at this index in the stock sells.
     pub(super) fn of_item(drop: &Drop, index: usize, sku: &str) -> Good {
         let variant = match drop.item_terms().get(index) {
@@ -134,6 +138,12 @@ pub(super) struct Tally {
     /// The drop that has sold all of those, if that is certain.
     #[n(9)]
     pub unrefunded_in: Option<DropId>,
+    /// The present name of its variant, which gets all that reaches this shelf. Since state version 8, like the next one.
+    #[n(10)]
+    pub renamed_to: Option<String>,
+    /// The names whose `renamed_to` is this one.
+    #[n(11)]
+    pub former_names: Option<Vec<String>>,
 }
 
 impl Tally {

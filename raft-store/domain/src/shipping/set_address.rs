@@ -17,8 +17,7 @@ pub(super) fn set_address(tx: &mut Tx, entry: &Entry, command: SetAddress) -> Re
     let order = orders::get(tx, order_id)?.filter(|order| order.buyer_id == buyer_id).ok_or(Rejection::NotFound)?;
     let drop = drops::get_cached(tx, order.drop_id)?;
     let may_switch = order.pickup.is_some() && order.status == Status::Reserved;
-    let switches =
-        may_switch && drop.as_ref().is_some_and(|drop| !drop.requires_pickup(order.has_item_without_shipping()));
+    let switches = may_switch && drop.as_ref().is_some_and(|drop| !drop.requires_pickup(order.unshipped()));
     ensure(order.shipping.is_some() || switches, Rejection::NeedsNoParcel)?;
     let is_open = matches!(order.status, Status::Reserved | Status::Paying | Status::Confirmed);
     ensure(is_open, Rejection::WrongStatus { status: order.status })?;

@@ -94,8 +94,8 @@ pub(super) fn swap(tx: &mut Tx, entry: &Entry, command: Swap) -> Result<Reply, A
     let item_swap = ItemSwap { buyer_id: order.buyer_id, old_item, new_item, units, restock };
     require(!drops::is_item_stopped_at(tx, &drop, new_item.into())?, SwapRefusal::ItemUnavailable)?;
     require(has_same_price(&drop, &item_swap, &line, order.line(&new_sku)), SwapRefusal::OtherPrice)?;
-    let is_shipped = |sku: &str| drop.terms_of(sku).is_none_or(|terms| terms.needs_shipping());
-    require(is_shipped(&sku) == is_shipped(&new_sku), SwapRefusal::OtherShipping)?;
+    let unshipped = |sku: &str| drop.terms_of(sku).and_then(|terms| terms.no_shipping);
+    require(unshipped(&sku) == unshipped(&new_sku), SwapRefusal::OtherShipping)?;
 
     let (new_product_id, _) = drop.product_and_price(new_item.into());
     let returned_units = units.saturating_sub(line.undelivered_units());

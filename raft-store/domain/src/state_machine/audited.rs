@@ -249,11 +249,22 @@ fn product_event(view: &dyn View, command: &products::Command) -> Result<AuditEv
                 ("draft", it.draft.is_some() && Feature::Drafts.is_active(view)?),
                 ("variants", it.variants.is_some() && Feature::ProductVariants.is_active(view)?),
                 ("more_image_urls", it.more_image_urls.is_some() && Feature::ProductVariants.is_active(view)?),
+                ("settings", it.settings.is_some() && Feature::KeptStock.is_active(view)?),
             ]);
             of(it.creator_id, Action::ProductEdited, it.product_id, fields)
         }
         Retire(it) => of(it.creator_id, Action::ProductRetired, it.product_id, String::new()),
     })
+}
+
+/// The events of the steps of a command after its first one.
+pub(super) fn later_steps(view: &dyn View, command: &Command) -> Result<Vec<AuditEvent>, FatalError> {
+    match command {
+        Command::Drops(drops::Command::Save(it)) => {
+            it.steps.iter().skip(1).map(|step| drop_event(view, step)).collect()
+        }
+        _ => Ok(Vec::new()),
+    }
 }
 
 fn drop_event(view: &dyn View, command: &drops::Command) -> Result<AuditEvent, FatalError> {
@@ -283,6 +294,10 @@ fn drop_event(view: &dyn View, command: &drops::Command) -> Result<AuditEvent, F
             let units = format!("{}+{}", it.sku, it.quantity);
             event(Actor::Account(it.creator_id), Action::DropRestocked, it.drop_id, units)
         }
+        Save(it) => match it.steps.first() {
+            Some(step) => drop_event(view, step)?,
+            None => event(Actor::Account(it.creator_id), Action::DropEdited, it.drop_id, ""),
+        },
         SetFresh(it) => event(Actor::Account(it.creator_id), Action::DropEdited, it.drop_id, "fresh"),
         Pause(it) => status_event(it, Action::DropPaused),
         Resume(it) => status_event(it, Action::DropResumed),

@@ -160,6 +160,7 @@ fn drop_actor(command: &drops::Command) -> AccountId {
         Withdraw(it) => it.creator_id,
         AddItems(it) => it.creator_id,
         SetFresh(it) => it.creator_id,
+        Save(it) => it.creator_id,
     }
 }
 

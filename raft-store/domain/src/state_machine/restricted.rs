@@ -26,6 +26,9 @@ pub(super) fn check(tx: &Tx, command: &Command) -> Result<(), ApplyError> {
             ensure_not_taken_down(tx, it.drop_id, Some(it.creator_id))?;
             ensure_items_may_sell(tx, it.creator_id, &it.terms)
         }
+        Command::Drops(drops::Command::Save(it)) => {
+            it.steps.iter().try_for_each(|step| check(tx, &Command::Drops(step.clone())))
+        }
         Command::Drops(drops::Command::Restock(it)) => ensure_not_taken_down(tx, it.drop_id, Some(it.creator_id)),
         Command::Waitlist(waitlist::Command::Join(it)) => ensure_not_taken_down(tx, it.drop_id, None),
         Command::Draws(draws::Command::Enter(it)) => ensure_not_taken_down(tx, it.drop_id, None),

@@ -6,7 +6,8 @@ use livedrop_domain::orders::{self, LineUnits, Order, OrderSummary, Shipping, St
 use livedrop_domain::payments::{self, BadLine, ItemizedRefund, Refund, RefundItems};
 use livedrop_domain::state_machine::testing::Machine;
 use livedrop_domain::{
-    Command, Event, OrderId, PictureId, ProductId, Rejection, Reply, keys, members, sample_shop, shipping, withdrawals,
+    Command, Event, OrderId, PictureId, ProductId, Rejection, Reply, Unshipped, keys, members, sample_shop, shipping,
+    withdrawals,
 };
 
 use crate::golden::file::{check, check_bytes, hex};
@@ -122,13 +123,13 @@ fn items_keep_their_bytes() {
 fn shipped_lines_and_own_shipping_keep_their_bytes() {
     let items = vec![
         ("with its own amount", ItemTerms { postage: Some(1_500), ..item_terms() }),
-        ("without shipping", ItemTerms { no_shipping: Some(true), ..item_terms() }),
+        ("without shipping", ItemTerms { no_shipping: Some(Unshipped::PickedUp), ..item_terms() }),
     ];
     check("items-with-own-shipping.txt", items);
-    let mut order = Order { delivered_units: Some(1), no_shipping: Some(true), ..cart() };
+    let mut order = Order { delivered_units: Some(1), no_shipping: Some(Unshipped::PickedUp), ..cart() };
     for line in order.more_lines.iter_mut().flatten() {
         line.delivered_units = Some(2);
-        line.no_shipping = Some(true);
+        line.no_shipping = Some(Unshipped::PickedUp);
     }
     check("orders-with-delivered-units.txt", vec![("in all lines", order)]);
     let lines = Some(vec![LineUnits { sku: "mug".into(), units: 2 }]);

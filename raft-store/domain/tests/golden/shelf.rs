@@ -1,17 +1,21 @@
 //! One value of each type of the `shelf` module, and its rows.
 
-use livedrop_domain::drops::{self, NewItem, Schedule, ShelfUse};
-use livedrop_domain::products::{Create, StartingCount};
+use livedrop_domain::drops::{self, NewItem, RenamedVariant, Schedule, ShelfUse};
+use livedrop_domain::products::{Create, Delivery, Settings, StartingCount};
 use livedrop_domain::shelf::{self, Adjust, Change, Counts, Good};
 use livedrop_domain::state_machine::testing::{Machine, change_status};
-use livedrop_domain::{Command, Rejection, Reply, keys};
+use livedrop_domain::{Command, Rejection, Reply, TaxClass, Timestamp, Unshipped, keys};
 
 use super::file::{check, check_bytes, hex};
 use super::values::{self, CREATOR, DROP, ORDER, PRODUCT};
 
 pub fn commands() -> Vec<Command> {
     let good = Good { product_id: PRODUCT, variant: "M".into() };
-    vec![Adjust { creator_id: CREATOR, good, change: Change::MadeMore { units: 2 } }.into()]
+    let steps = vec![drops::Command::Schedule(values::schedule())];
+    vec![
+        Adjust { creator_id: CREATOR, good, change: Change::MadeMore { units: 2 } }.into(),
+        drops::Save { drop_id: DROP, creator_id: CREATOR, steps, corrects_other_drops: true }.into(),
+    ]
 }
 
 pub fn replies() -> Vec<Reply> {
@@ -40,8 +44,10 @@ pub fn rejections() -> Vec<Rejection> {
         shelf::Rejection::NoneAway { away: 2 },
         shelf::Rejection::Changed { on_shelf: 3 },
         shelf::Rejection::NotOnShelf { sku: "M".into(), left: 4 },
+        shelf::Rejection::NameTaken { variant: "M".into() },
     ];
-    rejections.map(Rejection::from).into()
+    let lacks_rate = drops::Rejection::NoReducedRateIn { drop_id: DROP, name: "Kiln".into() };
+    rejections.into_iter().map(Rejection::from).chain([lacks_rate.into()]).collect()
 }
 
 #[test]
@@ -50,6 +56,7 @@ fn uses_of_the_shelf_keep_their_bytes() {
         ("sold elsewhere", Change::SoldElsewhere { units: 1, cancels_holds: true }),
         ("came back", Change::CameBack { units: 2 }),
         ("counted", Change::Counted { units: 3, expected: Some(4) }),
+        ("returned", Change::Returned { units: 5, drop_id: DROP }),
     ];
     check("shelf-changes.txt", changes);
 
@@ -58,11 +65,34 @@ fn uses_of_the_shelf_keep_their_bytes() {
         shelves_removed_units: true,
         own_price_skus: vec!["M".into()],
         corrected_skus: vec!["L".into()],
+        ..ShelfUse::default()
     }));
     check("schedules-from-the-shelf.txt", vec![("schedule", Schedule { shelf, ..values::schedule() })]);
 
     let counts = Some(vec![StartingCount { variant: "M".into(), units: 6 }]);
     check("new-products-with-counts.txt", vec![("new product", Create { counts, ..values::create() })]);
+}
+
+#[test]
+fn what_a_product_remembers_keeps_its_bytes() {
+    let shelf_use = ShelfUse {
+        takeover_skus: Some(vec!["S".into()]),
+        fresh_products: Some(vec![PRODUCT]),
+        renamed: Some(vec![RenamedVariant { product_id: PRODUCT, from: "Medum".into(), to: "Medium".into() }]),
+        ..ShelfUse::default()
+    };
+    check("takeovers.txt", vec![("takeover", shelf_use)]);
+
+    let settings = Settings { fresh: Some(true), message: Some("A link".into()), tax_class: Some(TaxClass::Reduced) };
+    check("product-settings.txt", vec![("settings", settings)]);
+
+    let delivery = Delivery {
+        no_shipping: Some(Unshipped::Download),
+        postage: Some(values::create().price),
+        message: Some("A link".into()),
+        message_since: Some(Timestamp(7)),
+    };
+    check("product-deliveries.txt", vec![("delivery", delivery)]);
 }
 
 #[test]

@@ -300,6 +300,7 @@ pub fn create() -> Create {
         variants: None,
         more_image_urls: None,
         counts: None,
+        settings: None,
     }
 }
 
@@ -323,6 +324,7 @@ fn edit_product() -> products::Edit {
         draft: None,
         variants: None,
         more_image_urls: None,
+        settings: None,
     }
 }
 
@@ -584,6 +586,8 @@ pub fn product() -> Product {
         variants: None,
         tax_class: livedrop_domain::TaxClass::Standard,
         more_image_urls: None,
+        delivery: None,
+        fresh: None,
     }
 }
 

@@ -191,6 +191,7 @@ variants! { commands of Command:
     Command::Messaging(messaging::Command::ReplaceSecret(_)) => "messaging::ReplaceSecret",
     Command::Profiles(profiles::Command::EditLook(_)) => "profiles::EditLook",
     Command::Shelf(shelf::Command::Adjust(_)) => "shelf::Adjust",
+    Command::Drops(drops::Command::Save(_)) => "drops::Save",
     Command::Journal(journal::Command::SetZone(_)) => "journal::SetZone",
 }
 
@@ -564,6 +565,8 @@ variants! { rejections of Rejection:
     Rejection::Shelf(shelf::Rejection::NoneAway { .. }) => "shelf::NoneAway",
     Rejection::Shelf(shelf::Rejection::Changed { .. }) => "shelf::Changed",
     Rejection::Shelf(shelf::Rejection::NotOnShelf { .. }) => "shelf::NotOnShelf",
+    Rejection::Shelf(shelf::Rejection::NameTaken { .. }) => "shelf::NameTaken",
+    Rejection::Drops(drops::Rejection::NoReducedRateIn { .. }) => "drops::NoReducedRateIn",
 }
 
 variants! { events of Event:

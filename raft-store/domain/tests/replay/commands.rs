@@ -294,8 +294,7 @@ fn product_commands() -> BoxedStrategy<Command> {
             let more_image_urls = price.map(|price| vec!["https://example.com/a".to_owned(); price.amount as usize % 2]);
             let edit = products::Edit {
                 product_id, creator_id, expected_version, name, description, image_url, price, tags, pictures,
-                safety_information, draft, variants, more_image_urls,
-            };
+                safety_information, draft, variants, more_image_urls, settings: None,};
             products::Command::Edit(edit).into()
         }),
         1 => (2..4_u128, creator()).prop_map(|(n, creator_id)| {
@@ -320,6 +319,7 @@ pub fn create(n: u128, creator: u128, price: u64, tags: Vec<String>) -> Command 
         variants: (price % 5 == 1).then(|| vec![products::Variant { name: "M".into(), price: None, image_url: None }]),
         more_image_urls: (price % 5 == 2).then(|| vec!["https://example.com/a".to_owned()]),
         counts: (price % 7 == 3).then(|| vec![products::StartingCount { variant: String::new(), units: price % 4 }]),
+        settings: None,
     };
     products::Command::Create(create).into()
 }

@@ -45,9 +45,11 @@ impl Made {
 
 /// Calling leftovers fresh says that the units which seemed to be taken from them were new.
 fn states_a_quantity(command: &Command) -> bool {
-    use drops::Command::{AddItems, Edit, Restock, Schedule, SetFresh};
+    use drops::Command::{AddItems, Edit, Restock, Save, Schedule, SetFresh};
     match command {
-        Command::Drops(command) => matches!(command, Schedule(_) | Edit(_) | AddItems(_) | Restock(_) | SetFresh(_)),
+        Command::Drops(command) => {
+            matches!(command, Schedule(_) | Edit(_) | AddItems(_) | Restock(_) | SetFresh(_) | Save(_))
+        }
         Command::Shelf(shelf::Command::Adjust(adjust)) => {
             matches!(adjust.change, Change::MadeMore { .. } | Change::Counted { .. })
         }

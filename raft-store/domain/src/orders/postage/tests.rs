@@ -16,7 +16,7 @@ fn with_own_amount(amount: u64) -> Machine {
     let mut schedule = Schedule { terms: Some(NewTerms { ships_to, ..terms() }), ..cart(9) };
     let items = schedule.options.item_terms.as_mut().expect("the cart has item terms");
     items[1].postage = Some(amount);
-    items[2].no_shipping = Some(true);
+    items[2].no_shipping = Some(crate::Unshipped::PickedUp);
     shop(schedule)
 }
 

@@ -28,7 +28,7 @@ fn schedule(adds_tax: bool, ships_to: Vec<Destination>) -> Schedule {
 
     let items = schedule.options.item_terms.as_mut().expect("it has items");
     items[1].price.amount = 1_000;
-    items[2].no_shipping = Some(true);
+    items[2].no_shipping = Some(crate::Unshipped::PickedUp);
     schedule
 }
 

@@ -11,7 +11,8 @@ const ORDER: OrderId = OrderId::from_u128(1);
 /// A paid order of `units` of item `a`, one of `b`, and one of `c`, which needs no shipping.
 fn with_paid_cart(units: u32) -> Machine {
     let mut schedule = Schedule { terms: Some(terms()), ..cart(30) };
-    schedule.options.item_terms.as_mut().expect("the cart has item terms")[2].no_shipping = Some(true);
+    schedule.options.item_terms.as_mut().expect("the cart has item terms")[2].no_shipping =
+        Some(crate::Unshipped::PickedUp);
     let mut machine = shop(schedule);
     fill(&mut machine, 1, 1, &["a", "b", "c"]);
     set(&mut machine, 1, "a", units).expect("there are thirty");

@@ -6,7 +6,9 @@ use livedrop_domain::payments::{ItemizedRefund, RefundItems};
 use livedrop_domain::sellers::{Ground, Restore, Subject, TakeDown};
 use livedrop_domain::shipping::{self, SealedAddress, SetAddress};
 use livedrop_domain::state_machine::testing::empty_edit;
-use livedrop_domain::{AccountId, Command, Currency, DropId, Money, OrderId, ProductId, orders, withdrawals};
+use livedrop_domain::{
+    AccountId, Command, Currency, DropId, Money, OrderId, ProductId, Unshipped, orders, withdrawals,
+};
 use proptest::collection::vec;
 use proptest::option;
 use proptest::prelude::*;
@@ -48,7 +50,7 @@ pub fn with_cart(drop: Schedule) -> Schedule {
     let price = euro_cents(if stock % 5 == 4 { 0 } else { 900 });
     let second = ItemTerms {
         postage: stock.is_multiple_of(4).then_some(700),
-        no_shipping: (stock % 4 == 1).then_some(true),
+        no_shipping: (stock % 4 == 1).then_some(if stock % 8 == 5 { Unshipped::Download } else { Unshipped::PickedUp }),
         tax_class: drops::TaxClass::Reduced,
         ..terms("m", SECOND, price, limit)
     };

@@ -1,6 +1,6 @@
 //! Adjustments of the shelf, and short drops that take units from it and leave some.
 
-use livedrop_domain::drops::{self, ItemChange, NewItem, ShelfUse, UnitsFrom};
+use livedrop_domain::drops::{self, ItemChange, NewItem, RenamedVariant, ShelfUse, UnitsFrom};
 use livedrop_domain::shelf::{Adjust, Change, Good};
 use livedrop_domain::state_machine::testing::{self, empty_edit};
 use livedrop_domain::{Command, DropId, ProductId, Timestamp};
@@ -13,7 +13,7 @@ use super::creator;
 pub fn shelf_commands() -> BoxedStrategy<Command> {
     let end = (drop_id(), creator())
         .prop_map(|(drop_id, creator_id)| Command::from(drops::End(drops::ChangeStatus { drop_id, creator_id })));
-    prop_oneof![4 => adjustment(), 2 => schedule(), 2 => edit(), 1 => end].boxed()
+    prop_oneof![4 => adjustment(), 2 => schedule(), 2 => edit(), 1 => save(), 1 => end].boxed()
 }
 
 fn drop_id() -> impl Strategy<Value = DropId> {
@@ -24,6 +24,7 @@ fn adjustment() -> impl Strategy<Value = Command> {
     let change = prop_oneof![
         3 => (0..5_u64, any::<bool>()).prop_map(|(units, cancels_holds)| Change::SoldElsewhere { units, cancels_holds }),
         2 => (0..4_u64).prop_map(|units| Change::CameBack { units }),
+        1 => (0..3_u64, drop_id()).prop_map(|(units, drop_id)| Change::Returned { units, drop_id }),
         1 => (0..3_u64).prop_map(|units| Change::MadeMore { units }),
         1 => (0..3_u64, option::of(0..3_u64)).prop_map(|(units, expected)| Change::Counted { units, expected }),
     ];
@@ -38,8 +39,25 @@ fn units(stock: u64) -> Vec<NewItem> {
 }
 
 fn shelf_use() -> impl Strategy<Value = Option<Box<ShelfUse>>> {
-    let shelf_use = (0..4_u64, any::<bool>()).prop_map(|(stock, shelves_removed_units)| {
-        Box::new(ShelfUse { from_shelf: units(stock), shelves_removed_units, ..ShelfUse::default() })
+    let product_id = ProductId::from_u128(1);
+    let renamed = select(vec![("s", "t"), ("t", "s"), ("s", "m"), ("t", "u")])
+        .prop_map(move |(from, to)| vec![RenamedVariant { product_id, from: from.into(), to: to.into() }]);
+    let parts = (
+        0..4_u64,
+        any::<bool>(),
+        option::of(Just(vec!["s".to_owned()])),
+        option::weighted(0.1, Just(vec![product_id])),
+        option::weighted(0.2, renamed),
+    );
+    let shelf_use = parts.prop_map(|(stock, shelves_removed_units, takeover_skus, fresh_products, renamed)| {
+        Box::new(ShelfUse {
+            from_shelf: units(stock),
+            shelves_removed_units,
+            takeover_skus,
+            fresh_products,
+            renamed,
+            ..ShelfUse::default()
+        })
     });
     option::weighted(0.7, shelf_use)
 }
@@ -62,5 +80,19 @@ fn edit() -> impl Strategy<Value = Command> {
             edit.changes = Some(vec![ItemChange { sku: "s".into(), stock: Some(stock), ..ItemChange::default() }]);
         }
         Command::from(edit)
+    })
+}
+
+/// A drop with its early access, which is refused unless the drop opens later.
+fn save() -> impl Strategy<Value = Command> {
+    (3..8_u128, 1..4_u64, option::of(0..200_000_u64), shelf_use()).prop_map(|(n, stock, starts_ms, shelf)| {
+        let starts_at = starts_ms.map(Timestamp);
+        let main = drops::Schedule { items: units(stock), starts_at, shelf, ..testing::drop(n) };
+        let access = drops::NewTerms { code: Some([1; 16]), ..drops::NewTerms::default() };
+        let early = main.early_access(DropId::from_u128(n + 1), None, &access);
+
+        let (drop_id, creator_id) = (main.drop_id, main.creator_id);
+        let steps = vec![drops::Command::Schedule(main), drops::Command::Schedule(early)];
+        Command::from(drops::Save { drop_id, creator_id, steps, corrects_other_drops: false })
     })
 }

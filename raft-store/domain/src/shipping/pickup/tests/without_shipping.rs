@@ -7,7 +7,8 @@ use crate::orders::testing::{self as carts, charge, fill, set};
 fn farm(ships: bool) -> Machine {
     let mut schedule = Schedule { ends_at: None, terms: ships.then(terms), ..carts::cart(9) };
     schedule.options.pickup = at("Market", &[SECOND]).pickup;
-    schedule.options.item_terms.as_mut().expect("the cart has item terms")[2].no_shipping = Some(true);
+    schedule.options.item_terms.as_mut().expect("the cart has item terms")[2].no_shipping =
+        Some(crate::Unshipped::PickedUp);
     carts::shop(schedule)
 }
 
