@@ -9,6 +9,7 @@ use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::models::Product;
 use livedrop_proto::rest::planning::ListOwnProducts;
 use livedrop_proto::rest::product_batches::ProductBatch;
+use livedrop_proto::rest::shelf::ShelfCount;
 use serde::Serialize;
 
 use super::batches::Progress;
@@ -21,7 +22,7 @@ use crate::IdempotencyKey;
 
 #[derive(Debug, Args)]
 pub struct ImportProductsArgs {
-    /// CSV or JSON as exported by this command, by spreadsheets or by other shops; - is standard input
+    /// CSV, XLSX or JSON as exported by this command, by spreadsheets or by other shops; - is standard input
     file: PathBuf,
     #[command(flatten)]
     reading: ListArgs,
@@ -74,7 +75,7 @@ pub async fn import(
         return Err(CommandError::new(Exit::Usage, "the prices cannot be read", why, advice));
     }
     let entries = list.catalog(currency.as_deref());
-    let plan = ProductPlan::new(&entries, &own_products(context).await?, update, draft);
+    let plan = ProductPlan::new(&entries, &own_products(context, false).await?, update, draft);
     let progress = Progress::new(plan.items.len());
     plan.invalid.iter().for_each(|(place, why)| progress.leave_out(*place, why));
     for entry in &entries {
@@ -119,12 +120,12 @@ async fn usual_currency(context: &Context) -> Result<Option<String>, CommandErro
 }
 
 /// The account's products and drafts, newest first.
-async fn own_products(context: &Context) -> Result<Vec<Product>, CommandError> {
+async fn own_products(context: &Context, with_counts: bool) -> Result<Vec<Product>, CommandError> {
     let mut all = Vec::new();
     let mut cursor = None;
     loop {
         let query = ListOwnProducts::builder().limit(100).maybe_cursor(cursor).consistency(Consistency::Linearizable);
-        let query = query.build();
+        let query = query.maybe_units(with_counts.then_some(true)).build();
         let what = "your products cannot be listed";
         let page = context.signed_in(what, async |client| client.sales().own_products(&query).await).await?;
         all.extend(page.items);
@@ -136,7 +137,7 @@ async fn own_products(context: &Context) -> Result<Vec<Product>, CommandError> {
 }
 
 pub async fn export(context: &Context, ExportProductsArgs { file }: ExportProductsArgs) -> Result<Exit, CommandError> {
-    let products = own_products(context).await?;
+    let products = own_products(context, true).await?;
     let text = match context.output.0 {
         options::Format::Json => serde_json::to_string_pretty(&products).expect("the output can be serialized") + "\n",
         options::Format::Table => table(&products),
@@ -163,7 +164,7 @@ pub fn write(context: &Context, file: &Path, bytes: &[u8]) -> Result<(), Command
     })
 }
 
-const COLUMNS: [&str; 11] = [
+const COLUMNS: [&str; 16] = [
     "id",
     "name",
     "description",
@@ -175,11 +176,17 @@ const COLUMNS: [&str; 11] = [
     "draft",
     "variants",
     "more_image_urls",
+    "tax_class",
+    "on_shelf",
+    "in_drops",
+    "units_sold",
+    "on_shelf_by_variant",
 ];
 
 fn table(products: &[Product]) -> String {
     let mut table = csv::Writer::from_writer(Vec::new());
     let rows = products.iter().map(|product| {
+        let total = |units: fn(&ShelfCount) -> u64| product.shelf.as_ref().map(|it| it.total(units).to_string());
         [
             product.id.clone(),
             escape_formula(&product.name),
@@ -192,6 +199,11 @@ fn table(products: &[Product]) -> String {
             product.draft.to_string(),
             escape_formula(&format_variants(&product.new_variants())),
             product.more_image_urls.join("\n"),
+            product.tax_class.as_str().to_owned(),
+            total(|count| count.on_shelf).unwrap_or_default(),
+            total(ShelfCount::in_drops).unwrap_or_default(),
+            total(|count| count.sold).unwrap_or_default(),
+            escape_formula(&counts_of_variants(product)),
         ]
     });
     table.write_record(COLUMNS).expect("writing to memory cannot fail");
@@ -199,6 +211,13 @@ fn table(products: &[Product]) -> String {
         table.write_record(row).expect("writing to memory cannot fail");
     }
     String::from_utf8(table.into_inner().expect("writing to memory cannot fail")).expect("the table is UTF-8")
+}
+
+/// A line such as `M: 7` for each variant.
+fn counts_of_variants(product: &Product) -> String {
+    let counts = product.shelf.iter().flat_map(|shelf| &shelf.counts);
+    let line = |count: &ShelfCount| Some(format!("{}: {}", count.variant.as_ref()?, count.on_shelf));
+    counts.filter_map(line).collect::<Vec<_>>().join("\n")
 }
 
 /// Prefixes text that a spreadsheet would evaluate as a formula with `'`, which the import removes again.

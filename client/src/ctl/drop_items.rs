@@ -28,14 +28,17 @@ pub struct ItemFlags {
     /// How many units of one item come from your shelf, such as L=6; the others are new; can be repeated
     #[arg(long, value_name = "SKU=UNITS")]
     item_from_shelf: Vec<String>,
+    /// Take what the shelf lacks of --item-from-shelf out of your other open drops
+    #[arg(long, requires = "item_from_shelf")]
+    take_over: bool,
     /// The product of one item; can be repeated [default: the drop's]
     #[arg(long, value_name = "SKU=ID")]
     item_product: Vec<String>,
     /// The price of one item, such as XL=54.99; can be repeated [default: its product's]
     #[arg(long, value_name = "SKU=AMOUNT")]
     item_price: Vec<String>,
-    /// What shipping each unit of one item costs, such as vase=15, or pattern=none if it needs no shipping; can be repeated
-    /// [default: the drop's rates]
+    /// What shipping each unit of one item costs, such as vase=15, bread=none if it is not shipped, or pattern=download if it
+    /// is not picked up either; can be repeated [default: the drop's rates]
     #[arg(long, value_name = "SKU=AMOUNT")]
     item_postage: Vec<String>,
     /// The tax of one item: standard, reduced or untaxed, such as honey=reduced; can be repeated [default: its product's]
@@ -80,6 +83,7 @@ impl ItemFlags {
             let invalid = |why: String| invalid("--item-from-shelf", "L=6", why);
             let (item, units) = named(&mut items, typed).map_err(invalid)?;
             item.from_shelf = Some(parse_count(units).map_err(|why| invalid(why.to_string()))?);
+            item.take_over = self.take_over;
         }
         for typed in &self.item_price {
             let invalid = |why: String| invalid("--item-price", "XL=54.99", why);
@@ -89,7 +93,8 @@ impl ItemFlags {
         for typed in &self.item_postage {
             let invalid = |why: String| invalid("--item-postage", "vase=15", why);
             let (item, amount) = named(&mut items, typed).map_err(invalid)?;
-            item.no_shipping = amount.eq_ignore_ascii_case("none");
+            item.download = amount.eq_ignore_ascii_case("download");
+            item.no_shipping = item.download || amount.eq_ignore_ascii_case("none");
             item.postage = if item.no_shipping { None } else { Some(money::read(amount, currency).map_err(invalid)?) };
         }
         for typed in &self.item_tax {

@@ -43,6 +43,18 @@ pub enum Command {
         /// The manufacturer's name and contact, and any warnings; "" removes the text
         text: String,
     },
+    /// Say whether a product is made fresh for each drop, or keeps (creators)
+    Fresh {
+        id: String,
+        #[arg(action = clap::ArgAction::Set)]
+        is_fresh: bool,
+    },
+    /// Replace the text that those read who have paid for a product (creators)
+    BuyerMessage {
+        id: String,
+        /// Such as the link to a file; "" removes the text
+        text: String,
+    },
     /// Replace the variants of a product; without any it has none (creators)
     Variants {
         id: String,
@@ -172,6 +184,14 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
         Command::Safety { id, text } => {
             let change = ChangeProduct::builder().safety_information(text).build();
             edit(context, &id, &change, &format!("the safety information of {id} cannot be replaced")).await?;
+        }
+        Command::Fresh { id, is_fresh } => {
+            let change = ChangeProduct::builder().fresh(is_fresh).build();
+            edit(context, &id, &change, &format!("the product {id} cannot be changed")).await?;
+        }
+        Command::BuyerMessage { id, text } => {
+            let change = ChangeProduct::builder().message_after_payment(text).build();
+            edit(context, &id, &change, &format!("the message of {id} cannot be replaced")).await?;
         }
         Command::Variants { id, variants } => {
             let what = format!("the variants of {id} cannot be replaced");

@@ -26,7 +26,13 @@ pub enum Command {
         cancel_hold: bool,
     },
     /// Put units on the shelf that were sold or gone
-    CameBack(UnitsArgs),
+    CameBack {
+        #[command(flatten)]
+        units: UnitsArgs,
+        /// The drop that has sold them; while it is open, they go on sale there
+        #[arg(long, value_name = "ID")]
+        drop: Option<String>,
+    },
     /// Put new units on the shelf
     MadeMore(UnitsArgs),
     /// Set the number on the shelf
@@ -82,17 +88,23 @@ pub struct UnitsArgs {
 
 pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandError> {
     let cancels_hold = matches!(command, Command::SoldElsewhere { cancel_hold: true, .. });
+    let drop_id = if let Command::CameBack { drop, .. } = &command { drop.clone() } else { None };
     let (kind, UnitsArgs { product, units }) = match command {
         Command::List(args) => return list(context, args).await,
         Command::SoldElsewhere { units, .. } => (ShelfChangeKind::SoldElsewhere, units),
-        Command::CameBack(units) => (ShelfChangeKind::CameBack, units),
+        Command::CameBack { units, .. } => (ShelfChangeKind::CameBack, units),
         Command::MadeMore(units) => (ShelfChangeKind::MadeMore, units),
         Command::Count { product, units } => (ShelfChangeKind::Counted, UnitsArgs { product, units }),
     };
 
     let ProductArgs { id, variant, key } = product;
-    let change =
-        ShelfChange::builder().kind(kind).maybe_variant(variant).units(units).cancel_hold(cancels_hold).build();
+    let change = ShelfChange::builder()
+        .kind(kind)
+        .maybe_variant(variant)
+        .units(units)
+        .cancel_hold(cancels_hold)
+        .maybe_drop_id(drop_id)
+        .build();
     let key = key.unwrap_or_else(IdempotencyKey::random);
     let what = format!("the count of {id} cannot be changed");
     let shelf = context.signed_in(&what, async |client| client.sales().change_shelf(&id, &change, &key).await).await?;

@@ -542,13 +542,17 @@ async fn product_imports_are_idempotent() {
     let exported = shell.run("product export --token ada").await;
     // Products of the same millisecond are listed in any order.
     let mut lines: Vec<(&str, &str)> = exported.stdout.lines().map(|line| line.split_once(',').unwrap()).collect();
-    let columns = "name,description,price,currency,tags,image_url,safety_information,draft,variants,more_image_urls";
+    let columns = "name,description,price,currency,tags,image_url,safety_information,draft,variants,more_image_urls,\
+                   tax_class,on_shelf,in_drops,units_sold,on_shelf_by_variant";
     assert_eq!(lines.remove(0), ("id", columns));
     let (ids, mut products): (Vec<&str>, Vec<&str>) = lines.into_iter().unzip();
     products.sort();
     assert_eq!(
         (ids, products),
-        (vec!["prd_1", "prd_2"], vec!["Ink,,5.00,EUR,,,,false,,", "Mug,,20.00,EUR,,,,false,,"])
+        (
+            vec!["prd_1", "prd_2"],
+            vec!["Ink,,5.00,EUR,,,,false,,,standard,0,0,0,", "Mug,,20.00,EUR,,,,false,,,standard,0,0,0,"]
+        )
     );
     let again = shell.file("exported.csv", &exported.stdout);
     let ended = shell.run(&format!("product import {} --token ada", again.display())).await;

@@ -7,7 +7,9 @@ use livedrop_domain::drops::Drop;
 use livedrop_domain::orders::{Line, LineUnits, Order, Pickup, Shipping, Status};
 use livedrop_domain::payments::{Action, CardCheck, Dispute, Method, Payment, Refund, Stage};
 use livedrop_domain::shipping::Shipment;
-use livedrop_domain::{AccountId, Country, DropId, FatalError, Money, OrderId, ProductId, View, drops, names};
+use livedrop_domain::{
+    AccountId, Country, DropId, FatalError, Money, OrderId, ProductId, View, drops, names, products,
+};
 use livedrop_proto::rest::carriers;
 use livedrop_proto::rest::lines::{self as api_lines, OrderLine};
 use livedrop_proto::rest::orders as api;
@@ -165,7 +167,7 @@ fn unless_zero(units: u32) -> Option<u32> {
 
 /// An order that is neither shipped nor picked up does not repeat that in each line.
 fn is_left_out_of_delivery(order: &Order, line: Line<'_>) -> bool {
-    !line.needs_shipping && order.shipping.is_some()
+    !line.needs_shipping && (order.shipping.is_some() || order.pickup.is_some())
 }
 
 /// The lines of an order of `drop`, with the names that their products had when it was placed. A full refund counts all
@@ -271,7 +273,7 @@ pub fn order_with_texts(order: &Order, payment: Option<&Payment>, texts: &[(&str
 /// The drop's message after payment, if this order is confirmed, and neither refunded in full nor charged back. Where
 /// some items cost money, the order must have one of those: a free sticker does not reveal what is for ticket holders.
 /// A ticket that was free until the seller corrected its price is one of those.
-/// A message for one product needs a unit of that instead, whatever it costs.
+/// A message for one product needs a unit of that instead, whatever it costs. Those of the products themselves follow it.
 pub fn message_of(view: &dyn View, order: &Order, payment: Option<&Payment>) -> Result<Option<String>, FatalError> {
     let is_charged_back = payment.is_some_and(|payment| payment.dispute == Some(Dispute::Lost));
     if order.status != Status::Confirmed || is_charged_back {
@@ -279,14 +281,49 @@ pub fn message_of(view: &dyn View, order: &Order, payment: Option<&Payment>) -> 
     }
 
     let Some(drop) = drops::get(view, order.drop_id)? else { return Ok(None) };
-    let may_read = match drops::message_product(view, &drop)? {
+    let only_for = drops::message_product(view, &drop)?;
+    let may_read = match only_for {
         Some(product_id) => order.lines().any(|line| line.product_id == product_id && line.units_left() > 0),
         None => has_paid_item(order, &drop) || is_free(&drop),
     };
-    if !may_read {
-        return Ok(None);
+    let of_drop = drops::message_for(view, &drop)?;
+    let replaced = if of_drop.is_some() { only_for } else { None };
+
+    let mut parts = Vec::from_iter(of_drop.filter(|_| may_read));
+    let mut named = product_messages(view, order, &drop, replaced)?;
+    if parts.is_empty() && named.len() == 1 {
+        return Ok(named.pop().map(|(_, message)| message));
     }
-    drops::message_for(view, &drop)
+    parts.extend(named.into_iter().map(|(name, message)| format!("{name}:\n{message}")));
+    Ok(if parts.is_empty() { None } else { Some(parts.join("\n\n")) })
+}
+
+/// The names and messages of the products that the buyer has kept. The drop's own message for one of them is `replaced`.
+fn product_messages(
+    view: &dyn View,
+    order: &Order,
+    drop: &drops::Drop,
+    replaced: Option<ProductId>,
+) -> Result<Vec<(String, String)>, FatalError> {
+    let mut seen = Vec::from_iter(replaced);
+    let mut messages = Vec::new();
+    for line in order.lines() {
+        let is_taken_down = drop.terms_of(line.sku).is_some_and(|terms| terms.is_taken_down());
+        if line.units_left() == 0 || is_taken_down || seen.contains(&line.product_id) {
+            continue;
+        }
+        seen.push(line.product_id);
+
+        let Some(product) = products::get(view, line.product_id)? else { continue };
+        if let Some(message) = product.message_for(order.created_at) {
+            messages.push((product.name.clone(), message.to_owned()));
+        }
+    }
+
+    if !messages.is_empty() && (drop.phase == drops::Phase::Cancelled || drops::is_taken_down(view, drop)?) {
+        messages.clear();
+    }
+    Ok(messages)
 }
 
 /// Whether the order still has a unit of an item that cost money when it was bought, or that costs money now.

@@ -68,6 +68,17 @@ pub struct NewDropItem {
     /// fewer, the response is `sold_out`. When absent, a one-off piece that is on the shelf is taken; 0 makes another one.
     #[schema(minimum = 0, maximum = 1_000_000_000)]
     pub from_shelf: Option<u64>,
+    /// `true`: what the shelf lacks of `from_shelf` is taken out of the creator's other open drops, as far as it is free.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[builder(default)]
+    pub take_over: bool,
+    /// `true`: its product is made fresh, in this drop and in later ones.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[builder(default)]
+    pub fresh: bool,
+    /// The name that `variant` has had so far. Its count and the product's variant get the new one.
+    #[schema(min_length = 1, max_length = 64)]
+    pub renamed_from: Option<String>,
     /// `prd_…`, one of the creator's own; the drop's product when absent. A draft is published by the drop.
     pub product_id: Option<String>,
     /// In the drop's currency. When absent, the price of its product; for the drop's product, that of the drop.
@@ -89,11 +100,15 @@ pub struct NewDropItem {
     /// What shipping each unit costs in place of the drop's rate, in the drop's currency. A destination that is dearer
     /// than the drop's cheapest adds the difference, once per parcel.
     pub postage: Option<Money>,
-    /// Whether it is never shipped, like a download. It cannot have `postage` then. In a drop with `pickup`, an order that
-    /// has it must be picked up.
+    /// Whether it is never shipped. It cannot have `postage` then. In a drop with `pickup`, an order that has it must be
+    /// picked up, unless it is a `download`.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[builder(default)]
     pub no_shipping: bool,
+    /// Whether it is neither shipped nor picked up. This includes `no_shipping`.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[builder(default)]
+    pub download: bool,
     /// When absent, that of its product. The product takes it over if all its items have the same.
     pub tax_class: Option<TaxClass>,
 }
@@ -105,6 +120,9 @@ impl NewDropItem {
             sku: _,
             stock: _,
             from_shelf: _,
+            take_over: _,
+            fresh: _,
+            renamed_from: _,
             product_id,
             price,
             corrects_price: _,
@@ -113,6 +131,7 @@ impl NewDropItem {
             product_limit,
             postage,
             no_shipping,
+            download,
             tax_class,
         } = self;
         product_id.is_some()
@@ -122,6 +141,7 @@ impl NewDropItem {
             || product_limit.is_some()
             || postage.is_some()
             || *no_shipping
+            || *download
             || tax_class.is_some()
     }
 }
@@ -149,11 +169,18 @@ pub struct NewDropItems {
     /// the drop has opened.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub to_shelf: bool,
+    /// Changes of the items of its early access, in the same step. Once that sells, the units that they remove go on the shelf.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[schema(max_items = 500)]
+    pub early_changes: Vec<ItemChange>,
+    /// `true` also gives the drop a cart, and its main drop if it is early access.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub cart: bool,
 }
 
 impl NewDropItems {
     pub fn new(items: Vec<NewDropItem>) -> Self {
-        NewDropItems { items, changes: Vec::new(), to_shelf: false }
+        NewDropItems { items, changes: Vec::new(), to_shelf: false, early_changes: Vec::new(), cart: false }
     }
 
     pub fn with_changes(self, changes: Vec<ItemChange>) -> Self {
@@ -186,6 +213,10 @@ pub struct ItemChange {
     /// How many of the units that `stock` adds come from the shelf. If the shelf has fewer, the response is `sold_out`.
     #[schema(minimum = 0, maximum = 1_000_000_000)]
     pub from_shelf: Option<u64>,
+    /// `true`: what the shelf lacks of `from_shelf` is taken out of the creator's other open drops, as far as it is free.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[builder(default)]
+    pub take_over: bool,
     /// The stock that the seller saw. If the item has neither this nor `stock`, the response is `item_changed`.
     pub expected_stock: Option<u64>,
     /// An item that is off sale has no `available` units; those that are held can still be paid. In a drop with quantities
@@ -197,6 +228,10 @@ pub struct ItemChange {
     pub waitlist_open: Option<bool>,
     /// Orders keep their tax. The product takes it over if all its items have the same.
     pub tax_class: Option<TaxClass>,
+    /// `true`: the creator's other open drops that have this item with its former `tax_class` are corrected too.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[builder(default)]
+    pub in_all_drops: bool,
     /// What shipping each unit costs in place of the drop's rate. Orders that have an address keep their shipping cost.
     pub postage: Option<Money>,
     /// `true` removes its own `postage`.
@@ -241,10 +276,14 @@ pub struct ItemDetails {
     /// What shipping each unit costs in place of the drop's rate. A destination that is dearer than the drop's cheapest
     /// (or than its `base_postage`) adds the difference, once per parcel.
     pub postage: Option<Money>,
-    /// Whether it is never shipped, like a download. In a drop with `pickup`, an order that has it must be picked up.
+    /// Whether it is never shipped. In a drop with `pickup`, an order that has it must be picked up, unless it is a `download`.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[builder(default)]
     pub no_shipping: bool,
+    /// Whether it is not picked up either.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[builder(default)]
+    pub download: bool,
     /// Absent for `standard`.
     #[serde(default, deserialize_with = "crate::rest::fallback::or_unknown")]
     #[serde(skip_serializing_if = "TaxClass::is_standard")]
@@ -258,6 +297,13 @@ pub struct ItemDetails {
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[builder(default)]
     pub taken_down: bool,
+}
+
+impl ItemDetails {
+    /// Whether an order that has it must be picked up, in a drop that offers that. `ships` says whether the drop also ships.
+    pub fn must_be_picked_up(&self, ships: bool) -> bool {
+        !self.download && (self.no_shipping || !ships)
+    }
 }
 
 /// What a card needs to know of the items of a drop. Items that are taken down do not count, unless all are.

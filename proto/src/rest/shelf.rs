@@ -21,11 +21,21 @@ pub struct Shelf {
     pub one_off: bool,
     /// One for each of its variants, and then for each other variant that has had units. Never empty.
     pub counts: Vec<ShelfCount>,
+    /// Whether it is made fresh for each drop.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[builder(default)]
+    pub fresh: bool,
+    /// What those read who have paid for it. The product itself is public, and leaves it out.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub message_after_payment: Option<String>,
 }
 
 impl Shelf {
+    /// The count of the variant that has this name, or had it.
     pub fn count(&self, variant: Option<&str>) -> Option<&ShelfCount> {
-        self.counts.iter().find(|count| count.variant.as_deref() == variant)
+        let had_name = |count: &&ShelfCount| count.former_names.iter().any(|name| Some(name.as_str()) == variant);
+        let named = self.counts.iter().find(|count| count.variant.as_deref() == variant);
+        self.counts.iter().find(had_name).or(named)
     }
 
     /// The sum of one number over all variants.
@@ -61,6 +71,16 @@ pub struct ShelfCount {
     pub last_sold_at: Option<String>,
     /// Up to three drops that are not over, and have available or held units.
     pub drops: Vec<UnitsInDrop>,
+    /// The units that another drop can `take_over`, by their main drops. Only in `GET /v1/me/shelves`, like `last_batch`.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[builder(default)]
+    pub free_in_drops: Vec<UnitsInDrop>,
+    /// For a fresh product, the units in its newest drop.
+    pub last_batch: Option<u64>,
+    /// The earlier names of the variant, which drops may still use.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[builder(default)]
+    pub former_names: Vec<String>,
 }
 
 impl ShelfCount {
@@ -185,4 +205,6 @@ pub struct ShelfChange {
     pub cancel_hold: bool,
     /// For `counted`: the `on_shelf` that the seller saw. If it has changed since, the response is `item_changed`.
     pub expected: Option<u64>,
+    /// For `came_back`: the drop that has sold the units. While it is open they go on sale there, and first to its waitlist.
+    pub drop_id: Option<String>,
 }

@@ -19,10 +19,9 @@ impl Widened for NewDropItem {
     type Plain = NewItem;
 
     fn to_plain(&self) -> Option<NewItem> {
-        if self.has_terms() || self.from_shelf.is_some() || self.corrects_price {
-            return None;
-        }
-        Some(NewItem { sku: self.sku.clone(), stock: self.stock? })
+        // Comparing the whole item cannot overlook a field that is added later.
+        let plain = NewItem { sku: self.sku.clone(), stock: self.stock? };
+        (NewDropItem::from(plain.clone()) == *self).then_some(plain)
     }
 }
 

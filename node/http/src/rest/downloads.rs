@@ -14,12 +14,17 @@ use bytes::Bytes;
 use futures_util::stream::{self, StreamExt};
 use http::header::{ACCEPT, CONTENT_DISPOSITION, CONTENT_TYPE};
 use http::{HeaderMap, HeaderValue};
+use jiff::tz::TimeZone;
+use livedrop_consensus::backend::read_state;
+use livedrop_domain::journal;
+use livedrop_proto::input::find_time_zone;
 use livedrop_proto::rest::WORKBOOK_MEDIA_TYPE;
 use tokio::runtime::Handle;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore, oneshot};
 
 use super::AppState;
 use super::problem::Problem;
+use super::visibility::Viewer;
 use crate::auth::Overloaded;
 use workbook::WorkbookWriter;
 
@@ -47,7 +52,7 @@ pub fn accepts(headers: &HeaderMap, media_type: &str) -> bool {
 }
 
 /// Takes the response of a handler, in which each chunk must consist of whole rows.
-pub fn send(state: &AppState, response: Response, as_workbook: bool) -> Result<Response, Problem> {
+pub async fn send(state: &AppState, request: &HeaderMap, response: Response) -> Result<Response, Problem> {
     if !response.status().is_success() {
         return Ok(response);
     }
@@ -56,9 +61,10 @@ pub fn send(state: &AppState, response: Response, as_workbook: bool) -> Result<R
     let (mut head, body) = response.into_parts();
     let mut download = Download { rows: body.into_data_stream(), workbook: None, threads: Arc::clone(&limits.threads) };
 
-    if as_workbook {
+    if accepts(request, WORKBOOK_MEDIA_TYPE) {
+        let zone = zone_of_caller(state, request).await?;
         let permit = Arc::clone(&limits.workbooks).try_acquire_owned().map_err(|_| Overloaded)?;
-        download.workbook = Some((WorkbookWriter::default(), permit));
+        download.workbook = Some((WorkbookWriter::new(zone), permit));
         head.headers.insert(CONTENT_TYPE, HeaderValue::from_static(WORKBOOK_MEDIA_TYPE));
         if let Some(disposition) = head.headers.get_mut(CONTENT_DISPOSITION) {
             let renamed = disposition.to_str().unwrap_or_default().replace(".csv\"", ".xlsx\"");
@@ -73,6 +79,13 @@ pub fn send(state: &AppState, response: Response, as_workbook: bool) -> Result<R
         }
     });
     Ok(Response::from_parts(head, Body::from_stream(chunks)))
+}
+
+/// A workbook is for people, so it has the times of the seller who asks for it.
+async fn zone_of_caller(state: &AppState, request: &HeaderMap) -> Result<Option<TimeZone>, Problem> {
+    let Viewer::Account(id) = Viewer::of(state, request).await? else { return Ok(None) };
+    let name = read_state(&*state.backend, |view| journal::time_zone(view, id))?.value;
+    Ok(name.as_deref().and_then(find_time_zone))
 }
 
 struct Download {

@@ -522,6 +522,9 @@ fn drop(rejection: drops::Rejection) -> Problem {
         RunExists { drop_id } => {
             Problem::new(&error_codes::RUN_EXISTS, text("detail-run-exists").with("drop", drop_id.to_string()))
         }
+        NoReducedRateIn { name, .. } => {
+            Problem::new(&error_codes::WRONG_STATUS, text("detail-no-reduced-rate-in").with("name", name))
+        }
         BadRepeat => Problem::field("/repeats", text("field-repeats")),
         HasEntrants => Problem::new(&error_codes::HAS_ENTRANTS, text("detail-has-entrants")),
         BadSource => Problem::field("/units_from", text("field-units-from")),

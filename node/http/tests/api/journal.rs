@@ -91,7 +91,7 @@ async fn the_journal_of_a_period_is_listed_in_pages() {
 }
 
 #[tokio::test]
-async fn every_table_is_also_a_workbook_which_imports_refuse_by_name() {
+async fn every_table_is_also_a_workbook_which_imports_can_read() {
     let shop = lanterns().await;
     shop.paid_parcel("first").await;
     let of_drop = format!("drops/{}/orders", shop.drop);
@@ -118,8 +118,8 @@ async fn every_table_is_also_a_workbook_which_imports_refuse_by_name() {
 
         for media_type in ["text/csv", WORKBOOK_MEDIA_TYPE] {
             let upload = shop.node.call("POST", "/v1/me/shipments").token(&shop.creator).body(file.clone());
-            let refusal = upload.header("content-type", media_type).send().await;
-            assert!(refusal.text.contains("save the list as CSV"), "{}", refusal.text);
+            let imported = upload.header("content-type", media_type).send().await;
+            assert!(!imported.text.contains("workbook"), "{table}: {}", imported.text);
         }
     }
 }

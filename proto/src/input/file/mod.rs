@@ -1,5 +1,5 @@
 //! Imported lists, as other programs export them: tables with any separator, column order and preamble, or JSON, in any
-//! common encoding.
+//! common encoding, and workbooks.
 //!
 //! ```text
 //!  bytes ──encoding──► text ──table, json──► records ──accounts, people, …──► entries, each with its line
@@ -25,6 +25,7 @@ mod products;
 mod table;
 mod unclear_consent;
 mod words;
+mod workbook;
 
 use std::borrow::Cow;
 use std::fmt;
@@ -52,12 +53,8 @@ use json::JsonList;
 use table::Table;
 
 /// The first bytes of file types that users mistake for lists, with the ids of their texts.
-const NO_TEXT: [(&[u8], &str, &str); 4] = [
-    (b"PK\x03\x04", "input-file-archive", "a workbook or a ZIP archive"),
-    (b"\xd0\xcf\x11\xe0", "input-file-workbook", "a workbook"),
-    (b"\x1f\x8b", "input-file-packed", "packed by gzip"),
-    (b"%PDF", "input-file-pdf", "a PDF"),
-];
+const NO_TEXT: [(&[u8], &str, &str); 2] =
+    [(b"\x1f\x8b", "input-file-packed", "packed by gzip"), (b"%PDF", "input-file-pdf", "a PDF")];
 
 /// The characters of a heading that are read.
 const HEADING_MAX: usize = 1_000;
@@ -65,6 +62,12 @@ const HEADING_MAX: usize = 1_000;
 /// Decodes a small text file: UTF-8 or UTF-16, with or without a byte order mark, or another encoding that is certain.
 pub fn text(bytes: Vec<u8>) -> Result<String, InputError> {
     doubt::certain_text(encoding::decode(bytes, EncodingHint::default())?)
+}
+
+/// The list in a workbook, as text with tabs. `None` for any other kind of file.
+#[doc(hidden)]
+pub fn workbook_table(bytes: &[u8], known: &[&[&str]]) -> Option<Result<String, InputError>> {
+    workbook::is_workbook(bytes).then(|| workbook::table(bytes, known))
 }
 
 /// A parsed file.
@@ -160,6 +163,9 @@ impl ImportFile {
         if let Some((_, id, what)) = NO_TEXT.into_iter().find(|(begin, ..)| bytes.starts_with(begin)) {
             let english = format!("it is {what}, not text; open it, and save the list as CSV UTF-8");
             return Err(InputError { id, values: Vec::new(), english });
+        }
+        if let Some(text) = workbook_table(&bytes, known) {
+            return Ok((vec![Self::parse(Reading { encoding: UTF_8, text: text? }, known, is_upload)?], true));
         }
         if is_upload {
             limits::ensure_small_file(&bytes)?;

@@ -310,6 +310,7 @@ impl Update<'_> {
             // The product may be public, and then could be scheduled at a wrong price.
             .maybe_price((!listed.is_price_in_doubt && new.price != before.price).then(|| new.price.clone()))
             .maybe_variants(self.variants())
+            .maybe_tax_class(new.tax_class.filter(|class| *class != before.tax_class))
             .build()
     }
 

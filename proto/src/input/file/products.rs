@@ -10,6 +10,7 @@ mod own_export;
 mod prices;
 mod quantities;
 mod rows;
+mod tax;
 mod texts;
 mod unknown;
 
@@ -109,6 +110,7 @@ impl ImportFile {
         let mut by_name = ProductsByName::default();
         let mut grouped = self.grouped_rows(&mut by_name);
         let unknown = unknown::Columns::of(self);
+        let has_one_quantity = quantities::ensure_one_column(self);
         grouped.sort_by_key(|entry| entry.position);
         let mut records = self.records();
         let (mut variants, most) = (0, UPLOAD_VARIANTS_MAX);
@@ -124,6 +126,7 @@ impl ImportFile {
                 }
                 let own = own.result?;
                 unknown.check(&own)?;
+                has_one_quantity.clone()?;
                 product(&own, rows, by_name.is_split(&own), currency.clone()?)
                     .inspect(|listed| variants += listed.product.variants.len())
             })
@@ -267,6 +270,7 @@ fn product(
         ));
     } else if let [only] = &mut rows.variants[..]
         && options::only_describe(record)
+        && options::has_list(&only.choices)
     {
         only.choices.clear();
     }
@@ -298,6 +302,9 @@ fn product(
     let mut urls = images::usable(record, &rows, &mut notes).into_iter();
     let product = NewProduct {
         on_shelf: None,
+        fresh: None,
+        message_after_payment: None,
+        tax_class: tax::class(record, &mut notes),
         name,
         description: texts::description(record, &mut notes)?,
         image_url: urls.next(),

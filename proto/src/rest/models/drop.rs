@@ -14,7 +14,9 @@ use crate::rest::destinations::{self, DestinationRate};
 use crate::rest::draws::{DropDraw, DropMode};
 use crate::rest::drops::{DropAccess, DropProduct, DropStatus, Item, NewItem};
 use crate::rest::entries::WaitingRoom;
-use crate::rest::items::{AdditionalPostage, BlockedItem, ItemDetails, ItemSummary, NewDropItem, ShippingRate};
+use crate::rest::items::{
+    AdditionalPostage, BlockedItem, ItemChange, ItemDetails, ItemSummary, NewDropItem, ShippingRate,
+};
 use crate::rest::moves::{UnitsElsewhere, UnitsFrom};
 use crate::rest::pickup::Pickup;
 use crate::rest::seller_details::SellerDetails;
@@ -159,11 +161,14 @@ pub struct NewDrop {
     /// `followers_since`, and the same product, limit and protection. Leave out `ends_at`: it ends when the main drop
     /// opens or its draw closes, and unsold units then move there. The limit applies to both drops together.
     pub main_drop_id: Option<String>,
+    /// Creates its early access in the same step, with its terms and the first pick of all its units. The response names
+    /// that in `early_drop_id`.
+    pub early_access: Option<NewEarlyAccess>,
     /// Takes units out of another drop, in the same step: what is left of one that is over, or for early access some or
     /// all of its main drop's. If that drop has fewer, nothing is created, and the code is `sold_out`.
     pub units_from: Option<UnitsFrom>,
     /// `true`: the creator's defaults (`/v1/me/drop_defaults`) apply where `ships_to`, the tax or `seller` is
-    /// absent. Send an empty `ships_to` for a drop that is not shipped.
+    /// absent, and items are delivered as in their product's last drop. Send an empty `ships_to` for a drop that is not shipped.
     pub use_defaults: Option<bool>,
     /// `drp_…`: the drop that this one runs again, whose series it continues. If the series has this run already, nothing
     /// is created, and the code is `run_exists`.
@@ -172,6 +177,22 @@ pub struct NewDrop {
     pub fresh: Option<bool>,
     /// With `"fresh": false`: the ids of up to 500 products that are made fresh all the same. When absent, none is.
     pub fresh_products: Option<Vec<String>>,
+}
+
+/// The early access of a new drop. It needs `access_code` or `followers_since`.
+#[skip_serializing_none]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
+#[builder(on(String, into))]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct NewEarlyAccess {
+    /// Before the opening of the drop. In the past or absent: live at once.
+    #[schema(format = DateTime)]
+    pub starts_at: Option<String>,
+    #[schema(min_length = 6, max_length = 64)]
+    pub access_code: Option<String>,
+    #[schema(format = DateTime)]
+    pub followers_since: Option<String>,
 }
 
 /// `PATCH /v1/drops/{id}`: what is given changes, the rest stays. Bounds as in [`NewDrop`].
@@ -220,6 +241,12 @@ pub struct ChangeDrop {
     #[serde(rename = "items")]
     #[schema(min_items = 1, max_items = 500)]
     pub drop_items: Option<Vec<NewDropItem>>,
+    /// Changes of single items in the same step, as in `POST /v1/drops/{id}/items`.
+    #[schema(max_items = 500)]
+    pub changes: Option<Vec<ItemChange>>,
+    /// The same for the items of its early access.
+    #[schema(max_items = 500)]
+    pub early_changes: Option<Vec<ItemChange>>,
     /// `true` removes the quantities. `false` needs `items`.
     pub timed_edition: Option<bool>,
     /// Replaces all variants of a timed edition.
@@ -577,10 +604,11 @@ drop_options! {
     }
     NewDrop also has {
         product_id, starts_at, ends_at, items, stock, from_shelf, per_customer_limit, low_stock_threshold, mode, draw_at,
-        main_drop_id, units_from, use_defaults, repeats, fresh, fresh_products, skus, drop_items,
+        main_drop_id, units_from, use_defaults, repeats, fresh, fresh_products, skus, drop_items, early_access,
     }
     ChangeDrop also has {
-        starts_at, ends_at, draw_at, items, drop_items, skus, per_customer_limit, low_stock_threshold, this_drop_only,
+        starts_at, ends_at, draw_at, items, drop_items, skus, per_customer_limit, low_stock_threshold, this_drop_only, changes,
+        early_changes,
     }
 }
 

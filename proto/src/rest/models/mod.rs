@@ -25,7 +25,9 @@ mod shipping_address;
 pub use creator::{Creator, CreatorBuilder};
 #[doc(hidden)]
 pub use drop::DropOptions;
-pub use drop::{ChangeDrop, ChangeDropBuilder, Drop, DropBuilder, NewDrop, NewDropBuilder};
+pub use drop::{
+    ChangeDrop, ChangeDropBuilder, Drop, DropBuilder, NewDrop, NewDropBuilder, NewEarlyAccess, NewEarlyAccessBuilder,
+};
 pub use new_order::{ChangeOrder, NewOrder, NewOrderBuilder};
 pub use order::{Order, OrderBuilder};
 pub use parcel::{Parcel, ParcelBuilder};

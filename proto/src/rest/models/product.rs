@@ -60,6 +60,16 @@ pub struct NewProduct {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(minimum = 0, maximum = 1_000_000_000)]
     pub on_shelf: Option<u64>,
+    /// `true` if it is made fresh for each drop, so that what a drop does not sell is gone.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub fresh: Option<bool>,
+    /// A text that only those can read who have paid for it, such as the link to a file.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(max_length = 2_000)]
+    pub message_after_payment: Option<String>,
+    /// What its items get in a drop; `standard` when absent.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub tax_class: Option<TaxClass>,
 }
 
 /// A variant in a request.
@@ -136,11 +146,19 @@ pub struct ChangeProduct {
     /// `false` publishes a draft. `true` makes a product a draft again, unless it has ever had a drop.
     pub draft: Option<bool>,
     /// At most 250, each with another name. Replaces all. Needed with a new currency, if a variant has a price.
+    /// If it has as many new names as it leaves out, these are renamed in their order, and keep their counts.
     #[schema(max_items = 250)]
     pub variants: Option<Vec<NewVariant>>,
     /// At most 24 `https` URLs, each at most 2,000 characters. Replaces all.
     #[schema(max_items = 24)]
     pub more_image_urls: Option<Vec<String>>,
+    /// `true` also writes off what its drops have left. `false` puts what its last drop has left on the shelf.
+    pub fresh: Option<bool>,
+    /// At most 2,000 characters; an empty text removes it. Those who have paid already see the new text.
+    #[schema(max_length = 2_000)]
+    pub message_after_payment: Option<String>,
+    /// For its next drops.
+    pub tax_class: Option<TaxClass>,
 }
 
 /// A product. Its `ETag` is the value for `If-Match`.
@@ -188,6 +206,15 @@ pub struct Product {
     #[serde(skip_serializing_if = "TaxClass::is_standard")]
     #[builder(default)]
     pub tax_class: TaxClass,
+    /// As its items had it in the last drop that said so, like the next two fields.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[builder(default)]
+    pub no_shipping: bool,
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[builder(default)]
+    pub download: bool,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub postage: Option<Money>,
     /// Only in `GET /v1/me/products` with `units=true`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub units: Option<crate::rest::moves::ProductUnits>,

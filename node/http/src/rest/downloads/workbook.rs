@@ -2,11 +2,14 @@
 //!
 //! Cells are written as text, numbers or dates, and never as formulas or links.
 
+use std::collections::BTreeMap;
 use std::io::{self, Write};
 use std::sync::{Arc, Mutex, PoisonError};
 
 use bytes::Bytes;
 use csv::{ReaderBuilder, StringRecord};
+use jiff::Timestamp;
+use jiff::tz::TimeZone;
 use livedrop_bridge::columns::{Column, ColumnKind, columns};
 use rust_xlsxwriter::{ExcelDateTime, Format, FormatAlign, Workbook, Worksheet, XlsxError};
 
@@ -34,6 +37,11 @@ pub struct WorkbookWriter {
 }
 
 impl WorkbookWriter {
+    /// Without a zone, its times are in UTC.
+    pub fn new(zone: Option<TimeZone>) -> Self {
+        WorkbookWriter { formats: Formats { zone, ..Formats::default() }, ..WorkbookWriter::default() }
+    }
+
     /// Adds whole rows of CSV, of which the very first is the header. Returns the part of the file that is ready.
     pub fn add(&mut self, csv: &[u8]) -> io::Result<Bytes> {
         let mut reader = ReaderBuilder::new().has_headers(false).flexible(true).from_reader(csv);
@@ -122,7 +130,9 @@ struct Formats {
     /// By the number of decimal digits.
     money: [Format; 4],
     date: Format,
-    time: Format,
+    zone: Option<TimeZone>,
+    /// By the abbreviation of the zone that they show, which changes with summer time.
+    times: BTreeMap<String, Format>,
 }
 
 impl Default for Formats {
@@ -135,15 +145,25 @@ impl Default for Formats {
             number: aligned_right(Format::new()),
             money: ["#,##0", "#,##0.0", "#,##0.00", "#,##0.000"].map(pattern).map(aligned_right),
             date: pattern("yyyy-mm-dd").set_align(FormatAlign::Left),
-            time: pattern("yyyy-mm-dd hh:mm \"UTC\"").set_align(FormatAlign::Left),
+            zone: None,
+            times: BTreeMap::new(),
         }
     }
 }
 
 impl Formats {
+    fn local_time(&mut self, value: &str) -> Option<(ExcelDateTime, &Format)> {
+        let at = value.parse::<Timestamp>().ok()?.to_zoned(self.zone.clone().unwrap_or(TimeZone::UTC));
+        let moment = ExcelDateTime::parse_from_str(&at.datetime().to_string()).ok()?;
+        let format = self.times.entry(at.strftime("%Z").to_string()).or_insert_with_key(|zone| {
+            Format::new().set_num_format(format!("yyyy-mm-dd hh:mm \"{zone}\"")).set_align(FormatAlign::Left)
+        });
+        Some((moment, format))
+    }
+
     /// A value that does not fit the kind of its column is written as text.
     fn write(
-        &self,
+        &mut self,
         sheet: &mut Worksheet,
         row: u32,
         column: u16,
@@ -163,10 +183,13 @@ impl Formats {
             && let Ok(number) = value.parse::<f64>()
         {
             sheet.write_number_with_format(row, column, number, &self.number)?;
-        } else if matches!(kind, ColumnKind::Date | ColumnKind::Time)
-            && let Ok(moment) = ExcelDateTime::parse_from_str(value)
+        } else if kind == ColumnKind::Date
+            && let Ok(day) = ExcelDateTime::parse_from_str(value)
         {
-            let format = if kind == ColumnKind::Date { &self.date } else { &self.time };
+            sheet.write_datetime_with_format(row, column, day, &self.date)?;
+        } else if kind == ColumnKind::Time
+            && let Some((moment, format)) = self.local_time(value)
+        {
             sheet.write_datetime_with_format(row, column, moment, format)?;
         } else {
             sheet.write_string(row, column, as_typed(value))?;

@@ -31,6 +31,7 @@ mod shelf_use;
 mod shifted_dates;
 pub mod stats;
 pub mod status;
+mod steps;
 pub mod storefront;
 pub(super) mod tax_class;
 pub mod terms;

@@ -85,6 +85,15 @@ impl UnitCounter {
         Ok(listed)
     }
 
+    /// Names the drop that has these units. `None` once enough drops were read.
+    pub fn units_in(&mut self, view: &dyn View, id: DropId, units: u64) -> Result<Option<UnitsInDrop>, FatalError> {
+        let mut listed = Vec::new();
+        if let Some(drop) = self.load(view, id)? {
+            drop.add_to(&mut listed, units);
+        }
+        Ok(listed.pop())
+    }
+
     /// `None` once enough drops were read.
     fn load(&mut self, view: &dyn View, id: DropId) -> Result<Option<&DropUnits>, FatalError> {
         if !self.known.contains_key(&id)

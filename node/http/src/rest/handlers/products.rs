@@ -5,11 +5,11 @@ use http::{HeaderMap, StatusCode, header};
 use livedrop_domain::drops::STOCK_MAX;
 use livedrop_domain::products::{
     self, Create, DESCRIPTION_MAX, Edit, Filter, IMAGE_URL_MAX, MORE_IMAGES_MAX, NAME_MAX, PICTURES_MAX, Product,
-    Retire, SAFETY_INFORMATION_MAX, StartingCount, TAGS_MAX, VARIANT_IMAGE_URL_MAX, VARIANT_NAME_MAX, VARIANTS_MAX,
-    Variant, is_tag,
+    Retire, SAFETY_INFORMATION_MAX, Settings, StartingCount, TAGS_MAX, VARIANT_IMAGE_URL_MAX, VARIANT_NAME_MAX,
+    VARIANTS_MAX, Variant, is_tag,
 };
 use livedrop_domain::sellers::is_product_hidden;
-use livedrop_domain::{AccountId, Currency, PictureId, ProductId, View};
+use livedrop_domain::{AccountId, Currency, Feature, PictureId, ProductId, Unshipped, View};
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::models;
 use livedrop_proto::rest::products as api;
@@ -184,6 +184,7 @@ pub(super) fn checked_create(
     let safety_information = checked_safety_information(&mut validator, body.safety_information);
     let variants = checked_variants(state, &mut validator, body.variants, price.map(|price| price.currency));
     let more_image_urls = checked_more_images(&mut validator, &body.more_image_urls);
+    let settings = checked_settings(state, &mut validator, body.fresh, body.message_after_payment, body.tax_class)?;
     validator.finish()?;
     Ok(Create {
         product_id,
@@ -199,6 +200,7 @@ pub(super) fn checked_create(
         variants: Some(variants).filter(|variants| !variants.is_empty()),
         more_image_urls: Some(more_image_urls).filter(|urls| !urls.is_empty()),
         counts: Some(counts).filter(|counts| !counts.is_empty()),
+        settings,
     })
 }
 
@@ -248,6 +250,7 @@ pub(super) fn checked_edit(
     validator.ensure(!is_mixed, "/variants", text("field-variants-currency"));
     let variants = body.variants.map(|list| checked_variants(state, &mut validator, list, currency));
     let more_image_urls = body.more_image_urls.map(|urls| checked_more_images(&mut validator, &urls));
+    let settings = checked_settings(state, &mut validator, body.fresh, body.message_after_payment, body.tax_class)?;
     validator.finish()?;
     Ok(Edit {
         product_id,
@@ -263,7 +266,26 @@ pub(super) fn checked_edit(
         draft: body.draft,
         variants,
         more_image_urls,
+        settings,
     })
+}
+
+fn checked_settings(
+    state: &AppState,
+    validator: &mut Validator,
+    fresh: Option<bool>,
+    message: Option<String>,
+    tax_class: Option<rest::items::TaxClass>,
+) -> Result<Option<Settings>, Problem> {
+    let message = message.map(|typed| input::trim_invisible(&typed).to_owned());
+    validator.length(message.as_deref().unwrap_or_default(), 0..=products::MESSAGE_MAX, "/message_after_payment");
+
+    let settings = Settings { fresh, message, tax_class: tax_class.map(super::drops::tax_class::from_api) };
+    if settings == Settings::default() {
+        return Ok(None);
+    }
+    state.require(Feature::KeptStock)?;
+    Ok(Some(settings))
 }
 
 async fn current_version(state: &AppState, headers: &HeaderMap, id: ProductId) -> Result<u64, Problem> {
@@ -377,6 +399,7 @@ pub(super) fn product_shape(product: &Product) -> models::Product {
             .maybe_image_url(variant.image_url.clone())
             .build()
     };
+    let delivery = product.delivery();
     models::Product::builder()
         .id(product.id.to_string())
         .creator_id(product.creator_id.to_string())
@@ -393,5 +416,8 @@ pub(super) fn product_shape(product: &Product) -> models::Product {
         .variants(product.variants().iter().map(variant).collect())
         .more_image_urls(product.more_image_urls().to_vec())
         .tax_class(super::drops::tax_class::shape(product.tax_class))
+        .no_shipping(delivery.no_shipping.is_some())
+        .download(delivery.no_shipping == Some(Unshipped::Download))
+        .maybe_postage(delivery.postage.map(format::money))
         .build()
 }

@@ -11,7 +11,7 @@ use axum::extract::{Path, State};
 use http::HeaderMap;
 use livedrop_domain::drops::{self, SKU_MAX, STOCK_MAX};
 use livedrop_domain::shelf::{self, Adjust, Change, Good, Rejection};
-use livedrop_domain::{OrderId, ProductId, View, products};
+use livedrop_domain::{Feature, OrderId, ProductId, View, products};
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::order_reference::order_reference;
 use livedrop_proto::rest::shelf::{PRODUCTS_MAX, Shelf, ShelfChange, ShelfChangeKind, ShelfQuery, Shelves};
@@ -66,6 +66,7 @@ pub async fn list(
                 continue;
             };
             let mut shape = reader.shelf(&product)?;
+            reader.add_supply(id, &mut shape)?;
             if drop_id.is_none() {
                 reader.add_last_sales(id, &mut shape)?;
             }
@@ -96,7 +97,7 @@ pub async fn change(
     Json(body): Json<ShelfChange>,
 ) -> Result<ApiResponse<Shelf>, Problem> {
     let product_id: ProductId = id.parse().map_err(|_| Problem::not_found("product"))?;
-    let change = checked_change(&body)?;
+    let change = checked_change(&state, &body)?;
     let found = consistency::read_existing(&state, |view| products::get(view, product_id)).await?;
     let Some(product) = found.filter(|product| product.creator_id == creator_id) else {
         return Err(Problem::not_found("product"));
@@ -109,7 +110,7 @@ pub async fn change(
     Ok(ApiResponse::ok(&read.value).at(commit))
 }
 
-fn checked_change(body: &ShelfChange) -> Result<Change, Problem> {
+fn checked_change(state: &AppState, body: &ShelfChange) -> Result<Change, Problem> {
     let is_count = body.kind == ShelfChangeKind::Counted;
     let is_sale = body.kind == ShelfChangeKind::SoldElsewhere;
     let units = body.units.unwrap_or(1);
@@ -121,11 +122,17 @@ fn checked_change(body: &ShelfChange) -> Result<Change, Problem> {
     validator.ensure(!is_count || body.units.is_some(), "/units", text("field-missing").with("name", "units"));
     validator.ensure(is_count || body.expected.is_none(), "/expected", text("field-shelf-kind"));
     validator.ensure(is_sale || !body.cancel_hold, "/cancel_hold", text("field-shelf-kind"));
+    let is_return = body.kind == ShelfChangeKind::CameBack;
+    validator.ensure(is_return || body.drop_id.is_none(), "/drop_id", text("field-shelf-kind"));
     validator.finish()?;
 
     match body.kind {
         ShelfChangeKind::SoldElsewhere => Ok(Change::SoldElsewhere { units, cancels_holds: body.cancel_hold }),
-        ShelfChangeKind::CameBack => Ok(Change::CameBack { units }),
+        ShelfChangeKind::CameBack => match body.drop_id.as_deref().map(super::drops::parse_id).transpose()? {
+            // Until an upgrade is finished the units stay on the shelf, which the response shows.
+            Some(drop_id) if state.is_active(Feature::KeptStock) => Ok(Change::Returned { units, drop_id }),
+            _ => Ok(Change::CameBack { units }),
+        },
         ShelfChangeKind::MadeMore => Ok(Change::MadeMore { units }),
         ShelfChangeKind::Counted => Ok(Change::Counted { units, expected: body.expected }),
         _ => Err(Problem::field("/kind", text("field-is-out-of-range"))),
@@ -151,6 +158,9 @@ pub fn problem(rejection: Rejection) -> Problem {
         }
         Changed { on_shelf } => {
             Problem::new(&error_codes::ITEM_CHANGED, text("detail-shelf-changed").with("count", on_shelf))
+        }
+        NameTaken { variant } => {
+            Problem::new(&error_codes::ITEM_CHANGED, text("detail-variant-name-taken").with("name", variant))
         }
         NotOnShelf { sku, left } => {
             Problem::new(&error_codes::SOLD_OUT, text("detail-not-on-shelf").with("sku", sku).with("left", left))

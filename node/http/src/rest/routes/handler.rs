@@ -9,7 +9,6 @@ use axum::extract::{FromRequestParts, Request};
 use axum::response::{IntoResponse, Response};
 use futures_util::future::BoxFuture;
 use http::request::Parts;
-use livedrop_proto::rest::WORKBOOK_MEDIA_TYPE;
 
 use super::arguments::{Argument, Requirement};
 use crate::rest::problem::Problem;
@@ -111,13 +110,10 @@ pub fn erase<A: Extractors>(handler: impl Handler<A>) -> ErasedHandler {
 /// Passes the CSV of a handler through [`downloads`].
 pub fn as_download(handler: ErasedHandler) -> ErasedHandler {
     Box::new(move |call: Call| {
-        let as_workbook = downloads::accepts(&call.parts.headers, WORKBOOK_MEDIA_TYPE);
         let state = call.state.clone();
+        let headers = call.parts.headers.clone();
         let response = handler(call);
-        Box::pin(async move {
-            let response = response.await;
-            downloads::send(&state, response, as_workbook).into_response()
-        })
+        Box::pin(async move { downloads::send(&state, &headers, response.await).await.into_response() })
     })
 }
 

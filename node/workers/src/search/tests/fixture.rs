@@ -111,6 +111,7 @@ impl TestShop {
             variants: None,
             more_image_urls: None,
             counts: None,
+            settings: None,
         }))
         .await
     }
@@ -139,6 +140,7 @@ impl TestShop {
             draft: None,
             variants: None,
             more_image_urls: None,
+            settings: None,
         }))
         .await
     }

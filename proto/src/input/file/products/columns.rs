@@ -265,6 +265,10 @@ pub(super) const VISIBILITY: &[&str] = &[
     "visibilidadenelcatálogo",
 ];
 pub(super) const SAFETY_INFORMATION: &[&str] = &["safetyinformation"];
+pub(super) const TAX_CLASS: &[&str] =
+    &["taxclass", "steuerklasse", "classedetva", "classedetaxe", "clasedeimpuesto", "clasedeimpuestos"];
+/// A no makes a product untaxed, whatever its class.
+pub(super) const TAXABLE: &[&str] = &["taxable", "varianttaxable", "chargetax", "taxstatus", "steuerstatus"];
 pub(super) const DRAFT: &[&str] = &["draft"];
 /// Only WooCommerce has these, and it escapes texts in its own way.
 pub(super) const WOOCOMMERCE: &[&str] = &["regularprice", "regulärerpreis", "tarifrégulier", "precionormal"];
@@ -298,6 +302,8 @@ pub const PRODUCT_COLUMNS: &[&[&str]] = &[
     ARCHIVED,
     QUANTITY,
     SOLD,
+    TAX_CLASS,
+    TAXABLE,
 ];
 pub(in super::super) const FIELDS: &[Field] = &[
     ("id", ID),
@@ -327,4 +333,6 @@ pub(in super::super) const FIELDS: &[Field] = &[
     ("row_type", ROW_TYPE),
     ("on_sale", ON_SALE),
     ("discount", DISCOUNT),
+    ("tax_class", TAX_CLASS),
+    ("taxable", TAXABLE),
 ];

@@ -93,10 +93,15 @@ pub(super) fn joined(choices: &[Choice]) -> String {
     texts.collect::<Vec<_>>().join(" / ")
 }
 
-/// Whether a row has its options only below headings such as `Colour`. Those describe a product that has no other row.
+/// Whether a row has its options only below headings such as `Colour`.
 pub(super) fn only_describe(record: &Record) -> bool {
     let mut headings = record.cells().map(|(heading, _)| heading).filter(|it| is_known(it, &[OPTION, VARIATION]));
     headings.next().is_some_and(is_description) && headings.all(is_description)
+}
+
+/// Whether a cell may name several choices, as `Red, white` does.
+pub(super) fn has_list(choices: &[Choice]) -> bool {
+    choices.iter().any(|choice| choice.text.contains([',', ';']))
 }
 
 fn is_description(heading: &str) -> bool {

@@ -6,6 +6,7 @@ use super::super::{InputError, whole};
 use super::CatalogProduct;
 use crate::input::{is_control, single_line, trim_invisible};
 use crate::rest::Money;
+use crate::rest::items::TaxClass;
 use crate::rest::models::{NewProduct, NewVariant};
 
 pub(super) fn product(json: serde_json::Value) -> Result<CatalogProduct, InputError> {
@@ -28,6 +29,7 @@ pub(super) fn product(json: serde_json::Value) -> Result<CatalogProduct, InputEr
         variants: Vec<ApiVariant>,
         #[serde(default)]
         more_image_urls: Vec<String>,
+        tax_class: Option<TaxClass>,
     }
     #[derive(Deserialize)]
     struct ApiVariant {
@@ -53,6 +55,7 @@ pub(super) fn product(json: serde_json::Value) -> Result<CatalogProduct, InputEr
         draft,
         variants,
         more_image_urls,
+        tax_class,
         ..
     } = own;
     let variants: Vec<NewVariant> = variants
@@ -77,6 +80,9 @@ pub(super) fn product(json: serde_json::Value) -> Result<CatalogProduct, InputEr
     let (has_status, draft, pictures) = (draft.is_some(), draft.unwrap_or_default(), Vec::new());
     let product = NewProduct {
         on_shelf: None,
+        fresh: None,
+        message_after_payment: None,
+        tax_class,
         name,
         description,
         image_url,

@@ -43,9 +43,9 @@ pub(super) fn read(
     let are_variants_counted = !prices.quantities.is_empty() && rows.variants.iter().any(|row| row.quantity.is_some());
     fit(&mut prices, notes)?;
     if !are_variants_counted && !rows.is_gone(record) {
-        let cell = quantities::of_row(record).or_else(|| rows.variants.first()?.quantity.as_deref());
+        let cell = quantities::of_row(record).or_else(|| rows.variants.first()?.quantity.clone());
         let count = prices.variants.len().max(1);
-        prices.quantities = vec![quantities::units(cell, count, notes); count];
+        prices.quantities = vec![quantities::units(cell.as_deref(), count, notes); count];
     }
 
     let own_prices = prices.variants.iter().filter_map(|variant| variant.price.as_ref());

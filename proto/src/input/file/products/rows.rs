@@ -135,7 +135,7 @@ fn variant(record: &Record) -> Option<VariantRow> {
         price: price(record).map(str::to_owned),
         surcharge: owned(record, SURCHARGE),
         image: owned(record, VARIANT_IMAGE).or_else(|| owned(record, IMAGE).filter(|_| is_image_own)),
-        quantity: quantities::of_row(record).map(str::to_owned),
+        quantity: quantities::of_row(record),
         is_hidden: false,
         is_gone: quantities::is_gone(record),
     };

@@ -94,9 +94,9 @@ fn a_price_with_an_unquoted_comma_is_an_error() {
 }
 
 #[test]
-fn a_workbook_is_named_as_one() {
+fn a_damaged_workbook_is_named_as_one() {
     let why = ImportFile::read(b"PK\x03\x04\x14".to_vec(), PRODUCT_COLUMNS).map(|_| ()).expect_err("it is no text");
-    assert!(why.to_string().contains("save the list as CSV"), "{why}");
+    assert!(why.to_string().contains("or a damaged one"), "{why}");
 }
 
 #[test]
@@ -197,4 +197,27 @@ fn a_currency_in_the_file_is_never_replaced() {
     }
     let read = products("Name;Price;Valuta\nBowl;24;CHF\nCup;9;EUR\n", Some("EUR"));
     assert!(read[0].1.as_ref().is_err_and(|why| why.contains("`CHF` may be its currency")) && read[1].1.is_ok());
+}
+
+#[test]
+fn a_single_size_a_tax_class_and_thousands_are_read() {
+    let table = "name,price,size,quantity,tax class\nCoat,80.50,XXL,\"1,200\",reduced-rate\n";
+    let file = ImportFile::read(table.into(), PRODUCT_COLUMNS).unwrap();
+    let listed = file.catalog(Some("EUR")).remove(0).result.unwrap();
+    assert_eq!((listed.product.variants[0].name.as_str(), listed.quantities), ("XXL", vec![1_200]));
+    assert_eq!(listed.product.tax_class, Some(crate::rest::items::TaxClass::Reduced));
+}
+
+#[test]
+fn columns_that_disagree_about_the_quantity_are_named_until_one_is_chosen() {
+    use super::super::{Assignment, EncodingHint};
+
+    let read = |assignments: &[Assignment]| {
+        let table = "Item,Price,Quantity,Sold,In stock\nZine,8,10,7,3\n".into();
+        let file = ImportFile::read_list(table, EncodingHint::default(), ListKind::Products, assignments, false);
+        file.unwrap().catalog(Some("EUR")).remove(0).result
+    };
+    assert!(read(&[]).unwrap_err().to_string().contains("`Quantity`, `In stock`"));
+    assert_eq!(read(&[Assignment::new("In stock", "quantity")]).unwrap().quantities, [3]);
+    assert_eq!(read(&[Assignment::new("Quantity", "ignore")]).unwrap().quantities, [3]);
 }

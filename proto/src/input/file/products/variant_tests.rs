@@ -107,7 +107,7 @@ fn a_row_that_would_be_half_understood_is_refused() {
         let read = entries(text);
         assert!(read.iter().all(|row| row.as_ref().is_err_and(|error| error.to_string().contains(why))), "{read:?}");
     }
-    assert_eq!(prices("Name,Price,Size,Sell online\nTee,5,S,Y\nCap,6,M,Y\n"), ["5.00: ", "6.00: "]);
+    assert_eq!(prices("Name,Price,Size,Sell online\nTee,5,S,Y\nCap,6,M,Y\n"), ["5.00: S", "6.00: M"]);
 }
 
 #[test]
@@ -294,7 +294,7 @@ fn a_heading_names_the_currency() {
 #[test]
 fn only_clear_quantities_are_counted() {
     for (text, expected) in [
-        ("Name;Price;Qty\nA;5;12\nB;5;\nC;5;-2\nD;5;3.0\nE;5;1,200\nF;5;lots\n", vec![12, 0, 0, 3, 0, 0]),
+        ("Name;Price;Qty\nA;5;12\nB;5;\nC;5;-2\nD;5;3.0\nE;5;1,200\nF;5;lots\n", vec![12, 0, 0, 3, 1_200, 0]),
         (
             "Handle,Title,Option1 Value,Price,Variant Inventory Qty\na,A,S,5,2\na,,M,5,\nb,B,Default Title,5,4\n",
             vec![2, 0, 4],

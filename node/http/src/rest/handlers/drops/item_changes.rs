@@ -152,7 +152,7 @@ fn ensure_rest_stays(drop: &Drop, stock: &Stock, given: &NewDropItem) -> Result<
             // Responses name the product's first picture for an item without its own.
             && (given.picture_id.is_none() || picture.is_none() || given.picture_id == picture)
             && (given.product_limit.is_none() || given.product_limit == terms.and_then(|terms| terms.product_limit))
-            && (!given.no_shipping || terms.is_some_and(|terms| !terms.needs_shipping()))
+            && (!(given.no_shipping || given.download) || terms.is_some_and(|terms| !terms.needs_shipping()))
     });
     if stays {
         return Ok(());

@@ -10,7 +10,7 @@ use std::sync::Arc;
 
 use livedrop_domain::drops::{self, Drop, ItemTerms, PriceRange, Stock};
 use livedrop_domain::products::{self, Product};
-use livedrop_domain::{DropId, FatalError, Money, View, audit, sellers};
+use livedrop_domain::{DropId, FatalError, Money, Unshipped, View, audit, sellers};
 use livedrop_proto::rest::items::{ItemDetails, ItemSummary};
 use livedrop_proto::rest::moves::UnitsElsewhere;
 use quick_cache::sync::Cache;
@@ -80,6 +80,7 @@ pub fn shape(terms: &ItemTerms, product: Option<&Product>, is_down: bool) -> Ite
         .maybe_product_limit(terms.product_limit)
         .maybe_postage(terms.postage.map(|amount| format::money(Money { amount, ..terms.price })))
         .no_shipping(!terms.needs_shipping())
+        .download(terms.no_shipping == Some(Unshipped::Download))
         .tax_class(super::tax_class::shape(terms.tax_class))
         .taken_down(is_down)
         .build()

@@ -5,14 +5,16 @@ use std::collections::{BTreeMap, BTreeSet};
 use axum::extract::{Path, State};
 use livedrop_domain::drops::{self, AddItems, Drop, ITEMS_MAX, ItemTerms, NewItem, SKU_MAX, STOCK_MAX};
 use livedrop_domain::products::{self, Product};
-use livedrop_domain::{AccountId, FatalError, Money, PictureId, ProductId, TaxClass, View};
+use livedrop_domain::{AccountId, FatalError, Feature, Money, PictureId, ProductId, TaxClass, Unshipped, View};
 use livedrop_proto::input::trim_invisible;
 use livedrop_proto::rest::drops::DEFAULT_SKU;
 use livedrop_proto::rest::items::{NewDropItem, NewDropItems};
 use livedrop_proto::rest::models;
+use livedrop_schema::format;
 use livedrop_texts::text;
 
 use super::status::{drop_response, ensure_owner};
+use super::steps::{self, Proposal};
 use super::{parse_id, price, shelf_use, tax_class};
 use crate::rest::AppState;
 use crate::rest::body::Json;
@@ -51,27 +53,36 @@ pub async fn add(
     let drop_id = parse_id(&id)?;
     state.backend.linearizable().await?;
     let drop = ensure_owner(read_state(&*state.backend, |view| drops::get(view, drop_id))?.value, creator_id)?;
+    let changed = match steps::of_items(&state, &drop, body).await? {
+        Proposal::Single(command) => idempotency.propose(&state, &context, creator_id, command).await?,
+        Proposal::Several(command) => idempotency.propose(&state, &context, creator_id, command).await?,
+    };
+    drop_response(&state, changed).await
+}
+
+/// The command for the `items` and the `changes` of a request.
+pub async fn command(state: &AppState, drop: &Drop, body: &NewDropItems) -> Result<AddItems, Problem> {
     let mut validator = Validator::default();
-    let changes = super::item_changes::checked(&state, &drop, &body.changes)?;
+    let changes = super::item_changes::checked(state, drop, &body.changes)?;
     let has_only_changes = body.items.is_empty() && changes.is_some();
     let items = if has_only_changes { Vec::new() } else { checked(&mut validator, &body.items) };
     check_quantities(&mut validator, &body.items, drop.is_timed_edition());
     check_some_units(&mut validator, &body.items);
-    let shelf = shelf_use::of_additions(&mut validator, &body);
+    let mut shelf = shelf_use::of_additions(&mut validator, body);
     validator.finish()?;
 
-    let shelf = shelf_use::for_command(&state, shelf)?;
+    shelf_use::add_products(state, &mut shelf, drop.product_id, &body.items)?;
+    let shelf = shelf_use::for_command(state, shelf)?;
     let has_terms = !drop.item_terms().is_empty();
     let sold: Vec<ProductId> = match has_terms {
         true => drop.item_terms().iter().map(|terms| terms.product_id).collect(),
         false => vec![drop.product_id],
     };
-    let terms = resolve(&state, Cover::of(&drop), &body.items, &BTreeMap::new(), &sold)?;
-    price::ensure_items_fit(&state, &terms, price::rates_of(&drop))?;
-    let seller_terms = connect::seller_terms(&state, creator_id).await?;
+    let terms = resolve(state, Cover::of(drop), &body.items, &BTreeMap::new(), &sold)?;
+    price::ensure_items_fit(state, &terms, price::rates_of(drop))?;
+    let seller_terms = connect::seller_terms(state, drop.creator_id).await?;
     // Skus and their number are left to the domain: a repetition must get its first response.
-    let command = AddItems { drop_id, creator_id, items, terms, seller_terms, changes, shelf };
-    drop_response(&state, idempotency.propose(&state, &context, creator_id, command).await?).await
+    Ok(AddItems { drop_id: drop.id, creator_id: drop.creator_id, items, terms, seller_terms, changes, shelf })
 }
 
 /// Checks the length of the list of items or skus at `pointer`.
@@ -188,7 +199,7 @@ fn resolve(
                 product_limit: item.product_limit,
                 taken_down: None,
                 postage: checked_postage(state, &mut validator, (index, item), cover),
-                no_shipping: item.no_shipping.then_some(true),
+                no_shipping: unshipped(state, item),
                 tax_class: item.tax_class.map_or(product.tax_class, tax_class::from_api),
             },
         };
@@ -204,6 +215,51 @@ fn resolve(
         terms.product_limit = limits.get(&terms.product_id).copied();
     }
     Ok(resolved)
+}
+
+/// Until an upgrade is finished, a download is like any other item that is not shipped.
+fn unshipped(state: &AppState, item: &NewDropItem) -> Option<Unshipped> {
+    if item.download && state.is_active(Feature::KeptStock) {
+        Some(Unshipped::Download)
+    } else if item.download || item.no_shipping {
+        Some(Unshipped::PickedUp)
+    } else {
+        None
+    }
+}
+
+/// The items of a request, delivered as their products remember unless the request says otherwise. `None` if that changes
+/// nothing.
+pub fn with_remembered_delivery(
+    state: &AppState,
+    cover: Cover,
+    items: &[NewItem],
+    given: Option<&[NewDropItem]>,
+) -> Result<Option<Vec<NewDropItem>>, FatalError> {
+    let plain = |item: &NewItem| {
+        let variant = if item.sku == DEFAULT_SKU { None } else { Some(item.sku.as_str()) };
+        NewDropItem::builder().sku(item.sku.as_str()).maybe_variant(variant).build()
+    };
+    let mut all: Vec<NewDropItem> = match given {
+        Some(given) if given.iter().any(NewDropItem::has_terms) => given.to_vec(),
+        _ => items.iter().map(plain).collect(),
+    };
+    let product_of =
+        |item: &NewDropItem| item.product_id.as_deref().map_or(Some(cover.product_id), |id| id.parse().ok());
+    let products = read_state(&*state.backend, |view| load_products(view, all.iter().filter_map(product_of)))?.value;
+
+    let mut has_changed = false;
+    for item in &mut all {
+        let Some(product) = product_of(item).and_then(|id| products.get(&id)) else { continue };
+        if item.no_shipping || item.download || item.postage.is_some() {
+            continue;
+        }
+        let delivery = product.delivery();
+        item.download = delivery.no_shipping == Some(Unshipped::Download);
+        item.postage = delivery.postage.filter(|postage| postage.currency == cover.price.currency).map(format::money);
+        has_changed |= item.download || item.postage.is_some();
+    }
+    Ok(has_changed.then_some(all))
 }
 
 /// Reads each product once. Missing ones are left out.
@@ -255,7 +311,7 @@ fn checked_postage(
 ) -> Option<u64> {
     let postage = item.postage.as_ref()?;
     let pointer = pointer(index, "postage");
-    validator.ensure(!item.no_shipping, &pointer, text("field-postage-without-shipping"));
+    validator.ensure(!item.no_shipping && !item.download, &pointer, text("field-postage-without-shipping"));
     validator.shipping_rate(postage, &pointer, Some(cover.price.currency), &state.payments)
 }
 

@@ -14,6 +14,7 @@ use livedrop_texts::text;
 use super::items::{self, Cover};
 use super::options::{self, Requested, milliseconds};
 use super::status::ensure_owner;
+use super::steps::{self, Proposal};
 use super::warnings::NewDates;
 use super::{checks, details_after_change, edition, load_product, parse_id, price, shelf_use, waiting_room};
 use crate::rest::AppState;
@@ -73,8 +74,8 @@ pub(super) async fn schedule(
     waiting_room::check_new(&mut validator, &body);
     let is_edition = body.timed_edition == Some(true);
     validator.ensure(is_edition || body.skus.is_none(), "/skus", text("field-only-in-edition"));
-    let given = body.take_items();
-    let shelf = shelf_use::of_new_drop(&mut validator, &body, given.as_deref().unwrap_or_default());
+    let mut given = body.take_items();
+    let mut shelf = shelf_use::of_new_drop(&mut validator, &body, given.as_deref().unwrap_or_default());
     let items = match (given.as_deref(), body.stock) {
         (given, _) if is_edition => edition::checked_new(&mut validator, &body, given),
         (Some(given), None) => {
@@ -110,6 +111,7 @@ pub(super) async fn schedule(
     if product.creator_id != creator_id {
         return Err(Problem::not_found("product"));
     }
+    shelf_use::add_products(state, &mut shelf, product_id, given.as_deref().unwrap_or_default())?;
     if body.use_defaults == Some(true) {
         super::defaults::fill_in(state, creator_id, product.price.currency, &mut terms, &mut options).await?;
     }
@@ -129,6 +131,9 @@ pub(super) async fn schedule(
     let mut terms = terms.checked(state, unit_price)?;
     let known = main.map_or(copied_terms, |main| items::for_early_access(&main, unit_price));
     let cover = Cover { creator_id, product_id, price: unit_price };
+    if body.use_defaults == Some(true) && main_drop_id.is_none() {
+        given = items::with_remembered_delivery(state, cover, &items, given.as_deref())?.or(given);
+    }
     options.item_terms = items::terms(state, cover, (&items, given), &known).await?;
     let rates = terms.as_ref().and_then(|terms| terms.ships_to.as_deref()).unwrap_or_default();
     price::ensure_items_fit(state, options.item_terms.as_deref().unwrap_or_default(), rates)?;
@@ -158,7 +163,10 @@ pub(super) async fn schedule(
         shelf: shelf_use::for_command(state, shelf)?,
     };
     store_zone(state, context, command.time_zone.as_deref()).await?;
-    let (scheduled, index) = idempotency.propose(state, context, creator_id, command).await?;
+    let (scheduled, index) = match steps::of_new_drop(state, command, body.early_access, unit_price)? {
+        Proposal::Single(command) => idempotency.propose(state, context, creator_id, command).await?,
+        Proposal::Several(command) => idempotency.propose(state, context, creator_id, command).await?,
+    };
     let details = details_after_change(state, scheduled, product)?;
     let mut shape = details.shape_for_manager(state.now());
     shape.warnings = NewDates::of_new_drop(&details.drop).warnings(&details.drop, details.drop.created_at);
@@ -181,6 +189,10 @@ pub async fn edit(
         None | Some(Precondition::Any) => None,
         Some(condition) => Some(condition.version(current_version(&state, drop_id)).await?),
     };
+    let item_changes = body.changes.take().unwrap_or_default();
+    let early_changes = body.early_changes.take().unwrap_or_default();
+    let edits_drop = body != models::ChangeDrop::default();
+
     let mut validator = Validator::default();
     let starts_at = validator.time(body.starts_at.as_deref(), "/starts_at");
     let ends_at = validator.time(body.ends_at.as_deref(), "/ends_at");
@@ -189,7 +201,7 @@ pub async fn edit(
     let mut given = body.take_items();
     let changes =
         super::item_changes::take_corrections(&state, drop_id, creator_id, &mut body.price, &mut given).await?;
-    let shelf = shelf_use::of_items(&mut validator, given.as_deref().unwrap_or_default());
+    let mut shelf = shelf_use::of_items(&mut validator, given.as_deref().unwrap_or_default());
     let skus = body.skus.take();
     validator.ensure(given.is_none() || skus.is_none(), "/skus", text("field-skus-and-items"));
     let has_skus = skus.is_some();
@@ -231,6 +243,7 @@ pub async fn edit(
         let terms = terms.checked(&state, cover.price)?;
         let new_rates = terms.as_ref().and_then(|terms| terms.ships_to.as_deref());
         if let Some(items) = &items {
+            shelf_use::add_products(&state, &mut shelf, drop.product_id, given.as_deref().unwrap_or_default())?;
             let of_others = drop.item_terms().iter().filter(|terms| terms.product_id != drop.product_id);
             let known: Vec<ItemTerms> = of_others.cloned().collect();
             options.item_terms = items::terms(&state, cover, (items, given), &known).await?;
@@ -272,7 +285,19 @@ pub async fn edit(
     };
     command.shelf = shelf_use::for_edit(&state, &command, shelf, body.this_drop_only)?;
     store_zone(&state, &context, command.time_zone.as_deref()).await?;
-    let changed = super::status::propose_change(&state, &context.request_id, command).await;
+    let dates = NewDates::of_edit(&state, &command)?;
+    let proposed = if item_changes.is_empty() && early_changes.is_empty() {
+        state.propose(&context.request_id, command).await
+    } else {
+        state.backend.linearizable().await?;
+        let drop = ensure_owner(read_state(&*state.backend, |view| drops::get(view, drop_id))?.value, creator_id)?;
+        let save = steps::of_edit(&state, &drop, edits_drop.then_some(command), item_changes, early_changes).await?;
+        state.propose(&context.request_id, save).await
+    };
+    let changed = match proposed {
+        Ok((reply, index)) => super::status::response_with_warnings(&state, (reply, index.into()), dates).await,
+        Err(problem) => Err(problem),
+    };
     changed.map_err(|problem| match problem.code().name {
         // An upcoming drop gets this code for units that are held in its early access.
         code::WRONG_STATUS if is_other_offer && !is_upcoming => problem.add_detail(text("detail-drop-before-start")),

@@ -1,13 +1,18 @@
 //! What a request for a drop means for the shelf: the units that it takes, and the prices that it corrects.
 
+use std::collections::BTreeSet;
+
 use livedrop_consensus::backend::read_state;
-use livedrop_domain::drops::{Edit, NewItem, ShelfUse};
+use livedrop_domain::drops::{Edit, NewItem, RenamedVariant, SKU_MAX, ShelfUse};
 use livedrop_domain::shelf::{self, Rejection};
+use livedrop_domain::{FatalError, Feature, ProductId, View};
+use livedrop_proto::input::trim_invisible;
 use livedrop_proto::rest::drops::DEFAULT_SKU;
 use livedrop_proto::rest::items::{ITEMS_MAX, NewDropItem, NewDropItems};
 use livedrop_proto::rest::models::NewDrop;
 use livedrop_texts::text;
 
+use super::items::load_products;
 use crate::rest::AppState;
 use crate::rest::handlers::shelf::problem;
 use crate::rest::problem::Problem;
@@ -19,6 +24,9 @@ pub fn of_items(validator: &mut Validator, items: &[NewDropItem]) -> ShelfUse {
         if let Some(units) = item.from_shelf {
             check_units(validator, units, item.stock, &format!("/items/{index}/from_shelf"));
             shelf_use.from_shelf.push(NewItem { sku: item.sku.clone(), stock: units });
+        }
+        if item.take_over {
+            shelf_use.takeover_skus.get_or_insert_default().push(item.sku.clone());
         }
         if item.corrects_price {
             shelf_use.corrected_skus.push(item.sku.clone());
@@ -45,11 +53,60 @@ pub fn of_additions(validator: &mut Validator, body: &NewDropItems) -> ShelfUse 
             check_units(validator, units, change.stock, &format!("/changes/{index}/from_shelf"));
             shelf_use.from_shelf.push(NewItem { sku: change.sku.clone(), stock: units });
         }
+        if change.take_over {
+            shelf_use.takeover_skus.get_or_insert_default().push(change.sku.clone());
+        }
         if change.this_drop_only {
             shelf_use.own_price_skus.push(change.sku.clone());
         }
     }
     shelf_use
+}
+
+/// Adds what the items say about their products. `cover` is the product of those that name none.
+pub fn add_products(
+    state: &AppState,
+    shelf_use: &mut ShelfUse,
+    cover: ProductId,
+    items: &[NewDropItem],
+) -> Result<(), Problem> {
+    let mut fresh = BTreeSet::new();
+    for (index, item) in items.iter().enumerate().take(ITEMS_MAX) {
+        // An invalid id is reported with the item's terms.
+        let Ok(product_id) = item.product_id.as_deref().map_or(Ok(cover), str::parse) else { continue };
+        if item.fresh {
+            fresh.insert(product_id);
+        }
+
+        let to = trim_invisible(item.variant.as_deref().unwrap_or(&item.sku));
+        if let Some(from) = item.renamed_from.as_ref().filter(|from| *from != to) {
+            let mut validator = Validator::default();
+            validator.line(from, 1..=SKU_MAX, &format!("/items/{index}/renamed_from"));
+            validator.finish()?;
+            state.require(Feature::KeptStock)?;
+
+            let renamed = RenamedVariant { product_id, from: from.clone(), to: to.to_owned() };
+            shelf_use.renamed.get_or_insert_default().push(renamed);
+        }
+    }
+
+    if state.is_active(Feature::KeptStock) {
+        shelf_use.fresh_products = if fresh.is_empty() { None } else { Some(Vec::from_iter(fresh)) };
+    } else if !read_state(&*state.backend, |view| are_fresh(view, &fresh))?.value {
+        // Until then only a series can say so.
+        state.require(Feature::KeptStock)?;
+    }
+    Ok(())
+}
+
+fn are_fresh(view: &dyn View, ids: &BTreeSet<ProductId>) -> Result<bool, FatalError> {
+    let mut shelves = shelf::Reader::new(view);
+    for product in load_products(view, ids.iter().copied())?.values() {
+        if !shelves.is_fresh(product)? {
+            return Ok(false);
+        }
+    }
+    Ok(true)
 }
 
 fn check_units(validator: &mut Validator, from_shelf: u64, stock: Option<u64>, pointer: &str) {

@@ -14,7 +14,7 @@ use super::warnings::NewDates;
 use super::{details_after_change, load_product, parse_id};
 use crate::rest::AppState;
 use crate::rest::body::Json;
-use crate::rest::context::{Context, RequestId};
+use crate::rest::context::Context;
 use crate::rest::middleware::idempotency::OptionalIdempotencyKey;
 use crate::rest::middleware::identity::{Manager, Seller};
 use crate::rest::problem::{Problem, from_to};
@@ -161,17 +161,6 @@ async fn change_status<C: TypedCommand<Reply = (Drop, Stock)>>(
     drop_response(&state, changed).await
 }
 
-/// Proposes a command and responds with the drop as it is afterwards.
-pub async fn propose_change(
-    state: &AppState,
-    request_id: &RequestId,
-    command: drops::Edit,
-) -> Result<ApiResponse<models::Drop>, Problem> {
-    let dates = NewDates::of_edit(state, &command)?;
-    let (reply, index) = state.propose(request_id, command).await?;
-    response_with_warnings(state, (reply, index.into()), dates).await
-}
-
 pub(super) async fn drop_response(
     state: &AppState,
     changed: ((Drop, Stock), CommitInfo),
@@ -179,7 +168,7 @@ pub(super) async fn drop_response(
     response_with_warnings(state, changed, NewDates::default()).await
 }
 
-async fn response_with_warnings(
+pub(super) async fn response_with_warnings(
     state: &AppState,
     ((drop, stock), at): ((Drop, Stock), CommitInfo),
     dates: NewDates,

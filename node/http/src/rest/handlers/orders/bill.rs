@@ -80,7 +80,7 @@ fn checked_delivery(query: &api::ReadBill, order: &Order, drop: &Drop) -> Result
     let country: Option<Country> = country::name(code).and_then(|_| code.parse().ok());
     let country = country.ok_or_else(|| Problem::field("country", text("field-country")))?;
     let needs_delivery = order.shipping.is_some() || order.pickup.is_some();
-    if !needs_delivery || drop.requires_pickup(order.has_item_without_shipping()) {
+    if !needs_delivery || drop.requires_pickup(order.unshipped()) {
         return Err(Problem::field("country", text("field-bill-not-shipped")));
     }
 

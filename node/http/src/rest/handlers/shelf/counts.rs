@@ -36,10 +36,32 @@ impl<'a> ShelfReader<'a> {
                 .sold(counts.sold)
                 .gone(counts.gone)
                 .needs_check(counts.needs_check)
+                .former_names(self.shelves.former_names(&good)?)
                 .drops(self.drops.open_drops(self.view, &good, &counts.drop_ids)?);
             shapes.push(shape.build());
         }
-        Ok(Shelf::builder().product_id(product.id.to_string()).one_off(is_one_off).counts(shapes).build())
+        Ok(Shelf::builder()
+            .product_id(product.id.to_string())
+            .one_off(is_one_off)
+            .counts(shapes)
+            .fresh(self.shelves.is_fresh(product)?)
+            .maybe_message_after_payment(product.delivery().message)
+            .build())
+    }
+
+    /// Adds what a new drop can start from besides the shelf.
+    pub fn add_supply(&mut self, product_id: ProductId, shape: &mut Shelf) -> Result<(), FatalError> {
+        for count in &mut shape.counts {
+            let good = Good { product_id, variant: count.variant.clone().unwrap_or_default() };
+            if shape.fresh {
+                count.last_batch = Some(self.shelves.last_batch(&good)?);
+            } else if count.available > 0 {
+                for (id, units) in self.shelves.free_in_drops(&good)? {
+                    count.free_in_drops.extend(self.drops.units_in(self.view, id, units)?);
+                }
+            }
+        }
+        Ok(())
     }
 
     /// Adds when one-off pieces were sold. This searches their orders.

@@ -1,0 +1,130 @@
+//! The parts of a request for a drop, which are proposed as one command.
+
+use livedrop_domain::drops::{self, AddItems, Command, Drop, Edit, Save, Schedule, Stage};
+use livedrop_domain::{AccountId, DropId, Feature};
+use livedrop_proto::rest::items::{ItemChange, NewDropItems};
+use livedrop_proto::rest::models::{DropOptions, NewEarlyAccess};
+use livedrop_texts::text;
+
+use super::{items, options};
+use crate::rest::problem::Problem;
+use crate::rest::validation::Validator;
+use crate::rest::{AppState, consistency, ids};
+
+/// One step alone is proposed as it is, which every state version takes.
+pub enum Proposal<C> {
+    Single(C),
+    Several(Save),
+}
+
+/// A new drop, with its early access if it has one.
+pub fn of_new_drop(
+    state: &AppState,
+    main: Schedule,
+    early: Option<NewEarlyAccess>,
+    unit_price: livedrop_domain::Money,
+) -> Result<Proposal<Schedule>, Problem> {
+    let Some(NewEarlyAccess { starts_at, access_code, followers_since, .. }) = early else {
+        return Ok(Proposal::Single(main));
+    };
+
+    let mut validator = Validator::default();
+    let starts_at = validator.time(starts_at.as_deref(), "/early_access/starts_at");
+    let has_access = access_code.is_some() || followers_since.is_some();
+    validator.ensure(has_access, "/early_access", text("field-missing").with("name", "access_code"));
+    let access = DropOptions { access_code, followers_since, ..DropOptions::default() };
+    let requested = options::from_api(state, &mut validator, access)?;
+    validator.finish()?;
+
+    let access = requested.terms.checked(state, unit_price)?.unwrap_or_default();
+    let early = main.early_access(ids::drop(state.now()), starts_at, &access);
+    let (drop_id, creator_id) = (main.drop_id, main.creator_id);
+    let steps = vec![Command::Schedule(main), Command::Schedule(early)];
+    Ok(Proposal::Several(save(state, drop_id, creator_id, steps, &[])?))
+}
+
+/// An edit, with the changes of single items. `edit` is absent if the request has only those.
+pub async fn of_edit(
+    state: &AppState,
+    drop: &Drop,
+    edit: Option<Edit>,
+    changes: Vec<ItemChange>,
+    early_changes: Vec<ItemChange>,
+) -> Result<Save, Problem> {
+    let mut steps = Vec::from_iter(in_early_access(state, drop, early_changes).await?);
+    steps.extend(edit.map(Command::Edit));
+
+    // The items come last, since they may need the rates of the edit.
+    let body = NewDropItems::new(Vec::new()).with_changes(changes);
+    if !body.changes.is_empty() {
+        steps.push(Command::AddItems(items::command(state, drop, &body).await?));
+    }
+    save(state, drop.id, drop.creator_id, steps, &body.changes)
+}
+
+/// New items and changed ones, with what they ask of early access and of the cart.
+pub async fn of_items(state: &AppState, drop: &Drop, mut body: NewDropItems) -> Result<Proposal<AddItems>, Problem> {
+    let early_changes = std::mem::take(&mut body.early_changes);
+    let mut steps = Vec::from_iter(in_early_access(state, drop, early_changes).await?);
+
+    if steps.is_empty() || !body.items.is_empty() || !body.changes.is_empty() {
+        let command = items::command(state, drop, &body).await?;
+        // Until an upgrade is finished, the items are worth having without the cart.
+        let adds_cart = body.cart && state.is_active(Feature::KeptStock);
+        if steps.is_empty() && !adds_cart && !body.changes.iter().any(|change| change.in_all_drops) {
+            return Ok(Proposal::Single(command));
+        }
+        steps.push(Command::AddItems(command));
+    }
+    if body.cart {
+        steps.extend(drop.main_drop_id.into_iter().chain([drop.id]).map(|id| with_cart(id, drop.creator_id)));
+    }
+    Ok(Proposal::Several(save(state, drop.id, drop.creator_id, steps, &body.changes)?))
+}
+
+/// Early access comes first: its subscribers are buying, so it is the likelier part to be refused.
+async fn in_early_access(state: &AppState, main: &Drop, changes: Vec<ItemChange>) -> Result<Option<Command>, Problem> {
+    if changes.is_empty() {
+        return Ok(None);
+    }
+    let missing = || Problem::field("/early_changes", text("field-no-early-access"));
+    let id = main.early_drop_id.ok_or_else(missing)?;
+    let early = consistency::read_existing(state, |view| drops::get(view, id)).await?.ok_or_else(missing)?;
+
+    let mut body = NewDropItems::new(Vec::new()).with_changes(changes);
+    body.to_shelf = early.stage() != Stage::Upcoming;
+    Ok(Some(Command::AddItems(items::command(state, &early, &body).await?)))
+}
+
+fn with_cart(drop_id: DropId, creator_id: AccountId) -> Command {
+    Command::Edit(Edit {
+        drop_id,
+        creator_id,
+        starts_at: None,
+        ends_at: None,
+        items: None,
+        per_customer_limit: None,
+        hold_ms: None,
+        low_stock_threshold: None,
+        expected_version: None,
+        time_zone: None,
+        terms: None,
+        options: drops::DropOptions::default().cart(Some(true)),
+        seller_terms: None,
+        changes: None,
+        draw: None,
+        shelf: None,
+    })
+}
+
+fn save(
+    state: &AppState,
+    drop_id: DropId,
+    creator_id: AccountId,
+    steps: Vec<Command>,
+    changes: &[ItemChange],
+) -> Result<Save, Problem> {
+    state.require(Feature::KeptStock)?;
+    let corrects_other_drops = changes.iter().any(|change| change.in_all_drops);
+    Ok(Save { drop_id, creator_id, steps, corrects_other_drops })
+}
