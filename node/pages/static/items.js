@@ -306,12 +306,6 @@
    */
   const set = (input, value) => {
     const { row, column } = placeOf(input);
-    // The count that the row has shown is that of its former variant.
-    if (column === "variant") {
-      carry(row, { onShelf: "" });
-      one(row, ".split").dataset.onShelf = "0";
-      changed();
-    }
     const isShared = row.classList.contains("varied") && SHARED.includes(column);
     for (const each of isShared ? family(row) : [row]) {
       if (cell(each, column).value !== value) cell(each, column).value = value;

@@ -52,11 +52,12 @@
     if (!file) return;
     offer(noChoice);
     bytes = new Uint8Array(await file.arrayBuffer());
-    // Workbooks are zip archives.
+    // Workbooks are zip archives, and those with a password are not UTF-8.
     const isWorkbook = bytes[0] === 0x50 && bytes[1] === 0x4b;
-    const text = isWorkbook ? undefined : decodeUnicode();
-    const found = isWorkbook || text !== undefined ? undefined : await findEncodings(file);
-    choice.setCustomValidity(text === undefined && !found ? t("script-save-as-csv") : "");
+    const unicode = isWorkbook ? undefined : decodeUnicode();
+    const found = unicode === undefined ? await findEncodings(file) : undefined;
+    const text = unicode ?? found?.text;
+    choice.setCustomValidity(found?.refusal ?? (unicode === undefined && !found ? t("script-save-as-csv") : ""));
     if (!choice.reportValidity()) return;
     if (found) offer(found);
     table.value = text ?? (words.value ? decode(words.value) : "");

@@ -133,12 +133,12 @@ async fn a_drop_is_changed_while_it_sells() {
     let shop = shop_with_terms(terms).await;
     let mut mira = Browser::signed_in(&shop, "mira").await;
     let page = "/studio/drops/drp_live";
-    // The form that pages of the first release have.
-    let (editor, rules) = (format!("{page}/edit"), format!("{page}/rules"));
-    let token = mira.get(&editor).await.hidden(&editor, "form_token");
-    let mut submit = async |fields: &[(&str, &str)]| {
-        mira.post(&rules, &[&[("form_token", token.as_str()), ("zone", "Europe/Berlin")], fields].concat()).await
-    };
+    let editor = format!("{page}/edit");
+    let shown = mira.get(&editor).await;
+    let token = shown.hidden(&editor, "form_token");
+    let version = shown.hidden(&editor, "version").replace("&#34;", "\"");
+    let carried = [("form_token", token.as_str()), ("version", version.as_str()), ("zone", "Europe/Berlin")];
+    let mut submit = async |fields: &[(&str, &str)]| mira.post(&editor, &[&carried, fields].concat()).await;
     for (fields, why) in [
         ([("limit", "1"), ("hold", "20")], "at least 2 while the drop sells."),
         ([("hold", "soon"), ("limit", "20")], "Enter a whole number from 1 to 1,440."),

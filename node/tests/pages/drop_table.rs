@@ -71,7 +71,6 @@ async fn a_row_that_cannot_be_saved_says_why_and_holds_back_the_others() {
     reserve(&shop, "mug", 2).await;
     for (field, typed, reason) in [
         ("row_units0", "ten", "`ten` is not a whole number"),
-        ("row_units0", "1", "must be at least 2"),
         ("row_price0", "50", "Somebody has reserved this for €48"),
     ] {
         let refused = send(&mut mira, &page, TABLE, &[(field, typed), ("row_price1", "340")]).await;

@@ -141,7 +141,7 @@ async fn a_lower_quantity_in_the_table_of_the_main_drop_reaches_early_access() {
     let shop = shop_with_early_sale().await;
     let mut mira = Browser::signed_in(&shop, "mira").await;
     let table = "/studio/drops/drp_main/items";
-    let saved = mira.submit_form(table, table, &[("row_units0", "2")]).await;
+    let saved = mira.submit_form(table, table, &[("row_units0", "1")]).await;
     assert_eq!(saved.location(), "/studio/drops/drp_main?saved=1", "{}", saved.text);
     assert_eq!(shop.get("", "/v1/drops/drp_early").await["items"][0]["stock"], 2);
     let main = shop.get("", "/v1/drops/drp_main").await;

@@ -304,13 +304,15 @@ async fn studio_forms_submitted_twice_are_applied_once() {
         assert_eq!((first.status, first.headers.get("location")), (again.status, again.headers.get("location")));
         (first, again)
     };
-    let plan = format!("items=on&item0={product}&item_name0=Poster&item_price0=49.99&item_units0=5&ships=no&limit=1");
+    // The row has shown a product of which nothing was made yet.
+    let row = format!("{product}{}0+0+new%7C", "%09".repeat(7));
+    let plan = format!("items=on&item0={row}&item_name0=Poster&item_price0=49.99&item_units0=5&ships=no&limit=1");
     let planner = format!("/studio/drops/new?product={product}");
     let (planned, _) = submit_twice(&planner, "/studio/drops/new", &format!("{plan}&start=now")).await;
     let drop = planned.expect(303).header("location").replace("/studio/drops/", "").replace("?created=1", "");
     let page = format!("/studio/drops/{drop}");
     let table = format!("{page}/items");
-    submit_twice(&table, &table, "row0=0+5+default&row_units0=15").await.0.expect(303);
+    submit_twice(&table, &table, "row0=0+5+5+default&row_units0=15").await.0.expect(303);
     let drops = node.get("/v1/drops").send().await.expect(200).json();
     assert_eq!(items(&drops, "id"), [drop]);
     assert_eq!(drops["items"][0]["items"][0]["stock"], json!(15));

@@ -49,7 +49,7 @@ async function act(page, title, action) {
 /** Runs a menu again. Cutoff, pickup times and capacity follow by themselves. */
 async function runAgain(page, { before, title, pickupDay }) {
   await act(page, before, "Run again");
-  if (before === "First menu") await page.getByRole("radio", { name: "Made fresh" }).check();
+  if (before === "First menu") await month.callFresh(page, ["Rye loaf", "Cinnamon bun"]);
   await page.getByRole("button", { name: "Change more" }).click();
   await page.waitForURL(/drops\/new$/);
   await expect(cell(page, "Day", 1)).toHaveValue(day(pickupDay));

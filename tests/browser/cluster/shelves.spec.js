@@ -4,7 +4,7 @@ import { apiClient, buyShipped, expectDropStatus, placeOrder } from "../support/
 import { accessibilityViolations, horizontalScroll } from "../support/audits.js";
 import { expectInView } from "../support/first-screen.js";
 import { expect, test } from "../support/fixtures.js";
-import { day, setClock, setDates, setTitle } from "../support/month.js";
+import { callFresh, day, setClock, setDates, setTitle } from "../support/month.js";
 import { uploadSample } from "../support/photos.js";
 import { waitForScreen } from "../support/screenshots.js";
 import { capture, cell, PHONE, publish, shipToGermany } from "../support/selling.js";
@@ -145,9 +145,10 @@ test("a potter runs three kilns, sells two pieces at a market and takes one back
   await page.locator("#finder summary", { hasText: "Sold" }).tap();
   await page.locator("#finder").getByRole("checkbox", { name: "Cobalt vase" }).check();
   await button(page, "Add selected").tap();
-  await expect(page.getByRole("checkbox", { name: /Cobalt vase was sold on .* another one/ })).not.toBeChecked();
+  await button(page, "Publish drop").tap();
+  await expect(page.locator("#made-more")).toContainText("Cobalt vase: you have 0. Have you made 1 more?");
   await look(page, "potter-6-another");
-  const vase = page.locator("#items .piece", { hasText: "Cobalt vase was sold" });
+  const vase = page.locator("#items .piece").last();
   await vase.locator("summary").tap();
   await button(vase, "Remove").tap();
   const third = await readDrop(seller, await publish(page));
@@ -175,20 +176,19 @@ async function publishFirstMenu(seller) {
   });
 }
 
-/** Goes from Today to next week's menu in two taps, or in three with her first `answer`. */
-async function repeatMenu(page, seller, { pickupDay, answer }) {
+/** Goes from Today to next week's menu in two taps. The first time, she also says that everything is fresh. */
+async function repeatMenu(page, seller, { pickupDay, isFirst }) {
   await expectInView(link(page, "Run again"), "the first tap needs no scrolling");
   await link(page, "Run again").tap();
   await page.waitForURL(/from=/);
   await look(page, `baker-repeat-for-day-${pickupDay}`);
 
   const fields = MENU.map(({ name }) => page.getByLabel(`${name}: how many`));
-  const answers = await page.getByRole("radio").all();
-  expect(answers).toHaveLength(answer ? 2 : 0);
-  for (const part of [page.locator("#dates"), ...fields, ...answers, button(page, "Publish")]) {
+  for (const part of [page.locator("#dates"), ...fields, button(page, "Publish")]) {
     await expectInView(part, "the menu fits one screen");
   }
-  if (answer) await page.getByRole("radio", { name: answer }).tap();
+  const names = MENU.map(({ name }) => name);
+  if (isFirst) await callFresh(page, names);
 
   const menu = await publishRepeat(page, seller);
   expect(menu.pickup.slots).toMatchObject([{ starts_at: time(pickupDay, "09:00") }]);
@@ -210,7 +210,7 @@ async function orderLoafAndBuns(menu, name, buns) {
 test("a baker repeats her menu four times, once a day late, and refunds a burnt tray", async ({ page }) => {
   await moveClock(0, "13:00");
   const first = await publishFirstMenu(await client("seller"));
-  const second = await repeatMenu(page, await beginDay(page, 7, first), { pickupDay: 14, answer: "Made fresh" });
+  const second = await repeatMenu(page, await beginDay(page, 7, first), { pickupDay: 14, isFirst: true });
   const third = await repeatMenu(page, await beginDay(page, 14, second), { pickupDay: 21 });
 
   const late = await repeatMenu(page, await beginDay(page, 22, third), { pickupDay: 28 });

@@ -170,6 +170,8 @@ test("the planner says which units come from the shelf while they are typed", as
   await expect(page.locator(".split")).toHaveText("6 from your shelf, 4 new");
   await thisDropOnly.check();
   await month.shipNothing(page);
+  await page.getByRole("button", { name: "Publish drop" }).click();
+  await page.getByLabel("Yes, they are new").check();
   await publish(page);
   const { items } = await nora("GET", `/v1/me/shelves?product_ids=${product.id}`);
   expect(items[0].counts).toMatchObject([{ made: 10, on_shelf: 0 }]);
@@ -187,9 +189,8 @@ test("a repeat names the new units of what keeps while another product is fresh"
   const page = await newVisitor(PHONE);
   await signInAs(page, "seller");
   await page.goto(`/studio/drops/new?from=${drop.id}`);
-  await page.getByRole("radio", { name: "Not all of it" }).check();
   await page.getByLabel("Cheddar: how many").fill("10");
-  await page.getByRole("checkbox", { name: "Ricotta" }).check();
+  await month.callFresh(page, ["Ricotta"]);
   await expect(page.locator(".split:visible")).toHaveText(["8 from your shelf, 2 new"]);
 });
 

@@ -117,3 +117,9 @@ export async function findDrop(page, title) {
   const { items } = await (await page.request.get("/v1/drops")).json();
   return items.find((drop) => drop.title === title).id;
 }
+
+/** Ticks products on the screen of a rerun. */
+export async function callFresh(page, names) {
+  await page.getByText("Is something made fresh").click();
+  for (const name of names) await page.getByRole("checkbox", { name }).check();
+}

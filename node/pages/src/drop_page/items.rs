@@ -107,7 +107,8 @@ impl Availability {
         let counted = |id| text(id).with("count", item.available).to_string();
         let awaits_draw =
             drop.draw.as_ref().is_some_and(|draw| matches!(draw.status, DrawStatus::Open | DrawStatus::Closed));
-        let is_only_picked_up = drop.ships_to.is_empty() || details.is_some_and(|details| details.no_shipping);
+        let is_only_picked_up =
+            details.map_or(drop.ships_to.is_empty(), |it| it.must_be_picked_up(!drop.ships_to.is_empty()));
         let text = match drop.status {
             _ if drop.is_timed_edition() && item.available == 0 => return said(ItemState::Sold, "item-unavailable"),
             _ if item.available == 0 => {

@@ -19,13 +19,20 @@ pub const IS_PAID: &str = "is_paid";
 
 /// Whether the order can only be picked up: its drop ships nothing, or not all of its items.
 pub fn is_required(order: &Order, drop: &Drop) -> bool {
-    let mut never_shipped = drop.item_details.iter().filter(|item| item.no_shipping);
-    drop.pickup.is_some()
-        && (drop.ships_to.is_empty() || never_shipped.any(|item| order.lines.iter().any(|line| line.sku == item.sku)))
+    let ships = !drop.ships_to.is_empty();
+    let must_be_picked_up = |sku: &str| {
+        let details = drop.item_details.iter().find(|item| item.sku == sku);
+        details.map_or(!ships, |item| item.must_be_picked_up(ships))
+    };
+    drop.pickup.is_some() && order.lines.iter().any(|line| must_be_picked_up(&line.sku))
 }
 
 /// Whether the checkout shows pickup instead of an address: as the request says, or else as the order is.
 pub fn is_chosen(order: &Order, drop: &Drop, input: &Input, has_slots: bool) -> bool {
+    let is_download = |sku: &str| drop.item_details.iter().any(|item| item.download && item.sku == sku);
+    if order.pickup.is_none() && order.lines.iter().all(|line| is_download(&line.sku)) {
+        return false;
+    }
     if drop.pickup.is_none() || is_required(order, drop) {
         return drop.pickup.is_some();
     }

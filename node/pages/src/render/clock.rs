@@ -193,7 +193,7 @@ mod tests {
     #[test]
     fn a_zone_is_named_where_the_readers_clocks_differ() {
         for (reader, zone, written) in [
-            ("America/Winnipeg", CHICAGO, "Thu 8 pm"),
+            ("America/Menominee", CHICAGO, "Thu 8 pm"),
             (CHICAGO, "America/New_York", "Thu 9 pm (New York)"),
             (CHICAGO, "Etc/GMT+5", "Thu 9 pm (UTC-05:00)"),
             ("Mars/Olympus", CHICAGO, "Thu 8 pm"),

@@ -1,57 +1,173 @@
-//! What the planner and the table of a published drop say about the units that a seller adds to an item.
+//! Where the units come from that a seller adds to an item, in the planner and in the table of a published drop.
+//!
+//! A row carries what it has shown, and asks the API for exactly those units. So a form that is sent twice makes the same
+//! request, and one that is outdated is refused instead of selling units that were never made.
 
-use livedrop_proto::rest::shelf::{Shelf, ShelfCount};
-use livedrop_texts::text;
+use std::collections::BTreeSet;
 
+use askama::Template;
+use askama::filters::HtmlSafe;
+use aws_lc_rs::digest::{SHA256, digest};
+use livedrop_proto::rest::shelf::Shelf;
+use livedrop_texts::{t, text};
+
+use super::field_errors::FieldErrors;
 use crate::render::format;
-use crate::serving::request_context::RequestContext;
+use crate::serving::assets;
 
-/// What the shelf can give an item.
-#[derive(Default)]
+/// The checkbox by which the seller says that she has made what she did not have.
+pub const MADE_MORE: &str = "made_more";
+
+/// What the seller has of an item, outside the drop that gets it.
+#[derive(Clone, Default, PartialEq, Eq)]
 pub struct Supply {
     pub on_shelf: u64,
-    /// For a one-off piece that is not on the shelf: says where it is, and asks whether the seller means another one.
-    pub question: Option<String>,
+    /// Free in her other open drops.
+    pub in_drops: u64,
+    pub kind: Kind,
+    /// What a form does not carry: the names of those drops, and the last batch of a fresh product.
+    pub drop_names: Vec<String>,
+    pub last_batch: u64,
+}
+
+#[derive(Clone, Copy, Default, PartialEq, Eq)]
+pub enum Kind {
+    /// No unit of its product is anywhere else, so none can be counted twice.
+    #[default]
+    New,
+    Keeps,
+    Fresh,
+}
+
+impl Kind {
+    const NAMES: [(Kind, &str); 3] = [(Kind::New, "new"), (Kind::Keeps, "keeps"), (Kind::Fresh, "fresh")];
 }
 
 impl Supply {
-    pub fn of(context: &RequestContext, name: &str, shelf: &Shelf, variant: Option<&str>) -> Self {
-        let Some(count) = shelf.count(variant) else { return Supply::default() };
-        let is_away = shelf.one_off && count.made > 0 && count.on_shelf == 0;
-        Supply { on_shelf: count.on_shelf, question: is_away.then(|| question(context, name, count)) }
+    /// `own_id` is the main drop that gets the units, and `own_units` are all that it has free of the product.
+    pub fn of(shelf: &Shelf, variant: Option<&str>, own_id: &str, own_units: u64) -> Self {
+        let count = shelf.count(variant).cloned().unwrap_or_default();
+        if shelf.fresh {
+            return Supply { kind: Kind::Fresh, last_batch: count.last_batch.unwrap_or_default(), ..Supply::default() };
+        }
+
+        let others = count.free_in_drops.iter().filter(|place| place.drop_id != own_id);
+        Supply {
+            on_shelf: count.on_shelf,
+            in_drops: others.clone().filter_map(|place| place.units).sum(),
+            kind: if shelf.total(|count| count.made) > own_units { Kind::Keeps } else { Kind::New },
+            drop_names: others.map(|place| place.name.clone()).collect(),
+            last_batch: 0,
+        }
+    }
+
+    /// For a hidden field.
+    pub fn carried(&self) -> String {
+        let kind = Kind::NAMES.into_iter().find(|(kind, _)| *kind == self.kind).map_or("", |(_, name)| name);
+        format!("{} {} {kind}", self.on_shelf, self.in_drops)
+    }
+
+    pub fn parse(carried: &str) -> Option<Self> {
+        let mut parts = carried.split(' ');
+        let on_shelf = parts.next()?.parse().ok()?;
+        let in_drops = parts.next()?.parse().ok()?;
+        let name = parts.next()?;
+        let (kind, _) = Kind::NAMES.into_iter().find(|(_, known)| *known == name)?;
+        Some(Supply { on_shelf, in_drops, kind, ..Supply::default() })
+    }
+
+    pub fn at_hand(&self) -> u64 {
+        self.on_shelf.saturating_add(self.in_drops)
+    }
+
+    /// Whether so many added units take some out of another drop.
+    pub fn takes_over(&self, added: u64) -> bool {
+        added > self.on_shelf && self.in_drops > 0
+    }
+
+    /// How many of the added units the seller must have made anew, if she is asked about that.
+    pub fn in_question(&self, added: u64) -> u64 {
+        if self.kind == Kind::Keeps { added.saturating_sub(self.at_hand()) } else { 0 }
+    }
+
+    /// `6 from your shelf, 4 new`, or nothing if she has none. `added-units.js` says the same while she types.
+    pub fn split(&self, added: u64) -> String {
+        let counted = |id, count: u64| text(id).with("count", count).to_string();
+        if added == 0 && self.on_shelf > 0 {
+            return counted("script-units-on-shelf", self.on_shelf);
+        }
+        if self.at_hand() == 0 {
+            return String::new();
+        }
+
+        let parts = [
+            ("script-units-from-shelf", added.min(self.on_shelf)),
+            ("script-units-from-drops", added.saturating_sub(self.on_shelf).min(self.in_drops)),
+            ("script-units-new", added.saturating_sub(self.at_hand())),
+        ];
+        let named: Vec<String> =
+            parts.into_iter().filter(|(_, units)| *units > 0).map(|(id, units)| counted(id, units)).collect();
+        named.join(", ")
     }
 }
 
-fn question(context: &RequestContext, name: &str, count: &ShelfCount) -> String {
-    let asked = if let Some(place) = count.drops.first() {
-        text("items-another-in-drop").with("drop", &place.name)
-    } else if count.in_drops() > 0 {
-        text("items-another-held")
-    } else if count.sold == 0 {
-        text("items-another-gone")
-    } else if let Some(at) = &count.last_sold_at {
-        text("items-another-sold-on").with("day", context.clock().with_dates().day(at))
-    } else {
-        text("items-another-sold")
-    };
-    asked.with("name", name).to_string()
+/// Says that a quantity was lowered because units were sold or have moved while the form was open.
+pub fn lowered(at_hand: u64, quantity: u64) -> String {
+    text("items-shelf-shrunk").with("count", at_hand).with("quantity", format::number(quantity)).to_string()
 }
 
-/// `6 from your shelf, 4 new`, or nothing if the shelf has none. `added-units.js` says the same while the seller types.
-pub fn split(added: u64, on_shelf: u64) -> String {
-    let counted = |id, count: u64| text(id).with("count", count).to_string();
-    if on_shelf == 0 {
-        String::new()
-    } else if added == 0 {
-        counted("script-units-on-shelf", on_shelf)
-    } else if added <= on_shelf {
-        counted("script-units-from-shelf", added)
-    } else {
-        format!("{}, {}", counted("script-units-from-shelf", on_shelf), counted("script-units-new", added - on_shelf))
+/// What a whole form means for the seller's stock: the drops that it takes from, and one question about new units.
+#[derive(Default, Template)]
+#[template(path = "studio/added_units.html")]
+pub struct AddedUnits {
+    sources: BTreeSet<String>,
+    takes_over: bool,
+    questions: Vec<Question>,
+    is_asked: bool,
+    is_answered: bool,
+}
+
+impl HtmlSafe for AddedUnits {}
+
+struct Question {
+    name: String,
+    has: u64,
+    more: u64,
+}
+
+impl AddedUnits {
+    /// Notes a row that has `in_drop` free units, and gets `added` more.
+    pub fn add(&mut self, name: String, supply: &Supply, in_drop: u64, added: u64) {
+        self.sources.extend(supply.drop_names.iter().cloned());
+        self.takes_over |= supply.takes_over(added);
+
+        let more = supply.in_question(added);
+        if more > 0 {
+            self.questions.push(Question { name, has: in_drop.saturating_add(supply.at_hand()), more });
+        }
     }
-}
 
-/// Says that a quantity was lowered because units have left the shelf while the form was open.
-pub fn lowered(on_shelf: u64, quantity: u64) -> String {
-    text("items-shelf-shrunk").with("count", on_shelf).with("quantity", format::number(quantity)).to_string()
+    /// Records an error unless the seller has said yes to exactly these numbers.
+    pub fn check(&self, answer: &str, errors: &mut FieldErrors) {
+        if !self.questions.is_empty() && answer != self.yes() {
+            errors.add(MADE_MORE, t("items-error-made-more"));
+        }
+    }
+
+    /// The question appears once the form was sent with more than she has.
+    pub fn shown(mut self, answer: &str, errors: &FieldErrors) -> Self {
+        self.is_answered = answer == self.yes();
+        self.is_asked = !self.questions.is_empty() && (!answer.is_empty() || errors.of(MADE_MORE).is_some());
+        self
+    }
+
+    /// The value of the checkbox.
+    fn yes(&self) -> String {
+        let numbers: Vec<_> = self.questions.iter().map(|question| (&question.name, question.more)).collect();
+        assets::short_hash(digest(&SHA256, format!("{numbers:?}").as_bytes()).as_ref())
+    }
+
+    fn source_names(&self) -> String {
+        self.sources.iter().map(String::as_str).collect::<Vec<_>>().join(", ")
+    }
 }

@@ -89,7 +89,8 @@ impl FieldErrors {
 
     /// What is shown above the form.
     pub fn summary(&self) -> Option<&str> {
-        self.general.as_deref().or((!self.is_empty()).then(|| t("planner-check-fields")))
+        let only_question = if self.by_field.len() == 1 { self.of(super::added_units::MADE_MORE) } else { None };
+        self.general.as_deref().or(only_question).or((!self.is_empty()).then(|| t("planner-check-fields")))
     }
 
     /// The status of the page with the form.

@@ -52,8 +52,8 @@ struct ProductPage<'a> {
 impl ProductPage<'_> {
     /// Whether one of the rarely used fields has a value. Those with an error have one.
     fn has_details(&self) -> bool {
-        let ProductForm { tags, safety_information, image_url, .. } = self.form;
-        [tags, safety_information, image_url].iter().any(|value| !value.is_empty())
+        let ProductForm { tags, safety_information, message_after_payment, image_url, .. } = self.form;
+        [tags, safety_information, message_after_payment, image_url].iter().any(|value| !value.is_empty())
             || !self.form.image_lines().is_empty()
     }
 }
@@ -179,7 +179,8 @@ async fn load(context: &RequestContext, id: &str) -> Result<(Product, ProductFor
     let found = context.api().request(op::ReadProduct::new(id)).send_unless_known("").await?;
     let (version, product) = found.ok_or_else(PageError::not_found)?;
     context.require_owner(&product.creator_id)?;
-    let form = ProductForm::of(&product, version);
+    let shelves = shelf::load(context, std::slice::from_ref(&product.id)).await?;
+    let form = ProductForm::of(&product, shelves.get(&product.id), version);
     Ok((product, form))
 }
 

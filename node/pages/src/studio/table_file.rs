@@ -1,12 +1,12 @@
-//! Tells `parcels.js` in which encodings a table may be that is not in Unicode. The browser decodes it, and people choose
-//! by its words where that is unclear.
+//! Helps `parcels.js` with a chosen file. A workbook becomes text here. For a table that is not in Unicode it learns the
+//! likely encodings: the browser decodes it, and people choose by its words where that is unclear.
 
 use axum::Json;
 use axum::extract::Path;
 use http::HeaderMap;
 use http::header::ACCEPT_LANGUAGE;
 use livedrop_proto::input::file::{
-    EncodingChoice, EncodingHint, ImportFile, PARCEL_COLUMNS, PEOPLE_COLUMNS, PRODUCT_COLUMNS,
+    EncodingChoice, EncodingHint, ImportFile, PARCEL_COLUMNS, PEOPLE_COLUMNS, PRODUCT_COLUMNS, workbook_table,
 };
 use serde::Serialize;
 
@@ -15,8 +15,11 @@ use crate::forms::form::UploadForm;
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
 
-#[derive(Serialize)]
+#[derive(Default, Serialize)]
 pub struct TableEncodings {
+    /// The list in a workbook, or else why it cannot be read.
+    text: Option<String>,
+    refusal: Option<String>,
     /// Whether the first one is right.
     is_certain: bool,
     encodings: Vec<TableEncoding>,
@@ -45,10 +48,19 @@ pub async fn encodings(
         _ => return Err(PageError::not_found()),
     };
     let file = form.files.pop().unwrap_or_default();
+    match workbook_table(&file, columns) {
+        Some(Ok(text)) => return Ok(Json(TableEncodings { text: Some(text), ..TableEncodings::default() })),
+        Some(Err(why)) => {
+            let refusal = Some(translated(why).to_string());
+            return Ok(Json(TableEncodings { refusal, ..TableEncodings::default() }));
+        }
+        None => {}
+    }
+
     let languages = headers.get(ACCEPT_LANGUAGE).and_then(|languages| languages.to_str().ok());
     let choice = ImportFile::encodings(file.to_vec(), EncodingHint { name: None, languages }, columns);
     let EncodingChoice { is_certain, encodings } =
         choice.map_err(|why| PageError::InvalidForm(translated(why).to_string()))?;
     let encodings = encodings.into_iter().map(|(name, words)| TableEncoding { name, words }).collect();
-    Ok(Json(TableEncodings { is_certain, encodings }))
+    Ok(Json(TableEncodings { is_certain, encodings, ..TableEncodings::default() }))
 }

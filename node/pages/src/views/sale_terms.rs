@@ -30,9 +30,8 @@ pub fn possible_rates<'a>(rates: &'a [ShippingRate], country: &str, region: Opti
 /// All of it in one line: `plus €4.90 shipping (Germany) · ships by 14 March · includes 19% tax`. With a `sku` it
 /// stands beside the price of that item.
 pub fn summary(drop: &Drop, sku: Option<&str>, now: Timestamp) -> String {
-    let is_never_shipped = drop.item_details.iter().any(|item| item.no_shipping && Some(item.sku.as_str()) == sku);
-    if is_never_shipped {
-        let delivery = match &drop.pickup {
+    if let Some(item) = drop.item_details.iter().find(|item| item.no_shipping && Some(item.sku.as_str()) == sku) {
+        let delivery = match drop.pickup.as_ref().filter(|_| !item.download) {
             Some(pickup) if is_fully_booked(drop, now) => {
                 text("terms-pickup-full").with("place", &pickup.place).to_string()
             }
@@ -88,7 +87,7 @@ pub fn is_fully_booked(drop: &Drop, now: Timestamp) -> bool {
 
 /// Whether the item at this index can only be picked up, and all slots are over.
 pub fn lacks_pickup_time(drop: &Drop, item: usize, now: Timestamp) -> bool {
-    let is_never_shipped = drop.item_details.get(item).is_some_and(|details| details.no_shipping);
+    let is_never_shipped = drop.item_details.get(item).is_some_and(|details| details.must_be_picked_up(true));
     is_never_shipped && drop.pickup.is_some() && open_slots(drop, now).is_empty()
 }
 
@@ -188,13 +187,14 @@ fn lowest_of_items(drop: &Drop, rates: &[ShippingRate]) -> Option<String> {
 /// same is named once.
 fn own_postage_list(drop: &Drop) -> Option<String> {
     let shown = || drop.item_details.iter().filter(|item| !item.taken_down);
-    let without_shipping = if drop.pickup.is_some() { t("item-pickup-only") } else { t("item-needs-no-shipping") };
     let mut entries: Vec<String> = Vec::new();
     for item in shown().filter(|item| item.postage.is_some() || item.no_shipping) {
         let is_alike = |other: &ItemDetails| other.postage == item.postage && other.no_shipping == item.no_shipping;
         let variants_differ = !shown().filter(|other| other.product_id == item.product_id).all(is_alike);
         let variant = item.variant.as_ref().filter(|_| variants_differ);
         let name = variant.map_or_else(|| item.name.clone(), |variant| format!("{}, {variant}", item.name));
+        let is_picked_up = drop.pickup.is_some() && !item.download;
+        let without_shipping = if is_picked_up { t("item-pickup-only") } else { t("item-needs-no-shipping") };
         let amount = item.postage.as_ref().map_or_else(|| without_shipping.to_owned(), format::money);
         let entry = format!("{name} ({amount})");
         if !entries.contains(&entry) {

@@ -112,7 +112,7 @@ pub enum Manage {
     RunAgain {
         copy: Label,
     },
-    /// The same in the studio.
+    /// Runs a drop again in the studio, with the quantities that it fills in.
     RunAgainInStudio {
         copy: Label,
     },
@@ -120,7 +120,7 @@ pub enum Manage {
     Duplicate {
         copy: Label,
     },
-    /// The same in the studio, where the seller types only a new pickup day.
+    /// Runs a drop again in the studio, where the seller types what she has in hand.
     DuplicateInStudio {
         copy: Label,
     },

@@ -54,6 +54,17 @@ impl Workshop {
         view.items_of(good).iter().any(|(drop, _)| self.is_fresh_in(drop.family, good))
     }
 
+    /// Whether some of its drops call it fresh and others do not, which only the API can bring about.
+    pub fn is_partly_fresh(&self, view: &View, good: &Good) -> bool {
+        self.is_fresh(view, good) && view.items_of(good).iter().any(|(drop, _)| !self.is_fresh_in(drop.family, good))
+    }
+
+    /// What lies in the workshop and is promised to nobody.
+    pub fn in_hand(&self, view: &View, good: &Good) -> i64 {
+        let open = view.items_of(good).into_iter().filter(|(drop, _)| !view.drops[&drop.family].is_over());
+        self.on_shelf(view, good) + open.map(|(_, item)| item.available as i64).sum::<i64>()
+    }
+
     fn is_fresh_in(&self, main: Label, good: &Good) -> bool {
         self.fresh.contains(&main) || self.fresh_products.get(&main) == Some(&good.product_id)
     }
@@ -172,7 +183,8 @@ impl Workshop {
         }
     }
 
-    /// The seller makes what the shop calls new, but never a one-off piece, or what is left of the original.
+    /// The seller makes what the API calls new, but never a one-off piece, or what is left of the original. In the studio she
+    /// makes only fresh goods.
     fn follow_copy(&mut self, before: &View, after: &View, original: &DropView, copy: &DropView, action: &Manage) {
         self.runs.extend([original.label, copy.label]);
         self.supplied.insert(copy.label);
@@ -183,9 +195,10 @@ impl Workshop {
         if let Some(product_id) = self.fresh_products.get(&original.label).cloned() {
             self.fresh_products.insert(copy.label, product_id);
         }
-        if matches!(action, Manage::RunAgain { .. } | Manage::RunAgainInStudio { .. }) {
+        if matches!(action, Manage::RunAgain { .. }) {
             return;
         }
+        let is_in_studio = matches!(action, Manage::RunAgainInStudio { .. } | Manage::DuplicateInStudio { .. });
 
         let mut batches = Vec::new();
         for item in &copy.items {
@@ -193,7 +206,7 @@ impl Workshop {
             if self.is_fresh_in(copy.label, &good) {
                 let units = units_to_make(before, after, &good).clamp(0, item.stock as i64);
                 batches.push((good, units));
-            } else if !self.is_one_off(before, &good) {
+            } else if !is_in_studio && !self.is_one_off(before, &good) {
                 let left = (before.leftovers(original, &item.sku) as i64).min(self.on_shelf(before, &good));
                 let units = units_to_make(before, after, &good).min(item.stock as i64 - left).max(0);
                 batches.push((good, units));

@@ -25,7 +25,10 @@ async fn sizes_and_rates_are_rows_that_are_added_without_a_script() {
     let rest = [("country1", "European Union"), ("postage1", "9"), ("tax1", "21"), ("tax", "19"), ("limit", "2")];
     let times = [("starts", "2026-11-24T18:00"), ("zone", "Europe/Berlin")];
     let typed = [&rest[..], &times].concat();
-    let (first, again) = (fill(&mut mira, &page, PLANNER, &typed).await, fill(&mut mira, &page, PLANNER, &typed).await);
+    let asked = super::send(&mut mira, &page, PLANNER, &typed).await;
+    let yes = super::made_more(&asked).expect("she has none of these sizes");
+    let first = fill(&mut mira, &asked, PLANNER, &[("made_more", &yes)]).await;
+    let again = fill(&mut mira, &asked, PLANNER, &[("made_more", &yes)]).await;
     assert_eq!(first.location(), again.location(), "a form that is submitted twice acts once");
 
     let drop = created_drop(&shop, &first).await;
@@ -177,8 +180,8 @@ async fn the_longest_lists_are_shown_whole_and_stay_complete() {
     let refused = submit(&mut mira, url, &[("item_units3", "many"), ("item_units99", "1")]).await;
     assert!(fields_of(&refused, PLANNER).iter().any(|(name, _)| name == "postage59"));
     assert_error(&refused, "item_units3", "whole number");
-    let copy = created_drop(&shop, &fill(&mut mira, &refused, PLANNER, &[("item_units3", "103")]).await).await;
     let original = shop.get("mira", "/v1/drops/drp_big").await;
+    let copy = created_drop(&shop, &fill(&mut mira, &refused, PLANNER, &[("item_units3", "103")]).await).await;
     let mut expected = stock_of(&original);
     expected[99][1] = json!(1);
     assert_eq!((stock_of(&copy), &copy["ships_to"]), (expected, &original["ships_to"]));

@@ -13,7 +13,7 @@ async fn a_saved_draft_keeps_what_the_form_no_longer_asks_for() {
     let mut mira = Browser::signed_in(&shop, "mira").await;
     let token = mira.get(NEW_DROP).await.hidden(PLANNER, "form_token");
     let product = [("form_token", token.as_str()), ("intent", "resume"), ("items", "on"), ("currency", "EUR")];
-    let small = [("item0", "prd_live"), ("item_variant0", "S"), ("item_units0", "5"), ("item_early0", "2")];
+    let small = [("item0", "prd_live"), ("item_variant0", "S"), ("item_units0", "5")];
     let medium = [("item1", "prd_live"), ("item_variant1", "M"), ("item_units1", "8")];
     let prices = [("item_price0", "45"), ("item_price1", "45")];
     let sale = [("ships", "no"), ("limit", "1"), ("start", "later"), ("starts", "2026-11-24T18:00")];
@@ -27,6 +27,6 @@ async fn a_saved_draft_keeps_what_the_form_no_longer_asks_for() {
     assert_eq!(json!(names.map(|name| &drop[name])), json!([900, 7_200, false, "No VAT ID", null, 1]));
     assert!(drop["waiting_room"].is_object() && drop["product"]["price"] == euros(4_500), "{drop}");
     let early = shop.get("mira", &format!("/v1/drops/{}", drop["early_drop_id"].as_str().unwrap())).await;
-    assert_eq!([stock_of(&drop), stock_of(&early)], [json!([["S", 3], ["M", 8]]), json!([["S", 2]])]);
+    assert_eq!(stock_of(&early), json!([["S", 5], ["M", 8]]));
     assert!(early["access"]["followers_since"].is_string());
 }

@@ -1,7 +1,6 @@
 //! Editing drops that are planned or sell.
 
 use http::StatusCode;
-use livedrop_test_shop::euros;
 use serde_json::{Value, json};
 
 use super::super::browser::Browser;
@@ -113,26 +112,6 @@ async fn a_drop_that_sells_offers_only_its_rules() {
         r#"PATCH /v1/drops/drp_live {"ends_at":"2026-11-23T18:00:00Z[UTC]","per_customer_limit":4,"hold_seconds":900}"#;
     assert_eq!(shop.count_requests(sent), 1, "{:?}", shop.requests());
     assert_eq!(mira.get("/studio/drops/drp_off/edit").await.location(), "/studio/drops/drp_off");
-}
-
-#[tokio::test]
-async fn the_released_forms_change_only_their_own_fields() {
-    let shop = sample_shop().await;
-    let ships_to = json!([{"country": "CH", "postage": euros(900), "tax_percent": "0"}]);
-    shop.call("mira", "PATCH /v1/drops/drp_soon", json!({"ships_to": ships_to})).await;
-    let mut mira = Browser::signed_in(&shop, "mira").await;
-    let token = mira.get(PLANNED).await.hidden(PLANNED, "form_token");
-    let plan = [("limit", "1"), ("offer", "")];
-    let times = [("start", "later"), ("starts", "2026-11-23T14:30"), ("ends", ""), ("zone", "Europe/Berlin")];
-    for (form, fields) in [("plan", &plan[..]), ("times", &times)] {
-        let fields = [fields, &[("form_token", &token)]].concat();
-        let saved = mira.post(&format!("/studio/drops/drp_soon/{form}"), &fields).await;
-        assert_eq!(saved.status, StatusCode::SEE_OTHER, "{}", saved.text);
-    }
-    let drop = shop.get("", "/v1/drops/drp_soon").await;
-    assert_eq!(drop["ships_to"], ships_to);
-    let found = json!([drop["per_customer_limit"], drop["starts_at"], drop["ends_at"]]);
-    assert_eq!(found, json!([1, "2026-11-23T13:30:00.000Z", "2026-11-23T14:00:00.000Z"]));
 }
 
 /// Entries are open for a day, and winners have another to pay.

@@ -324,7 +324,7 @@ async fn a_download_that_is_added_later_is_not_untaxed_by_oversight() {
 }
 
 #[tokio::test]
-async fn a_drop_runs_again_with_what_is_unsold_or_with_everything() {
+async fn a_drop_runs_again_with_what_is_unsold() {
     let shop = sample_shop().await;
     add_clothes(&shop).await;
     let items = json!([
@@ -341,16 +341,10 @@ async fn a_drop_runs_again_with_what_is_unsold_or_with_everything() {
     change_status(&shop, "drp_club", "end").await;
     let mut mira = Browser::signed_in(&shop, "mira").await;
     assert!(mira.get("/studio/drops/drp_club").await.text.contains("from=drp_club"));
-    for (query, expected) in [
-        ("&unsold=1", json!([["Tee", null, 2_500, 2]])),
-        // The only cap was sold.
-        ("", json!([["Tee", null, 2_500, 3]])),
-    ] {
-        let published = submit(&mut mira, &format!("{PLANNER}?from=drp_club{query}"), &[]).await;
-        let copy = created_drop(&shop, &published).await;
-        assert_eq!(items_of(&copy), expected);
-        change_status(&shop, copy["id"].as_str().unwrap(), "cancel").await;
-    }
+
+    // The only cap was sold.
+    let published = submit(&mut mira, &format!("{PLANNER}?from=drp_club"), &[]).await;
+    assert_eq!(items_of(&created_drop(&shop, &published).await), json!([["Tee", null, 2_500, 2]]));
 }
 
 #[tokio::test]

@@ -56,8 +56,21 @@ fn fields_of(page: &PageResponse, action: &str) -> Vec<(String, String)> {
     fields
 }
 
-/// Changes some fields of the form on a page, and submits it.
+/// Like [`send`], for a seller who has made all the units that she types.
 async fn fill(browser: &mut Browser, page: &PageResponse, action: &str, typed: &[(&str, &str)]) -> PageResponse {
+    let response = send(browser, page, action, typed).await;
+    let Some(yes) = made_more(&response) else { return response };
+    send(browser, &response, action, &[typed, &[("made_more", &yes)]].concat()).await
+}
+
+/// The value of the checkbox on a page that asks whether the seller has made more.
+fn made_more(page: &PageResponse) -> Option<String> {
+    let (_, rest) = page.text.split_once("name=\"made_more\" value=\"")?;
+    Some(rest.split('"').next()?.to_owned())
+}
+
+/// Changes some fields of the form on a page, and submits it.
+async fn send(browser: &mut Browser, page: &PageResponse, action: &str, typed: &[(&str, &str)]) -> PageResponse {
     let shown = fields_of(page, action);
     let kept = shown.iter().filter(|(name, _)| typed.iter().all(|(other, _)| other != name));
     let kept = kept.map(|(name, value)| (name.as_str(), value.as_str()));

@@ -6,7 +6,7 @@ use serde_json::json;
 
 use super::super::browser::Browser;
 use super::super::sample_shop::{change_status, sample_shop};
-use super::{NEW_DROP, PLANNER, SIMPLE, assert_error, created_drop, fields_of, submit, value_of};
+use super::{NEW_DROP, PLANNER, SIMPLE, assert_error, created_drop, submit, value_of};
 
 const EDITOR: &str = "/studio/drops/drp_honey/edit";
 const AT_HOME: [(&str, &str); 4] = [("item_units0", "9"), ("ships", "yes"), ("country0", "DE"), ("postage0", "39.50")];
@@ -86,18 +86,6 @@ async fn rates_and_items_are_corrected_while_the_drop_sells() {
 }
 
 #[tokio::test]
-async fn the_released_form_still_adds_countries() {
-    let (shop, mut mira) = publish(&[]).await;
-    let shown = fields_of(&mira.get(EDITOR).await, EDITOR);
-    let token = &shown.iter().find(|(name, _)| name == "form_token").expect("the form has one").1;
-
-    let typed = [("form_token", token.as_str()), ("other_rates", ""), ("country0", "AT"), ("postage0", "9")];
-    assert_eq!(mira.post(EDITOR, &typed).await.status, StatusCode::SEE_OTHER);
-    let drop = shop.get("", "/v1/drops/drp_honey").await;
-    assert_eq!(json!([drop["ships_to"][0]["country"], drop["ships_to"][1]["country"]]), json!(["AT", "DE"]));
-}
-
-#[tokio::test]
 async fn a_postal_code_of_another_state_is_refused() {
     let (shop, _) = publish(&[("country1", "United States"), ("postage1", "9")]).await;
     shop.reserve("ada", "ord_jar", "drp_honey", 1).await;
@@ -135,11 +123,15 @@ async fn a_class_is_corrected_after_the_end_and_in_the_next_drops_but_the_defaul
     terms["reduced_tax_percent"] = json!("7");
     shop.add_drop("mira", "drp_next", terms).await;
 
-    let page = submit(&mut mira, EDITOR, &[("tax_class0", "reduced"), ("postage0", "1")]).await;
-    assert!(page.text.contains("Saved, but") && page.text.contains("One rate"), "{}", page.text);
-    for (id, is_reduced) in [("drp_honey", true), ("drp_next", true), ("drp_single", false)] {
-        let drop = shop.get("", &format!("/v1/drops/{id}")).await;
-        assert_eq!(drop["item_details"][0]["tax_class"] == "reduced", is_reduced, "{id}");
+    let typed = [("tax_class0", "reduced"), ("postage0", "1")];
+    let refused = submit(&mut mira, EDITOR, &typed).await;
+    assert!(refused.text.contains("Nothing was saved: “One rate”"), "{}", refused.text);
+    assert_ne!(shop.get("", "/v1/drops/drp_honey").await["item_details"][0]["tax_class"], "reduced");
+
+    shop.call("mira", "PATCH /v1/drops/drp_single", json!({"reduced_tax_percent": "7"})).await;
+    assert_eq!(submit(&mut mira, EDITOR, &typed).await.status, StatusCode::SEE_OTHER);
+    for id in ["drp_honey", "drp_next", "drp_single"] {
+        assert_eq!(shop.get("", &format!("/v1/drops/{id}")).await["item_details"][0]["tax_class"], "reduced", "{id}");
     }
     assert_eq!(value_of(&mira.get(NEW_DROP).await, PLANNER, "postage0"), "39.50");
 }

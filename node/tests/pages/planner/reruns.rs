@@ -1,4 +1,4 @@
-//! Running a drop again: its units move once, and its dates together.
+//! Running a drop again: its units move once, and its dates are as shown.
 
 use http::StatusCode;
 use livedrop_test_shop::{Shop, euros};
@@ -6,10 +6,9 @@ use serde_json::{Value, json};
 
 use super::super::browser::Browser;
 use super::super::sample_shop::{add_drop, change_status, sample_shop};
-use super::{PLANNER, assert_error, created_drop, fill, stock_of, submit, value_of};
+use super::{PLANNER, created_drop, send, stock_of, submit, value_of};
 
-const LEFT: &str = "/studio/drops/new?from=drp_kiln&unsold=1";
-const SAME: &str = "/studio/drops/new?from=drp_kiln";
+const LEFT: &str = "/studio/drops/new?from=drp_kiln";
 const ROAST: &str = "/studio/drops/new?from=drp_roast";
 
 /// A drop of three one-off pieces that is over. The first was sold.
@@ -29,44 +28,39 @@ fn id_of(drop: &Value) -> &str {
 }
 
 #[tokio::test]
-async fn a_second_tab_and_a_second_press_link_to_where_the_pieces_are() {
+async fn a_second_tab_publishes_nothing_and_links_to_where_the_pieces_are() {
     let shop = ended_kiln().await;
     let mut mira = Browser::signed_in(&shop, "mira").await;
-    let stale = mira.get(SAME).await;
+    let stale = mira.get(LEFT).await;
     assert!(stale.text.contains("so left out: <bdi>Ash</bdi>."), "{}", stale.text);
     let second = created_drop(&shop, &submit(&mut mira, LEFT, &[]).await).await;
     assert_eq!(stock_of(&second), json!([["Birch", 1], ["Cedar", 1]]));
 
     shop.name("drp_second", id_of(&second));
     let link = "href=\"/studio/drops/drp_second\"";
-    let refused = fill(&mut mira, &stale, PLANNER, &[("title", "Spring kiln")]).await;
+    let refused = send(&mut mira, &stale, PLANNER, &[("title", "Spring kiln")]).await;
     assert_eq!(refused.status, StatusCode::UNPROCESSABLE_ENTITY);
-    assert!(refused.text.contains("Nothing was published") && refused.text.contains(link), "{}", refused.text);
+    assert!(refused.text.contains(link) && refused.text.contains("1 from another drop"), "{}", refused.text);
     assert_eq!(value_of(&refused, PLANNER, "title"), "Spring kiln");
-    for url in [LEFT, SAME] {
-        let page = mira.get(url).await.text;
-        assert!(page.contains(link) && !page.contains("value=\"Birch\""), "{page}");
-    }
     let products = mira.get("/studio/products?q=mug").await.text;
     assert!(products.contains("1 sold") && products.contains("2 on sale in") && products.contains(link), "{products}");
 }
 
 #[tokio::test]
-async fn a_piece_that_was_put_into_a_new_drop_by_hand_is_no_longer_left() {
+async fn a_piece_that_was_put_into_another_drop_meanwhile_is_taken_over_only_after_saying_so() {
     let shop = ended_kiln().await;
     shop.advance(1_000);
-    let product_id = shop.get("mira", "/v1/drops/drp_kiln").await["product"]["id"].clone();
-    let by_hand = json!({"product_id": product_id, "items": [{"sku": "Birch", "stock": 1}]});
+    let by_hand = json!({"product_id": "prd_kiln", "items": [{"sku": "Birch", "stock": 1}]});
     let mut mira = Browser::signed_in(&shop, "mira").await;
     let stale = mira.get(LEFT).await;
-    shop.add_drop("mira", "drp_by_hand", by_hand).await;
-    let refused = fill(&mut mira, &stale, PLANNER, &[]).await;
-    assert_error(&refused, "item_units0", "shelf");
-    assert_eq!(value_of(&refused, PLANNER, "item_units0"), "0");
-    let page = mira.get(LEFT).await.text;
-    assert!(page.contains("so left out: <bdi>Ash, Birch</bdi>."), "{page}");
-    let rerun = created_drop(&shop, &submit(&mut mira, LEFT, &[]).await).await;
-    assert_eq!(stock_of(&rerun), json!([["Cedar", 1]]));
+    shop.add_drop("mira", "drp_other", by_hand).await;
+
+    let refused = send(&mut mira, &stale, PLANNER, &[]).await;
+    assert_eq!(refused.status, StatusCode::UNPROCESSABLE_ENTITY);
+    assert!(refused.text.contains("1 from another drop"), "{}", refused.text);
+    let rerun = created_drop(&shop, &send(&mut mira, &refused, PLANNER, &[]).await).await;
+    assert_eq!(stock_of(&rerun), json!([["Birch", 1], ["Cedar", 1]]));
+    assert_eq!(shop.get("mira", "/v1/drops/drp_other").await["items"][0]["available"], 0);
 }
 
 #[tokio::test]
@@ -74,8 +68,6 @@ async fn pieces_of_a_rerun_that_was_cancelled_are_found_again() {
     let shop = ended_kiln().await;
     let mut mira = Browser::signed_in(&shop, "mira").await;
     let second = created_drop(&shop, &submit(&mut mira, LEFT, &[]).await).await;
-    let while_selling = mira.get(&format!("{PLANNER}?from={}&unsold=1", id_of(&second))).await.text;
-    assert!(while_selling.contains("End it first") && !while_selling.contains("value=\"Birch\""), "{while_selling}");
     change_status(&shop, id_of(&second), "cancel").await;
     let third = created_drop(&shop, &submit(&mut mira, LEFT, &[]).await).await;
     assert_eq!(stock_of(&third), stock_of(&second));
@@ -91,20 +83,15 @@ async fn a_menu_keeps_its_cutoff_and_what_it_has_skipped() {
         "pickup": {"place": "Market", "slots": slots},
     });
     add_drop(&shop, "menu", "Bread", menu).await;
+    shop.call("mira", "PATCH /v1/products/prd_menu", json!({"fresh": true})).await;
     let mut mira = Browser::signed_in(&shop, "mira").await;
-    // The last two weeks are in summer time.
-    for (typed, expected) in [
-        (("item_units0", "0"), ["2026-12-01T07", "2026-12-03T19", "2026-12-05T08"]),
-        (("slot_day0", "2027-04-03"), ["2027-03-30T06", "2027-04-01T18", "2027-04-03T07"]),
-        (("starts", "2027-04-06T10:00"), ["2027-04-06T08", "2027-04-08T18", "2027-04-10T07"]),
-    ] {
-        let published = submit(&mut mira, "/studio/drops/new?from=drp_menu", &[typed, ("item_units0", "0")]).await;
-        let copy = created_drop(&shop, &published).await;
-        let dates = json!([copy["starts_at"], copy["ends_at"], copy["pickup"]["slots"][0]["starts_at"]]);
-        assert_eq!(dates, json!(expected.map(|hour| format!("{hour}:00:00.000Z"))), "{typed:?}");
-        let next = mira.get(&format!("{PLANNER}?from={}", id_of(&copy))).await;
-        assert_eq!(["item_variant0", "item_units0"].map(|name| value_of(&next, PLANNER, name)), ["Rye", "0"]);
-    }
+
+    let published = submit(&mut mira, "/studio/drops/new?from=drp_menu", &[("item_units0", "0")]).await;
+    let copy = created_drop(&shop, &published).await;
+    let dates = json!([copy["starts_at"], copy["ends_at"], copy["pickup"]["slots"][0]["starts_at"]]);
+    assert_eq!(dates, json!(["2026-12-01T07:00:00.000Z", "2026-12-03T19:00:00.000Z", "2026-12-05T08:00:00.000Z"]));
+    let next = mira.get(&format!("{PLANNER}?from={}", id_of(&copy))).await;
+    assert_eq!(["item_variant0", "item_units0"].map(|name| value_of(&next, PLANNER, name)), ["Rye", "0"]);
 }
 
 #[tokio::test]
@@ -132,7 +119,7 @@ async fn a_returned_piece_whose_quantity_was_raised_is_still_one_piece() {
     let url = "/studio/drops/new?from=drp_coat";
     let rerun = created_drop(&shop, &submit(&mut mira, url, &[]).await).await;
     assert_eq!(stock_of(&rerun), json!([["default", 1]]));
-    assert!(mira.get(url).await.text.contains("so left out: <bdi>Coat</bdi>."));
+    assert!(mira.get(url).await.text.contains("1 from another drop"));
     let (status, _) = shop.try_call("mira", "POST /v1/drops/drp_coat/duplicate", json!({})).await;
     assert_eq!(status, 409, "it has moved");
 }
@@ -176,31 +163,14 @@ async fn weekly_roast() -> Shop {
 }
 
 #[tokio::test]
-async fn typed_dates_stay_when_the_opening_changes_after_a_refusal() {
+async fn no_date_follows_another_one() {
     let shop = weekly_roast().await;
     let mut mira = Browser::signed_in(&shop, "mira").await;
-    let dates = [("ships_by", "2027-01-26"), ("slot_day0", "2027-01-27"), ("slot_day1", "2027-01-29")];
-    let mistakes = [("starts", "2027-01-16T08:00"), ("item_units0", "many")];
-    let refused = submit(&mut mira, ROAST, &[&dates[..], &mistakes].concat()).await;
-    assert_eq!(value_of(&refused, PLANNER, "ends"), "2027-01-25T20:00");
+    let typed = [("starts", "2026-12-02T08:00"), ("slot_day0", "2026-12-04")];
+    let copy = created_drop(&shop, &submit(&mut mira, ROAST, &typed).await).await;
 
-    let again = fill(&mut mira, &refused, PLANNER, &[("starts", "2027-01-23T08:00")]).await;
-    for (name, typed) in dates {
-        assert_eq!(value_of(&again, PLANNER, name), typed);
-    }
-    assert_eq!(value_of(&again, PLANNER, "ends"), "2027-01-25T20:00", "it belongs to the pickup");
-
-    let later = fill(&mut mira, &again, PLANNER, &[("slot_day0", "2027-01-28")]).await;
-    let shown = ["starts", "ends", "ships_by", "slot_day1"].map(|name| value_of(&later, PLANNER, name));
-    assert_eq!(shown, ["2027-01-23T08:00", "2027-01-26T20:00", "2027-01-26", "2027-01-29"]);
-}
-
-#[tokio::test]
-async fn an_earlier_pickup_does_not_pull_the_opening_into_the_past() {
-    let shop = weekly_roast().await;
-    let mut mira = Browser::signed_in(&shop, "mira").await;
-    let page = submit(&mut mira, ROAST, &[("slot_day0", "2026-11-26"), ("item_units0", "many")]).await;
-    assert_eq!(value_of(&page, PLANNER, "starts"), "2026-12-01T08:00");
+    let dates = json!([copy["starts_at"], copy["ends_at"], copy["pickup"]["slots"][1]["starts_at"]]);
+    assert_eq!(dates, json!(["2026-12-02T08:00:00.000Z", "2026-12-03T20:00:00.000Z", "2026-12-06T09:00:00.000Z"]));
 }
 
 #[tokio::test]
@@ -215,15 +185,13 @@ async fn a_delay_is_not_carried_into_the_next_run() {
 }
 
 #[tokio::test]
-async fn the_same_quantities_say_how_many_units_are_not_left_over() {
+async fn a_batch_that_keeps_starts_at_what_is_left() {
     let shop = sample_shop().await;
     add_drop(&shop, "roast", "Coffee", json!({"stock": 10, "per_customer_limit": 0})).await;
     shop.buy("ada", "ord_roast", "drp_roast", 3).await;
     change_status(&shop, "drp_roast", "end").await;
     let mut mira = Browser::signed_in(&shop, "mira").await;
-    let same = mira.get(ROAST).await.text;
-    assert!(same.contains("7 from your shelf, 3 new") && same.contains("Only what is left"), "{same}");
-    assert_eq!(value_of(&mira.get(&format!("{ROAST}&unsold=1")).await, PLANNER, "item_units0"), "7");
+    assert_eq!(value_of(&mira.get(ROAST).await, PLANNER, "item_units0"), "7");
 }
 
 #[tokio::test]

@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 use super::super::browser::Browser;
 use super::super::overview::assert_has;
 use super::super::sample_shop::{add_drop_of, sample_shop};
-use super::{PLANNER, assert_error, created_drop, fill, submit, value_of};
+use super::{PLANNER, assert_error, created_drop, fill, made_more, send, stock_of, submit, value_of};
 
 const PLAN: &str = "/studio/drops/new?product=prd_vase&ships=no";
 const TABLE: &str = "/studio/drops/drp_kiln/items";
@@ -44,8 +44,10 @@ async fn the_shelf_is_filled_in_and_taken_once_however_often_the_form_is_sent() 
     let page = submit(&mut mira, PLAN, &[("item_units0", "10"), ("intent", "resume")]).await;
     assert_has(&page.text, &["6 from your shelf, 4 new"]);
 
+    let asked = send(&mut mira, &page, PLANNER, &[]).await;
+    let yes = made_more(&asked).unwrap();
     for _ in 0..2 {
-        created_drop(&shop, &fill(&mut mira, &page, PLANNER, &[]).await).await;
+        created_drop(&shop, &send(&mut mira, &asked, PLANNER, &[("made_more", &yes)]).await).await;
         assert_eq!(made_and_on_shelf(&shop).await, json!([10, 0]));
     }
 }
@@ -71,28 +73,72 @@ async fn units_that_reached_the_shelf_meanwhile_are_used_after_saying_so() {
     change_shelf(&shop, "made_more").await;
 
     let page = fill(&mut mira, &stale, PLANNER, &[("item_units0", "3")]).await;
-    assert_error(&page, "item_units0", "Your shelf has 3");
+    assert_error(&page, "item_units0", "You have 3");
     created_drop(&shop, &fill(&mut mira, &page, PLANNER, &[]).await).await;
     assert_eq!(made_and_on_shelf(&shop).await, json!([3, 0]));
 }
 
 #[tokio::test]
-async fn a_piece_that_is_away_is_only_offered_as_another_one() {
+async fn more_than_she_has_takes_one_question_which_holds_for_those_numbers_only() {
+    let (shop, mut mira) = shop_with_vases(17).await;
+    let page = mira.get(PLAN).await;
+    let asked = send(&mut mira, &page, PLANNER, &[("item_units0", "20")]).await;
+    assert_has(&asked.text, &["you have 17. Have you made 3 more?"]);
+    assert_eq!(made_and_on_shelf(&shop).await, json!([17, 17]));
+
+    let value = made_more(&asked).unwrap();
+    let yes = ("made_more", value.as_str());
+    let mistyped = send(&mut mira, &asked, PLANNER, &[("item_units0", "200"), yes]).await;
+    assert_has(&mistyped.text, &["Have you made 183 more?"]);
+    created_drop(&shop, &send(&mut mira, &asked, PLANNER, &[yes]).await).await;
+    assert_eq!(made_and_on_shelf(&shop).await, json!([20, 0]));
+}
+
+#[tokio::test]
+async fn a_new_drop_takes_over_what_is_free_in_an_open_one_even_if_that_sells_meanwhile() {
+    let (shop, mut mira) = shop_with_vases(2).await;
+    add_kiln(&shop, 15, None).await;
+    let stale = mira.get(PLAN).await;
+    assert_has(&stale.text, &["2 from your shelf, 15 from another drop", "stop selling in <bdi>Kiln</bdi>"]);
+    shop.buy("ada", "ord_1", "drp_kiln", 1).await;
+
+    let page = send(&mut mira, &stale, PLANNER, &[]).await;
+    assert_has(&page.text, &["the quantity was lowered to 16"]);
+    let next = created_drop(&shop, &send(&mut mira, &page, PLANNER, &[]).await).await;
+    assert_eq!(stock_of(&next), json!([["default", 16]]));
+    assert_eq!(shop.get("mira", "/v1/drops/drp_kiln").await["items"][0]["available"], 0);
+    assert_eq!(made_and_on_shelf(&shop).await, json!([17, 0]));
+}
+
+#[tokio::test]
+async fn a_sold_piece_is_only_offered_as_a_new_one() {
     let (shop, mut mira) = shop_with_vases(0).await;
     add_kiln(&shop, 1, None).await;
-    assert_has(&mira.get(PLAN).await.text, &["Vase is already in “Kiln”. Is this another one?"]);
     shop.buy("ada", "ord_1", "drp_kiln", 1).await;
 
     let finder = submit(&mut mira, "/studio/drops/new?items=on", &[("intent", "find-")]).await.text;
     let (unsold, sold) = finder.split_once("<summary>Sold</summary>").expect("sold pieces are apart");
     assert!(sold.contains("prd_vase") && !unsold.contains("prd_vase"), "{finder}");
-    assert_error(&submit(&mut mira, TABLE, &[("row_units0", "2")]).await, "row_units0", "Is this another one?");
-    let page = submit(&mut mira, PLAN, &[]).await;
-    assert_error(&page, "item_units0", "Vase was sold on 23 Nov");
-    assert_eq!(made_and_on_shelf(&shop).await, json!([1, 0]));
+    for (url, action, field) in [(TABLE, TABLE, "row_units0"), (PLAN, PLANNER, "item_units0")] {
+        let page = mira.get(url).await;
+        assert_has(&send(&mut mira, &page, action, &[(field, "1")]).await.text, &["Have you made 1 more?"]);
+        assert_eq!(made_and_on_shelf(&shop).await, json!([1, 0]));
+    }
+}
 
-    created_drop(&shop, &fill(&mut mira, &page, PLANNER, &[("item_another0", "on")]).await).await;
-    assert_eq!(made_and_on_shelf(&shop).await, json!([2, 0]));
+#[tokio::test]
+async fn a_corrected_spelling_keeps_its_count() {
+    let (shop, mut mira) = shop_with_vases(0).await;
+    let items = json!([{"sku": "Shrot", "stock": 2}, {"sku": "Tall", "stock": 3}]);
+    add_drop_of(&shop, "kiln", "prd_vase", json!({"stock": null, "items": items})).await;
+    shop.call("mira", "POST /v1/drops/drp_kiln/end", Value::Null).await;
+
+    let page = mira.get(PLAN).await;
+    created_drop(&shop, &send(&mut mira, &page, PLANNER, &[("item_variant0", "Short")]).await).await;
+    let shelves = shop.get("mira", "/v1/me/shelves?product_ids=prd_vase").await;
+    let counts = shelves["items"][0]["counts"].as_array().unwrap().iter();
+    let made: Value = counts.map(|count| json!([count["variant"], count["made"], count["on_shelf"]])).collect();
+    assert_eq!(made, json!([["Short", 2, 0], ["Tall", 3, 0]]));
 }
 
 #[tokio::test]
@@ -103,7 +149,7 @@ async fn early_access_takes_no_second_share_of_the_shelf() {
     assert_eq!(made_and_on_shelf(&shop).await, json!([6, 4]));
 
     shop.name("drp_kiln", main["id"].as_str().unwrap());
-    assert_eq!(submit(&mut mira, EDITOR, &[("item_units0", "1"), ("to_shelf", "on")]).await.location(), SAVED);
+    assert_eq!(submit(&mut mira, EDITOR, &[("item_units0", "1")]).await.location(), SAVED);
     assert_eq!(made_and_on_shelf(&shop).await, json!([6, 5]));
 }
 
@@ -115,23 +161,26 @@ async fn a_published_drop_is_restocked_from_the_shelf() {
         let stale = mira.get(url).await;
         change_shelf(&shop, "sold_elsewhere").await;
 
-        let page = fill(&mut mira, &stale, url, &[(field, "6")]).await;
+        let page = send(&mut mira, &stale, url, &[(field, "6")]).await;
         assert_error(&page, field, "the quantity was lowered to 5");
         assert_has(&page.text, &["2 from your shelf, 1 new"]);
+        let yes = made_more(&page).unwrap();
         for _ in 0..2 {
-            assert_eq!(fill(&mut mira, &page, url, &[]).await.location(), SAVED);
+            assert_eq!(send(&mut mira, &page, url, &[("made_more", &yes)]).await.location(), SAVED);
             assert_eq!(made_and_on_shelf(&shop).await, json!([6, 0]), "{url}");
         }
     }
 }
 
 #[tokio::test]
-async fn units_that_are_taken_off_a_drop_reach_the_shelf_only_on_request() {
+async fn a_live_item_asks_how_many_are_left_and_the_rest_goes_to_the_shelf() {
     let (shop, mut mira) = shop_with_vases(0).await;
     add_kiln(&shop, 5, None).await;
-    submit(&mut mira, TABLE, &[("row_units0", "4")]).await;
-    submit(&mut mira, TABLE, &[("row_units0", "2"), ("to_shelf", "on")]).await;
-    assert_eq!(made_and_on_shelf(&shop).await, json!([5, 2]));
+    shop.buy("ada", "ord_1", "drp_kiln", 1).await;
+    assert_eq!(value_of(&mira.get(TABLE).await, TABLE, "row_units0"), "4");
+
+    submit(&mut mira, TABLE, &[("row_units0", "1")]).await;
+    assert_eq!(made_and_on_shelf(&shop).await, json!([5, 3]));
 }
 
 #[tokio::test]

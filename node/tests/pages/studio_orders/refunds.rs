@@ -301,11 +301,13 @@ async fn the_form_begins_with_everything_after_a_withdrawal_from_the_whole_order
 }
 
 #[tokio::test]
-async fn shipped_units_that_can_be_sold_again_reach_the_shelf_once() {
+async fn shipped_units_that_can_be_sold_again_go_back_on_sale_once() {
     let (shop, mut mira) = shop_that_ships().await;
     buy(&shop, "ada", "ord_1", "drp_mug", 2, address("Kim Vogel")).await;
     buy(&shop, "ben", "ord_2", "drp_mug", 2, address("Bo Vogel")).await;
     ship(&shop, "ord_1", "001").await;
+    let available = async || shop.get("", "/v1/drops/drp_mug").await["items"][0]["available"].as_u64().unwrap();
+    let before = available().await;
     let page = review(&mut mira, "what=all").await;
     assert_page(&page, 200, &["Can be sold again", "name=\"returned\" value=\"default=2\">"]);
 
@@ -314,6 +316,5 @@ async fn shipped_units_that_can_be_sold_again_reach_the_shelf_once() {
         assert_eq!(done.location(), "/studio/orders/ord_1?done=refund");
         shop.finish_payments().await;
     }
-    let shelves = shop.get("mira", "/v1/me/shelves?product_ids=prd_mug").await;
-    assert_eq!(shelves["items"][0]["counts"][0]["on_shelf"], 2);
+    assert_eq!(available().await, before + 2);
 }

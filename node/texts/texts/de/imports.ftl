@@ -1,7 +1,7 @@
 ### Imports of products, followers and shipments.
 
 import-link = Importieren
-import-file = CSV-Datei
+import-file = Arbeitsmappe oder CSV-Datei
 import-spelling = Welche Schreibweise stimmt?
 import-rows = Liste
 import-unreadable = Die Liste kann nicht gelesen werden: { $why }.
@@ -87,6 +87,8 @@ input-note-split = die Zeilen mit diesem Namen ergeben mehrere Produkte, weil si
 input-note-sold = es wird als Entwurf importiert, weil es verkauft oder nicht verfügbar ist
 input-note-shared-quantity = die Menge { $text } wird ausgelassen, weil die Datei nicht sagt, wie viele es von jeder Variante gibt
 input-note-quantity = die Menge wird ausgelassen, weil `{ $text }` keine eindeutige Anzahl ist
+input-product-quantities = Mehrere Spalten können die Menge enthalten ({ $headings }); ordne eine `quantity` zu oder ignoriere die anderen
+input-note-tax-class = Es bekommt die normale Steuer, weil `{ $text }` weder standard noch reduced noch untaxed ist
 input-note-draft = es wird als Entwurf importiert, weil der Status `{ $text }` ist
 input-note-variants = nur die ersten { $most } Varianten werden importiert
 input-note-zero-price = es wird als Entwurf importiert, weil es oder eine seiner Varianten nichts kostet

@@ -108,3 +108,4 @@ pickups-left =
        *[other] { $count } Bestellungen nicht abgeholt
     }
 pickups-left-at-least = { $count } oder mehr Bestellungen nicht abgeholt
+pickups-day = { $day }, alle Zeiten · Bestellungen: { $count }

@@ -80,7 +80,6 @@ planner-receipt-note = Öffentlicher Hinweis auf Drop-Seite und Belegen (optiona
 planner-receipt-note-hint = Steht nach deinen Verkäuferangaben, ohne sie statt deines Namens. Alle können ihn lesen: Eine Abholadresse gehört in die Nachricht nach der Zahlung.
 
 planner-summary-units = { $count } Stück
-planner-summary-early = { $count } für den Vorabzugang
 planner-summary-limit = Höchstens { $count } pro Person
 planner-summary-one-each = Ein Stück pro Produkt
 planner-summary-protected = Kunden bestätigen ihre E-Mail-Adresse

@@ -110,8 +110,10 @@ input-country = „{ $place }“ ist weder ein Land noch ein Bundesstaat; schrei
 
 input-line = Zeile { $number }
 input-entry = Eintrag { $number }
-input-file-archive = Das ist eine Arbeitsmappe oder ein ZIP-Archiv, kein Text; öffne die Datei und speichere die Liste als CSV UTF-8
-input-file-workbook = Das ist eine Arbeitsmappe, kein Text; öffne sie und speichere die Liste als CSV UTF-8
+input-file-archive = Das ist keine .xlsx-Arbeitsmappe, oder sie ist beschädigt; öffne die Datei und speichere sie als .xlsx oder CSV UTF-8
+input-file-unpacked = Die Arbeitsmappe ist zu groß (entpackt höchstens { $size } MiB); kopiere die Liste in eine neue
+input-file-sheets = Mehrere Blätter können die Liste enthalten ({ $sheets }); speichere das richtige als eigene Datei
+input-file-password = Die Datei ist mit einem Passwort geschützt; speichere eine Kopie ohne
 input-file-packed = Das ist mit gzip gepackt, kein Text; öffne es und speichere die Liste als CSV UTF-8
 input-file-pdf = Das ist ein PDF, kein Text; öffne es und speichere die Liste als CSV UTF-8
 input-file-encoding = Das ist kein Unicode, und die Buchstaben sind nicht eindeutig: Zeile { $lines } ist vielleicht { $readings }; nenn die Kodierung (`charset`, `--encoding`) oder speichere es als CSV UTF-8

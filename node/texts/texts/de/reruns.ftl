@@ -6,6 +6,7 @@ problem-run_exists = Diese Runde gibt es schon
 detail-run-exists = Die Serie hat für diese Termine schon einen Drop: { $drop }. Es wurde nichts angelegt.
 field-fresh-products = darf höchstens { $most } Produkt-IDs enthalten, und `fresh` muss false sein
 field-repeats = muss einen deiner Drops nennen; keiner der beiden darf ein Vorabzugang sein
+field-no-early-access = braucht einen Drop mit Vorabzugang
 field-units-from = muss einen deiner Drops nennen und Artikel, die beide Drops haben, höchstens mit ihrem Bestand; beim Vorabzugang dessen Haupt-Drop
 field-early-item-limit = lässt sich nur erhöhen, weil es im Vorabzugang schon Bestellungen dieses Produkts gibt
 detail-units-gone = Der andere Drop hat nicht so viele Stücke von „{ $sku }“. Übrig: { $left }.
@@ -26,25 +27,15 @@ ledger-run-again = An einen späteren Drop übertragene Stücke: { $count }. In 
 
 rerun-action = Wiederholen
 rerun-went-on = Unverkaufte Stücke sind an <a href="/studio/drops/{ $drop }">einen späteren Drop</a> gegangen.
-rerun-same = Dieselben Mengen
 rerun-of = Du wiederholst <a href="/studio/drops/{ $drop }"><bdi>{ $name }</bdi></a>.
-rerun-still-sells = Der Drop ist noch nicht vorbei, also bleiben seine Stücke dort. Beende ihn zuerst, um den Rest zu verkaufen.
-rerun-nothing-left = Davon ist nichts übrig.
 rerun-more-pieces = { $names } und { $count } weitere
 rerun-delayed = Der Versand wurde verschoben, deshalb wird das Versanddatum nicht übernommen.
-rerun-left = Nur was übrig ist
-rerun-dates = Termine, die du nicht änderst, folgen dem Start oder der ersten Abholung.
 rerun-missing-pieces = Nicht im Regal und daher ausgelassen: <bdi>{ $names }</bdi>.
 rerun-exists = Du hast diesen Drop schon wiederholt:
 rerun-latest = Stattdessen vom letzten Drop dieser Serie ausgehen
 rerun-after = Den Drop danach planen
-rerun-question = Machst du jedes Mal alles frisch?
-rerun-fresh = Alles frisch
-rerun-leftovers = Nicht alles
-rerun-fresh-hint = Unverkaufte frische Ware kommt nicht zurück ins Regal, auch nicht vom letzten Drop.
-rerun-which-fresh = Machst du etwas davon frisch?
-rerun-save-fresh = Auswahl speichern
-rerun-single-items = Wovon es nur ein Stück gab, steht wieder auf der Liste. Prüfe sie und veröffentliche dann.
+rerun-which-fresh = Machst du etwas davon für jeden Drop frisch?
+rerun-single-items = Was du frisch machst, hat wieder seine letzte Menge. Prüfe sie und veröffentliche dann.
 rerun-error-exists = Es wurde nichts veröffentlicht: Für diese Termine hast du schon einen Drop.
 repeat-opens-closes = Bestellbar von <b>{ $opens }</b> bis <b>{ $closes }</b>.
 repeat-opens = Bestellbar ab <b>{ $opens }</b>.
@@ -63,8 +54,6 @@ repeat-price-of = { $name }: Preis
 repeat-units-of = { $name }: Menge
 repeat-former-price = Zuletzt { $price }
 repeat-add = Etwas hinzufügen
-repeat-to-leftovers = Reste künftig verkaufen
-repeat-to-fresh = Keine Reste mehr verkaufen
 repeat-followers =
     { $count ->
         [one] Geht an einen Follower
@@ -73,4 +62,3 @@ repeat-followers =
 repeat-total = <bdi>{ $units }</bdi> Stück
 repeat-publish = Veröffentlichen
 series-link = Ein Link für diesen Drop und alle Wiederholungen
-repeat-all-new = Neu, nichts im Regal

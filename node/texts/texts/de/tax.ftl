@@ -59,6 +59,6 @@ tax-class-standard = Normal
 tax-class-reduced = Ermäßigt
 tax-class-untaxed = Steuerfrei
 planner-class-follows = Die neue Steuer eines Artikels gilt auch in deinen anderen Drops, die noch nicht beendet sind.
-planner-class-not-followed = Gespeichert, aber „{ $name }“ hat noch die alte Steuer des Artikels. Korrigiere sie dort und prüfe den ermäßigten Satz.
+detail-no-reduced-rate-in = Es wurde nichts gespeichert: „{ $name }“ hat diesen Artikel auch, aber keinen ermäßigten Satz dafür. Trage ihn zuerst dort ein.
 planner-corrects-defaults = Auch neue Drops mit diesen Sätzen beginnen
 items-error-several-sizes = Gib jeder Größe eine eigene Zeile, mit „Größe oder Variante hinzufügen“.

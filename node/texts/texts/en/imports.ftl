@@ -1,7 +1,7 @@
 ### Imports of products, followers and shipments.
 
 import-link = Import
-import-file = CSV file
+import-file = Workbook or CSV file
 import-spelling = Which spelling is correct?
 import-rows = List
 import-unreadable = The list cannot be read: { $why }.
@@ -85,6 +85,8 @@ input-note-split = the rows with its name make several products, because they re
 input-note-sold = it is imported as a draft, because it is sold or unavailable
 input-note-shared-quantity = its quantity of { $text } is left out, because the file does not say how many there are of each variant
 input-note-quantity = its quantity is left out, because `{ $text }` is not a clear count
+input-product-quantities = several columns may have its quantity ({ $headings }); assign one to `quantity`, or ignore the others
+input-note-tax-class = it gets the standard tax, because `{ $text }` is not standard, reduced or untaxed
 input-note-draft = it is imported as a draft, because its status is `{ $text }`
 input-note-variants = only its first { $most } variants are imported
 input-note-zero-price = it is imported as a draft, because it or one of its variants costs nothing

@@ -108,3 +108,4 @@ pickups-left =
        *[other] { $count } orders not collected
     }
 pickups-left-at-least = { $count } or more orders not collected
+pickups-day = { $day }, all times · orders: { $count }

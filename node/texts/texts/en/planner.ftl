@@ -83,7 +83,6 @@ planner-summary-units = { $count ->
     [one] { $count } unit
    *[other] { $count } units
 }
-planner-summary-early = { $count } for early access
 planner-summary-limit = Limit { $count } per customer
 planner-summary-one-each = One of each product
 planner-summary-protected = Customers confirm their email address

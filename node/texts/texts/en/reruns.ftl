@@ -6,6 +6,7 @@ problem-run_exists = This run exists already
 detail-run-exists = The series already has a drop for these dates: { $drop }. Nothing was created.
 field-fresh-products = must be at most { $most } ids of products, and needs `fresh` to be false
 field-repeats = must name one of your drops; neither drop can be early access
+field-no-early-access = needs a drop that has early access
 field-units-from = must name one of your drops and items that both drops have, with at most their stock; for early access, its main drop
 field-early-item-limit = can only be raised, because early access already has orders of this product
 detail-units-gone = The other drop does not have that many units of “{ $sku }”. Left: { $left }.
@@ -26,25 +27,15 @@ ledger-run-again = Units moved to a later drop: { $count }. The file lists them 
 
 rerun-action = Run again
 rerun-went-on = Unsold units have moved to <a href="/studio/drops/{ $drop }">a later drop</a>.
-rerun-same = The same quantities
 rerun-of = You are running <a href="/studio/drops/{ $drop }"><bdi>{ $name }</bdi></a> again.
-rerun-still-sells = It isn't over, so its units stay there. End it first to sell what is left.
-rerun-nothing-left = Nothing is left of it.
 rerun-more-pieces = { $names } and { $count } more
 rerun-delayed = Its shipping was delayed, so its ship-by date is not copied.
-rerun-left = Only what is left
-rerun-dates = Dates that you leave alone follow the opening or the first pickup.
 rerun-missing-pieces = Not on your shelf, so left out: <bdi>{ $names }</bdi>.
 rerun-exists = You have already run this drop again:
 rerun-latest = Start from the latest drop of this series instead
 rerun-after = Plan the one after it
-rerun-question = Is everything made fresh each time?
-rerun-fresh = Made fresh
-rerun-leftovers = Not all of it
-rerun-fresh-hint = Unsold fresh goods don't go back on your shelf, even from the last drop.
-rerun-which-fresh = Which products are fresh, if any?
-rerun-save-fresh = Save choice
-rerun-single-items = What you made only one of is back on the list. Check it, then publish.
+rerun-which-fresh = Is something made fresh for each drop?
+rerun-single-items = What you make fresh is back at its last batch. Check it, then publish.
 rerun-error-exists = Nothing was published: you already have a drop for these dates.
 repeat-opens-closes = Orders open <b>{ $opens }</b> and close <b>{ $closes }</b>.
 repeat-opens = Orders open <b>{ $opens }</b>.
@@ -63,8 +54,6 @@ repeat-price-of = { $name }: price
 repeat-units-of = { $name }: how many
 repeat-former-price = Last time { $price }
 repeat-add = Add something else
-repeat-to-leftovers = Start selling leftovers
-repeat-to-fresh = Stop selling leftovers
 repeat-followers =
     { $count ->
         [one] We'll tell your follower
@@ -73,4 +62,3 @@ repeat-followers =
 repeat-total = <bdi>{ $units }</bdi> in all
 repeat-publish = Publish
 series-link = One link for this drop and all its repeats
-repeat-all-new = New, none on the shelf

@@ -59,6 +59,6 @@ tax-class-standard = Standard
 tax-class-reduced = Reduced
 tax-class-untaxed = Untaxed
 planner-class-follows = An item's new tax also applies in your other drops that have not ended.
-planner-class-not-followed = Saved, but “{ $name }” still has the item's old tax. Correct it there, and check its reduced rate.
+detail-no-reduced-rate-in = Nothing was saved: “{ $name }” has this item too, and no reduced rate for it. Add that there first.
 planner-corrects-defaults = Start new drops with these rates too
 items-error-several-sizes = Give each size its own row, with “Add size or variant”.

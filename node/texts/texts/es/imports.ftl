@@ -1,7 +1,7 @@
 ### Imports of products, followers and shipments.
 
 import-link = Importar
-import-file = Archivo CSV
+import-file = Libro de cálculo o archivo CSV
 import-spelling = ¿Qué forma es la correcta?
 import-rows = Lista
 import-unreadable = No se puede leer la lista: { $why }.
@@ -85,6 +85,8 @@ input-note-split = las filas con su nombre dan varios productos, porque repiten 
 input-note-sold = se importa como borrador, porque está vendido o no disponible
 input-note-shared-quantity = se omite su cantidad de { $text }, porque el archivo no dice cuántas unidades hay de cada variante
 input-note-quantity = se omite su cantidad, porque `{ $text }` no es un número claro
+input-product-quantities = varias columnas pueden tener su cantidad ({ $headings }); asigna una a `quantity` o ignora las demás
+input-note-tax-class = recibe el impuesto general, porque `{ $text }` no es standard, reduced ni untaxed
 input-note-draft = se importa como borrador porque su estado es `{ $text }`
 input-note-variants = solo se importan sus primeras { $most } variantes
 input-note-zero-price = se importa como borrador porque su precio o el de una variante es cero

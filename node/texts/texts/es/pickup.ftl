@@ -108,3 +108,4 @@ pickups-left =
        *[other] { $count } pedidos sin recoger
     }
 pickups-left-at-least = { $count } o más pedidos sin recoger
+pickups-day = { $day }, todas las horas · pedidos: { $count }

@@ -83,7 +83,6 @@ planner-summary-units = { $count ->
     [one] { $count } unidad
    *[other] { $count } unidades
 }
-planner-summary-early = { $count } para el acceso anticipado
 planner-summary-limit = Máximo { $count } por persona
 planner-summary-one-each = Una unidad de cada producto
 planner-summary-protected = Los clientes confirman su correo

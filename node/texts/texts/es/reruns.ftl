@@ -6,6 +6,7 @@ problem-run_exists = Esta edición ya existe
 detail-run-exists = La serie ya tiene un drop en estas fechas: { $drop }. No se ha creado nada.
 field-fresh-products = debe tener como máximo { $most } ids de productos, y `fresh` debe ser false
 field-repeats = debe indicar uno de tus drops; ninguno de los dos puede ser un acceso anticipado
+field-no-early-access = necesita un drop con acceso anticipado
 field-units-from = debe indicar uno de tus drops y artículos que tengan ambos drops, sin superar sus existencias; en un acceso anticipado, su drop principal
 field-early-item-limit = solo se puede aumentar, porque el acceso anticipado ya tiene pedidos de este producto
 detail-units-gone = El otro drop no tiene tantas unidades de «{ $sku }». Quedan: { $left }.
@@ -26,25 +27,15 @@ ledger-run-again = Unidades que han pasado a un drop posterior: { $count }. En e
 
 rerun-action = Repetir
 rerun-went-on = Las unidades sin vender han pasado a <a href="/studio/drops/{ $drop }">un drop posterior</a>.
-rerun-same = Las mismas cantidades
 rerun-of = Vas a repetir <a href="/studio/drops/{ $drop }"><bdi>{ $name }</bdi></a>.
-rerun-still-sells = Aún no ha terminado, así que sus unidades se quedan allí. Termínalo primero para vender lo que quede.
-rerun-nothing-left = No queda nada de ese drop.
 rerun-more-pieces = { $names } y { $count } más
 rerun-delayed = Su envío se retrasó, así que la fecha de envío no se copia.
-rerun-left = Solo lo que queda
-rerun-dates = Las fechas que no cambies siguen al inicio o a la primera recogida.
 rerun-missing-pieces = Se omite lo que no está en tu estante: <bdi>{ $names }</bdi>.
 rerun-exists = Ya has repetido este drop:
 rerun-latest = Partir del último drop de esta serie
 rerun-after = Planificar el siguiente
-rerun-question = ¿Lo haces todo de nuevo cada vez?
-rerun-fresh = Recién hecho
-rerun-leftovers = No todo
-rerun-fresh-hint = Lo recién hecho que no se venda se da de baja, también lo del último drop.
-rerun-which-fresh = ¿Algún producto es recién hecho?
-rerun-save-fresh = Guardar selección
-rerun-single-items = Los artículos de una sola unidad vuelven a estar en la lista. Revísala y publica.
+rerun-which-fresh = ¿Haces algo fresco para cada drop?
+rerun-single-items = Lo que haces fresco vuelve a tener su última tanda. Revísalo y publica.
 rerun-error-exists = No se ha publicado nada: ya tienes un drop en estas fechas.
 repeat-opens-closes = Abre <b>{ $opens }</b> y cierra <b>{ $closes }</b>.
 repeat-opens = Abre <b>{ $opens }</b>.
@@ -63,8 +54,6 @@ repeat-price-of = { $name }: precio
 repeat-units-of = { $name }: cantidad
 repeat-former-price = La última vez: { $price }
 repeat-add = Añadir algo más
-repeat-to-leftovers = Vender lo que sobre
-repeat-to-fresh = No vender lo que sobre
 repeat-followers =
     { $count ->
         [one] Avisaremos a un seguidor
@@ -73,4 +62,3 @@ repeat-followers =
 repeat-total = <bdi>{ $units }</bdi> en total
 repeat-publish = Publicar
 series-link = Un solo enlace para este drop y sus repeticiones
-repeat-all-new = Nuevo, estante vacío

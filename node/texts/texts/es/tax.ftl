@@ -59,6 +59,6 @@ tax-class-standard = General
 tax-class-reduced = Reducido
 tax-class-untaxed = Exento
 planner-class-follows = El nuevo impuesto de un artículo también se aplica en tus otros drops que no han terminado.
-planner-class-not-followed = Guardado, pero «{ $name }» aún tiene el impuesto anterior del artículo. Corrígelo allí y revisa su tipo reducido.
+detail-no-reduced-rate-in = No se guardó nada: «{ $name }» también tiene este artículo, y no tiene un tipo reducido. Añádelo primero allí.
 planner-corrects-defaults = Usar estas tarifas también en los nuevos drops
 items-error-several-sizes = Pon cada talla en su propia fila, con «Añadir talla o variante».

@@ -1,7 +1,7 @@
 ### Imports of products, followers and shipments.
 
 import-link = Importer
-import-file = Fichier CSV
+import-file = Classeur ou fichier CSV
 import-spelling = Quelle orthographe est la bonne ?
 import-rows = Liste
 import-unreadable = La liste est illisible : { $why }.
@@ -86,6 +86,8 @@ input-note-split = les lignes de ce nom donnent plusieurs produits, car une vari
 input-note-sold = il est importé comme brouillon, car il est vendu ou indisponible
 input-note-shared-quantity = sa quantité de { $text } est ignorée, car le fichier ne la répartit pas entre les variantes
 input-note-quantity = sa quantité est ignorée, car `{ $text }` ne donne pas un nombre clair
+input-product-quantities = plusieurs colonnes peuvent contenir sa quantité ({ $headings }) ; affectez-en une à `quantity`, ou ignorez les autres
+input-note-tax-class = il reçoit la taxe normale, car `{ $text }` n'est ni standard, ni reduced, ni untaxed
 input-note-draft = il est importé comme brouillon, car son statut est `{ $text }`
 input-note-variants = seules ses { $most } premières variantes sont importées
 input-note-zero-price = il est importé comme brouillon, car son prix ou celui d’une variante est nul

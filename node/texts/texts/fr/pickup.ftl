@@ -108,3 +108,4 @@ pickups-left =
        *[other] { $count } commandes non retirées
     }
 pickups-left-at-least = { $count } commandes non retirées, ou plus
+pickups-day = { $day }, tous les horaires · commandes : { $count }

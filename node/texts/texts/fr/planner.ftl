@@ -83,7 +83,6 @@ planner-summary-units = { $count ->
     [one] { $count } unité
    *[other] { $count } unités
 }
-planner-summary-early = { $count } pour l'accès anticipé
 planner-summary-limit = { $count } par personne au plus
 planner-summary-one-each = Un exemplaire par produit
 planner-summary-protected = Les clients confirment leur e-mail

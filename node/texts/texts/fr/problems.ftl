@@ -110,8 +110,10 @@ input-country = « { $place } » n'est ni un pays ni un État ; écrivez par 
 
 input-line = ligne { $number }
 input-entry = entrée { $number }
-input-file-archive = c'est un classeur ou une archive ZIP, pas du texte ; ouvrez-le et enregistrez la liste en CSV UTF-8
-input-file-workbook = c'est un classeur, pas du texte ; ouvrez-le et enregistrez la liste en CSV UTF-8
+input-file-archive = ce n'est pas un classeur .xlsx, ou il est endommagé ; ouvrez-le et enregistrez-le en .xlsx ou CSV UTF-8
+input-file-unpacked = le classeur est trop grand (au plus { $size } Mio décompressé) ; copiez la liste dans un nouveau
+input-file-sheets = plusieurs de ses feuilles peuvent contenir la liste ({ $sheets }) ; enregistrez la bonne dans un fichier à part
+input-file-password = il est protégé par un mot de passe ; enregistrez une copie sans
 input-file-packed = c'est compressé avec gzip, pas du texte ; ouvrez-le et enregistrez la liste en CSV UTF-8
 input-file-pdf = c'est un PDF, pas du texte ; ouvrez-le et enregistrez la liste en CSV UTF-8
 input-file-encoding = ce n'est pas de l'Unicode, et ses lettres sont incertaines : la ligne { $lines } est peut-être { $readings } ; précisez son encodage (`charset`, `--encoding`) ou enregistrez-le en CSV UTF-8

@@ -6,6 +6,7 @@ problem-run_exists = Cette édition existe déjà
 detail-run-exists = La série a déjà un drop à ces dates : { $drop }. Rien n'a été créé.
 field-fresh-products = doit contenir au plus { $most } identifiants de produits, et `fresh` doit valoir false
 field-repeats = doit désigner un de vos drops ; aucun des deux ne peut être un accès anticipé
+field-no-early-access = nécessite un drop avec accès anticipé
 field-units-from = doit désigner un de vos drops et des articles communs aux deux drops, sans dépasser leur stock ; pour un accès anticipé, son drop principal
 field-early-item-limit = ne peut qu'augmenter, car l'accès anticipé a déjà des commandes de ce produit
 detail-units-gone = L'autre drop n'a pas autant d'exemplaires de « { $sku } ». Il en reste : { $left }.
@@ -26,25 +27,15 @@ ledger-run-again = Exemplaires transférés à un drop ultérieur : { $count }.
 
 rerun-action = Relancer
 rerun-went-on = Les invendus sont passés dans <a href="/studio/drops/{ $drop }">un drop ultérieur</a>.
-rerun-same = Les mêmes quantités
 rerun-of = Vous relancez <a href="/studio/drops/{ $drop }"><bdi>{ $name }</bdi></a>.
-rerun-still-sells = Ce drop n'est pas terminé, ses exemplaires y restent donc. Terminez-le d'abord pour vendre ce qui reste.
-rerun-nothing-left = Il n'en reste rien.
 rerun-more-pieces = { $names } et { $count } de plus
 rerun-delayed = Son expédition a été retardée. La date d'expédition n'est donc pas reprise.
-rerun-left = Seulement ce qui reste
-rerun-dates = Les dates que vous ne modifiez pas suivent l'ouverture ou le premier retrait.
 rerun-missing-pieces = Pièces omises, car absentes de votre étagère : <bdi>{ $names }</bdi>.
 rerun-exists = Vous avez déjà relancé ce drop :
 rerun-latest = Repartir plutôt du dernier drop de cette série
 rerun-after = Planifier le suivant
-rerun-question = Tout est-il refait à chaque fois ?
-rerun-fresh = Tout est frais
-rerun-leftovers = Pas tout
-rerun-fresh-hint = Les produits frais invendus ne restent pas en stock, même ceux du dernier drop.
-rerun-which-fresh = Certains produits sont-ils frais ?
-rerun-save-fresh = Enregistrer ce choix
-rerun-single-items = Les articles faits en un seul exemplaire sont de retour dans la liste. Vérifiez-la, puis publiez.
+rerun-which-fresh = Faites-vous quelque chose de frais pour chaque drop ?
+rerun-single-items = Ce que vous faites frais reprend sa dernière quantité. Vérifiez, puis publiez.
 rerun-error-exists = Rien n'a été publié : vous avez déjà un drop à ces dates.
 repeat-opens-closes = Ouverture <b>{ $opens }</b>, clôture <b>{ $closes }</b>.
 repeat-opens = Ouverture <b>{ $opens }</b>.
@@ -63,8 +54,6 @@ repeat-price-of = { $name } : prix
 repeat-units-of = { $name } : quantité
 repeat-former-price = La dernière fois : { $price }
 repeat-add = Ajouter autre chose
-repeat-to-leftovers = Vendre les invendus
-repeat-to-fresh = Ne plus vendre les invendus
 repeat-followers =
     { $count ->
         [one] Annoncé à { $count } abonné
@@ -73,4 +62,3 @@ repeat-followers =
 repeat-total = <bdi>{ $units }</bdi> en tout
 repeat-publish = Publier
 series-link = Un seul lien pour ce drop et toutes ses reprises
-repeat-all-new = À faire, étagère vide

@@ -59,6 +59,6 @@ tax-class-standard = Normal
 tax-class-reduced = Réduit
 tax-class-untaxed = Exonéré
 planner-class-follows = La nouvelle taxe d'un article s'applique aussi à vos autres drops qui ne sont pas terminés.
-planner-class-not-followed = Enregistré, mais « { $name } » a encore l'ancienne taxe de l'article. Corrigez-la dans ce drop et vérifiez son taux réduit.
+detail-no-reduced-rate-in = Rien n'a été enregistré : « { $name } » a aussi cet article, sans taux réduit. Ajoutez-le d'abord là-bas.
 planner-corrects-defaults = Reprendre ces tarifs pour les nouveaux drops
 items-error-several-sizes = Donnez une ligne à chaque taille, avec « Ajouter une taille ou variante ».

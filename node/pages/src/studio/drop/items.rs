@@ -11,7 +11,7 @@ use askama::Template;
 use aws_lc_rs::digest::SHA256;
 use axum::extract::{Path, Query};
 use livedrop_proto::rest::drops::DropStatus;
-use livedrop_proto::rest::items::{ItemChange, NewDropItem, NewDropItems};
+use livedrop_proto::rest::items::NewDropItems;
 use livedrop_proto::rest::models::Drop;
 use livedrop_proto::rest::operations as op;
 use livedrop_texts::t;
@@ -23,6 +23,7 @@ use crate::render::layout::{Frame, Page};
 use crate::serving::assets;
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
+use crate::studio::added_units::AddedUnits;
 use crate::studio::early_quantities;
 use crate::studio::field_errors::FieldErrors;
 use crate::studio::planner::add::{NewRows, NewRowsView};
@@ -40,6 +41,7 @@ struct ItemsPage<'a> {
     table: ItemTable,
     /// Absent once nothing can change.
     new_rows: Option<NewRowsView>,
+    added_units: AddedUnits,
     early_id: Option<&'a str>,
 }
 
@@ -93,16 +95,22 @@ pub async fn save(
         return render(&context, &listed, &params, &edits, &new_rows, &errors).await;
     }
     // Also when only rows are added: the next page carries the present values, and would hide a conflict.
-    let Changes { own: changes, early } = edits.check(&listed, &mut errors);
+    let mut added = AddedUnits::default();
+    let Changes { own: changes, early } = edits.check(&listed, &mut added, &mut errors);
     if new_rows.update(&context, &fields, files, &mut errors).await? {
         return render(&context, &listed, &params, &edits, &new_rows, &errors).await;
     }
     let items = new_rows.check(&context, &mut errors).await?;
-    if errors.is_empty() {
-        early_quantities::lower(&context, &drop, &early, &[], edits.to_shelf, &mut errors).await?;
-    }
+    new_rows.add_units_to(&mut added);
+    added.check(&edits.made_more, &mut errors);
+
+    let mut body = NewDropItems::new(items).with_changes(changes.clone());
+    body.early_changes = early_quantities::changes(&context, &drop, &early, &[], &mut errors).await?;
+    // Before the opening a quantity is only a plan, and lowering it strikes out what was never made.
+    body.to_shelf = drop.status != DropStatus::Upcoming;
+    body.cart = new_rows.adds_cart();
     if errors.is_empty()
-        && let Err(error) = send(&context, &drop, items, &changes, edits.to_shelf).await
+        && let Err(error) = send(&context, &drop, body).await
     {
         errors.add_refusal(error, |pointer| match pointer {
             ["changes", rest @ ..] => edits::field_of(&drop, &changes, rest),
@@ -110,26 +118,17 @@ pub async fn save(
         })?;
     }
     if errors.is_empty() {
-        new_rows.add_cart(&context).await?;
         return Ok(redirect_after_saving(&id));
     }
     render(&context, &listed, &params, &edits, &new_rows, &errors).await
 }
 
 /// Saves everything in one request.
-async fn send(
-    context: &RequestContext,
-    drop: &Drop,
-    items: Vec<NewDropItem>,
-    changes: &[ItemChange],
-    to_shelf: bool,
-) -> Result<(), PageError> {
-    if items.is_empty() && changes.is_empty() {
+async fn send(context: &RequestContext, drop: &Drop, body: NewDropItems) -> Result<(), PageError> {
+    if body.items.is_empty() && body.changes.is_empty() && body.early_changes.is_empty() {
         return Ok(());
     }
 
-    let mut body = NewDropItems::new(items).with_changes(changes.to_vec());
-    body.to_shelf = to_shelf;
     // The back button leads to a form whose key is used, and other input there is another request.
     let part = digest(&format!("{body:?}"));
     context.api().request(op::AddDropItems::new(&drop.id, body)).idempotent_part(&part).execute().await
@@ -149,11 +148,12 @@ async fn render(
 ) -> Result<Page, PageError> {
     let drop = listed.drop;
     let table = ItemTable::for_creator(listed, params, edits, errors);
+    let mut added = edits.added_units(listed, params.chosen_item(listed));
     if let Some(item) = params.chosen_item(listed) {
-        return single::render(context, drop, item, table, errors);
+        return single::render(context, drop, item, table, added.shown(&edits.made_more, errors), errors);
     }
 
-    let new_rows = if is_open(drop) { Some(new_rows.view(context, errors).await?) } else { None };
+    let new_rows = if is_open(drop) { Some(new_rows.view(context, &mut added, errors).await?) } else { None };
     let page = ItemsPage {
         frame: context.frame().with_linked_styles().without_live_updates(),
         title: t(title(drop)),
@@ -162,6 +162,7 @@ async fn render(
         errors,
         table,
         new_rows,
+        added_units: added.shown(&edits.made_more, errors),
         early_id: drop.early_drop_id.as_deref().filter(|_| drop.status == DropStatus::Upcoming),
     };
     Page::render_with_status(errors.status(), &page)

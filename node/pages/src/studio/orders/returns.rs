@@ -1,4 +1,5 @@
-//! Puts refunded units on the shelf that had left the seller. A refund itself restocks only those that never did.
+//! Takes back refunded units that had left the seller: into their drop while that is open, or else onto the shelf. A refund
+//! itself restocks only those that never left.
 
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::sales::Sale;
@@ -33,7 +34,8 @@ pub async fn shelve(context: &RequestContext, sale: &Sale, returned: &[(String, 
     let mut shelved = 0;
     for (position, item) in shelves.drop_items.iter().enumerate() {
         let Some((_, units)) = returned.iter().find(|(sku, _)| *sku == item.sku) else { continue };
-        let change = ShelfChange::builder().kind(ShelfChangeKind::CameBack).units(*units);
+        let change =
+            ShelfChange::builder().kind(ShelfChangeKind::CameBack).units(*units).drop_id(sale.drop_id.as_str());
         let request = op::ChangeShelf::new(&item.product_id, change.maybe_variant(item.variant.clone()).build());
         match context.api().request(request).idempotent_part(&position.to_string()).execute().await {
             Ok(()) => shelved += 1,

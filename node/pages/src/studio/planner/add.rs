@@ -4,9 +4,7 @@ use askama::Template;
 use askama::filters::HtmlSafe;
 use bytes::Bytes;
 use livedrop_proto::rest::items::{ITEMS_MAX, NewDropItem, TaxClass};
-use livedrop_proto::rest::models::{ChangeDrop, Drop};
-use livedrop_proto::rest::operations as op;
-use livedrop_proto::rest::problem::code;
+use livedrop_proto::rest::models::Drop;
 use livedrop_texts::{t, text};
 
 use super::check::{Checker, field_of};
@@ -20,6 +18,7 @@ use super::stock::Stock;
 use super::{drafts, shelf, sources, tax};
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
+use crate::studio::added_units::AddedUnits;
 use crate::studio::field_errors::FieldErrors;
 use crate::studio::wording::item_details;
 
@@ -53,6 +52,7 @@ impl<'a> NewRows<'a> {
     pub fn receive(drop: &'a Drop, fields: &[(String, String)]) -> Self {
         let mut form = PlanForm::empty();
         form.receive(fields, &drop.product.price.currency, &[]);
+        form.drop_id = drop.main_drop_id.clone().unwrap_or_else(|| drop.id.clone());
         form.set(Field::Edition, if drop.is_timed_edition() { "on" } else { "" });
         form.set(Field::Ships, if drop.ships_to.is_empty() { "no" } else { "yes" });
         form.set(Field::Pickup, if drop.pickup.is_some() { "on" } else { "" });
@@ -90,6 +90,7 @@ impl<'a> NewRows<'a> {
             return Ok(Vec::new());
         }
         let drop = self.drop;
+        let counts = shelf::for_saving(context, &mut self.form).await?;
         let mut checker = Checker::new(&self.form, &drop.product.price.currency, context.now());
         checker.errors = std::mem::take(errors);
         let mut stock = checker.listing(&drop.items.iter().map(|item| item.sku.as_str()).collect::<Vec<_>>());
@@ -99,7 +100,7 @@ impl<'a> NewRows<'a> {
             if item.tax_class == Some(TaxClass::Reduced) && tax::lacks_reduced_rate(drop) {
                 checker.errors.add(&Cell::Tax.field(row), t("items-error-reduced-tax"));
             }
-            if item.no_shipping && item.tax_class != Some(TaxClass::Untaxed) && tax::lacks_unshipped_rate(drop) {
+            if item.download && item.tax_class != Some(TaxClass::Untaxed) && tax::lacks_unshipped_rate(drop) {
                 checker.errors.add(&Cell::Tax.field(row), t("items-error-unshipped-tax"));
             }
             let present = details
@@ -120,7 +121,7 @@ impl<'a> NewRows<'a> {
         if drop.items.len() + stock.main.len() > ITEMS_MAX {
             checker.errors.add(TABLE, text("items-error-many").with("count", ITEMS_MAX));
         }
-        shelf::check(context, &mut checker, &stock).await?;
+        counts.check(&mut checker);
         if checker.errors.is_empty() {
             drafts::complete(context, &mut checker, &stock).await?;
         }
@@ -134,22 +135,12 @@ impl<'a> NewRows<'a> {
         self.known == 1 && !self.drop.has_cart()
     }
 
-    /// Gives the drop its cart after the rows were saved. New items of early access are also those of its main drop.
-    pub async fn add_cart(&self, context: &RequestContext) -> Result<(), PageError> {
-        if self.form.items.is_empty() || !self.brings_cart() {
-            return Ok(());
-        }
+    pub fn adds_cart(&self) -> bool {
+        !self.form.items.is_empty() && self.brings_cart()
+    }
 
-        for id in self.drop.main_drop_id.iter().chain([&self.drop.id]) {
-            let change = ChangeDrop::builder().cart(true).build();
-            // The items are saved although the drop has just ended, or state version 7 is not active yet.
-            if let Err(error) = context.api().request(op::EditDrop::new(id, change)).execute().await
-                && error.code() != Some(code::WRONG_STATUS)
-            {
-                return Err(error);
-            }
-        }
-        Ok(())
+    pub fn add_units_to(&self, added: &mut AddedUnits) {
+        self.form.add_units_to(added);
     }
 
     /// The field for a pointer into the request that had the checked items.
@@ -157,9 +148,15 @@ impl<'a> NewRows<'a> {
         field_of(&self.form, &self.stock, &Rates::default(), pointer)
     }
 
-    pub async fn view(&self, context: &RequestContext, errors: &FieldErrors) -> Result<NewRowsView, PageError> {
+    pub async fn view(
+        &self,
+        context: &RequestContext,
+        added: &mut AddedUnits,
+        errors: &FieldErrors,
+    ) -> Result<NewRowsView, PageError> {
         let drop = self.drop;
         let form = shelf::refreshed(context, &self.form).await?;
+        form.add_units_to(added);
         let mut items = ItemsView::new(&form, errors, &drop.product.price.currency, context.bucket().is_some());
         // The table above has one box for all prices of the page.
         items.this_drop_only = None;

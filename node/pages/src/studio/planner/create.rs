@@ -5,9 +5,7 @@ use jiff::Timestamp;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::draws::DropMode;
 use livedrop_proto::rest::drops::{DropStatus, ListDrops, OfProduct};
-use livedrop_proto::rest::items::NewDropItem;
-use livedrop_proto::rest::models::{Drop, NewDrop, Product};
-use livedrop_proto::rest::moves::UnitsFrom;
+use livedrop_proto::rest::models::{Drop, NewDrop, NewEarlyAccess, Product};
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::planning::NewDropDefaults;
 use livedrop_proto::rest::problem::code;
@@ -20,11 +18,11 @@ use super::items::{ItemRow, Origin, TABLE};
 use super::methods::MethodChoice;
 use super::preview::Preview;
 use super::rates::{self, Rates};
-use super::rerun::{self, Original};
+use super::rerun::Original;
 use super::sources::{self, PICK, WHOLE_SHELF};
 use super::stock::{Stock, units};
 use super::summary::Summary;
-use super::{drafts, page, repeat, rerun_dates, shelf, variants};
+use super::{drafts, page, repeat, shelf, variants};
 use crate::forms::form::UploadForm;
 use crate::render::layout::Page;
 use crate::serving::error_page::PageError;
@@ -37,9 +35,8 @@ use crate::studio::products::{self, ProductParams};
 type Fields = Vec<(String, String)>;
 
 /// The form with the products `?product=` or `?pick=`, with everything on the shelf for `?shelf=all`,
-/// an empty one for `?items=on`, or a rerun of `?from=`, with
-/// `&unsold=1` of what is left of it; without any of them, the picker. Other parameters fill in the fields of their name.
-/// A rerun without any begins on a screen of its own.
+/// an empty one for `?items=on`, or a rerun of `?from=`; without any of them, the picker. Other parameters fill in the fields
+/// of their name. A rerun without any begins on a screen of its own.
 pub async fn show(
     context: RequestContext,
     Query(fields): Query<Fields>,
@@ -101,7 +98,6 @@ pub async fn show(
         rates::start_from_home(&mut form, country, &defaults);
     }
     if let Some(original) = original.as_ref().filter(|_| product_id.is_none()) {
-        form.set(Field::Unsold, given(Field::Unsold.name()).unwrap_or_default());
         form.set(Field::Currency, &currency);
         form.items = original.rows(&context, &form).await?;
     }
@@ -113,7 +109,8 @@ pub async fn show(
     form.receive(&filled_in, &currency, &[]);
     form.set(Field::Currency, &currency);
 
-    let is_plain_repeat = fields.iter().all(|(name, _)| name == Field::From.name() || name == Field::Unsold.name());
+    // Links of earlier releases have `unsold`, which is now what every rerun starts with.
+    let is_plain_repeat = fields.iter().all(|(name, _)| name == Field::From.name() || name == "unsold");
     if is_plain_repeat && let Some(original) = &original {
         return repeat::render(&context, original, &form, &errors).await;
     }
@@ -122,49 +119,45 @@ pub async fn show(
 
 pub async fn create(context: RequestContext, UploadForm { fields, files, .. }: UploadForm) -> Result<Page, PageError> {
     context.require_creator()?;
-    // The form of an earlier release has one product in place of the table.
-    let product = match submitted(&fields, TABLE) {
-        Some("on") => None,
-        _ => Some(load_product(&context, submitted(&fields, Field::Product.name()).unwrap_or_default()).await?),
-    };
-    let typed_currency = submitted(&fields, Field::Currency.name()).unwrap_or("EUR");
-    let currency = product.as_ref().map_or(typed_currency, |product| product.price.currency.as_str());
+    let currency = submitted(&fields, Field::Currency.name()).unwrap_or("EUR");
     let mut form = PlanForm::empty();
-    form.items = product.as_ref().map(ItemRow::all_of).unwrap_or_default();
     form.set(Field::Access, Field::Access.spec().initial);
     form.receive(&fields, currency, &[]);
     form.set(Field::Currency, currency);
     form.lacks_mail = !context.sends_mail();
-    rerun_dates::follow(&mut form, context.now());
     if form.is(Field::Intent, "summary") {
         return Page::render(&Summary::load(&context, &form, currency).await);
-    }
-    if form.has(Field::From) && matches!(form.get(Field::Intent), "fresh" | "leftovers") {
-        rerun::set_fresh(&context, &form, form.is(Field::Intent, "fresh")).await?;
-        return Ok(Page::redirect(&rerun::url(form.get(Field::From), false)));
     }
     if let Some(id) = published_before(&context, &form).await? {
         return Ok(Page::redirect(&format!("/studio/drops/{id}?published=1")));
     }
     let mut errors = FieldErrors::default();
     let has_new_rows = sources::update(&context, &mut form, (&fields, files), currency, &mut errors).await?;
-    // `step` is the "Back" button of the released form.
-    let is_unfinished = form.press(&fields) || has_new_rows || submitted(&fields, "step").is_some();
-    if !is_unfinished && rerun::restore_single_items(&context, &mut form).await? {
+    let is_unfinished = form.press(&fields) || has_new_rows;
+    let original = Original::of_form(&context, &form).await?;
+    if let Some(original) = &original
+        && !is_unfinished
+        && original.restore_batches(&context, &mut form).await?
+    {
         errors.add_general(t("rerun-single-items"));
     }
+
+    let counts = shelf::for_saving(&context, &mut form).await?;
     let mut checker = Checker { errors, ..Checker::new(&form, currency, context.now()) };
     let mut preview = None;
     if form.is(Field::Intent, "preview") && !has_new_rows {
         let Plan { stock, .. } = plan(&context, &mut checker, None);
         preview = checker.errors.is_empty().then(|| Preview::of(&form, &stock));
-    } else if !is_unfinished && let Some(drop) = publish(&context, &mut checker).await? {
-        return Ok(Page::redirect(&format!("/studio/drops/{}?created=1", drop.id)));
+    } else if !is_unfinished {
+        counts.check(&mut checker);
+        if let Some(drop) = publish(&context, &mut checker, original.as_ref()).await? {
+            return Ok(Page::redirect(&format!("/studio/drops/{}?created=1", drop.id)));
+        }
     }
 
     let stays_on_screen = !is_unfinished && submitted(&fields, repeat::SCREEN).is_some();
-    if stays_on_screen && let Some(original) = Original::of_form(&context, &form).await? {
-        return repeat::render(&context, &original, &form, &checker.errors).await;
+    if stays_on_screen && let Some(original) = &original {
+        return repeat::render(&context, original, &form, &checker.errors).await;
     }
     page::render(&context, None, &form, &checker.errors, preview).await
 }
@@ -176,11 +169,8 @@ async fn published_before(context: &RequestContext, form: &PlanForm) -> Result<O
     let Some(row) = form.items.iter().find(has_photo) else { return Ok(None) };
     let query = ListDrops { consistency: Some(Consistency::Linearizable), ..ListDrops::default() };
     let list = op::ListDrops::new().with_query(query).with_extra_query(OfProduct::new(&row.product));
-    // If its early access is missing, the repeated request creates that.
-    let is_complete = |drop: &Drop| drop.early_drop_id.is_some() || !form.is(Field::Access, "early");
     let mut drops = context.api().get(list).await?.items.into_iter();
-    let found =
-        drops.find(|drop| drop.status != DropStatus::Cancelled && drop.main_drop_id.is_none() && is_complete(drop));
+    let found = drops.find(|drop| drop.status != DropStatus::Cancelled && drop.main_drop_id.is_none());
     Ok(found.map(|drop| drop.id))
 }
 
@@ -193,10 +183,9 @@ async fn load_product(context: &RequestContext, id: &str) -> Result<Product, Pag
     Ok(product)
 }
 
-/// The requests for a form.
+/// The request for a form.
 struct Plan {
     main: NewDrop,
-    early: Option<NewDrop>,
     stock: Stock,
     rates: Rates,
 }
@@ -209,11 +198,10 @@ fn plan(context: &RequestContext, checker: &mut Checker, product: Option<&Produc
         checker.check_edition();
     }
     let stock = checker.listing(&[]);
-    let is_plain = variants::plain(&[&stock.main[..], &stock.early[..]].concat()).is_some();
+    let is_plain = variants::plain(&stock.main).is_some();
     let first = stock.main.iter().find(|item| item.stock != Some(0));
     let rates = checker.shipping();
-    let has_first_pick = stock.early.is_empty();
-    let times = checker.times(has_first_pick);
+    let times = checker.times();
     let limit = checker.limit();
     let mut options = checker.options();
     let offer_seconds = options.offer_seconds.unwrap_or_else(|| checker.default_offer_seconds());
@@ -229,7 +217,7 @@ fn plan(context: &RequestContext, checker: &mut Checker, product: Option<&Produc
     options.share_per_source = form.shares(limit);
     options.limit_per_card = (limit > 0 && form.limits_cards()).then_some(true);
     options.methods_despite_card_limit = form.methods_despite_limit();
-    let terms = NewDrop::builder()
+    let mut main = NewDrop::builder()
         .product_id(first.and_then(|first| first.product_id.as_deref()).unwrap_or_default())
         .maybe_timed_edition(is_edition.then_some(true))
         .per_customer_limit(limit)
@@ -239,15 +227,10 @@ fn plan(context: &RequestContext, checker: &mut Checker, product: Option<&Produc
         .maybe_protected(checker.is_protected(limit).then_some(true))
         .build()
         .with_options(options);
-    let selling = |items: Vec<NewDropItem>| {
-        let mut drop = terms.clone();
-        drop.low_stock_threshold = units(&items) / 10;
-        // Early access may not have the item.
-        drop.cover_sku.take_if(|sku| items.iter().all(|item| item.sku != *sku));
-        drop.drop_items = variants::plain(&items).filter(|_| is_plain).or(Some(items));
-        drop
-    };
-    let mut main = selling(stock.main.clone());
+    main.low_stock_threshold = units(&stock.main) / 10;
+    main.cover_sku.take_if(|sku| stock.main.iter().all(|item| item.sku != *sku));
+    main.drop_items = variants::plain(&stock.main).or_else(|| Some(stock.main.clone()));
+
     // A start in the past opens the drop at once. Without it no time would name the zone, in which receipts are dated.
     let needs_zone = [times.starts, times.draws, times.ends].iter().all(Option::is_none) && form.zone() != "UTC";
     main.starts_at = checker.with_zone(times.starts.or(needs_zone.then_some(Timestamp::UNIX_EPOCH)));
@@ -255,59 +238,47 @@ fn plan(context: &RequestContext, checker: &mut Checker, product: Option<&Produc
     main.waiting_room = form.has_room().then_some(true);
     main.mode = times.draws.map(|_| DropMode::Draw);
     main.draw_at = checker.with_zone(times.draws);
-    let early_items = if has_first_pick { &stock.main } else { &stock.early };
-    let mut early = form.is(Field::Access, "early").then(|| selling(early_items.clone()));
-    if let Some(early) = &mut early {
-        // No other time of early access names the zone, so it needs a start even if it opens at once.
-        let at_once = (form.zone() != "UTC").then_some(Timestamp::UNIX_EPOCH);
-        early.starts_at = checker.with_zone(times.early_starts.or(at_once));
-        // The id follows once the main drop exists.
-        early.units_from = has_first_pick.then(UnitsFrom::default);
-        for item in early.drop_items.iter_mut().flatten() {
-            // The main drop has corrected the prices, and taken the units that it hands on.
-            item.corrects_price = false;
-            if has_first_pick {
-                item.from_shelf = None;
-            }
-        }
-        // Without its own, it follows the main drop's when they are corrected.
-        (early.price, early.message_after_payment) = (None, None);
-        early.message_product_id = None;
+    if form.is(Field::Access, "early") {
+        let early = NewEarlyAccess::builder()
+            .maybe_starts_at(checker.with_zone(times.early_starts))
+            .maybe_access_code(checker.code())
+            .maybe_followers_since(checker.followers_since());
+        main.early_access = Some(early.build());
+    } else if form.is(Field::Access, "only") {
+        main.access_code = checker.code();
+        main.followers_since = checker.followers_since();
     }
-    if early.is_some() || form.is(Field::Access, "only") {
-        let restricted = early.as_mut().unwrap_or(&mut main);
-        restricted.access_code = checker.code();
-        restricted.followers_since = checker.followers_since();
-        if !form.has(Field::Code) && !form.has(Field::Since) {
-            checker.errors.add(Field::Code.name(), t("planner-error-no-access"));
-        }
+    if matches!(form.get(Field::Access), "early" | "only") && !form.has(Field::Code) && !form.has(Field::Since) {
+        checker.errors.add(Field::Code.name(), t("planner-error-no-access"));
     }
-    Plan { main, early, stock, rates }
+    Plan { main, stock, rates }
 }
 
 /// Schedules the drop and returns it, or records errors.
-async fn publish(context: &RequestContext, checker: &mut Checker<'_>) -> Result<Option<Drop>, PageError> {
+async fn publish(
+    context: &RequestContext,
+    checker: &mut Checker<'_>,
+    original: Option<&Original>,
+) -> Result<Option<Drop>, PageError> {
     let product =
         match checker.form.items.first().filter(|row| row.origin == Origin::Catalog && !row.product.is_empty()) {
             Some(row) => context.api().get_optional(op::ReadProduct::new(&row.product)).await?,
             None => None,
         };
     let mut plan = plan(context, checker, product.as_ref());
-    shelf::check(context, checker, &plan.stock).await?;
+    checker.form.added_units().check(checker.form.get(Field::MadeMore), &mut checker.errors);
     if checker.errors.is_empty() {
-        if let Some(original) = Original::of_form(context, checker.form).await? {
-            original.link(&mut plan.main, checker.form);
-            let known = original.drop.shipping_rates();
-            for new in plan.early.iter_mut().chain([&mut plan.main]) {
-                checker.form.keep_general_tax(new.shipping_rates.as_deref_mut().unwrap_or_default(), &known);
-            }
+        if let Some(original) = original {
+            original.link(&mut plan.main);
+            let rates = plan.main.shipping_rates.as_deref_mut().unwrap_or_default();
+            checker.form.keep_general_tax(rates, &original.drop.shipping_rates());
         }
         drafts::complete(context, checker, &plan.stock).await?;
     }
     if !checker.errors.is_empty() {
         return Ok(None);
     }
-    match schedule(context, &plan).await {
+    match context.api().request(op::CreateDrop::new(plan.main.clone())).idempotent().send().await {
         Ok(drop) => {
             if checker.form.has(Field::SaveDefaults) {
                 save_defaults(context, plan.main, plan.rates).await;
@@ -324,33 +295,6 @@ async fn publish(context: &RequestContext, checker: &mut Checker<'_>) -> Result<
         }
     }
     Ok(None)
-}
-
-/// Creates the main drop, which is returned, and then its early access, if there is one.
-async fn schedule(context: &RequestContext, plan: &Plan) -> Result<Drop, PageError> {
-    let api = context.api();
-    let main = api.request(op::CreateDrop::new(plan.main.clone())).idempotent().send().await?;
-    let Some(mut early) = plan.early.clone() else { return Ok(main) };
-    // This form was sent before, and its early access was refused.
-    if api.get(op::ReadDrop::new(&main.id)).await?.status == DropStatus::Cancelled {
-        return Err(PageError::StaleForm);
-    }
-    early.main_drop_id = Some(main.id.clone());
-    if let Some(source) = &mut early.units_from {
-        source.drop_id.clone_from(&main.id);
-    }
-    let created = api.request(op::CreateDrop::new(early)).idempotent_part("early").send().await;
-    // The creator will try again, with another main drop. A reused key means that the early access exists.
-    let is_refused = |error: &PageError| {
-        !matches!(error.code(), Some(code::OUTCOME_UNKNOWN | code::IDEMPOTENCY_KEY_REUSED)) && !error.is_busy()
-    };
-    if created.as_ref().is_err_and(is_refused) {
-        let cancelled = api.request(op::CancelDrop::new(&main.id)).execute().await;
-        if let Err(error) = cancelled {
-            tracing::warn!(drop = %main.id, %error, "a drop is missing its early access");
-        }
-    }
-    created.map(|_| main)
 }
 
 /// The drop exists by now, so a failure must not look like a refusal of the form. The next form offers this again.

@@ -9,21 +9,20 @@ use axum::extract::Path;
 use jiff::Timestamp;
 use livedrop_proto::rest::drop_warnings;
 use livedrop_proto::rest::drops::DropStatus;
-use livedrop_proto::rest::items::{ItemChange, NewDropItems};
 use livedrop_proto::rest::models::{ChangeDrop, Drop};
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::problem::code;
-use livedrop_texts::{t, text};
+use livedrop_texts::t;
 
 use super::check::{Checker, field_of};
 use super::field::Field;
 use super::form::{PlanForm, submitted};
-use super::items::{Cell, ItemRow, TABLE};
+use super::items::{Cell, ItemRow};
 use super::rates::Rates;
 use super::shelf;
 use super::sources;
 use super::stock::{Stock, units};
-use super::{defaults, drafts, item_rates, opened, other_drops, page, turns, variants};
+use super::{defaults, drafts, item_rates, opened, page, turns, variants};
 use crate::forms::form::UploadForm;
 use crate::render::layout::Page;
 use crate::serving::error_page::PageError;
@@ -39,37 +38,28 @@ pub async fn show(context: RequestContext, Path(id): Path<String>) -> Result<Pag
     render(&context, &drop, &form, &FieldErrors::default()).await
 }
 
-/// Also takes the released forms, each of which had some of the fields.
 pub async fn save(
     context: RequestContext,
     Path(id): Path<String>,
-    UploadForm { mut fields, files, .. }: UploadForm,
+    UploadForm { fields, files, .. }: UploadForm,
 ) -> Result<Page, PageError> {
     let (drop, current) = load(&context, &id).await?;
     let has_ended = drop.status == DropStatus::Ended;
     if drop.status == DropStatus::Cancelled || has_ended && submitted(&fields, Field::Message.name()).is_none() {
         return Ok(Page::redirect(&format!("/studio/drops/{id}")));
     }
-    // In the released forms, these were empty to stay as they are.
-    if submitted(&fields, Field::Product.name()).is_none() {
-        let kept = [Field::Ends, Field::Limit, Field::Hold, Field::Offer].map(Field::name);
-        fields.retain(|(name, value)| !value.is_empty() || !kept.contains(&name.as_str()));
-    }
     let (mut form, currency) = (current.clone(), &drop.product.price.currency);
     form.receive(&fields, currency, &drop.shipping_rates());
     let mut errors = FieldErrors::default();
     let is_upcoming = drop.status == DropStatus::Upcoming;
     item_rates::receive(&mut form.item_rates, &fields);
-    // In the released form of a drop that sells, the rows were only the places to add.
-    if !is_upcoming && submitted(&fields, "other_rates").is_some() && submitted(&fields, Field::Tax.name()).is_none() {
-        form.rates.rows = [current.rates.rows.as_slice(), form.rates.rows.as_slice()].concat();
-    }
     let has_new_rows =
         is_upcoming && sources::update(&context, &mut form, (&fields, files), currency, &mut errors).await?;
     shelf::note_units_in_drop(&mut form.items, &current.items);
     if form.press(&fields) || has_new_rows {
         return render(&context, &drop, &form, &errors).await;
     }
+    let counts = shelf::for_saving(&context, &mut form).await?;
     let mut checker = Checker::new(&form, currency, context.now());
     let (mut change, mut stock, rates) = changes(&mut checker, &current, &drop, context.sends_mail());
     let item_changes = item_rates::changes(&mut checker, &current);
@@ -82,7 +72,8 @@ pub async fn save(
     change.draw_at = checker.with_zone(closes);
     let round_at = closes.and_then(|closes| closes.checked_add(Duration::from_secs(context.draw_delay_s())).ok());
     check_runners_up(&mut checker, &current, &drop, &change, round_at, ends);
-    shelf::check(&context, &mut checker, &stock).await?;
+    counts.check(&mut checker);
+    form.added_units().check(form.get(Field::MadeMore), &mut checker.errors);
     // Setting units aside changes the ETag, but not the part of it that the API compares.
     let is_stale = form.get(Field::Version) != current.get(Field::Version);
     if checker.errors.is_empty() && is_upcoming && (!is_stale || change == ChangeDrop::default()) {
@@ -110,20 +101,23 @@ pub async fn save(
     }
     let has_stale_items = (change.drop_items.is_some() || !item_changes.is_empty()) && is_stale;
     if errors.is_empty() && !has_stale_items {
-        let has_table = submitted(&fields, TABLE).is_some();
-        let removed = if has_table { removed_early_skus(&drop, &change) } else { Vec::new() };
-        let to_shelf = form.has(Field::ToShelf);
-        early_quantities::lower(&context, &drop, &stock.lowered, &removed, to_shelf, &mut errors).await?;
+        let removed = removed_early_skus(&drop, &change);
+        let early_changes = early_quantities::changes(&context, &drop, &stock.lowered, &removed, &mut errors).await?;
+        change.early_changes = Some(early_changes).filter(|changes| !changes.is_empty());
+        change.changes = Some(item_changes.clone()).filter(|changes| !changes.is_empty());
     }
     if !errors.is_empty() {
         return render(&context, &drop, &form, &errors).await;
     }
+
     let has_new_rates =
         change.shipping_rates.is_some() || change.tax_percent.is_some() || change.reduced_tax_percent.is_some();
     let corrects_rates = !is_upcoming && (has_new_rates || !item_changes.is_empty());
+    let saved = Page::redirect(&format!("/studio/drops/{id}?saved={}", if corrects_rates { "rates" } else { "1" }));
     if change == ChangeDrop::default() && !has_stale_items {
-        return save_items(&context, &drop, form, item_changes, corrects_rates).await;
+        return Ok(saved);
     }
+
     // A value that the drop had when the form was filled in would look like a change.
     let version = form.get(Field::Version);
     let edit = |change| context.api().request(op::EditDrop::new(&id, change)).header("if-match", version).send();
@@ -143,7 +137,7 @@ pub async fn save(
             {
                 tracing::warn!(%error, "corrected rates were not saved as defaults");
             }
-            return save_items(&context, &drop, form, item_changes, corrects_rates).await;
+            return Ok(saved);
         }
         Some(Err(error)) if error.code() == Some(code::HAS_ENTRANTS) => errors.add_general(t("planner-error-entrants")),
         // The API blames the closing, although it is the start or the end that has moved.
@@ -153,7 +147,9 @@ pub async fn save(
             errors.add_general(t("planner-error-draw-order"));
         }
         Some(Err(error)) if error.code() != Some(code::CHANGED_SINCE) => {
-            errors.add_refusal(error, |pointer| field_of(&form, &stock, &rates, pointer))?;
+            errors.add_refusal(error, |pointer| {
+                item_rates::field_of(&form, &item_changes, pointer).or_else(|| field_of(&form, &stock, &rates, pointer))
+            })?;
         }
         _ => {
             errors.add_general(t("planner-error-changed"));
@@ -161,39 +157,6 @@ pub async fn save(
         }
     }
     render(&context, &drop, &form, &errors).await
-}
-
-/// The last step of saving, after the drop has got the rates that its items need.
-async fn save_items(
-    context: &RequestContext,
-    before: &Drop,
-    mut form: PlanForm,
-    changes: Vec<ItemChange>,
-    corrects_rates: bool,
-) -> Result<Page, PageError> {
-    let id = before.id.as_str();
-    let what = if corrects_rates { "rates" } else { "1" };
-    let saved = Page::redirect(&format!("/studio/drops/{id}?saved={what}"));
-    if changes.is_empty() {
-        return Ok(saved);
-    }
-
-    let body = NewDropItems::new(Vec::new()).with_changes(changes.clone());
-    let result = context.api().request(op::AddDropItems::new(id, body)).execute().await;
-    let mut errors = FieldErrors::default();
-    if let Err(error) = result {
-        errors.add_refusal(error, |pointer| item_rates::field_of(&form, &changes, pointer))?;
-    } else {
-        let uncorrected = other_drops::follow_classes(context, before, &changes).await?;
-        if uncorrected.is_empty() {
-            return Ok(saved);
-        }
-        errors.add_general(text("planner-class-not-followed").with("name", uncorrected.join(", ")));
-    }
-
-    let (drop, current) = load(context, id).await?;
-    form.set(Field::Version, current.get(Field::Version));
-    render(context, &drop, &form, &errors).await
 }
 
 /// A drop of this creator, and the form with its values.
@@ -205,6 +168,7 @@ async fn load(context: &RequestContext, id: &str) -> Result<(Drop, PlanForm), Pa
     super::message::load(context, &mut drop).await?;
     let mut form = PlanForm::of(&drop, &drop.product.price.currency);
     form.set(Field::Version, version);
+    form.drop_id = drop.main_drop_id.clone().unwrap_or_else(|| drop.id.clone());
     form.lacks_mail = !context.sends_mail();
     if drop.status != DropStatus::Upcoming {
         form.item_rates = item_rates::of(&drop);

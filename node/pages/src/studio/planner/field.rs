@@ -60,14 +60,8 @@ fields! {
     Version = "version" {}
     /// The drop that is run again.
     From = "from" {}
-    /// Present if only what is left of that is sold.
-    Unsold = "unsold" {}
-    /// `yes` or `no` to the question whether everything is made fresh, or `remembered` if the series knows that it is.
-    Fresh = "fresh" {}
-    /// The ids of the products that are made fresh if not everything is, with commas between them.
-    FreshProducts = "fresh_products" {}
-    /// The dates that the form has shown for it: see `rerun_dates.rs`.
-    ShownDates = "shown_dates" {}
+    /// The answer to the question whether the seller has made more than she had.
+    MadeMore = "made_more" {}
     /// The key under which the browser keeps the unfinished form.
     Draft = "draft" {}
     /// The button that was pressed, unless it was the one that saves.
@@ -104,8 +98,6 @@ fields! {
     Cart = "cart" { stored: unusual_cart }
     /// `on` if the products keep their prices, whatever is typed in the table.
     ThisDropOnly = "this_drop_only" {}
-    /// `on` if the units that an edit takes out of early access can be sold again.
-    ToShelf = "to_shelf" {}
     /// `on` for a timed edition.
     Edition = "edition" { stored: |drop| drop.is_timed_edition().then(|| "on".to_owned()) }
     /// Empty while it follows the stock.

@@ -1,6 +1,7 @@
 //! The planner's input, as it was typed.
 
 use std::borrow::Borrow;
+use std::collections::BTreeSet;
 
 use livedrop_proto::rest::items::ShippingRate;
 use livedrop_proto::rest::models::Drop;
@@ -21,8 +22,10 @@ pub struct PlanForm {
     /// Without email, nobody can confirm an address. An answer then sets the rest of what it stands for.
     pub lacks_mail: bool,
     pub items: Vec<ItemRow>,
-    /// Whether everything is made fresh, so that no units come from the shelf.
-    pub ignores_shelf: bool,
+    /// The main drop that gets the items. Empty for a new one.
+    pub drop_id: String,
+    /// The products that this form calls fresh.
+    pub made_fresh: BTreeSet<String>,
     /// Whether the seller has asked for the table's optional columns.
     pub wants_all_columns: bool,
     pub item_rates: Vec<ItemRate>,
@@ -36,7 +39,8 @@ impl PlanForm {
             values: std::array::from_fn(|_| String::new()),
             lacks_mail: false,
             items: Vec::new(),
-            ignores_shelf: false,
+            drop_id: String::new(),
+            made_fresh: BTreeSet::new(),
             wants_all_columns: false,
             item_rates: Vec::new(),
             rates: Rows::new(&rates::RATES, Vec::new()),
@@ -77,11 +81,6 @@ impl PlanForm {
         form.set(Field::Zone, drop.time_zone.as_deref().unwrap_or_default());
         form.set(Field::Start, "");
         super::rerun_dates::suggest(&mut form, original, now);
-        if original.series.fresh == Some(true) {
-            form.set(Field::Fresh, "remembered");
-        }
-        form.set(Field::FreshProducts, original.series.fresh_products.as_deref().unwrap_or_default().join(","));
-
         // It keeps its cart, however few items are left.
         if drop.has_cart() {
             form.set(Field::Cart, "on");
@@ -114,8 +113,7 @@ impl PlanForm {
             }
         }
         self.receive_methods(fields);
-        self.receive_fresh(fields);
-        self.ignores_shelf = matches!(self.get(Field::Fresh), "yes" | "remembered");
+        self.made_fresh = super::fresh::receive(fields);
         if items::has_automatic_cover(fields) {
             self.set(Field::Cover, "");
         }

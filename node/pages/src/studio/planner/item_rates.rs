@@ -70,6 +70,7 @@ pub fn changes(checker: &mut Checker, current: &PlanForm) -> Vec<ItemChange> {
         let mut change = ItemChange::builder().sku(item.sku.as_str()).build();
         change.tax_class = Some(item.tax_class).filter(|class| *class != stored.tax_class);
 
+        change.in_all_drops = change.tax_class.is_some();
         let stored_postage = stored.postage.as_deref().and_then(|amount| parse_amount(amount, checker.currency).ok());
         match item.postage.as_deref() {
             None => {}

@@ -7,8 +7,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use askama::Template;
 use askama::filters::HtmlSafe;
 use livedrop_proto::input::is_displayable;
+use livedrop_proto::rest::Money;
 use livedrop_proto::rest::items::{ITEMS_MAX, ItemDetails, TaxClass};
-use livedrop_proto::rest::models::Product;
+use livedrop_proto::rest::models::{Drop, Product};
 use livedrop_texts::{Language, t};
 
 use super::descriptions;
@@ -17,6 +18,7 @@ use super::form::PlanForm;
 use super::shelf::RowShelf;
 use super::tax::{self, ClassChoice};
 use crate::render::format::plain_amount;
+use crate::studio::added_units::Supply;
 use crate::studio::field_errors::FieldErrors;
 use crate::studio::products;
 use crate::views::product_image::ProductImage;
@@ -51,9 +53,9 @@ pub enum Cell {
     Description,
     Price,
     Units,
-    /// The part of the units that early access has. A new drop has it only from a copied one or an earlier form.
+    /// The part of the units that early access has, in an edit.
     Early,
-    /// An amount in place of the drop's rate, or the word for an item that needs no shipping.
+    /// An amount in place of the drop's rate, or the word for a download or for an item that is only picked up.
     Shipping,
     /// The name of its tax class. Empty if both it and its product have the standard one.
     Tax,
@@ -138,6 +140,7 @@ impl ItemRow {
         if !product.tax_class.is_standard() {
             row.set(Cell::Tax, product.tax_class.as_str());
         }
+        row.set(Cell::Shipping, shipping_text(product.download, product.no_shipping, product.postage.as_ref()));
         let price = if is_unfinished { String::new() } else { plain_amount(&product.price) };
         row.with(Cell::Name, &product.name).with(Cell::Description, &product.description).with(Cell::Price, price)
     }
@@ -160,7 +163,7 @@ impl ItemRow {
         if let Some(shelf) = &product.shelf {
             for count in &shelf.counts {
                 let name = count.variant.as_deref().unwrap_or_default();
-                let is_worth_showing = count.on_shelf > 0 || shelf.one_off && count.made > 0;
+                let is_worth_showing = count.on_shelf + count.available > 0 || shelf.one_off && count.made > 0;
                 if is_worth_showing && product.variants.iter().all(|variant| variant.name != name) {
                     rows.push(row.clone().with(Cell::Variant, name));
                 }
@@ -217,6 +220,14 @@ impl ItemRow {
         is_same && Cell::ALL.into_iter().all(has_same_cell)
     }
 
+    /// `Tee · M`
+    pub fn full_name(&self) -> String {
+        match self.get(Cell::Variant) {
+            "" => self.get(Cell::Name).to_owned(),
+            variant => format!("{} · {variant}", self.get(Cell::Name)),
+        }
+    }
+
     pub fn tax_class(&self) -> Option<TaxClass> {
         TaxClass::named(self.get(Cell::Tax))
     }
@@ -233,7 +244,7 @@ impl ItemRow {
     pub fn carried(&self) -> String {
         let origin = Origin::NAMES.into_iter().find(|(origin, _)| *origin == self.origin).map_or("", |(_, name)| name);
         let pictures = self.pictures.join(",");
-        let on_shelf = self.shelf.on_shelf.map(|count| count.to_string()).unwrap_or_default();
+        let on_shelf = self.shelf.carried();
         [
             self.product.as_str(),
             origin,
@@ -260,23 +271,40 @@ impl ItemRow {
         self.image = image;
         self.sku = sku;
         self.described = described;
-        self.shelf.on_shelf = on_shelf.parse().ok();
+        self.shelf.take_over(&on_shelf);
         self.first_price = first_price;
     }
 }
 
 /// What the cell for shipping shows for an item of a drop.
-pub fn shipping_of(item: &ItemDetails) -> String {
-    if item.no_shipping {
-        return t("items-no-shipping").to_owned();
-    }
-    item.postage.as_ref().map(plain_amount).unwrap_or_default()
+pub fn shipping_of(drop: &Drop, item: &ItemDetails) -> String {
+    let is_download = item.download || (item.no_shipping && drop.pickup.is_none());
+    shipping_text(is_download, item.no_shipping, item.postage.as_ref())
 }
 
-/// Whether the cell for shipping has the word for none. The language can change while a form is open.
+fn shipping_text(is_download: bool, no_shipping: bool, postage: Option<&Money>) -> String {
+    if is_download {
+        t("items-no-shipping").to_owned()
+    } else if no_shipping {
+        t("items-only-pickup").to_owned()
+    } else {
+        postage.map(plain_amount).unwrap_or_default()
+    }
+}
+
+/// Whether the cell for shipping has the word for none.
 pub fn means_no_shipping(typed: &str) -> bool {
-    let is_word = |language: Language| language.within(|| t("items-no-shipping")).eq_ignore_ascii_case(typed);
-    !typed.is_empty() && Language::ALL.into_iter().any(is_word)
+    is_word(typed, "items-no-shipping")
+}
+
+pub fn means_only_pickup(typed: &str) -> bool {
+    is_word(typed, "items-only-pickup")
+}
+
+/// The language can change while a form is open.
+fn is_word(typed: &str, id: &'static str) -> bool {
+    let is_in = |language: Language| language.within(|| t(id)).eq_ignore_ascii_case(typed);
+    !typed.is_empty() && Language::ALL.into_iter().any(is_in)
 }
 
 /// Whether the seller has chosen that no row is the cover.
@@ -293,8 +321,6 @@ pub fn receive(fields: &[(String, String)]) -> Vec<ItemRow> {
         let Ok(index) = rest[column.len()..].parse() else { continue };
         if column.is_empty() {
             rows.entry(index).or_default().take_over(value);
-        } else if column == "_another" {
-            rows.entry(index).or_default().shelf.is_another = !value.is_empty();
         } else if let Some(cell) = Cell::ALL.into_iter().find(|cell| column.strip_prefix('_') == Some(cell.spec().0)) {
             let row = rows.entry(index).or_default();
             if cell == Cell::Description {
@@ -362,10 +388,10 @@ struct RowView {
     has_variant: bool,
     is_cover: bool,
     cells: Vec<CellView>,
-    shelf: RowShelf,
+    supply: Supply,
+    in_drop: u64,
     first_price: String,
     split: String,
-    question: Option<String>,
     error: String,
 }
 
@@ -407,7 +433,6 @@ impl ItemsView {
                 Some(change) if cell == Cell::Units => Some(change.as_str()),
                 _ => index.and_then(|index| errors.of(&cell.field(index))),
             };
-            let is_skipped = row.get(Cell::Units) == "0";
             let has_siblings = counts.get(row.product.as_str()).is_some_and(|count| *count > 1);
             let is_further = has_siblings && !seen.insert(row.product.clone());
             let cell = |cell: Cell| {
@@ -441,10 +466,10 @@ impl ItemsView {
                 has_variant: has_siblings || !row.get(Cell::Variant).is_empty() || error_of(Cell::Variant).is_some(),
                 is_cover: row.is_cover,
                 cells: cells.iter().copied().map(cell).collect(),
-                shelf: row.shelf.clone(),
+                supply: row.shelf.shown(),
+                in_drop: row.shelf.in_drop,
                 first_price: row.first_price.clone(),
                 split: row.split(),
-                question: if is_skipped { None } else { row.shelf.question.clone() },
                 error: Cell::ALL.into_iter().filter_map(error_of).collect::<Vec<_>>().join(" "),
             }
         });

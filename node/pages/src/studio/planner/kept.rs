@@ -6,7 +6,7 @@ use super::field::Field;
 use super::form::PlanForm;
 
 /// Each has the id of a label if its value can be refused. It is then shown, so that it can be corrected.
-const OPTIONS: [(Field, Option<&str>); 10] = [
+const OPTIONS: [(Field, Option<&str>); 8] = [
     (Field::Hold, Some("planner-hold")),
     (Field::Offer, Some("planner-offer")),
     (Field::Since, Some("planner-since")),
@@ -15,8 +15,6 @@ const OPTIONS: [(Field, Option<&str>); 10] = [
     (Field::Cart, None),
     (Field::SaveDefaults, None),
     (Field::From, None),
-    (Field::Unsold, None),
-    (Field::ShownDates, None),
 ];
 
 pub struct KeptOption<'a> {

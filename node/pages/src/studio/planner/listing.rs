@@ -9,7 +9,7 @@ use livedrop_texts::{t, text};
 
 use super::check::Checker;
 use super::field::Field;
-use super::items::{Cell, ItemRow, Origin, TABLE, means_no_shipping};
+use super::items::{Cell, ItemRow, Origin, TABLE, means_no_shipping, means_only_pickup};
 use super::stock::Stock;
 
 /// What a derived sku takes of a name and of a variant, in characters. That leaves room for a number within 64.
@@ -64,6 +64,8 @@ impl Checker<'_> {
                 .maybe_product_limit(limit.and_then(|limit| u32::try_from(limit).ok()))
                 .build();
             item.corrects_price = self.corrects_price(row, &item);
+            item.fresh = form.is_fresh(row) && !is_edition;
+            item.renamed_from = row.shelf.is_renamed.then(|| row.shelf.variant.clone());
             self.set_shipping(&mut item, index);
             stock.rows.insert(item.sku.clone(), index);
             if row.is_cover {
@@ -78,12 +80,6 @@ impl Checker<'_> {
         let is_empty = !is_edition && form.items.iter().all(|row| row.get(Cell::Units) == "0");
         if is_empty || products.values().all(|(_, count)| *count == 0) {
             self.errors.add(TABLE, t("items-error-none"));
-        }
-        if is_edition {
-            stock.early.clone_from(&stock.main);
-        } else if !stock.early.is_empty() && super::stock::units(&stock.main) == 0 {
-            // Early access that has every unit has the first pick of all.
-            stock.main = std::mem::take(&mut stock.early);
         }
         stock
     }
@@ -105,7 +101,12 @@ impl Checker<'_> {
             return;
         }
         if means_no_shipping(typed) {
-            item.no_shipping = !form.is(Field::Ships, "no") || form.has(Field::Pickup);
+            item.download = !form.is(Field::Ships, "no") || form.has(Field::Pickup);
+        } else if means_only_pickup(typed) {
+            item.no_shipping = true;
+            if !form.has(Field::Pickup) {
+                self.errors.add(&Cell::Shipping.field(index), t("items-error-no-pickup"));
+            }
         } else if !form.is(Field::Ships, "no") {
             item.postage = parse_amount(typed, self.currency).ok();
             if item.postage.is_none() {

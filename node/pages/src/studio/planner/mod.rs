@@ -28,7 +28,6 @@ mod listing;
 mod message;
 mod methods;
 mod opened;
-mod other_drops;
 mod page;
 mod pickup;
 pub mod places;

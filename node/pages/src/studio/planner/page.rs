@@ -23,6 +23,7 @@ use super::summary::Summary;
 use crate::render::layout::{Frame, Page};
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
+use crate::studio::added_units::AddedUnits;
 use crate::studio::field_errors::FieldErrors;
 use crate::studio::product::currencies;
 use crate::studio::wording::duration;
@@ -41,6 +42,7 @@ struct PlannerPage<'a> {
     /// What the drop can be priced in, with whether each is selected. Empty once a product has decided that.
     currencies: Vec<(&'a str, bool)>,
     items: ItemsView,
+    added_units: AddedUnits,
     finder: Option<Finder>,
     preview: Option<Preview>,
     rerun: Option<RerunNotice>,
@@ -103,6 +105,7 @@ pub async fn render(
         currency,
         currencies: if has_currency { Vec::new() } else { currencies(currency) },
         items: items.with_cover(form.get(Field::Cover)),
+        added_units: form.added_units().shown(form.get(Field::MadeMore), errors),
         finder,
         preview,
         rerun: RerunNotice::load(context, form).await?,

@@ -13,7 +13,7 @@ use livedrop_texts::text;
 use super::demand::DEMAND;
 use super::field::Field;
 use super::form::PlanForm;
-use super::items::{COVER, Cell, ItemRow, TABLE};
+use super::items::{COVER, Cell, TABLE};
 use super::methods::MethodChoice;
 use super::rerun::{Original, RerunNotice};
 use super::rows::Rows;
@@ -23,6 +23,7 @@ use crate::render::html::{self, HtmlText};
 use crate::render::layout::{Frame, Page};
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
+use crate::studio::added_units::{AddedUnits, MADE_MORE, Supply};
 use crate::studio::field_errors::FieldErrors;
 use crate::studio::wording::item_details;
 
@@ -42,8 +43,7 @@ struct RepeatPage<'a> {
     carried: Vec<(String, String)>,
     /// An access code cannot be read back, so it is typed again.
     asks_for_code: bool,
-    /// Whether the answer about leftovers can be changed, instead of being asked for.
-    shows_answer: bool,
+    added_units: AddedUnits,
     /// Whether the repeated drop has several items but no cart, as when items were added after its opening.
     offers_cart: bool,
     units: u64,
@@ -61,7 +61,9 @@ struct RowView {
     inputs: Vec<InputView>,
     /// `6 from your shelf, 4 new`
     split: String,
-    on_shelf: u64,
+    supply: Supply,
+    /// Its units in the repeated drop, for when it is called fresh.
+    batch: u64,
     /// The price in the repeated drop, if the product has another.
     former_price: Option<String>,
     error: String,
@@ -100,7 +102,7 @@ pub async fn render(
     let mut rows = Vec::new();
     let mut units: u64 = 0;
     for (index, row) in shown.items.iter().enumerate() {
-        rows.push(RowView::new(&shown, index, prices.get(row.sku.as_str()).copied(), errors));
+        rows.push(RowView::new(original, &shown, index, prices.get(row.sku.as_str()).copied(), errors));
         units = units.saturating_add(parse_count(row.get(Cell::Units)).unwrap_or_default());
     }
 
@@ -120,7 +122,7 @@ pub async fn render(
         rows,
         carried: carried(&shown),
         asks_for_code,
-        shows_answer: original.series.fresh.is_some(),
+        added_units: shown.added_units().shown(form.get(Field::MadeMore), errors),
         offers_cart: original.drop.items.len() > 1 && !original.drop.has_cart(),
         units,
         followers,
@@ -132,12 +134,11 @@ pub async fn render(
 
 /// Whether the screen has every field that needs an answer.
 fn fits(form: &PlanForm, errors: &FieldErrors, asks_for_code: bool) -> bool {
-    let has_question = |row: &ItemRow| row.shelf.question.is_some() && row.get(Cell::Units) != "0";
-    if form.items.is_empty() || form.items.iter().any(has_question) {
+    if form.items.is_empty() {
         return false;
     }
 
-    let mut shown = BTreeSet::new();
+    let mut shown = BTreeSet::from([MADE_MORE.to_owned()]);
     for index in 0..form.items.len() {
         shown.extend([Cell::Price.field(index), Cell::Units.field(index)]);
     }
@@ -148,13 +149,15 @@ fn fits(form: &PlanForm, errors: &FieldErrors, asks_for_code: bool) -> bool {
 }
 
 impl RowView {
-    fn new(form: &PlanForm, index: usize, former_price: Option<&Money>, errors: &FieldErrors) -> Self {
+    fn new(
+        original: &Original,
+        form: &PlanForm,
+        index: usize,
+        former_price: Option<&Money>,
+        errors: &FieldErrors,
+    ) -> Self {
         let row = &form.items[index];
-        let name = match row.get(Cell::Variant) {
-            "" => row.get(Cell::Name).to_owned(),
-            variant => format!("{} · {variant}", row.get(Cell::Name)),
-        };
-
+        let name = row.full_name();
         let input = |cell: Cell, label: &'static str, input_mode: &'static str| InputView {
             name: cell.field(index),
             value: row.get(cell).to_owned(),
@@ -174,8 +177,9 @@ impl RowView {
         RowView {
             product_id: row.product.clone(),
             image: row.image_url(160),
-            split: row.split(),
-            on_shelf: row.shelf.on_shelf.unwrap_or_default(),
+            split: if form.is_fresh(row) { String::new() } else { row.split() },
+            supply: row.shelf.shown(),
+            batch: original.batch_of(&row.sku),
             former_price: former_price.map(format::money),
             error: reasons.join(" "),
             inputs,
@@ -227,13 +231,7 @@ fn carried(form: &PlanForm) -> Vec<(String, String)> {
     for &field in Field::ALL {
         let is_elsewhere = matches!(
             field,
-            Field::Intent
-                | Field::Code
-                | Field::Fresh
-                | Field::FreshProducts
-                | Field::Mode
-                | Field::Protection
-                | Field::Cover
+            Field::Intent | Field::Code | Field::MadeMore | Field::Mode | Field::Protection | Field::Cover
         );
         if !is_elsewhere {
             fields.push((field.name().to_owned(), form.get(field).to_owned()));

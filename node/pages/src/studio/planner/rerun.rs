@@ -2,22 +2,23 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use livedrop_proto::rest::drops::{DropStatus, NewItem};
+use livedrop_proto::rest::drops::NewItem;
 use livedrop_proto::rest::models::{Drop, NewDrop};
 use livedrop_proto::rest::moves::UnitsFrom;
 use livedrop_proto::rest::operations as op;
-use livedrop_proto::rest::series::{RelatedDrop, Series, SeriesChange};
+use livedrop_proto::rest::series::{RelatedDrop, Series};
 use livedrop_proto::rest::shelf::{ItemOnShelf, ShelfQuery, Shelves};
 use livedrop_texts::text;
 
 use super::field::Field;
 use super::form::PlanForm;
-use super::fresh::FreshChoice;
+use super::fresh::{self, FreshBox};
 use super::items::{Cell, ItemRow};
 use super::sources;
 use crate::render::format::plain_amount;
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
+use crate::studio::added_units::{Kind, Supply};
 use crate::studio::wording::item_name;
 
 /// How many pieces a notice names.
@@ -57,24 +58,32 @@ impl Original {
         Ok(Some(Original::load(context, form.get(Field::From)).await?))
     }
 
-    fn is_unsold_only(&self, form: &PlanForm) -> bool {
-        form.has(Field::Unsold) && !self.drop.is_timed_edition()
-    }
-
-    /// The rows of the new drop. Items that had no units have one too, so that a menu keeps what it has skipped.
+    /// The rows of the new drop. Fresh goods start at their last batch, and others at what the seller has. A batch of which
+    /// nothing is left has a row too, so that a menu keeps what it has skipped.
     pub async fn rows(&self, context: &RequestContext, form: &PlanForm) -> Result<Vec<ItemRow>, PageError> {
-        let is_unsold_only = self.is_unsold_only(form);
         let was_priced_in_drop = !self.drop.item_details.is_empty() || self.drop.own_price.is_some();
         let keeps_prices = self.series.own_prices && was_priced_in_drop;
 
         let mut rows = Vec::new();
         for (found, item) in sources::rows_of(context, &self.drop).await?.into_iter().zip(&self.shelves.drop_items) {
-            let quantity = if is_unsold_only && !item.one_off { item.left } else { item.quantity };
-            if !found.can_be_sold || quantity == 0 && (is_unsold_only || item.one_off) {
+            let shelf = self.shelves.of_product(&item.product_id);
+            let supply = shelf.map(|shelf| Supply::of(shelf, item.variant.as_deref(), "", 0));
+            let quantity = match &supply {
+                Some(supply) if supply.kind == Kind::Fresh => item.quantity,
+                Some(supply) => supply.at_hand(),
+                None => item.left,
+            };
+            if !found.can_be_sold || (quantity == 0 && item.one_off) {
                 continue;
             }
 
             let mut row = found.row;
+            if let Some(variant) = self.shelves.of_item(&item.sku).and_then(|count| count.variant.as_ref()) {
+                row.set(Cell::Variant, variant);
+            }
+            if row.get(Cell::Shipping).is_empty() && self.drop.ships_to.is_empty() && self.drop.pickup.is_none() {
+                row.set(Cell::Shipping, found.product_shipping);
+            }
             if let Some(class) = found.product_class {
                 row.set(Cell::Tax, class);
             }
@@ -89,7 +98,7 @@ impl Original {
                 }
             }
             if !self.shelves.counted {
-                row.shelf.on_shelf = Some(item.left);
+                row.shelf.supply = Some(Supply { on_shelf: item.left, ..Supply::default() });
             }
             rows.push(row);
         }
@@ -97,16 +106,8 @@ impl Original {
     }
 
     /// Makes a new drop the next run.
-    pub fn link(&self, new: &mut NewDrop, form: &PlanForm) {
+    pub fn link(&self, new: &mut NewDrop) {
         new.repeats = Some(self.drop.id.clone());
-        new.fresh = match form.get(Field::Fresh) {
-            "yes" => Some(true),
-            "no" => Some(false),
-            _ => None,
-        };
-        if new.fresh.is_some() {
-            new.fresh_products = form.fresh_products();
-        }
         if !self.shelves.counted {
             self.take_leftovers(new);
         }
@@ -134,50 +135,48 @@ impl Original {
         }
     }
 
-    /// The indices of the one-off pieces that are not on the shelf, and have no row.
+    /// The units that it had of an item.
+    pub fn batch_of(&self, sku: &str) -> u64 {
+        let item = self.shelves.drop_items.iter().find(|item| item.sku == sku);
+        item.map_or(0, |item| if item.one_off { 1 } else { item.quantity })
+    }
+
+    /// Products that the form calls fresh start at their last batch, if nothing was left of them. A menu's only cake gets its
+    /// row back. Returns whether a row has changed.
+    pub async fn restore_batches(&self, context: &RequestContext, form: &mut PlanForm) -> Result<bool, PageError> {
+        if form.made_fresh.is_empty() {
+            return Ok(false);
+        }
+
+        let missing = self.missing_pieces(form);
+        let mut has_changed = false;
+        for (index, found) in sources::rows_of(context, &self.drop).await?.into_iter().enumerate() {
+            if found.can_be_sold && missing.contains(&index) && form.made_fresh.contains(&found.row.product) {
+                form.items.push(found.row.with(Cell::Units, 1));
+                has_changed = true;
+            }
+        }
+
+        // A product of which she offers something has the quantities that she wants.
+        let offered: BTreeSet<String> =
+            form.items.iter().filter(|row| row.get(Cell::Units) != "0").map(|row| row.product.clone()).collect();
+        for row in &mut form.items {
+            let batch = self.batch_of(&row.sku);
+            if batch > 0 && form.made_fresh.contains(&row.product) && !offered.contains(&row.product) {
+                row.set(Cell::Units, batch);
+                has_changed = true;
+            }
+        }
+        Ok(has_changed)
+    }
+
+    /// The indices of the one-off pieces that the seller no longer has, and that have no row.
     fn missing_pieces(&self, form: &PlanForm) -> Vec<usize> {
         let listed: BTreeSet<&str> = form.items.iter().map(|row| row.sku.as_str()).collect();
         let is_missing = |item: &ItemOnShelf| item.one_off && item.quantity == 0 && !listed.contains(item.sku.as_str());
         let items = self.shelves.drop_items.iter().take(self.drop.items.len()).enumerate();
         items.filter(|(_, item)| is_missing(item)).map(|(index, _)| index).collect()
     }
-}
-
-/// The screen for running a drop again.
-pub fn url(drop_id: &str, is_unsold_only: bool) -> String {
-    format!("/studio/drops/new?from={drop_id}{}", if is_unsold_only { "&unsold=1" } else { "" })
-}
-
-pub async fn set_fresh(context: &RequestContext, form: &PlanForm, is_fresh: bool) -> Result<(), PageError> {
-    let products = if is_fresh { None } else { form.fresh_products() };
-    let change = SeriesChange::builder().fresh(is_fresh).maybe_fresh_products(products).build();
-    context.api().request(op::ChangeSeries::new(form.get(Field::From), change)).send().await?;
-    Ok(())
-}
-
-/// The only cake of a menu looks like a one-off piece until the seller says that it is made fresh. This then gives
-/// such items their rows back, and returns whether there were any.
-pub async fn restore_single_items(context: &RequestContext, form: &mut PlanForm) -> Result<bool, PageError> {
-    if !matches!(form.get(Field::Fresh), "yes" | "no") {
-        return Ok(false);
-    }
-    let Some(before) = Original::of_form(context, form).await? else { return Ok(false) };
-    let missing = before.missing_pieces(form);
-    let product_of = |index: usize| before.shelves.drop_items[index].product_id.as_str();
-    let is_any_fresh = missing.iter().any(|index| form.is_fresh(product_of(*index)));
-    let is_outdated = form.ignores_shelf && before.series.fresh.is_some();
-    if is_outdated || !is_any_fresh {
-        return Ok(false);
-    }
-
-    set_fresh(context, form, form.ignores_shelf).await?;
-    let after = Original::load(context, &before.drop.id).await?;
-    let mut rows = after.rows(context, form).await?;
-    rows.retain(|row| missing.iter().any(|index| before.drop.items[*index].sku == row.sku));
-
-    let has_rows = !rows.is_empty();
-    form.items.extend(rows);
-    Ok(has_rows)
 }
 
 /// What a form says about the drop that it runs again.
@@ -188,12 +187,9 @@ pub struct RerunNotice {
     pub later_runs: Vec<RelatedDrop>,
     /// The last run of its series, if that is another.
     pub latest_id: Option<String>,
-    pub asks_about_leftovers: bool,
-    pub fresh_choice: Option<FreshChoice>,
-    /// The id of the text that says why nothing is left, if only that was asked for.
-    pub nothing_left: Option<&'static str>,
-    /// The other quantities, as a URL and the id of its text.
-    pub other_choice: Option<(String, &'static str)>,
+    pub fresh_boxes: Vec<FreshBox>,
+    /// Whether nothing is left of a batch, which is when a baker wants those boxes.
+    pub has_run_out: bool,
     /// The names of the one-off pieces that are left out.
     pub missing_pieces: Option<String>,
     /// Whether its ship-by date was postponed.
@@ -207,36 +203,11 @@ impl RerunNotice {
     }
 
     pub fn of(original: &Original, form: &PlanForm) -> Self {
-        let Original { drop, series, shelves, .. } = original;
-        let is_unsold_only = original.is_unsold_only(form);
-        let batches: Vec<&ItemOnShelf> = shelves.drop_items.iter().filter(|item| !item.one_off).collect();
-
-        // A seller who ships is asked once there is something left to ask about.
-        let may_have_leftovers = batches.iter().any(|item| item.on_shelf > 0 || drop.pickup.is_some());
-        let is_unanswered = shelves.counted && series.fresh.is_none();
-        let is_new_batch = !is_unsold_only && !drop.is_timed_edition();
-        let asks_about_leftovers = is_unanswered && may_have_leftovers && is_new_batch;
-
+        let Original { drop, series, .. } = original;
         let missing_pieces = original.missing_pieces(form);
-        let sells_leftovers = series.fresh == Some(false) && !form.ignores_shelf;
-        let mut fresh_choice = None;
-        if asks_about_leftovers || (sells_leftovers && is_new_batch) {
-            fresh_choice = FreshChoice::of(form, drop, &missing_pieces);
-        }
-
-        let mut nothing_left = None;
-        if is_unsold_only && form.items.is_empty() {
-            let is_over = matches!(drop.status, DropStatus::Ended | DropStatus::Cancelled);
-            nothing_left = Some(if is_over { "rerun-nothing-left" } else { "rerun-still-sells" });
-        }
-
-        let mut other_choice = None;
-        if is_unsold_only && !batches.is_empty() {
-            other_choice = Some((url(&drop.id, false), "rerun-same"));
-        } else if shelves.drop_items.iter().any(|item| item.left > 0)
-            && batches.iter().any(|item| item.left < item.quantity)
-        {
-            other_choice = Some((url(&drop.id, true), "rerun-left"));
+        let mut fresh_boxes = fresh::boxes(form, drop, &missing_pieces);
+        if drop.is_timed_edition() {
+            fresh_boxes.clear();
         }
 
         RerunNotice {
@@ -244,10 +215,8 @@ impl RerunNotice {
             name: drop.name().to_owned(),
             later_runs: series.later_runs.clone(),
             latest_id: Some(series.latest_drop_id.clone()).filter(|id| *id != drop.id),
-            asks_about_leftovers,
-            fresh_choice,
-            nothing_left,
-            other_choice,
+            fresh_boxes,
+            has_run_out: !form.made_fresh.is_empty() || form.items.iter().any(|row| row.get(Cell::Units) == "0"),
             missing_pieces: names(drop, &missing_pieces),
             was_delayed: drop.delay_reason.is_some(),
         }

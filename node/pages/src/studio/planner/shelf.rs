@@ -1,138 +1,221 @@
-//! Which units of a row come from the shelf, and which are new.
-//!
-//! A row carries the count that it has shown, and asks the API for exactly those units. So a form that is sent twice makes
-//! the same request, and one that is outdated is refused instead of selling units that were never made.
+//! Which units of a row the seller has already, and which are new.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use livedrop_proto::input::parse_count;
 use livedrop_proto::rest::shelf::Shelf;
-use livedrop_texts::{t, text};
+use livedrop_texts::text;
 
 use super::check::Checker;
 use super::field::Field;
 use super::form::PlanForm;
 use super::items::{Cell, ItemRow, Origin};
-use super::stock::Stock;
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
-use crate::studio::added_units::{self, Supply};
+use crate::studio::added_units::{self, AddedUnits, Kind, Supply};
 
 #[derive(Clone, Default, PartialEq, Eq)]
 pub struct RowShelf {
-    /// The count that the row has shown. Absent until it is shown, and while the shop has no shelves.
-    pub on_shelf: Option<u64>,
+    /// What the row has shown. Absent until it is shown, and while the shop has no shelves.
+    pub supply: Option<Supply>,
+    /// The variant that this was of.
+    pub variant: String,
+    /// Whether the seller has typed a new name over that.
+    pub is_renamed: bool,
+    /// Whether she has yet to see what she has of the row's variant.
+    pub is_unseen: bool,
     /// The units that the edited drop has already.
     pub in_drop: u64,
-    /// Says that the count differs from the one that was shown before.
+    /// Says that she has fewer than the row has shown before.
     pub change: Option<String>,
-    /// Asks whether a one-off piece that is not on the shelf was made again.
-    pub question: Option<String>,
-    /// The seller's answer to that.
-    pub is_another: bool,
+}
+
+impl RowShelf {
+    pub fn carried(&self) -> String {
+        self.supply.as_ref().map(|supply| format!("{}|{}", supply.carried(), self.variant)).unwrap_or_default()
+    }
+
+    pub fn take_over(&mut self, carried: &str) {
+        let (supply, variant) = carried.split_once('|').unwrap_or_default();
+        self.supply = Supply::parse(supply);
+        variant.clone_into(&mut self.variant);
+    }
+
+    pub fn shown(&self) -> Supply {
+        self.supply.clone().unwrap_or_default()
+    }
 }
 
 impl ItemRow {
-    fn quantity(&self) -> u64 {
+    pub fn quantity(&self) -> u64 {
         parse_count(self.get(Cell::Units)).unwrap_or_default()
     }
 
-    fn added_units(&self) -> u64 {
+    pub fn added_units(&self) -> u64 {
         self.quantity().saturating_sub(self.shelf.in_drop)
-    }
-
-    pub fn units_from_shelf(&self) -> u64 {
-        self.added_units().min(self.shelf.on_shelf.unwrap_or_default())
     }
 
     /// `6 from your shelf, 4 new`
     pub fn split(&self) -> String {
-        added_units::split(self.added_units(), self.shelf.on_shelf.unwrap_or_default())
-    }
-
-    fn supply(&self, context: &RequestContext, shelves: &BTreeMap<String, Shelf>) -> Option<Supply> {
-        let shelf = shelves.get(&self.product)?;
-        let variant = Some(self.get(Cell::Variant)).filter(|name| !name.is_empty());
-        let mut supply = Supply::of(context, self.get(Cell::Name), shelf, variant);
-        if self.shelf.in_drop > 0 {
-            supply.question = None;
-        }
-        Some(supply)
+        self.shelf.shown().split(self.added_units())
     }
 
     fn fill_in_quantity(&mut self, supply: &Supply) {
-        let units = self.shelf.in_drop + supply.on_shelf;
-        if units > 0 {
-            self.set(Cell::Units, units);
-        } else if supply.question.is_some() && self.get(Cell::Variant).is_empty() {
-            self.set(Cell::Units, 1);
+        let units = if supply.kind == Kind::Fresh { supply.last_batch } else { supply.at_hand() };
+        if self.shelf.in_drop + units > 0 {
+            self.set(Cell::Units, self.shelf.in_drop + units);
         }
     }
 
-    /// Units that have left the shelf also leave the quantity, so that an overlooked message cannot make them new ones.
-    fn follow_count(&mut self, on_shelf: u64) {
-        let missing = self.units_from_shelf().saturating_sub(on_shelf);
-        if missing > 0 {
+    /// Units that she no longer has also leave the quantity, so that an overlooked message cannot make them new ones.
+    fn follow_count(&mut self, supply: &Supply) {
+        let expected = self.added_units().min(self.shelf.shown().at_hand());
+        let missing = expected.saturating_sub(supply.at_hand());
+        if missing > 0 && supply.kind != Kind::Fresh {
             let quantity = self.quantity() - missing;
             self.set(Cell::Units, quantity);
-            self.shelf.change = Some(added_units::lowered(on_shelf, quantity));
+            self.shelf.change = Some(added_units::lowered(supply.at_hand(), quantity));
         }
     }
 }
 
-async fn load(context: &RequestContext, form: &PlanForm) -> Result<BTreeMap<String, Shelf>, PageError> {
-    let rows = form.items.iter().filter(|row| row.origin != Origin::Photo && !row.product.is_empty());
-    let ids: BTreeSet<String> = rows.map(|row| row.product.clone()).collect();
-    crate::studio::shelf::load(context, &Vec::from_iter(ids)).await
+/// The present counts of the products in a form.
+pub struct Counts(BTreeMap<String, Shelf>);
+
+impl Counts {
+    /// Also settles what the variants mean that were typed over.
+    async fn load(context: &RequestContext, form: &mut PlanForm) -> Result<Self, PageError> {
+        let rows = form.items.iter().filter(|row| row.origin != Origin::Photo && !row.product.is_empty());
+        let ids: BTreeSet<String> = rows.map(|row| row.product.clone()).collect();
+        let counts = Counts(crate::studio::shelf::load(context, &Vec::from_iter(ids)).await?);
+        counts.note_names(&mut form.items);
+        Ok(counts)
+    }
+
+    /// A name that the product does not know is the row's new spelling. Any other stands for a count of its own.
+    fn note_names(&self, rows: &mut [ItemRow]) {
+        let listed: BTreeSet<(String, String)> =
+            rows.iter().map(|row| (row.product.clone(), row.get(Cell::Variant).to_owned())).collect();
+        for row in rows {
+            let (Some(shelf), Some(shown)) = (self.0.get(&row.product), &row.shelf.supply) else { continue };
+            let typed = row.get(Cell::Variant);
+            let former = row.shelf.variant.as_str();
+            if typed == former {
+                continue;
+            }
+
+            let is_free = shelf.count(Some(typed)).is_none_or(|count| Some(count) == shelf.count(Some(former)));
+            let is_still_listed = listed.contains(&(row.product.clone(), former.to_owned()));
+            if is_free && !is_still_listed && !typed.is_empty() && !former.is_empty() {
+                row.shelf.is_renamed = true;
+            } else {
+                row.shelf.supply = Some(Supply { kind: shown.kind, ..Supply::default() });
+                row.shelf.is_unseen = true;
+            }
+        }
+    }
+
+    fn supplies(&self, form: &PlanForm) -> Vec<Option<Supply>> {
+        let mut own_units: BTreeMap<&str, u64> = BTreeMap::new();
+        for row in &form.items {
+            *own_units.entry(&row.product).or_default() += row.shelf.in_drop;
+        }
+
+        let supply = |row: &ItemRow| {
+            let shelf = self.0.get(&row.product)?;
+            let variant = if row.shelf.is_renamed { &row.shelf.variant } else { row.get(Cell::Variant) };
+            let variant = if variant.is_empty() { None } else { Some(variant) };
+            Some(Supply::of(shelf, variant, &form.drop_id, own_units[row.product.as_str()]))
+        };
+        form.items.iter().map(supply).collect()
+    }
+
+    /// Records the rows whose new units may not be new, because the shelf has more by now.
+    pub fn check(&self, checker: &mut Checker<'_>) {
+        let form = checker.form;
+        if form.has(Field::Edition) {
+            return;
+        }
+
+        for (index, (row, supply)) in form.items.iter().zip(self.supplies(form)).enumerate() {
+            let Some(supply) = supply else { continue };
+            let shown = row.shelf.shown();
+            if row.added_units() <= shown.at_hand() || form.made_fresh.contains(&row.product) {
+                continue;
+            }
+
+            // A form that is sent again finds its own units free in a drop, so only the shelf tells that she has more.
+            let is_unseen = row.shelf.is_unseen && shown.kind == Kind::Keeps;
+            let known = if is_unseen { supply.at_hand() } else { supply.on_shelf };
+            if known > shown.at_hand() || (shown.kind == Kind::Fresh && supply.kind == Kind::Keeps) {
+                checker
+                    .errors
+                    .add(&Cell::Units.field(index), text("items-shelf-grown").with("count", supply.at_hand()));
+            }
+        }
+    }
+
+    /// Gives the rows that a script has added the kind of their product.
+    fn complete(&self, form: &mut PlanForm) {
+        let supplies = self.supplies(form);
+        let kinds: BTreeMap<String, Kind> =
+            form.items.iter().filter_map(|row| Some((row.product.clone(), row.shelf.supply.as_ref()?.kind))).collect();
+        for (row, supply) in form.items.iter_mut().zip(supplies) {
+            if let (None, Some(supply)) = (&row.shelf.supply, supply) {
+                let kind = kinds.get(&row.product).copied().unwrap_or(supply.kind);
+                row.shelf.supply = Some(Supply { kind, ..Supply::default() });
+                row.shelf.is_unseen = true;
+            }
+        }
+    }
+}
+
+/// The counts for a form that is to be saved.
+pub async fn for_saving(context: &RequestContext, form: &mut PlanForm) -> Result<Counts, PageError> {
+    let counts = Counts::load(context, form).await?;
+    counts.complete(form);
+    Ok(counts)
 }
 
 /// The form with the present counts, as it is to be shown.
 pub async fn refreshed(context: &RequestContext, form: &PlanForm) -> Result<PlanForm, PageError> {
-    let shelves = load(context, form).await?;
     let mut shown = form.clone();
-    for row in &mut shown.items {
-        let Some(mut supply) = row.supply(context, &shelves) else { continue };
+    let supplies = Counts::load(context, &mut shown).await?.supplies(&shown);
+    for (row, supply) in shown.items.iter_mut().zip(supplies) {
+        let Some(supply) = supply else { continue };
         if row.first_price.is_empty() {
             row.first_price = row.get(Cell::Price).to_owned();
         }
 
-        if form.is_fresh(&row.product) {
-            supply = Supply::default();
-        } else if row.shelf.on_shelf.is_some() {
-            row.follow_count(supply.on_shelf);
+        if row.shelf.supply.is_some() {
+            row.follow_count(&supply);
         } else if row.get(Cell::Units).is_empty() && !form.has(Field::Edition) {
             row.fill_in_quantity(&supply);
         }
-        row.shelf.on_shelf = Some(supply.on_shelf);
-        row.shelf.question = supply.question;
+        if !row.shelf.is_renamed {
+            row.shelf.variant = row.get(Cell::Variant).to_owned();
+        }
+        row.shelf.supply = Some(supply);
     }
     Ok(shown)
 }
 
-/// Records the rows whose new units may not be new: the shelf has more by now, or they are a piece that is away.
-pub async fn check(context: &RequestContext, checker: &mut Checker<'_>, stock: &Stock) -> Result<(), PageError> {
-    let form = checker.form;
-    if form.ignores_shelf || form.has(Field::Edition) {
-        return Ok(());
+impl PlanForm {
+    pub fn is_fresh(&self, row: &ItemRow) -> bool {
+        self.made_fresh.contains(&row.product) || row.shelf.shown().kind == Kind::Fresh
     }
 
-    let shelves = load(context, form).await?;
-    for index in stock.by_row().into_keys() {
-        let row = &form.items[index];
-        let from_shelf = row.units_from_shelf();
-        let Some(supply) = row.supply(context, &shelves) else { continue };
-        if row.added_units() == from_shelf || form.is_fresh(&row.product) {
-            continue;
-        }
-
-        let field = Cell::Units.field(index);
-        if supply.on_shelf > from_shelf {
-            checker.errors.add(&field, text("items-shelf-grown").with("count", supply.on_shelf));
-        } else if from_shelf == 0 && supply.question.is_some() && !row.shelf.is_another {
-            checker.errors.add(&field, t("items-error-another"));
+    pub fn add_units_to(&self, added: &mut AddedUnits) {
+        for row in self.items.iter().filter(|row| !self.has(Field::Edition) && !self.is_fresh(row)) {
+            added.add(row.full_name(), &row.shelf.shown(), row.shelf.in_drop, row.added_units());
         }
     }
-    Ok(())
+
+    pub fn added_units(&self) -> AddedUnits {
+        let mut added = AddedUnits::default();
+        self.add_units_to(&mut added);
+        added
+    }
 }
 
 /// Tells the rows of an edit how many of their units the drop has already. `stored` are the drop's own rows.

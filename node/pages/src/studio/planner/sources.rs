@@ -160,6 +160,8 @@ pub struct DropRow {
     pub product_price: Option<Money>,
     /// The cell for the tax class that its product has now. Absent if the variants differ in that.
     pub product_class: Option<String>,
+    /// The cell for shipping as its product remembers it.
+    pub product_shipping: String,
 }
 
 /// A row for each item of a drop, with its stock.
@@ -186,15 +188,16 @@ pub async fn rows_of(context: &RequestContext, drop: &Drop) -> Result<Vec<DropRo
         if row.tax_class().unwrap_or_default() != details.tax_class {
             row.set(Cell::Tax, details.tax_class.as_str());
         }
+        let product_shipping = row.get(Cell::Shipping).to_owned();
         let row = row
             .with(Cell::Name, &details.name)
             .with(Cell::Variant, details.variant.as_deref().unwrap_or_default())
             .with(Cell::Price, plain_amount(&details.price))
             .with(Cell::Units, typed(item.stock))
-            .with(Cell::Shipping, super::items::shipping_of(details))
+            .with(Cell::Shipping, super::items::shipping_of(drop, details))
             .with(Cell::Limit, details.product_limit.map(|limit| limit.to_string()).unwrap_or_default());
         let product_price = product.and_then(|product| present_price(product, details, &all_details));
-        rows.push(DropRow { row, can_be_sold, product_price, product_class });
+        rows.push(DropRow { row, can_be_sold, product_price, product_class, product_shipping });
     }
     Ok(rows)
 }

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use livedrop_proto::rest::items::NewDropItem;
-use livedrop_texts::{t, text};
+use livedrop_texts::t;
 
 use super::check::Checker;
 use super::field::Field;
@@ -15,10 +15,8 @@ const STOCK_MAX: u64 = 1_000_000_000;
 
 #[derive(Default)]
 pub struct Stock {
-    /// What everyone can buy.
+    /// Without the units that early access has.
     pub main: Vec<NewDropItem>,
-    /// The further units that only early access has. Empty if it has the first pick of all.
-    pub early: Vec<NewDropItem>,
     /// In an edit: the items whose quantity is less than what early access has of them.
     pub lowered: Vec<EarlyQuantity>,
     /// The row of each sku.
@@ -28,12 +26,12 @@ pub struct Stock {
 }
 
 impl Stock {
-    /// The item of each row that is on sale, in either part.
+    /// The item of each row that is on sale.
     pub fn by_row(&self) -> BTreeMap<usize, &NewDropItem> {
-        self.main.iter().chain(&self.early).filter_map(|item| Some((*self.rows.get(&item.sku)?, item))).collect()
+        self.main.iter().filter_map(|item| Some((*self.rows.get(&item.sku)?, item))).collect()
     }
 
-    /// The field for the rest of a pointer into `/items`, which had the main part.
+    /// The field for the rest of a pointer into `/items`.
     pub fn field_of(&self, pointer: &[&str]) -> String {
         let item = pointer.first().and_then(|index| self.main.get(index.parse::<usize>().ok()?));
         let row = item.and_then(|item| self.rows.get(&item.sku));
@@ -46,7 +44,7 @@ pub fn units(items: &[NewDropItem]) -> u64 {
 }
 
 impl Checker<'_> {
-    /// Adds the item of a row to the main drop and to early access, wherever it has units.
+    /// Adds the item of a row with its units, and says which of them the seller has already.
     pub fn add_units(&mut self, stock: &mut Stock, item: &NewDropItem, index: usize) {
         let form = self.form;
         let row = &form.items[index];
@@ -54,36 +52,29 @@ impl Checker<'_> {
             self.errors.add(&Cell::Units.field(index), t("planner-error-quantity"));
         }
         let Some(total) = self.count(&Cell::Units.field(index), row.get(Cell::Units), 0..=STOCK_MAX) else { return };
-        let is_edited = form.has(Field::Version);
-        let is_split = is_edited || form.is(Field::Access, "early");
-        let part = Some(row.get(Cell::Early)).filter(|typed| is_split && !typed.is_empty());
-        let early = part.and_then(|typed| self.count(&Cell::Early.field(index), typed, 0..=STOCK_MAX)).unwrap_or(0);
+        let part = row.get(Cell::Early);
+        let mut early = 0;
+        if form.has(Field::Version) && !part.is_empty() {
+            early = self.count(&Cell::Early.field(index), part, 0..=STOCK_MAX).unwrap_or_default();
+        }
         if total < early {
             let field = Cell::Units.field(index);
-            if !is_edited {
-                self.errors.add(&field, text("planner-error-in-early-access").with("count", early));
-                return;
-            }
             stock.lowered.push(EarlyQuantity { sku: item.sku.clone(), field, shown: early, wanted: total });
         }
-        let rest = total.saturating_sub(early);
-        let from_shelf = if form.is_fresh(&row.product) { 0 } else { row.units_from_shelf() };
-        let with_units = |units: u64, from_shelf: u64| {
-            let mut part = item.clone();
-            part.stock = Some(units);
+
+        let mut item = item.clone();
+        let units = total.saturating_sub(early);
+        item.stock = Some(units);
+        if !form.is_fresh(row) {
+            let supply = row.shelf.shown();
+            let added = row.added_units().min(units);
+            let at_hand = added.min(supply.at_hand());
             // An explicit 0 says that this is not the one-off piece that was made before.
-            if from_shelf > 0 || row.shelf.is_another {
-                part.from_shelf = Some(from_shelf);
+            if at_hand > 0 || supply.in_question(added) > 0 {
+                item.from_shelf = Some(at_hand);
             }
-            part
-        };
-        // The main drop of an edit keeps the items whose units are all in early access.
-        // An item that is skipped stays too.
-        if rest > 0 || is_edited || total == 0 {
-            stock.main.push(with_units(rest, from_shelf.min(rest)));
+            item.take_over = supply.takes_over(added);
         }
-        if early > 0 && !is_edited {
-            stock.early.push(with_units(early, from_shelf.saturating_sub(rest)));
-        }
+        stock.main.push(item);
     }
 }

@@ -43,7 +43,7 @@ impl Summary {
         let is_edition = form.has(Field::Edition);
         let stock = checker.listing(&[]);
         let rates = checker.shipping();
-        let times = checker.times(stock.early.is_empty());
+        let times = checker.times();
         let limit = checker.limit();
         let hold = Some(checker.hold_seconds()).filter(|seconds| *seconds != DropOptions::DEFAULT_HOLD_SECONDS);
         let since = checker.given(Field::Since).filter(|_| !form.is(Field::Access, "all"));
@@ -59,7 +59,7 @@ impl Summary {
         let served = rates.ships_to.iter().filter(|to| !to.not_shipped);
         let countries: std::collections::BTreeSet<&str> = served.map(|to| to.country.as_str()).collect();
         let is_worldwide = countries.contains(livedrop_proto::input::country::OTHER);
-        let prices: Vec<_> = stock.main.iter().chain(&stock.early).filter_map(|item| item.price.clone()).collect();
+        let prices: Vec<_> = stock.main.iter().filter_map(|item| item.price.clone()).collect();
         let is_one_of_each = stock.main.iter().any(|item| item.product_limit == Some(1))
             && stock.main.iter().all(|item| item.product_limit == Some(1) || matches!(item.stock, Some(0 | 1)));
         let lines = [
@@ -67,9 +67,8 @@ impl Summary {
             price_range(&prices),
             when(items > 1 && !form.has_cart(items), "items-summary-no-cart"),
             when(is_edition, "edition-name"),
-            counted("planner-summary-units", units(&stock.main) + units(&stock.early)),
+            counted("planner-summary-units", units(&stock.main)),
             when(form.is(Field::Access, "early"), "planner-access-early"),
-            counted("planner-summary-early", units(&stock.early)),
             counted("planner-summary-limit", limit.into())
                 .filter(|_| items > 0 && checker.errors.of(Field::Limit.name()).is_none()),
             when(is_one_of_each, "planner-summary-one-each"),

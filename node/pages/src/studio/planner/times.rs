@@ -21,8 +21,7 @@ pub struct Times {
 }
 
 impl Checker<'_> {
-    /// `has_first_pick`: whether early access would sell the drop's own units. Only further ones sell during a draw.
-    pub fn times(&mut self, has_first_pick: bool) -> Times {
+    pub fn times(&mut self) -> Times {
         let starts = self.start();
         let draws = match (self.form.is(Field::Mode, "draw"), self.form.has(Field::Draws)) {
             (true, true) => self.future_time(Field::Draws),
@@ -37,12 +36,10 @@ impl Checker<'_> {
         let mut early_starts = None;
         if self.form.is(Field::Access, "early") {
             early_starts = self.future_time(Field::EarlyStarts);
-            let lasts_until_draw = self.form.is(Field::Mode, "draw") && !has_first_pick;
-            if self.form.opens_now() && !lasts_until_draw {
+            if self.form.opens_now() {
                 self.errors.add(Field::Starts.name(), t("planner-error-early-needs-later"));
             }
-            let early_ends = if lasts_until_draw { draws } else { starts };
-            self.ensure_order(early_starts, early_ends, Field::EarlyStarts, "planner-error-early-too-late");
+            self.ensure_order(early_starts, starts, Field::EarlyStarts, "planner-error-early-too-late");
         }
         Times { starts, early_starts, draws, ends }
     }

@@ -3,6 +3,7 @@
 use livedrop_proto::input;
 use livedrop_proto::rest::Money;
 use livedrop_proto::rest::models::{ChangeProduct, NewProduct, NewVariant, Product};
+use livedrop_proto::rest::shelf::Shelf;
 use livedrop_texts::t;
 use serde::Deserialize;
 
@@ -24,6 +25,9 @@ pub struct ProductForm {
     /// One per line, and absent like `more_image_urls`.
     pub variants: Option<String>,
     pub safety_information: String,
+    /// Not empty if it is ticked.
+    pub fresh: String,
+    pub message_after_payment: String,
     /// `draft` or `published`. Empty if the form offers no choice.
     pub status: String,
     /// The ids, which are several fields of one name.
@@ -36,7 +40,7 @@ pub struct ProductForm {
 }
 
 impl ProductForm {
-    pub fn of(product: &Product, version: String) -> Self {
+    pub fn of(product: &Product, shelf: Option<&Shelf>, version: String) -> Self {
         ProductForm {
             name: product.name.clone(),
             description: product.description.clone(),
@@ -47,6 +51,8 @@ impl ProductForm {
             more_image_urls: Some(product.more_image_urls.join("\n")),
             variants: Some(input::format_variants(&product.new_variants())),
             safety_information: product.safety_information.clone().unwrap_or_default(),
+            fresh: if shelf.is_some_and(|shelf| shelf.fresh) { "on" } else { "" }.to_owned(),
+            message_after_payment: shelf.and_then(|shelf| shelf.message_after_payment.clone()).unwrap_or_default(),
             status: if product.draft { "draft" } else { "published" }.to_owned(),
             pictures: product.pictures.clone(),
             version,
@@ -84,6 +90,8 @@ impl ProductForm {
             .tags(self.tags())
             .pictures(self.pictures.clone())
             .safety_information(self.safety_information.replace("\r\n", "\n"))
+            .maybe_fresh((!self.fresh.is_empty()).then_some(true))
+            .maybe_message_after_payment(Some(self.message()).filter(|text| !text.is_empty()))
             .draft(self.is_draft());
         Some(product.build())
     }
@@ -110,6 +118,8 @@ impl ProductForm {
             .maybe_price(price)
             .maybe_tags(is_new(|form| &form.tags).then(|| self.tags()))
             .maybe_safety_information(has_new_safety.then(|| lines(&self.safety_information)))
+            .maybe_fresh((self.fresh.is_empty() != before.fresh.is_empty()).then_some(!self.fresh.is_empty()))
+            .maybe_message_after_payment(Some(self.message()).filter(|text| *text != before.message()))
             .maybe_pictures((before.pictures != self.pictures).then(|| self.pictures.clone()))
             .maybe_draft((!self.status.is_empty() && self.status != before.status).then(|| self.is_draft()))
             .build()
@@ -134,6 +144,10 @@ impl ProductForm {
         errors.parsed("variants", input::parse_variants(self.variant_lines(), &self.currency)).unwrap_or_default()
     }
 
+    fn message(&self) -> String {
+        self.message_after_payment.replace("\r\n", "\n").trim().to_owned()
+    }
+
     fn image_urls(&self) -> Vec<String> {
         self.image_lines().lines().map(str::trim).filter(|url| !url.is_empty()).map(str::to_owned).collect()
     }
@@ -155,6 +169,7 @@ pub fn field_of(pointer: &[&str]) -> Option<String> {
         "variants",
         "pictures",
         "safety_information",
+        "message_after_payment",
     ];
     pointer.first().filter(|name| fields.contains(name)).map(|name| (*name).to_owned())
 }

@@ -26,6 +26,8 @@ pub struct ShelfForm {
     /// The number that the page showed.
     expected: Option<u64>,
     cancel_hold: Option<String>,
+    /// The drop that has sold what comes back.
+    drop: Option<String>,
     /// The page of the form.
     back: Option<String>,
 }
@@ -87,6 +89,7 @@ async fn send(context: &RequestContext, product_id: &str, form: &ShelfForm) -> R
     };
     let change = ShelfChange::builder()
         .kind(form.kind)
+        .maybe_drop_id(form.drop.as_deref().filter(|_| form.kind == ShelfChangeKind::CameBack))
         .variant(form.variant.as_str())
         .maybe_units(units)
         .maybe_expected(form.expected)

@@ -1,5 +1,6 @@
 //! Orders that are picked up: the slots with their totals per item, and the orders of one slot or of today.
 
+mod days;
 mod due;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -73,6 +74,7 @@ struct PickupsPage {
     frame: Frame,
     params: Params,
     slots: Vec<SlotView>,
+    days: Vec<days::Day>,
     refusal: Option<String>,
     earlier_url: String,
     more: Option<String>,
@@ -256,6 +258,7 @@ async fn render(context: &RequestContext, params: Params, refusal: Option<String
     let status = if refusal.is_some() { StatusCode::CONFLICT } else { StatusCode::OK };
     let page = PickupsPage {
         frame: context.frame(),
+        days: if params.is_overdue() { Vec::new() } else { days::totals(context, &found, more.is_some()) },
         params,
         slots,
         refusal,

@@ -10,10 +10,12 @@ use crate::plan::{LEAD_SECONDS, Plan, Turn};
 use crate::site::html::Form;
 use crate::site::{Response, time_text};
 use crate::steps::{Label, SKUS, Sku};
-use crate::view::DropView;
+use crate::view::{DropView, Good};
 
 pub const ACCESS_CODE: &str = "LANTERN";
 pub(super) const NEW_DROP_PATH: &str = "/studio/drops/new";
+/// Which part of a row's hidden field is its sku.
+pub(super) const SKU_IN_ROW: usize = 5;
 const DAY_SECONDS: i64 = 86_400;
 /// How long a timed edition sells.
 const EDITION_SECONDS: i64 = 7_200;
@@ -21,11 +23,11 @@ const EDITION_SECONDS: i64 = 7_200;
 /// Those of the items in a drop with mixed rates.
 const TAX_CLASSES: [&str; SKUS.len()] = ["reduced", "standard", "reduced", "untaxed", "reduced"];
 
-/// Which units a copy sells. Those that are not left of its original are newly made.
+/// What the seller enters for the goods that keep. She makes none of them.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Quantities {
-    Left,
-    Same,
+    FilledIn,
+    InHand,
 }
 
 impl Actor<'_> {
@@ -196,25 +198,23 @@ impl Actor<'_> {
         let seller = original.seller;
         let is_plain =
             original.draw.is_none() && !original.is_timed_edition() && self.view.family(original).count() == 1;
-        if !is_plain || original.taken_down {
+        let workshop = &self.memory.workshop;
+        let goods: Vec<Good> = original.items.iter().map(|item| self.view.good(original.label, &item.sku)).collect();
+        if !is_plain || original.taken_down || goods.iter().any(|good| workshop.is_partly_fresh(self.view, good)) {
             return None;
         }
-        let choice = if quantities == Quantities::Left { "&unsold=1" } else { "" };
-        let planner = self.site.open_page(seller, &format!("{NEW_DROP_PATH}?from={}{choice}", original.id));
-        // With nothing left, the studio leads on to the drop that has got the units.
-        if !planner.text.contains(&format!("name=\"from\" value=\"{}\"", original.id)) {
-            return None;
-        }
+
+        let planner = self.site.open_page(seller, &format!("{NEW_DROP_PATH}?from={}", original.id));
         let mut form = Form::with_action(&planner.text, NEW_DROP_PATH)?;
-        let is_answered = form.fields.iter().any(|(name, _)| name == "fresh");
-        if !is_answered && planner.text.contains("name=\"fresh\"") {
-            form.set("fresh", "no");
+        for (index, sku) in skus_of_rows(&form).into_iter().enumerate() {
+            let good = self.view.good(original.label, &sku);
+            if quantities == Quantities::InHand && !workshop.is_fresh(self.view, &good) {
+                form.set(&format!("item_units{index}"), &workshop.in_hand(self.view, &good).to_string());
+            }
         }
-        if original.pickup.is_some() {
-            form.set("slot_day0", &time_text(self.view.now + 2 * DAY_SECONDS)[.."2026-11-17".len()]);
-        }
+
         let page = self.publish_form(seller, form, copy)?;
-        let what = if quantities == Quantities::Left { "what is left" } else { "the same quantities" };
+        let what = if quantities == Quantities::FilledIn { "what is filled in" } else { "what she has in hand" };
         let sentence = format!("{seller} runs {} again in the studio, with {what}, as {copy}", original.label);
         Some(Act::answered(sentence, &page))
     }
@@ -223,6 +223,7 @@ impl Actor<'_> {
     pub(super) fn publish_form(&mut self, seller: Person, mut form: Form, label: Label) -> Option<Response> {
         form.set("zone", "UTC");
         form.set("start", "now");
+        form.set("starts", "");
         let page = self.site.submit(seller, &form);
         if page.refusal().is_some() {
             return Some(page);
@@ -258,6 +259,12 @@ impl Actor<'_> {
             self.memory.drops.insert(label, Published { id: text_at(&response.json(), "id"), seller, family });
         }
     }
+}
+
+fn skus_of_rows(form: &Form) -> Vec<String> {
+    let is_row = |name: &str| name.strip_prefix("item").is_some_and(|index| index.parse::<usize>().is_ok());
+    let rows = form.fields.iter().filter(|(name, _)| is_row(name));
+    rows.filter_map(|(_, row)| row.split('\t').nth(SKU_IN_ROW)).map(str::to_owned).collect()
 }
 
 fn early_access(main: &DropView, items: Vec<Value>) -> Value {

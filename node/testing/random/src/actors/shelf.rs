@@ -3,7 +3,7 @@
 use livedrop_test_shop::euros;
 use serde_json::{Value, json};
 
-use super::publish::NEW_DROP_PATH;
+use super::publish::{NEW_DROP_PATH, SKU_IN_ROW};
 use super::{Act, Actor};
 use crate::site::Response;
 use crate::site::html::Form;
@@ -76,9 +76,7 @@ impl Actor<'_> {
                 !workshop.is_fresh(self.view, good)
             }
             ShelfAction::TakeBack { .. } => is_one_off || count.gone > 0 && !has_refunded_units_away(self.view, good),
-            ShelfAction::OfferInStudio { .. } => {
-                good.variant.is_none() && (is_one_off || workshop.on_shelf(self.view, good) > 0)
-            }
+            ShelfAction::OfferInStudio { .. } => good.variant.is_none() && !workshop.is_fresh(self.view, good),
             _ => true,
         }
     }
@@ -110,10 +108,10 @@ impl Actor<'_> {
         let page = self.site.open_page(drop.seller, &format!("{NEW_DROP_PATH}?items=on&pick={}", good.product_id));
         let mut form = Form::with_action(&page.text, NEW_DROP_PATH)?;
 
-        // The planner would make up an sku, which no later step could name. It is the sixth part of the row's hidden field.
+        // The planner would make up an sku, which no later step could name.
         let row = form.fields.iter().find(|(name, _)| name == "item0")?.1.clone();
         let mut parts: Vec<&str> = row.split('\t').collect();
-        *parts.get_mut(5)? = sku;
+        *parts.get_mut(SKU_IN_ROW)? = sku;
         form.set("item0", &parts.join("\t"));
 
         form.set("ships", "no");

@@ -73,7 +73,12 @@ fn stock_is_as_given(moment: &Moment, findings: &mut Vec<Finding>) {
         let added = stock_in(moment.after) - stock_in(moment.before);
         // A swap may bring its new unit from elsewhere.
         let is_swap = matches!(moment.step, Step::AfterSale { action: AfterSale::Swap { .. }, .. });
-        let most = expected + i64::from(is_swap && moment.act.refusal.is_none());
+        // The studio puts what comes back on sale.
+        let is_return = matches!(
+            moment.step,
+            Step::Manage { action: Manage::Shelf { action: ShelfAction::TakeBack { in_studio: true }, .. }, .. }
+        );
+        let most = expected + i64::from((is_swap || is_return) && moment.act.refusal.is_none());
         if added > most || added < expected && !may_give_units(moment, main) {
             findings
                 .push(STOCK_IS_AS_GIVEN.broken_in(main, format!("the stock changes by {added}, not by {expected}")));
@@ -98,8 +103,15 @@ fn may_give_units(moment: &Moment, main: &DropView) -> bool {
         Step::AfterSale { order, action: AfterSale::Swap { new_sku, .. } } => {
             goods.contains(&view.good(order.drop, new_sku))
         }
-        Step::Manage { drop, .. } => {
-            main.is_over() && view.drops[drop].items.iter().any(|item| goods.contains(&view.good(*drop, &item.sku)))
+        Step::Manage { drop, action } => {
+            let takes_over = matches!(
+                action,
+                Manage::RunAgainInStudio { .. }
+                    | Manage::DuplicateInStudio { .. }
+                    | Manage::Shelf { action: ShelfAction::OfferInStudio { .. }, .. }
+            );
+            (main.is_over() || takes_over)
+                && view.drops[drop].items.iter().any(|item| goods.contains(&view.good(*drop, &item.sku)))
         }
         _ => false,
     }

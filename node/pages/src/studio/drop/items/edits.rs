@@ -11,7 +11,7 @@ use livedrop_texts::{t, text};
 
 use super::table::{Listed, ListedItem};
 use crate::render::format;
-use crate::studio::added_units;
+use crate::studio::added_units::{self, AddedUnits, MADE_MORE, Supply};
 use crate::studio::early_quantities::EarlyQuantity;
 use crate::studio::field_errors::FieldErrors;
 
@@ -25,7 +25,7 @@ pub fn units_field(index: usize) -> String {
 
 /// The value of a row's hidden field. The quantity of an edition's item is 1 while it is on sale.
 pub fn shown(item: &ListedItem) -> String {
-    format!("{} {} {}", item.details.price.amount, item.quantity, item.details.sku)
+    format!("{} {} {} {}", item.details.price.amount, item.quantity, item.left, item.details.sku)
 }
 
 #[derive(Default)]
@@ -33,8 +33,8 @@ pub struct Edits {
     by_sku: BTreeMap<String, Edit>,
     /// Whether the products keep their prices.
     pub this_drop_only: bool,
-    /// Whether the units that a lower quantity removes can be sold again.
-    pub to_shelf: bool,
+    /// The answer to the question about new units.
+    pub made_more: String,
 }
 
 /// What the drop and its early access do not have yet.
@@ -47,10 +47,10 @@ pub struct Changes {
 pub struct Edit {
     shown_price: u64,
     shown_quantity: u64,
-    shown_on_shelf: u64,
-    /// Whether the seller has confirmed that an added unit is not the one-off piece that is away.
-    pub is_another: bool,
+    shown_left: u64,
+    shown_supply: Supply,
     pub price: Option<String>,
+    /// How many are to be left.
     pub quantity: Option<String>,
 }
 
@@ -60,20 +60,21 @@ impl Edits {
         let currency = &drop.product.price.currency;
         let read = |name: &str, shown: &str| {
             let index: usize = name.strip_prefix("row")?.parse().ok()?;
-            let mut parts = shown.splitn(3, ' ');
+            let mut parts = shown.splitn(4, ' ');
             let shown_price: u64 = parts.next()?.parse().ok()?;
             let shown_quantity: u64 = parts.next()?.parse().ok()?;
+            let shown_left: u64 = parts.next()?.parse().ok()?;
             let sku = parts.next()?.to_owned();
             let price = values.get(price_field(index).as_str()).map(|typed| typed.trim());
             let price = price.filter(|typed| !parse_amount(typed, currency).is_ok_and(|it| it.amount == shown_price));
             let quantity = values.get(units_field(index).as_str()).map(|typed| typed.trim());
-            let quantity = quantity.filter(|typed| !parse_count(typed).is_ok_and(|units| units == shown_quantity));
-            let on_shelf = values.get(format!("row_shelf{index}").as_str());
+            let quantity = quantity.filter(|typed| !parse_count(typed).is_ok_and(|units| units == shown_left));
+            let supply = values.get(format!("row_shelf{index}").as_str());
             let edit = Edit {
                 shown_price,
                 shown_quantity,
-                shown_on_shelf: on_shelf.and_then(|count| count.parse().ok()).unwrap_or_default(),
-                is_another: values.contains_key(format!("row_another{index}").as_str()),
+                shown_left,
+                shown_supply: supply.and_then(|carried| Supply::parse(carried)).unwrap_or_default(),
                 price: price.map(str::to_owned),
                 quantity: quantity.map(str::to_owned),
             };
@@ -82,7 +83,7 @@ impl Edits {
         Edits {
             by_sku: fields.iter().filter_map(|(name, shown)| read(name, shown)).collect(),
             this_drop_only: values.contains_key("this_drop_only"),
-            to_shelf: values.contains_key("to_shelf"),
+            made_more: values.get(MADE_MORE).copied().unwrap_or_default().to_owned(),
         }
     }
 
@@ -90,8 +91,19 @@ impl Edits {
         self.by_sku.get(sku)
     }
 
+    /// What the rows mean for the seller's stock, as they are shown now. `only` is the item of a page that has no others.
+    pub fn added_units(&self, listed: &Listed, only: Option<&ListedItem>) -> AddedUnits {
+        let mut added = AddedUnits::default();
+        for item in listed.items.iter().filter(|item| only.is_none_or(|only| only.index == item.index)) {
+            let Some(supply) = &item.supply else { continue };
+            let typed = self.of(&item.details.sku).and_then(|edit| parse_count(edit.quantity.as_deref()?).ok());
+            added.add(item.name(), supply, item.left, typed.unwrap_or_default().saturating_sub(item.left));
+        }
+        added
+    }
+
     /// Records why a row cannot be saved; the API checks the same again.
-    pub fn check(&mut self, listed: &Listed, errors: &mut FieldErrors) -> Changes {
+    pub fn check(&mut self, listed: &Listed, added: &mut AddedUnits, errors: &mut FieldErrors) -> Changes {
         let mut changes = Changes { own: Vec::new(), early: Vec::new() };
         let mut found = 0;
         for item in &listed.items {
@@ -109,7 +121,10 @@ impl Edits {
                 Some(quantity) => {
                     change.stock = own_stock(item, quantity, &mut changes.early, errors);
                     change.expected_stock = Some(item.own.stock);
-                    change.from_shelf = edit.units_from_shelf(item, quantity, errors);
+                    let units = quantity.saturating_sub(item.quantity);
+                    change.from_shelf = edit.units_at_hand(item, units, errors);
+                    change.take_over = edit.shown_supply.takes_over(units);
+                    added.add(item.name(), &edit.shown_supply, edit.shown_left, units);
                 }
             }
             if change.price.is_some() || change.stock.is_some() || change.on_sale.is_some() {
@@ -139,36 +154,36 @@ impl Edit {
         Some(price)
     }
 
-    /// The part of the added units that comes from the shelf. Records if the seller has seen another part, or may not know
-    /// that the piece is away.
-    fn units_from_shelf(&mut self, item: &ListedItem, quantity: u64, errors: &mut FieldErrors) -> Option<u64> {
+    /// The part of the added units that the seller has already. Records if she has seen another part.
+    fn units_at_hand(&mut self, item: &ListedItem, added: u64, errors: &mut FieldErrors) -> Option<u64> {
         let supply = item.supply.as_ref()?;
         let field = units_field(item.index);
-        let added = quantity.saturating_sub(item.quantity);
-        let expected = added.min(self.shown_on_shelf);
-        let present = added.min(supply.on_shelf);
+        let expected = added.min(self.shown_supply.at_hand());
+        let present = added.min(supply.at_hand());
 
         if present < expected {
             // Saving again must not turn the missing units into new ones.
-            let lowered = quantity - (expected - present);
+            let lowered = item.left + added - (expected - present);
             self.quantity = Some(lowered.to_string());
-            errors.add(&field, added_units::lowered(supply.on_shelf, lowered));
+            errors.add(&field, added_units::lowered(item.left + supply.at_hand(), lowered));
         } else if present > expected {
-            errors.add(&field, text("items-shelf-grown").with("count", supply.on_shelf));
-        } else if added > 0 && supply.question.is_some() && !self.is_another {
-            errors.add(&field, t("items-error-another"));
+            errors.add(&field, text("items-shelf-grown").with("count", item.left + supply.at_hand()));
         }
         (added > 0).then_some(present)
     }
 
+    /// All its units, sold ones included. What was bought while the page was open is among those that she has counted.
     fn new_quantity(&self, item: &ListedItem, errors: &mut FieldErrors) -> Option<u64> {
         let field = units_field(item.index);
-        let quantity = errors.parsed(&field, parse_count(self.quantity.as_deref()?))?;
+        let left = errors.parsed(&field, parse_count(self.quantity.as_deref()?))?;
+        let taken = item.quantity - item.left;
+        let quantity = self.shown_quantity.saturating_sub(self.shown_left).saturating_add(left).max(taken);
         if quantity == item.quantity {
             return None;
         }
+
         if self.shown_quantity != item.quantity {
-            errors.add(&field, text("table-quantity-changed").with("count", item.quantity));
+            errors.add(&field, text("table-quantity-changed").with("count", item.left));
         }
         Some(quantity)
     }
@@ -183,22 +198,18 @@ fn own_stock(
     errors: &mut FieldErrors,
 ) -> Option<u64> {
     let early = item.counts.stock.saturating_sub(item.own.stock);
-    let taken = item.counts.held + item.counts.sold;
     let own_taken = item.own.held + item.own.sold;
-    let error = if quantity < taken {
-        text("table-quantity-taken").with("count", taken)
-    } else if quantity < early + own_taken {
-        let wanted = quantity.saturating_sub(own_taken);
-        let sku = item.details.sku.clone();
-        lowered.push(EarlyQuantity { sku, field: units_field(item.index), shown: early, wanted });
-        return Some(own_taken);
-    } else if quantity > Item::UNLIMITED {
-        text("table-quantity-most").with("count", Item::UNLIMITED)
-    } else {
+    if quantity > Item::UNLIMITED {
+        errors.add(&units_field(item.index), text("table-quantity-most").with("count", Item::UNLIMITED));
+        return None;
+    }
+    if quantity >= early + own_taken {
         return Some(quantity - early);
-    };
-    errors.add(&units_field(item.index), error);
-    None
+    }
+
+    let wanted = quantity.saturating_sub(own_taken);
+    lowered.push(EarlyQuantity { sku: item.details.sku.clone(), field: units_field(item.index), shown: early, wanted });
+    Some(own_taken)
 }
 
 /// The field for the rest of a pointer into `/changes`.

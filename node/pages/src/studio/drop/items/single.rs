@@ -9,6 +9,7 @@ use crate::drop_page::TileShape;
 use crate::render::layout::{Frame, Page};
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
+use crate::studio::added_units::AddedUnits;
 use crate::studio::field_errors::FieldErrors;
 use crate::studio::orders::query::url;
 
@@ -28,6 +29,8 @@ struct ItemPage<'a> {
     action: Option<String>,
     errors: &'a FieldErrors,
     table: ItemTable,
+    added_units: AddedUnits,
+    drop_id: &'a str,
     has_sales: bool,
     orders_url: String,
     message_url: String,
@@ -39,6 +42,7 @@ pub fn render(
     drop: &Drop,
     item: &ListedItem,
     table: ItemTable,
+    added_units: AddedUnits,
     errors: &FieldErrors,
 ) -> Result<Page, PageError> {
     let sku = item.details.sku.as_str();
@@ -58,6 +62,8 @@ pub fn render(
         action: is_editable.then(|| item_url(&drop.id, sku)),
         errors,
         table,
+        added_units,
+        drop_id: &drop.id,
         has_sales: item.counts.sold > 0,
         orders_url: about_item("/studio/orders"),
         message_url: about_item("/studio/messages"),

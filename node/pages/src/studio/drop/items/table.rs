@@ -6,7 +6,7 @@ use askama::Template;
 use askama::filters::HtmlSafe;
 use livedrop_proto::input::parse_count;
 use livedrop_proto::rest::Money;
-use livedrop_proto::rest::drops::Item;
+use livedrop_proto::rest::drops::{DropStatus, Item};
 use livedrop_proto::rest::entries::DetailedStats;
 use livedrop_proto::rest::items::ItemDetails;
 use livedrop_proto::rest::models::Drop;
@@ -21,7 +21,7 @@ use super::is_open;
 use crate::render::format;
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
-use crate::studio::added_units::{self, Supply};
+use crate::studio::added_units::{Kind, Supply};
 use crate::studio::field_errors::FieldErrors;
 use crate::studio::revenue;
 use crate::studio::wording::item_details;
@@ -64,6 +64,8 @@ pub struct ListedItem {
     pub counts: Item,
     /// The stock in `counts`. In a timed edition it is 1 while the item is on sale, and else 0.
     pub quantity: u64,
+    /// The part of that which is neither sold nor held.
+    pub left: u64,
     /// The people who wait for it.
     pub waiting: u64,
     /// What it has sold for, after refunds. Only for the creator.
@@ -91,6 +93,7 @@ impl<'a> Listed<'a> {
                 details,
                 own: own.clone(),
                 quantity: if drop.is_timed_edition() { u64::from(own.available > 0) } else { counts.stock },
+                left: if drop.is_timed_edition() { u64::from(own.available > 0) } else { counts.available },
                 counts,
                 waiting: waiting_per_item.get(index).copied().filter(|_| is_open(drop)).unwrap_or_default(),
                 revenue: None,
@@ -111,15 +114,17 @@ impl<'a> Listed<'a> {
         }
 
         let shelves = context.api().get(op::ListShelves::new().with_query(ShelfQuery::of_drop(&drop.id))).await?;
+        let main_id = drop.main_drop_id.as_ref().unwrap_or(&drop.id);
+        let mut left_of_products: HashMap<String, u64> = HashMap::new();
+        for item in &listed.items {
+            *left_of_products.entry(item.details.product_id.clone()).or_default() += item.left;
+        }
+
         for item in &mut listed.items {
             let Some(shelf) = shelves.of_product(&item.details.product_id) else { continue };
             let Some(count) = shelves.of_item(&item.details.sku) else { continue };
-            let mut supply = Supply::of(context, &item.name(), shelf, count.variant.as_deref());
-            // A piece that is for sale in this row cannot be mistaken for the units that are added to it.
-            if item.counts.available > 0 {
-                supply.question = None;
-            }
-            item.supply = Some(supply);
+            let own_units = left_of_products[&item.details.product_id];
+            item.supply = Some(Supply::of(shelf, count.variant.as_deref(), main_id, own_units));
             item.shelf_count = Some(count.clone());
         }
         Ok(listed)
@@ -198,8 +203,8 @@ pub struct ItemTable {
     is_single: bool,
     /// Whether the box is ticked that keeps prices from the products. Absent if nothing can change.
     pub this_drop_only: Option<bool>,
-    /// The same for the box that puts removed units on the shelf.
-    pub to_shelf: Option<bool>,
+    /// Whether what is taken off sale goes on the shelf.
+    shelves_units: bool,
     currency: String,
     rows: Vec<Row>,
 }
@@ -232,10 +237,8 @@ struct Cells {
     present_price: String,
     quantity: Input,
     in_drop: u64,
-    on_shelf: u64,
+    supply: Supply,
     split: String,
-    question: Option<String>,
-    is_another: bool,
     error: String,
 }
 
@@ -267,29 +270,25 @@ impl ItemTable {
                 value: typed.cloned().unwrap_or(present),
             };
             let present_price = format::plain_amount(&item.details.price);
-            let quantity = input(units_name, edit.and_then(|edit| edit.quantity.as_ref()), item.quantity.to_string());
-            let added = parse_count(&quantity.value).unwrap_or_default().saturating_sub(item.quantity);
-            let supply = item.supply.as_ref();
-            let on_shelf = supply.map_or(0, |supply| supply.on_shelf);
+            let quantity = input(units_name, edit.and_then(|edit| edit.quantity.as_ref()), item.left.to_string());
+            let added = parse_count(&quantity.value).unwrap_or_default().saturating_sub(item.left);
+            let supply = item.supply.clone().unwrap_or_default();
             (is_editable && !item.details.taken_down).then(|| Cells {
                 shown: edits::shown(item),
                 price: input(price_name, edit.and_then(|edit| edit.price.as_ref()), present_price.clone()),
                 present_price,
                 quantity,
-                in_drop: item.quantity,
-                on_shelf,
-                split: added_units::split(added, on_shelf),
-                question: if added > 0 { supply.and_then(|supply| supply.question.clone()) } else { None },
-                is_another: edit.is_some_and(|edit| edit.is_another),
+                in_drop: item.left,
+                split: supply.split(added),
+                supply,
                 error,
             })
         };
         let url_of = |item: &ItemDetails| super::item_url(&drop.id, &item.sku);
         let table = ItemTable::new(listed, params, super::url(&drop.id), url_of, cells);
-        let has_shelf = is_editable && listed.items.iter().any(|item| item.supply.is_some());
         ItemTable {
             this_drop_only: is_editable.then_some(edits.this_drop_only),
-            to_shelf: has_shelf.then_some(edits.to_shelf),
+            shelves_units: drop.status != DropStatus::Upcoming,
             ..table
         }
     }
@@ -328,7 +327,7 @@ impl ItemTable {
             is_for_operator: false,
             is_single: chosen.is_some(),
             this_drop_only: None,
-            to_shelf: None,
+            shelves_units: false,
             currency: drop.product.price.currency.clone(),
             rows: rows.collect(),
         }
