@@ -9,6 +9,9 @@ use livedrop_harness::wait;
 use livedrop_harness::workload::shop::Shop;
 use serde_json::Value;
 
+/// A node has joined once it has the log. In a large shop, applying that takes minutes.
+const APPLY_TIMEOUT: Duration = Duration::from_secs(600);
+
 /// The exit code of a removed node.
 const REMOVED_EXIT_CODE: i32 = 79;
 /// The approximate duration of a step; the crash happens at a random time within it.
@@ -138,7 +141,7 @@ impl MembershipChange {
             let status = cluster.wait_exit(goes).await?;
             ensure!(status.code() == Some(REMOVED_EXIT_CODE), "node {goes} was removed and ended with {status}");
         }
-        cluster.wait_ready(STATE_TIMEOUT).await?;
+        cluster.wait_ready(APPLY_TIMEOUT).await?;
         shop.set_target_nodes(cluster.running());
         cluster.start_livedropctl(&arguments)?.finish().await.context("repeating the change")?;
         Ok(ChangeResult { duration: took, killed })
