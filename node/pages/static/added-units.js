@@ -44,7 +44,7 @@
       const onShelf = isFresh ? 0 : Number(note.dataset.onShelf);
       const inDrops = isFresh ? 0 : Number(note.dataset.inDrops);
 
-      const isShelved = added < 0 && quantity.value !== "" && "shelves" in note.dataset;
+      const isShelved = added < 0 && /\d/.test(quantity.value) && "shelves" in note.dataset;
       const words = isShelved ? t("script-units-to-shelf", -added) : split(added, onShelf, inDrops);
       if (note.textContent !== words) note.textContent = words;
       takesOver ||= added > onShelf && inDrops > 0;

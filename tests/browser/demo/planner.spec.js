@@ -88,9 +88,10 @@ async function sellAndRerun(newVisitor, device) {
   expect({ presses: counts.presses, fields: counts.fields }).toEqual({ presses: 3, fields: 14 });
   expect(idInUrl(page)).not.toBe(firstId);
   const [first, rerun] = [await readDrop(page, firstId), await readDrop(page, idInUrl(page))];
-  expect(first.items.map(({ sku, stock }) => `${sku} ${stock}`)).toEqual(["S 40", "M 60"]);
+  const units = (drop) => drop.items.map(({ sku, stock }) => `${sku} ${stock}`);
+  expect([...units(first), ...units(rerun)]).toEqual(["S 0", "M 0", "S 40", "M 60"]);
   expect(first.ships_to).toHaveLength(27);
-  expect(rerun).toMatchObject({ status: "live", items: first.items, ships_to: first.ships_to });
+  expect(rerun).toMatchObject({ status: "live", ships_to: first.ships_to });
 }
 
 test("a new creator shares and reruns a drop on a desk", async ({ newVisitor }) => {

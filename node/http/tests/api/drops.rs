@@ -445,3 +445,35 @@ async fn a_change_whose_result_cannot_be_read_is_not_reported_as_failed() {
     let join = late.call("PUT", &format!("/v1/drops/{drop}/waitlist")).json(json!({})).token(&buyer);
     join.send().await.expect_problem(503, "outcome_unknown");
 }
+
+#[tokio::test]
+async fn a_node_that_lags_still_confirms_a_drop_with_early_access() {
+    let node = Node::new();
+    let creator = node.account("ada", "creator").await;
+    let product = node.product(&creator).await.json();
+    node.backend.freeze_reads_for_good();
+
+    let early = json!({"access_code": "LANTERN"});
+    let body =
+        json!({"product_id": product["id"], "stock": 5, "starts_at": "2030-01-01T12:00:00Z", "early_access": early});
+    let drop = node.post("/v1/drops", body).token(&creator).send().await.expect(201).json();
+    assert!(drop["early_drop_id"].is_string(), "{drop}");
+}
+
+#[tokio::test]
+async fn a_renamed_variant_still_lists_the_drop_that_sells_it() {
+    let node = Node::new();
+    let creator = node.account("ada", "creator").await;
+    let product = node.product(&creator).await.text_at("id");
+    let first = json!([{"sku": "Indgo", "stock": 7}]);
+    let second = json!([{"sku": "Indigo", "stock": 2, "from_shelf": 2, "take_over": true, "renamed_from": "Indgo"}]);
+    for items in [first, second] {
+        node.post("/v1/drops", json!({"product_id": product, "items": items})).token(&creator).send().await.expect(201);
+    }
+
+    let shelves = node.get(&format!("/v1/me/shelves?product_ids={product}")).token(&creator).send().await.json();
+    let drops = shelves["items"][0]["counts"][0]["drops"].as_array().unwrap();
+    let mut units: Vec<u64> = drops.iter().map(|drop| drop["units"].as_u64().unwrap()).collect();
+    units.sort_unstable();
+    assert_eq!(units, [2, 5], "{shelves}");
+}

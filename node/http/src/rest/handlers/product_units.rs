@@ -64,8 +64,13 @@ impl UnitCounter {
         Ok(units)
     }
 
-    /// Those of `ids` that are not over, with their unsold units of a variant.
-    pub fn open_drops(&mut self, view: &dyn View, good: &Good, ids: &[DropId]) -> Result<Vec<UnitsInDrop>, FatalError> {
+    /// Those of `ids` that are not over, with their unsold units of a variant under any of its names.
+    pub fn open_drops(
+        &mut self,
+        view: &dyn View,
+        names: &[Good],
+        ids: &[DropId],
+    ) -> Result<Vec<UnitsInDrop>, FatalError> {
         let mut parts = BTreeSet::new();
         for id in ids.iter().take(LISTED_MAX) {
             if let Some(drop) = self.load(view, *id)? {
@@ -77,7 +82,7 @@ impl UnitCounter {
         let mut listed = Vec::new();
         for id in parts.into_iter().rev() {
             let Some(drop) = self.load(view, id)? else { continue };
-            let units = drop.unsold.get(good).copied().unwrap_or_default();
+            let units = names.iter().filter_map(|good| drop.unsold.get(good)).sum();
             if units > 0 && !matches!(drop.phase, Phase::Ended | Phase::Cancelled) {
                 drop.add_to(&mut listed, units);
             }

@@ -45,6 +45,11 @@ pub async fn checked(
 pub fn load_early_units(view: &dyn View, drop: &Drop, stock: &Stock) -> Result<Vec<UnitsElsewhere>, FatalError> {
     let may_get_units = drop.stage() != Stage::Ended && !drop.is_timed_edition();
     let Some(early_id) = drop.early_drop_id.filter(|_| may_get_units) else { return Ok(Vec::new()) };
+    // The reply to a command can be newer than this node's state.
+    if drops::get(view, early_id)?.is_none() {
+        return Ok(Vec::new());
+    }
+
     let counts = stock.0.iter().zip(drops::early_units(view, drop, stock)?).filter(|(_, units)| *units > 0);
     Ok(counts.map(|(item, units)| elsewhere(&item.sku, units, early_id)).collect())
 }

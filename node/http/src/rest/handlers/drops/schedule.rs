@@ -167,6 +167,10 @@ pub(super) async fn schedule(
         Proposal::Single(command) => idempotency.propose(state, context, creator_id, command).await?,
         Proposal::Several(command) => idempotency.propose(state, context, creator_id, command).await?,
     };
+    if scheduled.0.early_drop_id.is_some() {
+        // The drop exists, so a node that stays behind responds without the units of its early access.
+        let _late = state.backend.wait_applied(index.index).await;
+    }
     let details = details_after_change(state, scheduled, product)?;
     let mut shape = details.shape_for_manager(state.now());
     shape.warnings = NewDates::of_new_drop(&details.drop).warnings(&details.drop, details.drop.created_at);

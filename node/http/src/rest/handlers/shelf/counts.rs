@@ -27,6 +27,10 @@ impl<'a> ShelfReader<'a> {
         for counts in in_order_of_variants(product, self.shelves.product(product.id)?) {
             let good = Good { product_id: product.id, variant: counts.variant.clone() };
             is_one_off = is_one_off || self.shelves.is_one_off(&good)?;
+            let former_names = self.shelves.former_names(&good)?;
+            let mut names = vec![good.clone()];
+            names.extend(former_names.iter().map(|name| Good { product_id: product.id, variant: name.clone() }));
+
             let shape = ShelfCount::builder()
                 .maybe_variant(variant_of(&good))
                 .made(counts.made)
@@ -36,8 +40,8 @@ impl<'a> ShelfReader<'a> {
                 .sold(counts.sold)
                 .gone(counts.gone)
                 .needs_check(counts.needs_check)
-                .former_names(self.shelves.former_names(&good)?)
-                .drops(self.drops.open_drops(self.view, &good, &counts.drop_ids)?);
+                .former_names(former_names)
+                .drops(self.drops.open_drops(self.view, &names, &counts.drop_ids)?);
             shapes.push(shape.build());
         }
         Ok(Shelf::builder()
