@@ -145,6 +145,7 @@ test("a potter runs three kilns, sells two pieces at a market and takes one back
   await page.locator("#finder summary", { hasText: "Sold" }).tap();
   await page.locator("#finder").getByRole("checkbox", { name: "Cobalt vase" }).check();
   await button(page, "Add selected").tap();
+  await cell(page, "Quantity", 4).fill("1");
   await button(page, "Publish drop").tap();
   await expect(page.locator("#made-more")).toContainText("Cobalt vase: you have 0. Have you made 1 more?");
   await look(page, "potter-6-another");

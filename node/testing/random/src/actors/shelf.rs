@@ -1,15 +1,21 @@
 //! Sellers move goods to and from their shelf.
 
+use livedrop_proto::rest::drops::DEFAULT_SKU;
 use livedrop_test_shop::euros;
 use serde_json::{Value, json};
 
-use super::publish::{NEW_DROP_PATH, SKU_IN_ROW};
+use super::publish::{ACCESS_CODE, NEW_DROP_PATH, SKU_IN_ROW};
 use super::{Act, Actor};
-use crate::site::Response;
+use crate::people::Person;
+use crate::plan::LEAD_SECONDS;
 use crate::site::html::Form;
+use crate::site::{Response, time_text};
 use crate::steps::{Label, ShelfAction, Sku};
 use crate::view::{DropView, Good};
 use crate::workshop::has_refunded_units_away;
+
+/// Which part of a row's hidden field has what the seller had when the form was shown.
+const SUPPLY_IN_ROW: usize = 7;
 
 impl Actor<'_> {
     pub(super) fn use_shelf(&mut self, drop: &DropView, sku: Sku, action: ShelfAction) -> Option<Act> {
@@ -115,6 +121,34 @@ impl Actor<'_> {
         form.set("item0", &parts.join("\t"));
 
         form.set("ships", "no");
+        self.try_refused_saves(drop.seller, good, &form);
         self.publish_form(drop.seller, form, next)
+    }
+
+    /// Tries two drops with early access that must be refused. The rules of the shelf notice whatever they leave behind.
+    fn try_refused_saves(&self, seller: Person, good: &Good, planned: &Form) {
+        let in_hand = self.memory.workshop.in_hand(self.view, good);
+        let opening = time_text(self.view.now + LEAD_SECONDS);
+
+        // This form has shown one unit more than is left by now.
+        let mut stale = Form { action: planned.action.clone(), fields: planned.fields.clone() };
+        let row = planned.fields.iter().find(|(name, _)| name == "item0").map_or("", |(_, row)| row);
+        let supply = format!("{in_hand} 1 keeps|");
+        let mut parts: Vec<&str> = row.split('\t').collect();
+        parts[SUPPLY_IN_ROW] = &supply;
+        stale.set("item0", &parts.join("\t"));
+        stale.set("item_units0", &(in_hand + 1).to_string());
+        stale.set("press", "stale");
+        for (name, value) in [("access", "early"), ("code", ACCESS_CODE), ("zone", "UTC"), ("start", "later")] {
+            stale.set(name, value);
+        }
+        stale.set("starts", &opening[.."2026-11-17T18:00".len()]);
+        self.site.submit(seller, &stale);
+
+        // The main drop would get its unit, but early access cannot begin after the opening.
+        let item = json!({"sku": DEFAULT_SKU, "stock": 1, "from_shelf": 1, "take_over": true});
+        let early = json!({"access_code": ACCESS_CODE, "starts_at": time_text(self.view.now + 2 * LEAD_SECONDS)});
+        let body = json!({"product_id": good.product_id, "items": [item], "starts_at": opening, "early_access": early});
+        self.site.call(seller, "POST /v1/drops", body);
     }
 }
