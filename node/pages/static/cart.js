@@ -344,7 +344,9 @@
   const submit = (/** @type {SubmitEvent} */ event) => {
     const source = /** @type {HTMLFormElement} */ (event.target);
     const button = /** @type {HTMLButtonElement | null} */ (event.submitter);
-    if (pressed?.offsetParent && source === form() && !button?.name) {
+    // The question hides the dock around the button, so only the button's own style says whether it is still offered.
+    const isOffered = pressed?.isConnected && getComputedStyle(pressed).display !== "none";
+    if (pressed && isOffered && source === form() && !button?.name) {
       event.preventDefault();
       const chosen = pressed;
       setTimeout(() => chosen.click());
