@@ -265,6 +265,8 @@ test("a farm imports 150 varieties with quantities and replaces a rotten one", a
   await planFromShelf(page, "Tuber sale", 3);
   await cell(page, "Quantity", 1).scrollIntoViewIfNeeded();
   await look(page, "farm-2-planner");
+  await page.locator("[data-row-filter]").fill("dahlia 14");
+  await expect(page.locator("#items .piece:visible")).toHaveCount(10);
   const sale = await readDrop(seller, await publish(page));
   expect(quantities(sale)).toEqual(Object.fromEntries(tubers));
   const orderId = await buy(sale, "Dahlia 003");

@@ -145,7 +145,7 @@ test("the planner adds and removes rows in place and uses the local time zone", 
   expect(await readDrop(page, idInUrl(page))).toMatchObject({
     starts_at: `${year}-06-15T09:00:00.000Z`,
     waiting_room: { entrants: 0 },
-    per_customer_limit: 6,
+    per_customer_limit: 1,
     items: [
       { sku: "M", stock: 60 },
       { sku: "Kids", stock: 7 },
