@@ -31,9 +31,9 @@ pub async fn add(
         )));
     }
     if learner {
-        progress
-            .done(node, format!("node {node} has caught up and stays a learner: it serves reads and forwards writes"))
-            .await;
+        // In a large shop, applying the log takes minutes longer than receiving it.
+        let outcome = format!("node {node} has the log and stays a learner: it serves once `status` shows it as ready");
+        progress.done(node, outcome).await;
         return Ok(());
     }
     promote::promote_when_free(members, by, node, progress).await
