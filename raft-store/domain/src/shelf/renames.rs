@@ -3,7 +3,7 @@
 //! Drops keep the name that their buyers saw, and so does the tally that sums them. That tally hands on whatever reaches its
 //! shelf, and readers add the rest of it to the count under the new name.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::types::Tally;
 use super::{Good, Rejection, table};
@@ -44,19 +44,20 @@ pub(super) fn in_drop(
     Ok(())
 }
 
-/// Follows an edit of a product's variants. Where it has as many new names as it has lost, these take over the counts in
-/// their order.
+/// Follows an edit of a product's variants. A name that was typed over another takes over its count. One that is added
+/// elsewhere in the list is a new variant.
 pub(super) fn in_product(tx: &mut Tx, before: &Product, product: &Product) -> Result<(), FatalError> {
     let removed = names_only_in(before, product);
     let added = names_only_in(product, before);
-    if removed.len() == added.len() {
-        for (from, to) in removed.iter().zip(&added) {
+    for (place, old_names) in &removed {
+        let Some(new_names) = added.get(place).filter(|names| names.len() == old_names.len()) else { continue };
+        for (from, to) in old_names.iter().zip(new_names) {
             rename(tx, product, from, to)?;
         }
     }
 
     // A former name that is listed again is a variant of its own.
-    for name in added {
+    for name in added.into_values().flatten() {
         let good = Good { product_id: product.id, variant: name.to_owned() };
         let Some(present) = table::tally(tx, &good)?.renamed_to else { continue };
         table::change_tally(tx, product.creator_id, &good, |tally| tally.renamed_to = None)?;
@@ -67,9 +68,19 @@ pub(super) fn in_product(tx: &mut Tx, before: &Product, product: &Product) -> Re
     Ok(())
 }
 
-fn names_only_in<'a>(product: &'a Product, other: &Product) -> Vec<&'a str> {
+/// Grouped by their place, which is the nearest name before them that both products have.
+fn names_only_in<'a>(product: &'a Product, other: &Product) -> BTreeMap<Option<&'a str>, Vec<&'a str>> {
     let known: BTreeSet<&str> = other.variants().iter().map(|variant| variant.name.as_str()).collect();
-    product.variants().iter().map(|variant| variant.name.as_str()).filter(|name| !known.contains(name)).collect()
+    let mut by_place: BTreeMap<_, Vec<&str>> = BTreeMap::new();
+    let mut place = None;
+    for variant in product.variants() {
+        if known.contains(variant.name.as_str()) {
+            place = Some(variant.name.as_str());
+        } else {
+            by_place.entry(place).or_default().push(&variant.name);
+        }
+    }
+    by_place
 }
 
 /// Returns `false`, and changes nothing, if another count has the new name.
