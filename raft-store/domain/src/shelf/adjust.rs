@@ -43,11 +43,16 @@ pub(crate) fn apply(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Repl
             let away = tally.gone + tally.sold();
             ensure(units > 0, Rejection::BadUnits)?;
             ensure(units <= away, Rejection::NoneAway { away })?;
-            take_back(tx, creator_id, &good, &tally, units)?;
+            let from_buyers = take_back(tx, creator_id, &good, &tally, units)?;
 
             if let Change::Returned { drop_id, .. } = change {
                 ensure(tx.has(Feature::KeptStock), Rejection::NotReady)?;
-                returns::put_on_sale(tx, entry, creator_id, drop_id, &good, units)?;
+                let for_sale = if drop_id.is_some() { units } else { from_buyers };
+                if let Some(drop_id) = drop_id.or(tally.last_sold_in)
+                    && for_sale > 0
+                {
+                    returns::put_on_sale(tx, entry, creator_id, drop_id, &good, for_sale)?;
+                }
             }
         }
         Change::MadeMore { units } => {
@@ -96,8 +101,8 @@ fn has_variant(product: &Product, name: &str) -> bool {
 }
 
 /// Puts units on the shelf, and remembers those that a later refund could restock a second time. They are taken to
-/// be refunded ones first, then gone ones, and last those of orders without a refund.
-fn take_back(tx: &mut Tx, creator: AccountId, good: &Good, before: &Tally, units: u64) -> Result<(), FatalError> {
+/// be refunded ones first, then gone ones, and last those of orders without a refund. Returns how many were not gone.
+fn take_back(tx: &mut Tx, creator: AccountId, good: &Good, before: &Tally, units: u64) -> Result<u64, FatalError> {
     let mut unrefunded = units.saturating_sub(before.gone);
     let mut sold_in = None;
     let mut refunded = 0;
@@ -120,7 +125,8 @@ fn take_back(tx: &mut Tx, creator: AccountId, good: &Good, before: &Tally, units
             tally.unrefunded += unrefunded;
             tally.unrefunded_in = sold_in;
         }
-    })
+    })?;
+    Ok(units - before.gone.min(units - refunded))
 }
 
 /// Rejects: `NoneFree`, `InCart`, `BeingPaid`.

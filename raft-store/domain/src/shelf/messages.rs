@@ -59,8 +59,9 @@ pub enum Change {
     Returned {
         #[n(0)]
         units: u64,
+        /// Absent for the drop that sold last. Units that were gone then stay on the shelf.
         #[n(1)]
-        drop_id: DropId,
+        drop_id: Option<DropId>,
     },
 }
 

@@ -56,7 +56,7 @@ fn uses_of_the_shelf_keep_their_bytes() {
         ("sold elsewhere", Change::SoldElsewhere { units: 1, cancels_holds: true }),
         ("came back", Change::CameBack { units: 2 }),
         ("counted", Change::Counted { units: 3, expected: Some(4) }),
-        ("returned", Change::Returned { units: 5, drop_id: DROP }),
+        ("returned", Change::Returned { units: 5, drop_id: Some(DROP) }),
     ];
     check("shelf-changes.txt", changes);
 

@@ -128,11 +128,16 @@ fn checked_change(state: &AppState, body: &ShelfChange) -> Result<Change, Proble
 
     match body.kind {
         ShelfChangeKind::SoldElsewhere => Ok(Change::SoldElsewhere { units, cancels_holds: body.cancel_hold }),
-        ShelfChangeKind::CameBack => match body.drop_id.as_deref().map(super::drops::parse_id).transpose()? {
+        ShelfChangeKind::CameBack => {
+            let named = body.drop_id.as_deref().filter(|id| *id != ShelfChange::LAST_DROP);
+            let drop_id = named.map(super::drops::parse_id).transpose()?;
+
             // Until an upgrade is finished the units stay on the shelf, which the response shows.
-            Some(drop_id) if state.is_active(Feature::KeptStock) => Ok(Change::Returned { units, drop_id }),
-            _ => Ok(Change::CameBack { units }),
-        },
+            if body.drop_id.is_some() && state.is_active(Feature::KeptStock) {
+                return Ok(Change::Returned { units, drop_id });
+            }
+            Ok(Change::CameBack { units })
+        }
         ShelfChangeKind::MadeMore => Ok(Change::MadeMore { units }),
         ShelfChangeKind::Counted => Ok(Change::Counted { units, expected: body.expected }),
         _ => Err(Problem::field("/kind", text("field-is-out-of-range"))),

@@ -87,9 +87,10 @@ async fn send(context: &RequestContext, product_id: &str, form: &ShelfForm) -> R
     let Ok(units) = form.units.as_deref().map(input::parse_count).transpose() else {
         return Ok(Some(Refusal { message: t("shelf-error-number").to_owned(), is_held: false }));
     };
+    let sold_in = form.drop.as_deref().unwrap_or(ShelfChange::LAST_DROP);
     let change = ShelfChange::builder()
         .kind(form.kind)
-        .maybe_drop_id(form.drop.as_deref().filter(|_| form.kind == ShelfChangeKind::CameBack))
+        .maybe_drop_id((form.kind == ShelfChangeKind::CameBack).then_some(sold_in))
         .variant(form.variant.as_str())
         .maybe_units(units)
         .maybe_expected(form.expected)

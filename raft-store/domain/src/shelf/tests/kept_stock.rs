@@ -103,11 +103,35 @@ fn returned_unit_goes_on_sale_while_its_drop_is_open() {
     let mut machine = shop(plain(1, 2));
     machine.paid(1, 1, 1);
     machine.paid(2, 2, 1);
-    let returned = Change::Returned { units: 1, drop_id: FIRST };
+    let returned = Change::Returned { units: 1, drop_id: Some(FIRST) };
 
     adjust(&mut machine, returned).unwrap();
     assert_eq!(counts(&machine), "1 available, 1 sold");
     end(&mut machine, 1);
     adjust(&mut machine, returned).unwrap();
     assert_eq!(counts(&machine), "2 on the shelf");
+}
+
+#[test]
+fn return_without_a_drop_goes_to_the_one_that_sold_last_unless_it_was_gone() {
+    let mut machine = shop(plain(1, 2));
+    machine.paid(1, 1, 1);
+    adjust(&mut machine, Change::SoldElsewhere { units: 1, cancels_holds: false }).unwrap();
+    let returned = Change::Returned { units: 1, drop_id: None };
+
+    adjust(&mut machine, returned).unwrap();
+    assert_eq!(counts(&machine), "1 on the shelf, 1 sold");
+    adjust(&mut machine, returned).unwrap();
+    assert_eq!(counts(&machine), "1 on the shelf, 1 available");
+}
+
+#[test]
+fn size_that_is_added_elsewhere_in_the_list_gets_no_count_of_a_removed_one() {
+    let mut machine = shop(Schedule { items: sizes(7), ..drop(1) });
+    end(&mut machine, 1);
+    edit_product(&mut machine, Some(&["M", "L"]), None);
+
+    edit_product(&mut machine, Some(&["L", "XL"]), None);
+    assert_eq!(counts_of(&machine, "XL"), "");
+    assert_eq!(counts_of(&machine, "M"), "7 on the shelf");
 }

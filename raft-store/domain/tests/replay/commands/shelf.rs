@@ -24,7 +24,7 @@ fn adjustment() -> impl Strategy<Value = Command> {
     let change = prop_oneof![
         3 => (0..5_u64, any::<bool>()).prop_map(|(units, cancels_holds)| Change::SoldElsewhere { units, cancels_holds }),
         2 => (0..4_u64).prop_map(|units| Change::CameBack { units }),
-        1 => (0..3_u64, drop_id()).prop_map(|(units, drop_id)| Change::Returned { units, drop_id }),
+        1 => (0..3_u64, proptest::option::of(drop_id())).prop_map(|(units, drop_id)| Change::Returned { units, drop_id }),
         1 => (0..3_u64).prop_map(|units| Change::MadeMore { units }),
         1 => (0..3_u64, option::of(0..3_u64)).prop_map(|(units, expected)| Change::Counted { units, expected }),
     ];
