@@ -46,6 +46,8 @@ pub struct DropParams {
     saved: Option<String>,
     /// A form was submitted whose items are in this drop already.
     published: Option<String>,
+    /// The drop was saved, but perhaps not the new description of one of its products.
+    undescribed: Option<String>,
     #[serde(default)]
     show: String,
 }
@@ -113,6 +115,7 @@ pub async fn show(
     let uncorrected_url = if params.saved.as_deref() == Some("rates") { orders.list_url() } else { None };
     let feedback = params.created.map(|_| t("watch-created")).or(params.saved.map(|_| t("form-saved")));
     let feedback = feedback.or(params.published.map(|_| t("items-published-before")));
+    let feedback = params.undescribed.map(|_| t("planner-undescribed")).or(feedback);
     Page::render(&DropPage {
         frame: context.frame(),
         name: drop_name(&drop),

@@ -211,6 +211,22 @@ async fn a_row_has_its_description_its_shipping_and_the_cover() {
 }
 
 #[tokio::test]
+async fn a_refused_drop_leaves_the_descriptions_of_its_products() {
+    let shop = sample_shop().await;
+    add_clothes(&shop).await;
+    let mut mira = Browser::signed_in(&shop, "mira").await;
+    let page = mira.get(&format!("{TABLE}&pick=prd_cap&pick=prd_tee")).await;
+    let before = shop.get("", "/v1/products/prd_tee").await;
+    shop.call("mira", "DELETE /v1/products/prd_cap", json!(null)).await;
+
+    let items = [("item_units0", "9"), ("item_units1", "4"), ("item_description1", "Cotton"), ("ships", "no")];
+    let refused = fill(&mut mira, &page, PLANNER, &items).await;
+    assert_eq!(shop.count_requests("POST /v1/drops"), 1, "{}", refused.text);
+    assert_eq!(refused.status, StatusCode::UNPROCESSABLE_ENTITY);
+    assert_eq!(shop.get("", "/v1/products/prd_tee").await, before);
+}
+
+#[tokio::test]
 async fn items_are_edited_until_the_opening_and_no_older_form_wipes_their_terms() {
     let shop = sample_shop().await;
     add_kiln(&shop, Some(LATER)).await;

@@ -123,6 +123,7 @@ planner-error-zone = Gib eine Zeitzone wie Europe/Berlin oder UTC ein.
 planner-error-code = Verwende 6 bis 64 Zeichen.
 planner-error-no-access = Gib einen Zugangscode ein.
 planner-error-sent-before = Dieses Formular wurde schon mit anderen Angaben gesendet. Prüfe deine Drops und veröffentliche erneut, wenn du einen weiteren willst.
+planner-undescribed = Dein Drop ist gespeichert, eine neue Beschreibung aber vielleicht nicht. Prüfe sie auf der Seite des Produkts.
 planner-error-changed = Dieser Drop wurde inzwischen geändert. Speichere erneut, um seine Angaben durch diese zu ersetzen.
 planner-error-opened = Es wurde nichts gespeichert: Dieser Drop ist inzwischen gestartet, daher lassen sich nur diese Regeln ändern.
 planner-error-entrants = Nichts wurde gespeichert: Im Warteraum warten schon Leute. Behalte den Warteraum, den Schutz, ob es ein Limit gibt, und alle Artikel in ihrer Reihenfolge, jeden mit einer Menge. Preise und Termine kannst du ändern, Bestand und Artikel auf der Seite des Drops ergänzen.

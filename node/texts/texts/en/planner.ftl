@@ -126,6 +126,7 @@ planner-error-zone = Enter a time zone such as Europe/London or UTC.
 planner-error-code = Use 6 to 64 characters.
 planner-error-no-access = Enter an access code.
 planner-error-sent-before = This form was submitted before with other values. Check your drops, then publish again if you want another one.
+planner-undescribed = Your drop is saved, but a new description may not be. Check it on the product's page.
 planner-error-changed = This drop changed while you were editing. Save again to replace its values with these.
 planner-error-opened = Nothing was saved: this drop has opened in the meantime, so only these rules can change.
 planner-error-entrants = Nothing was saved: people have joined the waiting room. Keep the room, the protection, whether there is a limit, and all items in their order, each with a quantity. Prices and dates can change, and the drop's page adds stock and items.

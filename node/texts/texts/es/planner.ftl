@@ -126,6 +126,7 @@ planner-error-zone = Escribe una zona horaria como Europe/Madrid o UTC.
 planner-error-code = Usa de 6 a 64 caracteres.
 planner-error-no-access = Escribe un código de acceso.
 planner-error-sent-before = Este formulario ya se envió con otros datos. Revisa tus drops y publica de nuevo si quieres otro.
+planner-undescribed = Tu drop está guardado, pero puede que una descripción nueva no. Revísala en la página del producto.
 planner-error-changed = Este drop cambió mientras lo editabas. Guarda de nuevo para sustituir sus datos por estos.
 planner-error-opened = No se guardó nada: este drop ya empezó, así que solo se pueden cambiar estas reglas.
 planner-error-entrants = No se ha guardado nada: ya hay gente en la sala de espera. Mantén la sala, la protección, si hay o no límite y todos los artículos en su orden, cada uno con una cantidad. Puedes cambiar precios y fechas, y añadir existencias y artículos en la página del drop.

@@ -123,6 +123,7 @@ planner-error-zone = Saisissez un fuseau horaire comme Europe/Paris ou UTC.
 planner-error-code = Utilisez de 6 à 64 caractères.
 planner-error-no-access = Saisissez un code d’accès.
 planner-error-sent-before = Ce formulaire a déjà été envoyé avec d'autres valeurs. Vérifiez vos drops, puis publiez à nouveau si vous en voulez un autre.
+planner-undescribed = Votre drop est enregistré, mais peut-être pas une nouvelle description. Vérifiez-la sur la page du produit.
 planner-error-changed = Ce drop a changé entre-temps. Enregistrez à nouveau pour remplacer ses valeurs par celles-ci.
 planner-error-opened = Rien n'a été enregistré : ce drop a ouvert entre-temps, seules ces règles sont donc modifiables.
 planner-error-entrants = Rien n’a été enregistré : des personnes sont déjà dans la salle d’attente. Gardez la salle, la protection, la présence ou non d’une limite et tous les articles dans leur ordre, chacun avec une quantité. Les prix et les dates peuvent changer, et la page du drop permet d’ajouter du stock et des articles.

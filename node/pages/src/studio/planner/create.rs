@@ -22,7 +22,7 @@ use super::rerun::Original;
 use super::sources::{self, PICK, WHOLE_SHELF};
 use super::stock::{Stock, units};
 use super::summary::Summary;
-use super::{drafts, page, repeat, shelf, variants};
+use super::{descriptions, drafts, page, repeat, shelf, variants};
 use crate::forms::form::UploadForm;
 use crate::render::layout::Page;
 use crate::serving::error_page::PageError;
@@ -151,7 +151,8 @@ pub async fn create(context: RequestContext, UploadForm { fields, files, .. }: U
     } else if !is_unfinished {
         counts.check(&mut checker);
         if let Some(drop) = publish(&context, &mut checker, original.as_ref()).await? {
-            return Ok(Page::redirect(&format!("/studio/drops/{}?created=1", drop.id)));
+            let url = format!("/studio/drops/{}?created=1", drop.id);
+            return Ok(Page::redirect(&descriptions::save(&context, &form.items, url).await));
         }
     }
 
@@ -198,7 +199,7 @@ fn plan(context: &RequestContext, checker: &mut Checker, product: Option<&Produc
         checker.check_edition();
     }
     let stock = checker.listing(&[]);
-    let is_plain = variants::plain(&stock.main).is_some();
+    let plain_items = variants::plain(&stock.main);
     let first = stock.main.iter().find(|item| item.stock != Some(0));
     let rates = checker.shipping();
     let times = checker.times();
@@ -210,7 +211,8 @@ fn plan(context: &RequestContext, checker: &mut Checker, product: Option<&Produc
     checker.check_time_for_runners_up(round_at, times.ends, offer_seconds);
     let price = first.and_then(|first| first.price.clone());
     let product = product.filter(|product| first.is_some_and(|first| first.product_id.as_ref() == Some(&product.id)));
-    options.price = price.filter(|price| !is_plain || product.is_none_or(|product| *price != product.price));
+    options.price =
+        price.filter(|price| plain_items.is_none() || product.is_none_or(|product| *price != product.price));
     options.cover_sku.clone_from(&stock.cover);
     options.cart = form.has_cart(stock.rows.len()).then_some(true);
     options.pickup = checker.pickup(&[]);
@@ -229,7 +231,7 @@ fn plan(context: &RequestContext, checker: &mut Checker, product: Option<&Produc
         .with_options(options);
     main.low_stock_threshold = units(&stock.main) / 10;
     main.cover_sku.take_if(|sku| stock.main.iter().all(|item| item.sku != *sku));
-    main.drop_items = variants::plain(&stock.main).or_else(|| Some(stock.main.clone()));
+    main.drop_items = Some(plain_items.unwrap_or_else(|| stock.main.clone()));
 
     // A start in the past opens the drop at once. Without it no time would name the zone, in which receipts are dated.
     let needs_zone = [times.starts, times.draws, times.ends].iter().all(Option::is_none) && form.zone() != "UTC";

@@ -3,7 +3,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::hash::{DefaultHasher, Hash, Hasher};
 
+use livedrop_proto::rest::models::ChangeProduct;
+
+use super::drafts;
 use super::items::{Cell, ItemRow, Origin};
+use crate::serving::request_context::RequestContext;
 
 /// What the unchanged descriptions may add to a form, in bytes. A form with more than a mebibyte is refused.
 const CARRIED_BYTES_MAX: usize = 300_000;
@@ -26,6 +30,27 @@ impl ItemRow {
     pub fn new_description(&self) -> Option<&str> {
         Some(self.get(Cell::Description)).filter(|typed| self.has_description && digest(typed) != self.described)
     }
+}
+
+/// The first row of each product that has a new description, with its index.
+pub fn edited(rows: &[ItemRow]) -> impl Iterator<Item = (usize, &ItemRow)> {
+    let mut seen = BTreeSet::new();
+    let firsts = rows.iter().enumerate().filter(move |(_, row)| !row.product.is_empty() && seen.insert(&row.product));
+    firsts.filter(|(_, row)| row.new_description().is_some())
+}
+
+/// Saves the new descriptions of published products, and returns `next_url`, which says so if one is missing. They are
+/// public at once, so this follows the drop: a refused form must change nothing.
+pub async fn save(context: &RequestContext, rows: &[ItemRow], next_url: String) -> String {
+    let mut changes = Vec::new();
+    for (_, row) in edited(rows).filter(|(_, row)| row.origin == Origin::Catalog) {
+        let change = ChangeProduct::builder().maybe_description(row.new_description()).build();
+        changes.push((row.product.as_str(), change));
+    }
+    if changes.is_empty() || drafts::change_all(context, changes).await.is_ok_and(|failed| failed.is_empty()) {
+        return next_url;
+    }
+    format!("{next_url}&undescribed=1")
 }
 
 /// Gives each row the description of its product, which is submitted only once.

@@ -18,6 +18,7 @@ use livedrop_texts::t;
 use serde_json::json;
 
 use super::check::Checker;
+use super::descriptions;
 use super::items::{Cell, Origin};
 use super::stock::Stock;
 use crate::forms::form::UploadForm;
@@ -66,7 +67,7 @@ async fn load(context: &RequestContext, id: &str) -> Result<Option<Product>, Pag
 }
 
 /// Returns the changes that were refused.
-async fn change_all(
+pub async fn change_all(
     context: &RequestContext,
     changes: Vec<(&str, ChangeProduct)>,
 ) -> Result<Vec<FailedItem>, PageError> {
@@ -76,8 +77,8 @@ async fn change_all(
     Ok(context.api().request(op::ApplyProductBatch::new(batch)).send().await?.failed)
 }
 
-/// Gives the drafts the names, prices and variants of their rows, and all products their new descriptions, in one
-/// request. Records what is refused.
+/// Gives the drafts the names, prices, variants and descriptions of their rows, in one request. Records what is refused.
+/// Buyers see none of that if the drop is then refused.
 pub async fn complete(context: &RequestContext, checker: &mut Checker<'_>, stock: &Stock) -> Result<(), PageError> {
     let rows = &checker.form.items;
     let items = stock.by_row();
@@ -96,10 +97,8 @@ pub async fn complete(context: &RequestContext, checker: &mut Checker<'_>, stock
             item.variant.as_deref().map(|name| NewVariant::builder().name(name).maybe_price(own_price).build());
         change.variants.get_or_insert_default().extend(variant);
     }
-    for &first in firsts.values().filter(|first| !rows[**first].product.is_empty()) {
-        if let Some(description) = rows[first].new_description() {
-            by_row.entry(first).or_default().description = Some(description.to_owned());
-        }
+    for (first, row) in descriptions::edited(rows).filter(|(_, row)| row.origin != Origin::Catalog) {
+        by_row.entry(first).or_default().description = row.new_description().map(str::to_owned);
     }
     if by_row.is_empty() {
         return Ok(());

@@ -22,7 +22,7 @@ use super::rates::Rates;
 use super::shelf;
 use super::sources;
 use super::stock::{Stock, units};
-use super::{defaults, drafts, item_rates, opened, page, turns, variants};
+use super::{defaults, descriptions, drafts, item_rates, opened, page, turns, variants};
 use crate::forms::form::UploadForm;
 use crate::render::layout::Page;
 use crate::serving::error_page::PageError;
@@ -113,9 +113,9 @@ pub async fn save(
     let has_new_rates =
         change.shipping_rates.is_some() || change.tax_percent.is_some() || change.reduced_tax_percent.is_some();
     let corrects_rates = !is_upcoming && (has_new_rates || !item_changes.is_empty());
-    let saved = Page::redirect(&format!("/studio/drops/{id}?saved={}", if corrects_rates { "rates" } else { "1" }));
+    let saved_url = format!("/studio/drops/{id}?saved={}", if corrects_rates { "rates" } else { "1" });
     if change == ChangeDrop::default() && !has_stale_items {
-        return Ok(saved);
+        return Ok(Page::redirect(&descriptions::save(&context, &form.items, saved_url).await));
     }
 
     // A value that the drop had when the form was filled in would look like a change.
@@ -137,7 +137,7 @@ pub async fn save(
             {
                 tracing::warn!(%error, "corrected rates were not saved as defaults");
             }
-            return Ok(saved);
+            return Ok(Page::redirect(&descriptions::save(&context, &form.items, saved_url).await));
         }
         Some(Err(error)) if error.code() == Some(code::HAS_ENTRANTS) => errors.add_general(t("planner-error-entrants")),
         // The API blames the closing, although it is the start or the end that has moved.

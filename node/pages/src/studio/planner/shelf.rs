@@ -145,6 +145,7 @@ impl Counts {
             }
 
             // A form that is sent again finds its own units free in a drop, so only the shelf tells that she has more.
+            // Of a variant that she has not seen yet, everything counts.
             let is_unseen = row.shelf.is_unseen && shown.kind == Kind::Keeps;
             let known = if is_unseen { supply.at_hand() } else { supply.on_shelf };
             if known > shown.at_hand() || (shown.kind == Kind::Fresh && supply.kind == Kind::Keeps) {
