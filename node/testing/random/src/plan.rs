@@ -26,7 +26,7 @@ pub struct Plan {
     pub has_shares: bool,
     pub hold_seconds: u32,
     pub ships: bool,
-    /// Whether the second item has its own shipping amount, and the third needs no shipping.
+    /// Whether the second item has its own shipping amount, the third needs no shipping, and the fourth is a download.
     pub has_item_shipping: bool,
     pub pickup_place: Option<&'static str>,
     pub has_tax: bool,

@@ -124,6 +124,14 @@ pub enum Manage {
     DuplicateInStudio {
         copy: Label,
     },
+    /// The same, and she corrects the spelling of each size.
+    RespellInStudio {
+        copy: Label,
+    },
+    /// Ticks in the studio that the product of this item is made fresh.
+    TickFresh {
+        sku: Sku,
+    },
     /// Repeats a drop for the first time, and says that everything in its series is made fresh.
     DuplicateFresh {
         copy: Label,
@@ -271,9 +279,17 @@ impl Manage {
             | Manage::RunAgainInStudio { copy }
             | Manage::Duplicate { copy }
             | Manage::DuplicateFresh { copy }
-            | Manage::DuplicateInStudio { copy } => Some(*copy),
+            | Manage::DuplicateInStudio { copy }
+            | Manage::RespellInStudio { copy } => Some(*copy),
             _ => None,
         }
+    }
+
+    pub fn is_copy_in_studio(&self) -> bool {
+        matches!(
+            self,
+            Manage::RunAgainInStudio { .. } | Manage::DuplicateInStudio { .. } | Manage::RespellInStudio { .. }
+        )
     }
 }
 

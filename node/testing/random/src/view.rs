@@ -24,6 +24,8 @@ use crate::steps::{Label, SKUS, Sku, Step, Which};
 /// Every story begins in this month, and ends in this year.
 pub const FIRST_MONTH: &str = "2026-11";
 pub const YEAR: &str = "2026";
+/// A new name of a size is its first one, followed by this and the label of the drop that renamed it.
+pub const RESPELLING: char = '~';
 
 #[derive(Debug, Default, PartialEq)]
 pub struct View {
@@ -262,7 +264,9 @@ impl DropView {
                 Some(details) => details.variant.clone(),
                 None => Some(item.sku.clone()),
             };
-            self.variants.extend(variant.map(|variant| (item.sku.clone(), variant)));
+            if let Some(first_name) = variant.as_deref().and_then(|name| name.split(RESPELLING).next()) {
+                self.variants.insert(item.sku.clone(), first_name.to_owned());
+            }
         }
     }
 
@@ -356,14 +360,14 @@ impl DropView {
 
     /// Whether the order has an item that needs no shipping, and is therefore picked up.
     pub fn requires_pickup(&self, order: &OrderView) -> bool {
-        let is_never_shipped = |sku: &str| self.details(sku).is_some_and(|item| item.no_shipping);
+        let is_never_shipped = |sku: &str| self.details(sku).is_some_and(|item| item.no_shipping && !item.download);
         self.pickup.is_some() && order.lines.iter().any(|line| is_never_shipped(&line.sku))
     }
 
     /// Whether the item is never shipped, and the last pickup time is over at this second.
     pub fn lacks_pickup_time(&self, sku: &str, now: i64) -> bool {
         let last = self.pickup.as_ref().and_then(|pickup| pickup.slots.last());
-        self.details(sku).is_some_and(|item| item.no_shipping)
+        self.details(sku).is_some_and(|item| item.no_shipping && !item.download)
             && last.is_some_and(|slot| seconds_of(&slot.ends_at) <= now)
     }
 

@@ -14,11 +14,13 @@ pub struct Workshop {
     /// Timed editions are made to order, and have no count.
     pub counts: BTreeMap<Good, Count>,
     /// The main drops that were run again, repeat another, or have a fresh product.
-    pub runs: BTreeSet<Label>,
+    runs: BTreeSet<Label>,
     /// The main drops whose leftovers are thrown away.
     fresh: BTreeSet<Label>,
     /// The main drops in which that is so for only one product, with its id.
     fresh_products: BTreeMap<Label, String>,
+    /// The ids of the products that are fresh in all their drops.
+    ticked: BTreeSet<String>,
     /// The main drops that got units from the shelf.
     supplied: BTreeSet<Label>,
 }
@@ -66,7 +68,15 @@ impl Workshop {
     }
 
     fn is_fresh_in(&self, main: Label, good: &Good) -> bool {
-        self.fresh.contains(&main) || self.fresh_products.get(&main) == Some(&good.product_id)
+        self.ticked.contains(&good.product_id)
+            || self.fresh.contains(&main)
+            || self.fresh_products.get(&main) == Some(&good.product_id)
+    }
+
+    /// Whether the seller has said what is fresh in a drop, if only by running it again.
+    pub fn has_answer(&self, drop: &DropView) -> bool {
+        self.runs.contains(&drop.label)
+            || drop.items.iter().any(|item| self.ticked.contains(drop.product_of(&item.sku)))
     }
 
     pub fn is_one_off(&self, view: &View, good: &Good) -> bool {
@@ -137,6 +147,7 @@ impl Workshop {
                 self.runs.insert(drop.label);
                 self.fresh_products.insert(drop.label, good(sku).product_id);
             }
+            Manage::TickFresh { sku } => _ = self.ticked.insert(good(sku).product_id),
             Manage::AddItem { sku } => self.count(&good(sku)).made += 1,
             Manage::AddEarlyAccess { skus, .. } => {
                 let goods: Vec<Good> =
@@ -198,7 +209,7 @@ impl Workshop {
         if matches!(action, Manage::RunAgain { .. }) {
             return;
         }
-        let is_in_studio = matches!(action, Manage::RunAgainInStudio { .. } | Manage::DuplicateInStudio { .. });
+        let is_in_studio = action.is_copy_in_studio();
 
         let mut batches = Vec::new();
         for item in &copy.items {

@@ -21,9 +21,11 @@ impl Actor<'_> {
             Manage::RunAgain { copy } => self.run_again(drop, *copy),
             Manage::RunAgainInStudio { copy } => self.copy_in_studio(drop, *copy, Quantities::FilledIn)?,
             Manage::Duplicate { copy } => self.duplicate(drop, *copy, false),
-            Manage::DuplicateFresh { .. } if self.memory.workshop.runs.contains(&drop.label) => return None,
+            Manage::DuplicateFresh { .. } if self.memory.workshop.has_answer(drop) => return None,
             Manage::DuplicateFresh { copy } => self.duplicate(drop, *copy, true),
             Manage::DuplicateInStudio { copy } => self.copy_in_studio(drop, *copy, Quantities::InHand)?,
+            Manage::RespellInStudio { copy } => self.copy_in_studio(drop, *copy, Quantities::InHandRespelled)?,
+            Manage::TickFresh { sku } => self.tick_fresh(drop, sku)?,
             Manage::MarkFresh { sku } => self.mark_fresh(drop, sku)?,
             Manage::SetMessage { sku } => self.set_message(drop, sku)?,
             Manage::AddCart if drop.has_cart() || drop.family != drop.label => return None,
@@ -153,7 +155,7 @@ impl Actor<'_> {
 
     fn mark_fresh(&self, drop: &DropView, sku: Sku) -> Option<Act> {
         drop.item(sku)?;
-        if drop.family != drop.label || drop.is_timed_edition() || self.memory.workshop.runs.contains(&drop.label) {
+        if drop.family != drop.label || drop.is_timed_edition() || self.memory.workshop.has_answer(drop) {
             return None;
         }
 

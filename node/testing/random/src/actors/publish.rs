@@ -10,7 +10,7 @@ use crate::plan::{LEAD_SECONDS, Plan, Turn};
 use crate::site::html::Form;
 use crate::site::{Response, time_text};
 use crate::steps::{Label, SKUS, Sku};
-use crate::view::{DropView, Good};
+use crate::view::{DropView, Good, RESPELLING};
 
 pub const ACCESS_CODE: &str = "LANTERN";
 pub(super) const NEW_DROP_PATH: &str = "/studio/drops/new";
@@ -28,6 +28,8 @@ const TAX_CLASSES: [&str; SKUS.len()] = ["reduced", "standard", "reduced", "unta
 pub(super) enum Quantities {
     FilledIn,
     InHand,
+    /// She also types a new name over each size.
+    InHandRespelled,
 }
 
 impl Actor<'_> {
@@ -54,6 +56,7 @@ impl Actor<'_> {
                 match items.len() {
                     1 => new["postage"] = euros(700),
                     2 => new["no_shipping"] = json!(true),
+                    3 => new["download"] = json!(true),
                     _ => {}
                 }
             }
@@ -208,13 +211,22 @@ impl Actor<'_> {
         let mut form = Form::with_action(&planner.text, NEW_DROP_PATH)?;
         for (index, sku) in skus_of_rows(&form).into_iter().enumerate() {
             let good = self.view.good(original.label, &sku);
-            if quantities == Quantities::InHand && !workshop.is_fresh(self.view, &good) {
+            if quantities != Quantities::FilledIn && !workshop.is_fresh(self.view, &good) {
                 form.set(&format!("item_units{index}"), &workshop.in_hand(self.view, &good).to_string());
+            }
+            if quantities == Quantities::InHandRespelled
+                && let Some(size) = &good.variant
+            {
+                form.set(&format!("item_variant{index}"), &format!("{size}{RESPELLING}{}", copy.0));
             }
         }
 
         let page = self.publish_form(seller, form, copy)?;
-        let what = if quantities == Quantities::FilledIn { "what is filled in" } else { "what she has in hand" };
+        let what = match quantities {
+            Quantities::FilledIn => "what is filled in",
+            Quantities::InHand => "what she has in hand",
+            Quantities::InHandRespelled => "what she has in hand and new names for its sizes",
+        };
         let sentence = format!("{seller} runs {} again in the studio, with {what}, as {copy}", original.label);
         Some(Act::answered(sentence, &page))
     }

@@ -72,6 +72,20 @@ impl Actor<'_> {
         Some(Act::answered(format!("Of the {sku} of {}, {} {does}", drop.label, drop.seller), &response))
     }
 
+    pub(super) fn tick_fresh(&self, drop: &DropView, sku: Sku) -> Option<Act> {
+        drop.item(sku)?;
+        let good = self.view.good(drop.label, sku);
+        if drop.is_timed_edition() || self.memory.workshop.is_fresh(self.view, &good) {
+            return None;
+        }
+
+        let path = format!("/studio/products/{}", good.product_id);
+        let mut form = Form::with_action(&self.site.open_page(drop.seller, &path).text, &path)?;
+        form.set("fresh", "on");
+        let sentence = format!("{} ticks that the {sku} of {} is made fresh", drop.seller, drop.label);
+        Some(Act::answered(sentence, &self.site.submit(drop.seller, &form)))
+    }
+
     /// Whether the seller could say afterwards what has become of the goods.
     fn suits(&self, good: &Good, action: ShelfAction) -> bool {
         let workshop = &self.memory.workshop;

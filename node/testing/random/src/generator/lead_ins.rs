@@ -12,6 +12,7 @@ pub(super) fn lead_in(rng: &mut Rng, view: &View, step: &Step) -> Option<Step> {
             let sku = rng.any(drop.skus())?;
             let action = match action {
                 Manage::Duplicate { .. } | Manage::DuplicateInStudio { .. } | Manage::End => Manage::MarkFresh { sku },
+                Manage::RunAgainInStudio { .. } | Manage::SaveTable { .. } => Manage::TickFresh { sku },
                 Manage::Rebrand | Manage::Write { .. } | Manage::RefundItem { .. } => Manage::SetMessage { sku },
                 Manage::AddItem { .. } | Manage::Restock { .. } | Manage::RaiseLimit => Manage::AddCart,
                 _ => return None,

@@ -15,7 +15,7 @@ pub(super) const MOVES: &[Move] = &[
     Move { weight: 10, make: publish },
     Move { weight: 10, make: add_early_access },
     Move { weight: 5, make: copy },
-    Move { weight: 2, make: copy_in_studio },
+    Move { weight: 4, make: copy_in_studio },
     Move { weight: 2, make: cancel_unopened },
     Move { weight: 4, make: change_stock },
     Move { weight: 6, make: use_shelf },
@@ -156,7 +156,9 @@ fn move_draw(scene: &mut Scene) -> Option<Step> {
 fn copy_in_studio(scene: &mut Scene) -> Option<Step> {
     let original = scene.drop(|_| true).filter(|_| open_drops(scene) < OPEN_DROPS_MAX)?;
     let copy = scene.new_label();
-    manage(original, scene.rng().one_of(&[Manage::RunAgainInStudio { copy }, Manage::DuplicateInStudio { copy }]))
+    let actions =
+        [Manage::RunAgainInStudio { copy }, Manage::DuplicateInStudio { copy }, Manage::RespellInStudio { copy }];
+    manage(original, scene.rng().one_of(&actions))
 }
 
 /// Cancels early access before its start.

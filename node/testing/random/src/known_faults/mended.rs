@@ -15,6 +15,8 @@ pub const MENDED_FAULTS: &[fn() -> Vec<Step>] = &[
     drop_is_run_again_twice,
     early_access_is_cancelled,
     menu_is_duplicated,
+    sizes_are_respelled_while_on_sale,
+    piece_comes_back_while_somebody_waits,
     shipped_piece_of_a_cancelled_drop_is_run_again,
     subscriber_buys_the_only_piece,
     price_is_wrong,
@@ -282,6 +284,28 @@ fn menu_is_duplicated() -> Vec<Step> {
         publish(Plan { pickup_place: Some("the market"), ..pieces() }),
         manage(Manage::EndIn { seconds: 3_600 }),
         manage(Manage::DuplicateInStudio { copy: B }),
+    ]
+}
+
+fn sizes_are_respelled_while_on_sale() -> Vec<Step> {
+    let items = vec![PlannedItem { stock: 5, ..PlannedItem::ONE_OFF }; 2];
+    vec![
+        publish(Plan { items, has_sizes: true, ..Plan::default() }),
+        order(Ann, "mug"),
+        manage(Manage::RespellInStudio { copy: B }),
+        ann_checks_out(Checkout::Cancel),
+        manage(Manage::End),
+        Step::Manage { drop: B, action: Manage::RespellInStudio { copy: Label('C') } },
+    ]
+}
+
+fn piece_comes_back_while_somebody_waits() -> Vec<Step> {
+    vec![
+        publish(pieces()),
+        order(Ann, "mug"),
+        ann_pays(A),
+        visit(Ben, Visit::JoinWaitlist { sku: "mug", units: 1 }),
+        manage(Manage::Shelf { sku: "mug", action: ShelfAction::TakeBack { in_studio: true } }),
     ]
 }
 

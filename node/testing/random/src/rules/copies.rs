@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 
 use super::{Expectation, Finding, Moment, Rule};
 use crate::site::seconds_of;
-use crate::steps::{Manage, Step};
+use crate::steps::Step;
 use crate::view::DropView;
 
 pub const COPY_KEEPS_TERMS: Expectation = Expectation("A copy of a drop has the terms of its original");
@@ -19,7 +19,7 @@ fn copy_keeps_terms(moment: &Moment, findings: &mut Vec<Finding>) {
     let Step::Manage { drop, action } = moment.step else { return };
     let Some(copy) = action.copy().and_then(|copy| moment.after.drops.get(&copy)) else { return };
     let original = &moment.before.drops[drop];
-    let is_in_studio = matches!(action, Manage::RunAgainInStudio { .. } | Manage::DuplicateInStudio { .. });
+    let is_in_studio = action.is_copy_in_studio();
     let mut expected = terms(original);
     if is_in_studio && let Some(limit) = limit_by_stock(original, copy) {
         expected["limit"] = json!(limit);

@@ -9,8 +9,9 @@ use crate::view::DropView;
 pub const NOTHING_IS_SOLD_TWICE: Expectation = Expectation("No more units are sold or offered than were made");
 pub const SHELF_AGREES: Expectation = Expectation("The shelf shows the goods that the seller has");
 pub const FREE_UNIT_CAN_BE_TAKEN: Expectation = Expectation("A seller can take every unit that is free");
+pub const RETURN_GOES_ON_SALE: Expectation = Expectation("What comes back goes to the open drop that sold it");
 
-pub const RULES: &[Rule] = &[nothing_is_sold_twice, shelf_agrees, free_unit_can_be_taken];
+pub const RULES: &[Rule] = &[nothing_is_sold_twice, shelf_agrees, free_unit_can_be_taken, return_goes_on_sale];
 
 fn nothing_is_sold_twice(moment: &Moment, findings: &mut Vec<Finding>) {
     let workshop = &moment.memory.workshop;
@@ -82,5 +83,25 @@ fn free_unit_can_be_taken(moment: &Moment, findings: &mut Vec<Finding>) {
     };
     if is_wrong && moment.memory.taken_down.is_empty() {
         findings.push(FREE_UNIT_CAN_BE_TAKEN.broken(format!("The seller gets {code}, with {count:?}")));
+    }
+}
+
+fn return_goes_on_sale(moment: &Moment, findings: &mut Vec<Finding>) {
+    let Step::Manage { drop, action: Manage::Shelf { sku, action } } = moment.step else { return };
+    if *action != (ShelfAction::TakeBack { in_studio: true }) || moment.act.refusal.is_some() {
+        return;
+    }
+
+    let good = moment.before.good(*drop, sku);
+    let (Some(before), Some(after)) = (moment.before.shelf_count(&good), moment.after.shelf_count(&good)) else {
+        return;
+    };
+    let items = moment.before.items_of(&good);
+    let is_open = items.iter().all(|(drop, item)| item.sold == 0 || !drop.is_over());
+    let may_sell = moment.memory.taken_down.is_empty()
+        && moment.memory.restricted.is_empty()
+        && !moment.memory.workshop.is_fresh(moment.before, &good);
+    if after.sold < before.sold && is_open && may_sell && after.on_shelf > before.on_shelf {
+        findings.push(RETURN_GOES_ON_SALE.broken(format!("The {sku} is on the shelf: {after:?}")));
     }
 }

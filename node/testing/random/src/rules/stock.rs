@@ -104,12 +104,8 @@ fn may_give_units(moment: &Moment, main: &DropView) -> bool {
             goods.contains(&view.good(order.drop, new_sku))
         }
         Step::Manage { drop, action } => {
-            let takes_over = matches!(
-                action,
-                Manage::RunAgainInStudio { .. }
-                    | Manage::DuplicateInStudio { .. }
-                    | Manage::Shelf { action: ShelfAction::OfferInStudio { .. }, .. }
-            );
+            let takes_over = action.is_copy_in_studio()
+                || matches!(action, Manage::Shelf { action: ShelfAction::OfferInStudio { .. }, .. });
             (main.is_over() || takes_over)
                 && view.drops[drop].items.iter().any(|item| goods.contains(&view.good(*drop, &item.sku)))
         }
