@@ -47,6 +47,7 @@ impl EventGroup {
                 payments::Event::AccountProblem { .. }
                 | payments::Event::RefundUndeliverable { .. }
                 | payments::Event::RefundOverdue { .. }
+                | payments::Event::RefundPending { .. }
                 | payments::Event::LateChargeRefunded { .. }
                 | payments::Event::DisputeChanged { .. }
                 | payments::Event::PaidOut { .. },

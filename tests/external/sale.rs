@@ -149,5 +149,6 @@ async fn sell(cluster: &mut Cluster, gateway: &Gateway, seed: &SeededRng) -> Res
     // Last, since their payments are of other drops.
     run_in_browser("a wallet's state decides shipping and tax", "taxed").await?;
     run_in_browser("postage that changes under an open wallet is not charged unseen", "surprised").await?;
-    run_in_browser("a pickup is paid by card or wallet, within the limit per card", "pickup").await
+    run_in_browser("a pickup is paid by card or wallet, within the limit per card", "pickup").await?;
+    run_in_browser("a wallet and a card wait for the seller's tick", "ticking").await
 }

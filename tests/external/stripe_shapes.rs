@@ -81,7 +81,7 @@ async fn make_every_call(cluster: &mut Cluster, gateway: &Gateway) -> Result<()>
         let request = reqwest::Client::builder().no_proxy().build()?.get(format!("{}{path}", gateway.url()));
         request
             .bearer_auth("sk_test_double")
-            .header("stripe-version", "2024-06-20")
+            .header("stripe-version", "2026-07-29.dahlia")
             .send()
             .await?
             .error_for_status()?;

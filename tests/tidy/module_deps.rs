@@ -18,7 +18,7 @@ pub const ALLOWED_DEPENDENCIES: &[(&str, &[&str])] = &[
     ("drop_defaults", &["drops"]),
     ("drops", &["connect", "products", "seller_details"]),
     ("orders", &["claims", "drops", "accounts", "follows"]),
-    ("payments", &["claims", "connect", "drops", "orders", "members"]),
+    ("payments", &["claims", "connect", "drops", "orders", "members", "seller_details"]),
     ("outages", &["drops", "orders", "payments"]),
     ("sellers", &["accounts", "drops", "handles", "orders", "payments", "pictures", "products"]),
     ("shelf", &["drops", "orders", "payments", "products"]),

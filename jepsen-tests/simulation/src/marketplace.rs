@@ -72,7 +72,7 @@ pub fn setup_commands(buyers: impl Iterator<Item = AccountId>, random: &mut Seed
         commands.extend(onboarding(seller));
     }
     for seller in &SELLERS[..3] {
-        let capabilities = Capabilities { methods: Methods::ALL, country: None };
+        let capabilities = Capabilities { methods: Methods::ALL, country: None, cards_only: None };
         commands.push(ReportCapabilities { account_id: seller.account.map(str::to_owned), capabilities }.into());
     }
     commands.push(clients::product(carts::SECOND_PRODUCT, seller_of(carts::DROPS[0]).id));

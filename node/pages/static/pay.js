@@ -8,9 +8,9 @@
   let onNewTotal = () => {};
   /** Creates a token for the card field. @type {(() => Promise<StripeObject>) | undefined} */
   let createCardToken;
-  /** Whether Stripe has refused the page's ways to pay. One that does not fit would stop cards too. */
-  let isListRefused = false;
   const CARDS = ["card"];
+  /** The ways to pay that the card field was given. */
+  let cardTypes = CARDS;
   /** The payments for which the bank has asked. @type {Set<string>} */
   const asked = new Set();
   /** Whether a line is being changed, or a token created. Neither may begin during the other. */
@@ -27,8 +27,6 @@
   const field = (name) => /** @type {HTMLInputElement | null} */ (form().elements.namedItem(name));
   /** The total of a page, in Stripe's unit. @param {Document} page */
   const amountOf = (page = document) => Number(part("totals", page).dataset.amount);
-  /** The ways to pay that total in the card field. */
-  const offeredTypes = () => (isListRefused ? CARDS : (part("totals").dataset.types?.split(" ") ?? CARDS));
   /** Identifies the lines of a page, if they are those of a cart. @param {Document} page */
   const cartOf = (page = document) => page.querySelector("#totals [name=cart]")?.getAttribute("value");
   /** @param {Document} page */
@@ -271,7 +269,7 @@
 
   /** Stripe takes a token only with the types that its elements had. @param {string} token @param {string[]} types */
   const pay = (token, types) => {
-    /** @type {HTMLInputElement} */ (field("listed")).value = types.join(" ");
+    /** @type {HTMLInputElement} */ (field("allowed") ?? field("listed")).value = types.join(" ");
     /** @type {HTMLInputElement} */ (field("payment_method")).value = token;
     form().requestSubmit(part("pay"));
   };
@@ -324,9 +322,12 @@
     };
   };
 
-  /** @param {DOMStringMap} data @param {string} cornerToken @param {string[]} paymentMethodTypes */
-  const createElements = ({ currency }, cornerToken, paymentMethodTypes) => {
-    const options = { mode: "payment", amount: amountOf(), currency, paymentMethodTypes };
+  /** @param {DOMStringMap} data @param {string} cornerToken @param {string[]} types */
+  const createElements = ({ currency }, cornerToken, types) => {
+    // Stripe leaves out the allowed types that do not fit. The server names its list in the same way.
+    const isFiltered = types.length > 1 && field("allowed");
+    const list = isFiltered ? { allowedPaymentMethodTypes: types } : { paymentMethodTypes: types };
+    const options = { mode: "payment", amount: amountOf(), currency, ...list };
     const elements = stripe.elements({ ...options, appearance: appearance(cornerToken) });
     matchMedia("(prefers-color-scheme: dark)").addEventListener("change", () => {
       if (part("card-field")) elements.update({ appearance: appearance(cornerToken) });
@@ -338,7 +339,6 @@
   const buyerParams = ({ email, name: accountName }) => {
     /** @param {string} name */
     const value = (name) => field(name)?.value.trim() || undefined;
-    const name = value("name") ?? (accountName || undefined);
     const address = {
       line1: value("line1"),
       line2: value("line2"),
@@ -347,15 +347,18 @@
       postal_code: value("postal_code"),
       country: value("country"),
     };
-    const shipping = address.country ? { name, phone: value("phone"), address } : undefined;
+    const shipping = address.country ? { name: value("name"), phone: value("phone"), address } : undefined;
+    // The parcel may be a gift, so its name is not the payer's. Other methods than cards ask for hers themselves.
+    const name = cardTypes.length === 1 ? accountName || undefined : undefined;
     return { payment_method_data: { billing_details: { email, name } }, shipping };
   };
 
-  /** @param {DOMStringMap} data @param {() => void} setWalletTotal */
-  const mountCard = (data, setWalletTotal) => {
-    const elements = createElements(data, "--round-field", offeredTypes());
+  /** @param {DOMStringMap} data @param {() => void} setWalletTotal @param {string[]} types */
+  const mountCard = (data, setWalletTotal, types = part("totals").dataset.types?.split(" ") ?? CARDS) => {
+    cardTypes = types;
+    const elements = createElements(data, "--round-field", types);
     // Stripe would add Link to the card field by itself, although it also takes other methods than cards.
-    const wallets = { link: offeredTypes().includes("link") ? "auto" : "never", applePay: "never", googlePay: "never" };
+    const wallets = { link: types.includes("link") ? "auto" : "never", applePay: "never", googlePay: "never" };
     // The token gets the email address of the order, so no method has to ask for it.
     const fields = { billingDetails: { email: "never" } };
     const card = elements.create("payment", {
@@ -365,11 +368,10 @@
     });
     /** Begins again with cards alone, if an error may be about another method. @param {StripeObject} error */
     const fallBackToCards = (error) => {
-      if (error?.type !== "invalid_request_error" || offeredTypes().length === 1) return false;
-      isListRefused = true;
+      if (error?.type !== "invalid_request_error" || types.length === 1) return false;
       data.complete = "";
       card.destroy();
-      mountCard(data, setWalletTotal);
+      mountCard(data, setWalletTotal, CARDS);
       return true;
     };
     card.on("loaderror", (/** @type {StripeObject} */ event) => {
@@ -394,7 +396,7 @@
       }
     };
     onNewTotal = () => {
-      elements.update({ amount: amountOf(), paymentMethodTypes: offeredTypes() });
+      elements.update({ amount: amountOf() });
       setWalletTotal();
     };
   };
@@ -451,8 +453,9 @@
     });
     wallets.on("click", (/** @type {StripeObject} */ event) => {
       cart = cartOf();
-      // A wallet supplies both addresses, but neither a mailed code nor the name and the slot of a pickup.
-      const isReady = field("slot") ? form().reportValidity() : (field("email_code")?.reportValidity() ?? true);
+      // A wallet supplies both addresses, but no mailed code, no tick, and neither the name nor the slot of a pickup.
+      const ownParts = field("slot") ? [form()] : [field("email_code"), field("terms")];
+      const isReady = ownParts.every((own) => own?.reportValidity() ?? true);
       if (isReady) event.resolve(prices());
       else event.reject();
     });
@@ -661,7 +664,7 @@
       isBusy = false;
       part("pay")?.toggleAttribute("disabled", false);
       // The total may have changed after the press, if the country was changed just before.
-      if (token && field("total")?.value === total && cartOf() === cart) pay(token, offeredTypes());
+      if (token && field("total")?.value === total && cartOf() === cart) pay(token, cardTypes);
     },
     true,
   );

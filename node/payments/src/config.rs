@@ -19,7 +19,17 @@ impl PaymentConfig {
     /// The payment terms for a command with this payment method.
     pub fn terms(&self, method: String) -> PaymentTerms {
         let PaymentConfig { gateway, hold_ms, give_up_ms, .. } = *self;
-        PaymentTerms { gateway, method, hold_ms, give_up_ms, hold_on_decline: None, return_url: None, listed: None }
+        PaymentTerms {
+            gateway,
+            method,
+            hold_ms,
+            give_up_ms,
+            hold_on_decline: None,
+            return_url: None,
+            listed: None,
+            filters_list: None,
+            accepted_terms: None,
+        }
     }
 
     /// The price as rounded for the gateway.

@@ -143,6 +143,8 @@ pub struct Charge {
     pub application_fee: Option<u64>,
     /// The types of methods that may pay it. The buyer's payment form has the same list.
     pub methods: Methods,
+    /// Whether the gateway leaves out those that do not fit, instead of refusing the payment.
+    pub filters_methods: bool,
     /// The type of `method`, once the payment was created.
     pub method_type: Method,
     /// Where the buyer returns to, if that is not a card.
@@ -158,6 +160,7 @@ impl Charge {
             method: method.to_owned(),
             application_fee: None,
             methods: Methods::CARDS,
+            filters_methods: false,
             method_type: Method::Card,
             return_url: None,
         }
@@ -174,6 +177,10 @@ pub enum Instrument {
     Other(Method),
     /// A type that the shop never offers.
     Unsupported,
+    /// The gateway is up, and does not tell. If it is not the key that lacks the permission, that may pass soon.
+    Unreadable {
+        is_forbidden: bool,
+    },
 }
 
 /// What a payment is for. After a restore, the gateway may have the only record of it.

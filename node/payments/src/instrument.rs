@@ -5,12 +5,18 @@
 use livedrop_consensus::backend::{Backend, read_state};
 use livedrop_domain::claims::{self, Digest};
 use livedrop_domain::payments::{
-    CARD_REQUIRED, CardCheck, Command, METHOD_NOT_OFFERED, Methods, Outcome, Payment, Report, Stage,
+    CARD_REQUIRED, CardCheck, CardsOnly, Command, GATEWAY_ERROR, METHOD_NOT_OFFERED, Methods, Outcome, Payment, Report,
+    Stage,
 };
 use livedrop_domain::{FatalError, orders};
 
+use super::connect::status;
 use super::gateway::{Gateway, GatewayError, Goods, Instrument};
 use super::steps::{self, Step};
+use super::stripe::is_card_token;
+
+/// For how long a payment waits while Stripe fails to read its method, in milliseconds.
+const READ_MS: u64 = 10_000;
 
 /// Whether the next step of a payment is [`create`].
 pub fn is_due(payment: &Payment) -> bool {
@@ -22,9 +28,20 @@ fn is_card_limited(payment: &Payment) -> bool {
     payment.card_check == Some(CardCheck::Pending)
 }
 
-/// Reads the method and creates the payment. An error never lets a method pass unchecked.
+/// Reads the method and creates the payment. If Stripe does not tell the method, a payment that only a card can pay goes on
+/// without the limit per card. No buyer can bring that about.
 pub async fn create(backend: &dyn Backend, gateway: &dyn Gateway, payment: &Payment, goods: Option<&Goods>) -> Step {
     let instrument = match gateway.instrument(&steps::charge(payment)).await {
+        Ok(Instrument::Unreadable { is_forbidden: false }) if backend.now().since_ms(payment.started_at) < READ_MS => {
+            return Step::Retry;
+        }
+        Ok(Instrument::Unreadable { .. }) => {
+            fall_back_to_cards(backend, payment, CardsOnly::UnreadableTokens).await;
+            if payment.listed() != Methods::CARDS {
+                return refuse(payment, GATEWAY_ERROR);
+            }
+            Instrument::Card { fingerprint: None }
+        }
         Ok(instrument) => instrument,
         Err(GatewayError::Refused { code }) => return refuse(payment, &steps::refusal_code(payment, code)),
         Err(GatewayError::AccountRefused) => return refuse(payment, steps::SELLER_UNAVAILABLE),
@@ -56,7 +73,11 @@ pub async fn create(backend: &dyn Backend, gateway: &dyn Gateway, payment: &Paym
         with_method.choice.get_or_insert_default().method = *method;
     }
 
-    let intent_id = match steps::create(gateway, &with_method, goods).await {
+    let step = steps::create(gateway, &with_method, goods).await;
+    if is_refused_list(payment, &step) {
+        fall_back_to_cards(backend, payment, CardsOnly::RefusedList { at: backend.now() }).await;
+    }
+    let intent_id = match step {
         Step::Report(Command::Report(Report { result: Outcome::Created { intent_id }, .. })) => intent_id,
         step => return step,
     };
@@ -68,13 +89,29 @@ pub async fn create(backend: &dyn Backend, gateway: &dyn Gateway, payment: &Paym
     Step::Report(steps::report(payment, created))
 }
 
+/// Whether Stripe has refused to create a payment with a list that the shop would give to any buyer.
+fn is_refused_list(payment: &Payment, step: &Step) -> bool {
+    let Step::Report(Command::Report(Report { result: Outcome::Refused { code }, .. })) = step else { return false };
+    let is_offered = payment.listed().iter().all(|method| payment.check_method(method).is_ok());
+    code == GATEWAY_ERROR && payment.listed() != Methods::CARDS && is_offered
+}
+
+/// Only for a token, because any other id is sent with the request, and may be its fault.
+async fn fall_back_to_cards(backend: &dyn Backend, payment: &Payment, cause: CardsOnly) {
+    if is_card_token(&payment.method)
+        && let Err(error) = status::fall_back_to_cards(backend, payment.account(), cause).await
+    {
+        tracing::info!(%error, order_id = %payment.order_id, "an account could not be limited to cards");
+    }
+}
+
 /// The decline code of a method that cannot pay this payment.
 fn refusal(payment: &Payment, instrument: &Instrument) -> Option<&'static str> {
     match instrument {
         Instrument::Card { .. } => None,
         _ if payment.offered() == Methods::CARDS => Some(CARD_REQUIRED),
-        Instrument::Other(method) => payment.offered().check(*method, payment.amount).err().map(|unfit| unfit.code()),
-        Instrument::Unsupported => Some(METHOD_NOT_OFFERED),
+        Instrument::Other(method) => payment.check_method(*method).err().map(|unfit| unfit.code()),
+        Instrument::Unsupported | Instrument::Unreadable { .. } => Some(METHOD_NOT_OFFERED),
     }
 }
 

@@ -68,7 +68,7 @@ pub async fn next_step(gateway: &dyn Gateway, payment: &Payment, just_reported: 
         Stage::RequiresAction if just_reported => Step::Retry,
         Stage::RequiresAction | Stage::Unknown => poll(gateway, payment).await,
         Stage::Cancelling | Stage::Abandoned => cancel(gateway, payment).await,
-        Stage::Charged => match payment.due_refunds().next() {
+        Stage::Charged => match payment.next_due_refund() {
             Some(refund) => issue_refund(gateway, payment, refund).await,
             None => Step::Done,
         },
@@ -194,6 +194,16 @@ async fn issue_refund(gateway: &dyn Gateway, payment: &Payment, refund: &Refund)
     // Idempotency keys expire, and a retry may come later than that, so the existing refunds are listed first.
     match gateway.refunds(id, payment.amount).await {
         Ok(listed) => {
+            // All due refunds are pending then, and any of them may end first.
+            if refund.pending_since.is_some() {
+                let mut awaited = counterparts(&listed, payment).into_iter();
+                let has_ended = |(own, seen): &(&Refund, gateway::Refund)| {
+                    !own.is_undeliverable() && seen.state != RefundState::Pending
+                };
+                if let Some((own, seen)) = awaited.find(has_ended) {
+                    return report_listed_refund(payment, own, seen);
+                }
+            }
             if let Some(seen) = find_counterpart(&listed, payment, refund) {
                 return report_listed_refund(payment, refund, seen.clone());
             }
@@ -321,7 +331,7 @@ pub async fn refund_updates(gateway: &dyn Gateway, payment: &Payment) -> Result<
     let is_slow = payment.account().is_some() || payment.stall.is_some();
     let mut found = Vec::new();
     for (refund, seen) in counterparts(&listed, payment) {
-        if !is_slow && !refund.is_undeliverable() {
+        if !is_slow && refund.pending_since.is_none() && !refund.is_undeliverable() {
             continue;
         }
         if seen.state == RefundState::Done {
@@ -529,7 +539,7 @@ fn after_error(payment: &Payment, call: &str, error: &GatewayError) -> Step {
 /// Ends a payment that has moved no money, or its refund. That is certain, while one that the gateway does not know may
 /// have been charged.
 fn end_test_payment(payment: &Payment) -> Step {
-    Step::Report(match payment.due_refunds().next() {
+    Step::Report(match payment.next_due_refund() {
         Some(refund) => report_refund(payment, refund, RefundOutcome::Done { refund_id: "test_mode".to_owned() }),
         None => report(payment, Outcome::Canceled),
     })
@@ -547,6 +557,7 @@ pub fn charge(payment: &Payment) -> Charge {
         method: payment.method.clone(),
         application_fee: payment.account().map(|_| payment.fee()),
         methods: payment.listed(),
+        filters_methods: payment.filters_list(),
         method_type: payment.method_type(),
         return_url: payment.return_url().map(str::to_owned),
     }

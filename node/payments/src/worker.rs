@@ -511,12 +511,15 @@ impl PaymentWorker {
     }
 }
 
-/// Since when an open payment waits for the gateway. `None` while a bank decides, which takes weeks, and while
-/// the buyer is at the bank.
+/// Since when an open payment waits for the gateway. `None` while a bank decides, which takes weeks, while the
+/// buyer is at the bank, and while a refund takes the days that its method needs.
 pub fn waits_since(payment: &Payment) -> Option<Timestamp> {
     match payment.stage {
         Stage::Charged if payment.dispute == Some(payments::Dispute::Open) => None,
-        Stage::Charged => payment.due_refunds().map(|refund| refund.requested_at).min(),
+        Stage::Charged => {
+            let unaccepted = payment.due_refunds().filter(|refund| refund.pending_since.is_none());
+            unaccepted.map(|refund| refund.requested_at).min()
+        }
         Stage::RequiresAction if payment.has_redirect() => None,
         _ => Some(payment.started_at),
     }

@@ -463,6 +463,7 @@ mod tests {
             card_check: None,
             added_tax: None,
             refunds_before_withdrawal: None,
+            own_terms: None,
             stall: None,
             choice: None,
             declines: None,

@@ -5,12 +5,14 @@ use livedrop_domain::drops::{self, Drop};
 use livedrop_domain::journal::{self, Kind, Row, TaxLine};
 use livedrop_domain::orders::{self, Order, RateSum};
 use livedrop_domain::payments::{Payment, Refund};
-use livedrop_domain::{FatalError, Money, View, names, shipping};
+use livedrop_domain::shipping::{self, CorrectionKind};
+use livedrop_domain::{FatalError, Money, View, names, seller_details};
 use livedrop_proto::input::{format_day, format_percent};
 use livedrop_proto::rest::bills::{CreditNote, FormerPlace, ReceiptCorrection, TaxChange};
 use livedrop_proto::rest::lines::LineUnits;
 use livedrop_proto::rest::models::Receipt;
 use livedrop_proto::rest::payment_methods::PaymentMethod;
+use livedrop_proto::rest::seller_details::OwnTerms;
 
 use crate::bill_json::{added_tax_shape, bill_shape, kept_taxes, taxes_shape};
 use crate::format;
@@ -61,6 +63,16 @@ pub fn receipt_shape(view: &dyn View, order: &Order, payment: &Payment) -> Resul
     let lines = named_lines(view, order, &drop)?;
     let paid_lines = uncorrected.as_ref().map(|order| named_lines(view, order, &drop)).transpose()?;
 
+    let changes = shipping::corrections(view, order.id)?;
+    let is_of_delivery =
+        |kind: &CorrectionKind| matches!(kind, CorrectionKind::Address | CorrectionKind::ByBuyer { .. });
+    let last_change = changes.iter().rfind(|change| is_of_delivery(&change.kind));
+
+    let mut own_terms = None;
+    if let Some(version) = payment.own_terms {
+        own_terms = Some(own_terms_shape(version, seller_details::own_terms(view, drop.creator_id, version)?));
+    }
+
     let money = |amount: u64| format::money(Money { amount, ..payment.amount });
     let bill = order.bill(&drop);
     let kept_tax = kept_taxes(&bill, payment).map(|taxes| money(taxes.iter().map(|rate| rate.tax.amount).sum()));
@@ -90,8 +102,14 @@ pub fn receipt_shape(view: &dyn View, order: &Order, payment: &Payment) -> Resul
         .maybe_former_place(former_place(&rows))
         .credit_notes(credit_notes(&rows, order, payment, paid_bill.states_tax()))
         .corrections(corrections(&rows))
-        .swaps(named_swaps(view, order, &drop, &shipping::corrections(view, order.id)?)?)
+        .swaps(named_swaps(view, order, &drop, &changes)?)
+        .maybe_delivery_changed_at(last_change.map(|change| format::time(change.at)))
+        .maybe_own_terms(own_terms.filter(|terms| terms.text.is_some() || terms.statement.is_some()))
         .build())
+}
+
+pub fn own_terms_shape(version: u64, terms: seller_details::OwnTerms) -> OwnTerms {
+    OwnTerms::builder().version(version).maybe_text(terms.text).maybe_statement(terms.statement).build()
 }
 
 /// The place of the first of these rows, if a later one has another.

@@ -84,7 +84,11 @@ async fn the_page_of_an_order_has_the_card_field_and_its_policy() {
     let usual = Browser::new(&shop).get("/").await.header(header::CONTENT_SECURITY_POLICY).to_owned();
     let double = "http://127.0.0.1:4242";
     for (stripe_url, script, sources) in [
-        ("https://api.stripe.com", "https://js.stripe.com/v3/", "script-src 'self' https://js.stripe.com https://*.js"),
+        (
+            "https://api.stripe.com",
+            "https://js.stripe.com/dahlia/stripe.js",
+            "script-src 'self' https://js.stripe.com https://*.js",
+        ),
         (double, "http://127.0.0.1:4242/v3/", "frame-src 'self' http://127.0.0.1:4242;"),
     ] {
         let mut ada = Browser::with_settings(&shop, with_stripe(stripe_url)).sign_in("ada").await;

@@ -24,7 +24,7 @@ async fn buying_and_paying_work_without_scripts() {
     assert!(requests.contains(r#"POST /v1/orders {"drop_id":"drp_live","sku":"default","quantity":1}"#), "{requests}");
     assert!(
         requests.contains(
-            r#"POST /v1/orders/ord_1/pay?hold_on_decline=true&expected_amount=4900 {"payment_method":"pm_card_ok"}"#
+            r#"POST /v1/orders/ord_1/pay?hold_on_decline=true&expected_amount=4900 {"payment_method":"pm_card_ok","accepted_terms":0}"#
         ),
         "{requests}"
     );

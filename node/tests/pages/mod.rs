@@ -34,6 +34,7 @@ mod order_lines;
 mod overview;
 mod own_account;
 mod own_site;
+mod own_terms;
 mod passkeys;
 mod paying;
 mod planner;

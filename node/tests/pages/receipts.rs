@@ -359,3 +359,77 @@ async fn a_payment_that_ends_after_midnight_has_the_date_of_the_books() {
     let issued = sheet(&receipt).split("<dd>").nth(2).and_then(|rest| rest.split('<').next()).expect("it has a date");
     assert_has(&receipt, &[&format!("paid on {issued}")]);
 }
+
+#[tokio::test]
+async fn a_period_is_one_file_with_each_document_once() {
+    let (shop, mut ada) = cart().await;
+    buy(&shop, &mut ada).await;
+    shop.call("mira", "POST /v1/orders/ord_1/refunds", json!({"amount": 100})).await;
+    // These take more than one read of the journal.
+    add_drop(&shop, "many", "Many", json!({"stock": 120, "per_customer_limit": 0})).await;
+    for number in 0..120 {
+        shop.buy("ben", &format!("ord_many{number}"), "drp_many", 1).await;
+    }
+
+    let mut mira = Browser::signed_in(&shop, "mira").await;
+    assert_has(&mira.get("/studio/earnings?month=2026-11").await, &["/studio/earnings/receipts?month=2026-11"]);
+    let file = mira.get("/studio/earnings/receipts?month=2026-11").await;
+    assert_eq!(file.header(http::header::CONTENT_DISPOSITION), "attachment; filename=\"receipts-2026-11.html\"");
+    assert_has(&file, &["Kim Vogel", "Lindenweg 4", "TEST-C-1", "</html>"]);
+
+    let mut numbers = std::collections::BTreeSet::new();
+    for sheet in file.text.split("<article>").skip(1) {
+        let number = sheet.split("TEST-").nth(1).and_then(|rest| rest.split('<').next());
+        assert!(numbers.insert(number.expect("each document has a number")), "{sheet}");
+    }
+    let last = shop.get("ben", "/v1/orders/ord_many119/receipt").await;
+    let receipts = last["number"].as_str().and_then(|number| number.strip_prefix("TEST-R-")?.parse::<usize>().ok());
+    assert_eq!(Some(numbers.len() - 1), receipts);
+
+    assert_eq!(ada.get("/studio/earnings/receipts?month=2026-11").await.status, 403);
+}
+
+#[tokio::test]
+async fn an_order_is_found_by_the_number_of_its_documents() {
+    let (shop, mut ada) = cart().await;
+    buy(&shop, &mut ada).await;
+    shop.call("mira", "POST /v1/orders/ord_1/refunds", json!({"amount": 100})).await;
+    shop.finish_payments().await;
+
+    let receipt = shop.get("ada", "/v1/orders/ord_1/receipt").await;
+    for number in [receipt["number"].as_str().expect("it has one"), "test-c-1"] {
+        let found = shop.get("mira", &format!("/v1/me/sales?q={number}")).await;
+        assert_eq!(
+            json!([found["items"][0]["id"], found["items"][1]]),
+            json!([shop.with_ids("ord_1"), null]),
+            "{number}"
+        );
+    }
+    assert_eq!(shop.get("mira", "/v1/me/sales?q=TEST-C-2").await["items"], json!([]));
+}
+
+#[tokio::test]
+async fn a_receipt_says_when_its_address_was_changed() {
+    let (shop, mut ada) = cart().await;
+    buy(&shop, &mut ada).await;
+    assert!(!ada.get(RECEIPT).await.text.contains("Delivery details changed"));
+
+    let mut corrected = Value::from_iter(LEIPZIG);
+    corrected["line1"] = json!("Lindenweg 14");
+    shop.call("ada", "PUT /v1/orders/ord_1/address", corrected).await;
+    assert_has(&ada.get(RECEIPT).await, &["Lindenweg 14", "Delivery details changed on"]);
+}
+
+#[tokio::test]
+async fn a_refund_that_ends_free_shipping_says_so() {
+    let (shop, mut ada) = cart().await;
+    shop.call("ada", "PUT /v1/orders/ord_1/lines/honey", json!({"quantity": 3})).await;
+    buy(&shop, &mut ada).await;
+
+    let mut mira = Browser::signed_in(&shop, "mira").await;
+    let review = "/studio/orders/ord_1/refund/review";
+    let page = mira.get("/studio/orders/ord_1/refund").await;
+    let seen = page.hidden(review, "seen");
+    let page = mira.get(&format!("{review}?seen={seen}&what=part&units=0&units=1")).await;
+    assert_has(&page, &["below your sum for free shipping, and would have cost €4.52 to ship"]);
+}

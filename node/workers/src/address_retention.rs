@@ -291,6 +291,8 @@ mod tests {
             hold_on_decline: None,
             return_url: None,
             listed: None,
+            filters_list: None,
+            accepted_terms: None,
         };
         backend.execute(payments::Command::Pay(Pay { order_id: PAID, buyer_id: BUYER, terms }));
         for (attempt, result) in [(1, Outcome::Created { intent_id: "pi_1".into() }), (2, Outcome::Succeeded)] {

@@ -79,6 +79,10 @@ pub struct SellerPayments {
     pub account: Option<ConnectedAccount>,
     /// The refunds on the account that Stripe has not completed, of at most 100 orders, oldest order first.
     pub open_refunds: Vec<OpenRefund>,
+    /// Whether the creator's drops take only cards for now, because their other methods would stop those too.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[builder(default)]
+    pub cards_only: bool,
 }
 
 /// A creator's account at the gateway.

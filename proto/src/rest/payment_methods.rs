@@ -90,6 +90,11 @@ pub struct NewPayment {
     /// The `paymentMethodTypes` of the Stripe Elements that made a `ctoken_…`, if they are more than `card`. Stripe refuses
     /// the token with any other list. It does not allow a method that the drop does not offer.
     pub payment_methods: Option<Vec<String>>,
+    /// In its place, their `allowedPaymentMethodTypes`. Stripe then leaves out those that do not fit the payment.
+    pub allowed_payment_methods: Option<Vec<String>>,
+    /// The `version` of the seller's terms that the buyer has seen, and whose `statement` they have ticked. It is required
+    /// only if there is a statement.
+    pub accepted_terms: Option<u64>,
 }
 
 /// A payment that the buyer approved after it was cancelled. It pays for nothing, and is refunded in full.

@@ -123,6 +123,8 @@ pub mod code {
     pub const WRONG_STATUS: &str = "wrong_status";
     /// 409: the order does not cost `expected_amount`.
     pub const AMOUNT_CHANGED: &str = "amount_changed";
+    /// 409: the seller's own terms need a tick, or are not those of `accepted_terms`.
+    pub const TERMS_NOT_ACCEPTED: &str = "terms_not_accepted";
     /// 409: the drop has no cart, or the order is an offer with a long hold. Place a new order for the item.
     pub const NO_CART: &str = "no_cart";
     /// 409: the order has the maximum number of lines or units.

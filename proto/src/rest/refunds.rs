@@ -90,6 +90,9 @@ pub struct RefundQuote {
     pub already_refunded: Option<Money>,
     /// The shipping cost that is not in `amount`, because other orders in the same parcel still need it.
     pub kept_shipping: Option<Money>,
+    /// If the refund takes a parcel below its sum for free shipping: the postage of what the buyer keeps, without added tax.
+    /// It is not deducted.
+    pub ended_free_shipping: Option<Money>,
     /// Whether the order would end, because neither money nor units would be left of it.
     pub is_full: bool,
     /// Whether `restock` would be accepted.

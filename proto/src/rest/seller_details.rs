@@ -59,3 +59,32 @@ pub struct SellerDetails {
     /// Tax and trade register numbers.
     pub registration: Option<String>,
 }
+
+/// `PUT /v1/me/terms`. What is absent or empty is removed.
+#[skip_serializing_none]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
+#[builder(on(String, into))]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct NewOwnTerms {
+    /// The seller's terms and return policy, as plain text.
+    #[schema(max_length = 10_000)]
+    pub text: Option<String>,
+    /// One sentence that buyers must tick before they pay.
+    #[schema(max_length = 200, example = "I am 21 or older")]
+    pub statement: Option<String>,
+}
+
+/// One version of a seller's own terms.
+#[skip_serializing_none]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
+#[builder(on(String, into))]
+#[non_exhaustive]
+pub struct OwnTerms {
+    /// What a payment names as `accepted_terms`. It is 0 for a seller who has never set any.
+    pub version: u64,
+    /// Plain text.
+    pub text: Option<String>,
+    /// The sentence that buyers must tick.
+    pub statement: Option<String>,
+}

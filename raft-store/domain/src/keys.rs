@@ -266,6 +266,8 @@ pub const SANDBOX_ACCOUNT: u8 = 0xac;
 
 /// `creator` → its seller details.
 pub const SELLER_DETAILS: u8 = 0xbc;
+/// `creator` → the version of its own terms, and `creator, version` → those terms. Since state version 8.
+pub const OWN_TERMS: u8 = 0xad;
 
 /// `creator, day (4 bytes), sequence` → a row of the journal.
 pub const JOURNAL_ROW: [u8; 2] = [0xbd, 0];

@@ -253,12 +253,12 @@ fn dispatch(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Reply, Apply
         Command::CreatorMessages(command) => creator_messages::apply(tx, entry, command)?.into(),
         Command::Pictures(command) => pictures::apply(tx, entry, command)?.into(),
         Command::Profiles(command) => profiles::apply(tx, entry, command)?.into(),
-        Command::SellerDetails(command) => {
-            let seller_details::Command::Set(seller_details::Set { creator_id, .. }) = command;
+        Command::SellerDetails(command @ seller_details::Command::Set(seller_details::Set { creator_id, .. })) => {
             let reply = seller_details::apply(tx, command)?;
             drops::follow_seller_details(tx, entry, creator_id)?;
             reply.into()
         }
+        Command::SellerDetails(command) => seller_details::apply(tx, command)?.into(),
         Command::DropDefaults(command) => drop_defaults::apply(tx, command)?.into(),
         Command::Shelf(command) => shelf::apply(tx, entry, command)?.into(),
         Command::Backups(command) => backups::apply(tx, entry, command)?.into(),

@@ -382,6 +382,14 @@ features! {
     /// A drop is saved in one command, and takes units over from open drops. A count follows a variant's new name, and a
     /// product remembers whether it is made fresh and how it is delivered.
     KeptStock = 8,
+    /// Stripe leaves out the listed methods that do not fit, and an account takes only cards while others would stop them.
+    CardsFirst = 8,
+    /// The refund of a redirect may be pending for a week. Its buyer is told, and later refunds do not wait for it.
+    PendingRefunds = 8,
+    /// A seller has terms of her own, and a payment records their version.
+    OwnTerms = 8,
+    /// A parcel costs what one cart of its kept units does, whether or not they were shipped.
+    ParcelBalance = 8,
 }
 
 impl Feature {

@@ -238,6 +238,8 @@ fn pay(order: u128, buyer: u128) -> [Request; 3] {
         hold_on_decline: None,
         return_url: None,
         listed: None,
+        filters_list: None,
+        accepted_terms: None,
     };
     let report = |attempt, result| request(payments::Command::Report(Report { order_id, attempt, result }));
     [

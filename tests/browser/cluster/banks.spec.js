@@ -10,7 +10,9 @@ async function openDrop(currency, amount = 2_400) {
   const seller = await apiClient(CREATOR, PASSWORD);
   const product = await seller("POST", "/v1/products", { name: "Soap", price: { amount, currency } });
   const drop = await seller("POST", "/v1/drops", { product_id: product.id, stock: 1, payment_methods: ["all"] });
-  await expect.poll(async () => (await seller("GET", `/v1/drops/${drop.id}/payment_methods`)).items.length).toBe(2);
+  await expect(async () => {
+    expect((await seller("GET", `/v1/drops/${drop.id}/payment_methods`)).items).toHaveLength(2);
+  }).toPass();
   return `/drops/${drop.id}`;
 }
 
@@ -58,11 +60,9 @@ test("a buyer gives up at the bank, goes back, and approves in another browser",
   await page.frameLocator("iframe[title='Your bank']").locator("button[name=success][value=true]").click();
   await expect(paidOrder(page)).toBeVisible();
 
-  // Stripe refuses the intent for a limit of Swish that the shop does not know. A card still pays.
+  // Stripe leaves Swish out for a limit that the shop does not know, and a card pays at once.
   await page.goto(await openDrop("SEK", 12_000_000));
   await reserve(page);
-  await payByCard(page);
-  await expect(page.locator("#decline")).toContainText("The shop could not process the payment");
   await payByCard(page);
   await expect(paidOrder(page)).toBeVisible();
 

@@ -64,11 +64,13 @@ test("a new buyer pays by card and tracks the shipment", async ({ newVisitor }) 
   await enterAddress(buyer);
   await payByCard(buyer, "4000 0000 0000 0002");
   await expect(buyer.getByRole("heading", { name: "Your card was declined" })).toBeVisible();
-  // Radar learns who pays and where the order goes.
-  expect(JSON.parse(await buyer.evaluate(() => sessionStorage.getItem("testTokenParams")))).toMatchObject({
-    payment_method_data: { billing_details: { email: STRANGER, name: "Mara Lind" } },
+  // Radar learns who pays and where the order goes, which may be to somebody else.
+  const tokenParams = JSON.parse(await buyer.evaluate(() => sessionStorage.getItem("testTokenParams")));
+  expect(tokenParams).toMatchObject({
+    payment_method_data: { billing_details: { email: STRANGER } },
     shipping: { name: "Mara Lind", address: { postal_code: "01067", country: "DE" } },
   });
+  expect(tokenParams.payment_method_data.billing_details.name).not.toBe("Mara Lind");
   // The leader is killed while this card is charged. 3-D Secure must still be shown.
   await payByCard(buyer, "4000 0025 0000 3155");
   await buyer.frameLocator("iframe[title='Your bank']").locator("button[name=success][value=true]").click();
@@ -321,4 +323,50 @@ test("the checkout asks a guest who she is", async ({ newVisitor, baseURL }) => 
     await expect(paidOrder(page)).toBeVisible();
     expect(await page.evaluate(() => sessionStorage.testTokenParams)).toContain("mara@example.com");
   }
+});
+
+test("a wallet and a card wait for the seller's tick", async ({ newVisitor }) => {
+  const seller = await apiClient(CREATOR, PASSWORD);
+  const ships_to = [{ country: "US", postage: { amount: 800, currency: "EUR" } }];
+  const drop = await createDrop(seller, { stock: 1, ships_to });
+  await seller("PUT", "/v1/me/terms", { text: "No returns.", statement: "I am 21 or older" });
+  await expectDropStatus(seller, drop.id, "live");
+  const page = await newVisitor();
+  await page.addInitScript(() => {
+    const address = { line1: "1 Elm Street", city: "Oakland", state: "CA", postal_code: "94607", country: "US" };
+    window.testWallet = { number: "4242424242424242", name: "Robin Alder", address };
+  });
+  await page.goto(`/drops/${drop.id}`);
+  await signUpFromDrop(page, STRANGER, PASSWORD);
+  await reserve(page);
+
+  const tick = page.getByLabel("I am 21 or older");
+  const wallet = page.getByRole("button", { name: "Buy with wallet" });
+  const confirmation = page.getByRole("button", { name: "Confirm 3200 in the wallet" });
+  await wallet.click();
+  await expect(tick).toBeFocused();
+  await expect(confirmation).toHaveCount(0);
+
+  await page.getByLabel("Full name").fill("Mara Lind");
+  await page.getByLabel("Street address").fill("2 Oak Street");
+  await page.getByLabel("City").fill("Oakland");
+  await page.getByLabel("State").selectOption("CA");
+  await page.getByLabel("ZIP code").fill("94607");
+  await payByCard(page, "4242424242424242");
+  await expect(tick).toBeFocused();
+  await expect(page.getByLabel("Full name")).toHaveValue("Mara Lind");
+
+  await tick.check();
+  await wallet.click();
+  await expect(confirmation).toBeVisible();
+  await seller("PUT", "/v1/me/terms", { text: "Returns cost €5.", statement: "I am 21 or older" });
+  await confirmation.click();
+  await expect(page.getByText("Returns cost €5.")).toBeVisible();
+  await expect(tick).not.toBeChecked();
+  await expect(page.getByLabel("Street address")).toHaveValue("1 Elm Street");
+
+  await tick.check();
+  await wallet.click();
+  await confirmation.click();
+  await expect(paidOrder(page)).toContainText("Oakland, CA 94607");
 });

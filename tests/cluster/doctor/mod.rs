@@ -12,6 +12,7 @@ use anyhow::{Result, ensure};
 use livedrop_certificates::CertificateAuthority;
 use livedrop_harness::api::{Api, PASSWORD};
 use livedrop_harness::cluster::{Cluster, Demo, Ports, STATE_TIMEOUT};
+use livedrop_harness::gateway::fault_plan::Operation;
 use livedrop_harness::gateway::{Connectivity, KeyAccess, now_s};
 use livedrop_harness::relay::{Barrier, Fault, Step};
 use livedrop_harness::wait;
@@ -136,7 +137,9 @@ async fn a_check_that_cannot_run_says_so() {
         record_backup(cluster, 0)?;
         proxy.settings().upstream = cluster.url(1).to_owned();
         gateway.set_key_access(KeyAccess::PaymentsOnly);
-        expect(cluster, 6, &[(1, "webhook", "unknown", "lacks the permission")]).await?;
+        let mistakes =
+            [(1, "keys", "warning", "read its own account"), (1, "webhook", "unknown", "lacks the permission")];
+        expect(cluster, 6, &mistakes).await?;
 
         gateway.set_connectivity(Connectivity::Closing).await;
         proxy.settings().tls = proxy::acceptor(&services.public_certificate(-1)?)?;
@@ -170,7 +173,7 @@ async fn a_key_that_only_reads_and_a_publishable_key_of_another_account_are_name
             (1, "keys", "error", "belongs to another Stripe account"),
         ];
         expect(cluster, 1, &mistakes).await?;
-        services.gateway.set_key_access(KeyAccess::WithoutTokens);
+        services.gateway.set_key_access(KeyAccess::Without(Operation::RetrieveToken));
         expect(cluster, 1, &[(1, "keys", "error", "read cards"), mistakes[1]]).await.map(drop)
     };
     Cluster::with(options, test).await.unwrap();

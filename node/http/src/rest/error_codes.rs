@@ -256,6 +256,13 @@ pub static AMOUNT_CHANGED: ErrorCode = code(
     "Nothing was charged. Read the order, show its `amount` to the buyer, and pay with a new idempotency key. A \
      purchase in one call has left no order: place it without a `payment_method` to learn its total.",
 );
+pub static TERMS_NOT_ACCEPTED: ErrorCode = code(
+    409,
+    named::TERMS_NOT_ACCEPTED,
+    "problem-terms_not_accepted",
+    "Nothing was charged. Show `GET /v1/creators/{id}/terms` to the buyer, and pay with its `version` as `accepted_terms` \
+     and a new idempotency key. A purchase in one call has left no order: place it without a `payment_method`.",
+);
 pub static NO_CART: ErrorCode = code(
     409,
     named::NO_CART,
@@ -480,7 +487,7 @@ pub static BEHIND: ErrorCode = code(
 );
 
 /// All codes.
-pub static ALL: [&ErrorCode; 81] = [
+pub static ALL: [&ErrorCode; 82] = [
     &BAD_REQUEST,
     &IDEMPOTENCY_KEY_REQUIRED,
     &BAD_SIGNATURE,
@@ -523,6 +530,7 @@ pub static ALL: [&ErrorCode; 81] = [
     &WRONG_STATUS,
     &ADDRESS_REQUIRED,
     &AMOUNT_CHANGED,
+    &TERMS_NOT_ACCEPTED,
     &NO_CART,
     &CART_FULL,
     &PRODUCT_LIMIT_REACHED,

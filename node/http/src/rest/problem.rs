@@ -718,6 +718,7 @@ fn payment(rejection: payments::Rejection) -> Problem {
         WrongGateway => Problem::new(&error_codes::GATEWAY_UNAVAILABLE, text("detail-wrong-gateway")),
         Disputed => Problem::new(&error_codes::WRONG_STATUS, text("detail-disputed")),
         AmountChanged => Problem::new(&error_codes::AMOUNT_CHANGED, text("detail-amount-changed")),
+        TermsNotAccepted => Problem::new(&error_codes::TERMS_NOT_ACCEPTED, text("detail-terms-not-accepted")),
         AddressRequired => Problem::new(&error_codes::ADDRESS_REQUIRED, text("detail-address-required")),
         SlotRequired => Problem::new(&error_codes::ADDRESS_REQUIRED, text("detail-slot-required")),
         BadUnits { left } => Problem::field("/units", text("field-units-left").with("left", left)),

@@ -125,6 +125,8 @@ async fn only_an_operator_closes_an_account_that_is_owed_real_money() {
         hold_on_decline: None,
         return_url: None,
         listed: None,
+        filters_list: None,
+        accepted_terms: None,
     };
     backend.execute(payments::Pay { order_id, buyer_id, terms });
     for (attempt, result) in [(1, Outcome::Created { intent_id: "pi_1".into() }), (2, Outcome::Succeeded)] {

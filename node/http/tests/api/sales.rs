@@ -85,6 +85,8 @@ impl Seller {
             hold_on_decline: None,
             return_url: None,
             listed: None,
+            filters_list: None,
+            accepted_terms: None,
         };
         backend.execute(domain_payments::Pay { order_id, buyer_id, terms });
         for (attempt, result) in [(1, Outcome::Created { intent_id: "pi_1".into() }), (2, Outcome::Succeeded)] {

@@ -26,6 +26,10 @@ use crate::serving::request_context::RequestContext;
 pub(super) const CART: &str = "cart";
 /// The field with the [version](rates_version) of the rates for those lines.
 const RATES: &str = "rates";
+/// The field with the version of the seller's own terms. It is their checkbox if they have one.
+const TERMS: &str = "terms";
+/// The field with that version even if it is not ticked.
+const SHOWN_TERMS: &str = "shown_terms";
 
 /// Saves the address or the pickup. With the field `update` it shows the form for the selected country instead. With
 /// `check` it only says whether the form could be paid, which the script asks before it asks Stripe for a token.
@@ -107,15 +111,26 @@ pub async fn pay(
         return Ok(page);
     }
 
-    let listed = typed.get("listed").filter(|types| types.as_str() != CARD);
-    let listed: Option<Vec<String>> = listed.map(|types| types.split(' ').map(str::to_owned).collect());
-    let payment = NewPayment::builder().payment_method(payment_method).maybe_payment_methods(listed).build();
+    let types = |name: &str| -> Option<Vec<String>> {
+        let types = typed.get(name).filter(|types| types.as_str() != CARD)?;
+        Some(types.split(' ').map(str::to_owned).collect())
+    };
+    let payment = NewPayment::builder()
+        .payment_method(payment_method)
+        .maybe_payment_methods(types("listed"))
+        .maybe_allowed_payment_methods(types("allowed"))
+        .maybe_accepted_terms(typed.get(TERMS).and_then(|version| version.parse::<u64>().ok()))
+        .build();
     let pay = op::StartPayment::new(&id, payment)
         .with_query(HowToPay { hold_on_decline: Some(true) })
         .with_extra_query(total.map(ExpectedAmount::new).unwrap_or_default());
     match context.api().request(pay).idempotency_key(&key).send().await {
         Err(error) if error.code() == Some(code::AMOUNT_CHANGED) => {
             show_again(&context, &id, typed, Some(Refusal::NewTotal)).await
+        }
+        Err(error) if error.code() == Some(code::TERMS_NOT_ACCEPTED) => {
+            let input = Input { lacks_consent: true, ..input_of(&context, typed) };
+            render_page(&context, &id, StatusCode::CONFLICT, input).await
         }
         Err(PageError::Refused(problem))
             if [code::ITEM_UNAVAILABLE, code::SHARED_PARCEL, code::MAILBOX_LIMIT_REACHED]
@@ -275,7 +290,10 @@ pub(super) fn input_of(context: &RequestContext, typed: TypedAddress) -> Input {
     let shown_lines = typed.get(CART).cloned();
     let shown_total = typed.get("total").and_then(|total| total.parse::<u64>().ok());
     let shown_rates = typed.get(RATES).cloned().zip(shown_total);
+    let version = |name: &str| typed.get(name).and_then(|version| version.parse::<u64>().ok());
     Input {
+        accepted_terms: version(TERMS),
+        shown_terms: version(SHOWN_TERMS),
         typed: has_address(&typed).then_some((typed, Vec::new())),
         shown_lines,
         shown_rates,

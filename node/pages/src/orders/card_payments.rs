@@ -40,7 +40,7 @@ impl CardPayments {
     pub fn new(publishable_key: &str, stripe_url: &str, amount: fn(&Money) -> Option<u64>) -> &'static CardPayments {
         let (script, scripts, frames, requests) = match stripe_url {
             STRIPE => (
-                "https://js.stripe.com/v3/".to_owned(),
+                "https://js.stripe.com/dahlia/stripe.js".to_owned(),
                 SCRIPTS.to_owned(),
                 format!("{SCRIPTS} https://hooks.stripe.com {LINK}"),
                 format!("{STRIPE} {LINK}"),

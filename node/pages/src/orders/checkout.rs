@@ -7,6 +7,7 @@ use livedrop_proto::rest::delivery::ReadAddress;
 use livedrop_proto::rest::models::{Drop, Order};
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::orders::OrderStatus;
+use livedrop_proto::rest::seller_details::OwnTerms;
 use livedrop_texts::{Language, Value};
 
 use super::cart::Cart;
@@ -49,6 +50,11 @@ pub struct Input {
     pub prompt: Option<Prompt>,
     /// Whether the buyer has just said who she is.
     pub names_buyer: bool,
+    /// The version of the seller's own terms that the submitted form has shown, and the one that it has accepted.
+    pub shown_terms: Option<u64>,
+    pub accepted_terms: Option<u64>,
+    /// Whether a payment was refused because of them.
+    pub lacks_consent: bool,
 }
 
 #[derive(Clone)]
@@ -110,6 +116,10 @@ pub struct Checkout {
     pub seller: SellerView,
     /// Path and title of the shop's terms and withdrawal policy.
     pub legal_pages: Vec<(String, String)>,
+    pub own_terms: OwnTerms,
+    pub has_ticked_terms: bool,
+    /// Why the buyer has to look at them.
+    pub terms_notice: Option<&'static str>,
     /// When the hold ends, in words, if that is more than an hour away.
     pub deadline: Option<Value>,
     pub cart: Cart,
@@ -128,6 +138,10 @@ impl Checkout {
         let names_buyer = input.names_buyer;
         let unpaid = context.api().read_participation(&drop.id).await.unwrap_or_default().unpaid_orders;
         let has_other_order = unpaid.iter().any(|other| other.id != order.id && !other.is_paying);
+
+        let own_terms = context.api().get_optional(op::ReadOwnTerms::new(&drop.creator_id)).await?.unwrap_or_default();
+        let has_ticked_terms = input.accepted_terms == Some(own_terms.version);
+        let terms_notice = terms_notice(&own_terms, &input);
 
         let chosen_method = input.typed.as_ref().and_then(|(typed, _)| typed.get("payment_method").cloned());
         let submitted = input.typed.as_ref().map(|(typed, _)| typed);
@@ -205,6 +219,9 @@ impl Checkout {
             seller: SellerView::of(drop).unwrap_or_else(|| SellerView::named(&names.seller(&order.id, ""))),
             legal_pages: legal_pages.map(|page| (page.path(), page.title.clone())).collect(),
             deadline: format::deadline(now, until).map(|words| format::near_as(until, &words)),
+            own_terms,
+            has_ticked_terms,
+            terms_notice,
             shipping_note,
             cart,
             address,
@@ -232,6 +249,13 @@ impl Checkout {
     pub fn is_chosen(&self, method: &str, is_first: &bool) -> bool {
         self.chosen_method == method || self.chosen_method.is_empty() && *is_first
     }
+}
+
+fn terms_notice(terms: &OwnTerms, input: &Input) -> Option<&'static str> {
+    if input.shown_terms.is_some_and(|shown| shown != terms.version) {
+        return Some(t("checkout-new-terms"));
+    }
+    if input.lacks_consent { Some(t("checkout-tick-terms")) } else { None }
 }
 
 /// The form with the order's address, else with the buyer's last one, else with a likely country. And whether it

@@ -6,6 +6,7 @@ use livedrop_proto::rest::messaging::EmailStatus;
 use livedrop_proto::rest::models::{Creator, Drop, Order, Shipment};
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::orders::OrderStatus;
+use livedrop_proto::rest::seller_details::OwnTerms;
 
 use super::checkout::Input;
 use super::pickup::{self, PickupChange};
@@ -46,6 +47,8 @@ pub struct Confirmation {
     /// The buyer's note to the seller, and its field in either form.
     pub note: Option<String>,
     pub note_field: NoteField,
+    /// The seller's terms as they applied to the order.
+    pub own_terms: Option<OwnTerms>,
 }
 
 impl Confirmation {
@@ -75,8 +78,9 @@ impl Confirmation {
             let (creator, following) = tokio::join!(api.get(op::ReadCreatorWithLook::new(id)), following);
             Some((creator.ok()?, following.is_ok()))
         };
-        let (address, shipments, creator, email) =
-            tokio::join!(address, shipments, creator, api.get(op::ReadEmailStatus::new()));
+        let receipt = api.get(op::ReadOrderReceipt::new(id));
+        let (address, shipments, creator, email, receipt) =
+            tokio::join!(address, shipments, creator, api.get(op::ReadEmailStatus::new()), receipt);
         let (address, shipments) = (address?, shipments?);
 
         let pickup_change = PickupChange::load(context, order, drop, &input).await?;
@@ -104,6 +108,7 @@ impl Confirmation {
         let (creator, is_following) = creator.unzip();
         Ok(Confirmation {
             email: email.ok(),
+            own_terms: receipt.ok().and_then(|receipt| receipt.own_terms),
             creator,
             is_following: is_following == Some(true),
             promise,

@@ -9,8 +9,14 @@ use crate::render::html::{HtmlText, t};
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
 
+/// From this state version on, every node lets Stripe leave out the methods that do not fit a payment.
+const FILTER_VERSION: u32 = 8;
+
 #[derive(Default)]
-pub struct OfferedMethods(Vec<PaymentMethod>);
+pub struct OfferedMethods {
+    methods: Vec<PaymentMethod>,
+    is_filtered_by_stripe: bool,
+}
 
 /// A method of the sandbox that leads to its pretend bank.
 pub struct TestBank {
@@ -30,10 +36,18 @@ impl OfferedMethods {
             return Ok(OfferedMethods::default());
         }
 
-        let query = MethodsForAmount::builder().amount(total.amount).build();
+        let is_filtered_by_stripe = context.card_payments().is_some()
+            && context.api().get(op::ReadCluster::new()).await.is_ok_and(|cluster| cluster.rules >= FILTER_VERSION);
+        let amount = if is_filtered_by_stripe { None } else { Some(total.amount) };
+        let query = MethodsForAmount::builder().maybe_amount(amount).build();
         let mut methods = context.api().get(op::ListDropPaymentMethods::new(&drop.id).with_query(query)).await?.items;
         methods.retain(|method| method.kind != CARD);
-        Ok(OfferedMethods(methods))
+        Ok(OfferedMethods { methods, is_filtered_by_stripe })
+    }
+
+    /// The form's field for the list, which must reach Stripe under the same name from the browser and from the shop.
+    pub fn list_field(&self) -> &'static str {
+        if self.is_filtered_by_stripe { "allowed" } else { "listed" }
     }
 
     /// The type that the order's last payment has failed with, so that the form can begin with it again.
@@ -42,17 +56,17 @@ impl OfferedMethods {
             return None;
         }
         let last = order.payment_method.as_ref()?;
-        self.0.iter().find(|method| method.kind == last.kind).map(|method| method.kind.as_str())
+        self.methods.iter().find(|method| method.kind == last.kind).map(|method| method.kind.as_str())
     }
 
     pub fn has_only_cards(&self) -> bool {
-        self.0.is_empty()
+        self.methods.is_empty()
     }
 
     /// The types for Stripe's script, separated by spaces.
     pub fn types(&self) -> String {
         let mut types = vec![CARD];
-        types.extend(self.0.iter().map(|method| method.kind.as_str()));
+        types.extend(self.methods.iter().map(|method| method.kind.as_str()));
         types.join(" ")
     }
 
@@ -64,6 +78,6 @@ impl OfferedMethods {
     pub fn test_banks(&self) -> Vec<TestBank> {
         let bank =
             |method: &PaymentMethod| TestBank { method: format!("pm_bank_{}", method.kind), name: method.name.clone() };
-        self.0.iter().map(bank).collect()
+        self.methods.iter().map(bank).collect()
     }
 }

@@ -32,10 +32,12 @@ struct Purchase {
     address: Vec<String>,
     /// When, where and by whom it is picked up; empty if it is not.
     pickup: Vec<String>,
+    /// Absent if its drop cannot be read.
+    creator_id: Option<String>,
 }
 
 impl Purchase {
-    async fn load(context: &RequestContext, id: &str) -> Result<(Self, Frame), PageError> {
+    async fn load(context: &RequestContext, id: &str) -> Result<Self, PageError> {
         context.require_account()?;
         let api = context.api();
         let (receipt, address) =
@@ -44,17 +46,25 @@ impl Purchase {
         let order = api.get(op::ReadOrder::new(id)).await?;
         let drop = api.get_optional(op::ReadDrop::new(&order.drop_id)).await?;
         let pickup = super::pickup::lines(context, &order, drop.as_ref()).await?;
-        let creator_id = drop.as_ref().map(|drop| drop.creator_id.as_str());
-        let frame = super::frame::of_creator(context, creator_id).await;
 
-        let purchase = Purchase {
+        Ok(Purchase {
+            creator_id: drop.as_ref().map(|drop| drop.creator_id.clone()),
             reference: order_reference(&receipt.order_id),
             lines: Pictures::of(&drop).views(&order.drop_id, receipt.lines_as_paid()),
             address: address?.as_ref().map(|it| address::lines(&it.postal())).unwrap_or_default(),
             pickup,
             receipt,
-        };
-        Ok((purchase, frame))
+        })
+    }
+
+    async fn frame(&self, context: &RequestContext) -> Frame {
+        super::frame::of_creator(context, self.creator_id.as_deref()).await
+    }
+
+    /// The day on which the address that its documents show was changed. One in another place is listed apart.
+    fn changed_on(&self) -> Option<String> {
+        let changed_at = self.receipt.delivery_changed_at.as_ref().filter(|_| self.receipt.former_place.is_none())?;
+        Some(format::date_in(&self.receipt.time_zone, changed_at))
     }
 
     /// A receipt needs a unique number, and two orders can have the same reference.
@@ -93,13 +103,29 @@ fn written_day(day: &str) -> String {
 #[template(path = "orders/receipt.html")]
 struct ReceiptPage {
     frame: Frame,
+    sheet: ReceiptSheet,
+}
+
+#[derive(Template)]
+#[template(path = "orders/receipt_sheet.html")]
+pub struct ReceiptSheet {
     purchase: Purchase,
     issued_to: Vec<String>,
     bill: Bill,
-    photo_shape: TileShape,
+    /// Absent in a file, which must not depend on the shop.
+    photo_shape: Option<TileShape>,
 }
 
-impl ReceiptPage {
+impl askama::filters::HtmlSafe for ReceiptSheet {}
+
+impl ReceiptSheet {
+    pub async fn load(context: &RequestContext, order_id: &str) -> Result<Self, PageError> {
+        let mut purchase = Purchase::load(context, order_id).await?;
+        let bill = purchase.receipt.bill.take().ok_or_else(PageError::not_found)?;
+        let issued_to = purchase.address_at(purchase.receipt.former_place.as_ref());
+        Ok(ReceiptSheet { purchase, issued_to, bill, photo_shape: None })
+    }
+
     /// An order that was paid before receipts were numbered keeps the receipt that its buyer has. It names one rate, and
     /// lists refunds directly below the total, so it has no room for a correction.
     fn has_former_layout(&self) -> bool {
@@ -189,16 +215,21 @@ impl ReceiptPage {
 }
 
 pub async fn show(context: RequestContext, Path(id): Path<String>) -> Result<Page, PageError> {
-    let (mut purchase, frame) = Purchase::load(&context, &id).await?;
-    let bill = purchase.receipt.bill.take().ok_or_else(PageError::not_found)?;
-    let issued_to = purchase.address_at(purchase.receipt.former_place.as_ref());
-    Page::render(&ReceiptPage { frame, issued_to, photo_shape: photo_shape(&context, &purchase.lines), purchase, bill })
+    let mut sheet = ReceiptSheet::load(&context, &id).await?;
+    sheet.photo_shape = Some(photo_shape(&context, &sheet.purchase.lines));
+    Page::render(&ReceiptPage { frame: sheet.purchase.frame(&context).await, sheet })
 }
 
 #[derive(Template)]
 #[template(path = "orders/credit_note.html")]
 struct CreditNotePage {
     frame: Frame,
+    sheet: CreditNoteSheet,
+}
+
+#[derive(Template)]
+#[template(path = "orders/credit_note_sheet.html")]
+pub struct CreditNoteSheet {
     purchase: Purchase,
     issued_to: Vec<String>,
     note: CreditNote,
@@ -207,21 +238,31 @@ struct CreditNotePage {
     taxes: TaxTable,
 }
 
+impl askama::filters::HtmlSafe for CreditNoteSheet {}
+
+impl CreditNoteSheet {
+    pub async fn load(context: &RequestContext, order_id: &str, number: &str) -> Result<Self, PageError> {
+        let purchase = Purchase::load(context, order_id).await?;
+        let receipt = &purchase.receipt;
+        let note = receipt.credit_notes.iter().find(|note| note.number == number);
+        let note = note.ok_or_else(PageError::not_found)?.clone();
+
+        let item = |named: &LineUnits| {
+            let line = receipt.lines.iter().chain(receipt.lines_as_paid()).find(|line| line.sku == named.sku);
+            format!("{} × {}", named.units, line.map_or_else(|| named.sku.clone(), |line| line.name()))
+        };
+        let items = note.lines.iter().map(item).collect();
+        let issued_to = purchase.address_at(note.former_place.as_ref());
+        Ok(CreditNoteSheet { issued_to, items, taxes: TaxTable::of_rates(&note.taxes), note, purchase })
+    }
+}
+
 pub async fn credit_note(
     context: RequestContext,
     Path((id, number)): Path<(String, String)>,
 ) -> Result<Page, PageError> {
-    let (purchase, frame) = Purchase::load(&context, &id).await?;
-    let receipt = &purchase.receipt;
-    let note = receipt.credit_notes.iter().find(|note| note.number == number).ok_or_else(PageError::not_found)?.clone();
-
-    let item = |named: &LineUnits| {
-        let line = receipt.lines.iter().chain(receipt.lines_as_paid()).find(|line| line.sku == named.sku);
-        format!("{} × {}", named.units, line.map_or_else(|| named.sku.clone(), |line| line.name()))
-    };
-    let items = note.lines.iter().map(item).collect();
-    let issued_to = purchase.address_at(note.former_place.as_ref());
-    Page::render(&CreditNotePage { frame, issued_to, items, taxes: TaxTable::of_rates(&note.taxes), note, purchase })
+    let sheet = CreditNoteSheet::load(&context, &id, &number).await?;
+    Page::render(&CreditNotePage { frame: sheet.purchase.frame(&context).await, sheet })
 }
 
 /// Whether an order was paid, and so has a receipt.

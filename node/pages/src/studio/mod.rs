@@ -30,6 +30,7 @@ pub mod product_import;
 pub mod products;
 pub mod profile;
 mod reach;
+pub mod receipt_file;
 mod revenue;
 pub mod seller_details;
 pub mod shelf;

@@ -112,6 +112,9 @@ pub async fn show(context: RequestContext, Query(params): Query<OverviewParams>)
             _ => suggestions.push(repeat),
         }
     }
+    if has_orders {
+        suggestions.extend(tasks::about_receipts(&context).await);
+    }
     if context.has_unread() {
         suggestions.push(Task::new("bell", t("task-unread"), "/inbox"));
     }

@@ -157,7 +157,7 @@ impl PaymentsSection {
     }
 
     pub fn needs_attention(&self) -> bool {
-        obstacle(&self.payments).is_some()
+        obstacle(&self.payments).is_some() || self.payments.cards_only
     }
 
     fn has_sandbox_account(&self) -> bool {

@@ -3,7 +3,7 @@
 use askama::Template;
 use axum::extract::Query;
 use livedrop_proto::rest::operations as op;
-use livedrop_proto::rest::seller_details::{NewSellerDetails, SellerDetails, SellerKind};
+use livedrop_proto::rest::seller_details::{NewOwnTerms, NewSellerDetails, SellerDetails, SellerKind};
 use serde::Deserialize;
 
 use super::field_errors::FieldErrors;
@@ -28,11 +28,19 @@ pub struct SellerForm {
     registration: String,
 }
 
+#[derive(Default, Deserialize)]
+#[serde(default)]
+pub struct TermsForm {
+    text: String,
+    statement: String,
+}
+
 #[derive(Template)]
 #[template(path = "studio/seller_details.html")]
 pub struct SellerSection {
     frame: Frame,
     form: SellerForm,
+    terms: TermsForm,
     pub errors: FieldErrors,
 }
 
@@ -42,14 +50,20 @@ impl SellerSection {
     pub async fn load(context: &RequestContext) -> Result<Self, PageError> {
         let details = context.api().get_optional(op::ReadSellerDetails::new()).await?;
         let form = details.map(SellerForm::of).unwrap_or_default();
-        Ok(SellerSection { frame: context.frame(), form, errors: FieldErrors::default() })
+        let own = context
+            .api()
+            .get_optional(op::ReadOwnTerms::new(&context.require_creator()?.id))
+            .await?
+            .unwrap_or_default();
+        let terms = TermsForm { text: own.text.unwrap_or_default(), statement: own.statement.unwrap_or_default() };
+        Ok(SellerSection { frame: context.frame(), form, terms, errors: FieldErrors::default() })
     }
 }
 
 pub async fn show(context: RequestContext, Query(params): Query<SavedParams>) -> Result<Page, PageError> {
     context.require_creator()?;
     let section = SellerSection::load(&context).await?;
-    let was_saved = params.saved.is_some() && section.form.kind.is_some();
+    let was_saved = params.saved.is_some_and(|saved| saved == "terms" || section.form.kind.is_some());
     shop::render(&context, Opened { seller: Some(section), was_saved, ..Opened::default() }).await
 }
 
@@ -62,7 +76,18 @@ pub async fn save(context: RequestContext, Form(form): Form<SellerForm>) -> Resu
             Err(error) => FieldErrors::of_refusal(error, &FIELDS)?,
         },
     };
-    let section = SellerSection { frame: context.frame(), form, errors };
+    let section = SellerSection { form, errors, ..SellerSection::load(&context).await? };
+    shop::render(&context, Opened { seller: Some(section), ..Opened::default() }).await
+}
+
+pub async fn save_terms(context: RequestContext, Form(terms): Form<TermsForm>) -> Result<Page, PageError> {
+    context.require_creator()?;
+    let request = NewOwnTerms::builder().text(&terms.text).statement(&terms.statement).build();
+    let errors = match context.api().request(op::SetOwnTerms::new(request)).send().await {
+        Ok(_) => return Ok(Page::redirect("/studio/seller-details?saved=terms")),
+        Err(error) => FieldErrors::of_refusal(error, &["text", "statement"])?,
+    };
+    let section = SellerSection { terms, errors, ..SellerSection::load(&context).await? };
     shop::render(&context, Opened { seller: Some(section), ..Opened::default() }).await
 }
 

@@ -256,6 +256,10 @@ impl Report {
         format!("{}&table={table}", period_url(&format!("{}/export", self.path), self.period))
     }
 
+    pub fn receipts_url(&self) -> String {
+        period_url("/studio/earnings/receipts", self.period)
+    }
+
     pub fn orders_url(&self) -> String {
         format!("/studio/orders/export?from={}&to={}", self.period.first_day(), self.period.last_day())
     }

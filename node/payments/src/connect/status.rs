@@ -2,8 +2,8 @@
 
 use livedrop_consensus::backend::{Backend, read_state};
 use livedrop_domain::connect::{self, Account, Rejection, ReportStatus, Status};
-use livedrop_domain::payments::{Capabilities, ReportCapabilities};
-use livedrop_domain::{Timestamp, View, drops, payments};
+use livedrop_domain::payments::{Capabilities, CardsOnly, Methods, ReportCapabilities};
+use livedrop_domain::{Feature, Timestamp, View, drops, payments};
 
 use super::{AccountReview, ConnectError, gateway_mode, propose};
 use crate::Gateways;
@@ -91,11 +91,32 @@ pub(crate) async fn record_capabilities(
     account_id: Option<&str>,
     capabilities: Capabilities,
 ) -> Result<(), ConnectError> {
-    let is_news = |view: &dyn View| Ok(payments::capabilities(view, account_id)? != Some(capabilities));
-    if read_state(backend, is_news)?.value {
+    let read = |view: &dyn View| Ok((payments::capabilities(view, account_id)?, Feature::CardsFirst.is_active(view)?));
+    let (known, knows_causes) = read_state(backend, read)?.value;
+
+    let mut capabilities = capabilities.after(known.unwrap_or_default(), backend.now());
+    if !knows_causes && capabilities.cards_only.take().is_some() {
+        capabilities.methods = Methods::CARDS;
+    }
+    if known != Some(capabilities) {
         propose(backend, ReportCapabilities { account_id: account_id.map(str::to_owned), capabilities }).await?;
     }
     Ok(())
+}
+
+/// Has an account offer only cards, so that its next buyers are not refused too.
+pub(crate) async fn fall_back_to_cards(
+    backend: &dyn Backend,
+    account_id: Option<&str>,
+    cause: CardsOnly,
+) -> Result<(), ConnectError> {
+    let known = read_state(backend, |view| payments::capabilities(view, account_id))?.value.unwrap_or_default();
+    if known.methods == Methods::CARDS || known.cards_only.is_some() {
+        return Ok(());
+    }
+
+    tracing::warn!(account_id, ?cause, "an account takes only cards, because its other methods would stop them");
+    record_capabilities(backend, account_id, Capabilities { cards_only: Some(cause), ..known }).await
 }
 
 #[cfg(test)]

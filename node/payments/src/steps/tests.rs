@@ -117,6 +117,7 @@ fn payment(stage: Stage) -> Payment {
         card_check: None,
         added_tax: None,
         refunds_before_withdrawal: None,
+        own_terms: None,
         stall: None,
         choice: None,
         declines: None,
@@ -146,6 +147,7 @@ fn payment_with_refund(attempt: u32) -> Payment {
         is_for_free_shipping: None,
         reduced_lines: None,
         keeps_shipping: None,
+        pending_since: None,
         lines: None,
     };
     Payment { refunds: vec![refund], ..payment(Stage::Charged) }

@@ -9,7 +9,7 @@ use serde_json::Value;
 
 use super::client::ApiResponse;
 use super::rate_limit::Endpoint;
-use super::{Stripe, capabilities, parse, types};
+use super::{Stripe, parse, types};
 use crate::connect::{AccountGateway, AccountReview, NewAccount, REFRESH_PATH, RETURN_PATH};
 use crate::gateway::GatewayError;
 
@@ -51,8 +51,15 @@ impl AccountGateway for Stripe {
                 Err(GatewayError::AccountRefused) => self.status_without_access().await,
                 response => {
                     let account = to_json(response?)?;
-                    let capabilities = Some(capabilities::of_account(&account));
-                    Ok(AccountReview { status: to_status(id, &account)?, capabilities })
+                    let status = to_status(id, &account)?;
+
+                    // Cards depend on the status alone, so it must not fail with the other reads.
+                    let mut capabilities = None;
+                    if status == Status::Active {
+                        let on_account = Stripe { client: self.client.for_account(id), return_url: None };
+                        capabilities = on_account.capabilities_of(&account).await.ok();
+                    }
+                    Ok(AccountReview { status, capabilities })
                 }
             }
         })

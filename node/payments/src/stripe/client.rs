@@ -29,11 +29,10 @@ use crate::gateway::GatewayError;
 use livedrop_outbound::http_client;
 use livedrop_outbound::http_response::{self, BodyError, error_chain, excerpt};
 
-/// The last API version that is a plain date. It includes everything that is used here (`latest_charge` instead of
-/// `charges` since 2022-11-15, explicit `payment_method_types` since 2023-08-16); nothing here depends on changes of
-/// later versions. Without this header the account's default version would apply, which can change in the dashboard.
-pub(super) const API_VERSION: &str = "2024-06-20";
-/// For the requests of API v2, which the other version lacks.
+/// The first API version with `allowed_payment_method_types`, and of the last major one that also takes
+/// `payment_method_types`. Without this header the account's default version would apply, which can change in the dashboard.
+pub(super) const API_VERSION: &str = "2026-07-29.dahlia";
+/// For the requests of API v2.
 pub(super) const V2_API_VERSION: &str = "2026-12-16.endive";
 /// Largest response body that is read. A page has 100 objects, and the metadata of each can list a cart in 20,000
 /// characters, which JSON may escape with up to 12 bytes each.
@@ -101,6 +100,10 @@ impl HttpClient {
             publishable_key: settings.publishable_key.clone(),
             refusals: settings.refusals.clone(),
         })
+    }
+
+    pub fn is_for_creator(&self) -> bool {
+        self.account.is_some()
     }
 
     pub fn refusals(&self) -> &Refusals {
@@ -198,8 +201,14 @@ impl HttpClient {
 
     async fn interpret(&self, endpoint: Endpoint, response: Response) -> Result<ApiResponse, GatewayError> {
         let status = response.status();
-        if status == StatusCode::FORBIDDEN && endpoint == Endpoint::Settings {
-            return Ok(ApiResponse::Error(Box::new(ErrorBody { status: 403, ..ErrorBody::default() })));
+        // A card can pay without these reads, so their callers decide.
+        let is_withheld = match endpoint {
+            Endpoint::Settings => status == StatusCode::FORBIDDEN,
+            Endpoint::Card => status == StatusCode::FORBIDDEN || status.is_server_error(),
+            _ => false,
+        };
+        if is_withheld {
+            return Ok(ApiResponse::Error(Box::new(ErrorBody { status: status.as_u16(), ..ErrorBody::default() })));
         }
         if status == StatusCode::FORBIDDEN && (self.account.is_some() || matches!(endpoint, Endpoint::Accounts)) {
             // Only the response shows whether the account or a permission of the shop's key is the cause.

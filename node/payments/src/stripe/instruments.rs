@@ -32,6 +32,9 @@ impl Stripe {
         let resource = if is_token { "confirmation_tokens" } else { "payment_methods" };
         match self.client.get(Endpoint::Card, &format!("/v1/{resource}/{id}")).await? {
             ApiResponse::Success(body) => instrument(&body, is_token),
+            ApiResponse::Error(error) if error.status == 403 || error.status >= 500 => {
+                Ok(Instrument::Unreadable { is_forbidden: error.status == 403 })
+            }
             ApiResponse::Error(error) => Err(parse::to_gateway_error(&error)),
         }
     }

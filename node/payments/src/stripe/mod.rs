@@ -49,8 +49,8 @@ const PAGE_SIZE: usize = 100;
 /// Most pages of a list, in case it never ends. A refund that fails for months has thousands of entries, and a drop
 /// whose refunds fail has as many events.
 const PAGES_MAX: usize = 1_000;
-/// Events that concern payments after they were charged. Stripe documents `refund.*` for refunds of charges only since
-/// API version 2024-10-28, which is newer than the one in use; `charge.refund*` are the older events.
+/// Events that concern payments after they were charged. An event has the API version of its account, and before
+/// 2024-10-28 refunds of charges had only `charge.refund*`.
 const LATE_EVENTS: [&str; 8] = [
     "charge.refunded",
     "charge.refund.updated",
@@ -143,8 +143,8 @@ impl Stripe {
         let method = (!is_card_token(&charge.method)).then(|| ("payment_method", charge.method.clone()));
         let form = [("amount", amount.to_string()), ("currency", charge.amount.currency.as_str().to_ascii_lowercase())];
         // Without a list, Stripe would take the dashboard's methods, which include debits that take days.
-        let types: Vec<_> =
-            charge.methods.iter().map(|method| ("payment_method_types[]", method.name().to_owned())).collect();
+        let list = if charge.filters_methods { "allowed_payment_method_types[]" } else { "payment_method_types[]" };
+        let types: Vec<_> = charge.methods.iter().map(|method| (list, method.name().to_owned())).collect();
         let order = [("metadata[order_id]", charge.order_id.to_string())];
         let form = form.into_iter().chain(method).chain(fee).chain(types).chain(order);
         let form =

@@ -116,8 +116,7 @@ pub(super) fn to_dispute(seen: &types::Dispute, scale: Scale) -> Option<gateway:
 }
 
 /// Stripe prevents a chargeback either by blocking the dispute, or by resolving it, which returns the money
-/// (<https://docs.stripe.com/changelog/basil/2025-08-27/add-preventions-to-dispute>). Those case types are newer than the
-/// API version in use; without one the balance decides, and without that the goods are not sent.
+/// (<https://docs.stripe.com/changelog/basil/2025-08-27/add-preventions-to-dispute>). Without such a case type the balance decides, and without that the goods are not sent.
 fn prevented_outcome(seen: &types::Dispute) -> Dispute {
     let card = seen.payment_method_details.as_ref().and_then(|details| details.card.as_ref());
     let balance =

@@ -73,7 +73,7 @@ async fn a_payment_is_created_unconfirmed() {
     let seen = stub.requests();
     assert_eq!(seen[0].line, "POST /v1/payment_intents");
     assert_eq!(seen[0].header("idempotency-key"), Some("key-1"));
-    assert_eq!(seen[0].header("stripe-version"), Some("2024-06-20"));
+    assert_eq!(seen[0].header("stripe-version"), Some("2026-07-29.dahlia"));
     assert_eq!(seen[0].header("authorization"), Some("Bearer sk_test_of_this_test"));
     let form = format!(
         "amount=4999&currency=eur&payment_method=pm_card_visa&payment_method_types%5B%5D=card&\

@@ -8,7 +8,7 @@ use std::time::Duration;
 use livedrop_consensus::backend::read_state;
 use livedrop_domain::connect::{self, Account, RemindOfRefunds, Status};
 use livedrop_domain::payments::{Command, GATEWAY_ERROR, Outcome, Payment, RefundOutcome, Report, ReportRefund};
-use livedrop_domain::{DAY_MS, FatalError, View, drops};
+use livedrop_domain::{DAY_MS, FatalError, View, drops, payments};
 use tokio::time::sleep;
 
 use super::{PaymentWorker, waits_since};
@@ -88,7 +88,11 @@ impl PaymentWorker {
                 // A node that reported the status may have stopped before all drops were paused.
                 let is_unfinished =
                     !account.is_active() && !self.read(|view| drops::live_on_account(view, &account.id, 1)).is_empty();
+                let capabilities = self.read(|view| payments::capabilities(view, Some(&account.id)));
+                let cards_only = capabilities.and_then(|capabilities| capabilities.cards_only);
+                let may_offer_more = cards_only.is_some_and(|cause| !cause.lasts_at(self.backend.now()));
                 if is_unfinished
+                    || (may_offer_more && account.is_active())
                     || crate::connect::status::age_ms(account.checked_at, self.backend.now()) >= interval_ms
                 {
                     self.refresh_account(&account.id).await;

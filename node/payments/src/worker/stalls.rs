@@ -31,7 +31,7 @@ impl PaymentWorker {
         if payment.gateway == payments::Gateway::Sandbox {
             return;
         }
-        let Some(refund) = payment.due_refunds().next() else { return };
+        let Some(refund) = payment.next_due_refund() else { return };
 
         let now = self.backend.now();
         if self.read(|view| payments::is_stall_news(view, payment, obstacle, now)) {
@@ -50,7 +50,7 @@ impl PaymentWorker {
             None if payment.dispute == Some(payments::Dispute::Open) => Some(payment.started_at),
             // A refund that is retried, or that follows a dispute, was requested long ago.
             None if obstacle == Obstacle::NoAnswer && payment.due_refunds().next().is_some() => None,
-            None => waits_since(payment),
+            None => waits_since(payment).or(payment.next_due_refund().and_then(|refund| refund.pending_since)),
         };
         let waited = Duration::from_millis(since.map_or(0, |since| self.backend.now().since_ms(since)));
 

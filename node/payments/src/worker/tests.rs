@@ -35,6 +35,8 @@ fn buy(backend: &FakeBackend, n: u128) {
         hold_on_decline: None,
         return_url: None,
         listed: None,
+        filters_list: None,
+        accepted_terms: None,
     };
     backend.execute(Command::PlaceAndPay(PlaceAndPay { place, terms }));
 }

@@ -49,7 +49,7 @@ async fn units_shipping_an_amount_and_the_rest_are_refunded_once_after_the_sum_i
 }
 
 #[tokio::test]
-async fn less_than_the_price_of_an_unshipped_unit_asks_whether_it_is_still_delivered() {
+async fn less_than_the_price_of_a_unit_asks_whether_the_buyer_gets_or_keeps_it() {
     const TYPED: &str = "what=part&units=1&amount=5";
     for (answer, owed_units) in [("yes", 2), ("no", 1)] {
         let (shop, mut mira) = shop_that_ships().await;
@@ -66,7 +66,8 @@ async fn less_than_the_price_of_an_unshipped_unit_asks_whether_it_is_still_deliv
         assert_eq!(shop.get("ada", "/v1/orders/ord_1").await["lines"][0]["owed_units"], owed_units);
 
         ship(&shop, "ord_1", "JD1").await;
-        assert_page(&review(&mut mira, TYPED).await, 200, &[">Refund €5</button>"]);
+        assert_page(&review(&mut mira, TYPED).await, 200, &["Does the customer keep this item?"]);
+        assert_page(&review(&mut mira, &format!("{TYPED}&deliver={answer}")).await, 200, &[">Refund €5</button>"]);
     }
 }
 

@@ -43,6 +43,8 @@ fn pay_with_real_money(shop: &Shop, order: &str) {
         hold_on_decline: None,
         return_url: None,
         listed: None,
+        filters_list: None,
+        accepted_terms: None,
     };
     shop.backend().execute(Pay { order_id, buyer_id, terms });
     for (attempt, result) in [(1, Outcome::Created { intent_id: format!("pi_{order_id}") }), (2, Outcome::Succeeded)] {

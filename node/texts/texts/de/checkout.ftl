@@ -26,6 +26,11 @@ seller-form-email = E-Mail-Adresse für Käufer (öffentlich)
 seller-form-email-hint = Antworten auf Bestellmails gehen an diese Adresse.
 seller-form-phone = Telefonnummer (öffentlich, optional)
 seller-form-registration = USt-IdNr. und Handelsregisternummer (optional)
+terms-form-text = Deine Bedingungen und Rückgaberegeln
+terms-form-text-hint = Optional. Käufer sehen sie vor dem Bezahlen, und jede Bestellung behält die Fassung, die für sie galt.
+terms-form-statement = Ein Satz, den Käufer ankreuzen müssen
+terms-form-statement-hint = Optional, etwa „Ich bin mindestens 18 Jahre alt“.
+terms-form-save = Bedingungen speichern
 
 ## Errors of the API.
 

@@ -33,6 +33,7 @@ connect-dashboard = Stripe-Dashboard öffnen
 connect-link-expired = Dieser Link ist abgelaufen oder wurde schon benutzt. Fahre fort, um einen neuen zu bekommen.
 connect-refunds = Laufende Erstattungen
 connect-refunds-help = Stripe zahlt Erstattungen aus deinem Stripe-Guthaben. Reicht es nicht, warten sie, bis du mehr verkaufst oder im Stripe-Dashboard Geld einzahlst. Erstatte diese Bestellungen nicht noch einmal.
+connect-cards-only = Deine Drops nehmen vorerst nur Karten, weil andere Zahlungsarten bei Stripe nicht funktionieren. Der Shop versucht es von selbst erneut, und sein Betreiber kann den Grund sehen.
 connect-order = Bestellung
 connect-requested = Beauftragt
 connect-amount = Betrag

@@ -51,6 +51,8 @@ task-withdrawals =
        *[other] { $count } Widerrufe zu erstatten
     }
 task-payouts = Prüfe dein Stripe-Konto
+task-receipts = Belege des letzten Monats sichern
+task-cards-only = Deine Drops nehmen vorerst nur Karten
 task-second-factor = Zwei-Faktor-Authentifizierung einschalten
 task-oldest = Offen seit { $day }
 task-start-packing = Jetzt packen

@@ -83,6 +83,7 @@ embed-ends = Ende: { $time }
 mail-edition-text = Das ist eine zeitlich limitierte Edition ohne feste Stückzahl. Ende: { $time }.
 order-message = Nachricht vom Verkäufer
 mail-receipt-message = Der Verkäufer hat diese Nachricht für dich. Spätere Änderungen stehen auf der Seite deiner Bestellung.
+mail-receipt-own-terms = Bedingungen und Rückgaberegeln des Verkäufers:
 
 ## Another drop of what somebody waits for
 

@@ -38,6 +38,9 @@ earnings-journal-pending = Journal und Steuerübersicht erscheinen, sobald das U
 earnings-before-closing = Lade für deine Steuerunterlagen auch <a href="/studio/earnings">dein Buchungsjournal</a> für jedes Jahr herunter.
 earnings-totals = Summen
 earnings-orders-note = Mit heutigem Stand
+earnings-receipts = Belege und Gutschriften
+earnings-receipts-note = Bewahre eine Kopie auf. Die Adressen der Käufer werden gelöscht, meist 90 Tage nach der Lieferung.
+earnings-receipts-save = Herunterladen
 taxes-title = Steuerübersicht
 taxes-place = Ort und Satz
 taxes-net = Netto

@@ -21,6 +21,11 @@ refund-deliver-title =
 refund-below-price = { $amount } ist weniger als der Preis.
 refund-deliver = Ja, nur das Geld erstatten
 refund-do-not-deliver = Nein, aus der Bestellung entfernen
+refund-ends-free-shipping = Was der Kunde behält, liegt unter deiner Summe für kostenlosen Versand und hätte { $amount } Versand gekostet. Diese Erstattung zieht das nicht ab. Gehe dafür zurück und gib einen niedrigeren Betrag ein.
+refund-keep-title = { $count ->
+    [one] Behält der Kunde diesen Artikel?
+   *[other] Behält der Kunde diese Artikel?
+}
 refund-not-delivered = Was hier steht, wird aus der Bestellung entfernt.
 refund-remove-title = { $count } Artikel aus der Bestellung entfernen?
 refund-remove = { $count } Artikel entfernen

@@ -26,6 +26,11 @@ seller-form-email = Email address for buyers (public)
 seller-form-email-hint = Replies to order emails go here.
 seller-form-phone = Phone number (public, optional)
 seller-form-registration = VAT ID and trade register number (optional)
+terms-form-text = Your terms and return policy
+terms-form-text-hint = Optional. Buyers see them before they pay, and each order keeps the version that applied.
+terms-form-statement = A sentence that buyers must tick
+terms-form-statement-hint = Optional, such as “I am 21 or older”.
+terms-form-save = Save terms
 
 ## Errors of the API.
 

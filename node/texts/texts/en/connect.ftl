@@ -33,6 +33,7 @@ connect-dashboard = Open Stripe dashboard
 connect-link-expired = That link has expired or was already used. Continue to get a new one.
 connect-refunds = Refunds in progress
 connect-refunds-help = Stripe pays refunds from your Stripe balance. If it is too low, they wait until you sell more or add funds in Stripe's dashboard. Do not refund these orders again.
+connect-cards-only = Your drops take only cards for now, because other ways to pay do not work at Stripe. The shop tries them again by itself, and its operator can see the reason.
 connect-order = Order
 connect-requested = Requested
 connect-amount = Amount

@@ -51,6 +51,8 @@ task-withdrawals =
        *[other] { $count } withdrawals to refund
     }
 task-payouts = Check your Stripe account
+task-receipts = Save last month's receipts
+task-cards-only = Your drops take only cards for now
 task-second-factor = Turn on two-factor authentication
 task-oldest = The oldest is from { $day }
 task-start-packing = Start packing

@@ -83,6 +83,7 @@ embed-ends = ends { $time }
 mail-edition-text = This is a timed edition, without a fixed quantity. It ends { $time }.
 order-message = Message from the seller
 mail-receipt-message = The seller has this message for you. Your order page shows any later changes.
+mail-receipt-own-terms = The seller's terms and return policy:
 
 ## Another drop of what somebody waits for
 

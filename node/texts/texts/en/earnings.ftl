@@ -38,6 +38,9 @@ earnings-journal-pending = The journal and the tax report appear when the shopâ€
 earnings-before-closing = Also <a href="/studio/earnings">download your journal</a> of each year, for your tax records.
 earnings-totals = Totals
 earnings-orders-note = As they are today
+earnings-receipts = Receipts and credit notes
+earnings-receipts-note = Keep a copy. Buyers' addresses are deleted, usually 90 days after delivery.
+earnings-receipts-save = Download
 taxes-title = Tax report
 taxes-place = Place and rate
 taxes-net = Before tax

@@ -91,6 +91,7 @@ mail-shipped-track = Track with { $carrier }
 mail-shipped-no-number = No tracking number
 mail-refund-subject = Your refund: { $product } (order { $reference })
 mail-refund-text = We've issued a refund to your original payment method. It can take a few days to appear on your statement.
+mail-refund-pending = A refund of { $amount } is on its way to you. With { $method }, that can take about a week.
 mail-refund-by-bank = Your bank has returned your payment, so this order is closed.
 mail-refund-paid = Paid
 mail-refund-refunded = Refunded

@@ -23,6 +23,11 @@ refund-deliver-title =
 refund-below-price = { $amount } is less than the price.
 refund-deliver = Yes, only refund the money
 refund-do-not-deliver = No, remove from the order
+refund-ends-free-shipping = What the customer keeps is below your sum for free shipping, and would have cost { $amount } to ship. This refund does not deduct that. To do so, go back and enter a lower amount.
+refund-keep-title = { $count ->
+    [one] Does the customer keep this item?
+   *[other] Does the customer keep these items?
+}
 refund-not-delivered = What is listed here is removed from the order.
 refund-remove-title =
     { $count ->

@@ -26,6 +26,11 @@ seller-form-email = Correo para compradores (público)
 seller-form-email-hint = Aquí llegan las respuestas a los correos de los pedidos.
 seller-form-phone = Teléfono (público, opcional)
 seller-form-registration = NIF y datos del Registro Mercantil (opcional)
+terms-form-text = Tus condiciones y política de devoluciones
+terms-form-text-hint = Opcional. Los compradores las ven antes de pagar, y cada pedido conserva la versión que se aplicó.
+terms-form-statement = Una frase que los compradores deben marcar
+terms-form-statement-hint = Opcional, por ejemplo «Tengo 18 años o más».
+terms-form-save = Guardar condiciones
 
 ## Errors of the API.
 

@@ -33,6 +33,7 @@ connect-dashboard = Abrir el panel de Stripe
 connect-link-expired = Ese enlace ha caducado o ya se ha usado. Continúa para obtener otro.
 connect-refunds = Reembolsos en curso
 connect-refunds-help = Stripe paga los reembolsos con tu saldo de Stripe. Si no alcanza, esperan hasta que vendas más o añadas fondos en el panel de Stripe. No vuelvas a reembolsar estos pedidos.
+connect-cards-only = Por ahora, tus drops solo aceptan tarjetas, porque otras formas de pago no funcionan en Stripe. La tienda vuelve a probarlas por sí sola, y su operador puede ver el motivo.
 connect-order = Pedido
 connect-requested = Solicitado
 connect-amount = Importe

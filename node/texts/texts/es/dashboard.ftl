@@ -52,6 +52,8 @@ task-withdrawals =
        *[other] { $count } desistimientos por reembolsar
     }
 task-payouts = Revisa tu cuenta de Stripe
+task-receipts = Guarda los recibos del mes pasado
+task-cards-only = Por ahora, tus drops solo aceptan tarjetas
 task-second-factor = Activar la autenticación en dos pasos
 task-oldest = El más antiguo: { $day }
 task-start-packing = Empezar a empaquetar

@@ -83,6 +83,7 @@ embed-ends = termina el { $time }
 mail-edition-text = Es una edición por tiempo limitado, sin cantidad fija. Fin: { $time }.
 order-message = Mensaje del vendedor
 mail-receipt-message = El vendedor tiene este mensaje para ti. Si cambia, lo verás en la página de tu pedido.
+mail-receipt-own-terms = Condiciones y política de devoluciones del vendedor:
 
 ## Another drop of what somebody waits for
 

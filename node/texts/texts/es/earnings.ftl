@@ -38,6 +38,9 @@ earnings-journal-pending = El libro diario y el informe de impuestos aparecerán
 earnings-before-closing = Descarga también <a href="/studio/earnings">tu libro diario</a> de cada año para tus impuestos.
 earnings-totals = Totales
 earnings-orders-note = En su estado actual
+earnings-receipts = Recibos y notas de crédito
+earnings-receipts-note = Guarda una copia. Las direcciones de los compradores se borran, normalmente 90 días después de la entrega.
+earnings-receipts-save = Descargar
 taxes-title = Informe de impuestos
 taxes-place = Lugar y tipo
 taxes-net = Base

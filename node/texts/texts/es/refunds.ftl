@@ -25,6 +25,11 @@ refund-deliver-title =
 refund-below-price = { $amount } es menos que el precio.
 refund-deliver = Sí, solo reembolsar el dinero
 refund-do-not-deliver = No, quitar del pedido
+refund-ends-free-shipping = Lo que conserva el cliente no llega a tu importe para el envío gratuito, y enviarlo habría costado { $amount }. Este reembolso no lo descuenta. Para hacerlo, vuelve atrás y escribe un importe menor.
+refund-keep-title = { $count ->
+    [one] ¿El cliente se queda con este artículo?
+   *[other] ¿El cliente se queda con estos artículos?
+}
 refund-not-delivered = Lo que figura aquí se quita del pedido.
 refund-remove-title =
     { $count ->

@@ -26,6 +26,11 @@ seller-form-email = Adresse e-mail pour les acheteurs (publique)
 seller-form-email-hint = Les réponses aux e-mails de commande arrivent à cette adresse.
 seller-form-phone = Numéro de téléphone (public, facultatif)
 seller-form-registration = Numéros de TVA et SIREN (facultatif)
+terms-form-text = Vos conditions et votre politique de retour
+terms-form-text-hint = Facultatif. Les acheteurs les voient avant de payer, et chaque commande garde la version qui s’appliquait.
+terms-form-statement = Une phrase que les acheteurs doivent cocher
+terms-form-statement-hint = Facultatif, par exemple « J’ai 18 ans ou plus ».
+terms-form-save = Enregistrer les conditions
 
 ## Errors of the API.
 

@@ -33,6 +33,7 @@ connect-dashboard = Ouvrir le tableau de bord Stripe
 connect-link-expired = Ce lien a expiré ou a déjà été utilisé. Continuez pour en obtenir un autre.
 connect-refunds = Remboursements en cours
 connect-refunds-help = Stripe prélève les remboursements sur votre solde Stripe. S'il est insuffisant, ils attendent de nouvelles ventes ou un ajout de fonds dans le tableau de bord Stripe. Ne remboursez pas ces commandes une seconde fois.
+connect-cards-only = Vos drops n’acceptent que les cartes pour l’instant, car les autres moyens de paiement ne fonctionnent pas chez Stripe. La boutique les réessaie d’elle-même, et son exploitant peut en voir la raison.
 connect-order = Commande
 connect-requested = Demandé le
 connect-amount = Montant

@@ -52,6 +52,8 @@ task-withdrawals =
        *[other] { $count } rétractations à rembourser
     }
 task-payouts = Vérifiez votre compte Stripe
+task-receipts = Enregistrer les reçus du mois dernier
+task-cards-only = Vos drops n’acceptent que les cartes pour l’instant
 task-second-factor = Activer l’authentification à deux facteurs
 task-oldest = La plus ancienne : { $day }
 task-start-packing = Préparer les colis

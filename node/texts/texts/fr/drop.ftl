@@ -84,6 +84,7 @@ embed-ends = fin : { $time }
 mail-edition-text = C’est une édition limitée dans le temps, sans quantité fixe. Fin : { $time }.
 order-message = Message du vendeur
 mail-receipt-message = Le vendeur vous adresse ce message. S’il change, vous le verrez sur la page de votre commande.
+mail-receipt-own-terms = Conditions et politique de retour du vendeur :
 
 ## Another drop of what somebody waits for
 

@@ -38,6 +38,9 @@ earnings-journal-pending = Le journal et le relevé des taxes apparaîtront à l
 earnings-before-closing = Téléchargez aussi <a href="/studio/earnings">votre journal des ventes</a> de chaque année pour votre comptabilité.
 earnings-totals = Totaux
 earnings-orders-note = Dans leur état actuel
+earnings-receipts = Reçus et avoirs
+earnings-receipts-note = Gardez-en une copie. Les adresses des acheteurs sont supprimées, en général 90 jours après la livraison.
+earnings-receipts-save = Télécharger
 taxes-title = Relevé des taxes
 taxes-place = Lieu et taux
 taxes-net = Hors taxes

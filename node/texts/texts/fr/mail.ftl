@@ -92,6 +92,7 @@ mail-shipped-track = Suivre le colis avec { $carrier }
 mail-shipped-no-number = Pas de numéro de suivi
 mail-refund-subject = Votre remboursement : { $product } (commande { $reference })
 mail-refund-text = Nous avons effectué un remboursement sur votre moyen de paiement. Il peut mettre quelques jours à apparaître sur votre relevé.
+mail-refund-pending = Un remboursement de { $amount } est en route. Avec { $method }, cela peut prendre environ une semaine.
 mail-refund-by-bank = Votre banque vous a rendu votre argent. Cette commande est donc terminée.
 mail-refund-paid = Payé
 mail-refund-refunded = Remboursé

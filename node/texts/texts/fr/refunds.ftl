@@ -25,6 +25,11 @@ refund-deliver-title =
 refund-below-price = Le montant de { $amount } est inférieur au prix.
 refund-deliver = Oui, seulement rembourser ce montant
 refund-do-not-deliver = Non, retirer de la commande
+refund-ends-free-shipping = Ce que le client garde n’atteint pas votre seuil de livraison gratuite, et son envoi aurait coûté { $amount }. Ce remboursement ne le déduit pas. Pour le faire, revenez en arrière et saisissez un montant inférieur.
+refund-keep-title = { $count ->
+    [one] Le client garde-t-il cet article ?
+   *[other] Le client garde-t-il ces articles ?
+}
 refund-not-delivered = Ce qui figure ici est retiré de la commande.
 refund-remove-title =
     { $count ->

@@ -26,12 +26,15 @@ pub(super) async fn check(doctor: &Doctor) -> Vec<Finding> {
 
 async fn keys(doctor: &Doctor, client: &SetupClient) -> Vec<Finding> {
     let check = Check::Keys;
-    let needed = if doctor.config.sellers.payment == SellerPayment::Connect { 3 } else { 2 };
+    let has_connect = doctor.config.sellers.payment == SellerPayment::Connect;
+    let needed = if has_connect { 3 } else { 2 };
     let card_field_key = &doctor.config.payments.stripe_publishable_key;
-    let (writes, reads, cards, publishable) = tokio::join!(
+    let (writes, reads, cards, dashboard, account, publishable) = tokio::join!(
         join_all(CREATED[..needed].iter().map(|objects| client.may_create(objects))),
         join_all(LISTED[..needed].iter().map(|objects| client.may_list(objects))),
         client.may_read_cards(),
+        client.may_list("payment_method_configurations"),
+        client.account(),
         // The gateway's check reports a missing key.
         async { if card_field_key.is_empty() { None } else { Some(client.publishable_key(card_field_key).await) } },
     );
@@ -48,8 +51,20 @@ async fn keys(doctor: &Doctor, client: &SetupClient) -> Vec<Finding> {
     }
     if cards == Ok(false) {
         problems.push(check.error(
-            "Stripe does not let the secret key read cards, so no payment of a drop with a limit per card begins.",
+            "Stripe does not let the secret key read cards, so drops take only cards, and no limit per card holds.",
             "Give the key read access to confirmation tokens and payment methods, or use an unrestricted key.",
+        ));
+    }
+    if !has_connect && matches!(account.result, Err(SetupError::Forbidden)) {
+        problems.push(check.warning(
+            "Stripe does not let the secret key read its own account, so drops take only cards.",
+            "Give the key read access to the account, or use an unrestricted key.",
+        ));
+    }
+    if dashboard == Ok(false) {
+        problems.push(check.warning(
+            "Stripe does not let the secret key read payment method configurations, so drops may offer methods that are off.",
+            "Give the key read access to them, or use an unrestricted key.",
         ));
     }
     let copy_both = "Copy both keys from the same page of Stripe's dashboard, and restart the node.";

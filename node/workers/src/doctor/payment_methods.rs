@@ -2,7 +2,7 @@
 
 use livedrop_config::{PaymentGateway, SellerPayment};
 use livedrop_consensus::backend::read_state;
-use livedrop_domain::payments::{self, Method, Methods};
+use livedrop_domain::payments::{self, CardsOnly, Method, Methods};
 use livedrop_proto::rest::doctor::Finding;
 
 use super::Doctor;
@@ -21,13 +21,45 @@ pub(super) fn check(doctor: &Doctor) -> Finding {
         if !has_way_back {
             return no_way_back();
         }
-        return CHECK
-            .ok("Creators turn methods on in their own Stripe accounts. PayPal is not available with Connect.");
+        return match read_state(&*doctor.parts.backend, payments::accounts_with_cards_only) {
+            Ok(read) => of_creators(&read.value),
+            Err(_) => unread(),
+        };
     }
 
     match read_state(&*doctor.parts.backend, |view| payments::capabilities(view, None)) {
-        Ok(read) => of_own_account(read.value.map(|capabilities| capabilities.methods), has_way_back),
-        Err(_) => CHECK.unknown("The state could not be read.", "See this node's log."),
+        Ok(read) => match read.value.and_then(|capabilities| capabilities.cards_only) {
+            Some(cause) => cards_only("Drops take", cause),
+            None => of_own_account(read.value.map(|capabilities| capabilities.methods), has_way_back),
+        },
+        Err(_) => unread(),
+    }
+}
+
+fn unread() -> Finding {
+    CHECK.unknown("The state could not be read.", "See this node's log.")
+}
+
+fn of_creators(limited: &[(String, CardsOnly)]) -> Finding {
+    match limited {
+        [] => CHECK.ok("Creators turn methods on in their own Stripe accounts. PayPal is not available with Connect."),
+        [(only, cause)] => cards_only(&format!("The account {only} takes"), *cause),
+        [(first, cause), ..] => cards_only(&format!("{} accounts, such as {first}, take", limited.len()), *cause),
+    }
+}
+
+fn cards_only(subject: &str, cause: CardsOnly) -> Finding {
+    match cause {
+        CardsOnly::UnreadableTokens => CHECK.warning(
+            format!("{subject} only cards, because Stripe does not let the shop read confirmation tokens."),
+            "Give the key read access to confirmation tokens. If it has that, see https://status.stripe.com.",
+        ),
+        CardsOnly::RefusedList { .. } => CHECK.warning(
+            format!(
+                "{subject} only cards for an hour, because Stripe has refused a payment that listed other methods."
+            ),
+            "Find Stripe's reason in the leader's log, and turn the method that it names off in Stripe's dashboard.",
+        ),
     }
 }
 

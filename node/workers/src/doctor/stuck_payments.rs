@@ -104,6 +104,8 @@ mod tests {
             hold_on_decline: None,
             return_url: None,
             listed: None,
+            filters_list: None,
+            accepted_terms: None,
         };
         backend.execute(PlaceAndPay { place, terms });
         backend.execute(Report { order_id, attempt: 1, result: Outcome::Created { intent_id: "pi_1".to_owned() } });

@@ -343,6 +343,9 @@ fn mail_of(event: &Event) -> Option<(Kind, AccountId, Option<OrderId>)> {
         Event::Payments(livedrop_domain::payments::Event::LateChargeRefunded { order_id, buyer_id }) => {
             return Some((Kind::LateRefund, *buyer_id, Some(*order_id)));
         }
+        Event::Payments(livedrop_domain::payments::Event::RefundPending { order_id, buyer_id }) => {
+            return Some((Kind::Refunded, *buyer_id, Some(*order_id)));
+        }
         Event::Payments(livedrop_domain::payments::Event::PaidOut { creator_id }) => {
             return Some((Kind::Payout, *creator_id, None));
         }

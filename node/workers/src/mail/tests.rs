@@ -127,6 +127,8 @@ fn pay(backend: &FakeBackend, n: u128) {
         hold_on_decline: None,
         return_url: None,
         listed: None,
+        filters_list: None,
+        accepted_terms: None,
     };
     backend.execute(payments::Command::Pay(Pay { order_id, buyer_id, terms }));
     for (attempt, result) in [(1, Outcome::Created { intent_id: format!("pi_{n}") }), (2, Outcome::Succeeded)] {

@@ -9,6 +9,7 @@ use crate::rest::bills::{Bill, CreditNote, FormerPlace, ReceiptCorrection};
 use crate::rest::destinations::AddedTax;
 use crate::rest::lines::OrderLine;
 use crate::rest::payment_methods::PaymentMethod;
+use crate::rest::seller_details::OwnTerms;
 use crate::rest::swaps::Swap;
 
 impl OrderLine {
@@ -98,6 +99,13 @@ pub struct Receipt {
     /// Present if the order has moved to another place since the payment. Its present address is then not the receipt's.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub former_place: Option<FormerPlace>,
+    /// When its address or its note was last changed after the payment.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(format = DateTime)]
+    pub delivery_changed_at: Option<String>,
+    /// The seller's own terms that apply to the order.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub own_terms: Option<OwnTerms>,
 }
 
 impl Receipt {

@@ -194,4 +194,23 @@ operations! {
         response: seller_details::SellerDetails,
         200: "The new seller details.",
     }
+
+    /// Read a creator's own terms and return policy.
+    ReadOwnTerms(id: "`usr_…`") {
+        GET "/v1/creators/{id}/terms",
+        tag: "creators",
+        response: seller_details::OwnTerms,
+        200: "The present version, which may be empty.",
+    }
+
+    /// Set the caller's own terms and return policy.
+    ///
+    /// They apply to every payment that begins afterwards. The receipt of an order has the version that applied to it.
+    SetOwnTerms {
+        PUT "/v1/me/terms",
+        tag: "creators",
+        body: seller_details::NewOwnTerms,
+        response: seller_details::OwnTerms,
+        200: "The new version.",
+    }
 }

@@ -261,6 +261,7 @@ mod tests {
             is_for_free_shipping: None,
             reduced_lines: None,
             keeps_shipping: None,
+            pending_since: None,
             lines: None,
         };
         assert!(matches!(check_with_payment(|payment| payment.refunds.push(refund)), Err(Violation::Payment { .. })));

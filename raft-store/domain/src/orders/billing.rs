@@ -7,7 +7,7 @@ pub(super) mod version_6;
 
 use std::borrow::Cow;
 
-use super::{Bill, BillLine, BillTerms, Goods, Line, Order, ParcelShare, Status, StoredLine, parcel_share};
+use super::{Bill, BillLine, BillTerms, Goods, Line, LineUnits, Order, ParcelShare, Status, StoredLine, parcel_share};
 use crate::drops::{self, Drop, TaxClass};
 use crate::transaction::Tx;
 use crate::{FatalError, Feature, Location, min_charge};
@@ -120,6 +120,16 @@ impl Order {
         for (goods, line) in goods.iter_mut().zip(self.lines()) {
             goods.units = line.units_left();
             goods.parcel_units = line.units_to_deliver();
+        }
+        goods
+    }
+
+    /// Like [`goods_on`](Self::goods_on), without refunded units and those that are `given_up`, whether or not they were shipped.
+    pub(crate) fn goods_kept(&self, drop: &Drop, given_up: &[LineUnits]) -> Vec<Goods> {
+        let mut goods = self.goods_on(&self.bill(drop));
+        for (goods, line) in goods.iter_mut().zip(self.lines()) {
+            goods.units = line.units_left().saturating_sub(line.units_in(given_up));
+            goods.parcel_units = goods.parcel_units.min(goods.units);
         }
         goods
     }

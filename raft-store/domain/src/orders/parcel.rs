@@ -10,7 +10,7 @@ mod version_6;
 pub use stored::{Parcel, ParcelOrder};
 
 use super::billing::{self, Terms};
-use super::{LeaveParcel, Order, Rejection, Shipping, Status, table};
+use super::{Goods, LeaveParcel, Order, Rejection, Shipping, Status, table};
 use crate::drops::Drop;
 use crate::error::ensure;
 use crate::transaction::Tx;
@@ -89,12 +89,21 @@ pub(super) fn fit_delivery(tx: &mut Tx, entry: &Entry, order: &mut Order) -> Res
 /// What the bill of an order takes from its parcel.
 #[derive(Debug, Clone, Default)]
 pub struct ParcelShare {
-    /// The other paid orders that wait for the parcel.
+    /// The units that the other paid orders keep, whether or not they were shipped.
+    pub(crate) kept: Vec<Goods>,
+    /// Further orders, which count with the units that they have yet to ship. Before state version 8, these are all.
     pub others: Vec<Order>,
     /// What the other orders have paid for it, in minor units and without added tax.
     pub postage_paid: u64,
     /// When a parcel is billed again order by order: the value of those that follow, which counts towards free shipping.
     pub later_value: u64,
+}
+
+impl ParcelShare {
+    pub(super) fn goods(&self, drop: &Drop) -> Vec<Goods> {
+        let waiting = self.others.iter().flat_map(|other| other.goods_left(drop));
+        self.kept.iter().copied().chain(waiting).collect()
+    }
 }
 
 /// The share of the other orders in the parcel that this one has joined.
@@ -115,6 +124,16 @@ pub fn share_if_joined(view: &dyn View, order: &Order, first: OrderId) -> Result
     let Some(parcel) = Parcel::of(view, &first)? else { return Ok(ParcelShare::default()) };
     let mut others = parcel.others(view, order.id)?;
     others.retain(|other| other.status == Status::Confirmed);
+    if Feature::ParcelBalance.is_active(view)? {
+        let mut share = ParcelShare::default();
+        for other in others {
+            let Some(drop) = drops::get(view, other.drop_id)? else { continue };
+            share.kept.extend(other.goods_kept(&drop, &[]));
+            share.postage_paid += parcel.postage_paid_by(other.id);
+        }
+        return Ok(share);
+    }
+
     // A shipment has used up the postage, so none is left for the rest or for an exchange.
     let postage_paid = if others.iter().any(Order::is_shipped) {
         0
@@ -122,7 +141,7 @@ pub fn share_if_joined(view: &dyn View, order: &Order, first: OrderId) -> Result
         others.iter().map(|other| parcel.postage_paid_by(other.id)).sum()
     };
     others.retain(Order::awaits_parcel);
-    Ok(ParcelShare { others, postage_paid, later_value: 0 })
+    Ok(ParcelShare { others, postage_paid, ..ParcelShare::default() })
 }
 
 /// Counts the postage of an order that was just paid.

@@ -64,17 +64,24 @@ impl PostageRates {
         dearest.map_or(0, |dearest| as_further - dearest.further + dearest.in_full)
     }
 
+    /// What a parcel has yet to pay: the postage of one cart of its kept units, less what its orders have paid. It is negative
+    /// if they have paid too much. Joining, refunding, moving and correcting all follow from it.
+    pub(crate) fn balance(&self, kept: &[Goods], paid: u64) -> i64 {
+        self.of_parcel(kept) as i64 - paid as i64
+    }
+
     /// What these goods add to a parcel, and never more than for a parcel of their own. Postage that the other orders have
     /// paid too much is credited. What they have paid too little, as after a rise of the rates, is not asked for.
     pub(crate) fn in_parcel(&self, goods: &[Goods], drop: &Drop, parcel: &ParcelShare) -> u64 {
-        let mut together: Vec<Goods> = parcel.others.iter().flat_map(|other| other.goods_left(drop)).collect();
-        let covered = self.of_parcel(&together).max(parcel.postage_paid);
+        let mut together = parcel.goods(drop);
+        let unpaid = self.balance(&together, parcel.postage_paid).max(0);
 
         together.extend_from_slice(goods);
         if self.missing_for_free_shipping(&together).is_some_and(|missing| missing <= parcel.later_value) {
             return 0;
         }
-        self.of_parcel(&together).saturating_sub(covered).min(self.of_parcel(goods))
+        let added = self.balance(&together, parcel.postage_paid) - unpaid;
+        added.max(0).unsigned_abs().min(self.of_parcel(goods))
     }
 
     pub(crate) fn reaches_free_sum(&self, goods: &[Goods]) -> bool {

@@ -67,7 +67,7 @@ pub fn preview(view: &dyn View, order: &Order, delivery: Delivery) -> Result<Opt
         && bill.postage() > 0
     {
         let mut goods = changed.goods_on(&bill);
-        goods.extend(share.others.iter().flat_map(|other| other.goods_left(&drop)));
+        goods.extend(share.goods(&drop));
         missing_for_free_shipping = rates.missing_for_free_shipping(&goods);
     }
     Ok(Some(Preview { order: Order { status: order.status, ..changed }, bill, missing_for_free_shipping }))

@@ -18,6 +18,23 @@ pub fn free_shipping_refund(view: &dyn View, order: &Order) -> Result<u64, Fatal
     Ok(amount)
 }
 
+/// What one cart of the units that stay in an order's parcel costs to ship, if a refund takes it below its sum for free
+/// shipping. Otherwise 0.
+pub fn postage_after_free_shipping(view: &dyn View, order: &Order, quote: &RefundQuote) -> Result<u64, FatalError> {
+    let Some(drop) = drops::get(view, order.drop_id)? else { return Ok(0) };
+    let Some(rates) = order.bill(&drop).terms.postage else { return Ok(0) };
+
+    let mut others = Vec::new();
+    for other in orders::same_parcel(view, order)?.iter().filter(|other| other.status == Status::Confirmed) {
+        let Some(drop) = drops::get(view, other.drop_id)? else { continue };
+        others.extend(other.goods_kept(&drop, &[]));
+    }
+
+    let before = [others.clone(), order.goods_kept(&drop, &[])].concat();
+    let after = if quote.ends_order { others } else { [others, order.goods_kept(&drop, &quote.lines)].concat() };
+    Ok(if rates.reaches_free_sum(&before) { rates.of_parcel(&after) } else { 0 })
+}
+
 /// Refunds all postage that is still paid for the parcel of a confirmed order, if it ships for free. The caller stores the
 /// payment. Emits `Due` for each refund.
 pub(super) fn refund_parcel(
@@ -70,8 +87,9 @@ fn others_in_free_parcel(view: &dyn View, order: &Order) -> Result<Vec<Order>, F
 
     let mut others = orders::same_parcel(view, order)?;
     others.retain(|other| other.status == Status::Confirmed);
-    // A shipment has used up the postage.
-    if others.is_empty() || order.is_shipped() || others.iter().any(Order::is_shipped) {
+    let counts_shipped = Feature::ParcelBalance.is_active(view)?;
+    let is_shipped = order.is_shipped() || others.iter().any(Order::is_shipped);
+    if others.is_empty() || is_shipped && !counts_shipped {
         return Ok(Vec::new());
     }
 
@@ -81,7 +99,9 @@ fn others_in_free_parcel(view: &dyn View, order: &Order) -> Result<Vec<Order>, F
         let Some(drop) = drops::get(view, member.drop_id)? else { return Ok(Vec::new()) };
         let Some(rates) = member.bill(&drop).terms.postage else { return Ok(Vec::new()) };
         all_rates.push(rates);
-        if member.units_to_deliver() > 0 {
+        if counts_shipped {
+            goods.extend(member.goods_kept(&drop, &[]));
+        } else if member.units_to_deliver() > 0 {
             goods.extend(member.goods_left(&drop));
         }
     }

@@ -85,6 +85,12 @@ pub struct PaymentTerms {
     /// The methods that the buyer's payment form had. Since state version 7.
     #[n(6)]
     pub listed: Option<Methods>,
+    /// Whether that form lets Stripe leave out those that do not fit. Since state version 8, like the next one.
+    #[n(7)]
+    pub filters_list: Option<bool>,
+    /// The version of the seller's own terms that the buyer has seen and ticked, or 0 for none.
+    #[n(8)]
+    pub accepted_terms: Option<u64>,
 }
 
 /// Starts the payment of an order.
@@ -576,6 +582,9 @@ pub enum Rejection {
     /// Only units that cost nothing, while the buyer keeps others. Until state version 5.
     #[n(19)]
     FreeUnits,
+    /// The seller's own terms need a tick, or have changed since the buyer saw them. Since state version 8.
+    #[n(20)]
+    TermsNotAccepted,
 }
 
 /// An entry of a list of lines that does not fit the order.
@@ -636,6 +645,14 @@ pub enum Event {
     /// One of the [late charges](Payment::late_charges) of an order was refunded. Since state version 7.
     #[n(6)]
     LateChargeRefunded {
+        #[n(0)]
+        order_id: OrderId,
+        #[n(1)]
+        buyer_id: AccountId,
+    },
+    /// The gateway has accepted a refund that takes days. Since state version 8.
+    #[n(7)]
+    RefundPending {
         #[n(0)]
         order_id: OrderId,
         #[n(1)]

@@ -71,7 +71,7 @@ pub use card::{CARD_LIMIT_REACHED, CARD_REQUIRED};
 pub(crate) use direct::on_account_problem;
 pub use direct::refunding_on_account;
 pub(crate) use expire_hold::{expire_hold, move_give_up, rewind_payment};
-pub use free_shipping::free_shipping_refund;
+pub use free_shipping::{free_shipping_refund, postage_after_free_shipping};
 pub(crate) use history::rewind_modes;
 pub use history::{FailedRefund, PaymentHistory, Rehearsals, StripeModes, history};
 pub use left::LeftPayment;
@@ -85,8 +85,8 @@ pub use messages::{
     Rejection, Reply, Report, ReportCapabilities, ReportDispute, ReportExternalRefunds, ReportGateway, ReportLeft,
     ReportRefund, ReportStall, RequestRefund, RetryRefunds, Settle,
 };
-pub use offer::{Capabilities, available_methods, capabilities, offered_methods};
-pub(crate) use pay::confirm_free;
+pub use offer::{Capabilities, CardsOnly, accounts_with_cards_only, available_methods, capabilities, offered_methods};
+pub(crate) use pay::{confirm_free, own_terms};
 pub use purchase::Purchase;
 pub use quote::{RefundQuote, Refundable, kept_postage, refundable_shipping};
 pub use quoted_rates::quoted_rates;

@@ -9,16 +9,17 @@ use super::{
 use crate::connect::Settlement;
 use crate::error::ensure;
 use crate::orders::{Order, Status};
+use crate::seller_details::{self, TermsVersion};
 use crate::transaction::Tx;
-use crate::{ApplyError, Entry, FatalError, Feature, orders};
+use crate::{ApplyError, DropId, Entry, FatalError, Feature, orders};
 
 /// Starts the payment of a reserved order and extends its hold. A free order is confirmed at once, and paying for it
 /// again returns it.
 ///
 /// Rejects, in this order: `BadMethod`, `NotFound` (also for other buyers), `WrongStatus`, `HoldOver`,
 /// `drops::TakenDown`, `orders::ItemUnavailable`, `AddressRequired`, `SlotRequired`, `orders::ParcelClosed`,
-/// `AmountChanged` (if it does not cost `expected`), `WrongGateway`, `orders::MailboxLimitReached`. Emits `Paying`,
-/// then `Due`; for a free order `Confirmed`.
+/// `AmountChanged` (if it does not cost `expected`), `TermsNotAccepted`, `WrongGateway`, `orders::MailboxLimitReached`.
+/// Emits `Paying`, then `Due`; for a free order `Confirmed`.
 pub(super) fn pay(tx: &mut Tx, entry: &Entry, command: Pay, expected: Option<u64>) -> Result<Reply, ApplyError> {
     let Pay { order_id, buyer_id, terms } = command;
     ensure(are_valid(&terms), Rejection::BadMethod)?;
@@ -44,12 +45,24 @@ pub(super) fn pay(tx: &mut Tx, entry: &Entry, command: Pay, expected: Option<u64
     ensure(has_open_slot(tx, entry, &order)?, Rejection::SlotRequired)?;
     orders::ensure_parcel_open(tx, &order)?;
     ensure(expected.is_none_or(|amount| amount == order.amount().amount), Rejection::AmountChanged)?;
+    ensure(own_terms(tx, order.drop_id)?.admits(terms.accepted_terms), Rejection::TermsNotAccepted)?;
     ensure_accepted(tx, terms.gateway, order.amount().amount)?;
     let settlement = super::direct::settlement_of(tx, entry, &order)?;
     let order = orders::claim_mailbox(tx, entry, order)?;
     // No rejections from here on.
     let (order, payment) = begin_payment(tx, entry, order, terms, settlement)?;
     Ok(Reply::Changed(order, payment.into()))
+}
+
+/// The present terms of the seller of a drop.
+pub(crate) fn own_terms(tx: &mut Tx, drop_id: DropId) -> Result<TermsVersion, FatalError> {
+    if !tx.has(Feature::OwnTerms) {
+        return Ok(TermsVersion::default());
+    }
+    match crate::drops::get_cached(tx, drop_id)? {
+        Some(drop) => seller_details::terms_version(tx, drop.creator_id),
+        None => Ok(TermsVersion::default()),
+    }
 }
 
 /// Whether an order is not picked up, or has a slot that is not over and that its drop still has.
@@ -72,6 +85,8 @@ pub(crate) fn confirm_free(tx: &mut Tx, entry: &Entry, order: Order) -> Result<O
         hold_on_decline: None,
         return_url: None,
         listed: None,
+        filters_list: None,
+        accepted_terms: None,
     };
     Ok(begin_payment(tx, entry, order, terms, None)?.0)
 }
@@ -123,6 +138,7 @@ pub(super) fn begin_payment(
         declines: before.as_ref().and_then(|before| before.declines),
         added_tax: Some(order.added_tax()).filter(|tax| *tax > 0),
         refunds_before_withdrawal: None,
+        own_terms: Some(own_terms(tx, order.drop_id)?.number).filter(|number| *number > 0),
         stall: None,
         choice,
         settlement,
@@ -142,8 +158,8 @@ pub(super) fn begin_payment(
 /// Places an order and starts its payment, atomically.
 ///
 /// Rejects `BadMethod`, then with the rejections of placing an order, then `AddressRequired`, `SlotRequired`,
-/// `AmountChanged` or `orders::AmountRequired`, `WrongGateway` and `orders::MailboxLimitReached`. Emits the events of
-/// placing, then those of paying.
+/// `AmountChanged` or `orders::AmountRequired`, `TermsNotAccepted`, `WrongGateway` and `orders::MailboxLimitReached`.
+/// Emits the events of placing, then those of paying.
 pub(super) fn place_and_pay(
     tx: &mut Tx,
     entry: &Entry,
@@ -168,6 +184,7 @@ pub(super) fn place_and_pay(
             ensure(is_as_shown || order.unit_price.amount == 0, orders::Rejection::AmountRequired)?;
         }
     }
+    ensure(own_terms(tx, order.drop_id)?.admits(terms.accepted_terms), Rejection::TermsNotAccepted)?;
     ensure_accepted(tx, terms.gateway, order.amount().amount)?;
     let settlement = super::direct::settlement_of(tx, entry, &order)?;
     let order = orders::claim_mailbox(tx, entry, order)?;

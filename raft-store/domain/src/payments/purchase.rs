@@ -64,6 +64,8 @@ mod tests {
             hold_on_decline: None,
             return_url: None,
             listed: None,
+            filters_list: None,
+            accepted_terms: None,
         });
         let reply =
             machine.run_keyed(1, "key", "body", Purchase { place, terms, amount: None }.into()).expect("there are two");

@@ -10,7 +10,7 @@ use super::refund_rates::assign_rates;
 use super::{Event, Payment, REFUNDS_MAX, Refund, Rejection, kept_postage, refundable_shipping, table};
 use crate::drops::Drop;
 use crate::money::rounded_share;
-use crate::orders::{self, Bill, BillTerms, Goods, LineUnits, Order, ParcelShare};
+use crate::orders::{self, Bill, BillTerms, Goods, LineUnits, Order};
 use crate::transaction::Tx;
 use crate::{Entry, FatalError, Feature, Location};
 
@@ -37,13 +37,13 @@ struct Target {
 }
 
 impl Move {
-    /// Uses the drop's current rates for the place.
+    /// Uses the drop's current rates for the place, and leaves the buyer paying `postage`.
     pub fn new(
         drop: &Drop,
         order: &Order,
         payment: &Payment,
         location: Location,
-        parcel: &ParcelShare,
+        postage: u64,
         refunds_difference: bool,
     ) -> Move {
         if order.location() == Some(location) {
@@ -58,7 +58,6 @@ impl Move {
 
         let terms = current_terms(drop, order, Some(location));
         let goods = order.goods_on(&order.bill(drop));
-        let postage = postage_due(drop, order, payment, terms, parcel);
         Move::with_target(drop, order, payment, Target { moved, terms, goods, postage }, refunds_difference)
     }
 
@@ -207,23 +206,6 @@ impl Move {
 /// The prices were agreed either with or without tax, whatever the drop says today.
 fn current_terms(drop: &Drop, order: &Order, location: Option<Location>) -> BillTerms {
     BillTerms { adds_tax: order.bill(drop).terms.adds_tax, ..BillTerms::of(drop, location) }
-}
-
-/// The postage that the buyer should be left paying at other terms. Shipping that was refunded counts towards a lower
-/// postage, and what the seller has waived is not asked for again.
-fn postage_due(drop: &Drop, order: &Order, payment: &Payment, terms: BillTerms, parcel: &ParcelShare) -> u64 {
-    let kept = kept_postage(order, payment);
-    let Some(rates) = terms.postage else { return kept };
-
-    let paid = order.bill(drop);
-    let goods = order.goods_on(&paid);
-    let there = rates.in_parcel(&goods, drop, parcel);
-    let here = paid.terms.postage.map_or(kept, |rates| rates.in_parcel(&goods, drop, parcel));
-    let rise = there.saturating_sub(here.min(paid.postage()));
-
-    let share_of_refunded_units = there.saturating_sub(rates.in_parcel(&order.goods_left(drop), drop, parcel));
-    let refunded_share = share_of_refunded_units.min(refunded_postage(order, payment));
-    (there - refunded_share).min(kept + rise)
 }
 
 fn refunded_postage(order: &Order, payment: &Payment) -> u64 {

@@ -12,6 +12,7 @@ use super::{
 };
 use crate::error::ensure;
 use crate::orders::{Order, Status};
+use crate::payment_method::Unfit;
 use crate::transaction::Tx;
 use crate::{ApplyError, Entry, FatalError, Feature, MINUTE_MS, Timestamp, drops, orders};
 
@@ -46,6 +47,9 @@ pub struct MethodChoice {
     /// The methods that the buyer's payment form had. This is the client's word, and allows none that is not offered.
     #[n(5)]
     pub listed: Option<Methods>,
+    /// Whether Stripe leaves out those of `listed` that do not fit. Since state version 8.
+    #[n(6)]
+    pub filters_list: Option<bool>,
 }
 
 /// What the buyer's browser has to do next.
@@ -77,6 +81,19 @@ impl Payment {
     pub fn listed(&self) -> Methods {
         let of_form = self.choice.as_ref().and_then(|choice| choice.listed);
         of_form.unwrap_or_else(|| Methods::from_iter([self.method_type()]))
+    }
+
+    /// Whether Stripe decides which of the listed methods fit the payment.
+    pub fn filters_list(&self) -> bool {
+        self.listed() != Methods::CARDS && self.choice.as_ref().is_some_and(|choice| choice.filters_list == Some(true))
+    }
+
+    /// Whether a method may pay it. Stripe knows its own limits better than the shop's table does.
+    pub fn check_method(&self, method: Method) -> Result<(), Unfit> {
+        if self.filters_list() && self.offered().contains(method) {
+            return Ok(());
+        }
+        self.offered().check(method, self.amount)
     }
 
     /// Where the bank sends the buyer afterwards.
@@ -118,6 +135,7 @@ pub(super) fn new_choice(
     let mut choice = earlier.unwrap_or_default();
     choice.offered = offered;
     choice.listed = terms.listed;
+    choice.filters_list = terms.filters_list.filter(|_| tx.has(Feature::CardsFirst));
     choice.method = Method::Card;
     choice.return_url.clone_from(&terms.return_url);
     Ok(Some(choice))
@@ -139,7 +157,7 @@ pub(super) fn interpret(
     let is_at_bank = payment.has_redirect() && payment.stage == Stage::RequiresAction;
     let result = match result {
         Outcome::CreatedWithMethod { intent_id, method } if payment.stage == Stage::Creating => {
-            match payment.offered().check(method, payment.amount) {
+            match payment.check_method(method) {
                 Ok(()) => {
                     update(tx, entry, payment, |payment| payment.choice.get_or_insert_default().method = method);
                     Outcome::Created { intent_id }

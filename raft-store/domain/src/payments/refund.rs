@@ -162,6 +162,7 @@ pub(super) fn next_refund(requested_at: Timestamp, payment: &Payment, amount: u6
         is_for_free_shipping: None,
         reduced_lines: None,
         keeps_shipping: None,
+        pending_since: None,
         lines: None,
     }
 }
@@ -222,7 +223,11 @@ pub(super) fn report_refund(tx: &mut Tx, entry: &Entry, command: ReportRefund) -
             refund.manual_amount = Some(amount.min(refund.amount));
         }
         // With the same idempotency key the gateway would return the same result.
-        RefundOutcome::Failed { .. } => (refund.refund_id, refund.attempt) = (None, refund.attempt + 1),
+        RefundOutcome::Failed { .. } => {
+            refund.refund_id = None;
+            refund.pending_since = None;
+            refund.attempt += 1;
+        }
     }
     if gives_up {
         undeliverable::give_up(tx, &order, refund)?;
@@ -273,6 +278,7 @@ pub(super) fn reopen_refund(
     for refund in payment.refunds.iter_mut().filter(|refund| refund.number == number) {
         history::record_failed_refund(tx, entry, order.id, refund)?;
         (refund.refund_id, refund.done_at, refund.was_returned) = (None, None, Some(true));
+        refund.pending_since = None;
         refund.attempt += 1;
         amount += refund.amount;
         if gives_up {

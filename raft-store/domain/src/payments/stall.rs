@@ -6,15 +6,20 @@
 //! | gives no answer about it | the same, or at once if the creator's account is disconnected |
 //! | has accepted it, and not paid it | the creator is told. It is not given up, since the gateway may pay it at any time |
 //!
+//! The refund of a redirect is pending as a rule, so its day begins only after a week. Since state version 8.
+//!
 //! Only a report ends the wait, and never a tick, so a shop that was down for a day asks the gateway again first.
 
 use minicbor::{Decode, Encode};
 
-use super::{Dispute, Event, Obstacle, Payment, Rejection, Reply, ReportStall, table, undeliverable};
+use super::{Dispute, Event, Obstacle, Payment, Refund, Rejection, Reply, ReportStall, table, undeliverable};
 use crate::error::ensure;
 use crate::orders::Order;
 use crate::transaction::Tx;
 use crate::{ApplyError, DAY_MS, Entry, FatalError, Feature, Timestamp, View, connect, drops, orders};
+
+/// How long the refund of a redirect is ordinarily pending, in milliseconds.
+const ORDINARY_WAIT_MS: u64 = 7 * DAY_MS;
 
 /// For how long the due refunds of a payment have made no progress.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode)]
@@ -68,6 +73,12 @@ impl Payment {
     }
 }
 
+/// Whether it is no obstacle, but only the time that the payment's method takes for this refund.
+fn is_ordinary_wait(payment: &Payment, refund: &Refund, obstacle: Obstacle, now: Timestamp) -> bool {
+    let is_recent = refund.pending_since.is_none_or(|since| now.0.abs_diff(since.0) < ORDINARY_WAIT_MS);
+    obstacle == Obstacle::Pending && payment.has_redirect() && is_recent
+}
+
 /// Whether the payment is on a creator's account to which the shop has lost access.
 pub fn is_disconnected(view: &dyn View, payment: &Payment) -> Result<bool, FatalError> {
     let Some(account_id) = payment.account() else { return Ok(false) };
@@ -86,6 +97,13 @@ pub fn is_stall_news(
         return Ok(false);
     }
 
+    if Feature::PendingRefunds.is_active(view)?
+        && let Some(refund) = payment.next_due_refund()
+        && is_ordinary_wait(payment, refund, obstacle, now)
+    {
+        return Ok(refund.pending_since.is_none() || payment.stall.is_some());
+    }
+
     let stall = Stall::after(payment.stall, obstacle, now);
     Ok(payment.stall != Some(stall) || gives_up(view, payment, obstacle, now)?)
 }
@@ -102,7 +120,7 @@ fn gives_up(view: &dyn View, payment: &Payment, obstacle: Obstacle, now: Timesta
 /// Records why a refund has no result. One that was given up and turns out to be pending is awaited again, so that nobody
 /// pays it in another way.
 ///
-/// Rejects, in this order: `NotFound`, `Stale`. Emits what [`note`] does.
+/// Rejects, in this order: `NotFound`, `Stale`. Emits what [`note`] or [`note_ordinary_wait`] does.
 pub(super) fn report(tx: &mut Tx, entry: &Entry, command: ReportStall) -> Result<Reply, ApplyError> {
     ensure(tx.has(Feature::StalledRefunds), Rejection::NotFound)?;
     let order = orders::get(tx, command.order_id)?.ok_or(Rejection::NotFound)?;
@@ -118,13 +136,38 @@ pub(super) fn report(tx: &mut Tx, entry: &Entry, command: ReportStall) -> Result
     if command.obstacle == Obstacle::Pending {
         refund.resume();
     }
-    note(tx, entry, &order, owner, command.number, command.obstacle)?;
+    let refund = refund.clone();
+    if tx.has(Feature::PendingRefunds) && is_ordinary_wait(owner, &refund, command.obstacle, entry.now) {
+        note_ordinary_wait(tx, entry, &order, owner, &refund);
+    } else {
+        note(tx, entry, &order, owner, command.number, command.obstacle)?;
+    }
     if !owner.needs_gateway() {
         owner.stall = None;
     }
 
     let payment = table::put(tx, entry, payment, Some(&before));
     Ok(Reply::Changed(order, payment.into()))
+}
+
+/// Notes that a refund is on its way. The caller stores the payment.
+///
+/// Emits `RefundPending` the first time for the refund of a sale, and `Due` for the next refund.
+fn note_ordinary_wait(tx: &mut Tx, entry: &Entry, order: &Order, payment: &mut Payment, pending: &Refund) {
+    payment.stall = None;
+    if pending.pending_since.is_some() {
+        return;
+    }
+
+    for refund in payment.refunds.iter_mut().filter(|refund| refund.number == pending.number) {
+        refund.pending_since = Some(entry.now);
+    }
+    if pending.attempt == 1 && payment.cancel_reason.is_none() {
+        tx.emit(Event::RefundPending { order_id: order.id, buyer_id: order.buyer_id });
+    }
+    if payment.next_due_refund().is_some_and(|next| next.pending_since.is_none()) {
+        tx.emit(Event::Due { order_id: order.id });
+    }
 }
 
 /// Notes an obstacle of a due refund, and gives the refund up if it has waited long enough. The caller stores the payment.

@@ -227,6 +227,9 @@ pub struct Payment {
     /// Absent if only cards were offered. Since state version 7.
     #[n(24)]
     pub choice: Option<Box<super::MethodChoice>>,
+    /// The version of the seller's own terms that applies to its order. Since state version 8.
+    #[n(25)]
+    pub own_terms: Option<u64>,
 }
 
 /// A refund of a part of the charge.
@@ -293,6 +296,9 @@ pub struct Refund {
     /// Whether it has left out shipping cost that other orders in the parcel needed.
     #[n(19)]
     pub keeps_shipping: Option<bool>,
+    /// When the gateway accepted this attempt, if its method takes days to pay it. Since state version 8.
+    #[n(20)]
+    pub pending_since: Option<Timestamp>,
 }
 
 impl Refund {
@@ -352,6 +358,11 @@ impl Payment {
     /// The open refunds that the gateway is asked for.
     pub fn due_refunds(&self) -> impl Iterator<Item = &Refund> {
         self.open_refunds().filter(|refund| !refund.is_undeliverable())
+    }
+
+    /// The due refund that the gateway is asked for next. One that it has accepted holds up no other.
+    pub fn next_due_refund(&self) -> Option<&Refund> {
+        self.due_refunds().min_by_key(|refund| refund.pending_since.is_some())
     }
 
     /// The sum of the refunds that have to be paid in another way, in minor units. Those of late charges count too.

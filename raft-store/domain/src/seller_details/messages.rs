@@ -2,7 +2,7 @@
 
 use minicbor::{Decode, Encode};
 
-use super::SellerDetails;
+use super::{OwnTerms, SellerDetails, TermsVersion};
 use crate::AccountId;
 use crate::typed::replies;
 
@@ -10,6 +10,17 @@ use crate::typed::replies;
 pub enum Command {
     #[n(0)]
     Set(#[n(0)] Set),
+    #[n(1)]
+    SetTerms(#[n(0)] SetTerms),
+}
+
+/// Replaces the terms of a creator, for all payments that begin afterwards. Since state version 8.
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+pub struct SetTerms {
+    #[n(0)]
+    pub creator_id: AccountId,
+    #[n(1)]
+    pub terms: OwnTerms,
 }
 
 /// Replaces the seller details of a creator.
@@ -25,11 +36,14 @@ pub struct Set {
 pub enum Reply {
     #[n(0)]
     Set(#[n(0)] SellerDetails),
+    #[n(1)]
+    TermsSet(#[n(0)] TermsVersion),
 }
 
 replies! {
     SellerDetails:
     Set(Set) -> SellerDetails { Reply::Set(details) => details }
+    SetTerms(SetTerms) -> TermsVersion { Reply::TermsSet(version) => version }
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]

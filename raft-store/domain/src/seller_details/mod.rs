@@ -3,11 +3,13 @@
 //! Drops have a copy. A change reaches those that are not over, and does not alter who sold an order: see `drops::corrections`.
 
 mod messages;
+mod own_terms;
 #[cfg(test)]
 mod tests;
 mod types;
 
-pub use messages::{Command, Rejection, Reply, Set};
+pub use messages::{Command, Rejection, Reply, Set, SetTerms};
+pub use own_terms::{OwnTerms, STATEMENT_MAX, TERMS_MAX, TermsVersion, own_terms, terms_version};
 pub use types::{ADDRESS_MAX, NAME_MAX, PHONE_MAX, REGISTRATION_MAX, SellerDetails};
 
 use crate::error::ensure;
@@ -33,7 +35,14 @@ pub(crate) fn for_drop(view: &dyn View, creator: AccountId) -> Result<Option<Box
 
 /// Rejects: `BadField`.
 pub(crate) fn apply(tx: &mut Tx, command: Command) -> Result<Reply, ApplyError> {
-    let Command::Set(Set { creator_id, details }) = command;
+    match command {
+        Command::Set(command) => set(tx, command),
+        Command::SetTerms(command) => own_terms::set(tx, command),
+    }
+}
+
+fn set(tx: &mut Tx, command: Set) -> Result<Reply, ApplyError> {
+    let Set { creator_id, details } = command;
     ensure(details.is_well_formed(), Rejection::BadField)?;
     tx.put(key(creator_id), &details);
     Ok(Reply::Set(details))

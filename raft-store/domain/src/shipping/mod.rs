@@ -18,6 +18,7 @@ mod label_rows;
 mod messages;
 mod move_parcel;
 mod pickup;
+mod postage;
 mod retain;
 mod set_address;
 mod ship;

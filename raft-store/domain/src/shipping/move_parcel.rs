@@ -3,9 +3,10 @@
 use minicbor::{Decode, Encode};
 
 use super::corrections::{self, own_order};
+use super::postage::{self, Member};
 use super::{CorrectionKind, Rejection, Reply, SEALED_MAX, SealedAddress, StoredAddress, table};
 use crate::error::ensure;
-use crate::orders::{self, Event, Order, Parcel, ParcelShare, Status};
+use crate::orders::{self, Event, Order, Parcel, Status};
 use crate::payments::{self, Move, Payment};
 use crate::transaction::Tx;
 use crate::{AccountId, ApplyError, Country, Entry, FatalError, Feature, Location, OrderId, View, drops};
@@ -94,23 +95,23 @@ impl MoveQuote {
 
         let waiting = waiting_orders(view, order)?;
         ensure(!waiting.iter().any(Order::is_shipped), other_place(order, location))?;
-        let mut earlier =
-            ParcelShare { later_value: waiting.iter().map(value_in_parcel).sum(), ..ParcelShare::default() };
+        let mut members = Vec::new();
+        for order in waiting {
+            let status = order.status;
+            members.push(Member::read(view, order)?.ok_or(Rejection::WrongStatus { status })?);
+        }
+        let postages = if Feature::ParcelBalance.is_active(view)? {
+            postage::at_place(&members, location)
+        } else {
+            postage::version_7::at_place(&members, location)
+        };
+
         let mut moves = Vec::new();
         let mut tax_difference = 0;
-        for order in waiting {
-            earlier.later_value -= value_in_parcel(&order);
-            let drop = drops::get(view, order.drop_id)?.ok_or(Rejection::NotFound)?;
-            let payment = payments::get(view, order.id)?.ok_or(Rejection::WrongStatus { status: order.status })?;
-            let moved = Move::new(&drop, &order, &payment, location, &earlier, refunds);
-            tax_difference += kept_tax(&drop, &moved.order, &moved.payment) - kept_tax(&drop, &order, &payment);
+        for (Member { drop, order, payment }, postage) in members.iter().zip(postages) {
+            let moved = Move::new(drop, order, payment, location, postage, refunds);
+            tax_difference += kept_tax(drop, &moved.order, &moved.payment) - kept_tax(drop, order, payment);
             moves.push(moved);
-
-            // Later orders keep their credit for unused postage, whether or not the seller refunds the difference.
-            let settled = Move::new(&drop, &order, &payment, location, &earlier, true);
-            earlier.postage_paid += payments::kept_postage(&settled.order, &settled.payment);
-            let only_pays = !order.awaits_parcel() && payments::kept_postage(&order, &payment) > 0;
-            earlier.others.push(if only_pays { with_all_units(order) } else { order });
         }
         Ok(MoveQuote { is_served, moves, tax_difference })
     }
@@ -126,25 +127,8 @@ impl MoveQuote {
     }
 }
 
-/// What an order counts towards the sum for free shipping.
-fn value_in_parcel(order: &Order) -> u64 {
-    if !order.awaits_parcel() {
-        return 0;
-    }
-    order.lines().map(|line| line.unit_price.amount * u64::from(line.units_left())).sum()
-}
-
 pub(super) fn kept_tax(drop: &drops::Drop, order: &Order, payment: &Payment) -> i64 {
     payments::kept_rates(&order.bill(drop), &payment.refunds).iter().map(|sum| sum.tax as i64).sum()
-}
-
-/// An order as it was bought. Its new bill has the cost of the parcel, which later orders must not be asked for again.
-fn with_all_units(mut order: Order) -> Order {
-    order.refunded_units = None;
-    for line in order.more_lines.iter_mut().flatten() {
-        line.refunded_units = None;
-    }
-    order
 }
 
 fn other_place(order: &Order, location: Location) -> Rejection {

@@ -95,6 +95,7 @@ fn actor(command: &Command) -> Option<AccountId> {
         Command::Profiles(profiles::Command::Set(it)) => Some(it.creator_id),
         Command::Profiles(profiles::Command::EditLook(it)) => Some(it.creator_id),
         Command::SellerDetails(seller_details::Command::Set(it)) => Some(it.creator_id),
+        Command::SellerDetails(seller_details::Command::SetTerms(it)) => Some(it.creator_id),
         Command::Shelf(crate::shelf::Command::Adjust(it)) => Some(it.creator_id),
         Command::DropDefaults(crate::drop_defaults::Command::Set(it)) => Some(it.creator_id),
         Command::Draws(draws::Command::Enter(it)) => Some(it.account_id),

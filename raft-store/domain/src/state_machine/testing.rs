@@ -143,6 +143,8 @@ pub fn payment_terms() -> PaymentTerms {
         hold_on_decline: None,
         return_url: None,
         listed: None,
+        filters_list: None,
+        accepted_terms: None,
     }
 }
 

@@ -247,7 +247,7 @@ pub(super) fn duration_ms(view: &dyn View, entry: &Entry, drop: &Drop, waiter: &
     Ok(chosen_ms)
 }
 
-/// Confirms a new offer at once if it is free and needs no address.
+/// Confirms a new offer at once if it is free, and needs neither an address nor a tick.
 pub(super) fn confirm_if_free(
     tx: &mut Tx,
     entry: &Entry,
@@ -256,7 +256,7 @@ pub(super) fn confirm_if_free(
     sources: Option<claims::Sources>,
 ) -> Result<(), FatalError> {
     let needs_input = order.needs_address() || order.pickup.is_some();
-    if order.unit_price.amount != 0 || needs_input {
+    if order.unit_price.amount != 0 || needs_input || payments::own_terms(tx, order.drop_id)?.needs_tick {
         return Ok(());
     }
 

@@ -54,6 +54,8 @@ impl Shop {
             hold_on_decline,
             return_url: None,
             listed: None,
+            filters_list: None,
+            accepted_terms: None,
         };
         self.machine.run(payments::Command::Pay(Pay { order_id, buyer_id: BUYER, terms })).ok();
     }

@@ -66,6 +66,7 @@ pub fn rejections() -> Vec<Rejection> {
         Rejection::BadUnits { left: 2 },
         Rejection::WrongGateway,
         Rejection::AmountChanged,
+        Rejection::TermsNotAccepted,
     ]
 }
 
@@ -141,6 +142,8 @@ pub fn payment_terms() -> PaymentTerms {
         hold_on_decline: None,
         return_url: None,
         listed: None,
+        filters_list: None,
+        accepted_terms: None,
     }
 }
 
@@ -180,6 +183,7 @@ pub fn payment() -> Payment {
         card_check: None,
         added_tax: None,
         refunds_before_withdrawal: None,
+        own_terms: None,
         stall: None,
         choice: None,
         declines: None,
@@ -231,6 +235,7 @@ pub fn refunded_payment() -> Payment {
         is_for_free_shipping: None,
         reduced_lines: None,
         keeps_shipping: None,
+        pending_since: None,
         lines: None,
     };
     let left = Refund {
@@ -253,6 +258,7 @@ pub fn refunded_payment() -> Payment {
         is_for_free_shipping: None,
         reduced_lines: None,
         keeps_shipping: None,
+        pending_since: None,
         lines: None,
     };
     let (intent_id, refunds) = (Some("pi_1".into()), vec![first, left]);

@@ -2,7 +2,7 @@
 
 use livedrop_domain::drops::{self, DropOptions, Schedule};
 use livedrop_domain::payments::{
-    Capabilities, LeftPayment, Method, MethodChoice, Methods, Outcome, PayAnotherWay, Payment, PaymentTerms,
+    Capabilities, CardsOnly, LeftPayment, Method, MethodChoice, Methods, Outcome, PayAnotherWay, Payment, PaymentTerms,
     ReportCapabilities, ReportLeft,
 };
 use livedrop_domain::state_machine::testing::{Machine, drop};
@@ -22,7 +22,11 @@ pub fn commands() -> Vec<Command> {
 }
 
 pub fn capabilities() -> Capabilities {
-    Capabilities { methods: Methods::from_iter([Method::Ideal, Method::PayPal]), country: "NL".parse().ok() }
+    Capabilities {
+        methods: Methods::from_iter([Method::Ideal, Method::PayPal]),
+        country: "NL".parse().ok(),
+        cards_only: None,
+    }
 }
 
 #[test]
@@ -39,10 +43,32 @@ fn redirects_keep_their_bytes() {
     check("terms-with-return-url.txt", vec![("terms", terms)]);
 
     let left = vec![LeftPayment { payment: money::payment(), left_at: NOW, is_watched: true }];
-    let choice =
-        MethodChoice { offered: Methods::ALL, method: Method::Ideal, return_url, had_redirect: true, left, listed };
+    let choice = MethodChoice {
+        offered: Methods::ALL,
+        method: Method::Ideal,
+        return_url,
+        had_redirect: true,
+        left,
+        listed,
+        filters_list: None,
+    };
     let payment = Payment { choice: Some(Box::new(choice)), ..money::payment() };
     check("payments-with-redirects.txt", vec![("second redirect", payment)]);
+}
+
+#[test]
+fn fallbacks_and_pending_refunds_keep_their_bytes() {
+    let with = |cause| Capabilities { cards_only: Some(cause), ..capabilities() };
+    let refused = with(CardsOnly::RefusedList { at: NOW });
+    check("cards-only.txt", vec![("unreadable tokens", with(CardsOnly::UnreadableTokens)), ("refused list", refused)]);
+
+    let terms = PaymentTerms { filters_list: Some(true), accepted_terms: Some(2), ..money::payment_terms() };
+    check("terms-with-filter-and-tick.txt", vec![("terms", terms)]);
+
+    let choice = MethodChoice { filters_list: Some(true), ..MethodChoice::default() };
+    let mut payment = Payment { choice: Some(Box::new(choice)), own_terms: Some(2), ..money::refunded_payment() };
+    payment.refunds[0].pending_since = Some(NOW);
+    check("payments-with-pending-refund.txt", vec![("payment", payment)]);
 }
 
 /// A shop that is refunding a late approval.

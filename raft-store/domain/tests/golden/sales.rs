@@ -102,7 +102,8 @@ pub fn events() -> Vec<Event> {
     let disputed = payments::Event::DisputeChanged { order_id: ORDER, creator_id: CREATOR };
     let overdue = payments::Event::RefundOverdue { order_id: ORDER, creator_id: CREATOR };
     let late = payments::Event::LateChargeRefunded { order_id: ORDER, buyer_id: BUYER };
-    let of_money = [undeliverable, disputed, payments::Event::PaidOut { creator_id: CREATOR }, overdue, late];
+    let pending = payments::Event::RefundPending { order_id: ORDER, buyer_id: BUYER };
+    let of_money = [undeliverable, disputed, payments::Event::PaidOut { creator_id: CREATOR }, overdue, late, pending];
     events.into_iter().map(|event| event(order.clone()).into()).chain(of_money.map(Event::from)).collect()
 }
 

@@ -3,7 +3,7 @@
 use livedrop_domain::batch::BatchBuilder;
 use livedrop_domain::drops::Drop;
 use livedrop_domain::products::{Create, Edit, Product};
-use livedrop_domain::seller_details::{self, SellerDetails, Set};
+use livedrop_domain::seller_details::{self, OwnTerms, SellerDetails, Set, SetTerms, TermsVersion};
 use livedrop_domain::state_machine::testing::Machine;
 use livedrop_domain::{Command, MemView, Rejection, Reply, WriteBuffer, apply, keys, members, sample_shop};
 
@@ -12,11 +12,20 @@ use super::state::request;
 use super::values::{self, CREATOR};
 
 pub fn commands() -> Vec<Command> {
-    vec![seller_details::Command::Set(Set { creator_id: CREATOR, details: details() }).into()]
+    vec![
+        seller_details::Command::Set(Set { creator_id: CREATOR, details: details() }).into(),
+        set_terms(CREATOR).into(),
+    ]
 }
 
 pub fn replies() -> Vec<Reply> {
-    vec![seller_details::Reply::Set(details()).into()]
+    let terms_set = seller_details::Reply::TermsSet(TermsVersion { number: 2, needs_tick: true });
+    vec![seller_details::Reply::Set(details()).into(), terms_set.into()]
+}
+
+fn set_terms(creator_id: livedrop_domain::AccountId) -> SetTerms {
+    let terms = OwnTerms { text: Some("Returns within 30 days.".into()), statement: Some("I am 21 or older".into()) };
+    SetTerms { creator_id, terms }
 }
 
 pub fn rejections() -> Vec<Rejection> {
@@ -38,9 +47,7 @@ pub fn details() -> SellerDetails {
 pub fn shop() -> MemView {
     let mut entry = BatchBuilder::new();
     entry.push(&request(members::Command::ActivateVersion(members::ActivateVersion { version: 4 }).into(), None));
-    for command in commands() {
-        entry.push(&request(command, None));
-    }
+    entry.push(&request(Set { creator_id: CREATOR, details: details() }.into(), None));
     let (mut view, mut writes) = (MemView::default(), WriteBuffer::default());
     apply(&view, &mut writes, 1, &entry.finish(values::NOW)).expect("no fault");
     view.apply_writes(&mut writes);
@@ -57,7 +64,14 @@ pub fn corrected_shop() -> MemView {
     machine.run(Set { creator_id, details: details() }).expect("they are valid");
     machine.run(schedule).expect("it is valid");
     machine.run(Set { creator_id, details: SellerDetails { phone: None, ..details() } }).expect("they are valid");
+    machine.run(set_terms(creator_id)).expect("they are valid");
     machine.view
+}
+
+#[test]
+fn own_terms_keep_their_bytes() {
+    let rows = corrected_shop().0.into_iter().filter(|(key, _)| key[0] == keys::OWN_TERMS);
+    check_bytes("rows-of-own-terms.txt", rows.map(|(key, value)| (hex(&key), value)).collect());
 }
 
 #[test]

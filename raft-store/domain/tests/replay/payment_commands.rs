@@ -78,6 +78,8 @@ fn payment_terms() -> impl Strategy<Value = PaymentTerms> {
             hold_on_decline,
             return_url: None,
             listed: (hold_ms % 3 == 1).then_some(livedrop_domain::payments::Methods::ALL),
+            filters_list: (give_up_ms % 2 == 1).then_some(true),
+            accepted_terms: (hold_ms % 4 != 0).then_some(give_up_ms % 2),
         },
     )
 }
@@ -107,7 +109,7 @@ fn outcome() -> impl Strategy<Value = Outcome> {
 fn redirect() -> impl Strategy<Value = Command> {
     let another_way = |(order_id, buyer_id)| Command::PayAnotherWay(PayAnotherWay { order_id, buyer_id });
     let left = |(order_id, is_charged)| Command::ReportLeft(ReportLeft { order_id, attempt: 1, is_charged });
-    let capabilities = Capabilities { methods: Methods::ALL, country: None };
+    let capabilities = Capabilities { methods: Methods::ALL, country: None, cards_only: None };
     prop_oneof![
         3 => (order_id(), buyer()).prop_map(another_way),
         4 => (order_id(), prop::bool::weighted(0.8)).prop_map(left),

@@ -122,7 +122,7 @@ fn execute(state: &mut Known, call: &Call, fault: Option<&Fault>) -> (GatewayRes
     }
     let response = match call.operation {
         Operation::Create => match active_types.check_payment(account, parameters) {
-            Ok(()) => return intents.create(account, parameters),
+            Ok(checked) => return intents.create(account, &checked),
             Err(response) => response,
         },
         Operation::Confirm => {

@@ -45,6 +45,11 @@ impl Gateway {
         self.inner.state().active_types.set(account, types);
     }
 
+    /// Gives one type a fault, in place of any earlier one.
+    pub fn set_type_fault(&self, fault: Option<(&'static str, super::TypeFault)>) {
+        self.inner.state().active_types.fault = fault;
+    }
+
     /// What the Payment Element returns for a type other than a card: a token for one payment.
     pub fn method_token(&self, account: Option<&str>, name: &str) -> Result<String> {
         let response = self.inner.state().intents.methods.create_token_of_type(account, name, None);

@@ -13,7 +13,7 @@ use serde_json::{Value, json};
 
 use super::Inner;
 use super::api::to_response;
-use super::method_types::CARD;
+use super::method_types::{CARD, TypeList};
 use super::request::{self, text};
 use super::response::GatewayResponse;
 
@@ -51,7 +51,7 @@ async fn create_token(
             Err(response) => response,
         };
         if let Some(id) = created.body["id"].as_str() {
-            state.intents.methods.set_listed(id, &request::array(&parameters, "payment_method_types"));
+            state.intents.methods.set_listed(id, TypeList::of(&parameters));
         }
         created
     } else {

@@ -24,7 +24,7 @@ impl Domains {
         let domain = json!({
             "id": format!("pmd_double_{:08}", self.0.len() + 1), "object": "payment_method_domain", "domain_name": name,
             "created": clock::now_s(), "enabled": text(parameters, "enabled") != Some("false"), "livemode": false,
-            "apple_pay": active, "google_pay": active, "link": active, "paypal": active,
+            "apple_pay": active, "google_pay": active, "link": active, "paypal": active, "amazon_pay": active, "klarna": active,
         });
         self.0.push((account.map(str::to_owned), domain.clone()));
         GatewayResponse::ok(domain)

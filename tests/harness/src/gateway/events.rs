@@ -1,5 +1,5 @@
-//! Events, which each account lists separately (<https://docs.stripe.com/api/events/list>). They are those of API
-//! version 2024-06-20, which has no `refund.*` for refunds of charges
+//! Events, which each account lists separately (<https://docs.stripe.com/api/events/list>). They have the shapes of
+//! the shop's API version, but only the types that older ones have too: no `refund.*` for refunds of charges
 //! (<https://docs.stripe.com/changelog/acacia/2024-10-28/refund-webhook-update>).
 
 use serde_json::{Value, json};
@@ -29,7 +29,7 @@ impl EventLog {
         self.count += 1;
         let mut event = json!({
             "id": format!("evt_double_{:08}", self.count), "object": "event", "type": kind, "created": clock::now_s(),
-            "api_version": "2024-06-20", "livemode": false, "pending_webhooks": 0, "data": { "object": object },
+            "api_version": "2026-07-29.dahlia", "livemode": false, "pending_webhooks": 0, "data": { "object": object },
         });
         if let Some(account) = account {
             event["account"] = json!(account);

@@ -30,17 +30,53 @@ pub fn find(name: &str) -> Option<&'static str> {
     TYPES.iter().map(|(known, _)| *known).find(|known| *known == name)
 }
 
+/// The parameter by which [`ActiveTypes::check_payment`] passes on the allowed types that do not fit. Stripe has none.
+pub const LEFT_OUT: &str = "left_out";
+
+/// The types that a payment or Elements name.
+#[derive(Clone, PartialEq, Eq)]
+pub struct TypeList {
+    pub names: Vec<String>,
+    /// Whether those that do not fit are left out
+    /// (<https://docs.stripe.com/changelog/dahlia/2026-07-29/allowed-payment-method-types-parameter>).
+    is_filter: bool,
+}
+
+impl TypeList {
+    pub fn of(parameters: &Parameters) -> Self {
+        let allowed = array(parameters, "allowed_payment_method_types");
+        let is_filter = !allowed.is_empty();
+        let names = if is_filter { allowed } else { array(parameters, "payment_method_types") };
+        TypeList { names: names.into_iter().map(str::to_owned).collect(), is_filter }
+    }
+}
+
+/// What is wrong with a type whose capability is active.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum TypeFault {
+    /// It is off in the dashboard.
+    TurnedOff,
+    /// It fits no payment.
+    Unfit,
+    /// Every payment that names it is refused, also as an allowed type. Stripe's documentation has no such case.
+    Refused,
+}
+
 /// The types that each account has turned on.
 #[derive(Default)]
-pub struct ActiveTypes(BTreeMap<Option<String>, Vec<&'static str>>);
+pub struct ActiveTypes {
+    by_account: BTreeMap<Option<String>, Vec<&'static str>>,
+    /// For all accounts.
+    pub fault: Option<(&'static str, TypeFault)>,
+}
 
 impl ActiveTypes {
     pub fn set(&mut self, account: Account, types: &[&'static str]) {
-        self.0.insert(account.map(str::to_owned), types.to_vec());
+        self.by_account.insert(account.map(str::to_owned), types.to_vec());
     }
 
     fn of(&self, account: Account) -> &[&'static str] {
-        self.0.get(&account.map(str::to_owned)).map_or(&[], Vec::as_slice)
+        self.by_account.get(&account.map(str::to_owned)).map_or(&[], Vec::as_slice)
     }
 
     /// Adds the capabilities to a response that shows the account. PayPal has none.
@@ -57,33 +93,53 @@ impl ActiveTypes {
     pub fn list_configurations(&self, account: Account, parameters: &Parameters) -> GatewayResponse {
         let mut configuration = json!({
             "id": "pmc_double", "object": "payment_method_configuration", "name": "Default", "active": true,
-            "is_default": true, "application": null, "livemode": false,
+            "is_default": true, "application": account.map(|_| "ca_double"), "livemode": false,
         });
         for name in self.of(account) {
+            let is_on = self.fault != Some((*name, TypeFault::TurnedOff));
+            let value = if is_on { "on" } else { "off" };
             configuration[*name] =
-                json!({ "available": true, "display_preference": { "preference": "on", "value": "on" } });
+                json!({ "available": is_on, "display_preference": { "preference": value, "value": value } });
         }
         GatewayResponse::page("/v1/payment_method_configurations", vec![configuration], parameters)
     }
 
-    /// Rejects a new payment if any of its types does not fit, whichever the buyer has chosen.
-    pub fn check_payment(&self, account: Account, parameters: &Parameters) -> Result<(), GatewayResponse> {
+    /// Rejects a new payment if any of its types does not fit, whichever the buyer has chosen, unless they are only allowed.
+    /// Returns its parameters, with those types as [`LEFT_OUT`].
+    pub fn check_payment(
+        &self,
+        account: Account,
+        parameters: &Parameters,
+    ) -> Result<Vec<(String, String)>, GatewayResponse> {
+        let list = TypeList::of(parameters);
+        let mut checked = parameters.to_vec();
+        for name in list.names.iter().filter(|name| *name != CARD) {
+            let Err(refusal) = self.check_type(account, name, parameters) else { continue };
+            if !list.is_filter || self.fault == Some((name, TypeFault::Refused)) {
+                return Err(refusal);
+            }
+            checked.push((format!("{LEFT_OUT}[]"), name.clone()));
+        }
+        Ok(checked)
+    }
+
+    fn check_type(&self, account: Account, name: &str, parameters: &Parameters) -> Result<(), GatewayResponse> {
         let currency = text(parameters, "currency").unwrap_or_default();
-        for name in array(parameters, "payment_method_types").into_iter().filter(|name| *name != CARD) {
-            let has_currency = TYPES.iter().any(|(known, currencies)| *known == name && currencies.contains(&currency));
-            let is_direct_paypal = name == "paypal" && account.is_some();
-            if !has_currency || is_direct_paypal || !self.of(account).contains(&name) {
-                let message = format!("The payment method type \"{name}\" is invalid.");
-                let mut response = GatewayResponse::bad_request("payment_intent_invalid_parameter", &message);
-                response.body["error"]["param"] = json!("payment_method_types");
-                return Err(response);
-            }
-            if name == "twint" && number(parameters, "amount") > Some(TWINT_AMOUNT_MAX) {
-                return Err(GatewayResponse::bad_request("amount_too_large", "The amount is too large for TWINT."));
-            }
-            if name == "swish" && number(parameters, "amount") > Some(SWISH_AMOUNT_MAX) {
-                return Err(GatewayResponse::bad_request("amount_too_large", "The amount is too large for Swish."));
-            }
+        let has_currency = TYPES.iter().any(|(known, currencies)| *known == name && currencies.contains(&currency));
+        let is_direct_paypal = name == "paypal" && account.is_some();
+        let has_fault = self.fault.is_some_and(|(faulty, _)| faulty == name);
+        if !has_currency || is_direct_paypal || has_fault || !self.of(account).contains(&name) {
+            let message = format!("The payment method type \"{name}\" is invalid.");
+            let mut response = GatewayResponse::bad_request("payment_intent_invalid_parameter", &message);
+            response.body["error"]["param"] = json!("payment_method_types");
+            return Err(response);
+        }
+
+        if name == "twint" && number(parameters, "amount") > Some(TWINT_AMOUNT_MAX) {
+            return Err(GatewayResponse::bad_request("amount_too_large", "The amount is too large for TWINT."));
+        }
+        if name == "swish" && number(parameters, "amount") > Some(SWISH_AMOUNT_MAX) {
+            return Err(GatewayResponse::bad_request("amount_too_large", "The amount is too large for Swish."));
         }
         Ok(())
     }

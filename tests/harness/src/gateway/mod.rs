@@ -55,6 +55,7 @@ use idempotency::IdempotencyKeys;
 use ledger::PaymentLedger;
 use limit::Limit;
 use method_types::ActiveTypes;
+pub use method_types::TypeFault;
 pub use own_account::KeyAccess;
 use own_account::OwnAccount;
 use payment_intents::PaymentIntents;

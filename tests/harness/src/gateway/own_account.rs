@@ -17,8 +17,8 @@ pub enum KeyAccess {
     PaymentsOnly,
     /// A restricted key that may read everything and write nothing.
     ReadOnly,
-    /// A restricted key that may do everything but read confirmation tokens.
-    WithoutTokens,
+    /// A restricted key that may do everything but this.
+    Without(Operation),
     Revoked,
 }
 
@@ -41,7 +41,7 @@ impl OwnAccount {
             (KeyAccess::Revoked, _) => (401, format!("Invalid API Key provided: {masked}")),
             (KeyAccess::PaymentsOnly, Operation::RetrieveOwnAccount | Operation::ListWebhookEndpoints) => (403, denied),
             (KeyAccess::ReadOnly, operation) if !operation.is_read() => (403, denied),
-            (KeyAccess::WithoutTokens, Operation::RetrieveToken) => (403, denied),
+            (KeyAccess::Without(missing), operation) if operation == missing => (403, denied),
             (_, Operation::CreateAccountToken) if key.contains("_live_") => {
                 let code = "token_must_be_created_with_publishable_key";
                 return Err(GatewayResponse::bad_request(code, "Live mode needs the publishable key."));

@@ -32,7 +32,7 @@ use super::currencies::{self, is_even};
 use super::events::Event;
 use super::fault_plan::Fault;
 use super::ledger::{Movement, MovementKind, PaymentLedger};
-use super::method_types::CARD;
+use super::method_types::{CARD, TypeList};
 use super::payment_methods::PaymentMethods;
 use super::request::{Account, Parameters, array, metadata, number, text};
 use super::response::GatewayResponse;
@@ -63,6 +63,9 @@ struct PaymentIntent {
     fee: Option<u64>,
     fee_refunded: u64,
     method: Option<String>,
+    /// As it was requested.
+    list: TypeList,
+    /// Those of the list that fit.
     method_types: Vec<String>,
     bank_visit: Option<BankVisit>,
     metadata: BTreeMap<String, String>,
@@ -118,10 +121,13 @@ impl PaymentIntents {
         if !is_even(amount, &currency) || !is_even(fee.unwrap_or(0), &currency) {
             return (uneven(), Vec::new());
         }
-        let mut method_types = array(parameters, "payment_method_types");
-        if method_types.is_empty() {
-            method_types.push(CARD);
+        let mut list = TypeList::of(parameters);
+        if list.names.is_empty() {
+            list.names.push(CARD.to_owned());
         }
+        let left_out = array(parameters, super::method_types::LEFT_OUT);
+        let method_types: Vec<&str> =
+            list.names.iter().map(String::as_str).filter(|name| !left_out.contains(name)).collect();
         if method.is_some_and(|method| !method_types.contains(&self.methods.type_of(method))) {
             return (incompatible_method(), Vec::new());
         }
@@ -138,6 +144,7 @@ impl PaymentIntents {
             fee_refunded: 0,
             method: method.map(str::to_owned),
             method_types: method_types.into_iter().map(str::to_owned).collect(),
+            list,
             bank_visit: None,
             metadata: metadata(parameters),
             status: if method.is_some() { "requires_confirmation" } else { "requires_payment_method" },
@@ -181,7 +188,7 @@ impl PaymentIntents {
         if !intent.method_types.iter().any(|listed| listed == name) {
             return (incompatible_method(), Vec::new());
         }
-        if self.methods.has_other_list(source, &intent.method_types) {
+        if self.methods.has_other_list(source, &intent.list) {
             let message = "The payment_method_types differ from those of Elements.";
             return (GatewayResponse::bad_request("payment_intent_invalid_parameter", message), Vec::new());
         }

@@ -9,7 +9,7 @@ use sha2::{Digest, Sha256};
 
 use super::clock;
 use super::fault_plan::Fault;
-use super::method_types::{self, CARD};
+use super::method_types::{self, CARD, TypeList};
 use super::request::Account;
 use super::response::GatewayResponse;
 
@@ -42,7 +42,7 @@ pub struct PaymentMethods {
     methods: BTreeMap<String, Method>,
     tokens: BTreeMap<String, Token>,
     /// The types of the Elements that made a token.
-    listed: BTreeMap<String, Vec<String>>,
+    listed: BTreeMap<String, TypeList>,
 }
 
 #[derive(Clone)]
@@ -128,13 +128,13 @@ impl PaymentMethods {
         of_token.or(self.methods.get(id)).map_or(CARD, |method| method.kind)
     }
 
-    pub fn set_listed(&mut self, token: &str, types: &[&str]) {
-        self.listed.insert(token.to_owned(), types.iter().map(|name| (*name).to_owned()).collect());
+    pub fn set_listed(&mut self, token: &str, list: TypeList) {
+        self.listed.insert(token.to_owned(), list);
     }
 
-    /// Whether a token comes from Elements with other types than these.
-    pub fn has_other_list(&self, token: &str, types: &[String]) -> bool {
-        self.listed.get(token).is_some_and(|listed| !listed.is_empty() && listed.as_slice() != types)
+    /// Whether a token comes from Elements with another list than this.
+    pub fn has_other_list(&self, token: &str, list: &TypeList) -> bool {
+        self.listed.get(token).is_some_and(|listed| !listed.names.is_empty() && listed != list)
     }
 
     /// The return URL that a token was created with.

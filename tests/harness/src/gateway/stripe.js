@@ -1,4 +1,4 @@
-// Stands for https://js.stripe.com/v3/: the part that the shop's pages use, with Stripe's results and errors.
+// Stands for Stripe.js: the part that the shop's pages use, with Stripe's results and errors.
 (() => {
   "use strict";
   const { origin } = new URL(document.currentScript.src);
@@ -26,7 +26,9 @@
     const ask = (name, event) => new Promise((resolve) => handlers[name]({ ...event, resolve: (details) => resolve(details ?? {}), reject: () => resolve(null) }));
     const button = (text, onclick) => Object.assign(document.createElement("button"), { type: "button", textContent: text, onclick });
     const open = async (place) => {
-      let details = { ...options, ...(await ask("click", { expressPaymentType: "google_pay" })) };
+      const accepted = await ask("click", { expressPaymentType: "google_pay" });
+      if (!accepted) return;
+      let details = { ...options, ...accepted };
       if (options.shippingAddressRequired) {
         // Until the buyer confirms, wallets withhold the street.
         const { city, state: region, postal_code, country } = wallet.address;
@@ -61,13 +63,13 @@
     };
   };
 
-  const elements = ({ mode, amount, currency, appearance, paymentMethodTypes } = {}) => {
+  const elements = ({ mode, amount, currency, appearance, paymentMethodTypes, allowedPaymentMethodTypes } = {}) => {
     if (mode !== "payment" || !/^[a-z]{3}$/.test(currency)) throw misuse("elements() needs a mode, and a currency in lower case.");
     checkAmount(amount);
     // Tests read how the page wants the fields to look.
     window.testAppearance = appearance;
-    if (!paymentMethodTypes?.includes("card")) throw misuse("Without paymentMethodTypes, the dashboard's methods would be shown.");
-    const state = { amount, types: paymentMethodTypes };
+    const state = { amount, types: allowedPaymentMethodTypes ?? paymentMethodTypes };
+    if (!state.types?.includes("card")) throw misuse("Without a list of types, the dashboard's methods would be shown.");
     // The Payment Element has a tab for each type. Here they are a list above the card field.
     const typeList = Object.assign(document.createElement("select"), { ariaLabel: "Way to pay" });
     const showTypes = () => {
@@ -105,10 +107,9 @@
     const own = {
       create,
       testTypes: () => state.types,
+      testListName: allowedPaymentMethodTypes ? "allowed_payment_method_types[]" : "payment_method_types[]",
       async update(options) {
         if ("appearance" in options) window.testAppearance = options.appearance;
-        state.types = options.paymentMethodTypes ?? state.types;
-        showTypes();
         if (!("amount" in options)) return;
         checkAmount(options.amount);
         state.amount = options.amount;
@@ -144,7 +145,7 @@
         if (!method) throw misuse("elements.submit() must be called before stripe.createConfirmationToken().");
         answered.add(own);
         const body = new URLSearchParams({ ...method, return_url: params.return_url ?? "" });
-        for (const type of own.testTypes()) body.append("payment_method_types[]", type);
+        for (const type of own.testTypes()) body.append(own.testListName, type);
         const answer = await fetch(`${origin}/v1/confirmation_tokens`, { method: "POST", headers, body });
         const shown = await answer.json();
         return answer.ok ? { confirmationToken: shown } : { error: shown.error };

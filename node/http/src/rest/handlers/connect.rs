@@ -201,7 +201,10 @@ fn respond(state: &AppState, creator_id: AccountId) -> Result<ApiResponse<api::S
         let seller = connect::seller(view, creator_id)?;
         let account = own_account(view, state, &seller)?;
         let country = account.as_ref().filter(|_| terms.direct.is_some()).map(|account| account.country);
+        let charged_account = account.as_ref().filter(|_| terms.direct.is_some()).map(|account| account.id.as_str());
+        let capabilities = payments::capabilities(view, charged_account)?;
         Ok(api::SellerPayments::builder()
+            .cards_only(capabilities.is_some_and(|capabilities| capabilities.cards_only.is_some()))
             .payment(if terms.direct.is_some() { api::PaymentRoute::Connect } else { api::PaymentRoute::Shop })
             .fee_basis_points(connect::fee_basis_points(terms, &seller, country))
             .has_own_fee(seller.fee_basis_points.is_some())

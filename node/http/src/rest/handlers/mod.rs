@@ -31,6 +31,7 @@ pub mod orders;
 pub mod own_account;
 pub mod own_data;
 pub mod own_followers;
+pub mod own_terms;
 pub mod passkeys;
 pub mod payment_methods;
 pub mod payments;

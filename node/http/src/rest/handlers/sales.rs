@@ -3,6 +3,7 @@
 pub mod address;
 pub mod corrections;
 pub mod csv;
+mod documents;
 pub mod drop_cache;
 pub mod item_filter;
 pub mod pickups;

@@ -181,6 +181,7 @@ fn body(route: &str, world: &Fixture) -> Value {
         "PATCH /v1/me/look" => json!({"style": "market"}),
         "PUT /v1/me/profile" => json!({"text": "Lamps from bottles."}),
         "PUT /v1/me/seller_details" => json!({"kind": "private", "legal_name": "Ada", "email": "ada@example.com"}),
+        "PUT /v1/me/terms" => json!({"text": "No returns."}),
         "PUT /v1/me/drop_defaults" | "POST /v1/drops/{id}/duplicate" => json!({}),
         "POST /v1/drops" => json!({"product_id": world.product, "stock": 5}),
         "PATCH /v1/drops/{id}" => json!({"hold_seconds": 60}),

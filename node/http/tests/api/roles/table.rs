@@ -109,6 +109,8 @@ pub const TABLE: &[Row] = &[
     row("POST /v1/drops/{id}/duplicate", "401 403 201 404 403", "401 403 404 404 403"),
     row("GET /v1/me/seller_details", "401 403 404 404 403", ""),
     row("PUT /v1/me/seller_details", "401 403 200 200 403", ""),
+    row("GET /v1/creators/{id}/terms", "200 200 200 200 200", "404 404 404 404 404"),
+    row("PUT /v1/me/terms", "401 403 200 200 403", ""),
     row("POST /v1/drops", "401 403 201 404 403", ""),
     row("GET /v1/drops", "200 200 200 200 200", ""),
     row("GET /v1/drops/{id}", "200 200 200 200 200", "404 404 404 404 404"),

@@ -129,8 +129,9 @@ struct ReviewPage {
     undelivered: Vec<Item>,
     /// The value of the checkbox for units that the refund itself cannot restock.
     returnable: Option<String>,
-    /// Whether the seller first has to say if the items are still delivered.
+    /// Whether the seller first has to say if the buyer gets or keeps the items.
     asks_about_delivery: bool,
+    has_owed_units: bool,
 }
 
 impl ReviewPage {
@@ -140,9 +141,15 @@ impl ReviewPage {
         taxed.map(|rate| (with_rate("sales-sum-tax", &rate.percent), format::money(&rate.tax))).collect()
     }
 
+    /// What the rest would have cost to ship, unless the seller has chosen the amount herself.
+    fn uncharged_postage(&self) -> Option<&Money> {
+        if self.typed.amount.is_empty() { self.quote.ended_free_shipping.as_ref() } else { None }
+    }
+
     fn question(&self) -> String {
         if self.asks_about_delivery {
-            return text("refund-deliver-title").with("count", self.quote.units).to_string();
+            let title = if self.has_owed_units { text("refund-deliver-title") } else { text("refund-keep-title") };
+            return title.with("count", self.quote.units).to_string();
         }
         self.words("refund-confirm-title", "refund-remove-title")
     }
@@ -165,7 +172,7 @@ impl ReviewPage {
         let has_no_share =
             !self.typed.shipping_share.is_empty() && self.typed.what == "part" && quote.shipping.amount == 0;
         let notes = [
-            (self.typed.removes, "refund-not-delivered"),
+            (self.typed.removes && self.has_owed_units, "refund-not-delivered"),
             (quote.amount.amount == 0, "refund-no-money"),
             (has_no_share && quote.kept_shipping.is_none(), "refund-no-share"),
             (quote.kept_shipping.is_some(), "refund-kept-shipping-note"),
@@ -258,6 +265,7 @@ pub async fn review(
         items,
         returnable,
         asks_about_delivery: !typed.removes && choice.may_mean_reduction(&order),
+        has_owed_units: choice.has_owed_units(&order),
         undelivered: undelivered(&order, &choice, &quote),
         remaining: format::money(&order.money(quote.refundable.amount.saturating_sub(quote.amount.amount))),
         order,

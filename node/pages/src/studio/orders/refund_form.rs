@@ -216,18 +216,20 @@ impl Choice {
         units.iter().any(|units| *units > 0).then_some(units)
     }
 
-    /// Whether it gives up units that are still owed for less than their price, which may be meant as a reduction. No
-    /// money, or all that is left, cannot be one.
+    /// Whether it gives up units for less than their price, which may be meant as a reduction. No money, or all that is left,
+    /// cannot be one.
     pub fn may_mean_reduction(&self, order: &SellerOrder) -> bool {
         let Choice::Part(Part { units, amount: Some(amount), keeps_units: false, .. }) = self else { return false };
 
-        let mut price = 0;
-        let mut has_owed_units = false;
-        for (line, units) in order.sale.lines.iter().zip(units) {
-            price += line.unit_price.amount * u64::from(*units);
-            has_owed_units |= *units > 0 && line.units_to_deliver() > 0;
-        }
-        has_owed_units && *amount > 0 && *amount < u64::min(price, order.sale.refundable.amount)
+        let lines = order.sale.lines.iter().zip(units);
+        let price: u64 = lines.map(|(line, units)| line.unit_price.amount * u64::from(*units)).sum();
+        *amount > 0 && *amount < u64::min(price, order.sale.refundable.amount)
+    }
+
+    /// Whether it names units of a line that the seller has yet to deliver.
+    pub fn has_owed_units(&self, order: &SellerOrder) -> bool {
+        let units = self.named_units(order).unwrap_or_default();
+        order.sale.lines.iter().zip(units).any(|(line, units)| units > 0 && line.units_to_deliver() > 0)
     }
 
     /// A single line is named by `units`, which also works before all nodes know of lines.

@@ -2,7 +2,9 @@
 
 use std::time::Duration;
 
+use jiff::tz::TimeZone;
 use livedrop_proto::rest::connect::PaymentRoute;
+use livedrop_proto::rest::earnings::OfMonth;
 use livedrop_proto::rest::list::Page;
 use livedrop_proto::rest::look::Look;
 use livedrop_proto::rest::models::Drop;
@@ -63,6 +65,7 @@ pub struct Progress {
     uses_connect: bool,
     /// The id of the text that says why paid drops cannot sell.
     payment_obstacle: Option<&'static str>,
+    takes_only_cards: bool,
     has_products: bool,
     /// Early access counts as its main drop.
     pub newest_drop: Option<Drop>,
@@ -94,6 +97,7 @@ impl Progress {
             has_profile: profile.ok().is_none_or(|profile| !profile.text.is_empty() || profile.picture.is_some()),
             has_seller_details: !matches!(details, Ok(None)),
             uses_connect: payments.as_ref().is_ok_and(|payments| payments.payment == PaymentRoute::Connect),
+            takes_only_cards: payments.as_ref().is_ok_and(|payments| payments.cards_only),
             payment_obstacle: payments.ok().as_ref().and_then(payments::obstacle),
             has_products: !products?.items.is_empty(),
             newest_drop,
@@ -141,6 +145,9 @@ impl Progress {
         if self.payment_obstacle.is_some() {
             tasks.push(Task::new("alert", t("task-payouts"), "/studio/payments"));
         }
+        if self.takes_only_cards {
+            tasks.push(Task::new("alert", t("task-cards-only"), "/studio/payments"));
+        }
         if !self.has_seller_details {
             tasks.push(Task::new("card", t("checklist-seller"), "/studio/seller-details#seller"));
         }
@@ -181,4 +188,17 @@ pub async fn about_addresses(context: &RequestContext, to_ship: u64) -> Vec<Task
         tasks.push(Task { detail: Some(t("shared-task-detail").to_owned()), ..Task::new("alert", &label, url) });
     }
     tasks
+}
+
+/// Reminds of last month's receipts, long before they lose their addresses.
+pub async fn about_receipts(context: &RequestContext) -> Option<Task> {
+    let today = context.now().to_zoned(TimeZone::UTC).date();
+    let month = today.first_of_month().yesterday().ok()?.strftime("%Y-%m").to_string();
+    let earnings = context.api().get(op::ReadOwnEarnings::new().with_query(OfMonth::new(Some(&month)))).await.ok()?;
+    if earnings.totals.is_empty() {
+        return None;
+    }
+
+    let task = Task::new("money", t("task-receipts"), &format!("/studio/earnings?month={month}#receipts"));
+    Some(Task { detail: Some(t("earnings-receipts-note").to_owned()), ..task })
 }

@@ -13,7 +13,7 @@ use super::{Report, new_order};
 use crate::gateway::{Charge, Instrument, Intent, IntentState, RefundRequest, RefundState};
 use crate::stripe::client::ApiResponse;
 use crate::stripe::rate_limit::Endpoint;
-use crate::stripe::{Stripe, capabilities, parse, types};
+use crate::stripe::{Stripe, parse, types};
 
 /// In minor units. They exceed Stripe's minimum in the currencies of its accounts, and all of those can divide them.
 const AMOUNT: u64 = 100_000;
@@ -78,7 +78,7 @@ impl Report {
     /// Tries the first method with a redirect that the account has.
     async fn redirect(&mut self, till: &Till<'_>) {
         let names = ("redirect", "Redirect");
-        let capabilities = match till.capabilities().await {
+        let capabilities = match till.stripe.own_capabilities().await {
             Ok(capabilities) => capabilities,
             Err(error) => {
                 let message = format!("The account's payment methods were not read: {error}.");
@@ -165,14 +165,6 @@ impl Till<'_> {
         let cancelled = self.stripe.cancel(&key(&charge, "cancel"), &id, &charge).await.context("cancelling")?;
         ensure!(cancelled.state == IntentState::Canceled, "cancelling led to {}", name(&cancelled.state));
         Ok(((), "The payment waits for the buyer's bank, and can be cancelled meanwhile.".to_owned()))
-    }
-
-    async fn capabilities(&self) -> Result<Capabilities> {
-        if self.fee.is_none() {
-            return Ok(self.stripe.own_capabilities().await?);
-        }
-        // On behalf of a creator, this path names the creator's account.
-        Ok(capabilities::of_account(&self.stripe.read_setting("/v1/account").await?))
     }
 
     /// Only a person can approve a redirect, so it is cancelled.

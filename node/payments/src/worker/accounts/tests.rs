@@ -68,6 +68,8 @@ fn refunding(backend: &FakeBackend) -> OrderId {
         hold_on_decline: None,
         return_url: None,
         listed: None,
+        filters_list: None,
+        accepted_terms: None,
     };
     backend.execute(PlaceAndPay { place, terms });
     for (attempt, result) in [(1, Outcome::Created { intent_id: "pi_1".to_owned() }), (2, Outcome::Succeeded)] {

@@ -60,6 +60,17 @@ pub(super) fn content(occasion: &Occasion, order: &Order) -> Written {
         paragraphs.extend(quoted(&message));
     }
 
+    if let Some(terms) = &receipt.own_terms {
+        if let Some(policy) = &terms.text {
+            paragraphs.push(t("mail-receipt-own-terms").to_owned());
+            paragraphs.extend(quoted(policy));
+        }
+        if let Some(statement) = &terms.statement {
+            paragraphs.push(t("own-terms-ticked").to_owned());
+            paragraphs.extend(quoted(statement));
+        }
+    }
+
     let delivery = delivery_rows(order, &about.drop);
     let mut records: Vec<_> = delivery.into_iter().map(|(label, value)| (label, vec![value])).collect();
     records.push((t("mail-receipt-order").to_owned(), vec![order_reference(&receipt.order_id), day]));

@@ -6,9 +6,10 @@ use livedrop_domain::orders::{LineUnits, Order, Status};
 use livedrop_domain::{Timestamp, payments};
 use livedrop_proto::rest::Money;
 use livedrop_proto::rest::models::Receipt;
+use livedrop_schema::format;
 use livedrop_schema::payment_methods::is_paid_late;
 use livedrop_schema::receipt_json::receipt_shape;
-use livedrop_texts::t;
+use livedrop_texts::{t, text};
 
 use super::order_mails::{OrderMail, row};
 use super::receipt::{dated, fine_print, net_row, tax_row};
@@ -19,6 +20,12 @@ pub(super) fn content(occasion: &Occasion, order: &Order) -> Written {
     let Occasion { view, mail, .. } = *occasion;
     let Some(payment) = payments::get(view, order.id)? else { return Ok(None) };
     let Some(about) = OrderMail::read(view, order)? else { return Ok(None) };
+    if let Some(refund) = payment.refunds.iter().find(|refund| refund.pending_since == Some(time_of_event(mail)))
+        && refund.done_at != refund.pending_since
+    {
+        return Ok(on_its_way(&about, &payment, refund));
+    }
+
     let receipt = receipt_shape(view, order, &payment)?;
     let refunds = refunds_of(mail, &payment.refunds);
     if refunds.iter().all(|refund| refund.amount == 0) {
@@ -46,6 +53,21 @@ pub(super) fn content(occasion: &Occasion, order: &Order) -> Written {
         content.rows.extend(fine_print(&receipt));
     }
     Ok(Some(content))
+}
+
+/// The mail about a refund that takes days. `None` if it is completed already, which has its own mail.
+fn on_its_way(about: &OrderMail, payment: &payments::Payment, refund: &payments::Refund) -> Option<MailContent> {
+    if refund.done_at.is_some() {
+        return None;
+    }
+
+    let amount = money(&format::money(livedrop_domain::Money { amount: refund.amount, ..payment.amount }));
+    let news = text("mail-refund-pending").with("amount", amount).with("method", payment.method_type().label());
+    let mut paragraphs = vec![news.to_string()];
+    if about.drop.phase == Phase::Cancelled {
+        paragraphs.insert(0, t("mail-cancelled-drop").to_owned());
+    }
+    Some(about.content("mail-refund-subject", paragraphs, Vec::new()))
 }
 
 fn credit_note_rows(receipt: &Receipt, refunds: &[&payments::Refund]) -> Vec<(String, String)> {
@@ -107,9 +129,13 @@ fn rows(receipt: &Receipt, refunds: &[&payments::Refund]) -> Vec<(String, String
     rows
 }
 
-/// The refunds that a mail is about: those of its event, whose time is in its id.
+fn time_of_event(mail: &Mail) -> Timestamp {
+    Timestamp((u128::from_be_bytes(mail.id.bytes()) >> 80) as u64)
+}
+
+/// The refunds that a mail is about: those of its event.
 fn refunds_of<'a>(mail: &Mail, refunds: &'a [payments::Refund]) -> Vec<&'a payments::Refund> {
-    let event_at = Timestamp((u128::from_be_bytes(mail.id.bytes()) >> 80) as u64);
+    let event_at = time_of_event(mail);
     let times = || refunds.iter().filter_map(|refund| refund.done_at);
     let done_at = times().filter(|at| *at <= event_at).max().or_else(|| times().max());
     refunds.iter().filter(|refund| done_at.is_some() && refund.done_at == done_at).collect()

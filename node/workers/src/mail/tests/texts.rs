@@ -327,6 +327,8 @@ fn a_refund_by_the_bank_or_of_a_free_order_is_called_what_it_is() {
         hold_on_decline: None,
         return_url: None,
         listed: None,
+        filters_list: None,
+        accepted_terms: None,
     };
     backend.execute(payments::Command::Pay(Pay { order_id: free, buyer_id: buyer(2), terms }));
     assert_eq!(about(2, free), None, "nothing was refunded");

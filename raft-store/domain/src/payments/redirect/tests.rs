@@ -112,7 +112,7 @@ fn account_and_currency_limit_the_methods() {
     assert_eq!(available(&machine, Gateway::Stripe, None, "EUR"), "card");
 
     let methods = Methods::from_iter([Method::Ideal, Method::Klarna, Method::PayPal]);
-    let capabilities = Capabilities { methods, country: "DE".parse().ok() };
+    let capabilities = Capabilities { methods, country: "DE".parse().ok(), cards_only: None };
     machine.run(ReportCapabilities { account_id: None, capabilities }).unwrap();
     assert_eq!(available(&machine, Gateway::Stripe, None, "EUR"), "card ideal klarna paypal");
     assert_eq!(available(&machine, Gateway::Stripe, None, "USD"), "card paypal");
@@ -352,10 +352,10 @@ fn refused_refund_of_a_late_charge_is_given_up_retried_and_paid_in_another_way_o
 }
 
 #[test]
-fn refund_that_is_pending_for_a_week_is_told_once_and_not_given_up() {
+fn refund_that_is_pending_beyond_a_week_is_told_once_and_not_given_up() {
     let mut machine = shop_with_late_charge();
     let ReportRefund { number, attempt, .. } = refund_report(&machine, done());
-    for _ in 0..8 {
+    for _ in 0..12 {
         machine.run(ReportStall { order_id: ORDER, number, attempt, obstacle: Obstacle::Pending }).unwrap();
         machine.now.0 += DAY_MS;
     }
@@ -378,4 +378,37 @@ fn an_outage_before_or_during_a_redirect_takes_none_of_its_time() {
     machine.be_down_for(REDIRECT_MS);
     machine.tick();
     assert_eq!(machine.order(1).held_until(), undisturbed.order(1).held_until().after_ms(2 * REDIRECT_MS));
+}
+
+#[test]
+fn refund_of_a_redirect_is_pending_for_a_week_and_holds_up_no_other() {
+    let mut machine = shop();
+    send_to_bank(&mut machine, 1);
+    machine.report(1, Outcome::Succeeded).unwrap();
+    for _ in 0..2 {
+        let request = crate::payments::RequestRefund {
+            order_id: ORDER,
+            requested_by: drop(1).creator_id,
+            is_operator: false,
+            amount: Some(100),
+            restock: false,
+            units: None,
+        };
+        machine.run(request).unwrap();
+    }
+    let report_pending = |machine: &mut Machine, days: u64| {
+        machine.now.0 += days * DAY_MS;
+        let number = machine.payment(1).next_due_refund().unwrap().number;
+        machine.run(ReportStall { order_id: ORDER, number, attempt: 1, obstacle: Obstacle::Pending }).unwrap();
+        number
+    };
+
+    assert_eq!([0, 0, 3, 3].map(|days| report_pending(&mut machine, days)), [1, 2, 1, 1]);
+    assert_eq!(machine.event_count("RefundPending"), 2);
+    assert_eq!(machine.payment(1).stall, None);
+
+    report_pending(&mut machine, 1);
+    assert_eq!(machine.event_count("RefundOverdue"), 0);
+    report_pending(&mut machine, 1);
+    assert_eq!(machine.event_count("RefundOverdue"), 1);
 }

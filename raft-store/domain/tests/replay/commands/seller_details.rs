@@ -1,7 +1,7 @@
 //! Random changes of seller details.
 
 use livedrop_domain::Command as AnyCommand;
-use livedrop_domain::seller_details::{Command, SellerDetails, Set};
+use livedrop_domain::seller_details::{Command, OwnTerms, SellerDetails, Set, SetTerms};
 use proptest::option;
 use proptest::prelude::*;
 
@@ -13,5 +13,12 @@ pub fn seller_details_commands() -> BoxedStrategy<AnyCommand> {
         let details = SellerDetails { is_trader, legal_name, address, email, phone: None, registration: None };
         AnyCommand::from(Command::Set(Set { creator_id, details }))
     };
-    (creator(), any::<bool>(), option::of(Just("Hauptstraße 5".to_owned()))).prop_map(set).boxed()
+    let set_terms = |(creator_id, statement)| {
+        AnyCommand::from(SetTerms { creator_id, terms: OwnTerms { text: Some("No returns.".to_owned()), statement } })
+    };
+    prop_oneof![
+        4 => (creator(), any::<bool>(), option::of(Just("Hauptstraße 5".to_owned()))).prop_map(set),
+        1 => (creator(), option::weighted(0.2, Just("I am 21 or older".to_owned()))).prop_map(set_terms),
+    ]
+    .boxed()
 }

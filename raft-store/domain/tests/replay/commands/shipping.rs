@@ -56,6 +56,8 @@ pub fn paid_order() -> Vec<AnyCommand> {
         hold_on_decline: None,
         return_url: None,
         listed: None,
+        filters_list: None,
+        accepted_terms: None,
     };
     let report = |attempt, result| payments::Command::Report(Report { order_id, attempt, result }).into();
     vec![

@@ -27,9 +27,10 @@ impl Dispute {
             "id": self.id, "object": "dispute", "amount": self.amount, "currency": intent.currency,
             "payment_intent": intent.id, "charge": intent.charge_id(), "status": self.status,
             "reason": "product_not_received", "metadata": {}, "created": self.created, "livemode": false,
-            "is_charge_refundable": !self.has_taken_money(), "balance_transactions": [], "evidence": {},
-            "evidence_details": { "has_evidence": false, "past_due": false, "submission_count": 0 },
-            "payment_method_details": { "type": "card", "card": { "brand": "visa", "case_type": self.case_type } },
+            "is_charge_refundable": !self.has_taken_money(), "balance_transactions": [],
+            "evidence": { "enhanced_evidence": {} }, "enhanced_eligibility_types": [],
+            "evidence_details": { "has_evidence": false, "past_due": false, "submission_count": 0, "enhanced_eligibility": {} },
+            "payment_method_details": { "type": "card", "card": { "brand": "visa", "network": "visa", "case_type": self.case_type } },
         })
     }
 }

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use livedrop_consensus::backend::{Backend, read_state};
 use livedrop_domain::drops::{self, Drop, Phase};
-use livedrop_domain::{DropId, FatalError, View, audit};
+use livedrop_domain::{DropId, FatalError, View, audit, seller_details};
 use quick_cache::sync::Cache;
 
 /// Many more than are on sale at a time.
@@ -31,6 +31,10 @@ impl FreeItems {
     /// Whether an order of the item is known to be free, and can be confirmed at once. Without a sku, the drop has one
     /// item or the order is rejected.
     pub fn contains(&self, backend: &dyn Backend, id: DropId, sku: Option<&str>) -> Result<bool, FatalError> {
+        Ok(self.is_free(backend, id, sku)? && !read_state(backend, |view| needs_tick(view, id))?.value)
+    }
+
+    fn is_free(&self, backend: &dyn Backend, id: DropId, sku: Option<&str>) -> Result<bool, FatalError> {
         let has = |skus: &[String]| skus.iter().any(|free| sku.is_none_or(|sku| sku == free));
         if let Some(known) = self.0.get(&id) {
             if !has(&known.skus) {
@@ -54,6 +58,11 @@ impl FreeItems {
         }
         Ok(is_free)
     }
+}
+
+fn needs_tick(view: &dyn View, id: DropId) -> Result<bool, FatalError> {
+    let Some(drop) = drops::get(view, id)? else { return Ok(false) };
+    Ok(seller_details::terms_version(view, drop.creator_id)?.needs_tick)
 }
 
 fn free_skus(view: &dyn View, drop: &Drop) -> Result<Vec<String>, FatalError> {

@@ -3,7 +3,7 @@
 use axum::extract::{OriginalUri, Path, State};
 use http::{HeaderMap, StatusCode, Uri};
 use livedrop_domain::payments::{self, METHOD_MAX, PaymentTerms};
-use livedrop_domain::{AccountId, Money, OrderId, Rejection, drops, orders};
+use livedrop_domain::{AccountId, Feature, Money, OrderId, Rejection, drops, orders};
 use livedrop_proto::rest::models;
 use livedrop_proto::rest::orders as api;
 use livedrop_proto::rest::payment_methods::NewPayment;
@@ -95,9 +95,14 @@ pub async fn pay(
     if let Some(typed) = &body.return_url {
         terms.return_url = Some(redirects::checked_return_url(typed)?);
     }
-    if let Some(names) = &body.payment_methods {
+    terms.accepted_terms = body.accepted_terms;
+    if body.allowed_payment_methods.is_some() {
+        state.require(Feature::CardsFirst)?;
+    }
+    if let Some(names) = body.allowed_payment_methods.as_ref().or(body.payment_methods.as_ref()) {
         let mut validator = Validator::default();
         terms.listed = Some(checked_choice(&mut validator, names));
+        terms.filters_list = body.allowed_payment_methods.is_some().then_some(true);
         validator.finish()?;
     }
 

@@ -60,6 +60,8 @@ pub async fn quote(
     let next_index = state.backend.applied() + 1;
     let rates = read_state(&*state.backend, |view| payments::quoted_rates(view, next_index, id, items, &lines))?.value;
 
+    let postage = read_state(&*state.backend, |view| payments::postage_after_free_shipping(view, order, &quote))?.value;
+
     let money = |amount| format::money(Money { amount, ..payment.amount });
     let if_any = |amount: u64| (amount > 0).then(|| money(amount));
     let quote = api::RefundQuote::builder()
@@ -69,6 +71,7 @@ pub async fn quote(
         .refundable(money(quote.refundable))
         .maybe_already_refunded(if_any(quote.already_refunded))
         .maybe_kept_shipping(if_any(quote.kept_shipping))
+        .maybe_ended_free_shipping(if_any(postage))
         .taxes(taxes_shape(&rates, payment.amount.currency))
         .is_full(quote.ends_order)
         .can_restock(quote.can_restock);

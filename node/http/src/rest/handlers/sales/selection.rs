@@ -16,7 +16,7 @@ use livedrop_texts::text;
 use livedrop_workers::search::people::readings;
 
 use super::drop_cache::DropCache;
-use super::{NO_ORDER, Reader, item_filter, search, shape};
+use super::{NO_ORDER, Reader, documents, item_filter, search, shape};
 use crate::rest::handlers::drops::status::ensure_owner;
 use crate::rest::long_reads::STEP_ORDERS;
 use crate::rest::problem::Problem;
@@ -174,6 +174,9 @@ impl Selection {
         };
         let mut named = read_state(&*state.backend, |view| named_orders(view, query))?.value;
         named.retain(|(_, sale)| sale.creator_id == self.reader.creator_id);
+        if named.is_empty() {
+            named.extend(documents::find_order(state, self.reader.creator_id, query).await?);
+        }
         if named.is_empty()
             && self.reader.sees_addresses
             && let Some(terms) = self.best_reading(state, query).await?

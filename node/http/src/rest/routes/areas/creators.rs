@@ -5,7 +5,8 @@ use livedrop_proto::rest::operations as op;
 
 use crate::rest::error_codes::*;
 use crate::rest::handlers::{
-    audience, connect, creators, follows, inbox, links, look, own_followers, profiles, search, seller_details,
+    audience, connect, creators, follows, inbox, links, look, own_followers, own_terms, profiles, search,
+    seller_details,
 };
 use crate::rest::routes::Registry;
 
@@ -37,6 +38,11 @@ pub fn register(routes: &mut Registry) {
         .rejects_if(&NOT_FOUND, "the caller has no sandbox account.");
     routes.add::<op::ReadSellerDetails, _>(seller_details::read).rejects_if(&NOT_FOUND, "none were set.");
     routes.add::<op::SetSellerDetails, _>(seller_details::set).rejects(&[&INVALID_REQUEST]);
+    routes.add::<op::ReadOwnTerms, _>(own_terms::read).cors_any_origin().rejects(&[&NOT_FOUND]);
+    routes
+        .add::<op::SetOwnTerms, _>(own_terms::set)
+        .rejects(&[&INVALID_REQUEST])
+        .rejects_if(&WRONG_STATUS, "not all nodes are upgraded.");
     routes.add::<op::ListFollowers, _>(follows::followers).cors_any_origin().rejects(&[&NOT_FOUND]);
     routes.add::<op::ListOwnFollowers, _>(audience::followers::list_names).scope(Right::Read);
     routes.add::<op::ListFollowerDetails, _>(audience::followers::list).scope(Right::Read);

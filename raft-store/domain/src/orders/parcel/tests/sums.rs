@@ -306,3 +306,45 @@ fn postage_that_was_kept_of_a_refunded_order_moves_with_the_parcel() {
         move_to(&mut machine, to, Some(difference)).expect("nothing is shipped");
     }
 }
+
+fn kept_postage(machine: &Machine) -> u64 {
+    [1, 2].map(|order| payments::kept_postage(&machine.order(order), &machine.payment(order))).iter().sum()
+}
+
+#[test]
+fn shipped_order_keeps_the_postage_of_a_first_one_that_is_refunded() {
+    let mut machine = with_paid(&["c"], "DE", None);
+    assert_eq!(join(&mut machine, 2, "DE"), 100);
+    charge(&mut machine, 2, 1);
+    let parcels = vec![shipping::NewParcel::new(OrderId::from_u128(2), "DHL", None)];
+    machine.run(shipping::Ship { creator_id: drop(1).creator_id, parcels }).expect("it is confirmed");
+
+    refund_first(&mut machine, RefundItems::default(), None);
+    assert_eq!(kept_postage(&machine), 600);
+}
+
+#[test]
+fn corrected_rates_return_only_what_the_whole_parcel_has_paid_too_much() {
+    let mut machine = with_paid(&["c"], "FR", None);
+    let rate = Destination { additional_postage: Some(100), ..Destination::new(country("FR"), 160) };
+    let terms = Some(NewTerms { ships_to: Some(vec![rate]), ..NewTerms::default() });
+    machine.run(Edit { terms, ..empty_edit() }).expect("rates can be corrected");
+    assert_eq!(join(&mut machine, 2, "FR"), 0, "the first order has paid for it");
+    charge(&mut machine, 2, 1);
+
+    let quote = shipping::MoveQuote::at_current_rates(&machine.view, &machine.order(1), true);
+    assert_eq!(quote.expect("it is paid").difference(), 260 - 1_600);
+}
+
+#[test]
+fn refunded_unit_does_not_count_towards_the_free_sum_of_a_new_place() {
+    let mut machine = with_paid(&["b", "c"], "DE", None);
+    let whole = machine.order(1).amount().amount - 700 + 1;
+    refund_first(&mut machine, RefundItems { shipping_share: Some(true), ..RefundItems::default() }, one("c"));
+    buy_more(&mut machine, 2);
+
+    let rate = Destination { free_from: Some(whole), ..Destination::new(country("FR"), 1_600) };
+    let terms = Some(NewTerms { ships_to: Some(vec![rate]), ..NewTerms::default() });
+    machine.run(Edit { terms, ..empty_edit() }).expect("rates can be corrected");
+    assert_eq!(move_to(&mut machine, "FR", Some(1_600 - 700)), Ok(()));
+}

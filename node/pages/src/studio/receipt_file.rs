@@ -1,0 +1,101 @@
+//! The receipts and credit notes of a period as one file, for the seller to keep after the shop has deleted their addresses.
+//!
+//! It is written while it is sent, a page of the journal at a time. An error breaks the download off, so that no incomplete
+//! file looks whole.
+
+use std::io;
+
+use askama::Template;
+use axum::body::Body;
+use axum::extract::Query;
+use axum::response::{IntoResponse, Response};
+use futures_util::stream::{self, StreamExt};
+use http::header::{CONTENT_DISPOSITION, CONTENT_TYPE};
+use livedrop_proto::rest::List;
+use livedrop_proto::rest::earnings::OfMonth;
+use livedrop_proto::rest::journal::JournalEntry;
+use livedrop_proto::rest::list::Page;
+use livedrop_proto::rest::operations as op;
+use livedrop_texts::Language;
+
+use crate::orders::receipt::{CreditNoteSheet, ReceiptSheet};
+use crate::serving::assets;
+use crate::serving::error_page::PageError;
+use crate::serving::request_context::RequestContext;
+use crate::views::earnings::PeriodParams;
+
+const ENTRIES_PER_READ: u32 = 100;
+
+#[derive(Template)]
+#[template(path = "studio/receipt_file.html")]
+struct Beginning {
+    language: Language,
+    styles: String,
+}
+
+pub async fn download(context: RequestContext, Query(params): Query<PeriodParams>) -> Result<Response, PageError> {
+    context.require_creator()?;
+    let period = params.period();
+    let first = read_journal(&context, &period, None).await?;
+
+    let name = match (first.items.first(), serde_urlencoded::to_string(&period)) {
+        // The API has accepted the period, so it is a date.
+        (_, Ok(query)) if !query.is_empty() => query.rsplit('=').next().unwrap_or_default().to_owned(),
+        (Some(entry), _) => entry.date.chars().take("2027-03".len()).collect(),
+        _ => "empty".to_owned(),
+    };
+    let styles = ["receipt-file.css", "receipt.css"].map(|file| assets::stylesheet_tag(file, true)).concat();
+    let beginning = render(&Beginning { language: Language::current(), styles })?;
+
+    let sheets = stream::try_unfold(Some(first), move |entries| {
+        let context = context.clone();
+        let period = period.clone();
+        async move {
+            let Some(entries) = entries else { return Ok(None) };
+            let written = write_sheets(&context, &entries.items).await?;
+            let next = match entries.next_cursor {
+                Some(cursor) => Some(read_journal(&context, &period, Some(cursor)).await?),
+                None => None,
+            };
+            Ok::<_, PageError>(Some((written, next)))
+        }
+    });
+    let parts = stream::iter([Ok(beginning)]).chain(sheets).chain(stream::iter([Ok("</html>\n".to_owned())]));
+    let body = Body::from_stream(parts.map(|part| part.map_err(|error| io::Error::other(error.message()))));
+
+    let headers = [
+        (CONTENT_TYPE, "text/html; charset=utf-8".to_owned()),
+        (CONTENT_DISPOSITION, format!("attachment; filename=\"receipts-{name}.html\"")),
+    ];
+    Ok((headers, body).into_response())
+}
+
+async fn read_journal(
+    context: &RequestContext,
+    period: &OfMonth,
+    cursor: Option<String>,
+) -> Result<List<JournalEntry>, PageError> {
+    let mut page = Page::first(ENTRIES_PER_READ);
+    page.cursor = cursor;
+    context.api().get(op::ListOwnJournal::new().with_query(page).with_extra_query(period.clone())).await
+}
+
+async fn write_sheets(context: &RequestContext, entries: &[JournalEntry]) -> Result<String, PageError> {
+    let mut written = String::new();
+    for entry in entries {
+        let sheet = match (entry.kind.as_str(), &entry.credit_note) {
+            ("payment", _) => render(&ReceiptSheet::load(context, &entry.order_id).await?)?,
+            ("refund", Some(number)) => render(&CreditNoteSheet::load(context, &entry.order_id, number).await?)?,
+            _ => continue,
+        };
+
+        written.push_str("<article>");
+        written.extend(sheet.lines().map(str::trim_start).flat_map(|line| [line, "\n"]));
+        written.push_str("</article>\n");
+    }
+    Ok(written)
+}
+
+fn render(template: &impl Template) -> Result<String, PageError> {
+    template.render().map_err(|error| PageError::Internal(error.to_string()))
+}

@@ -1,0 +1,98 @@
+//! A seller's own terms, from her form to the buyer's confirmation.
+
+use livedrop_test_shop::Shop;
+use serde_json::json;
+
+use super::browser::{Browser, PageResponse};
+use super::sample_shop::sample_shop;
+
+const ORDER: &str = "/orders/ord_1";
+const PAY: &str = "/orders/ord_1/pay";
+const POLICY: &str = "No returns <script>alert(1)</script> & no **swaps**.";
+const STATEMENT: &str = "I am <b>21</b> or older";
+
+async fn save_terms(shop: &Shop, text: &str, statement: &str) -> PageResponse {
+    let mut mira = Browser::signed_in(shop, "mira").await;
+    mira.submit_form("/studio/seller-details", "/studio/terms", &[("text", text), ("statement", statement)]).await
+}
+
+async fn checkout(statement: &str) -> (Shop, Browser, PageResponse) {
+    let shop = sample_shop().await;
+    assert_eq!(save_terms(&shop, POLICY, statement).await.status, 303);
+    shop.reserve("ada", "ord_1", "drp_live", 1).await;
+
+    let mut ada = Browser::signed_in(&shop, "ada").await;
+    let shown = ada.get(ORDER).await;
+    (shop, ada, shown)
+}
+
+/// Sends the form of a checkout that was shown earlier.
+async fn pay(ada: &mut Browser, shown: &PageResponse, ticked: Option<&str>) -> PageResponse {
+    let form = shown.form(PAY);
+    let mut fields: Vec<(&str, &str)> = form.iter().map(|(name, value)| (name.as_str(), value.as_str())).collect();
+    fields.push(("payment_method", "pm_card_ok"));
+    fields.extend(ticked.map(|version| ("terms", version)));
+    ada.post(PAY, &fields).await
+}
+
+#[track_caller]
+fn assert_is_text(page: &str) {
+    assert!(page.contains("No returns &#60;script&#62;alert(1)") && page.contains("**swaps**"), "{page}");
+    assert!(!page.contains("<script>alert") && !page.contains("<b>21"), "{page}");
+}
+
+#[tokio::test]
+async fn a_missing_tick_keeps_the_hold_and_the_order_keeps_its_terms() {
+    let (shop, mut ada, shown) = checkout(STATEMENT).await;
+    let _worker = shop.run_mail_worker().await;
+    assert_is_text(&shown.text);
+
+    let refused = pay(&mut ada, &shown, None).await;
+    assert_eq!(refused.status, 409);
+    assert!(refused.text.contains("Tick this box before you pay."), "{}", refused.text);
+    assert_eq!(shop.get("ada", "/v1/orders/ord_1").await["status"], "reserved");
+
+    assert_eq!(pay(&mut ada, &refused, Some("1")).await.location(), ORDER);
+    save_terms(&shop, "Returns are welcome.", "").await;
+    shop.finish_payments().await;
+
+    let confirmation = ada.get(ORDER).await.text;
+    assert_is_text(&confirmation);
+    assert!(confirmation.contains("You confirmed:") && !confirmation.contains("Returns are welcome."));
+    shop.expect_mail(&["No returns <script>alert(1)</script>"]).await;
+}
+
+#[tokio::test]
+async fn terms_that_change_under_a_checkout_are_shown_again() {
+    for (statement, ticks) in [("", [None, None]), (STATEMENT, [Some("1"), Some("2")])] {
+        let (shop, mut ada, shown) = checkout(statement).await;
+        save_terms(&shop, "Returns cost €5.", statement).await;
+
+        let again = pay(&mut ada, &shown, ticks[0]).await;
+        assert!(again.text.contains("terms have changed") && again.text.contains("Returns cost €5."), "{}", again.text);
+        assert!(!again.text.contains("value=\"2\" required checked"), "the new terms need a new tick");
+        assert_eq!(shop.get("ada", "/v1/orders/ord_1").await["status"], "reserved");
+
+        assert_eq!(pay(&mut ada, &again, ticks[1]).await.location(), ORDER);
+        shop.finish_payments().await;
+        assert_eq!(shop.get("ada", "/v1/orders/ord_1/receipt").await["own_terms"]["version"], 2);
+    }
+}
+
+#[tokio::test]
+async fn a_client_that_knows_no_terms_pays_unless_there_is_a_sentence_to_tick() {
+    for (statement, expected) in [("", 202), (STATEMENT, 409)] {
+        let (shop, ..) = checkout(statement).await;
+        let (status, _) =
+            shop.try_call("ada", "POST /v1/orders/ord_1/pay", json!({"payment_method": "pm_card_ok"})).await;
+        assert_eq!(status, expected);
+    }
+}
+
+#[tokio::test]
+async fn terms_that_are_too_long_stay_in_the_form() {
+    let shop = sample_shop().await;
+    let refused = save_terms(&shop, POLICY, &"a".repeat(201)).await;
+    assert_eq!(refused.status, 422);
+    assert_is_text(&refused.text);
+}
