@@ -92,6 +92,17 @@ impl Terms {
         self.items.get(sku).copied().unwrap_or_default()
     }
 
+    /// Those of another place, at which the items keep their own terms.
+    pub fn at_place_of(&self, other: &Terms) -> Terms {
+        Terms { items: self.items.clone(), ..other.clone() }
+    }
+
+    pub fn with_item_of(&self, other: &Terms, sku: &str) -> Terms {
+        let mut terms = self.clone();
+        terms.items.insert(sku.to_owned(), other.item(sku));
+        terms
+    }
+
     /// Whether both have the same shipping rates for these lines, whatever their tax and their other items.
     pub fn ships_like(&self, other: &Terms, lines: &[Line]) -> bool {
         let (Some(here), Some(there)) = (&self.destination, &other.destination) else { return false };

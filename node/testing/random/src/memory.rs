@@ -11,6 +11,7 @@ use crate::actors::bank::BankPage;
 use crate::bill::Terms;
 use crate::changes::Changes;
 use crate::people::Person;
+use crate::postage::Parcels;
 use crate::site::{Row, seconds_of};
 use crate::steps::{Checkout, Label, Step, Subject};
 use crate::view::{OrderView, View};
@@ -25,6 +26,7 @@ pub struct Memory {
     pub wishes: Wishes,
     /// The terms by which each order was last billed before its payment.
     pub terms: BTreeMap<String, Terms>,
+    pub parcels: Parcels,
     /// The followers of each seller, and whether they share their email address.
     pub followers: BTreeMap<Person, BTreeMap<Person, bool>>,
     /// The style of each seller who has chosen one.

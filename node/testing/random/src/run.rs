@@ -124,6 +124,7 @@ impl Player {
         let changes = Changes::between(before, &after, step, &act);
         memory.workshop.follow(before, &after, step, &act);
         bill::follow(&mut memory.terms, before, &after, step, &act);
+        memory.parcels.follow(&memory.terms, before, &after, step, &act);
         memory.learn(before, &after, step, &changes);
         bank::follow_redirects(site, memory, &after);
 

@@ -187,7 +187,7 @@ pub enum Manage {
     },
     CorrectTerms(Correction),
     Postpone,
-    /// Gives the drop a new title, and its seller another look.
+    /// Gives the drop a new title, and its seller another look and other terms.
     Rebrand,
     EndIn {
         seconds: i64,

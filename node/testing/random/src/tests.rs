@@ -15,6 +15,7 @@ mod limits;
 mod memory;
 mod people;
 mod plan;
+mod postage;
 mod rng;
 mod rules;
 mod run;

@@ -429,6 +429,16 @@ impl OrderView {
         [self.shipping.as_ref().and_then(|shipping| shipping.country.as_deref()), self.shipping_region.as_deref()]
     }
 
+    /// The postage on its bill, without added tax.
+    pub fn postage(&self) -> u64 {
+        self.shipping.as_ref().map_or(0, |shipping| shipping.postage.amount)
+    }
+
+    pub fn postage_with_tax(&self) -> u64 {
+        let taxed_parts = self.bill.iter().filter(|bill| bill.tax_added).flat_map(|bill| &bill.shipping_parts);
+        self.postage() + taxed_parts.map(|part| part.tax.amount).sum::<u64>()
+    }
+
     pub fn priced_lines(&self) -> Vec<bill::Line<'_>> {
         self.lines.iter().map(|line| (line.sku.as_str(), line.quantity, line.unit_price.amount)).collect()
     }

@@ -1,6 +1,7 @@
 //! Buyers change, pay and cancel reserved orders.
 
 use livedrop_proto::rest::models::Order;
+use livedrop_proto::rest::seller_details::OwnTerms;
 use serde_json::{Value, json};
 
 use super::{Act, Actor};
@@ -67,7 +68,10 @@ impl Actor<'_> {
         }
         let keeps_hold = card != Card::DeclinedForGood;
         let request = format!("POST /v1/orders/{}/pay?expected_amount={total}&hold_on_decline={keeps_hold}", order.id);
-        Act::answered(sentence, &self.site.call(order.buyer, &request, json!({"payment_method": method})))
+        let terms: Option<OwnTerms> = self.site.find(order.buyer, &format!("/v1/creators/{}/terms", drop.creator_id));
+        let accepted = terms.filter(|terms| terms.statement.is_some()).map(|terms| terms.version);
+        let payment = json!({"payment_method": method, "accepted_terms": accepted});
+        Act::answered(sentence, &self.site.call(order.buyer, &request, payment))
     }
 
     fn choose(&self, drop: &DropView, order: &OrderView, to: Destination) -> Response {

@@ -193,6 +193,10 @@ impl Actor<'_> {
         };
         let look = json!({"style": style.as_str(), "colour": format!("{:06x}", self.view.now & 0xff_ff_ff)});
         self.site.call(drop.seller, "PATCH /v1/me/look", look).expect_success();
+
+        let statement = (*style == Style::Market).then_some("I am 21 or older");
+        let terms = json!({"text": format!("No returns after {}.", self.view.now), "statement": statement});
+        self.site.call(drop.seller, "PUT /v1/me/terms", terms).expect_success();
         act
     }
 

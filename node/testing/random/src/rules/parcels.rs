@@ -1,117 +1,102 @@
 //! What the orders of a parcel pay, and what label files and new addresses do to it.
 
-use livedrop_proto::rest::orders::OrderStatus;
 use livedrop_proto::rest::sales::Sale;
 
 use super::delivery::SHIPPED_IS_PACKED;
 use super::{Expectation, Finding, Moment, Rule};
-use crate::bill::{self, Line};
-use crate::steps::{AfterSale, Step};
+use crate::postage::Parcel;
+use crate::steps::{AfterSale, Manage, Refund, Step};
 use crate::view::{OrderView, View};
 
 pub const PAYS_AS_ONE_CART: Expectation = Expectation("A parcel's orders pay together what one cart would");
-pub const PAYS_WHAT_IT_ADDS: Expectation = Expectation("An order pays no more postage than it adds to its parcel");
 pub const SHIPPED_IS_HISTORY: Expectation = Expectation("A swap changes no earlier shipment");
 pub const OLD_ROW_CHANGES_NOTHING: Expectation = Expectation("Importing a row again changes nothing");
 pub const CURRENT_ROW_SHIPS: Expectation = Expectation("A row ships an order that has not changed since its export");
 pub const MOVE_IS_AS_QUOTED: Expectation = Expectation("A new bill refunds what was quoted, and charges nothing");
 
-pub const RULES: &[Rule] =
-    &[pays_as_one_cart, pays_what_it_adds, shipped_is_history, label_ships_what_was_packed, move_is_as_quoted];
-
-fn postage(order: &OrderView) -> u64 {
-    order.shipping.as_ref().map_or(0, |shipping| shipping.postage.amount)
-}
-
-fn postage_with_tax(order: &OrderView) -> u64 {
-    let taxed_parts = order.bill.iter().filter(|bill| bill.tax_added).flat_map(|bill| &bill.shipping_parts);
-    postage(order) + taxed_parts.map(|part| part.tax.amount).sum::<u64>()
-}
+pub const RULES: &[Rule] = &[pays_as_one_cart, shipped_is_history, label_ships_what_was_packed, move_is_as_quoted];
 
 fn requested_refunds(order: &OrderView) -> u64 {
     order.payment.iter().flat_map(|payment| &payment.refunds).map(|refund| refund.amount.amount).sum()
 }
 
-/// The orders that were paid for the parcel that this one has joined. `None` if a shipping rate has changed between them,
-/// or a new address may have split it.
-fn paid_in_parcel<'a>(moment: &Moment, view: &'a View, order: &OrderView) -> Option<Vec<&'a OrderView>> {
-    let first = order.ships_with.as_ref()?;
-    let memory = moment.memory;
-    if view.orders().any(|other| other.buyer == order.buyer && memory.corrected.contains(&other.id)) {
-        return None;
-    }
-
-    let is_in_parcel = |other: &&OrderView| other.ships_with.as_ref().unwrap_or(&other.id) == first;
-    let paid: Vec<&OrderView> = view.orders().filter(is_in_parcel).filter(|other| other.was_paid()).collect();
-    let terms = &memory.terms[&order.id];
-    let lines: Vec<Line> = paid.iter().flat_map(|other| other.priced_lines()).collect();
-    let has_same_rates = paid.iter().all(|other| memory.terms[&other.id].ships_like(terms, &lines));
-    has_same_rates.then_some(paid)
-}
-
+/// A parcel begins with a balance of zero. Only the seller can move it away from that, and later steps may only bring it back.
 fn pays_as_one_cart(moment: &Moment, findings: &mut Vec<Finding>) {
-    let is_just_paid =
-        |order: &OrderView| order.was_paid() && moment.before.order(&order.id).is_some_and(OrderView::is_held);
-    let is_as_bought = |order: &&OrderView| {
-        let is_uncorrected = moment.after.sale(&order.id).is_some_and(|sale| sale.revision == 0);
-        let is_whole = order.status == OrderStatus::Confirmed && order.units_left() == order.units();
-        is_uncorrected && is_whole && !order.is_delivered()
-    };
-    let had_refunds = |order: &OrderView| moment.before.order(&order.id).map_or(0, requested_refunds) > 0;
+    let parcels = &moment.memory.parcels;
+    for (first, parcel) in &parcels.after {
+        let earlier = parcels.before.get(first);
+        let (Some(balance), Some(was)) = (parcel.balance(), earlier.map_or(Some(0), Parcel::balance)) else { continue };
 
-    for order in moment.after.orders().filter(|order| is_just_paid(order)) {
-        let Some(parcel) = paid_in_parcel(moment, moment.after, order) else { continue };
-        if !parcel.iter().all(is_as_bought) {
-            continue;
-        }
-
-        let lines: Vec<Line> = parcel.iter().flat_map(|order| order.priced_lines()).collect();
-        let one_cart = bill::postage(&moment.memory.terms[&order.id], &lines);
-        let paid: u64 = parcel.iter().map(|order| postage(order)).sum();
-        let refunded: u64 = parcel.iter().map(|order| requested_refunds(order)).sum();
-
-        // An earlier refund may have been for anything, so it leaves only a bound to check.
-        let has_postage_back = |order: &&OrderView| {
-            if had_refunds(order) {
-                requested_refunds(order) >= postage_with_tax(order)
-            } else {
-                requested_refunds(order) == postage_with_tax(order)
-            }
-        };
-        let is_right = if one_cart == 0 {
-            parcel.iter().all(has_postage_back)
-        } else {
-            parcel.iter().copied().any(had_refunds) || paid == one_cart && refunded == 0
-        };
-        if !is_right {
-            let text =
-                format!("The parcel of {order} pays {paid} and gets {refunded} back, and one cart pays {one_cart}");
-            findings.push(PAYS_AS_ONE_CART.broken(text).for_order(&order.id));
+        let rounding = parcel.rounding as i64;
+        let is_no_worse = (was.min(0) - rounding..=was.max(0) + rounding).contains(&balance);
+        if !is_no_worse && !is_sellers_choice(moment, earlier, parcel) {
+            let order_id = &parcel.order_ids[0];
+            let text = format!(
+                "The parcel of {} pays {}, and one cart pays {:?}. Its balance was {was}",
+                moment.name_of(order_id),
+                parcel.paid,
+                parcel.one_cart,
+            );
+            findings.push(PAYS_AS_ONE_CART.broken(text).for_order(order_id));
         }
     }
 }
 
-/// This also holds after refunds, when there is no longer one cart to compare with.
-fn pays_what_it_adds(moment: &Moment, findings: &mut Vec<Finding>) {
-    let Some(held) = moment.order_before().filter(|order| order.status == OrderStatus::Reserved) else { return };
-    let Some(order) = moment.after.order(&held.id).filter(|order| order.was_paid()) else { return };
-    let Some(mut others) = paid_in_parcel(moment, moment.before, order) else { return };
-    others.retain(|other| other.status == OrderStatus::Confirmed && other.units_to_deliver() > 0);
-    let is_swapped = |id: &str| moment.before.sale(id).is_some_and(|sale| !sale.swaps.is_empty());
-    if others.iter().any(|other| other.is_delivered() || is_swapped(&other.id)) {
-        return;
+/// Whether the seller has chosen what a step leaves a parcel paying, or was shown it.
+fn is_sellers_choice(moment: &Moment, earlier: Option<&Parcel>, parcel: &Parcel) -> bool {
+    if was_split_by_seller(moment, earlier, parcel) {
+        return true;
     }
 
-    let terms = &moment.memory.terms[&order.id];
-    let kept = others.iter().flat_map(|other| &other.lines);
-    let mut lines: Vec<Line> =
-        kept.map(|line| (line.sku.as_str(), line.units_left(), line.unit_price.amount)).collect();
-    let without = bill::postage(terms, &lines);
-    lines.extend(order.priced_lines());
-    let added = bill::postage(terms, &lines).saturating_sub(without);
-    if postage(order) > added {
-        findings.push(PAYS_WHAT_IT_ADDS.broken(format!("{order} adds {added} cents, and pays {}", postage(order))));
+    let Some(earlier) = earlier else { return false };
+    let pays_too_much = parcel.balance() < Some(0);
+    let has_lost_free_shipping = earlier.one_cart == Some(0) && !pays_too_much;
+    let is_sent = earlier.order_ids.iter().filter_map(|id| moment.before.order(id)).any(OrderView::is_delivered);
+
+    match moment.step {
+        Step::AfterSale { action: AfterSale::Refund { what, .. }, .. } => match what {
+            // She has named the amount.
+            Refund::Shipping
+            | Refund::ThirdOfShipping
+            | Refund::Goodwill
+            | Refund::MoneyOff(_)
+            | Refund::WithdrawnAmount
+            | Refund::UnitWithoutMoney(_) => true,
+            // She has not ticked the share of the shipping cost.
+            Refund::OneUnit(_) | Refund::WithdrawnUnits => pays_too_much || has_lost_free_shipping,
+            // Postage that was spent goes back only with everything. The quote has the figure.
+            Refund::UnitAndShare(_) => pays_too_much && is_sent || has_lost_free_shipping,
+            Refund::Everything => is_sent || has_lost_free_shipping,
+        },
+        Step::Manage { action: Manage::RefundItem { .. }, .. } => pays_too_much && is_sent || has_lost_free_shipping,
+        // Nobody is charged later, so she bears a rise. She can also keep what it costs less.
+        Step::AfterSale {
+            action: AfterSale::MoveParcel { refund, .. } | AfterSale::CorrectRates { refund }, ..
+        } => {
+            if pays_too_much {
+                !refund
+            } else {
+                parcel.one_cart > earlier.one_cart
+            }
+        }
+        // A swap moves no money, whatever she has chosen to send.
+        Step::AfterSale { action: AfterSale::Swap { .. }, .. } => parcel.paid.abs_diff(earlier.paid) <= parcel.rounding,
+        _ => false,
     }
+}
+
+/// She can send one order of a parcel to another address. The buyer then keeps what sharing it has saved.
+fn was_split_by_seller(moment: &Moment, earlier: Option<&Parcel>, parcel: &Parcel) -> bool {
+    let is_readdressed =
+        matches!(moment.step, Step::AfterSale { action: AfterSale::CorrectAddress | AfterSale::MoveParcel { .. }, .. });
+    if let Some(earlier) = earlier {
+        return is_readdressed && earlier.order_ids != parcel.order_ids;
+    }
+
+    // An order that was unpaid then shows it only now.
+    let Some(order) = moment.after.order(&parcel.order_ids[0]) else { return false };
+    let is_corrected = |other: &OrderView| other.buyer == order.buyer && moment.memory.corrected.contains(&other.id);
+    parcel.balance() > Some(0) && moment.after.orders().any(is_corrected)
 }
 
 fn shipped_is_history(moment: &Moment, findings: &mut Vec<Finding>) {

@@ -4,7 +4,7 @@ use livedrop_proto::rest::models::Product;
 
 use super::{Expectation, Finding, Moment, Rule};
 use crate::steps::{Manage, Step};
-use crate::view::DropView;
+use crate::view::{DropView, RESPELLING};
 
 pub const PRICE_CAN_BE_CORRECTED: Expectation =
     Expectation("A seller can correct the price of an item that nobody holds");
@@ -21,7 +21,7 @@ pub const RULES: &[Rule] =
 pub fn of_product(moment: &Moment, drop: &DropView, sku: &str) -> Option<u64> {
     let product: Product = moment.site.find(drop.seller, &format!("/v1/products/{}", drop.product_of(sku)))?;
     let name = moment.after.good(drop.label, sku).variant;
-    let variant = product.variants.iter().find(|variant| Some(&variant.name) == name.as_ref());
+    let variant = product.variants.iter().find(|variant| variant.name.split(RESPELLING).next() == name.as_deref());
     Some(variant.and_then(|variant| variant.price.as_ref()).unwrap_or(&product.price).amount)
 }
 
