@@ -13,7 +13,7 @@ const STATEMENT: &str = "I am <b>21</b> or older";
 
 async fn save_terms(shop: &Shop, text: &str, statement: &str) -> PageResponse {
     let mut mira = Browser::signed_in(shop, "mira").await;
-    mira.submit_form("/studio/seller-details", "/studio/terms", &[("text", text), ("statement", statement)]).await
+    mira.submit_form("/studio/seller-details", "/studio/terms", &[("policy", text), ("statement", statement)]).await
 }
 
 async fn checkout(statement: &str) -> (Shop, Browser, PageResponse) {
@@ -95,4 +95,9 @@ async fn terms_that_are_too_long_stay_in_the_form() {
     let refused = save_terms(&shop, POLICY, &"a".repeat(201)).await;
     assert_eq!(refused.status, 422);
     assert_is_text(&refused.text);
+
+    let mut ids: Vec<&str> =
+        refused.text.split(" id=\"field-").skip(1).filter_map(|rest| rest.split('"').next()).collect();
+    ids.sort_unstable();
+    assert!(ids.windows(2).all(|pair| pair[0] != pair[1]), "a label would lead to another form's field: {ids:?}");
 }

@@ -1,4 +1,4 @@
-//! Downloads the journal and the orders of a large creator, and watches the node's memory and response time meanwhile.
+//! Downloads the journal, the orders and the receipts of a large creator, and watches the node's memory and response time meanwhile.
 
 use std::time::{Duration, Instant};
 
@@ -30,6 +30,14 @@ pub(super) async fn check(cluster: &Cluster, studio: &Studio, report: &mut Repor
             download(cluster, studio, &format!("{name}.xlsx"), &format!("{path}&format=xlsx"), report).await?;
         ensure!(workbook.windows(4).rev().take(32).any(|bytes| bytes == END_OF_ARCHIVE), "{name}.xlsx is incomplete");
     }
+
+    let path = format!("/studio/earnings/receipts?year={year}");
+    let file = String::from_utf8(download(cluster, studio, "receipts.html", &path, report).await?)?;
+    let documents = file.matches("<article>").count() as u64;
+    ensure!(
+        documents >= orders && file.ends_with("</html>\n"),
+        "the file has {documents} receipts for {orders} orders"
+    );
     Ok(())
 }
 

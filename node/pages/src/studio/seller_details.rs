@@ -31,7 +31,8 @@ pub struct SellerForm {
 #[derive(Default, Deserialize)]
 #[serde(default)]
 pub struct TermsForm {
-    text: String,
+    /// The profile on the same page has a field `text`.
+    policy: String,
     statement: String,
 }
 
@@ -55,7 +56,7 @@ impl SellerSection {
             .get_optional(op::ReadOwnTerms::new(&context.require_creator()?.id))
             .await?
             .unwrap_or_default();
-        let terms = TermsForm { text: own.text.unwrap_or_default(), statement: own.statement.unwrap_or_default() };
+        let terms = TermsForm { policy: own.text.unwrap_or_default(), statement: own.statement.unwrap_or_default() };
         Ok(SellerSection { frame: context.frame(), form, terms, errors: FieldErrors::default() })
     }
 }
@@ -82,7 +83,7 @@ pub async fn save(context: RequestContext, Form(form): Form<SellerForm>) -> Resu
 
 pub async fn save_terms(context: RequestContext, Form(terms): Form<TermsForm>) -> Result<Page, PageError> {
     context.require_creator()?;
-    let request = NewOwnTerms::builder().text(&terms.text).statement(&terms.statement).build();
+    let request = NewOwnTerms::builder().text(&terms.policy).statement(&terms.statement).build();
     let errors = match context.api().request(op::SetOwnTerms::new(request)).send().await {
         Ok(_) => return Ok(Page::redirect("/studio/seller-details?saved=terms")),
         Err(error) => FieldErrors::of_refusal(error, &["text", "statement"])?,

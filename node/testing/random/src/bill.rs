@@ -97,6 +97,10 @@ impl Terms {
         Terms { items: self.items.clone(), ..other.clone() }
     }
 
+    pub fn has_postage(&self) -> bool {
+        self.destination.as_ref().is_some_and(|to| !to.not_shipped)
+    }
+
     pub fn with_item_of(&self, other: &Terms, sku: &str) -> Terms {
         let mut terms = self.clone();
         terms.items.insert(sku.to_owned(), other.item(sku));

@@ -23,7 +23,7 @@ pub struct Parcels {
 pub struct Parcel {
     pub order_ids: Vec<String>,
     pub paid: u64,
-    /// `None` if the seller has set different rates for its orders, so that there is no one cart.
+    /// `None` if the seller has set different rates for its orders, or has sent it to a place that has none.
     pub one_cart: Option<u64>,
     /// By how much `paid` may be off, since added tax is rounded.
     pub rounding: u64,
@@ -75,11 +75,12 @@ impl Parcels {
         let rates_of = |order: &OrderView| self.new_rates.get(&order.id).unwrap_or(&billed[&order.id]);
         let rates = rates_of(orders[0]);
         let has_same_rates = orders.iter().all(|order| rates_of(order).ships_like(rates, &kept));
+        let has_one_cart = has_same_rates && rates.has_postage();
 
         Parcel {
             order_ids: orders.iter().map(|order| order.id.clone()).collect(),
             paid: orders.iter().map(|order| kept_postage(view, order)).sum(),
-            one_cart: has_same_rates.then(|| bill::postage(rates, &kept)),
+            one_cart: has_one_cart.then(|| bill::postage(rates, &kept)),
             rounding: orders.iter().map(|order| rounding(order)).sum(),
         }
     }

@@ -235,14 +235,15 @@ impl Api {
         &self,
         creator: &SignedIn,
         product: &DemoProduct,
-        tags: &[&str],
+        sample: &DemoCreator,
     ) -> anyhow::Result<Product> {
         let picture = self.upload(creator, product.picture).await?;
         let body = NewProduct::builder()
             .name(product.name.to_owned())
             .description(product.description.to_owned())
             .price(Money { amount: product.euros * 100, currency: "EUR".to_owned() })
-            .tags(tags.iter().copied().map(str::to_owned).collect())
+            .tags(sample.tags.iter().copied().map(str::to_owned).collect())
+            .maybe_fresh(sample.makes_fresh.then_some(true))
             .pictures(vec![picture])
             .build();
         self.send("create a product", self.call(op::CreateProduct::new(body)).with_token(&creator.token)).await

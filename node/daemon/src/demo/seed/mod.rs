@@ -117,7 +117,7 @@ async fn seed_products(api: &Api, creator: &SignedIn, sample: &DemoCreator) -> a
     let ids = sample.products.iter().map(|planned| async move {
         let id = match existing.iter().find(|product| product.name == planned.name) {
             Some(product) => product.id.clone(),
-            None => api.create_product(creator, planned, sample.tags).await?.id,
+            None => api.create_product(creator, planned, sample).await?.id,
         };
         anyhow::Ok((planned.name, id))
     });

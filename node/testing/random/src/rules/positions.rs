@@ -6,7 +6,7 @@ use super::{Expectation, Finding, Moment, Rule};
 use crate::limits::Allowance;
 use crate::people::Person;
 use crate::steps::SKUS;
-use crate::view::{DropView, ListView};
+use crate::view::{DropView, ListView, RESPELLING};
 
 pub const PAGE_SHOWS_POSITION: Expectation = Expectation("The page shows the same position as the API");
 pub const POSITION_IS_SERVED: Expectation = Expectation("The position that a page shows is the one that is served");
@@ -26,7 +26,7 @@ fn position_in(headline: &str) -> Option<u32> {
 
 /// The item that a list has at this position, if it is the one that the headline names. A size follows its product's name.
 fn item_at(list: &ListView, position: u32) -> Option<&str> {
-    let named = list.headline.rsplit([' ', '.']).find(|word| SKUS.contains(word));
+    let named = list.headline.rsplit([' ', '.', RESPELLING]).find(|word| SKUS.contains(word));
     let picks = list.picks.iter().filter(|pick| pick.position == Some(position));
     picks.map(|pick| pick.sku.as_str()).find(|sku| named.is_none_or(|named| named == *sku))
 }

@@ -13,6 +13,7 @@ pub(super) const CREATOR: DemoCreator = DemoCreator {
     colour: "#f6b93b",
     banner: "banner-bread",
     tags: &["bread", "bakery"],
+    makes_fresh: true,
     products: PRODUCTS,
     drops: DROPS,
 };

@@ -13,6 +13,7 @@ pub(super) const CREATOR: DemoCreator = DemoCreator {
     colour: "#d6fa3c",
     banner: "banner-tees",
     tags: &["shirt", "clothes"],
+    makes_fresh: false,
     products: PRODUCTS,
     drops: DROPS,
 };

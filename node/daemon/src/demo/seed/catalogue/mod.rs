@@ -24,6 +24,8 @@ pub(super) struct DemoCreator {
     pub banner: &'static str,
     /// The tags of all products.
     pub tags: &'static [&'static str],
+    /// Whether they are made fresh for each drop.
+    pub makes_fresh: bool,
     pub products: &'static [DemoProduct],
     /// In the order in which they are created.
     pub drops: &'static [DemoDrop],

@@ -13,6 +13,7 @@ pub(super) const CREATOR: DemoCreator = DemoCreator {
     colour: "#2c5446",
     banner: "banner-pots",
     tags: &["ceramic", "stoneware"],
+    makes_fresh: false,
     products: PRODUCTS,
     drops: DROPS,
 };
