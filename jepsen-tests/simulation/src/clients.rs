@@ -372,7 +372,9 @@ fn payment_terms(random: &mut SeededRng) -> PaymentTerms {
         give_up_ms,
         hold_on_decline,
         return_url: None,
-        listed: None, filters_list: None, accepted_terms: None,
+        listed: None,
+        filters_list: None,
+        accepted_terms: None,
     }
 }
 
