@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use http_body_util::BodyExt;
 use livedrop_consensus::backend::read_state;
-use livedrop_domain::orders::{self, Metadata, PlaceOrder};
+use livedrop_domain::selling::orders::{self, Metadata, PlaceOrder};
 use livedrop_domain::{Event, View};
 use livedrop_schema::event_schema;
 use livedrop_workers::webhooks::payload;

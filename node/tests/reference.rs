@@ -7,7 +7,7 @@ use livedrop_client::ctl::roles::{is_public_argument, is_public_command};
 use livedrop_config::NodeConfig;
 use livedrop_domain::Timestamp;
 use livedrop_schema::event_schema::{self, Audience};
-use livedrop_testing::reference::{Page, config_sections, doc_comment};
+use livedrop_testing::reference::{Page, config_sections, doc_comment, domain_file};
 use serde_json::json;
 
 use super::released::{events, metrics};
@@ -39,7 +39,7 @@ fn page_of_events_is_up_to_date() {
         // Some fields are optional.
         fields_of.entry(kind).or_default().extend(event_schema::fields(event).keys().cloned());
         let Some((module, variant)) = name.split_once("::") else { continue };
-        let file = format!("raft-store/domain/src/{module}/messages.rs");
+        let file = domain_file(module, "messages");
         let audience = match event_schema::audience(event) {
             _ if kind == "drop.delayed" => "readers of the drop, buyers of unshipped orders",
             _ if kind == event_schema::MESSAGE_KIND => "its recipients; no webhook has it",

@@ -16,8 +16,10 @@ mod shop;
 use std::sync::{Arc, Mutex};
 
 use futures_util::stream;
-use livedrop_domain::batch::BatchBuilder;
-use livedrop_domain::{Request, Timestamp, codec, event_log, members};
+use livedrop_domain::machine::batch::BatchBuilder;
+use livedrop_domain::machine::{codec, event_log};
+use livedrop_domain::operating::members;
+use livedrop_domain::{Request, Timestamp};
 use livedrop_store::types::Entry;
 use livedrop_store::{BackgroundTask, Hooks, Identity, Options, Reader, StateMachine};
 use openraft::storage::RaftStateMachine;

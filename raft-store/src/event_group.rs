@@ -4,7 +4,9 @@
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 
-use livedrop_domain::{Event, accounts, payments};
+use livedrop_domain::Event;
+use livedrop_domain::books::payments;
+use livedrop_domain::people::accounts;
 use tokio::sync::broadcast::{Receiver, Sender};
 
 use crate::CommittedEvents;
@@ -111,7 +113,9 @@ impl EventChannels {
 mod tests {
     use std::time::Instant;
 
-    use livedrop_domain::{AccountId, DropId, OrderId, ProductId, SessionId, Timestamp, draws, orders, products};
+    use livedrop_domain::catalogue::products;
+    use livedrop_domain::selling::{draws, orders};
+    use livedrop_domain::{AccountId, DropId, OrderId, ProductId, SessionId, Timestamp};
 
     use super::*;
 

@@ -39,7 +39,7 @@ impl openraft::RaftTypeConfig for TypeConfig {
     type ErrorSource = BoxedErrorSource;
 }
 
-/// The bytes of one log entry: a `livedrop_domain::batch`. Shared by the log, its readers and apply without copying.
+/// The bytes of one log entry: a `livedrop_domain::machine::batch`. Shared by the log, its readers and apply without copying.
 #[derive(Clone, PartialEq, Eq)]
 pub struct Payload(pub Bytes);
 

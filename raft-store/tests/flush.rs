@@ -10,7 +10,10 @@ use crate::common::shop::{DROP, entry, purchases};
 use crate::common::{
     apply, directory, entries, hash, identity, open, open_error, open_with, options, snapshot, transfer_snapshot,
 };
-use livedrop_domain::{View, drops, invariants, keys};
+use livedrop_domain::View;
+use livedrop_domain::checking::invariants;
+use livedrop_domain::machine::keys;
+use livedrop_domain::selling::drops;
 use livedrop_store::{FailPoint, Hooks, Options, Store};
 use openraft::storage::RaftStateMachine;
 
@@ -57,7 +60,7 @@ fn open_small(directory: &tempfile::TempDir, hooks: Hooks) -> Store {
 fn rows(store: &Store) -> Vec<(Vec<u8>, Vec<u8>)> {
     let all = store.reader.read(|view| {
         invariants::check(view).expect("the invariants hold");
-        view.scan(&[keys::EVENT_LOG], &[0xff], livedrop_domain::view::ScanOrder::Forward, usize::MAX)
+        view.scan(&[keys::EVENT_LOG], &[0xff], livedrop_domain::machine::view::ScanOrder::Forward, usize::MAX)
     });
     all.expect("no fault").expect("no fault")
 }
@@ -216,7 +219,7 @@ async fn a_node_with_corrupted_rows_stops_and_refuses_to_restart() {
     file.write_all_at(&bytes, 0).expect("it can be written");
 
     let all = |view: &livedrop_store::ReadView<'_>| {
-        view.scan(&[0], &[0xff], livedrop_domain::view::ScanOrder::Forward, usize::MAX)
+        view.scan(&[0], &[0xff], livedrop_domain::machine::view::ScanOrder::Forward, usize::MAX)
     };
     store.reader.read(all).expect("no fault").expect_err("a part of the rows is damaged");
     assert_eq!(stopped.load(Ordering::Acquire), 1);

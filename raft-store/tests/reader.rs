@@ -3,7 +3,8 @@
 use crate::common;
 use crate::common::shop::{DROP, STOCK};
 use crate::common::{apply, directory, entries, open};
-use livedrop_domain::{drops, event_log};
+use livedrop_domain::machine::event_log;
+use livedrop_domain::selling::drops;
 use livedrop_store::EventGroup;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

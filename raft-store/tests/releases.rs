@@ -9,16 +9,21 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use crate::common::{apply, directory, log_ends, options};
-use livedrop_domain::journal::{DocumentKind, of_order};
-use livedrop_domain::members::ActivateVersion;
-use livedrop_domain::scheduler::{self, Tick};
-use livedrop_domain::sellers::{Subject, Takedown};
-use livedrop_domain::state_machine::testing::Machine;
-use livedrop_domain::view::{Row, ScanOrder};
-use livedrop_domain::{
-    View, accounts, claims, codec, connect, creator_messages, draws, drops, event_log, https, invariants, keys, orders,
-    payments, profiles, shelf, state_version,
-};
+use livedrop_domain::View;
+use livedrop_domain::books::journal::{DocumentKind, of_order};
+use livedrop_domain::books::{connect, payments};
+use livedrop_domain::catalogue::shelf;
+use livedrop_domain::checking::invariants;
+use livedrop_domain::machine::scheduler::{self, Tick};
+use livedrop_domain::machine::state_machine::testing::Machine;
+use livedrop_domain::machine::view::{Row, ScanOrder};
+use livedrop_domain::machine::{codec, event_log, keys, state_version};
+use livedrop_domain::notifying::creator_messages;
+use livedrop_domain::operating::https;
+use livedrop_domain::operating::members::ActivateVersion;
+use livedrop_domain::people::sellers::{Subject, Takedown};
+use livedrop_domain::people::{accounts, profiles};
+use livedrop_domain::selling::{claims, draws, drops, orders};
 use livedrop_store::types::EntryPayload;
 use livedrop_store::{Identity, Store};
 use openraft::storage::RaftLogReader;
@@ -98,7 +103,7 @@ async fn data_of_every_release_opens_and_replays_to_the_same_state() {
             assert!(
                 !changed,
                 "entry {index} comes to another state than by the program that wrote {name}: what is new must wait until the \
-                 cluster has activated a newer state version (livedrop_domain::state_version)"
+                 cluster has activated a newer state version (livedrop_domain::machine::state_version)"
             );
         }
         for store in [&stored, &replayed] {

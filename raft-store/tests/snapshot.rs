@@ -10,7 +10,7 @@ use crate::common::{
     apply, directory, entries, file_names, hash, identity, open, open_error, options, snapshot, transfer_snapshot,
 };
 use bytes::Bytes;
-use livedrop_domain::drops;
+use livedrop_domain::selling::drops;
 use livedrop_store::types::Snapshot;
 use livedrop_store::{FailPoint, Hooks, Identity, SnapshotHandle, Store};
 use openraft::storage::{RaftSnapshotBuilder, RaftStateMachine};
@@ -94,7 +94,7 @@ async fn an_installed_snapshot_restores_the_state_it_was_built_from() {
             .read(|view| {
                 begun.0.send(()).expect("someone waits");
                 may_end.1.recv().expect("someone says so");
-                (view.index(), livedrop_domain::event_log::meta(view).expect("no fault").index)
+                (view.index(), livedrop_domain::machine::event_log::meta(view).expect("no fault").index)
             })
             .expect("no fault")
     });

@@ -89,9 +89,10 @@ pub const ALLOWED_DEPENDENCIES: &[(&str, &[&str])] = &[
 
 const DOMAIN_SOURCE: &str = "raft-store/domain/src/";
 
-/// The module of a file.
+/// The module of a file. It is the folder below that of its group.
 fn module_of(path: &str) -> Option<&str> {
-    path.strip_prefix(DOMAIN_SOURCE)?.split_once('/').map(|(module, _)| module)
+    let (_group, within_group) = path.strip_prefix(DOMAIN_SOURCE)?.split_once('/')?;
+    within_group.split_once('/').map(|(module, _)| module)
 }
 
 /// Folders that are not modules of their own, but contain submodules.
@@ -184,7 +185,7 @@ pub fn domain_dependencies(file: &Source) -> Vec<String> {
 
 #[test]
 fn forbidden_calls_are_found() {
-    let file = |line: &str| Source::sample("raft-store/domain/src/drops/hold.rs", line);
+    let file = |line: &str| Source::sample("raft-store/domain/src/selling/drops/hold.rs", line);
     assert_eq!(forbidden_calls(&file("    let order = orders::get(tx, id)?;")).len(), 1);
     assert_eq!(forbidden_calls(&file("use crate::{Entry, orders};")).len(), 1);
     assert_eq!(forbidden_calls(&file("    products::table::get(tx, id)?")).len(), 1);

@@ -3,10 +3,10 @@
 //!
 //! In every run, some orders are placed by a new guest, and then taken over by their buyer.
 
-use livedrop_domain::accounts::{RegisterGuest, SignIn, guest_id};
-use livedrop_domain::drops::{ItemTerms, NewItem, Schedule};
-use livedrop_domain::orders::{self, LineUnits, Order, PlaceAsGuest, PlaceOrder, SetLine};
-use livedrop_domain::payments::{self, ItemizedRefund, RefundItems};
+use livedrop_domain::books::payments::{self, ItemizedRefund, RefundItems};
+use livedrop_domain::people::accounts::{RegisterGuest, SignIn, guest_id};
+use livedrop_domain::selling::drops::{ItemTerms, NewItem, Schedule};
+use livedrop_domain::selling::orders::{self, LineUnits, Order, PlaceAsGuest, PlaceOrder, SetLine};
 use livedrop_domain::{AccountId, Command, Currency, DropId, Money, ProductId, SessionId};
 
 use crate::clients::drop_id;
@@ -35,7 +35,7 @@ pub fn add_to(sale: &mut Schedule, random: &mut SeededRng) {
         taken_down: None,
         postage: None,
         no_shipping: None,
-        tax_class: livedrop_domain::drops::TaxClass::Standard,
+        tax_class: livedrop_domain::selling::drops::TaxClass::Standard,
     });
     sale.items = ITEMS.map(|(sku, ..)| NewItem { sku: sku.into(), stock: random.in_range(2..20) }).into();
     (sale.options.cart, sale.options.item_terms) = (Some(true), Some(terms.into()));

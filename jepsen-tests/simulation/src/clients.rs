@@ -2,14 +2,21 @@
 //! their orders. Some of them open accounts and close them again. Some runs are a [marketplace] of several creators,
 //! and some have a waiting [room].
 
-use livedrop_domain::accounts::{self, AddApiKey, AddPasskey, ChangeEmail, Close, Register, Right, Role, SignIn};
-use livedrop_domain::audit::{self, Action};
-use livedrop_domain::drops::{self, DrawTerms, NewItem, Schedule};
-use livedrop_domain::orders::{self, PlaceOrder};
-use livedrop_domain::payments::{self, Cancel, Gateway, Pay, PaymentTerms, RequestRefund};
+use livedrop_domain::books::payments::{self, Cancel, Gateway, Pay, PaymentTerms, RequestRefund};
+use livedrop_domain::catalogue::products;
+use livedrop_domain::machine::state_version;
+use livedrop_domain::operating::audit::{self, Action};
+use livedrop_domain::operating::members;
+use livedrop_domain::people::accounts::{
+    self, AddApiKey, AddPasskey, ChangeEmail, Close, Register, Right, Role, SignIn,
+};
+use livedrop_domain::people::follows;
+use livedrop_domain::selling::draws;
+use livedrop_domain::selling::drops::{self, DrawTerms, NewItem, Schedule};
+use livedrop_domain::selling::orders::{self, PlaceOrder};
 use livedrop_domain::{
     AccountId, ApiKeyId, Command, Currency, DropId, FatalError, Idempotency, Money, OrderId, ProductId, Reply,
-    SessionId, Timestamp, View, draws, follows, members, products, state_version,
+    SessionId, Timestamp, View,
 };
 
 use crate::carts;

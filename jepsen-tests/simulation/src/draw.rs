@@ -4,11 +4,12 @@
 use std::collections::BTreeMap;
 
 use data_encoding::HEXLOWER;
-use livedrop_domain::draws::{self, Draw, Enter, Entrant, EntrantStatus, HandIn, Leave, Stage};
-use livedrop_domain::drops::{self, DrawTerms, NewItem, Schedule};
-use livedrop_domain::orders::{self, Order, Status};
-use livedrop_domain::waitlist;
-use livedrop_domain::{AccountId, AliasId, Event, FatalError, OrderId, ProductId, Reply, Timestamp, View, event_log};
+use livedrop_domain::machine::event_log;
+use livedrop_domain::selling::draws::{self, Draw, Enter, Entrant, EntrantStatus, HandIn, Leave, Stage};
+use livedrop_domain::selling::drops::{self, DrawTerms, NewItem, Schedule};
+use livedrop_domain::selling::orders::{self, Order, Status};
+use livedrop_domain::selling::waitlist;
+use livedrop_domain::{AccountId, AliasId, Event, FatalError, OrderId, ProductId, Reply, Timestamp, View};
 use livedrop_proto::rest::draws::DrawProof;
 use livedrop_proto::{beacon, proof};
 

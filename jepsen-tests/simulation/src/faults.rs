@@ -1,7 +1,7 @@
 //! Random faults, derived from the seed.
 
 use livedrop_domain::Timestamp;
-use livedrop_domain::batch::BatchBuilder;
+use livedrop_domain::machine::batch::BatchBuilder;
 use livedrop_store::FailPoint;
 
 use crate::grey_faults;

@@ -6,7 +6,7 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
 use futures_util::future::BoxFuture;
-use livedrop_domain::payments::{METHOD_NOT_OFFERED, Method, NOT_APPROVED};
+use livedrop_domain::books::payments::{METHOD_NOT_OFFERED, Method, NOT_APPROVED};
 use livedrop_domain::{Money, OrderId};
 use livedrop_payments::gateway::{
     Charge, Gateway, GatewayError, Instrument, Intent, IntentState, Refund, RefundRequest, RefundState,

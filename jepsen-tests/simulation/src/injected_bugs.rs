@@ -3,7 +3,7 @@
 use std::time::Instant;
 
 use anyhow::Context;
-use livedrop_domain::fault_injection::Bug;
+use livedrop_domain::checking::fault_injection::Bug;
 
 use crate::campaign;
 

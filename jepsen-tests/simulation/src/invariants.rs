@@ -2,10 +2,13 @@
 
 use std::collections::BTreeMap;
 
-use livedrop_domain::orders::Status;
-use livedrop_domain::{
-    MINUTE_MS, OrderId, Rejection, accounts, event_log, idempotency_record as decided_by, invariants, orders, payments,
-};
+use livedrop_domain::books::payments;
+use livedrop_domain::checking::invariants;
+use livedrop_domain::machine::event_log;
+use livedrop_domain::people::accounts;
+use livedrop_domain::selling::orders;
+use livedrop_domain::selling::orders::Status;
+use livedrop_domain::{MINUTE_MS, OrderId, Rejection, idempotency_record as decided_by};
 use livedrop_payments::gateway::IntentState;
 use livedrop_store::ReadView;
 

@@ -60,7 +60,7 @@ enum Subcommands {
 fn main() -> anyhow::Result<()> {
     match Arguments::parse().what {
         Subcommands::One { seed, trace, bug } => {
-            let is_known = bug.is_none_or(|bug| livedrop_domain::fault_injection::activate(&bug));
+            let is_known = bug.is_none_or(|bug| livedrop_domain::checking::fault_injection::activate(&bug));
             anyhow::ensure!(is_known, "unknown bug");
             campaign::run_here(seed, trace)
         }

@@ -3,13 +3,14 @@
 
 use std::collections::BTreeMap;
 
-use livedrop_domain::accounts::{self, Register, Role, VerifyEmail};
-use livedrop_domain::connect::{self, BeginOnboarding, Mode, RecordAccount, ReportStatus, SellerTerms, SetFee};
-use livedrop_domain::drops::{self, NewTerms, Schedule};
-use livedrop_domain::orders::{self, Status};
-use livedrop_domain::payments::{Capabilities, Methods, ReportCapabilities};
-use livedrop_domain::sales::monthly_books;
-use livedrop_domain::{AccountId, Command, DropId, FatalError, ProductId, View, payments};
+use livedrop_domain::books::connect::{self, BeginOnboarding, Mode, RecordAccount, ReportStatus, SellerTerms, SetFee};
+use livedrop_domain::books::payments;
+use livedrop_domain::books::payments::{Capabilities, Methods, ReportCapabilities};
+use livedrop_domain::people::accounts::{self, Register, Role, VerifyEmail};
+use livedrop_domain::selling::drops::{self, NewTerms, Schedule};
+use livedrop_domain::selling::orders::{self, Status};
+use livedrop_domain::selling::sales::monthly_books;
+use livedrop_domain::{AccountId, Command, DropId, FatalError, ProductId, View};
 use livedrop_payments::gateway::IntentState;
 
 use crate::carts;

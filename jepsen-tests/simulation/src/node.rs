@@ -15,7 +15,9 @@ use livedrop_consensus::raft::{self, Consensus, ConsensusSettings, PeerServices,
 use livedrop_consensus::readiness::Readiness;
 use livedrop_consensus::telemetry::Telemetry;
 use livedrop_consensus::{clock, join, upgrade};
-use livedrop_domain::{DAY_MS, event_log, members};
+use livedrop_domain::DAY_MS;
+use livedrop_domain::machine::event_log;
+use livedrop_domain::operating::members;
 use livedrop_payments::Gateways;
 use livedrop_payments::gateway::Gateway;
 use livedrop_payments::worker::{self, PaymentWorker};

@@ -4,8 +4,8 @@
 use std::ops::Range;
 
 use livedrop_consensus::backend::Backend;
-use livedrop_domain::drops::{self, NewItem, Schedule};
-use livedrop_domain::orders::{self, PlaceOrder};
+use livedrop_domain::selling::drops::{self, NewItem, Schedule};
+use livedrop_domain::selling::orders::{self, PlaceOrder};
 use livedrop_domain::{AccountId, Command, DAY_MS, OrderId, Request};
 use tokio::sync::oneshot;
 

@@ -1,8 +1,8 @@
 //! Buyers of a [marketplace](crate::marketplace) who pay at a bank. Some leave it for a card or cancel their order, and
 //! the bank may approve their payment all the same. No webhook tells the shop of that.
 
-use livedrop_domain::orders::{Order, Status};
-use livedrop_domain::payments::{self, Cancel, CancelHold, Pay, PayAnotherWay, PaymentTerms, Stage};
+use livedrop_domain::books::payments::{self, Cancel, CancelHold, Pay, PayAnotherWay, PaymentTerms, Stage};
+use livedrop_domain::selling::orders::{Order, Status};
 use livedrop_domain::{Command, FatalError, View};
 
 use crate::faulty_gateway::{GatewayLedger, Payment};

@@ -9,11 +9,12 @@ mod checks;
 mod model;
 
 pub use checks::check;
-use livedrop_domain::claims::{Digest, Sources};
-use livedrop_domain::drops::{self, DropOptions, NewItem, Schedule};
-use livedrop_domain::orders::{self, PlaceOrder, Status};
-use livedrop_domain::waitlist::{PickRequest, RequestedPick};
-use livedrop_domain::{AccountId, AliasId, Command, DropId, FatalError, OrderId, Timestamp, View, draws, waitlist};
+use livedrop_domain::selling::claims::{Digest, Sources};
+use livedrop_domain::selling::drops::{self, DropOptions, NewItem, Schedule};
+use livedrop_domain::selling::orders::{self, PlaceOrder, Status};
+use livedrop_domain::selling::waitlist::{PickRequest, RequestedPick};
+use livedrop_domain::selling::{draws, waitlist};
+use livedrop_domain::{AccountId, AliasId, Command, DropId, FatalError, OrderId, Timestamp, View};
 
 use crate::clients::{self, drop_id};
 use crate::node::{self, Node};

@@ -238,7 +238,7 @@ impl Simulation {
             }
         }
         let Some(reader) = self.nodes[0].reader() else { return Ok(false) };
-        let open = reader.try_read(|view| livedrop_domain::payments::open(view, None, 1))?;
+        let open = reader.try_read(|view| livedrop_domain::books::payments::open(view, None, 1))?;
         let held = reader.try_read(|view| self.clients.held_units(view))?;
         let is_settled = open.is_empty() && held == 0 && reader.try_read(|view| draw::is_over(view))?;
         let is_settled = is_settled && reader.try_read(|view| room::is_over(view))?;

@@ -11,7 +11,8 @@ use std::time::{Duration, Instant};
 
 use arc_swap::ArcSwap;
 use futures_util::future::{BoxFuture, join, join_all};
-use livedrop_domain::{FatalError, OperatorIdentity, Timestamp, View, backups};
+use livedrop_domain::operating::backups;
+use livedrop_domain::{FatalError, OperatorIdentity, Timestamp, View};
 use livedrop_proto::rest::admin::{Happened, Member, NodeStatus};
 use livedrop_proto::rest::cluster::Cluster;
 use livedrop_proto::rest::health::ClusterHealth;
@@ -332,7 +333,7 @@ impl Backend for NodeBackend {
         if let Ok(index) = read_state(self, backups::last_sale_index) {
             collector::last_sale(index.value, to);
         }
-        if let Ok(last) = read_state(self, livedrop_domain::members::last_restore) {
+        if let Ok(last) = read_state(self, livedrop_domain::operating::members::last_restore) {
             collector::restore_notice(last.value.is_some_and(|restore| !restore.is_dismissed), to);
         }
     }

@@ -2,7 +2,8 @@
 //!
 //! Names end in their unit (`_bytes`, `_seconds`, `_entries`); counters end in `_total`.
 
-use livedrop_domain::{Timestamp, backups};
+use livedrop_domain::Timestamp;
+use livedrop_domain::operating::backups;
 use livedrop_store::StoreMetrics;
 
 use crate::exposition::Exposition;

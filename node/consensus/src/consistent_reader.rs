@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use livedrop_domain::fault_injection::{self, Bug};
+use livedrop_domain::checking::fault_injection::{self, Bug};
 use livedrop_store::Reader;
 use tokio::time::Instant;
 

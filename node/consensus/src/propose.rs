@@ -25,7 +25,8 @@ use std::time::Duration;
 
 use bytes::Bytes;
 use futures_util::future::BoxFuture;
-use livedrop_domain::{Command, Outcome, Request, codec};
+use livedrop_domain::machine::codec;
+use livedrop_domain::{Command, Outcome, Request};
 use metrics::Counter;
 use tokio::runtime::Handle;
 use tokio::sync::oneshot;
@@ -264,7 +265,8 @@ mod tests {
     use std::task::Poll;
 
     use futures_util::poll;
-    use livedrop_domain::{members, scheduler};
+    use livedrop_domain::machine::scheduler;
+    use livedrop_domain::operating::members;
 
     use super::*;
     use crate::disk::DiskAlarms;

@@ -6,8 +6,10 @@
 use std::time::Duration;
 
 use futures_util::future::BoxFuture;
-use livedrop_domain::scheduler::Retention;
-use livedrop_domain::{FatalError, View, event_log, restore_marker};
+use livedrop_domain::machine::event_log;
+use livedrop_domain::machine::scheduler::Retention;
+use livedrop_domain::operating::restore_marker;
+use livedrop_domain::{FatalError, View};
 use livedrop_store::{Reader, StoreMetrics};
 use tokio_util::sync::CancellationToken;
 

@@ -1,5 +1,5 @@
 //! Brings the state to a version at which this node serves, and on to the newest one that all members support; see
-//! [`livedrop_domain::state_version`].
+//! [`livedrop_domain::machine::state_version`].
 //!
 //! Below [`OLDEST_SERVED`], a member that is down may return with an older release. Until then a node therefore proposes
 //! only what every release can apply: changes of the membership, and the first signing key.
@@ -8,9 +8,10 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
 use futures_util::future::{BoxFuture, join_all};
-use livedrop_domain::members::{ActivateVersion, Command};
-use livedrop_domain::state_version::{self, LATEST, OLDEST_SERVED};
-use livedrop_domain::{Request, scheduler};
+use livedrop_domain::Request;
+use livedrop_domain::machine::scheduler;
+use livedrop_domain::machine::state_version::{self, LATEST, OLDEST_SERVED};
+use livedrop_domain::operating::members::{ActivateVersion, Command};
 use livedrop_store::{Reader, run_blocking};
 use tokio_util::sync::CancellationToken;
 

@@ -1,6 +1,6 @@
 use std::time::Duration;
 
-use livedrop_domain::shipping::SealedAddress;
+use livedrop_domain::selling::shipping::SealedAddress;
 use livedrop_files::address_keys::{ADDRESS_KEYS_FILE, AddressKeys, KeyError, count_keys};
 use livedrop_proto::backup::AddressKeysRequest;
 

@@ -11,8 +11,10 @@ use livedrop_consensus::raft::{
     Consensus, ConsensusSettings, ForwardOutcome, ForwardedBatch, Forwarder, Identity, Incarnation, PeerServices,
     ProposeForwarded, Refusal, Registration, StartError, StartParams, WriteError, serve,
 };
-use livedrop_domain::batch::BatchBuilder;
-use livedrop_domain::{Outcome, Request, Timestamp, codec, members};
+use livedrop_domain::machine::batch::BatchBuilder;
+use livedrop_domain::machine::codec;
+use livedrop_domain::operating::members;
+use livedrop_domain::{Outcome, Request, Timestamp};
 use livedrop_files::address_keys::AddressKeys;
 use livedrop_files::pictures::PictureFiles;
 use livedrop_proto::backup::backup_client::BackupClient;

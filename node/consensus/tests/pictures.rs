@@ -1,6 +1,7 @@
 use bytes::Bytes;
-use livedrop_domain::pictures::{Add, Command, Confirm, PictureFile};
-use livedrop_domain::{AccountId, PictureId, Request, codec};
+use livedrop_domain::catalogue::pictures::{Add, Command, Confirm, PictureFile};
+use livedrop_domain::machine::codec;
+use livedrop_domain::{AccountId, PictureId, Request};
 use livedrop_proto::backup::PicturesRequest;
 
 use livedrop_files::pictures::{CONTENT_MAX, Size, join_sizes};

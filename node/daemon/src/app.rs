@@ -34,7 +34,7 @@ use livedrop_consensus::raft::StartError;
 use livedrop_consensus::readiness::Check;
 use livedrop_consensus::telemetry::{Telemetry, otlp, statsd};
 use livedrop_consensus::tls::{HttpTls, PublicTls};
-use livedrop_domain::event_log;
+use livedrop_domain::machine::event_log;
 use livedrop_http::rest::site::{OpenSite, Site};
 use livedrop_http::rest::{self, AppState};
 use livedrop_store::Store;

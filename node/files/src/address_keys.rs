@@ -22,7 +22,7 @@ use aws_lc_rs::aead::{AES_256_GCM, Aad, NONCE_LEN, Nonce, RandomizedNonceKey};
 use futures_util::StreamExt;
 use futures_util::future::BoxFuture;
 use futures_util::stream::FuturesUnordered;
-use livedrop_domain::shipping::SealedAddress;
+use livedrop_domain::selling::shipping::SealedAddress;
 use livedrop_store::run_blocking;
 use tokio::sync::Mutex as AsyncMutex;
 

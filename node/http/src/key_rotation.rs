@@ -4,7 +4,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use futures_util::future::BoxFuture;
-use livedrop_domain::accounts::{self, Command, RotateSigningKey, SigningKey};
+use livedrop_domain::people::accounts::{self, Command, RotateSigningKey, SigningKey};
 use livedrop_domain::{Request, Timestamp};
 use livedrop_store::Reader;
 use tokio_util::sync::CancellationToken;

@@ -4,7 +4,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use futures_util::future::BoxFuture;
-use livedrop_domain::accounts::{AddSigningKey, Command, Event as AccountEvent};
+use livedrop_domain::people::accounts::{AddSigningKey, Command, Event as AccountEvent};
 use livedrop_domain::{Event, Request};
 use livedrop_store::{CommittedEvents, EventGroup, Reader};
 use tokio::sync::broadcast::error::RecvError;

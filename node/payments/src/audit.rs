@@ -1,8 +1,9 @@
 //! Compares the charges at a gateway with the shop's payments. They differ after a restore from a backup: the gateway
 //! still has what was charged and refunded after the backup.
 
-use livedrop_domain::payments::{self, Payment, Stage};
-use livedrop_domain::{DropId, FatalError, Money, OrderId, Timestamp, View, orders};
+use livedrop_domain::books::payments::{self, Payment, Stage};
+use livedrop_domain::selling::orders;
+use livedrop_domain::{DropId, FatalError, Money, OrderId, Timestamp, View};
 use livedrop_proto::rest::payments::ChargeFinding;
 
 /// A payment that the gateway has charged.

@@ -1,7 +1,7 @@
 //! The terms of new payments.
 
 use livedrop_domain::Money;
-use livedrop_domain::payments::{Gateway, PaymentTerms};
+use livedrop_domain::books::payments::{Gateway, PaymentTerms};
 
 use super::stripe::amounts::{self, AmountError};
 

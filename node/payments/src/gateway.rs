@@ -4,8 +4,9 @@ use std::future::ready;
 use std::sync::Arc;
 
 use futures_util::future::BoxFuture;
-use livedrop_domain::payments::{Capabilities, Method, Methods};
-use livedrop_domain::{DropId, Money, OrderId, Timestamp, payments};
+use livedrop_domain::books::payments;
+use livedrop_domain::books::payments::{Capabilities, Method, Methods};
+use livedrop_domain::{DropId, Money, OrderId, Timestamp};
 
 use super::audit::ChargePage;
 use super::connect::AccountGateway;

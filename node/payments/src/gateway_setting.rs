@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use futures_util::future::BoxFuture;
 use livedrop_config::{GatewaySource, NodeConfig, PaymentGateway};
-use livedrop_domain::payments::{self, Command, GatewayMode, ReportGateway, SettingSource, ShopGateway};
+use livedrop_domain::books::payments::{self, Command, GatewayMode, ReportGateway, SettingSource, ShopGateway};
 use livedrop_domain::{Request, View};
 use tokio_util::sync::CancellationToken;
 

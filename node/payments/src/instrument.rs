@@ -3,12 +3,13 @@
 //! is confirmed. The fingerprint is reported as a keyed digest, and never stored.
 
 use livedrop_consensus::backend::{Backend, read_state};
-use livedrop_domain::claims::{self, Digest};
-use livedrop_domain::payments::{
+use livedrop_domain::FatalError;
+use livedrop_domain::books::payments::{
     CARD_REQUIRED, CardCheck, CardsOnly, Command, GATEWAY_ERROR, METHOD_NOT_OFFERED, Methods, Outcome, Payment, Report,
     Stage,
 };
-use livedrop_domain::{FatalError, orders};
+use livedrop_domain::selling::claims::{self, Digest};
+use livedrop_domain::selling::orders;
 
 use super::connect::status;
 use super::gateway::{Gateway, GatewayError, Goods, Instrument};

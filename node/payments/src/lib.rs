@@ -35,8 +35,8 @@ use std::time::Duration;
 use anyhow::Context;
 use livedrop_config::{GatewaySource, NodeConfig, PaymentGateway, Payments};
 use livedrop_domain::Timestamp;
-use livedrop_domain::fault_injection::{self, Bug};
-use livedrop_domain::payments::{self as domain, GatewayMode};
+use livedrop_domain::books::payments::{self as domain, GatewayMode};
+use livedrop_domain::checking::fault_injection::{self, Bug};
 use livedrop_proto::input::trim_invisible;
 
 use self::gateway::Gateway;

@@ -1,6 +1,6 @@
 //! Payment metrics, recorded by the leader.
 
-use livedrop_domain::payments::{Command, Outcome, RefundOutcome};
+use livedrop_domain::books::payments::{Command, Outcome, RefundOutcome};
 
 /// Describes every metric of this module, once.
 pub fn describe() {

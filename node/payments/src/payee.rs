@@ -1,6 +1,7 @@
 //! The creator whom a payment is for. Creators take turns wherever payments wait.
 
-use livedrop_domain::{AccountId, FatalError, OrderId, View, drops, orders};
+use livedrop_domain::selling::{drops, orders};
+use livedrop_domain::{AccountId, FatalError, OrderId, View};
 
 /// The work that is for no particular creator shares the turns of `None`.
 pub type Payee = Option<AccountId>;

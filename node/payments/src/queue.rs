@@ -5,7 +5,7 @@ use std::collections::{BTreeSet, HashMap};
 use std::time::Duration;
 
 use livedrop_domain::OrderId;
-use livedrop_domain::payments::{Payment, Stage};
+use livedrop_domain::books::payments::{Payment, Stage};
 use tokio::time::Instant;
 
 use crate::payee::Payee;

@@ -4,7 +4,7 @@
 use std::time::Duration;
 
 use livedrop_consensus::backend::{Backend, read_state};
-use livedrop_domain::payments::{self, Command, Payment, ReportLeft, Stage};
+use livedrop_domain::books::payments::{self, Command, Payment, ReportLeft, Stage};
 use livedrop_domain::{OrderId, Request};
 use tokio::time::timeout;
 

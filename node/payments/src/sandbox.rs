@@ -10,9 +10,10 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use futures_util::future::BoxFuture;
-use livedrop_domain::payments::METHOD_NOT_OFFERED;
-use livedrop_domain::sandbox::{self, IntentId, RefundId, Rejection, Status};
-use livedrop_domain::{self as domain, Money, TypedCommand, connect};
+use livedrop_domain::books::connect;
+use livedrop_domain::books::payments::METHOD_NOT_OFFERED;
+use livedrop_domain::books::sandbox::{self, IntentId, RefundId, Rejection, Status};
+use livedrop_domain::{self as domain, Money, TypedCommand};
 
 use super::connect::{AccountGateway, NewAccount, SANDBOX_PATH};
 use super::gateway::{
@@ -106,7 +107,7 @@ impl Gateway for Sandbox {
             if charge.method == sandbox::SHARED_CARD {
                 return Ok(Instrument::Card { fingerprint: Some(charge.method.clone()) });
             }
-            let seen = read_state(&*self.backend, |view| domain::orders::get(view, charge.order_id));
+            let seen = read_state(&*self.backend, |view| domain::selling::orders::get(view, charge.order_id));
             let order = seen.map_err(|fault| GatewayError::Unavailable(fault.to_string()))?.value;
             Ok(Instrument::Card { fingerprint: order.map(|order| order.buyer_id.to_string()) })
         })

@@ -16,11 +16,11 @@
 
 use std::time::Duration;
 
-use livedrop_domain::fault_injection::{self, Bug};
-use livedrop_domain::payments::{
+use livedrop_domain::books::payments::{
     self, Command, Dispute, ExternalRefund, GATEWAY_ERROR, Obstacle, Outcome, Payment, Refund, RefundOutcome, Report,
     ReportDispute, ReportExternalRefunds, ReportRefund, ReportStall, Stage,
 };
+use livedrop_domain::checking::fault_injection::{self, Bug};
 
 use super::gateway::{self, Charge, Gateway, GatewayError, Goods, Intent, IntentState, RefundRequest, RefundState};
 use livedrop_consensus::backoff::random_u32;

@@ -7,7 +7,7 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 
 use futures_util::FutureExt;
 use futures_util::future::{BoxFuture, ready};
-use livedrop_domain::payments::Dispute;
+use livedrop_domain::books::payments::Dispute;
 use livedrop_domain::{Money, OrderId, Timestamp};
 
 use super::gateway::{

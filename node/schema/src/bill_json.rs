@@ -1,7 +1,7 @@
 //! The JSON of an order's bill.
 
-use livedrop_domain::orders::{Bill, Charge, Order, RateSum};
-use livedrop_domain::payments::{self, Payment};
+use livedrop_domain::books::payments::{self, Payment};
+use livedrop_domain::selling::orders::{Bill, Charge, Order, RateSum};
 use livedrop_domain::{Currency, Money};
 use livedrop_proto::input::format_percent;
 use livedrop_proto::rest::bills as api;

@@ -4,7 +4,9 @@ use std::fmt;
 
 use data_encoding::{HEXLOWER, HEXLOWER_PERMISSIVE};
 use jiff::tz::TimeZone;
-use livedrop_domain::{DAY_MS, Timestamp, accounts, draws, drops, orders};
+use livedrop_domain::people::accounts;
+use livedrop_domain::selling::{draws, drops, orders};
+use livedrop_domain::{DAY_MS, Timestamp};
 use livedrop_proto::input::{InputError, find_time_zone, parse_timestamp};
 use livedrop_proto::rest::accounts::Role;
 use livedrop_proto::rest::drops::DropStatus;
@@ -43,7 +45,10 @@ pub fn time_zone(drop: &drops::Drop) -> (TimeZone, String) {
 }
 
 /// The date on a receipt that has no number.
-pub(crate) fn receipt_date(drop: &drops::Drop, payment: &livedrop_domain::payments::Payment) -> jiff::civil::Date {
+pub(crate) fn receipt_date(
+    drop: &drops::Drop,
+    payment: &livedrop_domain::books::payments::Payment,
+) -> jiff::civil::Date {
     let at = i64::try_from(payment.started_at.0).ok().and_then(|ms| jiff::Timestamp::from_millisecond(ms).ok());
     at.unwrap_or(jiff::Timestamp::MAX).to_zoned(time_zone(drop).0).date()
 }

@@ -1,6 +1,8 @@
 //! A creator's look, as the API, pages and emails show it.
 
-use livedrop_domain::{AccountId, FatalError, PictureId, View, pictures, profiles, sellers};
+use livedrop_domain::catalogue::pictures;
+use livedrop_domain::people::{profiles, sellers};
+use livedrop_domain::{AccountId, FatalError, PictureId, View};
 use livedrop_proto::palette::Colour;
 use livedrop_proto::rest::look::{Banner, Look, Style};
 

@@ -3,13 +3,13 @@
 use std::collections::HashMap;
 
 use bytes::Bytes;
-use livedrop_domain::drops::Drop;
-use livedrop_domain::orders::{Line, LineUnits, Order, Pickup, Shipping, Status};
-use livedrop_domain::payments::{Action, CardCheck, Dispute, Method, Payment, Refund, Stage};
-use livedrop_domain::shipping::Shipment;
-use livedrop_domain::{
-    AccountId, Country, DropId, FatalError, Money, OrderId, ProductId, View, drops, names, products,
-};
+use livedrop_domain::books::payments::{Action, CardCheck, Dispute, Method, Payment, Refund, Stage};
+use livedrop_domain::catalogue::{names, products};
+use livedrop_domain::selling::drops;
+use livedrop_domain::selling::drops::Drop;
+use livedrop_domain::selling::orders::{Line, LineUnits, Order, Pickup, Shipping, Status};
+use livedrop_domain::selling::shipping::Shipment;
+use livedrop_domain::{AccountId, Country, DropId, FatalError, Money, OrderId, ProductId, View};
 use livedrop_proto::rest::carriers;
 use livedrop_proto::rest::lines::{self as api_lines, OrderLine};
 use livedrop_proto::rest::orders as api;
@@ -401,8 +401,8 @@ fn payment_status(stage: Stage) -> api::PaymentStatus {
 
 #[cfg(test)]
 mod tests {
-    use livedrop_domain::orders::{Metadata, Pickup, Shipping, Status, StoredLine};
-    use livedrop_domain::payments::Gateway;
+    use livedrop_domain::books::payments::Gateway;
+    use livedrop_domain::selling::orders::{Metadata, Pickup, Shipping, Status, StoredLine};
     use livedrop_domain::{Currency, Timestamp};
 
     use super::*;

@@ -1,6 +1,6 @@
 //! Payment methods and late charges, as the API shows them.
 
-use livedrop_domain::payments::{Method, Payment, Stage};
+use livedrop_domain::books::payments::{Method, Payment, Stage};
 use livedrop_proto::rest::payment_methods::{LateCharge, PaymentMethod};
 
 use crate::format;
@@ -29,7 +29,7 @@ pub fn late_charge_shape(charge: &Payment) -> LateCharge {
 
 #[cfg(test)]
 mod tests {
-    use livedrop_domain::payments as domain;
+    use livedrop_domain::books::payments as domain;
     use livedrop_proto::rest::payment_methods as api;
 
     #[test]

@@ -1,12 +1,14 @@
 //! The JSON of a receipt. Its amounts are those of the bill as it was paid. Its number, its credit notes and its corrections
 //! are rows of the journal.
 
-use livedrop_domain::drops::{self, Drop};
-use livedrop_domain::journal::{self, Kind, Row, TaxLine};
-use livedrop_domain::orders::{self, Order, RateSum};
-use livedrop_domain::payments::{Payment, Refund};
-use livedrop_domain::shipping::{self, CorrectionKind};
-use livedrop_domain::{FatalError, Money, View, names, seller_details};
+use livedrop_domain::books::journal::{self, Kind, Row, TaxLine};
+use livedrop_domain::books::payments::{Payment, Refund};
+use livedrop_domain::catalogue::names;
+use livedrop_domain::people::seller_details;
+use livedrop_domain::selling::drops::{self, Drop};
+use livedrop_domain::selling::orders::{self, Order, RateSum};
+use livedrop_domain::selling::shipping::{self, CorrectionKind};
+use livedrop_domain::{FatalError, Money, View};
 use livedrop_proto::input::{format_day, format_percent};
 use livedrop_proto::rest::bills::{CreditNote, FormerPlace, ReceiptCorrection, TaxChange};
 use livedrop_proto::rest::lines::LineUnits;

@@ -1,9 +1,10 @@
 //! The swaps of an order, as the API and emails name them.
 
-use livedrop_domain::drops::Drop;
-use livedrop_domain::orders::Order;
-use livedrop_domain::shipping::{Correction, CorrectionKind};
-use livedrop_domain::{FatalError, View, names};
+use livedrop_domain::catalogue::names;
+use livedrop_domain::selling::drops::Drop;
+use livedrop_domain::selling::orders::Order;
+use livedrop_domain::selling::shipping::{Correction, CorrectionKind};
+use livedrop_domain::{FatalError, View};
 use livedrop_proto::rest::swaps::Swap;
 
 use crate::format;

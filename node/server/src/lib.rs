@@ -12,7 +12,7 @@ use http::HeaderMap;
 use http::request::Parts;
 use livedrop_bridge::{DemoAccount, Shortcut};
 use livedrop_consensus::exposition::Exposition;
-use livedrop_domain::payments::Gateway;
+use livedrop_domain::books::payments::Gateway;
 use livedrop_http::rest::site::{SessionTokens, Site, SitePages, SiteSettings};
 use livedrop_http::rest::{AppState, PageEngine};
 use livedrop_pages::{Branding, CacheStats, CardPayments, PageCache, Pages, Settings};

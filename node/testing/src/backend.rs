@@ -6,15 +6,17 @@ use std::time::Instant;
 
 use futures_util::FutureExt;
 use futures_util::future::BoxFuture;
-use livedrop_domain::accounts::{self, Role};
-use livedrop_domain::batch::BatchBuilder;
-use livedrop_domain::changes::{RecentChanges, Table};
-use livedrop_domain::drops::{self, ChangeStatus, NewItem, Schedule};
-use livedrop_domain::members::EvictMembers;
-use livedrop_domain::view::{Row, ScanOrder};
+use livedrop_domain::catalogue::products;
+use livedrop_domain::machine::batch::BatchBuilder;
+use livedrop_domain::machine::changes::{RecentChanges, Table};
+use livedrop_domain::machine::view::{Row, ScanOrder};
+use livedrop_domain::machine::{codec, keys, scheduler, state_version};
+use livedrop_domain::operating::members::EvictMembers;
+use livedrop_domain::people::accounts::{self, Role};
+use livedrop_domain::selling::drops::{self, ChangeStatus, NewItem, Schedule};
 use livedrop_domain::{
     AccountId, Command, DropId, Event, FatalError, Feature, MemView, Outcome, Request, Timestamp, View, WriteBuffer,
-    apply, codec, keys, products, scheduler, state_version,
+    apply,
 };
 use livedrop_proto::rest::admin::NodeStatus;
 use livedrop_proto::rest::cluster::{Cluster, ClusterNode, NodeRole};

@@ -11,5 +11,5 @@ pub mod released;
 pub mod stub_server;
 
 pub use backend::{CREATOR, FakeBackend};
-pub use livedrop_domain::sample_shop::{account, drop, product};
+pub use livedrop_domain::checking::sample_shop::{account, drop, product};
 pub use metrics::assert_conventional;

@@ -94,6 +94,16 @@ pub fn doc_comment(file: &str, container: &str, item: &str) -> String {
     panic!("{file} has no `{item}`")
 }
 
+/// The path in the repository of a file of one of the domain's modules, in whichever group that is.
+pub fn domain_file(module: &str, file: &str) -> String {
+    const SOURCE: &str = "raft-store/domain/src";
+
+    let entries = std::fs::read_dir(repository().join(SOURCE)).expect("the domain's source is there");
+    let group = entries.flatten().find(|entry| entry.path().join(module).is_dir());
+    let group = group.unwrap_or_else(|| panic!("no group of the domain has the module {module}"));
+    format!("{SOURCE}/{}/{module}/{file}.rs", group.file_name().display())
+}
+
 /// A section of the configuration.
 pub struct ConfigSection<'a> {
     pub name: &'a str,

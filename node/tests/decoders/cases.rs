@@ -10,10 +10,10 @@ use bytes::Bytes;
 use data_encoding::HEXLOWER;
 use livedrop_config::{Flags, NodeConfig};
 use livedrop_consensus::members::JoinToken;
-use livedrop_domain::accounts::Role;
-use livedrop_domain::{
-    AccountId, ApiKeyId, Command, OrderId, Outcome, Request, SessionId, Timestamp, batch, codec, event_log, merkle,
-};
+use livedrop_domain::machine::{batch, codec, event_log};
+use livedrop_domain::people::accounts::Role;
+use livedrop_domain::values::merkle;
+use livedrop_domain::{AccountId, ApiKeyId, Command, OrderId, Outcome, Request, SessionId, Timestamp};
 use livedrop_http::auth::webauthn::{self, Assertion, RelyingParty};
 use livedrop_http::auth::{self, ApiKeyToken, Auth, Purpose, RefreshToken};
 use livedrop_payments::signature::{Secrets, verify};

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use http::StatusCode;
 use livedrop_domain::MessageId;
-use livedrop_domain::messaging::{self, Broadcast, Kind};
+use livedrop_domain::notifying::messaging::{self, Broadcast, Kind};
 use livedrop_test_shop::{Options, Purpose, Shop, email, euros, text_at};
 use serde_json::{Value, json};
 

@@ -1,7 +1,7 @@
 //! A real sale: the card field, addresses, parcels, receipts, and changes while a drop sells.
 
 use http::{StatusCode, header};
-use livedrop_domain::payments::FREE_METHOD;
+use livedrop_domain::books::payments::FREE_METHOD;
 use livedrop_pages::{CardPayments, Settings};
 use livedrop_test_shop::{Fault, Shop, euros};
 use serde_json::{Value, json};

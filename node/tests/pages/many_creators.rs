@@ -1,9 +1,11 @@
 //! A shop with many creators: what stays in view, and how many rows a signed-in visitor's page reads.
 
-use livedrop_domain::accounts::{self, Role};
-use livedrop_domain::drops::{self, ChangeStatus, Schedule};
-use livedrop_domain::follows::{Follow, Unfollow};
-use livedrop_domain::{AccountId, DropId, ProductId, Timestamp, products, sample_shop};
+use livedrop_domain::catalogue::products;
+use livedrop_domain::checking::sample_shop;
+use livedrop_domain::people::accounts::{self, Role};
+use livedrop_domain::people::follows::{Follow, Unfollow};
+use livedrop_domain::selling::drops::{self, ChangeStatus, Schedule};
+use livedrop_domain::{AccountId, DropId, ProductId, Timestamp};
 use livedrop_test_shop::{Options, Shop};
 use serde_json::{Value, json};
 

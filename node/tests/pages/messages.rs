@@ -7,7 +7,7 @@ use axum::body::Body;
 use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 use http::{Request, StatusCode, header};
-use livedrop_domain::messaging::{self, Enqueue, Kind, NewBroadcast};
+use livedrop_domain::notifying::messaging::{self, Enqueue, Kind, NewBroadcast};
 use livedrop_pages::Settings;
 use livedrop_test_shop::{Fault, Purpose, text_at};
 use serde_json::json;

@@ -2,8 +2,8 @@
 
 use http::StatusCode;
 use livedrop_domain::DAY_MS;
-use livedrop_domain::payments::{Dispute, ReportDispute};
-use livedrop_domain::scheduler::Tick;
+use livedrop_domain::books::payments::{Dispute, ReportDispute};
+use livedrop_domain::machine::scheduler::Tick;
 use livedrop_test_shop::{Options, Shop, euros};
 use serde_json::{Value, json};
 

@@ -3,7 +3,7 @@
 use axum::body::Body;
 use http::{Request, StatusCode};
 use livedrop_domain::Command;
-use livedrop_domain::scheduler::Tick;
+use livedrop_domain::machine::scheduler::Tick;
 use livedrop_pages::Settings;
 use livedrop_proto::rest::order_reference::order_reference;
 use livedrop_test_shop::{Shop, email, euros};

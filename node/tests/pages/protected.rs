@@ -1,7 +1,7 @@
 //! Protected drops: what buyers read.
 
 use http::StatusCode;
-use livedrop_domain::accounts::{ChangeEmail, Command};
+use livedrop_domain::people::accounts::{ChangeEmail, Command};
 use serde_json::json;
 
 use super::browser::Browser;

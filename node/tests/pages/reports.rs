@@ -1,7 +1,7 @@
 //! Abuse reports, from the link on a public page to the operator's decision and its mail.
 
 use http::{StatusCode, header};
-use livedrop_domain::reports::{PER_MAILBOX_PER_DAY, PER_NETWORK_PER_DAY, RETENTION_DAYS};
+use livedrop_domain::people::reports::{PER_MAILBOX_PER_DAY, PER_NETWORK_PER_DAY, RETENTION_DAYS};
 use livedrop_test_shop::{Shop, text_at};
 use serde_json::{Value, json};
 
@@ -129,7 +129,7 @@ async fn spam_is_dismissed_without_a_mail_and_is_deleted_later() {
     let decided = shop.call("ops", &format!("PUT /v1/admin/abuse_reports/{id}/decision"), dismiss).await;
     assert_eq!((&decided["status"], &decided["details"]["reason"]), (&json!("dismissed"), &json!("Spam.")));
     assert_eq!(mails_to_rita(&shop).await.len(), 1, "only the confirmation");
-    let stored = shop.read(|view| livedrop_domain::reports::list(view, None, 9)).remove(0).content.sealed;
+    let stored = shop.read(|view| livedrop_domain::people::reports::list(view, None, 9)).remove(0).content.sealed;
     assert!(!stored.windows(5).any(|bytes| bytes == b"rita@"), "it is encrypted");
 
     shop.advance(u64::from(RETENTION_DAYS + 1) * 86_400_000);

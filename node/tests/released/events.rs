@@ -1,6 +1,7 @@
 //! Names and fields of events in streams and webhooks.
 
-use livedrop_domain::{Event, Timestamp, codec};
+use livedrop_domain::machine::codec;
+use livedrop_domain::{Event, Timestamp};
 use livedrop_schema::event_schema;
 
 use livedrop_testing::released::{Lines, keeps};

@@ -8,9 +8,11 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use anyhow::bail;
-use livedrop_domain::orders::{Order, Status};
-use livedrop_domain::shipping::{self, AddressChange, Retain, SEALED_MAX, StoredAddress};
-use livedrop_domain::{FatalError, View, drops, scheduler};
+use livedrop_domain::machine::scheduler;
+use livedrop_domain::selling::drops;
+use livedrop_domain::selling::orders::{Order, Status};
+use livedrop_domain::selling::shipping::{self, AddressChange, Retain, SEALED_MAX, StoredAddress};
+use livedrop_domain::{FatalError, View};
 use tokio::sync::watch;
 use tokio_util::sync::CancellationToken;
 
@@ -142,10 +144,10 @@ fn keep_until(order: &Order, days: ShippingDays, today: u32, keep_days: u32) -> 
 
 #[cfg(test)]
 mod tests {
-    use livedrop_domain::drops::{Destination, NewTerms, Schedule};
-    use livedrop_domain::orders::{self, PlaceOrder, Shipping, Status};
-    use livedrop_domain::payments::{self, Gateway, Outcome, Pay, PaymentTerms, Report};
-    use livedrop_domain::shipping::{NewParcel, SetAddress, Ship};
+    use livedrop_domain::books::payments::{self, Gateway, Outcome, Pay, PaymentTerms, Report};
+    use livedrop_domain::selling::drops::{Destination, NewTerms, Schedule};
+    use livedrop_domain::selling::orders::{self, PlaceOrder, Shipping, Status};
+    use livedrop_domain::selling::shipping::{NewParcel, SetAddress, Ship};
     use livedrop_domain::{AccountId, Country, Currency, DAY_MS, DropId, Money, OrderId, ProductId, Timestamp};
     use livedrop_testing::{CREATOR, FakeBackend};
 

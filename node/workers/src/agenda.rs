@@ -8,9 +8,10 @@ use std::time::Duration;
 
 use livedrop_consensus::backend::{Backend, read_state};
 use livedrop_consensus::turns::Turns;
-use livedrop_domain::drops::Drop;
-use livedrop_domain::messaging::{self, Broadcast, Kind};
-use livedrop_domain::{AccountId, DropId, FatalError, Timestamp, View, creator_messages};
+use livedrop_domain::notifying::creator_messages;
+use livedrop_domain::notifying::messaging::{self, Broadcast, Kind};
+use livedrop_domain::selling::drops::Drop;
+use livedrop_domain::{AccountId, DropId, FatalError, Timestamp, View};
 
 use crate::announcements::Subject;
 use crate::mail::quota::Share;

@@ -3,10 +3,11 @@
 
 use std::collections::BTreeSet;
 
-use livedrop_domain::draws::{self, Entrant, EntrantStatus};
-use livedrop_domain::drops::{self, Drop, Phase, Stage};
-use livedrop_domain::messaging::{self, Broadcast, Kind, NewBroadcast, Progress};
-use livedrop_domain::{AccountId, DropId, FatalError, Timestamp, View, waitlist};
+use livedrop_domain::notifying::messaging::{self, Broadcast, Kind, NewBroadcast, Progress};
+use livedrop_domain::selling::draws::{self, Entrant, EntrantStatus};
+use livedrop_domain::selling::drops::{self, Drop, Phase, Stage};
+use livedrop_domain::selling::waitlist;
+use livedrop_domain::{AccountId, DropId, FatalError, Timestamp, View};
 use quick_cache::sync::Cache;
 
 use crate::mail::links;

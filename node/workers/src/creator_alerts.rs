@@ -2,10 +2,13 @@
 
 use std::collections::BTreeMap;
 
-use livedrop_domain::drops::{self, Drop, Phase};
-use livedrop_domain::messaging::{self, Kind, NewBroadcast};
-use livedrop_domain::sales::{self, Scope};
-use livedrop_domain::{DAY_MS, DropId, FatalError, MINUTE_MS, OrderId, Timestamp, View, accounts, orders, products};
+use livedrop_domain::catalogue::products;
+use livedrop_domain::notifying::messaging::{self, Kind, NewBroadcast};
+use livedrop_domain::people::accounts;
+use livedrop_domain::selling::drops::{self, Drop, Phase};
+use livedrop_domain::selling::orders;
+use livedrop_domain::selling::sales::{self, Scope};
+use livedrop_domain::{DAY_MS, DropId, FatalError, MINUTE_MS, OrderId, Timestamp, View};
 use livedrop_texts::{t, text};
 
 use crate::wording::drop_name;

@@ -1,7 +1,8 @@
 //! What the senders of emails and pushes share about the message of a creator.
 
-use livedrop_domain::creator_messages::{self, Message, SENDING_MS};
-use livedrop_domain::{AccountId, FatalError, MessageId, Timestamp, View, accounts, seller_details};
+use livedrop_domain::notifying::creator_messages::{self, Message, SENDING_MS};
+use livedrop_domain::people::{accounts, seller_details};
+use livedrop_domain::{AccountId, FatalError, MessageId, Timestamp, View};
 use livedrop_proto::input::single_line;
 use serde_json::{Value, json};
 

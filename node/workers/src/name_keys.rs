@@ -6,7 +6,7 @@
 use icu_normalizer::DecomposingNormalizerBorrowed;
 use icu_properties::props::{DefaultIgnorableCodePoint, GeneralCategory, GeneralCategoryGroup};
 use icu_properties::{CodePointMapData, CodePointSetData};
-use livedrop_domain::sellers::NameKeys;
+use livedrop_domain::people::sellers::NameKeys;
 
 /// Letters and signs, by the Latin letters that they look like. `I`, `l` and `1` are one letter in many fonts.
 const LOOK_ALIKES: [(&str, &str); 29] = [

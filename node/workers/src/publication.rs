@@ -10,9 +10,10 @@
 //!
 //! If a time that they were told of moves, they get a correction, which counts as a new announcement.
 
-use livedrop_domain::drops::{self, Drop, Phase};
-use livedrop_domain::messaging::{self, Kind, Progress};
-use livedrop_domain::{DAY_MS, FatalError, HOUR_MS, MINUTE_MS, Timestamp, View, sellers};
+use livedrop_domain::notifying::messaging::{self, Kind, Progress};
+use livedrop_domain::people::sellers;
+use livedrop_domain::selling::drops::{self, Drop, Phase};
+use livedrop_domain::{DAY_MS, FatalError, HOUR_MS, MINUTE_MS, Timestamp, View};
 
 /// News that comes so soon after the publication takes the place of the announcement.
 pub const SOON_MS: u64 = 15 * MINUTE_MS;

@@ -2,9 +2,10 @@
 //!
 //! Every follower counts as a recipient, since finding those who want no email would read all of them.
 
-use livedrop_domain::drops::{Drop, Phase, ROOM_MS};
-use livedrop_domain::messaging::{Kind, Progress};
-use livedrop_domain::{AccountId, DAY_MS, DropId, FatalError, Feature, HOUR_MS, MINUTE_MS, Timestamp, View, follows};
+use livedrop_domain::notifying::messaging::{Kind, Progress};
+use livedrop_domain::people::follows;
+use livedrop_domain::selling::drops::{Drop, Phase, ROOM_MS};
+use livedrop_domain::{AccountId, DAY_MS, DropId, FatalError, Feature, HOUR_MS, MINUTE_MS, Timestamp, View};
 use livedrop_proto::rest::reach::{Missed, MissedBecause, Reach};
 
 use crate::agenda::Seen;

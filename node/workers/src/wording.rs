@@ -2,9 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use livedrop_domain::accounts::Account;
-use livedrop_domain::drops::{self, Drop, Slot};
-use livedrop_domain::{FatalError, Timestamp, View, products};
+use livedrop_domain::catalogue::products;
+use livedrop_domain::people::accounts::Account;
+use livedrop_domain::selling::drops::{self, Drop, Slot};
+use livedrop_domain::{FatalError, Timestamp, View};
 use livedrop_proto::rest::Money;
 use livedrop_proto::rest::money::minor_digits;
 use livedrop_schema::format::{self, time_zone};

@@ -11,9 +11,10 @@
 use std::cell::Cell;
 use std::time::{Duration, Instant};
 
-use livedrop_domain::sample_entries::{ULID_TIME, open_shop, purchases, scatter};
-use livedrop_domain::view::{Row, ScanOrder};
-use livedrop_domain::{FatalError, MemView, OrderId, View, WriteBuffer, apply, keys};
+use livedrop_domain::checking::sample_entries::{ULID_TIME, open_shop, purchases, scatter};
+use livedrop_domain::machine::keys;
+use livedrop_domain::machine::view::{Row, ScanOrder};
+use livedrop_domain::{FatalError, MemView, OrderId, View, WriteBuffer, apply};
 
 const PURCHASES: u64 = 10_000;
 const RETAINED_PREFIXES: [u8; 4] = [keys::META, keys::DROP, keys::STOCK, keys::CUSTOMER_UNITS];

@@ -1,6 +1,6 @@
 //! No place of a draw is more likely than another.
 
-use livedrop_domain::draws::{place, randomness, seed};
+use livedrop_domain::selling::draws::{place, randomness, seed};
 use livedrop_domain::{AliasId, DropId};
 
 const ENTRANTS: usize = 20;

@@ -1,17 +1,18 @@
 //! Entries stay small in a drop with the most items, whose carts have the most lines.
 
-use livedrop_domain::accounts::{self, Role};
-use livedrop_domain::batch::BatchBuilder;
-use livedrop_domain::drops::{self, ITEMS_MAX, ItemTerms, NewItem, NewTerms, SKU_MAX, Schedule};
-use livedrop_domain::orders::{self, LINES_MAX, SetLine, Status};
-use livedrop_domain::payments::{self, Outcome, Pay, RefundOutcome, Report, ReportRefund};
-use livedrop_domain::scheduler::{Tick, is_due};
-use livedrop_domain::sellers::{Ground, Subject, TakeDown};
-use livedrop_domain::state_machine::testing::{Machine, account, change_status, drop, payment_terms, product};
-use livedrop_domain::{
-    AccountId, Command, DropId, Event, OrderId, Request, WriteBuffer, apply, codec, invariants, members, state_version,
-    waitlist,
-};
+use livedrop_domain::books::payments::{self, Outcome, Pay, RefundOutcome, Report, ReportRefund};
+use livedrop_domain::checking::invariants;
+use livedrop_domain::machine::batch::BatchBuilder;
+use livedrop_domain::machine::scheduler::{Tick, is_due};
+use livedrop_domain::machine::state_machine::testing::{Machine, account, change_status, drop, payment_terms, product};
+use livedrop_domain::machine::{codec, state_version};
+use livedrop_domain::operating::members;
+use livedrop_domain::people::accounts::{self, Role};
+use livedrop_domain::people::sellers::{Ground, Subject, TakeDown};
+use livedrop_domain::selling::drops::{self, ITEMS_MAX, ItemTerms, NewItem, NewTerms, SKU_MAX, Schedule};
+use livedrop_domain::selling::orders::{self, LINES_MAX, SetLine, Status};
+use livedrop_domain::selling::waitlist;
+use livedrop_domain::{AccountId, Command, DropId, Event, OrderId, Request, WriteBuffer, apply};
 
 /// Their lines are three times the budget of a tick.
 const CARTS: u128 = 30;
@@ -154,7 +155,7 @@ fn large_drop(stock: u64) -> Schedule {
         taken_down: None,
         postage: None,
         no_shipping: None,
-        tax_class: livedrop_domain::drops::TaxClass::Standard,
+        tax_class: livedrop_domain::selling::drops::TaxClass::Standard,
     };
     let items = (0..ITEMS_MAX).map(|item| NewItem { sku: sku(item), stock }).collect();
     let options = drop(1).options.cart(Some(true)).item_terms(Some((0..ITEMS_MAX).map(terms).collect()));

@@ -1,17 +1,20 @@
 //! A sell-out, step by step: one creator, few units, many buyers.
 
-use livedrop_domain::accounts::{self, Role};
-use livedrop_domain::batch::BatchBuilder;
-use livedrop_domain::drops::{self, NewItem, Schedule};
-use livedrop_domain::orders::{self, Order, PlaceOrder};
-use livedrop_domain::payments::{self, Gateway, Pay, PaymentTerms, Report, Stage};
-use livedrop_domain::scheduler::Tick;
+use livedrop_domain::books::payments::{self, Gateway, Pay, PaymentTerms, Report, Stage};
+use livedrop_domain::catalogue::products;
+use livedrop_domain::checking::invariants;
+use livedrop_domain::machine::batch::BatchBuilder;
+use livedrop_domain::machine::codec;
+use livedrop_domain::machine::scheduler::Tick;
+use livedrop_domain::people::accounts::{self, Role};
+use livedrop_domain::selling::drops::{self, NewItem, Schedule};
+use livedrop_domain::selling::orders::{self, Order, PlaceOrder};
 use livedrop_domain::{
     AccountId, Applied, Command, DropId, Event, Idempotency, MemView, OrderId, Outcome, ProductId, Rejection, Reply,
-    Request, Timestamp, WriteBuffer, apply, codec, invariants, products,
+    Request, Timestamp, WriteBuffer, apply,
 };
 
-use livedrop_domain::state_machine::testing::{account, drop, product};
+use livedrop_domain::machine::state_machine::testing::{account, drop, product};
 
 const ADA: AccountId = AccountId::from_u128(1);
 const LAMP: ProductId = ProductId::from_u128(2);

@@ -2,14 +2,15 @@
 
 use std::cell::Cell;
 
-use livedrop_domain::batch::BatchBuilder;
-use livedrop_domain::drops::{self, ChangeStatus, ItemTerms, NewItem, Schedule, ShelfUse};
-use livedrop_domain::members::ActivateVersion;
-use livedrop_domain::scheduler::{self, Tick};
-use livedrop_domain::shelf::{self, Good};
-use livedrop_domain::state_machine::testing::{Machine, drop, product};
-use livedrop_domain::view::{Row, ScanOrder};
-use livedrop_domain::{Command, FatalError, MemView, ProductId, Request, View, WriteBuffer, apply, codec};
+use livedrop_domain::catalogue::shelf::{self, Good};
+use livedrop_domain::machine::batch::BatchBuilder;
+use livedrop_domain::machine::codec;
+use livedrop_domain::machine::scheduler::{self, Tick};
+use livedrop_domain::machine::state_machine::testing::{Machine, drop, product};
+use livedrop_domain::machine::view::{Row, ScanOrder};
+use livedrop_domain::operating::members::ActivateVersion;
+use livedrop_domain::selling::drops::{self, ChangeStatus, ItemTerms, NewItem, Schedule, ShelfUse};
+use livedrop_domain::{Command, FatalError, MemView, ProductId, Request, View, WriteBuffer, apply};
 
 const DROPS: u128 = 5_000;
 const ITEMS_PER_DROP: u128 = 20;
@@ -105,7 +106,7 @@ fn add_ended_drop(machine: &mut Machine, n: u128) {
             taken_down: None,
             postage: None,
             no_shipping: None,
-            tax_class: livedrop_domain::drops::TaxClass::Standard,
+            tax_class: livedrop_domain::selling::drops::TaxClass::Standard,
         });
         machine.run_unchecked(create).unwrap();
     }

@@ -8,9 +8,10 @@ use std::collections::BTreeMap;
 use std::path::Path;
 use std::sync::Arc;
 
-use livedrop_domain::batch::BatchBuilder;
-use livedrop_domain::members::{self, LastRestore, RestoreSource};
-use livedrop_domain::{Request, Timestamp, WriteBuffer, codec, event_log, state_machine, state_version};
+use livedrop_domain::machine::batch::BatchBuilder;
+use livedrop_domain::machine::{codec, event_log, state_machine, state_version};
+use livedrop_domain::operating::members::{self, LastRestore, RestoreSource};
+use livedrop_domain::{Request, Timestamp, WriteBuffer};
 
 use super::index::continue_after;
 use crate::directory::DataDirectory;

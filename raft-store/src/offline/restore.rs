@@ -14,10 +14,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 
 use bytes::Bytes;
-use livedrop_domain::backup_needs::{self, BackupNeeds};
-use livedrop_domain::drops::PausedDrops;
-use livedrop_domain::members::{self, LastRestore, RestoreSource};
-use livedrop_domain::{FatalError, Timestamp, View, WriteBuffer, event_log, restore_marker};
+use livedrop_domain::machine::event_log;
+use livedrop_domain::operating::backup_needs::{self, BackupNeeds};
+use livedrop_domain::operating::members::{self, LastRestore, RestoreSource};
+use livedrop_domain::operating::restore_marker;
+use livedrop_domain::selling::drops::PausedDrops;
+use livedrop_domain::{FatalError, Timestamp, View, WriteBuffer};
 
 use super::index::{INDEX_JUMP, continue_after};
 use crate::directory::RestoreInProgress;
@@ -170,7 +172,7 @@ fn rewrite_metadata(
     record.write(&mut writes);
 
     let needs = backup_needs::read(&state.rows())?;
-    let earlier_backup = livedrop_domain::backups::status(&state.rows())?.last_success;
+    let earlier_backup = livedrop_domain::operating::backups::status(&state.rows())?.last_success;
     state.write(StateChanges { writes: &writes, applied: &to, membership: Some(&membership) })?;
     state.flush()?;
     let expected = StateMetadata { applied: Some(to), membership, hash: label.hash };

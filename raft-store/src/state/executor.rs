@@ -8,9 +8,10 @@ use std::cell::{Cell, RefCell};
 use std::time::{Duration, Instant};
 
 use bytes::Bytes;
-use livedrop_domain::fault_injection::{self, Bug};
-use livedrop_domain::view::{Row, ScanOrder};
-use livedrop_domain::{Applied, FatalError, View, WriteBuffer, keys, state_machine};
+use livedrop_domain::checking::fault_injection::{self, Bug};
+use livedrop_domain::machine::view::{Row, ScanOrder};
+use livedrop_domain::machine::{keys, state_machine};
+use livedrop_domain::{Applied, FatalError, View, WriteBuffer};
 use openraft::storage::EntryResponder;
 
 use super::merged_view::MergedView;

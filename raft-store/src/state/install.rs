@@ -9,7 +9,7 @@
 use std::fs::{self, File};
 use std::time::Instant;
 
-use livedrop_domain::event_log;
+use livedrop_domain::machine::event_log;
 
 use super::database::StateDatabase;
 use super::{SharedState, StateMachine};

@@ -16,8 +16,8 @@ use std::sync::atomic::Ordering::Relaxed;
 use std::sync::{Arc, OnceLock};
 
 use foldhash::quality::RandomState;
-use livedrop_domain::fault_injection::{self, Bug};
-use livedrop_domain::keys;
+use livedrop_domain::checking::fault_injection::{self, Bug};
+use livedrop_domain::machine::keys;
 
 use super::memtable::MemTable;
 

@@ -136,7 +136,9 @@ pub fn transfer_snapshot(
 
 /// The log index and the rolling hash of the state.
 pub fn hash(store: &Store) -> (u64, [u8; 32]) {
-    let read = store.reader.read(|view| (view.index(), livedrop_domain::event_log::meta(view).expect("no fault").hash));
+    let read = store
+        .reader
+        .read(|view| (view.index(), livedrop_domain::machine::event_log::meta(view).expect("no fault").hash));
     read.expect("no fault")
 }
 

@@ -1,10 +1,11 @@
 //! Sample log entries: one that opens a shop, and any number of purchases with idempotency keys.
 
 use bytes::Bytes;
-use livedrop_domain::{OrderId, sample_entries};
+use livedrop_domain::OrderId;
+use livedrop_domain::checking::sample_entries;
 use livedrop_store::types::{Entry, EntryPayload, LeaderId, LogId, Payload};
 
-pub use livedrop_domain::sample_entries::*;
+pub use livedrop_domain::checking::sample_entries::*;
 
 pub fn log_id(term: u64, index: u64) -> LogId {
     LogId { leader_id: LeaderId { term, node_id: 1 }, index }

@@ -1,11 +1,14 @@
 //! The orders of each release keep their amounts and receipts, are entered in the journal, and can still be refunded.
 
-use livedrop_domain::earnings::Totals;
-use livedrop_domain::journal::{self, DocumentKind};
-use livedrop_domain::orders::{self, Order, Status};
-use livedrop_domain::payments::{self, Payment, Refund, RefundOutcome, ReportRefund, RequestRefund};
-use livedrop_domain::state_machine::testing::Machine;
-use livedrop_domain::{MemView, drops, invariants, names, sales};
+use livedrop_domain::MemView;
+use livedrop_domain::books::earnings::Totals;
+use livedrop_domain::books::journal::{self, DocumentKind};
+use livedrop_domain::books::payments::{self, Payment, Refund, RefundOutcome, ReportRefund, RequestRefund};
+use livedrop_domain::catalogue::names;
+use livedrop_domain::checking::invariants;
+use livedrop_domain::machine::state_machine::testing::Machine;
+use livedrop_domain::selling::orders::{self, Order, Status};
+use livedrop_domain::selling::{drops, sales};
 
 use super::{copy_of, release_archives, upgrade};
 

@@ -5,8 +5,11 @@
 use std::collections::BTreeMap;
 
 use expect_test::expect_file;
-use livedrop_domain::shelf::{self, Counts, Good};
-use livedrop_domain::{MemView, drops, keys, products};
+use livedrop_domain::MemView;
+use livedrop_domain::catalogue::products;
+use livedrop_domain::catalogue::shelf::{self, Counts, Good};
+use livedrop_domain::machine::keys;
+use livedrop_domain::selling::drops;
 
 use super::{copy_of, release_archives, upgrade, values};
 

@@ -1,7 +1,8 @@
 //! Replays the events of the room's drop in a [`Model`], which checks each hold against the rounds and the shares.
 
-use livedrop_domain::draws::{self, EntrantStatus};
-use livedrop_domain::{Event, FatalError, OrderId, View, drops, orders, waitlist};
+use livedrop_domain::selling::draws::{self, EntrantStatus};
+use livedrop_domain::selling::{drops, orders, waitlist};
+use livedrop_domain::{Event, FatalError, OrderId, View};
 
 use super::model::{Hold, Model};
 use super::{CROWD, ROOM, SKUS, is_in_crowd};

@@ -5,8 +5,8 @@
 
 use std::collections::BTreeMap;
 
-use livedrop_domain::claims::Digest;
-use livedrop_domain::draws::Entrant;
+use livedrop_domain::selling::claims::Digest;
+use livedrop_domain::selling::draws::Entrant;
 use livedrop_domain::{AccountId, OrderId};
 
 use super::{SITE, sources_of};

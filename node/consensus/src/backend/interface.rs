@@ -2,7 +2,7 @@
 
 use futures_util::FutureExt;
 use futures_util::future::BoxFuture;
-use livedrop_domain::event_log::{self, EntryRecord, Meta};
+use livedrop_domain::machine::event_log::{self, EntryRecord, Meta};
 use livedrop_domain::{FatalError, Feature, OperatorIdentity, Outcome, Request, Timestamp, TypedCommand, View};
 use livedrop_proto::rest::admin::{Happened, Member, NodeStatus};
 use livedrop_proto::rest::cluster::Cluster;

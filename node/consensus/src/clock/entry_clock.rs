@@ -4,7 +4,7 @@ use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Instant;
 
 use livedrop_domain::Timestamp;
-use livedrop_domain::batch::BatchBuilder;
+use livedrop_domain::machine::batch::BatchBuilder;
 use livedrop_store::Reader;
 
 use super::NodeClock;

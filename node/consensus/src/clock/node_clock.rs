@@ -8,8 +8,9 @@ use std::time::{Duration, Instant};
 use futures_util::StreamExt;
 use futures_util::future::BoxFuture;
 use futures_util::stream::FuturesUnordered;
-use livedrop_domain::fault_injection::{self, Bug};
-use livedrop_domain::{DAY_MS, FatalError, HOUR_MS, MINUTE_MS, Timestamp, event_log, scheduler};
+use livedrop_domain::checking::fault_injection::{self, Bug};
+use livedrop_domain::machine::{event_log, scheduler};
+use livedrop_domain::{DAY_MS, FatalError, HOUR_MS, MINUTE_MS, Timestamp};
 use livedrop_store::Reader;
 use tokio_util::sync::CancellationToken;
 

@@ -1,9 +1,10 @@
-//! Measures for how long no entry was applied, which is how [outages](livedrop_domain::outages) are found.
+//! Measures for how long no entry was applied, which is how [outages](livedrop_domain::selling::outages) are found.
 
 use std::time::Instant;
 
-use livedrop_domain::outages::SILENCE_MS;
-use livedrop_domain::{FatalError, Feature, Timestamp, View, event_log};
+use livedrop_domain::machine::event_log;
+use livedrop_domain::selling::outages::SILENCE_MS;
+use livedrop_domain::{FatalError, Feature, Timestamp, View};
 
 /// A node's time has jumped if it gains more than this on the monotonic clock between two readings.
 const GAIN_MAX_MS: u64 = 1_000;
@@ -54,7 +55,7 @@ impl Silence {
 mod tests {
     use std::time::Duration;
 
-    use livedrop_domain::state_machine::testing::Machine;
+    use livedrop_domain::machine::state_machine::testing::Machine;
 
     use super::*;
 

@@ -3,11 +3,14 @@
 use std::time::{Duration, Instant};
 
 use futures_util::future::BoxFuture;
-use livedrop_domain::scheduler::{
+use livedrop_domain::machine::event_log;
+use livedrop_domain::machine::scheduler::{
     LeaderClock, REWIND_MIN_MS, Retention, Tick, audit_trail_needs_trim, deletion_time, event_log_needs_trim,
     is_draw_due, is_due_besides_draws, needs_backfill, needs_clock,
 };
-use livedrop_domain::{Command, FatalError, Request, Timestamp, drops, event_log, members, outages};
+use livedrop_domain::operating::members;
+use livedrop_domain::selling::{drops, outages};
+use livedrop_domain::{Command, FatalError, Request, Timestamp};
 use livedrop_store::{ReadView, Reader};
 use tokio_util::sync::CancellationToken;
 

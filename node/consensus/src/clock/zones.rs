@@ -5,8 +5,9 @@ use std::collections::BTreeSet;
 use jiff::ToSpan;
 use jiff::civil::date;
 use jiff::tz::TimeZone;
-use livedrop_domain::journal::{self, OFFSETS_MAX, Offset, SetZone};
-use livedrop_domain::{FatalError, Request, Timestamp, View, drops};
+use livedrop_domain::books::journal::{self, OFFSETS_MAX, Offset, SetZone};
+use livedrop_domain::selling::drops;
+use livedrop_domain::{FatalError, Request, Timestamp, View};
 use livedrop_proto::input::find_time_zone;
 use livedrop_store::Reader;
 

@@ -3,7 +3,7 @@
 use std::time::{Duration, Instant};
 
 use livedrop_domain::OperatorIdentity;
-use livedrop_domain::members::{INVITATION_TTL_MAX_MS, invitations};
+use livedrop_domain::operating::members::{INVITATION_TTL_MAX_MS, invitations};
 use livedrop_proto::operate as pb;
 use tonic::Status;
 

@@ -1,7 +1,8 @@
 //! Proposes membership commands and maps their rejections to gRPC statuses.
 
-use livedrop_domain::members::Rejection;
-use livedrop_domain::{OperatorIdentity, Rejection as AnyRejection, Request, TypedCommand, backups};
+use livedrop_domain::operating::backups;
+use livedrop_domain::operating::members::Rejection;
+use livedrop_domain::{OperatorIdentity, Rejection as AnyRejection, Request, TypedCommand};
 use tonic::Status;
 
 use super::Members;

@@ -6,7 +6,7 @@ use std::str::FromStr;
 use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 use livedrop_domain::OperatorIdentity;
-use livedrop_domain::members::{INVITATION_TTL_MAX_MS, Invite, SECRET_BYTES};
+use livedrop_domain::operating::members::{INVITATION_TTL_MAX_MS, Invite, SECRET_BYTES};
 use livedrop_proto::operate as pb;
 use tonic::Status;
 

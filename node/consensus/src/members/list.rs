@@ -1,6 +1,6 @@
 //! Lists all members as the leader sees them.
 
-use livedrop_domain::members;
+use livedrop_domain::operating::members;
 use livedrop_proto::operate as pb;
 use tonic::Status;
 

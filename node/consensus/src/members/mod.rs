@@ -10,7 +10,7 @@
 //! ```
 //!
 //! Only one membership change runs at a time ([`lock`]); waiting for a new node does not count as one. The state
-//! machine assigns ids and records who joins and leaves (`livedrop_domain::members`); consensus determines who votes.
+//! machine assigns ids and records who joins and leaves (`livedrop_domain::operating::members`); consensus determines who votes.
 
 mod add;
 mod commands;
@@ -31,7 +31,8 @@ mod transfer;
 use std::sync::Arc;
 use std::time::Duration;
 
-use livedrop_domain::{FatalError, OperatorIdentity, View, backups, members};
+use livedrop_domain::operating::{backups, members};
+use livedrop_domain::{FatalError, OperatorIdentity, View};
 use livedrop_proto::{join, operate as pb};
 use livedrop_store::Reader;
 use tokio::time::Instant;

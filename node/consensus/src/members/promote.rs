@@ -3,7 +3,7 @@
 use std::time::{Duration, Instant};
 
 use livedrop_domain::OperatorIdentity;
-use livedrop_domain::members::Promote;
+use livedrop_domain::operating::members::Promote;
 use tonic::Status;
 
 use super::commands::propose;

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use futures_util::future::BoxFuture;
-use livedrop_domain::members::all;
+use livedrop_domain::operating::members::all;
 use tokio_util::sync::CancellationToken;
 use tonic::Status;
 

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use livedrop_domain::members::{Register, Rejection, invitation};
+use livedrop_domain::operating::members::{Register, Rejection, invitation};
 use livedrop_proto::join as pb;
 use livedrop_store::types::Member;
 use tonic::Status;

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use futures_util::future::BoxFuture;
-use livedrop_domain::members;
+use livedrop_domain::operating::members;
 use livedrop_store::Reader;
 use tokio_util::sync::CancellationToken;
 

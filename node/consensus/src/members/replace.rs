@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use livedrop_domain::OperatorIdentity;
-use livedrop_domain::members::Promote;
+use livedrop_domain::operating::members::Promote;
 use livedrop_proto::operate as pb;
 use tonic::Status;
 

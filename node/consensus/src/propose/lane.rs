@@ -1,6 +1,9 @@
 //! Decides which commands go first when not all fit into a batch.
 
-use livedrop_domain::{Command, DropId, accounts, draws, orders, payments, shipping, waitlist};
+use livedrop_domain::books::payments;
+use livedrop_domain::people::accounts;
+use livedrop_domain::selling::{draws, orders, shipping, waitlist};
+use livedrop_domain::{Command, DropId};
 
 /// Where a command waits. Within a lane, commands keep their order.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]

@@ -12,8 +12,8 @@ use std::time::Duration;
 
 use bytes::Bytes;
 use livedrop_domain::Outcome;
-use livedrop_domain::batch::BatchBuilder;
-use livedrop_domain::fault_injection::{self, Bug};
+use livedrop_domain::checking::fault_injection::{self, Bug};
+use livedrop_domain::machine::batch::BatchBuilder;
 use metrics::Counter;
 use tokio::runtime::Handle;
 use tokio::sync::watch;

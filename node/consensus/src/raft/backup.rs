@@ -5,7 +5,8 @@
 
 use std::time::Duration;
 
-use livedrop_domain::{backup_needs, shipping};
+use livedrop_domain::operating::backup_needs;
+use livedrop_domain::selling::shipping;
 use livedrop_proto::backup as pb;
 use livedrop_proto::backup_file::{Encoder, FIRST_KEY_DAY_HEADER, FORMAT, Manifest, Needs};
 use livedrop_store::types::{Raft, Snapshot};

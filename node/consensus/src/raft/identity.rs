@@ -7,7 +7,7 @@
 
 use std::sync::Arc;
 
-use livedrop_domain::members;
+use livedrop_domain::operating::members;
 use tonic::metadata::{Ascii, MetadataMap, MetadataValue};
 use tonic::service::Interceptor;
 use tonic::{Code, Request, Status};

@@ -11,7 +11,7 @@ use std::time::Duration;
 
 use futures_util::StreamExt;
 use futures_util::stream::FuturesUnordered;
-use livedrop_domain::members::EVICTED;
+use livedrop_domain::operating::members::EVICTED;
 use livedrop_proto::admin as pb;
 use livedrop_store::types::Member;
 use tonic::Code;

@@ -8,7 +8,10 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use futures_util::future::{BoxFuture, join_all};
-use livedrop_domain::{FatalError, View, event_log, members, orders};
+use livedrop_domain::machine::event_log;
+use livedrop_domain::operating::members;
+use livedrop_domain::selling::orders;
+use livedrop_domain::{FatalError, View};
 use livedrop_proto::admin as pb;
 use livedrop_store::types::LogId;
 use openraft::async_runtime::watch::WatchReceiver;

@@ -8,7 +8,7 @@
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
-use livedrop_domain::members;
+use livedrop_domain::operating::members;
 use openraft::async_runtime::watch::WatchReceiver;
 use tokio::sync::watch;
 use tonic::Status;

@@ -13,7 +13,7 @@ use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
 use futures_util::{Stream, StreamExt, stream};
-use livedrop_domain::fault_injection::{self, Bug};
+use livedrop_domain::checking::fault_injection::{self, Bug};
 use livedrop_proto::raft as pb;
 use livedrop_proto::raft::raft_client::RaftClient;
 use livedrop_store::SnapshotHandle;

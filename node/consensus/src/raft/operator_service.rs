@@ -4,7 +4,7 @@ use std::pin::Pin;
 use std::sync::Arc;
 
 use futures_util::{Stream, StreamExt};
-use livedrop_domain::backups;
+use livedrop_domain::operating::backups;
 use livedrop_proto::operate as pb;
 use livedrop_proto::operate::operate_client::OperateClient;
 use tokio::sync::mpsc;

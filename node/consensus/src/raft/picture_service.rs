@@ -7,7 +7,7 @@ use bytes::Bytes;
 use futures_util::FutureExt;
 use futures_util::future::BoxFuture;
 use livedrop_domain::PictureId;
-use livedrop_domain::pictures::{self, PictureState};
+use livedrop_domain::catalogue::pictures::{self, PictureState};
 use livedrop_proto::{admin as pb, backup as backup_pb};
 use livedrop_store::{Reader, run_blocking};
 use tokio::sync::mpsc;

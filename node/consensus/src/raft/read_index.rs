@@ -14,7 +14,7 @@ use std::future::Future;
 use std::sync::Arc;
 use std::time::Duration;
 
-use livedrop_domain::fault_injection::{self, Bug};
+use livedrop_domain::checking::fault_injection::{self, Bug};
 use livedrop_proto::raft as pb;
 use livedrop_store::types::Raft;
 use openraft::LinearizerOption;

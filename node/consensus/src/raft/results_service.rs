@@ -1,7 +1,7 @@
 //! Receives the results of scheduled backups. It is at the peer port, so that the job's certificate is sufficient.
 
 use livedrop_domain::Timestamp;
-use livedrop_domain::backups::Record;
+use livedrop_domain::operating::backups::Record;
 use livedrop_proto::results as pb;
 use tonic::{Request, Response, Status};
 

@@ -6,7 +6,7 @@
 use std::sync::{MutexGuard, PoisonError};
 use std::time::Duration;
 
-use livedrop_domain::fault_injection::{self, Bug};
+use livedrop_domain::checking::fault_injection::{self, Bug};
 use tokio::time::{Instant, sleep};
 
 use super::consensus::Consensus;

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use futures_util::future::{BoxFuture, join_all};
-use livedrop_domain::members;
+use livedrop_domain::operating::members;
 use livedrop_proto::tickets as pb;
 use livedrop_store::Reader;
 use tokio_util::sync::CancellationToken;

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use livedrop_config::{ConfigErrors, NodeConfig};
-use livedrop_domain::members as known;
+use livedrop_domain::operating::members as known;
 
 use livedrop_consensus::raft::{self, PeerServices};
 use livedrop_consensus::tls::{HttpTls, PeerTls};

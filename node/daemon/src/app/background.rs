@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use anyhow::Context;
 use livedrop_config::NodeConfig;
-use livedrop_domain::shipping;
+use livedrop_domain::selling::shipping;
 use livedrop_store::Reader;
 use tokio::runtime::{Builder, Runtime};
 use tokio_util::sync::CancellationToken;

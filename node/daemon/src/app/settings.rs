@@ -9,8 +9,8 @@ use std::{fs, io};
 use anyhow::Context;
 use jiff::tz::TimeZone;
 use livedrop_config::{ConfigError, ConfigErrors, NodeConfig, Origin, PaymentGateway};
-use livedrop_domain::accounts::TOKEN_LIFETIME_MAX_MS;
-use livedrop_domain::scheduler::Retention;
+use livedrop_domain::machine::scheduler::Retention;
+use livedrop_domain::people::accounts::TOKEN_LIFETIME_MAX_MS;
 use livedrop_proto::input::find_time_zone;
 use livedrop_store::types::Member;
 

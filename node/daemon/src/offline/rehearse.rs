@@ -18,7 +18,7 @@ use anyhow::{Context, bail, ensure};
 use livedrop_config::NodeConfig;
 use livedrop_consensus::backend::{Backend, read_state};
 use livedrop_consensus::{clock, resources};
-use livedrop_domain::backup_contents::{self, BackupContents};
+use livedrop_domain::operating::backup_contents::{self, BackupContents};
 use livedrop_http::rest::OPERATOR_TOKEN_FILE;
 use livedrop_proto::backup_file::{self, Manifest};
 use livedrop_schema::format;

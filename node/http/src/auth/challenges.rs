@@ -92,7 +92,7 @@ fn keyed_hash(secret: &[u8; 32], purpose: Purpose, epoch: Option<u64>, content: 
 
 #[cfg(test)]
 mod tests {
-    use livedrop_domain::accounts::SigningKey;
+    use livedrop_domain::people::accounts::SigningKey;
 
     use super::super::generate_signing_key;
     use super::*;

@@ -6,7 +6,7 @@ use aws_lc_rs::signature::{Ed25519KeyPair, KeyPair};
 use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 use jsonwebtoken::{DecodingKey, EncodingKey};
-use livedrop_domain::accounts::SigningKey;
+use livedrop_domain::people::accounts::SigningKey;
 
 use super::RefreshToken;
 

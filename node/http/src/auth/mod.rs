@@ -29,8 +29,9 @@ pub mod webauthn;
 use std::sync::Arc;
 
 use arc_swap::ArcSwap;
-use livedrop_domain::accounts::{Right, Role, SigningKey};
-use livedrop_domain::{AccountId, Event, FatalError, SessionId, Timestamp, View, accounts};
+use livedrop_domain::people::accounts;
+use livedrop_domain::people::accounts::{Right, Role, SigningKey};
+use livedrop_domain::{AccountId, Event, FatalError, SessionId, Timestamp, View};
 
 pub use api_key::ApiKeyToken;
 pub use challenges::{Purpose, subject_of};

@@ -122,7 +122,7 @@ fn generation_slot(generations: &[AtomicU32], id: [u8; 16]) -> &AtomicU32 {
 
 #[cfg(test)]
 mod tests {
-    use livedrop_domain::accounts::Role;
+    use livedrop_domain::people::accounts::Role;
 
     use super::*;
 

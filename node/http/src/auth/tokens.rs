@@ -2,7 +2,7 @@
 //! 8725).
 
 use jsonwebtoken::{Algorithm, Header, Validation};
-use livedrop_domain::accounts::Role;
+use livedrop_domain::people::accounts::Role;
 use livedrop_domain::{AccountId, SessionId, Timestamp};
 use serde::{Deserialize, Serialize};
 

@@ -5,7 +5,7 @@ use data_encoding::BASE32_NOPAD;
 use livedrop_domain::Timestamp;
 use url::form_urlencoded::byte_serialize;
 
-const STEP_MS: u64 = livedrop_domain::accounts::Totp::STEP_MS;
+const STEP_MS: u64 = livedrop_domain::people::accounts::Totp::STEP_MS;
 
 /// # Panics
 ///

@@ -4,8 +4,10 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use bytes::Bytes;
-use livedrop_domain::notifications::Kind;
-use livedrop_domain::{AccountId, FatalError, restore_marker, shipping};
+use livedrop_domain::notifying::notifications::Kind;
+use livedrop_domain::operating::restore_marker;
+use livedrop_domain::selling::shipping;
+use livedrop_domain::{AccountId, FatalError};
 
 use super::Position;
 use super::entry::{Entry, committed_events_from};

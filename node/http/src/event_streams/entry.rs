@@ -6,7 +6,7 @@ use std::time::Instant;
 
 use bytes::Bytes;
 use livedrop_domain::Event;
-use livedrop_domain::event_log::EntryRecord;
+use livedrop_domain::machine::event_log::EntryRecord;
 use livedrop_store::CommittedEvents;
 
 use super::{Position, frame};

@@ -6,8 +6,10 @@
 
 use std::collections::BTreeMap;
 
-use livedrop_domain::notifications::{self, Kind};
-use livedrop_domain::{AccountId, DropId, FatalError, View, accounts, follows, shipping};
+use livedrop_domain::notifying::notifications::{self, Kind};
+use livedrop_domain::people::{accounts, follows};
+use livedrop_domain::selling::shipping;
+use livedrop_domain::{AccountId, DropId, FatalError, View};
 
 use livedrop_consensus::backend::{Backend, read_state};
 

@@ -3,7 +3,7 @@
 //! Every data line is JSON, which contains no line breaks, so user text cannot end a frame early.
 
 use bytes::Bytes;
-use livedrop_domain::drops::Stock;
+use livedrop_domain::selling::drops::Stock;
 use livedrop_domain::{DropId, Event, Timestamp};
 use serde_json::{Value, json};
 
@@ -66,7 +66,7 @@ fn with_id(id: &str, kind: &str, data: &Value) -> Bytes {
 
 #[cfg(test)]
 mod tests {
-    use livedrop_domain::drops::{Event as DropEvent, Item};
+    use livedrop_domain::selling::drops::{Event as DropEvent, Item};
     use livedrop_domain::{AccountId, DropId};
 
     use super::*;

@@ -5,7 +5,9 @@ use std::net::IpAddr;
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard};
 
-use livedrop_domain::{FatalError, View, event_log, restore_marker};
+use livedrop_domain::machine::event_log;
+use livedrop_domain::operating::restore_marker;
+use livedrop_domain::{FatalError, View};
 use tokio::sync::{Notify, Semaphore, oneshot};
 use tokio::time::Instant;
 

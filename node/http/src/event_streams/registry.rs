@@ -5,7 +5,7 @@ use std::net::IpAddr;
 use std::sync::Arc;
 
 use bytes::Bytes;
-use livedrop_domain::drops::Stock;
+use livedrop_domain::selling::drops::Stock;
 use livedrop_domain::{AccountId, DropId, SessionId};
 use tokio::time::Instant;
 

@@ -57,7 +57,8 @@ impl Ring {
 mod tests {
     use std::time::Instant;
 
-    use livedrop_domain::{AccountId, DropId, Timestamp, drops};
+    use livedrop_domain::selling::drops;
+    use livedrop_domain::{AccountId, DropId, Timestamp};
     use livedrop_store::CommittedEvents;
 
     use super::*;

@@ -5,9 +5,9 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use futures_util::future::BoxFuture;
-use livedrop_domain::accounts::Event as AccountEvent;
-use livedrop_domain::notifications::Kind;
-use livedrop_domain::sellers::{Event as SellerEvent, Subject};
+use livedrop_domain::notifying::notifications::Kind;
+use livedrop_domain::people::accounts::Event as AccountEvent;
+use livedrop_domain::people::sellers::{Event as SellerEvent, Subject};
 use livedrop_domain::{AccountId, DropId, Event, FatalError};
 use livedrop_store::{CommittedEvents, EventReceiver};
 use tokio::sync::broadcast::error::RecvError;

@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use bytes::Bytes;
 use livedrop_domain::DropId;
-use livedrop_domain::drops::{self, Stock};
+use livedrop_domain::selling::drops::{self, Stock};
 use tokio::time::Instant;
 
 use super::frame;
@@ -126,7 +126,7 @@ impl Hub {
 
 #[cfg(test)]
 mod tests {
-    use livedrop_domain::drops::Item;
+    use livedrop_domain::selling::drops::Item;
 
     use super::*;
 

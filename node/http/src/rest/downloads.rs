@@ -16,7 +16,7 @@ use http::header::{ACCEPT, CONTENT_DISPOSITION, CONTENT_TYPE};
 use http::{HeaderMap, HeaderValue};
 use jiff::tz::TimeZone;
 use livedrop_consensus::backend::read_state;
-use livedrop_domain::journal;
+use livedrop_domain::books::journal;
 use livedrop_proto::input::find_time_zone;
 use livedrop_proto::rest::WORKBOOK_MEDIA_TYPE;
 use tokio::runtime::Handle;

@@ -15,8 +15,12 @@ use livedrop_bridge::engine::{
     PickState, Picks, Reply, RunningCart, SignedIn, UnpaidOrder,
 };
 use livedrop_consensus::backend::{Versioned, read_state};
-use livedrop_domain::drops::{self, Drop, Phase};
-use livedrop_domain::{AccountId, DropId, FatalError, View, accounts, follows, messaging, orders, pictures};
+use livedrop_domain::catalogue::pictures;
+use livedrop_domain::notifying::messaging;
+use livedrop_domain::people::{accounts, follows};
+use livedrop_domain::selling::drops::{self, Drop, Phase};
+use livedrop_domain::selling::orders;
+use livedrop_domain::{AccountId, DropId, FatalError, View};
 use livedrop_proto::rest::models;
 use livedrop_proto::rest::orders::PlaceOrder;
 use livedrop_schema::format;

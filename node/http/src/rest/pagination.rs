@@ -54,7 +54,7 @@ cursor_for_id!(
     livedrop_domain::ReportId = b'R',
 );
 
-impl Cursor for livedrop_domain::orders::Position {
+impl Cursor for livedrop_domain::selling::orders::Position {
     const KIND: u8 = b'i';
 
     fn to_bytes(&self) -> Vec<u8> {
@@ -207,7 +207,7 @@ pub fn next_link(uri: &Uri, cursor: &str) -> String {
 
 #[cfg(test)]
 mod tests {
-    use livedrop_domain::orders::Position;
+    use livedrop_domain::selling::orders::Position;
     use livedrop_domain::{DropId, OrderId};
 
     use super::*;

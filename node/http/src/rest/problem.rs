@@ -4,10 +4,12 @@ use axum::body::Body;
 use axum::response::{IntoResponse, Response};
 use http::{HeaderMap, HeaderName, HeaderValue, header};
 use livedrop_consensus::telemetry::LogBudget;
-use livedrop_domain::{
-    FatalError, Rejection, Timestamp, UnexpectedReply, accounts, draws, drops, follows, messaging, notifications,
-    orders, payments, pictures, products, profiles, seller_details, shipping, waitlist, webhooks,
-};
+use livedrop_domain::books::payments;
+use livedrop_domain::catalogue::{pictures, products};
+use livedrop_domain::notifying::{messaging, notifications, webhooks};
+use livedrop_domain::people::{accounts, follows, profiles, seller_details};
+use livedrop_domain::selling::{draws, drops, orders, shipping, waitlist};
+use livedrop_domain::{FatalError, Rejection, Timestamp, UnexpectedReply};
 use livedrop_proto::input::InputError;
 use livedrop_proto::rest;
 use livedrop_proto::rest::problem::{FieldError, MEDIA_TYPE};
@@ -385,11 +387,11 @@ impl From<Rejection> for Problem {
             Rejection::Profiles(profiles::Rejection::PictureNotFound) => picture_not_found("/picture"),
             Rejection::Profiles(profiles::Rejection::BannerNotFound) => picture_not_found("/banner"),
             Rejection::SellerDetails(seller_details::Rejection::BadField) => out_of_range(),
-            Rejection::DropDefaults(livedrop_domain::drop_defaults::Rejection::BadField) => out_of_range(),
+            Rejection::DropDefaults(livedrop_domain::selling::drop_defaults::Rejection::BadField) => out_of_range(),
             Rejection::Notifications(notifications::Rejection::BadField) => {
                 Problem::field("/muted_creators", list_of(notifications::MUTED_MAX))
             }
-            Rejection::Sandbox(livedrop_domain::sandbox::Rejection::WrongStatus { .. }) => {
+            Rejection::Sandbox(livedrop_domain::books::sandbox::Rejection::WrongStatus { .. }) => {
                 Problem::new(&error_codes::WRONG_STATUS, text("bank-decided"))
             }
             Rejection::Sandbox(_) => {

@@ -8,9 +8,9 @@ use std::net::{IpAddr, Ipv4Addr, Ipv6Addr};
 
 use livedrop_config::{IpNetwork, Limits};
 use livedrop_consensus::backend::read_state;
-use livedrop_domain::accounts::{self, Account};
-use livedrop_domain::claims::{self, Sources};
-use livedrop_domain::drops::{self, Phase, ShareRule};
+use livedrop_domain::people::accounts::{self, Account};
+use livedrop_domain::selling::claims::{self, Sources};
+use livedrop_domain::selling::drops::{self, Phase, ShareRule};
 use livedrop_domain::{AccountId, DropId, FatalError, Timestamp, View};
 use quick_cache::sync::Cache;
 

@@ -2,7 +2,7 @@
 //! not exist.
 
 use http::{HeaderMap, HeaderValue, header};
-use livedrop_domain::accounts::{Right, Role};
+use livedrop_domain::people::accounts::{Right, Role};
 use livedrop_domain::{AccountId, FatalError};
 
 use super::AppState;

@@ -18,7 +18,7 @@ use axum::response::{IntoResponse, Response};
 use futures_util::StreamExt;
 use http::{HeaderValue, Method, header};
 use livedrop_bridge::{DemoAccount, ExistingDemoAccounts, ForwardedExtensions, OffersGuests};
-use livedrop_domain::accounts;
+use livedrop_domain::people::accounts;
 use livedrop_proto::rest::events::MEDIA_TYPE;
 
 use super::AppState;

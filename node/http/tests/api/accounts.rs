@@ -4,7 +4,7 @@ use std::net::Ipv4Addr;
 use std::sync::Arc;
 
 use livedrop_domain::AccountId;
-use livedrop_domain::accounts::{Command, Register, Role};
+use livedrop_domain::people::accounts::{Command, Register, Role};
 use livedrop_http::auth::WaitLimit;
 use serde_json::{Value, json};
 

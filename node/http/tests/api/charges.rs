@@ -5,7 +5,7 @@ use std::sync::Arc;
 use axum::routing::get;
 use axum::{Json, Router};
 use livedrop_domain::OrderId;
-use livedrop_domain::payments::{Command, Gateway, Outcome, Report};
+use livedrop_domain::books::payments::{Command, Gateway, Outcome, Report};
 use livedrop_http::rest::Parts;
 use livedrop_payments::stripe::{Settings, Stripe};
 use livedrop_testing::FakeBackend;

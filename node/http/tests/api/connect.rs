@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use livedrop_config::{Flags, NodeConfig};
 use livedrop_consensus::backend::read_state;
-use livedrop_domain::payments as domain_payments;
+use livedrop_domain::books::payments as domain_payments;
 use livedrop_http::event_streams;
 use livedrop_http::rest::Parts;
 use livedrop_testing::FakeBackend;
@@ -110,7 +110,7 @@ async fn only_the_owner_of_a_drop_has_the_account_read_again_by_resuming() {
     let account = shop.review("restricted").await["account"].take();
     let checked_at = || {
         let id = account["id"].as_str().unwrap();
-        let read = read_state(&*shop.node.backend, |view| livedrop_domain::connect::account(view, id));
+        let read = read_state(&*shop.node.backend, |view| livedrop_domain::books::connect::account(view, id));
         read.unwrap().value.unwrap().checked_at
     };
     let before = checked_at();

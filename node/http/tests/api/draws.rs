@@ -1,7 +1,7 @@
 //! Tests of draws: entries, the file, the beacon and the places.
 
-use livedrop_domain::accounts::{self, Role};
-use livedrop_domain::draws::{Command, Enter};
+use livedrop_domain::people::accounts::{self, Role};
+use livedrop_domain::selling::draws::{Command, Enter};
 use livedrop_domain::{DropId, OrderId};
 use livedrop_proto::beacon::{self, DEMO_SECRET};
 use livedrop_proto::proof;

@@ -1,7 +1,7 @@
 //! Tests of earnings and payouts, with the payment worker and the sandbox gateway.
 
-use livedrop_domain::members;
-use livedrop_domain::payments::{self, Gateway, GatewayMode, Outcome, PaymentTerms, SettingSource};
+use livedrop_domain::books::payments::{self, Gateway, GatewayMode, Outcome, PaymentTerms, SettingSource};
+use livedrop_domain::operating::members;
 use serde_json::{Value, json};
 
 use crate::fixture::{OPERATOR_TOKEN, Shop, TestResponse, items, lanterns};

@@ -1,7 +1,8 @@
 //! Tests of waiting rooms and choices: the options of a drop, entries, places and statistics.
 
 use livedrop_consensus::backend::read_state;
-use livedrop_domain::{AliasId, MINUTE_MS, draws};
+use livedrop_domain::selling::draws;
+use livedrop_domain::{AliasId, MINUTE_MS};
 use livedrop_schema::format;
 use serde_json::{Value, json};
 

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use livedrop_consensus::backend::Backend;
-use livedrop_domain::follows;
+use livedrop_domain::people::follows;
 use livedrop_http::event_streams;
 use livedrop_testing::FakeBackend;
 use serde_json::{Value, json};

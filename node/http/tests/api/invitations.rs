@@ -1,7 +1,7 @@
 //! Tests of invitations to follow a creator.
 
-use livedrop_domain::messaging::{BATCH_MAX, Command, INVITATIONS_MAX, Invite, Kind, NewInvitation};
-use livedrop_domain::shipping::SealedAddress;
+use livedrop_domain::notifying::messaging::{BATCH_MAX, Command, INVITATIONS_MAX, Invite, Kind, NewInvitation};
+use livedrop_domain::selling::shipping::SealedAddress;
 use livedrop_domain::{InvitationId, MailId};
 use serde_json::{Value, json};
 
@@ -196,7 +196,7 @@ async fn the_relay_reports_bounces_with_a_password_of_its_own() {
     let fan = other.account("fan", "buyer").await;
     let creator = other.account("mira", "creator").await;
     let (streams, gateway) =
-        (livedrop_http::event_streams::Settings::default(), livedrop_domain::payments::Gateway::Sandbox);
+        (livedrop_http::event_streams::Settings::default(), livedrop_domain::books::payments::Gateway::Sandbox);
     let node =
         Node::with_gateway(other.backend.clone(), streams, caller_limits(), (gateway, None), open(SECRET).unwrap());
 
@@ -215,7 +215,7 @@ async fn the_relay_reports_bounces_with_a_password_of_its_own() {
     send(&node, SECRET, &json!({"hello": 1})).await.expect_problem(400, "bad_request");
 
     let fan_id = id_of(&other, &fan).await;
-    other.backend.execute(livedrop_domain::accounts::VerifyEmail { account_id: fan_id.parse().unwrap() });
+    other.backend.execute(livedrop_domain::people::accounts::VerifyEmail { account_id: fan_id.parse().unwrap() });
     let share = format!("/v1/me/email_shares/{}", id_of(&other, &creator).await);
     for is_suppressed in [true, false] {
         let change = json!({"RecordType": "SubscriptionChange", "Recipient": "Fan@example.com", "SuppressSending": is_suppressed});

@@ -5,7 +5,7 @@ use std::io::{Cursor, read_to_string};
 use http_body_util::BodyExt;
 use livedrop_consensus::backend::Backend;
 use livedrop_domain::DAY_MS;
-use livedrop_domain::scheduler::{LeaderClock, Tick};
+use livedrop_domain::machine::scheduler::{LeaderClock, Tick};
 use livedrop_proto::rest::WORKBOOK_MEDIA_TYPE;
 use serde_json::{Value, json};
 

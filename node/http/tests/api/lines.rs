@@ -1,6 +1,6 @@
 //! Tests of orders with several lines, and of orders that share a parcel.
 
-use livedrop_domain::payments::{Dispute, ReportDispute};
+use livedrop_domain::books::payments::{Dispute, ReportDispute};
 use serde_json::{Value, json};
 
 use crate::fixture::{Shop, TestResponse, euros};

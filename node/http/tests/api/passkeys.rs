@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
-use livedrop_domain::accounts::PASSKEYS_MAX;
+use livedrop_domain::people::accounts::PASSKEYS_MAX;
 use livedrop_testing::authenticators::{Device, PRESENT, VERIFIED};
 use livedrop_workers::mail::links::Purpose;
 use serde_json::{Value, json};

@@ -63,7 +63,7 @@ async fn entrants_get_their_picks_in_one_order_and_choose_again_before_latecomer
     assert!(refused.has("retry-after"));
     refused.expect_problem(409, "entrants_first");
     assert_eq!(shop.wait_for(&drop, &latecomer, picks(&["vase"])).await.expect(200).json()["status"], "waiting");
-    shop.node.backend.advance(livedrop_domain::drops::HEAD_START_MS);
+    shop.node.backend.advance(livedrop_domain::selling::drops::HEAD_START_MS);
     assert_eq!(skus(&shop.own_orders(&latecomer).await[0]["lines"]), ["vase"]);
     assert_eq!(shop.read_drop(&drop, "", &shop.creator).await.json().get("entrants_first_until"), None);
 }

@@ -6,7 +6,7 @@ use axum::body::Body;
 use bytes::Bytes;
 use futures_util::FutureExt;
 use futures_util::stream::{self, StreamExt};
-use livedrop_domain::pictures::{Add, Command, PictureFile};
+use livedrop_domain::catalogue::pictures::{Add, Command, PictureFile};
 use livedrop_domain::{AccountId, PictureId};
 use livedrop_proto::rest::pictures::{UPLOAD_MAX, WIDTHS};
 use serde_json::{Value, json};

@@ -69,8 +69,9 @@ async fn a_new_creator_has_no_defaults_and_finds_their_products() {
 #[tokio::test]
 async fn own_products_are_searched_in_pages() {
     let (node, ada) = node_with_creator().await;
-    node.backend
-        .execute(livedrop_domain::Command::Scheduler(livedrop_domain::scheduler::Tick::new(100).with_backfill()));
+    node.backend.execute(livedrop_domain::Command::Scheduler(
+        livedrop_domain::machine::scheduler::Tick::new(100).with_backfill(),
+    ));
     for (name, is_draft) in [("Tee", true), ("Teapot", false), ("Mug", false), ("Tea towel", true)] {
         add_product(&node, &ada, name, is_draft).await;
     }

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use base64::Engine;
 use base64::engine::general_purpose::{STANDARD_NO_PAD, URL_SAFE_NO_PAD};
 use livedrop_consensus::backend::read_state;
-use livedrop_domain::orders;
+use livedrop_domain::selling::orders;
 use livedrop_proto::proof;
 use livedrop_schema::format;
 use serde_json::{Value, json};

@@ -4,7 +4,7 @@ use std::net::SocketAddr;
 use std::sync::Arc;
 
 use livedrop_consensus::propose::ProposeError;
-use livedrop_domain::https::{Record, SealedKey, Step, Target};
+use livedrop_domain::operating::https::{Record, SealedKey, Step, Target};
 use livedrop_http::rest::server::{Port, Timeouts, serve};
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::{TcpListener, TcpStream};

@@ -3,13 +3,14 @@
 use std::collections::BTreeMap;
 
 use livedrop_config::NodeConfig;
-use livedrop_domain::{
-    accounts, creator_messages, draws, follows, messaging, notifications, orders, payments, pictures, sellers,
-    shipping, waitlist, webhooks,
-};
+use livedrop_domain::books::payments;
+use livedrop_domain::catalogue::pictures;
+use livedrop_domain::notifying::{creator_messages, messaging, notifications, webhooks};
+use livedrop_domain::people::{accounts, follows, sellers};
+use livedrop_domain::selling::{draws, orders, shipping, waitlist};
 use livedrop_http::rest::testing::{BodyLimit, ERROR_CODES, ROUTES, STOREFRONT};
 use livedrop_proto::input::file::UPLOAD_ROWS_MAX;
-use livedrop_testing::reference::{Page, config_sections, doc_comment};
+use livedrop_testing::reference::{Page, config_sections, doc_comment, domain_file};
 use livedrop_texts::{number as grouped, t};
 use serde_json::Value;
 
@@ -171,7 +172,7 @@ async fn page_of_limits_is_up_to_date() {
             "JOINED_MAX" => "parcel",
             _ => "types",
         };
-        let file = format!("raft-store/domain/src/{module}/{file}.rs");
+        let file = domain_file(module, file);
         let meaning = doc_comment(&file, "", &format!("pub const {name}"));
         assert!(!meaning.contains("milliseconds"), "{module}::{name}: the page shows durations in larger units");
         let value = value.as_u64().expect("a limit is a whole number");

@@ -1,9 +1,10 @@
 //! Tests of the file of a waiting room, judged by the verifier.
 
 use livedrop_consensus::backend::read_state;
-use livedrop_domain::accounts::{self, Role};
-use livedrop_domain::claims::Sources;
-use livedrop_domain::{DropId, MINUTE_MS, OrderId, draws};
+use livedrop_domain::people::accounts::{self, Role};
+use livedrop_domain::selling::claims::Sources;
+use livedrop_domain::selling::draws;
+use livedrop_domain::{DropId, MINUTE_MS, OrderId};
 use livedrop_proto::proof::{self, RoomError};
 use livedrop_proto::rest::draws::StockLedger;
 use livedrop_proto::rest::room_file::RoomFile;
@@ -145,7 +146,7 @@ async fn a_large_room_with_a_full_source_and_lapsing_holds_is_verified() {
     // The same offers are overtakings if the shop does not say whom it has passed over.
     let mut silent = file;
     silent.passed_over.clear();
-    silent.passed_over_root = format::hex(&livedrop_domain::merkle::Tree::default().root());
+    silent.passed_over_root = format::hex(&livedrop_domain::values::merkle::Tree::default().root());
     assert!(matches!(proof::check_offers(&silent, &ledger), Err(RoomError::Overtaken { .. })));
 }
 

@@ -5,9 +5,11 @@ mod carts;
 mod search;
 mod swaps;
 
-use livedrop_domain::accounts::{Register, Role};
-use livedrop_domain::payments::{self as domain_payments, Gateway, Outcome, PaymentTerms};
-use livedrop_domain::{AccountId, OrderId, orders, sample_shop, shipping};
+use livedrop_domain::books::payments::{self as domain_payments, Gateway, Outcome, PaymentTerms};
+use livedrop_domain::checking::sample_shop;
+use livedrop_domain::people::accounts::{Register, Role};
+use livedrop_domain::selling::{orders, shipping};
+use livedrop_domain::{AccountId, OrderId};
 use livedrop_proto::rest::order_reference::order_reference;
 use serde_json::{Value, json};
 
@@ -267,7 +269,7 @@ async fn no_list_is_shown_before_older_orders_are_indexed() {
     seller.node.backend.activate_latest_version();
     seller.send("GET", "/v1/me/sales", Value::Null).await.expect_problem(409, "wrong_status");
     seller.send("GET", "/v1/me/earnings", Value::Null).await.expect_problem(409, "wrong_status");
-    seller.node.backend.execute(livedrop_domain::scheduler::Tick::new(1_000).with_backfill());
+    seller.node.backend.execute(livedrop_domain::machine::scheduler::Tick::new(1_000).with_backfill());
     assert_eq!(seller.ids("status=to_ship").await, vec![order]);
     let earned = seller.get("/v1/me/earnings").await["totals"][0]["net"].take();
     assert_eq!(earned, seller.list("status=to_ship").await[0]["amount"]["amount"]);
@@ -289,7 +291,7 @@ async fn earnings_are_shown_while_the_journal_lacks_older_orders() {
         seller.send("GET", path, Value::Null).await.expect_problem(409, "wrong_status");
     }
 
-    seller.node.backend.execute(livedrop_domain::scheduler::Tick::new(1_000).with_backfill());
+    seller.node.backend.execute(livedrop_domain::machine::scheduler::Tick::new(1_000).with_backfill());
     let after = seller.get("/v1/me/earnings").await;
     assert_eq!((&after["totals"], &after["taxes"][0]["tax"]), (&before["totals"], &before["totals"][0]["tax"]));
 }

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use livedrop_domain::payments::Gateway;
+use livedrop_domain::books::payments::Gateway;
 use livedrop_http::event_streams;
 use livedrop_http::rest::{Parts, SellerPolicy};
 use livedrop_testing::FakeBackend;
@@ -14,7 +14,7 @@ const STRICT: SellerPolicy = SellerPolicy { requires_approval: true, hides_follo
 
 fn shop(sellers: SellerPolicy) -> Node {
     let backend = Arc::new(FakeBackend::at(NOW));
-    backend.execute(livedrop_domain::messaging::AddKeys(livedrop_workers::push::generate_keys()));
+    backend.execute(livedrop_domain::notifying::messaging::AddKeys(livedrop_workers::push::generate_keys()));
     let parts =
         Node::parts(&backend, event_streams::Settings::default(), caller_limits(), (Gateway::Sandbox, None), None);
     Node::with_parts(backend, Parts { sellers, ..parts })
@@ -190,7 +190,7 @@ async fn an_applicant_is_told_the_quota_of_products() {
     let node = shop(STRICT);
     sign_up(&node, "Nell").await.expect(201);
     let nell = node.sign_in("new").await["access_token"].as_str().expect("it is text").to_owned();
-    let most = livedrop_domain::sellers::APPLICANT_PRODUCTS_MAX;
+    let most = livedrop_domain::people::sellers::APPLICANT_PRODUCTS_MAX;
     let item = json!({"create": {"name": "Mug", "price": {"amount": 100, "currency": "EUR"}}});
     let batch = json!({"items": vec![item; most as usize + 1]});
     let done = node.post("/v1/me/product_batches", batch).token(&nell).send().await.expect(200).json();

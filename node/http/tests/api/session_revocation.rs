@@ -3,8 +3,9 @@
 use std::sync::Arc;
 
 use livedrop_consensus::backend::read_state;
-use livedrop_domain::audit::Head;
-use livedrop_domain::{AccountId, audit};
+use livedrop_domain::AccountId;
+use livedrop_domain::operating::audit;
+use livedrop_domain::operating::audit::Head;
 use serde_json::{Value, json};
 
 use crate::fixture::{Node, OPERATOR_TOKEN, PASSWORD, RequestBuilder};

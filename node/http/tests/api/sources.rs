@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use livedrop_config::Limits;
 use livedrop_consensus::backend::{Backend, read_state};
-use livedrop_domain::payments::Gateway;
+use livedrop_domain::books::payments::Gateway;
 use livedrop_http::event_streams;
 use livedrop_http::limits::{Options as CallerOptions, Rate};
 use livedrop_http::rest::{Parts, SourcePolicy};
@@ -44,7 +44,7 @@ impl Shop {
         self.node.post("/v1/accounts", account).send().await.expect(201);
         let now = self.node.backend.now();
         let link = read_state(&*self.node.backend, |view| {
-            let account = livedrop_domain::accounts::by_email(view, email)?.expect("it was just created");
+            let account = livedrop_domain::people::accounts::by_email(view, email)?.expect("it was just created");
             links::token(view, Purpose::VerifyEmail, &account, now)
         });
         let link = link.expect("the fake backend does not fail").value.expect("a mail was asked for");

@@ -3,8 +3,9 @@
 use std::time::Duration;
 
 use livedrop_consensus::backend::read_state;
-use livedrop_domain::payments::{Outcome, Report};
-use livedrop_domain::{OrderId, payments};
+use livedrop_domain::OrderId;
+use livedrop_domain::books::payments;
+use livedrop_domain::books::payments::{Outcome, Report};
 use livedrop_http::rest::testing::STOREFRONT;
 use serde_json::{Value, json};
 

@@ -5,7 +5,7 @@ use std::sync::atomic::Ordering;
 
 use aws_lc_rs::hmac;
 use livedrop_domain::OrderId;
-use livedrop_domain::payments::{
+use livedrop_domain::books::payments::{
     Command, Dispute, Gateway, Obstacle, Outcome, RefundOutcome, Report, ReportRefund, ReportStall,
 };
 use livedrop_http::rest::Parts;

@@ -1,7 +1,7 @@
 //! Tests of webhook endpoints.
 
 use livedrop_consensus::backend::read_state;
-use livedrop_domain::webhooks::{self, Command, Enqueue, NewDelivery, RecordAttempt};
+use livedrop_domain::notifying::webhooks::{self, Command, Enqueue, NewDelivery, RecordAttempt};
 use livedrop_workers::webhooks::{Progress, collect_deliveries};
 use serde_json::{Value, json};
 

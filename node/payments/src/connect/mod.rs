@@ -16,8 +16,8 @@ use futures_util::future::BoxFuture;
 use livedrop_config::{NodeConfig, PaymentGateway, SellerPayment};
 use livedrop_consensus::backend::{Backend, read_state};
 use livedrop_consensus::propose::ProposeError;
-use livedrop_domain::connect::{self, Account, BeginOnboarding, Mode, RecordAccount, SellerTerms, Status};
-use livedrop_domain::payments::{self, Capabilities, GatewayMode};
+use livedrop_domain::books::connect::{self, Account, BeginOnboarding, Mode, RecordAccount, SellerTerms, Status};
+use livedrop_domain::books::payments::{self, Capabilities, GatewayMode};
 use livedrop_domain::{AccountId, Country, FatalError, Rejection, TypedCommand};
 
 use super::Gateways;

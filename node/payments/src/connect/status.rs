@@ -1,9 +1,11 @@
 //! Reads the status of a creator's account at the gateway, and records it.
 
 use livedrop_consensus::backend::{Backend, read_state};
-use livedrop_domain::connect::{self, Account, Rejection, ReportStatus, Status};
-use livedrop_domain::payments::{Capabilities, CardsOnly, Methods, ReportCapabilities};
-use livedrop_domain::{Feature, Timestamp, View, drops, payments};
+use livedrop_domain::books::connect::{self, Account, Rejection, ReportStatus, Status};
+use livedrop_domain::books::payments;
+use livedrop_domain::books::payments::{Capabilities, CardsOnly, Methods, ReportCapabilities};
+use livedrop_domain::selling::drops;
+use livedrop_domain::{Feature, Timestamp, View};
 
 use super::{AccountReview, ConnectError, gateway_mode, propose};
 use crate::Gateways;

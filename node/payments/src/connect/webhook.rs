@@ -1,7 +1,7 @@
 //! The events of creators' accounts (<https://docs.stripe.com/connect/webhooks>). Like all events, they are only hints.
 
 use livedrop_domain::Timestamp;
-use livedrop_domain::payments::GatewayMode;
+use livedrop_domain::books::payments::GatewayMode;
 use serde_json::Value;
 
 use super::Connect;

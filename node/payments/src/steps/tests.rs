@@ -2,7 +2,7 @@ use std::collections::VecDeque;
 use std::sync::Mutex;
 
 use futures_util::future::BoxFuture;
-use livedrop_domain::payments::{CancelReason, Gateway as Kind};
+use livedrop_domain::books::payments::{CancelReason, Gateway as Kind};
 use livedrop_domain::{Currency, Money, OrderId, Timestamp};
 
 use super::gateway::Refund as GatewayRefund;
@@ -488,7 +488,7 @@ async fn a_requested_refund_returns_what_an_overlapping_external_one_has_left() 
 /// The payment on a creator's account, with a fee of 10 %.
 fn direct(payment: Payment) -> Payment {
     let stripe_account = Some("acct_1".to_owned());
-    let settlement = livedrop_domain::connect::Settlement { stripe_account, fee_basis_points: 1_000 };
+    let settlement = livedrop_domain::books::connect::Settlement { stripe_account, fee_basis_points: 1_000 };
     Payment { settlement: Some(Box::new(settlement)), ..payment }
 }
 

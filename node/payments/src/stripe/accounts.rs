@@ -3,7 +3,7 @@
 
 use futures_util::future::BoxFuture;
 use livedrop_consensus::backoff::random_u32;
-use livedrop_domain::connect::Status;
+use livedrop_domain::books::connect::Status;
 use reqwest::Url;
 use serde_json::Value;
 

@@ -102,7 +102,7 @@ pub fn rounded(price: Money) -> Money {
 
 /// Whether the amount is divisible by Stripe's smallest step.
 pub fn ensure_divisible(part: Money) -> Result<(), AmountError> {
-    let step = livedrop_domain::connect::amount_step(part.currency);
+    let step = livedrop_domain::books::connect::amount_step(part.currency);
     match part.amount.is_multiple_of(step) {
         true => Ok(()),
         false => Err(AmountError::Uneven(format_amount(step, part.currency))),

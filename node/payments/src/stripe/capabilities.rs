@@ -1,6 +1,6 @@
 //! The payment methods that an account can charge (<https://docs.stripe.com/connect/account-capabilities>).
 
-use livedrop_domain::payments::{Capabilities, CardsOnly, Method, Methods};
+use livedrop_domain::books::payments::{Capabilities, CardsOnly, Method, Methods};
 use serde_json::Value;
 
 use super::client::ApiResponse;

@@ -71,7 +71,7 @@ fn to_charge(Listed { intent, created, latest_charge }: Listed) -> Result<Listed
 #[cfg(test)]
 mod tests {
     use axum::response::IntoResponse;
-    use livedrop_domain::orders::LINES_MAX;
+    use livedrop_domain::selling::orders::LINES_MAX;
     use livedrop_domain::{DropId, OrderId};
     use serde_json::json;
 

@@ -84,7 +84,7 @@ fn printable(text: &str) -> String {
 
 #[cfg(test)]
 mod tests {
-    use livedrop_domain::orders::LINES_MAX;
+    use livedrop_domain::selling::orders::LINES_MAX;
 
     use super::*;
 

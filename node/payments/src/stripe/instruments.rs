@@ -1,7 +1,7 @@
 //! The type of a payment method, and the fingerprint of a card. That is the same for all payment methods with one card
 //! number, within one Stripe account.
 
-use livedrop_domain::payments::Method;
+use livedrop_domain::books::payments::Method;
 use serde::Deserialize;
 
 use super::client::ApiResponse;

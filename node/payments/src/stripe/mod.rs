@@ -27,7 +27,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use futures_util::future::BoxFuture;
-use livedrop_domain::payments::{Capabilities, Method};
+use livedrop_domain::books::payments::{Capabilities, Method};
 use livedrop_domain::{Money, OrderId, Timestamp};
 use serde::de::DeserializeOwned;
 

@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 
-use livedrop_domain::payments::{Dispute, GATEWAY_ERROR, METHOD_NOT_OFFERED, NOT_APPROVED};
+use livedrop_domain::books::payments::{Dispute, GATEWAY_ERROR, METHOD_NOT_OFFERED, NOT_APPROVED};
 use livedrop_domain::{Money, OrderId, Timestamp};
 use reqwest::Url;
 

@@ -5,7 +5,7 @@ mod redirects;
 
 use axum::response::IntoResponse;
 use http::StatusCode;
-use livedrop_domain::payments::Dispute as DisputeState;
+use livedrop_domain::books::payments::Dispute as DisputeState;
 use livedrop_domain::{Currency, Money, OrderId};
 use serde_json::{Value, json};
 

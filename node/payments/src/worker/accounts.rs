@@ -6,9 +6,11 @@ use std::sync::PoisonError;
 use std::time::Duration;
 
 use livedrop_consensus::backend::read_state;
-use livedrop_domain::connect::{self, Account, RemindOfRefunds, Status};
-use livedrop_domain::payments::{Command, GATEWAY_ERROR, Outcome, Payment, RefundOutcome, Report, ReportRefund};
-use livedrop_domain::{DAY_MS, FatalError, View, drops, payments};
+use livedrop_domain::books::connect::{self, Account, RemindOfRefunds, Status};
+use livedrop_domain::books::payments;
+use livedrop_domain::books::payments::{Command, GATEWAY_ERROR, Outcome, Payment, RefundOutcome, Report, ReportRefund};
+use livedrop_domain::selling::drops;
+use livedrop_domain::{DAY_MS, FatalError, View};
 use tokio::time::sleep;
 
 use super::{PaymentWorker, waits_since};

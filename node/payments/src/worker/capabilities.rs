@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use livedrop_domain::payments;
+use livedrop_domain::books::payments;
 use tokio::time::{sleep, timeout};
 
 use super::PaymentWorker;

@@ -4,7 +4,7 @@
 use std::collections::HashMap;
 use std::time::Duration;
 
-use livedrop_domain::payments::{
+use livedrop_domain::books::payments::{
     self, Command, LeftPayment, Obstacle, Payment, RefundOutcome, ReportLeft, ReportRefund,
 };
 use livedrop_domain::{HOUR_MS, OrderId, Timestamp};

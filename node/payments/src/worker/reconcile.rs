@@ -4,9 +4,10 @@ use std::collections::HashMap;
 use std::time::Duration;
 
 use livedrop_consensus::backend::read_state;
-use livedrop_domain::members::{self, LastRestore};
-use livedrop_domain::payments::Stage;
-use livedrop_domain::{DAY_MS, Timestamp, payments};
+use livedrop_domain::books::payments;
+use livedrop_domain::books::payments::Stage;
+use livedrop_domain::operating::members::{self, LastRestore};
+use livedrop_domain::{DAY_MS, Timestamp};
 
 use super::PaymentWorker;
 use super::accounts::ACCOUNT_PAUSE;

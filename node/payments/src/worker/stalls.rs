@@ -5,7 +5,7 @@ use std::sync::{MutexGuard, PoisonError};
 use std::time::Duration;
 
 use livedrop_domain::OrderId;
-use livedrop_domain::payments::{self, Command, Obstacle, Payment, ReportStall};
+use livedrop_domain::books::payments::{self, Command, Obstacle, Payment, ReportStall};
 
 use super::{PaymentWorker, waits_since};
 use crate::steps::Step;

@@ -4,9 +4,12 @@ use std::pin::pin;
 
 use futures_util::FutureExt;
 use futures_util::future::join;
-use livedrop_domain::orders::PlaceOrder;
-use livedrop_domain::payments::{Cancel, Outcome, PaymentTerms, PlaceAndPay, Report, ReportDispute, RequestRefund};
-use livedrop_domain::{AccountId, DropId, members};
+use livedrop_domain::books::payments::{
+    Cancel, Outcome, PaymentTerms, PlaceAndPay, Report, ReportDispute, RequestRefund,
+};
+use livedrop_domain::operating::members;
+use livedrop_domain::selling::orders::PlaceOrder;
+use livedrop_domain::{AccountId, DropId};
 
 use super::*;
 use crate::testing::FakeGateway;

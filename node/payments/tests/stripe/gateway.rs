@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use axum::http::StatusCode;
 use axum::response::IntoResponse;
-use livedrop_domain::payments::Dispute;
+use livedrop_domain::books::payments::Dispute;
 use livedrop_domain::{Money, Timestamp};
 use livedrop_harness::gateway::fault_plan::{Fault, Operation};
 use livedrop_harness::gateway::ledger::{MovementKind, Sum};

@@ -1,6 +1,8 @@
 //! The JSON data of events.
 
-use livedrop_domain::{Event, Timestamp, draws, drops, notifications, orders, waitlist};
+use livedrop_domain::notifying::notifications;
+use livedrop_domain::selling::{draws, drops, orders, waitlist};
+use livedrop_domain::{Event, Timestamp};
 use livedrop_proto::input::format_day;
 use serde_json::{Map, Value, json};
 

@@ -5,8 +5,10 @@
 mod data;
 mod id;
 
-use livedrop_domain::orders::OrderSummary;
-use livedrop_domain::{AccountId, DropId, Event, draws, drops, notifications, orders, waitlist};
+use livedrop_domain::notifying::notifications;
+use livedrop_domain::selling::orders::OrderSummary;
+use livedrop_domain::selling::{draws, drops, orders, waitlist};
+use livedrop_domain::{AccountId, DropId, Event};
 
 pub use data::{add_refund, complete_fields, data, fields};
 pub use id::{id, parse_id};

@@ -1,7 +1,7 @@
 //! Accounts, their ways to sign in, and the secrets in their mails.
 
-use livedrop_domain::accounts::{self, Account};
-use livedrop_domain::messaging::{self, Kind};
+use livedrop_domain::notifying::messaging::{self, Kind};
+use livedrop_domain::people::accounts::{self, Account};
 use livedrop_testing::authenticators::{App, Device};
 use livedrop_workers::mail::links::{self, Purpose};
 use serde_json::{Value, json};

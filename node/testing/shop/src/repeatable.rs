@@ -7,7 +7,8 @@ use axum::body::Body;
 use axum::response::Response;
 use http::Request;
 use livedrop_consensus::backend::Backend;
-use livedrop_domain::{messaging, scheduler};
+use livedrop_domain::machine::scheduler;
+use livedrop_domain::notifying::messaging;
 use livedrop_proto::rest::messaging::OutboxMail;
 
 use crate::{Options, Shop};

@@ -6,7 +6,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
 use livedrop_consensus::raft::Leadership;
-use livedrop_domain::payments;
+use livedrop_domain::books::payments;
 use livedrop_http::auth::{HashPermit, WaitLimit};
 use livedrop_payments::Gateways;
 use livedrop_payments::worker::{PaymentWorker, WorkerLimits};
@@ -136,7 +136,7 @@ impl Shop {
         let stop = CancellationToken::new();
         tokio::spawn(worker.run(leads, stop.clone()));
         let started = async {
-            while self.read(livedrop_domain::messaging::cursor).is_none() {
+            while self.read(livedrop_domain::notifying::messaging::cursor).is_none() {
                 tokio::time::sleep(MAIL_POLL_INTERVAL).await;
             }
         };

@@ -10,9 +10,9 @@ mod standing;
 use std::collections::BTreeSet;
 
 use http::StatusCode;
-use livedrop_domain::earnings::RecordPayout;
-use livedrop_domain::messaging::Kind::{self, *};
-use livedrop_domain::payments::{self, RefundOutcome, ReportDispute, ReportRefund};
+use livedrop_domain::books::earnings::RecordPayout;
+use livedrop_domain::books::payments::{self, RefundOutcome, ReportDispute, ReportRefund};
+use livedrop_domain::notifying::messaging::Kind::{self, *};
 use livedrop_domain::{Currency, Money};
 use livedrop_test_shop::{Options, PASSWORD, Shop, email, euros, text_at};
 use serde_json::{Value, json};

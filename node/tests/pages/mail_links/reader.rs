@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use std::time::Duration;
 
 use http::StatusCode;
-use livedrop_domain::messaging::{self, Kind};
+use livedrop_domain::notifying::messaging::{self, Kind};
 use livedrop_test_shop::{PUBLIC_URL, Shop, email, text_at};
 use serde_json::Value;
 

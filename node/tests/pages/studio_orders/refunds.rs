@@ -172,7 +172,8 @@ async fn a_free_order_is_taken_back() {
     let (shop, mut mira) = shop_that_ships().await;
     shop.add_product("mira", "prd_free", json!({"name": "Sticker", "price": euros(0)})).await;
     add_drop_of(&shop, "free", "prd_free", json!({})).await;
-    let order = json!({"drop_id": "drp_free", "quantity": 1, "payment_method": livedrop_domain::payments::FREE_METHOD});
+    let order =
+        json!({"drop_id": "drp_free", "quantity": 1, "payment_method": livedrop_domain::books::payments::FREE_METHOD});
     shop.name("ord_1", shop.call("ada", "POST /v1/orders", order).await["id"].as_str().unwrap());
     assert!(!mira.get(ACTION).await.text.contains("name=\"amount\""));
     let page = review(&mut mira, "what=all").await;
@@ -198,7 +199,7 @@ async fn the_form_of_the_last_release_still_refunds_but_restocks_nothing_that_wa
 
 #[tokio::test]
 async fn a_refund_that_the_card_cannot_receive_is_explained_and_recorded_when_it_was_paid() {
-    use livedrop_domain::payments::{RefundOutcome, ReportRefund};
+    use livedrop_domain::books::payments::{RefundOutcome, ReportRefund};
 
     let (shop, mut mira) = shop_that_ships().await;
     buy(&shop, "ada", "ord_1", "drp_mug", 1, address("Kim Vogel")).await;
@@ -225,7 +226,7 @@ async fn a_refund_that_the_card_cannot_receive_is_explained_and_recorded_when_it
 
 #[tokio::test]
 async fn a_seller_hears_of_a_stalled_refund_and_tries_it_again() {
-    use livedrop_domain::payments::{Obstacle, ReportStall};
+    use livedrop_domain::books::payments::{Obstacle, ReportStall};
 
     let (shop, mut mira) = shop_that_ships().await;
     buy(&shop, "ada", "ord_1", "drp_mug", 1, address("Kim Vogel")).await;
@@ -256,7 +257,7 @@ async fn a_seller_hears_of_a_stalled_refund_and_tries_it_again() {
 
 #[tokio::test]
 async fn operators_see_a_refund_that_was_given_up_until_they_record_it() {
-    use livedrop_domain::payments::{RefundOutcome, ReportRefund};
+    use livedrop_domain::books::payments::{RefundOutcome, ReportRefund};
 
     let (shop, mut mira) = shop_that_ships().await;
     buy(&shop, "ada", "ord_1", "drp_mug", 1, address("Kim Vogel")).await;

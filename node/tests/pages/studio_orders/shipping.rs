@@ -176,8 +176,8 @@ async fn a_table_of_shipments_is_exported_and_imported() {
 
 #[tokio::test]
 async fn an_order_with_test_money_is_kept_apart_once_the_shop_is_live() {
-    use livedrop_domain::members::Register;
-    use livedrop_domain::payments::{GatewayMode, ReportGateway, SettingSource};
+    use livedrop_domain::books::payments::{GatewayMode, ReportGateway, SettingSource};
+    use livedrop_domain::operating::members::Register;
 
     let (shop, mut mira) = shop_that_ships().await;
     buy(&shop, "ada", "ord_1", "drp_mug", 1, address("Kim Vogel")).await;

@@ -2,11 +2,12 @@
 
 use std::collections::BTreeSet;
 
-use livedrop_domain::members::Register;
-use livedrop_domain::payments::{
+use livedrop_domain::DAY_MS;
+use livedrop_domain::books::payments::{
     Dispute, Gateway, GatewayMode, Outcome, Pay, PaymentTerms, Report, ReportDispute, ReportGateway, SettingSource,
 };
-use livedrop_domain::{DAY_MS, orders};
+use livedrop_domain::operating::members::Register;
+use livedrop_domain::selling::orders;
 use livedrop_test_shop::{email, text_at};
 
 use super::super::sample_shop::add_product;

@@ -5,7 +5,7 @@ use std::time::Duration;
 use anyhow::{Context, anyhow, ensure};
 use instant_acme::{Account, CertificateIdentifier, Error, Key};
 use livedrop_domain::Timestamp;
-use livedrop_domain::https::Certificate;
+use livedrop_domain::operating::https::Certificate;
 use rustls::pki_types::CertificateDer;
 use rustls::pki_types::pem::PemObject;
 

@@ -7,7 +7,7 @@ use instant_acme::{
     RetryPolicy,
 };
 use livedrop_domain::Timestamp;
-use livedrop_domain::https::{Cause, SealedKey, State, Step, Target};
+use livedrop_domain::operating::https::{Cause, SealedKey, State, Step, Target};
 use rcgen::{CertificateParams, DistinguishedName, KeyPair};
 use rustls::pki_types::{PrivateKeyDer, PrivatePkcs8KeyDer};
 

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use instant_acme::{Error, Problem};
-use livedrop_domain::https::{Cause, TEXT_MAX};
+use livedrop_domain::operating::https::{Cause, TEXT_MAX};
 
 /// RFC 8555, section 6.7.
 const ERROR_PREFIX: &str = "urn:ietf:params:acme:error:";

@@ -1,7 +1,7 @@
 //! The certificates of the public ports, one for each name, ordered from a CA by ACME (RFC 8555) with the challenge HTTP-01.
 //!
 //! The leader decides by the [`schedule`] when to make an [`attempt`], and records its steps in the state
-//! ([`livedrop_domain::https`]). Every node takes those that it serves from there, by the rules in [`served`].
+//! ([`livedrop_domain::operating::https`]). Every node takes those that it serves from there, by the rules in [`served`].
 
 mod advice;
 mod attempt;
@@ -18,7 +18,7 @@ use std::time::Duration;
 
 use anyhow::{Context, anyhow};
 use livedrop_config::NodeConfig;
-use livedrop_domain::https::{self, Certificate, Record, SealedKey, State, Step, Target};
+use livedrop_domain::operating::https::{self, Certificate, Record, SealedKey, State, Step, Target};
 use tokio::sync::watch;
 use tokio::time::Instant;
 use tokio_util::sync::CancellationToken;

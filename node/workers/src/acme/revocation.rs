@@ -9,7 +9,7 @@ use base64::prelude::{BASE64_URL_SAFE_NO_PAD as BASE64, Engine};
 use http::header::CONTENT_TYPE;
 use instant_acme::{Error, Key, Problem};
 use livedrop_domain::Timestamp;
-use livedrop_domain::https::{Account, Certificate, State, Step, Target};
+use livedrop_domain::operating::https::{Account, Certificate, State, Step, Target};
 use rustls::pki_types::pem::PemObject;
 use rustls::pki_types::{CertificateDer, PrivateKeyDer, PrivatePkcs8KeyDer};
 use serde::Deserialize;

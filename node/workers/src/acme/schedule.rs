@@ -1,6 +1,6 @@
 //! When a certificate is ordered. It depends on the state alone, so restarts and new leaders do not change it.
 
-use livedrop_domain::https::{Cause, Certificate, Failure, State, Target};
+use livedrop_domain::operating::https::{Cause, Certificate, Failure, State, Target};
 use livedrop_domain::{DAY_MS, HOUR_MS, MINUTE_MS, Timestamp};
 
 const AT_ONCE: Timestamp = Timestamp(0);
@@ -48,7 +48,7 @@ fn pause_ms(failure: &Failure, certificate: Option<&Certificate>) -> u64 {
 
 #[cfg(test)]
 mod tests {
-    use livedrop_domain::https::{Order, SealedKey};
+    use livedrop_domain::operating::https::{Order, SealedKey};
 
     use super::*;
 

@@ -1,7 +1,7 @@
 //! Which of the cluster's certificates a node serves.
 
 use livedrop_domain::Timestamp;
-use livedrop_domain::https::{Certificate, Target};
+use livedrop_domain::operating::https::{Certificate, Target};
 
 /// One certificate for each name among `known`, which begins with the newest. That of the node's own name is first.
 ///
@@ -27,7 +27,7 @@ pub(super) fn choose<'a>(
 
 #[cfg(test)]
 mod tests {
-    use livedrop_domain::https::SealedKey;
+    use livedrop_domain::operating::https::SealedKey;
 
     use super::*;
 

@@ -3,7 +3,7 @@
 use axum::response::{IntoResponse, Response};
 use http::StatusCode;
 use livedrop_config::Flags;
-use livedrop_domain::https::{Cause, Certificate, Renew, Revoke};
+use livedrop_domain::operating::https::{Cause, Certificate, Renew, Revoke};
 use livedrop_domain::{DAY_MS, HOUR_MS, MINUTE_MS, Timestamp};
 use livedrop_testing::FakeBackend;
 use livedrop_testing::stub_server::StubServer;

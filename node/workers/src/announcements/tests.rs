@@ -1,8 +1,9 @@
 use livedrop_consensus::backend::{Backend, read_state};
-use livedrop_domain::accounts::{self, Role};
-use livedrop_domain::drops::{ChangeStatus, NewTerms, Schedule};
-use livedrop_domain::messaging::Enqueue;
-use livedrop_domain::{ProductId, products};
+use livedrop_domain::ProductId;
+use livedrop_domain::catalogue::products;
+use livedrop_domain::notifying::messaging::Enqueue;
+use livedrop_domain::people::accounts::{self, Role};
+use livedrop_domain::selling::drops::{ChangeStatus, NewTerms, Schedule};
 use livedrop_testing::{CREATOR, FakeBackend};
 
 use super::*;

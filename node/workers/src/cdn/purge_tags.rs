@@ -14,8 +14,11 @@
 
 use std::collections::BTreeSet;
 
-use livedrop_domain::sellers::{self, Subject};
-use livedrop_domain::{Event, accounts, drops, products};
+use livedrop_domain::Event;
+use livedrop_domain::catalogue::products;
+use livedrop_domain::people::accounts;
+use livedrop_domain::people::sellers::{self, Subject};
+use livedrop_domain::selling::drops;
 
 use livedrop_schema::event_schema::draw_event_parts;
 

@@ -10,7 +10,7 @@ use futures_util::future::{BoxFuture, select_all};
 use livedrop_consensus::backend::{Backend, EventLogPage, read_event_log, read_state};
 use livedrop_consensus::backoff::Backoff;
 use livedrop_consensus::raft::{Leadership, run_leader_term};
-use livedrop_domain::cdn::{self, AdvanceCursor, Command};
+use livedrop_domain::notifying::cdn::{self, AdvanceCursor, Command};
 use livedrop_domain::{FatalError, Request, Timestamp};
 use tokio::sync::watch;
 use tokio::time::Instant;

@@ -9,7 +9,7 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
 use livedrop_consensus::backend::{Backend, read_state};
-use livedrop_domain::drops::{self, ChangeStatus, Drop, Filter, Phase, Stage};
+use livedrop_domain::selling::drops::{self, ChangeStatus, Drop, Filter, Phase, Stage};
 use livedrop_domain::{DAY_MS, DropId, OperatorIdentity, Request, Timestamp, View};
 use livedrop_payments::audit::{self, ListedCharge};
 use livedrop_payments::gateway::{Gateway, GatewayError};

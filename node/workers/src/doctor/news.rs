@@ -1,7 +1,7 @@
 //! Whether the relay's rate and quota are enough for the emails to followers, now and in the next week.
 
 use livedrop_consensus::backend::{Backend, read_state};
-use livedrop_domain::drops::{self, ROOM_MS};
+use livedrop_domain::selling::drops::{self, ROOM_MS};
 use livedrop_domain::{AccountId, FatalError};
 use livedrop_proto::rest::doctor::Finding;
 use livedrop_proto::rest::reach::MissedBecause;
@@ -113,8 +113,8 @@ fn quota_problem(held: &[Demand], planned: &[Demand]) -> Option<Finding> {
 
 #[cfg(test)]
 mod tests {
-    use livedrop_domain::drops::Schedule;
-    use livedrop_domain::messaging::Kind;
+    use livedrop_domain::notifying::messaging::Kind;
+    use livedrop_domain::selling::drops::Schedule;
     use livedrop_proto::rest::doctor::FindingStatus;
     use livedrop_testing::CREATOR;
 

@@ -1,6 +1,6 @@
 //! The mail relay, and what a node knows without asking anybody: its disk, the last backup and the other members.
 
-use livedrop_domain::backups;
+use livedrop_domain::operating::backups;
 use livedrop_proto::rest::doctor::Finding;
 
 use super::finding::{Check, duration, problems_or};

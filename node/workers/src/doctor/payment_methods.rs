@@ -2,7 +2,7 @@
 
 use livedrop_config::{PaymentGateway, SellerPayment};
 use livedrop_consensus::backend::read_state;
-use livedrop_domain::payments::{self, CardsOnly, Method, Methods};
+use livedrop_domain::books::payments::{self, CardsOnly, Method, Methods};
 use livedrop_proto::rest::doctor::Finding;
 
 use super::Doctor;

@@ -5,8 +5,11 @@ use std::collections::BTreeMap;
 use std::sync::PoisonError;
 
 use livedrop_consensus::backend::{Backend, read_state};
-use livedrop_domain::messaging::{self, Kind};
-use livedrop_domain::{AccountId, FatalError, Timestamp, View, accounts, follows, payments, webhooks};
+use livedrop_domain::books::payments;
+use livedrop_domain::notifying::messaging::{self, Kind};
+use livedrop_domain::notifying::webhooks;
+use livedrop_domain::people::{accounts, follows};
+use livedrop_domain::{AccountId, FatalError, Timestamp, View};
 use livedrop_payments::payee;
 use livedrop_payments::worker::waits_since;
 use livedrop_proto::rest::doctor::{CreatorQueue, Finding};

@@ -1,6 +1,6 @@
 //! Whether the cluster gets and renews the certificate of its public ports.
 
-use livedrop_domain::https::{self, Cause, Failure, State, Target};
+use livedrop_domain::operating::https::{self, Cause, Failure, State, Target};
 use livedrop_domain::{MINUTE_MS, Timestamp};
 use livedrop_proto::rest::doctor::Finding;
 
@@ -152,7 +152,7 @@ fn explain(failure: &Failure) -> (&'static str, String) {
 #[cfg(test)]
 mod tests {
     use livedrop_domain::DAY_MS;
-    use livedrop_domain::https::{Certificate, SealedKey};
+    use livedrop_domain::operating::https::{Certificate, SealedKey};
     use livedrop_proto::rest::doctor::FindingStatus;
 
     use super::*;

@@ -1,7 +1,7 @@
 //! Names the last restore or recovery, and warns of what it may have lost until an operator dismisses that.
 
 use livedrop_consensus::backend::read_state;
-use livedrop_domain::members::{self, RestoreSource};
+use livedrop_domain::operating::members::{self, RestoreSource};
 use livedrop_proto::rest::doctor::Finding;
 use livedrop_schema::format;
 

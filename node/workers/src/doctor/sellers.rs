@@ -2,7 +2,7 @@
 
 use livedrop_config::{PaymentGateway, SellerApproval, SellerPayment};
 use livedrop_consensus::backend::read_state;
-use livedrop_domain::drops;
+use livedrop_domain::selling::drops;
 use livedrop_payments::stripe::refusals::ACCOUNTS_V1_ADVICE;
 use livedrop_proto::rest::doctor::Finding;
 

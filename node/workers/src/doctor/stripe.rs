@@ -1,8 +1,8 @@
 //! The payment gateway and its key, and the clock, for which Stripe's is the reference.
 
 use livedrop_config::{PaymentGateway, Payments};
-use livedrop_domain::event_log;
-use livedrop_domain::payments::{self, GatewayMode};
+use livedrop_domain::books::payments::{self, GatewayMode};
+use livedrop_domain::machine::event_log;
 use livedrop_proto::rest::doctor::Finding;
 
 use super::finding::{Check, duration, problems_or};

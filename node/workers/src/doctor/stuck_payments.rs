@@ -1,7 +1,7 @@
 //! Payments and refunds that will not end without a person.
 
 use livedrop_consensus::backend::{Backend, read_state};
-use livedrop_domain::payments::{self, Dispute, Payment, Stage};
+use livedrop_domain::books::payments::{self, Dispute, Payment, Stage};
 use livedrop_domain::{DAY_MS, FatalError, Timestamp, View};
 use livedrop_proto::rest::doctor::Finding;
 
@@ -76,10 +76,10 @@ fn name_each(payments: &[Payment], problem: &str, advice: &str) -> Vec<Finding> 
 
 #[cfg(test)]
 mod tests {
-    use livedrop_domain::orders::PlaceOrder;
-    use livedrop_domain::payments::{
+    use livedrop_domain::books::payments::{
         Gateway, Obstacle, Outcome, PaymentTerms, PlaceAndPay, Report, ReportStall, RequestRefund,
     };
+    use livedrop_domain::selling::orders::PlaceOrder;
     use livedrop_domain::{AccountId, DropId, OrderId};
     use livedrop_testing::{CREATOR, FakeBackend};
 

@@ -1,7 +1,8 @@
 //! The abuse reports and applications that wait for an operator.
 
 use livedrop_consensus::backend::{Backend, read_state};
-use livedrop_domain::{HOUR_MS, Timestamp, View, reports, sellers};
+use livedrop_domain::people::{reports, sellers};
+use livedrop_domain::{HOUR_MS, Timestamp, View};
 use livedrop_proto::rest::doctor::WaitingWork;
 
 /// Applications are counted one by one.

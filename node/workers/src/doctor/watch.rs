@@ -9,7 +9,7 @@ use std::time::Duration;
 use futures_util::future::join_all;
 use livedrop_consensus::backend::{Backend, read_state};
 use livedrop_domain::FatalError;
-use livedrop_domain::accounts::{self, Account, Role};
+use livedrop_domain::people::accounts::{self, Account, Role};
 use livedrop_proto::rest::health::{ClusterHealth, NodeHealth};
 use tokio::time::{Instant, sleep};
 use tokio_util::sync::CancellationToken;

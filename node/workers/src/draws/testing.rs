@@ -3,9 +3,10 @@
 #![allow(clippy::unwrap_used, reason = "only tests call it")]
 
 use livedrop_consensus::backend::{Backend, read_state};
-use livedrop_domain::draws::{self, Command, Draw, Enter, Stage};
-use livedrop_domain::drops::DrawTerms;
-use livedrop_domain::{AccountId, AliasId, DropId, OrderId, Timestamp, messaging};
+use livedrop_domain::notifying::messaging;
+use livedrop_domain::selling::draws::{self, Command, Draw, Enter, Stage};
+use livedrop_domain::selling::drops::DrawTerms;
+use livedrop_domain::{AccountId, AliasId, DropId, OrderId, Timestamp};
 use livedrop_testing::FakeBackend;
 
 use crate::mail::links;
@@ -65,8 +66,8 @@ pub fn advance_to(backend: &FakeBackend, drop_id: DropId, ms: u64, stage: Stage)
 }
 
 /// Drop `n` with one unit and a waiting room.
-pub fn room(n: u128, starts_at: Timestamp) -> livedrop_domain::drops::Schedule {
-    use livedrop_domain::drops::{DropOptions, NewItem, Schedule};
+pub fn room(n: u128, starts_at: Timestamp) -> livedrop_domain::selling::drops::Schedule {
+    use livedrop_domain::selling::drops::{DropOptions, NewItem, Schedule};
     Schedule {
         starts_at: Some(starts_at),
         items: vec![NewItem { sku: "default".into(), stock: 1 }],

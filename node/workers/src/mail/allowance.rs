@@ -8,7 +8,7 @@ use std::collections::HashSet;
 use std::time::Duration;
 
 use livedrop_domain::Timestamp;
-use livedrop_domain::messaging::Usage;
+use livedrop_domain::notifying::messaging::Usage;
 use tokio::time::Instant;
 
 use super::pace::Priority;

@@ -15,7 +15,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::time::Duration;
 
-use livedrop_domain::messaging::{Advance, Broadcast, FinishedRange, Kind, NextRange, RANGES_MAX, TakenRange};
+use livedrop_domain::notifying::messaging::{
+    Advance, Broadcast, FinishedRange, Kind, NextRange, RANGES_MAX, TakenRange,
+};
 use livedrop_domain::{AccountId, Feature, MessageId, Timestamp, View};
 use tokio::sync::Notify;
 use tokio::task::{JoinError, JoinSet};

@@ -3,8 +3,10 @@
 use icu_properties::props::{DefaultIgnorableCodePoint, ExtendedPictographic, GeneralCategory, GeneralCategoryGroup};
 use icu_properties::{CodePointMapData, CodePointSetData};
 use lettre::message::Mailbox;
-use livedrop_domain::messaging::Mail;
-use livedrop_domain::{AccountId, FatalError, View, accounts, drops, orders, profiles, seller_details, sellers};
+use livedrop_domain::notifying::messaging::Mail;
+use livedrop_domain::people::{accounts, profiles, seller_details, sellers};
+use livedrop_domain::selling::{drops, orders};
+use livedrop_domain::{AccountId, FatalError, View};
 use livedrop_proto::input::single_line;
 use livedrop_proto::rest::look::Look;
 use livedrop_proto::rest::pictures::WIDTHS;

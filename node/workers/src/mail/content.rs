@@ -30,10 +30,10 @@ mod standing;
 mod update;
 
 use jiff::tz::TimeZone;
-use livedrop_domain::accounts::{self, Account};
-use livedrop_domain::drops::Drop;
-use livedrop_domain::messaging::{Kind, Mail};
-use livedrop_domain::shipping::SealedAddress;
+use livedrop_domain::notifying::messaging::{Kind, Mail};
+use livedrop_domain::people::accounts::{self, Account};
+use livedrop_domain::selling::drops::Drop;
+use livedrop_domain::selling::shipping::SealedAddress;
 use livedrop_domain::{DAY_MS, FatalError, InvitationId, Timestamp, View};
 use livedrop_proto::input::single_line;
 use livedrop_proto::rest::lines::OrderLine;

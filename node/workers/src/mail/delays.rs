@@ -1,8 +1,8 @@
 //! The mails to the buyers of a drop whose shipping is delayed.
 
 use livedrop_consensus::backend::{Backend, read_state};
-use livedrop_domain::messaging::{Kind, NewMail};
-use livedrop_domain::orders::{self, Order, Status};
+use livedrop_domain::notifying::messaging::{Kind, NewMail};
+use livedrop_domain::selling::orders::{self, Order, Status};
 use livedrop_domain::{DropId, FatalError, MailId, Timestamp};
 
 /// Applying waits while orders are read.

@@ -6,8 +6,9 @@
 use std::collections::BTreeSet;
 
 use livedrop_consensus::turns::Turns;
-use livedrop_domain::messaging::{self, Kind, Mail};
-use livedrop_domain::{AccountId, FatalError, MailId, Timestamp, View, event_log};
+use livedrop_domain::machine::event_log;
+use livedrop_domain::notifying::messaging::{self, Kind, Mail};
+use livedrop_domain::{AccountId, FatalError, MailId, Timestamp, View};
 use livedrop_payments::payee;
 
 use super::pace::Priority;

@@ -4,13 +4,14 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 use std::time::Duration;
 
-use livedrop_domain::event_log::EntryRecord;
-use livedrop_domain::messaging::{self, AddKeys, BATCH_MAX, Enqueue, Kind, NewBroadcast, NewMail};
-use livedrop_domain::notifications::Reason;
-use livedrop_domain::{
-    AccountId, DAY_MS, DropId, Event, FatalError, MailId, OrderId, Timestamp, View, accounts, draws, drops, event_log,
-    notifications, orders, sellers, waitlist,
-};
+use livedrop_domain::machine::event_log;
+use livedrop_domain::machine::event_log::EntryRecord;
+use livedrop_domain::notifying::messaging::{self, AddKeys, BATCH_MAX, Enqueue, Kind, NewBroadcast, NewMail};
+use livedrop_domain::notifying::notifications;
+use livedrop_domain::notifying::notifications::Reason;
+use livedrop_domain::people::{accounts, sellers};
+use livedrop_domain::selling::{draws, drops, orders, waitlist};
+use livedrop_domain::{AccountId, DAY_MS, DropId, Event, FatalError, MailId, OrderId, Timestamp, View};
 use tokio::sync::Notify;
 use tokio::time::Instant;
 
@@ -328,25 +329,25 @@ fn mail_of(event: &Event) -> Option<(Kind, AccountId, Option<OrderId>)> {
         Event::Accounts(accounts::Event::SignInChanged { account_id }) => {
             return Some((Kind::SignInChanged, *account_id, None));
         }
-        Event::Payments(livedrop_domain::payments::Event::AccountProblem { creator_id }) => {
+        Event::Payments(livedrop_domain::books::payments::Event::AccountProblem { creator_id }) => {
             return Some((Kind::PaymentAccount, *creator_id, None));
         }
         Event::Payments(
-            livedrop_domain::payments::Event::RefundUndeliverable { order_id, creator_id }
-            | livedrop_domain::payments::Event::RefundOverdue { order_id, creator_id },
+            livedrop_domain::books::payments::Event::RefundUndeliverable { order_id, creator_id }
+            | livedrop_domain::books::payments::Event::RefundOverdue { order_id, creator_id },
         ) => {
             return Some((Kind::PaymentAccount, *creator_id, Some(*order_id)));
         }
-        Event::Payments(livedrop_domain::payments::Event::DisputeChanged { order_id, creator_id }) => {
+        Event::Payments(livedrop_domain::books::payments::Event::DisputeChanged { order_id, creator_id }) => {
             return Some((Kind::Dispute, *creator_id, Some(*order_id)));
         }
-        Event::Payments(livedrop_domain::payments::Event::LateChargeRefunded { order_id, buyer_id }) => {
+        Event::Payments(livedrop_domain::books::payments::Event::LateChargeRefunded { order_id, buyer_id }) => {
             return Some((Kind::LateRefund, *buyer_id, Some(*order_id)));
         }
-        Event::Payments(livedrop_domain::payments::Event::RefundPending { order_id, buyer_id }) => {
+        Event::Payments(livedrop_domain::books::payments::Event::RefundPending { order_id, buyer_id }) => {
             return Some((Kind::Refunded, *buyer_id, Some(*order_id)));
         }
-        Event::Payments(livedrop_domain::payments::Event::PaidOut { creator_id }) => {
+        Event::Payments(livedrop_domain::books::payments::Event::PaidOut { creator_id }) => {
             return Some((Kind::Payout, *creator_id, None));
         }
         Event::Waitlist(waitlist::Event::Offered { account_id, order_id, .. }) => {
@@ -461,9 +462,9 @@ fn due_reminders(
 mod tests {
     use std::sync::Arc;
 
-    use livedrop_domain::accounts::{AddPasskey, Role};
-    use livedrop_domain::drops::{Edit, Schedule};
-    use livedrop_domain::orders::OrderSummary;
+    use livedrop_domain::people::accounts::{AddPasskey, Role};
+    use livedrop_domain::selling::drops::{Edit, Schedule};
+    use livedrop_domain::selling::orders::OrderSummary;
     use livedrop_testing::{CREATOR, FakeBackend};
 
     use super::super::Mailer;

@@ -4,9 +4,10 @@
 //! twenty of these spread evenly: over the list, and within its buckets, which are ordered by the age of the account.
 
 use livedrop_consensus::backend::{Backend, read_state};
-use livedrop_domain::follows::{self, BUCKETS};
-use livedrop_domain::messaging::{self, Kind, NewBroadcast};
-use livedrop_domain::{AccountId, FatalError, Feature, MessageId, View, creator_messages};
+use livedrop_domain::notifying::creator_messages;
+use livedrop_domain::notifying::messaging::{self, Kind, NewBroadcast};
+use livedrop_domain::people::follows::{self, BUCKETS};
+use livedrop_domain::{AccountId, FatalError, Feature, MessageId, View};
 
 /// This is the fractional part of the square root of two, times 2³².
 const STEP: u32 = 0x6a09_e667;

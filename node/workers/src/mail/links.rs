@@ -5,8 +5,8 @@
 
 use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
-use livedrop_domain::accounts::{self, Account};
-use livedrop_domain::messaging::{self, Keys, Kind};
+use livedrop_domain::notifying::messaging::{self, Keys, Kind};
+use livedrop_domain::people::accounts::{self, Account};
 use livedrop_domain::{AccountId, AliasId, DAY_MS, DropId, FatalError, InvitationId, OrderId, Timestamp, View};
 use livedrop_proto::rest::messaging::MailingList;
 use subtle::ConstantTimeEq;

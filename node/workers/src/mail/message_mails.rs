@@ -2,8 +2,9 @@
 //! for news may discard it, and the quota for news may be used up.
 
 use livedrop_consensus::backend::read_state;
-use livedrop_domain::messaging::{BATCH_MAX, Enqueue, Kind, Mail, RecordMessage};
-use livedrop_domain::{AccountId, FatalError, MessageId, View, creator_messages};
+use livedrop_domain::notifying::creator_messages;
+use livedrop_domain::notifying::messaging::{BATCH_MAX, Enqueue, Kind, Mail, RecordMessage};
+use livedrop_domain::{AccountId, FatalError, MessageId, View};
 
 use super::worker::MailWorker;
 use super::{OutgoingMail, ShopIdentity, content};

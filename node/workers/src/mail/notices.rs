@@ -3,12 +3,12 @@
 
 use jiff::tz::TimeZone;
 use livedrop_consensus::backend::{Backend, read_state};
-use livedrop_domain::accounts::{self, Account};
-use livedrop_domain::drops::{self, Drop};
-use livedrop_domain::messaging::{Kind, Mail};
-use livedrop_domain::orders::{self, Order};
-use livedrop_domain::reports::{self, Report, Verdict};
-use livedrop_domain::withdrawals::{self, Notice};
+use livedrop_domain::notifying::messaging::{Kind, Mail};
+use livedrop_domain::people::accounts::{self, Account};
+use livedrop_domain::people::reports::{self, Report, Verdict};
+use livedrop_domain::selling::drops::{self, Drop};
+use livedrop_domain::selling::orders::{self, Order};
+use livedrop_domain::selling::withdrawals::{self, Notice};
 use livedrop_domain::{FatalError, Timestamp, View};
 use livedrop_files::address_keys::AddressKeys;
 use livedrop_proto::input::{display_email, single_line};

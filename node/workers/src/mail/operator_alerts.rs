@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use livedrop_consensus::clock;
-use livedrop_domain::accounts::Account;
+use livedrop_domain::people::accounts::Account;
 
 use super::content::MailContent;
 use super::relay::Delivery;

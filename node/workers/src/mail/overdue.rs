@@ -1,6 +1,6 @@
 //! Emails that the relay keeps putting off. It accepts connections meanwhile, so a probe does not show this.
 
-use livedrop_domain::messaging;
+use livedrop_domain::notifying::messaging;
 use livedrop_domain::{DAY_MS, FatalError, HOUR_MS, Timestamp, View};
 
 use super::replies;

@@ -4,7 +4,9 @@
 //!  ├─ for any creator's news ─┼─ for creators who have sent little ─┼─ for codes, offers and receipts ─┤
 //! ```
 
-use livedrop_domain::{AccountId, FatalError, Feature, Timestamp, View, follows, messaging};
+use livedrop_domain::notifying::messaging;
+use livedrop_domain::people::follows;
+use livedrop_domain::{AccountId, FatalError, Feature, Timestamp, View};
 
 /// This much of the quota for news is kept for creators who have sent little.
 const KEPT_PERCENT: u64 = 20;

@@ -2,10 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use livedrop_domain::draws::{self, EntrantStatus};
-use livedrop_domain::messaging::{
+use livedrop_domain::notifying::messaging::{
     self, Advance, BATCH_MAX, Broadcast, Channel, FinishedRange, GivenBack, Kind, NextRange, RecordMessage, TakenRange,
 };
+use livedrop_domain::selling::draws::{self, EntrantStatus};
 use livedrop_domain::{AccountId, DropId, FatalError, Timestamp, View};
 use tokio::task::yield_now;
 

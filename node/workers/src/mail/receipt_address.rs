@@ -2,7 +2,8 @@
 //! after the state was read. It is in no row and no log.
 
 use livedrop_consensus::backend::{Backend, read_state};
-use livedrop_domain::{FatalError, OrderId, orders, shipping};
+use livedrop_domain::selling::{orders, shipping};
+use livedrop_domain::{FatalError, OrderId};
 use livedrop_files::address_keys::AddressKeys;
 use livedrop_proto::input::{address, single_line};
 use livedrop_proto::rest::models::ShippingAddress;

@@ -16,7 +16,7 @@ use lettre::transport::smtp::commands::{Data, Mail, Rcpt, Rset};
 use lettre::transport::smtp::extension::{ClientId, Extension, MailBodyParameter, MailParameter};
 use lettre::transport::smtp::response::Response;
 use livedrop_config::Mail as Config;
-use livedrop_domain::messaging::ANSWER_MAX;
+use livedrop_domain::notifying::messaging::ANSWER_MAX;
 use livedrop_proto::input::normalize_email;
 use tokio::time::error::Elapsed;
 use tokio::time::{Instant, timeout_at};

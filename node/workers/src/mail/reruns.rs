@@ -3,9 +3,11 @@
 use std::collections::BTreeMap;
 
 use livedrop_consensus::backend::{Backend, read_state};
-use livedrop_domain::drops::{self, Drop, Phase};
-use livedrop_domain::messaging::{Kind, NewMail};
-use livedrop_domain::{DropId, FatalError, MailId, Timestamp, sellers, waitlist};
+use livedrop_domain::notifying::messaging::{Kind, NewMail};
+use livedrop_domain::people::sellers;
+use livedrop_domain::selling::drops::{self, Drop, Phase};
+use livedrop_domain::selling::waitlist;
+use livedrop_domain::{DropId, FatalError, MailId, Timestamp};
 
 /// Applying waits while waiters are read.
 const WAITERS_PER_READ: usize = 250;

@@ -12,17 +12,18 @@ mod updates;
 
 use anyhow::Context;
 use livedrop_config::Mail as Config;
-use livedrop_domain::accounts::{self, AddPasskey, ChangeEmail, Register, Role, SetSecondFactor, VerifyEmail};
-use livedrop_domain::draws::{self, Leave, Stage};
-use livedrop_domain::drops::{self, ChangeStatus, Schedule};
-use livedrop_domain::follows::{self, Follow};
-use livedrop_domain::messaging::{
+use livedrop_domain::books::payments::{self, Gateway, Outcome, Pay, PaymentTerms, Report};
+use livedrop_domain::catalogue::products;
+use livedrop_domain::notifying::messaging::{
     self, Advance, Broadcast, Channel, Command, Enqueue, Kind, Mail, MailState, NewBroadcast, NextRange, RecordMail,
     Resend,
 };
-use livedrop_domain::orders::{self, PlaceOrder};
-use livedrop_domain::payments::{self, Gateway, Outcome, Pay, PaymentTerms, Report};
-use livedrop_domain::{AccountId, DropId, OrderId, ProductId, products};
+use livedrop_domain::people::accounts::{self, AddPasskey, ChangeEmail, Register, Role, SetSecondFactor, VerifyEmail};
+use livedrop_domain::people::follows::{self, Follow};
+use livedrop_domain::selling::draws::{self, Leave, Stage};
+use livedrop_domain::selling::drops::{self, ChangeStatus, Schedule};
+use livedrop_domain::selling::orders::{self, PlaceOrder};
+use livedrop_domain::{AccountId, DropId, OrderId, ProductId};
 use livedrop_harness::relay::{Barrier, Fault, Relay, Step, Upstream};
 use livedrop_harness::wait;
 use livedrop_testing::{CREATOR, FakeBackend};
@@ -264,7 +265,7 @@ async fn each_answer_of_the_relay_has_its_result() {
 
 #[tokio::test]
 async fn replies_to_a_receipt_go_to_the_seller() {
-    use livedrop_domain::seller_details::{self, SellerDetails};
+    use livedrop_domain::people::seller_details::{self, SellerDetails};
 
     let shop = Shop::start(backend(2)).await;
     shop.buy(1);

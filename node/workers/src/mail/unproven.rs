@@ -5,9 +5,11 @@
 
 use std::sync::{Mutex, PoisonError};
 
-use livedrop_domain::claims::canonical_mailbox;
-use livedrop_domain::messaging::{Kind, Mail};
-use livedrop_domain::{AccountId, DAY_MS, FatalError, HOUR_MS, MailId, Timestamp, View, accounts, orders};
+use livedrop_domain::notifying::messaging::{Kind, Mail};
+use livedrop_domain::people::accounts;
+use livedrop_domain::selling::claims::canonical_mailbox;
+use livedrop_domain::selling::orders;
+use livedrop_domain::{AccountId, DAY_MS, FatalError, HOUR_MS, MailId, Timestamp, View};
 use quick_cache::sync::Cache;
 
 /// Mailboxes whose mails are counted.
@@ -125,7 +127,7 @@ fn has_proven(view: &dyn View, id: AccountId, mailbox: &[u8]) -> Result<bool, Fa
 #[cfg(test)]
 mod tests {
     use livedrop_consensus::backend::read_state;
-    use livedrop_domain::messaging::MailState;
+    use livedrop_domain::notifying::messaging::MailState;
     use livedrop_testing::FakeBackend;
 
     use super::*;

@@ -9,7 +9,9 @@ use std::sync::{Arc, MutexGuard, PoisonError};
 use std::time::Duration;
 
 use futures_util::future::BoxFuture;
-use livedrop_domain::messaging::{self, BATCH_MAX, Kind, Mail, MailResult, MailState, MarkUnreachable, RecordMail};
+use livedrop_domain::notifying::messaging::{
+    self, BATCH_MAX, Kind, Mail, MailResult, MailState, MarkUnreachable, RecordMail,
+};
 use livedrop_domain::{AccountId, FatalError, HOUR_MS, MailId, Timestamp, TypedCommand, View};
 use quick_cache::sync::Cache;
 use tokio::sync::{Mutex, Notify, watch};

@@ -4,10 +4,10 @@ mod room_positions;
 mod standing;
 
 use livedrop_bridge::engine::{Offer, OfferState, Pick, PickState, Picks, Standing, UnpaidLine};
-use livedrop_domain::draws::{self, Entrant, EntrantStatus, Stage};
-use livedrop_domain::drops::{Drop, Phase};
-use livedrop_domain::orders::{self, Order, Status};
-use livedrop_domain::waitlist::{self, PickList, Position};
+use livedrop_domain::selling::draws::{self, Entrant, EntrantStatus, Stage};
+use livedrop_domain::selling::drops::{Drop, Phase};
+use livedrop_domain::selling::orders::{self, Order, Status};
+use livedrop_domain::selling::waitlist::{self, PickList, Position};
 use livedrop_domain::{AccountId, AliasId, DropId, FatalError, View};
 use livedrop_schema::format;
 

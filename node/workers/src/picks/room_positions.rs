@@ -6,7 +6,7 @@
 use std::collections::HashMap;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
-use livedrop_domain::waitlist::{self, FIRST_AFTER_DRAW, Pick, PickStanding, Position, Sequence, Waitlist};
+use livedrop_domain::selling::waitlist::{self, FIRST_AFTER_DRAW, Pick, PickStanding, Position, Sequence, Waitlist};
 use livedrop_domain::{DropId, FatalError, View};
 
 /// How many waiters are counted for a position.

@@ -3,9 +3,11 @@
 
 use livedrop_bridge::engine::Picks;
 use livedrop_bridge::statement::{PickedItem, Sale, SaleKind, Statement};
-use livedrop_domain::drops::{self, Drop};
-use livedrop_domain::orders::Order;
-use livedrop_domain::{AccountId, FatalError, Timestamp, View, messaging, products};
+use livedrop_domain::catalogue::products;
+use livedrop_domain::notifying::messaging;
+use livedrop_domain::selling::drops::{self, Drop};
+use livedrop_domain::selling::orders::Order;
+use livedrop_domain::{AccountId, FatalError, Timestamp, View};
 use livedrop_schema::format;
 use livedrop_texts::{TimeStyle, Value, t};
 

@@ -24,7 +24,7 @@ use bytes::Bytes;
 use futures_util::FutureExt;
 use futures_util::future::{BoxFuture, Shared};
 use livedrop_config::PictureStore;
-use livedrop_domain::pictures::PictureFile;
+use livedrop_domain::catalogue::pictures::PictureFile;
 use livedrop_domain::{AccountId, PictureId, Timestamp};
 use livedrop_files::pictures::{CONTENT_MAX, PictureFileError, PictureFiles};
 use livedrop_pictures::Unusable;

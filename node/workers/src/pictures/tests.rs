@@ -8,7 +8,7 @@ use axum::response::IntoResponse;
 use http::StatusCode;
 use livedrop_consensus::backend::{Backend, read_state};
 use livedrop_consensus::clock;
-use livedrop_domain::pictures::{
+use livedrop_domain::catalogue::pictures::{
     self, Add, Command, Confirm, PENDING_MS, Picture, PictureState, REMOVING_MS, UNUSED_MS,
 };
 use livedrop_files::address_keys::KeyPeers;

@@ -9,8 +9,8 @@ use std::time::Duration;
 
 use anyhow::bail;
 use livedrop_domain::PictureId;
-use livedrop_domain::pictures::{self, Clean, Picture, PictureState};
-use livedrop_domain::scheduler::deletion_time;
+use livedrop_domain::catalogue::pictures::{self, Clean, Picture, PictureState};
+use livedrop_domain::machine::scheduler::deletion_time;
 use tokio::sync::watch;
 use tokio::time::sleep;
 use tokio_util::sync::CancellationToken;

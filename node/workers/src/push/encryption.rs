@@ -8,7 +8,7 @@ use aws_lc_rs::agreement::{ECDH_P256, PrivateKey, UnparsedPublicKey, agree};
 use aws_lc_rs::error::Unspecified;
 use aws_lc_rs::hmac::{self, HMAC_SHA256};
 use aws_lc_rs::rand;
-use livedrop_domain::messaging::Device;
+use livedrop_domain::notifying::messaging::Device;
 
 /// A message is one record of at most this size.
 const RECORD_BYTES: u32 = 4_096;

@@ -2,10 +2,11 @@
 
 use http::header::{CONTENT_ENCODING, CONTENT_TYPE};
 use http::{HeaderMap, HeaderName, HeaderValue};
-use livedrop_domain::drops::{self, Drop, Phase};
-use livedrop_domain::messaging::{Broadcast, Kind};
-use livedrop_domain::orders::{Order, Status};
-use livedrop_domain::{FatalError, HOUR_MS, Timestamp, View, accounts};
+use livedrop_domain::notifying::messaging::{Broadcast, Kind};
+use livedrop_domain::people::accounts;
+use livedrop_domain::selling::drops::{self, Drop, Phase};
+use livedrop_domain::selling::orders::{Order, Status};
+use livedrop_domain::{FatalError, HOUR_MS, Timestamp, View};
 use livedrop_proto::input::single_line;
 use livedrop_schema::order_json::{named_lines, order_name};
 use livedrop_texts::{Language, TimeStyle, t, text};

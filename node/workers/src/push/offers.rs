@@ -6,8 +6,11 @@
 use std::sync::Arc;
 
 use livedrop_consensus::backend::{Backend, read_state};
-use livedrop_domain::messaging::{self, BATCH_MAX, MarkUnreachable};
-use livedrop_domain::{FatalError, OrderId, Timestamp, View, accounts, drops, notifications, orders};
+use livedrop_domain::notifying::messaging::{self, BATCH_MAX, MarkUnreachable};
+use livedrop_domain::notifying::notifications;
+use livedrop_domain::people::accounts;
+use livedrop_domain::selling::{drops, orders};
+use livedrop_domain::{FatalError, OrderId, Timestamp, View};
 
 use super::message::Message;
 use super::sender::{Push, PushSender};

@@ -12,7 +12,7 @@ use http::header::AUTHORIZATION;
 use http::{HeaderValue, Uri};
 use livedrop_consensus::clock;
 use livedrop_domain::AccountId;
-use livedrop_domain::messaging::{Device, GoneDevice, Keys};
+use livedrop_domain::notifying::messaging::{Device, GoneDevice, Keys};
 use livedrop_proto::rest::messaging::PushTest;
 use livedrop_store::priority::{self, Priority};
 use quick_cache::sync::Cache;

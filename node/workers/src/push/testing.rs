@@ -10,7 +10,7 @@ use axum::body::Bytes;
 use axum::response::IntoResponse;
 use http::{HeaderMap, StatusCode, Uri};
 use livedrop_domain::Timestamp;
-use livedrop_domain::messaging::Device;
+use livedrop_domain::notifying::messaging::Device;
 use tokio::net::TcpListener;
 
 use super::PushSender;

@@ -7,7 +7,7 @@ use aws_lc_rs::rand::{self, SystemRandom};
 use aws_lc_rs::signature::{ECDSA_P256_SHA256_FIXED_SIGNING, EcdsaKeyPair, KeyPair};
 use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
-use livedrop_domain::messaging::Keys;
+use livedrop_domain::notifying::messaging::Keys;
 use serde_json::json;
 
 /// How long a token is valid; the longest that push services accept is a day.

@@ -16,12 +16,13 @@ use futures_util::future::{BoxFuture, join, join_all};
 use livedrop_consensus::backend::{Backend, read_state};
 use livedrop_consensus::clock;
 use livedrop_consensus::raft::Leadership;
-use livedrop_domain::drops::{self, Drop};
-use livedrop_domain::messaging::{
+use livedrop_domain::notifying::messaging::{
     self, Advance, BATCH_MAX, Broadcast, Channel, Device, FinishedRange, Keys, Kind, MarkUnreachable, NextRange,
     Progress, RANGES_MAX, TakenRange,
 };
-use livedrop_domain::{AccountId, DropId, FatalError, View, follows};
+use livedrop_domain::people::follows;
+use livedrop_domain::selling::drops::{self, Drop};
+use livedrop_domain::{AccountId, DropId, FatalError, View};
 use livedrop_proto::rest::cluster::NodeRole;
 use livedrop_texts::Language;
 use tokio::sync::{Mutex, watch};

@@ -2,7 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use livedrop_domain::{AccountId, DropId, FatalError, Timestamp, View, draws, drops, follows};
+use livedrop_domain::people::follows;
+use livedrop_domain::selling::{draws, drops};
+use livedrop_domain::{AccountId, DropId, FatalError, Timestamp, View};
 
 const HORIZON_MS: u64 = 3_600_000;
 /// The crowds of openings that are this close together are there at the same time.

@@ -1,8 +1,9 @@
 //! The document of a product: its own fields, its creator's name, and its drops.
 
-use livedrop_domain::drops::{self, Drop, Stock};
-use livedrop_domain::products::{self, Product};
-use livedrop_domain::{Currency, FatalError, ProductId, View, accounts, sellers};
+use livedrop_domain::catalogue::products::{self, Product};
+use livedrop_domain::people::{accounts, sellers};
+use livedrop_domain::selling::drops::{self, Drop, Stock};
+use livedrop_domain::{Currency, FatalError, ProductId, View};
 use tantivy::TantivyDocument;
 
 use super::offer::{self, Offer, ProductDrops};
@@ -156,7 +157,7 @@ fn currencies_survive_encoding() {
 #[test]
 fn early_access_does_not_hide_the_drop_for_all() {
     use livedrop_domain::Timestamp;
-    use livedrop_domain::drops::{Command, NewTerms, Schedule};
+    use livedrop_domain::selling::drops::{Command, NewTerms, Schedule};
     use livedrop_testing::{FakeBackend, drop};
 
     let backend = FakeBackend::at(Timestamp(1_700_000_000_000));

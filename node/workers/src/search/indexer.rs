@@ -17,11 +17,12 @@ use std::{io, thread};
 
 use livedrop_consensus::backend::{Backend, Versioned, read_event_log, read_state};
 use livedrop_consensus::backoff::Backoff;
-use livedrop_domain::notifications::{self, Event::ForCreator};
-use livedrop_domain::{
-    AccountId, DropId, Event, FatalError, ProductId, Timestamp, View, accounts, draws, drops, event_log, products,
-    sellers,
-};
+use livedrop_domain::catalogue::products;
+use livedrop_domain::machine::event_log;
+use livedrop_domain::notifying::notifications::{self, Event::ForCreator};
+use livedrop_domain::people::{accounts, sellers};
+use livedrop_domain::selling::{draws, drops};
+use livedrop_domain::{AccountId, DropId, Event, FatalError, ProductId, Timestamp, View};
 use livedrop_store::{CommittedEvents, EventReceiver};
 use tokio::sync::broadcast::error::{RecvError, TryRecvError};
 use tokio_util::sync::CancellationToken;

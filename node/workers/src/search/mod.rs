@@ -35,7 +35,7 @@ pub mod testing;
 mod tests;
 mod tokenizer;
 
-use livedrop_domain::drops::{self, Drop};
+use livedrop_domain::selling::drops::{self, Drop};
 use livedrop_domain::{AccountId, Currency};
 
 pub use collector::SortKey;

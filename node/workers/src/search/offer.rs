@@ -1,6 +1,6 @@
 //! The drops of one product, and what they sell of it.
 
-use livedrop_domain::drops::{self, Drop, Item, Stage, Stock};
+use livedrop_domain::selling::drops::{self, Drop, Item, Stage, Stock};
 use livedrop_domain::{FatalError, Money, ProductId, View};
 
 use super::{Availability, Status};

@@ -1,8 +1,8 @@
 //! Selects messages that a chat does not get. Its readers see one line after the other, so a late or a repeated one is wrong there, while
 //! the program behind another webhook looks at the times.
 
-use livedrop_domain::drops::{self, Phase};
-use livedrop_domain::webhooks::{self, Delivery, Position, State};
+use livedrop_domain::notifying::webhooks::{self, Delivery, Position, State};
+use livedrop_domain::selling::drops::{self, Phase};
 use livedrop_domain::{DropId, FatalError, View, WebhookId};
 use serde_json::Value;
 

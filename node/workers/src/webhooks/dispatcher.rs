@@ -7,7 +7,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use futures_util::future::BoxFuture;
-use livedrop_domain::webhooks::{self, Command, Delivery, DueDelivery, ERROR_MAX, Endpoint, RecordAttempt};
+use livedrop_domain::notifying::webhooks::{self, Command, Delivery, DueDelivery, ERROR_MAX, Endpoint, RecordAttempt};
 use livedrop_domain::{FatalError, Request, Timestamp, View};
 use tokio::sync::watch;
 use tokio::task::JoinSet;

@@ -4,8 +4,9 @@
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
 
-use livedrop_domain::webhooks::{self, BODY_MAX, Command, Endpoint, Enqueue, NewDelivery};
-use livedrop_domain::{AccountId, Event, FatalError, Timestamp, View, event_log};
+use livedrop_domain::machine::event_log;
+use livedrop_domain::notifying::webhooks::{self, BODY_MAX, Command, Endpoint, Enqueue, NewDelivery};
+use livedrop_domain::{AccountId, Event, FatalError, Timestamp, View};
 
 use super::payload::{self, CreatorCache};
 use crate::{CURSOR_INTERVAL_ENTRIES, ENTRIES_PER_READ};
@@ -233,9 +234,9 @@ impl Collector<'_> {
 mod tests {
     use std::collections::BTreeSet;
 
-    use livedrop_domain::drops::{self, ChangeStatus, DropOptions, NewItem, SKU_MAX, Schedule};
-    use livedrop_domain::orders::{LINES_MAX, PlaceOrder, SetLine};
-    use livedrop_domain::webhooks::{Create, ENDPOINTS_MAX, SecretBytes};
+    use livedrop_domain::notifying::webhooks::{Create, ENDPOINTS_MAX, SecretBytes};
+    use livedrop_domain::selling::drops::{self, ChangeStatus, DropOptions, NewItem, SKU_MAX, Schedule};
+    use livedrop_domain::selling::orders::{LINES_MAX, PlaceOrder, SetLine};
     use livedrop_domain::{DropId, OrderId, WebhookId};
     use livedrop_testing::{CREATOR, FakeBackend};
 

@@ -14,7 +14,7 @@ mod scheduler;
 pub mod send;
 pub mod sign;
 
-use livedrop_domain::webhooks::Position;
+use livedrop_domain::notifying::webhooks::Position;
 
 use livedrop_schema::event_schema;
 

@@ -3,9 +3,10 @@
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
 
-use livedrop_domain::draws::{self, Stage};
-use livedrop_domain::drops::Drop;
-use livedrop_domain::{AccountId, DropId, Event, FatalError, Timestamp, View, drops, orders, waitlist};
+use livedrop_domain::selling::draws::{self, Stage};
+use livedrop_domain::selling::drops::Drop;
+use livedrop_domain::selling::{drops, orders, waitlist};
+use livedrop_domain::{AccountId, DropId, Event, FatalError, Timestamp, View};
 use livedrop_proto::input::single_line;
 use serde_json::{Value, json};
 
@@ -158,9 +159,9 @@ pub fn missed_body(since: Timestamp, entries: &RangeInclusive<u64>) -> Vec<u8> {
 #[cfg(test)]
 mod tests {
     use livedrop_consensus::backend::{Backend, read_state};
-    use livedrop_domain::drops::{ITEMS_MAX, NewTerms, SKU_MAX, Schedule};
-    use livedrop_domain::orders::OrderSummary;
-    use livedrop_domain::webhooks::{EVENT_NAME_MAX, EVENTS_MAX, body_max};
+    use livedrop_domain::notifying::webhooks::{EVENT_NAME_MAX, EVENTS_MAX, body_max};
+    use livedrop_domain::selling::drops::{ITEMS_MAX, NewTerms, SKU_MAX, Schedule};
+    use livedrop_domain::selling::orders::OrderSummary;
     use livedrop_domain::{Currency, MemView, Money, OrderId};
     use livedrop_testing::{CREATOR, FakeBackend};
 

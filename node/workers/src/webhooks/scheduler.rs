@@ -15,8 +15,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use livedrop_consensus::turns::Turns;
-use livedrop_domain::webhooks::{self, ATTEMPTS_MAX, DueDelivery, Position};
-use livedrop_domain::{AccountId, FatalError, Timestamp, View, WebhookId, event_log};
+use livedrop_domain::machine::event_log;
+use livedrop_domain::notifying::webhooks::{self, ATTEMPTS_MAX, DueDelivery, Position};
+use livedrop_domain::{AccountId, FatalError, Timestamp, View, WebhookId};
 use tokio::time::Instant;
 
 /// Concurrent deliveries to a healthy endpoint; others and chats receive one at a time.

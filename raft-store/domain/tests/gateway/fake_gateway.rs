@@ -5,7 +5,7 @@
 use std::collections::BTreeMap;
 
 use livedrop_domain::OrderId;
-use livedrop_domain::payments::{Method, Outcome, RefundOutcome};
+use livedrop_domain::books::payments::{Method, Outcome, RefundOutcome};
 
 /// The behaviour of a card.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -11,8 +11,8 @@ mod worker;
 use std::collections::BTreeSet;
 
 use livedrop_domain::OrderId;
-use livedrop_domain::orders::Status;
-use livedrop_domain::payments::{self, Command, Payment};
+use livedrop_domain::books::payments::{self, Command, Payment};
+use livedrop_domain::selling::orders::Status;
 use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::strategy::ValueTree;

@@ -1,12 +1,14 @@
 //! An in-memory cluster that applies one entry per command.
 
-use livedrop_domain::accounts::{self, Role};
-use livedrop_domain::drops::{self, ChangeStatus, NewItem, Schedule};
-use livedrop_domain::orders::{self, Order, PlaceOrder};
-use livedrop_domain::payments::{self, Cancel, Pay, Payment, PaymentTerms, RequestRefund};
-use livedrop_domain::{AccountId, DropId, OrderId, products, scheduler};
+use livedrop_domain::books::payments::{self, Cancel, Pay, Payment, PaymentTerms, RequestRefund};
+use livedrop_domain::catalogue::products;
+use livedrop_domain::machine::scheduler;
+use livedrop_domain::people::accounts::{self, Role};
+use livedrop_domain::selling::drops::{self, ChangeStatus, NewItem, Schedule};
+use livedrop_domain::selling::orders::{self, Order, PlaceOrder};
+use livedrop_domain::{AccountId, DropId, OrderId};
 
-use livedrop_domain::state_machine::testing::{Machine, account, drop, product};
+use livedrop_domain::machine::state_machine::testing::{Machine, account, drop, product};
 
 const CREATOR: AccountId = AccountId::from_u128(1);
 const BUYER: AccountId = AccountId::from_u128(2);

@@ -4,7 +4,9 @@
 //! without knowing.
 
 use livedrop_domain::OrderId;
-use livedrop_domain::payments::{Command, Outcome, Payment, RefundOutcome, Report, ReportLeft, ReportRefund, Stage};
+use livedrop_domain::books::payments::{
+    Command, Outcome, Payment, RefundOutcome, Report, ReportLeft, ReportRefund, Stage,
+};
 
 use crate::gateway::fake_gateway::{Card, Gateway};
 use crate::gateway::shop::Shop;

@@ -1,11 +1,11 @@
 //! One value of each type that people need to manage their accounts themselves, and three entries with them.
 
-use livedrop_domain::accounts::{
+use livedrop_domain::machine::batch::BatchBuilder;
+use livedrop_domain::people::accounts::{
     Account, AddApiKey, AddPasskey, ApiKey, ChangeEmail, ChangePassword, Close, Command, Edit, FORMER_EMAIL_MS,
     FormerEmail, Passkey, Proof, Register, RemovePasskey, RestoreEmail, RevokeApiKey, Session, SetSecondFactor,
     SetSites, SignIn, SignInByProof, SignInMethods, Totp, UseApiKey,
 };
-use livedrop_domain::batch::BatchBuilder;
 use livedrop_domain::{ApiKeyId, Timestamp};
 
 use crate::golden::state::request;

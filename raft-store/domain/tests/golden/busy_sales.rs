@@ -5,18 +5,19 @@
 
 use std::collections::BTreeSet;
 
-use livedrop_domain::accounts::{self, Role};
-use livedrop_domain::claims::{Digest, Sources};
-use livedrop_domain::drops::{self, DrawTerms, ItemTerms, NewItem, NewTerms, Schedule, Shares};
-use livedrop_domain::orders::{self, LineUnits, Order, PlaceOrder, SetLine, Status};
-use livedrop_domain::payments::{self, ItemizedRefund, Outcome, RefundItems, RefundOutcome, Stage};
-use livedrop_domain::scheduler::Tick;
-use livedrop_domain::sellers::{self, Ground, Subject};
-use livedrop_domain::state_machine::testing::{Machine, account, draw_terms, drop, payment_terms, product};
-use livedrop_domain::{
-    AccountId, AliasId, Command, DAY_MS, DropId, OrderId, ProductId, draws, event_log, invariants, members,
-    state_version, waitlist,
-};
+use livedrop_domain::books::payments::{self, ItemizedRefund, Outcome, RefundItems, RefundOutcome, Stage};
+use livedrop_domain::checking::invariants;
+use livedrop_domain::machine::scheduler::Tick;
+use livedrop_domain::machine::state_machine::testing::{Machine, account, draw_terms, drop, payment_terms, product};
+use livedrop_domain::machine::{event_log, state_version};
+use livedrop_domain::operating::members;
+use livedrop_domain::people::accounts::{self, Role};
+use livedrop_domain::people::sellers::{self, Ground, Subject};
+use livedrop_domain::selling::claims::{Digest, Sources};
+use livedrop_domain::selling::drops::{self, DrawTerms, ItemTerms, NewItem, NewTerms, Schedule, Shares};
+use livedrop_domain::selling::orders::{self, LineUnits, Order, PlaceOrder, SetLine, Status};
+use livedrop_domain::selling::{draws, waitlist};
+use livedrop_domain::{AccountId, AliasId, Command, DAY_MS, DropId, OrderId, ProductId};
 
 use super::file::check_bytes;
 
@@ -164,7 +165,7 @@ impl Sale {
             taken_down: None,
             postage: None,
             no_shipping: None,
-            tax_class: livedrop_domain::drops::TaxClass::Standard,
+            tax_class: livedrop_domain::selling::drops::TaxClass::Standard,
         };
         let item_terms = SKUS.into_iter().zip([1, 2, 2]).map(terms).collect();
         let shares = self.dice.one_in(2).then_some(Shares::Everybody);

@@ -1,14 +1,15 @@
 //! Items with their own terms, orders with several lines, and parcels that are shared.
 
-use livedrop_domain::accounts::{RegisterGuest, guest_id};
-use livedrop_domain::drops::{self, Destination, Drop, DropOptions, ItemTerms, NewItem, Schedule};
-use livedrop_domain::orders::{self, LineUnits, Order, OrderSummary, Shipping, StoredLine};
-use livedrop_domain::payments::{self, BadLine, ItemizedRefund, Refund, RefundItems};
-use livedrop_domain::state_machine::testing::Machine;
-use livedrop_domain::{
-    Command, Event, OrderId, PictureId, ProductId, Rejection, Reply, Unshipped, keys, members, sample_shop, shipping,
-    withdrawals,
-};
+use livedrop_domain::books::payments::{self, BadLine, ItemizedRefund, Refund, RefundItems};
+use livedrop_domain::checking::sample_shop;
+use livedrop_domain::machine::keys;
+use livedrop_domain::machine::state_machine::testing::Machine;
+use livedrop_domain::operating::members;
+use livedrop_domain::people::accounts::{RegisterGuest, guest_id};
+use livedrop_domain::selling::drops::{self, Destination, Drop, DropOptions, ItemTerms, NewItem, Schedule};
+use livedrop_domain::selling::orders::{self, LineUnits, Order, OrderSummary, Shipping, StoredLine};
+use livedrop_domain::selling::{shipping, withdrawals};
+use livedrop_domain::{Command, Event, OrderId, PictureId, ProductId, Rejection, Reply, Unshipped};
 
 use crate::golden::file::{check, check_bytes, hex};
 use crate::golden::money;
@@ -19,7 +20,7 @@ const OTHER_ORDER: OrderId = OrderId::from_u128(0x04d2);
 
 pub fn commands() -> Vec<Command> {
     let (items, terms) = (vec![NewItem { sku: "mug".into(), stock: 3 }], vec![item_terms()]);
-    let seller_terms = Some(Box::new(livedrop_domain::connect::SellerTerms::default()));
+    let seller_terms = Some(Box::new(livedrop_domain::books::connect::SellerTerms::default()));
     let purchase = payments::PlaceAndPay { place: values::place(), terms: money::payment_terms() };
     let guest = RegisterGuest { email: String::new(), language: Some("de".into()), sign_in: values::sign_in() };
     vec![
@@ -88,7 +89,7 @@ fn item_terms() -> ItemTerms {
         taken_down: None,
         postage: None,
         no_shipping: None,
-        tax_class: livedrop_domain::drops::TaxClass::Standard,
+        tax_class: livedrop_domain::selling::drops::TaxClass::Standard,
     }
 }
 

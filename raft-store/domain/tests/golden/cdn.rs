@@ -1,6 +1,6 @@
 //! One value of each type of the `cdn` module.
 
-use livedrop_domain::cdn::{AdvanceCursor, Command, Cursor, Rejection, Reply};
+use livedrop_domain::notifying::cdn::{AdvanceCursor, Command, Cursor, Rejection, Reply};
 use livedrop_domain::{self as domain};
 
 pub fn commands() -> Vec<domain::Command> {

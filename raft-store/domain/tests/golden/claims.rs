@@ -1,16 +1,18 @@
 //! Claims, and the rows of a protected drop. Its digests are in the file, since nodes must all compute the same.
 
-use livedrop_domain::accounts::{self, Role, VerifyEmail};
-use livedrop_domain::batch::BatchBuilder;
-use livedrop_domain::claims::{Claims, Digest};
-use livedrop_domain::drops::{self, NewTerms, SaleTerms, Schedule};
-use livedrop_domain::orders::{self, Order, PlaceOrder};
-use livedrop_domain::payments::{CardCheck, Payment};
-use livedrop_domain::sample_shop::{account, drop, product};
-use livedrop_domain::{
-    AccountId, Command, MemView, OrderId, Request, WriteBuffer, apply, codec, keys, members, messaging, products,
-    waitlist,
-};
+use livedrop_domain::books::payments::{CardCheck, Payment};
+use livedrop_domain::catalogue::products;
+use livedrop_domain::checking::sample_shop::{account, drop, product};
+use livedrop_domain::machine::batch::BatchBuilder;
+use livedrop_domain::machine::{codec, keys};
+use livedrop_domain::notifying::messaging;
+use livedrop_domain::operating::members;
+use livedrop_domain::people::accounts::{self, Role, VerifyEmail};
+use livedrop_domain::selling::claims::{Claims, Digest};
+use livedrop_domain::selling::drops::{self, NewTerms, SaleTerms, Schedule};
+use livedrop_domain::selling::orders::{self, Order, PlaceOrder};
+use livedrop_domain::selling::waitlist;
+use livedrop_domain::{AccountId, Command, MemView, OrderId, Request, WriteBuffer, apply};
 
 use crate::golden::file::{check, check_bytes, hex};
 use crate::golden::{self, money, shipping, values};

@@ -1,8 +1,10 @@
 //! A tick with the leader's clock, the row of its jumps, and a confirmed time.
 
-use livedrop_domain::scheduler::{LeaderClock, Tick};
-use livedrop_domain::state_machine::testing::Machine;
-use livedrop_domain::{Command, DAY_MS, Reply, Timestamp, codec, keys, members};
+use livedrop_domain::machine::scheduler::{LeaderClock, Tick};
+use livedrop_domain::machine::state_machine::testing::Machine;
+use livedrop_domain::machine::{codec, keys};
+use livedrop_domain::operating::members;
+use livedrop_domain::{Command, DAY_MS, Reply, Timestamp};
 
 use super::file::{check_bytes, hex};
 

@@ -1,14 +1,16 @@
 //! The rows that unpaid holds and declines leave.
 
-use livedrop_domain::accounts::{self, Role};
-use livedrop_domain::batch::BatchBuilder;
-use livedrop_domain::drops::Drop;
-use livedrop_domain::orders::PlaceOrder;
-use livedrop_domain::payments::{self, Outcome, Payment, PlaceAndPay, Report};
-use livedrop_domain::sample_shop::{account, drop, product};
-use livedrop_domain::{
-    AccountId, Command, MemView, OrderId, Request, WriteBuffer, apply, codec, drops, keys, members, products,
-};
+use livedrop_domain::books::payments::{self, Outcome, Payment, PlaceAndPay, Report};
+use livedrop_domain::catalogue::products;
+use livedrop_domain::checking::sample_shop::{account, drop, product};
+use livedrop_domain::machine::batch::BatchBuilder;
+use livedrop_domain::machine::{codec, keys};
+use livedrop_domain::operating::members;
+use livedrop_domain::people::accounts::{self, Role};
+use livedrop_domain::selling::drops;
+use livedrop_domain::selling::drops::Drop;
+use livedrop_domain::selling::orders::PlaceOrder;
+use livedrop_domain::{AccountId, Command, MemView, OrderId, Request, WriteBuffer, apply};
 
 use crate::golden::file::{check, check_bytes, hex};
 use crate::golden::{money, values};

@@ -1,13 +1,15 @@
 //! One value of each type of the `connect` module, and of what other modules store for direct charges.
 
-use livedrop_domain::batch::BatchBuilder;
-use livedrop_domain::connect::{
+use livedrop_domain::books::connect::{
     Account, BeginOnboarding, Command, Mode, Onboarding, RecordAccount, Rejection, RemindOfRefunds, Reply,
     ReportStatus, Seller, SellerTerms, SetFee, Settlement, Status,
 };
-use livedrop_domain::{
-    self as domain, Country, Currency, MemView, WriteBuffer, apply, drops, keys, members, payments, sandbox,
-};
+use livedrop_domain::books::{payments, sandbox};
+use livedrop_domain::machine::batch::BatchBuilder;
+use livedrop_domain::machine::keys;
+use livedrop_domain::operating::members;
+use livedrop_domain::selling::drops;
+use livedrop_domain::{self as domain, Country, Currency, MemView, WriteBuffer, apply};
 
 use crate::golden::file::{check, check_bytes, hex};
 use crate::golden::state::request;
@@ -72,16 +74,17 @@ pub fn events() -> Vec<domain::Event> {
 /// A creator with an account, a live drop on it, and an open refund.
 pub fn shop() -> MemView {
     let account_id = || "acct_1".to_owned();
-    let buyer = domain::accounts::Register { account_id: BUYER, email: "bo@example.com".into(), ..values::register() };
+    let buyer =
+        domain::people::accounts::Register { account_id: BUYER, email: "bo@example.com".into(), ..values::register() };
     let terms = SellerTerms { direct: Some(Mode::Live), fee_basis_points: 250, no_fee_countries: Vec::new() };
     let report = |attempt, result| payments::Report { order_id: ORDER, attempt, result }.into();
     let (order_id, requested_by) = (ORDER, CREATOR);
     let mut entry = BatchBuilder::new();
     for command in [
         members::Command::ActivateVersion(members::ActivateVersion { version: 4 }).into(),
-        domain::accounts::Command::Register(values::register()).into(),
-        domain::accounts::Command::Register(buyer).into(),
-        domain::products::Command::Create(values::create()).into(),
+        domain::people::accounts::Command::Register(values::register()).into(),
+        domain::people::accounts::Command::Register(buyer).into(),
+        domain::catalogue::products::Command::Create(values::create()).into(),
         BeginOnboarding { creator_id: CREATOR, mode: Mode::Live, country: country(), parameters: 7 }.into(),
         RecordAccount { creator_id: CREATOR, attempt: 1, account_id: account_id() }.into(),
         ReportStatus { account_id: account_id(), checks: 0, status: Status::Active, wallet_domain: None }.into(),

@@ -1,11 +1,14 @@
 //! One value of each type of the `creator_messages` module.
 
-use livedrop_domain::creator_messages::{
+use livedrop_domain::machine::state_machine::testing::{Machine, account, drop};
+use livedrop_domain::machine::{codec, keys};
+use livedrop_domain::notifying::creator_messages::{
     Audience, Content, Message, QueuedMails, Recipient, Rejection, Reply, SendMessage, Status, StopMessage,
 };
-use livedrop_domain::messaging::{ChangeNews, Mail, NewsChange, RecordMessage};
-use livedrop_domain::state_machine::testing::{Machine, account, drop};
-use livedrop_domain::{self as domain, MessageId, accounts, codec, keys, notifications};
+use livedrop_domain::notifying::messaging::{ChangeNews, Mail, NewsChange, RecordMessage};
+use livedrop_domain::notifying::notifications;
+use livedrop_domain::people::accounts;
+use livedrop_domain::{self as domain, MessageId};
 
 use crate::golden::file::{check, check_bytes, hex};
 use crate::golden::values::{BUYER, CREATOR, DROP, NOW, ORDER};
@@ -134,6 +137,7 @@ fn subscriptions_and_complaints_keep_their_bytes() {
 
 #[test]
 fn bookings_of_a_message_keep_their_bytes() {
-    let bookings = Some(livedrop_domain::creator_messages::Bookings { orders: vec![ORDER], slot_ids: vec![NOW.0] });
+    let bookings =
+        Some(livedrop_domain::notifying::creator_messages::Bookings { orders: vec![ORDER], slot_ids: vec![NOW.0] });
     check("messages-with-bookings.txt", vec![("message", Message { bookings, ..message() })]);
 }

@@ -1,14 +1,14 @@
 //! One value of each type of the `draws` module and of the stock ledger, and entries with a draw.
 
-use livedrop_domain::batch::BatchBuilder;
-use livedrop_domain::draws::{
+use livedrop_domain::machine::batch::BatchBuilder;
+use livedrop_domain::machine::scheduler::Tick;
+use livedrop_domain::operating::members::{self, ActivateVersion};
+use livedrop_domain::selling::draws::{
     Command, Draw, Enter, Entrant, EntrantStatus, Event, HandIn, Leave, Rejection, Reply, Stage,
 };
-use livedrop_domain::drops::{self, ChangeKind, DrawTerms, NewTerms, Schedule, StockChange};
-use livedrop_domain::members::{self, ActivateVersion};
-use livedrop_domain::merkle::Tree;
-use livedrop_domain::orders::{self, Unlock};
-use livedrop_domain::scheduler::Tick;
+use livedrop_domain::selling::drops::{self, ChangeKind, DrawTerms, NewTerms, Schedule, StockChange};
+use livedrop_domain::selling::orders::{self, Unlock};
+use livedrop_domain::values::merkle::Tree;
 use livedrop_domain::{self as domain, AliasId, DropId, HOUR_MS, OrderId, Timestamp};
 
 use crate::golden::state::request;

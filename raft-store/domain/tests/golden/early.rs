@@ -1,7 +1,7 @@
 //! Early access that is linked to its main drop, and the options of drops.
 
-use livedrop_domain::drops::{self, Drop, Schedule};
-use livedrop_domain::orders::{Order, Pickup};
+use livedrop_domain::selling::drops::{self, Drop, Schedule};
+use livedrop_domain::selling::orders::{Order, Pickup};
 use livedrop_domain::{DropId, Rejection};
 
 use crate::golden::file::check;

@@ -1,14 +1,14 @@
 //! One value of each type of the `earnings` module, and of the history of a payment.
 
-use livedrop_domain::accounts::Role;
-use livedrop_domain::batch::BatchBuilder;
-use livedrop_domain::earnings::{PaidOut, Payout, PayoutSummary, RecordPayout, Rejection, Reply, VoidPayout};
-use livedrop_domain::orders::PlaceOrder;
-use livedrop_domain::payments::{self, FailedRefund, GatewayMode, Outcome, PaymentHistory, SettingSource};
-use livedrop_domain::{
-    self as domain, AccountId, Currency, MemView, Money, OrderId, Timestamp, WriteBuffer, apply, keys, members,
-    sample_shop,
-};
+use livedrop_domain::books::earnings::{PaidOut, Payout, PayoutSummary, RecordPayout, Rejection, Reply, VoidPayout};
+use livedrop_domain::books::payments::{self, FailedRefund, GatewayMode, Outcome, PaymentHistory, SettingSource};
+use livedrop_domain::checking::sample_shop;
+use livedrop_domain::machine::batch::BatchBuilder;
+use livedrop_domain::machine::keys;
+use livedrop_domain::operating::members;
+use livedrop_domain::people::accounts::Role;
+use livedrop_domain::selling::orders::PlaceOrder;
+use livedrop_domain::{self as domain, AccountId, Currency, MemView, Money, OrderId, Timestamp, WriteBuffer, apply};
 
 use crate::golden::file::{check, check_bytes, hex};
 use crate::golden::money;

@@ -1,7 +1,7 @@
 //! The row of the last restore, and a replaced secret.
 
-use livedrop_domain::members::{self, LastRestore, RestoreSource};
-use livedrop_domain::messaging::{Keys, ReplaceSecret};
+use livedrop_domain::notifying::messaging::{Keys, ReplaceSecret};
+use livedrop_domain::operating::members::{self, LastRestore, RestoreSource};
 use livedrop_domain::{Command, Reply, Timestamp};
 
 use super::file::check;

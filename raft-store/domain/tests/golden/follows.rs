@@ -1,9 +1,10 @@
 //! One value of each type of the `follows` and `notifications` modules.
 
-use livedrop_domain::accounts::{self, ImportedAccount, Role};
-use livedrop_domain::follows::{self, Counts, Edge, Follow, Unfollow};
-use livedrop_domain::notifications::{self, Inbox, KINDS, Kind, MarkRead, Notification, SetPreferences};
-use livedrop_domain::{Command, Event, Rejection, Reply, drops};
+use livedrop_domain::notifying::notifications::{self, Inbox, KINDS, Kind, MarkRead, Notification, SetPreferences};
+use livedrop_domain::people::accounts::{self, ImportedAccount, Role};
+use livedrop_domain::people::follows::{self, Counts, Edge, Follow, Unfollow};
+use livedrop_domain::selling::drops;
+use livedrop_domain::{Command, Event, Rejection, Reply};
 
 use crate::golden::file::check;
 use crate::golden::values::{BUYER, CREATOR, DROP, NOW, VERSION};

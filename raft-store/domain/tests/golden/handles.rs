@@ -1,13 +1,15 @@
 //! One value of each type of the `handles` module, and its rows.
 
-use livedrop_domain::drops::{DropOptions, Schedule};
-use livedrop_domain::handles::{self, Handles, Set};
-use livedrop_domain::scheduler::Tick;
-use livedrop_domain::{AccountId, Command, MemView, Rejection, Reply, keys, members};
+use livedrop_domain::machine::keys;
+use livedrop_domain::machine::scheduler::Tick;
+use livedrop_domain::operating::members;
+use livedrop_domain::people::handles::{self, Handles, Set};
+use livedrop_domain::selling::drops::{DropOptions, Schedule};
+use livedrop_domain::{AccountId, Command, MemView, Rejection, Reply};
 
 use super::file::{check, check_bytes, hex};
 use super::values::CREATOR;
-use livedrop_domain::state_machine::testing::{self, Machine};
+use livedrop_domain::machine::state_machine::testing::{self, Machine};
 
 pub fn commands() -> Vec<Command> {
     vec![Set { creator_id: CREATOR, handle: "ada".into(), name_keys: Some([1, 2]) }.into()]

@@ -1,6 +1,6 @@
 //! Corrections of the prices and quantities of items.
 
-use livedrop_domain::drops::{self, ChangeRefusal, ItemChange};
+use livedrop_domain::selling::drops::{self, ChangeRefusal, ItemChange};
 use livedrop_domain::{Command, Rejection};
 
 use crate::golden::file::check;

@@ -1,8 +1,11 @@
 //! One value of each type of the `journal` module.
 
-use livedrop_domain::journal::{Offset, Reply, SetZone};
-use livedrop_domain::state_machine::testing::{Machine, terms};
-use livedrop_domain::{self as domain, drops, keys, sample_shop};
+use livedrop_domain::books::journal::{Offset, Reply, SetZone};
+use livedrop_domain::checking::sample_shop;
+use livedrop_domain::machine::keys;
+use livedrop_domain::machine::state_machine::testing::{Machine, terms};
+use livedrop_domain::selling::drops;
+use livedrop_domain::{self as domain};
 
 use crate::golden::file::{check_bytes, hex};
 use crate::golden::values::NOW;

@@ -1,6 +1,6 @@
 //! One value of each type of a creator's look.
 
-use livedrop_domain::profiles::{self, EditLook, Look, Profile, Style};
+use livedrop_domain::people::profiles::{self, EditLook, Look, Profile, Style};
 use livedrop_domain::{Command, Rejection};
 
 use crate::golden::pictures::{self, OTHER_PICTURE};

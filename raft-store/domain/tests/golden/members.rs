@@ -1,6 +1,6 @@
 //! One value of each type of the `members` module.
 
-use livedrop_domain::members::{
+use livedrop_domain::operating::members::{
     ActivateVersion, Command, Invitation, Invite, Member, Promote, Register, Rejection, Remove, Reply, SECRET_BYTES,
 };
 use livedrop_domain::{self as domain};

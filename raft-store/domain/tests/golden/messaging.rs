@@ -1,14 +1,14 @@
 //! One value of each type of the `messaging` module, and an entry with messages.
 
-use livedrop_domain::accounts::{self, VerifyEmail};
-use livedrop_domain::batch::BatchBuilder;
-use livedrop_domain::messaging::{
+use livedrop_domain::machine::batch::BatchBuilder;
+use livedrop_domain::notifying::messaging::{
     AddDevice, Advance, AnswerInvitation, Broadcast, Channel, Channels, Command, CreatorUsage, Cutoff, Device, Enqueue,
     FinishedRange, GivenBack, GoneDevice, Invitation, InvitationCounts, InvitationStatus, Invite, Keys, Kind, Mail,
     MailResult, MailState, MarkUnreachable, NewBroadcast, NewFollower, NewInvitation, NewMail, NextRange, Progress,
     RecordMail, Rejection, RemoveDevices, Reply, RequestMail, Requests, Resend, SetChannels, SignInByCode, TakenRange,
 };
-use livedrop_domain::shipping::SealedAddress;
+use livedrop_domain::people::accounts::{self, VerifyEmail};
+use livedrop_domain::selling::shipping::SealedAddress;
 use livedrop_domain::{self as domain, InvitationId, MailId};
 
 use crate::golden::state::request;

@@ -1,7 +1,7 @@
 //! The metadata of orders.
 
 use livedrop_domain::Rejection;
-use livedrop_domain::orders::{self, Metadata, Order, PlaceOrder};
+use livedrop_domain::selling::orders::{self, Metadata, Order, PlaceOrder};
 
 use crate::golden::file::check;
 use crate::golden::values;

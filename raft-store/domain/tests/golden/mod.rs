@@ -55,8 +55,8 @@ mod waitlist;
 mod webhooks;
 
 use file::check;
-use livedrop_domain::audit::{Action, Actor};
-use livedrop_domain::messaging::Kind;
+use livedrop_domain::notifying::messaging::Kind;
+use livedrop_domain::operating::audit::{Action, Actor};
 
 #[test]
 fn commands_keep_their_bytes() {

@@ -1,11 +1,11 @@
 //! One value of each type of the `payments` module, and of order statistics.
 
-use livedrop_domain::orders::{self, DropStats, MinuteBucket, Order};
-use livedrop_domain::payments::{
+use livedrop_domain::books::payments::{
     Cancel, CancelReason, Command, Dispute, ExternalRefund, Gateway, GatewayMode, NodeGateway, Outcome, Pay, Payment,
     PaymentTerms, PlaceAndPay, Refund, RefundOutcome, Rejection, Reply, Report, ReportDispute, ReportExternalRefunds,
     ReportGateway, ReportRefund, RequestRefund, SettingSource, ShopGateway, Stage,
 };
+use livedrop_domain::selling::orders::{self, DropStats, MinuteBucket, Order};
 
 use crate::golden::values::{BUYER, CREATOR, NOW, ORDER, VERSION, order, place};
 
@@ -13,10 +13,10 @@ pub fn commands() -> Vec<Command> {
     let result = Outcome::Created { intent_id: "pi_1".into() };
     vec![
         Command::Pay(pay()),
-        Command::PayAmount(livedrop_domain::payments::PayAmount { pay: pay(), amount: 9_998 }),
+        Command::PayAmount(livedrop_domain::books::payments::PayAmount { pay: pay(), amount: 9_998 }),
         Command::PlaceAndPay(PlaceAndPay { place: place(), terms: payment_terms() }),
         Command::Cancel(Cancel { order_id: ORDER, buyer_id: BUYER }),
-        Command::CancelHold(livedrop_domain::payments::CancelHold { order_id: ORDER, creator_id: Some(BUYER) }),
+        Command::CancelHold(livedrop_domain::books::payments::CancelHold { order_id: ORDER, creator_id: Some(BUYER) }),
         Command::Report(Report { order_id: ORDER, attempt: 1, result }),
         Command::Refund(request_refund()),
         Command::ReportRefund(ReportRefund { order_id: ORDER, number: 1, attempt: 2, result: done() }),
@@ -81,8 +81,14 @@ pub fn outcomes() -> Vec<Outcome> {
         Outcome::Canceled,
         Outcome::NotConfirmed,
         Outcome::Refused { code: "invalid_request".into() },
-        Outcome::CreatedWithCard { intent_id: "pi_1".into(), card: livedrop_domain::claims::Digest([0xca; 16]) },
-        Outcome::CreatedWithMethod { intent_id: "pi_1".into(), method: livedrop_domain::payments::Method::Ideal },
+        Outcome::CreatedWithCard {
+            intent_id: "pi_1".into(),
+            card: livedrop_domain::selling::claims::Digest([0xca; 16]),
+        },
+        Outcome::CreatedWithMethod {
+            intent_id: "pi_1".into(),
+            method: livedrop_domain::books::payments::Method::Ideal,
+        },
     ]
 }
 

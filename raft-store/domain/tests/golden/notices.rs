@@ -1,18 +1,20 @@
 //! One value of each type of the `reports` and `withdrawals` modules.
 
-use livedrop_domain::accounts::{self, Role};
-use livedrop_domain::batch::BatchBuilder;
-use livedrop_domain::messaging::{Kind, Mail};
-use livedrop_domain::orders::{self, Order, OrderSummary, PlaceOrder};
-use livedrop_domain::payments::PlaceAndPay;
-use livedrop_domain::reports::{self, Decide, Decision, Report, Verdict};
-use livedrop_domain::sample_shop::{account, drop, product};
-use livedrop_domain::sellers::{Ground, Subject, TakeDown};
-use livedrop_domain::shipping::SealedAddress;
-use livedrop_domain::withdrawals::{self, Notice, Revoke};
-use livedrop_domain::{
-    self as domain, MailId, MemView, ReportId, Request, WriteBuffer, apply, codec, drops, keys, members, products,
-};
+use livedrop_domain::books::payments::PlaceAndPay;
+use livedrop_domain::catalogue::products;
+use livedrop_domain::checking::sample_shop::{account, drop, product};
+use livedrop_domain::machine::batch::BatchBuilder;
+use livedrop_domain::machine::{codec, keys};
+use livedrop_domain::notifying::messaging::{Kind, Mail};
+use livedrop_domain::operating::members;
+use livedrop_domain::people::accounts::{self, Role};
+use livedrop_domain::people::reports::{self, Decide, Decision, Report, Verdict};
+use livedrop_domain::people::sellers::{Ground, Subject, TakeDown};
+use livedrop_domain::selling::drops;
+use livedrop_domain::selling::orders::{self, Order, OrderSummary, PlaceOrder};
+use livedrop_domain::selling::shipping::SealedAddress;
+use livedrop_domain::selling::withdrawals::{self, Notice, Revoke};
+use livedrop_domain::{self as domain, MailId, MemView, ReportId, Request, WriteBuffer, apply};
 
 use super::file::{check, check_bytes, hex};
 use super::values::{self, BUYER, DROP, NOW, ORDER};

@@ -1,15 +1,19 @@
 //! Lists of picks, the head start of entrants, and what is kept for those who are parked. The places of later rounds and the
 //! ids of further orders are in the files, since all nodes must compute the same.
 
-use livedrop_domain::claims::{Digest, SourceUsage, Sources};
-use livedrop_domain::draws::{Enter, Entrant, EntrantPicks};
-use livedrop_domain::drops::{Drop, DropOptions, Edit, HeadStart, KeptUnits, NewItem, Schedule};
-use livedrop_domain::orders::{self, Order, Unpaid};
-use livedrop_domain::state_machine::testing::{Machine, empty_edit};
-use livedrop_domain::waitlist::{
+use livedrop_domain::checking::sample_shop;
+use livedrop_domain::machine::keys;
+use livedrop_domain::machine::state_machine::testing::{Machine, empty_edit};
+use livedrop_domain::notifying::messaging;
+use livedrop_domain::operating::members;
+use livedrop_domain::selling::claims::{Digest, SourceUsage, Sources};
+use livedrop_domain::selling::draws::{Enter, Entrant, EntrantPicks};
+use livedrop_domain::selling::drops::{Drop, DropOptions, Edit, HeadStart, KeptUnits, NewItem, Schedule};
+use livedrop_domain::selling::orders::{self, Order, Unpaid};
+use livedrop_domain::selling::waitlist::{
     self, Join, Parked, Pick, PickList, PickRequest, Rank, RequestedPick, Turn, Waitlist, WaitlistEntry,
 };
-use livedrop_domain::{AliasId, Command, Event, OrderId, Rejection, keys, members, messaging, sample_shop};
+use livedrop_domain::{AliasId, Command, Event, OrderId, Rejection};
 
 use crate::golden;
 use crate::golden::file::{check, check_bytes, hex};
@@ -111,7 +115,7 @@ fn guards_of_picks_keep_their_bytes() {
     let usage = SourceUsage { orders: 2, units: 5, paid: 1, lapses: 3, is_site: Some(true), delay: None };
     check("usage-of-sites.txt", vec![("all counts", usage)]);
     check("usage-with-a-delay.txt", vec![("half a hold", SourceUsage { delay: Some(500_000), ..usage })]);
-    let returned_time = Some(livedrop_domain::orders::ReturnedTime { ms: 35_000, counted_until: NOW });
+    let returned_time = Some(livedrop_domain::selling::orders::ReturnedTime { ms: 35_000, counted_until: NOW });
     check("holds-after-an-outage.txt", vec![("extended", Unpaid { returned_time, ..Unpaid::default() })]);
     check("holds-with-a-delay.txt", vec![("half a hold", Unpaid { delay: Some(500_000), ..Unpaid::default() })]);
 }

@@ -1,11 +1,12 @@
 //! One value of each type of the `pictures` and `profiles` modules, and an entry with pictures.
 
-use livedrop_domain::batch::BatchBuilder;
-use livedrop_domain::pictures::{
+use livedrop_domain::catalogue::pictures::{
     Add, Clean, Command, Confirm, Picture, PictureFile, PictureState, REMOVING_MS, Rejection, Reply,
 };
-use livedrop_domain::profiles::{self, Profile, Set};
-use livedrop_domain::{self as domain, PictureId, ProductId, products};
+use livedrop_domain::catalogue::products;
+use livedrop_domain::machine::batch::BatchBuilder;
+use livedrop_domain::people::profiles::{self, Profile, Set};
+use livedrop_domain::{self as domain, PictureId, ProductId};
 
 use crate::golden::state::request;
 use crate::golden::values::{self, CREATOR, NOW, VERSION};

@@ -1,11 +1,14 @@
 //! One value of each type of the `drop_defaults` module, and the rows of drafts and of the word index.
 
-use livedrop_domain::batch::BatchBuilder;
-use livedrop_domain::drop_defaults::{self, DropDefaults, Set};
-use livedrop_domain::drops::Destination;
-use livedrop_domain::products::{self, Create, Edit, Product, Variant};
-use livedrop_domain::scheduler::Tick;
-use livedrop_domain::{Command, Currency, MemView, Rejection, Reply, WriteBuffer, accounts, apply, keys, members};
+use livedrop_domain::catalogue::products::{self, Create, Edit, Product, Variant};
+use livedrop_domain::machine::batch::BatchBuilder;
+use livedrop_domain::machine::keys;
+use livedrop_domain::machine::scheduler::Tick;
+use livedrop_domain::operating::members;
+use livedrop_domain::people::accounts;
+use livedrop_domain::selling::drop_defaults::{self, DropDefaults, Set};
+use livedrop_domain::selling::drops::Destination;
+use livedrop_domain::{Command, Currency, MemView, Rejection, Reply, WriteBuffer, apply};
 
 use super::file::{check, check_bytes, hex};
 use super::state::request;
@@ -47,7 +50,7 @@ fn defaults() -> DropDefaults {
 
 /// A state with the defaults and a draft of one creator.
 pub fn shop() -> MemView {
-    let creator = livedrop_domain::sample_shop::account(1, accounts::Role::Creator);
+    let creator = livedrop_domain::checking::sample_shop::account(1, accounts::Role::Creator);
     let draft = Create { draft: Some(true), creator_id: creator.account_id, ..values::create() };
     let setup = [
         members::Command::ActivateVersion(members::ActivateVersion { version: 4 }).into(),

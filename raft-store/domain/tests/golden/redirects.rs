@@ -1,12 +1,15 @@
 //! One value of each type of payment methods and redirects.
 
-use livedrop_domain::drops::{self, DropOptions, Schedule};
-use livedrop_domain::payments::{
+use livedrop_domain::Command;
+use livedrop_domain::books::payments::{
     Capabilities, CardsOnly, LeftPayment, Method, MethodChoice, Methods, Outcome, PayAnotherWay, Payment, PaymentTerms,
     ReportCapabilities, ReportLeft,
 };
-use livedrop_domain::state_machine::testing::{Machine, drop};
-use livedrop_domain::{Command, keys, members, sandbox};
+use livedrop_domain::books::sandbox;
+use livedrop_domain::machine::keys;
+use livedrop_domain::machine::state_machine::testing::{Machine, drop};
+use livedrop_domain::operating::members;
+use livedrop_domain::selling::drops::{self, DropOptions, Schedule};
 
 use crate::golden::file::{check, check_bytes, hex};
 use crate::golden::money;

@@ -1,20 +1,22 @@
 //! One value of each type of corrections and itemized refunds, and the rows of paid orders.
 
-use livedrop_domain::accounts::{self, Role};
-use livedrop_domain::orders::{self, OrderSummary};
-use livedrop_domain::payments::{self, ItemizedRefund, Refund, RefundItems};
-use livedrop_domain::shipping::{
+use livedrop_domain::books::payments::{self, ItemizedRefund, Refund, RefundItems};
+use livedrop_domain::checking::sample_shop;
+use livedrop_domain::machine::keys;
+use livedrop_domain::operating::members;
+use livedrop_domain::people::accounts::{self, Role};
+use livedrop_domain::selling::drops;
+use livedrop_domain::selling::orders::{self, OrderSummary};
+use livedrop_domain::selling::shipping::{
     self, CorrectAddress, CorrectShipment, Correction, CorrectionKind, NewParcel, Shipment, UndoShipment,
 };
-use livedrop_domain::{
-    AccountId, Command, DropId, Event, MemView, Rejection, Reply, drops, keys, members, sample_shop,
-};
+use livedrop_domain::{AccountId, Command, DropId, Event, MemView, Rejection, Reply};
 
 use crate::golden::file::{check, check_bytes, hex};
 use crate::golden::shipping::{set_address, shipment, stored_address};
 use crate::golden::values::{BUYER, CREATOR, NOW, ORDER};
 use crate::golden::{earnings, money};
-use livedrop_domain::state_machine::testing::{Machine, empty_edit, terms};
+use livedrop_domain::machine::state_machine::testing::{Machine, empty_edit, terms};
 
 pub fn commands() -> Vec<Command> {
     let (creator_id, order_id, Shipment { carrier, number, link, .. }) = (CREATOR, ORDER, shipment());
@@ -190,7 +192,7 @@ pub fn shop_with_parcel() -> Machine {
 
 #[test]
 fn parcels_and_their_history_keep_their_bytes() {
-    use livedrop_domain::orders::{LineUnits, Parcel, ParcelOrder};
+    use livedrop_domain::selling::orders::{LineUnits, Parcel, ParcelOrder};
 
     let location = livedrop_domain::Location { country: "CH".parse().expect("two letters"), region: None };
     let parcel = Parcel { id: ORDER, location, orders: vec![ParcelOrder { id: ORDER, postage_paid: 490 }] };

@@ -1,6 +1,6 @@
 //! One value of each type of the `sandbox` module.
 
-use livedrop_domain::sandbox::{
+use livedrop_domain::books::sandbox::{
     Cancel, Command, Confirm, Create, Intent, IntentId, Kind, LedgerEntry, Refund, RefundId, Rejection, Reply,
     RequestRefund, Status,
 };

@@ -1,11 +1,14 @@
 //! One value of each type of the `seller_details` module, and the rows that contain seller details or safety information.
 
-use livedrop_domain::batch::BatchBuilder;
-use livedrop_domain::drops::Drop;
-use livedrop_domain::products::{Create, Edit, Product};
-use livedrop_domain::seller_details::{self, OwnTerms, SellerDetails, Set, SetTerms, TermsVersion};
-use livedrop_domain::state_machine::testing::Machine;
-use livedrop_domain::{Command, MemView, Rejection, Reply, WriteBuffer, apply, keys, members, sample_shop};
+use livedrop_domain::catalogue::products::{Create, Edit, Product};
+use livedrop_domain::checking::sample_shop;
+use livedrop_domain::machine::batch::BatchBuilder;
+use livedrop_domain::machine::keys;
+use livedrop_domain::machine::state_machine::testing::Machine;
+use livedrop_domain::operating::members;
+use livedrop_domain::people::seller_details::{self, OwnTerms, SellerDetails, Set, SetTerms, TermsVersion};
+use livedrop_domain::selling::drops::Drop;
+use livedrop_domain::{Command, MemView, Rejection, Reply, WriteBuffer, apply};
 
 use super::file::{check, check_bytes, hex};
 use super::state::request;

@@ -1,20 +1,23 @@
 //! One value of each type of the `sellers` module.
 
-use livedrop_domain::drops::{Drop, TakedownMark};
-use livedrop_domain::scheduler::Tick;
-use livedrop_domain::sellers::{
+use livedrop_domain::catalogue::{pictures, products};
+use livedrop_domain::checking::sample_shop;
+use livedrop_domain::machine::keys;
+use livedrop_domain::machine::scheduler::Tick;
+use livedrop_domain::operating::members;
+use livedrop_domain::people::accounts;
+use livedrop_domain::people::sellers::{
     Application, ApplicationState, Apply, CancelDrop, Command, CreatorName, Decide, Event, Ground, IndexNames,
     Register, Rejection, Rename, Reply, Restore, Seller, Subject, TakeDown, Takedown,
 };
-use livedrop_domain::{
-    self as domain, DropId, MemView, ProductId, SessionId, accounts, drops, keys, members, pictures, products,
-    sample_shop,
-};
+use livedrop_domain::selling::drops;
+use livedrop_domain::selling::drops::{Drop, TakedownMark};
+use livedrop_domain::{self as domain, DropId, MemView, ProductId, SessionId};
 
 use super::file::{check, check_bytes, hex};
 use super::pictures::PICTURE;
 use super::values::{self, CREATOR, NOW};
-use livedrop_domain::state_machine::testing::Machine;
+use livedrop_domain::machine::state_machine::testing::Machine;
 
 const DROP: DropId = DropId::from_u128(0x0d01);
 const PRODUCT: Subject = Subject::Product(ProductId::from_u128(0x0b01));
@@ -117,7 +120,7 @@ pub fn shop() -> MemView {
     let (order_id, buyer_id) = (domain::OrderId::from_u128(1), machine.buyer(11));
     let drop_id = DropId::from_u128(17);
     commands.push(
-        domain::orders::PlaceOrder {
+        domain::selling::orders::PlaceOrder {
             order_id,
             buyer_id,
             drop_id,

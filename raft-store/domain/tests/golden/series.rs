@@ -1,6 +1,6 @@
 //! Drops that continue a series.
 
-use livedrop_domain::drops::{self, Drop, Repeat, Run, Schedule, Series, SetFresh};
+use livedrop_domain::selling::drops::{self, Drop, Repeat, Run, Schedule, Series, SetFresh};
 use livedrop_domain::{Command, DropId, Rejection};
 
 use crate::golden::file::check;

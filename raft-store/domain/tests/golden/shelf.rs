@@ -1,10 +1,11 @@
 //! One value of each type of the `shelf` module, and its rows.
 
-use livedrop_domain::drops::{self, NewItem, RenamedVariant, Schedule, ShelfUse};
-use livedrop_domain::products::{Create, Delivery, Settings, StartingCount};
-use livedrop_domain::shelf::{self, Adjust, Change, Counts, Good};
-use livedrop_domain::state_machine::testing::{Machine, change_status};
-use livedrop_domain::{Command, Rejection, Reply, TaxClass, Timestamp, Unshipped, keys};
+use livedrop_domain::catalogue::products::{Create, Delivery, Settings, StartingCount};
+use livedrop_domain::catalogue::shelf::{self, Adjust, Change, Counts, Good};
+use livedrop_domain::machine::keys;
+use livedrop_domain::machine::state_machine::testing::{Machine, change_status};
+use livedrop_domain::selling::drops::{self, NewItem, RenamedVariant, Schedule, ShelfUse};
+use livedrop_domain::{Command, Rejection, Reply, TaxClass, Timestamp, Unshipped};
 
 use super::file::{check, check_bytes, hex};
 use super::values::{self, CREATOR, DROP, ORDER, PRODUCT};

@@ -1,14 +1,15 @@
 //! One value of each type of the `shipping` module, and an entry with parcels.
 
-use livedrop_domain::batch::BatchBuilder;
-use livedrop_domain::drops::{self, Delay, Schedule};
-use livedrop_domain::orders::{self, Order, PlaceOrder, Shipping};
-use livedrop_domain::payments::{self, Pay, Report};
-use livedrop_domain::shipping::{
+use livedrop_domain::books::payments::{self, Pay, Report};
+use livedrop_domain::machine::batch::BatchBuilder;
+use livedrop_domain::operating::members;
+use livedrop_domain::selling::drops::{self, Delay, Schedule};
+use livedrop_domain::selling::orders::{self, Order, PlaceOrder, Shipping};
+use livedrop_domain::selling::shipping::{
     AddressChange, Command, NewParcel, Rejection, Reply, Retain, SealedAddress, SetAddress, Ship, ShipResult, Shipment,
     StoredAddress,
 };
-use livedrop_domain::{self as domain, Country, DropId, OrderId, members};
+use livedrop_domain::{self as domain, Country, DropId, OrderId};
 
 use crate::golden::money;
 use crate::golden::state::request;

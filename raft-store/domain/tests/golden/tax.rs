@@ -1,14 +1,17 @@
 //! Regions, exclusions and added tax.
 
-use livedrop_domain::drop_defaults::DropDefaults;
-use livedrop_domain::drops::{
+use livedrop_domain::books::payments::{Payment, Refund, RefundItems};
+use livedrop_domain::checking::sample_shop;
+use livedrop_domain::machine::keys;
+use livedrop_domain::machine::state_machine::testing::{Machine, location};
+use livedrop_domain::selling::drop_defaults::DropDefaults;
+use livedrop_domain::selling::drops::{
     Destination, DropOptions, ItemChange, NewTerms, NewValue, OpeningTerms, SaleTerms, TaxClass,
 };
-use livedrop_domain::orders::{Bill, BillLine, BillTerms, Charge, LineUnits, Order, PostageRates, RateSum, Shipping};
-use livedrop_domain::payments::{Payment, Refund, RefundItems};
-use livedrop_domain::shipping::{self, CorrectAddress, MoveParcel, NewAddress, SetAddress};
-use livedrop_domain::state_machine::testing::{Machine, location};
-use livedrop_domain::{keys, sample_shop};
+use livedrop_domain::selling::orders::{
+    Bill, BillLine, BillTerms, Charge, LineUnits, Order, PostageRates, RateSum, Shipping,
+};
+use livedrop_domain::selling::shipping::{self, CorrectAddress, MoveParcel, NewAddress, SetAddress};
 
 use crate::golden::file::{check, check_bytes, hex};
 use crate::golden::shipping::{sent_parcel, set_address};

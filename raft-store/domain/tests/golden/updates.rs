@@ -1,11 +1,13 @@
 //! What buyers are told when their place, hold or pickup ends or moves.
 
-use livedrop_domain::messaging::{Kind, Mail};
-use livedrop_domain::notifications::{self, Reason};
-use livedrop_domain::payments::Outcome;
-use livedrop_domain::shipping::{SealedAddress, SetPickup};
-use livedrop_domain::state_machine::testing::{Machine, drop};
-use livedrop_domain::{DAY_MS, Event, OrderId, Timestamp, codec, drops, keys, waitlist};
+use livedrop_domain::books::payments::Outcome;
+use livedrop_domain::machine::state_machine::testing::{Machine, drop};
+use livedrop_domain::machine::{codec, keys};
+use livedrop_domain::notifying::messaging::{Kind, Mail};
+use livedrop_domain::notifying::notifications::{self, Reason};
+use livedrop_domain::selling::shipping::{SealedAddress, SetPickup};
+use livedrop_domain::selling::{drops, waitlist};
+use livedrop_domain::{DAY_MS, Event, OrderId, Timestamp};
 
 use crate::golden::file::{check, check_bytes, hex};
 use crate::golden::messaging::mail;

@@ -1,22 +1,23 @@
 //! One value of each type, with every field: a new field does not compile without a value here.
 
-use livedrop_domain::accounts::{
+use livedrop_domain::books::payments;
+use livedrop_domain::catalogue::products::{self, Create, Product, Retire};
+use livedrop_domain::machine::event_log::Meta;
+use livedrop_domain::machine::scheduler::{Tick, TickReport};
+use livedrop_domain::operating::audit::{Action, Actor, Head, Record};
+use livedrop_domain::operating::members::{self, Member};
+use livedrop_domain::people::accounts::{
     self, Account, AddSigningKey, ChangePassword, Disable, Enable, PasswordCheck, Refresh, RevokeSigningKey, Role,
     RotateSigningKey, Session, SetRole, SignIn, SignOut, SignOutEverywhere, SigningKey, VerifyEmail,
 };
-use livedrop_domain::audit::{Action, Actor, Head, Record};
-use livedrop_domain::drops::{
+use livedrop_domain::selling::drops::{
     self, ChangeStatus, Delay, Destination, Drop, Item, NewItem, NewTerms, Phase, Restock, SaleTerms, Schedule, Stock,
     Withdraw,
 };
-use livedrop_domain::event_log::Meta;
-use livedrop_domain::members::{self, Member};
-use livedrop_domain::orders::{self, Order, OrderSummary, PlaceOrder, Unlock};
-use livedrop_domain::products::{self, Create, Product, Retire};
-use livedrop_domain::scheduler::{Tick, TickReport};
+use livedrop_domain::selling::orders::{self, Order, OrderSummary, PlaceOrder, Unlock};
 use livedrop_domain::{
     AccountId, Command, Country, Currency, DropId, Event, Idempotency, Money, OrderId, Outcome, ProductId, Rejection,
-    Reply, Request, SessionId, Timestamp, payments,
+    Reply, Request, SessionId, Timestamp,
 };
 
 use crate::golden::{self, draws, follows, money, pictures};

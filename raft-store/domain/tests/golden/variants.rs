@@ -1,11 +1,13 @@
 //! The names of all variants. A new variant does not compile without a name here, and fails without a value.
 
-use livedrop_domain::accounts::Role;
-use livedrop_domain::{
-    Command, Event, Rejection, Reply, accounts, cdn, connect, creator_messages, draws, drops, earnings, follows,
-    handles, https, journal, members, messaging, notifications, orders, payments, pictures, products, profiles,
-    reports, sandbox, seller_details, sellers, shelf, shipping, waitlist, webhooks, withdrawals,
-};
+use livedrop_domain::books::{connect, earnings, journal, payments, sandbox};
+use livedrop_domain::catalogue::{pictures, products, shelf};
+use livedrop_domain::notifying::{cdn, creator_messages, messaging, notifications, webhooks};
+use livedrop_domain::operating::{https, members};
+use livedrop_domain::people::accounts::Role;
+use livedrop_domain::people::{accounts, follows, handles, profiles, reports, seller_details, sellers};
+use livedrop_domain::selling::{draws, drops, orders, shipping, waitlist, withdrawals};
+use livedrop_domain::{Command, Event, Rejection, Reply};
 
 macro_rules! variants {
     ($names:ident of $words:ty: $($pattern:pat => $name:literal),+ $(,)?) => {
@@ -151,7 +153,7 @@ variants! { commands of Command:
     Command::Messaging(messaging::Command::SetCreatorChannels(_)) => "messaging::SetCreatorChannels",
     Command::Messaging(messaging::Command::ReportBounces(_)) => "messaging::ReportBounces",
     Command::Messaging(messaging::Command::ResumeInvitations(_)) => "messaging::ResumeInvitations",
-    Command::DropDefaults(livedrop_domain::drop_defaults::Command::Set(_)) => "drop_defaults::Set",
+    Command::DropDefaults(livedrop_domain::selling::drop_defaults::Command::Set(_)) => "drop_defaults::Set",
     Command::Shipping(shipping::Command::CorrectShipment(_)) => "shipping::CorrectShipment",
     Command::Shipping(shipping::Command::UndoShipment(_)) => "shipping::UndoShipment",
     Command::Shipping(shipping::Command::CorrectAddress(_)) => "shipping::CorrectAddress",
@@ -171,7 +173,7 @@ variants! { commands of Command:
     Command::Payments(payments::Command::ReportLeft(_)) => "payments::ReportLeft",
     Command::Payments(payments::Command::ReportCapabilities(_)) => "payments::ReportCapabilities",
     Command::Sandbox(sandbox::Command::Decide(_)) => "sandbox::Decide",
-    Command::Backups(livedrop_domain::backups::Command::Record(_)) => "backups::Record",
+    Command::Backups(livedrop_domain::operating::backups::Command::Record(_)) => "backups::Record",
     Command::Members(members::Command::ConfirmTime(_)) => "members::ConfirmTime",
     Command::Drops(drops::Command::AddItems(_)) => "drops::AddItems",
     Command::Orders(orders::Command::SetLine(_)) => "orders::SetLine",
@@ -280,11 +282,11 @@ variants! { replies of Reply:
     Reply::Reports(reports::Reply::Decided) => "reports::Decided",
     Reply::Withdrawals(withdrawals::Reply::Received { .. }) => "withdrawals::Received",
     Reply::Withdrawals(withdrawals::Reply::Revoked) => "withdrawals::Revoked",
-    Reply::DropDefaults(livedrop_domain::drop_defaults::Reply::Set(_)) => "drop_defaults::Set",
+    Reply::DropDefaults(livedrop_domain::selling::drop_defaults::Reply::Set(_)) => "drop_defaults::Set",
     Reply::Shelf(shelf::Reply::Adjusted(_)) => "shelf::Adjusted",
     Reply::Journal(journal::Reply::ZoneSet(_)) => "journal::ZoneSet",
     Reply::Shipping(shipping::Reply::Corrected) => "shipping::Corrected",
-    Reply::Backups(livedrop_domain::backups::Reply::Recorded) => "backups::Recorded",
+    Reply::Backups(livedrop_domain::operating::backups::Reply::Recorded) => "backups::Recorded",
     Reply::Members(members::Reply::TimeConfirmed(_)) => "members::TimeConfirmed",
     Reply::Orders(orders::Reply::Changed(_)) => "orders::Changed",
     Reply::Orders(orders::Reply::PlacedAsGuest(_)) => "orders::PlacedAsGuest",
@@ -489,7 +491,7 @@ variants! { rejections of Rejection:
     Rejection::Drops(drops::Rejection::UnitsGone { .. }) => "drops::UnitsGone",
     Rejection::Drops(drops::Rejection::EarlyItemLimit { .. }) => "drops::EarlyItemLimit",
     Rejection::Messaging(messaging::Rejection::InvitationsStopped) => "messaging::InvitationsStopped",
-    Rejection::DropDefaults(livedrop_domain::drop_defaults::Rejection::BadField) => "drop_defaults::BadField",
+    Rejection::DropDefaults(livedrop_domain::selling::drop_defaults::Rejection::BadField) => "drop_defaults::BadField",
     Rejection::Products(products::Rejection::InDrop) => "products::InDrop",
     Rejection::Shipping(shipping::Rejection::ShipmentNotFound) => "shipping::ShipmentNotFound",
     Rejection::Shipping(shipping::Rejection::DuplicateShipment) => "shipping::DuplicateShipment",
@@ -506,7 +508,7 @@ variants! { rejections of Rejection:
     Rejection::Shipping(shipping::Rejection::SellerMoves) => "shipping::SellerMoves",
     Rejection::Shipping(shipping::Rejection::AlreadyCollected) => "shipping::AlreadyCollected",
     Rejection::Shipping(shipping::Rejection::SlotNotBegun) => "shipping::SlotNotBegun",
-    Rejection::Backups(livedrop_domain::backups::Rejection::BadField) => "backups::BadField",
+    Rejection::Backups(livedrop_domain::operating::backups::Rejection::BadField) => "backups::BadField",
     Rejection::Drops(drops::Rejection::ItemProduct { .. }) => "drops::ItemProduct",
     Rejection::Drops(drops::Rejection::ItemCurrency { .. }) => "drops::ItemCurrency",
     Rejection::Drops(drops::Rejection::ItemTakenDown { .. }) => "drops::ItemTakenDown",

@@ -2,8 +2,10 @@
 
 use std::fmt::Debug;
 
-use livedrop_domain::payments::Payment;
-use livedrop_domain::{Command, codec, drops};
+use livedrop_domain::Command;
+use livedrop_domain::books::payments::Payment;
+use livedrop_domain::machine::codec;
+use livedrop_domain::selling::drops;
 use minicbor::{Decode, Encode};
 
 use crate::golden::{

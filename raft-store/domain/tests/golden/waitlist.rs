@@ -1,10 +1,12 @@
 //! One value of each type of the `waitlist` module, and an entry with waitlists.
 
-use livedrop_domain::batch::BatchBuilder;
-use livedrop_domain::drops::{self, ChangeStatus, Drop, NewItem, Schedule};
-use livedrop_domain::orders::{self, PlaceOrder};
-use livedrop_domain::payments::{self, Cancel};
-use livedrop_domain::waitlist::{Command, Event, Join, Leave, Rejection, Reply, Waiter, Waitlist, WaitlistEntry};
+use livedrop_domain::books::payments::{self, Cancel};
+use livedrop_domain::machine::batch::BatchBuilder;
+use livedrop_domain::selling::drops::{self, ChangeStatus, Drop, NewItem, Schedule};
+use livedrop_domain::selling::orders::{self, PlaceOrder};
+use livedrop_domain::selling::waitlist::{
+    Command, Event, Join, Leave, Rejection, Reply, Waiter, Waitlist, WaitlistEntry,
+};
 use livedrop_domain::{self as domain, AccountId, DropId, OrderId};
 
 use crate::golden::state::request;

@@ -1,6 +1,6 @@
 //! One value of each type of the `webhooks` module.
 
-use livedrop_domain::webhooks::{
+use livedrop_domain::notifying::webhooks::{
     Attempt, Command, Create, Delete, Delivery, Edit, Endpoint, Enqueue, Event, NewDelivery, RecordAttempt, Rejection,
     Reply, Resend, Rotate, Secret, SecretBytes, State,
 };

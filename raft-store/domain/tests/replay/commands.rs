@@ -34,9 +34,11 @@ pub use accounts::register;
 pub use carts::{paid_cart, rates, second_product, with_cart};
 pub use connect::{connected_creator, direct};
 pub use draws::drop_with_draw;
-use livedrop_domain::drops::{self, NewItem};
-use livedrop_domain::scheduler::Tick;
-use livedrop_domain::{AccountId, Command, Currency, DropId, Money, OrderId, ProductId, Timestamp, orders, products};
+use livedrop_domain::catalogue::products;
+use livedrop_domain::machine::scheduler::Tick;
+use livedrop_domain::selling::drops::{self, NewItem};
+use livedrop_domain::selling::orders;
+use livedrop_domain::{AccountId, Command, Currency, DropId, Money, OrderId, ProductId, Timestamp};
 pub use pictures::stored_pictures;
 use proptest::collection::vec;
 use proptest::option;
@@ -243,7 +245,10 @@ fn series_commands() -> BoxedStrategy<Command> {
         drops::Repeat { drop_id, is_fresh, is_only_once, fresh_products: None }
     });
     let runs = (2..6_u128, repeat).prop_map(|(n, repeat)| {
-        Command::from(drops::Schedule { repeats: Some(Box::new(repeat)), ..livedrop_domain::sample_shop::drop(n) })
+        Command::from(drops::Schedule {
+            repeats: Some(Box::new(repeat)),
+            ..livedrop_domain::checking::sample_shop::drop(n)
+        })
     });
     let answers = (drop_id(), creator(), any::<bool>()).prop_map(|(drop_id, creator_id, is_fresh)| {
         Command::from(drops::SetFresh { drop_id, creator_id, is_fresh, fresh_products: None })

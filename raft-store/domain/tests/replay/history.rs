@@ -2,8 +2,13 @@
 
 use std::fmt;
 
-use livedrop_domain::accounts::{self, Role};
-use livedrop_domain::{AccountId, Command, Idempotency, drops, members, sandbox, state_version, webhooks};
+use livedrop_domain::books::sandbox;
+use livedrop_domain::machine::state_version;
+use livedrop_domain::notifying::webhooks;
+use livedrop_domain::operating::members;
+use livedrop_domain::people::accounts::{self, Role};
+use livedrop_domain::selling::drops;
+use livedrop_domain::{AccountId, Command, Idempotency};
 use proptest::collection::vec;
 use proptest::option;
 use proptest::prelude::*;
@@ -30,7 +35,7 @@ pub struct TestRequest {
 impl Proposal {
     /// Every other long gap is an outage.
     pub fn ends_outage(&self) -> bool {
-        self.later_ms >= livedrop_domain::outages::SILENCE_MS as i64 && self.later_ms % 2 == 1
+        self.later_ms >= livedrop_domain::selling::outages::SILENCE_MS as i64 && self.later_ms % 2 == 1
     }
 }
 
@@ -108,7 +113,7 @@ fn setup_requests() -> impl Strategy<Value = Vec<TestRequest>> {
             other.ends_at = Some(livedrop_domain::Timestamp(600_000));
         }
         for drop in [&mut one, &mut other] {
-            drop.options.payment_methods = Some(livedrop_domain::payments::Methods::ALL);
+            drop.options.payment_methods = Some(livedrop_domain::books::payments::Methods::ALL);
             drop.options.methods_despite_card_limit = Some(drop.hold_ms.is_multiple_of(2));
         }
         let one = drops::Schedule { starts_at: None, ends_at: None, ..one };
@@ -137,8 +142,8 @@ fn as_early_access(drop: drops::Schedule) -> Vec<Command> {
     let takes_all = drop.hold_ms.is_multiple_of(3) && drop.options.timed_edition.is_none();
     let units_from = takes_all.then(|| Box::new(all_units));
     let early = drops::Schedule { main_drop_id: Some(main_id), ends_at: None, terms, units_from, ..drop };
-    let unlock = |n| livedrop_domain::orders::Unlock { drop_id, account_id: AccountId::from_u128(n), code };
-    let unlocks = (0..6).map(|n| livedrop_domain::orders::Command::Unlock(unlock(n)).into());
+    let unlock = |n| livedrop_domain::selling::orders::Unlock { drop_id, account_id: AccountId::from_u128(n), code };
+    let unlocks = (0..6).map(|n| livedrop_domain::selling::orders::Command::Unlock(unlock(n)).into());
     [main, early].map(|drop| drops::Command::Schedule(drop).into()).into_iter().chain(unlocks).collect()
 }
 

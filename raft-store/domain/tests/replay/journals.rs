@@ -1,7 +1,8 @@
 //! Checks after each entry that the journal's rows stay as they were written.
 
-use livedrop_domain::view::{Row, ScanOrder};
-use livedrop_domain::{MemView, View, keys};
+use livedrop_domain::machine::keys;
+use livedrop_domain::machine::view::{Row, ScanOrder};
+use livedrop_domain::{MemView, View};
 use proptest::prelude::*;
 
 /// The rows of all sellers after the previous entry.

@@ -2,8 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use livedrop_domain::orders::{Movement, MovementKind, movements};
-use livedrop_domain::{DropId, MemView, drops};
+use livedrop_domain::selling::drops;
+use livedrop_domain::selling::orders::{Movement, MovementKind, movements};
+use livedrop_domain::{DropId, MemView};
 use proptest::prelude::*;
 
 /// The ledgers after the previous entry.

@@ -1,10 +1,13 @@
 //! A log: entries with their requests, index and time.
 
-use livedrop_domain::batch::BatchBuilder;
-use livedrop_domain::{
-    Command, Request, Timestamp, accounts, cdn, codec, draws, drops, https, members, products, reports, waitlist,
-    webhooks, withdrawals,
-};
+use livedrop_domain::catalogue::products;
+use livedrop_domain::machine::batch::BatchBuilder;
+use livedrop_domain::machine::codec;
+use livedrop_domain::notifying::{cdn, webhooks};
+use livedrop_domain::operating::{https, members};
+use livedrop_domain::people::{accounts, reports};
+use livedrop_domain::selling::{draws, drops, waitlist, withdrawals};
+use livedrop_domain::{Command, Request, Timestamp};
 
 use crate::replay::commands::{CURRENT_PICKS, CURRENT_VERSION};
 use crate::replay::history::{Proposal, TestRequest};

@@ -20,13 +20,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Debug;
 
 use expect_test::expect_file;
-use livedrop_domain::orders::Order;
-use livedrop_domain::payments::{self, Payment};
-use livedrop_domain::scheduler::Tick;
-use livedrop_domain::waitlist::{FIRST_BEHIND, Parked, Pick, WaitlistEntry};
-use livedrop_domain::{
-    Applied, Command, DAY_MS, Outcome, Rejection, Reply, Timestamp, codec, invariants, keys, scheduler,
-};
+use livedrop_domain::books::payments::{self, Payment};
+use livedrop_domain::checking::invariants;
+use livedrop_domain::machine::scheduler::Tick;
+use livedrop_domain::machine::{codec, keys, scheduler};
+use livedrop_domain::selling::orders::Order;
+use livedrop_domain::selling::waitlist::{FIRST_BEHIND, Parked, Pick, WaitlistEntry};
+use livedrop_domain::{Applied, Command, DAY_MS, Outcome, Rejection, Reply, Timestamp};
 use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::strategy::ValueTree;

@@ -13,26 +13,29 @@
 
 use std::collections::BTreeMap;
 
-use livedrop_domain::accounts::Account;
-use livedrop_domain::audit::{Action, Head, Record};
-use livedrop_domain::draws::{Draw, Entrant};
-use livedrop_domain::drops::{ChangeKind, Drop, StockChange};
-use livedrop_domain::event_log::Meta;
-use livedrop_domain::follows::Edge;
-use livedrop_domain::members::Member;
-use livedrop_domain::orders::Order;
-use livedrop_domain::payments::Payment;
-use livedrop_domain::products::Product;
-use livedrop_domain::profiles::Profile;
-use livedrop_domain::sales::Sale;
-use livedrop_domain::shipping::StoredAddress;
-use livedrop_domain::waitlist::{PickList, WaitlistEntry};
-use livedrop_domain::webhooks::Endpoint;
-use livedrop_domain::{
-    AccountId, Command, Event, MemView, Outcome, Rejection, Reply, accounts, codec, draws, drops, follows,
-    idempotency_record, keys, members, notifications, orders, payments, products, profiles, sellers, shipping,
-    waitlist, webhooks,
-};
+use livedrop_domain::books::payments;
+use livedrop_domain::books::payments::Payment;
+use livedrop_domain::catalogue::products;
+use livedrop_domain::catalogue::products::Product;
+use livedrop_domain::machine::event_log::Meta;
+use livedrop_domain::machine::{codec, keys};
+use livedrop_domain::notifying::webhooks::Endpoint;
+use livedrop_domain::notifying::{notifications, webhooks};
+use livedrop_domain::operating::audit::{Action, Head, Record};
+use livedrop_domain::operating::members;
+use livedrop_domain::operating::members::Member;
+use livedrop_domain::people::accounts::Account;
+use livedrop_domain::people::follows::Edge;
+use livedrop_domain::people::profiles::Profile;
+use livedrop_domain::people::{accounts, follows, profiles, sellers};
+use livedrop_domain::selling::draws::{Draw, Entrant};
+use livedrop_domain::selling::drops::{ChangeKind, Drop, StockChange};
+use livedrop_domain::selling::orders::Order;
+use livedrop_domain::selling::sales::Sale;
+use livedrop_domain::selling::shipping::StoredAddress;
+use livedrop_domain::selling::waitlist::{PickList, WaitlistEntry};
+use livedrop_domain::selling::{draws, drops, orders, shipping, waitlist};
+use livedrop_domain::{AccountId, Command, Event, MemView, Outcome, Rejection, Reply, idempotency_record};
 
 use crate::replay::log::LogEntry;
 use crate::replay::replica::Replica;

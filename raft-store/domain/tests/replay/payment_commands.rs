@@ -1,13 +1,13 @@
 //! Random payment commands: any result of the gateway in any order, sometimes of a stale attempt.
 
 use livedrop_domain::OrderId;
-use livedrop_domain::claims::Digest;
-use livedrop_domain::payments::{
+use livedrop_domain::books::payments::{
     Cancel, Capabilities, Command, Dispute, ExternalRefund, Gateway, Method, Methods, Obstacle, Outcome, Pay,
     PayAnotherWay, PaymentTerms, PlaceAndPay, PlaceAndPayAmount, RefundOutcome, Report, ReportCapabilities,
     ReportDispute, ReportExternalRefunds, ReportLeft, ReportRefund, ReportStall, RequestRefund, RetryRefunds, Settle,
     Verdict,
 };
+use livedrop_domain::selling::claims::Digest;
 use proptest::option;
 use proptest::prelude::*;
 
@@ -19,7 +19,7 @@ pub fn command() -> BoxedStrategy<Command> {
         16 => (order_id(), buyer(), payment_terms())
             .prop_map(|(order_id, buyer_id, terms)| Command::Pay(Pay { order_id, buyer_id, terms })),
         4 => (order_id(), buyer(), payment_terms(), 0..2_u64).prop_map(|(order_id, buyer_id, terms, amount)| {
-            Command::PayAmount(livedrop_domain::payments::PayAmount { pay: Pay { order_id, buyer_id, terms }, amount })
+            Command::PayAmount(livedrop_domain::books::payments::PayAmount { pay: Pay { order_id, buyer_id, terms }, amount })
         }),
         16 => (any_place_order(), payment_terms()).prop_map(|(place, terms)| Command::PlaceAndPay(PlaceAndPay { place, terms })),
         3 => (any_place_order(), payment_terms(), prop_oneof![Just(4_999_u64), Just(900)]).prop_map(|(place, terms, price)| {
@@ -29,14 +29,14 @@ pub fn command() -> BoxedStrategy<Command> {
         10 => (order_id(), buyer())
             .prop_map(|(order_id, buyer_id)| Command::Cancel(Cancel { order_id, buyer_id })),
         3 => (order_id(), proptest::option::of(buyer())).prop_map(|(order_id, creator_id)| {
-            Command::CancelHold(livedrop_domain::payments::CancelHold { order_id, creator_id })
+            Command::CancelHold(livedrop_domain::books::payments::CancelHold { order_id, creator_id })
         }),
         50 => (order_id(), attempt(), outcome())
             .prop_map(|(order_id, attempt, result)| Command::Report(Report { order_id, attempt, result })),
         9 => refund(),
         9 => redirect(),
         3 => (order_id(), option::of(creator())).prop_map(|(order_id, creator_id)| {
-            Command::RecordOutsideRefund(livedrop_domain::payments::RecordOutsideRefund { order_id, creator_id, amount: 0 })
+            Command::RecordOutsideRefund(livedrop_domain::books::payments::RecordOutsideRefund { order_id, creator_id, amount: 0 })
         }),
         10 => (order_id(), 1..4_u32, attempt(), refund_outcome()).prop_map(|(order_id, number, attempt, result)| {
             Command::ReportRefund(ReportRefund { order_id, number, attempt, result })
@@ -77,7 +77,7 @@ fn payment_terms() -> impl Strategy<Value = PaymentTerms> {
             give_up_ms,
             hold_on_decline,
             return_url: None,
-            listed: (hold_ms % 3 == 1).then_some(livedrop_domain::payments::Methods::ALL),
+            listed: (hold_ms % 3 == 1).then_some(livedrop_domain::books::payments::Methods::ALL),
             filters_list: (give_up_ms % 2 == 1).then_some(true),
             accepted_terms: (hold_ms % 4 != 0).then_some(give_up_ms % 2),
         },

@@ -2,8 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use livedrop_domain::shelf::{self, Change, Counts};
-use livedrop_domain::{Command, MemView, ProductId, drops};
+use livedrop_domain::catalogue::shelf::{self, Change, Counts};
+use livedrop_domain::selling::drops;
+use livedrop_domain::{Command, MemView, ProductId};
 use proptest::prelude::*;
 
 /// The counts of the products that are in drops, by variant. Timed editions are left out, since purchases make their units.

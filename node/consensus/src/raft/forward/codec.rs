@@ -1,6 +1,7 @@
 //! Converts outcomes and trace contexts of forwarded batches.
 
-use livedrop_domain::{Outcome, codec};
+use livedrop_domain::Outcome;
+use livedrop_domain::machine::codec;
 use livedrop_proto::forward as pb;
 
 use super::{ForwardOutcome, Refusal};

@@ -5,7 +5,7 @@ use std::time::{Duration, Instant};
 
 use anyhow::{Context, ensure};
 use bytes::Bytes;
-use livedrop_domain::state_version;
+use livedrop_domain::machine::state_version;
 use livedrop_proto::rest::accounts::{CreateAccount, PublicRole, Role, SignIn};
 use livedrop_proto::rest::admin::AdminCreateAccount;
 use livedrop_proto::rest::api_keys::Sites;

@@ -6,11 +6,11 @@
 use axum::extract::State;
 use http::{HeaderMap, StatusCode};
 use livedrop_consensus::backend::read_state;
-use livedrop_domain::accounts::EMAIL_MAX;
-use livedrop_domain::claims::canonical_mailbox;
-use livedrop_domain::reports::{self, RETENTION_DAYS, Submit};
-use livedrop_domain::sellers::Subject;
-use livedrop_domain::shipping::SealedAddress;
+use livedrop_domain::people::accounts::EMAIL_MAX;
+use livedrop_domain::people::reports::{self, RETENTION_DAYS, Submit};
+use livedrop_domain::people::sellers::Subject;
+use livedrop_domain::selling::claims::canonical_mailbox;
+use livedrop_domain::selling::shipping::SealedAddress;
 use livedrop_domain::{AccountId, ReportId};
 use livedrop_proto::input::{self, trim_invisible};
 use livedrop_proto::rest::abuse_reports::{self as api, EXPLANATION_MAX, NAME_MAX, URL_MAX};

@@ -2,7 +2,7 @@
 
 use axum::extract::State;
 use http::{HeaderMap, StatusCode, header};
-use livedrop_domain::accounts::{
+use livedrop_domain::people::accounts::{
     self, Account, ChangePassword, DISPLAY_NAME_MAX, EMAIL_MAX, PasswordCheck, Register, Role,
 };
 use livedrop_domain::{AccountId, FatalError, OperatorIdentity, Rejection, View};
@@ -103,7 +103,7 @@ pub async fn register(
     let (account, commit) = match (by, name_keys) {
         (Some(by), _) => idempotency.propose_as(state, context, by, command).await?,
         (None, Some(name_keys)) => {
-            let command = livedrop_domain::sellers::Register { account: command, name_keys };
+            let command = livedrop_domain::people::sellers::Register { account: command, name_keys };
             idempotency.propose(state, context, scope, command).await?
         }
         (None, None) => idempotency.propose(state, context, scope, command).await?,

@@ -1,7 +1,7 @@
 //! Operations on a single node.
 
 use axum::extract::State;
-use livedrop_domain::event_log;
+use livedrop_domain::machine::event_log;
 use livedrop_proto::rest::admin as api;
 
 use super::health::not_draining;

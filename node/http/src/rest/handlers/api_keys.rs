@@ -2,7 +2,7 @@
 
 use axum::extract::{Path, State};
 use http::{HeaderMap, StatusCode};
-use livedrop_domain::accounts::{
+use livedrop_domain::people::accounts::{
     self, AddApiKey, ApiKey, KEY_NAME_MAX, ORIGIN_MAX, RevokeApiKey, Right, SITES_MAX, SetSites,
 };
 use livedrop_domain::{AccountId, ApiKeyId, DAY_MS, Timestamp, View};

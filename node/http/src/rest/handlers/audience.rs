@@ -4,8 +4,10 @@ pub mod customers;
 pub mod email_shares;
 pub mod followers;
 
-use livedrop_domain::accounts::Account;
-use livedrop_domain::{AccountId, FatalError, Timestamp, View, follows, messaging};
+use livedrop_domain::notifying::messaging;
+use livedrop_domain::people::accounts::Account;
+use livedrop_domain::people::follows;
+use livedrop_domain::{AccountId, FatalError, Timestamp, View};
 use livedrop_proto::input::file::quoted_cell;
 
 use super::orders::buyer_email;

@@ -3,8 +3,9 @@
 use axum::extract::{OriginalUri, State};
 use http::HeaderMap;
 use livedrop_consensus::backend::read_state;
-use livedrop_domain::products::{self, CatalogPosition, CatalogQuery, NAME_MAX, Product};
-use livedrop_domain::{FatalError, ProductId, View, shelf};
+use livedrop_domain::catalogue::products::{self, CatalogPosition, CatalogQuery, NAME_MAX, Product};
+use livedrop_domain::catalogue::shelf;
+use livedrop_domain::{FatalError, ProductId, View};
 use livedrop_proto::rest::planning::{ListOwnProducts, ProductStatus};
 use livedrop_proto::rest::{self, Consistency, models};
 

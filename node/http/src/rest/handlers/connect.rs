@@ -2,9 +2,12 @@
 
 use axum::extract::{Path, State};
 use livedrop_consensus::backend::read_state;
-use livedrop_domain::accounts::{self, Role};
-use livedrop_domain::connect::{self, Account, FEE_BASIS_POINTS_MAX, Mode, Rejection, SellerTerms, SetFee, Status};
-use livedrop_domain::{AccountId, Country, FatalError, Money, View, payments, sandbox};
+use livedrop_domain::books::connect::{
+    self, Account, FEE_BASIS_POINTS_MAX, Mode, Rejection, SellerTerms, SetFee, Status,
+};
+use livedrop_domain::books::{payments, sandbox};
+use livedrop_domain::people::accounts::{self, Role};
+use livedrop_domain::{AccountId, Country, FatalError, Money, View};
 use livedrop_payments::connect::{ConnectError, NewAccount, status};
 use livedrop_payments::gateway::GatewayError;
 use livedrop_proto::rest;

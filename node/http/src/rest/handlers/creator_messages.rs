@@ -4,14 +4,16 @@ use std::collections::BTreeSet;
 
 use axum::extract::{Path, State};
 use http::{HeaderMap, StatusCode};
-use livedrop_domain::creator_messages::{
+use livedrop_domain::notifying::creator_messages::{
     self, Audience, BuyerLimit, Content, DELAY_MAX_MS, Message, PER_AUDIENCE_AND_DAY, PER_DAY, Rejection, SUBJECT_MAX,
     SendMessage, Status, StopMessage, TEXT_MAX, TO_FOLLOWERS_PER_WEEK,
 };
-use livedrop_domain::messaging::{self, Kind, Progress};
-use livedrop_domain::notifications::Position;
-use livedrop_domain::orders::{self, Order};
-use livedrop_domain::{AccountId, DropId, FatalError, MessageId, Timestamp, View, accounts, drops, follows};
+use livedrop_domain::notifying::messaging::{self, Kind, Progress};
+use livedrop_domain::notifying::notifications::Position;
+use livedrop_domain::people::{accounts, follows};
+use livedrop_domain::selling::drops;
+use livedrop_domain::selling::orders::{self, Order};
+use livedrop_domain::{AccountId, DropId, FatalError, MessageId, Timestamp, View};
 use livedrop_proto::input;
 use livedrop_proto::rest::creator_messages as api;
 use livedrop_proto::rest::notifications::{InboxEntry, Notification};

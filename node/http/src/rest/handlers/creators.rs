@@ -2,8 +2,9 @@
 
 use axum::extract::{Path, State};
 use http::{HeaderMap, StatusCode};
-use livedrop_domain::accounts::{self, Role};
-use livedrop_domain::{AccountId, follows, profiles, sellers};
+use livedrop_domain::AccountId;
+use livedrop_domain::people::accounts::{self, Role};
+use livedrop_domain::people::{follows, profiles, sellers};
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::models::Creator;
 

@@ -5,10 +5,11 @@ mod places;
 
 use axum::extract::{Path, State};
 use http::{HeaderMap, Uri};
-use livedrop_domain::draws::{self, Draw, Enter, Entrant, EntrantStatus, Stage};
-use livedrop_domain::drops::{self, Drop};
-use livedrop_domain::orders::{self, Status};
-use livedrop_domain::{AccountId, AliasId, DropId, FatalError, View, accounts};
+use livedrop_domain::people::accounts;
+use livedrop_domain::selling::draws::{self, Draw, Enter, Entrant, EntrantStatus, Stage};
+use livedrop_domain::selling::drops::{self, Drop};
+use livedrop_domain::selling::orders::{self, Status};
+use livedrop_domain::{AccountId, AliasId, DropId, FatalError, View};
 use livedrop_proto::beacon::{self, DEMO_KEY, QUICKNET_KEY};
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::checks::{DrawFile, PassedOverStatement};

@@ -42,10 +42,11 @@ use std::sync::Arc;
 
 use axum::extract::{OriginalUri, Path, State};
 use http::{HeaderMap, HeaderValue, Uri};
-use livedrop_domain::draws::Draw;
-use livedrop_domain::drops::{self, Drop, Filter, Item, Stage, Stock};
-use livedrop_domain::products::{self, Product};
-use livedrop_domain::{AccountId, DropId, FatalError, ProductId, Timestamp, View, codec};
+use livedrop_domain::catalogue::products::{self, Product};
+use livedrop_domain::machine::codec;
+use livedrop_domain::selling::draws::Draw;
+use livedrop_domain::selling::drops::{self, Drop, Filter, Item, Stage, Stock};
+use livedrop_domain::{AccountId, DropId, FatalError, ProductId, Timestamp, View};
 use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::checks::DropChecks;
@@ -254,7 +255,7 @@ fn load_details(state: &AppState, view: &dyn View, drop: Drop) -> Result<DropDet
 
     let draw = waiting_room::load_entrants(view, &drop)?;
     let room_key_hash = waiting_room::load_key_hash(view, &drop)?;
-    let paused_by_restore = livedrop_domain::restore_marker::has_paused(view, &drop)?
+    let paused_by_restore = livedrop_domain::operating::restore_marker::has_paused(view, &drop)?
         || state.doctor.as_ref().is_some_and(|doctor| doctor.has_paused(&drop));
     let stock = drops::stock(view, drop.id)?;
     let checks = checks::load(view, &drop)?;
@@ -298,7 +299,7 @@ fn details_after_change(
             stand_in: item_details::stand_in(view, &drop, &product)?,
             checks: checks::load(view, &drop)?,
             full_slots: pickup::FullSlots::load(view, &drop)?,
-            paused_by_restore: livedrop_domain::restore_marker::has_paused(view, &drop)?,
+            paused_by_restore: livedrop_domain::operating::restore_marker::has_paused(view, &drop)?,
             cover: None,
             early_units: Vec::new(),
             drop,

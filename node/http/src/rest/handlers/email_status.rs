@@ -2,9 +2,10 @@
 
 use axum::extract::State;
 use http::HeaderMap;
-use livedrop_domain::follows::{self, FOLLOWING_MAX};
-use livedrop_domain::messaging::{self, Channel, Kind, Subscriptions};
-use livedrop_domain::{View, accounts};
+use livedrop_domain::View;
+use livedrop_domain::notifying::messaging::{self, Channel, Kind, Subscriptions};
+use livedrop_domain::people::accounts;
+use livedrop_domain::people::follows::{self, FOLLOWING_MAX};
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::messaging::EmailStatus;
 

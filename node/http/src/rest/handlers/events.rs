@@ -9,7 +9,7 @@ use axum::body::Body;
 use axum::extract::{Path, State};
 use axum::response::Response;
 use http::{HeaderMap, HeaderName, HeaderValue, StatusCode, header};
-use livedrop_domain::drops;
+use livedrop_domain::selling::drops;
 use livedrop_proto::rest::events as api;
 use livedrop_proto::rest::operations::Raw;
 use livedrop_texts::text;

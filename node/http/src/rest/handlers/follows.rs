@@ -2,9 +2,10 @@
 
 use axum::extract::{Path, State};
 use http::HeaderMap;
-use livedrop_domain::accounts::{self, Role};
-use livedrop_domain::follows::{self, Edge, Follow, Unfollow};
-use livedrop_domain::{AccountId, FatalError, View, sellers};
+use livedrop_domain::people::accounts::{self, Role};
+use livedrop_domain::people::follows::{self, Edge, Follow, Unfollow};
+use livedrop_domain::people::sellers;
+use livedrop_domain::{AccountId, FatalError, View};
 use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::follows as api;

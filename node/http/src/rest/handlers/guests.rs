@@ -2,7 +2,7 @@
 
 use axum::extract::State;
 use http::{HeaderMap, StatusCode, header};
-use livedrop_domain::accounts::{self, CorrectEmail, RegisterGuest, SignIn};
+use livedrop_domain::people::accounts::{self, CorrectEmail, RegisterGuest, SignIn};
 use livedrop_proto::rest::accounts as api;
 use livedrop_proto::rest::guests::NewGuest;
 use livedrop_texts::text;

@@ -2,8 +2,11 @@
 
 use axum::extract::State;
 use http::HeaderMap;
-use livedrop_domain::notifications::{self, Inbox, InboxQuery, KINDS, Kind, MUTED_MAX, Notification, Position};
-use livedrop_domain::{AccountId, Event, View, drops, orders, waitlist};
+use livedrop_domain::notifying::notifications::{
+    self, Inbox, InboxQuery, KINDS, Kind, MUTED_MAX, Notification, Position,
+};
+use livedrop_domain::selling::{drops, orders, waitlist};
+use livedrop_domain::{AccountId, Event, View};
 use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::notifications as api;

@@ -8,11 +8,12 @@ use std::collections::HashSet;
 
 use axum::extract::{Path, State};
 use http::{HeaderMap, header};
-use livedrop_domain::accounts::{self, Account, EMAIL_MAX};
-use livedrop_domain::messaging::{
+use livedrop_domain::notifying::messaging::{
     self, AnswerInvitation, INVITATIONS_MAX, Invitation, InvitationStatus, Invite, Kind, NewFollower, NewInvitation,
 };
-use livedrop_domain::{AccountId, FatalError, InvitationId, Rejection, View, follows};
+use livedrop_domain::people::accounts::{self, Account, EMAIL_MAX};
+use livedrop_domain::people::follows;
+use livedrop_domain::{AccountId, FatalError, InvitationId, Rejection, View};
 use livedrop_proto::input::file::{EntryLocation, ListKind, PEOPLE_COLUMNS};
 use livedrop_proto::input::{self, InputError};
 use livedrop_proto::rest;

@@ -3,11 +3,12 @@
 use axum::extract::{Path, State};
 use http::{HeaderMap, HeaderValue, header};
 use livedrop_consensus::backend::read_state;
-use livedrop_domain::accounts::{self, Role};
-use livedrop_domain::drops::{self, Phase};
-use livedrop_domain::handles::{self, HANDLE_MAX, HANDLE_MIN, HANDLES_MAX, Handles, Rejection, Set, SlugOwner};
-use livedrop_domain::sellers::{self, Subject};
-use livedrop_domain::{AccountId, DropId, FatalError, ProductId, View, products};
+use livedrop_domain::catalogue::products;
+use livedrop_domain::people::accounts::{self, Role};
+use livedrop_domain::people::handles::{self, HANDLE_MAX, HANDLE_MIN, HANDLES_MAX, Handles, Rejection, Set, SlugOwner};
+use livedrop_domain::people::sellers::{self, Subject};
+use livedrop_domain::selling::drops::{self, Phase};
+use livedrop_domain::{AccountId, DropId, FatalError, ProductId, View};
 use livedrop_proto::input;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::links::{self as api, IDS_MAX, Link};

@@ -2,7 +2,7 @@
 
 use axum::extract::State;
 use http::HeaderMap;
-use livedrop_domain::profiles::EditLook;
+use livedrop_domain::people::profiles::EditLook;
 use livedrop_domain::{AccountId, View};
 use livedrop_proto::input;
 use livedrop_proto::rest::Consistency;

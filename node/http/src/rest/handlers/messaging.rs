@@ -7,12 +7,13 @@ use axum::extract::{Path, State};
 use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 use http::{HeaderMap, StatusCode};
-use livedrop_domain::accounts::{Account, ChangePassword, ConfirmEmail, DisownEmail, PasswordCheck, SignIn};
-use livedrop_domain::messaging::{
+use livedrop_domain::notifying::messaging::{
     self, AddDevice, ChangeNews, Channel, Channels, ENDPOINT_MAX, Kind, NewsChange, RemoveDevices, RequestMail,
     SetChannels,
 };
-use livedrop_domain::{AccountId, FatalError, View, drops};
+use livedrop_domain::people::accounts::{Account, ChangePassword, ConfirmEmail, DisownEmail, PasswordCheck, SignIn};
+use livedrop_domain::selling::drops;
+use livedrop_domain::{AccountId, FatalError, View};
 use livedrop_proto::input::{normalize_char, trim_invisible};
 use livedrop_proto::rest;
 use livedrop_proto::rest::accounts::Session;

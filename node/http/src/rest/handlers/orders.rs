@@ -24,8 +24,8 @@ use std::collections::BTreeMap;
 
 use axum::extract::{OriginalUri, State};
 use http::{HeaderMap, StatusCode, header};
-use livedrop_domain::orders::{Order, PlaceOrder, QUANTITY_MAX};
-use livedrop_domain::payments::{self, Payment};
+use livedrop_domain::books::payments::{self, Payment};
+use livedrop_domain::selling::orders::{Order, PlaceOrder, QUANTITY_MAX};
 use livedrop_domain::{DropId, OrderId};
 use livedrop_proto::rest::models;
 use livedrop_proto::rest::orders as api;

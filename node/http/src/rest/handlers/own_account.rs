@@ -5,10 +5,11 @@
 
 use axum::extract::{Path, State};
 use http::HeaderMap;
-use livedrop_domain::accounts::{self, ChangeEmail, Close, Edit, RestoreEmail, Session, SignOut};
-use livedrop_domain::drops::{self, Filter, Stage};
-use livedrop_domain::messaging::{self, Kind};
-use livedrop_domain::{AccountId, OperatorIdentity, Rejection, SessionId, Timestamp, View, products};
+use livedrop_domain::catalogue::products;
+use livedrop_domain::notifying::messaging::{self, Kind};
+use livedrop_domain::people::accounts::{self, ChangeEmail, Close, Edit, RestoreEmail, Session, SignOut};
+use livedrop_domain::selling::drops::{self, Filter, Stage};
+use livedrop_domain::{AccountId, OperatorIdentity, Rejection, SessionId, Timestamp, View};
 use livedrop_proto::rest::accounts as api;
 use livedrop_proto::rest::{Consistency, List};
 use livedrop_texts::{Language, text};
@@ -61,7 +62,7 @@ pub async fn edit(
     let edit = Edit { account_id, display_name, language };
     let (account, index) = match name_keys {
         Some(name_keys) => {
-            state.propose(&context.request_id, livedrop_domain::sellers::Rename { edit, name_keys }).await?
+            state.propose(&context.request_id, livedrop_domain::people::sellers::Rename { edit, name_keys }).await?
         }
         None => state.propose(&context.request_id, edit).await?,
     };

@@ -2,8 +2,9 @@
 
 use axum::extract::State;
 use http::HeaderMap;
-use livedrop_domain::follows::{self, FollowerDay};
-use livedrop_domain::{AccountId, Timestamp, View, drops};
+use livedrop_domain::people::follows::{self, FollowerDay};
+use livedrop_domain::selling::drops;
+use livedrop_domain::{AccountId, Timestamp, View};
 use livedrop_proto::input::format_day;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::reach::{Reach, ReachQuery};

@@ -2,9 +2,10 @@
 
 use axum::extract::{Path, State};
 use http::HeaderMap;
-use livedrop_domain::accounts::{self, Role};
-use livedrop_domain::seller_details::{self, OwnTerms, STATEMENT_MAX, SetTerms, TERMS_MAX};
-use livedrop_domain::{AccountId, Feature, View, sellers};
+use livedrop_domain::people::accounts::{self, Role};
+use livedrop_domain::people::seller_details::{self, OwnTerms, STATEMENT_MAX, SetTerms, TERMS_MAX};
+use livedrop_domain::people::sellers;
+use livedrop_domain::{AccountId, Feature, View};
 use livedrop_proto::input;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::seller_details as api;

@@ -11,7 +11,7 @@ use axum::extract::{Path, State};
 use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 use http::{HeaderMap, StatusCode};
-use livedrop_domain::accounts::{
+use livedrop_domain::people::accounts::{
     self, Account, AddPasskey, CREDENTIAL_ID_MAX, KEY_NAME_MAX, PASSKEYS_MAX, PUBLIC_KEY_MAX, Passkey, Proof,
     RemovePasskey, SignInByProof, SignInMethods,
 };

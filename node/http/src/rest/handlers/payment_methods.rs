@@ -2,8 +2,10 @@
 
 use axum::extract::{Path, State};
 use http::HeaderMap;
-use livedrop_domain::payments::{self, Method, Methods};
-use livedrop_domain::{Currency, DropId, Money, View, connect, drops};
+use livedrop_domain::books::connect;
+use livedrop_domain::books::payments::{self, Method, Methods};
+use livedrop_domain::selling::drops;
+use livedrop_domain::{Currency, DropId, Money, View};
 use livedrop_proto::rest::payment_methods as api;
 use livedrop_proto::rest::{Consistency, List};
 use livedrop_schema::payment_methods::method_shape;

@@ -1,10 +1,11 @@
 //! Payments for operators: every payment with its order, the ledger of the sandbox gateway, and the charges at Stripe.
 
 use axum::extract::{OriginalUri, State};
-use livedrop_domain::orders::Order;
-use livedrop_domain::payments::{self, Payment, Stage};
-use livedrop_domain::sandbox::{self, IntentId, Kind};
-use livedrop_domain::{FatalError, Money, OrderId, View, connect};
+use livedrop_domain::books::connect;
+use livedrop_domain::books::payments::{self, Payment, Stage};
+use livedrop_domain::books::sandbox::{self, IntentId, Kind};
+use livedrop_domain::selling::orders::Order;
+use livedrop_domain::{FatalError, Money, OrderId, View};
 use livedrop_proto::rest;
 use livedrop_proto::rest::payments as api;
 use livedrop_texts::text;
@@ -55,7 +56,7 @@ pub async fn open(
         found.truncate(limit);
         let mut lines = Vec::new();
         for payment in found {
-            if let Some(order) = livedrop_domain::orders::get(view, payment.order_id)? {
+            if let Some(order) = livedrop_domain::selling::orders::get(view, payment.order_id)? {
                 lines.push(payment_line(view, &payment, &order)?);
             }
         }

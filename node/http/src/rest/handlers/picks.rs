@@ -1,9 +1,9 @@
 //! The picks in the requests and responses of entries and waitlists.
 
 use livedrop_domain::FatalError;
-use livedrop_domain::draws::CHOICES_MAX;
-use livedrop_domain::drops::{Drop, SKU_MAX, Stock};
-use livedrop_domain::waitlist::{self, PICKS_MAX, PickRequest, QUANTITY_MAX, RequestedPick};
+use livedrop_domain::selling::draws::CHOICES_MAX;
+use livedrop_domain::selling::drops::{Drop, SKU_MAX, Stock};
+use livedrop_domain::selling::waitlist::{self, PICKS_MAX, PickRequest, QUANTITY_MAX, RequestedPick};
 use livedrop_proto::rest::entries::{NewEntry, NewPick, Pick};
 use livedrop_texts::text;
 

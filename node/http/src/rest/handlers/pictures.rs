@@ -11,7 +11,7 @@
 use axum::extract::{Path, State};
 use bytes::Bytes;
 use http::{HeaderMap, HeaderValue, StatusCode, header};
-use livedrop_domain::pictures::{self, Add, Confirm, Picture, PictureFile, PictureState};
+use livedrop_domain::catalogue::pictures::{self, Add, Confirm, Picture, PictureFile, PictureState};
 use livedrop_domain::{AccountId, FatalError, PictureId, View};
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::operations::Raw;
@@ -122,7 +122,7 @@ pub async fn read(
     let get = |view: &dyn livedrop_domain::View| {
         Ok((
             pictures::get(view, id)?.map(|picture| picture.creator_id),
-            livedrop_domain::sellers::is_picture_hidden(view, id)?,
+            livedrop_domain::people::sellers::is_picture_hidden(view, id)?,
         ))
     };
     let (creator, is_hidden) = read_state(&*state.backend, get)?.value;
@@ -165,7 +165,7 @@ async fn add(
     (id, creator_id): (PictureId, AccountId),
     file: Option<PictureFile>,
 ) -> Result<u64, Problem> {
-    let seller = read_state(&*state.backend, |view| livedrop_domain::sellers::seller(view, creator_id))?.value;
+    let seller = read_state(&*state.backend, |view| livedrop_domain::people::sellers::seller(view, creator_id))?.value;
     let most = if seller.is_approved() { u64::MAX } else { APPLICANT_QUOTA_BYTES };
     let command = Add { id, creator_id, file, quota_bytes: state.pictures.quota_bytes().min(most) };
     let (_, index) = state.propose(request_id, command).await?;

@@ -4,7 +4,8 @@ use axum::extract::State;
 use futures_util::{StreamExt, stream};
 use http::HeaderMap;
 use livedrop_consensus::backend::read_state;
-use livedrop_domain::{AccountId, ProductId, products};
+use livedrop_domain::catalogue::products;
+use livedrop_domain::{AccountId, ProductId};
 use livedrop_proto::rest::product_batches::{BATCH_MAX, BatchItem, FailedItem, ProductBatch, ProductBatchResult};
 use livedrop_texts::text;
 

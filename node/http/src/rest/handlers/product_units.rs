@@ -2,9 +2,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use livedrop_domain::drops::{self, Drop, Phase, Stage, Stock};
-use livedrop_domain::shelf::{self, Good};
-use livedrop_domain::{DropId, FatalError, ProductId, View, products};
+use livedrop_domain::catalogue::products;
+use livedrop_domain::catalogue::shelf::{self, Good};
+use livedrop_domain::selling::drops::{self, Drop, Phase, Stage, Stock};
+use livedrop_domain::{DropId, FatalError, ProductId, View};
 use livedrop_proto::rest::moves::{ProductUnits, UnitsInDrop};
 use livedrop_schema::format;
 

@@ -2,13 +2,13 @@
 
 use axum::extract::{OriginalUri, Path, State};
 use http::{HeaderMap, StatusCode, header};
-use livedrop_domain::drops::STOCK_MAX;
-use livedrop_domain::products::{
+use livedrop_domain::catalogue::products::{
     self, Create, DESCRIPTION_MAX, Edit, Filter, IMAGE_URL_MAX, MORE_IMAGES_MAX, NAME_MAX, PICTURES_MAX, Product,
     Retire, SAFETY_INFORMATION_MAX, Settings, StartingCount, TAGS_MAX, VARIANT_IMAGE_URL_MAX, VARIANT_NAME_MAX,
     VARIANTS_MAX, Variant, is_tag,
 };
-use livedrop_domain::sellers::is_product_hidden;
+use livedrop_domain::people::sellers::is_product_hidden;
+use livedrop_domain::selling::drops::STOCK_MAX;
 use livedrop_domain::{AccountId, Currency, Feature, PictureId, ProductId, Unshipped, View};
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::models;

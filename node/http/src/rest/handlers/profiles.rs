@@ -3,7 +3,7 @@
 use axum::extract::State;
 use http::HeaderMap;
 use livedrop_domain::View;
-use livedrop_domain::profiles::{self, LINK_MAX, LINKS_MAX, Profile, Set, TEXT_MAX};
+use livedrop_domain::people::profiles::{self, LINK_MAX, LINKS_MAX, Profile, Set, TEXT_MAX};
 use livedrop_proto::input;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::pictures as api;

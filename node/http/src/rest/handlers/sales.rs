@@ -17,7 +17,7 @@ pub mod swaps;
 use axum::extract::{OriginalUri, Path, State};
 use http::HeaderMap;
 use livedrop_consensus::backend::read_state;
-use livedrop_domain::sales::{self, ChangePosition, Position};
+use livedrop_domain::selling::sales::{self, ChangePosition, Position};
 use livedrop_domain::{AccountId, OrderId, Timestamp, View};
 use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;

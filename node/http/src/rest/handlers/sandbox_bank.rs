@@ -1,8 +1,8 @@
 //! The sandbox's pretend bank. As at a real one, whoever has the link to a payment can approve it.
 
 use axum::extract::{Path, State};
-use livedrop_domain::payments::{self, Gateway};
-use livedrop_domain::sandbox::{self, IntentId};
+use livedrop_domain::books::payments::{self, Gateway};
+use livedrop_domain::books::sandbox::{self, IntentId};
 use livedrop_domain::{OrderId, View};
 use livedrop_payments::redirect::catch_up;
 use livedrop_proto::rest::payment_methods::{SandboxBankDecision, SandboxBankPayment};

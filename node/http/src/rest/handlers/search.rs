@@ -9,7 +9,9 @@ use std::time::Duration;
 
 use axum::extract::{OriginalUri, State};
 use http::{HeaderMap, header};
-use livedrop_domain::{AccountId, Currency, View, accounts, products};
+use livedrop_domain::catalogue::products;
+use livedrop_domain::people::accounts;
+use livedrop_domain::{AccountId, Currency, View};
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::search as api;
 use livedrop_texts::text;
@@ -111,7 +113,7 @@ pub async fn suggest(
         let mut names: Vec<api::Suggestion> = Vec::new();
         for id in found {
             let Some(product) = products::get(view, id)?.filter(|product| !product.retired) else { continue };
-            if livedrop_domain::sellers::is_product_hidden(view, &product)? {
+            if livedrop_domain::people::sellers::is_product_hidden(view, &product)? {
                 continue;
             }
             if names.len() < SUGGESTIONS && names.iter().all(|one| one.name != product.name) {

@@ -11,8 +11,10 @@
 use axum::extract::{Path, State};
 use data_encoding::BASE32_NOPAD;
 use http::HeaderMap;
-use livedrop_domain::accounts::{self, Account, MAIL_RESET_PAUSE_MS, Proof, SetSecondFactor, SignInMethods, Totp};
-use livedrop_domain::messaging::Kind;
+use livedrop_domain::notifying::messaging::Kind;
+use livedrop_domain::people::accounts::{
+    self, Account, MAIL_RESET_PAUSE_MS, Proof, SetSecondFactor, SignInMethods, Totp,
+};
 use livedrop_domain::{AccountId, Timestamp, View};
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::accounts::Session;

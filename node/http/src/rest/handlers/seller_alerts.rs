@@ -3,7 +3,7 @@
 use axum::extract::State;
 use http::HeaderMap;
 use livedrop_domain::View;
-use livedrop_domain::messaging::{self, Channel, Channels, Kind, SetCreatorChannels};
+use livedrop_domain::notifying::messaging::{self, Channel, Channels, Kind, SetCreatorChannels};
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::studio::SellerAlerts;
 use livedrop_texts::text;

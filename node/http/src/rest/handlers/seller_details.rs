@@ -2,7 +2,9 @@
 
 use axum::extract::State;
 use http::HeaderMap;
-use livedrop_domain::seller_details::{self, ADDRESS_MAX, NAME_MAX, PHONE_MAX, REGISTRATION_MAX, SellerDetails, Set};
+use livedrop_domain::people::seller_details::{
+    self, ADDRESS_MAX, NAME_MAX, PHONE_MAX, REGISTRATION_MAX, SellerDetails, Set,
+};
 use livedrop_domain::{AccountId, View};
 use livedrop_proto::input;
 use livedrop_proto::rest::Consistency;

@@ -2,8 +2,8 @@
 
 use axum::extract::{Path, State};
 use http::HeaderMap;
-use livedrop_domain::accounts::{self, Account, Role};
-use livedrop_domain::sellers::{
+use livedrop_domain::people::accounts::{self, Account, Role};
+use livedrop_domain::people::sellers::{
     self, Application, ApplicationState, Apply, CreatorName, Decide, IndexNames, MESSAGE_MAX, NAMES_MAX, NameKeys,
     Position, REASON_MAX, Rejection,
 };
@@ -234,7 +234,8 @@ pub fn problem(rejection: &Rejection) -> Problem {
         Rejection::NameTaken => Problem::field("/display_name", text("field-name-taken")),
         Rejection::NotApproved => Problem::new(
             &error_codes::SELLER_NOT_APPROVED,
-            text("detail-not-approved").with("most", u64::from(livedrop_domain::sellers::APPLICANT_PRODUCTS_MAX)),
+            text("detail-not-approved")
+                .with("most", u64::from(livedrop_domain::people::sellers::APPLICANT_PRODUCTS_MAX)),
         ),
         Rejection::CannotApply => {
             Problem::new(&error_codes::FORBIDDEN, text("detail-cannot-apply")).refer_to_operator()

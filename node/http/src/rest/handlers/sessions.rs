@@ -7,7 +7,7 @@
 
 use axum::extract::State;
 use http::{HeaderMap, HeaderValue, StatusCode, header};
-use livedrop_domain::accounts::{
+use livedrop_domain::people::accounts::{
     self, Account, AddSigningKey, DEVICE_MAX, Refresh, RefreshResult, Session, SignIn, SignOut, SignOutEverywhere,
 };
 use livedrop_domain::{AccountId, SessionId, TypedCommand};

@@ -9,9 +9,10 @@ use std::collections::BTreeSet;
 
 use axum::extract::{Path, State};
 use http::HeaderMap;
-use livedrop_domain::drops::{self, SKU_MAX, STOCK_MAX};
-use livedrop_domain::shelf::{self, Adjust, Change, Good, Rejection};
-use livedrop_domain::{Feature, OrderId, ProductId, View, products};
+use livedrop_domain::catalogue::products;
+use livedrop_domain::catalogue::shelf::{self, Adjust, Change, Good, Rejection};
+use livedrop_domain::selling::drops::{self, SKU_MAX, STOCK_MAX};
+use livedrop_domain::{Feature, OrderId, ProductId, View};
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::order_reference::order_reference;
 use livedrop_proto::rest::shelf::{PRODUCTS_MAX, Shelf, ShelfChange, ShelfChangeKind, ShelfQuery, Shelves};

@@ -11,10 +11,10 @@ use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 use http::{HeaderMap, HeaderValue, header};
 use jsonwebtoken::{Algorithm, DecodingKey, EncodingKey, Header, Validation};
-use livedrop_domain::messaging::{self, Keys};
-use livedrop_domain::{
-    AccountId, AliasId, DropId, FatalError, Rejection, View, drops, event_log, idempotency_record, orders,
-};
+use livedrop_domain::machine::event_log;
+use livedrop_domain::notifying::messaging::{self, Keys};
+use livedrop_domain::selling::{drops, orders};
+use livedrop_domain::{AccountId, AliasId, DropId, FatalError, Rejection, View, idempotency_record};
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::accounts::Jwk;
 use livedrop_proto::rest::draws::{LatePurchase, Moment, ReadLatePurchase, Signed, Statement, StatementKind};

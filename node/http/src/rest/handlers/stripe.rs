@@ -2,8 +2,9 @@
 
 use axum::extract::State;
 use http::{HeaderMap, HeaderName};
-use livedrop_domain::payments::{self, Command, Payment, Rejection as PaymentRejection, Stage};
-use livedrop_domain::{OrderId, Rejection, Request, connect};
+use livedrop_domain::books::connect;
+use livedrop_domain::books::payments::{self, Command, Payment, Rejection as PaymentRejection, Stage};
+use livedrop_domain::{OrderId, Rejection, Request};
 use livedrop_proto::rest::payments as api;
 use livedrop_texts::text;
 

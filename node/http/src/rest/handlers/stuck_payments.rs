@@ -5,8 +5,9 @@ use std::time::Duration;
 
 use axum::extract::{Path, State};
 use http::StatusCode;
-use livedrop_domain::payments::{self, Command, Payment, Stage, Verdict};
-use livedrop_domain::{AccountId, OrderId, Request, View, drops, orders};
+use livedrop_domain::books::payments::{self, Command, Payment, Stage, Verdict};
+use livedrop_domain::selling::{drops, orders};
+use livedrop_domain::{AccountId, OrderId, Request, View};
 use livedrop_payments::gateway::Gateway;
 use livedrop_payments::{redirect, steps};
 use livedrop_proto::rest::payments::{PaymentOutcome, PaymentSettlement};

@@ -2,8 +2,11 @@
 
 use axum::extract::{Path, State};
 use http::HeaderMap;
-use livedrop_domain::sellers::{self, Ground, Position, REASON_MAX, Restore, Subject, TakeDown, Takedown};
-use livedrop_domain::{AccountId, FatalError, View, accounts, drops, products};
+use livedrop_domain::catalogue::products;
+use livedrop_domain::people::accounts;
+use livedrop_domain::people::sellers::{self, Ground, Position, REASON_MAX, Restore, Subject, TakeDown, Takedown};
+use livedrop_domain::selling::drops;
+use livedrop_domain::{AccountId, FatalError, View};
 use livedrop_proto::rest;
 use livedrop_proto::rest::{Consistency, sellers as api};
 

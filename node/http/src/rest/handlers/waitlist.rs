@@ -3,10 +3,12 @@
 use axum::extract::{Path, State};
 use http::{HeaderMap, Uri};
 use livedrop_consensus::backend::read_state;
-use livedrop_domain::drops::Stock;
-use livedrop_domain::orders::{self, Order, Status};
-use livedrop_domain::waitlist::{self, COUNTED_MAX, Join, Leave, PickList, Position, WaitlistStatus};
-use livedrop_domain::{AccountId, DropId, FatalError, View, accounts, drops};
+use livedrop_domain::people::accounts;
+use livedrop_domain::selling::drops;
+use livedrop_domain::selling::drops::Stock;
+use livedrop_domain::selling::orders::{self, Order, Status};
+use livedrop_domain::selling::waitlist::{self, COUNTED_MAX, Join, Leave, PickList, Position, WaitlistStatus};
+use livedrop_domain::{AccountId, DropId, FatalError, View};
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::entries::{NewEntry, WaitlistEntry};
 use livedrop_proto::rest::waitlist as api;

@@ -5,8 +5,8 @@ mod masked_url;
 
 use axum::extract::{Path, State};
 use http::{HeaderMap, StatusCode, header};
-use livedrop_domain::accounts::Right;
-use livedrop_domain::webhooks::{self, EVENT_NAME_MAX, EVENTS_MAX, Endpoint, SecretBytes, URL_MAX};
+use livedrop_domain::notifying::webhooks::{self, EVENT_NAME_MAX, EVENTS_MAX, Endpoint, SecretBytes, URL_MAX};
+use livedrop_domain::people::accounts::Right;
 use livedrop_domain::{View, WebhookId};
 use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;

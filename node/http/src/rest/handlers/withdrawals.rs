@@ -7,9 +7,11 @@
 use axum::extract::{Path, State};
 use http::{HeaderMap, StatusCode};
 use livedrop_consensus::backend::read_state;
-use livedrop_domain::orders::{self, Order};
-use livedrop_domain::withdrawals::{self, Notice, RETENTION_DAYS, Revoke, Submit};
-use livedrop_domain::{AccountId, FatalError, OrderId, Timestamp, View, accounts, sales};
+use livedrop_domain::people::accounts;
+use livedrop_domain::selling::orders::{self, Order};
+use livedrop_domain::selling::sales;
+use livedrop_domain::selling::withdrawals::{self, Notice, RETENTION_DAYS, Revoke, Submit};
+use livedrop_domain::{AccountId, FatalError, OrderId, Timestamp, View};
 use livedrop_proto::input::trim_invisible;
 use livedrop_proto::rest::order_reference::{order_reference, parse_reference};
 use livedrop_proto::rest::withdrawals::{self as api, NAME_MAX};

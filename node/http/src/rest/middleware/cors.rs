@@ -15,7 +15,7 @@ use http::header::{
     ACCESS_CONTROL_EXPOSE_HEADERS, ACCESS_CONTROL_MAX_AGE, AUTHORIZATION, CACHE_CONTROL, ORIGIN, VARY,
 };
 use http::{HeaderMap, HeaderValue, Method};
-use livedrop_domain::accounts;
+use livedrop_domain::people::accounts;
 
 use crate::auth::ApiKeyToken;
 use crate::rest::AppState;

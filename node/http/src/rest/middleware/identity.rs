@@ -4,7 +4,7 @@ use axum::extract::FromRequestParts;
 use http::HeaderMap;
 use http::header::AUTHORIZATION;
 use http::request::Parts;
-use livedrop_domain::accounts::{self, Role, UseApiKey};
+use livedrop_domain::people::accounts::{self, Role, UseApiKey};
 use livedrop_domain::{AccountId, ApiKeyId, OperatorIdentity, Request, Timestamp};
 use livedrop_texts::text;
 use subtle::ConstantTimeEq;
@@ -74,7 +74,7 @@ impl Manager {
         }
     }
 
-    pub fn manages(&self, drop: &livedrop_domain::drops::Drop) -> bool {
+    pub fn manages(&self, drop: &livedrop_domain::selling::drops::Drop) -> bool {
         match self {
             Manager::Operator(_) => true,
             Manager::Creator(id) => drop.creator_id == *id,
@@ -82,7 +82,7 @@ impl Manager {
     }
 
     /// Rejects drops of other creators as not found.
-    pub fn ensure_manages(&self, drop: Option<livedrop_domain::drops::Drop>) -> Result<(), Problem> {
+    pub fn ensure_manages(&self, drop: Option<livedrop_domain::selling::drops::Drop>) -> Result<(), Problem> {
         if drop.is_some_and(|drop| self.manages(&drop)) { Ok(()) } else { Err(Problem::not_found("drop")) }
     }
 }

@@ -5,9 +5,11 @@ use std::str::FromStr;
 use axum::extract::MatchedPath;
 use http::Method;
 use http::request::Parts;
-use livedrop_domain::accounts::Right;
-use livedrop_domain::orders::{self, Status};
-use livedrop_domain::{AccountId, DropId, OrderId, drops, payments};
+use livedrop_domain::books::payments;
+use livedrop_domain::people::accounts::Right;
+use livedrop_domain::selling::drops;
+use livedrop_domain::selling::orders::{self, Status};
+use livedrop_domain::{AccountId, DropId, OrderId};
 use livedrop_texts::text;
 
 use crate::auth::Identity;

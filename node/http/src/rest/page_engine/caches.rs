@@ -4,7 +4,7 @@ use std::hash::Hash;
 use std::sync::Arc;
 
 use livedrop_consensus::backend::Versioned;
-use livedrop_domain::drops::{self, Drop};
+use livedrop_domain::selling::drops::{self, Drop};
 use livedrop_domain::{DropId, FatalError, View};
 use quick_cache::sync::Cache;
 

@@ -1,7 +1,9 @@
 //! The order that the link in a mail shows without a session.
 
 use livedrop_consensus::backend::{Versioned, read_state};
-use livedrop_domain::{FatalError, drops, orders, payments};
+use livedrop_domain::FatalError;
+use livedrop_domain::books::payments;
+use livedrop_domain::selling::{drops, orders};
 use livedrop_proto::rest::models;
 use livedrop_schema::order_json::{named_lines, write_order};
 use livedrop_workers::mail::links;

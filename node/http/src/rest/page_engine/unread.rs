@@ -1,7 +1,7 @@
 //! The mark for unread notifications in the header of a page.
 
 use livedrop_consensus::backend::{Backend, read_state};
-use livedrop_domain::notifications::UnreadCheck;
+use livedrop_domain::notifying::notifications::UnreadCheck;
 use livedrop_domain::{AccountId, FatalError};
 use quick_cache::Weighter;
 use quick_cache::sync::Cache;

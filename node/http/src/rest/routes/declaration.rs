@@ -1,6 +1,6 @@
 //! What a route can declare besides its operation and its handler.
 
-use livedrop_domain::accounts::Right;
+use livedrop_domain::people::accounts::Right;
 use livedrop_proto::rest::operations::signature::{Content, add_schema};
 use utoipa::ToSchema;
 

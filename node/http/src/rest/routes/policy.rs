@@ -1,9 +1,11 @@
 //! What a route declares about its requests, for the server and the middleware.
 
-use livedrop_domain::accounts::Right;
-use livedrop_domain::drops::SKU_MAX;
-use livedrop_domain::orders::LINES_MAX;
-use livedrop_domain::products::{DESCRIPTION_MAX, IMAGE_URL_MAX, MORE_IMAGES_MAX, VARIANT_NAME_MAX, VARIANTS_MAX};
+use livedrop_domain::catalogue::products::{
+    DESCRIPTION_MAX, IMAGE_URL_MAX, MORE_IMAGES_MAX, VARIANT_NAME_MAX, VARIANTS_MAX,
+};
+use livedrop_domain::people::accounts::Right;
+use livedrop_domain::selling::drops::SKU_MAX;
+use livedrop_domain::selling::orders::LINES_MAX;
 use livedrop_proto::rest::pictures::UPLOAD_MAX;
 
 use crate::rest::handlers::pictures;

@@ -85,7 +85,7 @@ impl PathPolicies {
 
 #[cfg(test)]
 mod tests {
-    use livedrop_domain::accounts::Right;
+    use livedrop_domain::people::accounts::Right;
 
     use super::*;
 

@@ -11,7 +11,7 @@ use livedrop_config::IpNetwork;
 use livedrop_consensus::backend::{Backend, read_state};
 use livedrop_consensus::health::Agreement;
 use livedrop_consensus::tls::PublicTls;
-use livedrop_domain::https;
+use livedrop_domain::operating::https;
 
 use crate::rest::AppState;
 use crate::rest::response::NODE;

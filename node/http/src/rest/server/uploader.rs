@@ -3,7 +3,7 @@
 use http::request::Parts;
 use livedrop_consensus::backend::read_state;
 use livedrop_domain::AccountId;
-use livedrop_domain::accounts::{self, Role};
+use livedrop_domain::people::accounts::{self, Role};
 use livedrop_texts::text;
 use subtle::ConstantTimeEq;
 

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use livedrop_domain::OrderId;
-use livedrop_domain::payments::{Dispute, RefundOutcome, ReportDispute, ReportRefund};
+use livedrop_domain::books::payments::{Dispute, RefundOutcome, ReportDispute, ReportRefund};
 use serde_json::{Value, json};
 
 use super::{OPERATOR_TOKEN, Seller, address};

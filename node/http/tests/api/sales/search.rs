@@ -3,7 +3,8 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use livedrop_domain::{accounts, shipping};
+use livedrop_domain::people::accounts;
+use livedrop_domain::selling::shipping;
 use livedrop_proto::rest::order_reference::order_reference;
 use serde_json::json;
 

@@ -8,7 +8,7 @@ use std::time::Duration;
 
 use anyhow::{Context, bail, ensure};
 use livedrop_consensus::backoff::random_u32;
-use livedrop_domain::connect::Status;
+use livedrop_domain::books::connect::Status;
 use livedrop_domain::{AccountId, Country, Currency, OrderId};
 use livedrop_proto::rest::doctor::{Finding, FindingStatus};
 

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use anyhow::{Context, Result, bail, ensure};
 use livedrop_consensus::clock;
-use livedrop_domain::payments::{Capabilities, Method};
+use livedrop_domain::books::payments::{Capabilities, Method};
 use livedrop_domain::{Currency, HOUR_MS, Money, Timestamp};
 use livedrop_proto::rest::doctor::FindingStatus;
 use serde_json::Value;

@@ -1,6 +1,6 @@
 //! Requests and responses of methods with a redirect.
 
-use livedrop_domain::payments::{METHOD_NOT_OFFERED, Methods, NOT_APPROVED};
+use livedrop_domain::books::payments::{METHOD_NOT_OFFERED, Methods, NOT_APPROVED};
 
 use super::*;
 

@@ -1,8 +1,10 @@
 use std::sync::Arc;
 
-use livedrop_domain::connect::{BeginOnboarding, Mode, RecordAccount, ReportStatus, SellerTerms};
-use livedrop_domain::payments::{self, PaymentTerms, PlaceAndPay, RequestRefund};
-use livedrop_domain::{AccountId, DropId, HOUR_MS, OrderId, Timestamp, orders, sandbox};
+use livedrop_domain::books::connect::{BeginOnboarding, Mode, RecordAccount, ReportStatus, SellerTerms};
+use livedrop_domain::books::payments::{self, PaymentTerms, PlaceAndPay, RequestRefund};
+use livedrop_domain::books::sandbox;
+use livedrop_domain::selling::orders;
+use livedrop_domain::{AccountId, DropId, HOUR_MS, OrderId, Timestamp};
 use livedrop_testing::{CREATOR, FakeBackend};
 
 use super::*;

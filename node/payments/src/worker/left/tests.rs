@@ -2,11 +2,11 @@
 
 use std::sync::Arc;
 
-use livedrop_domain::drops::{self, DropOptions, Schedule};
-use livedrop_domain::orders::{self, PlaceOrder, Status};
-use livedrop_domain::payments::{Method, Methods, Pay, PayAnotherWay, PaymentTerms};
-use livedrop_domain::sandbox::{self, Decide, IntentId};
-use livedrop_domain::state_machine::testing;
+use livedrop_domain::books::payments::{Method, Methods, Pay, PayAnotherWay, PaymentTerms};
+use livedrop_domain::books::sandbox::{self, Decide, IntentId};
+use livedrop_domain::machine::state_machine::testing;
+use livedrop_domain::selling::drops::{self, DropOptions, Schedule};
+use livedrop_domain::selling::orders::{self, PlaceOrder, Status};
 use livedrop_domain::{AccountId, DAY_MS};
 use livedrop_proto::rest::payments::ChargeFinding;
 use livedrop_testing::FakeBackend;

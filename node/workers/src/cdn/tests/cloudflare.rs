@@ -5,7 +5,8 @@ use std::time::Duration;
 use axum::response::IntoResponse;
 use http::StatusCode;
 
-use livedrop_domain::{ProductId, products};
+use livedrop_domain::ProductId;
+use livedrop_domain::catalogue::products;
 
 use super::super::cloudflare::Cloudflare;
 use super::super::{Provider, PurgeRequest, PurgeSet};

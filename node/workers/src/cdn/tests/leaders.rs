@@ -3,8 +3,10 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use livedrop_domain::drops::{self, ChangeStatus};
-use livedrop_domain::{DropId, Timestamp, cdn, event_log};
+use livedrop_domain::machine::event_log;
+use livedrop_domain::notifying::cdn;
+use livedrop_domain::selling::drops::{self, ChangeStatus};
+use livedrop_domain::{DropId, Timestamp};
 
 use super::super::cursor::{CacheCursor, LeaderTerm};
 use super::super::generic::Generic;

@@ -1,4 +1,4 @@
-use livedrop_domain::messaging::{self, Command, NextRange};
+use livedrop_domain::notifying::messaging::{self, Command, NextRange};
 use livedrop_testing::{CREATOR, FakeBackend};
 
 use super::*;

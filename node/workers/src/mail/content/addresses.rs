@@ -1,9 +1,10 @@
 //! Mails that confirm an email address, or tell of its change.
 
 use jiff::tz::TimeZone;
-use livedrop_domain::accounts::{self, Account, GUEST_FOLLOWING_MAX};
-use livedrop_domain::messaging::{self, Kind};
-use livedrop_domain::{FatalError, Timestamp, View, follows, sellers};
+use livedrop_domain::notifying::messaging::{self, Kind};
+use livedrop_domain::people::accounts::{self, Account, GUEST_FOLLOWING_MAX};
+use livedrop_domain::people::{follows, sellers};
+use livedrop_domain::{FatalError, Timestamp, View};
 use livedrop_texts::{TimeStyle, t, text};
 
 use super::{Addressed, MailContent, Occasion, Recipient, Written, name};

@@ -1,8 +1,9 @@
 //! The mails to a buyer whose seller has corrected a shipment or the address, or swapped an item. They say how the order
 //! stands now, which may be several corrections later.
 
-use livedrop_domain::orders::{Order, Status};
-use livedrop_domain::{View, drops, shipping};
+use livedrop_domain::View;
+use livedrop_domain::selling::orders::{Order, Status};
+use livedrop_domain::selling::{drops, shipping};
 use livedrop_proto::rest::order_reference::order_reference;
 use livedrop_schema::order_json::{named_lines, order_name};
 use livedrop_schema::seller_contact::seller_email;

@@ -1,7 +1,8 @@
 //! Emails to creators about the sales and shipments of their drops.
 
-use livedrop_domain::sellers::Subject;
-use livedrop_domain::{drops, notifications};
+use livedrop_domain::notifying::notifications;
+use livedrop_domain::people::sellers::Subject;
+use livedrop_domain::selling::drops;
 use livedrop_texts::t;
 
 use super::{MailContent, Occasion, Written, name};

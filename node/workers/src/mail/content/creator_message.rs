@@ -1,8 +1,9 @@
 //! The mail with what a creator has written to followers or buyers.
 
-use livedrop_domain::accounts::{self, Account};
-use livedrop_domain::creator_messages::{self, Content, Message, Recipient};
-use livedrop_domain::{AccountId, FatalError, MessageId, Timestamp, View, messaging};
+use livedrop_domain::notifying::creator_messages::{self, Content, Message, Recipient};
+use livedrop_domain::notifying::messaging;
+use livedrop_domain::people::accounts::{self, Account};
+use livedrop_domain::{AccountId, FatalError, MessageId, Timestamp, View};
 use livedrop_proto::input::single_line;
 use livedrop_proto::rest::messaging::MailingList;
 use livedrop_texts::{t, text};

@@ -1,7 +1,7 @@
 //! The mail to a buyer whose order ships later than promised.
 
-use livedrop_domain::drops;
-use livedrop_domain::orders::Order;
+use livedrop_domain::selling::drops;
+use livedrop_domain::selling::orders::Order;
 use livedrop_proto::input::format_day;
 use livedrop_proto::rest::order_reference::order_reference;
 use livedrop_schema::format;

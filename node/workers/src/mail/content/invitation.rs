@@ -1,7 +1,7 @@
 //! The mail with which a creator invites a person to follow them.
 
-use livedrop_domain::messaging::{self, InvitationStatus};
-use livedrop_domain::sellers;
+use livedrop_domain::notifying::messaging::{self, InvitationStatus};
+use livedrop_domain::people::sellers;
 use livedrop_texts::{t, text};
 
 use super::{Addressed, MailContent, Occasion, Recipient, name};

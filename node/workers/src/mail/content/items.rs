@@ -1,6 +1,6 @@
 //! The goods that a mail is about, with their photos and prices.
 
-use livedrop_domain::drops::{self, Drop};
+use livedrop_domain::selling::drops::{self, Drop};
 use livedrop_domain::{FatalError, View};
 use livedrop_proto::rest::lines::OrderLine;
 use livedrop_texts::text;

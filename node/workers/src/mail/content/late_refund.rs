@@ -1,7 +1,7 @@
 //! The mail to a buyer who approved a payment after it was cancelled, and has got it back.
 
-use livedrop_domain::orders::{Order, Status};
-use livedrop_domain::payments::{self, Payment, Refund};
+use livedrop_domain::books::payments::{self, Payment, Refund};
+use livedrop_domain::selling::orders::{Order, Status};
 use livedrop_schema::format;
 use livedrop_texts::{t, text};
 

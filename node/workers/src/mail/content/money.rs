@@ -1,9 +1,9 @@
 //! The mails to a creator about a dispute and about a payout.
 
-use livedrop_domain::earnings;
-use livedrop_domain::orders::Order;
-use livedrop_domain::payments::{self, Dispute, Rehearsals};
-use livedrop_domain::sales::{Dispatch, Hold};
+use livedrop_domain::books::earnings;
+use livedrop_domain::books::payments::{self, Dispute, Rehearsals};
+use livedrop_domain::selling::orders::Order;
+use livedrop_domain::selling::sales::{Dispatch, Hold};
 use livedrop_proto::rest::order_reference::order_reference;
 use livedrop_schema::format;
 use livedrop_texts::{t, text};

@@ -1,8 +1,8 @@
 //! Broadcasts by mail: a drop was published, opens soon, is live, or has news of its draw.
 
-use livedrop_domain::accounts::{self, Account};
-use livedrop_domain::drops::{Drop, Phase};
-use livedrop_domain::messaging::{self, Broadcast, Kind};
+use livedrop_domain::notifying::messaging::{self, Broadcast, Kind};
+use livedrop_domain::people::accounts::{self, Account};
+use livedrop_domain::selling::drops::{Drop, Phase};
 use livedrop_domain::{AccountId, DropId, FatalError, Timestamp, View};
 use livedrop_proto::rest::messaging::MailingList;
 use livedrop_texts::{Language, Text, t, text};

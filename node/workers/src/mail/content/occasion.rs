@@ -1,8 +1,8 @@
 //! What a mail is written from, and the rules that several kinds share: who gets them, the greeting and the byline.
 
-use livedrop_domain::accounts::{Account, Role};
-use livedrop_domain::messaging::{self, Channel, Mail};
-use livedrop_domain::orders::{self, Order};
+use livedrop_domain::notifying::messaging::{self, Channel, Mail};
+use livedrop_domain::people::accounts::{Account, Role};
+use livedrop_domain::selling::orders::{self, Order};
 use livedrop_domain::{FatalError, Timestamp, View};
 use livedrop_texts::t;
 

@@ -1,7 +1,8 @@
 //! The mail to a buyer whose turn it is: on a waitlist, in a draw or in a waiting room.
 
-use livedrop_domain::orders::{Order, Status};
-use livedrop_domain::{MINUTE_MS, waitlist};
+use livedrop_domain::MINUTE_MS;
+use livedrop_domain::selling::orders::{Order, Status};
+use livedrop_domain::selling::waitlist;
 use livedrop_schema::order_json::named_lines;
 use livedrop_texts::{Text, t, text};
 

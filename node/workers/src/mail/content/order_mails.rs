@@ -1,7 +1,7 @@
 //! What offers, receipts, and the mails about shipments and refunds have in common.
 
-use livedrop_domain::drops::{self, Drop};
-use livedrop_domain::orders::Order;
+use livedrop_domain::selling::drops::{self, Drop};
+use livedrop_domain::selling::orders::Order;
 use livedrop_domain::{FatalError, View};
 use livedrop_proto::rest::order_reference::order_reference;
 use livedrop_schema::order_json::order_name;

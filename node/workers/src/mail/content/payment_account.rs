@@ -1,7 +1,8 @@
 //! The mail to a creator whose account at the gateway, or one of whose refunds, needs attention.
 
-use livedrop_domain::connect::{self, Status};
-use livedrop_domain::{AccountId, Money, OrderId, View, payments};
+use livedrop_domain::books::connect::{self, Status};
+use livedrop_domain::books::payments;
+use livedrop_domain::{AccountId, Money, OrderId, View};
 use livedrop_proto::rest::order_reference::order_reference;
 use livedrop_texts::{t, text};
 

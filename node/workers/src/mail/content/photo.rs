@@ -1,8 +1,10 @@
 //! The photos in mails. Many mail programs cannot crop, so each is shown whole, at a width that follows from its shape.
 
-use livedrop_domain::drops::{self, Drop};
-use livedrop_domain::products::{self, Product};
-use livedrop_domain::{FatalError, PictureId, View, pictures, sellers};
+use livedrop_domain::catalogue::pictures;
+use livedrop_domain::catalogue::products::{self, Product};
+use livedrop_domain::people::sellers;
+use livedrop_domain::selling::drops::{self, Drop};
+use livedrop_domain::{FatalError, PictureId, View};
 use livedrop_proto::input::is_displayable;
 use livedrop_proto::rest::look::Banner;
 

@@ -1,10 +1,10 @@
 //! The receipt of an order that was paid or is free.
 
-use livedrop_domain::accounts::{Account, GUEST_NAME};
-use livedrop_domain::drops::Drop;
-use livedrop_domain::messaging::{self, Channel, Kind};
-use livedrop_domain::orders::{Order, Status};
-use livedrop_domain::payments;
+use livedrop_domain::books::payments;
+use livedrop_domain::notifying::messaging::{self, Channel, Kind};
+use livedrop_domain::people::accounts::{Account, GUEST_NAME};
+use livedrop_domain::selling::drops::Drop;
+use livedrop_domain::selling::orders::{Order, Status};
 use livedrop_proto::input::{parse_day, single_line};
 use livedrop_proto::rest::bills::{Bill, TaxAtRate};
 use livedrop_proto::rest::models::Receipt;

@@ -1,9 +1,10 @@
 //! The mail to a buyer who was refunded, or whose units were given up without money.
 
-use livedrop_domain::drops::Phase;
-use livedrop_domain::messaging::Mail;
-use livedrop_domain::orders::{LineUnits, Order, Status};
-use livedrop_domain::{Timestamp, payments};
+use livedrop_domain::Timestamp;
+use livedrop_domain::books::payments;
+use livedrop_domain::notifying::messaging::Mail;
+use livedrop_domain::selling::drops::Phase;
+use livedrop_domain::selling::orders::{LineUnits, Order, Status};
 use livedrop_proto::rest::Money;
 use livedrop_proto::rest::models::Receipt;
 use livedrop_schema::format;

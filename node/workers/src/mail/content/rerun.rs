@@ -1,8 +1,8 @@
 //! The mail to a waiter whose product is sold in another drop.
 
-use livedrop_domain::drops::{self, Phase};
-use livedrop_domain::messaging::{self, Channel, Kind};
-use livedrop_domain::{accounts, sellers};
+use livedrop_domain::notifying::messaging::{self, Channel, Kind};
+use livedrop_domain::people::{accounts, sellers};
+use livedrop_domain::selling::drops::{self, Phase};
 use livedrop_proto::rest::messaging::MailingList;
 use livedrop_texts::{t, text};
 

@@ -1,8 +1,10 @@
 //! Mails to creators about takedowns, and about their application to sell.
 
-use livedrop_domain::accounts::Account;
-use livedrop_domain::sellers::{self, ApplicationState, Ground, Subject};
-use livedrop_domain::{FatalError, View, drops, products};
+use livedrop_domain::catalogue::products;
+use livedrop_domain::people::accounts::Account;
+use livedrop_domain::people::sellers::{self, ApplicationState, Ground, Subject};
+use livedrop_domain::selling::drops;
+use livedrop_domain::{FatalError, View};
 use livedrop_texts::{t, text};
 
 use super::{MailContent, Occasion, Written, name};

@@ -1,7 +1,7 @@
 //! The mail to a buyer whose order, or a part of it, was shipped.
 
-use livedrop_domain::orders::{Order, Status};
-use livedrop_domain::shipping::{self, Shipment};
+use livedrop_domain::selling::orders::{Order, Status};
+use livedrop_domain::selling::shipping::{self, Shipment};
 use livedrop_proto::input::single_line;
 use livedrop_proto::rest::lines::OrderLine;
 use livedrop_schema::order_json::{named_lines, shipment_lines, tracking_link};

@@ -2,9 +2,11 @@
 
 use std::collections::BTreeSet;
 
-use livedrop_domain::drops::{self, Drop};
-use livedrop_domain::messaging::{self, Kind};
-use livedrop_domain::{FatalError, ProductId, View, products, sellers};
+use livedrop_domain::catalogue::products;
+use livedrop_domain::notifying::messaging::{self, Kind};
+use livedrop_domain::people::sellers;
+use livedrop_domain::selling::drops::{self, Drop};
+use livedrop_domain::{FatalError, ProductId, View};
 use livedrop_proto::input::single_line;
 use livedrop_schema::format;
 use livedrop_texts::text;

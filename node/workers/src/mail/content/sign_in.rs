@@ -1,7 +1,7 @@
 //! Mails that let the owner of an account in, or tell them how it signs in now.
 
-use livedrop_domain::accounts;
-use livedrop_domain::messaging::{self, Kind};
+use livedrop_domain::notifying::messaging::{self, Kind};
+use livedrop_domain::people::accounts;
 use livedrop_texts::{t, text};
 
 use super::{Head, Layout, MailContent, Occasion, Written, name};

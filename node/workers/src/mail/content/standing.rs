@@ -1,7 +1,7 @@
 //! Puts the statement of where a buyer stands into a mail.
 
 use livedrop_bridge::statement::Statement;
-use livedrop_domain::drops::{self, Drop};
+use livedrop_domain::selling::drops::{self, Drop};
 use livedrop_domain::{FatalError, View};
 use livedrop_texts::Text;
 

@@ -1,11 +1,14 @@
 //! The mail to a buyer whose place, hold or pickup has ended or moved without their doing.
 
 use livedrop_bridge::statement;
-use livedrop_domain::drops::{self, Drop, Phase, Stage};
-use livedrop_domain::messaging::{self, Channel, Kind};
-use livedrop_domain::notifications::Reason;
-use livedrop_domain::orders::{self, Order, Status};
-use livedrop_domain::{View, accounts, draws, products, sales, sellers, waitlist};
+use livedrop_domain::View;
+use livedrop_domain::catalogue::products;
+use livedrop_domain::notifying::messaging::{self, Channel, Kind};
+use livedrop_domain::notifying::notifications::Reason;
+use livedrop_domain::people::{accounts, sellers};
+use livedrop_domain::selling::drops::{self, Drop, Phase, Stage};
+use livedrop_domain::selling::orders::{self, Order, Status};
+use livedrop_domain::selling::{draws, sales, waitlist};
 use livedrop_proto::input::single_line;
 use livedrop_schema::format;
 use livedrop_texts::{t, text};

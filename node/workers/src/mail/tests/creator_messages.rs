@@ -1,7 +1,7 @@
 //! The messages of creators: their headers, their place among other mails, and what stops or repeats them.
 
 use livedrop_domain::MessageId;
-use livedrop_domain::creator_messages::{Audience, Content, SendMessage, StopMessage};
+use livedrop_domain::notifying::creator_messages::{Audience, Content, SendMessage, StopMessage};
 
 use super::*;
 
@@ -102,7 +102,7 @@ fn many_unconfirmed_accounts_of_one_mailbox_get_few_messages() {
 
 #[tokio::test]
 async fn news_has_the_postal_address_of_the_seller_and_a_link_that_leaves_only_their_list() {
-    use livedrop_domain::seller_details::{self, SellerDetails};
+    use livedrop_domain::people::seller_details::{self, SellerDetails};
 
     let backend = written(1, "Friday", "Soon.");
     let details = SellerDetails {

@@ -1,8 +1,11 @@
 //! A relay that defers everything for hours, by a clock that the tests move.
 
-use livedrop_domain::creator_messages::{self, Audience, Content, Message, QueuedMails, SendMessage, Status};
-use livedrop_domain::messaging::{ChangeNews, NewsChange};
-use livedrop_domain::{DAY_MS, HOUR_MS, MessageId, shipping};
+use livedrop_domain::notifying::creator_messages::{
+    self, Audience, Content, Message, QueuedMails, SendMessage, Status,
+};
+use livedrop_domain::notifying::messaging::{ChangeNews, NewsChange};
+use livedrop_domain::selling::shipping;
+use livedrop_domain::{DAY_MS, HOUR_MS, MessageId};
 
 use super::texts::{self, LAMP};
 use super::*;

@@ -1,8 +1,9 @@
 //! What followers hear when a drop is published.
 
-use livedrop_domain::drops::DropOptions;
-use livedrop_domain::messaging::Progress;
-use livedrop_domain::{DAY_MS, HOUR_MS, MINUTE_MS, sellers};
+use livedrop_domain::notifying::messaging::Progress;
+use livedrop_domain::people::sellers;
+use livedrop_domain::selling::drops::DropOptions;
+use livedrop_domain::{DAY_MS, HOUR_MS, MINUTE_MS};
 
 use super::super::content;
 use super::*;
@@ -110,7 +111,7 @@ fn a_takedown_reaches_the_very_next_follower() {
         taken_down: None,
         postage: None,
         no_shipping: None,
-        tax_class: livedrop_domain::drops::TaxClass::Standard,
+        tax_class: livedrop_domain::selling::drops::TaxClass::Standard,
     });
     let items = terms.iter().map(|terms| drops::NewItem { sku: terms.sku.clone(), stock: 5 }).collect();
     let options = DropOptions { item_terms: Some(terms.into()), ..DropOptions::default() };

@@ -1,6 +1,6 @@
 //! What waiters hear when their product is scheduled again.
 
-use livedrop_domain::waitlist::Join;
+use livedrop_domain::selling::waitlist::Join;
 
 use super::super::{content, reruns};
 use super::*;
@@ -21,7 +21,7 @@ fn sold_out() -> FakeBackend {
             is_unconfirmed: None,
             picks: None,
         };
-        backend.execute(livedrop_domain::waitlist::Command::Join(join));
+        backend.execute(livedrop_domain::selling::waitlist::Command::Join(join));
     }
     backend
 }

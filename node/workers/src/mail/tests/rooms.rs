@@ -1,7 +1,7 @@
 //! What entrants of a waiting room and followers of its creator hear.
 
-use livedrop_domain::drops::NewItem;
-use livedrop_domain::messaging::{AddDevice, Device, Progress};
+use livedrop_domain::notifying::messaging::{AddDevice, Device, Progress};
+use livedrop_domain::selling::drops::NewItem;
 use livedrop_texts::Language;
 use serde_json::Value;
 
@@ -162,8 +162,8 @@ fn a_loser_reads_the_statement_of_the_page() {
     let loser = if first_order.unwrap().value.is_some() { buyer(2) } else { buyer(1) };
 
     let mail = Mail {
-        subject: Some(livedrop_domain::sellers::Subject::Drop(ROOM)),
-        reason: Some(livedrop_domain::notifications::Reason::PicksGone),
+        subject: Some(livedrop_domain::people::sellers::Subject::Drop(ROOM)),
+        reason: Some(livedrop_domain::notifying::notifications::Reason::PicksGone),
         ..texts::mail(Kind::Update, loser, None)
     };
     let now = backend.now();

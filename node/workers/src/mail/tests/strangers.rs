@@ -1,7 +1,7 @@
 //! Addresses that are mistyped, or somebody else's.
 
 use livedrop_domain::MailId;
-use livedrop_domain::messaging::RequestMail;
+use livedrop_domain::notifying::messaging::RequestMail;
 use livedrop_harness::relay::Dialect;
 
 use super::*;

@@ -1,13 +1,15 @@
 //! What each mail says, and which links work.
 
 use expect_test::expect;
-use livedrop_domain::accounts::{ChangePassword, Disable};
-use livedrop_domain::draws::{self, HandIn, PATIENCE_MS, Stage};
-use livedrop_domain::drops::{self, ChangeStatus, Destination, NewItem, NewTerms, Schedule};
-use livedrop_domain::journal::{self, Offset, SetZone};
-use livedrop_domain::messaging::{AnswerInvitation, Invite, Keys, NewInvitation, Progress, RequestMail, SetChannels};
-use livedrop_domain::payments::{Dispute, RefundOutcome, ReportDispute, ReportRefund, RequestRefund};
-use livedrop_domain::shipping::{self, NewParcel, SealedAddress, SetAddress, Ship};
+use livedrop_domain::books::journal::{self, Offset, SetZone};
+use livedrop_domain::books::payments::{Dispute, RefundOutcome, ReportDispute, ReportRefund, RequestRefund};
+use livedrop_domain::notifying::messaging::{
+    AnswerInvitation, Invite, Keys, NewInvitation, Progress, RequestMail, SetChannels,
+};
+use livedrop_domain::people::accounts::{ChangePassword, Disable};
+use livedrop_domain::selling::draws::{self, HandIn, PATIENCE_MS, Stage};
+use livedrop_domain::selling::drops::{self, ChangeStatus, Destination, NewItem, NewTerms, Schedule};
+use livedrop_domain::selling::shipping::{self, NewParcel, SealedAddress, SetAddress, Ship};
 use livedrop_domain::{Country, DAY_MS, InvitationId, MailId};
 
 use super::super::content::{self, Recipient};
@@ -715,7 +717,7 @@ fn add_collection(backend: &FakeBackend) -> DropId {
             taken_down: None,
             postage: None,
             no_shipping: None,
-            tax_class: livedrop_domain::drops::TaxClass::Standard,
+            tax_class: livedrop_domain::selling::drops::TaxClass::Standard,
         });
     let items = item_terms.iter().map(|terms| NewItem { sku: terms.sku.clone(), stock: 5 }).collect();
     let (title, item_terms) = (Some("Winter lights".to_owned()), Some(item_terms.into()));
@@ -984,8 +986,8 @@ fn draw_text_after(change: impl FnOnce(&FakeBackend)) -> String {
     change(&backend);
     assert_eq!(draw_text(&backend), None, "each entrant gets an update instead");
 
-    let subject = Some(livedrop_domain::sellers::Subject::Drop(DRAW));
-    let reason = Some(livedrop_domain::notifications::Reason::DrawCalledOff);
+    let subject = Some(livedrop_domain::people::sellers::Subject::Drop(DRAW));
+    let reason = Some(livedrop_domain::notifying::notifications::Reason::DrawCalledOff);
     text(&backend, &Mail { subject, reason, ..mail(Kind::Update, buyer(1), None) }).unwrap()
 }
 

@@ -1,7 +1,8 @@
 //! A star beside a potter: whose turn it is, who hears first, and who is not reached.
 
-use livedrop_domain::messaging::NewMail;
-use livedrop_domain::{DAY_MS, HOUR_MS, MailId, View, sellers};
+use livedrop_domain::notifying::messaging::NewMail;
+use livedrop_domain::people::sellers;
+use livedrop_domain::{DAY_MS, HOUR_MS, MailId, View};
 use livedrop_proto::rest::reach::{MissedBecause, Reach};
 
 use super::*;

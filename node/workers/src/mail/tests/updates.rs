@@ -1,7 +1,7 @@
 //! What buyers hear when their place or hold ends, and when they get a part of what they wait for.
 
-use livedrop_domain::notifications::Reason;
-use livedrop_domain::waitlist::{self, Join};
+use livedrop_domain::notifying::notifications::Reason;
+use livedrop_domain::selling::waitlist::{self, Join};
 
 use super::super::content;
 use super::*;

@@ -1,9 +1,9 @@
-use livedrop_domain::accounts::{self, Role};
-use livedrop_domain::creator_messages::{Audience, Content, SendMessage};
-use livedrop_domain::drops::{NewTerms, Schedule};
-use livedrop_domain::follows::Follow;
-use livedrop_domain::messaging::{AddDevice, Command, Enqueue, NewBroadcast};
-use livedrop_domain::orders::{self, PlaceOrder};
+use livedrop_domain::notifying::creator_messages::{Audience, Content, SendMessage};
+use livedrop_domain::notifying::messaging::{AddDevice, Command, Enqueue, NewBroadcast};
+use livedrop_domain::people::accounts::{self, Role};
+use livedrop_domain::people::follows::Follow;
+use livedrop_domain::selling::drops::{NewTerms, Schedule};
+use livedrop_domain::selling::orders::{self, PlaceOrder};
 use livedrop_domain::{MessageId, OrderId, Timestamp};
 use livedrop_testing::{CREATOR, FakeBackend};
 use serde_json::{Value, json};

@@ -5,9 +5,9 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::time::Duration;
 
-use livedrop_domain::accounts::{self, Register, Role};
-use livedrop_domain::drops::{self, ChangeStatus, Schedule};
-use livedrop_domain::products::{self, Create, Edit, Retire};
+use livedrop_domain::catalogue::products::{self, Create, Edit, Retire};
+use livedrop_domain::people::accounts::{self, Register, Role};
+use livedrop_domain::selling::drops::{self, ChangeStatus, Schedule};
 use livedrop_domain::{AccountId, Command, Currency, DropId, Money, ProductId, Timestamp};
 use livedrop_store::CommittedEvents;
 use tokio::sync::broadcast;

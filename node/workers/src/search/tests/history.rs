@@ -2,7 +2,8 @@
 
 use std::fs;
 
-use livedrop_domain::{accounts, products};
+use livedrop_domain::catalogue::products;
+use livedrop_domain::people::accounts;
 use tokio_util::sync::CancellationToken;
 
 use super::fixture::{TestShop, found_numbers, request_for, settings};

@@ -2,10 +2,11 @@
 
 use std::path::Path;
 
-use livedrop_domain::accounts::{self, Role};
-use livedrop_domain::drops::{self, ChangeStatus, DropOptions, ItemTerms, NewItem, Schedule};
-use livedrop_domain::orders::{self, PlaceOrder};
-use livedrop_domain::{AccountId, DAY_MS, OrderId, products};
+use livedrop_domain::catalogue::products;
+use livedrop_domain::people::accounts::{self, Role};
+use livedrop_domain::selling::drops::{self, ChangeStatus, DropOptions, ItemTerms, NewItem, Schedule};
+use livedrop_domain::selling::orders::{self, PlaceOrder};
+use livedrop_domain::{AccountId, DAY_MS, OrderId};
 
 use super::fixture::{NOW, TestShop, drop_id, found_numbers, price, product_id, request_for, run_search};
 use crate::search::indexer::{Indexer, OpenIndex};
@@ -164,7 +165,7 @@ impl MarketProduct {
             taken_down: None,
             postage: None,
             no_shipping: None,
-            tax_class: livedrop_domain::drops::TaxClass::Standard,
+            tax_class: livedrop_domain::selling::drops::TaxClass::Standard,
         };
         self.variants.iter().enumerate().map(terms).collect()
     }

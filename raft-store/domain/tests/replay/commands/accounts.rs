@@ -1,6 +1,6 @@
 //! Random commands of accounts. Creators with drops are rarely disabled, closed or given another role.
 
-use livedrop_domain::accounts::{self, Command, Proof, Right, Role, SITES_MAX, SigningKey, Totp};
+use livedrop_domain::people::accounts::{self, Command, Proof, Right, Role, SITES_MAX, SigningKey, Totp};
 use livedrop_domain::{AccountId, ApiKeyId, Command as AnyCommand, SessionId, Timestamp};
 use proptest::collection::vec;
 use proptest::option;

@@ -1,6 +1,6 @@
 //! Random results of backups.
 
-use livedrop_domain::backups::Record;
+use livedrop_domain::operating::backups::Record;
 use livedrop_domain::{Command, Timestamp};
 use proptest::prelude::*;
 

@@ -1,14 +1,13 @@
 //! Random commands of items with their own terms, of lines, and of shared parcels.
 
-use livedrop_domain::drops::{self, AddItems, Destination, ItemTerms, NewItem, NewTerms, Schedule};
-use livedrop_domain::orders::{LeaveParcel, LineUnits, PlaceOrder, QUANTITY_MAX, SetLine};
-use livedrop_domain::payments::{ItemizedRefund, RefundItems};
-use livedrop_domain::sellers::{Ground, Restore, Subject, TakeDown};
-use livedrop_domain::shipping::{self, SealedAddress, SetAddress};
-use livedrop_domain::state_machine::testing::empty_edit;
-use livedrop_domain::{
-    AccountId, Command, Currency, DropId, Money, OrderId, ProductId, Unshipped, orders, withdrawals,
-};
+use livedrop_domain::books::payments::{ItemizedRefund, RefundItems};
+use livedrop_domain::machine::state_machine::testing::empty_edit;
+use livedrop_domain::people::sellers::{Ground, Restore, Subject, TakeDown};
+use livedrop_domain::selling::drops::{self, AddItems, Destination, ItemTerms, NewItem, NewTerms, Schedule};
+use livedrop_domain::selling::orders::{LeaveParcel, LineUnits, PlaceOrder, QUANTITY_MAX, SetLine};
+use livedrop_domain::selling::shipping::{self, SealedAddress, SetAddress};
+use livedrop_domain::selling::{orders, withdrawals};
+use livedrop_domain::{AccountId, Command, Currency, DropId, Money, OrderId, ProductId, Unshipped};
 use proptest::collection::vec;
 use proptest::option;
 use proptest::prelude::*;
@@ -38,7 +37,7 @@ fn terms(sku: &str, product: u128, price: Money, product_limit: Option<u32>) -> 
         taken_down: None,
         postage: None,
         no_shipping: None,
-        tax_class: livedrop_domain::drops::TaxClass::Standard,
+        tax_class: livedrop_domain::selling::drops::TaxClass::Standard,
     }
 }
 

@@ -1,7 +1,7 @@
 //! Random purge reports. The new cursor is relative to the current one.
 
 use livedrop_domain::Command as AnyCommand;
-use livedrop_domain::cdn::{AdvanceCursor, Command};
+use livedrop_domain::notifying::cdn::{AdvanceCursor, Command};
 use proptest::prelude::*;
 
 use super::CURRENT_VERSION;

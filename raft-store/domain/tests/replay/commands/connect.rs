@@ -1,9 +1,11 @@
 //! Random commands about creators' accounts at the gateway, and the sales that depend on them.
 
-use livedrop_domain::connect::{
+use livedrop_domain::books::connect::{
     BeginOnboarding, Mode, RecordAccount, RemindOfRefunds, ReportStatus, SellerTerms, SetFee, Status,
 };
-use livedrop_domain::{AccountId, Command, drops, sandbox};
+use livedrop_domain::books::sandbox;
+use livedrop_domain::selling::drops;
+use livedrop_domain::{AccountId, Command};
 use proptest::option;
 use proptest::prelude::*;
 use proptest::sample::select;

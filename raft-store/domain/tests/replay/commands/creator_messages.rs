@@ -1,7 +1,7 @@
 //! Random messages of creators.
 
-use livedrop_domain::creator_messages::{Audience, Content, SendMessage, StopMessage};
-use livedrop_domain::messaging::{ChangeNews, NewsChange, RecordMessage};
+use livedrop_domain::notifying::creator_messages::{Audience, Content, SendMessage, StopMessage};
+use livedrop_domain::notifying::messaging::{ChangeNews, NewsChange, RecordMessage};
 use livedrop_domain::{Command, MessageId, Timestamp};
 use proptest::collection::vec;
 use proptest::option;

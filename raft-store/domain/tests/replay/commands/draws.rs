@@ -1,9 +1,9 @@
 //! Random commands of draws, and codes for early access. They are mostly about one drop: hardly any other gets as far.
 
-use livedrop_domain::draws::{Command, Enter, HandIn, Leave};
-use livedrop_domain::drops::{self, ChangeStatus, DrawTerms, NewItem, NewTerms, Schedule};
-use livedrop_domain::orders::{self, Unlock};
-use livedrop_domain::waitlist::QUANTITY_MAX;
+use livedrop_domain::selling::draws::{Command, Enter, HandIn, Leave};
+use livedrop_domain::selling::drops::{self, ChangeStatus, DrawTerms, NewItem, NewTerms, Schedule};
+use livedrop_domain::selling::orders::{self, Unlock};
+use livedrop_domain::selling::waitlist::QUANTITY_MAX;
 use livedrop_domain::{AccountId, Command as AnyCommand, DropId, ProductId, Timestamp};
 use proptest::option;
 use proptest::prelude::*;

@@ -1,7 +1,7 @@
 //! Random changes of a creator's defaults.
 
-use livedrop_domain::drop_defaults::{Command, DropDefaults, Set};
-use livedrop_domain::drops::Destination;
+use livedrop_domain::selling::drop_defaults::{Command, DropDefaults, Set};
+use livedrop_domain::selling::drops::Destination;
 use livedrop_domain::{Command as AnyCommand, Country, Currency};
 use proptest::option;
 use proptest::prelude::*;

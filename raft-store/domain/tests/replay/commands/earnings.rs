@@ -1,7 +1,7 @@
 //! Random commands of payouts and the journal.
 
-use livedrop_domain::earnings::{RecordPayout, VoidPayout};
-use livedrop_domain::journal::{Offset, SetZone};
+use livedrop_domain::books::earnings::{RecordPayout, VoidPayout};
+use livedrop_domain::books::journal::{Offset, SetZone};
 use livedrop_domain::{Command, Currency, Money, Timestamp};
 use proptest::prelude::*;
 

@@ -1,9 +1,11 @@
 //! Random commands of follows, notifications and imports. Read positions are log indices, some of which are in the
 //! future.
 
-use livedrop_domain::accounts::{self, ImportedAccount, Role};
-use livedrop_domain::follows::{Command as FollowsCommand, Follow, IMPORT_MAX, Import, ShareEmail, Unfollow};
-use livedrop_domain::notifications::{Command as NotificationsCommand, KINDS, MUTED_MAX, MarkRead, SetPreferences};
+use livedrop_domain::notifying::notifications::{
+    Command as NotificationsCommand, KINDS, MUTED_MAX, MarkRead, SetPreferences,
+};
+use livedrop_domain::people::accounts::{self, ImportedAccount, Role};
+use livedrop_domain::people::follows::{Command as FollowsCommand, Follow, IMPORT_MAX, Import, ShareEmail, Unfollow};
 use livedrop_domain::{AccountId, Command};
 use proptest::collection::vec;
 use proptest::option;

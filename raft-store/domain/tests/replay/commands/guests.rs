@@ -1,8 +1,10 @@
 //! Random commands of two guests, whose addresses other accounts may have or want.
 
-use livedrop_domain::accounts::{self, Command, guest_id};
-use livedrop_domain::messaging::{self, Kind};
-use livedrop_domain::{AccountId, Command as AnyCommand, MailId, SessionId, follows, orders};
+use livedrop_domain::notifying::messaging::{self, Kind};
+use livedrop_domain::people::accounts::{self, Command, guest_id};
+use livedrop_domain::people::follows;
+use livedrop_domain::selling::orders;
+use livedrop_domain::{AccountId, Command as AnyCommand, MailId, SessionId};
 use proptest::option;
 use proptest::prelude::*;
 use proptest::sample::select;

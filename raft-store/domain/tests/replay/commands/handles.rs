@@ -1,7 +1,7 @@
 //! Random changes of handles, among more names than a creator may have.
 
 use livedrop_domain::Command;
-use livedrop_domain::handles::Set;
+use livedrop_domain::people::handles::Set;
 use proptest::prelude::*;
 
 use super::creator;

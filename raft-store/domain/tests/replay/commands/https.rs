@@ -1,6 +1,6 @@
 //! Random steps in ordering the public certificate.
 
-use livedrop_domain::https::{Cause, Record, Renew, Revoke, SealedKey, Step, Target};
+use livedrop_domain::operating::https::{Cause, Record, Renew, Revoke, SealedKey, Step, Target};
 use livedrop_domain::{Command, Timestamp};
 use proptest::prelude::*;
 

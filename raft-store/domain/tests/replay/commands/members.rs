@@ -1,6 +1,6 @@
 //! Random commands of members: founding, invited, promoted, removed and evicted ones.
 
-use livedrop_domain::members::{
+use livedrop_domain::operating::members::{
     Command, ConfirmTime, DismissRestore, EvictMembers, Invite, Promote, Register, Remove, SECRET_BYTES,
 };
 use livedrop_domain::{Command as AnyCommand, Timestamp};

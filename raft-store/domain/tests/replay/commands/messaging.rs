@@ -1,15 +1,15 @@
 //! Random commands of mails, broadcasts, devices and invitations. Cursors, tries, ranges and codes are mostly
 //! placeholders for the current ones.
 
-use livedrop_domain::accounts::SignIn;
-use livedrop_domain::messaging::{
+use livedrop_domain::notifying::messaging::{
     AddDevice, Advance, AnswerInvitation, Bounce, Channel, Command, Enqueue, FinishedRange, GivenBack, GoneDevice,
     Invite, Keys, Kind, MailResult, MailState, MarkUnreachable, NewBroadcast, NewFollower, NewInvitation, NewMail,
     NextRange, RecordMail, RemoveDevices, ReplaceSecret, ReportBounces, RequestMail, Resend, ResumeInvitations,
     SetChannels, SetCreatorChannels, SignInByCode,
 };
-use livedrop_domain::notifications::Reason;
-use livedrop_domain::shipping::SealedAddress;
+use livedrop_domain::notifying::notifications::Reason;
+use livedrop_domain::people::accounts::SignIn;
+use livedrop_domain::selling::shipping::SealedAddress;
 use livedrop_domain::{AccountId, Command as AnyCommand, InvitationId, MailId, SessionId};
 use proptest::collection::vec;
 use proptest::option;

@@ -1,9 +1,9 @@
 //! Random abuse reports and withdrawal notices. The days of their keys are relative to the day of the request.
 
-use livedrop_domain::reports::{self, Decide};
-use livedrop_domain::sellers::{Ground, Subject, TakeDown};
-use livedrop_domain::shipping::SealedAddress;
-use livedrop_domain::withdrawals::{self, Revoke};
+use livedrop_domain::people::reports::{self, Decide};
+use livedrop_domain::people::sellers::{Ground, Subject, TakeDown};
+use livedrop_domain::selling::shipping::SealedAddress;
+use livedrop_domain::selling::withdrawals::{self, Revoke};
 use livedrop_domain::{AccountId, Command, MailId, OrderId, ReportId};
 use proptest::option;
 use proptest::prelude::*;

@@ -1,7 +1,7 @@
 //! Random commands of pictures and profiles. Creator 1 has some pictures that can be shown from the beginning.
 
-use livedrop_domain::pictures::{Add, BATCH_MAX, Clean, Command, Confirm, PictureFile};
-use livedrop_domain::profiles::{self, COLOUR_MAX, EditLook, LINKS_MAX, Set, Style};
+use livedrop_domain::catalogue::pictures::{Add, BATCH_MAX, Clean, Command, Confirm, PictureFile};
+use livedrop_domain::people::profiles::{self, COLOUR_MAX, EditLook, LINKS_MAX, Set, Style};
 use livedrop_domain::{AccountId, Command as AnyCommand, PictureId};
 use proptest::collection::vec;
 use proptest::option;

@@ -1,15 +1,20 @@
 //! A shop whose first drop mostly has a waiting room, and random commands around it. Its crowd has few sources, so that shares
 //! fill and sources let holds lapse.
 
-use livedrop_domain::accounts::{self, Role};
-use livedrop_domain::claims::{Digest, Sources};
-use livedrop_domain::drops::{self, ChangeStatus, DropOptions, Edit, ItemTerms, NewItem, NewTerms, Schedule, Shares};
-use livedrop_domain::orders::{PlaceOrder, SetLine, Unlock};
-use livedrop_domain::state_machine::testing::empty_edit;
-use livedrop_domain::{
-    AccountId, AliasId, Command, DropId, Feature, HOUR_MS, OrderId, Timestamp, draws, members, messaging, payments,
-    sample_shop, state_version, waitlist,
+use livedrop_domain::books::payments;
+use livedrop_domain::checking::sample_shop;
+use livedrop_domain::machine::state_machine::testing::empty_edit;
+use livedrop_domain::machine::state_version;
+use livedrop_domain::notifying::messaging;
+use livedrop_domain::operating::members;
+use livedrop_domain::people::accounts::{self, Role};
+use livedrop_domain::selling::claims::{Digest, Sources};
+use livedrop_domain::selling::drops::{
+    self, ChangeStatus, DropOptions, Edit, ItemTerms, NewItem, NewTerms, Schedule, Shares,
 };
+use livedrop_domain::selling::orders::{PlaceOrder, SetLine, Unlock};
+use livedrop_domain::selling::{draws, waitlist};
+use livedrop_domain::{AccountId, AliasId, Command, DropId, Feature, HOUR_MS, OrderId, Timestamp};
 use proptest::collection::vec;
 use proptest::option;
 use proptest::prelude::*;

@@ -1,8 +1,8 @@
 //! Random corrections of shipments and addresses, pickups, and itemized refunds.
 
-use livedrop_domain::drops::{PickupTerms, Slot};
-use livedrop_domain::payments::{ItemizedRefund, RefundItems};
-use livedrop_domain::shipping::{
+use livedrop_domain::books::payments::{ItemizedRefund, RefundItems};
+use livedrop_domain::selling::drops::{PickupTerms, Slot};
+use livedrop_domain::selling::shipping::{
     CorrectAddress, CorrectPickup, CorrectRates, CorrectShipment, MoveParcel, NewAddress, SetCollected, SetNoShow,
     SetPickup, Swap, UndoShipment,
 };

@@ -1,6 +1,8 @@
 //! Random commands of the sandbox.
 
-use livedrop_domain::sandbox::{Cancel, Command, Confirm, Create, Decide, IntentId, METHODS, RefundId, RequestRefund};
+use livedrop_domain::books::sandbox::{
+    Cancel, Command, Confirm, Create, Decide, IntentId, METHODS, RefundId, RequestRefund,
+};
 use livedrop_domain::{Command as AnyCommand, OrderId};
 use proptest::prelude::*;
 use proptest::sample::select;

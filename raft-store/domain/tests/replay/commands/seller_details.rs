@@ -1,7 +1,7 @@
 //! Random changes of seller details.
 
 use livedrop_domain::Command as AnyCommand;
-use livedrop_domain::seller_details::{Command, OwnTerms, SellerDetails, Set, SetTerms};
+use livedrop_domain::people::seller_details::{Command, OwnTerms, SellerDetails, Set, SetTerms};
 use proptest::option;
 use proptest::prelude::*;
 

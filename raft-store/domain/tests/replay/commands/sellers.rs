@@ -1,11 +1,12 @@
 //! Random commands of sellers. Restoring is more frequent than taking down, so that most histories keep selling.
 
-use livedrop_domain::accounts::{self, Role};
-use livedrop_domain::sellers::{
+use livedrop_domain::checking::sample_shop;
+use livedrop_domain::people::accounts::{self, Role};
+use livedrop_domain::people::sellers::{
     Apply, CancelDrop, Command, CreatorName, Decide, Ground, IndexNames, NameKeys, Register, Rename, Restore, Subject,
     TakeDown,
 };
-use livedrop_domain::{AccountId, Command as AnyCommand, ProductId, sample_shop};
+use livedrop_domain::{AccountId, Command as AnyCommand, ProductId};
 use proptest::option;
 use proptest::prelude::*;
 

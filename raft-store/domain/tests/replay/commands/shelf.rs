@@ -1,8 +1,8 @@
 //! Adjustments of the shelf, and short drops that take units from it and leave some.
 
-use livedrop_domain::drops::{self, ItemChange, NewItem, RenamedVariant, ShelfUse, UnitsFrom};
-use livedrop_domain::shelf::{Adjust, Change, Good};
-use livedrop_domain::state_machine::testing::{self, empty_edit};
+use livedrop_domain::catalogue::shelf::{Adjust, Change, Good};
+use livedrop_domain::machine::state_machine::testing::{self, empty_edit};
+use livedrop_domain::selling::drops::{self, ItemChange, NewItem, RenamedVariant, ShelfUse, UnitsFrom};
 use livedrop_domain::{Command, DropId, ProductId, Timestamp};
 use proptest::option;
 use proptest::prelude::*;

@@ -1,9 +1,9 @@
 //! Random commands of parcels. Orders are mostly placeholders for those that a command applies to.
 
-use livedrop_domain::drops::{Destination, NewTerms, TAX_RATE_MAX};
-use livedrop_domain::orders::{self, PlaceOrder};
-use livedrop_domain::payments::{self, Gateway, Outcome, Pay, PaymentTerms, Report};
-use livedrop_domain::shipping::{
+use livedrop_domain::books::payments::{self, Gateway, Outcome, Pay, PaymentTerms, Report};
+use livedrop_domain::selling::drops::{Destination, NewTerms, TAX_RATE_MAX};
+use livedrop_domain::selling::orders::{self, PlaceOrder};
+use livedrop_domain::selling::shipping::{
     AddressChange, Command, NewParcel, PARCELS_MAX, Retain, SEALED_MAX, SealedAddress, SetAddress, Ship,
 };
 use livedrop_domain::{AccountId, Command as AnyCommand, Country, DropId, OrderId, Region, Timestamp};
@@ -116,7 +116,7 @@ pub fn terms() -> impl Strategy<Value = NewTerms> {
             code,
             followers_since,
             per_card: verified_email,
-            reduced_tax_rate: tax_rate.map(|rate| livedrop_domain::drops::NewValue(Some(rate / 3))),
+            reduced_tax_rate: tax_rate.map(|rate| livedrop_domain::selling::drops::NewValue(Some(rate / 3))),
         },
     )
 }

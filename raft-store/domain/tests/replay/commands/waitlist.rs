@@ -1,7 +1,7 @@
 //! Random commands of waitlists, and lists of picks.
 
-use livedrop_domain::members::ActivateVersion;
-use livedrop_domain::waitlist::{Command, Join, Leave, PICKS_MAX, PickRequest, QUANTITY_MAX, RequestedPick};
+use livedrop_domain::operating::members::ActivateVersion;
+use livedrop_domain::selling::waitlist::{Command, Join, Leave, PICKS_MAX, PickRequest, QUANTITY_MAX, RequestedPick};
 use livedrop_domain::{AccountId, Command as AnyCommand, Feature};
 use proptest::collection::vec;
 use proptest::option;

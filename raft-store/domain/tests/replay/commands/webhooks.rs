@@ -1,7 +1,7 @@
 //! Random commands of webhooks. Events are relative to the cursor, deliveries are indices into the newest ones of their
 //! endpoint.
 
-use livedrop_domain::webhooks::{
+use livedrop_domain::notifying::webhooks::{
     Command, Create, Delete, ERROR_MAX, Edit, Enqueue, NewDelivery, RecordAttempt, Resend, Rotate, SMALL_BODY_MAX,
     SecretBytes,
 };

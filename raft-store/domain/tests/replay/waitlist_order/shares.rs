@@ -2,11 +2,12 @@
 
 use std::collections::BTreeMap;
 
-use livedrop_domain::claims::{Digest, Sources};
-use livedrop_domain::drops::{self, Drop, ShareRule};
-use livedrop_domain::orders::{self, Order};
-use livedrop_domain::waitlist::Waiter;
-use livedrop_domain::{DropId, MemView, OrderId, keys};
+use livedrop_domain::machine::keys;
+use livedrop_domain::selling::claims::{Digest, Sources};
+use livedrop_domain::selling::drops::{self, Drop, ShareRule};
+use livedrop_domain::selling::orders::{self, Order};
+use livedrop_domain::selling::waitlist::Waiter;
+use livedrop_domain::{DropId, MemView, OrderId};
 use proptest::prelude::*;
 
 use super::{CheckResult, decode, drop_of, rows};

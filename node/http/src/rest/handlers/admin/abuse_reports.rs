@@ -3,8 +3,8 @@
 use axum::extract::{OriginalUri, Path, State};
 use http::HeaderMap;
 use livedrop_consensus::backend::read_state;
-use livedrop_domain::reports::{self, Decide, Report, Verdict};
-use livedrop_domain::sellers::{self, REASON_MAX, TakeDown};
+use livedrop_domain::people::reports::{self, Decide, Report, Verdict};
+use livedrop_domain::people::sellers::{self, REASON_MAX, TakeDown};
 use livedrop_domain::{ReportId, View};
 use livedrop_proto::input::format_day;
 use livedrop_proto::rest;

@@ -2,7 +2,7 @@
 
 use axum::extract::{OriginalUri, Path, State};
 use http::HeaderMap;
-use livedrop_domain::accounts::{
+use livedrop_domain::people::accounts::{
     self, Account, ChangePassword, CorrectEmail, Disable, Enable, Role, SetRole, SetSecondFactor, SignOutEverywhere,
 };
 use livedrop_domain::{AccountId, OrderId, TypedCommand, View};
@@ -69,7 +69,7 @@ pub async fn orders(
 ) -> Result<ApiResponse<rest::List<rest::models::Order>>, Problem> {
     let buyer = find_account(&state, &id).await?.id;
     let (after, limit) = (paged.request.after, paged.request.fetch_limit());
-    let read = paged.read(&state, |view| livedrop_domain::orders::of_buyer(view, buyer, after, limit)).await?;
+    let read = paged.read(&state, |view| livedrop_domain::selling::orders::of_buyer(view, buyer, after, limit)).await?;
     let found = read.value.iter().map(|order| (order.id, embedded_order(order, None))).collect();
     Ok(paged.respond(found).declared_as().at(read.index))
 }

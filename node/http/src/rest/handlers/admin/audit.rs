@@ -3,7 +3,7 @@
 use axum::extract::{OriginalUri, State};
 use http::HeaderMap;
 use livedrop_domain::View;
-use livedrop_domain::audit::{self, Record};
+use livedrop_domain::operating::audit::{self, Record};
 use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::audit as api;

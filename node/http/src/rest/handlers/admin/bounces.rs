@@ -5,7 +5,9 @@ use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
 use http::{HeaderMap, HeaderValue, header};
 use livedrop_consensus::backend::read_state;
-use livedrop_domain::messaging::{self, BATCH_MAX, Bounce, ChangeNews, NewsChange, ReportBounces, ResumeInvitations};
+use livedrop_domain::notifying::messaging::{
+    self, BATCH_MAX, Bounce, ChangeNews, NewsChange, ReportBounces, ResumeInvitations,
+};
 use livedrop_domain::{FatalError, OperatorIdentity, View};
 use livedrop_proto::input;
 use livedrop_proto::rest::bounces::{self as api, BOUNCES_MAX};

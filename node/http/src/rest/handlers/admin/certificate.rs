@@ -1,7 +1,7 @@
 //! An operator's requests for new certificates of the public ports.
 
 use axum::extract::State;
-use livedrop_domain::https::{Renew, Revoke};
+use livedrop_domain::operating::https::{Renew, Revoke};
 use livedrop_texts::text;
 
 use crate::rest::context::Context;

@@ -4,10 +4,11 @@ use std::time::Duration;
 
 use axum::extract::State;
 use livedrop_consensus::backend::read_state;
-use livedrop_domain::accounts::RotateSigningKey;
-use livedrop_domain::members::{ConfirmTime, confirmed_time};
-use livedrop_domain::scheduler::REWIND_MIN_MS;
-use livedrop_domain::{MINUTE_MS, event_log};
+use livedrop_domain::MINUTE_MS;
+use livedrop_domain::machine::event_log;
+use livedrop_domain::machine::scheduler::REWIND_MIN_MS;
+use livedrop_domain::operating::members::{ConfirmTime, confirmed_time};
+use livedrop_domain::people::accounts::RotateSigningKey;
 use livedrop_proto::rest::admin as api;
 use livedrop_schema::format;
 use livedrop_texts::text;

@@ -1,8 +1,9 @@
 //! Import of accounts and followers from another system.
 
 use axum::extract::State;
-use livedrop_domain::accounts::{self, IMPORT_MAX, Import};
-use livedrop_domain::{AccountId, follows};
+use livedrop_domain::AccountId;
+use livedrop_domain::people::accounts::{self, IMPORT_MAX, Import};
+use livedrop_domain::people::follows;
 use livedrop_proto::input;
 use livedrop_proto::rest::admin as api;
 use livedrop_proto::rest::follows as follows_shape;

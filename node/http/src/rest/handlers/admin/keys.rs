@@ -2,8 +2,8 @@
 
 use axum::extract::{Path, State};
 use http::StatusCode;
-use livedrop_domain::accounts::{self, RevokeSigningKey, RotateSigningKey, SigningKey};
-use livedrop_domain::messaging::ReplaceSecret;
+use livedrop_domain::notifying::messaging::ReplaceSecret;
+use livedrop_domain::people::accounts::{self, RevokeSigningKey, RotateSigningKey, SigningKey};
 use livedrop_proto::rest::admin as api;
 
 use crate::auth::generate_signing_key;

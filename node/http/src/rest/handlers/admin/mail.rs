@@ -2,7 +2,7 @@
 
 use axum::extract::{OriginalUri, Path, State};
 use http::{HeaderMap, StatusCode};
-use livedrop_domain::messaging::{self, Mail, Resend};
+use livedrop_domain::notifying::messaging::{self, Mail, Resend};
 use livedrop_domain::{MailId, View};
 use livedrop_proto::input;
 use livedrop_proto::rest;

@@ -1,7 +1,7 @@
 //! The end of the notice that follows a restore or recovery.
 
 use axum::extract::State;
-use livedrop_domain::members::DismissRestore;
+use livedrop_domain::operating::members::DismissRestore;
 
 use crate::rest::AppState;
 use crate::rest::context::Context;

@@ -4,11 +4,13 @@ use std::collections::BTreeMap;
 
 use axum::extract::State;
 use livedrop_consensus::backend::read_state;
-use livedrop_domain::earnings::Funds;
-use livedrop_domain::payments::StripeModes;
-use livedrop_domain::sales::{self, Spent};
-use livedrop_domain::shipping::{self, StoredAddress};
-use livedrop_domain::{AccountId, FatalError, Money, OrderId, View, accounts, orders};
+use livedrop_domain::books::earnings::Funds;
+use livedrop_domain::books::payments::StripeModes;
+use livedrop_domain::people::accounts;
+use livedrop_domain::selling::orders;
+use livedrop_domain::selling::sales::{self, Spent};
+use livedrop_domain::selling::shipping::{self, StoredAddress};
+use livedrop_domain::{AccountId, FatalError, Money, OrderId, View};
 use livedrop_proto::rest::List;
 use livedrop_proto::rest::audience::{Customer, CustomerTotal};
 use livedrop_proto::rest::operations::Raw;

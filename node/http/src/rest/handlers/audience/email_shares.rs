@@ -2,7 +2,7 @@
 
 use axum::extract::{Path, State};
 use http::HeaderMap;
-use livedrop_domain::follows::{self, Edge, FOLLOWING_MAX, ShareEmail};
+use livedrop_domain::people::follows::{self, Edge, FOLLOWING_MAX, ShareEmail};
 use livedrop_domain::{AccountId, View};
 use livedrop_proto::rest::audience::EmailShare;
 use livedrop_proto::rest::{Consistency, List};

@@ -3,7 +3,8 @@
 use axum::extract::{Path, State};
 use http::HeaderMap;
 use livedrop_consensus::backend::read_state;
-use livedrop_domain::{AccountId, FatalError, View, accounts, follows};
+use livedrop_domain::people::{accounts, follows};
+use livedrop_domain::{AccountId, FatalError, View};
 use livedrop_proto::rest::audience::Follower;
 use livedrop_proto::rest::follows::Followed;
 use livedrop_proto::rest::operations::Raw;

@@ -6,11 +6,12 @@
 use axum::extract::{Path, State};
 use http::{HeaderMap, StatusCode};
 use livedrop_consensus::backend::read_state;
-use livedrop_domain::orders;
-use livedrop_domain::payments::Rehearsals;
-use livedrop_domain::sales::{Dispatch, Hold};
-use livedrop_domain::shipping::{self, NewAddress, SealedAddress, SetAddress, StoredAddress};
-use livedrop_domain::{AccountId, Country, FatalError, Location, OrderId, Outcome, Rejection, Request, View, payments};
+use livedrop_domain::books::payments;
+use livedrop_domain::books::payments::Rehearsals;
+use livedrop_domain::selling::orders;
+use livedrop_domain::selling::sales::{Dispatch, Hold};
+use livedrop_domain::selling::shipping::{self, NewAddress, SealedAddress, SetAddress, StoredAddress};
+use livedrop_domain::{AccountId, Country, FatalError, Location, OrderId, Outcome, Rejection, Request, View};
 use livedrop_proto::input::address::parse_phone;
 use livedrop_proto::input::{country, trim_invisible};
 use livedrop_proto::rest;

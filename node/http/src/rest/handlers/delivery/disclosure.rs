@@ -1,9 +1,12 @@
 //! Who reads the name, the address and the note of an order. Every route that returns one of them asks here.
 
-use livedrop_domain::orders::{Order, Status};
-use livedrop_domain::shipping::{self, StoredAddress};
-use livedrop_domain::withdrawals::{self, Notice};
-use livedrop_domain::{FatalError, View, accounts, payments, sales};
+use livedrop_domain::books::payments;
+use livedrop_domain::people::accounts;
+use livedrop_domain::selling::orders::{Order, Status};
+use livedrop_domain::selling::sales;
+use livedrop_domain::selling::shipping::{self, StoredAddress};
+use livedrop_domain::selling::withdrawals::{self, Notice};
+use livedrop_domain::{FatalError, View};
 
 use crate::auth::Identity;
 use crate::rest::handlers::orders::read::may_see;

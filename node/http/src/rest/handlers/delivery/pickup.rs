@@ -2,10 +2,12 @@
 
 use axum::extract::{Path, State};
 use http::{HeaderMap, StatusCode};
-use livedrop_domain::accounts::{Right, Role};
-use livedrop_domain::orders::{self, Order, Status};
-use livedrop_domain::shipping::{self, CorrectPickup, SetPickup};
-use livedrop_domain::{OrderId, Rejection, Request, View, drops, payments};
+use livedrop_domain::books::payments;
+use livedrop_domain::people::accounts::{Right, Role};
+use livedrop_domain::selling::drops;
+use livedrop_domain::selling::orders::{self, Order, Status};
+use livedrop_domain::selling::shipping::{self, CorrectPickup, SetPickup};
+use livedrop_domain::{OrderId, Rejection, Request, View};
 use livedrop_proto::input::trim_invisible;
 use livedrop_proto::rest::models;
 use livedrop_proto::rest::pickup::{Pickup, PickupChoice};

@@ -1,8 +1,9 @@
 //! What is encrypted about the recipient of an order: a shipping address, or the name for a pickup, with the buyer's note.
 
 use livedrop_consensus::backend::read_state;
-use livedrop_domain::shipping::{self, SealedAddress, StoredAddress};
-use livedrop_domain::{FatalError, OrderId, View, orders};
+use livedrop_domain::selling::orders;
+use livedrop_domain::selling::shipping::{self, SealedAddress, StoredAddress};
+use livedrop_domain::{FatalError, OrderId, View};
 use livedrop_proto::input::trim_invisible;
 use livedrop_proto::rest::models::ShippingAddress;
 use serde::{Deserialize, Serialize};

@@ -1,7 +1,8 @@
 //! The state or province of an address, where the rates of its drop or the tax report depend on it.
 
-use livedrop_domain::orders;
-use livedrop_domain::{AccountId, Country, Location, OrderId, Region, View, drops};
+use livedrop_domain::selling::drops;
+use livedrop_domain::selling::orders;
+use livedrop_domain::{AccountId, Country, Location, OrderId, Region, View};
 use livedrop_proto::input::address;
 use livedrop_proto::rest::models::ShippingAddress;
 use livedrop_texts::text;

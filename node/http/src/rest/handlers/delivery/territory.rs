@@ -1,7 +1,8 @@
 //! Addresses whose postal code is in a territory with its own shipping rate and tax, such as Réunion under France.
 
-use livedrop_domain::orders::{self, Status};
-use livedrop_domain::{AccountId, Country, OrderId, View, drops, shipping};
+use livedrop_domain::selling::orders::{self, Status};
+use livedrop_domain::selling::{drops, shipping};
+use livedrop_domain::{AccountId, Country, OrderId, View};
 use livedrop_proto::input::address::territory;
 use livedrop_proto::rest::models::ShippingAddress;
 use livedrop_texts::text;

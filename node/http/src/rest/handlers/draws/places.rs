@@ -3,8 +3,8 @@
 
 use std::sync::Arc;
 
-use livedrop_domain::draws::{self, EntrantStatus};
-use livedrop_domain::waitlist::Sequence;
+use livedrop_domain::selling::draws::{self, EntrantStatus};
+use livedrop_domain::selling::waitlist::Sequence;
 use livedrop_domain::{AliasId, DropId};
 use quick_cache::sync::{Cache, DefaultLifecycle};
 use quick_cache::{DefaultHashBuilder, OptionsBuilder, Weighter};

@@ -1,7 +1,7 @@
 //! A drop as a calendar file (RFC 5545), so that people are reminded by their own calendar.
 
 use http::{StatusCode, Uri};
-use livedrop_domain::drops::{self, Drop, Phase};
+use livedrop_domain::selling::drops::{self, Drop, Phase};
 use livedrop_domain::{Timestamp, View};
 use livedrop_proto::input::single_line;
 use livedrop_proto::rest::operations::Raw;

@@ -1,7 +1,8 @@
 //! Protected drops, and the checks that a drop runs.
 
-use livedrop_domain::drops::Drop;
-use livedrop_domain::{FatalError, View, claims};
+use livedrop_domain::selling::claims;
+use livedrop_domain::selling::drops::Drop;
+use livedrop_domain::{FatalError, View};
 use livedrop_proto::rest::checks::DropChecks;
 use livedrop_texts::text;
 

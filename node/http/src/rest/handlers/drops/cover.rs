@@ -3,8 +3,9 @@
 //! The picture belongs to the item's product, so it is kept, replaced and taken down with that product.
 
 use livedrop_consensus::backend::read_state;
-use livedrop_domain::drops::{self, Drop, DropOptions, NewItem};
-use livedrop_domain::{AccountId, DropId, FatalError, View, products};
+use livedrop_domain::catalogue::products;
+use livedrop_domain::selling::drops::{self, Drop, DropOptions, NewItem};
+use livedrop_domain::{AccountId, DropId, FatalError, View};
 use livedrop_proto::input::is_displayable;
 use livedrop_texts::text;
 

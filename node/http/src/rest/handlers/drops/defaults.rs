@@ -2,8 +2,8 @@
 
 use axum::extract::State;
 use http::HeaderMap;
-use livedrop_domain::drop_defaults::{self, DropDefaults, Set};
-use livedrop_domain::drops::{DropOptions, TERMS_TEXT_MAX};
+use livedrop_domain::selling::drop_defaults::{self, DropDefaults, Set};
+use livedrop_domain::selling::drops::{DropOptions, TERMS_TEXT_MAX};
 use livedrop_domain::{AccountId, Currency, View};
 use livedrop_proto::input;
 use livedrop_proto::rest::{Consistency, planning as api};

@@ -1,6 +1,6 @@
 //! The destinations of a drop or of a creator's defaults, in requests and responses.
 
-use livedrop_domain::drops::{DESTINATIONS_MAX, Destination};
+use livedrop_domain::selling::drops::{DESTINATIONS_MAX, Destination};
 use livedrop_domain::{Country, Currency, Location, Money, Region};
 use livedrop_proto::input::place::Place;
 use livedrop_proto::input::{self, address, country};

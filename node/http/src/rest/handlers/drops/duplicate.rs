@@ -4,8 +4,10 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use axum::extract::{Path, State};
 use livedrop_consensus::backend::read_state;
-use livedrop_domain::drops::{self, Drop, ItemTerms, Stage};
-use livedrop_domain::{FatalError, ProductId, View, products, sellers};
+use livedrop_domain::catalogue::products;
+use livedrop_domain::people::sellers;
+use livedrop_domain::selling::drops::{self, Drop, ItemTerms, Stage};
+use livedrop_domain::{FatalError, ProductId, View};
 use livedrop_proto::input::moment_with_zone;
 use livedrop_proto::rest::draws::DropMode;
 use livedrop_proto::rest::drops::NewItem;

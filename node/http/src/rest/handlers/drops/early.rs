@@ -2,8 +2,9 @@
 
 use std::cmp::Reverse;
 
-use livedrop_domain::orders::{self, Order, Position};
-use livedrop_domain::{DropId, FatalError, View, drops};
+use livedrop_domain::selling::drops;
+use livedrop_domain::selling::orders::{self, Order, Position};
+use livedrop_domain::{DropId, FatalError, View};
 
 /// Added to the ordinals of early orders. Each drop numbers its orders in a log entry from 0, and a cursor has to tell
 /// them apart.

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use livedrop_domain::drops::{ITEMS_MAX, NewItem, SKU_MAX, STOCK_MAX};
+use livedrop_domain::selling::drops::{ITEMS_MAX, NewItem, SKU_MAX, STOCK_MAX};
 use livedrop_proto::rest::drops::DEFAULT_SKU;
 use livedrop_proto::rest::items::NewDropItem;
 use livedrop_proto::rest::models::NewDrop;

@@ -4,9 +4,10 @@ use std::fmt::Write;
 use std::future::ready;
 
 use livedrop_consensus::backend::read_state;
-use livedrop_domain::drops::Drop;
-use livedrop_domain::merkle::Tree;
-use livedrop_domain::{AliasId, FatalError, View, draws, waitlist};
+use livedrop_domain::selling::drops::Drop;
+use livedrop_domain::selling::{draws, waitlist};
+use livedrop_domain::values::merkle::Tree;
+use livedrop_domain::{AliasId, FatalError, View};
 use livedrop_schema::format;
 use serde::Serialize;
 

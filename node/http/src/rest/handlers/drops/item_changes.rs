@@ -3,7 +3,9 @@
 use std::collections::BTreeSet;
 
 use livedrop_consensus::backend::read_state;
-use livedrop_domain::drops::{self, Drop, ITEMS_MAX, Item, ItemChange, NewValue, SKU_MAX, STOCK_MAX, Stage, Stock};
+use livedrop_domain::selling::drops::{
+    self, Drop, ITEMS_MAX, Item, ItemChange, NewValue, SKU_MAX, STOCK_MAX, Stage, Stock,
+};
 use livedrop_domain::{AccountId, DropId, PRICE_MAX, View};
 use livedrop_proto::rest::Money;
 use livedrop_proto::rest::items::{self as api, NewDropItem};

@@ -8,9 +8,11 @@ use std::borrow::Cow;
 use std::collections::{BTreeSet, HashMap};
 use std::sync::Arc;
 
-use livedrop_domain::drops::{self, Drop, ItemTerms, PriceRange, Stock};
-use livedrop_domain::products::{self, Product};
-use livedrop_domain::{DropId, FatalError, Money, Unshipped, View, audit, sellers};
+use livedrop_domain::catalogue::products::{self, Product};
+use livedrop_domain::operating::audit;
+use livedrop_domain::people::sellers;
+use livedrop_domain::selling::drops::{self, Drop, ItemTerms, PriceRange, Stock};
+use livedrop_domain::{DropId, FatalError, Money, Unshipped, View};
 use livedrop_proto::rest::items::{ItemDetails, ItemSummary};
 use livedrop_proto::rest::moves::UnitsElsewhere;
 use quick_cache::sync::Cache;

@@ -3,8 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use axum::extract::{Path, State};
-use livedrop_domain::drops::{self, AddItems, Drop, ITEMS_MAX, ItemTerms, NewItem, SKU_MAX, STOCK_MAX};
-use livedrop_domain::products::{self, Product};
+use livedrop_domain::catalogue::products::{self, Product};
+use livedrop_domain::selling::drops::{self, AddItems, Drop, ITEMS_MAX, ItemTerms, NewItem, SKU_MAX, STOCK_MAX};
 use livedrop_domain::{AccountId, FatalError, Feature, Money, PictureId, ProductId, TaxClass, Unshipped, View};
 use livedrop_proto::input::trim_invisible;
 use livedrop_proto::rest::drops::DEFAULT_SKU;

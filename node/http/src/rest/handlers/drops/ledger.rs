@@ -8,9 +8,9 @@ use std::future::ready;
 
 use axum::extract::{Path, State};
 use http::HeaderMap;
-use livedrop_domain::drops::{self, Stage};
-use livedrop_domain::merkle::Tree;
-use livedrop_domain::orders::{self, Movement, MovementKind};
+use livedrop_domain::selling::drops::{self, Stage};
+use livedrop_domain::selling::orders::{self, Movement, MovementKind};
+use livedrop_domain::values::merkle::Tree;
 use livedrop_domain::{DropId, View};
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::checks::LedgerFile;

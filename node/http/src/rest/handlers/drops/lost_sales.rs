@@ -5,9 +5,9 @@
 use std::time::Duration;
 
 use livedrop_consensus::backend::read_state;
-use livedrop_domain::connect::Account;
-use livedrop_domain::drops::Drop;
-use livedrop_domain::restore_marker::{self, StockCheck};
+use livedrop_domain::books::connect::Account;
+use livedrop_domain::operating::restore_marker::{self, StockCheck};
+use livedrop_domain::selling::drops::Drop;
 use livedrop_payments::audit::{self, ListedCharge};
 use livedrop_payments::gateway::{Gateway, GatewayError};
 use livedrop_proto::rest::payments::ChargeFinding;

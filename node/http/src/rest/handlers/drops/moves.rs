@@ -1,6 +1,6 @@
 //! Units that move between drops, in requests and responses.
 
-use livedrop_domain::drops::{self, Drop, NewItem, Stage, Stock};
+use livedrop_domain::selling::drops::{self, Drop, NewItem, Stage, Stock};
 use livedrop_domain::{DropId, FatalError, View};
 use livedrop_proto::rest::moves::{UnitsElsewhere, UnitsFrom};
 use livedrop_texts::text;

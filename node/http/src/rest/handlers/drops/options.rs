@@ -4,7 +4,7 @@
 
 use std::ops::RangeInclusive;
 
-use livedrop_domain::drops::{Drop, DropOptions, ShareRule, Shares, TITLE_MAX};
+use livedrop_domain::selling::drops::{Drop, DropOptions, ShareRule, Shares, TITLE_MAX};
 use livedrop_domain::{Money, ProductId};
 use livedrop_proto::input::{format_day, format_percent, is_control, trim_invisible};
 use livedrop_proto::rest::models::{self, DropOptions as ApiOptions};
@@ -279,7 +279,9 @@ fn checked_ms(
 
 #[cfg(test)]
 mod tests {
-    use livedrop_domain::drops::{DESCRIPTION_MAX, HOLD_MS_RANGE, ITEMS_MAX, MESSAGE_MAX, OFFER_MS_RANGE, STOCK_MAX};
+    use livedrop_domain::selling::drops::{
+        DESCRIPTION_MAX, HOLD_MS_RANGE, ITEMS_MAX, MESSAGE_MAX, OFFER_MS_RANGE, STOCK_MAX,
+    };
     use serde_json::json;
     use utoipa::PartialSchema;
 

@@ -5,10 +5,12 @@ use std::future::ready;
 
 use axum::extract::{Path, State};
 use http::HeaderMap;
-use livedrop_domain::earnings::Totals;
-use livedrop_domain::orders::{Line, Order, Position, Status};
-use livedrop_domain::payments::{self, Payment, StripeModes};
-use livedrop_domain::{DropId, FatalError, Money, Timestamp, View, accounts, drops, sales};
+use livedrop_domain::books::earnings::Totals;
+use livedrop_domain::books::payments::{self, Payment, StripeModes};
+use livedrop_domain::people::accounts;
+use livedrop_domain::selling::orders::{Line, Order, Position, Status};
+use livedrop_domain::selling::{drops, sales};
+use livedrop_domain::{DropId, FatalError, Money, Timestamp, View};
 use livedrop_proto::input::file::quoted_cell;
 use livedrop_proto::input::format_percent;
 use livedrop_proto::rest;

@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 
 use axum::extract::{OriginalUri, State};
 use http::HeaderMap;
-use livedrop_domain::drops::{self, Drop, Filter, Stage};
-use livedrop_domain::products::{self, CatalogQuery, Product};
+use livedrop_domain::catalogue::products::{self, CatalogQuery, Product};
+use livedrop_domain::selling::drops::{self, Drop, Filter, Stage};
 use livedrop_domain::{DropId, FatalError, ProductId, View};
 use livedrop_proto::rest::drops::DropStage;
 use livedrop_proto::rest::studio as api;

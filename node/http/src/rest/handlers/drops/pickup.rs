@@ -1,6 +1,6 @@
 //! The place and the slots of a drop's pickup, in requests and responses.
 
-use livedrop_domain::drops::{self, CAPACITY_MAX, Drop, PLACE_MAX, PickupTerms, SLOTS_MAX, Slot, Stage};
+use livedrop_domain::selling::drops::{self, CAPACITY_MAX, Drop, PLACE_MAX, PickupTerms, SLOTS_MAX, Slot, Stage};
 use livedrop_domain::{FatalError, View};
 use livedrop_proto::input::trim_invisible;
 use livedrop_proto::rest::pickup::Pickup;

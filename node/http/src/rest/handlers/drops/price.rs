@@ -1,7 +1,7 @@
 //! Checks that the prices of a drop and its items fit its currency and its shipping rates.
 
 use livedrop_domain::Money;
-use livedrop_domain::drops::{Destination, Drop, ItemTerms};
+use livedrop_domain::selling::drops::{Destination, Drop, ItemTerms};
 use livedrop_texts::{Text, text};
 
 use crate::rest::AppState;

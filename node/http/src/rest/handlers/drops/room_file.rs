@@ -3,7 +3,8 @@
 use aws_lc_rs::digest::{SHA256, digest};
 use axum::extract::{Path, State};
 use http::HeaderMap;
-use livedrop_domain::{View, draws, drops};
+use livedrop_domain::View;
+use livedrop_domain::selling::{draws, drops};
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::room_file::{RoomFile, RoomStatement};
 use livedrop_schema::format;

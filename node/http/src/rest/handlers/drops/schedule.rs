@@ -2,7 +2,7 @@
 
 use axum::extract::{Path, State};
 use http::{HeaderMap, StatusCode, header};
-use livedrop_domain::drops::{self, DrawTerms, Edit, ItemTerms, NewItem, NewTerms, STOCK_MAX, Schedule};
+use livedrop_domain::selling::drops::{self, DrawTerms, Edit, ItemTerms, NewItem, NewTerms, STOCK_MAX, Schedule};
 use livedrop_domain::{AccountId, DropId, Timestamp};
 use livedrop_proto::input::zone;
 use livedrop_proto::rest::draws::DropMode;

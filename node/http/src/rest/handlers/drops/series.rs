@@ -2,8 +2,9 @@
 
 use axum::extract::{Path, State};
 use http::HeaderMap;
-use livedrop_domain::drops::{self, Drop, ITEMS_MAX, ItemElsewhere, Onward, Repeat, Series, SetFresh};
-use livedrop_domain::{AccountId, DropId, FatalError, ProductId, Timestamp, View, products};
+use livedrop_domain::catalogue::products;
+use livedrop_domain::selling::drops::{self, Drop, ITEMS_MAX, ItemElsewhere, Onward, Repeat, Series, SetFresh};
+use livedrop_domain::{AccountId, DropId, FatalError, ProductId, Timestamp, View};
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::drops::ReadDrop;
 use livedrop_proto::rest::series as api;

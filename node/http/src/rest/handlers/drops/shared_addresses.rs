@@ -8,9 +8,10 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, HashSet};
 
 use axum::extract::{Path, State};
-use livedrop_domain::orders::{self, Order, Position, Status};
-use livedrop_domain::sales::{self, Filter, Scope};
-use livedrop_domain::{AccountId, DropId, FatalError, OrderId, Timestamp, View, drops, shipping};
+use livedrop_domain::selling::orders::{self, Order, Position, Status};
+use livedrop_domain::selling::sales::{self, Filter, Scope};
+use livedrop_domain::selling::{drops, shipping};
+use livedrop_domain::{AccountId, DropId, FatalError, OrderId, Timestamp, View};
 use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::shared_addresses::{self as api, ORDERS_MAX};

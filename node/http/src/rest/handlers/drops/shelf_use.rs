@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 
 use livedrop_consensus::backend::read_state;
-use livedrop_domain::drops::{Edit, NewItem, RenamedVariant, SKU_MAX, ShelfUse};
-use livedrop_domain::shelf::{self, Rejection};
+use livedrop_domain::catalogue::shelf::{self, Rejection};
+use livedrop_domain::selling::drops::{Edit, NewItem, RenamedVariant, SKU_MAX, ShelfUse};
 use livedrop_domain::{FatalError, Feature, ProductId, View};
 use livedrop_proto::input::trim_invisible;
 use livedrop_proto::rest::drops::DEFAULT_SKU;

@@ -2,9 +2,10 @@
 
 use axum::extract::{Path, State};
 use http::HeaderMap;
-use livedrop_domain::drops::{Drop, Stage};
-use livedrop_domain::orders::{self, DropStats, MinuteBucket};
-use livedrop_domain::{FatalError, MINUTE_MS, Money, View, draws, drops, waitlist};
+use livedrop_domain::selling::drops::{Drop, Stage};
+use livedrop_domain::selling::orders::{self, DropStats, MinuteBucket};
+use livedrop_domain::selling::{draws, drops, waitlist};
+use livedrop_domain::{FatalError, MINUTE_MS, Money, View};
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::drops as api;
 use livedrop_proto::rest::entries::DetailedStats;

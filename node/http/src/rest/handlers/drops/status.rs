@@ -2,7 +2,7 @@
 
 use axum::extract::{Path, State};
 use http::header;
-use livedrop_domain::drops::{self, ChangeStatus, Drop, STOCK_MAX, Stock, TERMS_TEXT_MAX};
+use livedrop_domain::selling::drops::{self, ChangeStatus, Drop, STOCK_MAX, Stock, TERMS_TEXT_MAX};
 use livedrop_domain::{AccountId, DropId, TypedCommand};
 use livedrop_proto::input::trim_invisible;
 use livedrop_proto::rest::drops as api;
@@ -106,7 +106,7 @@ pub async fn resume(
     let paused = read_drop()?.value.filter(|drop| drop.phase == drops::Phase::Paused && manager.manages(drop));
     if let Some(drop) = paused {
         let account = read_state(&*state.backend, |view| {
-            drop.stripe_account().map_or(Ok(None), |id| livedrop_domain::connect::account(view, id))
+            drop.stripe_account().map_or(Ok(None), |id| livedrop_domain::books::connect::account(view, id))
         })?;
         super::lost_sales::ensure_settled(&state, &drop, account.value.as_ref()).await?;
         crate::rest::handlers::connect::refresh_before_opening(&state, account.value).await;
@@ -136,7 +136,7 @@ pub async fn cancel(
     let Manager::Operator(by) = manager else {
         return change_status(state, manager, id, (idempotency, context), drops::Cancel).await;
     };
-    let command = livedrop_domain::sellers::CancelDrop { drop_id: parse_id(&id)? };
+    let command = livedrop_domain::people::sellers::CancelDrop { drop_id: parse_id(&id)? };
     drop_response(&state, idempotency.propose_as(&state, &context, by, command).await?).await
 }
 

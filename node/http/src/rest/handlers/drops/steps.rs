@@ -1,6 +1,6 @@
 //! The parts of a request for a drop, which are proposed as one command.
 
-use livedrop_domain::drops::{self, AddItems, Command, Drop, Edit, Save, Schedule, Stage};
+use livedrop_domain::selling::drops::{self, AddItems, Command, Drop, Edit, Save, Schedule, Stage};
 use livedrop_domain::{AccountId, DropId, Feature};
 use livedrop_proto::rest::items::{ItemChange, NewDropItems};
 use livedrop_proto::rest::models::{DropOptions, NewEarlyAccess};

@@ -1,8 +1,8 @@
 //! The sale terms of a drop: where it is sent, by which day, who may buy, and what buyers read on receipts.
 
 use axum::extract::{Path, State};
-use livedrop_domain::drops::{NewTerms, NewValue, SHIPS_BY_DAYS_MAX, SaleTerms, TERMS_TEXT_MAX};
-use livedrop_domain::orders::Unlock;
+use livedrop_domain::selling::drops::{NewTerms, NewValue, SHIPS_BY_DAYS_MAX, SaleTerms, TERMS_TEXT_MAX};
+use livedrop_domain::selling::orders::Unlock;
 use livedrop_domain::{Money, Timestamp};
 use livedrop_proto::input;
 use livedrop_proto::rest::draws;

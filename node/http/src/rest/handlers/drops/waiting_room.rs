@@ -1,7 +1,7 @@
 //! The waiting room in the requests and responses of a drop.
 
-use livedrop_domain::draws::{self, Draw};
-use livedrop_domain::drops::{self, Drop, DropOptions};
+use livedrop_domain::selling::draws::{self, Draw};
+use livedrop_domain::selling::drops::{self, Drop, DropOptions};
 use livedrop_domain::{AccountId, DropId, FatalError, View};
 use livedrop_proto::rest::entries::WaitingRoom;
 use livedrop_proto::rest::models::NewDrop;

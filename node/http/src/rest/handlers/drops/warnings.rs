@@ -2,7 +2,7 @@
 
 use livedrop_consensus::backend::read_state;
 use livedrop_domain::Timestamp;
-use livedrop_domain::drops::{self, Drop, Edit, Slot};
+use livedrop_domain::selling::drops::{self, Drop, Edit, Slot};
 use livedrop_proto::rest::drop_warnings;
 
 use super::options::seconds;

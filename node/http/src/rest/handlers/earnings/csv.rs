@@ -4,7 +4,8 @@ use std::future::ready;
 
 use livedrop_bridge::periods::Period;
 use livedrop_consensus::backend::read_state;
-use livedrop_domain::{AccountId, earnings};
+use livedrop_domain::AccountId;
+use livedrop_domain::books::earnings;
 use livedrop_proto::input::file::quoted_cell;
 use livedrop_proto::rest::earnings::{Earnings, EarningsTotals, signed_decimal};
 use livedrop_proto::rest::operations::Raw;

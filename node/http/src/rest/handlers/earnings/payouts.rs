@@ -3,8 +3,8 @@
 use axum::extract::{Path, State};
 use http::{HeaderMap, StatusCode};
 use livedrop_consensus::backend::read_state;
-use livedrop_domain::earnings::{self, PAYOUT_MAX, Payout, REFERENCE_MAX, RecordPayout, Rejection, VoidPayout};
-use livedrop_domain::payments::{self, GatewayMode};
+use livedrop_domain::books::earnings::{self, PAYOUT_MAX, Payout, REFERENCE_MAX, RecordPayout, Rejection, VoidPayout};
+use livedrop_domain::books::payments::{self, GatewayMode};
 use livedrop_domain::{AccountId, Money, View};
 use livedrop_proto::rest::earnings as api;
 use livedrop_proto::{input, rest};

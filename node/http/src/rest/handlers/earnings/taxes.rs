@@ -6,7 +6,7 @@ use axum::extract::{Path, State};
 use http::HeaderMap;
 use livedrop_bridge::periods::Period;
 use livedrop_consensus::backend::read_state;
-use livedrop_domain::journal::{self, TaxLine};
+use livedrop_domain::books::journal::{self, TaxLine};
 use livedrop_domain::{AccountId, FatalError, View};
 use livedrop_proto::input::format_percent;
 use livedrop_proto::rest::earnings::{OfMonth, signed_decimal};

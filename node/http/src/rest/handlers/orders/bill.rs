@@ -3,9 +3,11 @@
 use axum::extract::{Path, State};
 use http::HeaderMap;
 use livedrop_consensus::backend::read_state;
-use livedrop_domain::drops::{self, Drop};
-use livedrop_domain::orders::{self, Delivery, Order, Status};
-use livedrop_domain::{Country, Location, Money, OrderId, View, payments, shipping};
+use livedrop_domain::books::payments;
+use livedrop_domain::selling::drops::{self, Drop};
+use livedrop_domain::selling::orders::{self, Delivery, Order, Status};
+use livedrop_domain::selling::shipping;
+use livedrop_domain::{Country, Location, Money, OrderId, View};
 use livedrop_proto::input::{address, country};
 use livedrop_proto::rest::{Consistency, bills as api};
 use livedrop_schema::bill_json::bill_shape;

@@ -1,7 +1,7 @@
 //! Who sees the email address of a buyer.
 
-use livedrop_domain::accounts::{self, Right, Role};
-use livedrop_domain::orders::{Order, Status};
+use livedrop_domain::people::accounts::{self, Right, Role};
+use livedrop_domain::selling::orders::{Order, Status};
 use livedrop_domain::{FatalError, View};
 
 use crate::auth::Identity;

@@ -2,7 +2,9 @@
 
 use axum::extract::State;
 use http::HeaderMap;
-use livedrop_domain::{FatalError, OrderId, View, orders, payments, sales};
+use livedrop_domain::books::payments;
+use livedrop_domain::selling::{orders, sales};
+use livedrop_domain::{FatalError, OrderId, View};
 use livedrop_proto::rest::order_reference::parse_reference;
 use livedrop_proto::rest::sales::ByReference;
 use livedrop_proto::rest::{Consistency, List, models};

@@ -2,8 +2,10 @@
 
 use axum::extract::{Path, State};
 use http::{HeaderMap, HeaderValue, header};
-use livedrop_domain::orders::{self, Order, Status};
-use livedrop_domain::{AccountId, DropId, FatalError, View, payments, waitlist};
+use livedrop_domain::books::payments;
+use livedrop_domain::selling::orders::{self, Order, Status};
+use livedrop_domain::selling::waitlist;
+use livedrop_domain::{AccountId, DropId, FatalError, View};
 use livedrop_proto::rest::drops::ReadDrop;
 use livedrop_proto::rest::{Consistency, models};
 

@@ -5,7 +5,8 @@ use std::net::IpAddr;
 use std::time::Instant;
 
 use livedrop_consensus::backend::read_state;
-use livedrop_domain::{AccountId, View, orders};
+use livedrop_domain::selling::orders;
+use livedrop_domain::{AccountId, View};
 use livedrop_texts::text;
 
 use crate::limits::{Policy, Subject};

@@ -3,8 +3,10 @@
 use std::sync::Arc;
 
 use livedrop_consensus::backend::{Backend, read_state};
-use livedrop_domain::drops::{self, Drop, Phase};
-use livedrop_domain::{DropId, FatalError, View, audit, seller_details};
+use livedrop_domain::operating::audit;
+use livedrop_domain::people::seller_details;
+use livedrop_domain::selling::drops::{self, Drop, Phase};
+use livedrop_domain::{DropId, FatalError, View};
 use quick_cache::sync::Cache;
 
 /// Many more than are on sale at a time.

@@ -3,8 +3,8 @@
 use http::{HeaderMap, header};
 use livedrop_bridge::engine::{GuestHold, GuestTap};
 use livedrop_consensus::backend::{Versioned, read_state};
-use livedrop_domain::accounts::{self, RegisterGuest, SignIn};
-use livedrop_domain::orders::{self, PlaceAsGuest, PlaceOrder, Status, TakeOver};
+use livedrop_domain::people::accounts::{self, RegisterGuest, SignIn};
+use livedrop_domain::selling::orders::{self, PlaceAsGuest, PlaceOrder, Status, TakeOver};
 use livedrop_domain::{AccountId, DropId, FatalError, Feature, SessionId, View};
 
 use crate::auth::RefreshToken;

@@ -1,8 +1,8 @@
 //! The lines that a refund or a withdrawal notice names.
 
-use livedrop_domain::drops::SKU_MAX;
-use livedrop_domain::orders::{LINES_MAX, LineUnits, Order};
-use livedrop_domain::payments::BadLine;
+use livedrop_domain::books::payments::BadLine;
+use livedrop_domain::selling::drops::SKU_MAX;
+use livedrop_domain::selling::orders::{LINES_MAX, LineUnits, Order};
 use livedrop_proto::rest::lines as api;
 use livedrop_texts::text;
 

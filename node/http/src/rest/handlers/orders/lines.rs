@@ -1,8 +1,8 @@
 //! The lines of a reserved order.
 
 use axum::extract::{Path, State};
-use livedrop_domain::orders::{QUANTITY_MAX, SetLine};
-use livedrop_domain::payments;
+use livedrop_domain::books::payments;
+use livedrop_domain::selling::orders::{QUANTITY_MAX, SetLine};
 use livedrop_proto::rest::lines::LineQuantity;
 use livedrop_proto::rest::models;
 use livedrop_proto::rest::problem::code;

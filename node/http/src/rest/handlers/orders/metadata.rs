@@ -3,9 +3,11 @@
 use std::collections::BTreeMap;
 
 use axum::extract::{Path, State};
-use livedrop_domain::accounts::Right;
-use livedrop_domain::orders::{self, Metadata, Order, SetMetadata, Status};
-use livedrop_domain::{View, drops, payments};
+use livedrop_domain::View;
+use livedrop_domain::books::payments;
+use livedrop_domain::people::accounts::Right;
+use livedrop_domain::selling::drops;
+use livedrop_domain::selling::orders::{self, Metadata, Order, SetMetadata, Status};
 use livedrop_proto::rest::models;
 use livedrop_texts::text;
 

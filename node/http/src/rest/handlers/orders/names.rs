@@ -2,7 +2,9 @@
 
 use axum::extract::State;
 use http::HeaderMap;
-use livedrop_domain::{FatalError, OrderId, View, names, orders};
+use livedrop_domain::catalogue::names;
+use livedrop_domain::selling::orders;
+use livedrop_domain::{FatalError, OrderId, View};
 use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::delivery::{OrderNames, ReadOrderNames};
@@ -59,7 +61,7 @@ fn load(
     let product = lines[0].product.clone().unwrap_or_default();
     let mut found = OrderNames::new(id.to_string(), product, names::seller(view, &order, drop)?);
     (found.lines, found.drop_title) = (lines, drop.options.title.clone());
-    let buyer = livedrop_domain::accounts::get(view, order.buyer_id)?.filter(|buyer| buyer.closed_at.is_none());
+    let buyer = livedrop_domain::people::accounts::get(view, order.buyer_id)?.filter(|buyer| buyer.closed_at.is_none());
     found.buyer_name = buyer.as_ref().and_then(chosen_name).map(str::to_owned);
     found.seller_email = seller_email(view, drop)?;
     Ok(Some(found))

@@ -2,8 +2,9 @@
 
 use axum::extract::{OriginalUri, Path, State};
 use http::{HeaderMap, StatusCode, Uri};
-use livedrop_domain::payments::{self, METHOD_MAX, PaymentTerms};
-use livedrop_domain::{AccountId, Feature, Money, OrderId, Rejection, drops, orders};
+use livedrop_domain::books::payments::{self, METHOD_MAX, PaymentTerms};
+use livedrop_domain::selling::{drops, orders};
+use livedrop_domain::{AccountId, Feature, Money, OrderId, Rejection};
 use livedrop_proto::rest::models;
 use livedrop_proto::rest::orders as api;
 use livedrop_proto::rest::payment_methods::NewPayment;
@@ -25,7 +26,7 @@ use crate::rest::response::ApiResponse;
 use crate::rest::validation::{Validator, amount_detail};
 use livedrop_consensus::backend::read_state;
 use livedrop_domain::OperatorIdentity;
-use livedrop_domain::accounts::{Right, Role};
+use livedrop_domain::people::accounts::{Right, Role};
 use livedrop_payments::stripe::amounts;
 
 /// The terms of a payment with this method. Rejects malformed methods, and buyers or networks with too many declines.

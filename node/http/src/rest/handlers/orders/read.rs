@@ -4,10 +4,11 @@ use std::time::Duration;
 
 use axum::extract::{Path, State};
 use http::{HeaderMap, HeaderValue, StatusCode, header};
-use livedrop_domain::accounts::{Right, Role};
-use livedrop_domain::orders::{self, Order, Status};
-use livedrop_domain::payments::{self, Payment, Stage};
-use livedrop_domain::{FatalError, OrderId, Reply, View, drops, idempotency_record};
+use livedrop_domain::books::payments::{self, Payment, Stage};
+use livedrop_domain::people::accounts::{Right, Role};
+use livedrop_domain::selling::drops;
+use livedrop_domain::selling::orders::{self, Order, Status};
+use livedrop_domain::{FatalError, OrderId, Reply, View, idempotency_record};
 use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::models;

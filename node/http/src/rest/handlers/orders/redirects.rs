@@ -3,8 +3,9 @@
 use axum::extract::{Path, State};
 use http::{HeaderValue, StatusCode, header};
 use livedrop_consensus::backend::read_state;
-use livedrop_domain::payments::{self, Payment, RETURN_URL_MAX, Stage};
-use livedrop_domain::{FatalError, OrderId, View, drops, orders};
+use livedrop_domain::books::payments::{self, Payment, RETURN_URL_MAX, Stage};
+use livedrop_domain::selling::{drops, orders};
+use livedrop_domain::{FatalError, OrderId, View};
 use livedrop_payments::redirect::catch_up;
 use livedrop_proto::rest::models;
 use livedrop_proto::rest::payment_methods::{PaymentReturn, ReturnResult};

@@ -3,9 +3,10 @@
 use axum::extract::{Path, State};
 use http::{HeaderMap, StatusCode};
 use livedrop_consensus::backend::read_state;
-use livedrop_domain::orders::{self, LineUnits, Order};
-use livedrop_domain::payments::{self, Gateway, ItemizedRefund, Payment, RefundItems, Refundable};
-use livedrop_domain::{AccountId, FatalError, Money, OrderId, Rejection, View, drops};
+use livedrop_domain::books::payments::{self, Gateway, ItemizedRefund, Payment, RefundItems, Refundable};
+use livedrop_domain::selling::drops;
+use livedrop_domain::selling::orders::{self, LineUnits, Order};
+use livedrop_domain::{AccountId, FatalError, Money, OrderId, Rejection, View};
 use livedrop_payments::stripe::amounts;
 use livedrop_proto::rest::refunds as api;
 use livedrop_proto::rest::{Consistency, models};

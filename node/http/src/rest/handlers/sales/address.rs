@@ -2,9 +2,10 @@
 
 use axum::extract::{Path, State};
 use http::HeaderMap;
-use livedrop_domain::accounts::Right;
-use livedrop_domain::shipping::{self, MoveParcel, MoveQuote, NewAddress};
-use livedrop_domain::{ApplyError, FatalError, Location, Money, OrderId, Rejection, Request, View, orders};
+use livedrop_domain::people::accounts::Right;
+use livedrop_domain::selling::orders;
+use livedrop_domain::selling::shipping::{self, MoveParcel, MoveQuote, NewAddress};
+use livedrop_domain::{ApplyError, FatalError, Location, Money, OrderId, Rejection, Request, View};
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::address_changes::{AcceptDifference, AddressQuote};
 use livedrop_proto::rest::models::ShippingAddress;

@@ -1,7 +1,7 @@
 //! Corrections of shipments, by the seller.
 
 use axum::extract::{Path, State};
-use livedrop_domain::shipping::{self, CorrectShipment, UndoShipment};
+use livedrop_domain::selling::shipping::{self, CorrectShipment, UndoShipment};
 use livedrop_domain::{OrderId, Rejection};
 use livedrop_proto::rest::delivery::{NewParcel, NewShipment};
 use livedrop_proto::rest::sales as api;

@@ -3,10 +3,11 @@
 use axum::extract::State;
 use http::HeaderMap;
 use livedrop_consensus::backend::read_state;
-use livedrop_domain::earnings::Totals;
-use livedrop_domain::payments::Rehearsals;
-use livedrop_domain::sales::{self, Dispatch, Filter, Position, Scope};
-use livedrop_domain::{Timestamp, View, orders};
+use livedrop_domain::books::earnings::Totals;
+use livedrop_domain::books::payments::Rehearsals;
+use livedrop_domain::selling::orders;
+use livedrop_domain::selling::sales::{self, Dispatch, Filter, Position, Scope};
+use livedrop_domain::{Timestamp, View};
 use livedrop_proto::input::file::{phone_cell, quoted_cell, shipments_csv};
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::earnings::signed_decimal;

@@ -3,8 +3,9 @@
 //! An index would cost every sale a further row, so this rare search reads the seller's journal.
 
 use livedrop_consensus::backend::read_state;
-use livedrop_domain::sales::{self, Sale};
-use livedrop_domain::{AccountId, OrderId, journal};
+use livedrop_domain::books::journal;
+use livedrop_domain::selling::sales::{self, Sale};
+use livedrop_domain::{AccountId, OrderId};
 
 use crate::rest::AppState;
 use crate::rest::long_reads::STEP_ORDERS;

@@ -3,8 +3,8 @@
 use std::collections::HashMap;
 use std::collections::hash_map::Entry;
 
-use livedrop_domain::drops::{self, Drop};
-use livedrop_domain::orders::Order;
+use livedrop_domain::selling::drops::{self, Drop};
+use livedrop_domain::selling::orders::Order;
 use livedrop_domain::{DropId, FatalError, View};
 use livedrop_proto::rest::lines::OrderLine;
 use livedrop_schema::order_json::named_lines;

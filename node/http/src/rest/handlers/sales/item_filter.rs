@@ -1,8 +1,8 @@
 //! The fields `sku` and `product_id`, with which lists, messages and refunds name an item.
 
 use livedrop_domain::ProductId;
-use livedrop_domain::drops::SKU_MAX;
-use livedrop_domain::orders::ItemFilter;
+use livedrop_domain::selling::drops::SKU_MAX;
+use livedrop_domain::selling::orders::ItemFilter;
 use livedrop_texts::text;
 
 use crate::rest::validation::Validator;

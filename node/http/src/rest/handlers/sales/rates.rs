@@ -2,7 +2,7 @@
 
 use axum::extract::{Path, State};
 use http::HeaderMap;
-use livedrop_domain::shipping::CorrectRates;
+use livedrop_domain::selling::shipping::CorrectRates;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::address_changes::{AcceptDifference, AddressQuote};
 use livedrop_proto::rest::sales::Sale;

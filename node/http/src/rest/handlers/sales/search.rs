@@ -17,10 +17,11 @@ use std::sync::{Arc, Mutex, PoisonError, Weak};
 use std::time::Duration;
 
 use livedrop_consensus::backend::read_state;
-use livedrop_domain::accounts::{self, Account};
-use livedrop_domain::sales::{self, Filter, Position, Sale, Scope};
-use livedrop_domain::shipping::{self, Shipment, StoredAddress};
-use livedrop_domain::{AccountId, FatalError, OrderId, View, orders};
+use livedrop_domain::people::accounts::{self, Account};
+use livedrop_domain::selling::orders;
+use livedrop_domain::selling::sales::{self, Filter, Position, Sale, Scope};
+use livedrop_domain::selling::shipping::{self, Shipment, StoredAddress};
+use livedrop_domain::{AccountId, FatalError, OrderId, View};
 use livedrop_proto::rest::drops::DEFAULT_SKU;
 use livedrop_proto::rest::lines::OrderLine;
 use livedrop_workers::search::people::{email_terms, item_terms, name_terms, plain_words, tracking_term};

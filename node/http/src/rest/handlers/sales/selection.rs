@@ -3,11 +3,13 @@
 use std::ops::Range;
 
 use livedrop_consensus::backend::read_state;
-use livedrop_domain::orders::ItemFilter;
-use livedrop_domain::payments::{self, Rehearsals};
-use livedrop_domain::sales::{self, Dispatch, Filter, Position, Sale, Scope};
-use livedrop_domain::view::ScanOrder;
-use livedrop_domain::{AccountId, DAY_MS, FatalError, OrderId, Timestamp, View, drops, journal, orders};
+use livedrop_domain::books::journal;
+use livedrop_domain::books::payments::{self, Rehearsals};
+use livedrop_domain::machine::view::ScanOrder;
+use livedrop_domain::selling::orders::ItemFilter;
+use livedrop_domain::selling::sales::{self, Dispatch, Filter, Position, Sale, Scope};
+use livedrop_domain::selling::{drops, orders};
+use livedrop_domain::{AccountId, DAY_MS, FatalError, OrderId, Timestamp, View};
 use livedrop_proto::input::{parse_day, trim_invisible};
 use livedrop_proto::rest::order_reference::find_references;
 use livedrop_proto::rest::sales as api;

@@ -1,12 +1,12 @@
 //! A paid order as its seller sees it.
 
 use livedrop_consensus::backend::read_state;
-use livedrop_domain::accounts::{self, Account, GUEST_NAME};
-use livedrop_domain::earnings::{DayFigures, Totals};
-use livedrop_domain::orders::{self, Line, Order, Status};
-use livedrop_domain::payments::{self, Payment, Refund, Rehearsals, StripeModes};
-use livedrop_domain::sales::{self, Dispatch, Filter, Hold, Mode, Sale};
-use livedrop_domain::shipping::{self, Correction, CorrectionKind, Shipment, StoredAddress};
+use livedrop_domain::books::earnings::{DayFigures, Totals};
+use livedrop_domain::books::payments::{self, Payment, Refund, Rehearsals, StripeModes};
+use livedrop_domain::people::accounts::{self, Account, GUEST_NAME};
+use livedrop_domain::selling::orders::{self, Line, Order, Status};
+use livedrop_domain::selling::sales::{self, Dispatch, Filter, Hold, Mode, Sale};
+use livedrop_domain::selling::shipping::{self, Correction, CorrectionKind, Shipment, StoredAddress};
 use livedrop_domain::{FatalError, Money, OrderId, Timestamp, View};
 use livedrop_proto::input::format_percent;
 use livedrop_proto::rest::bills::TaxAtRate;

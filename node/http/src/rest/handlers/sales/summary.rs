@@ -3,9 +3,11 @@
 use axum::extract::State;
 use http::HeaderMap;
 use livedrop_consensus::backend::read_state;
-use livedrop_domain::earnings::{Funds, Totals};
-use livedrop_domain::sales::{self, Filter, ItemSales, Scope};
-use livedrop_domain::{FatalError, Money, View, drops, journal};
+use livedrop_domain::books::earnings::{Funds, Totals};
+use livedrop_domain::books::journal;
+use livedrop_domain::selling::drops;
+use livedrop_domain::selling::sales::{self, Filter, ItemSales, Scope};
+use livedrop_domain::{FatalError, Money, View};
 use livedrop_proto::input::format_day;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::sales as api;

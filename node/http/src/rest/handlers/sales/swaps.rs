@@ -2,8 +2,8 @@
 
 use axum::extract::{Path, State};
 use http::HeaderMap;
-use livedrop_domain::drops::SKU_MAX;
-use livedrop_domain::shipping::{Swap, SwapRefusal};
+use livedrop_domain::selling::drops::SKU_MAX;
+use livedrop_domain::selling::shipping::{Swap, SwapRefusal};
 use livedrop_proto::rest::sales::Sale;
 use livedrop_proto::rest::swaps::NewSwap;
 use livedrop_texts::text;

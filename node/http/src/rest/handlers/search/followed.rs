@@ -4,8 +4,9 @@ use std::collections::HashMap;
 
 use axum::extract::State;
 use http::HeaderMap;
-use livedrop_domain::drops::{self, Drop, Stage, Status};
-use livedrop_domain::{AccountId, FatalError, View, follows};
+use livedrop_domain::people::follows;
+use livedrop_domain::selling::drops::{self, Drop, Stage, Status};
+use livedrop_domain::{AccountId, FatalError, View};
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::search::{FollowedProducts, FoundProduct, FoundStatus};
 use livedrop_workers::search::representative;

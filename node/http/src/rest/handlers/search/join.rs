@@ -1,9 +1,10 @@
 //! Joins search results with the current state. Results that no longer match are dropped: a lagging index never makes a
 //! sold-out drop appear available.
 
-use livedrop_domain::drops::{self, Stock};
-use livedrop_domain::products::{self, Product};
-use livedrop_domain::{FatalError, Money, ProductId, Timestamp, View, accounts};
+use livedrop_domain::catalogue::products::{self, Product};
+use livedrop_domain::people::accounts;
+use livedrop_domain::selling::drops::{self, Stock};
+use livedrop_domain::{FatalError, Money, ProductId, Timestamp, View};
 use livedrop_proto::rest::search::{FoundDrop, FoundProduct, Highlights};
 
 use super::params::{ParsedSearch, status_shape};
@@ -62,7 +63,7 @@ pub fn load_details(
     stands_for_drop: bool,
 ) -> Result<Option<ProductDetails>, FatalError> {
     let Some(product) = products::get(view, id)?.filter(|product| !product.retired) else { return Ok(None) };
-    if livedrop_domain::sellers::is_product_hidden(view, &product)? {
+    if livedrop_domain::people::sellers::is_product_hidden(view, &product)? {
         return Ok(None);
     }
     let creator = accounts::get(view, product.creator_id)?;

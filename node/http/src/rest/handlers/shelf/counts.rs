@@ -1,7 +1,7 @@
 //! The counts of products in responses.
 
-use livedrop_domain::products::Product;
-use livedrop_domain::shelf::{self, Counts, Good};
+use livedrop_domain::catalogue::products::Product;
+use livedrop_domain::catalogue::shelf::{self, Counts, Good};
 use livedrop_domain::{FatalError, ProductId, View};
 use livedrop_proto::rest::moves::ProductUnits;
 use livedrop_proto::rest::shelf::{Shelf, ShelfCount};

@@ -2,8 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use livedrop_domain::drops::{self, Drop, Item, Stage};
-use livedrop_domain::shelf::{self, Good};
+use livedrop_domain::catalogue::shelf::{self, Good};
+use livedrop_domain::selling::drops::{self, Drop, Item, Stage};
 use livedrop_domain::{FatalError, View};
 use livedrop_proto::rest::shelf::ItemOnShelf;
 

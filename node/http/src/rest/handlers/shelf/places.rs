@@ -5,9 +5,9 @@
 use std::collections::BTreeSet;
 
 use livedrop_consensus::backend::read_state;
-use livedrop_domain::drops::{self, Stage};
-use livedrop_domain::products::{self, CatalogPosition, CatalogQuery, Product};
-use livedrop_domain::shelf::{self, Counts};
+use livedrop_domain::catalogue::products::{self, CatalogPosition, CatalogQuery, Product};
+use livedrop_domain::catalogue::shelf::{self, Counts};
+use livedrop_domain::selling::drops::{self, Stage};
 use livedrop_domain::{AccountId, FatalError, ProductId, View};
 use livedrop_proto::rest::shelf::ShelfPlace;
 

@@ -2,8 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use livedrop_domain::drops::Drop;
-use livedrop_domain::{FatalError, View, sales};
+use livedrop_domain::selling::drops::Drop;
+use livedrop_domain::selling::sales;
+use livedrop_domain::{FatalError, View};
 use livedrop_proto::rest::moves::is_single_unit;
 
 use super::items::ItemUnits;

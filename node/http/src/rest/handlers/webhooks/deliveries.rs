@@ -3,7 +3,7 @@
 use axum::extract::{Path, State};
 use http::StatusCode;
 use livedrop_domain::View;
-use livedrop_domain::webhooks::{self, Delivery, Position};
+use livedrop_domain::notifying::webhooks::{self, Delivery, Position};
 use livedrop_proto::rest;
 use livedrop_proto::rest::webhooks as api;
 

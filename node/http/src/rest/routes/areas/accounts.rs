@@ -1,6 +1,6 @@
 //! Routes for accounts and their credentials.
 
-use livedrop_domain::accounts::Right;
+use livedrop_domain::people::accounts::Right;
 use livedrop_proto::rest::operations as op;
 
 use crate::rest::error_codes::*;

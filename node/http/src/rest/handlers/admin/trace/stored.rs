@@ -5,11 +5,12 @@
 
 use livedrop_consensus::backend::read_state;
 use livedrop_consensus::telemetry::{EVENT_FIELD, MAIL_FIELD, ORDER_FIELD};
-use livedrop_domain::messaging::{self, Mail, MailState};
-use livedrop_domain::orders::{self, Order};
-use livedrop_domain::payments::{self, GATEWAY_ERROR, Payment};
-use livedrop_domain::webhooks::{self, Delivery, Endpoint, Position};
-use livedrop_domain::{DAY_MS, FatalError, MailId, OrderId, Timestamp, View, drops};
+use livedrop_domain::books::payments::{self, GATEWAY_ERROR, Payment};
+use livedrop_domain::notifying::messaging::{self, Mail, MailState};
+use livedrop_domain::notifying::webhooks::{self, Delivery, Endpoint, Position};
+use livedrop_domain::selling::drops;
+use livedrop_domain::selling::orders::{self, Order};
+use livedrop_domain::{DAY_MS, FatalError, MailId, OrderId, Timestamp, View};
 use livedrop_proto::rest::admin::{Moment, MomentKind};
 use livedrop_proto::rest::order_reference::parse_reference;
 use livedrop_schema::format;

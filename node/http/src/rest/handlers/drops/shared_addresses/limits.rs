@@ -2,8 +2,8 @@
 
 use std::collections::HashMap;
 
-use livedrop_domain::drops::Drop;
-use livedrop_domain::orders::Order;
+use livedrop_domain::selling::drops::Drop;
+use livedrop_domain::selling::orders::Order;
 use livedrop_domain::{DropId, ProductId};
 
 /// What an order takes of the limit of a drop, or of a product in it.

@@ -2,8 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use livedrop_domain::drops::{self, Drop, Stock};
-use livedrop_domain::{FatalError, Timestamp, View, accounts, products};
+use livedrop_domain::catalogue::products;
+use livedrop_domain::people::accounts;
+use livedrop_domain::selling::drops::{self, Drop, Stock};
+use livedrop_domain::{FatalError, Timestamp, View};
 use livedrop_proto::rest::storefront::ListedDrop;
 use livedrop_schema::format;
 

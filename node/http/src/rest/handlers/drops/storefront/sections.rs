@@ -3,8 +3,9 @@
 use std::cmp::Reverse;
 use std::collections::HashMap;
 
-use livedrop_domain::drops::{self, Drop, Status};
-use livedrop_domain::{AccountId, DropId, FatalError, View, sellers};
+use livedrop_domain::people::sellers;
+use livedrop_domain::selling::drops::{self, Drop, Status};
+use livedrop_domain::{AccountId, DropId, FatalError, View};
 use livedrop_proto::rest::storefront::ListedDrop;
 
 use super::listed;

@@ -4,7 +4,7 @@ use std::collections::HashMap;
 use std::hash::{BuildHasher, RandomState};
 use std::ops::Range;
 
-use livedrop_domain::sales::{ChangePosition, Filter, Position, Sale, Scope};
+use livedrop_domain::selling::sales::{ChangePosition, Filter, Position, Sale, Scope};
 use livedrop_domain::{DropId, OrderId, Timestamp};
 
 use crate::rest::handlers::sales::NO_ORDER;
@@ -138,7 +138,7 @@ impl Index {
 
 #[cfg(test)]
 mod tests {
-    use livedrop_domain::sales::Mode;
+    use livedrop_domain::selling::sales::Mode;
     use livedrop_domain::{AccountId, Currency};
 
     use super::*;

@@ -1,0 +1,32 @@
+//! Results that an operator records because the shop cannot learn them from the gateway. Since state version 7.
+
+use super::{Dispute, Outcome, Rejection, Reply, Report, ReportDispute, Settle, Stage, Verdict};
+use super::{dispute, report, table};
+use crate::machine::error::ensure;
+use crate::machine::transaction::Tx;
+use crate::selling::orders;
+use crate::{ApplyError, Entry, Feature};
+
+/// Ends an abandoned payment or an open dispute as if the gateway had reported the result.
+///
+/// Rejects, in this order: `NotFound`, `WrongStatus`. Emits what `Report` or `ReportDispute` does.
+pub(super) fn settle(tx: &mut Tx, entry: &Entry, command: Settle) -> Result<Reply, ApplyError> {
+    ensure(tx.has(Feature::StalledRefunds), Rejection::NotFound)?;
+    let Settle { order_id, verdict } = command;
+    let order = orders::get(tx, order_id)?.ok_or(Rejection::NotFound)?;
+    let payment = table::get(tx, order_id)?.ok_or(Rejection::WrongStatus { status: order.status })?;
+    let is_awaited = match verdict {
+        Verdict::Charged | Verdict::NotCharged => payment.stage == Stage::Abandoned,
+        Verdict::DisputeWon | Verdict::DisputeLost => payment.dispute == Some(Dispute::Open),
+    };
+    ensure(is_awaited, Rejection::WrongStatus { status: order.status })?;
+
+    let of_charge = |result| Report { order_id, attempt: payment.attempt, result };
+    let of_dispute = |to| ReportDispute { order_id, from: payment.dispute, to, amount: None };
+    match verdict {
+        Verdict::Charged => report::report(tx, entry, of_charge(Outcome::Succeeded)),
+        Verdict::NotCharged => report::report(tx, entry, of_charge(Outcome::Canceled)),
+        Verdict::DisputeWon => dispute::report_dispute(tx, entry, of_dispute(Dispute::Won)),
+        Verdict::DisputeLost => dispute::report_dispute(tx, entry, of_dispute(Dispute::Lost)),
+    }
+}

@@ -1,0 +1,6 @@
+//! What creators make, and how much of it they have.
+
+pub mod names;
+pub mod pictures;
+pub mod products;
+pub mod shelf;

@@ -1,0 +1,47 @@
+//! One count for each product or variant. Since state version 7.
+//!
+//! ```text
+//!  made = on the shelf + in drops (available or held) + sold + gone
+//! ```
+//!
+//! Each main drop has a *record* of its counts, and each good a *tally*, which sums the records. Purchases update neither:
+//! they only move units between available, held and sold, so readers add what has happened in the open drops since. Any
+//! other change makes the entry count the drop again. See `docs/design/shelf.md`.
+
+mod adjust;
+mod backfill;
+mod check;
+mod fresh;
+mod messages;
+mod pieces;
+mod prices;
+mod read;
+mod recount;
+mod renames;
+mod returns;
+mod stock_drop;
+mod swap;
+mod table;
+mod take;
+mod takeover;
+#[cfg(test)]
+mod tests;
+mod types;
+
+pub(crate) use adjust::{apply, apply_to_product};
+pub(crate) use backfill::{backfill, needs_backfill, skip_backfill_if_empty};
+pub(crate) use check::check;
+pub use messages::{Adjust, Change, Command, Rejection, Reply};
+pub use read::{Reader, goods, leftovers};
+pub(crate) use recount::update;
+pub(crate) use stock_drop::apply_to_drop;
+pub(crate) use swap::provide_for_swap;
+pub use swap::units_elsewhere;
+pub use table::to_check;
+pub use types::{Counts, Good};
+
+pub use crate::machine::index_progress::has_shelves as is_ready;
+
+/// The most drops that one step of a command takes units from or counts again, and the most open drops of a good that are
+/// read. It bounds the work however often a product was sold.
+const DROPS_MAX: usize = 32;

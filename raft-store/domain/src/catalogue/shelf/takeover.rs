@@ -1,0 +1,83 @@
+//! A drop takes over units that are free in the seller's other open drops. Since state version 8.
+
+use std::collections::{BTreeMap, btree_map};
+
+use super::table::{self, DropList};
+use super::take::{self, Wanted};
+use super::{DROPS_MAX, Good, swap};
+use crate::machine::transaction::Tx;
+use crate::selling::drops::{self, ITEMS_MAX};
+use crate::{DropId, Entry, FatalError, View};
+
+/// No further drop is read after so many items, which bounds the work of a command.
+const ITEMS_READ_MAX: usize = DROPS_MAX * ITEMS_MAX;
+
+/// The free units of open drops. Each drop is read once.
+#[derive(Default)]
+pub(super) struct OpenDrops {
+    free: BTreeMap<DropId, BTreeMap<Good, u64>>,
+    items_read: usize,
+    reserved: BTreeMap<DropId, Wanted>,
+}
+
+impl OpenDrops {
+    /// The drops that have free units of a good under any of its names, the oldest first.
+    pub(super) fn with_free(&mut self, view: &dyn View, good: &Good) -> Result<Vec<(DropId, Good, u64)>, FatalError> {
+        let mut found = Vec::new();
+        for good in table::spellings(view, good)? {
+            for id in table::drop_ids(view, &good, DropList::Open)? {
+                let free = match self.free.entry(id) {
+                    btree_map::Entry::Occupied(known) => known.into_mut(),
+                    btree_map::Entry::Vacant(_) if self.items_read >= ITEMS_READ_MAX => continue,
+                    btree_map::Entry::Vacant(unknown) => {
+                        let free = unknown.insert(free_units(view, id)?);
+                        self.items_read += free.len();
+                        free
+                    }
+                };
+                if let Some(units) = free.get(&good).filter(|units| **units > 0) {
+                    found.push((id, good.clone(), *units));
+                }
+            }
+        }
+        found.sort();
+        Ok(found)
+    }
+
+    /// Reserves up to `units` for the drop `own_id`, and returns how many there were.
+    pub(super) fn reserve(
+        &mut self,
+        view: &dyn View,
+        own_id: DropId,
+        good: &Good,
+        units: u64,
+    ) -> Result<u64, FatalError> {
+        let mut missing = units;
+        for (id, good, free) in self.with_free(view, good)? {
+            let taken = free.min(missing);
+            if id == own_id || taken == 0 {
+                continue;
+            }
+            missing -= taken;
+            self.free.entry(id).or_default().insert(good.clone(), free - taken);
+            *self.reserved.entry(id).or_default().entry(good).or_default() += taken;
+        }
+        Ok(units - missing)
+    }
+
+    /// Takes the reserved units out of their drops.
+    pub(super) fn take(self, tx: &mut Tx, entry: &Entry) -> Result<(), FatalError> {
+        for (id, mut wanted) in self.reserved {
+            take::from_drop(tx, entry, id, &mut wanted, None)?;
+        }
+        Ok(())
+    }
+}
+
+/// Those who have joined a waiting room would otherwise wait for nothing.
+fn free_units(view: &dyn View, id: DropId) -> Result<BTreeMap<Good, u64>, FatalError> {
+    if drops::has_room_entrants(view, &table::main_drop(view, id)?)? {
+        return Ok(BTreeMap::new());
+    }
+    swap::spare_units(view, id)
+}

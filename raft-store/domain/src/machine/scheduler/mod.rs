@@ -1,0 +1,265 @@
+//! Everything that happens because time passes: drops open and end, draws are closed and drawn, holds and payments time
+//! out, orders of cancelled drops and unpaid ones of disabled accounts are cancelled, waitlists are served, and expired
+//! rows are deleted: idempotency keys, deliveries, notifications, mails, sessions, signing keys, what belonged to closed
+//! accounts, digests of mailboxes and cards, audit records and the event log.
+//!
+//! Time is a command. The leader proposes a [`Tick`] when [`is_due`] reports due work; a tick does a bounded amount and
+//! reports whether there is more, like `pulse` in TigerBeetle. A node's own clock decides nothing.
+
+mod backfill;
+mod claims_retention;
+mod confirmed_time;
+mod creator_indexes;
+mod crowds;
+mod forget;
+mod guests;
+mod jumps;
+mod pickup_reminders;
+mod release;
+mod tick;
+
+use backfill::BackfillProgress;
+use minicbor::{Decode, Encode};
+
+pub use confirmed_time::REWIND_MIN_MS;
+pub(crate) use creator_indexes::expected_creator_index_keys;
+pub use jumps::{LeaderClock, deletion_time, needs_clock};
+pub(crate) use tick::tick;
+
+pub use crate::machine::event_log::Retention;
+use crate::machine::keys::{self, key};
+use crate::machine::{event_log, idempotency, transaction};
+use crate::notifying::{creator_messages, messaging, notifications, webhooks};
+use crate::operating::audit;
+use crate::people::{accounts, reports, sellers};
+use crate::selling::{claims, draws, drops, orders, outages, sales, waitlist, withdrawals};
+use crate::{DAY_MS, FatalError, Timestamp, View};
+
+/// Does at most `budget` units of due work: one drop, order, offer or deleted row each. Large ones cost more: see
+/// `budget.rs`.
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+pub struct Tick {
+    #[n(0)]
+    pub budget: u32,
+    /// The retention of the event log, as configured on the leader: see [`Retention`].
+    #[n(1)]
+    pub event_log_entries: Option<u64>,
+    /// In milliseconds.
+    #[n(2)]
+    pub event_log_ms: Option<u64>,
+    /// The retention of audit records, in milliseconds; unlimited if absent.
+    #[n(3)]
+    pub audit_retention_ms: Option<u64>,
+    /// Whether to backfill rows that older versions did not write.
+    #[n(4)]
+    pub backfill: Option<bool>,
+    /// Without it, deletions go by the time of the entry. Since state version 5.
+    #[n(5)]
+    pub clock: Option<LeaderClock>,
+    /// Whether to act on a [confirmed time](crate::operating::members::ConfirmTime), and do nothing else. The leader sets it once it
+    /// has stopped stamping entries with the time that the state has reached. Since state version 5.
+    #[n(6)]
+    pub follows_confirmation: Option<bool>,
+    /// Present while the leader has not stored the time zones of all drops, for which the journal's backfill waits. Since
+    /// state version 7.
+    #[n(7)]
+    pub lacks_zones: Option<bool>,
+}
+
+/// Audit records are trimmed when the oldest exceeds the retention by this much, to avoid a tick for each record.
+pub const AUDIT_STEP_MS: u64 = DAY_MS;
+
+impl Tick {
+    /// A tick with the default retention of the event log.
+    pub fn new(budget: u32) -> Self {
+        Tick {
+            budget,
+            event_log_entries: None,
+            event_log_ms: None,
+            audit_retention_ms: None,
+            backfill: None,
+            clock: None,
+            follows_confirmation: None,
+            lacks_zones: None,
+        }
+    }
+
+    /// A tick with this retention of the event log.
+    pub fn with_event_log_retention(budget: u32, retention: Retention) -> Self {
+        Tick {
+            budget,
+            event_log_entries: Some(retention.entries),
+            event_log_ms: Some(retention.ms),
+            ..Tick::new(budget)
+        }
+    }
+
+    /// The same tick with this retention of audit records.
+    pub fn with_audit_retention(self, audit_ms: u64) -> Self {
+        Tick { audit_retention_ms: Some(audit_ms), ..self }
+    }
+
+    /// The same tick with backfilling: see [`needs_backfill`].
+    pub fn with_backfill(self) -> Self {
+        Tick { backfill: Some(true), ..self }
+    }
+
+    /// The same tick with the leader's clock: see [`deletion_time`].
+    pub fn with_clock(self, clock: LeaderClock) -> Self {
+        Tick { clock: Some(clock), ..self }
+    }
+
+    /// The tick that acts on a confirmed time.
+    pub fn after_confirmation(clock: LeaderClock) -> Self {
+        Tick { follows_confirmation: Some(true), ..Tick::new(1).with_clock(clock) }
+    }
+
+    fn event_log_retention(&self) -> Retention {
+        let default = Retention::default();
+        Retention {
+            entries: self.event_log_entries.unwrap_or(default.entries),
+            ms: self.event_log_ms.unwrap_or(default.ms),
+        }
+    }
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+pub struct TickReport {
+    #[n(0)]
+    pub done: u32,
+    /// The budget was used up: the next tick is due at once.
+    #[n(1)]
+    pub more: bool,
+}
+
+/// The time up to which everything was processed, per kind of work, so that a tick does not scan the tombstones of
+/// deleted rows.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Encode, Decode)]
+struct SweepProgress {
+    #[n(0)]
+    holds: Timestamp,
+    #[n(1)]
+    keys: Timestamp,
+    /// A log index.
+    #[n(2)]
+    event_log: u64,
+    /// Absent, and not encoded, until the first delivery expires.
+    #[n(3)]
+    deliveries: Option<Timestamp>,
+    /// Like `deliveries`.
+    #[n(4)]
+    notifications: Option<Timestamp>,
+    /// Like `deliveries`.
+    #[n(5)]
+    sessions: Option<Timestamp>,
+    /// The number of the newest trimmed audit record; absent until the first.
+    #[n(6)]
+    audit: Option<u64>,
+    /// The progress of the backfill; absent until it starts.
+    #[n(7)]
+    backfill: Option<BackfillProgress>,
+    /// Like `deliveries`.
+    #[n(8)]
+    mails: Option<Timestamp>,
+    /// Like `deliveries`.
+    #[n(9)]
+    guests: Option<Timestamp>,
+}
+
+fn sweep_progress_key() -> Vec<u8> {
+    key(keys::META, &[&[1]])
+}
+
+fn sweep_progress(view: &dyn View) -> Result<SweepProgress, FatalError> {
+    Ok(transaction::read_row(view, &sweep_progress_key(), "the progress of the scheduler")?.unwrap_or_default())
+}
+
+/// The lowest log index whose event log row was not trimmed.
+pub(crate) fn event_log_floor(view: &dyn View) -> Result<u64, FatalError> {
+    Ok(sweep_progress(view)?.event_log)
+}
+
+/// Whether a tick at `now` with this retention would trim the event log.
+pub fn event_log_needs_trim(view: &dyn View, now: Timestamp, retention: Retention) -> Result<bool, FatalError> {
+    event_log::needs_trim(view, sweep_progress(view)?.event_log, now, retention)
+}
+
+/// Whether a tick at `now` with this retention would trim the audit trail.
+pub fn audit_trail_needs_trim(view: &dyn View, now: Timestamp, audit_ms: u64) -> Result<bool, FatalError> {
+    let before = now.0.saturating_sub(audit_ms.saturating_add(AUDIT_STEP_MS));
+    audit::needs_trim(view, sweep_progress(view)?.audit.unwrap_or_default(), Timestamp(before))
+}
+
+/// Whether there may be rows that an older version did not write.
+pub fn needs_backfill(view: &dyn View) -> Result<bool, FatalError> {
+    Ok(!sweep_progress(view)?.backfill.unwrap_or_default().is_done()
+        || sellers::needs_backfill(view)?
+        || sales::needs_backfill(view)?
+        || crate::people::handles::needs_backfill(view)?
+        || crate::catalogue::products::needs_backfill(view)?
+        || crate::books::journal::needs_backfill(view)?
+        || crate::catalogue::shelf::needs_backfill(view)?
+        || creator_indexes::needs_backfill(view)?)
+}
+
+/// Whether a tick at `now` would find due work, except trimming: see [`event_log_needs_trim`] and
+/// [`audit_trail_needs_trim`].
+pub fn is_due(view: &dyn View, now: Timestamp) -> Result<bool, FatalError> {
+    Ok(is_due_besides_draws(view, now, now)? || is_draw_due(view, now)?)
+}
+
+/// Whether a step of a draw, an announcement or a message is due. Those can wait for purchases.
+pub fn is_draw_due(view: &dyn View, now: Timestamp) -> Result<bool, FatalError> {
+    Ok(!draws::due(view, now, 1)?.is_empty()
+        || drops::first_announcement(view, None)?.is_some()
+        || creator_messages::first_due(view, now)?.is_some())
+}
+
+/// Whether other work is due, if the [`deletion_time`] is `deleting`.
+pub fn is_due_besides_draws(view: &dyn View, now: Timestamp, deleting: Timestamp) -> Result<bool, FatalError> {
+    let progress = sweep_progress(view)?;
+    // A corrected clock can be before the progress.
+    let from = |progress: Option<Timestamp>| progress.unwrap_or_default().min(deleting);
+    Ok(!drops::due(view, now, 1)?.is_empty()
+        || drops::is_restore_unfinished(view)?
+        || sellers::has_work(view)?
+        || outages::is_pending(view)?
+        || orders::first_due_hold(view, progress.holds, now)?.is_some()
+        || orders::first_due_reminder(view, now)?.is_some()
+        || !drops::pending_cancellations(view, 1)?.is_empty()
+        || !accounts::pending_releases(view, 1)?.is_empty()
+        || !waitlist::due(view, 1)?.is_empty()
+        || waitlist::is_review_due(view, now)?
+        || idempotency::first_due(view, progress.keys.min(deleting), deleting)?.is_some()
+        || webhooks::first_expired(view, from(progress.deliveries), deleting)?.is_some()
+        || notifications::first_expired(view, from(progress.notifications), deleting)?.is_some()
+        || messaging::first_expired(view, progress.mails.unwrap_or_default(), now)?.is_some()
+        || !webhooks::pending_cleanups(view, 1)?.is_empty()
+        || accounts::first_expired(view, progress.sessions.unwrap_or_default(), now)?.is_some()
+        || accounts::first_expired_guest(view, from(progress.guests), deleting)?.is_some()
+        || accounts::any_due(view, now)?
+        || reports::first_expired(view, deleting)?.is_some()
+        || withdrawals::first_expired(view, deleting)?.is_some()
+        || sales::has_changed_buyers(view)?
+        || sales::has_renamed_drops(view)?
+        || claims::first_due(view, deleting)?.is_some()
+        || accounts::any_signing_key_expired(view, now)?)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::machine::codec;
+
+    #[test]
+    fn tick_without_retention_uses_the_default() {
+        let older = codec::encode(&Tick::new(7));
+        assert_eq!(older, [0x81, 7], "absent fields take no bytes");
+        let tick: Tick = codec::decode(&older, "a tick").expect("it is a tick command");
+        assert_eq!((tick.budget, tick.event_log_retention()), (7, Retention::default()));
+        let retention = Retention { entries: 50_000, ms: 86_400_000 };
+        let newer: Tick = codec::decode(&codec::encode(&Tick::with_event_log_retention(7, retention)), "a tick")
+            .expect("it is a tick command");
+        assert_eq!(newer.event_log_retention(), retention);
+    }
+}

@@ -1,0 +1,117 @@
+//! Messages to people outside of the shop's pages: mails, pushes to their devices, and invitations.
+//!
+//! What one person must get exactly (a code, a receipt, an offer) is a mail. What all followers of a creator hear is
+//! one broadcast, whatever their number. The leader creates both from events behind a cursor, so a purchase writes
+//! nothing for them.
+//!
+//! ```text
+//!                                                      ┌──► sent, failed, dropped
+//!  enqueue, request ──► pending ──begin──► sending ────┤
+//!                          ▲  ▲               │        └──► unknown: the relay did not say
+//!                          │  └──────later────┘                 │
+//!                          └────────────────resend──────────────┘
+//!
+//!  followers of a broadcast, for each channel: ──take──► range of a node ──finish──► counted
+//!                                               ▲               │
+//!                                               └───give back───┘
+//! ```
+//!
+//! The state has the intent before a recipient is named to the relay, and the outcome after it. So a new leader knows
+//! which mails may have been sent: those are not sent again, except for the ones that a person waits for.
+//!
+//! A mail row has neither an address nor a text: both are looked up when it is sent. The addresses of invited people are
+//! sealed with keys that end, like those of parcels.
+
+mod advance;
+mod bounces;
+mod creator_alerts;
+mod devices;
+mod guests;
+mod invite;
+mod message_mails;
+mod messages;
+mod notices;
+mod recipients;
+mod request_mail;
+mod rewind;
+mod send;
+mod subscriptions;
+mod table;
+mod types;
+mod usage;
+
+pub use bounces::{InvitationDelivery, invitation_delivery};
+pub use creator_alerts::may_alert_creator;
+pub(crate) use guests::apply_to_account;
+pub use messages::{
+    AddDevice, AddKeys, Advance, AnswerInvitation, Bounce, ChangeNews, Command, Enqueue, FinishedRange, GivenBack,
+    GoneDevice, Invite, InviteCounts, MailResult, MarkUnreachable, NewBroadcast, NewFollower, NewInvitation, NewMail,
+    NewsChange, NextRange, RecordMail, RecordMessage, Rejection, RemoveDevices, ReplaceSecret, Reply, ReportBounces,
+    RequestMail, Resend, ResumeInvitations, SetChannels, SetCreatorChannels, SignInByCode,
+};
+pub(crate) use notices::{mail_about_order, mail_about_unmatched_withdrawal, mail_reporter};
+pub use recipients::{audience, creator_of, mail_recipient, message_recipient, push_recipient};
+pub(crate) use request_mail::forget;
+pub(crate) use rewind::rewind;
+pub(crate) use subscriptions::apply_to_follows;
+pub use subscriptions::{Subscriptions, channels_for, subscriptions};
+pub(crate) use table::{all_broadcasts, all_due, all_expiries, expire_mail, first_expired};
+pub use table::{
+    broadcast, channels, cursor, due_from, due_mails, invitation, invitation_counts, keys, mail, mails, may_invite,
+    open_broadcasts, requests,
+};
+pub use types::{
+    ANSWER_MAX, BATCH_MAX, Broadcast, CODE_GUESSES, Channel, Channels, Cutoff, DEVICES_MAX, Device, ENDPOINT_MAX,
+    INVITATIONS_MAX, Invitation, InvitationCounts, InvitationStatus, Keys, Kind, Mail, MailState, Progress, RANGES_MAX,
+    RETENTION_MS, Requests, SENDING_MS, TRIES_MAX, TRIES_MS, TakenRange,
+};
+pub use usage::{CreatorUsage, Usage, creator_usage, usage};
+
+use crate::machine::transaction::Tx;
+use crate::{ApplyError, Entry, Feature};
+
+pub(crate) fn apply(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Reply, ApplyError> {
+    match command {
+        Command::AddKeys(keys) => add_keys(tx, keys),
+        Command::ReplaceSecret(command) => replace_secret(tx, &command),
+        Command::RequestMail(command) => request_mail::request_mail(tx, entry, command),
+        Command::Enqueue(command) => send::enqueue(tx, entry, command),
+        Command::RecordMail(command) => send::record_mail(tx, entry, command),
+        Command::Resend(command) => send::resend(tx, entry, command),
+        Command::Advance(command) => advance::advance(tx, entry, command),
+        Command::ReportBounces(command) => bounces::report(tx, entry, command),
+        Command::ResumeInvitations(command) => bounces::resume(tx, command),
+        Command::RecordMessage(command) => message_mails::record(tx, entry, command),
+        Command::ChangeNews(command) => subscriptions::change(tx, command),
+        Command::MarkUnreachable(command) => devices::mark_unreachable(tx, entry, command),
+        Command::SetChannels(command) => devices::set_channels(tx, command),
+        Command::SetCreatorChannels(command) => devices::set_creator_channels(tx, command),
+        Command::AddDevice(command) => devices::add_device(tx, entry, command),
+        Command::RemoveDevices(command) => devices::remove_devices(tx, command),
+        Command::SignInByCode(command) => request_mail::sign_in_by_code(tx, entry, command),
+        Command::Invite(command) => invite::invite(tx, entry, command),
+        Command::AnswerInvitation(command) => invite::answer(tx, entry, command),
+    }
+}
+
+/// Adds the first keys. Two leaders may propose some: the first in the log win.
+fn add_keys(tx: &mut Tx, new: Keys) -> Result<Reply, ApplyError> {
+    if let Some(first) = table::keys(tx)? {
+        return Ok(Reply::Keys(first));
+    }
+    table::put_keys(tx, &new);
+    Ok(Reply::Keys(new))
+}
+
+/// A cluster without keys has signed nothing, so it has nothing to replace.
+fn replace_secret(tx: &mut Tx, command: &ReplaceSecret) -> Result<Reply, ApplyError> {
+    if tx.has(Feature::ReplacedSecrets)
+        && let Some(keys) = table::keys(tx)?
+    {
+        table::put_keys(tx, &Keys { replacement: Some(command.secret), ..keys });
+    }
+    Ok(Reply::Accepted)
+}
+
+#[cfg(test)]
+mod testing;

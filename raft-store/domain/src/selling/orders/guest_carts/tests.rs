@@ -1,0 +1,128 @@
+use super::*;
+use crate::books::payments::{Pay, PlaceAndPay};
+use crate::machine::state_machine::testing::{Machine, drop, payment_terms};
+use crate::people::accounts::{RegisterGuest, SignIn, guest_id};
+use crate::selling::claims::{Digest, Sources};
+use crate::selling::drops::Schedule;
+use crate::selling::orders::movements;
+use crate::selling::orders::testing::{cart, charge, counts, fill, lines, set, shop};
+use crate::{DAY_MS, OrderId, Rejection as AnyRejection, SessionId, TypedCommand};
+
+fn guest(n: u128) -> AccountId {
+    guest_id(AccountId::from_u128(n))
+}
+
+/// A tap of a browser, which would make guest `n` and order `n`. All browsers are on one network.
+fn tap_command(browser: u8, n: u128, sku: &str) -> PlaceAsGuest {
+    let sign_in = SignIn {
+        session_id: SessionId::from_u128(browser.into()),
+        account_id: guest(n),
+        refresh_hash: [browser; 32],
+        lifetime_ms: DAY_MS,
+        session_epoch: None,
+        device: None,
+    };
+    let place = PlaceOrder {
+        order_id: OrderId::from_u128(n),
+        buyer_id: guest(n),
+        drop_id: drop(1).drop_id,
+        sku: Some(sku.into()),
+        quantity: 1,
+        sources: Some(Box::new(Sources { network: Some(Digest([1; 16])), ..Sources::default() })),
+        metadata: None,
+    };
+    PlaceAsGuest { guest: RegisterGuest { email: String::new(), language: None, sign_in }, place }
+}
+
+fn tap(machine: &mut Machine, browser: u8, n: u128, sku: &str) -> Result<GuestHold, AnyRejection> {
+    Ok(PlaceAsGuest::typed_reply(machine.run(tap_command(browser, n, sku))?).unwrap())
+}
+
+/// Buyer 1 takes order `n` from guest `n`. Returns the released units.
+fn sign_in(machine: &mut Machine, n: u128) -> Result<u32, AnyRejection> {
+    let command = TakeOver { order_id: OrderId::from_u128(n), guest_id: guest(n), account_id: machine.buyer(1) };
+    Ok(TakeOver::typed_reply(machine.run(command)?).unwrap())
+}
+
+fn with_limit(stock: u64, per_customer_limit: u32) -> Machine {
+    shop(Schedule { per_customer_limit, ..cart(stock) })
+}
+
+#[test]
+fn a_guest_comes_with_its_hold_or_not_at_all_and_once_per_browser() {
+    let mut machine = with_limit(1, 3);
+    let first = tap(&mut machine, 1, 1, "a").unwrap();
+    assert_eq!(tap(&mut machine, 2, 2, "a"), Err(Rejection::SoldOut.into()));
+    assert_eq!(tap(&mut machine, 1, 3, "a"), Ok(first.clone()));
+    assert_eq!(tap(&mut machine, 1, 4, "b"), Ok(GuestHold { order_id: None, ..first }));
+
+    assert_eq!(counts(&machine), [(0, 1, 0), (1, 0, 0), (1, 0, 0)]);
+    for n in 2..=4 {
+        assert_eq!(accounts::get(&machine.view, guest(n)).unwrap(), None);
+    }
+}
+
+#[test]
+fn the_cart_keeps_its_deadline_and_its_lines_in_the_ledger() {
+    let mut machine = with_limit(1, 3);
+    tap(&mut machine, 1, 1, "a").unwrap();
+    let before = set(&mut machine, 1, "b", 1).unwrap();
+    let ledger = movements(&machine.view, before.drop_id, 0, 100).unwrap();
+
+    machine.now.0 += 100;
+    assert_eq!(sign_in(&mut machine, 1), Ok(0));
+    assert_eq!(machine.order(1).held_until(), before.held_until());
+    assert_eq!(movements(&machine.view, before.drop_id, 0, 100).unwrap(), ledger);
+    assert_eq!(sign_in(&mut machine, 1), Err(Rejection::NotFound.into()));
+    assert_eq!(lines(&charge(&mut machine, 1, 1)), [("a", 1), ("b", 1)]);
+}
+
+#[test]
+fn an_account_keeps_its_own_cart_and_as_much_as_its_limit_allows() {
+    let mut machine = with_limit(20, 3);
+    fill(&mut machine, 9, 1, &["c"]);
+    tap(&mut machine, 1, 1, "a").unwrap();
+    set(&mut machine, 1, "b", 2).unwrap();
+    assert_eq!(sign_in(&mut machine, 1), Ok(1));
+    assert_eq!(lines(&machine.order(1)), [("a", 1), ("b", 1)]);
+
+    tap(&mut machine, 2, 2, "a").unwrap();
+    assert_eq!(sign_in(&mut machine, 2), Ok(1));
+    assert_eq!(machine.order(2).status, Status::Cancelled);
+    assert_eq!(counts(&machine), [(19, 1, 0); 3]);
+}
+
+#[test]
+fn only_the_order_of_a_guest_changes_its_owner() {
+    let mut machine = with_limit(5, 3);
+    let order = fill(&mut machine, 9, 2, &["a"]);
+    tap(&mut machine, 1, 1, "a").unwrap();
+    for guest_id in [order.buyer_id, guest(1)] {
+        let command = TakeOver { order_id: order.id, guest_id, account_id: machine.buyer(1) };
+        assert_eq!(machine.run(command), Err(Rejection::NotFound.into()));
+    }
+}
+
+#[test]
+fn a_network_without_addresses_holds_no_more_and_no_longer_than_with_invented_ones() {
+    let mut invented = with_limit(20, 2);
+    let mut nameless = with_limit(20, 2);
+    for n in 1..=20 {
+        let PlaceAsGuest { guest, place } = tap_command(n, n.into(), "a");
+        invented.run(RegisterGuest { email: format!("kim{n}@example.com"), ..guest }).unwrap();
+        assert_eq!(tap(&mut nameless, n, n.into(), "a").err(), invented.run(place).err());
+    }
+    assert_eq!(counts(&nameless)[0], (14, 6, 0), "a tenth of the drop");
+
+    // Signing in frees no share, and the payment that would extend a hold needs an address.
+    sign_in(&mut nameless, 1).unwrap();
+    assert_eq!(tap(&mut nameless, 21, 21, "a"), Err(Rejection::ShareReached.into()));
+    let pay = Pay { order_id: OrderId::from_u128(2), buyer_id: guest(2), terms: payment_terms() };
+    assert_eq!(nameless.run(pay), Err(Rejection::EmailMissing.into()));
+    let at_once = PlaceAndPay { place: tap_command(2, 2, "b").place, terms: payment_terms() };
+    assert_eq!(nameless.run(at_once), Err(Rejection::EmailMissing.into()));
+
+    nameless.now = invented.order(6).held_until();
+    nameless.tick();
+    assert_eq!(counts(&nameless)[0], (20, 0, 0));
+}

@@ -1,0 +1,81 @@
+//! Saving a drop, together with what follows for its products and the seller's other drops. Since state version 8.
+//!
+//! A rejected command writes nothing, so a [`Save`] is whole as long as none of its steps flushes.
+
+mod delivery;
+mod tax_classes;
+#[cfg(test)]
+mod tests;
+
+use crate::catalogue::shelf;
+use crate::machine::error::ensure;
+use crate::machine::transaction::Tx;
+use crate::selling::drops::{self, Command, Drop, Rejection, Reply, Save};
+use crate::{AccountId, ApplyError, DropId, Entry, FatalError, Feature, View};
+
+/// A table changes early access and adds items, and both drops get a cart.
+const STEPS_MAX: usize = 4;
+
+/// Applies a command of drops.
+///
+/// Rejects: those of the command or its steps; for a `Save` also `BadField` and `NoReducedRateIn`.
+pub(crate) fn apply(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Reply, ApplyError> {
+    match command {
+        Command::Save(command) => save(tx, entry, command),
+        command => apply_step(tx, entry, command),
+    }
+}
+
+fn save(tx: &mut Tx, entry: &Entry, command: Save) -> Result<Reply, ApplyError> {
+    let Save { drop_id, creator_id, steps, corrects_other_drops } = command;
+    ensure(tx.has(Feature::KeptStock) && steps.len() <= STEPS_MAX, Rejection::BadField)?;
+    let subjects: Vec<_> = steps.iter().map(subject_of).collect();
+    ensure(subjects.iter().all(|it| it.is_some_and(|(_, creator)| creator == creator_id)), Rejection::BadField)?;
+
+    let before = drops::get(tx, drop_id)?.filter(|drop| drop.creator_id == creator_id);
+    let is_new = before.is_none();
+    ensure(!is_new || subjects.contains(&Some((drop_id, creator_id))), Rejection::NotFound)?;
+    let classes = match &before {
+        Some(drop) if corrects_other_drops => Some(tax_classes::of(tx, drop)?),
+        _ => None,
+    };
+
+    for step in steps {
+        apply_step(tx, entry, step)?;
+        shelf::update(tx, entry)?;
+    }
+    if let Some(classes) = classes {
+        tax_classes::correct_other_drops(tx, entry, &read(tx, drop_id)?, &classes)?;
+    }
+
+    let drop = read(tx, drop_id)?;
+    let stock = drops::stock(tx, drop_id)?;
+    Ok(if is_new { Reply::Scheduled(drop, stock) } else { Reply::Changed(drop, stock) })
+}
+
+/// The drop and the creator of a command that can be a step.
+fn subject_of(command: &Command) -> Option<(DropId, AccountId)> {
+    match command {
+        Command::Schedule(it) => Some((it.drop_id, it.creator_id)),
+        Command::Edit(it) => Some((it.drop_id, it.creator_id)),
+        Command::AddItems(it) => Some((it.drop_id, it.creator_id)),
+        _ => None,
+    }
+}
+
+fn apply_step(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Reply, ApplyError> {
+    let subject = if tx.has(Feature::KeptStock) { subject_of(&command) } else { None };
+    let Some((drop_id, _)) = subject else { return shelf::apply_to_drop(tx, entry, command) };
+
+    let before = drops::get(tx, drop_id)?;
+    let reply = shelf::apply_to_drop(tx, entry, command)?;
+    let (Reply::Scheduled(drop, _) | Reply::Changed(drop, _)) = &reply;
+    if drop.main_drop_id.is_none() {
+        delivery::remember(tx, entry, before.as_ref(), drop)?;
+    }
+    Ok(reply)
+}
+
+fn read(view: &dyn View, id: DropId) -> Result<Drop, FatalError> {
+    drops::get(view, id)?.ok_or_else(|| FatalError::new("saving a drop", format!("{id} does not exist")))
+}
