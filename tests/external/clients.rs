@@ -15,7 +15,7 @@ use super::{browser, seed};
 
 const TEST: &str = "generated_clients_in_typescript_and_python_buy";
 const STOREFRONT_TEST: &str = "the_storefront_of_the_guide_compiles_and_sells";
-const GUIDE: &str = include_str!("../../docs/integrators.md");
+const GUIDE: &str = include_str!("../../docs/integrators/README.md");
 const TYPESCRIPT: &str = include_str!("../tools/clients/buy.ts");
 const PYTHON: &str = include_str!("../tools/clients/buy.py");
 /// What each program prints: both units of a drop, the code of the problem, and a unit that was bought by an API key.

@@ -79,6 +79,10 @@ fn lock_files_name_no_registry() {
     assert!(!locks.is_empty());
     for lock in locks {
         let marker = if lock.path.ends_with(".json") { "\"resolved\":" } else { "://" };
-        assert!(!lock.text.contains(marker), "{} names a registry; docs/testing.md says how to write it", lock.path);
+        assert!(
+            !lock.text.contains(marker),
+            "{} names a registry; docs/developers/testing.md says how to write it",
+            lock.path
+        );
     }
 }

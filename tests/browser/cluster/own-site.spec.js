@@ -10,7 +10,7 @@ import { pay, signIn, signOut, submitSignUp } from "../support/steps.js";
 
 const { DROP, OTHER_DROP, CREATOR, VISITOR, NEXT_VISITOR, PASSWORD } = process.env;
 
-/** What a site with its own buy button adds to its page, as docs/integrators.md describes it. */
+/** What a site with its own buy button adds to its page, as docs/integrators/README.md describes it. */
 const CONNECT = `<button id="connect">Connect</button>
   <script>
     connect.onclick = () => open("${nodes[0]}/connect?drop=${DROP}&origin=" + location.origin, "_blank", "popup");

@@ -1,4 +1,4 @@
-//! Lets the visitors of a node go when it cannot sell. `docs/design/visitors.md` has the reasons.
+//! Lets the visitors of a node go when it cannot sell. `docs/developers/design/visitors.md` has the reasons.
 
 use std::time::Duration;
 

@@ -1,4 +1,4 @@
-//! A random test of the whole shop, as its users see it. docs/testing.md says how to run and extend it.
+//! A random test of the whole shop, as its users see it. docs/developers/testing.md says how to run and extend it.
 //!
 //! ```text
 //!  generator ──► step ──► actors ──► site (API, pages, emails, clock) ──► view ──► rules ──► findings

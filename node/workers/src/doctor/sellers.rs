@@ -41,7 +41,7 @@ pub(super) fn check(doctor: &Doctor) -> Finding {
             "{who}, and your Stripe account takes their money. Stripe restricts taking payments for other sellers, \
              and can close the account for it."
         ),
-        "Set sellers.payment = \"connect\", as docs/sellers.md describes. If only your own business sells, set \
+        "Set sellers.payment = \"connect\", as docs/operators/sellers.md describes. If only your own business sells, set \
          sellers.approval = \"required\", and approve nobody else.",
     )
 }

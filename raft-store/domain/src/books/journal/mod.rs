@@ -3,7 +3,7 @@
 //!
 //! No command writes a row itself. After each command, [`enter`] compares the paid orders that it has changed with their
 //! rows, and adds the difference. The `sales` module calls it, and sums the rows into earnings. See
-//! `docs/design/journal.md`.
+//! `docs/developers/design/journal.md`.
 
 mod backfill;
 mod calendar;

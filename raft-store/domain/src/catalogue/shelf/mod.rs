@@ -6,7 +6,7 @@
 //!
 //! Each main drop has a *record* of its counts, and each good a *tally*, which sums the records. Purchases update neither:
 //! they only move units between available, held and sold, so readers add what has happened in the open drops since. Any
-//! other change makes the entry count the drop again. See `docs/design/shelf.md`.
+//! other change makes the entry count the drop again. See `docs/developers/design/shelf.md`.
 
 mod adjust;
 mod backfill;

@@ -1,5 +1,5 @@
 //! Reduces a shipping address to its building, so that different spellings compare as equal. This is a heuristic;
-//! `docs/fairness.md` lists its limits.
+//! `docs/sellers/fairness.md` lists its limits.
 
 use std::collections::BTreeMap;
 
