@@ -49,7 +49,8 @@ pub(super) fn correct(
 
     let mut by_product: BTreeMap<ProductId, Vec<PricedItem>> = BTreeMap::new();
     for (index, item) in drops::stock(tx, main.id)?.0.iter().enumerate() {
-        let Good { product_id, variant } = Good::of_item(main, index, &item.sku);
+        // A drop keeps the spelling that its buyers saw, which the product may have corrected since.
+        let Good { product_id, variant } = table::current(tx, &Good::of_item(main, index, &item.sku))?;
         let (_, price) = main.product_and_price(index);
         let has_changed = before.get(&item.sku).is_some_and(|(id, old)| *id == product_id && *old != price);
         let is_named = shelf_use.corrected_skus.contains(&item.sku);

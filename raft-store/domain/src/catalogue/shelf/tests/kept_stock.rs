@@ -83,6 +83,20 @@ fn product_that_respells_a_variant_keeps_its_count() {
 }
 
 #[test]
+fn price_that_is_corrected_under_an_old_spelling_reaches_the_variant() {
+    let mut machine = shop(Schedule { items: sizes(7), ..drop(1) });
+    edit_product(&mut machine, Some(&["M", "L"]), None);
+    edit_product(&mut machine, Some(&["Medium", "L"]), None);
+
+    let changes = Some(vec![ItemChange { sku: "M".into(), price: Some(6_000), ..ItemChange::default() }]);
+    machine.run(Edit { changes, ..empty_edit() }).unwrap();
+
+    let product = products::get(&machine.view, PRODUCT).unwrap().unwrap();
+    assert_eq!(["Medium", "L"].map(|variant| product.price_of(variant).amount), [6_000, 4_999]);
+    assert_eq!(product.variants().len(), 2, "the old spelling does not come back");
+}
+
+#[test]
 fn leftovers_of_a_fresh_product_are_gone_until_it_is_said_to_keep() {
     let mut machine = shop(plain(1, 5));
     end(&mut machine, 1);
