@@ -1,4 +1,4 @@
-//! What tests, the simulation and `verify` check the state machine with.
+//! What the state machine is checked with: its invariants, injected bugs and sample data.
 
 pub mod fault_injection;
 pub mod invariants;

@@ -86,7 +86,7 @@ pub use messages::{
     ReportRefund, ReportStall, RequestRefund, RetryRefunds, Settle,
 };
 pub use offer::{Capabilities, CardsOnly, accounts_with_cards_only, available_methods, capabilities, offered_methods};
-pub(crate) use pay::{confirm_free, own_terms};
+pub(crate) use pay::{confirm_free, terms_version};
 pub use purchase::Purchase;
 pub use quote::{RefundQuote, Refundable, kept_postage, refundable_shipping};
 pub use quoted_rates::quoted_rates;

@@ -49,7 +49,7 @@ pub(super) fn pay(tx: &mut Tx, entry: &Entry, command: Pay, expected: Option<u64
     ensure(has_open_slot(tx, entry, &order)?, Rejection::SlotRequired)?;
     orders::ensure_parcel_open(tx, &order)?;
     ensure(expected.is_none_or(|amount| amount == order.amount().amount), Rejection::AmountChanged)?;
-    ensure(own_terms(tx, order.drop_id)?.admits(terms.accepted_terms), Rejection::TermsNotAccepted)?;
+    ensure(terms_version(tx, order.drop_id)?.admits(terms.accepted_terms), Rejection::TermsNotAccepted)?;
     ensure_accepted(tx, terms.gateway, order.amount().amount)?;
     let settlement = super::direct::settlement_of(tx, entry, &order)?;
     let order = orders::claim_mailbox(tx, entry, order)?;
@@ -58,8 +58,8 @@ pub(super) fn pay(tx: &mut Tx, entry: &Entry, command: Pay, expected: Option<u64
     Ok(Reply::Changed(order, payment.into()))
 }
 
-/// The present terms of the seller of a drop.
-pub(crate) fn own_terms(tx: &mut Tx, drop_id: DropId) -> Result<TermsVersion, FatalError> {
+/// The present version of the terms of a drop's seller.
+pub(crate) fn terms_version(tx: &mut Tx, drop_id: DropId) -> Result<TermsVersion, FatalError> {
     if !tx.has(Feature::OwnTerms) {
         return Ok(TermsVersion::default());
     }
@@ -142,7 +142,7 @@ pub(super) fn begin_payment(
         declines: before.as_ref().and_then(|before| before.declines),
         added_tax: Some(order.added_tax()).filter(|tax| *tax > 0),
         refunds_before_withdrawal: None,
-        own_terms: Some(own_terms(tx, order.drop_id)?.number).filter(|number| *number > 0),
+        own_terms: Some(terms_version(tx, order.drop_id)?.number).filter(|number| *number > 0),
         stall: None,
         choice,
         settlement,
@@ -188,7 +188,7 @@ pub(super) fn place_and_pay(
             ensure(is_as_shown || order.unit_price.amount == 0, orders::Rejection::AmountRequired)?;
         }
     }
-    ensure(own_terms(tx, order.drop_id)?.admits(terms.accepted_terms), Rejection::TermsNotAccepted)?;
+    ensure(terms_version(tx, order.drop_id)?.admits(terms.accepted_terms), Rejection::TermsNotAccepted)?;
     ensure_accepted(tx, terms.gateway, order.amount().amount)?;
     let settlement = super::direct::settlement_of(tx, entry, &order)?;
     let order = orders::claim_mailbox(tx, entry, order)?;

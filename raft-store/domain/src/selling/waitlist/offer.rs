@@ -259,7 +259,7 @@ pub(super) fn confirm_if_free(
     sources: Option<claims::Sources>,
 ) -> Result<(), FatalError> {
     let needs_input = order.needs_address() || order.pickup.is_some();
-    if order.unit_price.amount != 0 || needs_input || payments::own_terms(tx, order.drop_id)?.needs_tick {
+    if order.unit_price.amount != 0 || needs_input || payments::terms_version(tx, order.drop_id)?.needs_tick {
         return Ok(());
     }
 
