@@ -292,7 +292,7 @@ pub static SHARED_PARCEL: ErrorCode = code(
     409,
     named::SHARED_PARCEL,
     "problem-shared_parcel",
-    "The order is shipped together with another one. Its buyer can change the address once both are paid, and its payment may have to wait for the other's.",
+    "The order is shipped together with another one. Its address can be changed once both are paid, and its payment may have to wait for the other's.",
 );
 pub static SLOT_FULL: ErrorCode = code(
     409,

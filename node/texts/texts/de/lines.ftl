@@ -13,4 +13,4 @@ detail-line-while-paying = Die Bestellung wird gerade bezahlt, deshalb lassen si
 detail-line-cart-full = Eine Bestellung kann höchstens { $lines } verschiedene Artikel und { $units } Stück haben.
 detail-line-own-price = Der Gesamtbetrag ist nicht der Preis des Drops mal die Menge, weil der Artikel einen eigenen Preis hat oder Steuer hinzukommt. Sende den Gesamtbetrag in der URL, wie in /v1/orders?expected_amount=2450, mit einem neuen Idempotenzschlüssel. Es wurde nichts abgebucht.
 detail-parcel-closed = Das Paket mit deiner früheren Bestellung ist unterwegs oder hat sich geändert, deshalb gelten andere Versandkosten. Es wurde nichts abgebucht.
-detail-shared-parcel = Diese Bestellung wird zusammen mit einer anderen verschickt. Versuche es erneut, wenn beide bezahlt sind, oder bitte den Verkäufer, die Adresse zu ändern.
+detail-shared-parcel = Diese Bestellung wird zusammen mit einer anderen verschickt, die noch nicht bezahlt ist. Versuche es erneut, wenn diese bezahlt oder abgelaufen ist.

@@ -13,4 +13,4 @@ detail-line-while-paying = The order is being paid, so its items cannot be chang
 detail-line-cart-full = An order can have at most { $lines } different items and { $units } units.
 detail-line-own-price = The total is not the drop's price times the quantity, because the item has its own price or tax is added. Send the total in the URL, as in /v1/orders?expected_amount=2450, with a new idempotency key. Nothing was charged.
 detail-parcel-closed = The parcel with your earlier order has left or changed, so shipping has changed too. Nothing was charged.
-detail-shared-parcel = This order is shipped together with another one. Try again once both are paid, or ask the seller to change the address.
+detail-shared-parcel = This order is shipped together with another one that is not paid yet. Try again once that is paid or has expired.

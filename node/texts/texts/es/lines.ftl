@@ -13,4 +13,4 @@ detail-line-while-paying = El pedido se está pagando, así que sus artículos n
 detail-line-cart-full = Un pedido puede tener como máximo { $lines } artículos distintos y { $units } unidades.
 detail-line-own-price = El total no es el precio del drop por la cantidad, porque el artículo tiene su propio precio o se añaden impuestos. Envía el total en la URL, como en /v1/orders?expected_amount=2450, con una nueva clave de idempotencia. No se ha cobrado nada.
 detail-parcel-closed = El paquete de tu pedido anterior ha salido o ha cambiado, así que también cambia el envío. No se ha cobrado nada.
-detail-shared-parcel = Este pedido se envía junto con otro. Inténtalo de nuevo cuando ambos estén pagados, o pide al vendedor que cambie la dirección.
+detail-shared-parcel = Este pedido se envía junto con otro que aún no está pagado. Inténtalo de nuevo cuando ese esté pagado o haya caducado.

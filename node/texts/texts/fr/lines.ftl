@@ -13,4 +13,4 @@ detail-line-while-paying = La commande est en cours de paiement, ses articles ne
 detail-line-cart-full = Une commande peut avoir au plus { $lines } articles différents et { $units } exemplaires.
 detail-line-own-price = Le total n'est pas le prix du drop multiplié par la quantité, car l'article a son propre prix ou une taxe s'y ajoute. Envoyez le total dans le paramètre d'URL expected_amount, avec une nouvelle clé d'idempotence. Rien n'a été débité.
 detail-parcel-closed = Le colis de la commande précédente est parti ou a changé, les frais de port ont donc changé aussi. Rien n'a été débité.
-detail-shared-parcel = Cette commande est expédiée avec une autre. Réessayez une fois les deux payées, ou demandez au vendeur de changer l'adresse.
+detail-shared-parcel = Cette commande est expédiée avec une autre qui n'est pas encore payée. Réessayez une fois celle-ci payée ou expirée.

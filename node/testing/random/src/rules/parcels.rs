@@ -44,7 +44,7 @@ fn pays_as_one_cart(moment: &Moment, findings: &mut Vec<Finding>) {
 
 /// Whether the seller has chosen what a step leaves a parcel paying, or was shown it.
 fn is_sellers_choice(moment: &Moment, earlier: Option<&Parcel>, parcel: &Parcel) -> bool {
-    if was_split_by_seller(moment, earlier, parcel) {
+    if was_split_by_seller(moment, parcel) {
         return true;
     }
 
@@ -74,10 +74,13 @@ fn is_sellers_choice(moment: &Moment, earlier: Option<&Parcel>, parcel: &Parcel)
             action: AfterSale::MoveParcel { refund, .. } | AfterSale::CorrectRates { refund }, ..
         } => {
             if pays_too_much {
-                !refund
-            } else {
-                parcel.one_cart > earlier.one_cart
+                return !refund;
             }
+
+            // Postage that she saves pays for added tax that has risen. She is quoted what is left of both.
+            let orders = || parcel.order_ids.iter().filter_map(|id| moment.after.order(id));
+            let bears_tax = orders().any(|order| order.moved_cents()[0] > 0);
+            parcel.one_cart > earlier.one_cart || bears_tax
         }
         // A swap moves no money, whatever she has chosen to send.
         Step::AfterSale { action: AfterSale::Swap { .. }, .. } => parcel.paid.abs_diff(earlier.paid) <= parcel.rounding,
@@ -85,18 +88,21 @@ fn is_sellers_choice(moment: &Moment, earlier: Option<&Parcel>, parcel: &Parcel)
     }
 }
 
-/// She can send one order of a parcel to another address. The buyer then keeps what sharing it has saved.
-fn was_split_by_seller(moment: &Moment, earlier: Option<&Parcel>, parcel: &Parcel) -> bool {
-    let is_readdressed =
-        matches!(moment.step, Step::AfterSale { action: AfterSale::CorrectAddress | AfterSale::MoveParcel { .. }, .. });
-    if let Some(earlier) = earlier {
-        return is_readdressed && earlier.order_ids != parcel.order_ids;
-    }
+/// She has chosen to ship one order of a parcel alone, so a new address is only for the others. The buyer keeps what sharing
+/// has saved.
+fn was_split_by_seller(moment: &Moment, parcel: &Parcel) -> bool {
+    let Step::AfterSale {
+        action: AfterSale::CorrectAddress | AfterSale::CorrectOwnAddress | AfterSale::MoveParcel { .. },
+        ..
+    } = moment.step
+    else {
+        return false;
+    };
 
-    // An order that was unpaid then shows it only now.
-    let Some(order) = moment.after.order(&parcel.order_ids[0]) else { return false };
-    let is_corrected = |other: &OrderView| other.buyer == order.buyer && moment.memory.corrected.contains(&other.id);
-    parcel.balance() > Some(0) && moment.after.orders().any(is_corrected)
+    let mut before = moment.memory.parcels.before.values();
+    let Some(whole) = before.find(|whole| whole.order_ids.contains(&parcel.order_ids[0])) else { return false };
+    let is_sent = whole.order_ids.iter().filter_map(|id| moment.before.order(id)).any(OrderView::is_delivered);
+    is_sent && whole.order_ids != parcel.order_ids
 }
 
 fn shipped_is_history(moment: &Moment, findings: &mut Vec<Finding>) {

@@ -78,14 +78,21 @@ pub struct MoveQuote {
 }
 
 impl MoveQuote {
-    /// Rejects, in this order: `NeedsNoParcel`, `WrongStatus`, `AlreadySent`, `BadField`, and `OtherCountry` or
-    /// `OtherRates` if a part was shipped, whose tax belongs to the old place.
+    /// Rejects, in this order: `NeedsNoParcel`, `WrongStatus`, `AlreadySent`, `BadField`, `SharedParcel`, and
+    /// `OtherCountry` or `OtherRates` if a part was shipped, whose tax belongs to the old place.
     pub fn new(view: &dyn View, order: &Order, location: Location, refunds: bool) -> Result<Self, ApplyError> {
         ensure(order.shipping.is_some(), Rejection::NeedsNoParcel)?;
         ensure(order.status == Status::Confirmed, Rejection::WrongStatus { status: order.status })?;
         ensure(!order.is_fully_shipped(), Rejection::AlreadySent)?;
         ensure(location.country != Country::OTHER, Rejection::BadField)?;
         let charged = order.location().ok_or(Rejection::NeedsNoParcel)?;
+
+        // An unpaid order would stay at the wrong address, and get a parcel of its own for the postage of a shared one.
+        let has_parcel_balance = Feature::ParcelBalance.is_active(view)?;
+        let is_unpaid = |other: &Order| matches!(other.status, Status::Reserved | Status::Paying);
+        if has_parcel_balance && orders::same_parcel(view, order)?.iter().any(is_unpaid) {
+            return Err(Rejection::SharedParcel.into());
+        }
 
         let drop = drops::get(view, order.drop_id)?.ok_or(Rejection::NotFound)?;
         let is_served = drop.terms.as_ref().is_some_and(|terms| terms.destination(location).is_some());
@@ -101,7 +108,7 @@ impl MoveQuote {
             let status = order.status;
             members.push(Member::read(view, order)?.ok_or(Rejection::WrongStatus { status })?);
         }
-        let postages = if Feature::ParcelBalance.is_active(view)? {
+        let postages = if has_parcel_balance {
             postage::at_place(&members, location)
         } else {
             postage::version_7::at_place(&members, location)

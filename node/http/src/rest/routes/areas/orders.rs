@@ -265,12 +265,12 @@ pub fn register(routes: &mut Registry) {
     routes
         .add::<op::QuoteAddress, _>(sales::address::quote)
         .scope(Right::Fulfil)
-        .rejects(&[&NOT_FOUND, &INVALID_REQUEST])
+        .rejects(&[&NOT_FOUND, &INVALID_REQUEST, &SHARED_PARCEL])
         .rejects_if(&WRONG_STATUS, "the order was shipped or refunded, or ships nothing.");
     routes
         .add::<op::CorrectAddress, _>(sales::address::correct)
         .scope(Right::Fulfil)
-        .rejects(&[&AMOUNT_CHANGED, &TOO_MANY_REFUNDS])
+        .rejects(&[&AMOUNT_CHANGED, &TOO_MANY_REFUNDS, &SHARED_PARCEL])
         .rejects(&[&NOT_FOUND, &INVALID_REQUEST])
         .rejects_if(&WRONG_STATUS, "the order was shipped or refunded, ships nothing, or has too many corrections.");
     routes.add::<op::QuoteRates, _>(sales::rates::quote).scope(Right::Sell).rejects(&[&NOT_FOUND]);

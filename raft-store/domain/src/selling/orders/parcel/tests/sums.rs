@@ -254,6 +254,17 @@ fn move_to(machine: &mut Machine, to: &str, difference: Option<i64>) -> Result<(
 }
 
 #[test]
+fn parcel_does_not_move_away_from_an_order_that_is_being_paid() {
+    let mut machine = with_paid(&["c"], "DE", None);
+    join(&mut machine, 2, "DE");
+    assert_eq!(move_to(&mut machine, "DE", None), Err(shipping::Rejection::SharedParcel.into()));
+
+    charge(&mut machine, 2, 1);
+    move_to(&mut machine, "DE", None).expect("both are paid");
+    assert_eq!(machine.order(2).ships_with(), Some(FIRST));
+}
+
+#[test]
 fn whole_parcel_moves_once_the_seller_has_seen_the_difference() {
     for (from, to, difference, refunded) in [("FR", "DE", -1_000, 1_000), ("DE", "FR", 1_000, 0), ("DE", "CH", 0, 0)] {
         let mut machine = with_paid(&["c"], from, None);
