@@ -75,12 +75,13 @@ mod text_file;
 mod trace;
 mod waitlist;
 
+use std::ffi::OsString;
 use std::pin::Pin;
 use std::process::ExitCode;
 use std::sync::OnceLock;
 
 use clap::parser::ValueSource;
-use clap::{CommandFactory, FromArgMatches};
+use clap::{ArgMatches, CommandFactory, FromArgMatches};
 
 use context::Context;
 use error::{CommandError, Exit};
@@ -95,15 +96,14 @@ pub fn set_version(version: &'static str) {
 
 /// Parses the arguments and runs the command.
 pub fn main() -> ExitCode {
-    let (mut cli, matches) =
-        match tree().try_get_matches().and_then(|matches| Ok((Cli::from_arg_matches(&matches)?, matches))) {
-            Ok(parsed) => parsed,
-            Err(error) => {
-                // Help and version are printed to standard output. A closed pipe is no error.
-                let _ = error.print();
-                return if error.use_stderr() { Exit::Usage.into() } else { Exit::Ok.into() };
-            }
-        };
+    let (mut cli, matches) = match parse(std::env::args_os().collect()) {
+        Ok(parsed) => parsed,
+        Err(error) => {
+            // Help and version are printed to standard output. A closed pipe is no error.
+            let _ = error.print();
+            return if error.use_stderr() { Exit::Usage.into() } else { Exit::Ok.into() };
+        }
+    };
     let has_endpoints = matches.value_source("endpoints") != Some(ValueSource::DefaultValue);
     // The environment's list must not redirect a command that names its nodes.
     let is_flag = |name| matches.value_source(name) == Some(ValueSource::CommandLine);
@@ -121,6 +121,27 @@ pub fn main() -> ExitCode {
             report.print();
             report.exit.into()
         }
+    }
+}
+
+/// Parses a command line, in which the words of a search may stand anywhere among its flags.
+///
+/// A word may begin with a hyphen, so clap takes everything from the first word on for words. That word is therefore
+/// taken out and the rest is parsed again, until no word is left.
+fn parse(mut arguments: Vec<OsString>) -> Result<(Cli, ArgMatches), clap::Error> {
+    let mut definition = tree();
+    let mut words = Vec::new();
+    loop {
+        let matches = definition.try_get_matches_from_mut(arguments.clone())?;
+        let mut cli = Cli::from_arg_matches(&matches)?;
+        let Command::Search(search) = &mut cli.command else { return Ok((cli, matches)) };
+        if search.words.is_empty() {
+            search.words = words;
+            return Ok((cli, matches));
+        }
+
+        arguments.remove(arguments.len() - search.words.len());
+        words.push(search.words.remove(0));
     }
 }
 
@@ -183,5 +204,30 @@ async fn run(mut cli: Cli, has_endpoints: bool) -> Result<Exit, CommandError> {
         Command::Bench(command) => bench::run(&context, command).await,
         Command::Completions { shell } => shell::completions(&context, shell),
         Command::Man { dir } => shell::manual(&context, dir.as_deref()),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_words_of_a_search_may_stand_anywhere_among_its_flags() {
+        for (line, words, limit) in [
+            ("--limit 2 paper", "paper", 2),
+            ("paper --limit 2 -o json", "paper", 2),
+            ("paper --limit=2 -moon --sort -price sun", "paper -moon sun", 2),
+            ("-moon paper", "-moon paper", 20),
+            ("paper -- --limit 2", "paper --limit 2", 20),
+            ("--limit 2", "", 2),
+        ] {
+            let arguments = ["livedropctl", "search"].into_iter().chain(line.split(' '));
+            let (cli, matches) = parse(arguments.map(OsString::from).collect()).unwrap();
+            let Command::Search(search) = cli.command else { panic!("{line} is no search") };
+            let flags = matches.subcommand_matches("search").unwrap();
+
+            assert_eq!(search.words.join(" "), words, "{line}");
+            assert_eq!(flags.get_one::<u32>("limit").copied(), Some(limit), "{line}");
+        }
     }
 }

@@ -13,7 +13,7 @@ use super::product::{PageFlags, print_next_cursor};
 pub struct SearchArgs {
     /// The query: words, "a phrase", -without, tag:…, creator:… [default: all products]
     #[arg(allow_hyphen_values = true, trailing_var_arg = false)]
-    words: Vec<String>,
+    pub words: Vec<String>,
     /// Only products of this creator
     #[arg(long, value_name = "ID")]
     creator: Option<String>,
