@@ -6,6 +6,7 @@ use clap::{Args, Subcommand};
 use livedrop_proto::input::file::{Defaults, Entry, ListKind};
 use livedrop_proto::rest::List;
 use livedrop_proto::rest::follows::{Followed, IMPORT_MAX, ImportFollowers, ImportedFollowers};
+use livedrop_proto::rest::links::split_path;
 use livedrop_proto::rest::list::Page;
 use livedrop_proto::rest::messaging::{InvitationError, InvitePeople, PeopleInvited};
 use livedrop_proto::rest::studio::FollowerDay;
@@ -25,6 +26,7 @@ const PEOPLE_MAX: usize = 1_000;
 pub enum Command {
     /// Follow a creator
     Add {
+        /// An id, or a handle such as @mira
         #[arg(value_name = "CREATOR")]
         creator: String,
         /// Let the creator see and use your email address
@@ -33,6 +35,7 @@ pub enum Command {
     },
     /// Unfollow a creator
     Remove {
+        /// An id, or a handle such as @mira
         #[arg(value_name = "CREATOR")]
         creator: String,
         /// Keep following, and only undo --share-email
@@ -100,22 +103,26 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
     match command {
         Command::Add { creator, share_email: true } => {
             let what = format!("{creator} cannot be followed");
-            context.signed_in(&what, async |client| client.share_email(&creator).await).await?;
+            let id = creator_id(context, &what, &creator).await?;
+            context.signed_in(&what, async |client| client.share_email(&id).await).await?;
             print_note(&format!("you follow {creator}, who may see your email address"));
         }
         Command::Add { creator, share_email: false } => {
             let what = format!("{creator} cannot be followed");
-            context.signed_in(&what, async |client| client.follow(&creator).await).await?;
+            let id = creator_id(context, &what, &creator).await?;
+            context.signed_in(&what, async |client| client.follow(&id).await).await?;
             print_note(&format!("you follow {creator}"));
         }
         Command::Remove { creator, email_only: true } => {
             let what = format!("your email address cannot be hidden from {creator}");
-            context.signed_in(&what, async |client| client.stop_sharing_email(&creator).await).await?;
+            let id = creator_id(context, &what, &creator).await?;
+            context.signed_in(&what, async |client| client.stop_sharing_email(&id).await).await?;
             print_note(&format!("you do not share your email address with {creator}"));
         }
         Command::Remove { creator, email_only: false } => {
             let what = format!("{creator} cannot be unfollowed");
-            context.signed_in(&what, async |client| client.unfollow(&creator).await).await?;
+            let id = creator_id(context, &what, &creator).await?;
+            context.signed_in(&what, async |client| client.unfollow(&id).await).await?;
             print_note(&format!("you do not follow {creator}"));
         }
         Command::List(args) => list(context, args).await?,
@@ -146,6 +153,16 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
         }
     }
     Ok(Exit::Ok)
+}
+
+/// The id of the creator whom the user has named by a handle or by that id.
+async fn creator_id(context: &Context, what: &str, creator: &str) -> Result<String, CommandError> {
+    let Some((handle, _)) = split_path(creator) else { return Ok(creator.to_owned()) };
+    let found = context.as_user(what, async |client| client.find_creator_link(&handle).await).await?;
+    let Some(link) = found else {
+        return Err(CommandError::new(Exit::NotFound, what, "no creator has this handle", "check the spelling"));
+    };
+    Ok(link.creator_id)
 }
 
 async fn list(context: &Context, ListFollowsArgs { of, page }: ListFollowsArgs) -> Result<(), CommandError> {
