@@ -31,6 +31,20 @@ async fn products_are_public() {
 }
 
 #[tokio::test]
+async fn a_product_leads_to_its_stock() {
+    let node = Node::new();
+    let creator = node.account("ada", "creator").await;
+    let product = node.product(&creator).await;
+    let terms = json!({"product_id": product.text_at("id"), "stock": 7});
+    node.post("/v1/drops", terms).token(&creator).send().await.expect(201);
+    node.drop(&creator, json!({"stock": 3})).await;
+
+    let drops = node.get(&product.text_at("drops_path")).send().await.expect(200).json();
+    assert_eq!(items(&drops, "id").len(), 1);
+    assert_eq!(drops["items"][0]["items"][0]["available"], json!(7));
+}
+
+#[tokio::test]
 async fn unchanged_products_are_answered_with_304() {
     let node = Node::new();
     let creator = node.account("ada", "creator").await;

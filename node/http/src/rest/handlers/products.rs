@@ -419,5 +419,7 @@ pub(super) fn product_shape(product: &Product) -> models::Product {
         .no_shipping(delivery.no_shipping.is_some())
         .download(delivery.no_shipping == Some(Unshipped::Download))
         .maybe_postage(delivery.postage.map(format::money))
+        // A product is cached until it is edited, so it can have neither the counts nor the id of its current drop.
+        .drops_path(format!("/v1/drops?product_id={}", product.id))
         .build()
 }
