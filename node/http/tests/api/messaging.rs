@@ -378,6 +378,21 @@ async fn operators_see_mails_without_their_texts() {
 }
 
 #[tokio::test]
+async fn a_demo_shows_an_email_as_html_that_can_run_no_script() {
+    let (node, _outbox) = with_mail(caller_limits());
+    node.post("/v1/admin/mail/test", json!({"to": "ada@example.com"})).token(OPERATOR_TOKEN).send().await.expect(200);
+    let outbox = node.get("/v1/outbox").send().await.expect(200).json();
+    let path = format!("/v1/outbox/{}", items(&outbox, "id")[0]);
+
+    let shown = node.get(&path).send().await.expect(200);
+    assert!(shown.text.contains("<html"), "{}", shown.text);
+    assert_eq!(shown.header("content-type"), "text/html; charset=utf-8");
+    assert!(shown.header("content-security-policy").starts_with("default-src 'none';"));
+
+    Node::new().get(&path).send().await.expect_problem(404, "not_found");
+}
+
+#[tokio::test]
 async fn imported_addresses_can_be_known_to_be_right() {
     let (node, _outbox) = with_mail(caller_limits());
     for (name, query, is_verified) in

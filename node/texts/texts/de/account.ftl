@@ -277,6 +277,7 @@ account-outbox = E-Mails dieser Demo
 account-outbox-lead = Diese Demo verschickt keine E-Mails. Sie erscheinen stattdessen hier.
 account-outbox-to = An <bdi>{ $email }</bdi>, { $ago }
 account-outbox-link = Link öffnen
+account-outbox-html = Als HTML ansehen
 account-outbox-empty = Bestelle etwas oder registriere dich, dann kommt eine.
 
 ## /inbox

@@ -273,6 +273,7 @@ account-outbox = Demo emails
 account-outbox-lead = This demo doesn't send emails. They appear here instead.
 account-outbox-to = To <bdi>{ $email }</bdi>, { $ago }
 account-outbox-link = Open link
+account-outbox-html = View as HTML
 account-outbox-empty = Place an order or create an account to get one.
 
 ## /inbox

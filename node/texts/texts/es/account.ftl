@@ -273,6 +273,7 @@ account-outbox = Correos de esta demo
 account-outbox-lead = Esta demo no envía correos. Aparecen aquí.
 account-outbox-to = Para <bdi>{ $email }</bdi>, { $ago }
 account-outbox-link = Abrir el enlace
+account-outbox-html = Ver como HTML
 account-outbox-empty = Haz un pedido o crea una cuenta para recibir uno.
 
 ## /inbox

@@ -274,6 +274,7 @@ account-outbox = E-mails de cette démo
 account-outbox-lead = Cette démo n'envoie pas d'e-mails. Ils apparaissent ici.
 account-outbox-to = À <bdi>{ $email }</bdi>, { $ago }
 account-outbox-link = Ouvrir le lien
+account-outbox-html = Voir en HTML
 account-outbox-empty = Passez une commande ou créez un compte pour en recevoir un.
 
 ## /inbox

@@ -286,6 +286,14 @@ impl Mailer {
         }
     }
 
+    /// The HTML part of a mail of a demo; `None` if there is no such mail, or no outbox.
+    pub async fn outbox_html(&self, id: &str) -> io::Result<Option<String>> {
+        match &self.transport {
+            Transport::Outbox(outbox) => outbox.html(id).await,
+            Transport::Relay { .. } => Ok(None),
+        }
+    }
+
     async fn connect(&self, sender: Sender) -> Result<Connection, RelayError> {
         let relay = match (&self.transport, sender) {
             (Transport::Relay { orders, .. }, Sender::Orders) => orders,

@@ -60,6 +60,19 @@ impl Outbox {
         };
         run_blocking(read).await.map_err(io::Error::other)?
     }
+
+    /// The HTML part of a mail. The id comes from a request, so it is compared with the files and never becomes a path.
+    pub async fn html(&self, id: &str) -> io::Result<Option<String>> {
+        let folder = self.folder.clone();
+        let name = format!("{id}.json");
+        let read = move || -> io::Result<Option<String>> {
+            let files = newest_first(&folder)?;
+            let found = files.iter().find(|(_, file)| file.file_name().is_some_and(|own| own == name.as_str()));
+            // Another node may have deleted it.
+            Ok(found.and_then(|(_, file)| fs::read_to_string(file.with_extension("html")).ok()))
+        };
+        run_blocking(read).await.map_err(io::Error::other)?
+    }
 }
 
 fn newest_first(folder: &Path) -> io::Result<Vec<(SystemTime, PathBuf)>> {
@@ -87,6 +100,18 @@ mod tests {
     fn mail(id: usize, text: &str) -> OutboxMail {
         let (to, subject, sent_at) = ("ada@example.com".into(), "Hello".into(), "2027-06-15T16:00:00.000Z".into());
         OutboxMail { id: format!("msg_{id}"), to, subject, text: text.into(), link: None, sent_at }
+    }
+
+    #[tokio::test]
+    async fn the_html_of_a_mail_is_found_only_by_its_id() {
+        let dir = tempfile::tempdir().unwrap();
+        let outbox = Outbox::new(dir.path().join("outbox"));
+        let of_broadcast = OutboxMail { id: "drp_1.opening".into(), ..mail(1, "Hello") };
+        outbox.add(of_broadcast, "<p>Hello</p>".into()).await.unwrap();
+
+        assert_eq!(outbox.html("drp_1.opening").await.unwrap().as_deref(), Some("<p>Hello</p>"));
+        assert_eq!(outbox.html("drp_1").await.unwrap(), None);
+        assert_eq!(outbox.html("../outbox/drp_1.opening").await.unwrap(), None);
     }
 
     #[tokio::test]

@@ -1,5 +1,6 @@
 //! The inbox, and notifications by mail and push.
 
+use super::Raw;
 use crate::rest::list::Page;
 use crate::rest::{List, messaging, notifications};
 
@@ -153,5 +154,13 @@ operations! {
         tag: "operations",
         response: List<messaging::OutboxMail>,
         200: "At most the newest hundred.",
+    }
+
+    /// Read an email of a demo as HTML.
+    ReadOutboxHtml(id: "The `id` of an email in the outbox.") {
+        GET "/v1/outbox/{id}",
+        tag: "operations",
+        response: Raw as "text/html",
+        200: "The HTML part of the email.",
     }
 }

@@ -6,7 +6,7 @@
 use axum::extract::{Path, State};
 use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
-use http::{HeaderMap, StatusCode};
+use http::{HeaderMap, HeaderValue, StatusCode, header};
 use livedrop_domain::notifying::messaging::{
     self, AddDevice, ChangeNews, Channel, Channels, ENDPOINT_MAX, Kind, NewsChange, RemoveDevices, RequestMail,
     SetChannels,
@@ -18,6 +18,7 @@ use livedrop_proto::input::{normalize_char, trim_invisible};
 use livedrop_proto::rest;
 use livedrop_proto::rest::accounts::Session;
 use livedrop_proto::rest::messaging as api;
+use livedrop_proto::rest::operations::Raw;
 use livedrop_proto::rest::{Consistency, List};
 use livedrop_texts::text;
 
@@ -352,6 +353,19 @@ pub async fn outbox(State(state): State<AppState>) -> Result<ApiResponse<List<ap
     let items = mailer.ok_or_else(|| Problem::not_found("outbox"))?.outbox().await;
     let items = items.map_err(|error| FatalError::new("reading the outbox", error))?;
     Ok(ApiResponse::ok(&List { items, has_more: false, next_cursor: None }))
+}
+
+/// Read an email of a demo as HTML.
+pub async fn outbox_html(State(state): State<AppState>, Path(id): Path<String>) -> Result<ApiResponse<Raw>, Problem> {
+    // An email has inline styles, and links to the pictures and fonts of the node that wrote it. It needs nothing else.
+    const POLICY: &str = "default-src 'none'; style-src 'unsafe-inline'; img-src *; font-src *; form-action 'none'";
+
+    let mailer = state.mailer.as_ref().ok_or_else(|| Problem::not_found("email"))?;
+    let stored = mailer.outbox_html(&id).await.map_err(|error| FatalError::new("reading the outbox", error))?;
+    let html = stored.ok_or_else(|| Problem::not_found("email"))?;
+
+    let response = ApiResponse::from_bytes(StatusCode::OK, "text/html; charset=utf-8", html);
+    Ok(response.with(header::CONTENT_SECURITY_POLICY, HeaderValue::from_static(POLICY)))
 }
 
 /// Sends a mail to the account with this address, if there is one.

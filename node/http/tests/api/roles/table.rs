@@ -364,4 +364,6 @@ pub const TABLE: &[Row] = &[
     row("GET /v1/drops/{id}/shared_addresses", "401 403 200 404 403", "401 403 404 404 403"),
     row("POST /v1/drops/{id}/refunds", "401 403 200 404 403", "401 403 404 404 403"),
     row("GET /v1/outbox", "200 200 200 200 200", ""),
+    // No worker has put an email into the outbox.
+    row("GET /v1/outbox/{id}", "404 404 404 404 404", ""),
 ];

@@ -74,6 +74,7 @@ pub fn register(routes: &mut Registry) {
     routes.add::<op::StopMessage, _>(creator_messages::stop).scope(Right::Sell).rejects(&[&NOT_FOUND]);
     routes.add::<op::ReadMessageReach, _>(creator_messages::reach).scope(Right::Read).rejects(&[&INVALID_REQUEST]);
     routes.add::<op::ReadOutbox, _>(messaging::outbox).rejects_if(&NOT_FOUND, "this is not a demo.");
+    routes.add::<op::ReadOutboxHtml, _>(messaging::outbox_html).rejects(&[&NOT_FOUND]);
     routes.add::<op::CountInvitations, _>(invitations::counts).scope(Right::Read);
     routes.add::<op::ReadInvitationDelivery, _>(invitations::delivery).scope(Right::Read);
     routes
