@@ -27,6 +27,9 @@ use livedrop_workers::push::PushSender;
 use livedrop_workers::search;
 use livedrop_workers::webhooks::send;
 
+/// The file in the directory of a demo that stands in for a CDN.
+pub(crate) const PURGE_LOG: &str = "purges.log";
+
 pub(crate) fn store(config: &NodeConfig) -> livedrop_store::Options {
     livedrop_store::Options {
         log_cache_bytes: config.storage.log_cache_bytes,
@@ -323,6 +326,12 @@ pub(crate) fn outbox(config: &NodeConfig) -> Option<PathBuf> {
     parent.map(|parent| parent.join("outbox"))
 }
 
+/// The file in which the nodes of a demo note their purges, if the demo has made it.
+pub(crate) fn purge_log(config: &NodeConfig) -> Option<PathBuf> {
+    let file = config.node.data_dir.with_file_name(PURGE_LOG);
+    (is_demo(config) && file.is_file()).then_some(file)
+}
+
 pub(super) fn http_timeouts(config: &NodeConfig) -> rest::server::Timeouts {
     rest::server::Timeouts {
         head: Duration::from_millis(config.http.header_timeout_ms),
@@ -399,6 +408,19 @@ mod tests {
         assert_eq!((time_zone(&shop("UTC")), time_zone(&config(ONE_NODE))), (None, None));
         let errors = site(&shop("Europe/Berlim"), refuse_site).err().unwrap();
         assert_eq!(errors.0[0].path, "shop.time_zone");
+    }
+
+    #[test]
+    fn only_a_demo_that_has_made_the_file_notes_its_purges() {
+        let folder = tempfile::tempdir().unwrap();
+        let file = folder.path().join(PURGE_LOG);
+        let shop = ONE_NODE.replace("/demo", folder.path().to_str().unwrap());
+        let demo = format!("{shop}demo_sign_ins = true\n");
+        assert_eq!(purge_log(&config(&demo)), None);
+
+        fs::write(&file, "").unwrap();
+        assert_eq!(purge_log(&config(&demo)), Some(file));
+        assert_eq!(purge_log(&config(&shop)), None);
     }
 
     #[test]

@@ -169,7 +169,8 @@ fn start_event_streams(startup: &Startup<'_>, cluster: &Cluster) -> anyhow::Resu
 }
 
 fn start_cdn_purging(startup: &Startup<'_>, cluster: &Cluster) -> anyhow::Result<()> {
-    let providers = cdn::open(&startup.config.cdn)?;
+    let mut providers = cdn::open(&startup.config.cdn)?;
+    providers.extend(settings::purge_log(startup.config).map(cdn::Provider::Log));
     if !providers.is_empty() {
         let purger = cdn::Purger::new(cluster.backend.clone(), providers);
         cluster.spawn_worker(&startup.stop, purger.run(cluster.consensus.leadership(), startup.stop.clone()));

@@ -22,6 +22,7 @@ use tokio::sync::mpsc;
 use tokio::task::JoinSet;
 use tokio_util::sync::CancellationToken;
 
+use crate::app::settings::PURGE_LOG;
 use crate::supervise::{Event, supervise};
 use plan::Plan;
 pub use seed::{PICTURES, SIGN_INS};
@@ -70,6 +71,12 @@ async fn run_until_signal(options: Options) -> anyhow::Result<()> {
     if let Err(taken) = ports::check(&plan) {
         plan.remove_if_new();
         return Err(taken);
+    }
+
+    // Benchmarks use an empty demo, and must not measure purges that a shop without a CDN does not make.
+    if !options.empty {
+        let file = plan.directory.join(PURGE_LOG);
+        std::fs::write(&file, "").with_context(|| format!("cannot make {}", file.display()))?;
     }
 
     let mut shutdown_signals = ShutdownSignals::listen()?;

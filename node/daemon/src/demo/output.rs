@@ -76,6 +76,9 @@ pub(super) fn print_summary(plan: &Plan, pids: &Pids, shop: Option<&SeededShop>)
         if settings::outbox(&plan.nodes[0]).is_some() {
             print_line(format_args!("\nMails\n  {}/outbox", plan.nodes[0].own_member().http));
         }
+        if let Some(file) = settings::purge_log(&plan.nodes[0]) {
+            print_line(format_args!("\nPurges that a CDN would get\n  {}", relative_path(&file)));
+        }
         print_line(format_args!("\nGuides for sellers and buyers\n  {}/help", plan.nodes[0].own_member().http));
         print_line("\nDrops");
         for drop in &shop.drops {

@@ -18,6 +18,7 @@ mod cursor;
 mod generic;
 mod metrics;
 mod provider;
+mod purge_log;
 mod purge_tags;
 mod purger;
 

@@ -1,12 +1,13 @@
 //! CDN providers and their errors.
 
+use std::path::PathBuf;
 use std::time::Duration;
 
 use reqwest::{Client, Response};
 
 use super::cloudflare::Cloudflare;
 use super::generic::Generic;
-use super::{PurgeRequest, PurgeSet};
+use super::{PurgeRequest, PurgeSet, purge_log};
 use livedrop_outbound::http_client;
 use livedrop_outbound::http_response::{self, BodyError, error_chain, excerpt};
 
@@ -24,6 +25,8 @@ const USER_AGENT: &str = concat!("LiveDrops-Cdn/", env!("CARGO_PKG_VERSION"));
 pub enum Provider {
     Cloudflare(Cloudflare),
     Generic(Generic),
+    /// The file in which a demo shows its purges.
+    Log(PathBuf),
 }
 
 /// Why a request failed. Whether it took effect does not matter: purges are idempotent and retried.
@@ -41,6 +44,7 @@ impl Provider {
         match self {
             Provider::Cloudflare(_) => "Cloudflare".to_owned(),
             Provider::Generic(generic) => generic.name(),
+            Provider::Log(file) => file.display().to_string(),
         }
     }
 
@@ -49,7 +53,7 @@ impl Provider {
         let calls = changes.requests();
         match self {
             Provider::Cloudflare(_) if calls.len() > CLOUDFLARE_REQUESTS_MAX => vec![PurgeRequest::PurgeEverything],
-            Provider::Cloudflare(_) | Provider::Generic(_) => calls,
+            Provider::Cloudflare(_) | Provider::Generic(_) | Provider::Log(_) => calls,
         }
     }
 
@@ -58,6 +62,7 @@ impl Provider {
         match self {
             Provider::Cloudflare(cloudflare) => cloudflare.send(call).await,
             Provider::Generic(generic) => generic.send(call).await,
+            Provider::Log(file) => purge_log::append(file, call).await,
         }
     }
 }
