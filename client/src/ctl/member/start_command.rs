@@ -1,6 +1,6 @@
 //! The command that starts a new node.
 
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use clap::Args;
 use livedrop_proto::operate as pb;
@@ -58,14 +58,22 @@ pub fn start_instructions(
 ) -> StartInstructions {
     let pb::Invitation { node_id, token, expires_ms, peers, cluster_id } = invitation;
     let folder = certificates.map(|folder| folder.display().to_string());
-    // Nodes of other clusters on the same machine can have the same id. Older nodes do not name their cluster.
-    let data = Path::new("livedrop-data").join(cluster_id).join(node_id.to_string());
+
+    // Without the demo's settings a node raises an alarm, and outside its directory it does not share its outbox.
+    let demo_config = certificates.and_then(config_of_demo);
+    let config = new_node.config.or(demo_config.as_deref().and_then(Path::to_str));
+    let data = match &demo_config {
+        Some(file) => file.with_file_name(format!("node-{node_id}")),
+        // Nodes of other clusters on the same machine can have the same id. Older nodes do not name their cluster.
+        None => Path::new("livedrop-data").join(cluster_id).join(node_id.to_string()),
+    };
+
     let mut command = format!("livedropd --join {token} --peers {} --data-dir {}", peers.join(","), data.display());
     let mut add = |words: String| {
         command.push(' ');
         command.push_str(&words);
     };
-    if let Some(file) = new_node.config {
+    if let Some(file) = config {
         add(format!("--config {}", shell_word(file)));
     }
     if let Some(folder) = &folder {
@@ -104,8 +112,14 @@ pub fn start_instructions(
         expires_at_ms: expires_ms.to_string(),
         certificate_command,
         command,
-        advice: new_node.config.is_none().then_some(CONFIG_ADVICE),
+        advice: config.is_none().then_some(CONFIG_ADVICE),
     }
+}
+
+/// The configuration of the `livedropd demo` that has its certificates in this folder, if there is one.
+fn config_of_demo(certificates: &Path) -> Option<PathBuf> {
+    let file = certificates.with_file_name("demo.toml");
+    file.is_file().then_some(file)
 }
 
 /// Quotes a word if a shell would split or expand it.
@@ -182,6 +196,20 @@ mod tests {
                 start.command
             );
         }
+    }
+
+    #[test]
+    fn a_new_node_of_a_demo_gets_its_settings_and_a_folder_beside_the_others() {
+        let demo = tempfile::tempdir().unwrap();
+        let config = demo.path().join("demo.toml");
+        std::fs::write(&config, "").unwrap();
+
+        let certificates = demo.path().join("certificates");
+        let start = start_instructions(Some(certificates.as_path()), &invitation("demo-1"), NewNode::default());
+        let data = demo.path().join("node-4");
+        let flags = format!(" --data-dir {} --config {} ", data.display(), shell_word(config.to_str().unwrap()));
+        assert!(start.command.contains(&flags), "{}", start.command);
+        assert_eq!(start.advice, None);
     }
 
     #[test]

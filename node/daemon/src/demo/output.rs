@@ -8,6 +8,7 @@ use std::path::{Path, PathBuf};
 use std::process::ExitStatus;
 use std::time::Duration;
 
+use livedrop_config::NodeConfig;
 use livedrop_http::rest::OPERATOR_TOKEN_FILE;
 
 use crate::app::settings;
@@ -126,7 +127,7 @@ pub(super) fn print_ready(plan: &Plan, after: Duration) {
     print_line(format_args!("ready after {:.1} s: {}; Ctrl-C stops it", after.as_secs_f64(), addresses.join(" ")));
 }
 
-/// Commands to copy: show the cluster, buy, list members as an operator, kill the leader.
+/// Commands to copy: show the cluster, buy, list members and add one as an operator, kill the leader.
 fn commands(plan: &Plan, shop: Option<&SeededShop>) -> Vec<String> {
     let tool = ctl_path();
     let addresses: Vec<&str> = plan.nodes.iter().map(|node| node.own_member().http.as_str()).collect();
@@ -148,10 +149,19 @@ fn commands(plan: &Plan, shop: Option<&SeededShop>) -> Vec<String> {
     let (authority, certificate) = certificates::operator_paths(&plan.directory);
     if certificate.exists() {
         let (authority, certificate) = (relative_path(&authority), relative_path(&certificate));
-        commands.push(format!("{tool}{endpoints} --authority {authority} --certificate {certificate} member list"));
+        let member = format!("{tool}{endpoints} --authority {authority} --certificate {certificate} member");
+        commands.push(format!("{member} list"));
+        commands.extend(plan.nodes.last().map(|last| add_node_command(&member, last)));
     }
     commands.push(kill_leader_command(addresses[0], plan.pid_file(0).parent().unwrap_or(Path::new("."))));
     commands
+}
+
+/// Invites a node on the ports after those of the last one. It prints how to start that node.
+fn add_node_command(member: &str, last: &NodeConfig) -> String {
+    let peer_port = u32::from(last.peer.listen.port()) + 1;
+    let http_port = u32::from(last.http.listen.port()) + 1;
+    format!("{member} add 127.0.0.1:{peer_port} --http http://127.0.0.1:{http_port}")
 }
 
 /// Determines the leader when it runs, so that it can be repeated.
