@@ -48,14 +48,14 @@ pub(super) async fn wait_for(address: &str, timeout_after: Duration) -> anyhow::
 }
 
 #[cfg(test)]
-mod tests {
+pub(super) mod tests {
     use tokio::io::{AsyncReadExt, AsyncWriteExt};
     use tokio::net::TcpListener;
 
     use super::*;
 
     /// Responds to each request with the next status, and repeats the last one.
-    async fn node_that_answers(statuses: &'static [&'static str]) -> String {
+    pub(in crate::demo) async fn node_that_answers(statuses: &'static [&'static str]) -> String {
         let listener = TcpListener::bind("127.0.0.1:0").await.expect("a port is free");
         let address = format!("http://{}", listener.local_addr().expect("the socket is bound"));
         tokio::spawn(async move {

@@ -455,3 +455,17 @@ fn unreadable_problem(status: StatusCode, body: &[u8]) -> Problem {
         ticket: None,
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::demo::ready::tests::node_that_answers;
+
+    #[tokio::test]
+    async fn a_request_for_the_sample_data_is_repeated_after_a_503() {
+        let node = node_that_answers(&["503 Service Unavailable", "200 OK"]).await;
+        let api = Api::new(&node).expect("the client is valid");
+        let call = api.call(op::ReadCluster::new());
+        api.send_until_decided("read the cluster", call.request).await.expect("the second try succeeds");
+    }
+}
