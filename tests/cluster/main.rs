@@ -30,6 +30,7 @@ mod studio;
 mod takedown;
 mod telemetry;
 mod tls_sessions;
+mod tour;
 mod trace;
 mod visitors;
 
