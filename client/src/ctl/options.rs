@@ -106,8 +106,9 @@ pub enum Command {
     /// Check the shop's setup on every node, and say what to fix (operators)
     ///
     /// Each node checks the payment gateway, Stripe's webhook, the mail relay, the public URL, the proxy, certificates,
-    /// its clock and disk, the legal pages and the last backup. Nothing is changed. The exit code is 1 if there is an
-    /// error, and 6 if there are only warnings or checks that could not run.
+    /// its clock and disk, the legal pages and the last backup. Its only change is to register the domain for wallets
+    /// at Stripe. The exit code is 1 if there is an error, and 6 if there are only warnings or checks that could not
+    /// run.
     Doctor {
         /// Instead, end the warning about the last restore or recovery
         #[arg(long)]

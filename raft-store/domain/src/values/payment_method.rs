@@ -1,7 +1,7 @@
 //! The ways to pay: those of Stripe's methods that confirm while the buyer waits. Since state version 7.
 //!
-//! The state machine reads this table, so a change of a released row needs a new state version. `docs/developers/testing.md` lists
-//! the source of each figure.
+//! The state machine reads this table, so a change of a released row needs a new state version.
+//! `docs/reference/tests.md` lists the source of each figure.
 
 use std::ops::RangeInclusive;
 
