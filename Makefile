@@ -7,7 +7,7 @@
 SHELL := /bin/bash
 .SHELLFLAGS := -eu -o pipefail -c
 .DEFAULT_GOAL := help
-.PHONY: help set-up build profile dist dist-test harness bin demo demo-build screenshots package release container-test archive-test go-live-test recipes-test check format clippy simulation-clippy other-workspaces lint test test-all countries proto scenarios jepsen simulation simulation-build simulation-test decoders random-test ledger injected-bugs bench bench-peers instructions
+.PHONY: help linux set-up build profile dist dist-test harness bin demo demo-build screenshots package release container-test archive-test go-live-test recipes-test check format clippy simulation-clippy other-workspaces lint test test-all countries proto scenarios jepsen simulation simulation-build simulation-test decoders random-test ledger injected-bugs bench bench-peers instructions
 
 # Absolute, so that the other workspaces (bench, simulation) share what is compiled.
 export CARGO_TARGET_DIR ?= $(CURDIR)/target
@@ -54,7 +54,10 @@ harness: set-up
 bin: ## prints the folder of the binaries, for PATH
 	@readlink $(last) || echo $(bin)
 
-demo-build: set-up
+linux:
+	@[ "$$(uname -s)" = Linux ] || { echo "Live Drops runs on Linux. On this system, start the demo with: docker compose up" >&2; exit 3; }
+
+demo-build: linux set-up
 	@cargo build $(binaries)
 	@$(call remember,$(dev))
 	@$(share-dependencies)

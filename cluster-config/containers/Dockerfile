@@ -1,9 +1,36 @@
-# One image for nodes and operators. `make release` builds it from the binaries of the release: the context is a folder
-# with livedropd, livedropctl and livedrop-backup.
-
-# A Debian system whose C library is no older than that of the machine that built the binaries.
+# One image for nodes and operators, and the target `demo`. The context is the repository, and the programs are compiled:
+#
+#   docker build --file cluster-config/containers/Dockerfile --tag livedrop:0.7.0 .
+#
+# With PROGRAMS=given, as in `make release`, the context is a folder with livedropd, livedropctl and livedrop-backup.
+ARG PROGRAMS=compiled
+# A Debian system with Rust, and one whose C library is no older than that of the system that built the programs.
+ARG BUILDER=docker.io/library/rust:1.95-bookworm
 ARG BASE=docker.io/library/debian:bookworm-slim
-FROM ${BASE}
+
+FROM ${BUILDER} AS build
+WORKDIR /source
+COPY scripts/set-up scripts/
+RUN scripts/set-up build
+COPY . .
+# One of Cargo's profiles. `dev` compiles in half the time, and is fast enough for the demo.
+ARG PROFILE=release
+RUN cargo build --locked --profile "$PROFILE" --package livedrop-node --package livedrop-client --bins \
+    && install -D --strip --target-directory /programs target/*/livedropd target/*/livedropctl \
+    && install cluster-config/backup/livedrop-backup /programs/ \
+    && rm -rf target
+
+FROM scratch AS compiled
+COPY --from=build /programs/ /
+
+FROM scratch AS given
+COPY livedropd livedropctl livedrop-backup /
+
+# The argument names a stage, which has no tag.
+# hadolint ignore=DL3006
+FROM ${PROGRAMS} AS programs
+
+FROM ${BASE} AS system
 # CA certificates, for requests to payment gateways and webhooks; curl, for the health check; restic, for backups.
 # Always the newest versions.
 # hadolint ignore=DL3008
@@ -13,9 +40,20 @@ RUN apt-get update \
     && groupadd --gid 10001 livedrop \
     && useradd --uid 10001 --gid 10001 --home-dir /var/lib/livedrop --shell /usr/sbin/nologin livedrop \
     && install --directory --owner=livedrop --group=livedrop --mode=0700 /var/lib/livedrop /certificates
-COPY livedropd livedropctl livedrop-backup /usr/local/bin/
+COPY --from=programs /livedropd /livedropctl /livedrop-backup /usr/local/bin/
 # Fails here, and not at the first start, if the base lacks a library.
 RUN livedropd --version && livedropctl --version
+
+FROM system AS demo
+# socat, for the script below; jq, for the tour.
+# hadolint ignore=DL3008
+RUN apt-get update && apt-get install --yes --no-install-recommends jq socat && rm -rf /var/lib/apt/lists/*
+COPY cluster-config/containers/run-demo /usr/local/bin/
+USER 10001:10001
+WORKDIR /var/lib/livedrop
+ENTRYPOINT ["run-demo"]
+
+FROM system AS node
 # Numeric, because Kubernetes cannot verify from a name that it is not root.
 USER 10001:10001
 ENV PATH=/usr/local/bin:/usr/bin:/bin \

@@ -111,6 +111,7 @@ const TOP_LEVEL_ENTRIES: [&str; 23] = [
     "SECURITY.md",
     "LICENSE",
     "Makefile",
+    "compose.yaml",
     "clippy.toml",
     "rustfmt.toml",
     "deny.toml",
