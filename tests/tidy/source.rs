@@ -91,7 +91,7 @@ fn collect(folder: &Path, ends: &[&str], files: &mut Vec<Source>) {
     }
 }
 
-const TOP_LEVEL_ENTRIES: [&str; 23] = [
+const TOP_LEVEL_ENTRIES: [&str; 24] = [
     "node",
     "raft-store",
     "client",
