@@ -5,7 +5,7 @@ use crate::selling::orders::{LineUnits, Order, Status};
 use crate::{FatalError, View};
 
 /// The units that the buyer of a confirmed order picks up or has picked up. Those that were given up or withdrawn from
-/// are left out, and so are all of a no-show.
+/// are left out, and so are downloads and all units of a no-show.
 pub fn pickup_units(order: &Order, payment: Option<&Payment>) -> Vec<LineUnits> {
     if order.status != Status::Confirmed || order.slot().is_none() || order.no_show_at().is_some() {
         return Vec::new();
@@ -18,7 +18,7 @@ pub fn pickup_units(order: &Order, payment: Option<&Payment>) -> Vec<LineUnits> 
         // The notice is for the whole order.
         None => return Vec::new(),
     };
-    let kept = order.lines().map(|line| {
+    let kept = order.lines().filter(|line| line.needs_shipping).map(|line| {
         let withdrawn = withdrawn.iter().find(|named| named.sku == line.sku).map_or(0, |named| named.units);
         let left_out = if is_collected { line.units_to_deliver() } else { withdrawn };
         LineUnits { sku: line.sku.to_owned(), units: line.units_left().saturating_sub(left_out) }

@@ -32,6 +32,22 @@ fn item_without_shipping_is_on_the_pickup_list() {
 }
 
 #[test]
+fn download_is_not_on_the_pickup_list_of_its_order() {
+    let mut schedule = Schedule { ends_at: None, ..carts::cart(9) };
+    schedule.options.pickup = at("Market", &[SECOND]).pickup;
+    schedule.options.item_terms.as_mut().expect("the cart has item terms")[2].no_shipping =
+        Some(crate::Unshipped::Download);
+    let mut machine = carts::shop(schedule);
+
+    fill(&mut machine, 1, 1, &["a", "c"]);
+    choose(&mut machine, 1, SECOND).expect("it is offered");
+    let paid = charge(&mut machine, 1, 1);
+
+    let listed: Vec<String> = sales::pickup_units(&paid, None).into_iter().map(|line| line.sku).collect();
+    assert_eq!(listed, ["a"]);
+}
+
+#[test]
 fn delivery_follows_the_lines_until_a_slot_is_chosen() {
     let mut machine = farm(true);
     let id = fill(&mut machine, 1, 1, &["a"]).id;
