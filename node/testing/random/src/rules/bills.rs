@@ -128,6 +128,7 @@ fn rates_are_applied(moment: &Moment, findings: &mut Vec<Finding>) {
 
     let (Some(before), Some(after)) = (moment.before.sale(&order.id), moment.after.sale(&order.id)) else { return };
     let is_as_bought = before.refundable == before.amount
+        && earlier.units_left() == earlier.units()
         && before.corrections_left == 10
         && moment.after.orders().filter(|other| other.buyer == order.buyer).count() == 1
         && order.bill.as_ref().is_some_and(|bill| bill.tax_added == drop.adds_tax());

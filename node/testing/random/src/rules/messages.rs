@@ -53,6 +53,8 @@ fn readers(moment: &Moment, view: &View, message: &SentMessage) -> BTreeSet<Pers
                     pickups::slot_of(order).is_some_and(|slot| slot.starts_at == *at && slot.id == message.slot_id);
                 order.status == OrderStatus::Confirmed && (is_there || message.booked.contains(&order.id))
             }
+            // A charge that came after its order had ended was never a sale.
+            None if order.paid_late == Some(true) => false,
             None => order.status == OrderStatus::Confirmed || order.was_paid() && drop.status == DropStatus::Cancelled,
         };
         if !moment.after.drops[&drop.label].taken_down {

@@ -73,14 +73,10 @@ fn is_sellers_choice(moment: &Moment, earlier: Option<&Parcel>, parcel: &Parcel)
         Step::AfterSale {
             action: AfterSale::MoveParcel { refund, .. } | AfterSale::CorrectRates { refund }, ..
         } => {
-            if pays_too_much {
-                return !refund;
-            }
-
-            // Postage that she saves pays for added tax that has risen. She is quoted what is left of both.
-            let orders = || parcel.order_ids.iter().filter_map(|id| moment.after.order(id));
-            let bears_tax = orders().any(|order| order.moved_cents()[0] > 0);
-            parcel.one_cart > earlier.one_cart || bears_tax
+            // Postage that the buyer would save pays for added tax that has risen by more. The quote has what is left.
+            let mut orders = parcel.order_ids.iter().filter_map(|id| moment.after.order(id));
+            let bears_tax = orders.any(|order| order.moved_cents()[0] > 0);
+            if pays_too_much { !refund || bears_tax } else { parcel.one_cart > earlier.one_cart }
         }
         // A swap moves no money, whatever she has chosen to send.
         Step::AfterSale { action: AfterSale::Swap { .. }, .. } => parcel.paid.abs_diff(earlier.paid) <= parcel.rounding,
