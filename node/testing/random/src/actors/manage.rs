@@ -223,11 +223,12 @@ impl Actor<'_> {
         let mut items = Vec::new();
         for item in &drop.items {
             let price = if item.sku == sku { cents } else { drop.price_of(&item.sku) };
+            let spelling = drop.details(&item.sku).and_then(|details| details.variant.clone());
             items.push(json!({
                 "sku": item.sku,
                 "stock": (!drop.is_timed_edition()).then_some(item.stock),
                 "product_id": drop.product_of(&item.sku),
-                "variant": self.view.good(drop.label, &item.sku).variant,
+                "variant": spelling.or(self.view.good(drop.label, &item.sku).variant),
                 "price": euros(price),
                 "product_limit": drop.details(&item.sku).and_then(|details| details.product_limit),
             }));

@@ -54,7 +54,7 @@ fn readers(moment: &Moment, view: &View, message: &SentMessage) -> BTreeSet<Pers
                 order.status == OrderStatus::Confirmed && (is_there || message.booked.contains(&order.id))
             }
             // A charge that came after its order had ended was never a sale.
-            None if order.paid_late == Some(true) => false,
+            None if view.sale(&order.id).is_none() => false,
             None => order.status == OrderStatus::Confirmed || order.was_paid() && drop.status == DropStatus::Cancelled,
         };
         if !moment.after.drops[&drop.label].taken_down {

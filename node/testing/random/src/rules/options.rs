@@ -33,13 +33,13 @@ fn message_is_for_its_buyers(moment: &Moment, findings: &mut Vec<Finding>) {
                 continue;
             }
 
-            let has_product = order
-                .lines
-                .iter()
-                .any(|line| line.units_left() > 0 && drop.product_of(&line.sku) == product_id.as_str());
-            let may_show =
-                has_product && order.status == OrderStatus::Confirmed && drop.status != DropStatus::Cancelled;
-            let must_show = may_show && moment.memory.taken_down.is_empty();
+            let has = |product_id: &String| {
+                order.lines.iter().any(|line| line.units_left() > 0 && drop.product_of(&line.sku) == *product_id)
+            };
+            let is_paid = order.status == OrderStatus::Confirmed && drop.status != DropStatus::Cancelled;
+            // A product also brings the message that another drop has given it.
+            let may_show = is_paid && moment.memory.message_products.values().any(has);
+            let must_show = is_paid && has(product_id) && moment.memory.taken_down.is_empty();
             let own: Order = moment.site.get(order.buyer, &format!("/v1/orders/{}", order.id));
             let is_right = if own.message_after_payment.is_some() { may_show } else { !must_show };
             if !is_right {
