@@ -128,6 +128,19 @@ async fn a_bulk_refund_keeps_shipping_only_for_orders_that_it_leaves_out() {
 }
 
 #[tokio::test]
+async fn a_bulk_refund_of_an_item_returns_what_it_added_to_the_shipping() {
+    let euros = |euros: u64| json!({"amount": euros * 100, "currency": "EUR"});
+    let ships_to = [json!({"country": "DE", "postage": euros(9), "additional_postage": euros(2)})];
+    let items = json!([{"sku": "mug", "stock": 9, "price": euros(60)}, {"sku": "cup", "stock": 9, "price": euros(10)}]);
+    let shop = Shop::new().await.with_drop(json!({"cart": true, "items": items, "ships_to": ships_to})).await;
+    let ids = [shop.sell_cart(1).await, shop.sell_cart(2).await];
+
+    let request = json!({"order_ids": ids, "sku": "cup", "max_amount": euros(3 * (10 + 2))});
+    let refunds = shop.node.post("/v1/me/refunds", request).token(&shop.creator).send().await.expect(202);
+    assert_eq!(refunds.json()["amount"], euros(3 * (10 + 2)));
+}
+
+#[tokio::test]
 async fn a_bulk_refund_that_empties_a_parcel_returns_all_its_shipping() {
     let euros = |euros: u64| json!({"amount": euros * 100, "currency": "EUR"});
     let ships_to = [json!({"country": "DE", "postage": euros(9), "additional_postage": euros(2)})];

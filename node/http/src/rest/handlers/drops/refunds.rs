@@ -180,8 +180,11 @@ fn plan_refund(order: &Order, refundable: Option<Refundable>, item: &ItemFilter)
         return Err(explain(payments::Rejection::Disputed));
     }
 
+    let mut items = RefundItems::default();
     let mut lines = Vec::new();
     if item.is_set() {
+        // The buyer has not chosen to do without the item, and must not pay postage for it.
+        items.shipping_share = Some(true);
         lines = item.units_left(order);
         // A refund without lines would be one of the whole order.
         if lines.is_empty() {
@@ -192,7 +195,7 @@ fn plan_refund(order: &Order, refundable: Option<Refundable>, item: &ItemFilter)
     } else if order.collected_at().is_some() {
         return Err(text("pickup-no-restock"));
     }
-    refundable.quote(RefundItems::default(), &lines).map_err(explain)
+    refundable.quote(items, &lines).map_err(explain)
 }
 
 /// Proposes all refunds together, so that they share log entries, and marks those that are rejected. Returns the last log
