@@ -20,7 +20,9 @@ test("a card follows its drop and leads to a readable link", async ({ page, nora
 test("search filters are behind one button on a phone", async ({ page, nora }) => {
   await createDrop(nora, { stock: 1, starts_at: fromNow(3_600_000) });
   await page.setViewportSize({ width: 390, height: 700 });
-  await page.goto("/search");
+  // The search index may be a moment behind.
+  const upcoming = page.locator('main a[href*="status=upcoming"]');
+  await expect.poll(() => page.goto("/search").then(() => upcoming.count())).toBeGreaterThan(0);
   const filter = page.getByRole("link", { name: /^Coming soon/ });
   await expect(page.locator(".card img").first()).toBeInViewport({ ratio: 1 });
   await expect(filter).toBeHidden();
