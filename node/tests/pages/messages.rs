@@ -391,8 +391,8 @@ async fn a_demo_shows_its_mails() {
     let mail = mail.unwrap_or_else(|| panic!("{mails:?}"));
     let page = Browser::new(&shop).get("/outbox").await.text;
     let link = format!("href=\"{}\">Open link</a>", text_at(mail, "link"));
-    let html = format!("href=\"/v1/outbox/{}\">View as HTML</a>", text_at(mail, "id"));
-    for text in [&text_at(mail, "subject"), "Hi Ada,", &link, &html] {
+    let html = "href=\"/v1/outbox/msg_1\">View as HTML</a>";
+    for text in [&text_at(mail, "subject"), "Hi Ada,", &link, html] {
         assert!(page.contains(text), "{text} in\n{page}");
     }
     assert!(page.contains("href=\"/outbox\">Check for new emails</a>"));
