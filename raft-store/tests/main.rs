@@ -3,6 +3,7 @@
 #![allow(clippy::unwrap_used, reason = "a panic fails the test")]
 
 mod ahead;
+mod catching_up;
 mod common;
 mod crash;
 mod damage;

@@ -52,10 +52,11 @@ use crate::types::{
 };
 use crate::{Options, StoreError, run_blocking};
 
-/// Entries and payload bytes after which a long batch is written. That much is applied within some 50 ms, for which
-/// heartbeats may have to wait.
-const BATCH_ENTRIES: usize = 512;
-const BATCH_BYTES: usize = 1024 * 1024;
+/// Entries and payload bytes after which a backlog is written: some hundred purchases, or a few milliseconds on an idle
+/// machine. A batch must be short on a busy one too. It holds the rows for reading, so once a flush waits to write, every
+/// request waits behind it until the batch ends.
+const BATCH_ENTRIES: usize = 64;
+const BATCH_BYTES: usize = 32 * 1024;
 
 /// The state machine for openraft. There is one; everybody else uses [`crate::Reader`].
 pub struct StateMachine {
