@@ -20,7 +20,6 @@ use crate::rules::{self, Expectation, Finding, Moment};
 use crate::site::{Site, seconds_of};
 use crate::steps::Step;
 use crate::view::View;
-use crate::{REGRESSION_SEEDS, SEEDS_WITHOUT_LEAD_INS, SEEDS_WITHOUT_TAPS};
 
 pub const SHOP_RESPONDS: Expectation = Expectation("The shop responds to every request, and does not panic");
 
@@ -58,9 +57,7 @@ impl Fault {
 
 /// Plays the random story of a seed.
 pub fn play_seed(seed: u64) -> Run {
-    let has_lead_ins = !REGRESSION_SEEDS[..SEEDS_WITHOUT_LEAD_INS].contains(&seed);
-    let has_taps = !REGRESSION_SEEDS[..SEEDS_WITHOUT_TAPS].contains(&seed);
-    let mut generator = Generator::new(seed, has_lead_ins, has_taps);
+    let mut generator = Generator::new(seed);
     let mut remaining = 0..STORY_STEPS;
     let mut last_steps = None;
     play(seed, move |view, memory| {

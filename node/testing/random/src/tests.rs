@@ -36,16 +36,7 @@ use run::{play_seed, play_steps};
 use search::Search;
 
 /// The seeds of every test run. New ones belong to `make random-test`, so that this test cannot fail by chance.
-const SEEDS: Range<u64> = 1..4;
-/// Seeds whose stories have shown a fault in the shop or in a rule. New ones go at the end.
-const REGRESSION_SEEDS: [u64; 25] = [
-    82, 220, 286, 552, 1_028, 1_132, 20_184, 710_910, 711_030, 712_885, 712_925, 714_323, 714_334, 720_118, 730_249,
-    760_044, 800_714, 902_004, 950_460, 950_648, 951_387, 990_070, 770_286, 27_030_218, 27_030_749,
-];
-/// So many of them have shown their fault in a story without lead-ins, and keep that story.
-const SEEDS_WITHOUT_LEAD_INS: usize = 22;
-/// The same for stories in which everybody signs in first.
-const SEEDS_WITHOUT_TAPS: usize = 25;
+const SEEDS: Range<u64> = 1..13;
 
 fn setting(name: &str) -> Option<String> {
     env::var(name).ok().filter(|value| !value.is_empty())
@@ -66,7 +57,7 @@ fn random_stories_meet_all_expectations() {
                 .for_each(|seed| _ = search.try_seed(seed));
         }
         (Some(seed), None) => println!("{}", search::numbered(&search.try_seed(seed).sentences)),
-        (None, None) => SEEDS.chain(REGRESSION_SEEDS).for_each(|seed| _ = search.try_seed(seed)),
+        (None, None) => SEEDS.for_each(|seed| _ = search.try_seed(seed)),
     }
     search.finish();
 }

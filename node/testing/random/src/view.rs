@@ -429,9 +429,11 @@ impl OrderView {
         [self.shipping.as_ref().and_then(|shipping| shipping.country.as_deref()), self.shipping_region.as_deref()]
     }
 
-    /// The postage on its bill, without added tax.
+    /// The postage on its bill, without added tax. After a move it can be less than the postage that was charged.
     pub fn postage(&self) -> u64 {
-        self.shipping.as_ref().map_or(0, |shipping| shipping.postage.amount)
+        let billed = self.bill.as_ref().and_then(|bill| bill.shipping.as_ref());
+        let charged = self.shipping.as_ref().map(|shipping| &shipping.postage);
+        billed.or(charged).map_or(0, |postage| postage.amount)
     }
 
     pub fn postage_with_tax(&self) -> u64 {

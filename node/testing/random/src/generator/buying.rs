@@ -46,7 +46,7 @@ fn order(scene: &mut Scene) -> Option<Step> {
     let drop = scene.drop(DropView::is_selling)?;
     let sku = item(scene, drop, true)?;
     let units = if drop.free_units(sku) > 1 { scene.rng().one_of(&UNITS) } else { 1 };
-    if scene.generator.has_taps && scene.rng().chance(20) {
+    if scene.rng().chance(20) {
         return visit(scene, drop, Visit::Tap { sku, units });
     }
     visit(scene, drop, Visit::Order { sku, units })

@@ -41,9 +41,6 @@ pub struct Generator {
     buyers: Vec<Person>,
     last_buyer: Person,
     labels: RangeFrom<char>,
-    has_lead_ins: bool,
-    /// Whether buyers also reserve before they sign in.
-    has_taps: bool,
     /// The step whose lead-in was the last step.
     postponed: Option<Step>,
 }
@@ -56,7 +53,7 @@ struct Scene<'a> {
 }
 
 impl Generator {
-    pub fn new(seed: u64, has_lead_ins: bool, has_taps: bool) -> Self {
+    pub fn new(seed: u64) -> Self {
         // The shop's ids come from the same seed, and are to be independent of the story.
         let mut rng = Rng::new(!seed);
         let mut moves = Vec::new();
@@ -69,7 +66,7 @@ impl Generator {
         let first = rng.one_of(&[0, 0, 0, 2, 4, 6]);
         let count = rng.one_of(&[1, 2, 3, 4, 4, 5, 8]);
         let buyers: Vec<Person> = BUYERS.into_iter().cycle().skip(first).take(count).collect();
-        Generator { rng, moves, last_buyer: buyers[0], buyers, labels: 'A'.., has_lead_ins, has_taps, postponed: None }
+        Generator { rng, moves, last_buyer: buyers[0], buyers, labels: 'A'.., postponed: None }
     }
 
     pub fn next_step(&mut self, view: &View, memory: &Memory) -> Step {
@@ -78,8 +75,7 @@ impl Generator {
         }
 
         let step = self.make_move(view, memory);
-        if self.has_lead_ins
-            && let Some(first) = lead_ins::lead_in(&mut self.rng, view, &step)
+        if let Some(first) = lead_ins::lead_in(&mut self.rng, view, &step)
             && self.rng.chance(40)
         {
             self.postponed = Some(step);

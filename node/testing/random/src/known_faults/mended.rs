@@ -1,9 +1,10 @@
 //! Short stories of faults that the shop has had. None of them may give a finding.
 
 use super::stories::{
-    A, B, OPENING, PAY, ann_checks_out, ann_in, ann_orders_in, ann_pays, ann_sets, look, manage, mugs, order, pieces,
-    publish, visit,
+    A, B, OPENING, PAY, ann_checks_out, ann_in, ann_orders_in, ann_pays, ann_sets, enter, look, manage, mugs, order,
+    pieces, publish, refund, room, visit, wait_for,
 };
+use super::{checkouts, waiting};
 use crate::people::Person::{self, *};
 use crate::plan::{Plan, PlannedItem, Turn};
 use crate::steps::{
@@ -70,7 +71,47 @@ pub const MENDED_FAULTS: &[fn() -> Vec<Step>] = &[
     cart_is_added_during_a_checkout,
     message_is_for_one_product,
     reduced_item_is_refunded,
+    move_saves_postage_and_adds_tax,
+    limit_of_a_copy_follows_its_stock,
+    checkouts::cart_is_behind_five_newer_orders,
+    checkouts::pickup_is_chosen_after_its_last_time,
+    checkouts::pickup_time_is_replaced_during_a_checkout,
+    checkouts::item_is_chosen_while_all_pickup_times_are_full,
+    checkouts::parcel_is_refunded_while_a_joining_order_is_being_paid,
+    checkouts::parcel_of_early_access_leaves_during_a_checkout,
+    checkouts::other_order_is_paid_during_a_checkout,
+    checkouts::postage_is_corrected_during_a_checkout,
+    waiting::disabled_buyer_keeps_her_place,
+    waiting::disabled_buyer_is_passed_over,
+    waiting::early_access_ends_while_a_buyer_is_disabled,
+    waiting::early_access_is_joined_in_its_last_second,
+    waiting::entrant_beyond_her_limit_chooses_on_the_page,
+    waiting::served_entrant_picks_again_in_the_head_start,
+    waiting::free_pick_is_asked_for_again_after_a_later_offer,
+    waiting::refunded_item_has_become_free,
+    waiting::prices_change_while_an_awaited_product_is_taken_down,
 ];
+
+/// The planner's limit is a quarter of the stock, so it falls from three to two.
+fn limit_of_a_copy_follows_its_stock() -> Vec<Step> {
+    vec![
+        publish(Plan { limit: 3, ..mugs(12) }),
+        order(Ann, "mug"),
+        ann_pays(A),
+        manage(Manage::End),
+        manage(Manage::DuplicateInStudio { copy: B }),
+    ]
+}
+
+fn move_saves_postage_and_adds_tax() -> Vec<Step> {
+    let to_new_york = AfterSale::MoveParcel { to: Destination::State("new york"), refund: true };
+    vec![
+        publish(Plan { ships: true, adds_tax: true, has_states: true, ..pieces() }),
+        order(Ann, "bowl"),
+        ann_checks_out(Checkout::Pay { to: Destination::State("Calif."), card: Card::Good }),
+        Step::AfterSale { order: ann_in(A), action: to_new_york },
+    ]
+}
 
 fn only_one_product_is_fresh() -> Vec<Step> {
     let items = vec![PlannedItem { stock: 3, cents: 2_000 }; 2];
@@ -174,10 +215,6 @@ fn swap_takes_its_unit_from_a_later_drop() -> Vec<Step> {
     ]
 }
 
-fn refund(what: Refund) -> Step {
-    Step::AfterSale { order: ann_in(A), action: AfterSale::Refund { what, restock: false } }
-}
-
 fn account_is_closed_in_the_room() -> Vec<Step> {
     vec![
         publish(Plan { turn: Turn::WaitingRoom, ..mugs(1) }),
@@ -243,18 +280,6 @@ fn held_item_of_an_edition_goes_off_sale() -> Vec<Step> {
         Step::Wait { seconds: 900 },
         order(Dee, "mug"),
     ]
-}
-
-fn room(plan: Plan) -> Step {
-    publish(Plan { turn: Turn::WaitingRoom, ..plan })
-}
-
-fn wait_for(buyer: Person, sku: Sku) -> Step {
-    visit(buyer, Visit::JoinWaitlist { sku, units: 1 })
-}
-
-fn enter(buyer: Person, choices: &[Sku]) -> Step {
-    visit(buyer, Visit::Enter { choices: choices.to_vec(), units: 1 })
 }
 
 fn pick(buyer: Person, skus: &[Sku], version: Version) -> Step {

@@ -3,10 +3,13 @@
 //! Each has a story that shows it. A test fails once that story no longer does, and the entry is then removed. Its
 //! story moves to those of the mended faults, which must give no finding.
 
+mod checkouts;
 mod closed_month;
 mod injected;
 mod mended;
+mod restricted_seller;
 mod stories;
+mod waiting;
 
 use crate::rules::{Expectation, Finding, Moment};
 use crate::steps::Step;

@@ -1,8 +1,8 @@
 //! The steps of the short stories of known and mended faults. Random stories do not depend on them.
 
 use crate::people::Person::{self, *};
-use crate::plan::{LEAD_SECONDS, Plan, PlannedItem};
-use crate::steps::{Card, Checkout, Destination, Label, Manage, Sight, Sku, Step, Visit, Which};
+use crate::plan::{LEAD_SECONDS, Plan, PlannedItem, Turn};
+use crate::steps::{AfterSale, Card, Checkout, Destination, Label, Manage, Refund, Sight, Sku, Step, Visit, Which};
 
 pub(super) const A: Label = Label('A');
 pub(super) const B: Label = Label('B');
@@ -57,4 +57,20 @@ pub(super) fn ann_pays(drop: Label) -> Step {
 
 pub(super) fn look(at: Sight) -> Step {
     Step::Look { who: Ann, drop: A, at }
+}
+
+pub(super) fn room(plan: Plan) -> Step {
+    publish(Plan { turn: Turn::WaitingRoom, ..plan })
+}
+
+pub(super) fn wait_for(buyer: Person, sku: Sku) -> Step {
+    visit(buyer, Visit::JoinWaitlist { sku, units: 1 })
+}
+
+pub(super) fn enter(buyer: Person, choices: &[Sku]) -> Step {
+    visit(buyer, Visit::Enter { choices: choices.to_vec(), units: 1 })
+}
+
+pub(super) fn refund(what: Refund) -> Step {
+    Step::AfterSale { order: ann_in(A), action: AfterSale::Refund { what, restock: false } }
 }
