@@ -2,8 +2,8 @@
 #
 #   docker build --file cluster-config/containers/Dockerfile --tag livedrop:0.7.0 .
 #
-# With PROGRAMS=given, as in `make release`, the context is a folder with livedropd, livedropctl and livedrop-backup.
-ARG PROGRAMS=compiled
+# For the target `prebuilt`, as in `make release`, the context is a folder with livedropd, livedropctl and livedrop-backup.
+
 # A Debian system with Rust, and one whose C library is no older than that of the system that built the programs.
 ARG BUILDER=docker.io/library/rust:1.95-bookworm
 ARG BASE=docker.io/library/debian:bookworm-slim
@@ -20,16 +20,6 @@ RUN cargo build --locked --profile "$PROFILE" --package livedrop-node --package 
     && install cluster-config/backup/livedrop-backup /programs/ \
     && rm -rf target
 
-FROM scratch AS compiled
-COPY --from=build /programs/ /
-
-FROM scratch AS given
-COPY livedropd livedropctl livedrop-backup /
-
-# The argument names a stage, which has no tag.
-# hadolint ignore=DL3006
-FROM ${PROGRAMS} AS programs
-
 FROM ${BASE} AS system
 # CA certificates, for requests to payment gateways and webhooks; curl, for the health check; restic, for backups.
 # Always the newest versions.
@@ -40,20 +30,18 @@ RUN apt-get update \
     && groupadd --gid 10001 livedrop \
     && useradd --uid 10001 --gid 10001 --home-dir /var/lib/livedrop --shell /usr/sbin/nologin livedrop \
     && install --directory --owner=livedrop --group=livedrop --mode=0700 /var/lib/livedrop /certificates
-COPY --from=programs /livedropd /livedropctl /livedrop-backup /usr/local/bin/
-# Fails here, and not at the first start, if the base lacks a library.
-RUN livedropd --version && livedropctl --version
 
 FROM system AS demo
 # socat, for the script below; jq, for the tour.
 # hadolint ignore=DL3008
 RUN apt-get update && apt-get install --yes --no-install-recommends jq socat && rm -rf /var/lib/apt/lists/*
+COPY --from=build /programs/ /usr/local/bin/
 COPY cluster-config/containers/run-demo /usr/local/bin/
 USER 10001:10001
 WORKDIR /var/lib/livedrop
 ENTRYPOINT ["run-demo"]
 
-FROM system AS node
+FROM system AS runtime
 # Numeric, because Kubernetes cannot verify from a name that it is not root.
 USER 10001:10001
 ENV PATH=/usr/local/bin:/usr/bin:/bin \
@@ -68,3 +56,12 @@ EXPOSE 8080 9090
 HEALTHCHECK --interval=5s --timeout=3s --start-period=60s --retries=3 \
     CMD ["/bin/sh", "-c", "listen=${LIVEDROP_HTTP__LISTEN:-:8080}; exec curl --fail --silent --show-error --max-time 2 http://127.0.0.1:${listen##*:}/readyz"]
 ENTRYPOINT ["livedropd"]
+
+FROM runtime AS prebuilt
+COPY livedropd livedropctl livedrop-backup /usr/local/bin/
+# Fails here, and not at the first start, if the base lacks a library.
+RUN livedropd --version && livedropctl --version
+
+FROM runtime AS node
+COPY --from=build /programs/ /usr/local/bin/
+RUN livedropd --version && livedropctl --version
