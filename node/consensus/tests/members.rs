@@ -58,6 +58,25 @@ async fn a_node_joins_becomes_a_voter_and_leads_at_once() {
     cluster.stop().await;
 }
 
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_node_that_joins_after_a_long_log_starts_from_a_snapshot() {
+    let mut cluster = Cluster::of(1).await;
+    let mut index = 0;
+    while index < 1_100 {
+        index = cluster.write().await.index;
+    }
+
+    let member = cluster.start_new_node(2).await;
+    cluster.change(MemberChange::AddLearner { node: 2, member }).await.expect("the node is new");
+    let next = cluster.write().await.index;
+    cluster.assert_states_equal(next).await;
+
+    let [leader, new] = [1, 2].map(|id| cluster.nodes[&id].consensus.status());
+    assert!(new.snapshot_index >= Some(index), "the new node has executed the log: {new:?}");
+    assert!(leader.purged_index <= Some(1), "the leader has purged what a follower may need: {leader:?}");
+    cluster.stop().await;
+}
+
 /// Its first entry is not committed yet, so consensus refuses the change at first.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_leader_accepts_a_change_in_the_moment_of_its_election() {

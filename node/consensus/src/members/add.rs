@@ -31,7 +31,7 @@ pub async fn add(
         )));
     }
     if learner {
-        // In a large shop, applying the log takes minutes longer than receiving it.
+        // It may still have to apply the entries that it has received.
         let outcome = format!("node {node} has the log and stays a learner: it serves once `status` shows it as ready");
         progress.done(node, outcome).await;
         return Ok(());

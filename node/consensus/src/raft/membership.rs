@@ -87,6 +87,9 @@ impl Consensus {
         self.settle(deadline).await?;
         let (now, based_on) = self.current_membership();
         if let Some(changes) = membership_changes(&now, change) {
+            if matches!(change, MemberChange::AddLearner { .. }) {
+                self.prepare_snapshot_for_new_member().await;
+            }
             self.write_members(changes, based_on, deadline).await?;
         }
         self.settle(deadline).await

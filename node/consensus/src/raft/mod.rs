@@ -30,6 +30,7 @@ mod lone_node;
 mod lost_entries;
 mod membership;
 mod network;
+mod new_member;
 mod older_release;
 mod operator_auth;
 mod operator_service;
