@@ -19,6 +19,7 @@
   let surprisedAt = 0;
   /** A press that comes sooner after that was meant for the former total. */
   const READING_MS = 2_000;
+  const DOUBLE_TAP_MS = 600;
 
   /** @param {string} id @param {Document} page */
   const part = (id, page = document) => /** @type {HTMLElement} */ (page.getElementById(id));
@@ -213,6 +214,11 @@
     if (part("buyer", page)) {
       part("buyer").replaceWith(part("buyer", page));
       (field("email_code") ?? field("email"))?.focus();
+      // The second half of a double tap would land on these, and ask for another code or another address.
+      for (const other of part("buyer").querySelectorAll("button.plain")) {
+        other.setAttribute("aria-disabled", "true");
+        setTimeout(() => other.removeAttribute("aria-disabled"), DOUBLE_TAP_MS);
+      }
       return false;
     }
 

@@ -152,3 +152,33 @@ test("going back and pressing again leads to the same order", async ({ newVisito
     await expectUnitsOfM(nora, drop, { held: 1 });
   }
 });
+
+test("the second half of a double tap on Pay does not leave the form for the code", async ({ newVisitor, nora, baseURL }) => {
+  const email = `${crypto.randomUUID()}@example.com`;
+  const page = await newVisitor(PHONE);
+  const account = { email, password: "marble-heron-4-compass", display_name: "Mara", role: "buyer" };
+  await expect(await page.request.post("/v1/accounts", { data: account })).toBeOK();
+  const drop = await createShirts(nora);
+  await page.goto(`/drops/${drop.id}`);
+  await sizeM(page).tap();
+  await checkoutEmail(page).fill(email);
+  for (const [name, value] of Object.entries(ADDRESS)) await page.locator(`#checkout [name=${name}]`).fill(value);
+
+  // The page taps by itself, so that this comes in time on a slow machine too.
+  await page.evaluate(() => {
+    const observer = new MutationObserver(() => {
+      const button = document.querySelector("[name=other_email]");
+      if (!button) return;
+      observer.disconnect();
+      setTimeout(() => button.click());
+    });
+    observer.observe(document.body, { childList: true, subtree: true });
+  });
+  await payButton(page).tap();
+
+  const code = await mailedCode(baseURL, email);
+  await expect(page.locator("[name=other_email]")).toBeEnabled();
+  await page.locator("[name=email_code]").fill(code);
+  await page.locator("[name=identify]").tap();
+  await expect(page.locator("#buyer")).toBeHidden();
+});
