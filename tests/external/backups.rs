@@ -128,7 +128,7 @@ async fn loses_no_sale() {
         ports.port(1)
     ));
     let node = machine.start().await;
-    machine.run(&format!("{AS_OPERATOR} livedrop-backup run"));
+    machine.run("BACKUP_CONFIG=shop/backup.env livedrop-backup run");
 
     let creator = api.open_account(&url, "nora", "creator").await.unwrap();
     machine.run(&format!("{AS_OPERATOR} livedropctl seller approve {}", creator.id));
