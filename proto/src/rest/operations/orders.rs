@@ -213,7 +213,7 @@ operations! {
 
     /// Read the public key of statements.
     ///
-    /// It never changes.
+    /// It changes only if an operator replaces it.
     ReadStatementKey {
         GET "/v1/statement_key",
         tag: "orders",
