@@ -46,10 +46,6 @@ export async function fillRow(page, row, values) {
   for (const [key, value] of Object.entries(values)) await cell(page, COLUMNS[key], row).fill(String(value));
 }
 
-export async function fillRows(page, rows) {
-  for (const [index, values] of rows.entries()) await fillRow(page, index + 1, values);
-}
-
 /** Presses a button that adds a row, and returns the number of that row. */
 async function addRow(page, button) {
   const rows = page.locator("#items .piece");

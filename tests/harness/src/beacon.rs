@@ -42,7 +42,6 @@ struct Inner {
 
 #[derive(Debug, Default, Clone, Copy)]
 struct Behaviour {
-    is_silent: bool,
     early: Duration,
     wrong: Option<Wrong>,
 }
@@ -54,7 +53,6 @@ pub enum Wrong {
     Round,
     /// The signature is that of the next round.
     Signature,
-    Garbage,
 }
 
 impl Beacon {
@@ -89,11 +87,6 @@ impl Beacon {
         HEXLOWER.encode(&sign(round))
     }
 
-    /// Whether it can say nothing.
-    pub fn silent(&self, is_silent: bool) {
-        self.change(|behaviour| behaviour.is_silent = is_silent);
-    }
-
     /// Sets how far it is ahead of this machine's clock.
     pub fn early(&self, early: Duration) {
         self.change(|behaviour| behaviour.early = early);
@@ -116,10 +109,7 @@ impl Drop for Beacon {
 }
 
 async fn publish(State(inner): State<Arc<Inner>>, Path(round): Path<u64>) -> Response {
-    let Behaviour { is_silent, early, wrong } = *inner.behaviour.lock().expect("no panic while it is locked");
-    if is_silent {
-        return StatusCode::SERVICE_UNAVAILABLE.into_response();
-    }
+    let Behaviour { early, wrong } = *inner.behaviour.lock().expect("no panic while it is locked");
     let newest = ((since_epoch() + early).as_secs() + 1).saturating_sub(inner.genesis);
     if round == 0 || round > newest {
         return StatusCode::TOO_EARLY.into_response();
@@ -128,7 +118,6 @@ async fn publish(State(inner): State<Arc<Inner>>, Path(round): Path<u64>) -> Res
         None => (round, round),
         Some(Wrong::Round) => (round + 1, round + 1),
         Some(Wrong::Signature) => (round, round + 1),
-        Some(Wrong::Garbage) => return "{\"round\": ".into_response(),
     };
     let signature = sign(signed);
     let randomness = HEXLOWER.encode(&Sha256::digest(signature));
@@ -166,7 +155,5 @@ mod tests {
             beacon.wrong(Some(wrong));
             assert!(!is_right(&ask(out).await.body, out), "{wrong:?}");
         }
-        beacon.silent(true);
-        assert_eq!(ask(out).await.status, 503);
     }
 }

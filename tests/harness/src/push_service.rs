@@ -7,7 +7,7 @@ use std::io::{BufWriter, Write};
 use std::net::{Ipv4Addr, SocketAddr, TcpListener};
 use std::path::Path;
 use std::sync::{Arc, Mutex, MutexGuard};
-use std::time::{Duration, Instant};
+use std::time::Instant;
 
 use anyhow::{Context, Result, bail, ensure};
 use aws_lc_rs::agreement::{ECDH_P256, PrivateKey};
@@ -16,7 +16,6 @@ use aws_lc_rs::signature::{ECDSA_P256_SHA256_FIXED, UnparsedPublicKey};
 use axum::Router;
 use axum::body::Bytes;
 use axum::extract::State;
-use axum::http::header::RETRY_AFTER;
 use axum::http::{HeaderMap, StatusCode, Uri};
 use axum::response::{IntoResponse, Response};
 use base64::Engine;
@@ -51,7 +50,6 @@ struct ServiceState {
     gone: HashSet<usize>,
     /// Number of messages for these.
     gone_requests: usize,
-    busy_until: Option<Instant>,
     requests: Vec<PushRequest>,
     rejected: Vec<String>,
     /// The checked `Authorization` headers.
@@ -88,9 +86,6 @@ pub struct PushRequest {
     /// The number of the device.
     pub device: usize,
     pub at: Instant,
-    pub topic: String,
-    pub urgency: String,
-    pub ttl: u64,
     body: Bytes,
 }
 
@@ -128,11 +123,6 @@ impl PushService {
     /// Number of messages for devices that were gone.
     pub fn gone_requests(&self) -> usize {
         self.inner.state().gone_requests
-    }
-
-    /// Answers everything with 429 for this time.
-    pub fn busy(&self, duration: Duration) {
-        self.inner.state().busy_until = Some(Instant::now() + duration);
     }
 
     /// Number of messages that it took.
@@ -220,9 +210,6 @@ async fn receive(State(inner): State<Arc<Inner>>, uri: Uri, headers: HeaderMap, 
         state.gone_requests += 1;
         return StatusCode::GONE.into_response();
     }
-    if let Some(left) = state.busy_until.and_then(|end| end.checked_duration_since(at)) {
-        return (StatusCode::TOO_MANY_REQUESTS, [(RETRY_AFTER, (left.as_secs() + 1).to_string())]).into_response();
-    }
     match state.read(&inner.url, device, at, &headers, body) {
         Ok(request) => {
             state.requests.push(request);
@@ -266,8 +253,8 @@ impl ServiceState {
         let fits = |letter: u8| letter.is_ascii_alphanumeric() || matches!(letter, b'-' | b'_');
         ensure!(topic.len() <= 32 && topic.bytes().all(fits), "the topic is {topic:?}");
         ensure!(matches!(urgency, "" | "very-low" | "low" | "normal" | "high"), "the urgency is {urgency:?}");
-        let ttl: u64 = header("ttl").parse().context("the TTL is not a number")?;
-        Ok(PushRequest { device, at, topic: topic.to_owned(), urgency: urgency.to_owned(), ttl, body })
+        header("ttl").parse::<u64>().context("the TTL is not a number")?;
+        Ok(PushRequest { device, at, body })
     }
 }
 
@@ -322,8 +309,6 @@ mod tests {
         assert_eq!(send(&format!("{}/push/2", service.url()), &own).await, 404);
         service.gone(&devices[1]);
         assert_eq!(send(&devices[1].endpoint, &own).await, 410);
-        service.busy(Duration::from_secs(60));
-        assert_eq!(send(&devices[0].endpoint, &own).await, 429);
         assert_eq!(service.requests().iter().map(|request| request.device).collect::<Vec<_>>(), [1]);
         assert_eq!((service.rejected().len(), service.gone_requests()), (2, 1));
     }

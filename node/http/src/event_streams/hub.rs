@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 use std::net::IpAddr;
-use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard};
 
 use livedrop_domain::machine::event_log;
@@ -105,10 +105,6 @@ impl Hub {
 
     pub(super) fn state(&self) -> MutexGuard<'_, State> {
         self.state.lock().expect("no thread panics while it holds the lock")
-    }
-
-    pub(super) fn held_bytes(&self) -> Arc<AtomicUsize> {
-        self.state().ring.held_bytes()
     }
 
     /// Opens a stream. Without a start position it begins after everything that this node has applied, which may be
@@ -254,13 +250,6 @@ pub(super) fn latest_position(backend: &dyn Backend) -> Result<Position, FatalEr
     };
     let (index, ordinal) = read_state(backend, newest)?.value;
     Ok((index, u32::try_from(ordinal).unwrap_or(u32::MAX)))
-}
-
-/// Memory held by the ring buffer, for metrics and tests.
-impl Hub {
-    pub fn ring_bytes(&self) -> usize {
-        self.held_bytes().load(Ordering::Relaxed)
-    }
 }
 
 /// The slot of a connected page. Dropping it releases the slot.

@@ -163,16 +163,13 @@ impl Verdict<'_> {
         Verdict { has_forms: false, ..self }
     }
 
-    /// The statement with the name of its stage, for styles and scripts. Of what is past, the line in the dock is enough.
-    fn shown(&self) -> Option<(&Statement, &'static str)> {
+    /// The statement. Of what is past, the line in the dock is enough.
+    fn shown(&self) -> Option<&Statement> {
         let statement = self.standing.statement.as_ref()?;
-        let stage = match statement.stage {
-            Stage::InRoom | Stage::InDraw => "entered",
-            Stage::Won { .. } => "won",
-            Stage::Waiting => "waiting",
-            Stage::Outside | Stage::Ordered { .. } | Stage::Over => return None,
-        };
-        Some((statement, stage))
+        match statement.stage {
+            Stage::InRoom | Stage::InDraw | Stage::Won { .. } | Stage::Waiting => Some(statement),
+            Stage::Outside | Stage::Ordered { .. } | Stage::Over => None,
+        }
     }
 }
 

@@ -2,10 +2,6 @@
 
 ## Auf vielen Seiten
 
-# As in English
-studio = Studio
-studio-save = Speichern
-studio-your-drops = Deine Drops
 studio-refused = { $field }: { $why }.
 
 ## Short times
@@ -30,9 +26,6 @@ studio-seconds =
         [one] { $count } Sekunde
        *[other] { $count } Sekunden
     }
-studio-drop-cancel = Drop absagen
-studio-drop-cancel-note = Der Verkauf endet, und <b>alle bekommen ihr ganzes Geld zurück</b>. Das lässt sich nicht rückgängig machen.
-studio-drop-cancel-submit = Absagen und allen alles erstatten
 
 ## Bilder
 

@@ -2,9 +2,6 @@
 
 ## On many pages
 
-studio = Studio
-studio-save = Save
-studio-your-drops = Your drops
 studio-refused = { $field }: { $why }.
 
 ## Short times
@@ -29,9 +26,6 @@ studio-seconds =
         [one] { $count } second
        *[other] { $count } seconds
     }
-studio-drop-cancel = Cancel drop
-studio-drop-cancel-note = Sales stop, and <b>all customers are fully refunded</b>. This cannot be undone.
-studio-drop-cancel-submit = Cancel drop and refund all customers
 
 ## Pictures
 

@@ -2,9 +2,6 @@
 
 ## En muchas páginas
 
-studio = Estudio
-studio-save = Guardar
-studio-your-drops = Tus drops
 studio-refused = { $field }: { $why }.
 
 ## Short times
@@ -29,9 +26,6 @@ studio-seconds =
         [one] { $count } segundo
        *[other] { $count } segundos
     }
-studio-drop-cancel = Cancelar drop
-studio-drop-cancel-note = La venta se detiene y <b>todos los clientes recuperan todo su dinero</b>. No se puede deshacer.
-studio-drop-cancel-submit = Cancelar y reembolsar a todos
 
 ## Imágenes
 

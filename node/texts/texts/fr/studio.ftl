@@ -2,10 +2,6 @@
 
 ## Sur beaucoup de pages
 
-# As in English
-studio = Studio
-studio-save = Enregistrer
-studio-your-drops = Vos drops
 studio-refused = { $field } : { $why }.
 
 ## Short times
@@ -31,9 +27,6 @@ studio-seconds =
         [one] { $count } seconde
        *[other] { $count } secondes
     }
-studio-drop-cancel = Annuler le drop
-studio-drop-cancel-note = La vente s'arrête, et <b>tous les clients sont entièrement remboursés</b>. C'est définitif.
-studio-drop-cancel-submit = Annuler le drop et rembourser tout le monde
 
 ## Images
 

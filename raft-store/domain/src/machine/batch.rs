@@ -28,7 +28,6 @@ pub struct Batch<'a> {
 #[derive(Debug)]
 pub struct BatchBuilder {
     bytes: Vec<u8>,
-    count: usize,
 }
 
 impl Default for BatchBuilder {
@@ -42,7 +41,7 @@ impl BatchBuilder {
         let mut bytes = Vec::with_capacity(4096);
         bytes.push(VERSION);
         bytes.extend_from_slice(&[0; 8]);
-        BatchBuilder { bytes, count: 0 }
+        BatchBuilder { bytes }
     }
 
     /// Adds a request that was encoded by [`crate::machine::codec::encode`].
@@ -50,16 +49,6 @@ impl BatchBuilder {
         let length = u32::try_from(encoded_request.len()).expect("a request is smaller than its body limit");
         self.bytes.extend_from_slice(&length.to_be_bytes());
         self.bytes.extend_from_slice(encoded_request);
-        self.count += 1;
-    }
-
-    /// How many requests there are.
-    pub fn len(&self) -> usize {
-        self.count
-    }
-
-    pub fn is_empty(&self) -> bool {
-        self.count == 0
     }
 
     /// Sets [`Batch::silent_since`], at most once. Programs without state version 8 cannot read such a batch.
@@ -120,9 +109,7 @@ mod tests {
 
     fn payload() -> Vec<u8> {
         let mut batch = BatchBuilder::new();
-        assert!(batch.is_empty());
         batch.push(&codec::encode(&request()));
-        assert!(!batch.is_empty());
         batch.push(&codec::encode(&request()));
         batch.finish(Timestamp(42))
     }

@@ -24,13 +24,7 @@ impl Shop {
         gateway.account_of_link(&link)
     }
 
-    /// How the creator is paid, as the shop has recorded it.
-    pub async fn seller_payments(&self) -> Result<Value> {
-        let send = async |url: String| self.api.get(&url, Some(&self.creator)).await;
-        Ok(self.until_decided("/v1/me/seller/payments", send).await?.expect_status(200, "reading payments")?.body)
-    }
-
-    /// The same after the shop has read the account at the gateway.
+    /// How the creator is paid, after the shop has read the account at the gateway.
     pub async fn refresh_seller_payments(&self) -> Result<Value> {
         let send = async |url: String| self.api.post_once(&url, Some(&self.creator), json!({})).await;
         let response = self.until_decided("/v1/me/seller/payments/refresh", send).await?;
