@@ -153,7 +153,7 @@ test("going back and pressing again leads to the same order", async ({ newVisito
   }
 });
 
-test("the second half of a double tap on Pay does not leave the form for the code", async ({ newVisitor, nora, baseURL }) => {
+test("a double tap on Pay keeps the form for the code", async ({ newVisitor, nora, baseURL }) => {
   const email = `${crypto.randomUUID()}@example.com`;
   const page = await newVisitor(PHONE);
   const account = { email, password: "marble-heron-4-compass", display_name: "Mara", role: "buyer" };
