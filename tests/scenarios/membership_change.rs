@@ -9,7 +9,7 @@ use livedrop_harness::wait;
 use livedrop_harness::workload::shop::Shop;
 use serde_json::Value;
 
-/// A node has joined once it has the log. In a large shop, applying that takes minutes.
+/// Until a new node is ready. It first copies the state, and one with a million orders has 700 MB.
 const APPLY_TIMEOUT: Duration = Duration::from_secs(600);
 
 /// The exit code of a removed node.
