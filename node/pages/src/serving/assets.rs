@@ -115,7 +115,7 @@ struct Asset {
 /// Files that are served as one, so that a page needs fewer requests: the name, and the parts in their order. Their
 /// scripts get no `TEXTS`.
 const BUNDLES: [(&str, &[&str]); 4] = [
-    ("live.js", &["vendor/htmx-4.0.1.min.js", "stream.js"]),
+    ("live.js", &["vendor/htmx-4.0.2.min.js", "stream.js"]),
     ("shop.css", &["tokens.css", "layout.css", "components.css"]),
     ("admin.css", &["tables.css", "admin.css"]),
     ("shop.js", &["components.js", "retry.js", "shop.js"]),
@@ -452,7 +452,7 @@ mod tests {
     #[test]
     fn vendored_scripts_are_the_published_ones() {
         let published = [
-            ("vendor/htmx-4.0.1.min.js", "a0abb04f2f45a1f89d1d4844023245537e5e6014c87b144553e0607b4cc32130"),
+            ("vendor/htmx-4.0.2.min.js", "fd25ba3fe5e44768756f23862a6daa4f928192199a121e825e882e719bc8aabd"),
             ("vendor/drand-client-1.4.2.mjs", "c5f6eff0d5692efd8f2e19953a49713d17554739016f9d0f3235380aab9ea904"),
         ];
         for (name, sha256) in published {
