@@ -139,7 +139,7 @@ struct Shop {
 /// Serves until it is stopped. Listens only once the store responds.
 pub async fn serve(args: ShopArgs) -> anyhow::Result<()> {
     let store = Store::open(&args).await.with_context(|| format!("{:?} cannot be used", args.store))?;
-    let shop = Shop { store, key: DecodingKey::from_secret(SECRET), validation: Validation::new(Algorithm::HS256) };
+    let shop = Shop { store, key: DecodingKey::from_secret(SECRET)?, validation: Validation::new(Algorithm::HS256) };
     let router = Router::new().route("/v1/orders", post(place_order)).route("/v1/drops/{id}", get(show_drop));
     let router = router.with_state(Arc::new(shop));
     let listener = tokio::net::TcpListener::bind(args.listen).await?.tap_io(|stream| {
@@ -153,7 +153,8 @@ pub async fn serve(args: ShopArgs) -> anyhow::Result<()> {
 pub fn token(buyer: u32) -> String {
     // In the year 2096: no run lasts that long.
     let claims = Claims { sub: format!("usr_{buyer:08}"), exp: 4_000_000_000 };
-    jsonwebtoken::encode(&Header::new(Algorithm::HS256), &claims, &EncodingKey::from_secret(SECRET))
+    let key = EncodingKey::from_secret(SECRET).expect("the secret is not empty");
+    jsonwebtoken::encode(&Header::new(Algorithm::HS256), &claims, &key)
         .expect("these claims are JSON and the key is long enough")
 }
 

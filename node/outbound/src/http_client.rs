@@ -6,12 +6,16 @@ use hyper_rustls::ConfigBuilderExt;
 use reqwest::redirect::Policy;
 use reqwest::{Certificate, Client, ClientBuilder};
 use rustls::ClientConfig;
+use rustls::crypto::aws_lc_rs::default_provider;
 
 /// TLS that trusts the system's certificate authorities. These are read once for all clients, because it takes several
 /// milliseconds.
 pub fn tls() -> Result<ClientConfig, rustls::Error> {
     static CONFIG: LazyLock<Result<ClientConfig, rustls::Error>> = LazyLock::new(|| {
-        let mut config = ClientConfig::builder().try_with_platform_verifier()?.with_no_client_auth();
+        let mut config = ClientConfig::builder_with_provider(default_provider().into())
+            .with_safe_default_protocol_versions()?
+            .try_with_platform_verifier()?
+            .with_no_client_auth();
         config.alpn_protocols = vec![b"http/1.1".to_vec()];
         Ok(config)
     });

@@ -159,8 +159,8 @@ mod tests {
         let (body, signature) = good.rsplit_once('.').expect("a token has three parts");
         let (header, _) = body.split_once('.').expect("a token has three parts");
         let hmac = Header { typ: Some(TYPE.into()), kid: Some(key.id.clone()), ..Header::new(Algorithm::HS256) };
-        let with_public_key_as_secret =
-            jsonwebtoken::encode(&hmac, &claims(), &EncodingKey::from_secret(&key.public)).expect("HMAC signs");
+        let secret = EncodingKey::from_secret(&key.public).expect("the key is not empty");
+        let with_public_key_as_secret = jsonwebtoken::encode(&hmac, &claims(), &secret).expect("HMAC signs");
         let plain = Header { kid: Some(key.id.clone()), ..Header::new(Algorithm::EdDSA) };
         let of_another_type =
             jsonwebtoken::encode(&plain, &claims(), &EncodingKey::from_ed_der(&key.private)).expect("it signs");

@@ -6,7 +6,7 @@ use bytes::Bytes;
 use http::header::{CONTENT_SECURITY_POLICY, ETAG, IF_NONE_MATCH};
 use http::{HeaderMap, HeaderValue, StatusCode};
 use resvg::tiny_skia::{Color, FilterQuality, Pixmap, PixmapPaint, Transform};
-use resvg::usvg::{Options, Tree};
+use resvg::usvg::{Options, Resolvers, Tree};
 
 use crate::serving::assets;
 
@@ -112,7 +112,7 @@ impl Drawing {
                         outlines, or use a PNG file."
                 .to_owned());
         }
-        let tree = Tree::from_str(svg, &Options::default());
+        let tree = Tree::from_str(svg, &Options::default(), &Resolvers::default());
         tree.map(|tree| Drawing::Svg(Box::new(tree))).map_err(|error| format!("The logo cannot be read: {error}."))
     }
 
