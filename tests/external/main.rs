@@ -30,6 +30,7 @@ mod sale;
 mod sellers;
 mod shipping_shops;
 mod stripe_shapes;
+mod upgrade;
 mod voters;
 
 use std::process::ExitCode;
@@ -64,6 +65,7 @@ fn main() -> ExitCode {
         months::tests(),
         shipping_shops::tests(),
         stripe_shapes::tests(),
+        upgrade::tests(),
         voters::tests(),
     ];
     external::run(tests.into_iter().flatten().collect())
