@@ -34,7 +34,7 @@ test("a plant shop plans sales tax in its own state, and excludes Hawaii", async
   await seller.locator("[name=legal_name]").fill("Fern Hollow LLC");
   await seller.locator("[name=address]").fill("4 Nursery Road\nOakland, CA 94607");
   await seller.locator("main [name=email]").fill("hello@fern-hollow.example");
-  await seller.locator("main").getByRole("button", { name: /^Save/ }).click();
+  await seller.locator("main").getByRole("button", { name: "Save", exact: true }).click();
   await seller.waitForURL(/saved/);
 
   await openPlanner(seller);
