@@ -1,4 +1,4 @@
-//! Slow disks: an election on them, and recovery from a stall that outlasts the deadline of requests.
+//! Slow disks: an election and a restart on them, and recovery from a stall that outlasts the deadline of requests.
 
 use std::time::Duration;
 
@@ -64,6 +64,26 @@ async fn nodes_with_slow_disks_elect_a_leader_and_sell() {
             Ok(())
         })
         .await
+    };
+    Cluster::with(Options::three().with_slow_disks(), run).await.unwrap();
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_node_that_restarts_during_a_sale_on_slow_disks_becomes_ready() {
+    let seed = seed("a_node_that_restarts_during_a_sale_on_slow_disks_becomes_ready");
+    let run = async |cluster: &mut Cluster| {
+        let shop = Shop::open(cluster, seed.seed(), 10).await?;
+        let drop_id = shop.open_drop(1_000_000, 0).await?;
+        let follower = cluster.wait_leader(STATE_TIMEOUT).await? % 3 + 1;
+
+        // New entries come faster than a sync ends, so the end of the log is never committed.
+        cluster.ids().into_iter().try_for_each(|id| cluster.set_sync_delay(id, Duration::from_millis(400)))?;
+        let load = SteadyLoad::start(&shop, &drop_id, "load", 1, PURCHASES_PER_SECOND);
+
+        cluster.kill(follower)?;
+        cluster.start(follower)?;
+        cluster.wait_ready(2 * STATE_TIMEOUT).await?;
+        load.finish(0).await
     };
     Cluster::with(Options::three().with_slow_disks(), run).await.unwrap();
 }

@@ -39,8 +39,6 @@ const HAND_OVER_RETRY: Duration = Duration::from_secs(10);
 /// Largest lag in log entries at which a node is ready. Under load an entry holds about a hundred purchases, so this is
 /// a few seconds of them.
 const READY_LAG_ENTRIES: u64 = 1_000;
-/// Poll interval until a starting node has applied its own log.
-const RECOVERY_POLL_INTERVAL: Duration = Duration::from_secs(1);
 /// Poll interval until a starting node has caught up with its leader.
 const CATCH_UP_POLL_INTERVAL: Duration = Duration::from_millis(50);
 
@@ -114,7 +112,7 @@ impl NodeBackend {
     /// Returns when this node has applied its own log and has once caught up with the leader. It is unready before.
     pub fn wait_recovered(&self) -> BoxFuture<'_, ()> {
         Box::pin(async move {
-            while !self.consensus.wait_recovered(tokio::time::Instant::now() + RECOVERY_POLL_INTERVAL).await {}
+            self.consensus.wait_recovered().await;
             // A new node, or one that was down, lacks the entries that were committed meanwhile.
             while self.reads.linearizable().await.is_err() {
                 tokio::time::sleep(CATCH_UP_POLL_INTERVAL).await;

@@ -10,6 +10,7 @@ use futures_util::future::BoxFuture;
 use livedrop_domain::Outcome;
 use livedrop_store::types::{Payload, Raft};
 use livedrop_store::{ApplyTiming, Reader};
+use openraft::LogIdOptionExt;
 use openraft::errors::{ClientWriteError, ForwardReason, RaftError};
 use tokio::sync::watch;
 use tokio::time::{Instant, timeout_at};
@@ -172,11 +173,20 @@ impl Consensus {
         self.0.leadership.clone()
     }
 
-    /// Waits until this node has applied all committed entries that its log held at the start. Returns whether it did
-    /// so before `deadline`.
-    pub async fn wait_recovered(&self, deadline: Instant) -> bool {
-        let within = deadline.saturating_duration_since(Instant::now());
-        self.0.raft.wait_for_recovery(Some(within)).await.is_ok()
+    /// Waits until this node has applied the entries that its log holds now, apart from those that a leader removes.
+    ///
+    /// openraft's `wait_for_recovery` needs a moment in which the whole log is committed. During a sale on slow disks
+    /// there is none.
+    pub async fn wait_recovered(&self) {
+        let held = self.status().last_log_index;
+        let wait = self.0.raft.wait(None);
+        let recovery = wait.metrics(
+            |now| now.cluster_committed.is_some() && now.last_applied.index() >= held.min(now.last_log_index),
+            "recovery",
+        );
+
+        // It fails only when consensus has ended, and then no read succeeds either.
+        let _ended = recovery.await;
     }
 
     /// Forwards batches to the leader over one stream; create one per node and share it.
