@@ -57,6 +57,35 @@ async fn a_voter_whose_disk_hangs_is_not_healthy_and_is_part_of_no_majority() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_leader_whose_disk_hangs_is_not_healthy_and_can_be_drained() {
+    let run = async |cluster: &mut Cluster| {
+        wait_status(cluster, "3 of 3 voters healthy; survives 1 failure", 0).await?;
+        let hung = cluster.wait_leader(STATE_TIMEOUT).await?;
+        cluster.set_sync_delay(hung, Duration::from_secs(3_600))?;
+        cluster.api().register(cluster.url(hung % 3 + 1), "ada", "buyer").await?;
+
+        wait_status(cluster, "2 of 3 voters healthy; survives no failure", 0).await?;
+        wait::until("all nodes to know of it", STATE_TIMEOUT, async || {
+            for url in cluster.urls() {
+                let health = cluster.api().get(&format!("{url}/v1/cluster/health"), None).await?.body;
+                ensure!(health["nodes"][hung - 1]["healthy"] == false, "{url} reports {health}");
+            }
+            Ok(())
+        })
+        .await?;
+
+        wait::until_every(wait::PROGRAM_INTERVAL, "the drain", STATE_TIMEOUT, async || {
+            let output = cluster.livedropctl()?.args(["drain", &hung.to_string()]).output()?;
+            let note = String::from_utf8_lossy(&output.stderr);
+            ensure!(note.contains("is drained"), "{note}");
+            Ok(())
+        })
+        .await
+    };
+    Cluster::with(Options::three().with_slow_disks(), run).await.unwrap();
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_node_with_other_shared_settings_is_named_until_the_others_have_them_too() {
     let run = async |cluster: &mut Cluster| {
         let file = cluster.folder().join("cluster.toml");

@@ -1,6 +1,8 @@
 //! `drain`: takes a node out of load balancing while it keeps running, or puts it back.
 
 use clap::Args;
+use futures_util::future::join_all;
+use livedrop_proto::rest::cluster::Cluster;
 
 use super::context::Context;
 use super::error::{CommandError, ErrorContext, Exit};
@@ -39,16 +41,29 @@ pub async fn run(context: &Context, args: DrainArgs) -> Result<Exit, CommandErro
         print_note(&format!("node {node} is ready again"));
         return Ok(Exit::Ok);
     }
-    print_note(&match context.client.at(&endpoint).cluster().await {
-        Err(_) => format!(
+    print_note(&match view_after_drain(context, &endpoint, &node).await {
+        None => format!(
             "node {node} reports that it is not ready. Whether it still is the leader is not known: look with `livedropctl status` before you stop it"
         ),
-        Ok(cluster) if cluster.leader.as_ref() == Some(&node) => format!(
+        Some(cluster) if cluster.leader.as_ref() == Some(&node) => format!(
             "node {node} reports that it is not ready, but it still is the leader: no other node can take over now. Before you stop it, repeat this, or choose one with `livedropctl leader transfer`"
         ),
-        Ok(_) => format!(
+        Some(_) => format!(
             "node {node} is drained: it reports that it is not ready, and is not the leader. To undo: `livedropctl drain {node} --undo`"
         ),
     });
     Ok(Exit::Ok)
+}
+
+/// A node whose disk hangs cannot store the new term, and so goes on naming itself as the leader. The others know better.
+async fn view_after_drain(context: &Context, endpoint: &Endpoint, node: &str) -> Option<Cluster> {
+    let own = context.client.at(endpoint).cluster().await.ok()?;
+    if own.leader.as_deref() != Some(node) {
+        return Some(own);
+    }
+
+    let others = own.nodes.iter().filter(|other| other.reachable && other.id != node);
+    let views = others.map(async |other| context.client.at(&other.http.parse().ok()?).cluster().await.ok());
+    let newer = join_all(views).await.into_iter().flatten().find(|view| view.term > own.term);
+    Some(newer.unwrap_or(own))
 }

@@ -196,6 +196,7 @@ mod tests {
             leader: Some(1),
             role: Role::Leader,
             last_log_index: Some(40),
+            synced_index: None,
             committed_index: Some(39),
             applied_index: Some(38),
             snapshot_index: Some(30),

@@ -297,9 +297,16 @@ impl Assessor {
 impl History {
     /// Returns whether the leader has stopped committing or applying.
     fn check_leader(&mut self, leader: &NodeStatus, elapsed: Duration, health: &mut MemberHealth) -> bool {
-        self.stored = Progress::default();
         self.unheard = Duration::ZERO;
         let (committed, last) = (leader.committed_index.unwrap_or(0), leader.last_log_index.unwrap_or(0));
+
+        // The sale goes on without the leader's disk, but it would stop with the next failure.
+        let synced = leader.synced_index.unwrap_or(last);
+        if self.stored.observe(synced, last, elapsed) == Pace::Stalled {
+            health.takes_entries = false;
+            health.fail(format!("replication: it leads, but its disk stores no entries: it is at {synced} of {last}"));
+        }
+
         let commits = self.committed.observe(committed, last, elapsed) != Pace::Stalled;
         if !commits {
             health.alarms.push(format!("commit: it leads, but commits no entries: it is at {committed} of {last}"));

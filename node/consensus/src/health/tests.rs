@@ -18,6 +18,7 @@ fn cluster_at(index: u64) -> Statuses {
         leader: Some(1),
         role: if id == 1 { Role::Leader } else { Role::Follower },
         last_log_index: Some(index),
+        synced_index: None,
         committed_index: Some(index),
         applied_index: Some(index),
         snapshot_index: None,
@@ -110,6 +111,16 @@ fn writes_are_blocked_without_a_majority_that_takes_entries_even_while_none_is_w
 fn writes_are_blocked_by_a_leader_that_does_not_commit_or_apply() {
     assert!(with_fault(|all| node(all, 1).committed_index = Some(49)).writes_blocked);
     assert!(with_fault(|all| node(all, 1).applied_index = Some(49)).writes_blocked);
+}
+
+#[test]
+fn a_leader_whose_disk_hangs_keeps_leading_but_is_part_of_no_majority() {
+    let assessment = with_fault(|all| node(all, 1).synced_index = Some(49));
+
+    assert_eq!(alarms(&assessment), ["1 replication"]);
+    assert_eq!(assessment.stalled(), BTreeSet::from([1]));
+    assert!(!assessment.members[&1].healthy && !assessment.writes_blocked);
+    assert!(assessment.better_leaders.is_empty());
 }
 
 #[test]

@@ -74,7 +74,13 @@ impl Consensus {
             let load = Load::read(response.metadata());
             let unreached = Unreached::read(response.metadata());
             let steadiness = Steadiness::read(response.metadata());
-            Ok(response.map(|response| PeerReport { status: status::from_pb(response), load, unreached, steadiness }))
+            let synced_header = response.metadata().get(status::SYNCED_HEADER);
+            let synced_index = synced_header.and_then(|header| header.to_str().ok()?.parse().ok());
+
+            Ok(response.map(|response| {
+                let status = NodeStatus { synced_index, ..status::from_pb(response) };
+                PeerReport { status, load, unreached, steadiness }
+            }))
         };
         call_peer(node, call).await
     }

@@ -248,8 +248,12 @@ impl admin_pb::admin_server::Admin for AdminService {
         self.services.authorize(&request)?;
         let own = self.services.identity();
         let status = status::local_status(&self.services.consensus()?.raft, own, self.services.disk());
+        let synced_index = status.synced_index;
 
         let mut response = Response::new(status::to_pb(status));
+        if let Some(index) = synced_index {
+            response.metadata_mut().insert(status::SYNCED_HEADER, index.into());
+        }
         response.metadata_mut().insert(status::CLOCK_HEADER, crate::clock::now().0.into());
         older_release::write_active_version(&self.services.consensus()?.reader, response.metadata_mut());
         self.services.health().unreached().write(response.metadata_mut());

@@ -15,6 +15,8 @@ use crate::disk::{DiskAlarms, DiskHealth};
 /// Comes with a status: the node's system clock, in milliseconds since the epoch. The message is a released type, which
 /// cannot gain a field.
 pub(super) const CLOCK_HEADER: &str = "livedrop-clock";
+/// Comes with a leader's status in the same way: [`NodeStatus::synced_index`].
+pub(super) const SYNCED_HEADER: &str = "livedrop-synced";
 
 /// The consensus status of one node. Indexes are log indexes; they are absent before the first entry.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -28,6 +30,8 @@ pub struct NodeStatus {
     pub leader: Option<u64>,
     pub role: Role,
     pub last_log_index: Option<u64>,
+    /// On a leader of 0.7.0 or later: the newest entry on its own disk. Its followers can commit without that disk.
+    pub synced_index: Option<u64>,
     pub committed_index: Option<u64>,
     pub applied_index: Option<u64>,
     pub snapshot_index: Option<u64>,
@@ -127,6 +131,7 @@ pub(super) fn local_status(raft: &Raft, identity: &Identity, disk: &DiskHealth) 
         let lag = last_log.map_or(0, |last| last + 1).saturating_sub(matched_index.map_or(0, |index| index + 1));
         (*id, FollowerStatus { matched_index, lag, heartbeat_age_ms: heartbeat_age_ms(id) })
     });
+    let own_progress = metrics.replication.as_ref().and_then(|all| all.get(&identity.node_id));
     NodeStatus {
         node_id: identity.node_id,
         incarnation: identity.incarnation.to_vec(),
@@ -142,6 +147,7 @@ pub(super) fn local_status(raft: &Raft, identity: &Identity, disk: &DiskHealth) 
             ServerState::Shutdown => Role::Stopped,
         },
         last_log_index: last_log,
+        synced_index: own_progress.map(|matched| matched.index().unwrap_or(0)),
         committed_index: metrics.local_committed.index(),
         applied_index: metrics.last_applied.index(),
         snapshot_index: metrics.snapshot.index(),
@@ -203,6 +209,7 @@ pub(super) fn from_pb(status: pb::StatusResponse) -> NodeStatus {
         leader: (status.leader != 0).then_some(status.leader),
         role: Role::from_name(&status.role),
         last_log_index: status.last_log_index,
+        synced_index: None,
         committed_index: status.committed_index,
         applied_index: status.applied_index,
         snapshot_index: status.snapshot_index,

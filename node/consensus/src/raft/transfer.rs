@@ -106,6 +106,7 @@ mod tests {
             leader: Some(1),
             role: Role::Leader,
             last_log_index: Some(1000),
+            synced_index: None,
             committed_index: Some(1000),
             applied_index: Some(1000),
             snapshot_index: None,
