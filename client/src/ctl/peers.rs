@@ -2,9 +2,10 @@
 
 use clap::Args;
 use livedrop_certificates::{CertificateInfo, is_signed_by};
+use livedrop_proto::backup_file::MAY_DECLINE_HEADER;
 use livedrop_proto::rest::cluster::NodeRole;
 use secrecy::SecretString;
-use tonic::{Code, Status};
+use tonic::{Code, Request, Status};
 
 use super::cert::clock;
 use super::context::Context;
@@ -53,6 +54,30 @@ impl PeerArgs {
     ) -> Result<T, CommandError> {
         let addresses = self.addresses(context, what, true).await?;
         self.call_at(context, what, addresses, call).await?.map_err(|error| command_error(&error, what))
+    }
+
+    /// As [`PeerArgs::call_follower`], but a node in poor health gets the `message` only if no other can take it.
+    pub async fn call_healthy_follower<M: Clone, T>(
+        &self,
+        context: &Context,
+        what: &str,
+        message: M,
+        call: impl AsyncFn(Wire, Request<M>) -> Result<T, Status>,
+    ) -> Result<T, CommandError> {
+        let offer = async |wire| {
+            let mut request = Request::new(message.clone());
+            request.metadata_mut().insert(MAY_DECLINE_HEADER, 1.into());
+            call(wire, request).await
+        };
+        let insist = async |wire| call(wire, Request::new(message.clone())).await;
+
+        let addresses = self.addresses(context, what, true).await?;
+        let mut result = self.call_at(context, what, addresses.clone(), offer).await?;
+        // An operator token may be valid only on the node that has declined.
+        if result.as_ref().is_err_and(|error| matches!(error.code(), Code::Unavailable | Code::Unauthenticated)) {
+            result = self.call_at(context, what, addresses, insist).await?;
+        }
+        result.map_err(|error| command_error(&error, what))
     }
 
     async fn call_at<T>(

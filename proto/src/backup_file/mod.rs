@@ -26,6 +26,8 @@ pub use self::needs::{Count, NeededKey, Needs};
 
 /// The newest format that this program reads, and the one that it writes.
 pub const FORMAT: u32 = 1;
+/// The gRPC request header that lets a node in poor health decline a backup, because the caller can ask another.
+pub const MAY_DECLINE_HEADER: &str = "livedrop-may-decline";
 
 const MAGIC: &[u8; 8] = b"LDBACKUP";
 /// Magic bytes and format.

@@ -38,16 +38,16 @@ pub async fn save(context: &Context, folder: &Path, damaged: &[&str], reach: &Pe
         let why = format!("{}: {error}", folder.display());
         CommandError::new(Exit::Failed, FAILURE, why, "name another folder with --pictures")
     };
-    let request = pb::PicturesRequest { known: known_ids(folder, damaged).map_err(failed)?.into() };
-    let call = async |wire| {
+    let message = pb::PicturesRequest { known: known_ids(folder, damaged).map_err(failed)?.into() };
+    let call = async |wire, request| {
         let mut client = BackupClient::new(wire).max_decoding_message_size(MESSAGE_BYTES_MAX);
-        match client.pictures(request.clone()).await {
+        match client.pictures(request).await {
             Ok(pictures) => Ok(Some(pictures.into_inner())),
             Err(status) if status.code() == Code::Unimplemented => Ok(None),
             Err(status) => Err(status),
         }
     };
-    let Some(mut pictures) = reach.call_follower(context, FAILURE, call).await? else {
+    let Some(mut pictures) = reach.call_healthy_follower(context, FAILURE, message, call).await? else {
         print_note("no pictures were saved: the node has an older version, which stores none");
         return Ok(());
     };

@@ -31,8 +31,8 @@ pub async fn run(context: &Context, file: &Path, reach: &PeerArgs) -> Result<(Ma
         ));
     }
     let partial = PartialFile::create(file)?;
-    let call = async |wire| Ok(BackupClient::new(wire).take(pb::TakeRequest {}).await?.into_inner());
-    let parts = reach.call_follower(context, FAILURE, call).await?;
+    let call = async |wire, request| Ok(BackupClient::new(wire).take(request).await?.into_inner());
+    let parts = reach.call_healthy_follower(context, FAILURE, pb::TakeRequest {}, call).await?;
     let received = receive(parts, &partial).await?;
     partial.finish(file)?;
     Ok(received)

@@ -8,7 +8,7 @@ use std::time::Duration;
 use livedrop_domain::operating::backup_needs;
 use livedrop_domain::selling::shipping;
 use livedrop_proto::backup as pb;
-use livedrop_proto::backup_file::{Encoder, FIRST_KEY_DAY_HEADER, FORMAT, Manifest, Needs};
+use livedrop_proto::backup_file::{Encoder, FIRST_KEY_DAY_HEADER, FORMAT, MAY_DECLINE_HEADER, Manifest, Needs};
 use livedrop_store::types::{Raft, Snapshot};
 use openraft::LogIdOptionExt;
 use openraft::async_runtime::watch::WatchReceiver;
@@ -42,6 +42,21 @@ impl BackupService {
     pub(super) fn new(services: PeerServices) -> Self {
         Self { services, in_progress: Default::default() }
     }
+
+    /// A snapshot needs many syncs, which take minutes on a slow disk. That of a node that lags would lack the newest
+    /// orders.
+    fn decline_if_unfit<T>(&self, request: &Request<T>) -> Result<(), Status> {
+        if !request.metadata().contains_key(MAY_DECLINE_HEADER) {
+            return Ok(());
+        }
+
+        let node = self.services.identity().node_id;
+        let is_unhealthy = self.services.health().latest().members.get(&node).is_some_and(|own| !own.healthy);
+        if is_unhealthy || self.services.disk().alarms().slow {
+            return Err(Status::unavailable(format!("node {node} is not healthy, or its disk is slow")));
+        }
+        Ok(())
+    }
 }
 
 type PartStream = ReceiverStream<Result<pb::FilePart, Status>>;
@@ -53,6 +68,7 @@ impl pb::backup_server::Backup for BackupService {
 
     async fn take(&self, request: Request<pb::TakeRequest>) -> Result<Response<PartStream>, Status> {
         let caller = operator_auth::caller(&self.services, &request, OperatorRole::Operator).await?;
+        self.decline_if_unfit(&request)?;
         let taking = self.in_progress.clone().try_lock_owned();
         let taking = taking.map_err(|_| Status::resource_exhausted("another backup of this node is running"))?;
         let snapshot = snapshot_now(&self.services.consensus()?.raft).await?;
@@ -99,6 +115,7 @@ impl pb::backup_server::Backup for BackupService {
 
     async fn pictures(&self, request: Request<pb::PicturesRequest>) -> Result<Response<Self::PicturesStream>, Status> {
         let caller = operator_auth::caller(&self.services, &request, OperatorRole::Operator).await?;
+        self.decline_if_unfit(&request)?;
         let (reader, files) = (self.services.consensus()?.reader.clone(), self.services.pictures()?.clone());
         tracing::info!(who = ?caller.operator, "copying pictures for a backup");
         let (missing, sent) = mpsc::channel(PARTS_BUFFERED);
