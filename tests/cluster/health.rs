@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use anyhow::{Result, ensure};
+use anyhow::{Context, Result, ensure};
 use livedrop_harness::api::Api;
 use livedrop_harness::cluster::{Cluster, Options, STATE_TIMEOUT};
 use livedrop_harness::wait;
@@ -81,6 +81,25 @@ async fn a_leader_whose_disk_hangs_is_not_healthy_and_can_be_drained() {
             Ok(())
         })
         .await
+    };
+    Cluster::with(Options::three().with_slow_disks(), run).await.unwrap();
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_leader_whose_disk_hangs_can_be_removed_through_itself() {
+    let run = async |cluster: &mut Cluster| {
+        wait_status(cluster, "3 of 3 voters healthy; survives 1 failure", 0).await?;
+        let hung = cluster.wait_leader(STATE_TIMEOUT).await?;
+        let view = cluster.api().get(&format!("{}/v1/cluster", cluster.url(hung)), None).await?.body;
+        let peer = view["nodes"][hung - 1]["peer"].as_str().context("a node has a peer address")?;
+
+        cluster.set_sync_delay(hung, Duration::from_secs(3_600))?;
+        cluster.api().register(cluster.url(hung % 3 + 1), "ada", "buyer").await?;
+        wait_status(cluster, "2 of 3 voters healthy; survives no failure", 0).await?;
+
+        cluster.operate(&["--yes", "member", "remove", &hung.to_string(), "--peer", peer])?;
+        cluster.kill(hung)?;
+        wait_status(cluster, "2 of 2 voters healthy", 0).await.map(drop)
     };
     Cluster::with(Options::three().with_slow_disks(), run).await.unwrap();
 }

@@ -113,6 +113,8 @@ impl Health {
 pub struct Assessment {
     /// The leader that the members were compared with.
     pub leader: Option<u64>,
+    /// The term of that leader.
+    pub term: u64,
     /// No majority takes the leader's entries, or it does not commit or apply them.
     pub writes_blocked: bool,
     /// The members that may have the whole log, but are far from having applied it, as after a restart. No order would
@@ -127,6 +129,12 @@ pub struct Assessment {
 }
 
 impl Assessment {
+    /// The leader, if its term is later than `term`. A node whose disk hangs cannot store a new term, so Raft never tells
+    /// it of that leader.
+    pub fn leader_after(&self, term: u64) -> Option<u64> {
+        self.leader.filter(|_| self.term > term)
+    }
+
     /// The members that do not count towards a majority, even if they respond.
     pub fn stalled(&self) -> BTreeSet<u64> {
         self.members.iter().filter(|(_, member)| !member.takes_entries).map(|(id, _)| *id).collect()
@@ -217,7 +225,11 @@ impl Assessor {
         }
         self.links.observe(&poll.unreached, elapsed);
         self.histories.retain(|id, _| members.contains_key(id));
-        let mut assessment = Assessment { leader: leader.map(|leader| leader.node_id), ..Assessment::default() };
+        let mut assessment = Assessment {
+            leader: leader.map(|leader| leader.node_id),
+            term: leader.map_or(0, |leader| leader.term),
+            ..Assessment::default()
+        };
         for id in members.keys().copied() {
             let status = poll.status(id);
             let mut health =

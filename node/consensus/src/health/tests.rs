@@ -124,6 +124,18 @@ fn a_leader_whose_disk_hangs_keeps_leading_but_is_part_of_no_majority() {
 }
 
 #[test]
+fn a_leader_that_cannot_store_the_next_term_learns_of_its_successor() {
+    let assessment = with_fault(|all| {
+        let successor = node(all, 2);
+        successor.role = Role::Leader;
+        successor.term = 5;
+    });
+
+    assert_eq!(assessment.leader_after(4), Some(2));
+    assert_eq!(assessment.leader_after(5), None, "Raft's own news is fresher than a poll");
+}
+
+#[test]
 fn heavy_load_raises_no_alarm() {
     let mut assessor = Assessor::default();
     for second in 2..120 {

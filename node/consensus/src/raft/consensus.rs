@@ -200,7 +200,7 @@ impl Consensus {
     /// responded to a heartbeat within an election timeout.
     pub async fn transfer_leader(&self, to: u64) -> Result<(), TransferError> {
         let alive_ms = self.0.detector.timeout(Instant::now()).as_millis() as u64;
-        transfer::transfer_to(&self.0.raft, &self.status(), self.leadership(), to, alive_ms).await
+        transfer::transfer_to(&self.0.raft, &self.status(), self.health(), self.leadership(), to, alive_ms).await
     }
 
     /// Transfers leadership to the most up-to-date follower, preferably one that keeps up and has no disk alarm.
@@ -225,7 +225,7 @@ impl Consensus {
         let status = self.status();
         let alive_ms = self.0.detector.timeout(Instant::now()).as_millis() as u64;
         let best = transfer::best_follower(&status, alive_ms, excluded).ok_or(TransferError::NoCandidate)?;
-        transfer::transfer_to(&self.0.raft, &status, self.leadership(), best, alive_ms).await?;
+        transfer::transfer_to(&self.0.raft, &status, self.health(), self.leadership(), best, alive_ms).await?;
         Ok(Some(best))
     }
 

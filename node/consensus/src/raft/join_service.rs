@@ -130,7 +130,6 @@ impl JoinService {
     ///
     /// With TLS, a joining node must present the certificate for its future id.
     fn remote_leader<T>(&self, request: &Request<T>, node: u64) -> Result<Option<Arc<Link>>, Status> {
-        let opened = self.services.consensus()?;
         if super::identity::is_from_node(request.metadata()) {
             self.services.authorize(request)?;
             return Ok(None);
@@ -141,7 +140,7 @@ impl JoinService {
             // The leader would reject this node, and the joining node would mistake that for its own rejection.
             return Err(Status::unavailable(format!("node {own} is leaving the cluster; try another member")));
         }
-        opened.remote_leader()
+        self.services.remote_leader()
     }
 }
 

@@ -56,7 +56,7 @@ impl PeerServices {
     /// Executes a command for an authenticated caller of the REST API, here or on the leader. Returns the last progress
     /// message.
     pub async fn execute_as(&self, caller: OperatorCaller, change: OperatorCommand) -> Result<String, Status> {
-        let mut progress: ProgressStream = match self.consensus()?.remote_leader()? {
+        let mut progress: ProgressStream = match self.remote_leader()? {
             Some(leader) => Box::pin(forward_to_leader(&leader, caller, change).await?),
             None => start(self.operator_handler()?, caller, change),
         };
@@ -144,7 +144,7 @@ pub(super) fn remote_leader<T>(services: &PeerServices, request: &Request<T>) ->
     if operator_auth::is_forwarded(request) {
         return Ok(None);
     }
-    services.consensus()?.remote_leader()
+    services.remote_leader()
 }
 
 /// A request to the leader on behalf of the caller.

@@ -71,19 +71,6 @@ pub(super) struct ConsensusHandles {
     pub(super) detector: Arc<FailureDetector>,
 }
 
-impl ConsensusHandles {
-    /// The connection to the leader; `None` when this node leads.
-    pub(super) fn remote_leader(&self) -> Result<Option<Arc<Link>>, Status> {
-        let leader = self.raft.server_metrics().borrow_watched().current_leader;
-        let no_leader = || Status::unavailable("no leader is known; try again in a moment");
-        let leader = leader.ok_or_else(no_leader)?;
-        if leader == self.peers.identity().node_id {
-            return Ok(None);
-        }
-        peer_client::link(&self.raft, &self.peers, leader).ok_or_else(no_leader).map(Some)
-    }
-}
-
 impl PeerServices {
     /// `registered` looks up a node's registration in the replicated state. With `tls` only nodes of this cluster are
     /// accepted, each under its own id.
@@ -170,6 +157,20 @@ impl PeerServices {
 
     pub(super) fn set_consensus(&self, handles: ConsensusHandles) {
         let _ = self.0.consensus.set(handles);
+    }
+
+    /// The connection to the leader; `None` when this node leads.
+    pub(super) fn remote_leader(&self) -> Result<Option<Arc<Link>>, Status> {
+        let ConsensusHandles { raft, peers, .. } = self.consensus()?;
+        let known = raft.server_metrics().borrow_watched().clone();
+        let successor = self.health().latest().leader_after(known.vote.leader_id.term);
+
+        let no_leader = || Status::unavailable("no leader is known; try again in a moment");
+        let leader = successor.or(known.current_leader).ok_or_else(no_leader)?;
+        if leader == self.identity().node_id {
+            return Ok(None);
+        }
+        peer_client::link(raft, peers, leader).ok_or_else(no_leader).map(Some)
     }
 
     /// What calls have shown while this node is alone in its cluster.

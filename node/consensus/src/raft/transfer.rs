@@ -11,6 +11,7 @@ use tokio::sync::watch;
 
 use super::leadership::Leadership;
 use super::status::NodeStatus;
+use crate::health::Health;
 
 /// The largest lag of a target, which catches up during the transfer.
 const LAG_MAX: u64 = 100;
@@ -31,8 +32,8 @@ pub enum TransferError {
     #[error("no follower is alive and up to date")]
     NoCandidate,
     #[error(
-        "node {to} did not take over; {}",
-        .leader.map_or("there is no leader yet".to_owned(), |id| format!("node {id} is the leader now"))
+        "node {to} has not taken over in time; {}",
+        .leader.map_or("no new leader is known yet".to_owned(), |id| format!("node {id} is the leader now"))
     )]
     NotTaken { to: u64, leader: Option<u64> },
     #[error("the node is stopping")]
@@ -64,6 +65,7 @@ pub(super) fn best_follower(status: &NodeStatus, alive_ms: u64, excluded: &BTree
 pub(super) async fn transfer_to(
     raft: &Raft,
     status: &NodeStatus,
+    health: &Health,
     mut leadership: watch::Receiver<Leadership>,
     to: u64,
     alive_ms: u64,
@@ -82,7 +84,7 @@ pub(super) async fn transfer_to(
     let leader = match tokio::time::timeout(TRANSFER_TIMEOUT, changed).await {
         Ok(Ok(now)) => now.leader,
         Ok(Err(_)) => return Err(TransferError::Stopped),
-        Err(_) => None,
+        Err(_) => health.latest().leader_after(known.term),
     };
     if leader == Some(to) { Ok(()) } else { Err(TransferError::NotTaken { to, leader }) }
 }
