@@ -4,7 +4,7 @@ use std::net::IpAddr;
 
 use rcgen::{
     BasicConstraints, CertificateParams, DistinguishedName, DnType, ExtendedKeyUsagePurpose, IsCa, Issuer, KeyPair,
-    KeyUsagePurpose, PublicKeyData, SanType,
+    KeyUsagePurpose, PKCS_ECDSA_P256_SHA256, PublicKeyData, SanType,
 };
 
 use crate::error::Error;
@@ -54,7 +54,7 @@ impl CertificateAuthority {
         params.is_ca = IsCa::Ca(BasicConstraints::Constrained(0));
         params.key_usages = vec![KeyUsagePurpose::KeyCertSign, KeyUsagePurpose::CrlSign];
         params.use_authority_key_identifier_extension = false;
-        let key = KeyPair::generate()?;
+        let key = new_key()?;
         let pair = CertificateAndKey { certificate: params.self_signed(&key)?.pem(), key: key.serialize_pem() };
         Ok((Self::from_pem(&pair.certificate, &pair.key)?, pair))
     }
@@ -140,11 +140,15 @@ impl CertificateAuthority {
         params.not_after = time(period.not_after.min(self.info.not_after));
         params.key_usages = vec![KeyUsagePurpose::DigitalSignature];
         params.use_authority_key_identifier_extension = true;
-        // NIST P-256: every TLS library supports it, and handshakes are cheap.
-        let key = KeyPair::generate()?;
+        let key = new_key()?;
         let certificate = params.signed_by(&key, &self.issuer)?;
         Ok(CertificateAndKey { certificate: certificate.pem(), key: key.serialize_pem() })
     }
+}
+
+/// NIST P-256: every TLS library supports it, and handshakes are cheap.
+fn new_key() -> Result<KeyPair, rcgen::Error> {
+    KeyPair::generate_for(&PKCS_ECDSA_P256_SHA256)
 }
 
 fn checked_cluster(cluster: &str) -> Result<String, Error> {
@@ -195,6 +199,13 @@ mod tests {
     use crate::info::Purpose;
 
     const NOW: u64 = 1_800_000_000;
+
+    #[test]
+    fn keys_are_of_the_curve_p256() {
+        let (_, files) = CertificateAuthority::create("shop", Validity::from_days(NOW, 1)).expect("an authority");
+        let key = KeyPair::from_pem(&files.key).expect("a key");
+        assert_eq!(key.algorithm(), &PKCS_ECDSA_P256_SHA256);
+    }
 
     fn authority() -> CertificateAuthority {
         CertificateAuthority::create("shop", Validity::from_days(NOW, 3650)).expect("an authority").0

@@ -8,7 +8,7 @@ use instant_acme::{
 };
 use livedrop_domain::Timestamp;
 use livedrop_domain::operating::https::{Cause, SealedKey, State, Step, Target};
-use rcgen::{CertificateParams, DistinguishedName, KeyPair};
+use rcgen::{CertificateParams, DistinguishedName, KeyPair, PKCS_ECDSA_P256_SHA256};
 use rustls::pki_types::{PrivateKeyDer, PrivatePkcs8KeyDer};
 
 use super::client::CaClient;
@@ -42,6 +42,11 @@ pub(super) async fn run(worker: &CertificateWorker, state: &State, target: &Targ
     worker.record(&mut attempt.revision, outcome).await
 }
 
+/// In PKCS#8. The ACME client and the request for a revocation sign only with keys of P-256.
+pub(super) fn new_key() -> Result<Vec<u8>, rcgen::Error> {
+    Ok(KeyPair::generate_for(&PKCS_ECDSA_P256_SHA256)?.serialize_der())
+}
+
 /// It has private keys, and therefore no `Debug`.
 struct Attempt<'a> {
     worker: &'a CertificateWorker,
@@ -63,13 +68,13 @@ impl<'a> Attempt<'a> {
         let account = state.account.as_ref().filter(|account| account.directory == target.directory);
         let account_key = match readable(worker, account.map(|account| &account.key)).await? {
             Some(key) => key,
-            None => KeyPair::generate()?.serialize_der(),
+            None => new_key()?,
         };
         let order = state.order_of(target);
         let (key, sealed, unfinished) = match order.zip(readable(worker, order.map(|order| &order.key)).await?) {
             Some((order, key)) => (key, order.key.clone(), order.url.clone()),
             None => {
-                let key = KeyPair::generate()?.serialize_der();
+                let key = new_key()?;
                 let sealed = worker.seal(&key, day).await?;
                 (key, sealed, None)
             }

@@ -89,7 +89,7 @@ impl Shop {
 
     async fn add_certificate_for(&self, domain: &str) -> Certificate {
         let target = Target { domain: domain.to_owned(), ..self.worker.target.clone() };
-        let key = KeyPair::generate().unwrap();
+        let key = KeyPair::try_from(attempt::new_key().unwrap()).unwrap();
         let mut parameters = CertificateParams::new([domain.to_owned()]).unwrap();
         parameters.use_authority_key_identifier_extension = true;
         let issuer = Issuer::new(CertificateParams::default(), KeyPair::generate().unwrap());
