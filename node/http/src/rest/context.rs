@@ -147,7 +147,7 @@ mod tests {
     use super::*;
 
     fn headers(name: HeaderName, value: &str) -> HeaderMap {
-        HeaderMap::from_iter([(name, HeaderValue::try_from(value).expect("a valid header"))])
+        HeaderMap::from_iter([(name, HeaderValue::from_bytes(value.as_bytes()).expect("a valid header"))])
     }
 
     #[test]

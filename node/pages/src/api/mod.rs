@@ -339,7 +339,7 @@ impl<R> RequestBuilder<'_, R> {
 
     /// Sets a header. An invalid value is left out, and the API reports what is missing.
     pub fn header(mut self, name: &'static str, value: &str) -> Self {
-        if let (Ok(request), Ok(value)) = (&mut self.request, HeaderValue::try_from(value)) {
+        if let (Ok(request), Ok(value)) = (&mut self.request, HeaderValue::from_bytes(value.as_bytes())) {
             request.headers_mut().insert(name, value);
         }
         self

@@ -249,7 +249,7 @@ impl Page {
     /// Redirects to another page after a form was processed.
     pub fn redirect(address: &str) -> Self {
         let mut response = StatusCode::SEE_OTHER.into_response();
-        let address = HeaderValue::try_from(address).unwrap_or(HeaderValue::from_static("/"));
+        let address = HeaderValue::from_bytes(address.as_bytes()).unwrap_or(HeaderValue::from_static("/"));
         response.headers_mut().insert(LOCATION, address);
         Page(response)
     }

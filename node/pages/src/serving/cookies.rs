@@ -111,7 +111,7 @@ mod tests {
     fn a_cookie_that_is_not_ascii_does_not_hide_the_others() {
         let mut sent = headers("localhost", "");
         let cookies = "city=Köln; livedrop_session=ours; livedrop_form=é";
-        sent.insert(COOKIE, HeaderValue::try_from(cookies).expect("headers may have UTF-8"));
+        sent.insert(COOKIE, HeaderValue::from_bytes(cookies.as_bytes()).expect("headers may have UTF-8"));
         assert_eq!(CookieJar::for_request(&sent).read(&sent, SESSION_COOKIE), Some("ours"));
         assert_eq!(CookieJar::for_request(&sent).read(&sent, CSRF_COOKIE), None);
     }

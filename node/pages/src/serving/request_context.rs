@@ -388,7 +388,10 @@ pub fn local_redirect(next: Option<&str>) -> &str {
 
 #[cfg(test)]
 mod tests {
+    use axum::response::IntoResponse;
+
     use super::*;
+    use crate::render::layout::Page;
 
     #[test]
     fn redirects_never_leave_this_site() {
@@ -399,5 +402,11 @@ mod tests {
             assert_eq!(local_redirect(Some(elsewhere)), "/", "{elsewhere}");
         }
         assert_eq!(local_redirect(None), "/");
+    }
+
+    #[test]
+    fn a_redirect_keeps_letters_beyond_ascii() {
+        let page = Page::redirect(local_redirect(Some("/search?q=käse")));
+        assert_eq!(page.into_response().headers()["location"].as_bytes(), "/search?q=käse".as_bytes());
     }
 }

@@ -126,7 +126,7 @@ mod tests {
             ClientAddress::XForwardedFor => X_FORWARDED_FOR,
             ClientAddress::Forwarded => FORWARDED,
         };
-        let value = |values: &&str| HeaderValue::try_from(*values).expect("a valid header");
+        let value = |values: &&str| HeaderValue::from_bytes(values.as_bytes()).expect("a valid header");
         let headers = values.iter().map(|values| (name.clone(), value(values))).collect();
         let peer = peer.parse().expect("a valid address");
         TrustedProxies::new(trusted.into(), header).client(peer, &headers).to_string()

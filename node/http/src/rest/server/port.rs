@@ -58,7 +58,7 @@ impl SecurePort {
         if state.backend.agreement(&["http.public_url"]) != Agreement::Unanimous {
             return None;
         }
-        let location = location(&state.public_url, &request.uri);
+        let location = location(&state.public_url, &request.uri).into_bytes();
         let mut response = (StatusCode::PERMANENT_REDIRECT, [(header::LOCATION, location)]).into_response();
         // A browser would otherwise keep it for good, though the two names may swap their roles.
         response.headers_mut().insert(header::CACHE_CONTROL, HeaderValue::from_static("no-store"));
@@ -103,7 +103,7 @@ pub(super) async fn redirect_or_answer(state: &AppState, request: &Parts) -> Res
             Err(status) => status.into_response(),
         },
         None => {
-            let location = location(&state.public_url, &request.uri);
+            let location = location(&state.public_url, &request.uri).into_bytes();
             (StatusCode::PERMANENT_REDIRECT, [(header::LOCATION, location)]).into_response()
         }
     };
