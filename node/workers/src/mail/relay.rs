@@ -197,7 +197,8 @@ impl ReadyConnection {
             Err(Failure::Refused(answer)) => return replies::of_message(answer),
             Err(Failure::Broken(answer)) => return Delivery::Later(answer),
         }
-        match self.command(to_data(message), deadline).await {
+        let sent = timeout_at(deadline, self.connection.message(message)).await;
+        match self.outcome(sent) {
             Ok(response) => Delivery::Accepted(answer(&response)),
             Err(Failure::Refused(answer)) => replies::of_message(answer),
             Err(Failure::Broken(answer)) => Delivery::Unknown(answer),
@@ -228,14 +229,6 @@ impl ReadyConnection {
         // Nothing depends on the answer.
         let _ = tokio::time::timeout(Duration::from_secs(1), self.connection.quit()).await;
     }
-}
-
-/// A message with its end, as it follows `DATA` (RFC 5321, 4.5.2). It is written at once: an end that is written by itself
-/// waits until the relay's system has confirmed the text, mostly for 40 ms.
-fn to_data(message: &[u8]) -> String {
-    let text = String::from_utf8_lossy(message).replace("\r\n.", "\r\n..");
-    let dot = if text.starts_with('.') { "." } else { "" };
-    format!("{dot}{text}\r\n.\r\n")
 }
 
 fn answer(response: &Response) -> String {
@@ -291,10 +284,5 @@ mod tests {
         let file = tempfile::NamedTempFile::new().unwrap();
         std::fs::write(file.path(), "\u{feff} a password \r\n").unwrap();
         assert_eq!(read_password(file.path().to_str().unwrap()).unwrap(), " a password ");
-    }
-
-    #[test]
-    fn no_line_of_a_message_ends_it() {
-        assert_eq!(to_data(b".hidden\r\nUnits: .5\r\n.\r\nBye"), "..hidden\r\nUnits: .5\r\n..\r\nBye\r\n.\r\n");
     }
 }
