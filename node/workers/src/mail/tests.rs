@@ -664,3 +664,15 @@ async fn the_test_mail_is_also_sent_as_news() {
     let tested = mailer.send_test("olga@example.com").await;
     assert!(!tested.accepted && tested.answer.contains("not verified"), "{tested:?}");
 }
+
+#[tokio::test]
+async fn no_line_of_a_message_ends_it() {
+    let server = Relay::start(Upstream::Store).unwrap();
+    let client = relay::Relay::new(&config(&server, 10, 0), Sender::Orders).unwrap();
+    let to = relay::recipient("ada@example.com").unwrap();
+    let message = b"Content-Type: text/plain\r\n\r\n..hidden\r\nUnits: .5\r\n.\r\nBye";
+
+    let (delivery, _) = client.connect().await.unwrap().send(&to, message).await;
+    assert!(matches!(delivery, Delivery::Accepted(_)), "{delivery:?}");
+    assert_eq!(server.messages()[0].text, "..hidden\nUnits: .5\n.\nBye");
+}
