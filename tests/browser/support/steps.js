@@ -115,7 +115,13 @@ export const isLiveStreamOf = (dropId) => (request) => request.url().includes(`/
 
 /** Opens the page of a drop and waits until it receives live updates. */
 export async function watchDrop(page, dropId) {
-  await Promise.all([page.waitForResponse(isLiveStreamOf(dropId)), page.goto(`/drops/${dropId}`)]);
+  // The page that is being left may list the same drop, and the response to its stream may still arrive.
+  let hasArrived = false;
+  page.once("framenavigated", () => {
+    hasArrived = true;
+  });
+  const stream = page.waitForResponse((response) => hasArrived && isLiveStreamOf(dropId)(response));
+  await Promise.all([stream, page.goto(`/drops/${dropId}`)]);
 }
 
 /** The id at the end of the page's URL. */
