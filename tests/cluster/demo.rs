@@ -5,8 +5,10 @@ use std::path::Path;
 use std::process::Command;
 use std::time::{Duration, Instant};
 
+use anyhow::Context;
 use livedrop_harness::api::{Account, Api, PASSWORD};
 use livedrop_harness::cluster::{Demo, Ports};
+use livedrop_harness::wait;
 use rustix::process::{Pid, Signal, kill_process, test_kill_process};
 use serde_json::json;
 
@@ -80,6 +82,35 @@ fn a_new_demo_approves_its_creators_if_the_shop_requires_that() {
         demo.signal(Signal::TERM).expect("it runs");
         demo.process.wait().expect("it ends");
     }
+}
+
+#[tokio::test]
+async fn a_published_password_outlasts_a_sign_in_by_code() -> anyhow::Result<()> {
+    let directory = tempfile::tempdir()?;
+    let ports = Ports::reserve(Demo::PORTS)?;
+    let mut command = Demo::command(directory.path(), Some(&ports))?;
+    command.args(["--nodes", "1"]);
+    let mut demo = Demo::run(command)?;
+    demo.wait_line("ready")?;
+    let node = format!("http://127.0.0.1:{}", ports.port(0));
+    let api = Api::new()?;
+    let email = "ada@demo.example";
+
+    let requested = api.post(&format!("{node}/v1/sign_in_codes"), None, json!({ "email": email })).await?;
+    requested.expect_status(202, "requesting a code")?;
+    let code = wait::until("the email with the code", TIMEOUT, async || {
+        let outbox = api.list(&format!("{node}/v1/outbox"), None).await?;
+        let texts = outbox.iter().filter(|mail| mail["to"] == email).filter_map(|mail| mail["text"].as_str());
+        let is_code = |line: &&str| line.len() == 7 && line.replace(' ', "").parse::<u32>().is_ok();
+        texts.flat_map(str::lines).find(is_code).map(str::to_owned).context("the outbox has none")
+    })
+    .await?;
+    let by_code = json!({ "email": email, "code": code });
+    api.post(&format!("{node}/v1/sessions/by_code"), None, by_code).await?.expect_status(201, "signing in by code")?;
+
+    let by_password = json!({ "email": email, "password": "demo-willow-teapot-7" });
+    api.post(&format!("{node}/v1/sessions"), None, by_password).await?.expect_status(201, "signing in by password")?;
+    Ok(())
 }
 
 #[test]

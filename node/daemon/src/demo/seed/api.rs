@@ -4,10 +4,11 @@ use std::marker::PhantomData;
 use std::time::{Duration, Instant};
 
 use anyhow::{Context, ensure};
+use argon2::{Argon2, PasswordHasher};
 use bytes::Bytes;
 use livedrop_domain::machine::state_version;
-use livedrop_proto::rest::accounts::{CreateAccount, PublicRole, Role, SignIn};
-use livedrop_proto::rest::admin::AdminCreateAccount;
+use livedrop_proto::rest::accounts::{CreateAccount, PublicRole, SignIn};
+use livedrop_proto::rest::admin::{ImportAccounts, ImportedAccount, ImportedFrom};
 use livedrop_proto::rest::api_keys::Sites;
 use livedrop_proto::rest::connect::{ConnectedStatus, PaymentRoute, SandboxReview, StartOnboarding};
 use livedrop_proto::rest::drops::{DropStage, ListDrops, ReadDrop, Restock};
@@ -134,36 +135,27 @@ impl Api {
         }
     }
 
-    /// Creates an account unless its e-mail address is taken.
-    pub async fn create_account(&self, account: &Account) -> anyhow::Result<()> {
+    /// Creates a buyer's account unless its email address is taken.
+    pub async fn create_buyer(&self, account: &Account) -> anyhow::Result<()> {
         let body = CreateAccount {
             email: account.email.to_owned(),
             password: account.password.to_owned(),
             display_name: account.display_name.to_owned(),
-            role: if account.role == Role::Creator { PublicRole::Creator } else { PublicRole::Buyer },
+            role: PublicRole::Buyer,
         };
-        let created = ignore_taken(self.send("create an account", self.call(op::CreateAccount::new(body))).await);
-
-        // A creator whom an earlier attempt has registered is refused for the name, before the address is looked at.
-        if created.as_ref().is_err_and(is_refusal) {
-            let signed_in = self.sign_in(account).await;
-            if !signed_in.as_ref().is_err_and(is_refusal) {
-                return signed_in.map(drop);
-            }
-        }
-        created
+        ignore_taken(self.send("create an account", self.call(op::CreateAccount::new(body))).await)
     }
 
-    /// Creates an account of any role with the node's operator token, unless its e-mail address is taken.
-    pub async fn create_account_as_operator(&self, token: &str, account: &Account) -> anyhow::Result<()> {
-        let body = AdminCreateAccount {
-            email: account.email.to_owned(),
-            password: account.password.to_owned(),
-            display_name: account.display_name.to_owned(),
-            role: account.role,
-        };
-        let call = self.call(op::CreateAnyAccount::new(body)).with_token(token);
-        ignore_taken(self.send("create an operator", call).await)
+    /// Creates the accounts that are missing, with their email addresses confirmed. A sign-in by code would remove the
+    /// published password of an unconfirmed one.
+    pub async fn import_confirmed(&self, operator_token: &str, accounts: &[&Account]) -> anyhow::Result<()> {
+        let hashed = accounts.iter().enumerate().map(|(place, account)| imported(place, account));
+        let accounts = hashed.collect::<anyhow::Result<_>>()?;
+        let mut query = ImportedFrom::default();
+        query.verified = Some(true);
+
+        let import = op::ImportAccounts::new(ImportAccounts { accounts }).with_query(query);
+        self.send("import the accounts", self.call(import).with_token(operator_token)).await.map(drop)
     }
 
     /// Opens an approved sandbox account for a creator who needs one, or completes an interrupted attempt.
@@ -430,6 +422,18 @@ impl Api {
         let problem = serde_json::from_slice(&body).unwrap_or_else(|_| unreadable_problem(status, &body));
         Err(ApiError { what, problem }.into())
     }
+}
+
+/// The id is the same at every start, so an account whose address has been changed is not created again.
+fn imported(place: usize, account: &Account) -> anyhow::Result<ImportedAccount> {
+    let hash = Argon2::default().hash_password(account.password.as_bytes()).context("cannot hash a password")?;
+    Ok(ImportedAccount {
+        id: Some(format!("usr_01KAS0FJX0D2W8NMC0D3F5H7{place:02}")),
+        email: account.email.to_owned(),
+        display_name: account.display_name.to_owned(),
+        role: account.role,
+        password_hash: Some(hash.to_string()),
+    })
 }
 
 fn ignore_taken(result: anyhow::Result<livedrop_proto::rest::accounts::Account>) -> anyhow::Result<()> {

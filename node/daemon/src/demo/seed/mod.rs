@@ -64,12 +64,11 @@ async fn fill(plan: &Plan) -> anyhow::Result<SeededShop> {
         .with_context(|| format!("cannot read the operator token {}", token_file.display()))?;
     let api = Api::new(&first.own_member().http)?;
     api.wait_for_newest_state_version().await?;
-    let [operator, others @ ..] = &ACCOUNTS;
-    api.create_account_as_operator(token.trim(), operator).await?;
+    let published: Vec<&Account> = ACCOUNTS.iter().chain(&OTHER_CREATORS).collect();
+    api.import_confirmed(token.trim(), &published).await?;
 
     // Password hashing is slow, so the accounts are created concurrently.
-    try_join_all(others.iter().chain(&OTHER_CREATORS).chain(&BUYERS).map(|account| api.create_account(account)))
-        .await?;
+    try_join_all(BUYERS.iter().map(|account| api.create_buyer(account))).await?;
     let buyers = try_join_all(BUYERS.iter().map(|account| api.sign_in(account))).await?;
 
     let drops = try_join_all(CREATORS.iter().map(|creator| seed_creator(&api, token.trim(), creator, &buyers))).await?;
