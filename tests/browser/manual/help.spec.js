@@ -1,7 +1,7 @@
 // Follows the guides at /help on a phone, and saves their pictures in SCREENSHOTS/help. `scripts/screenshots` runs this.
 import { join } from "node:path";
 
-import { buyShipped, demoDrop } from "../support/api.js";
+import { buyShipped, cancelCarts, demoDrop } from "../support/api.js";
 import { expect, test } from "../support/fixtures.js";
 import { saveScreen } from "../support/screenshots.js";
 import {
@@ -84,6 +84,7 @@ test("a buyer's cart and waiting room", async ({ newVisitor, nora, ben }) => {
     await expectInCart(page, index + 1);
   }
   await capture(page, "cart");
+  await cancelCarts(ben);
 
   const room = await demoDrop(nora, "River Firing");
   const picks = ["piece-2", "piece-1", "piece-3"].map((sku) => ({ sku }));

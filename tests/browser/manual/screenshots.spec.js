@@ -2,7 +2,16 @@
 // `scripts/screenshots` runs this.
 import { join } from "node:path";
 
-import { apiClient, buyShipped, copyDrop, demoDrop, expectDropStatus, fromNow, placeOrder } from "../support/api.js";
+import {
+  apiClient,
+  buyShipped,
+  cancelCarts,
+  copyDrop,
+  demoDrop,
+  expectDropStatus,
+  fromNow,
+  placeOrder,
+} from "../support/api.js";
 import { expect, test } from "../support/fixtures.js";
 import { sampleFile } from "../support/photos.js";
 import { saveScreen } from "../support/screenshots.js";
@@ -34,7 +43,7 @@ test("the README", async ({ newVisitor, nora, ada }) => {
   await ada("PUT", `/v1/orders/${cart.id}/lines/piece-3`, { quantity: 1 });
   await signInAs(page, "buyer");
   await captureDrop(page, menu, "market");
-  await ada("POST", `/v1/orders/${cart.id}/cancel`);
+  await cancelCarts(ada);
 
   const terms = { waiting_room: true, starts_at: fromNow(20 * 60_000) };
   const room = await copyDrop(nora, await demoDrop(nora, "River Firing"), terms);
@@ -43,6 +52,7 @@ test("the README", async ({ newVisitor, nora, ada }) => {
   await nora("PATCH", `/v1/drops/${room.id}`, { starts_at: fromNow(1_000) });
   await expect(page.getByRole("heading", { name: "It's yours." })).toBeVisible();
   await captureDrop(page, room, "win");
+  await cancelCarts(ada);
 });
 
 /** Saves the top of a page. */

@@ -93,3 +93,10 @@ export async function buyShipped(buyer, dropId, name, quantity = 1, sku = undefi
   await buyer("POST", `/v1/orders/${id}/pay`, { payment_method: "pm_card_ok" });
   return id;
 }
+
+/** Cancels the unpaid orders of a buyer, since other pages have a bar for them. */
+export async function cancelCarts(buyer) {
+  const { items } = await buyer("GET", "/v1/me/orders");
+  const carts = items.filter((order) => order.status === "reserved");
+  for (const cart of carts) await buyer("POST", `/v1/orders/${cart.id}/cancel`);
+}
