@@ -105,6 +105,34 @@ async fn a_leader_whose_disk_hangs_can_be_removed_through_itself() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_leader_whose_disk_hangs_can_be_replaced_while_it_runs() {
+    let run = async |cluster: &mut Cluster| {
+        wait_status(cluster, "3 of 3 voters healthy; survives 1 failure", 0).await?;
+        let hung = cluster.wait_leader(STATE_TIMEOUT).await?;
+        let (hung_peer, _) = cluster.addresses(hung);
+
+        cluster.set_sync_delay(hung, Duration::from_secs(3_600))?;
+        cluster.api().register(cluster.url(hung % 3 + 1), "ada", "buyer").await?;
+        wait_status(cluster, "2 of 3 voters healthy; survives no failure", 0).await?;
+
+        let (_, peer, http) = cluster.next_node();
+        let replace = ["member", "replace", &hung.to_string(), &peer, "--http", &http, "--peer", &hung_peer];
+        let mut progress = cluster.start_livedropctl(&replace)?;
+        while let Some(step) = progress.next_step().await? {
+            if let Some(token) = step["start"]["token"].as_str() {
+                let peers: Vec<String> = serde_json::from_value(step["start"]["peers"].clone())?;
+                cluster.join(token, &peers)?;
+            }
+        }
+        progress.finish().await?;
+
+        cluster.kill(hung)?;
+        wait_status(cluster, "3 of 3 voters healthy; survives 1 failure", 0).await.map(drop)
+    };
+    Cluster::with(Options::three().with_slow_disks().with_extra_nodes(1), run).await.unwrap();
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_node_with_other_shared_settings_is_named_until_the_others_have_them_too() {
     let run = async |cluster: &mut Cluster| {
         let file = cluster.folder().join("cluster.toml");
