@@ -117,14 +117,7 @@ async fn a_leader_whose_disk_hangs_can_be_replaced_while_it_runs() {
 
         let (_, peer, http) = cluster.next_node();
         let replace = ["member", "replace", &hung.to_string(), &peer, "--http", &http, "--peer", &hung_peer];
-        let mut progress = cluster.start_livedropctl(&replace)?;
-        while let Some(step) = progress.next_step().await? {
-            if let Some(token) = step["start"]["token"].as_str() {
-                let peers: Vec<String> = serde_json::from_value(step["start"]["peers"].clone())?;
-                cluster.join(token, &peers)?;
-            }
-        }
-        progress.finish().await?;
+        cluster.add_member(&replace).await?;
 
         cluster.kill(hung)?;
         wait_status(cluster, "3 of 3 voters healthy; survives 1 failure", 0).await.map(drop)

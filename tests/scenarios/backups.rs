@@ -15,7 +15,7 @@ use livedrop_harness::photos::photo;
 use livedrop_harness::rng::SeededRng;
 use livedrop_harness::wait;
 use livedrop_harness::workload::shop::Shop;
-use serde_json::{Value, json};
+use serde_json::json;
 
 use self::job::{Job, in_checkout};
 use super::Report;
@@ -86,14 +86,7 @@ async fn first_backup(cluster: &mut Cluster, job: &Job, seed: &SeededRng, report
 
 async fn add_learner(cluster: &mut Cluster) -> Result<()> {
     let (_, peer, http) = cluster.next_node();
-    let mut progress = cluster.start_livedropctl(&["member", "add", &peer, "--http", &http, "--learner"])?;
-    while let Some(step) = progress.next_step().await? {
-        if let (Some(token), Some(peers)) = (step["start"]["token"].as_str(), step["start"]["peers"].as_array()) {
-            let peers: Vec<String> = peers.iter().filter_map(Value::as_str).map(str::to_owned).collect();
-            cluster.join(token, &peers)?;
-        }
-    }
-    progress.finish().await?;
+    cluster.add_member(&["member", "add", &peer, "--http", &http, "--learner"]).await?;
     cluster.wait_ready(STATE_TIMEOUT).await
 }
 

@@ -15,7 +15,7 @@ use livedrop_harness::wait;
 use livedrop_harness::workload::background_purchases::{PAUSE, buy_beside};
 use livedrop_harness::workload::shop::Shop;
 use livedrop_harness::workload::throughput::{PairedRounds, buy, keep_buying, median};
-use serde_json::{Value, json};
+use serde_json::json;
 use tokio::task::JoinSet;
 
 use super::Report;
@@ -207,14 +207,7 @@ async fn read(
 /// Adds a node. Returns its number, and how long it took until it had all pictures.
 async fn join(cluster: &mut Cluster, pictures: &[String]) -> Result<(usize, Duration)> {
     let (began, (id, peer, http)) = (Instant::now(), cluster.next_node());
-    let mut progress = cluster.start_livedropctl(&["member", "add", &peer, "--http", &http, "--learner"])?;
-    while let Some(step) = progress.next_step().await? {
-        if let (Some(token), Some(peers)) = (step["start"]["token"].as_str(), step["start"]["peers"].as_array()) {
-            let peers: Vec<String> = peers.iter().filter_map(Value::as_str).map(str::to_owned).collect();
-            cluster.join(token, &peers)?;
-        }
-    }
-    progress.finish().await?;
+    cluster.add_member(&["member", "add", &peer, "--http", &http, "--learner"]).await?;
     cluster.wait_ready(JOIN_TIMEOUT).await?;
     // A learner is ready without them, and fetches the newest one last unless it is asked for it.
     let newest = pictures.iter().max().context("there are pictures")?;

@@ -109,7 +109,7 @@ pub async fn survives_corruption(cluster: &mut Cluster, id: usize) -> Result<boo
 /// Replaces a broken node by a new one, as an operator does.
 pub async fn replace_node(cluster: &mut Cluster, id: usize) -> Result<()> {
     let (_, peer, http) = cluster.next_node();
-    super::membership::add_member(cluster, &["member", "replace", &id.to_string(), &peer, "--http", &http]).await?;
+    cluster.add_member(&["member", "replace", &id.to_string(), &peer, "--http", &http]).await?;
     if cluster.is_running(id) {
         cluster.wait_exit(id).await?;
     }

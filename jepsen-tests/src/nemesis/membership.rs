@@ -4,7 +4,6 @@ use std::time::Duration;
 
 use anyhow::{Context, Result};
 use livedrop_harness::cluster::{Cluster, STATE_TIMEOUT};
-use serde_json::Value;
 use tokio::time::timeout;
 
 use super::{ActiveFault, FaultContext, InjectedFault, Injection, Target};
@@ -18,25 +17,13 @@ pub async fn add_and_remove(field: &mut FaultContext<'_>) -> Result<Injection> {
         return Ok(Injection::Skipped("no more nodes can be added".to_owned()));
     }
     let added =
-        match timeout(CHANGE_TIMEOUT, add_member(field.cluster, &["member", "add", &peer, "--http", &http])).await {
+        match timeout(CHANGE_TIMEOUT, field.cluster.add_member(&["member", "add", &peer, "--http", &http])).await {
             Ok(Ok(())) => Ok(()),
             Ok(Err(why)) => Err(format!("{why:#}")),
             Err(_) => Err(format!("node {id} did not vote within {} s", CHANGE_TIMEOUT.as_secs())),
         };
     let what = format!("node {id} joined and was removed");
     Ok(Injection::Done(InjectedFault { what, nodes: vec![id], active: ActiveFault::JoinedNode(id, added) }))
-}
-
-/// Runs a membership change to its end, and starts the invited node.
-pub async fn add_member(cluster: &mut Cluster, words: &[&str]) -> Result<()> {
-    let mut progress = cluster.start_livedropctl(words)?;
-    while let Some(step) = progress.next_step().await? {
-        if let (Some(token), Some(peers)) = (step["start"]["token"].as_str(), step["start"]["peers"].as_array()) {
-            let peers: Vec<String> = peers.iter().filter_map(Value::as_str).map(str::to_owned).collect();
-            cluster.join(token, &peers)?;
-        }
-    }
-    progress.finish().await
 }
 
 /// Removes a node for good, with retries.

@@ -194,6 +194,18 @@ impl Cluster {
         Ok(id)
     }
 
+    /// Runs `livedropctl ARGUMENTS`, which adds or replaces a member, to its end, and starts the invited node.
+    pub async fn add_member(&mut self, arguments: &[&str]) -> Result<()> {
+        let mut progress = self.start_livedropctl(arguments)?;
+        while let Some(step) = progress.next_step().await? {
+            if let (Some(token), Some(peers)) = (step["start"]["token"].as_str(), step["start"]["peers"].as_array()) {
+                let peers: Vec<String> = peers.iter().filter_map(Value::as_str).map(str::to_owned).collect();
+                self.join(token, &peers)?;
+            }
+        }
+        progress.finish().await
+    }
+
     /// Passes the join token to a node at every start, as its supervisor may do.
     pub fn keep_token(&mut self, id: usize, token: &str) {
         if let Some(own) = self.joined_flags.get_mut(&id) {
