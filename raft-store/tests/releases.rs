@@ -12,7 +12,7 @@ use crate::common::{apply, directory, log_ends, options};
 use livedrop_domain::View;
 use livedrop_domain::books::journal::{DocumentKind, of_order};
 use livedrop_domain::books::{connect, payments};
-use livedrop_domain::catalogue::shelf;
+use livedrop_domain::catalogue::{products, shelf};
 use livedrop_domain::checking::invariants;
 use livedrop_domain::machine::scheduler::{self, Tick};
 use livedrop_domain::machine::state_machine::testing::Machine;
@@ -22,7 +22,7 @@ use livedrop_domain::notifying::creator_messages;
 use livedrop_domain::operating::https;
 use livedrop_domain::operating::members::ActivateVersion;
 use livedrop_domain::people::sellers::{Subject, Takedown};
-use livedrop_domain::people::{accounts, profiles};
+use livedrop_domain::people::{accounts, profiles, seller_details};
 use livedrop_domain::selling::{claims, draws, drops, orders};
 use livedrop_store::types::EntryPayload;
 use livedrop_store::{Identity, Store};
@@ -32,6 +32,7 @@ const RELEASE_0_3_0: &str = "0.3.0.tar.gz";
 const RELEASE_0_4_0: &str = "0.4.0.tar.gz";
 const RELEASE_0_5_0: &str = "0.5.0.tar.gz";
 const RELEASE_0_6_0: &str = "0.6.0.tar.gz";
+const RELEASE_0_7_0: &str = "0.7.0.tar.gz";
 
 /// The archives, each named after its release.
 fn release_archives() -> Vec<PathBuf> {
@@ -79,7 +80,7 @@ fn upgrade(machine: &mut Machine) {
 #[tokio::test]
 async fn data_of_every_release_opens_and_replays_to_the_same_state() {
     let releases = release_archives();
-    for expected in [RELEASE_0_3_0, RELEASE_0_4_0, RELEASE_0_5_0, RELEASE_0_6_0] {
+    for expected in [RELEASE_0_3_0, RELEASE_0_4_0, RELEASE_0_5_0, RELEASE_0_6_0, RELEASE_0_7_0] {
         assert!(releases.iter().any(|release| release.ends_with(expected)), "{expected} is missing: {releases:?}");
     }
     for release in releases {
@@ -115,6 +116,8 @@ async fn data_of_every_release_opens_and_replays_to_the_same_state() {
                 store.reader.read(|view| assert_content_of_0_5_0(view)).expect("no fault");
             } else if release.ends_with(RELEASE_0_6_0) {
                 store.reader.read(|view| assert_content_of_0_6_0(view)).expect("no fault");
+            } else if release.ends_with(RELEASE_0_7_0) {
+                store.reader.read(|view| assert_content_of_0_7_0(view)).expect("no fault");
             }
         }
     }
@@ -177,6 +180,33 @@ fn assert_content_of_0_6_0(view: &dyn View) {
 
     let profiles: Vec<profiles::Profile> = values(view, keys::PROFILE);
     assert!(profiles.iter().filter_map(|profile| profile.look.as_ref()).any(|look| look.colour == Some(0x2c_54_46)));
+}
+
+/// A brewer has changed her terms once, and a buyer has paid under the first ones. A guest without an address has a cart.
+fn assert_content_of_0_7_0(view: &dyn View) {
+    assert_eq!(state_version::current(view).expect("no fault"), 8);
+    assert_connect(view);
+    assert_certificate(view);
+
+    let products: Vec<products::Product> = values(view, keys::PRODUCT);
+    let ale = products.iter().find(|product| product.name == "Cask ale").expect("it was created");
+    assert_eq!(ale.fresh, Some(true));
+
+    let current = seller_details::terms_version(view, ale.creator_id).expect("no fault");
+    assert_eq!((current.number, current.needs_tick), (2, true));
+    let payments: Vec<payments::Payment> = values(view, keys::PAYMENT);
+    let accepted: Vec<u64> = payments.iter().filter_map(|payment| payment.own_terms).collect();
+    assert_eq!(accepted, [1]);
+    let terms = seller_details::own_terms(view, ale.creator_id, 1).expect("no fault");
+    assert_eq!(terms.text.as_deref(), Some("Opened casks cannot be returned."));
+    assert_eq!(terms.statement.as_deref(), Some("I am 18 or older"));
+
+    let orders: Vec<orders::Order> = values(view, keys::ORDER);
+    let is_open = |order: &&orders::Order| order.product_id == ale.id && order.status == orders::Status::Reserved;
+    let cart = orders.iter().find(is_open).expect("the guest's cart is held");
+    assert_eq!(cart.lines().map(|line| line.sku).collect::<Vec<_>>(), ["pale", "stout"]);
+    let guest = accounts::get(view, cart.buyer_id).expect("no fault").expect("the tap has created it");
+    assert!(guest.is_guest() && !guest.email.contains('@'), "{guest:?}");
 }
 
 /// Two orders with added tax share a parcel. The first had two small shirts, of which one was swapped for a large one.

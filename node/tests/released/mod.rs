@@ -38,3 +38,5 @@ mod program_0_4_0;
 mod program_0_5_0;
 #[path = "0.6.0/program.rs"]
 mod program_0_6_0;
+#[path = "0.7.0/program.rs"]
+mod program_0_7_0;
