@@ -63,6 +63,13 @@ pub mod tickets {
     include!("generated/livedrop.tickets.v1.rs");
 }
 
+/// The recent figures and errors that nodes give each other.
+#[doc(hidden)]
+pub mod watch {
+    #![allow(clippy::all)]
+    include!("generated/livedrop.watch.v1.rs");
+}
+
 /// The results of jobs outside the cluster, such as scheduled backups.
 pub mod results {
     #![allow(clippy::all)]

@@ -13,7 +13,7 @@ use livedrop_consensus::consistent_reader::ConsistentReader;
 use livedrop_consensus::propose::{Proposer, WritePathLimits};
 use livedrop_consensus::raft::{self, Consensus, ConsensusSettings, PeerServices, StartParams};
 use livedrop_consensus::readiness::Readiness;
-use livedrop_consensus::telemetry::Telemetry;
+use livedrop_telemetry::Telemetry;
 use livedrop_consensus::{clock, join, upgrade};
 use livedrop_domain::DAY_MS;
 use livedrop_domain::machine::event_log;

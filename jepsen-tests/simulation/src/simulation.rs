@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use anyhow::bail;
 use livedrop_consensus::raft::ConsensusSettings;
-use livedrop_consensus::telemetry::Telemetry;
+use livedrop_telemetry::Telemetry;
 
 use crate::clients::{self, Clients};
 use crate::draw;

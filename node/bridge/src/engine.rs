@@ -65,8 +65,8 @@ pub trait Engine: Send + Sync + 'static {
         order: &'a PlaceOrder,
     ) -> Pending<'a, Option<String>>;
 
-    /// Creates a guest and its order with one command. Absent while the cluster cannot do that yet.
-    fn hold_as_guest<'a>(&'a self, call: Call<'a>, tap: GuestTap<'a>) -> Pending<'a, Option<GuestHold>>;
+    /// Creates a guest and its order with one command.
+    fn hold_as_guest<'a>(&'a self, call: Call<'a>, tap: GuestTap<'a>) -> Pending<'a, GuestHold>;
 
     /// Gives the unpaid orders of the calling guest to the account with this access token. Returns the ids of those that
     /// have lost units to the account's limits.

@@ -16,10 +16,11 @@ use livedrop_domain::{FatalError, OperatorIdentity, Timestamp, View};
 use livedrop_proto::rest::admin::{Happened, Member, NodeStatus};
 use livedrop_proto::rest::cluster::Cluster;
 use livedrop_proto::rest::health::ClusterHealth;
+use livedrop_telemetry::Telemetry;
+use livedrop_telemetry::exposition::Exposition;
 use tonic::Status;
 
 use crate::consistent_reader::ConsistentReader;
-use crate::exposition::Exposition;
 use crate::health::{Agreement, Assessor, Digests, Poll, Reported, Unreached};
 use crate::propose::{Propose, ProposeError, Proposer};
 use crate::raft::{
@@ -27,7 +28,6 @@ use crate::raft::{
     TraceLookup, merge_moments, to_rest,
 };
 use crate::readiness::{Check, Readiness};
-use crate::telemetry::Telemetry;
 use crate::tls::PeerTls;
 use crate::{clock, collector, upgrade};
 pub use interface::{Backend, EventLogPage, ReadFn, Versioned, read_event_log, read_state};

@@ -5,8 +5,8 @@
 use livedrop_domain::Timestamp;
 use livedrop_domain::operating::backups;
 use livedrop_store::StoreMetrics;
+use livedrop_telemetry::exposition::Exposition;
 
-use crate::exposition::Exposition;
 use crate::health::Assessment;
 use crate::raft::{NodeStatus, Role};
 

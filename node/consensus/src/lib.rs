@@ -1,8 +1,7 @@
-//! One node of a cluster: consensus, write path, reads, membership, TLS, disk monitoring and telemetry.
+//! One node of a cluster: consensus, write path, reads, membership, TLS and disk monitoring.
 //!
 //! In reading order: [`propose`] (the write path) and [`consistent_reader`] (the read path), [`raft`] (consensus with
-//! the other nodes), [`backend`] (the node as the layers above see it). Only `raft` depends on openraft, and only
-//! `clock` reads the time.
+//! the other nodes), [`backend`] (the node as the layers above see it). Only `raft` depends on openraft.
 
 pub mod backend;
 pub mod backoff;
@@ -11,7 +10,6 @@ mod collector;
 pub mod consistent_reader;
 pub mod disk;
 pub mod divergence;
-pub mod exposition;
 pub mod health;
 pub mod join;
 pub mod listen;
@@ -21,7 +19,6 @@ pub mod raft;
 pub mod readiness;
 pub mod resources;
 pub mod retention;
-pub mod telemetry;
 pub mod tls;
 pub mod turns;
 pub mod upgrade;

@@ -27,6 +27,7 @@ use bytes::Bytes;
 use futures_util::future::BoxFuture;
 use livedrop_domain::machine::codec;
 use livedrop_domain::{Command, Outcome, Request};
+use livedrop_telemetry::{Telemetry, TraceContext};
 use metrics::Counter;
 use tokio::runtime::Handle;
 use tokio::sync::oneshot;
@@ -39,7 +40,6 @@ use self::trace::BatchTracer;
 use crate::clock::EntryClock;
 use crate::disk::DiskHealth;
 use crate::raft::{Consensus, ForwardOutcome, ForwardedBatch, ProposeForwarded, Refusal};
-use crate::telemetry::{Telemetry, TraceContext};
 
 /// Why a command has no outcome.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]

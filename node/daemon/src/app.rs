@@ -32,12 +32,12 @@ use livedrop_consensus::join::{self, JoiningNode};
 use livedrop_consensus::listen::listen;
 use livedrop_consensus::raft::StartError;
 use livedrop_consensus::readiness::Check;
-use livedrop_consensus::telemetry::{Telemetry, otlp, statsd};
 use livedrop_consensus::tls::{HttpTls, PublicTls};
 use livedrop_domain::machine::event_log;
 use livedrop_http::rest::site::{OpenSite, Site};
 use livedrop_http::rest::{self, AppState};
 use livedrop_store::Store;
+use livedrop_telemetry::{Telemetry, otlp, statsd};
 use livedrop_workers::acme::CertificateWorker;
 use livedrop_workers::doctor::{self, Doctor};
 use livedrop_workers::scaling::Outlook;
@@ -130,7 +130,8 @@ async fn serve(
     let site = settings::site(config, open_site)?;
     // Before anything records metrics.
     let metrics = rest::install_metrics();
-    otlp::start(config, telemetry).context("the trace collector (telemetry.otlp)")?;
+    otlp::start(config, livedrop_consensus::version::get(), telemetry)
+        .context("the trace collector (telemetry.otlp)")?;
     // Before consensus starts, which moves the time on.
     let data_time = store.reader.try_read(|view| event_log::meta(view)).context("reading the time of the data")?.clock;
     let (peer_port, http_ports) = bind_ports(&startup)?;

@@ -31,8 +31,8 @@ use crate::{app, completions, demo, grow, init, offline, reload, supervise};
 use livedrop_consensus::join::JoinSetupError;
 use livedrop_consensus::members::NodeRemoved;
 use livedrop_consensus::raft::{JoinError, StartError};
-use livedrop_consensus::telemetry::Telemetry;
-use livedrop_consensus::{resources, telemetry, tls, version};
+use livedrop_consensus::{resources, tls, version};
+use livedrop_telemetry::Telemetry;
 use livedrop_workers::pictures::run_converter;
 
 /// The long form of `--version`: everything that has to be compatible in an upgrade.
@@ -292,7 +292,7 @@ impl NodeArguments {
 
 /// Validates the log filter and the certificates, which take more than the configuration's own crate.
 fn check_values(config: &NodeConfig) -> Result<(), ConfigErrors> {
-    telemetry::parse_filter(&config.log)?;
+    livedrop_telemetry::parse_filter(&config.log)?;
     tls::check(config)
 }
 
@@ -346,8 +346,8 @@ fn serve(arguments: &NodeArguments, open_site: OpenSite) -> ExitCode {
     if let Err(error) = grow::leave::require_no_second_shop(arguments.config.as_deref(), &config) {
         return exit_code(Err(error));
     }
-    telemetry::abort_on_panic();
-    let telemetry = match Telemetry::start(&config) {
+    livedrop_telemetry::abort_on_panic();
+    let telemetry = match Telemetry::start(&config, livedrop_consensus::raft::RepeatFilter::default()) {
         Ok(telemetry) => telemetry,
         Err(errors) => return exit_with_config_errors(&errors),
     };

@@ -24,7 +24,7 @@ use livedrop_domain::checking::fault_injection::{self, Bug};
 
 use super::gateway::{self, Charge, Gateway, GatewayError, Goods, Intent, IntentState, RefundRequest, RefundState};
 use livedrop_consensus::backoff::random_u32;
-use livedrop_consensus::telemetry::LogBudget;
+use livedrop_telemetry::LogBudget;
 
 /// The longest delay between attempts of a refund that the gateway refuses.
 const REFUND_RETRY_MAX: Duration = Duration::from_secs(3_600);

@@ -25,11 +25,11 @@ use tokio::sync::broadcast;
 
 use crate::{account, drop, product};
 use livedrop_consensus::backend::{Backend, ReadFn};
-use livedrop_consensus::exposition::Exposition;
 use livedrop_consensus::health::Agreement;
 use livedrop_consensus::propose::{Propose, ProposeError};
 use livedrop_consensus::readiness::Check;
-use livedrop_consensus::telemetry::TraceContext;
+use livedrop_telemetry::TraceContext;
+use livedrop_telemetry::exposition::Exposition;
 
 /// Capacity of the channel of committed events.
 const EVENT_CHANNEL_CAPACITY: usize = 64;

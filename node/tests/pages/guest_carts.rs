@@ -159,13 +159,3 @@ async fn a_guest_gives_an_address_before_she_follows() {
     kim.get(resume.location()).await;
     assert_eq!(shop.get("", "/v1/creators/usr_mira").await["follower_count"], 1);
 }
-
-#[tokio::test]
-async fn during_an_upgrade_the_address_comes_first() {
-    let shop = Shop::new(Options { state_version: 7, ..Options::default() });
-    shop.add_account("mira", "creator").await;
-    add_drop(&shop, "live", "Lamp", json!({"ends_at": null})).await;
-    let mut kim = stranger(&shop);
-    let asked = press(&mut kim, BUY, &[]).await;
-    assert!(go_on(&mut kim, &asked, BUY, &[KIM]).await.location().starts_with("/orders/"));
-}

@@ -5,7 +5,7 @@
 use livedrop_domain::notifying::messaging::{Kind, Progress};
 use livedrop_domain::people::follows;
 use livedrop_domain::selling::drops::{Drop, Phase, ROOM_MS};
-use livedrop_domain::{AccountId, DAY_MS, DropId, FatalError, Feature, HOUR_MS, MINUTE_MS, Timestamp, View};
+use livedrop_domain::{AccountId, DAY_MS, DropId, FatalError, HOUR_MS, MINUTE_MS, Timestamp, View};
 use livedrop_proto::rest::reach::{Missed, MissedBecause, Reach};
 
 use crate::agenda::Seen;
@@ -48,9 +48,6 @@ impl RelayLimits {
 
     /// How long before a start its reminder begins. It gets twice the time that it needs, since other creators take turns.
     pub(crate) fn reminder_lead_ms(self, view: &dyn View, creator: AccountId) -> Result<u64, FatalError> {
-        if !Feature::FairNews.is_active(view)? {
-            return Ok(DAY_MS);
-        }
         Ok((2 * self.duration_ms(view, creator)?).clamp(DAY_MS, LEAD_MAX_MS))
     }
 

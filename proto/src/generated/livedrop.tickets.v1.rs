@@ -112,6 +112,7 @@ pub mod tickets_client {
             self.inner = self.inner.max_encoding_message_size(limit);
             self
         }
+        /// Gives the caller's keys to the called node, and returns all keys of that node. Both must know of the same removals.
         pub async fn share(
             &mut self,
             request: impl tonic::IntoRequest<super::KeyList>,
@@ -149,6 +150,7 @@ pub mod tickets_server {
     /// Generated trait containing gRPC methods that should be implemented for use with TicketsServer.
     #[async_trait]
     pub trait Tickets: std::marker::Send + std::marker::Sync + 'static {
+        /// Gives the caller's keys to the called node, and returns all keys of that node. Both must know of the same removals.
         async fn share(
             &self,
             request: tonic::Request<super::KeyList>,

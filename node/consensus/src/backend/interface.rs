@@ -7,9 +7,9 @@ use livedrop_domain::{FatalError, Feature, OperatorIdentity, Outcome, Request, T
 use livedrop_proto::rest::admin::{Happened, Member, NodeStatus};
 use livedrop_proto::rest::cluster::Cluster;
 use livedrop_proto::rest::health::ClusterHealth;
+use livedrop_telemetry::exposition::Exposition;
 use tonic::Status;
 
-use crate::exposition::Exposition;
 use crate::health::Agreement;
 use crate::propose::{Propose, ProposeError};
 use crate::raft::OperatorCommand;

@@ -4,7 +4,7 @@ use std::time::Instant;
 
 use livedrop_domain::machine::event_log;
 use livedrop_domain::selling::outages::SILENCE_MS;
-use livedrop_domain::{FatalError, Feature, Timestamp, View};
+use livedrop_domain::{FatalError, Timestamp, View};
 
 /// A node's time has jumped if it gains more than this on the monotonic clock between two readings.
 const GAIN_MAX_MS: u64 = 1_000;
@@ -42,8 +42,7 @@ impl Silence {
     /// The mark for an entry with the time `now`.
     pub fn since(&mut self, view: &dyn View, now: Timestamp) -> Result<Option<Timestamp>, FatalError> {
         self.reached = event_log::meta(view)?.clock;
-        let is_marked = self.may_be_long(now) && Feature::Outages.is_active(view)?;
-        Ok(is_marked.then_some(self.start()))
+        Ok(self.may_be_long(now).then_some(self.start()))
     }
 
     fn start(&self) -> Timestamp {
@@ -76,8 +75,6 @@ mod tests {
     #[test]
     fn only_time_that_has_passed_is_silence() {
         let mut machine = Machine::with_creator();
-        assert_eq!(seconds_of_silence(&machine, &[(30, 30)]), None, "older nodes could not read the mark");
-
         machine.activate_latest_version();
         for (name, readings, expected) in [
             ("an election", &[(0, 0), (3, 3)][..], None),

@@ -20,10 +20,10 @@ use std::sync::{Mutex, PoisonError};
 use std::time::Duration;
 
 use arc_swap::ArcSwap;
+use livedrop_telemetry::exposition::Exposition;
 use tokio::time::Instant;
 
 pub use self::watch::{Settings, watch};
-use crate::exposition::Exposition;
 
 /// What must stay free beside a snapshot, at most: a node starts with as much.
 const SPARE_BYTES_MAX: u64 = 32 << 20;

@@ -12,13 +12,13 @@
 use std::time::Duration;
 
 use livedrop_domain::{Outcome, request_id_of};
+use livedrop_telemetry::{InlineRequestId, Kind, Span, Telemetry, TraceContext};
 use metrics::{Counter, Histogram};
 use tokio::time::Instant;
 
 use super::{Item, Responder};
 use crate::clock;
 use crate::raft::{Consensus, Refusal};
-use crate::telemetry::{InlineRequestId, Kind, Span, Telemetry, TraceContext};
 
 /// Most log messages per batch.
 const LOG_LINES_MAX: usize = 16;

@@ -14,7 +14,7 @@ const REPEAT_AFTER: Duration = Duration::from_secs(60);
 
 /// Passes each of their warnings once a minute. It has one entry for each line of code that warns.
 #[derive(Default)]
-pub(crate) struct RepeatFilter(Mutex<HashMap<Identifier, Instant>>);
+pub struct RepeatFilter(Mutex<HashMap<Identifier, Instant>>);
 
 impl<S: Subscriber> Layer<S> for RepeatFilter {
     fn event_enabled(&self, event: &Event<'_>, _: Context<'_, S>) -> bool {

@@ -61,7 +61,7 @@ pub use self::inquiry::{Answer, LogEnd, ask_members};
 pub use self::join_service::{JoinHandler, JoinRequestError, fetch_invitation, request_join};
 pub use self::leadership::{Leadership, OnFatal, abort_process, run_leader_term};
 pub use self::limits::{LeaseProvider, OwnerClient};
-pub(crate) use self::log_filter::RepeatFilter;
+pub use self::log_filter::RepeatFilter;
 pub use self::membership::{ChangeError, MemberChange, Membership};
 pub use self::older_release::OlderMember;
 pub use self::operator_auth::{OperatorAuth, OperatorCaller, OperatorRole, bearer_token};

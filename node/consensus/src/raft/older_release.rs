@@ -21,7 +21,7 @@ use super::status;
 use crate::upgrade;
 
 /// The first release that supports [`OLDEST_SERVED`].
-const PREVIOUS_RELEASE: &str = "0.6.0";
+const PREVIOUS_RELEASE: &str = "0.7.0";
 /// Comes with a status and an invitation: the version of the sender's state. Releases before 0.6.0 do not send it.
 const ACTIVE_VERSION_HEADER: &str = "livedrop-state-version";
 /// How long an older member may go on responding. Machines that are restarted together are some seconds apart.
@@ -181,7 +181,7 @@ mod tests {
     async fn a_member_that_stays_on_an_older_release_is_named_with_advice() {
         let ask = || async { vec![member("two:9090", OLDEST_SERVED), member("three:9090", TOO_OLD)] };
         let advice = wait_until_none_is_older(Duration::ZERO, ask).await.expect_err("the node stops").to_string();
-        for words in ["three:9090", "upgrade all nodes to 0.6.0 first", "stop all nodes"] {
+        for words in ["three:9090", "upgrade all nodes to 0.7.0 first", "stop all nodes"] {
             assert!(advice.contains(words), "{advice}");
         }
     }

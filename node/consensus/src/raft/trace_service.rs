@@ -6,11 +6,11 @@ use std::time::Duration;
 use futures_util::future::join_all;
 use livedrop_proto::admin as pb;
 use livedrop_proto::rest::admin::{self, MomentKind};
+use livedrop_telemetry::{InlineRequestId, RecordKind, Telemetry, TraceRecord};
 use tokio_util::sync::CancellationToken;
 
 use super::consensus::Consensus;
 use super::peer_client::{PeerCallError, call_peer};
-use crate::telemetry::{InlineRequestId, RecordKind, Telemetry, TraceRecord};
 use livedrop_schema::format::time_micros as rfc3339_micros;
 
 /// How soon a problem is known to all nodes, and outlasts the one that met it.

@@ -12,7 +12,7 @@ use quick_cache::{DefaultHashBuilder, Lifecycle, Weighter};
 use serde::Serialize;
 
 use super::response::Rendered;
-use livedrop_consensus::exposition::Exposition;
+use livedrop_telemetry::exposition::Exposition;
 
 /// Estimated overhead per entry.
 const ENTRY_BYTES: usize = 128;

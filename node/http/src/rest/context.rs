@@ -13,7 +13,7 @@ use livedrop_domain::Timestamp;
 use super::ids;
 use super::response::REQUEST_ID;
 use crate::auth::KnownCaller;
-use livedrop_consensus::telemetry::{Telemetry, TraceContext};
+use livedrop_telemetry::{Telemetry, TraceContext};
 
 pub const TRACEPARENT: HeaderName = HeaderName::from_static("traceparent");
 /// What many clients and gateways send instead of `X-Request-Id`.

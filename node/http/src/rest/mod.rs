@@ -64,13 +64,13 @@ use crate::limits::ClusterLimiter;
 use drop_caches::DropCaches;
 use handlers::statements::StatementKey;
 use livedrop_consensus::backend::{Backend, read_state};
-use livedrop_consensus::exposition::Exposition;
 use livedrop_consensus::propose::ProposeError;
-use livedrop_consensus::telemetry::Telemetry;
 use livedrop_files::address_keys::AddressKeys;
 use livedrop_payments::StripeWebhooks;
 use livedrop_payments::connect::Connect;
 use livedrop_payments::gateway::Gateway;
+use livedrop_telemetry::Telemetry;
+use livedrop_telemetry::exposition::Exposition;
 use livedrop_workers::doctor::Doctor;
 use livedrop_workers::draws::Beacon;
 use livedrop_workers::mail::Mailer;
@@ -293,7 +293,7 @@ impl AppState {
 
     /// Lets `livedropctl trace` follow a request to the payment, emails and webhooks of an order.
     fn trace_to_order(&self, request_id: &context::RequestId, id: livedrop_domain::OrderId) {
-        let field = livedrop_consensus::telemetry::ORDER_FIELD;
+        let field = livedrop_telemetry::ORDER_FIELD;
         self.telemetry.record_origin(request_id.as_str(), request_id.span, field, id.to_string());
     }
 }

@@ -288,7 +288,7 @@ impl Engine for PageEngine {
         Box::pin(async move { self.reply(call, self.sign_ticket(call, ticket, order).await) })
     }
 
-    fn hold_as_guest<'a>(&'a self, call: Call<'a>, tap: GuestTap<'a>) -> Pending<'a, Option<GuestHold>> {
+    fn hold_as_guest<'a>(&'a self, call: Call<'a>, tap: GuestTap<'a>) -> Pending<'a, GuestHold> {
         Box::pin(async move { self.reply(call, guest_cart::hold(&self.state, &self.context(call), tap).await) })
     }
 

@@ -3,7 +3,6 @@
 use axum::body::Body;
 use axum::response::{IntoResponse, Response};
 use http::{HeaderMap, HeaderName, HeaderValue, header};
-use livedrop_consensus::telemetry::LogBudget;
 use livedrop_domain::books::payments;
 use livedrop_domain::catalogue::{pictures, products};
 use livedrop_domain::notifying::{messaging, notifications, webhooks};
@@ -13,6 +12,7 @@ use livedrop_domain::{FatalError, Rejection, Timestamp, UnexpectedReply};
 use livedrop_proto::input::InputError;
 use livedrop_proto::rest;
 use livedrop_proto::rest::problem::{FieldError, MEDIA_TYPE};
+use livedrop_telemetry::LogBudget;
 use livedrop_texts::{Language, Text, TimeStyle, Value, t, text};
 
 use super::error_codes::{self, ErrorCode};

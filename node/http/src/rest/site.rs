@@ -9,7 +9,7 @@ use futures_util::future::BoxFuture;
 use http::HeaderMap;
 use http::request::Parts;
 use livedrop_bridge::{BrandingSources, DemoAccount, Shortcut};
-use livedrop_consensus::exposition::Exposition;
+use livedrop_telemetry::exposition::Exposition;
 use livedrop_workers::mail::ShopIdentity;
 
 use super::AppState;

@@ -14,9 +14,9 @@ use futures_util::{FutureExt, stream};
 use http::request::Parts;
 use http::{HeaderMap, StatusCode, header};
 use livedrop_bridge::{DemoAccount, Shortcut, UnreadForm};
-use livedrop_consensus::exposition::Exposition;
 use livedrop_http::rest::AppState;
 use livedrop_http::rest::site::{SessionTokens, Site, SitePages};
+use livedrop_telemetry::exposition::Exposition;
 use livedrop_workers::mail::ShopIdentity;
 
 pub fn site(public_url: &str) -> Arc<dyn Site> {

@@ -203,7 +203,7 @@ impl ApiClient {
     }
 
     /// See [`Engine::hold_as_guest`].
-    pub async fn hold_as_guest(&self, tap: GuestTap<'_>) -> Result<Option<GuestHold>, PageError> {
+    pub async fn hold_as_guest(&self, tap: GuestTap<'_>) -> Result<GuestHold, PageError> {
         let tap = GuestTap { user_agent: self.user_agent.as_ref(), ..tap };
         self.result_of(true, self.api.engine.hold_as_guest(self.call(), tap).await)
     }

@@ -5,7 +5,7 @@ use livedrop_domain::books::connect::{self, Account, Rejection, ReportStatus, St
 use livedrop_domain::books::payments;
 use livedrop_domain::books::payments::{Capabilities, CardsOnly, Methods, ReportCapabilities};
 use livedrop_domain::selling::drops;
-use livedrop_domain::{Feature, Timestamp, View};
+use livedrop_domain::{Timestamp, View};
 
 use super::{AccountReview, ConnectError, gateway_mode, propose};
 use crate::Gateways;
@@ -93,13 +93,8 @@ pub(crate) async fn record_capabilities(
     account_id: Option<&str>,
     capabilities: Capabilities,
 ) -> Result<(), ConnectError> {
-    let read = |view: &dyn View| Ok((payments::capabilities(view, account_id)?, Feature::CardsFirst.is_active(view)?));
-    let (known, knows_causes) = read_state(backend, read)?.value;
-
-    let mut capabilities = capabilities.after(known.unwrap_or_default(), backend.now());
-    if !knows_causes && capabilities.cards_only.take().is_some() {
-        capabilities.methods = Methods::CARDS;
-    }
+    let known = read_state(backend, |view| payments::capabilities(view, account_id))?.value;
+    let capabilities = capabilities.after(known.unwrap_or_default(), backend.now());
     if known != Some(capabilities) {
         propose(backend, ReportCapabilities { account_id: account_id.map(str::to_owned), capabilities }).await?;
     }

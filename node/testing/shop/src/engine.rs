@@ -106,7 +106,7 @@ impl Engine for FaultyEngine {
         self.engine.sign_late_click(call, ticket, order)
     }
 
-    fn hold_as_guest<'a>(&'a self, call: Call<'a>, tap: GuestTap<'a>) -> Pending<'a, Option<GuestHold>> {
+    fn hold_as_guest<'a>(&'a self, call: Call<'a>, tap: GuestTap<'a>) -> Pending<'a, GuestHold> {
         self.call("POST /v1/guests".into(), String::new(), self.engine.hold_as_guest(call, tap))
     }
 

@@ -18,7 +18,7 @@ use std::time::Duration;
 use livedrop_domain::notifying::messaging::{
     Advance, Broadcast, FinishedRange, Kind, NextRange, RANGES_MAX, TakenRange,
 };
-use livedrop_domain::{AccountId, Feature, MessageId, Timestamp, View};
+use livedrop_domain::{AccountId, MessageId, Timestamp, View};
 use tokio::sync::Notify;
 use tokio::task::{JoinError, JoinSet};
 use tokio::time::{Instant, sleep};
@@ -245,8 +245,7 @@ impl NewsSender {
         }
         for seen in &open {
             if seen.relevance == Relevance::Over && !seen.broadcast.mail.is_complete {
-                let by_quota = self.quota_room(seen) == 0 && self.worker.backend.is_active(Feature::FairNews);
-                let by_quota = by_quota.then_some(true);
+                let by_quota = (self.quota_room(seen) == 0).then_some(true);
                 advances.push(Advance { close: true, by_quota, ..ranges::advance(key(&seen.broadcast)) });
             }
         }

@@ -1,7 +1,7 @@
 //! Logs an email that did not leave, under its id and that of its order, by which `livedropctl trace` finds it.
 
-use livedrop_consensus::telemetry::LogBudget;
 use livedrop_domain::notifying::messaging::Mail;
+use livedrop_telemetry::LogBudget;
 
 use super::relay::Delivery;
 

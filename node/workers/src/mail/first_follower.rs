@@ -7,7 +7,7 @@ use livedrop_consensus::backend::{Backend, read_state};
 use livedrop_domain::notifying::creator_messages;
 use livedrop_domain::notifying::messaging::{self, Kind, NewBroadcast};
 use livedrop_domain::people::follows::{self, BUCKETS};
-use livedrop_domain::{AccountId, FatalError, Feature, MessageId, View};
+use livedrop_domain::{AccountId, FatalError, MessageId, View};
 
 /// This is the fractional part of the square root of two, times 2³².
 const STEP: u32 = 0x6a09_e667;
@@ -42,7 +42,7 @@ fn aim(view: &dyn View, new: &NewBroadcast) -> Result<Option<(AccountId, usize)>
         _ => false,
     };
     let followers = follows::counts(view, new.creator_id)?.followers;
-    if !is_for_followers || followers == 0 || !Feature::FairNews.is_active(view)? {
+    if !is_for_followers || followers == 0 {
         return Ok(None);
     }
 

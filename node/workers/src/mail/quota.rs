@@ -6,7 +6,7 @@
 
 use livedrop_domain::notifying::messaging;
 use livedrop_domain::people::follows;
-use livedrop_domain::{AccountId, FatalError, Feature, Timestamp, View};
+use livedrop_domain::{AccountId, FatalError, Timestamp, View};
 
 /// This much of the quota for news is kept for creators who have sent little.
 const KEPT_PERCENT: u64 = 20;
@@ -50,7 +50,7 @@ impl Quota {
         }
 
         let mut limit = self.for_news();
-        if Feature::FairNews.is_active(view)? && follows::are_others_followed(view, creator)? {
+        if follows::are_others_followed(view, creator)? {
             limit -= limit * KEPT_PERCENT / 100;
         }
         Ok(match share {
@@ -75,9 +75,6 @@ impl Quota {
 
         let all = messaging::usage(view)?.total(now) + unreported.all;
         let below_limit = self.limit(view, creator, share)?.saturating_sub(all);
-        if !Feature::FairNews.is_active(view)? {
-            return Ok(below_limit);
-        }
 
         // Beyond the limit a creator gets a fraction of what the others have left, so some is left for the next one.
         let own = messaging::creator_usage(view, creator)?.mails.total(now) + unreported.own;

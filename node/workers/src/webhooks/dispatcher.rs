@@ -22,7 +22,7 @@ use super::{chat, message_id};
 use livedrop_consensus::backend::{Backend, read_state};
 use livedrop_consensus::backoff::{Backoff, random_u32};
 use livedrop_consensus::raft::{Leadership, run_leader_term};
-use livedrop_consensus::telemetry::LogBudget;
+use livedrop_telemetry::LogBudget;
 
 /// Interval between polls for new events and due deliveries.
 const POLL_INTERVAL: Duration = Duration::from_millis(200);

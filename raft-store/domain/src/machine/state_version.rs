@@ -24,12 +24,12 @@ use crate::{FatalError, View};
 
 /// The newest state version that this program supports. It supports all earlier ones, too.
 ///
-/// Versions up to 7 are released and never change. New features get this one.
-pub const LATEST: u32 = 8;
+/// Versions up to 8 are released and never change. New features get this one.
+pub const LATEST: u32 = 9;
 
 /// The oldest state version at which a node serves and runs its workers: that of the previous release. Older versions
 /// are only replayed, so no code outside the domain asks for a feature of this version or an earlier one.
-pub const OLDEST_SERVED: u32 = 7;
+pub const OLDEST_SERVED: u32 = 8;
 
 /// The version of a new cluster, and of programs that do not report which versions they support.
 pub const INITIAL: u32 = 1;

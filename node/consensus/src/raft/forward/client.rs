@@ -7,6 +7,7 @@ use std::time::Duration;
 
 use bytes::Bytes;
 use livedrop_proto::forward as pb;
+use livedrop_telemetry::TraceContext;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore, mpsc, oneshot};
 use tokio::time::{Instant, timeout, timeout_at};
 use tokio_stream::wrappers::ReceiverStream;
@@ -15,7 +16,6 @@ use tonic::Streaming;
 use super::super::network::describe;
 use super::super::peers::Link;
 use super::{BATCHES_MAX, ForwardOutcome, Refusal, codec};
-use crate::telemetry::TraceContext;
 
 /// Most bytes in flight on one stream.
 const BYTES_MAX: usize = 32 << 20;

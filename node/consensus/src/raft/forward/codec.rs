@@ -3,9 +3,9 @@
 use livedrop_domain::Outcome;
 use livedrop_domain::machine::codec;
 use livedrop_proto::forward as pb;
+use livedrop_telemetry::TraceContext;
 
 use super::{ForwardOutcome, Refusal};
-use crate::telemetry::TraceContext;
 
 /// An unreadable response leaves the outcome unknown.
 pub(super) fn outcome_from_pb(answer: pb::Answer, requests: usize) -> ForwardOutcome {

@@ -17,12 +17,12 @@ use std::sync::{Arc, Mutex, PoisonError};
 
 use bytes::Bytes;
 use livedrop_domain::Outcome;
+use livedrop_telemetry::TraceContext;
 use tokio::time::Instant;
 
 use self::client::LeaderStream;
 pub(super) use self::server::ForwardService;
 use super::consensus::Consensus;
-use crate::telemetry::TraceContext;
 
 /// Most batches in flight on one stream; more wait until their deadline.
 const BATCHES_MAX: usize = 64;

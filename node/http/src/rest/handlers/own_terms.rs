@@ -5,7 +5,7 @@ use http::HeaderMap;
 use livedrop_domain::people::accounts::{self, Role};
 use livedrop_domain::people::seller_details::{self, OwnTerms, STATEMENT_MAX, SetTerms, TERMS_MAX};
 use livedrop_domain::people::sellers;
-use livedrop_domain::{AccountId, Feature, View};
+use livedrop_domain::{AccountId, View};
 use livedrop_proto::input;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::seller_details as api;
@@ -48,7 +48,6 @@ pub async fn set(
     Json(body): Json<api::NewOwnTerms>,
 ) -> Result<ApiResponse<api::OwnTerms>, Problem> {
     let terms = validate(&body)?;
-    state.require(Feature::OwnTerms)?;
     let (version, index) = state.propose(&context.request_id, SetTerms { creator_id, terms: terms.clone() }).await?;
     Ok(ApiResponse::ok(&own_terms_shape(version.number, terms)).at(index))
 }

@@ -9,7 +9,7 @@ use livedrop_domain::catalogue::products::{
 };
 use livedrop_domain::people::sellers::is_product_hidden;
 use livedrop_domain::selling::drops::STOCK_MAX;
-use livedrop_domain::{AccountId, Currency, Feature, PictureId, ProductId, Unshipped, View};
+use livedrop_domain::{AccountId, Currency, PictureId, ProductId, Unshipped, View};
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::models;
 use livedrop_proto::rest::products as api;
@@ -184,7 +184,7 @@ pub(super) fn checked_create(
     let safety_information = checked_safety_information(&mut validator, body.safety_information);
     let variants = checked_variants(state, &mut validator, body.variants, price.map(|price| price.currency));
     let more_image_urls = checked_more_images(&mut validator, &body.more_image_urls);
-    let settings = checked_settings(state, &mut validator, body.fresh, body.message_after_payment, body.tax_class)?;
+    let settings = checked_settings(&mut validator, body.fresh, body.message_after_payment, body.tax_class);
     validator.finish()?;
     Ok(Create {
         product_id,
@@ -250,7 +250,7 @@ pub(super) fn checked_edit(
     validator.ensure(!is_mixed, "/variants", text("field-variants-currency"));
     let variants = body.variants.map(|list| checked_variants(state, &mut validator, list, currency));
     let more_image_urls = body.more_image_urls.map(|urls| checked_more_images(&mut validator, &urls));
-    let settings = checked_settings(state, &mut validator, body.fresh, body.message_after_payment, body.tax_class)?;
+    let settings = checked_settings(&mut validator, body.fresh, body.message_after_payment, body.tax_class);
     validator.finish()?;
     Ok(Edit {
         product_id,
@@ -271,21 +271,16 @@ pub(super) fn checked_edit(
 }
 
 fn checked_settings(
-    state: &AppState,
     validator: &mut Validator,
     fresh: Option<bool>,
     message: Option<String>,
     tax_class: Option<rest::items::TaxClass>,
-) -> Result<Option<Settings>, Problem> {
+) -> Option<Settings> {
     let message = message.map(|typed| input::trim_invisible(&typed).to_owned());
     validator.length(message.as_deref().unwrap_or_default(), 0..=products::MESSAGE_MAX, "/message_after_payment");
 
     let settings = Settings { fresh, message, tax_class: tax_class.map(super::drops::tax_class::from_api) };
-    if settings == Settings::default() {
-        return Ok(None);
-    }
-    state.require(Feature::KeptStock)?;
-    Ok(Some(settings))
+    (settings != Settings::default()).then_some(settings)
 }
 
 async fn current_version(state: &AppState, headers: &HeaderMap, id: ProductId) -> Result<u64, Problem> {

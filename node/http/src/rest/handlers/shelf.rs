@@ -12,7 +12,7 @@ use http::HeaderMap;
 use livedrop_domain::catalogue::products;
 use livedrop_domain::catalogue::shelf::{self, Adjust, Change, Good, Rejection};
 use livedrop_domain::selling::drops::{self, SKU_MAX, STOCK_MAX};
-use livedrop_domain::{Feature, OrderId, ProductId, View};
+use livedrop_domain::{OrderId, ProductId, View};
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::order_reference::order_reference;
 use livedrop_proto::rest::shelf::{PRODUCTS_MAX, Shelf, ShelfChange, ShelfChangeKind, ShelfQuery, Shelves};
@@ -98,7 +98,7 @@ pub async fn change(
     Json(body): Json<ShelfChange>,
 ) -> Result<ApiResponse<Shelf>, Problem> {
     let product_id: ProductId = id.parse().map_err(|_| Problem::not_found("product"))?;
-    let change = checked_change(&state, &body)?;
+    let change = checked_change(&body)?;
     let found = consistency::read_existing(&state, |view| products::get(view, product_id)).await?;
     let Some(product) = found.filter(|product| product.creator_id == creator_id) else {
         return Err(Problem::not_found("product"));
@@ -111,7 +111,7 @@ pub async fn change(
     Ok(ApiResponse::ok(&read.value).at(commit))
 }
 
-fn checked_change(state: &AppState, body: &ShelfChange) -> Result<Change, Problem> {
+fn checked_change(body: &ShelfChange) -> Result<Change, Problem> {
     let is_count = body.kind == ShelfChangeKind::Counted;
     let is_sale = body.kind == ShelfChangeKind::SoldElsewhere;
     let units = body.units.unwrap_or(1);
@@ -133,8 +133,7 @@ fn checked_change(state: &AppState, body: &ShelfChange) -> Result<Change, Proble
             let named = body.drop_id.as_deref().filter(|id| *id != ShelfChange::LAST_DROP);
             let drop_id = named.map(super::drops::parse_id).transpose()?;
 
-            // Until an upgrade is finished the units stay on the shelf, which the response shows.
-            if body.drop_id.is_some() && state.is_active(Feature::KeptStock) {
+            if body.drop_id.is_some() {
                 return Ok(Change::Returned { units, drop_id });
             }
             Ok(Change::CameBack { units })

@@ -17,7 +17,7 @@ use livedrop_consensus::propose::ProposeError;
 use livedrop_domain::notifying::messaging;
 use livedrop_domain::selling::drops::{self, Drop, Stock};
 use livedrop_domain::selling::orders;
-use livedrop_domain::{AccountId, DropId, Feature, Timestamp, idempotency_record};
+use livedrop_domain::{AccountId, DropId, Timestamp, idempotency_record};
 use livedrop_proto::rest::draws::Moment;
 use livedrop_proto::rest::orders::PlaceOrder;
 use livedrop_schema::format;
@@ -52,8 +52,6 @@ struct Sale {
     /// When a click has first found another stock than the one before.
     changed_at: Option<Instant>,
     ticket_key: [u8; 32],
-    /// Without them, nothing shows whether a stranger's earlier tap has won.
-    has_guest_carts: bool,
 }
 
 impl LateClicks {
@@ -115,7 +113,6 @@ impl PageEngine {
         let buyer = self.buyer(call).await?;
         let won = match buyer {
             Some(buyer) => self.won_before(call, buyer, key, &sale, item).await?,
-            None if !sale.has_guest_carts => Some(ClickCheck::Undecided),
             None => read_state(&*state.backend, |view| has_guest(view, key))?.value.then_some(ClickCheck::Undecided),
         };
 
@@ -202,14 +199,14 @@ impl PageEngine {
         let Versioned { value: rows, index } = read_state(&*self.state.backend, |view| {
             let Some(drop) = self.large_drops.get(view, drop_id)? else { return Ok(None) };
             let Some(keys) = messaging::keys(view)? else { return Ok(None) };
-            Ok(Some((drop, drops::stock(view, drop_id)?, keys, Feature::GuestCarts.is_active(view)?)))
+            Ok(Some((drop, drops::stock(view, drop_id)?, keys)))
         })?;
-        let Some((drop, stock, keys, has_guest_carts)) = rows else { return Ok(None) };
+        let Some((drop, stock, keys)) = rows else { return Ok(None) };
 
         let changed_at =
             known.and_then(|known| if known.stock == stock { known.changed_at } else { Some(Instant::now()) });
         let ticket_key = blake3::derive_key(KEY_CONTEXT, keys.signing_secret());
-        let sale = Arc::new(Sale { index, drop, stock, changed_at, ticket_key, has_guest_carts });
+        let sale = Arc::new(Sale { index, drop, stock, changed_at, ticket_key });
         self.late_clicks.sales.insert(drop_id, sale.clone());
         Ok(Some(sale))
     }

@@ -16,8 +16,8 @@ use http::request::Parts;
 use http::{HeaderMap, Method, Request, StatusCode, Uri};
 use livedrop_bridge::{Shortcut, accepts_gzip};
 use livedrop_consensus::clock;
-use livedrop_consensus::telemetry::{InlineRequestId, Kind, LogBudget, Span};
 use livedrop_domain::Timestamp;
+use livedrop_telemetry::{InlineRequestId, Kind, LogBudget, Span};
 use livedrop_texts::{Language, text};
 use tower::Service;
 

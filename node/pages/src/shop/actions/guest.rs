@@ -62,11 +62,10 @@ pub async fn hold(context: &RequestContext, order: PlaceOrder, email: Option<&st
         user_agent: None,
     };
     match context.api().hold_as_guest(tap).await {
-        Ok(Some(GuestHold { session, order_id: Some(order_id) })) => {
+        Ok(GuestHold { session, order_id: Some(order_id) }) => {
             Ok(Tap::Held(Held { context: context.sign_in(&session), order_id, email: email.to_owned() }))
         }
-        Ok(Some(GuestHold { session, order_id: None })) => Ok(Tap::Resumed(context.sign_in(&session))),
-        Ok(None) => Ok(Tap::NeedsAddress),
+        Ok(GuestHold { session, order_id: None }) => Ok(Tap::Resumed(context.sign_in(&session))),
         Err(error) if matches!(error.code(), Some(code::EMAIL_NOT_VERIFIED | code::ACCESS_NEEDED)) => {
             Ok(Tap::NeedsAddress)
         }

@@ -8,9 +8,9 @@ use std::collections::BTreeSet;
 use axum::extract::{Path, State};
 use futures_util::future::join_all;
 use livedrop_consensus::raft::merge_moments;
-use livedrop_consensus::telemetry::{MAIL_FIELD, ORDER_FIELD};
 use livedrop_domain::{MailId, OrderId};
 use livedrop_proto::rest::admin::{Happened, Moment};
+use livedrop_telemetry::{MAIL_FIELD, ORDER_FIELD};
 
 use crate::rest::AppState;
 use crate::rest::ids::parse_request_id;

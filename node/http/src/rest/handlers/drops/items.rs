@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use axum::extract::{Path, State};
 use livedrop_domain::catalogue::products::{self, Product};
 use livedrop_domain::selling::drops::{self, AddItems, Drop, ITEMS_MAX, ItemTerms, NewItem, SKU_MAX, STOCK_MAX};
-use livedrop_domain::{AccountId, FatalError, Feature, Money, PictureId, ProductId, TaxClass, Unshipped, View};
+use livedrop_domain::{AccountId, FatalError, Money, PictureId, ProductId, TaxClass, Unshipped, View};
 use livedrop_proto::input::trim_invisible;
 use livedrop_proto::rest::drops::DEFAULT_SKU;
 use livedrop_proto::rest::items::{NewDropItem, NewDropItems};
@@ -71,7 +71,7 @@ pub async fn command(state: &AppState, drop: &Drop, body: &NewDropItems) -> Resu
     let mut shelf = shelf_use::of_additions(&mut validator, body);
     validator.finish()?;
 
-    shelf_use::add_products(state, &mut shelf, drop.product_id, &body.items)?;
+    shelf_use::add_products(&mut shelf, drop.product_id, &body.items)?;
     let shelf = shelf_use::for_command(state, shelf)?;
     let has_terms = !drop.item_terms().is_empty();
     let sold: Vec<ProductId> = match has_terms {
@@ -199,7 +199,7 @@ fn resolve(
                 product_limit: item.product_limit,
                 taken_down: None,
                 postage: checked_postage(state, &mut validator, (index, item), cover),
-                no_shipping: unshipped(state, item),
+                no_shipping: unshipped(item),
                 tax_class: item.tax_class.map_or(product.tax_class, tax_class::from_api),
             },
         };
@@ -217,11 +217,10 @@ fn resolve(
     Ok(resolved)
 }
 
-/// Until an upgrade is finished, a download is like any other item that is not shipped.
-fn unshipped(state: &AppState, item: &NewDropItem) -> Option<Unshipped> {
-    if item.download && state.is_active(Feature::KeptStock) {
+fn unshipped(item: &NewDropItem) -> Option<Unshipped> {
+    if item.download {
         Some(Unshipped::Download)
-    } else if item.download || item.no_shipping {
+    } else if item.no_shipping {
         Some(Unshipped::PickedUp)
     } else {
         None

@@ -111,7 +111,7 @@ pub(super) async fn schedule(
     if product.creator_id != creator_id {
         return Err(Problem::not_found("product"));
     }
-    shelf_use::add_products(state, &mut shelf, product_id, given.as_deref().unwrap_or_default())?;
+    shelf_use::add_products(&mut shelf, product_id, given.as_deref().unwrap_or_default())?;
     if body.use_defaults == Some(true) {
         super::defaults::fill_in(state, creator_id, product.price.currency, &mut terms, &mut options).await?;
     }
@@ -247,7 +247,7 @@ pub async fn edit(
         let terms = terms.checked(&state, cover.price)?;
         let new_rates = terms.as_ref().and_then(|terms| terms.ships_to.as_deref());
         if let Some(items) = &items {
-            shelf_use::add_products(&state, &mut shelf, drop.product_id, given.as_deref().unwrap_or_default())?;
+            shelf_use::add_products(&mut shelf, drop.product_id, given.as_deref().unwrap_or_default())?;
             let of_others = drop.item_terms().iter().filter(|terms| terms.product_id != drop.product_id);
             let known: Vec<ItemTerms> = of_others.cloned().collect();
             options.item_terms = items::terms(&state, cover, (items, given), &known).await?;

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use livedrop_consensus::backend::read_state;
 use livedrop_domain::catalogue::shelf::{self, Rejection};
 use livedrop_domain::selling::drops::{Edit, NewItem, RenamedVariant, SKU_MAX, ShelfUse};
-use livedrop_domain::{FatalError, Feature, ProductId, View};
+use livedrop_domain::{FatalError, ProductId, View};
 use livedrop_proto::input::trim_invisible;
 use livedrop_proto::rest::drops::DEFAULT_SKU;
 use livedrop_proto::rest::items::{ITEMS_MAX, NewDropItem, NewDropItems};
@@ -64,12 +64,7 @@ pub fn of_additions(validator: &mut Validator, body: &NewDropItems) -> ShelfUse 
 }
 
 /// Adds what the items say about their products. `cover` is the product of those that name none.
-pub fn add_products(
-    state: &AppState,
-    shelf_use: &mut ShelfUse,
-    cover: ProductId,
-    items: &[NewDropItem],
-) -> Result<(), Problem> {
+pub fn add_products(shelf_use: &mut ShelfUse, cover: ProductId, items: &[NewDropItem]) -> Result<(), Problem> {
     let mut fresh = BTreeSet::new();
     for (index, item) in items.iter().enumerate().take(ITEMS_MAX) {
         // An invalid id is reported with the item's terms.
@@ -83,30 +78,14 @@ pub fn add_products(
             let mut validator = Validator::default();
             validator.line(from, 1..=SKU_MAX, &format!("/items/{index}/renamed_from"));
             validator.finish()?;
-            state.require(Feature::KeptStock)?;
 
             let renamed = RenamedVariant { product_id, from: from.clone(), to: to.to_owned() };
             shelf_use.renamed.get_or_insert_default().push(renamed);
         }
     }
 
-    if state.is_active(Feature::KeptStock) {
-        shelf_use.fresh_products = if fresh.is_empty() { None } else { Some(Vec::from_iter(fresh)) };
-    } else if !read_state(&*state.backend, |view| are_fresh(view, &fresh))?.value {
-        // Until then only a series can say so.
-        state.require(Feature::KeptStock)?;
-    }
+    shelf_use.fresh_products = if fresh.is_empty() { None } else { Some(Vec::from_iter(fresh)) };
     Ok(())
-}
-
-fn are_fresh(view: &dyn View, ids: &BTreeSet<ProductId>) -> Result<bool, FatalError> {
-    let mut shelves = shelf::Reader::new(view);
-    for product in load_products(view, ids.iter().copied())?.values() {
-        if !shelves.is_fresh(product)? {
-            return Ok(false);
-        }
-    }
-    Ok(true)
 }
 
 fn check_units(validator: &mut Validator, from_shelf: u64, stock: Option<u64>, pointer: &str) {

@@ -1,7 +1,7 @@
 //! The parts of a request for a drop, which are proposed as one command.
 
 use livedrop_domain::selling::drops::{self, AddItems, Command, Drop, Edit, Save, Schedule, Stage};
-use livedrop_domain::{AccountId, DropId, Feature};
+use livedrop_domain::{AccountId, DropId};
 use livedrop_proto::rest::items::{ItemChange, NewDropItems};
 use livedrop_proto::rest::models::{DropOptions, NewEarlyAccess};
 use livedrop_texts::text;
@@ -40,7 +40,7 @@ pub fn of_new_drop(
     let early = main.early_access(ids::drop(state.now()), starts_at, &access);
     let (drop_id, creator_id) = (main.drop_id, main.creator_id);
     let steps = vec![Command::Schedule(main), Command::Schedule(early)];
-    Ok(Proposal::Several(save(state, drop_id, creator_id, steps, &[])?))
+    Ok(Proposal::Several(save(drop_id, creator_id, steps, &[])))
 }
 
 /// An edit, with the changes of single items. `edit` is absent if the request has only those.
@@ -59,7 +59,7 @@ pub async fn of_edit(
     if !body.changes.is_empty() {
         steps.push(Command::AddItems(items::command(state, drop, &body).await?));
     }
-    save(state, drop.id, drop.creator_id, steps, &body.changes)
+    Ok(save(drop.id, drop.creator_id, steps, &body.changes))
 }
 
 /// New items and changed ones, with what they ask of early access and of the cart.
@@ -69,9 +69,7 @@ pub async fn of_items(state: &AppState, drop: &Drop, mut body: NewDropItems) -> 
 
     if steps.is_empty() || !body.items.is_empty() || !body.changes.is_empty() {
         let command = items::command(state, drop, &body).await?;
-        // Until an upgrade is finished, the items are worth having without the cart.
-        let adds_cart = body.cart && state.is_active(Feature::KeptStock);
-        if steps.is_empty() && !adds_cart && !body.changes.iter().any(|change| change.in_all_drops) {
+        if steps.is_empty() && !body.cart && !body.changes.iter().any(|change| change.in_all_drops) {
             return Ok(Proposal::Single(command));
         }
         steps.push(Command::AddItems(command));
@@ -79,7 +77,7 @@ pub async fn of_items(state: &AppState, drop: &Drop, mut body: NewDropItems) -> 
     if body.cart {
         steps.extend(drop.main_drop_id.into_iter().chain([drop.id]).map(|id| with_cart(id, drop.creator_id)));
     }
-    Ok(Proposal::Several(save(state, drop.id, drop.creator_id, steps, &body.changes)?))
+    Ok(Proposal::Several(save(drop.id, drop.creator_id, steps, &body.changes)))
 }
 
 /// Early access comes first: its subscribers are buying, so it is the likelier part to be refused.
@@ -117,14 +115,7 @@ fn with_cart(drop_id: DropId, creator_id: AccountId) -> Command {
     })
 }
 
-fn save(
-    state: &AppState,
-    drop_id: DropId,
-    creator_id: AccountId,
-    steps: Vec<Command>,
-    changes: &[ItemChange],
-) -> Result<Save, Problem> {
-    state.require(Feature::KeptStock)?;
+fn save(drop_id: DropId, creator_id: AccountId, steps: Vec<Command>, changes: &[ItemChange]) -> Save {
     let corrects_other_drops = changes.iter().any(|change| change.in_all_drops);
-    Ok(Save { drop_id, creator_id, steps, corrects_other_drops })
+    Save { drop_id, creator_id, steps, corrects_other_drops }
 }

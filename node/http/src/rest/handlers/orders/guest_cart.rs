@@ -5,7 +5,7 @@ use livedrop_bridge::engine::{GuestHold, GuestTap};
 use livedrop_consensus::backend::{Versioned, read_state};
 use livedrop_domain::people::accounts::{self, RegisterGuest, SignIn};
 use livedrop_domain::selling::orders::{self, PlaceAsGuest, PlaceOrder, Status, TakeOver};
-use livedrop_domain::{AccountId, DropId, FatalError, Feature, SessionId, View};
+use livedrop_domain::{AccountId, DropId, FatalError, SessionId, View};
 
 use crate::auth::RefreshToken;
 use crate::rest::context::Context;
@@ -24,22 +24,14 @@ fn session_of(secret: &str) -> SessionId {
     SessionId::from_bytes(fingerprint(&[b"session of a first hold", secret.as_bytes()]))
 }
 
-/// Whether an earlier tap of the browser with this secret has created a guest. Only from state version 8 on.
+/// Whether an earlier tap of the browser with this secret has created a guest.
 pub fn has_guest(view: &dyn View, secret: &str) -> Result<bool, FatalError> {
     Ok(accounts::session(view, session_of(secret))?.is_some())
 }
 
-/// Creates a guest with its order, or finds those of an earlier tap. `None` before state version 8.
-pub async fn hold(
-    state: &AppState,
-    context: &Context,
-    tap: GuestTap<'_>,
-) -> Result<Versioned<Option<GuestHold>>, Problem> {
+/// Creates a guest with its order, or finds those of an earlier tap.
+pub async fn hold(state: &AppState, context: &Context, tap: GuestTap<'_>) -> Result<Versioned<GuestHold>, Problem> {
     state.ensure_mail()?;
-    if !state.is_active(Feature::GuestCarts) {
-        return Ok(Versioned { value: None, index: state.backend.applied() });
-    }
-
     state.count_new_guest(context.client).await?;
 
     let token = RefreshToken::derive(session_of(tap.secret), tap.secret.as_bytes(), "first hold");
@@ -65,7 +57,7 @@ pub async fn hold(
     let ticket = if account.id == guest_id { Some(ticket) } else { None };
     let session = session_shape(state, &context.request_id, &held.session, &account, &token, ticket).await?;
     let order_id = held.order_id.map(|id| id.to_string());
-    Ok(Versioned { value: Some(GuestHold { session, order_id }), index: commit.index })
+    Ok(Versioned { value: GuestHold { session, order_id }, index: commit.index })
 }
 
 /// An address that cannot be used is left out, and the checkout asks for it again.
@@ -97,9 +89,6 @@ pub async fn take_over(
     state.backend.linearizable().await?;
     let newest = read_state(&*state.backend, |view| orders::of_buyer(view, guest_id, None, ORDERS_SEARCHED))?;
     let mut reduced = Versioned { value: Vec::new(), index: newest.index };
-    if !state.is_active(Feature::GuestCarts) {
-        return Ok(reduced);
-    }
 
     for order in newest.value {
         if !matches!(order.status, Status::Reserved | Status::Expired) {

@@ -4,7 +4,7 @@ use axum::extract::{OriginalUri, Path, State};
 use http::{HeaderMap, StatusCode, Uri};
 use livedrop_domain::books::payments::{self, METHOD_MAX, PaymentTerms};
 use livedrop_domain::selling::{drops, orders};
-use livedrop_domain::{AccountId, Feature, Money, OrderId, Rejection};
+use livedrop_domain::{AccountId, Money, OrderId, Rejection};
 use livedrop_proto::rest::models;
 use livedrop_proto::rest::orders as api;
 use livedrop_proto::rest::payment_methods::NewPayment;
@@ -97,9 +97,6 @@ pub async fn pay(
         terms.return_url = Some(redirects::checked_return_url(typed)?);
     }
     terms.accepted_terms = body.accepted_terms;
-    if body.allowed_payment_methods.is_some() {
-        state.require(Feature::CardsFirst)?;
-    }
     if let Some(names) = body.allowed_payment_methods.as_ref().or(body.payment_methods.as_ref()) {
         let mut validator = Validator::default();
         terms.listed = Some(checked_choice(&mut validator, names));

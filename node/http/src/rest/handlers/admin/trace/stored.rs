@@ -4,7 +4,6 @@
 //! instead, in short reads, because applying waits during each.
 
 use livedrop_consensus::backend::read_state;
-use livedrop_consensus::telemetry::{EVENT_FIELD, MAIL_FIELD, ORDER_FIELD};
 use livedrop_domain::books::payments::{self, GATEWAY_ERROR, Payment};
 use livedrop_domain::notifying::messaging::{self, Mail, MailState};
 use livedrop_domain::notifying::webhooks::{self, Delivery, Endpoint, Position};
@@ -14,6 +13,7 @@ use livedrop_domain::{DAY_MS, FatalError, MailId, OrderId, Timestamp, View};
 use livedrop_proto::rest::admin::{Moment, MomentKind};
 use livedrop_proto::rest::order_reference::parse_reference;
 use livedrop_schema::format;
+use livedrop_telemetry::{EVENT_FIELD, MAIL_FIELD, ORDER_FIELD};
 use livedrop_workers::webhooks::{message_id, parse_message_id};
 
 use crate::rest::AppState;

@@ -28,7 +28,7 @@ const ENDPOINT_VARIABLES: [&str; 2] = ["OTEL_EXPORTER_OTLP_TRACES_ENDPOINT", "OT
 /// Starts the export if a collector is configured, on the current runtime.
 ///
 /// Errors: the endpoint is invalid.
-pub fn start(config: &NodeConfig, telemetry: &Telemetry) -> anyhow::Result<()> {
+pub fn start(config: &NodeConfig, version: &'static str, telemetry: &Telemetry) -> anyhow::Result<()> {
     describe();
     let settings = &config.telemetry;
     let is_in_environment = |name| std::env::var_os(name).is_some_and(|value| !value.is_empty());
@@ -44,7 +44,7 @@ pub fn start(config: &NodeConfig, telemetry: &Telemetry) -> anyhow::Result<()> {
         KeyValue::new("service.name", "livedrop"),
         KeyValue::new("service.namespace", config.cluster.id.clone()),
         KeyValue::new("service.instance.id", config.node.id.to_string()),
-        KeyValue::new("service.version", crate::version::get()),
+        KeyValue::new("service.version", version),
     ]);
     exporter.set_resource(&resource.build());
     let (spans, waiting) = mpsc::channel(settings.trace_queue_spans);

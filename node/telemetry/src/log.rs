@@ -5,10 +5,9 @@ use std::io::IsTerminal;
 use livedrop_config::{ConfigError, ConfigErrors, Log, LogFormat, Origin};
 use tracing_subscriber::layer::SubscriberExt;
 use tracing_subscriber::util::SubscriberInitExt;
-use tracing_subscriber::{EnvFilter, Layer, fmt};
+use tracing_subscriber::{EnvFilter, Layer, Registry, fmt};
 
 use super::log_layer::RequestLogLayer;
-use crate::raft::RepeatFilter;
 
 /// Parses the log filter. Errors: it is invalid.
 pub fn parse_filter(log: &Log) -> Result<EnvFilter, ConfigErrors> {
@@ -34,7 +33,11 @@ fn with_moved_modules(filter: &str) -> String {
 /// Sets up the log of this process; `request_log` receives all events. Errors: the filter is invalid.
 ///
 /// Panics when called twice.
-pub(super) fn start(log: &Log, request_log: RequestLogLayer) -> Result<(), ConfigErrors> {
+pub(super) fn start(
+    log: &Log,
+    repeats: impl Layer<Registry> + Send + Sync,
+    request_log: RequestLogLayer,
+) -> Result<(), ConfigErrors> {
     let written = fmt::layer().with_writer(std::io::stderr);
     let written = match log.format {
         LogFormat::Text => {
@@ -43,7 +46,7 @@ pub(super) fn start(log: &Log, request_log: RequestLogLayer) -> Result<(), Confi
         }
         LogFormat::Json => written.json().flatten_event(true).with_current_span(true).with_span_list(false).boxed(),
     };
-    let filtered = tracing_subscriber::registry().with(parse_filter(log)?).with(RepeatFilter::default());
+    let filtered = tracing_subscriber::registry().with(repeats).with(parse_filter(log)?);
     filtered.with(written).with(request_log).init();
     Ok(())
 }

@@ -11,6 +11,8 @@
 //! A successful request that is not traced costs nothing here: spans are created afterwards, from the timestamps of its
 //! batch, and only when they are needed.
 
+pub mod clock;
+pub mod exposition;
 mod log;
 mod log_budget;
 mod log_layer;
@@ -28,6 +30,7 @@ use std::time::Duration;
 use livedrop_config::{ConfigErrors, NodeConfig};
 use metrics::Counter;
 use tokio::sync::{Notify, mpsc};
+use tracing_subscriber::{Layer, Registry};
 
 pub use log::{abort_on_panic, parse_filter};
 pub use log_budget::LogBudget;
@@ -35,7 +38,6 @@ pub use problems::{EVENT_FIELD, MAIL_FIELD, ORDER_FIELD};
 pub use recent::{InlineRequestId, RecordKind, TraceRecord};
 pub use span::{Kind, Span, TraceContext};
 
-use crate::clock;
 use problems::{Origin, Problems};
 use recent::RecentRecords;
 
@@ -64,12 +66,13 @@ struct Collector {
 }
 
 impl Telemetry {
-    /// Sets up the log of this process with the settings in `config`. Errors: the filter is invalid.
+    /// Sets up the log of this process with the settings in `config`. `repeats` leaves out what libraries log too
+    /// often. Errors: the filter is invalid.
     ///
     /// Panics when called twice.
-    pub fn start(config: &NodeConfig) -> Result<Self, ConfigErrors> {
+    pub fn start(config: &NodeConfig, repeats: impl Layer<Registry> + Send + Sync) -> Result<Self, ConfigErrors> {
         let telemetry = Self::new(&config.telemetry);
-        log::start(&config.log, log_layer::RequestLogLayer::new(telemetry.clone()))?;
+        log::start(&config.log, repeats, log_layer::RequestLogLayer::new(telemetry.clone()))?;
         Ok(telemetry)
     }
 
@@ -158,13 +161,13 @@ impl Telemetry {
     }
 
     /// Keeps a problem of another node.
-    pub(crate) fn add_copy(&self, problem: TraceRecord) {
+    pub fn add_copy(&self, problem: TraceRecord) {
         self.problems().add(problem);
         self.0.problem_added.notify_one();
     }
 
     /// This node's problems after the one of this time.
-    pub(crate) fn problems_after(&self, at_micros: u64) -> Vec<TraceRecord> {
+    pub fn problems_after(&self, at_micros: u64) -> Vec<TraceRecord> {
         self.problems().own_after(at_micros)
     }
 
@@ -176,7 +179,7 @@ impl Telemetry {
     }
 
     /// Logs problems again under the ids of the requests of this node that led to them. It never returns.
-    pub(crate) async fn report_to_requests(&self) {
+    pub async fn report_to_requests(&self) {
         loop {
             self.0.problem_added.notified().await;
             tokio::time::sleep(ORIGIN_DELAY).await;
