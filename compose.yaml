@@ -1,4 +1,5 @@
 # `docker compose up` compiles the shop and runs its demo at http://127.0.0.1:8081. `docker compose down` deletes its data.
+# `docker compose exec demo livedropd demo rush` then shows a rush.
 # The demo's passwords are public, so never publish it beyond loopback. For real shops, see docs/operators/containers.md.
 name: livedrop-demo
 

@@ -24,6 +24,7 @@ mod recovery;
 mod redirects;
 mod releases;
 mod reseller;
+mod rush;
 mod stall;
 mod stripe;
 mod studio;

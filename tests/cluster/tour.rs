@@ -14,23 +14,23 @@ use tokio::io::{AsyncBufReadExt, AsyncWriteExt, BufReader, Lines};
 use tokio::process::{Child, ChildStdin, ChildStdout, Command};
 
 const PAGE: &str = include_str!("../../docs/tour.md");
-/// The ports on the page, each with its place among those of the test. The demo's peer ports lie between them.
-const PORTS: [(u16, u16); 5] = [(8081, 0), (8082, 1), (8083, 2), (8084, 6), (9094, 7)];
-/// The Jepsen run takes longest.
+/// The ports on the page, each with its place among those of the test.
+const PORTS: [(u16, u16); 3] = [(8081, 0), (8082, 1), (8083, 2)];
+/// The rush and the Jepsen run take longest.
 const BLOCK_TIMEOUT: Duration = Duration::from_secs(180);
 
 #[tokio::test]
 async fn every_command_does_what_the_page_says() -> Result<()> {
     let folder = tempfile::tempdir()?;
-    let ports = Ports::reserve(Demo::PORTS + 2)?;
+    let ports = Ports::reserve(Demo::PORTS)?;
     let mut demo = Demo::start(&folder.path().join("demo-data"), Some(&ports))?;
     demo.wait_line("ready")?;
 
     let mut tour = Tour { blocks: blocks(&ports)?, shell: Shell::start(folder.path(), &ports)? };
+    tour.run(&["passed"]).await?;
     tour.run(&[]).await?;
     follow_and_sell_out(&mut tour).await?;
     look_around(&mut tour).await?;
-    change_the_nodes(&mut tour, &mut demo).await?;
 
     drop(demo);
     tour.run(&["holds", "report.html"]).await?;
@@ -71,21 +71,6 @@ async fn look_around(tour: &mut Tour) -> Result<()> {
 
     let leads = "livedrop_raft_is_leader 1";
     tour.repeat(&[leads, "livedrop_limits_refused_total"], |output| output.matches(leads).count() == 1).await
-}
-
-async fn change_the_nodes(tour: &mut Tour, demo: &mut Demo) -> Result<()> {
-    let has_no_alarm = |output: &str| !output.contains("alarm");
-
-    tour.run(&["confirmed"]).await?;
-    let printed = demo.wait_line("node ")?;
-    ensure!(printed.iter().any(|line| line.contains("was killed")), "{printed:?}");
-    tour.repeat(&["3 of 3 voters healthy"], has_no_alarm).await?;
-
-    tour.run(&[]).await?;
-    tour.repeat(&["4 of 4 voters healthy"], has_no_alarm).await?;
-
-    tour.run(&[]).await?;
-    tour.repeat(&["3 of 3 voters healthy"], has_no_alarm).await
 }
 
 /// An `sh` block of the page.

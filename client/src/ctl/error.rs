@@ -1,5 +1,6 @@
 //! Errors of commands: what failed, why, what to do, and the request id.
 
+use std::fmt;
 use std::io::{IsTerminal, Write};
 use std::process::ExitCode;
 
@@ -57,6 +58,18 @@ impl CommandError {
         CommandError::Report(Box::new(ErrorReport { exit, what, why, advice, request_id: None, errors: Vec::new() }))
     }
 }
+
+/// On one line, for other programs that run a part of a command.
+impl fmt::Display for CommandError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            CommandError::PipeClosed => f.write_str("standard output was closed"),
+            CommandError::Report(report) => write!(f, "{}: {}", report.what, printable(&report.why)),
+        }
+    }
+}
+
+impl std::error::Error for CommandError {}
 
 impl ErrorReport {
     /// Prints it to standard error, in colour if that is a terminal and `NO_COLOR` is not set.

@@ -83,6 +83,7 @@ use std::sync::OnceLock;
 use clap::parser::ValueSource;
 use clap::{ArgMatches, CommandFactory, FromArgMatches};
 
+pub use bench::crowd;
 use context::Context;
 use error::{CommandError, Exit};
 use options::{Cli, Command};

@@ -11,6 +11,7 @@ pub mod completions;
 pub mod demo;
 pub mod grow;
 pub mod init;
+mod lock_file;
 pub mod offline;
 mod package;
 mod reload;

@@ -40,8 +40,8 @@ impl Connection {
         }
     }
 
-    /// A connection for the audit after the load; its requests are not counted.
-    pub fn for_audit(load: &Arc<Load>, number: usize) -> Self {
+    /// A connection outside the measured load; its requests are not counted.
+    pub fn uncounted(load: &Arc<Load>, number: usize) -> Self {
         let state = Arc::new(LoadState::new(Duration::ZERO, None));
         Connection::new(load, &Rc::new(RefCell::new(Counters::new())), &state, number)
     }

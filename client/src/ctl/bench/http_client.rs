@@ -70,6 +70,14 @@ impl HttpClient {
         })
     }
 
+    /// Sends a request for a stream, and reads it without parsing until the connection ends.
+    pub async fn discard_stream(&mut self, request: &[u8]) {
+        if self.stream.write_all(request).await.is_ok() {
+            // A lost connection is one of the ways in which a stream ends.
+            let _ = tokio::io::copy(&mut self.stream, &mut tokio::io::sink()).await;
+        }
+    }
+
     /// Sends a request and waits for its response.
     pub async fn send(&mut self, request: &[u8]) -> Result<Response<'_>, HttpError> {
         self.deadline.as_mut().reset(Instant::now() + self.timeout);

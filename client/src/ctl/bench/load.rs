@@ -7,6 +7,7 @@ use std::time::Duration;
 use clap::Args;
 use rustix::process::{Resource, Rlimit, getrlimit, setrlimit};
 
+use crate::Endpoint;
 use crate::ctl::context::Context;
 use crate::ctl::error::{CommandError, Exit};
 use crate::ctl::options::seconds;
@@ -73,26 +74,8 @@ impl Load {
         measured: Option<Duration>,
     ) -> Result<Arc<Self>, CommandError> {
         raise_open_file_limit(args.connections.into())?;
-        let mut targets = Vec::new();
-        for endpoint in context.client.endpoints() {
-            if !endpoint.is_plain() {
-                let why = format!("{endpoint} uses https, which the load generator does not support");
-                let advice = "use the nodes' own addresses in --endpoints";
-                return Err(CommandError::new(Exit::Usage, "this cluster cannot be benchmarked", why, advice));
-            }
-            let authority = endpoint.authority();
-            let mut found = tokio::net::lookup_host(authority.clone()).await.map_err(|error| {
-                let what = format!("the address of {endpoint} cannot be found");
-                CommandError::new(Exit::Unreachable, what, error.to_string(), "check --endpoints")
-            })?;
-            let address = found.next().ok_or_else(|| {
-                let what = format!("{endpoint} has no address");
-                CommandError::new(Exit::Unreachable, what, "the host name resolves to no address", "check --endpoints")
-            })?;
-            targets.push(Target { address, authority });
-        }
         Ok(Arc::new(Load {
-            targets,
+            targets: targets(context.client.endpoints()).await?,
             connections: args.connections.into(),
             threads: args.threads.min(args.connections).into(),
             rate: args.rate,
@@ -106,6 +89,29 @@ impl Load {
     pub fn max_duration(&self) -> Duration {
         self.warm_up + self.measured.unwrap_or_default()
     }
+}
+
+/// Resolves the addresses of the nodes.
+pub async fn targets(endpoints: &[Endpoint]) -> Result<Vec<Target>, CommandError> {
+    let mut targets = Vec::new();
+    for endpoint in endpoints {
+        if !endpoint.is_plain() {
+            let why = format!("{endpoint} uses https, which the load generator does not support");
+            let advice = "use the nodes' own addresses in --endpoints";
+            return Err(CommandError::new(Exit::Usage, "this cluster cannot be benchmarked", why, advice));
+        }
+        let authority = endpoint.authority();
+        let mut found = tokio::net::lookup_host(authority.clone()).await.map_err(|error| {
+            let what = format!("the address of {endpoint} cannot be found");
+            CommandError::new(Exit::Unreachable, what, error.to_string(), "check --endpoints")
+        })?;
+        let address = found.next().ok_or_else(|| {
+            let what = format!("{endpoint} has no address");
+            CommandError::new(Exit::Unreachable, what, "the host name resolves to no address", "check --endpoints")
+        })?;
+        targets.push(Target { address, authority });
+    }
+    Ok(targets)
 }
 
 /// Open files other than the load's connections.

@@ -22,6 +22,7 @@ use clap::Subcommand;
 
 use super::context::Context;
 use super::error::{CommandError, Exit};
+pub use purchase::crowd;
 
 #[derive(Debug, Subcommand)]
 pub enum Command {

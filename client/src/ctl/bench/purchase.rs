@@ -2,6 +2,7 @@
 
 mod audit;
 mod buyer;
+pub mod crowd;
 mod keys;
 mod report;
 mod setup;
@@ -18,6 +19,7 @@ use crate::ctl::context::Context;
 use crate::ctl::error::{CommandError, Exit};
 use crate::ctl::options::seconds;
 use crate::ctl::output::print_note;
+use audit::Expected;
 use keys::Keys;
 use report::Report;
 use setup::Setup;
@@ -93,6 +95,7 @@ impl BenchPurchaseArgs {
 struct Purchases {
     load: Arc<Load>,
     tokens: Vec<String>,
+    buyers: Buyers,
     drop_id: String,
     /// The items to buy in turn; `None` for the only one of a drop.
     skus: Vec<Option<String>>,
@@ -101,10 +104,20 @@ struct Purchases {
     keys: Keys,
 }
 
+/// Whose requests a connection sends.
+#[derive(Debug, Clone, Copy)]
+enum Buyers {
+    InTurn,
+    OnePerConnection,
+}
+
 impl Purchases {
     /// The index of the buyer of a request.
     fn buyer(&self, connection: usize, sequence: usize) -> usize {
-        (connection + sequence) % self.tokens.len()
+        match self.buyers {
+            Buyers::InTurn => (connection + sequence) % self.tokens.len(),
+            Buyers::OnePerConnection => connection,
+        }
     }
 }
 
@@ -116,6 +129,7 @@ pub async fn run(context: &Context, args: &BenchPurchaseArgs) -> Result<Exit, Co
         return Ok(Exit::Ok);
     }
     let before = audit::units_taken(context, &setup).await?;
+    let expected = Expected { before, returned: 0, is_alone: setup.is_own };
     let purchases = Arc::new(purchases(load, args, &setup));
     print_note(&format!("buying from {} over {} connections", setup.drop_id, purchases.load.connections));
     let buy = {
@@ -126,7 +140,7 @@ pub async fn run(context: &Context, args: &BenchPurchaseArgs) -> Result<Exit, Co
     print_note("auditing the results");
     // Once Ctrl-C was handled during the load, it no longer ends the process by itself.
     let audit = tokio::select! {
-        audit = audit::audit(context, &setup, &purchases, &mut run.outcomes, before, args.audit) => audit,
+        audit = audit::audit(&context.client, &purchases, &mut run.outcomes, expected, args.audit) => audit,
         _ = tokio::signal::ctrl_c() => {
             let why = "it was interrupted";
             return Err(CommandError::new(Exit::Failed, "the results were not audited", why, ""));
@@ -141,5 +155,14 @@ fn purchases(load: Arc<Load>, args: &BenchPurchaseArgs, setup: &Setup) -> Purcha
     let (tokens, drop_id) = (setup.tokens.clone(), setup.drop_id.clone());
     let pay = args.pay.clone();
     let skus = args.items.map_or(vec![None], |count| (0..count).map(|item| Some(setup::sku(item))).collect());
-    Purchases { load, tokens, drop_id, skus, quantity: args.quantity, pay, keys: Keys::random() }
+    Purchases {
+        load,
+        tokens,
+        buyers: Buyers::InTurn,
+        drop_id,
+        skus,
+        quantity: args.quantity,
+        pay,
+        keys: Keys::random(),
+    }
 }

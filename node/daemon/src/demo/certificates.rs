@@ -22,38 +22,32 @@ pub(super) fn folder(directory: &Path) -> PathBuf {
     directory.join(FOLDER)
 }
 
+/// The certificate and the key with this name.
+pub(super) fn files(directory: &Path, name: &str) -> CertificateFiles {
+    CertificateFiles::in_directory(&folder(directory), name)
+}
+
 /// What an operator needs at the peer ports: the authority's certificate and their own.
 pub(super) fn operator_paths(directory: &Path) -> (PathBuf, PathBuf) {
-    let files = |name| CertificateFiles::in_directory(&folder(directory), name).certificate;
-    (files(AUTHORITY), files(OPERATOR))
+    (files(directory, AUTHORITY).certificate, files(directory, OPERATOR).certificate)
 }
 
 /// Creates the certificates that are missing, so an interrupted start is completed by the next one. Does nothing when
 /// the configuration names other certificates or none.
 pub(super) fn create_missing(directory: &Path, nodes: &[NodeConfig]) -> anyhow::Result<()> {
     let folder = folder(directory);
-    let files = |name: &str| CertificateFiles::in_directory(&folder, name);
-    let ours = files(AUTHORITY);
+    let ours = files(directory, AUTHORITY);
     if nodes.iter().any(|node| Path::new(&node.peer.tls.authority) != ours.certificate) {
         return Ok(());
     }
-    create(directory, &ours, &files, nodes)
-        .with_context(|| format!("creating the certificates in {}", folder.display()))
+    create(directory, &ours, nodes).with_context(|| format!("creating the certificates in {}", folder.display()))
 }
 
-fn create(
-    directory: &Path,
-    ours: &CertificateFiles,
-    files: &dyn Fn(&str) -> CertificateFiles,
-    nodes: &[NodeConfig],
-) -> anyhow::Result<()> {
+fn create(directory: &Path, ours: &CertificateFiles, nodes: &[NodeConfig]) -> anyhow::Result<()> {
     std::fs::create_dir_all(folder(directory))?;
-    let period = Validity::from_days(clock::now().0 / 1_000, DAYS);
+    let period = validity();
     let authority = match ours.certificate.exists() && ours.key.exists() {
-        true => {
-            let key = livedrop_certificates::read_private(&ours.key)?;
-            CertificateAuthority::from_pem(&std::fs::read_to_string(&ours.certificate)?, &key)?
-        }
+        true => read_authority(ours)?,
         false => {
             let (authority, pair) = CertificateAuthority::create(&nodes[0].cluster.id, period)?;
             write(ours, &pair)?;
@@ -62,16 +56,33 @@ fn create(
     };
     let hosts = HOSTS.map(str::to_owned);
     for node in nodes {
-        let location = files(&format!("node-{}", node.node.id));
+        let location = files(directory, &format!("node-{}", node.node.id));
         if !location.certificate.exists() {
             write(&location, &authority.issue_node(None, node.node.id, &hosts, period)?)?;
         }
     }
-    let operator = files(OPERATOR);
+    let operator = files(directory, OPERATOR);
     if !operator.certificate.exists() {
         write(&operator, &authority.issue_client(None, Role::Operator, "demo", period)?)?;
     }
     Ok(())
+}
+
+/// Creates the certificate of a node that joins later, in place of any with that name.
+pub(super) fn issue_node(directory: &Path, name: &str, id: u64) -> anyhow::Result<CertificateFiles> {
+    let authority = read_authority(&files(directory, AUTHORITY))?;
+    let location = files(directory, name);
+    write(&location, &authority.issue_node(None, id, &HOSTS.map(str::to_owned), validity())?)?;
+    Ok(location)
+}
+
+fn read_authority(location: &CertificateFiles) -> anyhow::Result<CertificateAuthority> {
+    let key = livedrop_certificates::read_private(&location.key)?;
+    Ok(CertificateAuthority::from_pem(&std::fs::read_to_string(&location.certificate)?, &key)?)
+}
+
+fn validity() -> Validity {
+    Validity::from_days(clock::now().0 / 1_000, DAYS)
 }
 
 /// An incomplete pair is useless and would block the new one.

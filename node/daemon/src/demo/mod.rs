@@ -1,7 +1,7 @@
 //! `livedropd demo`: a cluster of real processes on this machine, with sample data.
 //!
 //! Check the ports → create or load the directory with its certificates → start the nodes → wait until they are ready →
-//! create the sample data → print how to use it → restart killed nodes, until stopped.
+//! create the sample data → print how to use it → restart killed nodes, until stopped. [`rush`] runs beside it.
 
 mod certificates;
 mod moved;
@@ -9,6 +9,7 @@ mod output;
 mod plan;
 mod ports;
 mod ready;
+mod rush;
 mod seed;
 
 use std::path::PathBuf;
@@ -27,6 +28,7 @@ use crate::supervise::{Event, supervise};
 use plan::Plan;
 pub use seed::{PICTURES, SIGN_INS};
 
+const DIRECTORY: &str = "demo-data";
 /// Timeout for all nodes to become ready; a first start needs about two seconds.
 const READY_TIMEOUT: Duration = Duration::from_secs(120);
 /// How long a node may take to stop before it is killed.
@@ -34,12 +36,15 @@ const STOP_TIMEOUT: Duration = Duration::from_secs(10);
 
 /// The options of `livedropd demo`.
 #[derive(Debug, clap::Args)]
+#[command(args_conflicts_with_subcommands = true)]
 pub struct Options {
+    #[command(subcommand)]
+    pub command: Option<Command>,
     /// Number of nodes [default: 3, or as in DIR]
     #[arg(long, value_name = "COUNT", value_parser = clap::value_parser!(u16).range(1..=9))]
     pub nodes: Option<u16>,
     /// The directory for configuration, data, logs and process ids; existing data is reused
-    #[arg(long, value_name = "DIR", default_value = "demo-data")]
+    #[arg(long, value_name = "DIR", default_value = DIRECTORY)]
     pub dir: PathBuf,
     /// HTTP port of node 1; node 2 uses the next one, and so on [default: 8081, or as in DIR]
     #[arg(long, value_name = "PORT", value_parser = clap::value_parser!(u16).range(1..))]
@@ -55,11 +60,25 @@ pub struct Options {
     pub connect: bool,
 }
 
-/// Runs the cluster until SIGINT, SIGTERM or SIGHUP.
+#[derive(Debug, clap::Subcommand)]
+pub enum Command {
+    /// Sell a drop to a simulated crowd in a running demo, and kill the leader meanwhile.
+    ///
+    /// It takes about a minute, and can be watched at /ops. A learner joins, up to 2,000 visitors race for the units,
+    /// and the winners pay. The exit code is 0 only if what the visitors were told agrees with the orders on every
+    /// node. Ctrl-C cancels the drop. The demo needs its sample data and at least three nodes.
+    Rush(rush::Options),
+}
+
+/// Runs the cluster until SIGINT, SIGTERM or SIGHUP, or runs a rush in one.
 ///
 /// Errors: a port is in use, the directory holds other data, a node refuses to start or is not ready in time. All
 /// started nodes are stopped before this returns.
 pub fn run(options: Options) -> anyhow::Result<()> {
+    if let Some(Command::Rush(rush)) = &options.command {
+        return rush::run(rush);
+    }
+
     let running: Pin<Box<dyn Future<Output = _>>> = Box::pin(run_until_signal(options));
     Builder::new_current_thread().enable_all().build()?.block_on(running)
 }
@@ -138,7 +157,14 @@ async fn serve(plan: &Plan, options: &Options, events: &mut mpsc::Receiver<Event
             seed::seed_shop(plan).await.context("the nodes are ready, but the sample data could not be created")?
         }
     };
+    rush::remove_leftover_learner(plan).await;
+    let obstacle = rush::obstacle(plan, shop.is_some());
+    let _ready_lock = rush::admit(plan, obstacle).context("cannot mark the demo as ready")?;
+
     output::print_summary(plan, &pids, shop.as_ref());
+    if obstacle.is_none() {
+        output::print_rush(plan);
+    }
     if options.empty {
         output::print_first_steps(plan);
     }
@@ -147,7 +173,7 @@ async fn serve(plan: &Plan, options: &Options, events: &mut mpsc::Receiver<Event
     // Aborted when this function returns.
     let mut traffic = JoinSet::new();
     if shop.is_some() {
-        traffic.spawn(seed::traffic::run(seed::traffic::addresses(plan)));
+        traffic.spawn(seed::traffic::run(seed::traffic::addresses(plan), plan.directory.clone()));
     }
 
     loop {

@@ -12,9 +12,9 @@ use livedrop_config::NodeConfig;
 use livedrop_http::rest::OPERATOR_TOKEN_FILE;
 
 use crate::app::settings;
-use crate::demo::certificates;
 use crate::demo::plan::Plan;
 use crate::demo::seed::{ACCOUNTS, Account, OTHER_CREATORS, SeededShop};
+use crate::demo::{DIRECTORY, certificates};
 use crate::supervise::Event;
 
 /// The default endpoints of `livedropctl`.
@@ -103,6 +103,14 @@ pub(super) fn print_summary(plan: &Plan, pids: &Pids, shop: Option<&SeededShop>)
     print_line("");
 }
 
+/// How to start a rush.
+pub(super) fn print_rush(plan: &Plan) {
+    let directory = relative_path(&plan.directory);
+    let flag = if directory == DIRECTORY { String::new() } else { format!(" --dir {directory}") };
+    print_line("See a rush: a crowd races for a drop while the leader is killed. In a second terminal, run");
+    print_line(format_args!("  {} demo rush{flag}\n", program_path("livedropd")));
+}
+
 /// How to begin without sample data.
 pub(super) fn print_first_steps(plan: &Plan) {
     let first = &plan.nodes[0];
@@ -112,7 +120,7 @@ pub(super) fn print_first_steps(plan: &Plan) {
     print_line(format_args!("  1. Create an operator, who can sign in at {url}/ops:"));
     print_line(format_args!(
         "     {} --endpoints {url} --token-file {token} account create --role operator --email you@example.com",
-        ctl_path()
+        program_path("livedropctl")
     ));
     print_line(format_args!("  2. Sign up as a seller at {url}/sign-up, and schedule a drop at {url}/studio"));
     if settings::outbox(first).is_some() {
@@ -129,7 +137,7 @@ pub(super) fn print_ready(plan: &Plan, after: Duration) {
 
 /// Commands to copy: show the cluster, buy, list members and add one as an operator, kill the leader.
 fn commands(plan: &Plan, shop: Option<&SeededShop>) -> Vec<String> {
-    let tool = ctl_path();
+    let tool = program_path("livedropctl");
     let addresses: Vec<&str> = plan.nodes.iter().map(|node| node.own_member().http.as_str()).collect();
     // `livedropctl` uses the default ports by itself.
     let endpoints = match addresses.join(",") {
@@ -170,15 +178,14 @@ fn kill_leader_command(address: &str, directory: &Path) -> String {
     format!("kill -9 $(cat {}/node-{leader}.pid)", relative_path(directory))
 }
 
-/// `livedropctl` if it is on the path, else its path beside this program.
-fn ctl_path() -> String {
-    const NAME: &str = "livedropctl";
+/// The name of a program if it is on the path, else its path beside this one.
+fn program_path(name: &str) -> String {
     let path = std::env::var_os("PATH").unwrap_or_default();
-    if std::env::split_paths(&path).any(|directory| directory.join(NAME).exists()) {
-        return NAME.to_owned();
+    if std::env::split_paths(&path).any(|directory| directory.join(name).exists()) {
+        return name.to_owned();
     }
-    let beside = std::env::current_exe().ok().map(|program| program.with_file_name(NAME));
-    beside.filter(|tool| tool.exists()).map_or_else(|| NAME.to_owned(), |tool| relative_path(&tool))
+    let beside = std::env::current_exe().ok().map(|program| program.with_file_name(name));
+    beside.filter(|tool| tool.exists()).map_or_else(|| name.to_owned(), |tool| relative_path(&tool))
 }
 
 /// A path relative to the working directory, if possible.

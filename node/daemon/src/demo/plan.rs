@@ -78,6 +78,13 @@ impl Plan {
         Ok(Self { directory, nodes, is_new })
     }
 
+    /// Loads the cluster of a running demo, and changes nothing. `directory` is absolute.
+    pub fn load(directory: PathBuf) -> anyhow::Result<Self> {
+        let environment = std::env::vars_os().filter_map(utf8_variable);
+        let nodes = NodeConfig::load_all(&directory.join(CONFIGURATION), environment, &Flags::default())?;
+        Ok(Self { directory, nodes, is_new: false })
+    }
+
     /// Removes a new cluster before any node has started, so that the next call may use other options.
     pub fn remove_if_new(&self) {
         if self.is_new {
@@ -95,7 +102,7 @@ impl Plan {
                 executable: executable.clone(),
                 arguments: vec![
                     "--config".into(),
-                    self.directory.join(CONFIGURATION).into(),
+                    self.configuration().into(),
                     "--node-id".into(),
                     id.to_string().into(),
                     "--exit-with-parent".into(),
@@ -105,6 +112,10 @@ impl Plan {
             }
         };
         Ok(self.nodes.iter().map(program).collect())
+    }
+
+    pub fn configuration(&self) -> PathBuf {
+        self.directory.join(CONFIGURATION)
     }
 
     pub fn log_path(&self, node: u64) -> PathBuf {
@@ -243,7 +254,15 @@ mod tests {
     use super::*;
 
     fn options(dir: &Path) -> Options {
-        Options { nodes: None, dir: dir.to_owned(), http_base: None, peer_base: None, empty: false, connect: false }
+        Options {
+            command: None,
+            nodes: None,
+            dir: dir.to_owned(),
+            http_base: None,
+            peer_base: None,
+            empty: false,
+            connect: false,
+        }
     }
 
     fn make(options: &Options) -> anyhow::Result<Plan> {

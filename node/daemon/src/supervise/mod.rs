@@ -25,9 +25,10 @@ use std::time::Duration;
 use rustix::process::{Pid, Signal, kill_process};
 use tokio::process::{Child, Command};
 use tokio::sync::mpsc;
-use tokio::time::{Instant, timeout};
+use tokio::time::{Instant, sleep, timeout};
 use tokio_util::sync::CancellationToken;
 
+use crate::lock_file;
 use backoff::RestartBackoff;
 pub use parent::stop_when_stdin_closes;
 
@@ -39,6 +40,8 @@ pub const EXIT_DATA_REFUSED: u8 = 78;
 /// Exit code when the node was removed from its cluster; a restart would not help.
 pub const EXIT_REMOVED: u8 = 79;
 
+const LOCK_POLL_INTERVAL: Duration = Duration::from_millis(100);
+
 /// A child process to supervise.
 #[derive(Clone, Debug)]
 pub struct Program {
@@ -48,7 +51,8 @@ pub struct Program {
     pub arguments: Vec<OsString>,
     /// Standard output and standard error are appended to this file.
     pub log: PathBuf,
-    /// Contains the process id while the child runs.
+    /// Contains the process id while the child runs. While another process has a [lock](lock_file) on it, a child that
+    /// has exited is not restarted.
     pub pid_file: PathBuf,
 }
 
@@ -112,6 +116,9 @@ pub async fn supervise(
         let _ = events.send(Event::Ended { node, pid, status, restart_in }).await;
         // Ends early on `stop`, which the loop condition checks.
         let _ = timeout(restart_in, stop.cancelled()).await;
+        while lock_file::is_locked(&program.pid_file) && !stop.is_cancelled() {
+            sleep(LOCK_POLL_INTERVAL).await;
+        }
     }
     remove_if_there(&program.pid_file)
 }

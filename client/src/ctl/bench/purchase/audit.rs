@@ -23,7 +23,7 @@ use super::setup::Setup;
 use super::{Purchases, buyer};
 use crate::ctl::context::Context;
 use crate::ctl::error::{CommandError, ErrorContext};
-use crate::{Endpoint, Policy};
+use crate::{Client, Endpoint, Policy};
 
 /// The most findings that are shown; all count.
 const FINDINGS_MAX: usize = 20;
@@ -52,14 +52,23 @@ pub struct Audit {
     pub findings: Vec<String>,
 }
 
-/// Audits a run. `before` is the number of units that were held and sold when it started; at most `most` keys are
-/// looked up, 0 is all.
+/// What the audit must know about the drop, beside the outcomes of the keys.
+#[derive(Debug, Clone, Copy)]
+pub struct Expected {
+    /// The units that were held and sold when the run started.
+    pub before: u64,
+    /// The acknowledged units that are for sale again, because their payment was declined.
+    pub returned: u64,
+    /// Whether there were no other buyers.
+    pub is_alone: bool,
+}
+
+/// Audits a run at the client's nodes. At most `most` keys are looked up, 0 is all.
 pub async fn audit(
-    context: &Context,
-    setup: &Setup,
+    client: &Client,
     purchases: &Purchases,
     outcomes: &mut [Vec<Outcome>],
-    before: u64,
+    expected: Expected,
     most: usize,
 ) -> Audit {
     let unresolved = settle_unknown(purchases, outcomes).await;
@@ -75,12 +84,12 @@ pub async fn audit(
 
     let (mut nodes, mut not_asked) = (Vec::new(), Vec::new());
     let sample = sample(outcomes, most);
-    for (target, counts) in read_stock(context, setup).await.into_iter().enumerate() {
+    for (target, counts) in read_stock(client, &purchases.drop_id).await.into_iter().enumerate() {
         match counts {
             Err(why) => not_asked.push(why),
             Ok(counts) => {
-                let units = acknowledged as u64 * u64::from(purchases.quantity);
-                findings.extend(counts.findings(before, units, setup.is_own));
+                let units = acknowledged as u64 * u64::from(purchases.quantity) - expected.returned;
+                findings.extend(counts.findings(expected.before, units, expected.is_alone));
                 findings.extend(check_node(purchases, target, &sample).await.findings);
                 nodes.push(counts);
             }
@@ -99,7 +108,7 @@ pub async fn audit(
 /// Repeats all requests whose outcome is unknown, and returns their number.
 async fn settle_unknown(purchases: &Purchases, outcomes: &mut [Vec<Outcome>]) -> usize {
     let settle = async |(number, list): (usize, &mut Vec<Outcome>)| {
-        buyer::settle_unknown(Connection::for_audit(&purchases.load, number), purchases, list).await
+        buyer::settle_unknown(Connection::uncounted(&purchases.load, number), purchases, list).await
     };
     join_all(outcomes.iter_mut().enumerate().map(settle)).await.into_iter().sum()
 }
@@ -283,11 +292,11 @@ pub async fn units_taken(context: &Context, setup: &Setup) -> Result<u64, Comman
 }
 
 /// The counts of each node after the run, or why it did not respond.
-async fn read_stock(context: &Context, setup: &Setup) -> Vec<Result<StockCounts, String>> {
+async fn read_stock(client: &Client, drop_id: &str) -> Vec<Result<StockCounts, String>> {
     // Do not wait long for a node that was killed on purpose.
-    let client = context.client.with_policy(Policy { attempts: 4, ..Policy::default() });
+    let client = client.with_policy(Policy { attempts: 4, ..Policy::default() });
     let read = async |endpoint: &Endpoint| {
-        let answer = client.at(endpoint).sales().drop(&setup.drop_id, Some(Consistency::Linearizable)).await;
+        let answer = client.at(endpoint).sales().drop(drop_id, Some(Consistency::Linearizable)).await;
         answer
             .map(|answer| StockCounts::new(endpoint.to_string(), &answer.body))
             .map_err(|error| format!("{endpoint}: {error}"))

@@ -47,6 +47,22 @@ pub async fn settle_unknown(mut connection: Connection, purchases: &Purchases, o
     unknown
 }
 
+/// Makes one purchase, and also returns the id of its order.
+pub async fn buy_once(
+    connection: &mut Connection,
+    purchases: &Purchases,
+    requests: &RequestTemplates,
+    sequence: usize,
+) -> (Outcome, Option<String>) {
+    let number = connection.number;
+    let write = |buffer: &mut Vec<u8>, target| requests.write_purchase(buffer, purchases, target, number, sequence);
+    let judge = |reply: &Response<'_>, code: &str| {
+        let id = reply.is_success().then(|| String::from_utf8_lossy(order_id(reply)).into_owned());
+        (interpret(reply, code).0, id)
+    };
+    connection.request_until_settled(write, judge).await.unwrap_or((Outcome::Unknown, None))
+}
+
 /// Repeats a request until its outcome is known, or leaves it to the audit.
 async fn settle(
     connection: &mut Connection,
@@ -59,10 +75,13 @@ async fn settle(
     connection.request_until_settled(write, interpret).await.unwrap_or((Outcome::Unknown, NextStep::GoOn))
 }
 
+fn order_id<'a>(reply: &Response<'a>) -> &'a [u8] {
+    reply.location.rsplit(|byte| *byte == b'/').next().unwrap_or_default()
+}
+
 fn interpret(reply: &Response<'_>, code: &str) -> (Outcome, NextStep) {
     if reply.is_success() {
-        let order_id = reply.location.rsplit(|byte| *byte == b'/').next().unwrap_or_default();
-        return (Outcome::Acknowledged(digest(order_id)), NextStep::GoOn);
+        return (Outcome::Acknowledged(digest(order_id(reply))), NextStep::GoOn);
     }
     (Outcome::Refused, if code == code::LIMIT_REACHED { NextStep::LimitReached } else { NextStep::Stop })
 }

@@ -55,7 +55,7 @@ pub(super) const NORA: Account = Account {
     display_name: "Atelier Nora",
 };
 pub(super) const BAKERY: Account = creator("bakery@demo.example", "Tumbleloaf Bakery");
-pub(super) const LABEL: Account = creator("depot@demo.example", "Depot 0340");
+pub(in crate::demo) const LABEL: Account = creator("depot@demo.example", "Depot 0340");
 
 /// The creators besides Nora, who is in [`ACCOUNTS`].
 pub(in crate::demo) const OTHER_CREATORS: [Account; 2] = [BAKERY, LABEL];
@@ -79,6 +79,10 @@ const fn buyer_account(email: &'static str, display_name: &'static str) -> Accou
 }
 
 impl Account {
+    pub fn operator() -> &'static Self {
+        &ACCOUNTS[0]
+    }
+
     /// The account for a test purchase.
     pub fn buyer() -> &'static Self {
         &ACCOUNTS[2]
@@ -97,5 +101,6 @@ mod tests {
         assert_eq!(all().map(|account| account.email).collect::<BTreeSet<_>>().len(), all().count());
         assert!([NORA, BAKERY, LABEL].iter().all(|account| account.role == Role::Creator));
         assert_eq!(Account::buyer().role, Role::Buyer);
+        assert_eq!(Account::operator().role, Role::Operator);
     }
 }

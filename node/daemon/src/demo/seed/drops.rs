@@ -184,7 +184,7 @@ fn local_time(day: Date, hour: u8) -> String {
     format!("{day}T{hour:02}:00[{TIME_ZONE}]")
 }
 
-fn now() -> anyhow::Result<Timestamp> {
+pub(in crate::demo) fn now() -> anyhow::Result<Timestamp> {
     let now = i64::try_from(clock::now().0).context("the system time is out of range")?;
     Ok(Timestamp::from_millisecond(now)?)
 }

@@ -14,11 +14,13 @@ use futures_util::future::try_join_all;
 use crate::demo::output::print_line;
 use crate::demo::plan::Plan;
 pub use accounts::SIGN_INS;
-pub(super) use accounts::{ACCOUNTS, Account, OTHER_CREATORS};
+pub(super) use accounts::{ACCOUNTS, Account, LABEL, OTHER_CREATORS};
 use accounts::{BUYERS, NORA, seller_details_of};
 use api::{Api, SignedIn};
+pub(super) use catalogue::STAR_PRODUCT;
 use catalogue::{ALWAYS_ON_SALE, CREATORS, DemoCreator};
 use drops::ProductIds;
+pub(super) use drops::now;
 use livedrop_http::rest::OPERATOR_TOKEN_FILE;
 pub use pictures::PICTURES;
 

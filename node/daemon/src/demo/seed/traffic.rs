@@ -1,6 +1,7 @@
 //! Simulated buyers, so that the demo shows activity: a purchase every two to four seconds, sometimes a declined card
-//! or a new follower.
+//! or a new follower. They rest during a rush, so that the shop's figures are those of the rush.
 
+use std::path::PathBuf;
 use std::time::Duration;
 
 use livedrop_proto::rest::drops::DropStatus;
@@ -10,6 +11,7 @@ use super::accounts::BUYERS;
 use super::api::{Api, SignedIn};
 use super::catalogue::{ALWAYS_ON_SALE, CREATORS};
 use crate::demo::plan::Plan;
+use crate::demo::rush;
 
 /// Access tokens are valid for 15 minutes.
 const SESSION_LIFETIME: Duration = Duration::from_secs(600);
@@ -27,14 +29,16 @@ struct SimulatedBuyers {
 }
 
 /// Runs as long as the demo. Errors (a killed node, a sold-out drop) are ignored; the next turn tries again.
-pub(in crate::demo) async fn run(addresses: Vec<String>) {
+pub(in crate::demo) async fn run(addresses: Vec<String>, directory: PathBuf) {
     let mut turn = 0;
     loop {
         if let Ok(mut buyers) = SimulatedBuyers::sign_in(&addresses, turn).await {
             let since = Instant::now();
             while since.elapsed() < SESSION_LIFETIME {
                 sleep(Duration::from_millis(2_000 + buyers.random_below(2_000))).await;
-                let _next_time = buyers.take_turn().await;
+                if !rush::is_running(&directory) {
+                    let _next_time = buyers.take_turn().await;
+                }
             }
             turn = buyers.turn;
         }

@@ -3,7 +3,7 @@
 use livedrop_proto::rest::look::Style;
 
 use super::super::accounts::LABEL;
-use super::{Delivery, DemoCreator, DemoDrop, DemoProduct, Opening, PLAIN_DROP, product};
+use super::{Delivery, DemoCreator, DemoDrop, DemoProduct, Opening, PLAIN_DROP, STAR_PRODUCT, product};
 
 pub(super) const CREATOR: DemoCreator = DemoCreator {
     account: &LABEL,
@@ -19,7 +19,7 @@ pub(super) const CREATOR: DemoCreator = DemoCreator {
 };
 
 const PRODUCTS: &[DemoProduct] = &[
-    product("Last Tram", "tee-1", 48, "White on black. Departs 03:40. Heavy cotton in a boxy cut."),
+    product(STAR_PRODUCT, "tee-1", 48, "White on black. Departs 03:40. Heavy cotton in a boxy cut."),
     product("Ring Line", "tee-2", 48, "Black on white, for those who missed their stop. Heavy cotton in a boxy cut."),
     product("Line 09", "tee-3", 45, "Black on signal orange. Heavy cotton in a boxy cut."),
     product("Depot", "tee-4", 45, "White on cobalt, five times over. Heavy cotton in a boxy cut."),
@@ -53,7 +53,7 @@ const DROPS: &[DemoDrop] = &[
     DemoDrop {
         name: "Last Tram",
         description: Some("Five prints for the ride home, pulled by hand in the old depot.\nShips in three days."),
-        products: &["Last Tram", "Line 09", "Ring Line", "Depot", "0340"],
+        products: &[STAR_PRODUCT, "Line 09", "Ring Line", "Depot", "0340"],
         sizes: SIZES,
         stock: 4,
         delivery: Delivery::Shipping,

@@ -14,6 +14,9 @@ pub(super) const CREATORS: [DemoCreator; 3] = [pottery::CREATOR, bakery::CREATOR
 /// Nora's drop that the documentation and the simulated buyers buy from. It needs no choice of item and no address.
 pub(super) const ALWAYS_ON_SALE: &str = "Oatmeal mug";
 
+/// The label's product that a rush sells.
+pub(in crate::demo) const STAR_PRODUCT: &str = "Last Tram";
+
 pub(super) struct DemoCreator {
     pub account: &'static Account,
     pub about: &'static str,
