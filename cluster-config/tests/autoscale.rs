@@ -71,6 +71,7 @@ fn write_stubs(folder: &Path, cluster: Cluster) {
                  exit ;;
                esac
                echo "livedropctl $*" >>done
+               case "$*" in *"remove ${{LAST_COPY:-none}}") exit 5 ;; esac
                case "$*" in *add*) echo "livedropd --join TOKEN" ;; esac"#
         ),
     );
@@ -200,6 +201,20 @@ fn no_machine_is_left_behind_and_a_failure_orders_no_more() {
     assert_eq!(run(one_is_silent, &[]), NOTHING);
     let replaced = ["livedropctl --yes member remove 4", "stop 1", BOTH_STARTED[0]];
     assert_eq!(run(one_is_silent, &[("DEAD_SECONDS", "0")]), replaced);
+}
+
+#[test]
+fn a_machine_that_may_have_a_last_copy_is_not_deleted() {
+    if tools_are_missing() {
+        return;
+    }
+    let one_is_silent = Cluster { learners: 2, slots: &[4, 5], status: ".nodes[3].reachable = false", ..BUSY };
+    let outcome = run_with(one_is_silent, &[("DEAD_SECONDS", "0"), ("LAST_COPY", "4")], 1);
+    assert_eq!(outcome.done, ["livedropctl --yes member remove 4", "start 3: livedropd join TOKEN"]);
+    assert_eq!(outcome.exit_code, Some(1));
+
+    let curl = "echo 'livedrop_learners_needed 0'; echo 'livedrop_pictures_missing 2'";
+    assert_eq!(run(Cluster { learners: 0, slots: &[7], curl, ..IDLE }, &[]), NOTHING, "node 7 is no member");
 }
 
 #[test]

@@ -70,6 +70,17 @@ pub mod watch {
     include!("generated/livedrop.watch.v1.rs");
 }
 
+/// What a node has of the pictures and address keys.
+#[doc(hidden)]
+pub mod copies {
+    #![allow(clippy::all)]
+    include!("generated/livedrop.copies.v1.rs");
+
+    /// The gRPC request header with which an operator removes a member that may have last copies. Without it, such a
+    /// removal fails with `DATA_LOSS`. The requests are released types, which cannot gain a field.
+    pub const ABANDON_HEADER: &str = "livedrop-abandon";
+}
+
 /// The results of jobs outside the cluster, such as scheduled backups.
 pub mod results {
     #![allow(clippy::all)]

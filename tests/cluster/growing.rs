@@ -1,6 +1,7 @@
 //! `livedropctl member invite` and `livedropd join`. Machine N is a directory and the address 127.0.0.N.
 
 mod emergencies;
+mod last_copies;
 mod second_year;
 
 use std::fs::{self, File};

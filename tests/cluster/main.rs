@@ -14,6 +14,7 @@ mod doctor;
 mod draws;
 mod growing;
 mod health;
+mod last_copies;
 mod load;
 mod membership;
 mod messaging;

@@ -167,7 +167,9 @@ pub fn command_error(error: &OperateError, what: &str) -> CommandError {
         Code::PermissionDenied => (Exit::Refused, "use an operator's certificate or account"),
         Code::InvalidArgument => (Exit::Usage, "see --help"),
         Code::NotFound => (Exit::NotFound, "list the members with `livedropctl member list`"),
-        Code::FailedPrecondition | Code::Aborted | Code::AlreadyExists | Code::ResourceExhausted => (Exit::Refused, ""),
+        Code::FailedPrecondition | Code::Aborted | Code::AlreadyExists | Code::ResourceExhausted | Code::DataLoss => {
+            (Exit::Refused, "")
+        }
         Code::Unavailable => {
             let advice = "check `livedropctl status`, then repeat it; completed steps are not repeated; nodes with \
                           certificates need --authority and --certificate";

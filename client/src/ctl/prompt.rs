@@ -12,16 +12,26 @@ pub fn confirm(context: &Context, question: &str) -> Result<(), CommandError> {
     if context.yes {
         return Ok(());
     }
-    let in_ci = std::env::var_os("CI").is_some_and(|value| !value.is_empty());
-    if in_ci || !io::stdin().is_terminal() {
+    if !can_ask() {
         let why = "it cannot be undone, and there is no terminal to confirm it";
         return Err(CommandError::new(Exit::Usage, format!("not done: {question}"), why, "repeat it with --yes"));
     }
+    if ask(question)? { Ok(()) } else { Err(CommandError::new(Exit::Failed, "not done", "it was not confirmed", "")) }
+}
+
+/// Whether a person agrees to a loss that has only just come to light. `--yes` was given before, so it means no.
+pub fn agrees(context: &Context, question: &str) -> Result<bool, CommandError> {
+    Ok(!context.yes && can_ask() && ask(question)?)
+}
+
+fn can_ask() -> bool {
+    let in_ci = std::env::var_os("CI").is_some_and(|value| !value.is_empty());
+    !in_ci && io::stdin().is_terminal()
+}
+
+fn ask(question: &str) -> Result<bool, CommandError> {
     print_prompt(&format!("{question} [y/N] "));
-    match read_line()?.trim() {
-        "y" | "Y" | "yes" => Ok(()),
-        _ => Err(CommandError::new(Exit::Failed, "not done", "it was not confirmed", "")),
-    }
+    Ok(matches!(read_line()?.trim(), "y" | "Y" | "yes"))
 }
 
 /// As [`confirm`], for actions that had no confirmation in earlier versions: without a terminal they proceed.

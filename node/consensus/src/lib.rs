@@ -8,6 +8,7 @@ pub mod backoff;
 pub mod clock;
 mod collector;
 pub mod consistent_reader;
+pub mod copies;
 pub mod disk;
 pub mod divergence;
 pub mod health;

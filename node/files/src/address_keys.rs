@@ -38,7 +38,7 @@ const SEARCH_PAUSE: Duration = Duration::from_secs(10);
 
 type KeyId = [u8; 8];
 /// The last day of a key, and its id.
-type KeyName = (u32, KeyId);
+pub type KeyName = (u32, KeyId);
 type Secret = [u8; 32];
 
 /// The keys of this node. Cheap to clone.
@@ -57,6 +57,8 @@ struct Inner {
     creating: AsyncMutex<()>,
     /// The keys that a majority lacks, and when it was asked.
     missing: AsyncMutex<BTreeMap<KeyName, Instant>>,
+    /// The keys that the state needed at the last search, and that no node gave.
+    lost: ArcSwap<Vec<KeyName>>,
 }
 
 #[derive(Debug, thiserror::Error)]
@@ -89,11 +91,7 @@ impl AddressKeys {
             erase(file)?;
             fs::remove_file(&unfinished)?;
         }
-        let text = match fs::read(&path) {
-            Ok(bytes) => String::from_utf8_lossy(&bytes).into_owned(),
-            Err(error) if error.kind() == ErrorKind::NotFound => String::new(),
-            Err(error) => return Err(error),
-        };
+        let text = read_file(data_dir)?;
         let mut ring = KeyRing { keys: parse(&text), ..KeyRing::default() };
         ring.destroy_before(first_day);
         if ring.to_text() != text {
@@ -118,6 +116,7 @@ impl AddressKeys {
             changing: Mutex::new(()),
             creating: AsyncMutex::new(()),
             missing: AsyncMutex::default(),
+            lost: ArcSwap::default(),
         }))
     }
 
@@ -134,6 +133,23 @@ impl AddressKeys {
     /// The number of keys.
     pub fn count(&self) -> usize {
         self.0.ring.load().keys.len()
+    }
+
+    pub fn names(&self) -> BTreeSet<KeyName> {
+        self.0.ring.load().keys.keys().copied().collect()
+    }
+
+    pub fn has(&self, name: KeyName) -> bool {
+        self.0.ring.load().keys.contains_key(&name)
+    }
+
+    /// The keys that were searched for in vain, and that this node still lacks.
+    pub fn lost(&self) -> Vec<KeyName> {
+        self.0.lost.load().iter().copied().filter(|name| !self.has(*name)).collect()
+    }
+
+    pub fn set_lost(&self, names: Vec<KeyName>) {
+        self.0.lost.store(Arc::new(names));
     }
 
     /// The earliest last day of a key.
@@ -185,6 +201,17 @@ impl AddressKeys {
             tracing::error!(%error, "the address keys of other nodes cannot be written");
         }
         !matches!(shared, Err(KeyError::NoQuorum))
+    }
+
+    /// Exchanges keys with one member, and returns those that it has on its disk. `None`: it does not respond.
+    pub async fn exchange_with(&self, node: u64) -> io::Result<Option<BTreeSet<KeyName>>> {
+        let Some(peers) = self.0.peers.get() else { return Ok(None) };
+        let own = self.0.ring.load().to_text();
+        let Some(theirs) = peers.exchange(node, own).await else { return Ok(None) };
+
+        let names = parse(&theirs).into_keys().collect();
+        self.merge(theirs).await?;
+        Ok(Some(names))
     }
 
     /// All keys that a majority has, for backups.
@@ -262,10 +289,15 @@ impl AddressKeys {
         let keys = self.clone();
         let changed = run_blocking(move || -> io::Result<T> {
             let _changing = keys.0.changing.lock().unwrap_or_else(PoisonError::into_inner);
-            let before = keys.0.ring.load_full();
-            let mut ring = KeyRing::clone(&before);
+            let mut ring = KeyRing::clone(&keys.0.ring.load());
+
+            // Keys count as stored only if the file has them. It may be damaged, or an operator may have added some.
+            let data_dir = keys.0.data_dir.as_deref();
+            let stored = data_dir.map(read_file).transpose()?.unwrap_or_default();
+            ring.add(parse(&stored));
+
             let result = change(&mut ring);
-            if let Some(data_dir) = keys.0.data_dir.as_ref().filter(|_| ring.keys != before.keys) {
+            if let Some(data_dir) = data_dir.filter(|_| ring.to_text() != stored) {
                 write_keys(data_dir, &ring.to_text())?;
             }
             keys.0.ring.store(Arc::new(ring));
@@ -327,6 +359,19 @@ impl KeyRing {
 /// The number of keys in a copy of a node's file.
 pub fn count_keys(text: &str) -> usize {
     parse(text).len()
+}
+
+/// The keys in a data directory, which is not changed. Blocks.
+pub fn keys_in(data_dir: &Path) -> io::Result<Vec<KeyName>> {
+    Ok(parse(&read_file(data_dir)?).into_keys().collect())
+}
+
+fn read_file(data_dir: &Path) -> io::Result<String> {
+    match fs::read(data_dir.join(ADDRESS_KEYS_FILE)) {
+        Ok(bytes) => Ok(String::from_utf8_lossy(&bytes).into_owned()),
+        Err(error) if error.kind() == ErrorKind::NotFound => Ok(String::new()),
+        Err(error) => Err(error),
+    }
 }
 
 /// Replaces the file in a data directory. Blocks.
@@ -449,6 +494,23 @@ mod tests {
         assert_eq!(AddressKeys::open(dir.path(), 5, 21).unwrap().earliest_day(), Some(21));
         assert_eq!(count_keys(&fs::read_to_string(&path).unwrap()), 1);
         assert_eq!(fs::read_dir(dir.path()).unwrap().count(), 1);
+    }
+
+    #[tokio::test]
+    async fn a_running_node_repairs_its_file_and_takes_keys_that_were_added_to_it() {
+        let dir = tempfile::tempdir().unwrap();
+        let keys = AddressKeys::open(dir.path(), 5, 0).unwrap();
+        keys.seal(ORDER, 20, b"own").await.unwrap();
+        let backup = AddressKeys::in_memory();
+        let sealed = backup.seal(ORDER, 21, b"saved").await.unwrap();
+        keys.set_lost(backup.names().into_iter().collect());
+        assert_eq!(keys.lost(), [(21, sealed.key_id)]);
+
+        fs::write(dir.path().join(ADDRESS_KEYS_FILE), backup.export().await.unwrap()).unwrap();
+        keys.exchange().await;
+        assert_eq!(keys_in(dir.path()).unwrap().len(), 2);
+        assert_eq!(keys.unseal(ORDER, &sealed).await.unwrap().as_deref(), Some(&b"saved"[..]));
+        assert_eq!(keys.lost(), []);
     }
 
     /// The only voter, which does not respond.

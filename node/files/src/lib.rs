@@ -3,5 +3,6 @@
 //! that consensus implements.
 
 pub mod address_keys;
+mod picture_hashes;
 pub mod pictures;
 pub mod private_file;

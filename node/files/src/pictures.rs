@@ -16,6 +16,7 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 use std::time::UNIX_EPOCH;
 
+use arc_swap::ArcSwap;
 use bytes::Bytes;
 use futures_util::future::BoxFuture;
 use livedrop_domain::{PictureId, Timestamp};
@@ -24,6 +25,7 @@ use livedrop_store::run_blocking;
 use tokio::task::JoinSet;
 
 use crate::address_keys::KeyPeers;
+use crate::picture_hashes::{PictureHashes, Version};
 use crate::private_file;
 
 /// The folder in a data directory: a file for each picture, named by its id.
@@ -89,6 +91,8 @@ struct Inner {
     writing: Mutex<()>,
     /// The node that had the last picture.
     source: AtomicU64,
+    hashes: PictureHashes,
+    missing: ArcSwap<Vec<PictureId>>,
 }
 
 /// A file on this node.
@@ -97,6 +101,8 @@ pub struct StoredPicture {
     pub id: PictureId,
     pub bytes: u64,
     pub written_at: Timestamp,
+    /// The hash of the file, unless it has to be read for that.
+    pub known_hash: Option<[u8; 32]>,
 }
 
 #[derive(Debug, thiserror::Error)]
@@ -131,8 +137,14 @@ impl PictureFiles {
                 fs::remove_file(path)?;
             }
         }
-        let (peers, writing, source) = (OnceLock::new(), Mutex::new(()), AtomicU64::new(0));
-        Ok(PictureFiles(Arc::new(Inner { folder, peers, writing, source })))
+        Ok(PictureFiles(Arc::new(Inner {
+            folder,
+            peers: OnceLock::new(),
+            writing: Mutex::new(()),
+            source: AtomicU64::new(0),
+            hashes: PictureHashes::default(),
+            missing: ArcSwap::default(),
+        })))
     }
 
     /// The first call counts. Without it this node is the only member.
@@ -148,6 +160,27 @@ impl PictureFiles {
     /// The content of the file. `None`: this node lacks it.
     pub async fn read_all(&self, id: PictureId) -> io::Result<Option<Bytes>> {
         self.run(move |files| if_whole(id, fs::read(files.path(id)).map(Bytes::from))).await
+    }
+
+    /// Whether this node has the picture with this BLAKE3 hash.
+    pub async fn is_intact(&self, id: PictureId, hash: [u8; 32]) -> bool {
+        match self.run(move |files| files.hash(id)).await {
+            Ok(found) => found == hash,
+            Err(error) if error.kind() == ErrorKind::NotFound => false,
+            Err(error) => {
+                tracing::error!(%error, %id, "the file of a picture cannot be read");
+                false
+            }
+        }
+    }
+
+    /// The pictures that this node lacked at its last search, and got from no other.
+    pub fn missing(&self) -> Arc<Vec<PictureId>> {
+        self.0.missing.load_full()
+    }
+
+    pub fn set_missing(&self, ids: Vec<PictureId>) {
+        self.0.missing.store(Arc::new(ids));
     }
 
     /// Writes a file, or replaces it. It is durable when this returns.
@@ -210,7 +243,8 @@ impl PictureFiles {
                     Ok(file) => {
                         let since_epoch = file.modified()?.duration_since(UNIX_EPOCH).unwrap_or_default();
                         let written_at = Timestamp(since_epoch.as_millis() as u64);
-                        stored.push(StoredPicture { id, bytes: file.len(), written_at });
+                        let known_hash = files.hashes.get(id, Version::of(&file));
+                        stored.push(StoredPicture { id, bytes: file.len(), written_at, known_hash });
                     }
                     // It was removed meanwhile.
                     Err(error) if error.kind() == ErrorKind::NotFound => {}
@@ -224,6 +258,7 @@ impl PictureFiles {
 
     /// Removes a file, if there is one.
     pub async fn remove(&self, id: PictureId) -> io::Result<()> {
+        self.0.hashes.forget(id);
         let removed = self.run(move |files| fs::remove_file(files.path(id))).await;
         removed.or_else(|error| if error.kind() == ErrorKind::NotFound { Ok(()) } else { Err(error) })
     }
@@ -248,8 +283,21 @@ impl Inner {
         self.folder.join(id.to_string())
     }
 
+    fn hash(&self, id: PictureId) -> io::Result<[u8; 32]> {
+        let file = File::open(self.path(id))?;
+        let version = Version::of(&file.metadata()?);
+        if let Some(hash) = self.hashes.get(id, version) {
+            return Ok(hash);
+        }
+
+        let hash = blake3::Hasher::new().update_reader(file)?.finalize().into();
+        self.hashes.insert(id, version, hash);
+        Ok(hash)
+    }
+
     fn write(&self, id: PictureId, content: &[u8]) -> io::Result<()> {
         let _writing = self.writing.lock().unwrap_or_else(PoisonError::into_inner);
+        self.hashes.forget(id);
         let path = self.path(id);
         private_file::write_bytes(&path, content).inspect_err(|_| {
             // A full disk needs the room. What stays nevertheless is removed at the next start.
@@ -269,6 +317,22 @@ pub fn copy_pictures(from: &Path, data_dir: &Path) -> io::Result<usize> {
         }
     }
     Ok(copied)
+}
+
+/// The pictures that have a file in a data directory, which is not changed. Blocks.
+pub fn pictures_in(data_dir: &Path) -> io::Result<Vec<PictureId>> {
+    let entries = match fs::read_dir(data_dir.join(PICTURES_FOLDER)) {
+        Ok(entries) => entries,
+        Err(error) if error.kind() == ErrorKind::NotFound => return Ok(Vec::new()),
+        Err(error) => return Err(error),
+    };
+
+    let mut ids = Vec::new();
+    for entry in entries {
+        ids.extend(picture_of(&entry?));
+    }
+    ids.sort();
+    Ok(ids)
 }
 
 /// The picture of a file; `None` for any other file.

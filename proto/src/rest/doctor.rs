@@ -100,7 +100,7 @@ pub struct Finding {
     /// One of `lost_sales`, `payments`, `gateway`, `keys`, `webhook`, `wallets`, `payment_methods`,
     /// `sellers`, `relay`, `news`, `public_url`, `proxy`,
     /// `public_certificate`, `http_certificate`, `peer_certificate`, `clock`, `disk`, `legal_pages`, `backup`,
-    /// `capacity` and `cluster`; with `[https]` also `dns`, `ports` and `renewal`; or a step of the self-test. More may be
+    /// `copies`, `capacity` and `cluster`; with `[https]` also `dns`, `ports` and `renewal`; or a step of the self-test. More may be
     /// added.
     #[schema(example = "public_url")]
     pub check: String,

@@ -39,7 +39,7 @@ pub struct BackupArgs {
     /// CLUSTER.pictures beside the backup]
     #[arg(long, value_name = "DIR")]
     pictures: Option<PathBuf>,
-    /// For `livedrop-backup`: do not read the pictures that the folder has already
+    /// For `livedrop-backup`: read only the pictures that have changed since they were copied, and delete damaged ones
     #[arg(long, hide = true)]
     trust_pictures: bool,
     /// A node's configuration, which is saved without its secrets in FILE.config [default: that of this machine's node]
@@ -125,12 +125,11 @@ async fn take(context: &Context, file: &Path, beside: Beside, reach: &PeerArgs) 
     // Each part is saved also when another one fails.
     let keys_saved = keys::save(context, &keys_path, reach).await;
     let lacking = match &needs {
-        Some(needs) if beside.trusts_pictures => {
-            needs.pictures.iter().map(|(name, _)| name.as_str()).filter(|name| !folder.join(name).exists()).collect()
-        }
-        Some(needs) => needs.missing_pictures(&folder),
+        Some(needs) if beside.trusts_pictures => pictures::check_quickly(&folder, needs),
+        Some(needs) => needs.missing_pictures(&folder).into_iter().map(str::to_owned).collect(),
         None => Vec::new(),
     };
+    let lacking: Vec<&str> = lacking.iter().map(String::as_str).collect();
     let pictures_saved = pictures::save(context, &folder, &lacking, reach).await;
     let contents = needs.as_ref().map(|needs| {
         // Only those that were copied are read again.

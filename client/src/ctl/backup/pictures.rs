@@ -1,17 +1,18 @@
 //! Saves uploaded pictures. Backups contain their rows, and not their files.
 //!
 //! One folder serves all backups, and each adds what is missing there. So a backup every night copies new pictures only.
-//! Nothing is deleted from it, and only a damaged file is replaced.
+//! Only a damaged file is replaced or deleted.
 
 use std::collections::BTreeSet;
 use std::fs;
-use std::io::{self, ErrorKind};
+use std::io::{self, ErrorKind, Read};
 use std::path::{Path, PathBuf};
-use std::time::{Duration, UNIX_EPOCH};
+use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
 use indicatif::{ProgressBar, ProgressStyle};
 use livedrop_proto::backup as pb;
 use livedrop_proto::backup::backup_client::BackupClient;
+use livedrop_proto::backup_file::Needs;
 use tonic::Code;
 use ulid::Ulid;
 
@@ -97,7 +98,7 @@ fn known_ids(folder: &Path, damaged: &[&str]) -> io::Result<Vec<u8>> {
     for entry in entries {
         let name = entry?.file_name();
         let name = name.to_str().filter(|name| !damaged.contains(name));
-        let id = name.and_then(|name| Ulid::from_string(name.strip_prefix(ID_PREFIX)?).ok());
+        let id = name.and_then(id_of);
         ids.extend(id.iter().flat_map(Ulid::to_bytes));
     }
     Ok(ids)
@@ -109,16 +110,67 @@ fn write(folder: &Path, id: [u8; 16], content: &[u8]) -> io::Result<()> {
     let path = folder.join(format!("{ID_PREFIX}{id}"));
     text_file::write_private(&path, content)?;
 
-    // With the time of its upload, restic recognises a picture that another machine has stored, and does not read it.
-    let uploaded_at = UNIX_EPOCH + Duration::from_millis(id.timestamp_ms());
-    let _optional = fs::File::open(path).and_then(|file| file.set_modified(uploaded_at));
+    set_upload_time(&path, id);
     Ok(())
+}
+
+fn id_of(name: &str) -> Option<Ulid> {
+    Ulid::from_string(name.strip_prefix(ID_PREFIX)?).ok()
+}
+
+fn uploaded_at(id: Ulid) -> SystemTime {
+    UNIX_EPOCH + Duration::from_millis(id.timestamp_ms())
+}
+
+/// With the time of its upload, restic recognises a picture that another machine has stored, and does not read it.
+fn set_upload_time(path: &Path, id: Ulid) {
+    let _optional = fs::File::open(path).and_then(|file| file.set_modified(uploaded_at(id)));
+}
+
+/// The names of the pictures that must be copied. Damaged ones are deleted, so that they count as missing if no node has
+/// them.
+///
+/// It reads only the files whose time or size has changed. Those are also the ones that restic reads: for the others it
+/// keeps what it has stored before.
+pub fn check_quickly(folder: &Path, needs: &Needs) -> Vec<String> {
+    let names = fs::read_dir(folder).into_iter().flatten().flatten().filter_map(|it| it.file_name().into_string().ok());
+    let mut changed: BTreeSet<String> =
+        names.filter(|name| id_of(name).is_some_and(|id| !is_unchanged(&folder.join(name), id))).collect();
+
+    let mut doubtful = needs.clone();
+    doubtful.pictures.retain(|(name, _)| changed.contains(name) || !folder.join(name).exists());
+    let missing = BTreeSet::from_iter(doubtful.missing_pictures(folder));
+    for (name, _) in &doubtful.pictures {
+        let Some(id) = id_of(name).filter(|_| changed.remove(name)) else { continue };
+        if missing.contains(name.as_str()) {
+            print_note(&format!("warning: the copy of {name} was damaged"));
+            let _replaced_anyway = fs::remove_file(folder.join(name));
+        } else {
+            set_upload_time(&folder.join(name), id);
+        }
+    }
+
+    // The backup has no hash of the remaining changed files, so they are copied again.
+    missing.into_iter().map(str::to_owned).chain(changed).collect()
+}
+
+/// Whether a file has the time that it was given, and the size that it states: after four bytes, it has the lengths of its
+/// five parts.
+fn is_unchanged(path: &Path, id: Ulid) -> bool {
+    let check = || {
+        let mut file = fs::File::open(path)?;
+        let mut head = [0; 24];
+        file.read_exact(&mut head)?;
+        let parts: u64 = head[4..].as_chunks::<4>().0.iter().map(|length| u64::from(u32::from_be_bytes(*length))).sum();
+
+        let metadata = file.metadata()?;
+        io::Result::Ok(metadata.modified()? == uploaded_at(id) && metadata.len() == head.len() as u64 + parts)
+    };
+    check().unwrap_or(false)
 }
 
 #[cfg(test)]
 mod tests {
-    use livedrop_proto::backup_file::Needs;
-
     use super::*;
 
     #[test]
@@ -131,6 +183,27 @@ mod tests {
         let missing = needs.missing_pictures(folder.path());
         assert_eq!(missing, [name(2), name(3)]);
         assert_eq!(known_ids(folder.path(), &missing).unwrap(), [1; 16]);
+    }
+
+    #[test]
+    fn a_quick_check_finds_copies_that_were_overwritten_or_cut() {
+        let folder = tempfile::tempdir().unwrap();
+        let folder = folder.path();
+        let name = |id| format!("{ID_PREFIX}{}", Ulid::from_bytes([id; 16]));
+        let content = [&b"LDP1\0\0\0\x04"[..], &[0; 16], b"JPEG"].concat();
+        let [whole, touched, overwritten, cut, absent, unlisted] = [1, 2, 3, 4, 5, 6];
+        let listed = [whole, touched, overwritten, cut, absent];
+        let needs = Needs::new([], listed.map(|id| (name(id), *blake3::hash(&content).as_bytes())));
+
+        write(folder, [whole; 16], &content).unwrap();
+        write(folder, [cut; 16], &content[..26]).unwrap();
+        fs::write(folder.join(name(touched)), &content).unwrap();
+        fs::write(folder.join(name(overwritten)), content.to_ascii_lowercase()).unwrap();
+        fs::write(folder.join(name(unlisted)), &content).unwrap();
+
+        assert_eq!(check_quickly(folder, &needs), [overwritten, cut, absent, unlisted].map(name));
+        assert_eq!(known_ids(folder, &[]).unwrap().len(), 3 * 16, "only the damaged ones are deleted");
+        assert!(is_unchanged(&folder.join(name(touched)), Ulid::from_bytes([touched; 16])), "it is not read again");
     }
 
     #[test]

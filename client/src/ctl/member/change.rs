@@ -1,15 +1,18 @@
 //! Membership changes.
 
 use clap::Args;
+use livedrop_proto::copies::ABANDON_HEADER;
 use livedrop_proto::operate as pb;
 use livedrop_proto::operate::operate_client::OperateClient;
+use tonic::{Code, Request, Status, Streaming};
 
-use super::operation::run_operation;
+use super::operation::{run_operation, try_operation};
 use super::start_command::{NewNode, NodeConfigArg};
 use crate::ctl::context::Context;
 use crate::ctl::error::{CommandError, Exit};
-use crate::ctl::peers::PeerArgs;
+use crate::ctl::peers::{PeerArgs, command_error};
 use crate::ctl::prompt;
+use crate::peer_client::Wire;
 
 #[derive(Debug, Args)]
 pub struct AddArgs {
@@ -38,6 +41,9 @@ pub struct RemoveArgs {
     /// Remove the member even if the remaining ones have no majority
     #[arg(long)]
     force: bool,
+    /// Also if the member may have the last copy of pictures or address keys; --yes does not accept that
+    #[arg(long)]
+    abandon: bool,
 }
 
 #[derive(Debug, Args)]
@@ -49,6 +55,9 @@ pub struct ReplaceArgs {
     /// The new node's HTTP URL, http://host:port
     #[arg(long, value_name = "URL")]
     http: String,
+    /// Also if the lost member may have the last copy of pictures or address keys; --yes does not accept that
+    #[arg(long)]
+    abandon: bool,
     #[command(flatten)]
     config: NodeConfigArg,
 }
@@ -78,26 +87,57 @@ pub async fn promote(
 pub async fn remove(
     context: &Context,
     reach: &PeerArgs,
-    RemoveArgs { id, force }: RemoveArgs,
+    RemoveArgs { id, force, abandon }: RemoveArgs,
 ) -> Result<Exit, CommandError> {
     prompt::confirm(context, &format!("Remove node {id} permanently? Its id is never used again."))?;
     let what = format!("node {id} cannot be removed");
-    let call = async |wire, _| {
-        Ok(OperateClient::new(wire).remove(pb::RemoveRequest { node_id: id, force }).await?.into_inner())
+    let call = async |wire, _, abandon| {
+        let request = with_consent(pb::RemoveRequest { node_id: id, force }, abandon);
+        Ok(OperateClient::new(wire).remove(request).await?.into_inner())
     };
-    run_operation(context, reach, &what, NewNode::default(), call).await
+    run_removal(context, reach, &what, NewNode::default(), abandon, call).await
 }
 
 pub async fn replace(context: &Context, reach: &PeerArgs, args: ReplaceArgs) -> Result<Exit, CommandError> {
-    let ReplaceArgs { old, peer_address: peer, http, config } = args;
+    let ReplaceArgs { old, peer_address: peer, http, abandon, config } = args;
     prompt::confirm(context, &format!("Replace node {old} permanently? Its id is never used again."))?;
     let what = format!("node {old} cannot be replaced");
-    let call = async |wire, node_id| {
+    let call = async |wire, node_id, abandon| {
         let request = pb::ReplaceRequest { old, peer: peer.clone(), http: http.clone(), node_id };
-        Ok(OperateClient::new(wire).replace(request).await?.into_inner())
+        Ok(OperateClient::new(wire).replace(with_consent(request, abandon)).await?.into_inner())
     };
     let node = NewNode { peer: &peer, http: &http, config: config.node_config.as_deref() };
-    run_operation(context, reach, &what, node, call).await
+    run_removal(context, reach, &what, node, abandon, call).await
+}
+
+/// Runs an operation that removes a member, and asks if that would lose last copies. `call` is also told whether the
+/// operator accepts such a loss.
+async fn run_removal(
+    context: &Context,
+    reach: &PeerArgs,
+    what: &str,
+    node: NewNode<'_>,
+    mut abandon: bool,
+    call: impl AsyncFn(Wire, u64, bool) -> Result<Streaming<pb::Progress>, Status>,
+) -> Result<Exit, CommandError> {
+    loop {
+        let attempt = async |wire, id| call(wire, id, abandon).await;
+        let Err(error) = try_operation(context, reach, what, node, attempt).await? else { return Ok(Exit::Ok) };
+
+        let may_ask = error.code() == Code::DataLoss && !abandon;
+        if !may_ask || !prompt::agrees(context, &format!("{error}.\nAccept the loss now?"))? {
+            return Err(command_error(&error, what));
+        }
+        abandon = true;
+    }
+}
+
+fn with_consent<T>(message: T, abandon: bool) -> Request<T> {
+    let mut request = Request::new(message);
+    if abandon {
+        request.metadata_mut().insert(ABANDON_HEADER, 1.into());
+    }
+    request
 }
 
 /// Transfers leadership to a node, or to the most up-to-date follower.

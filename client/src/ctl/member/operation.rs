@@ -38,6 +38,18 @@ pub async fn run_operation(
     new_node: NewNode<'_>,
     call: impl AsyncFn(Wire, u64) -> Result<Streaming<pb::Progress>, Status>,
 ) -> Result<Exit, CommandError> {
+    let outcome = try_operation(context, reach, what, new_node, call).await?;
+    outcome.map(|()| Exit::Ok).map_err(|error| command_error(&error, what))
+}
+
+/// As [`run_operation`], but returns the nodes' last error as it is.
+pub async fn try_operation(
+    context: &Context,
+    reach: &PeerArgs,
+    what: &str,
+    new_node: NewNode<'_>,
+    call: impl AsyncFn(Wire, u64) -> Result<Streaming<pb::Progress>, Status>,
+) -> Result<Result<(), OperateError>, CommandError> {
     let (began, mut last_progress, mut node) = (Instant::now(), Instant::now(), 0);
     loop {
         let result = reach.try_call(context, what, async |wire| call(wire, node).await).await?;
@@ -49,7 +61,7 @@ pub async fn run_operation(
                         (last_progress, node) = (Instant::now(), step.node_id);
                         show(context, &step, began, new_node)?;
                         if step.done {
-                            return Ok(Exit::Ok);
+                            return Ok(Ok(()));
                         }
                     }
                     Ok(None) => break stream_error(Status::unavailable("the node has stopped")),
@@ -61,7 +73,7 @@ pub async fn run_operation(
         // A join token is known to one node only, which may be temporarily unreachable.
         let retry = retry || node != 0 && error.code() == Code::Unauthenticated;
         if !retry || last_progress.elapsed() > RETRY_TIMEOUT {
-            return Err(command_error(&error, what));
+            return Ok(Err(error));
         }
         print_note(&format!("{:>6.1} s  {error}", began.elapsed().as_secs_f64()));
         tokio::time::sleep(RETRY_DELAY).await;

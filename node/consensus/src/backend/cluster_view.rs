@@ -117,6 +117,7 @@ impl NodeBackend {
                 .into_iter()
                 .filter_map(Check::describe_problem)
                 .chain(self.consensus.disk().warnings())
+                .chain(self.peer_services.missing().alarm())
                 .collect(),
             disk_free_bytes: disk.map(|disk| disk.free_bytes),
             disk_bytes: disk.map(|disk| disk.bytes),

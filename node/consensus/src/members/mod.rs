@@ -5,7 +5,7 @@
 //!
 //! ```text
 //!  add:      invited ──► joined as a learner ──► caught up ──► voter
-//!  remove:   transfer leadership away ──► record the removal ──► remove from the membership ──► the node stops
+//!  remove:   copy pictures and keys ──► transfer leadership ──► record the removal ──► remove from the membership
 //!  replace:  add without the last step ──► promote the new node and remove the old one in one change
 //! ```
 //!
@@ -15,6 +15,7 @@
 mod add;
 mod commands;
 mod invite;
+mod last_copies;
 mod list;
 mod lock;
 mod own_address;
@@ -33,6 +34,8 @@ use std::time::Duration;
 
 use livedrop_domain::operating::{backups, members};
 use livedrop_domain::{FatalError, OperatorIdentity, View};
+use livedrop_files::address_keys::AddressKeys;
+use livedrop_files::pictures::PictureFiles;
 use livedrop_proto::{join, operate as pb};
 use livedrop_store::Reader;
 use tokio::time::Instant;
@@ -53,6 +56,8 @@ use quorum::Voters;
 
 /// How long a membership change may take to be committed.
 const CHANGE_TIMEOUT: Duration = Duration::from_secs(30);
+/// How long an operation with further steps waits for another change.
+const LOCK_TIMEOUT: Duration = Duration::from_secs(120);
 /// Poll interval.
 const POLL_INTERVAL: Duration = Duration::from_millis(100);
 
@@ -75,6 +80,8 @@ pub struct Members {
     consensus: Consensus,
     proposer: Proposer,
     reader: Reader,
+    address_keys: AddressKeys,
+    pictures: PictureFiles,
     cluster_id: String,
     settings: Settings,
     lock: ChangeLock,
@@ -86,9 +93,20 @@ impl Members {
         consensus: Consensus,
         proposer: Proposer,
         reader: Reader,
+        address_keys: AddressKeys,
+        pictures: PictureFiles,
         settings: Settings,
     ) -> Arc<Self> {
-        Arc::new(Members { consensus, proposer, reader, cluster_id, settings, lock: ChangeLock::default() })
+        Arc::new(Members {
+            consensus,
+            proposer,
+            reader,
+            address_keys,
+            pictures,
+            cluster_id,
+            settings,
+            lock: ChangeLock::default(),
+        })
     }
 
     /// Reads this node's state. On a leader that has applied its log it contains everything committed before.
@@ -183,8 +201,8 @@ impl OperatorHandler for Members {
         match change {
             OperatorCommand::Add(request) => add::add(self, by, request, &progress).await,
             OperatorCommand::Promote(request) => promote::promote_now(self, by, request.node_id, &progress).await,
-            OperatorCommand::Remove(request) => remove::remove(self, by, &request, &progress).await,
-            OperatorCommand::Replace(request) => replace::replace(self, by, request, &progress).await,
+            OperatorCommand::Remove(request, copies) => remove::remove(self, by, &request, copies, &progress).await,
+            OperatorCommand::Replace(request, copies) => replace::replace(self, by, request, copies, &progress).await,
             OperatorCommand::TransferLeader(request) => transfer::transfer(self, request.to, &progress).await,
         }
     }

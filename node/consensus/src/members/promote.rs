@@ -9,11 +9,8 @@ use tonic::Status;
 use super::commands::propose;
 use super::progress::ProgressSender;
 use super::quorum::is_up;
-use super::{Members, POLL_INTERVAL, not_leader, operator_name};
+use super::{LOCK_TIMEOUT, Members, POLL_INTERVAL, not_leader, operator_name};
 use crate::raft::MemberChange;
-
-/// How long an operation with further steps waits for another change.
-const LOCK_TIMEOUT: Duration = Duration::from_secs(120);
 
 /// How long other changes wait for a node that falls behind again after it had caught up.
 const LOCKED_CATCH_UP_MAX: Duration = Duration::from_secs(10);

@@ -8,17 +8,20 @@ use std::time::{Duration, Instant};
 use futures_util::future::BoxFuture;
 use livedrop_domain::operating::members::all;
 use tokio_util::sync::CancellationToken;
-use tonic::Status;
+use tonic::{Code, Status};
 
+use super::last_copies::Departure;
 use super::progress::ProgressSender;
 use super::quorum::is_up;
 use super::{CHANGE_TIMEOUT, Members, promote, remove};
-use crate::raft::NodeStatus;
+use crate::raft::{LastCopies, NodeStatus};
 
 /// Poll interval.
 const POLL_INTERVAL: Duration = Duration::from_secs(1);
 /// Largest lag of a learner that is considered for promotion.
 const LAG_MAX: u64 = 100;
+/// How long a dead member that may have last copies is left alone.
+const SPARE_TIME: Duration = Duration::from_secs(60);
 
 impl Members {
     /// Runs while this node leads, until stopped.
@@ -26,20 +29,25 @@ impl Members {
         Box::pin(async move {
             let mut interval = crate::clock::interval(POLL_INTERVAL);
             let mut known_since = KnownSince::default();
+            let mut spared_at = BTreeMap::new();
             while stop.run_until_cancelled(interval.tick()).await.is_some() {
                 let leadership = self.consensus.leadership().borrow().clone();
                 if !leadership.is_leader || !leadership.has_quorum {
                     known_since = KnownSince::default();
                     continue;
                 }
-                if let Err(status) = self.reconcile(&mut known_since).await {
+                if let Err(status) = self.reconcile(&mut known_since, &mut spared_at).await {
                     tracing::info!(why = status.message(), "a membership change was postponed");
                 }
             }
         })
     }
 
-    async fn reconcile(&self, known_since: &mut KnownSince) -> Result<(), Status> {
+    async fn reconcile(
+        &self,
+        known_since: &mut KnownSince,
+        spared_at: &mut BTreeMap<u64, Instant>,
+    ) -> Result<(), Status> {
         if !self.consensus.membership().settled {
             // The holder of the lock finishes the change.
             let Ok(_turn) = self.lock.try_lock("completing an unfinished change") else { return Ok(()) };
@@ -52,12 +60,37 @@ impl Members {
             tracing::info!(node, "promoting a node that has caught up (cluster.auto_promote)");
             return promote::promote_now(self, None, node, &ProgressSender::log_only()).await;
         }
-        if let Some(node) = self.dead_member(&status, known_since) {
-            tracing::warn!(node, "removing a member that does not respond (cluster.reap_dead_after_seconds)");
-            let _turn = self.lock.try_lock(format!("node {node} is removed because it does not respond"))?;
-            return remove::remove_locked(self, None, node, &ProgressSender::log_only()).await;
+
+        spared_at.retain(|_, at| at.elapsed() < SPARE_TIME);
+        let Some(node) = self.dead_member(&status, known_since, spared_at) else { return Ok(()) };
+        match self.reap(node).await {
+            Err(status) if status.code() == Code::DataLoss => {
+                tracing::warn!(node, why = status.message(), "a member that does not respond is not removed");
+                spared_at.insert(node, Instant::now());
+                Ok(())
+            }
+            reaped => reaped,
         }
-        Ok(())
+    }
+
+    async fn reap(&self, node: u64) -> Result<(), Status> {
+        let progress = ProgressSender::log_only();
+        let mut departure = Departure::new(node, None, LastCopies::Keep);
+        departure.secure_copies(self, &progress).await?;
+
+        let _turn = self.lock.try_lock(format!("node {node} is removed because it does not respond"))?;
+        departure.secure_copies(self, &progress).await?;
+        // Copying may have taken long.
+        if is_up(&self.consensus.status(), node, self.settings.alive_within) || !self.may_reap(node) {
+            return Ok(());
+        }
+        tracing::warn!(node, "removing a member that does not respond (cluster.reap_dead_after_seconds)");
+        remove::remove_locked(self, None, node, &progress).await
+    }
+
+    fn may_reap(&self, node: u64) -> bool {
+        let voters = self.voters();
+        !voters.all.contains(&node) || voters.may_reap(node)
     }
 
     /// A learner that joined in order to vote, responds, and has caught up.
@@ -77,7 +110,12 @@ impl Members {
 
     /// A member that has not responded for too long and may be removed. One that never did may have joined just now, so
     /// the time counts since this leader knows it.
-    fn dead_member(&self, status: &NodeStatus, known_since: &KnownSince) -> Option<u64> {
+    fn dead_member(
+        &self,
+        status: &NodeStatus,
+        known_since: &KnownSince,
+        spared_at: &BTreeMap<u64, Instant>,
+    ) -> Option<u64> {
         let now = Instant::now();
         // A new leader has yet to hear from the others.
         let after = self.settings.reap_dead_after.filter(|after| known_since.time(status.node_id, now) >= *after)?;
@@ -85,9 +123,7 @@ impl Members {
             let age = status.followers.get(id).and_then(|follower| follower.heartbeat_age_ms);
             *id != status.node_id && age.map_or_else(|| known_since.time(*id, now), Duration::from_millis) >= after
         };
-        let voters = self.voters();
-        let may_go = |id: &u64| !status.members[id].voter || voters.may_reap(*id);
-        status.members.keys().copied().find(|id| silent(id) && may_go(id))
+        status.members.keys().copied().find(|id| silent(id) && self.may_reap(*id) && !spared_at.contains_key(id))
     }
 }
 

@@ -8,10 +8,11 @@ use livedrop_proto::operate as pb;
 use tonic::Status;
 
 use super::commands::propose;
+use super::last_copies::Departure;
 use super::progress::ProgressSender;
 use super::quorum::Voters;
-use super::{Members, not_leader, operator_name, transfer};
-use crate::raft::MemberChange;
+use super::{LOCK_TIMEOUT, Members, not_leader, operator_name, transfer};
+use crate::raft::{LastCopies, MemberChange};
 
 /// How long the removed node may take to receive the removal; it is not waited for any longer.
 const NOTIFY_TIMEOUT: Duration = Duration::from_millis(300);
@@ -21,23 +22,34 @@ pub async fn remove(
     members: &Members,
     by: Option<&OperatorIdentity>,
     request: &pb::RemoveRequest,
+    last_copies: LastCopies,
     progress: &ProgressSender<'_>,
 ) -> Result<(), Status> {
     let node = request.node_id;
-    let _turn = members.lock.try_lock(format!("node {node} is removed, for {}", operator_name(by)))?;
-    let now = members.consensus.membership();
-    if !now.nodes.contains_key(&node) {
+    let reason = format!("node {node} is removed, for {}", operator_name(by));
+    let turn = members.lock.try_lock(&reason)?;
+    if !members.consensus.membership().nodes.contains_key(&node) {
         return remove_non_member(members, by, node, progress).await;
     }
-    if now.voters.contains(&node) {
-        let after = members.voters_after(Some(node), None).await;
-        check_quorum_after(node, &after, request.force)?;
-        if node == members.consensus.node_id() {
-            progress.step(node, "this node is the leader; transferring leadership first").await;
-            let to = transfer::transfer_away(members).await?;
-            return Err(not_leader(Some(to)));
-        }
+    require_quorum_without(members, request).await?;
+    drop(turn);
+
+    let mut departure = Departure::new(node, None, last_copies);
+    departure.secure_copies(members, progress).await?;
+
+    // Another change may have begun meanwhile.
+    let _turn = members.lock.lock(reason, LOCK_TIMEOUT).await?;
+    if !members.consensus.membership().nodes.contains_key(&node) {
+        return remove_non_member(members, by, node, progress).await;
     }
+    require_quorum_without(members, request).await?;
+    departure.secure_copies(members, progress).await?;
+    if node == members.consensus.node_id() {
+        progress.step(node, "this node is the leader; transferring leadership first").await;
+        let to = transfer::transfer_away(members).await?;
+        return Err(not_leader(Some(to)));
+    }
+
     remove_locked(members, by, node, progress).await?;
     let voters = members.voters();
     let text =
@@ -79,6 +91,14 @@ pub async fn record_removal(
     };
     let _late = tokio::time::timeout(NOTIFY_TIMEOUT, has_it).await;
     Ok(())
+}
+
+async fn require_quorum_without(members: &Members, request: &pb::RemoveRequest) -> Result<(), Status> {
+    let node = request.node_id;
+    if !members.consensus.membership().voters.contains(&node) {
+        return Ok(());
+    }
+    check_quorum_after(node, &members.voters_after(Some(node), None).await, request.force)
 }
 
 /// The remaining voters must have a quorum.

@@ -1,7 +1,5 @@
 //! Replaces a lost member with a new node.
 
-use std::time::Duration;
-
 use livedrop_domain::OperatorIdentity;
 use livedrop_domain::operating::members::Promote;
 use livedrop_proto::operate as pb;
@@ -9,12 +7,10 @@ use tonic::Status;
 
 use super::add::{NewNode, add_learner};
 use super::commands::propose;
+use super::last_copies::Departure;
 use super::progress::ProgressSender;
-use super::{Members, not_leader, operator_name, remove, transfer};
-use crate::raft::MemberChange;
-
-/// How long to wait for another membership change.
-const LOCK_TIMEOUT: Duration = Duration::from_secs(120);
+use super::{LOCK_TIMEOUT, Members, not_leader, operator_name, remove, transfer};
+use crate::raft::{LastCopies, MemberChange};
 
 /// Adds the new node, then promotes it and removes the old one in a single change. The majority never grows, so this
 /// works while one voter is down.
@@ -22,6 +18,7 @@ pub async fn replace(
     members: &Members,
     by: Option<&OperatorIdentity>,
     request: pb::ReplaceRequest,
+    last_copies: LastCopies,
     progress: &ProgressSender<'_>,
 ) -> Result<(), Status> {
     let pb::ReplaceRequest { old, peer, http, node_id } = request;
@@ -38,6 +35,9 @@ pub async fn replace(
         return Err(Status::not_found(format!("node {old} is not a member")));
     }
     let new = add_learner(members, by, NewNode { peer, http, to_vote: true, node_id }, progress).await?;
+    let mut departure = Departure::new(old, Some(new), last_copies);
+    departure.secure_copies(members, progress).await?;
+
     let _turn =
         members.lock.lock(format!("node {new} replaces node {old}, for {}", operator_name(by)), LOCK_TIMEOUT).await?;
     let after = members.voters_after(Some(old), Some(new)).await;
@@ -47,6 +47,7 @@ pub async fn replace(
             after.summary()
         )));
     }
+    departure.secure_copies(members, progress).await?;
     if old == members.consensus.node_id() {
         progress.step(old, "this node is the leader; transferring leadership first").await;
         return Err(not_leader(Some(transfer::transfer_away(members).await?)));

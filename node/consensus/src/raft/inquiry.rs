@@ -18,11 +18,13 @@ use openraft::async_runtime::watch::WatchReceiver;
 use tokio::time::{sleep, timeout};
 use tonic::metadata::MetadataMap;
 
+use super::copies_service;
 use super::identity::Identity;
 use super::identity_check::hello_request;
 use super::peer_services::ConsensusHandles;
 use super::peers::Peers;
 use super::status::{self, NodeStatus};
+use crate::copies::Items;
 use crate::tls::PeerTls;
 
 /// The last entry of the sender's log, as `TERM/INDEX`.
@@ -82,6 +84,20 @@ pub fn ask_members(
             calls.push(ask_patiently(&peers, id, address));
         }
         join_all(calls).await.into_iter().flatten().collect()
+    })
+}
+
+/// Those of `items` that the nodes at these peer addresses need and lack. `None` if none of them says what it has.
+pub fn find_last_copies(
+    own: Identity,
+    tls: Option<PeerTls>,
+    addresses: BTreeMap<u64, String>,
+    items: Items,
+) -> BoxFuture<'static, Option<Items>> {
+    Box::pin(async move {
+        let peers = Peers::new(Arc::new(own), tls, None);
+        let links: Vec<_> = addresses.iter().filter_map(|(id, address)| peers.link(*id, address).ok()).collect();
+        copies_service::lacking_everywhere(&links, &items).await
     })
 }
 

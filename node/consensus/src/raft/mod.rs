@@ -16,6 +16,7 @@ mod backup;
 mod commit_piggyback;
 mod consensus;
 mod convert;
+mod copies_service;
 mod election;
 mod failure_detector;
 mod forward;
@@ -54,10 +55,11 @@ mod transfer;
 mod vote_request;
 
 pub use self::consensus::{Consensus, WriteError};
+pub(crate) use self::copies_service::{CHECKED_MAX, NeededPicture};
 pub use self::forward::{BATCH_BYTES_MAX, ForwardOutcome, ForwardedBatch, Forwarder, ProposeForwarded, Refusal};
 pub use self::identity::{Identity, Incarnation, Registration, RegistrationLookup};
 pub use self::identity_check::JoinError;
-pub use self::inquiry::{Answer, LogEnd, ask_members};
+pub use self::inquiry::{Answer, LogEnd, ask_members, find_last_copies};
 pub use self::join_service::{JoinHandler, JoinRequestError, fetch_invitation, request_join};
 pub use self::leadership::{Leadership, OnFatal, abort_process, run_leader_term};
 pub use self::limits::{LeaseProvider, OwnerClient};
@@ -66,7 +68,7 @@ pub use self::membership::{ChangeError, MemberChange, Membership};
 pub use self::older_release::OlderMember;
 pub use self::operator_auth::{OperatorAuth, OperatorCaller, OperatorRole, bearer_token};
 pub use self::operator_service::{
-    OperatorCommand, OperatorHandler, ProgressChannel, is_outcome_unknown, mark_unknown, outcome_unknown,
+    LastCopies, OperatorCommand, OperatorHandler, ProgressChannel, is_outcome_unknown, mark_unknown, outcome_unknown,
 };
 pub(crate) use self::peer_client::PeerReport;
 pub use self::peer_client::{PeerCallError, StateHash};

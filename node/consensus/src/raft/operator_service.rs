@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use futures_util::{Stream, StreamExt};
 use livedrop_domain::operating::backups;
+use livedrop_proto::copies::ABANDON_HEADER;
 use livedrop_proto::operate as pb;
 use livedrop_proto::operate::operate_client::OperateClient;
 use tokio::sync::mpsc;
@@ -28,9 +29,30 @@ const PROGRESS_BUFFER: usize = 64;
 pub enum OperatorCommand {
     Add(pb::AddRequest),
     Promote(pb::PromoteRequest),
-    Remove(pb::RemoveRequest),
-    Replace(pb::ReplaceRequest),
+    Remove(pb::RemoveRequest, LastCopies),
+    Replace(pb::ReplaceRequest, LastCopies),
     TransferLeader(pb::TransferLeaderRequest),
+}
+
+/// What a removal does about pictures and address keys that only the removed node may have.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum LastCopies {
+    /// It fails with `DATA_LOSS`.
+    Keep,
+    Abandon,
+}
+
+impl LastCopies {
+    fn of<T>(request: &Request<T>) -> Self {
+        if request.metadata().contains_key(ABANDON_HEADER) { LastCopies::Abandon } else { LastCopies::Keep }
+    }
+
+    fn add_to<T>(self, mut request: Request<T>) -> Request<T> {
+        if self == LastCopies::Abandon {
+            request.metadata_mut().insert(ABANDON_HEADER, 1.into());
+        }
+        request
+    }
 }
 
 /// Executes operator commands on the leader. Implemented by this node's `members`.
@@ -163,8 +185,8 @@ async fn forward_to_leader(
     let progress = match change {
         OperatorCommand::Add(it) => client.add(on_behalf_of(caller, it)).await,
         OperatorCommand::Promote(it) => client.promote(on_behalf_of(caller, it)).await,
-        OperatorCommand::Remove(it) => client.remove(on_behalf_of(caller, it)).await,
-        OperatorCommand::Replace(it) => client.replace(on_behalf_of(caller, it)).await,
+        OperatorCommand::Remove(it, copies) => client.remove(copies.add_to(on_behalf_of(caller, it))).await,
+        OperatorCommand::Replace(it, copies) => client.replace(copies.add_to(on_behalf_of(caller, it))).await,
         OperatorCommand::TransferLeader(it) => client.transfer_leader(on_behalf_of(caller, it)).await,
     };
     let progress = progress.map_err(|status| match std::error::Error::source(&status) {
@@ -232,11 +254,13 @@ impl pb::operate_server::Operate for OperateService {
     }
 
     async fn remove(&self, request: Request<pb::RemoveRequest>) -> Result<Response<ProgressStream>, Status> {
-        self.execute(request, OperatorCommand::Remove).await
+        let copies = LastCopies::of(&request);
+        self.execute(request, |it| OperatorCommand::Remove(it, copies)).await
     }
 
     async fn replace(&self, request: Request<pb::ReplaceRequest>) -> Result<Response<ProgressStream>, Status> {
-        self.execute(request, OperatorCommand::Replace).await
+        let copies = LastCopies::of(&request);
+        self.execute(request, |it| OperatorCommand::Replace(it, copies)).await
     }
 
     async fn transfer_leader(

@@ -28,6 +28,7 @@ use super::peers::{Connector, Link, Peers};
 use super::read_index::ReadIndex;
 use super::trace_service::TraceLookup;
 use super::{accept, peer_client};
+use crate::copies::Items;
 use crate::disk::DiskHealth;
 use crate::health::Health;
 use crate::tls::{PeerTls, TicketKeys};
@@ -282,6 +283,14 @@ impl PeerServices {
 
     pub(super) fn pictures(&self) -> Result<&PictureFiles, Status> {
         self.0.pictures.get().ok_or_else(|| self.starting())
+    }
+
+    /// What this node needs, and has got from no other.
+    pub(crate) fn missing(&self) -> Items {
+        Items {
+            pictures: self.0.pictures.get().map(|files| files.missing().to_vec()).unwrap_or_default(),
+            keys: self.0.address_keys.get().map(AddressKeys::lost).unwrap_or_default(),
+        }
     }
 
     /// Ends the long-lived streams, which would block the shutdown of the listener.

@@ -10,6 +10,7 @@ use std::time::Duration;
 use futures_util::future::BoxFuture;
 use hyper_util::rt::TokioIo;
 use livedrop_proto::admin::admin_client::AdminClient;
+use livedrop_proto::copies::copies_client::CopiesClient;
 use livedrop_proto::forward::forward_client::ForwardClient;
 use livedrop_proto::join::join_client::JoinClient;
 use livedrop_proto::limits::limits_client::LimitsClient;
@@ -176,6 +177,10 @@ impl Link {
 
     pub(super) fn tickets(&self) -> TicketsClient<PeerChannel> {
         TicketsClient::new(self.with_identity(&self.urgent))
+    }
+
+    pub(super) fn copies(&self) -> CopiesClient<PeerChannel> {
+        CopiesClient::new(self.with_identity(&self.bulk))
     }
 
     /// For calls with pictures.

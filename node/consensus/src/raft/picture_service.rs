@@ -51,7 +51,7 @@ impl PicturePeers for Consensus {
     }
 }
 
-fn parse_id(bytes: &[u8]) -> Result<PictureId, Status> {
+pub(super) fn parse_id(bytes: &[u8]) -> Result<PictureId, Status> {
     bytes.try_into().map(PictureId::from_bytes).map_err(|_| Status::invalid_argument("an id has 16 bytes"))
 }
 

@@ -8,6 +8,7 @@ use futures_util::stream::BoxStream;
 use futures_util::{Stream, StreamExt};
 use livedrop_proto::admin::admin_server::AdminServer;
 use livedrop_proto::backup::backup_server::BackupServer;
+use livedrop_proto::copies::copies_server::CopiesServer;
 use livedrop_proto::forward::forward_server::ForwardServer;
 use livedrop_proto::join::join_server::JoinServer;
 use livedrop_proto::limits::limits_server::LimitsServer;
@@ -24,6 +25,7 @@ use tonic::transport::Server;
 
 use super::accept::{PeerConnection, accept_peers};
 use super::backup::BackupService;
+use super::copies_service::CopiesService;
 use super::forward::ForwardService;
 use super::join_service::JoinService;
 use super::limits::LimitsService;
@@ -73,6 +75,7 @@ async fn serve_connections<S: AsyncRead + AsyncWrite + Send + Unpin + 'static>(
     let operate = OperateServer::new(OperateService::new(services.clone()));
     let join = JoinServer::new(JoinService::new(services.clone()));
     let backup = BackupServer::new(BackupService::new(services.clone())).max_decoding_message_size(MESSAGE_BYTES_MAX);
+    let copies = CopiesServer::new(CopiesService(services.clone()));
     let settings = SettingsServer::new(SettingsService(services.clone()));
     let results = ResultsServer::new(ResultsService(services.clone()));
     let tickets = TicketsServer::new(TicketService(services.clone()));
@@ -90,6 +93,7 @@ async fn serve_connections<S: AsyncRead + AsyncWrite + Send + Unpin + 'static>(
         .add_service(operate)
         .add_service(join)
         .add_service(backup)
+        .add_service(copies)
         .add_service(settings)
         .add_service(results)
         .add_service(tickets)

@@ -94,7 +94,7 @@ impl Cluster {
         background::spawn_all(config, &consensus, &reader, &proposer, consensus_runtime, stop);
         background::spawn_stall_watch(&consensus, stop)?;
 
-        spawn_membership(startup, &consensus, &reader, &proposer, &peer_services);
+        spawn_membership(startup, &consensus, &reader, &proposer, &address_keys, &pictures, &peer_services);
         let removal = members::wait_until_removed(consensus.clone(), reader.clone(), stop.clone());
         let removal = consensus_runtime.spawn(removal);
         let registration =
@@ -180,6 +180,8 @@ fn spawn_membership(
     consensus: &Consensus,
     reader: &Reader,
     proposer: &Proposer,
+    address_keys: &AddressKeys,
+    pictures: &Pictures,
     peer_services: &PeerServices,
 ) {
     let Startup { config, consensus_runtime, stop, .. } = startup;
@@ -188,6 +190,8 @@ fn spawn_membership(
         consensus.clone(),
         proposer.clone(),
         reader.clone(),
+        address_keys.clone(),
+        pictures.files().clone(),
         settings::members(config),
     );
     peer_services.set_operator_handler(members.clone());

@@ -9,7 +9,7 @@ use livedrop_config::{NodeConfig, Scaling};
 use livedrop_consensus::backend::{Backend, read_state};
 use livedrop_consensus::clock;
 use livedrop_consensus::health::Load;
-use livedrop_consensus::raft::{Consensus, OperatorCommand};
+use livedrop_consensus::raft::{Consensus, LastCopies, OperatorCommand};
 use livedrop_domain::{OperatorIdentity, Timestamp};
 use livedrop_http::event_streams::Shedder;
 use livedrop_http::rest::AppState;
@@ -26,7 +26,10 @@ const PERIOD: Duration = Duration::from_secs(1);
 const SCHEDULE_PERIOD: Duration = Duration::from_secs(5);
 /// No stream is let go this long before an opening and after it, when its reader must not miss a moment.
 const QUIET_MS: u64 = 60_000;
-const LEAVE_TIMEOUT: Duration = Duration::from_secs(15);
+/// For this time, a learner repeats a removal that is refused.
+const LEAVE_RETRY_TIME: Duration = Duration::from_secs(15);
+/// A removal that has begun may be copying pictures that only this learner has.
+const LEAVE_TIMEOUT: Duration = Duration::from_secs(600);
 const LEAVE_RETRY_DELAY: Duration = Duration::from_millis(250);
 
 pub(super) struct Scaler {
@@ -149,21 +152,28 @@ pub(super) async fn leave_as_learner(backend: &dyn Backend, consensus: &Consensu
         let membership = consensus.membership();
         membership.nodes.contains_key(&node_id) && !membership.voters.contains(&node_id)
     };
+
+    let retry_until = Instant::now() + LEAVE_RETRY_TIME;
     let leaving = async {
         while is_learner() {
             let by = OperatorIdentity::certificate(format!("node-{node_id}"));
-            match backend.operate(by, OperatorCommand::Remove(pb::RemoveRequest { node_id, force: false })).await {
+            let removal = OperatorCommand::Remove(pb::RemoveRequest { node_id, force: false }, LastCopies::Keep);
+            match backend.operate(by, removal).await {
                 Ok(_) => {
                     tracing::info!("this learner has left the cluster");
-                    return;
+                    break;
                 }
+                Err(status) if Instant::now() >= retry_until => return Err(status.message().to_owned()),
                 // The cluster makes one change at a time, and several learners may be leaving.
                 Err(status) => tracing::debug!(why = status.message(), "this learner cannot leave yet"),
             }
             sleep(LEAVE_RETRY_DELAY).await;
         }
+        Ok(())
     };
-    if timeout(LEAVE_TIMEOUT, leaving).await.is_err() {
-        tracing::warn!("this learner could not leave the cluster; run `livedropctl member remove {node_id}`");
+
+    let left = timeout(LEAVE_TIMEOUT, leaving).await.unwrap_or_else(|_| Err("it has taken too long".to_owned()));
+    if let Err(why) = left {
+        tracing::warn!(why, "this learner could not leave the cluster; run `livedropctl member remove {node_id}`");
     }
 }

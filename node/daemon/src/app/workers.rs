@@ -6,6 +6,7 @@
 use std::sync::Arc;
 
 use anyhow::Context;
+use livedrop_consensus::copies;
 use livedrop_http::auth::Auth;
 use livedrop_http::event_streams::{self, Hub};
 use livedrop_http::limits::ClusterLimiter;
@@ -107,7 +108,9 @@ fn start_payments(startup: &Startup<'_>, cluster: &Cluster, limiter: Arc<Cluster
 /// Starts the upkeep of the data outside the log: address keys and pictures.
 fn start_file_upkeep(startup: &Startup<'_>, cluster: &Cluster) {
     let stop = &startup.stop;
-    let Cluster { backend, consensus, address_keys, pictures, .. } = cluster;
+    let Cluster { backend, consensus, reader, address_keys, pictures, .. } = cluster;
+    let watching = copies::watch_keys(address_keys.clone(), reader.clone(), backend.clone());
+    cluster.spawn_essential_worker(stop, stop.clone().run_until_cancelled_owned(watching));
     cluster.spawn_worker(
         stop,
         address_retention::run(address_keys.clone(), backend.clone(), consensus.leadership(), stop.clone()),

@@ -117,8 +117,13 @@ impl Cluster {
             if step.done {
                 return Ok(());
             }
-            // The other changes are short, and a replacement repeats these steps.
-            if matches!(change, Change::CatchUp(_)) {
+            let is_shown = match change {
+                Change::CatchUp(_) => true,
+                // The steps about the new node were shown while it caught up.
+                Change::Replace { old, .. } => step.node_id == *old,
+                Change::Promote(_) | Change::Remove(_) => false,
+            };
+            if is_shown {
                 progress.say(&step.text).await;
             }
         }

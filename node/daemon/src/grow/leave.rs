@@ -3,9 +3,12 @@
 use std::io::Write;
 use std::path::{Path, PathBuf};
 
-use anyhow::{bail, ensure};
+use anyhow::{Context, bail, ensure};
 use livedrop_config::{Flags, NodeConfig};
+use livedrop_consensus::copies::Items;
 use livedrop_consensus::raft::Role;
+use livedrop_files::address_keys::{ADDRESS_KEYS_FILE, keys_in};
+use livedrop_files::pictures::{PICTURES_FOLDER, pictures_in};
 use livedrop_files::private_file;
 
 use super::set_aside::SetAside;
@@ -28,7 +31,7 @@ pub struct Options {
     /// Also if the node is not known to be removed, provided that another node has all its changes
     #[arg(long)]
     force: bool,
-    /// Also if this may be the last copy of the shop or of some changes. A voter must be stopped first
+    /// Also if this may be the last copy of the shop, or of some changes, pictures or address keys. A voter must be stopped first
     #[arg(long)]
     abandon: bool,
     /// The directory that `init` or `join` was given [default: the paths of the Debian package]
@@ -109,10 +112,10 @@ enum Need {
 /// Says what the nodes answer, and fails if the shop needs this machine more than the flags allow.
 fn require_dispensable(layout: &Layout, config: &NodeConfig, options: &Options) -> anyhow::Result<()> {
     let data = &config.node.data_dir;
-    let need = if has_data(data) {
-        let survey = Survey::take(config, &layout.config())?;
+    let survey = has_data(data).then(|| Survey::take(config, &layout.config())).transpose()?;
+    let need = if let Some(survey) = &survey {
         note(&survey.to_string());
-        need(&survey, data.join(REMOVED_FILE).exists())
+        need(survey, data.join(REMOVED_FILE).exists())
     } else if has_invited(&layout.config()) || founder::find_note(config).is_some() {
         Need::Former
     } else {
@@ -136,8 +139,43 @@ fn require_dispensable(layout: &Layout, config: &NodeConfig, options: &Options) 
             "this node is not known to be removed. Run `livedropctl member remove` first, or add --force. Nothing was \
              changed"
         ),
-        _ => Ok(()),
+        _ => survey.map_or(Ok(()), |survey| require_files_elsewhere(&survey, config, options)),
     }
+}
+
+/// Fails if the shop needs pictures or address keys that only this machine has. The log does not show that.
+fn require_files_elsewhere(survey: &Survey, config: &NodeConfig, options: &Options) -> anyhow::Result<()> {
+    let data = &config.node.data_dir;
+    let listed = pictures_in(data).and_then(|pictures| Ok(Items { pictures, keys: keys_in(data)? }));
+    let own = match listed {
+        Ok(own) => own,
+        Err(_) if options.abandon => return Ok(()),
+        Err(error) => {
+            return Err(error).context("reading the pictures and address keys. To give them up, add --abandon");
+        }
+    };
+    if own.is_empty() {
+        return Ok(());
+    }
+
+    let Some(last) = survey.last_copies(config, own.clone())? else {
+        note(&format!("Warning: no other node says what it has, so this may be the last copy of {own}."));
+        return Ok(());
+    };
+    if last.is_empty() {
+        return Ok(());
+    }
+
+    let danger = format!("this machine has {last}, which the shop needs and no node that answers has");
+    ensure!(
+        options.abandon,
+        "{danger}. On any member, as its user, copy the files of {} into the folder of that name, and append {} to the \
+         file of that name. Then try again. To give them up, add --abandon. Nothing was changed",
+        data.join(PICTURES_FOLDER).display(),
+        data.join(ADDRESS_KEYS_FILE).display(),
+    );
+    note(&format!("Warning: {danger}."));
+    Ok(())
 }
 
 fn need(survey: &Survey, has_noted_removal: bool) -> Need {
@@ -221,7 +259,7 @@ mod tests {
         ];
 
         for (own, others, has_noted_removal, expected) in cases {
-            let survey = Survey { own, others: (2..).zip(others).collect() };
+            let survey = Survey { own, others: (2..).zip(others).collect(), answering: Default::default() };
             assert_eq!(need(&survey, has_noted_removal), expected, "{survey}");
         }
     }

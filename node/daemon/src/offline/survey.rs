@@ -7,6 +7,7 @@ use std::time::Duration;
 
 use anyhow::Context;
 use livedrop_config::NodeConfig;
+use livedrop_consensus::copies::Items;
 use livedrop_consensus::raft::{self, Answer, Identity, LogEnd, Role};
 use livedrop_consensus::tls::PeerTls;
 use livedrop_store::{RaftStatus, StoreError, SurvivingNode};
@@ -52,6 +53,8 @@ pub(crate) enum OtherNode {
 pub(crate) struct Survey {
     pub own: OwnNode,
     pub others: BTreeMap<u64, OtherNode>,
+    /// The peer addresses of the others that have answered.
+    pub answering: BTreeMap<u64, String>,
 }
 
 impl Survey {
@@ -78,14 +81,14 @@ impl Survey {
         };
 
         let addresses = settings::initial_members(config).into_iter().map(|(id, member)| (id, member.peer));
-        Ok(Survey { own, others: ask_others(config, addresses.collect())? })
+        Self::with_others(own, config, addresses.collect())
     }
 
     /// The same for a node whose directory the caller has opened.
     pub fn of_stopped(config: &NodeConfig, status: &RaftStatus) -> anyhow::Result<Self> {
         let addresses = status.members.iter().map(|(id, member)| (*id, member.peer.clone()));
         let own = OwnNode::Stopped { log_end: LogEnd::of(status.last) };
-        Ok(Survey { own, others: ask_others(config, addresses.collect())? })
+        Self::with_others(own, config, addresses.collect())
     }
 
     /// Asks this node before the others, so that it does not seem ahead by what is written meanwhile.
@@ -93,12 +96,30 @@ impl Survey {
         let own_address = BTreeMap::from([(config.node.id, config.peer.listen.to_string())]);
         let answer = ask(config, own_address)?.remove(&config.node.id);
         let Some(Answer::Member { status, log_end, newest_order_age_ms }) = answer else {
-            return Ok(Survey { own: OwnNode::Silent, others: BTreeMap::new() });
+            return Ok(Survey { own: OwnNode::Silent, others: BTreeMap::new(), answering: BTreeMap::new() });
         };
 
         let addresses = status.members.iter().map(|(id, known)| (*id, known.member.peer.clone()));
         let own = OwnNode::Running { role: status.role, log_end, newest_order_age_ms };
-        Ok(Survey { own, others: ask_others(config, addresses.collect())? })
+        Self::with_others(own, config, addresses.collect())
+    }
+
+    fn with_others(own: OwnNode, config: &NodeConfig, mut addresses: BTreeMap<u64, String>) -> anyhow::Result<Self> {
+        let others = ask_others(config, addresses.clone())?;
+        addresses.retain(|id, _| others.get(id).is_some_and(|other| *other != OtherNode::Silent));
+        Ok(Survey { own, others, answering: addresses })
+    }
+
+    /// Those of `items` that the others need and lack. `None` if none of them says what it has. Blocks.
+    pub fn last_copies(&self, config: &NodeConfig, items: Items) -> anyhow::Result<Option<Items>> {
+        if self.answering.is_empty() {
+            return Ok(None);
+        }
+
+        let config = super::of_existing_node(config).unwrap_or_else(|_| config.clone());
+        let (identity, tls) = credentials(&config)?;
+        let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
+        Ok(runtime.block_on(raft::find_last_copies(identity, tls, self.answering.clone(), items)))
     }
 
     pub fn is_running(&self) -> bool {

@@ -27,12 +27,13 @@ pub(super) enum Check {
     Disk,
     LegalPages,
     Backup,
+    Copies,
     Capacity,
     Cluster,
 }
 
 /// Name and title of each check, in the order of the report.
-const NAMES: [(Check, &str, &str); 25] = [
+const NAMES: [(Check, &str, &str); 26] = [
     (Check::Restore, "restore", "Restore"),
     (Check::LostSales, "lost_sales", "Lost sales"),
     (Check::Payments, "payments", "Payments"),
@@ -56,6 +57,7 @@ const NAMES: [(Check, &str, &str); 25] = [
     (Check::Disk, "disk", "Disk"),
     (Check::LegalPages, "legal_pages", "Legal pages"),
     (Check::Backup, "backup", "Backup"),
+    (Check::Copies, "copies", "Pictures and keys"),
     (Check::Capacity, "capacity", "Capacity"),
     (Check::Cluster, "cluster", "Cluster"),
 ];
@@ -100,6 +102,7 @@ impl Check {
             | Check::Restore
             | Check::LegalPages
             | Check::Backup
+            | Check::Copies
             | Check::Capacity
             | Check::Cluster => Scope::Shop,
             _ => Scope::Leader,

@@ -6,6 +6,7 @@
 mod alerts;
 mod capacity;
 mod certificates;
+mod copies;
 mod finding;
 mod keys;
 mod legal_pages;
@@ -130,7 +131,7 @@ const GROUPS: [Group; 8] = [
     // Only shops with `[https]` have these findings, so none is announced as pending.
     Group { checks: &[], period: minutes(10), run: |doctor| public_ports::check(doctor).boxed() },
     Group {
-        checks: &[Check::PeerCertificate, Check::Disk, Check::LegalPages, Check::Backup, Check::Cluster],
+        checks: &[Check::PeerCertificate, Check::Disk, Check::LegalPages, Check::Backup, Check::Copies, Check::Cluster],
         period: LOCAL_PERIOD,
         run: |doctor| node::check(doctor).boxed(),
     },

@@ -5,8 +5,8 @@ use livedrop_proto::rest::doctor::Finding;
 
 use super::finding::{Check, duration, problems_or};
 use super::{
-    Doctor, REQUEST_TIMEOUT, capacity, certificates, legal_pages, lost_sales, payment_methods, renewal, restore,
-    sellers, stuck_payments,
+    Doctor, REQUEST_TIMEOUT, capacity, certificates, copies, legal_pages, lost_sales, payment_methods, renewal,
+    restore, sellers, stuck_payments,
 };
 use livedrop_consensus::backend::read_state;
 
@@ -24,6 +24,7 @@ pub(super) async fn check(doctor: &Doctor) -> Vec<Finding> {
     findings.push(payment_methods::check(doctor));
     findings.push(sellers::check(doctor));
     findings.extend(backup(doctor));
+    findings.push(copies::check(doctor));
     findings.extend(capacity::check(&doctor.parts.outlook.borrow()));
     findings.extend(cluster(doctor));
     findings

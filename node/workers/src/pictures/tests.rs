@@ -154,6 +154,26 @@ async fn a_node_fetches_what_it_lacks_before_it_is_ready() {
 }
 
 #[tokio::test]
+async fn a_damaged_file_of_the_right_size_is_missing_until_it_is_restored() {
+    let backend = backend();
+    let node = Node::new(|_| on_nodes());
+    let worker = PictureWorker::new(backend.clone(), node.pictures.clone());
+    upload(&backend, &node).await;
+    let path = node.dir.path().join("pictures").join(ID.to_string());
+    let whole = std::fs::read(&path).unwrap();
+
+    for (second, (content, missing)) in
+        (1..).zip([(&whole, vec![]), (&vec![0; whole.len()], vec![ID]), (&whole, vec![])])
+    {
+        std::fs::write(&path, content).unwrap();
+        // The clock of a file system may not tick between two writes.
+        std::fs::File::open(&path).unwrap().set_modified(std::time::UNIX_EPOCH + Duration::from_secs(second)).unwrap();
+        assert!(worker.sweep().await.unwrap());
+        assert_eq!(*node.pictures.files().missing(), missing);
+    }
+}
+
+#[tokio::test]
 async fn a_picture_that_nothing_shows_is_deleted_after_a_day() {
     let (backend, node, mut removed) = (backend(), Node::new(|_| on_nodes()), Vec::new());
     let worker = PictureWorker::new(backend.clone(), node.pictures.clone());

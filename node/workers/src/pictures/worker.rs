@@ -9,19 +9,18 @@ use std::time::Duration;
 
 use anyhow::bail;
 use livedrop_domain::PictureId;
-use livedrop_domain::catalogue::pictures::{self, Clean, Picture, PictureState};
+use livedrop_domain::catalogue::pictures::{self, Clean, Picture, PictureFile, PictureState};
 use livedrop_domain::machine::scheduler::deletion_time;
+use livedrop_files::pictures::StoredPicture;
 use tokio::sync::watch;
-use tokio::time::sleep;
+use tokio::time::{Instant, sleep};
 use tokio_util::sync::CancellationToken;
 
 use super::{PictureError, Pictures, metrics};
 use livedrop_consensus::backend::{Backend, read_state};
-use livedrop_consensus::clock;
 use livedrop_consensus::raft::{Leadership, run_leader_term};
+use livedrop_consensus::{clock, copies};
 
-/// How often a node compares its files with the rows.
-const SWEEP_INTERVAL: Duration = Duration::from_secs(600);
 /// The pause after a sweep that found no other member.
 const RETRY_INTERVAL: Duration = Duration::from_secs(10);
 /// Poll interval until a starting node has caught up with its leader.
@@ -30,6 +29,8 @@ const CATCH_UP_POLL_INTERVAL: Duration = Duration::from_millis(50);
 const ROWS_PER_READ: usize = 1_000;
 /// Purchases should not notice a node that joins.
 const BYTES_PER_SECOND: u64 = 8 << 20;
+/// How much one sweep reads of the files that have the right size, to find those that are damaged all the same.
+const VERIFIED_BYTES_MAX: u64 = 32 << 20;
 /// A file may arrive before this node applies the entry with its row.
 const UNKNOWN_MS: u64 = 3_600_000;
 
@@ -60,8 +61,9 @@ impl PictureWorker {
             sleep(CATCH_UP_POLL_INTERVAL).await;
         }
         loop {
+            let began = Instant::now();
             let pause = match self.sweep().await {
-                Ok(true) => SWEEP_INTERVAL,
+                Ok(true) => copies::pause_after(began.elapsed()),
                 Ok(false) => RETRY_INTERVAL,
                 Err(error) => {
                     tracing::warn!(error = format!("{error:#}"), "the pictures of this node will be checked again");
@@ -86,12 +88,13 @@ impl PictureWorker {
         // Only now, since the file of an upload is there before its row is ready.
         let mut stored: BTreeMap<_, _> = files.list().await?.into_iter().map(|stored| (stored.id, stored)).collect();
         let (mut lacking, mut copies) = (Vec::new(), Vec::new());
+        let mut readable_bytes = VERIFIED_BYTES_MAX;
         for Picture { id, state, file, .. } in rows {
             let stored = stored.remove(&id);
             let Some(file) = file else { continue };
             if file.in_bucket {
                 copies.extend(stored);
-            } else if state == PictureState::Ready && stored.is_none_or(|stored| stored.bytes != file.bytes) {
+            } else if state == PictureState::Ready && !self.seems_intact(stored, &file, &mut readable_bytes).await {
                 lacking.push((id, file));
             }
         }
@@ -111,22 +114,37 @@ impl PictureWorker {
             files.remove(id).await?;
         }
 
-        let mut missing = 0;
+        let mut missing = Vec::new();
         for (id, file) in lacking {
             match self.pictures.fetch(id, &file).await {
                 Ok(true) => sleep(Duration::from_micros(file.bytes * 1_000_000 / BYTES_PER_SECOND)).await,
-                Ok(false) => missing += 1,
+                Ok(false) => missing.push(id),
                 Err(PictureError::NoQuorum) => return Ok(false),
                 Err(error) => return Err(error.into()),
             }
         }
-        if missing > 0 {
-            tracing::warn!(missing, "there are pictures that no node has");
+        if !missing.is_empty() && missing != *files.missing() {
+            tracing::warn!(missing = missing.len(), "there are pictures that no node has");
         }
-        metrics::set_missing(missing);
+        metrics::set_missing(missing.len());
+        files.set_missing(missing);
         metrics::set_stored(&files.list().await?);
         self.pictures.0.is_complete.store(true, Ordering::Relaxed);
         Ok(true)
+    }
+
+    /// Reads the file only while `readable_bytes` last. Its hash is then known, so the next sweep gets further.
+    async fn seems_intact(&self, stored: Option<StoredPicture>, file: &PictureFile, readable_bytes: &mut u64) -> bool {
+        let Some(stored) = stored.filter(|stored| stored.bytes == file.bytes) else { return false };
+        if let Some(hash) = stored.known_hash {
+            return hash == file.hash;
+        }
+        if *readable_bytes == 0 {
+            return true;
+        }
+
+        *readable_bytes = readable_bytes.saturating_sub(file.bytes);
+        self.pictures.files().is_intact(stored.id, file.hash).await
     }
 
     /// The leader's part.
