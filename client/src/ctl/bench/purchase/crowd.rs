@@ -15,6 +15,7 @@ use std::time::Duration;
 
 use futures_util::future::join_all;
 use futures_util::stream::{self, StreamExt, TryStreamExt};
+use tokio::sync::Semaphore;
 use tokio::time::{Instant, sleep, sleep_until};
 
 use super::super::connection::Connection;
@@ -30,6 +31,10 @@ use timing::Click;
 
 /// How many guests sign in concurrently.
 const SIGN_IN_CONCURRENCY: usize = 96;
+/// The most clicks and payments that wait for a result; further visitors act late. Otherwise their retries would bury a
+/// cluster that has too little CPU time for the schedule.
+const CLICKS_MAX: usize = 256;
+const PAYMENTS_MAX: usize = 48;
 /// How long a request may take at one node.
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(10);
 /// The keys that the audit looks up at each node. The orders of all visitors are compared as well.
@@ -161,9 +166,11 @@ impl Crowd {
         let requests = RequestTemplates::new(purchases);
         let held = Cell::new(0);
         let refused = Cell::new(0);
+        let turns = Semaphore::new(CLICKS_MAX);
 
         let click = async |number: usize, visitor: &mut Visitor, outcomes: &mut Vec<Outcome>, due: Instant| {
             sleep_until(due).await;
+            let _turn = turns.acquire().await;
             let sent = Instant::now();
             let mut connection = Connection::uncounted(&purchases.load, number);
             let (outcome, order_id) = buyer::buy_once(&mut connection, purchases, &requests, outcomes.len()).await;
@@ -203,9 +210,11 @@ impl Crowd {
         let count = self.visitors.iter().filter(|visitor| visitor.has_to_pay()).count();
         let clients = &self.clients;
         let tokens = &self.purchases.tokens;
+        let turns = Semaphore::new(PAYMENTS_MAX);
 
         let pay = async |(place, (number, visitor)): (usize, (usize, &mut Visitor))| {
             sleep_until(start + timing::on_curve(place, count, duration)).await;
+            let _turn = turns.acquire().await;
             let client = clients[number % clients.len()].with_token(tokens[number].as_str());
             let is_declined = place * declines % count < declines;
             let result = payment::pay(&client, visitor.order_id.as_deref()?, is_declined).await;
@@ -234,12 +243,13 @@ impl Crowd {
             if let Some(Err(why)) = &visitor.payment {
                 findings.push(format!("{} did not learn how the payment ended: {why}", visitor.account_id));
             }
-            let standing = visitor.payment.and_then(Result::ok).unwrap_or(Standing::Held);
+            let standing = visitor.payment.map_or(Standing::Held, |result| result.unwrap_or(Standing::Unknown));
             let order = outcomes.iter().find_map(|outcome| match outcome {
                 Outcome::Acknowledged(digest) => Some((*digest, standing)),
                 Outcome::Refused | Outcome::Unknown => None,
             });
-            told.push(Told { account_id: visitor.account_id, order });
+            let has_answer = !outcomes.contains(&Outcome::Unknown);
+            told.push(Told { account_id: visitor.account_id, has_answer, order });
         }
 
         let mut nodes = Vec::new();

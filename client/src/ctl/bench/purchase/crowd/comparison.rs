@@ -18,6 +18,8 @@ pub enum Standing {
     Declined,
     /// It has expired, or was cancelled or refunded.
     Ended,
+    /// The visitor has not learned how the payment ended.
+    Unknown,
 }
 
 impl Standing {
@@ -34,7 +36,7 @@ impl Standing {
 
     fn describe(self) -> &'static str {
         match self {
-            Standing::Held => "a hold",
+            Standing::Held | Standing::Unknown => "a hold",
             Standing::Paid => "a paid order",
             Standing::Declined => "a declined order",
             Standing::Ended => "an order that has ended",
@@ -45,6 +47,8 @@ impl Standing {
 /// What one visitor was told.
 pub struct Told {
     pub account_id: String,
+    /// Whether every click was answered.
+    pub has_answer: bool,
     /// The digest of the order's id; `None` for a visitor who was refused.
     pub order: Option<(u64, Standing)>,
 }
@@ -178,10 +182,16 @@ pub fn compare(told: &[Told], most_promised: usize, nodes: &[Stored], earlier: V
     comparison
 }
 
-/// How a visitor's stored orders differ from what they were told.
+/// How a visitor's stored orders differ from what they were told. What they have not learned cannot differ.
 fn disagreement(visitor: &Told, orders: &[&StoredOrder]) -> Option<String> {
-    let stored = orders.iter().map(|order| (digest(order.id.as_bytes()), order.standing));
-    if stored.eq(visitor.order) {
+    let agrees = match (visitor.order, orders) {
+        (None, []) => true,
+        (Some((id, standing)), [order]) => {
+            id == digest(order.id.as_bytes()) && (standing == order.standing || standing == Standing::Unknown)
+        }
+        _ => false,
+    };
+    if agrees || !visitor.has_answer {
         return None;
     }
 
@@ -220,7 +230,7 @@ mod tests {
 
     fn told(name: &str, standing: Option<Standing>) -> Told {
         let order = standing.map(|standing| (digest(format!("ord_{name}").as_bytes()), standing));
-        Told { account_id: name.to_owned(), order }
+        Told { account_id: name.to_owned(), has_answer: true, order }
     }
 
     /// A node that counts both units of the drop as sold.
@@ -283,6 +293,15 @@ mod tests {
             assert_eq!(comparison.disagreements, 1, "{comparison:?}");
             assert!(!comparison.findings.is_empty());
         }
+    }
+
+    #[test]
+    fn what_a_visitor_has_not_learned_is_no_disagreement() {
+        let unanswered = Told { has_answer: false, ..told("ada", None) };
+        let crowd = [unanswered, told("ben", Some(Standing::Unknown)), told("dora", Some(Standing::Unknown))];
+        let comparison = compare(&crowd, 2, &[node(&ORDERS)], Vec::new());
+
+        assert_eq!(comparison.findings, ["node: dora was told of a hold, but the shop has none"]);
     }
 
     #[test]
