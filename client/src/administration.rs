@@ -13,6 +13,7 @@ use livedrop_proto::rest::cluster::Cluster;
 use livedrop_proto::rest::doctor::{DoctorQuery, DoctorReport, SelfTestKeys, SelfTestReport};
 use livedrop_proto::rest::health::ClusterHealth;
 use livedrop_proto::rest::list::Page;
+use livedrop_proto::rest::now::{Now, NowQuery, RecentErrors};
 use livedrop_proto::rest::operations as op;
 
 use crate::request::Call;
@@ -112,6 +113,16 @@ impl Client {
     pub async fn drain(&self, draining: bool) -> Result<(), Error> {
         let call = if draining { Call::new(op::BeginDrain::new()) } else { Call::new(op::EndDrain::new()) };
         self.execute_no_content(call).await
+    }
+
+    /// What the whole cluster is doing now, as the responding node knows it.
+    pub async fn now(&self, query: NowQuery) -> Result<Now, Error> {
+        Ok(self.execute(Call::new(op::ReadNow::new().with_query(query))).await?.body)
+    }
+
+    /// The errors of the last day on all nodes, by their cause.
+    pub async fn recent_errors(&self) -> Result<RecentErrors, Error> {
+        Ok(self.execute(Call::new(op::ListErrors::new())).await?.body)
     }
 
     /// The trace of a request that failed, was slow or was sampled, from all nodes. It also takes the id of an order, an

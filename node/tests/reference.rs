@@ -97,11 +97,13 @@ fn page_of_metrics_is_up_to_date() {
 }
 
 /// The calls that describe a metric, each with the type that it gives it.
-const DESCRIBING: [(&str, &str); 8] = [
+const DESCRIBING: [(&str, &str); 10] = [
     ("describe_counter!(", "counter"),
     ("describe_gauge!(", "gauge"),
     ("describe_histogram!(", "histogram"),
     (".counter(", "counter"),
+    (".counters(", "counter"),
+    (".histograms(", "histogram"),
     (".gauge(", "gauge"),
     (".gauges(", "gauge"),
     (".labelled(", "gauge"),

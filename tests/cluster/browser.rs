@@ -31,6 +31,15 @@ impl Browser {
         Ok(browser)
     }
 
+    /// Makes the next page renew the session, as it must after a quarter of an hour.
+    pub fn expire_access_token(&mut self) -> Result<()> {
+        let cookie = self.cookies.values_mut().find(|cookie| cookie.contains('~')).context("there is no session")?;
+        let (name, value) = cookie.split_once('=').context("a cookie has a value")?;
+        let (_, tokens) = value.split_once('~').context("a session begins with its expiry")?;
+        *cookie = format!("{name}=0~{tokens}");
+        Ok(())
+    }
+
     /// The status and the text of a page.
     pub async fn get(&mut self, path: &str) -> Result<(u16, String)> {
         self.send(self.client.get(format!("{}{path}", self.node))).await

@@ -35,6 +35,7 @@ mod tls_sessions;
 mod tour;
 mod trace;
 mod visitors;
+mod watching;
 
 use livedrop_harness::rng::SeededRng;
 

@@ -45,6 +45,7 @@ mod mail;
 mod member;
 mod message;
 mod money;
+mod now;
 mod options;
 mod order;
 mod output;
@@ -56,6 +57,7 @@ mod product;
 mod prompt;
 mod push;
 mod receipt;
+mod recent_errors;
 mod report;
 pub mod roles;
 mod sales;
@@ -164,6 +166,8 @@ async fn run(mut cli: Cli, has_endpoints: bool) -> Result<Exit, CommandError> {
         Command::Doctor { dismiss_restore: true } => doctor::dismiss_restore(&context).await,
         Command::Hash(args) => hash::run(&context, args).await,
         Command::Drain(args) => drain::run(&context, args).await,
+        Command::Now(args) => now::run(&context, args).await,
+        Command::Errors => recent_errors::run(&context).await,
         Command::Trace(args) => trace::run(&context, args).await,
         Command::Login(args) => login::sign_in(&context, args).await,
         Command::Logout => login::sign_out(&context).await,

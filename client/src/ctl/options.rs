@@ -7,7 +7,7 @@ use clap::{Args, Parser, Subcommand, ValueEnum};
 
 use super::{
     account, api_key, audit, backup, bench, buy, cert, clock, connect, drain, draw, drop, earnings, events, follow,
-    handle, hash, inbox, key, login, look, mail, member, message, order, payments, product, push, report, search,
+    handle, hash, inbox, key, login, look, mail, member, message, now, order, payments, product, push, report, search,
     seller, seller_details, snapshot, takedown, trace, waitlist,
 };
 use crate::Endpoints;
@@ -122,6 +122,12 @@ pub enum Command {
     // The alias is an abbreviation that was unique in the release.
     #[command(alias = "dra")]
     Drain(drain::DrainArgs),
+    /// Show purchases, the load of each service and the state of each node (operators)
+    ///
+    /// Any node responds, also without a leader. A figure that it does not know is shown as a dash.
+    Now(now::NowArgs),
+    /// List the last day's errors of all nodes by their cause, with ids for `trace` (operators)
+    Errors,
     /// Show what became of a request, order, email or webhook, on all nodes (operators)
     #[command(alias = "t")]
     Trace(trace::TraceArgs),

@@ -81,7 +81,7 @@ fn columns(moment: &Moment, first_day: &str) -> Vec<String> {
 }
 
 /// `830 µs`, `4.2 ms` or `1.31 s`.
-fn format_duration(micros: u64) -> String {
+pub(super) fn format_duration(micros: u64) -> String {
     match micros {
         0..1_000 => format!("{micros} µs"),
         1_000..1_000_000 => format!("{:.1} ms", micros as f64 / 1e3),

@@ -92,7 +92,7 @@ pub fn run(seed: u64, root: &Path, verbose: bool) -> anyhow::Result<Report> {
         write_buffer_bytes: random.in_range(4_000..200_000) as usize,
         network: network.clone(),
         gateway: Arc::new(gateway.clone()),
-        telemetry: Telemetry::new(&config.telemetry),
+        telemetry: Telemetry::new(config.node.id, &config.telemetry),
         config,
     };
     let mut world = Simulation {

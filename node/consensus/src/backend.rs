@@ -18,6 +18,7 @@ use livedrop_proto::rest::cluster::Cluster;
 use livedrop_proto::rest::health::ClusterHealth;
 use livedrop_telemetry::Telemetry;
 use livedrop_telemetry::exposition::Exposition;
+use livedrop_telemetry::peers::{Contact, Peer};
 use tonic::Status;
 
 use crate::consistent_reader::ConsistentReader;
@@ -25,7 +26,7 @@ use crate::health::{Agreement, Assessor, Digests, Poll, Reported, Unreached};
 use crate::propose::{Propose, ProposeError, Proposer};
 use crate::raft::{
     self, Consensus, LeaseProvider, OperatorCaller, OperatorCommand, OperatorRole, PeerReport, PeerServices,
-    TraceLookup, merge_moments, to_rest,
+    merge_moments, own_trace, to_rest,
 };
 use crate::readiness::{Check, Readiness};
 use crate::tls::PeerTls;
@@ -241,15 +242,23 @@ impl NodeBackend {
     /// The records of all members about a request; names the members that did not respond.
     async fn trace_request_on_all_nodes(&self, request_id: &str) -> Happened {
         let own = self.consensus.node_id();
-        let requests = self.consensus.members().into_keys().map(async |node| match node == own {
-            true => (node, Ok(TraceLookup::trace_of(&self.telemetry, request_id))),
-            false => (node, self.consensus.trace_from(node, request_id).await),
+        let is_silent =
+            |node| matches!(self.telemetry.peers().get(node).and_then(Peer::contact), Some(Contact::Silent(_)));
+        let requests = self.consensus.members().into_keys().map(async |node| {
+            if node == own {
+                (node, Some(own_trace(&self.telemetry, request_id)))
+            } else if is_silent(node) {
+                // A node that hangs would delay the trace by the timeout of the call.
+                (node, None)
+            } else {
+                (node, self.consensus.trace_from(node, request_id).await.ok())
+            }
         });
         let (mut moments, mut silent) = (Vec::new(), Vec::new());
         for (node, response) in join_all(requests).await {
             match response {
-                Ok(recorded) => moments.extend(recorded.into_iter().map(|moment| to_rest(node, moment))),
-                Err(_) => silent.push(node.to_string()),
+                Some(recorded) => moments.extend(recorded.into_iter().map(|moment| to_rest(node, moment))),
+                None => silent.push(node.to_string()),
             }
         }
         Happened { moments: merge_moments(moments), silent }

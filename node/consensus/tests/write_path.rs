@@ -22,7 +22,7 @@ fn idempotent_request(key: u8) -> Request {
 fn telemetry() -> Telemetry {
     let text = "[cluster]\nid = \"a\"\nmembers = [{ id = 1, http = \"http://127.0.0.1:1\", peer = \"127.0.0.1:2\" }]\n";
     let config = NodeConfig::parse(Some(("a", text)), std::iter::empty(), Flags::default());
-    Telemetry::new(&config.unwrap().telemetry)
+    Telemetry::new(1, &config.unwrap().telemetry)
 }
 
 fn start_proposer(cluster: &Cluster, node: u64, deadline: Duration) -> Proposer {

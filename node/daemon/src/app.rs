@@ -35,9 +35,10 @@ use livedrop_consensus::readiness::Check;
 use livedrop_consensus::tls::{HttpTls, PublicTls};
 use livedrop_domain::machine::event_log;
 use livedrop_http::rest::site::{OpenSite, Site};
+use livedrop_http::rest::watch::Sampler;
 use livedrop_http::rest::{self, AppState};
 use livedrop_store::Store;
-use livedrop_telemetry::{Telemetry, otlp, statsd};
+use livedrop_telemetry::{Component, Telemetry, otlp, statsd};
 use livedrop_workers::acme::CertificateWorker;
 use livedrop_workers::doctor::{self, Doctor};
 use livedrop_workers::scaling::Outlook;
@@ -163,7 +164,7 @@ async fn serve(
     let mut http_served = http_ports.serve(config, &state, http_stop.clone());
     // Not earlier: the CA would find port 80 closed, and a failed validation is followed by a pause.
     if let Some(worker) = certificate_worker {
-        cluster.spawn_worker(stop, worker.run(cluster.consensus.leadership(), stop.clone()));
+        cluster.spawn_worker(Component::Cluster, stop, worker.run(cluster.consensus.leadership(), stop.clone()));
     }
     tracing::info!(node = config.node.id, http = %config.http.listen, peer = %config.peer.listen, "serving");
     spawn_reporting(&startup, &cluster, &state);
@@ -230,6 +231,8 @@ fn start_doctor(
 ) -> anyhow::Result<Arc<Doctor>> {
     let checked = doctor::Parts {
         backend: cluster.backend.clone(),
+        telemetry: startup.telemetry.clone(),
+        pictures: cluster.pictures.clone(),
         mailer: workers.mailer.clone(),
         stripe_refusals: workers.payments.stripe_refusals.clone(),
         outlook,
@@ -244,8 +247,9 @@ fn start_doctor(
     Ok(doctor)
 }
 
-/// Reports the state of a serving node to StatsD and systemd.
+/// Reports the state of a serving node to its own history, StatsD and systemd.
 fn spawn_reporting(startup: &Startup<'_>, cluster: &Cluster, state: &AppState) {
+    tokio::spawn(Sampler::new(state.clone()).run(cluster.reader.subscribe().into(), startup.stop.clone()));
     if let Some(settings) = settings::statsd(startup.config) {
         let state = state.clone();
         let consensus = cluster.consensus.clone();

@@ -346,7 +346,6 @@ fn serve(arguments: &NodeArguments, open_site: OpenSite) -> ExitCode {
     if let Err(error) = grow::leave::require_no_second_shop(arguments.config.as_deref(), &config) {
         return exit_code(Err(error));
     }
-    livedrop_telemetry::abort_on_panic();
     let telemetry = match Telemetry::start(&config, livedrop_consensus::raft::RepeatFilter::default()) {
         Ok(telemetry) => telemetry,
         Err(errors) => return exit_with_config_errors(&errors),
@@ -370,7 +369,8 @@ fn serve(arguments: &NodeArguments, open_site: OpenSite) -> ExitCode {
     }
     let data = config.node.data_dir.clone();
     let purpose = if arguments.as_rehearsal { app::Purpose::Rehearsal } else { app::Purpose::Shop };
-    let ran = app::run(config, purpose, telemetry, open_site);
+    let ran = app::run(config, purpose, telemetry.clone(), open_site);
+    telemetry.flush_log();
     if ran.as_ref().is_err_and(|error| error.chain().any(was_removed)) {
         grow::leave::record_removal(&data);
     }

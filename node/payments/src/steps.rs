@@ -24,7 +24,7 @@ use livedrop_domain::checking::fault_injection::{self, Bug};
 
 use super::gateway::{self, Charge, Gateway, GatewayError, Goods, Intent, IntentState, RefundRequest, RefundState};
 use livedrop_consensus::backoff::random_u32;
-use livedrop_telemetry::LogBudget;
+use livedrop_telemetry::FREQUENT;
 
 /// The longest delay between attempts of a refund that the gateway refuses.
 const REFUND_RETRY_MAX: Duration = Duration::from_secs(3_600);
@@ -111,7 +111,7 @@ async fn confirm(gateway: &dyn Gateway, payment: &Payment) -> Step {
             Step::Report(report(payment, Outcome::Declined { code: SELLER_UNAVAILABLE.to_owned() }))
         }
         Err(GatewayError::Unknown(why) | GatewayError::KeySpent(why)) => {
-            tracing::info!(order_id = %payment.order_id, why, "it is unknown whether a payment was confirmed");
+            tracing::info!(name: FREQUENT, order_id = %payment.order_id, why, "it is unknown whether the gateway has confirmed a payment");
             Step::ReportAndWait(report(payment, Outcome::Unknown), Duration::ZERO)
         }
         Err(error) => after_error(payment, "confirm", &error),
@@ -513,11 +513,10 @@ fn report_refund(payment: &Payment, refund: &Refund, result: RefundOutcome) -> C
     Command::ReportRefund(ReportRefund { order_id, number, attempt, result })
 }
 
-/// Logs why a call has no result. An outage repeats that for every payment, so most of it is for debugging only then.
+/// Logs why a call has no result. The sandbox fails only when a test card asks for it.
 pub(super) fn log_no_result(payment: &Payment, call: &str, error: &GatewayError) {
-    static BUDGET: LogBudget = LogBudget::per_second(5);
-    if payment.gateway == payments::Gateway::Stripe && BUDGET.admits() {
-        tracing::info!(order_id = %payment.order_id, call, %error, "a call of the gateway has no result");
+    if payment.gateway == payments::Gateway::Stripe {
+        tracing::warn!(name: FREQUENT, order_id = %payment.order_id, call, %error, "a call to Stripe has failed, and is retried");
     } else {
         tracing::debug!(order_id = %payment.order_id, call, %error, "a call of the gateway has no result");
     }

@@ -28,6 +28,7 @@ use livedrop_domain::selling::{drops, orders};
 use livedrop_domain::{Event, OrderId, Rejection, Reply, Request, Timestamp, View};
 use livedrop_schema::order_json::named_lines;
 use livedrop_store::{EventGroup, EventReceiver, Reader};
+use livedrop_telemetry::Meter;
 use tokio::sync::broadcast::error::RecvError;
 use tokio::sync::{Notify, watch};
 use tokio::task::{Id, JoinSet, yield_now};
@@ -180,7 +181,8 @@ impl PaymentWorker {
             }
             while let Some((order_id, rest)) = in_flight.queue.pop_due(|order_id| self.payee_of(order_id)) {
                 let worker = self.clone();
-                let task = in_flight.tasks.spawn(async move { worker.process(order_id, rest).await });
+                let task =
+                    in_flight.tasks.spawn(async move { worker.process(order_id, rest).await }.metered_as_caller());
                 in_flight.order_of_task.insert(task.id(), order_id);
             }
             let due = in_flight.queue.next_at();

@@ -12,7 +12,7 @@ use http::HeaderMap;
 use http::request::Parts;
 use livedrop_bridge::{DemoAccount, Shortcut};
 use livedrop_domain::books::payments::Gateway;
-use livedrop_http::rest::site::{SessionTokens, Site, SitePages, SiteSettings};
+use livedrop_http::rest::site::{PageRoute, SessionTokens, Site, SitePages, SiteSettings};
 use livedrop_http::rest::{AppState, PageEngine};
 use livedrop_pages::{Branding, CacheStats, CardPayments, PageCache, Pages, Settings};
 use livedrop_payments::stripe::amounts;
@@ -112,6 +112,11 @@ struct RunningPages(Pages);
 impl SitePages for RunningPages {
     fn router(&self) -> Router {
         self.0.router()
+    }
+
+    fn routes(&self) -> Vec<PageRoute> {
+        let routes = livedrop_pages::route_names().into_iter();
+        routes.map(|(method, template, component)| PageRoute { method, template, component }).collect()
     }
 
     fn cached_response(&self, request: &Parts) -> Option<Response> {

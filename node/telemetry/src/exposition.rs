@@ -4,6 +4,10 @@
 
 use std::fmt::{Display, Write as _};
 
+/// The upper bounds of the buckets of durations, in seconds.
+pub const DURATION_BOUNDS: [f64; 14] =
+    [0.000_5, 0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.25, 0.5, 1.0, 2.0, 5.0, 10.0];
+
 /// The text of a scrape.
 #[derive(Debug, Default)]
 pub struct Exposition(String);
@@ -38,6 +42,36 @@ impl Exposition {
         self.sample(name, value);
     }
 
+    /// A counter with one value per label value.
+    pub fn counters(
+        &mut self,
+        name: &str,
+        help: &str,
+        label: &str,
+        values: impl IntoIterator<Item = (&'static str, f64)>,
+    ) {
+        self.begin(name, help, "counter");
+        for (of, value) in values {
+            self.sample(format_args!("{name}{{{label}=\"{of}\"}}"), value);
+        }
+    }
+
+    /// A histogram of durations for each label value: its count in each bucket of [`DURATION_BOUNDS`] and above them,
+    /// and its sum.
+    pub fn histograms(
+        &mut self,
+        name: &str,
+        help: &str,
+        label: &str,
+        values: impl IntoIterator<Item = (&'static str, [u64; DURATION_BOUNDS.len() + 1], f64)>,
+    ) {
+        self.begin(name, help, "histogram");
+        for (of, counts, sum) in values {
+            let classes = DURATION_BOUNDS.into_iter().zip(counts);
+            self.buckets(name, &format!("{label}=\"{of}\""), classes, counts[DURATION_BOUNDS.len()], sum);
+        }
+    }
+
     /// `classes` are the upper bounds, ascending, each with the number of samples since the previous bound; `beyond` is
     /// the number of samples above the last one.
     pub fn histogram(
@@ -49,15 +83,29 @@ impl Exposition {
         sum: f64,
     ) {
         self.begin(name, help, "histogram");
+        self.buckets(name, "", classes, beyond, sum);
+    }
+
+    fn buckets(
+        &mut self,
+        name: &str,
+        label: &str,
+        classes: impl IntoIterator<Item = (f64, u64)>,
+        beyond: u64,
+        sum: f64,
+    ) {
+        let before_bound = if label.is_empty() { String::new() } else { format!("{label},") };
+        let alone = if label.is_empty() { String::new() } else { format!("{{{label}}}") };
+
         let mut count = 0;
         for (bound, within) in classes {
             count += within;
-            self.sample(format_args!("{name}_bucket{{le=\"{bound}\"}}"), count as f64);
+            self.sample(format_args!("{name}_bucket{{{before_bound}le=\"{bound}\"}}"), count as f64);
         }
         count += beyond;
-        self.sample(format_args!("{name}_bucket{{le=\"+Inf\"}}"), count as f64);
-        self.sample(format_args!("{name}_sum"), sum);
-        self.sample(format_args!("{name}_count"), count as f64);
+        self.sample(format_args!("{name}_bucket{{{before_bound}le=\"+Inf\"}}"), count as f64);
+        self.sample(format_args!("{name}_sum{alone}"), sum);
+        self.sample(format_args!("{name}_count{alone}"), count as f64);
     }
 
     pub fn text(&self) -> &str {

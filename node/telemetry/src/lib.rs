@@ -1,43 +1,60 @@
-//! Logging, tracing and the records of recent requests.
+//! What a node records about itself: its log, traces, the load of each service, and recent errors.
 //!
 //! ```text
-//!  log message with a request id ──► log_layer ──┐
-//!                                                ├──► recent: records of requests that failed ──► livedropctl trace
-//!  span of a request ──► span ───────────────────┤                                                      ▲
-//!                                                └──► otlp: traced requests ──► a collector             │
-//!  log message about an order, email or event ──► log_layer ──► problems (and otlp) ◄──► other nodes ───┘
+//!  span of a request ──► span ──┬──► otlp: traced requests ──► a collector
+//!                               └──► recent: records of requests that failed ────────────┐
+//!  log message ──► log ──┬───────────┘                                                   ├──► livedropctl trace
+//!                        ├──► problems: of an order, email or event ◄──► other nodes ────┘
+//!                        └──► errors: grouped by cause ──┐
+//!  request, task ──► load, figures: the last hour ───────┴──► other nodes ──► peers ──► the pages Now and Errors
 //! ```
 //!
-//! A successful request that is not traced costs nothing here: spans are created afterwards, from the timestamps of its
-//! batch, and only when they are needed.
+//! A successful request that is not traced is only counted: spans are created afterwards, from the timestamps of its
+//! batch, and only when they are needed. Nothing here passes through the Raft log, so all of it works without a leader.
 
+mod causes;
 pub mod clock;
+mod component;
+mod errors;
 pub mod exposition;
+pub mod figures;
+pub mod load;
 mod log;
-mod log_budget;
-mod log_layer;
 pub mod otlp;
+pub mod peers;
 mod problems;
 mod recent;
+mod request_notes;
 mod span;
 pub mod statsd;
 
 use std::borrow::Cow;
+use std::hash::{DefaultHasher, Hash, Hasher};
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError};
 use std::time::Duration;
 
 use livedrop_config::{ConfigErrors, NodeConfig};
+use livedrop_proto::watch as pb;
 use metrics::Counter;
 use tokio::sync::{Notify, mpsc};
+use tracing_subscriber::util::SubscriberInitExt;
 use tracing_subscriber::{Layer, Registry};
 
-pub use log::{abort_on_panic, parse_filter};
-pub use log_budget::LogBudget;
+pub use causes::{Cause, RECORDED_BY};
+pub use component::Component;
+pub use errors::ErrorReport;
+pub use load::{Meter, spawn_blocking};
+pub use log::{FREQUENT, LogBudget, UNLISTED, parse_filter};
 pub use problems::{EVENT_FIELD, MAIL_FIELD, ORDER_FIELD};
 pub use recent::{InlineRequestId, RecordKind, TraceRecord};
+pub use request_notes::{Failure, Noted, Purchase, PurchaseResult, RequestNotes};
 pub use span::{Kind, Span, TraceContext};
 
+use errors::ErrorList;
+use exposition::Exposition;
+use figures::Figures;
+use peers::Peers;
 use problems::{Origin, Problems};
 use recent::RecentRecords;
 
@@ -49,6 +66,13 @@ const ORIGIN_DELAY: Duration = Duration::from_millis(100);
 pub struct Telemetry(Arc<Inner>);
 
 struct Inner {
+    node_id: u64,
+    /// Tells the other nodes that this one has restarted.
+    run: u64,
+    output: log::Output,
+    figures: Figures,
+    errors: Mutex<ErrorList>,
+    peers: Mutex<Peers>,
     recent: RecentRecords,
     problems: Mutex<Problems>,
     problem_added: Notify,
@@ -66,19 +90,27 @@ struct Collector {
 }
 
 impl Telemetry {
-    /// Sets up the log of this process with the settings in `config`. `repeats` leaves out what libraries log too
-    /// often. Errors: the filter is invalid.
+    /// Sets up the log of this process with the settings in `config`, and makes any panic abort it. `repeats` leaves out
+    /// what libraries log too often. Errors: the filter is invalid.
     ///
     /// Panics when called twice.
     pub fn start(config: &NodeConfig, repeats: impl Layer<Registry> + Send + Sync) -> Result<Self, ConfigErrors> {
-        let telemetry = Self::new(&config.telemetry);
-        log::start(&config.log, repeats, log_layer::RequestLogLayer::new(telemetry.clone()))?;
+        let telemetry = Self::new(config.node.id, &config.telemetry);
+        log::subscriber(&config.log, repeats, &telemetry)?.init();
+        telemetry.0.output.start(std::io::stderr());
+        log::abort_on_panic(telemetry.0.output.clone());
         Ok(telemetry)
     }
 
     /// Without a process log.
-    pub fn new(settings: &livedrop_config::Telemetry) -> Self {
+    pub fn new(node_id: u64, settings: &livedrop_config::Telemetry) -> Self {
         Telemetry(Arc::new(Inner {
+            node_id,
+            run: getrandom::u64().expect("the system provides random bytes"),
+            output: log::Output::default(),
+            figures: Figures::default(),
+            errors: Mutex::default(),
+            peers: Mutex::default(),
             recent: RecentRecords::new(settings.errors),
             problems: Mutex::new(Problems::new(settings.errors)),
             problem_added: Notify::new(),
@@ -88,6 +120,55 @@ impl Telemetry {
             slow_threshold: Duration::from_millis(settings.slow_request_ms),
             requests: AtomicU64::new(0),
         }))
+    }
+
+    /// Waits briefly until the log is written, as the process must before it ends.
+    pub fn flush_log(&self) {
+        self.0.output.flush();
+    }
+
+    pub fn figures(&self) -> &Figures {
+        &self.0.figures
+    }
+
+    pub fn peers(&self) -> MutexGuard<'_, Peers> {
+        self.0.peers.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    fn errors(&self) -> MutexGuard<'_, ErrorList> {
+        self.0.errors.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    /// Lists an error, and returns a number that identifies its cause. The log does that for its warnings and errors.
+    pub fn record_error(&self, report: &ErrorReport<'_>) -> u64 {
+        self.0.figures.count_error(report.component);
+
+        let mut errors = self.errors();
+        let group = errors.record(report, clock::since_epoch().as_micros() as u64);
+        let mut cause = DefaultHasher::new();
+        (&group.message, &group.reason_key).hash(&mut cause);
+        cause.finish()
+    }
+
+    /// The figures and errors of this node that another one lacks.
+    pub fn report(&self, request: &pb::ReportRequest) -> pb::ReportResponse {
+        let known = if request.run == self.0.run { *request } else { pb::ReportRequest::default() };
+        let periods = self.0.figures.with_history(|history| history.after(known.after_period));
+
+        let now_micros = clock::since_epoch().as_micros() as u64;
+        let errors = self.errors();
+        let changed = errors.recent(now_micros).filter(|group| group.revision > known.after_revision);
+        pb::ReportResponse { run: self.0.run, periods, errors: changed.cloned().collect() }
+    }
+
+    /// Adds the metrics that are kept here.
+    pub fn collect(&self, to: &mut Exposition) {
+        self.0.figures.export(to);
+        to.counter(
+            "livedrop_log_lines_dropped_total",
+            "Log lines that were dropped because nothing read standard error.",
+            self.0.output.dropped_lines() as f64,
+        );
     }
 
     /// Enables tracing and sends spans to `spans`.
@@ -173,7 +254,9 @@ impl Telemetry {
 
     /// Remembers that a request has begun background work. `field` is [`ORDER_FIELD`] or [`MAIL_FIELD`].
     pub fn record_origin(&self, request: &str, context: Option<TraceContext>, field: &'static str, work_id: String) {
-        let at_micros = clock::since_epoch().as_micros() as u64;
+        // The work may have ended by now, but a trace must show the request before it.
+        let age = RequestNotes::current().map_or(Duration::ZERO, |notes| notes.arrived_at().elapsed());
+        let at_micros = clock::since_epoch().saturating_sub(age).as_micros() as u64;
         let request_id = InlineRequestId::new(request);
         self.problems().add_origin(Origin { at_micros, request_id, context, field, work_id, is_reported: [false; 3] });
     }
@@ -206,7 +289,7 @@ impl Telemetry {
 pub fn test_telemetry() -> Telemetry {
     let text = "[node]\nid = 1\n[cluster]\nid = \"test\"\nmembers = [{ id = 1, http = \"http://127.0.0.1:8081\", peer = \"127.0.0.1:9091\" }]\n";
     let config = NodeConfig::parse(Some(("test", text)), std::iter::empty(), livedrop_config::Flags::default());
-    Telemetry::new(&config.expect("the defaults are valid").telemetry)
+    Telemetry::new(1, &config.expect("the defaults are valid").telemetry)
 }
 
 #[cfg(test)]

@@ -65,7 +65,7 @@ impl Origin {
             at_micros: self.at_micros,
             request_id: self.request_id,
             context: self.context,
-            kind: RecordKind::Log { level: "INFO", message: "the request was accepted".to_owned() },
+            kind: RecordKind::Log { level: "INFO", message: "the request arrived".to_owned() },
             details: vec![
                 (Cow::Borrowed(REQUEST_FIELD), self.request_id.as_str().to_owned()),
                 (Cow::Borrowed(self.field), self.work_id.clone()),
@@ -157,6 +157,7 @@ impl Traced {
         let others = problem.details.iter().filter(|(name, _)| !WORK_FIELDS.contains(&&**name));
         let details: String = others.map(|(name, value)| format!(" {name}={value}")).collect();
         tracing::warn!(
+            name: crate::UNLISTED,
             request_id = origin.request_id.as_str(),
             trace_id = origin.context.map(|context| format!("{:032x}", context.trace_id)),
             span_id = origin.context.map(|context| format!("{:016x}", context.span_id)),

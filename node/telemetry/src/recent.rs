@@ -55,7 +55,7 @@ pub struct TraceRecord {
 }
 
 impl TraceRecord {
-    pub(super) fn detail(&self, name: &str) -> Option<&str> {
+    pub fn detail(&self, name: &str) -> Option<&str> {
         self.details.iter().find(|(known, _)| known == name).map(|(_, value)| value.as_str())
     }
 }

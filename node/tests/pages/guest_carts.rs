@@ -1,12 +1,12 @@
 //! The hold comes first, and the checkout asks who the buyer is.
 
 use http::StatusCode;
-use livedrop_test_shop::{Fault, Options, PASSWORD, Shop};
+use livedrop_test_shop::{Fault, PASSWORD, Shop};
 use serde_json::{Value, json};
 
 use super::browser::{Browser, PageResponse};
 use super::guests::{go_on, press, stranger};
-use super::sample_shop::{add_drop, sample_shop, shop_with_terms};
+use super::sample_shop::{sample_shop, shop_with_terms};
 use super::waiting_room::assert_has;
 
 const BUY: &str = "/drops/drp_live/buy";

@@ -28,6 +28,7 @@ mod look;
 mod mail_links;
 mod many_creators;
 mod messages;
+mod now_and_errors;
 mod on_a_node;
 mod ops;
 mod order_lines;

@@ -22,7 +22,7 @@ fn cookies(response: &TestResponse) -> String {
 }
 
 /// The value of a hidden field.
-fn hidden<'a>(page: &'a str, name: &str) -> &'a str {
+pub(super) fn hidden<'a>(page: &'a str, name: &str) -> &'a str {
     let begin = format!("name=\"{name}\" value=\"");
     let after = page.split_once(&begin).unwrap_or_else(|| panic!("no {name} in {page}")).1;
     after.split('"').next().unwrap_or_default()
@@ -39,7 +39,7 @@ impl Node {
     }
 
     /// Signs in by the sign-in form. The cookies are valid on every node.
-    async fn sign_in_by_form(&self, name: &str) -> String {
+    pub(super) async fn sign_in_by_form(&self, name: &str) -> String {
         let page = self.get("/sign-in").header("host", "localhost").send().await.expect(200);
         let (form, token) = (cookies(&page), hidden(&page.text, "form_token").to_owned());
         let fields = format!("form_token={token}&email={name}%40example.com&password={PASSWORD}");
@@ -424,7 +424,7 @@ async fn a_stranger_gets_a_compressed_page_from_the_cache_without_the_leader() {
 async fn every_page_with_a_policy_exists() {
     let node = Node::new();
     node.get("/studio/no-such-page").send().await.expect(404);
-    for template in ROUTES.table.pages() {
+    for template in ROUTES.page_policies.declared().iter().map(|route| route.template) {
         let response = node.get(&template.replace("{id}", "x")).send_streaming().await;
         assert_ne!(response.status(), 404, "{template}");
     }

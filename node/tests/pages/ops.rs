@@ -1,4 +1,4 @@
-//! The cluster dashboard.
+//! The pages of operators, and who may see them.
 
 use http::StatusCode;
 use livedrop_test_shop::{Fault, Options};
@@ -12,7 +12,9 @@ async fn an_operator_sees_the_fault_tolerance_and_transfers_leadership() {
     shop.members()[1].alarms.push("settings: differs from node 1 in mail.from".to_owned());
     shop.members()[2].is_reachable = false;
     let mut ops = Browser::signed_in(&shop, "ops").await;
-    let dashboard = ops.get("/ops").await.text;
+    let now = ops.get("/ops").await.text;
+    assert!(now.contains("Selling, with one node down") && now.contains("No response"), "{now}");
+    let dashboard = ops.get("/ops/cluster").await.text;
     assert!(dashboard.contains("2 of 3 voters healthy; survives no failure"), "{dashboard}");
     assert!(
         dashboard.contains("41 GB free") && dashboard.contains("livedropctl leader transfer --to 2"),
@@ -20,8 +22,8 @@ async fn an_operator_sees_the_fault_tolerance_and_transfers_leadership() {
     );
     assert!(dashboard.contains("settings: differs from node 1 in mail.from"), "{dashboard}");
     assert!(!dashboard.contains("action=\"/ops/nodes/3/lead\""), "an unreachable node cannot lead");
-    let response = ops.submit_form("/ops", "/ops/nodes/2/lead", &[]).await;
-    assert_eq!((response.status, response.location()), (StatusCode::SEE_OTHER, "/ops"));
+    let response = ops.submit_form("/ops/cluster", "/ops/nodes/2/lead", &[]).await;
+    assert_eq!((response.status, response.location()), (StatusCode::SEE_OTHER, "/ops/cluster"));
     assert_eq!(shop.count_requests("POST /v1/admin/nodes/2/lead"), 1);
 }
 
@@ -42,7 +44,7 @@ async fn an_operator_sees_how_old_the_dashboard_is_and_what_to_run_without_it() 
 #[tokio::test]
 async fn the_dashboard_suggests_the_guides_commands_for_new_machines() {
     let shop = sample_shop().await;
-    let dashboard = Browser::signed_in(&shop, "ops").await.get("/ops").await.text;
+    let dashboard = Browser::signed_in(&shop, "ops").await.get("/ops/cluster").await.text;
     for command in ["livedropctl member invite<", "livedropctl member invite --replace ID<"] {
         assert!(dashboard.contains(command), "{dashboard}");
     }
@@ -54,7 +56,7 @@ async fn the_dashboard_is_for_operators() {
     let shop = sample_shop().await;
     assert_eq!(Browser::new(&shop).get("/ops").await.location(), "/sign-in?next=%2Fops");
     let mut ada = Browser::signed_in(&shop, "ada").await;
-    for address in ["/ops", "/ops/requests?id=req_1"] {
+    for address in ["/ops", "/ops/errors", "/ops/cluster", "/ops/requests?id=req_1"] {
         assert_eq!(ada.get(address).await.status, StatusCode::FORBIDDEN, "{address}");
     }
     let refused = ada.post("/ops/nodes/2/lead", &[("form_token", "guessed")]).await;

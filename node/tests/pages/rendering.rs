@@ -119,7 +119,7 @@ const CREATOR_PAGES: [&str; 53] = [
 /// How an element begins that has data.
 const DATA: &str = "script type=\"application/ld+json\"";
 
-const OPERATOR_PAGES: [&str; 3] = ["/ops", "/ops/reports", "/ops/requests?id=req_1"];
+const OPERATOR_PAGES: [&str; 5] = ["/ops", "/ops/errors", "/ops/cluster", "/ops/reports", "/ops/requests?id=req_1"];
 
 /// A shop in which each of those pages has something to show.
 async fn busy_shop() -> Shop {

@@ -47,7 +47,7 @@ fn counted(code: &str, lines: &mut Lines) {
         let (name, after) = after[1..].split_once('"').unwrap_or_default();
         let is_name = name.len() > "livedrop_".len() && name.bytes().all(|byte| matches!(byte, b'a'..=b'z' | b'_'));
         // Log filters name these crates.
-        if !is_name || ["livedrop_payments", "livedrop_workers"].contains(&name) {
+        if !is_name || ["livedrop_payments", "livedrop_telemetry", "livedrop_workers"].contains(&name) {
             continue;
         }
         lines.insert(name.to_owned());
@@ -67,7 +67,8 @@ fn arguments(after: &str) -> &str {
 
 /// Labels are given as `"label" => value`, in a list named `labels`, or as the last string of an exposition call.
 fn labels<'a>(before: &'a str, arguments: &'a str) -> impl Iterator<Item = &'a str> {
-    let is_shown = [".gauges(", ".labelled("].iter().any(|call| before.trim_end().ends_with(call));
+    let is_shown =
+        [".gauges(", ".labelled(", ".counters(", ".histograms("].iter().any(|call| before.trim_end().ends_with(call));
     let shown = arguments.split('"').skip(1).step_by(2).last().filter(|_| is_shown);
     let named = arguments.match_indices(" =>");
     let named = named.filter_map(move |(at, _)| arguments[..at].strip_suffix('"')?.rsplit('"').next());

@@ -22,7 +22,7 @@ pub mod ready_nodes;
 pub mod scaling;
 pub mod search;
 pub mod webhooks;
-mod wording;
+pub mod wording;
 
 /// Log entries per read of the event log: applying waits while they are copied.
 const ENTRIES_PER_READ: usize = 32;

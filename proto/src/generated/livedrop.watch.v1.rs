@@ -52,6 +52,9 @@ pub struct Period {
     /// Kept for about a minute.
     #[prost(message, optional, tag = "11")]
     pub detail: ::core::option::Option<Detail>,
+    /// Whether it had no room for a connection or a stream.
+    #[prost(bool, tag = "12")]
+    pub is_full: bool,
 }
 #[derive(Clone, PartialEq, ::prost::Message)]
 pub struct Detail {
@@ -73,8 +76,11 @@ pub struct ComponentLoad {
     pub cpu_micros: u64,
     #[prost(uint64, tag = "3")]
     pub errors: u64,
+    /// Without requests that wait by design, such as long polls.
     #[prost(message, repeated, tag = "4")]
     pub durations: ::prost::alloc::vec::Vec<Bucket>,
+    #[prost(uint64, tag = "5")]
+    pub requests: u64,
 }
 /// A bucket of an HDR histogram that is not empty.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]

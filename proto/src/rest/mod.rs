@@ -46,6 +46,7 @@ pub mod models;
 pub mod money;
 pub mod moves;
 pub mod notifications;
+pub mod now;
 pub mod operations;
 pub mod order_reference;
 pub mod orders;

@@ -201,6 +201,8 @@ pub mod code {
     pub const LOST_SALES: &str = "lost_sales";
     /// 503: the payment gateway does not answer; nothing was changed.
     pub const GATEWAY_UNAVAILABLE: &str = "gateway_unavailable";
+    /// 503: the bucket or the disk that holds pictures cannot be used. Nothing was changed.
+    pub const STORAGE_UNAVAILABLE: &str = "storage_unavailable";
     /// 503: the node is making its search index; everything else is served.
     pub const SEARCH_REBUILDING: &str = "search_rebuilding";
     /// 503: the node is stopping; nothing was done.

@@ -56,7 +56,7 @@ test("nothing is wider than the screen", async ({ newVisitor, nora, ada }) => {
       "/studio/followers",
       "/studio/profile",
     ],
-    operator: ["/ops", "/ops/requests?id=req_unknown"],
+    operator: ["/ops", "/ops/errors", "/ops/cluster", "/ops/requests?id=req_unknown"],
   };
   const visit = async ([role, paths]) => {
     const page = await newVisitor();

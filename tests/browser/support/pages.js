@@ -140,6 +140,8 @@ export async function pagesByRole({ nora, ada }) {
     ],
     operator: [
       "/ops",
+      "/ops/errors",
+      "/ops/cluster",
       "/ops/checklist",
       "/ops/requests?id=req_unknown",
       "/ops/sellers",

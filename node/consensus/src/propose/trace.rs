@@ -222,6 +222,7 @@ impl BatchTracer {
             Responder::Peer(from, _) => Some(from),
         };
         tracing::warn!(
+                name: livedrop_telemetry::UNLISTED,
             request_id,
             trace_id = trace_id(context),
             from,

@@ -53,6 +53,7 @@ mod ticket_service;
 mod trace_service;
 mod transfer;
 mod vote_request;
+mod watch_service;
 
 pub use self::consensus::{Consensus, WriteError};
 pub(crate) use self::copies_service::{CHECKED_MAX, NeededPicture};
@@ -81,5 +82,5 @@ pub use self::settings::ConsensusSettings;
 pub use self::start::{StartError, StartParams};
 pub use self::status::{FollowerStatus, MemberStatus, NodeStatus, Role};
 pub use self::ticket_service::share_ticket_keys;
-pub use self::trace_service::{TraceLookup, merge_moments, to_rest};
+pub use self::trace_service::{merge_moments, own_trace, to_pb as record_to_pb, to_rest};
 pub use self::transfer::TransferError;

@@ -11,6 +11,7 @@ use std::sync::{Arc, OnceLock};
 
 use livedrop_store::types::Raft;
 use livedrop_store::{Reader, Snapshots};
+use livedrop_telemetry::Telemetry;
 use openraft::async_runtime::watch::WatchReceiver;
 use tokio_util::sync::CancellationToken;
 use tonic::{Request, Status};
@@ -26,7 +27,6 @@ use super::operator_auth::OperatorAuth;
 use super::operator_service::OperatorHandler;
 use super::peers::{Connector, Link, Peers};
 use super::read_index::ReadIndex;
-use super::trace_service::TraceLookup;
 use super::{accept, peer_client};
 use crate::copies::Items;
 use crate::disk::DiskHealth;
@@ -51,7 +51,7 @@ struct Inner {
     operator_auth: OnceLock<Arc<dyn OperatorAuth>>,
     operator_handler: OnceLock<Arc<dyn OperatorHandler>>,
     join_handler: OnceLock<Arc<dyn JoinHandler>>,
-    trace_lookup: OnceLock<Arc<dyn TraceLookup>>,
+    telemetry: OnceLock<Telemetry>,
     address_keys: OnceLock<AddressKeys>,
     ticket_keys: OnceLock<TicketKeys>,
     pictures: OnceLock<PictureFiles>,
@@ -89,7 +89,7 @@ impl PeerServices {
             operator_auth: OnceLock::new(),
             operator_handler: OnceLock::new(),
             join_handler: OnceLock::new(),
-            trace_lookup: OnceLock::new(),
+            telemetry: OnceLock::new(),
             address_keys: OnceLock::new(),
             ticket_keys: OnceLock::new(),
             pictures: OnceLock::new(),
@@ -132,8 +132,8 @@ impl PeerServices {
     }
 
     /// Sets the trace lookup for other nodes. The first call counts.
-    pub fn set_trace_lookup(&self, memory: Arc<dyn TraceLookup>) {
-        let _ = self.0.trace_lookup.set(memory);
+    pub fn set_telemetry(&self, telemetry: Telemetry) {
+        let _ = self.0.telemetry.set(telemetry);
     }
 
     /// Sets the keys that other nodes ask for. The first call counts.
@@ -269,8 +269,8 @@ impl PeerServices {
         self.0.operator_handler.get().cloned().ok_or_else(|| self.starting())
     }
 
-    pub(super) fn trace_lookup(&self) -> Result<Arc<dyn TraceLookup>, Status> {
-        self.0.trace_lookup.get().cloned().ok_or_else(|| self.starting())
+    pub(super) fn telemetry(&self) -> Result<Telemetry, Status> {
+        self.0.telemetry.get().cloned().ok_or_else(|| self.starting())
     }
 
     pub(super) fn address_keys(&self) -> Result<&AddressKeys, Status> {

@@ -18,6 +18,7 @@ use livedrop_proto::operate::operate_client::OperateClient;
 use livedrop_proto::raft::raft_client::RaftClient;
 use livedrop_proto::settings::settings_client::SettingsClient;
 use livedrop_proto::tickets::tickets_client::TicketsClient;
+use livedrop_proto::watch::watch_client::WatchClient;
 use rustls::pki_types::ServerName;
 use tokio::io::{AsyncRead, AsyncWrite, BufReader};
 use tokio::net::TcpStream;
@@ -173,6 +174,10 @@ impl Link {
 
     pub(super) fn settings(&self) -> SettingsClient<PeerChannel> {
         SettingsClient::new(self.with_identity(&self.urgent))
+    }
+
+    pub(super) fn watch(&self) -> WatchClient<PeerChannel> {
+        WatchClient::new(self.with_identity(&self.urgent))
     }
 
     pub(super) fn tickets(&self) -> TicketsClient<PeerChannel> {

@@ -17,6 +17,7 @@ use livedrop_proto::raft::raft_server::RaftServer;
 use livedrop_proto::results::results_server::ResultsServer;
 use livedrop_proto::settings::settings_server::SettingsServer;
 use livedrop_proto::tickets::tickets_server::TicketsServer;
+use livedrop_proto::watch::watch_server::WatchServer;
 use tokio::io::{AsyncRead, AsyncWrite};
 use tokio::net::TcpListener;
 use tokio::sync::oneshot;
@@ -36,6 +37,7 @@ use super::results_service::ResultsService;
 use super::service::{AdminService, RaftService};
 use super::settings_service::SettingsService;
 use super::ticket_service::TicketService;
+use super::watch_service::WatchService;
 
 /// How long the shutdown waits for running calls.
 const DRAIN_TIMEOUT: Duration = Duration::from_secs(1);
@@ -79,6 +81,7 @@ async fn serve_connections<S: AsyncRead + AsyncWrite + Send + Unpin + 'static>(
     let settings = SettingsServer::new(SettingsService(services.clone()));
     let results = ResultsServer::new(ResultsService(services.clone()));
     let tickets = TicketsServer::new(TicketService(services.clone()));
+    let watch = WatchServer::new(WatchService(services.clone()));
     let (close, closing) = oneshot::channel::<()>();
     let server = Server::builder()
         .http2_keepalive_interval(Some(KEEPALIVE))
@@ -97,6 +100,7 @@ async fn serve_connections<S: AsyncRead + AsyncWrite + Send + Unpin + 'static>(
         .add_service(settings)
         .add_service(results)
         .add_service(tickets)
+        .add_service(watch)
         .serve_with_incoming_shutdown(connections, async {
             let _ = closing.await;
         });

@@ -269,7 +269,7 @@ impl admin_pb::admin_server::Admin for AdminService {
         request: Request<admin_pb::RecallRequest>,
     ) -> Result<Response<admin_pb::RecallResponse>, Status> {
         self.services.authorize(&request)?;
-        let moments = self.services.trace_lookup()?.trace_of(&request.get_ref().request_id);
+        let moments = super::own_trace(&self.services.telemetry()?, &request.get_ref().request_id);
         Ok(Response::new(admin_pb::RecallResponse { moments }))
     }
 

@@ -6,7 +6,7 @@ use std::time::Duration;
 use futures_util::future::join_all;
 use livedrop_proto::admin as pb;
 use livedrop_proto::rest::admin::{self, MomentKind};
-use livedrop_telemetry::{InlineRequestId, RecordKind, Telemetry, TraceRecord};
+use livedrop_telemetry::{InlineRequestId, RECORDED_BY, RecordKind, Telemetry, TraceRecord};
 use tokio_util::sync::CancellationToken;
 
 use super::consensus::Consensus;
@@ -17,23 +17,14 @@ use livedrop_schema::format::time_micros as rfc3339_micros;
 const COPY_INTERVAL: Duration = Duration::from_millis(500);
 /// With a time after it, this asks for a node's newer problems. No id has a colon, so older nodes find nothing.
 const PROBLEMS_AFTER: &str = "problems-after:";
-/// The detail of a copy that names the node which met the problem.
-const RECORDED_BY: &str = "recorded_by";
 
-/// Returns the recorded spans and log messages of a request.
-pub trait TraceLookup: Send + Sync + 'static {
-    /// Oldest first.
-    fn trace_of(&self, request_id: &str) -> Vec<pb::Moment>;
-}
-
-impl TraceLookup for Telemetry {
-    fn trace_of(&self, request_id: &str) -> Vec<pb::Moment> {
-        let records = match request_id.strip_prefix(PROBLEMS_AFTER).and_then(|at| at.parse().ok()) {
-            Some(at_micros) => self.problems_after(at_micros),
-            None => self.records_of(request_id),
-        };
-        records.into_iter().map(to_pb).collect()
-    }
+/// The spans and log messages that this node has recorded of a request, oldest first.
+pub fn own_trace(telemetry: &Telemetry, request_id: &str) -> Vec<pb::Moment> {
+    let records = match request_id.strip_prefix(PROBLEMS_AFTER).and_then(|at| at.parse().ok()) {
+        Some(at_micros) => telemetry.problems_after(at_micros),
+        None => telemetry.records_of(request_id),
+    };
+    records.into_iter().map(to_pb).collect()
 }
 
 impl Consensus {
@@ -44,10 +35,17 @@ impl Consensus {
         Ok(call_peer(node, client.recall(request)).await?.moments)
     }
 
-    /// Copies the problems of the other members, and reports all under the ids of this node's requests, until stopped.
-    pub async fn share_problems(self, telemetry: Telemetry, stop: CancellationToken) {
-        let both = async { tokio::join!(self.copy_problems(&telemetry), telemetry.report_to_requests()) };
-        stop.run_until_cancelled(both).await;
+    /// Copies the figures, errors and problems of the other members, and reports problems under the ids of this node's
+    /// requests, until stopped.
+    pub async fn share_telemetry(self, telemetry: Telemetry, stop: CancellationToken) {
+        let all = async {
+            tokio::join!(
+                self.collect_reports(&telemetry),
+                self.copy_problems(&telemetry),
+                telemetry.report_to_requests()
+            )
+        };
+        stop.run_until_cancelled(all).await;
     }
 
     async fn copy_problems(&self, telemetry: &Telemetry) {
@@ -105,7 +103,7 @@ pub fn merge_moments(mut moments: Vec<admin::Moment>) -> Vec<admin::Moment> {
     moments
 }
 
-fn to_pb(moment: TraceRecord) -> pb::Moment {
+pub fn to_pb(moment: TraceRecord) -> pb::Moment {
     let (name, level, took_micros, failed) = match moment.kind {
         RecordKind::Log { level, message } => (message, level.to_owned(), None, level == "ERROR"),
         RecordKind::Span { name, took_micros, failed } => (name.into_owned(), String::new(), Some(took_micros), failed),

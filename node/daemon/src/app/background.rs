@@ -6,6 +6,7 @@ use anyhow::Context;
 use livedrop_config::NodeConfig;
 use livedrop_domain::selling::shipping;
 use livedrop_store::Reader;
+use livedrop_telemetry::Component;
 use tokio::runtime::{Builder, Runtime};
 use tokio_util::sync::CancellationToken;
 
@@ -100,7 +101,7 @@ pub(super) fn spawn_auth(config: &NodeConfig, cluster: &Cluster, stop: &Cancella
     tokio::spawn(session_cache_sync::run(auth.clone(), reader.clone(), stop.clone()));
     tokio::spawn(session_cache_sync::ensure_signing_key(auth.clone(), proposer.clone(), stop.clone()));
     let rotating = key_rotation::run(auth.clone(), consensus.clone(), reader.clone(), proposer.clone(), stop.clone());
-    cluster.spawn_worker(stop, rotating);
+    cluster.spawn_worker(Component::Accounts, stop, rotating);
     auth
 }
 

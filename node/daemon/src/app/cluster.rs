@@ -16,6 +16,7 @@ use livedrop_consensus::tls::{PeerTls, TicketKeys};
 use livedrop_consensus::upgrade::{self, BackfillCheck};
 use livedrop_files::address_keys::AddressKeys;
 use livedrop_store::{Reader, Store};
+use livedrop_telemetry::{Component, Meter};
 use livedrop_workers::pictures::Pictures;
 use tokio::net::TcpListener;
 use tokio::runtime::Handle;
@@ -134,11 +135,12 @@ impl Cluster {
     /// Runs `work` once the state has a version that is served, except in a rehearsal.
     pub fn spawn_worker<T: Send + 'static>(
         &self,
+        component: Component,
         stop: &CancellationToken,
         work: impl Future<Output = T> + Send + 'static,
     ) {
         if self.purpose == Purpose::Shop {
-            self.spawn_essential_worker(stop, work);
+            self.spawn_essential_worker(component, stop, work);
         }
     }
 
@@ -146,6 +148,7 @@ impl Cluster {
     /// task returns `None` if the node stops before the version is served.
     pub fn spawn_essential_worker<T: Send + 'static>(
         &self,
+        component: Component,
         stop: &CancellationToken,
         work: impl Future<Output = T> + Send + 'static,
     ) -> JoinHandle<Option<T>> {
@@ -153,7 +156,7 @@ impl Cluster {
         let stop = stop.clone();
         tokio::spawn(async move {
             stop.run_until_cancelled(upgrade::wait_until_served(&reader)).await?;
-            Some(work.await)
+            Some(work.metered(component).await)
         })
     }
 
@@ -170,7 +173,7 @@ fn start_write_path(startup: &Startup<'_>, consensus: &Consensus, peer_services:
     let _on = consensus_runtime.enter();
     let proposer = Proposer::start(consensus.clone(), settings::write_path(config), callers, telemetry.clone());
     peer_services.set_proposer(Arc::new(proposer.clone()));
-    peer_services.set_trace_lookup(Arc::new(telemetry.clone()));
+    peer_services.set_telemetry(telemetry.clone());
     proposer
 }
 

@@ -16,6 +16,7 @@ use livedrop_payments::stripe::refusals::Refusals;
 use livedrop_payments::worker::PaymentWorker;
 use livedrop_payments::{GatewaySetting, Gateways, StripeWebhooks};
 use livedrop_store::EventGroup;
+use livedrop_telemetry::{Component, Meter};
 use livedrop_workers::draws::{self, Beacon};
 use livedrop_workers::mail::{MailWorker, Mailer, ShopIdentity};
 use livedrop_workers::pictures::PictureWorker;
@@ -61,7 +62,9 @@ impl Workers {
         let limiter = start_rate_limits(startup, cluster);
         let payments = start_payments(startup, cluster, limiter.clone())?;
         let limits = config.limits.enabled.then_some(limiter);
-        tokio::spawn(cluster.consensus.clone().share_problems(startup.telemetry.clone(), stop.clone()));
+        // On the threads of consensus, a crowd does not make the other nodes look silent.
+        let sharing = cluster.consensus.clone().share_telemetry(startup.telemetry.clone(), stop.clone());
+        startup.consensus_runtime.spawn(sharing);
         start_file_upkeep(startup, cluster);
         start_webhooks(startup, cluster)?;
         let push = start_push(startup, cluster)?;
@@ -97,11 +100,12 @@ fn start_payments(startup: &Startup<'_>, cluster: &Cluster, limiter: Arc<Cluster
         stripe_refusals: gateways.refusals(),
     };
     cluster.spawn_worker(
+        Component::Payments,
         stop,
         GatewaySetting::new(config, &gateways, backend.clone()).run(consensus.clone(), stop.clone()),
     );
     let worker = PaymentWorker::new(backend.clone(), gateways, &livedrop_payments::worker_limits(&config.payments));
-    cluster.spawn_worker(stop, worker.run(consensus.leadership(), reader.clone(), stop.clone()));
+    cluster.spawn_worker(Component::Payments, stop, worker.run(consensus.leadership(), reader.clone(), stop.clone()));
     Ok(payments)
 }
 
@@ -110,12 +114,14 @@ fn start_file_upkeep(startup: &Startup<'_>, cluster: &Cluster) {
     let stop = &startup.stop;
     let Cluster { backend, consensus, reader, address_keys, pictures, .. } = cluster;
     let watching = copies::watch_keys(address_keys.clone(), reader.clone(), backend.clone());
-    cluster.spawn_essential_worker(stop, stop.clone().run_until_cancelled_owned(watching));
+    cluster.spawn_essential_worker(Component::Cluster, stop, stop.clone().run_until_cancelled_owned(watching));
     cluster.spawn_worker(
+        Component::Orders,
         stop,
         address_retention::run(address_keys.clone(), backend.clone(), consensus.leadership(), stop.clone()),
     );
     cluster.spawn_essential_worker(
+        Component::Products,
         stop,
         PictureWorker::new(backend.clone(), pictures.clone()).run(consensus.leadership(), stop.clone()),
     );
@@ -126,7 +132,7 @@ fn start_webhooks(startup: &Startup<'_>, cluster: &Cluster) -> anyhow::Result<()
     let sender = settings::webhook_sender(config)?;
     let public_url = settings::public_url(config);
     let dispatcher = Dispatcher::new(cluster.backend.clone(), sender, config.webhooks.concurrency, &public_url);
-    cluster.spawn_worker(stop, dispatcher.run(cluster.consensus.leadership(), stop.clone()));
+    cluster.spawn_worker(Component::Notifications, stop, dispatcher.run(cluster.consensus.leadership(), stop.clone()));
     Ok(())
 }
 
@@ -134,7 +140,7 @@ fn start_push(startup: &Startup<'_>, cluster: &Cluster) -> anyhow::Result<PushSe
     let Startup { config, stop, .. } = startup;
     let push = settings::push_sender(config)?;
     let worker = PushWorker::new(cluster.backend.clone(), config.node.id, push.clone());
-    cluster.spawn_worker(stop, worker.run(cluster.consensus.leadership(), stop.clone()));
+    cluster.spawn_worker(Component::Notifications, stop, worker.run(cluster.consensus.leadership(), stop.clone()));
     Ok(push)
 }
 
@@ -148,7 +154,7 @@ fn start_mail(
     let mailer = Mailer::open(&config.mail, shop, settings::outbox(config)).context("preparing mail")?;
     let worker = MailWorker::new(cluster.backend.clone(), mailer.clone(), cluster.address_keys.clone(), config.node.id);
     worker.push_offers_with(push.clone());
-    cluster.spawn_worker(stop, worker.run(cluster.consensus.leadership(), stop.clone()));
+    cluster.spawn_worker(Component::Notifications, stop, worker.run(cluster.consensus.leadership(), stop.clone()));
     Ok(mailer)
 }
 
@@ -156,6 +162,7 @@ fn start_draws(startup: &Startup<'_>, cluster: &Cluster) -> anyhow::Result<Arc<B
     let Startup { config, stop, .. } = startup;
     let beacon = Beacon::open(&config.draws, settings::is_demo(config)).context("preparing draws")?;
     cluster.spawn_worker(
+        Component::Orders,
         stop,
         draws::run(cluster.backend.clone(), beacon.clone(), cluster.consensus.leadership(), stop.clone()),
     );
@@ -167,7 +174,7 @@ fn start_event_streams(startup: &Startup<'_>, cluster: &Cluster) -> anyhow::Resu
     // Subscribed before the hub reads its start position, so that no event is missed.
     let events = cluster.reader.subscribe().into();
     let hub = Hub::new(cluster.backend.clone(), settings::event_streams(config)).context("reading the newest event")?;
-    tokio::spawn(event_streams::run(hub.clone(), events, stop.clone()));
+    tokio::spawn(event_streams::run(hub.clone(), events, stop.clone()).metered(Component::Notifications));
     Ok(hub)
 }
 
@@ -176,7 +183,11 @@ fn start_cdn_purging(startup: &Startup<'_>, cluster: &Cluster) -> anyhow::Result
     providers.extend(settings::purge_log(startup.config).map(cdn::Provider::Log));
     if !providers.is_empty() {
         let purger = cdn::Purger::new(cluster.backend.clone(), providers);
-        cluster.spawn_worker(&startup.stop, purger.run(cluster.consensus.leadership(), startup.stop.clone()));
+        cluster.spawn_worker(
+            Component::Products,
+            &startup.stop,
+            purger.run(cluster.consensus.leadership(), startup.stop.clone()),
+        );
     }
     Ok(())
 }
@@ -187,7 +198,7 @@ fn start_indexer(startup: &Startup<'_>, cluster: &Cluster, search: Search) -> In
     let settings = settings::search(startup.config, cluster.incarnation);
     let stop = startup.stop.clone();
 
-    cluster.spawn_essential_worker(&startup.stop, async move {
+    cluster.spawn_essential_worker(Component::Search, &startup.stop, async move {
         let source = search::IndexSource { backend, events: reader.subscribe_to(EventGroup::Catalog).into() };
         // A panic ends the process, and its supervisor starts it again.
         search::spawn(settings, source, search, stop).expect("the system has room for the thread of search")

@@ -10,6 +10,7 @@ use std::time::{Duration, Instant};
 use argon2::password_hash::phc::{Output, ParamsString, PasswordHash, Salt};
 use argon2::{Algorithm, Argon2, Block, Params, Version};
 use livedrop_store::priority::{self, Priority};
+use livedrop_telemetry::spawn_blocking;
 use livedrop_texts::{Text, text};
 use quick_cache::sync::Cache;
 use zxcvbn::feedback::Warning;
@@ -196,7 +197,7 @@ impl Passwords {
         job: impl FnOnce(&Argon2<'static>, Option<&mut Vec<Block>>) -> T + Send + 'static,
     ) -> Result<T, QueueTooLong> {
         let (argon, is_busy) = (self.argon.clone(), self.queue.waiting() > 0);
-        let done = tokio::task::spawn_blocking(move || {
+        let done = spawn_blocking(move || {
             // For a single hash it takes longer to prepare memory for the next one than to have the system provide it.
             let memory = (is_busy || !permit.memory.is_empty()).then_some(&mut permit.memory);
             let done = priority::run(Priority::Low, || job(&argon, memory));

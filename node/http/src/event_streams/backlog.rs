@@ -8,6 +8,7 @@ use livedrop_domain::notifying::notifications::Kind;
 use livedrop_domain::operating::restore_marker;
 use livedrop_domain::selling::shipping;
 use livedrop_domain::{AccountId, FatalError};
+use livedrop_telemetry::spawn_blocking;
 
 use super::Position;
 use super::entry::{Entry, committed_events_from};
@@ -168,6 +169,6 @@ fn for_each_event(
 async fn run_blocking<T: Send + 'static>(
     work: impl FnOnce() -> Result<T, FatalError> + Send + 'static,
 ) -> Result<T, FatalError> {
-    let done = tokio::task::spawn_blocking(work).await;
+    let done = spawn_blocking(work).await;
     done.unwrap_or_else(|error| Err(FatalError::new("reading missed events", error)))
 }

@@ -10,6 +10,7 @@ use livedrop_domain::people::accounts::Event as AccountEvent;
 use livedrop_domain::people::sellers::{Event as SellerEvent, Subject};
 use livedrop_domain::{AccountId, DropId, Event, FatalError};
 use livedrop_store::{CommittedEvents, EventReceiver};
+use livedrop_telemetry::spawn_blocking;
 use tokio::sync::broadcast::error::RecvError;
 use tokio::time::Instant;
 use tokio_util::sync::CancellationToken;
@@ -133,7 +134,7 @@ impl Hub {
         let backend = self.shared_backend();
         let kind = Kind::of(event);
         let delayed_drop = if kind == Some(Kind::DropDelayed) { event_schema::drop_of(event) } else { None };
-        let accounts_read = tokio::task::spawn_blocking(move || match delayed_drop {
+        let accounts_read = spawn_blocking(move || match delayed_drop {
             Some(drop) => follower_filter::buyers_to_notify(&*backend, drop, &accounts),
             None => follower_filter::followers_to_notify(&*backend, creator, kind, position.0, &accounts),
         });
@@ -206,7 +207,7 @@ impl Hub {
             let (after, _) = self.state().routed_through;
             let backend = self.shared_backend();
             let read = move || read_event_log(&*backend, after, LOG_PAGE_ENTRIES);
-            let EventLogPage { floor, records, .. } = match tokio::task::spawn_blocking(read).await {
+            let EventLogPage { floor, records, .. } = match spawn_blocking(read).await {
                 Ok(Ok(page)) => page.value,
                 Ok(Err(fault)) => return self.reset_after_fault(&fault).await,
                 // The task fails only when the node stops.
@@ -237,7 +238,7 @@ impl Hub {
     /// until then are disconnected too, and later ones miss nothing.
     pub(super) async fn reset_to_latest(&self, why: DisconnectReason) {
         let backend = self.shared_backend();
-        let read = tokio::task::spawn_blocking(move || latest_position(&*backend)).await;
+        let read = spawn_blocking(move || latest_position(&*backend)).await;
         let read = read.unwrap_or_else(|error| Err(FatalError::new("reading the newest event", error)));
 
         let present = match read {

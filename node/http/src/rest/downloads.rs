@@ -19,6 +19,7 @@ use livedrop_consensus::backend::read_state;
 use livedrop_domain::books::journal;
 use livedrop_proto::input::find_time_zone;
 use livedrop_proto::rest::WORKBOOK_MEDIA_TYPE;
+use livedrop_telemetry::spawn_blocking;
 use tokio::runtime::Handle;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore, oneshot};
 
@@ -103,7 +104,7 @@ impl Download {
         // Dropping the sender frees the thread when the reader leaves or the node stops.
         let (_is_wanted, abandoned) = oneshot::channel::<()>();
 
-        let work = tokio::task::spawn_blocking(move || {
+        let work = spawn_blocking(move || {
             let _turn = turn;
             let rows = Handle::current().block_on(async {
                 tokio::select! {

@@ -470,6 +470,13 @@ pub static GATEWAY_UNAVAILABLE: ErrorCode = code(
     "problem-gateway_unavailable",
     "Nothing was changed. Wait for the number of seconds in Retry-After and try again.",
 );
+pub static STORAGE_UNAVAILABLE: ErrorCode = code(
+    503,
+    named::STORAGE_UNAVAILABLE,
+    "problem-storage_unavailable",
+    "The bucket or the disk that holds pictures has failed, so nothing was changed. Try again later; the operator finds \
+     the cause by the request id.",
+);
 pub static SEARCH_REBUILDING: ErrorCode = code(
     503,
     named::SEARCH_REBUILDING,
@@ -487,7 +494,7 @@ pub static BEHIND: ErrorCode = code(
 );
 
 /// All codes.
-pub static ALL: [&ErrorCode; 82] = [
+pub static ALL: [&ErrorCode; 83] = [
     &BAD_REQUEST,
     &IDEMPOTENCY_KEY_REQUIRED,
     &BAD_SIGNATURE,
@@ -567,6 +574,7 @@ pub static ALL: [&ErrorCode; 82] = [
     &OVERLOADED,
     &DISK_FULL,
     &GATEWAY_UNAVAILABLE,
+    &STORAGE_UNAVAILABLE,
     &SEARCH_REBUILDING,
     &STOPPING,
     &BEHIND,

@@ -6,6 +6,7 @@ use std::time::Duration;
 
 use livedrop_consensus::backend::{Backend, read_state};
 use livedrop_domain::{FatalError, View};
+use livedrop_telemetry::spawn_blocking;
 use tokio::sync::{Semaphore, SemaphorePermit};
 
 use super::AppState;
@@ -49,7 +50,7 @@ impl LongRead<'_> {
         read: impl FnOnce(&dyn View) -> Result<T, FatalError> + Send + 'static,
     ) -> Result<T, Problem> {
         let backend = Arc::clone(self.backend);
-        let read = tokio::task::spawn_blocking(move || read_state(&*backend, read)).await;
+        let read = spawn_blocking(move || read_state(&*backend, read)).await;
         Ok(read.map_err(|error| FatalError::new("reading orders", error))??.value)
     }
 }

@@ -35,6 +35,7 @@ pub mod starting;
 pub mod testing;
 mod validation;
 mod visibility;
+pub mod watch;
 mod web;
 
 use std::ops::Deref;
@@ -77,7 +78,6 @@ use livedrop_workers::mail::Mailer;
 use livedrop_workers::pictures::Pictures;
 use livedrop_workers::push::PushSender;
 use livedrop_workers::search::Search;
-use middleware::metrics::HttpMetrics;
 use problem::Problem;
 use routes::ROUTES;
 use site::Site;
@@ -102,6 +102,7 @@ struct Inner {
     long_reads: long_reads::LongReads,
     downloads: downloads::Downloads,
     buyer_indexes: handlers::sales::BuyerIndexes,
+    watch: watch::Watch,
 }
 
 /// The dependencies of the API.
@@ -181,14 +182,14 @@ impl AppState {
             long_reads: long_reads::LongReads::default(),
             downloads: downloads::Downloads::default(),
             buyer_indexes: handlers::sales::BuyerIndexes::default(),
+            watch: watch::Watch::default(),
         }))
     }
 
     /// Builds the service of all routes, for [`server::serve`].
     pub fn service(&self, limits: RequestLimits) -> HttpService {
-        let metrics = HttpMetrics::new(ROUTES.table.labels());
         let (router, pages) = web::merge_pages(ROUTES.router.clone().with_state(self.clone()), self, limits.body_bytes);
-        HttpService::new(self.clone(), router, pages, &ROUTES.table, metrics, limits)
+        HttpService::new(self.clone(), router, pages, limits)
     }
 
     /// The metrics of this node in the Prometheus text format; `None` if metrics are disabled.
@@ -204,6 +205,7 @@ impl AppState {
         self.backend.collect(&mut collected);
         self.body_cache.collect(&mut collected);
         self.site.collect(&mut collected);
+        self.telemetry.collect(&mut collected);
         Some(metrics.render() + collected.text())
     }
 
@@ -215,6 +217,11 @@ impl AppState {
     /// Sets whether `/readyz` reports the node as drained.
     pub fn drain(&self, draining: bool) {
         self.draining.store(draining, Ordering::Relaxed);
+    }
+
+    fn reaches_majority(&self) -> bool {
+        let checks = self.backend.checks();
+        checks.iter().filter(|check| matches!(check.name, "leader" | "quorum")).all(|check| check.problem.is_none())
     }
 
     fn is_operator_token(&self, token: &str) -> bool {

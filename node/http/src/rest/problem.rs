@@ -12,7 +12,7 @@ use livedrop_domain::{FatalError, Rejection, Timestamp, UnexpectedReply};
 use livedrop_proto::input::InputError;
 use livedrop_proto::rest;
 use livedrop_proto::rest::problem::{FieldError, MEDIA_TYPE};
-use livedrop_telemetry::LogBudget;
+use livedrop_telemetry::{Failure, LogBudget, RequestNotes};
 use livedrop_texts::{Language, Text, TimeStyle, Value, t, text};
 
 use super::error_codes::{self, ErrorCode};
@@ -204,8 +204,22 @@ impl Problem {
         &self.0.errors
     }
 
+    /// For the operator's list of errors; `None` for a rejection.
+    pub fn failure(&self) -> Option<Failure> {
+        let Inner { code, detail, .. } = &*self.0;
+        if code.status < 500 {
+            return None;
+        }
+        Some(Language::English.within(|| Failure { code: code.name, title: t(code.title), detail: detail.to_string() }))
+    }
+
     /// What is sent, in the language of this task.
     pub fn shape(&self, request_id: &str) -> rest::Problem {
+        // A page may respond to a failed call with any status.
+        if let Some(failure) = self.failure() {
+            RequestNotes::note_failure(failure);
+        }
+
         let Inner { code, detail, addition, errors, opens_at, violated_policies, ticket, .. } = &*self.0;
         let error =
             |error: &InvalidField| FieldError { pointer: error.pointer.clone(), detail: error.detail.to_string() };
@@ -354,7 +368,7 @@ impl From<PictureError> for Problem {
             PictureError::Refused(why) => Problem::new(&error_codes::INVALID_REQUEST, why),
             PictureError::Busy => Problem::new(&error_codes::OVERLOADED, text("detail-pictures-busy")),
             PictureError::NoQuorum => Problem::from(ProposeError::NoQuorum),
-            PictureError::Unavailable(why) => Problem::new(&error_codes::OVERLOADED, why),
+            PictureError::Unavailable(why) => Problem::new(&error_codes::STORAGE_UNAVAILABLE, why).retry_after(5),
         }
     }
 }

@@ -1,7 +1,7 @@
 //! All routes of the API, each with its [`Policy`].
 //!
-//! A route that declares nothing is closed to API keys, has the configured body limit and is rate limited. Method,
-//! path and types come from its [operation](livedrop_proto::rest::operations). [`areas`] lists the routes.
+//! Each belongs to a component, which metrics, traces and logs name. A route that declares nothing is closed to API keys,
+//! has the configured body limit and is rate limited. Method, path and types come from its [operation](livedrop_proto::rest::operations). [`areas`] lists the routes.
 //!
 //! [`HttpService`](super::HttpService) dispatches the two most frequent requests, `POST /v1/orders` and
 //! `GET /v1/drops/{id}`, without the router, as it does cached pages and a drop's page and button. Their policies apply

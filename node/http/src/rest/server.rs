@@ -19,6 +19,7 @@ mod http2;
 mod large_bodies;
 mod port;
 mod proxy_protocol;
+mod record;
 mod request;
 mod request_body;
 mod reserve;

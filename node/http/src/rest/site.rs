@@ -6,9 +6,10 @@ use axum::Router;
 use axum::extract::Request;
 use axum::response::Response;
 use futures_util::future::BoxFuture;
-use http::HeaderMap;
 use http::request::Parts;
+use http::{HeaderMap, Method};
 use livedrop_bridge::{BrandingSources, DemoAccount, Shortcut};
+use livedrop_telemetry::Component;
 use livedrop_telemetry::exposition::Exposition;
 use livedrop_workers::mail::ShopIdentity;
 
@@ -39,11 +40,22 @@ pub trait SitePages: Send + Sync {
     /// The routes of all pages, with a fallback.
     fn router(&self) -> Router;
 
+    /// What that router serves.
+    fn routes(&self) -> Vec<PageRoute>;
+
     /// The response to a stranger's request, if it is in the cache.
     fn cached_response(&self, request: &Parts) -> Option<Response>;
 
     /// Serves a page that needs no router.
     fn serve_shortcut(&self, shortcut: Shortcut, request: Request) -> BoxFuture<'_, Response>;
+}
+
+/// One method of one page.
+pub struct PageRoute {
+    pub method: Method,
+    /// Such as `/drops/{id}`.
+    pub template: &'static str,
+    pub component: Component,
 }
 
 /// The tokens of a browser. Neither is verified.

@@ -72,6 +72,7 @@ fn existing_demo_accounts(state: &AppState) -> ExistingDemoAccounts {
 async fn serve_page(State(state): State<AppState>, mut request: Request, next: Next) -> Response {
     let context = request.extensions().get::<Context>().cloned().expect("HttpService adds the context");
     let connection = request.extensions().get::<Connection>().cloned();
+    let uri = request.uri().clone();
     prepare_request(&state, &context, &mut request);
     let response = next.run(request).await;
     if response.headers().get(header::CONTENT_TYPE).is_none_or(|media_type| media_type != MEDIA_TYPE) {
@@ -82,8 +83,10 @@ async fn serve_page(State(state): State<AppState>, mut request: Request, next: N
         Err(error) => return Problem::from(error).into_response(),
     };
     // The slot is also released when the body is dropped at the end of the connection.
+    let visit = state.0.watch.visits.begin(uri.query());
     let shed = async move {
         slot.hold().await;
+        drop(visit);
         if let Some(Connection(timer)) = connection {
             timer.retire();
         }

@@ -52,6 +52,10 @@ impl Site for StubSite {
 struct StubPages;
 
 impl SitePages for StubPages {
+    fn routes(&self) -> Vec<livedrop_http::rest::site::PageRoute> {
+        Vec::new()
+    }
+
     fn router(&self) -> Router {
         Router::new()
             .route("/", get(home))

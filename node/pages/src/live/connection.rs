@@ -55,9 +55,11 @@ pub struct LiveParams {
     /// Which items of that drop the page shows.
     #[serde(default)]
     show: String,
-    /// The cluster dashboard; for operators.
+    /// The live part of an operator's page.
     #[serde(default)]
     cluster: bool,
+    /// The range of that page, if it is *Now*.
+    range: Option<String>,
 }
 
 /// The URL of the stream for a page with these drops; `None` when none of them can change.
@@ -80,7 +82,7 @@ pub async fn follow(
         let changes = pages.0.drop_feeds.subscribe(&params.numbers).changes;
         studio::drop::live::follow(context.clone(), params.numbers.clone(), &params.show, shown, changes)
     });
-    let cluster = params.cluster.then(|| ops::dashboard::follow(context.clone(), pages.0.monitor.clone()));
+    let cluster = params.cluster.then(|| ops::updates::follow(context.clone(), params.range));
     let mut sources = Vec::new();
     for (place, id) in ids.take(DROPS_MAX).enumerate() {
         let Subscription { changes, updates } = pages.0.drop_feeds.subscribe(id);

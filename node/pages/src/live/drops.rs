@@ -12,6 +12,7 @@ use http_body_util::BodyExt;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::drops::{DropStatus, ReadDrop};
 use livedrop_proto::rest::operations as op;
+use livedrop_telemetry::{Component, Meter};
 use livedrop_texts::Language;
 use tokio::sync::watch;
 use tokio::time::{Instant, timeout, timeout_at};
@@ -100,13 +101,17 @@ impl DropFeeds {
         feeds.insert(key.clone(), feed.clone());
 
         let feeds = self.clone();
-        tokio::spawn(language.scope(async move {
-            tokio::select! {
-                biased;
-                () = feeds.run_feed(key, &feed) => {}
-                () = feed.audience.deliver() => {}
-            }
-        }));
+        tokio::spawn(
+            language
+                .scope(async move {
+                    tokio::select! {
+                        biased;
+                        () = feeds.run_feed(key, &feed) => {}
+                        () = feed.audience.deliver() => {}
+                    }
+                })
+                .metered(Component::Products),
+        );
         receivers
     }
 

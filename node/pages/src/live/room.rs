@@ -20,6 +20,7 @@ use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::drops::ReadDrop;
 use livedrop_proto::rest::models::Drop;
 use livedrop_proto::rest::operations as op;
+use livedrop_telemetry::{Component, Meter};
 use tokio::sync::watch;
 use tokio::time::{Instant, sleep};
 
@@ -107,7 +108,7 @@ impl RoomFeeds {
         let mut feeds = self.feeds();
         let sender = feeds.entry(drop_id.to_owned()).or_insert_with(|| {
             let sender = watch::Sender::default();
-            tokio::spawn(self.clone().run_feed(drop_id.to_owned(), sender.clone()));
+            tokio::spawn(self.clone().run_feed(drop_id.to_owned(), sender.clone()).metered(Component::Orders));
             sender
         });
         let mut snapshots = sender.subscribe();

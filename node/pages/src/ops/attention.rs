@@ -1,4 +1,4 @@
-//! What needs an operator, on the dashboard: the problems that the periodic checks have found, and waiting work.
+//! What needs an operator, on the page *Now*: the problems that the periodic checks have found, and waiting work.
 
 use std::cmp::Reverse;
 

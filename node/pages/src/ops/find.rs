@@ -1,4 +1,4 @@
-//! Finds an account, an order, a drop or a product.
+//! Finds an account, an order, a drop, a product or a trace.
 
 use askama::Template;
 use axum::extract::Query;
@@ -8,6 +8,7 @@ use livedrop_proto::rest::sellers::WithEmail;
 use serde::Deserialize;
 
 use super::navigation::require_operator;
+use crate::render::format;
 use crate::render::layout::{Frame, Page};
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
@@ -48,11 +49,22 @@ pub async fn show(context: RequestContext, Query(FindParams { q }): Query<FindPa
     } else {
         match page_of(&query) {
             Some(page) => return Ok(Page::redirect(&page)),
+            None if has_trace(&context, &query).await => {
+                return Ok(Page::redirect(&format!("/ops/requests?id={}", format::percent_encode(&query))));
+            }
+            None if query.to_ascii_lowercase().starts_with("req_") => Some(
+                "No node has a record of this request. Nodes keep those that failed or were slow, until they restart.",
+            ),
             None => Some("This is neither an email address nor an id or a link of this shop."),
         }
     };
     let status = if refusal.is_some() { StatusCode::NOT_FOUND } else { StatusCode::OK };
     Page::render_with_status(status, &FindPage { frame: context.frame(), section: "/ops/find", query, refusal })
+}
+
+async fn has_trace(context: &RequestContext, id: &str) -> bool {
+    let traced = context.api().get_optional(op::TraceRequest::new(id)).await;
+    traced.is_ok_and(|happened| happened.is_some_and(|happened| !happened.moments.is_empty()))
 }
 
 /// The page of the first id in a text.

@@ -10,7 +10,9 @@ use crate::t;
 
 /// Path and label. A page that extends `ops/base.html` names its path in its field `section`.
 pub const SECTIONS: &[(&str, &str)] = &[
-    ("/ops", "Cluster"),
+    ("/ops", "Now"),
+    ("/ops/errors", "Errors"),
+    ("/ops/cluster", "Cluster"),
     ("/ops/checklist", "Checklist"),
     ("/ops/sellers", "Applications"),
     ("/ops/reports", "Reports"),

@@ -6,7 +6,8 @@ use livedrop_proto::rest::admin::{Happened, Moment};
 use livedrop_proto::rest::operations as op;
 use serde::Deserialize;
 
-use super::chart::format_number;
+use super::words;
+use crate::render::format;
 use crate::render::layout::{Frame, Page};
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
@@ -28,18 +29,21 @@ pub struct TraceParams {
 }
 
 pub async fn show(context: RequestContext, Query(TraceParams { id }): Query<TraceParams>) -> Result<Page, PageError> {
-    context.require_account()?;
     let id = id.trim().to_owned();
     if id.is_empty() {
-        return Ok(Page::redirect("/ops"));
+        return Ok(Page::redirect("/ops/errors"));
     }
-    let happened = context.api().get_optional(op::TraceRequest::new(&id)).await?;
-    Page::render(&RequestTracePage { frame: context.frame(), section: "/ops", id, happened })
+    let happened = context.watch(async |api| api.get_optional(op::TraceRequest::new(&id)).await).await?;
+    Page::render(&RequestTracePage { frame: context.frame(), section: "/ops/errors", id, happened })
 }
 
-/// The duration of a span, as `0.4 ms`; empty for a log line.
-fn format_duration(moment: &Moment) -> String {
-    moment.took_micros.map(|micros| format!("{} ms", format_number(micros as f64 / 1_000.0))).unwrap_or_default()
+/// How long after the first entry of a trace another one began.
+fn offset(happened: &Happened, moment: &Moment) -> String {
+    let began = happened.moments.first().and_then(|first| format::parse_time(&first.at));
+    match began.zip(format::parse_time(&moment.at)) {
+        Some((began, at)) if at > began => format!("+{}", words::duration(at.duration_since(began).as_micros() as u64)),
+        _ => String::new(),
+    }
 }
 
 /// The time of day, to the millisecond.

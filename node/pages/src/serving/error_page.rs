@@ -89,6 +89,7 @@ pub async fn page_of_form(method: Method, uri: Uri) -> Response {
         "" => "/",
         page if page.starts_with("/studio/webhooks/") => "/studio/webhooks",
         "/studio/tables" => "/studio",
+        page if page.starts_with("/ops/nodes/") => "/ops/cluster",
         page if page.starts_with("/ops/") => "/ops",
         page => page,
     };

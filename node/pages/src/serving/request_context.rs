@@ -47,6 +47,7 @@ struct Inner {
     account: Option<Account>,
     /// Why the account is not known, though the browser has a session.
     obstacle: Option<PageError>,
+    unrenewed_token: Option<String>,
     settings: Settings,
     now: Timestamp,
     /// The time zone of a browser that is in the studio.
@@ -181,6 +182,7 @@ impl RequestContext {
             api: self.0.api.for_everybody(),
             account: None,
             obstacle: None,
+            unrenewed_token: None,
             reader_zone: None,
             address: String::new(),
             csrf_cookie: None,
@@ -263,6 +265,18 @@ impl RequestContext {
     /// The account; `SignInRequired` without one, or why it is not known.
     pub fn require_account(&self) -> Result<&Account, PageError> {
         self.account().ok_or_else(|| self.0.obstacle.clone().unwrap_or(PageError::SignInRequired))
+    }
+
+    /// Reads an operator's figures, errors or traces. While no session can be renewed, the API gives those for the
+    /// refresh token.
+    pub async fn watch<T>(&self, read: impl AsyncFnOnce(ApiClient) -> Result<T, PageError>) -> Result<T, PageError> {
+        let Some(token) = &self.0.unrenewed_token else {
+            self.require_account()?;
+            return read(self.api().clone()).await;
+        };
+        let outcome = read(self.api().clone().with_token(token)).await;
+        // The session may well be valid, so the visitor is told of the outage instead of being asked to sign in.
+        outcome.map_err(|error| self.ensure_known().err().unwrap_or(error))
     }
 
     /// An error if the browser has a session that cannot be checked now: to sign in again would not help.

@@ -12,6 +12,7 @@ use http::{HeaderMap, HeaderValue};
 use jiff::Timestamp;
 use livedrop_proto::rest::accounts::{Refresh, Session};
 use livedrop_proto::rest::operations as op;
+use livedrop_telemetry::{Component, Meter};
 use tokio::sync::OnceCell;
 
 use crate::Settings;
@@ -33,7 +34,7 @@ const SEPARATOR: char = '~';
 #[derive(Clone, PartialEq, Eq)]
 pub struct Tokens {
     pub access: String,
-    refresh: String,
+    pub refresh: String,
     /// When the access token expires, in seconds since 1970. A browser that changes it only harms itself.
     expires_s: i64,
 }
@@ -128,20 +129,23 @@ impl SessionRefresher {
         let next = self.pending_renewal(tokens);
         let (api, refresh_token) = (api.clone(), tokens.refresh.clone());
         // A separate task: if it were cancelled together with its request, the new tokens would be lost.
-        let exchange = tokio::spawn(async move {
-            next.get_or_try_init(|| async {
-                // The refresh token is its own idempotency key, so that all nodes return the same tokens.
-                let refresh = Refresh { refresh_token: refresh_token.clone() };
-                let call = api.request(op::RefreshSession::new(refresh)).idempotency_key(&refresh_token);
-                match call.send().await {
-                    Ok(session) => Ok(Some(Tokens::new(&session, now))),
-                    Err(PageError::Refused(problem)) if problem.status < 500 => Ok(None),
-                    Err(error) => Err(error),
-                }
-            })
-            .await
-            .cloned()
-        });
+        let exchange = tokio::spawn(
+            async move {
+                next.get_or_try_init(|| async {
+                    // The refresh token is its own idempotency key, so that all nodes return the same tokens.
+                    let refresh = Refresh { refresh_token: refresh_token.clone() };
+                    let call = api.request(op::RefreshSession::new(refresh)).idempotency_key(&refresh_token);
+                    match call.send().await {
+                        Ok(session) => Ok(Some(Tokens::new(&session, now))),
+                        Err(PageError::Refused(problem)) if problem.status < 500 => Ok(None),
+                        Err(error) => Err(error),
+                    }
+                })
+                .await
+                .cloned()
+            }
+            .metered(Component::Accounts),
+        );
         match exchange.await.map_err(|error| PageError::Internal(error.to_string()))? {
             Ok(Some(next)) => Ok(RefreshOutcome::Renewed(next)),
             Ok(None) => Ok(RefreshOutcome::Ended),

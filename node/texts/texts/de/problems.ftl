@@ -56,6 +56,7 @@ problem-outcome_unknown = Das Ergebnis ist unbekannt
 problem-overloaded = Der Server ist überlastet
 problem-disk_full = Die Festplatten sind voll
 problem-gateway_unavailable = Der Zahlungsdienst antwortet nicht
+problem-storage_unavailable = Bilder lassen sich gerade nicht speichern oder lesen
 problem-search_rebuilding = Der Suchindex wird gerade aufgebaut
 problem-stopping = Der Server fährt herunter
 problem-behind = Der Server ist im Rückstand
@@ -541,7 +542,7 @@ detail-picture-pixels = Das Bild hat { $width } × { $height } Pixel. Höchstens
 detail-picture-too-many-pixels = Das Bild hat zu viele Pixel. Höchstens 16.384 auf jeder Seite und 65 Millionen insgesamt gehen.
 detail-picture-deep = Das Bild hat 16 Bit für jede Farbe, das ist zu viel für seine Größe. Speichere es mit 8.
 detail-picture-later = Bilder lassen sich gerade nicht umwandeln. Versuch es später noch einmal.
-detail-picture-store = Der Speicher für Bilder antwortet nicht. Versuch es später noch einmal.
+detail-picture-store = Der Speicher für Bilder geht gerade nicht. Versuch es später noch einmal.
 detail-picture-disk = Die Festplatte dieses Servers geht gerade nicht. Versuch es später noch einmal.
 detail-picture-lost = Dieser Server weiß nicht, wo das Bild ist.
 

@@ -56,6 +56,7 @@ problem-outcome_unknown = The outcome is unknown
 problem-overloaded = The node is overloaded
 problem-disk_full = The disks are full
 problem-gateway_unavailable = The payment gateway does not respond
+problem-storage_unavailable = Pictures cannot be stored or read right now
 problem-search_rebuilding = The search index is being built
 problem-stopping = The node is stopping
 problem-behind = The node is behind
@@ -504,7 +505,7 @@ detail-picture-pixels = The picture has { $width } × { $height } pixels. At mos
 detail-picture-too-many-pixels = The picture has too many pixels. At most 16,384 on each side and 65 million in all can be used.
 detail-picture-deep = The picture has 16 bits for each colour, which is too much for its size. Save it with 8.
 detail-picture-later = Pictures cannot be converted now. Try again later.
-detail-picture-store = The store of pictures does not respond. Try again later.
+detail-picture-store = The store of pictures cannot be used right now. Try again later.
 detail-picture-disk = The disk of this node cannot be used. Try again later.
 detail-picture-lost = This node does not know where the picture is.
 

@@ -56,6 +56,7 @@ problem-outcome_unknown = El resultado es desconocido
 problem-overloaded = El servidor está sobrecargado
 problem-disk_full = Los discos están llenos
 problem-gateway_unavailable = El servicio de pago no responde
+problem-storage_unavailable = Ahora no se pueden guardar ni leer imágenes
 problem-search_rebuilding = El índice de búsqueda se está creando
 problem-stopping = El servidor se está deteniendo
 problem-behind = El servidor va con retraso
@@ -541,7 +542,7 @@ detail-picture-pixels = La imagen tiene { $width } × { $height } píxeles. Pued
 detail-picture-too-many-pixels = La imagen tiene demasiados píxeles. Puede tener como máximo 16.384 por lado y 65 millones en total.
 detail-picture-deep = La imagen tiene 16 bits por color, demasiado para su tamaño. Guárdala con 8.
 detail-picture-later = Ahora no se pueden convertir imágenes. Inténtalo más tarde.
-detail-picture-store = El almacén de imágenes no responde. Inténtalo más tarde.
+detail-picture-store = El almacén de imágenes no se puede usar ahora. Inténtalo más tarde.
 detail-picture-disk = El disco de este servidor no se puede usar. Inténtalo más tarde.
 detail-picture-lost = Este servidor no sabe dónde está la imagen.
 

@@ -56,6 +56,7 @@ problem-outcome_unknown = Le résultat est inconnu
 problem-overloaded = Le serveur est surchargé
 problem-disk_full = Les disques sont pleins
 problem-gateway_unavailable = Le service de paiement ne répond pas
+problem-storage_unavailable = Les images ne peuvent être ni enregistrées ni lues pour le moment
 problem-search_rebuilding = L'index de recherche est en cours de création
 problem-stopping = Le serveur s'arrête
 problem-behind = Le serveur est en retard
@@ -542,7 +543,7 @@ detail-picture-pixels = L'image a { $width } × { $height } pixels. Elle peut en
 detail-picture-too-many-pixels = L'image a trop de pixels. Elle peut en avoir au plus 16 384 de chaque côté et 65 millions en tout.
 detail-picture-deep = L'image a 16 bits par couleur, c'est trop pour sa taille. Enregistrez-la avec 8.
 detail-picture-later = Les images ne peuvent pas être converties maintenant. Réessayez plus tard.
-detail-picture-store = Le stockage des images ne répond pas. Réessayez plus tard.
+detail-picture-store = Le stockage des images est inutilisable pour le moment. Réessayez plus tard.
 detail-picture-disk = Le disque de ce serveur est inutilisable. Réessayez plus tard.
 detail-picture-lost = Ce serveur ne sait pas où est l'image.
 

@@ -12,6 +12,7 @@ use livedrop_consensus::backoff::Backoff;
 use livedrop_consensus::raft::{Leadership, run_leader_term};
 use livedrop_domain::notifying::cdn::{self, AdvanceCursor, Command};
 use livedrop_domain::{FatalError, Request, Timestamp};
+use livedrop_telemetry::spawn_blocking;
 use tokio::sync::watch;
 use tokio::time::Instant;
 use tokio_util::sync::CancellationToken;
@@ -22,6 +23,8 @@ use crate::ENTRIES_PER_READ;
 
 /// Poll interval: the longest extra delay before a sold-out drop is purged.
 const POLL_INTERVAL: Duration = Duration::from_millis(100);
+/// The message under which the list of errors has failed purges.
+pub(crate) const PURGE_FAILED: &str = "the CDN could not be purged, so visitors may see outdated pages";
 /// The longest pause between two attempts.
 const BACKOFF_MAX: Duration = Duration::from_secs(15);
 /// Limits of one round: tags, and reads of the event log.
@@ -104,7 +107,7 @@ impl Purger {
                 Ok(RoundOutcome::Superseded) => return,
                 Ok(RoundOutcome::Failed(error)) => {
                     let cache = self.providers[cache].name();
-                    tracing::warn!(%cache, %error, "a cache could not be purged");
+                    tracing::warn!(%cache, %error, "{PURGE_FAILED}");
                     backoff.wait_at_least(error.retry_after).await;
                 }
                 Err(fault) => {
@@ -188,7 +191,7 @@ impl Purger {
             }
             Ok(page)
         };
-        let done = tokio::task::spawn_blocking(read).await;
+        let done = spawn_blocking(read).await;
         done.unwrap_or_else(|error| Err(FatalError::new("reading events for CDN purges", error)))
     }
 }

@@ -15,6 +15,8 @@ pub(super) enum Check {
     Sellers,
     Relay,
     News,
+    Bucket,
+    Cdn,
     Dns,
     Ports,
     Renewal,
@@ -33,7 +35,7 @@ pub(super) enum Check {
 }
 
 /// Name and title of each check, in the order of the report.
-const NAMES: [(Check, &str, &str); 26] = [
+const NAMES: [(Check, &str, &str); 28] = [
     (Check::Restore, "restore", "Restore"),
     (Check::LostSales, "lost_sales", "Lost sales"),
     (Check::Payments, "payments", "Payments"),
@@ -45,6 +47,8 @@ const NAMES: [(Check, &str, &str); 26] = [
     (Check::Sellers, "sellers", "Sellers"),
     (Check::Relay, "relay", "Mail relay"),
     (Check::News, "news", "Emails to followers"),
+    (Check::Bucket, "bucket", "Bucket of pictures"),
+    (Check::Cdn, "cdn", "CDN"),
     (Check::Dns, "dns", "DNS"),
     (Check::Ports, "ports", "Ports"),
     (Check::Renewal, "renewal", "Certificate renewal"),

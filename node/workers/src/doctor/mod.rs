@@ -22,6 +22,7 @@ mod renewal;
 mod restore;
 mod self_test;
 mod sellers;
+mod storage_and_cdn;
 mod stripe;
 mod stuck_payments;
 mod waiting;
@@ -39,6 +40,8 @@ use livedrop_config::NodeConfig;
 use livedrop_domain::Timestamp;
 use livedrop_payments::stripe::refusals::Refusals;
 use livedrop_proto::rest::doctor::{CreatorQueue, DoctorQuery, DoctorReport, Finding};
+use livedrop_proto::rest::now::ServiceQueue;
+use livedrop_telemetry::Telemetry;
 use tokio::sync::watch::{Receiver, Sender, channel};
 use tokio::time::{Instant, timeout};
 
@@ -50,6 +53,7 @@ use self::public_url::PublicUrl;
 use self::stripe::StripeSetup;
 use self::waiting::Waiting;
 use crate::mail::Mailer;
+use crate::pictures::Pictures;
 use crate::scaling::Outlook;
 use livedrop_consensus::backend::Backend;
 use livedrop_consensus::tls::{HttpTls, PeerTls, PublicTls};
@@ -65,12 +69,16 @@ const SHORT_WAIT: Duration = Duration::from_secs(1);
 const LOCAL_PERIOD: Duration = Duration::from_secs(5);
 /// The period of the check that reads the queues. That is too much work to repeat for each view of the dashboard.
 const QUEUES_PERIOD: Duration = Duration::from_secs(4);
+/// The period of the check that looks through the recent errors.
+const CDN_PERIOD: Duration = Duration::from_secs(10);
 const MAX_AGE_DEFAULT_S: u32 = 30;
 const MAX_AGE_MIN_S: u32 = 2;
 
 /// The parts of a node that are checked, besides its configuration.
 pub struct Parts {
     pub backend: Arc<dyn Backend>,
+    pub telemetry: Telemetry,
+    pub pictures: Pictures,
     pub mailer: Option<Arc<Mailer>>,
     pub stripe_refusals: Arc<Refusals>,
     pub outlook: Receiver<Outlook>,
@@ -95,6 +103,7 @@ pub struct Doctor {
     lost_sales: LostSales,
     /// The longest queues at the latest check.
     queues: Mutex<Vec<CreatorQueue>>,
+    queue_totals: Mutex<Vec<ServiceQueue>>,
     self_testing: tokio::sync::Mutex<()>,
 }
 
@@ -113,7 +122,7 @@ struct Group {
 }
 
 /// The periods keep a node below a thousand reads a month, of the 10,000 that Stripe allows a quiet account.
-const GROUPS: [Group; 8] = [
+const GROUPS: [Group; 10] = [
     Group { checks: &[Check::Gateway, Check::Clock], period: minutes(60), run: |doctor| stripe::check(doctor).boxed() },
     Group {
         checks: &[Check::Keys, Check::Wallets],
@@ -128,7 +137,9 @@ const GROUPS: [Group; 8] = [
         period: minutes(10),
         run: |doctor| public_url::check(doctor).boxed(),
     },
-    // Only shops with `[https]` have these findings, so none is announced as pending.
+    // Only shops with a bucket, a CDN or `[https]` have these findings, so none is announced as pending.
+    Group { checks: &[], period: minutes(10), run: |doctor| storage_and_cdn::bucket(doctor).boxed() },
+    Group { checks: &[], period: CDN_PERIOD, run: |doctor| async { storage_and_cdn::cdn(doctor) }.boxed() },
     Group { checks: &[], period: minutes(10), run: |doctor| public_ports::check(doctor).boxed() },
     Group {
         checks: &[Check::PeerCertificate, Check::Disk, Check::LegalPages, Check::Backup, Check::Copies, Check::Cluster],
@@ -156,6 +167,7 @@ impl Doctor {
             latest: Mutex::default(),
             known: Mutex::default(),
             queues: Mutex::default(),
+            queue_totals: Mutex::default(),
             lost_sales: LostSales::read(&config.node.data_dir),
             self_testing: Default::default(),
         }))
@@ -190,6 +202,16 @@ impl Doctor {
 
     fn known_results(&self) -> Vec<(Vec<Finding>, Instant)> {
         self.known.lock().unwrap_or_else(PoisonError::into_inner).values().cloned().collect()
+    }
+
+    /// The queues that were not empty at the latest check.
+    pub fn queue_totals(&self) -> Vec<ServiceQueue> {
+        self.queue_totals.lock().unwrap_or_else(PoisonError::into_inner).clone()
+    }
+
+    /// How many nodes the next hour needs.
+    pub fn outlook(&self) -> Outlook {
+        self.parts.outlook.borrow().clone()
     }
 
     pub fn config(&self) -> &NodeConfig {

@@ -13,6 +13,7 @@ use livedrop_domain::{AccountId, FatalError, Timestamp, View};
 use livedrop_payments::payee;
 use livedrop_payments::worker::waits_since;
 use livedrop_proto::rest::doctor::{CreatorQueue, Finding};
+use livedrop_proto::rest::now::ServiceQueue;
 use livedrop_schema::format;
 
 use super::finding::Check;
@@ -61,6 +62,7 @@ async fn survey(doctor: &Doctor) -> Result<Vec<Finding>, FatalError> {
 
     let tally = Tally::read(backend, &open, now).await?;
     tally.set_metrics(now);
+    *doctor.queue_totals.lock().unwrap_or_else(PoisonError::into_inner) = tally.totals(now);
     let longest = read_state(backend, |view| tally.longest(view, now))?.value;
     *doctor.queues.lock().unwrap_or_else(PoisonError::into_inner) = longest;
 
@@ -139,14 +141,32 @@ impl Tally {
         }
     }
 
+    /// How many wait in a queue, and for how many milliseconds the oldest has.
+    fn total(&self, queue: &str, now: Timestamp) -> (u64, u64) {
+        let of_creators = || self.0.iter().filter(|((name, _), _)| *name == queue).map(|(_, waiting)| *waiting);
+        let count = of_creators().map(|(count, _)| count).sum();
+        let oldest_ms = of_creators().map(|(_, since)| now.since_ms(since)).max().unwrap_or(0);
+        (count, oldest_ms)
+    }
+
     fn set_metrics(&self, now: Timestamp) {
         for queue in QUEUES {
-            let of_creators = || self.0.iter().filter(|((name, _), _)| *name == queue).map(|(_, waiting)| *waiting);
-            let count: u64 = of_creators().map(|(count, _)| count).sum();
-            let oldest_ms = of_creators().map(|(_, since)| now.since_ms(since)).max().unwrap_or(0);
+            let (count, oldest_ms) = self.total(queue, now);
             metrics::gauge!("livedrop_queue_waiting", "queue" => queue).set(count as f64);
             metrics::gauge!("livedrop_queue_oldest_seconds", "queue" => queue).set(oldest_ms as f64 / 1e3);
         }
+    }
+
+    fn totals(&self, now: Timestamp) -> Vec<ServiceQueue> {
+        let mut totals = Vec::new();
+        for queue in QUEUES {
+            let (count, oldest_ms) = self.total(queue, now);
+            if count > 0 {
+                totals
+                    .push(ServiceQueue::builder().queue(queue).count(count).oldest_seconds(oldest_ms / 1_000).build());
+            }
+        }
+        totals
     }
 
     fn longest(&self, view: &dyn View, now: Timestamp) -> Result<Vec<CreatorQueue>, FatalError> {

@@ -8,9 +8,9 @@ use anyhow::Context;
 use livedrop_consensus::clock;
 use livedrop_domain::Timestamp;
 use livedrop_proto::beacon;
+use livedrop_telemetry::spawn_blocking;
 use reqwest::{Client, StatusCode, Url};
 use serde::Deserialize;
-use tokio::task::spawn_blocking;
 
 use livedrop_outbound::http_client;
 use livedrop_outbound::http_response::{BodyError, error_chain, read_body};

@@ -19,6 +19,7 @@ use livedrop_domain::notifying::messaging::{
     Advance, Broadcast, FinishedRange, Kind, NextRange, RANGES_MAX, TakenRange,
 };
 use livedrop_domain::{AccountId, MessageId, Timestamp, View};
+use livedrop_telemetry::Meter;
 use tokio::sync::Notify;
 use tokio::task::{JoinError, JoinSet};
 use tokio::time::{Instant, sleep};
@@ -467,11 +468,14 @@ impl NewsSender {
                 Ok(mail) => {
                     self.worker.allowance().begin(Priority::News);
                     let (range, mailer, worker) = (range.id, self.mailer.clone(), self.worker.clone());
-                    self.tasks.spawn(async move {
-                        let (delivery, connection) = mailer.send(connection, &mail).await;
-                        worker.record_delivery(Priority::News, &mail.to, &delivery);
-                        Done::Tried { range, account, tries, delivery, connection }
-                    });
+                    self.tasks.spawn(
+                        async move {
+                            let (delivery, connection) = mailer.send(connection, &mail).await;
+                            worker.record_delivery(Priority::News, &mail.to, &delivery);
+                            Done::Tried { range, account, tries, delivery, connection }
+                        }
+                        .metered_as_caller(),
+                    );
                 }
                 Err(outcome) => {
                     range.record(account, tries, outcome);
@@ -500,7 +504,7 @@ impl NewsSender {
     fn connect(&mut self) {
         if self.in_flight() < connections_max(self.mailer.per_second) && self.connections.begin_to_connect() {
             let mailer = self.mailer.clone();
-            self.tasks.spawn(async move { Done::Connected(mailer.connect(Sender::News).await) });
+            self.tasks.spawn(async move { Done::Connected(mailer.connect(Sender::News).await) }.metered_as_caller());
         }
     }
 

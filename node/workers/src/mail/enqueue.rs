@@ -12,6 +12,7 @@ use livedrop_domain::notifying::notifications::Reason;
 use livedrop_domain::people::{accounts, sellers};
 use livedrop_domain::selling::{draws, drops, orders, waitlist};
 use livedrop_domain::{AccountId, DAY_MS, DropId, Event, FatalError, MailId, OrderId, Timestamp, View};
+use livedrop_telemetry::Meter;
 use tokio::sync::Notify;
 use tokio::time::Instant;
 
@@ -88,7 +89,9 @@ impl MailWorker {
                         self.count_mail(account, Kind::SignInChanged);
                     }
                     if let Some(sender) = self.push.get().filter(|_| !batch.offers.is_empty()) {
-                        tokio::spawn(push::send_offers(self.backend.clone(), sender.clone(), batch.offers));
+                        tokio::spawn(
+                            push::send_offers(self.backend.clone(), sender.clone(), batch.offers).metered_as_caller(),
+                        );
                     }
                     if batch.has_news {
                         news.notify_one();

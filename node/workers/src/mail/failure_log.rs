@@ -1,25 +1,22 @@
 //! Logs an email that did not leave, under its id and that of its order, by which `livedropctl trace` finds it.
 
 use livedrop_domain::notifying::messaging::Mail;
-use livedrop_telemetry::LogBudget;
+use livedrop_telemetry::FREQUENT;
 
 use super::relay::Delivery;
-
-/// The state keeps the relay's answer for every email, so the log can leave some out.
-static BUDGET: LogBudget = LogBudget::per_second(20);
 
 pub(super) fn log(mail: &Mail, delivery: &Delivery) {
     let (message, answer) = match delivery {
         Delivery::Accepted(_) => return,
         Delivery::Refused { answer, .. } => ("the mail relay rejected an email for good", answer),
-        Delivery::Later(answer) | Delivery::Blocked(answer) => ("an email was not sent, and is retried later", answer),
+        Delivery::Later(answer) | Delivery::Blocked(answer) => {
+            ("the mail relay did not take an email, which is retried later", answer)
+        }
         Delivery::Unknown(answer) => ("it is unknown whether the mail relay took an email", answer),
     };
-    if BUDGET.admits() {
-        let order_id = mail.order_id.map(tracing::field::display);
-        let answer = without_addresses(answer);
-        tracing::warn!(mail = %mail.id, order_id, kind = mail.kind.name(), answer, "{message}");
-    }
+    let order_id = mail.order_id.map(tracing::field::display);
+    let answer = without_addresses(answer);
+    tracing::warn!(name: FREQUENT, mail = %mail.id, order_id, kind = mail.kind.name(), answer, "{message}");
 }
 
 /// Relays repeat the recipient, and logs outlast the deletion of an account.

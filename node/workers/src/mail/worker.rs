@@ -13,6 +13,7 @@ use livedrop_domain::notifying::messaging::{
     self, BATCH_MAX, Kind, Mail, MailResult, MailState, MarkUnreachable, RecordMail,
 };
 use livedrop_domain::{AccountId, FatalError, HOUR_MS, MailId, Timestamp, TypedCommand, View};
+use livedrop_telemetry::Meter;
 use quick_cache::sync::Cache;
 use tokio::sync::{Mutex, Notify, watch};
 use tokio::task::{JoinError, JoinSet};
@@ -144,14 +145,17 @@ impl MailWorker {
             let pace = Arc::new(Pace::new(mailer.per_second));
             for priority in [Priority::Orders, Priority::Invitations] {
                 let sender = MailSender::new(self.clone(), mailer.clone(), pace.clone(), priority, ended.clone());
-                tokio::spawn(sender.run());
+                tokio::spawn(sender.run().metered_as_caller());
             }
             let sender = NewsSender::new(self.clone(), mailer.clone(), pace, news.clone(), ended);
             let turn = self.news_sender.clone();
-            tokio::spawn(async move {
-                let _turn = turn.lock().await;
-                sender.run().await;
-            });
+            tokio::spawn(
+                async move {
+                    let _turn = turn.lock().await;
+                    sender.run().await;
+                }
+                .metered_as_caller(),
+            );
         }
         self.enqueue_messages(&news).await;
     }
@@ -396,7 +400,7 @@ impl MailSender {
             // As many were begun as there are connections.
             let Some(connection) = self.connections.take() else { break };
             self.open.insert(mail.id);
-            self.tasks.spawn(try_mail(self.worker.clone(), self.mailer.clone(), connection, mail));
+            self.tasks.spawn(try_mail(self.worker.clone(), self.mailer.clone(), connection, mail).metered_as_caller());
         }
         Ok(())
     }
@@ -484,7 +488,7 @@ impl MailSender {
         };
         if self.connections.ready() + self.tasks.len() < max && self.connections.begin_to_connect() {
             let mailer = self.mailer.clone();
-            self.tasks.spawn(async move { Done::Connected(mailer.connect(sender).await) });
+            self.tasks.spawn(async move { Done::Connected(mailer.connect(sender).await) }.metered_as_caller());
         }
     }
 

@@ -8,6 +8,7 @@ use bytes::Bytes;
 use livedrop_consensus::clock;
 use livedrop_domain::Timestamp;
 use livedrop_proto::input::trim_invisible;
+use livedrop_telemetry::FREQUENT;
 use livedrop_texts::text;
 use reqwest::{Client, Method, Response, StatusCode, Url};
 use rusty_s3::{Credentials, S3Action, UrlStyle};
@@ -77,20 +78,44 @@ impl Bucket {
         sign(&upload, now).into()
     }
 
-    /// `None` for 404.
+    /// Deletes an object that does not exist, which needs the bucket, the key and its right to write. Errors: the reason.
+    pub async fn probe(&self) -> Result<(), String> {
+        let url = sign(&self.bucket.delete_object(Some(&self.credentials), "livedrop-probe"), clock::now());
+        self.call(Method::DELETE, url, Bytes::new()).await.map(drop)
+    }
+
+    /// `None` if there is no such object.
     async fn send(&self, method: Method, url: Url, body: Bytes) -> Result<Option<Response>, PictureError> {
+        self.call(method, url, body).await.map_err(|reason| unavailable(&reason))
+    }
+
+    async fn call(&self, method: Method, url: Url, body: Bytes) -> Result<Option<Response>, String> {
         let response = self.client.request(method, url).body(body).send().await;
         // The address has a signature, with which others could do the same.
-        let response = response.map_err(|error| unavailable(&error_chain(&error.without_url())))?;
-        match response.status() {
-            StatusCode::NOT_FOUND => Ok(None),
-            status if status.is_success() => Ok(Some(response)),
-            status => {
-                let body = read_body(response, 64 << 10).await.unwrap_or_default();
-                Err(unavailable(&format!("status {status}: {}", excerpt(&body))))
+        let response = response.map_err(|error| error_chain(&error.without_url()))?;
+        let status = response.status();
+        if status.is_success() {
+            return Ok(Some(response));
+        }
+
+        let body = read_body(response, 64 << 10).await.unwrap_or_default();
+        let text = String::from_utf8_lossy(&body);
+        match element(&text, "Code") {
+            code if status == StatusCode::NOT_FOUND && code != Some("NoSuchBucket") => Ok(None),
+            // The rest of such a document repeats the access key and the signature.
+            Some(code) => {
+                let said = format!("{code}: {}", element(&text, "Message").unwrap_or_default());
+                Err(format!("status {status}: {}", excerpt(said.as_bytes())))
             }
+            None => Err(format!("status {status}: {}", excerpt(&body))),
         }
     }
+}
+
+/// The text of an element of S3's error document.
+fn element<'a>(document: &'a str, name: &str) -> Option<&'a str> {
+    let (_, rest) = document.split_once(&format!("<{name}>"))?;
+    rest.split('<').next()
 }
 
 fn sign<'a>(action: &impl S3Action<'a>, now: Timestamp) -> Url {
@@ -100,7 +125,7 @@ fn sign<'a>(action: &impl S3Action<'a>, now: Timestamp) -> Url {
 
 /// The reason is for operators.
 fn unavailable(reason: &str) -> PictureError {
-    tracing::warn!(reason, "a request to the bucket of pictures has failed");
+    tracing::warn!(name: FREQUENT, reason, "a request to the bucket of pictures has failed");
     PictureError::Unavailable(text("detail-picture-store"))
 }
 

@@ -12,6 +12,7 @@ use bytes::Bytes;
 use livedrop_files::pictures::{CONTENT_MAX, JPEGS_MAX, join_sizes};
 use livedrop_pictures::{Converted, Unusable};
 use livedrop_proto::rest::pictures::UPLOAD_MAX;
+use livedrop_telemetry::spawn_blocking;
 use livedrop_texts::text;
 use rustix::process::{Resource, Rlimit, getrlimit, nice, setrlimit};
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
@@ -95,7 +96,7 @@ impl Converter {
                 }
             }
             Converter::Here => {
-                let converted = tokio::task::spawn_blocking(move || convert(&upload)).await;
+                let converted = spawn_blocking(move || convert(&upload)).await;
                 let (width, height, content) = converted.unwrap_or(Err(Unusable::Unreadable))?;
                 Ok(ConvertedPicture { width, height, content: content.into() })
             }
@@ -133,7 +134,7 @@ async fn exchange(program: &Path, upload: &[u8]) -> io::Result<(Option<i32>, Vec
     command.arg0("livedropd").arg(COMMAND).env_clear().kill_on_drop(true);
     command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::null());
     // It may use the CPUs of the thread that starts it, and one that serves clients has only one.
-    let mut process = tokio::task::spawn_blocking(move || command.spawn()).await.map_err(io::Error::other)??;
+    let mut process = spawn_blocking(move || command.spawn()).await.map_err(io::Error::other)??;
     let (stdin, stdout) = (process.stdin.take(), process.stdout.take());
     if let Some(mut stdin) = stdin {
         // A process that ends early has an exit code.

@@ -29,6 +29,7 @@ use livedrop_domain::{AccountId, PictureId, Timestamp};
 use livedrop_files::pictures::{CONTENT_MAX, PictureFileError, PictureFiles};
 use livedrop_pictures::Unusable;
 use livedrop_proto::rest::pictures::UPLOAD_MAX;
+use livedrop_telemetry::Meter;
 use livedrop_texts::{Text, text};
 
 use self::bucket::Bucket;
@@ -108,6 +109,11 @@ impl From<PictureFileError> for PictureError {
 }
 
 impl Pictures {
+    /// Tries the bucket; `None` if the configuration names none. Errors: what the bucket or the network said.
+    pub async fn probe_bucket(&self) -> Option<Result<(), String>> {
+        Some(self.0.bucket.as_ref()?.probe().await)
+    }
+
     /// Errors: the options of a bucket cannot be used.
     pub fn open(
         config: &livedrop_config::Pictures,
@@ -174,11 +180,14 @@ impl Pictures {
         let start = || {
             let (pictures, file) = (self.clone(), *file);
             // It ends, and makes room for the next one, even if all callers go away.
-            let attempt = tokio::spawn(async move {
-                let found = pictures.fetch_once(id, file).await;
-                pictures.0.fetching.lock().unwrap_or_else(PoisonError::into_inner).remove(&id);
-                found
-            });
+            let attempt = tokio::spawn(
+                async move {
+                    let found = pictures.fetch_once(id, file).await;
+                    pictures.0.fetching.lock().unwrap_or_else(PoisonError::into_inner).remove(&id);
+                    found
+                }
+                .metered_as_caller(),
+            );
             attempt.map(|ended| ended.unwrap_or(Ok(false))).boxed().shared()
         };
         let attempt = {

@@ -15,6 +15,7 @@ use livedrop_domain::AccountId;
 use livedrop_domain::notifying::messaging::{Device, GoneDevice, Keys};
 use livedrop_proto::rest::messaging::PushTest;
 use livedrop_store::priority::{self, Priority};
+use livedrop_telemetry::{FREQUENT, Meter};
 use quick_cache::sync::Cache;
 use reqwest::Url;
 use tokio::runtime::{Builder, Handle, Runtime};
@@ -129,7 +130,7 @@ impl PushSender {
         let (keys, message) = (Arc::new(keys.clone()), Arc::new(Message::test()));
         let tests = devices.into_iter().map(|device| {
             let (inner, keys, message) = (self.inner.clone(), keys.clone(), message.clone());
-            self.thread.handle().spawn(async move { inner.test(&keys, &device, &message).await })
+            self.thread.handle().spawn(async move { inner.test(&keys, &device, &message).await }.metered_as_caller())
         });
         join_all(tests).await.into_iter().filter_map(Result::ok).collect()
     }
@@ -138,7 +139,10 @@ impl PushSender {
     pub(super) async fn send(&self, keys: &Arc<Keys>, pushes: Vec<Push>) -> Sending {
         let (nearly_done, is_nearly_done) = oneshot::channel();
         // The results are counted there, too: each would wake a thread here, and those serve purchases.
-        let sending = self.thread.handle().spawn(self.inner.clone().send_all(keys.clone(), pushes, nearly_done));
+        let sending = self
+            .thread
+            .handle()
+            .spawn(self.inner.clone().send_all(keys.clone(), pushes, nearly_done).metered_as_caller());
         let sending = AbortOnDropHandle::new(sending);
         // It says so by dropping its half.
         is_nearly_done.await.ok();
@@ -149,7 +153,7 @@ impl PushSender {
     pub(super) async fn prepare(&self, devices: Vec<Device>) {
         let inner = self.inner.clone();
         let work = async move { devices.iter().for_each(|device| inner.prepared.prepare(device)) };
-        self.thread.handle().spawn(work).await.ok();
+        self.thread.handle().spawn(work.metered_as_caller()).await.ok();
     }
 
     /// Frees the memory of what was prepared.
@@ -163,13 +167,26 @@ impl PushSender {
     }
 }
 
+/// A device that is gone is no failure.
+fn log_failure(service: &PushService, answer: &Result<Answer, NoAnswer>) {
+    let (status, reason) = match answer {
+        Ok(Answer { status: 200..=299 | 404 | 410, .. }) => return,
+        Ok(answer) => (Some(answer.status), answer.reason.as_deref()),
+        Err(no_answer) => (None, Some(no_answer.why.as_str())),
+    };
+    tracing::info!(name: FREQUENT, push_service = service.origin, status, reason, "a push notification was not delivered");
+}
+
 impl Inner {
     async fn send_all(self: Arc<Self>, keys: Arc<Keys>, pushes: Vec<Push>, nearly_done: oneshot::Sender<()>) -> Report {
         let (recipients, mut report, mut sending) = (pushes.len() as u32, Report::default(), JoinSet::new());
         let (latest, mut nearly_done) = (Instant::now() + PATIENCE, Some(nearly_done));
         for (account_id, device, message) in pushes {
             let (inner, keys) = (self.clone(), keys.clone());
-            sending.spawn(async move { (inner.send(&keys, &device, &message, latest).await, account_id, device) });
+            sending.spawn(
+                async move { (inner.send(&keys, &device, &message, latest).await, account_id, device) }
+                    .metered_as_caller(),
+            );
         }
         let results = async {
             loop {
@@ -203,7 +220,9 @@ impl Inner {
         let Some(body) = self.encrypt(device, message) else { return Outcome::Gone };
         for tries_left in (0..TRIES).rev() {
             service.wait(latest).await;
-            let pause = match self.post(keys, &service, path.clone(), message, body.clone()).await {
+            let answer = self.post(keys, &service, path.clone(), message, body.clone()).await;
+            log_failure(&service, &answer);
+            let pause = match answer {
                 Ok(Answer { status: 200..=299, .. }) => {
                     service.refusals.store(0, Ordering::Relaxed);
                     return Outcome::Sent;

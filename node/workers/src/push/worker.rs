@@ -24,6 +24,7 @@ use livedrop_domain::people::follows;
 use livedrop_domain::selling::drops::{self, Drop};
 use livedrop_domain::{AccountId, DropId, FatalError, View};
 use livedrop_proto::rest::cluster::NodeRole;
+use livedrop_telemetry::Meter;
 use livedrop_texts::Language;
 use tokio::sync::{Mutex, watch};
 use tokio::task::JoinSet;
@@ -158,7 +159,7 @@ impl PushWorker {
             match self.take_range(&mut sent, leadership).await {
                 Ok(Some(Range { broadcast, next, devices, content })) => {
                     let sending = self.begin(devices, content).await;
-                    unfinished.spawn(self.clone().finish(broadcast, next, sending));
+                    unfinished.spawn(self.clone().finish(broadcast, next, sending).metered_as_caller());
                 }
                 Ok(None) => tokio::select! {
                     Some(Ok(range)) = unfinished.join_next() => sent.push_back(range),

@@ -24,6 +24,7 @@ use livedrop_domain::people::{accounts, sellers};
 use livedrop_domain::selling::{draws, drops};
 use livedrop_domain::{AccountId, DropId, Event, FatalError, ProductId, Timestamp, View};
 use livedrop_store::{CommittedEvents, EventReceiver};
+use livedrop_telemetry::{Component, Meter};
 use tokio::sync::broadcast::error::{RecvError, TryRecvError};
 use tokio_util::sync::CancellationToken;
 
@@ -77,7 +78,7 @@ pub fn spawn(
         }
         let runtime = tokio::runtime::Builder::new_current_thread().enable_time().build();
         match runtime {
-            Ok(runtime) => runtime.block_on(Indexer { settings, source, search }.run(&stop)),
+            Ok(runtime) => runtime.block_on(Indexer { settings, source, search }.run(&stop).metered(Component::Search)),
             Err(error) => tracing::error!(%error, "search could not be started"),
         }
     };

@@ -5,6 +5,7 @@ use std::time::Duration;
 
 use arc_swap::ArcSwapOption;
 use livedrop_domain::ProductId;
+use livedrop_telemetry::spawn_blocking;
 use quick_cache::sync::Cache;
 use tantivy::query::{EnableScoring, Query};
 use tantivy::{Searcher, TantivyError};
@@ -171,7 +172,7 @@ impl Search {
             drop(turn);
             done
         };
-        match tokio::task::spawn_blocking(in_turn).await {
+        match spawn_blocking(in_turn).await {
             Ok(Ok(done)) => Ok(done),
             Ok(Err(error)) if is_corruption(&error) => {
                 tracing::error!(%error, "the search index is corrupted and will be rebuilt");

@@ -22,7 +22,7 @@ use super::{chat, message_id};
 use livedrop_consensus::backend::{Backend, read_state};
 use livedrop_consensus::backoff::{Backoff, random_u32};
 use livedrop_consensus::raft::{Leadership, run_leader_term};
-use livedrop_telemetry::LogBudget;
+use livedrop_telemetry::{FREQUENT, Meter};
 
 /// Interval between polls for new events and due deliveries.
 const POLL_INTERVAL: Duration = Duration::from_millis(200);
@@ -122,7 +122,7 @@ impl Dispatcher {
             }
             for delivery in self.next_deliveries(&mut scheduler) {
                 let dispatcher = self.clone();
-                in_flight.spawn(async move { dispatcher.deliver(delivery).await });
+                in_flight.spawn(async move { dispatcher.deliver(delivery).await }.metered_as_caller());
             }
         }
     }
@@ -293,13 +293,9 @@ impl Dispatcher {
 
 /// Logs a failed attempt under the ids by which `livedropctl trace` finds it. It is the seller's problem, so no warning.
 fn log_failure(event_id: &str, endpoint: &Endpoint, delivery: &Delivery, result: &SendResult) {
-    // The state keeps every attempt, so the log can leave some out.
-    static BUDGET: LogBudget = LogBudget::per_second(5);
-    if !BUDGET.admits() {
-        return;
-    }
     let body: serde_json::Value = serde_json::from_slice(&delivery.body).unwrap_or_default();
     tracing::info!(
+        name: FREQUENT,
         event_id,
         order_id = body["data"]["order"]["id"].as_str(),
         webhook_id = %endpoint.id,

@@ -1,7 +1,7 @@
 //! Administration, for operators.
 
 use crate::rest::list::Page;
-use crate::rest::{List, accounts, admin, audit, events, follows, messaging, payments};
+use crate::rest::{List, accounts, admin, audit, events, follows, messaging, now, payments};
 
 operations! {
     /// Read the status of this node.
@@ -45,11 +45,32 @@ operations! {
         204: "The node is ready again.",
     }
 
+    /// Read what the whole cluster is doing now.
+    ///
+    /// Purchases, the load of each service, and the state of each node, for up to an hour. The node responds from its
+    /// memory, and asks no other. While it reaches no majority and so cannot renew a session, this operation and those
+    /// for errors and the list of nodes also accept an operator's refresh token.
+    ReadNow {
+        GET "/v1/admin/now",
+        tag: "operations",
+        query: now::NowQuery,
+        response: now::Now,
+        200: "The figures.",
+    }
+
+    /// List recent errors by their cause.
+    ListErrors {
+        GET "/v1/admin/errors",
+        tag: "operations",
+        response: now::RecentErrors,
+        200: "The causes.",
+    }
+
     /// Trace a request.
     ///
     /// Collects what all nodes have recorded of a request that failed, was slow or is traced, and follows it to its payment,
     /// emails and webhooks. Each node keeps the last few thousand records, and none after a restart. Entries whose names
-    /// begin with `stored` come from the replicated state.
+    /// begin with `stored` come from the replicated state, and stand at the time of their last change.
     TraceRequest(request_id: "The id of a request, an order, an email or a webhook's event, or an order's reference.") {
         GET "/v1/admin/errors/{request_id}",
         tag: "operations",

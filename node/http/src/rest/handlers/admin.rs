@@ -18,10 +18,12 @@ pub mod audit;
 pub mod bounces;
 pub mod certificate;
 pub mod clock;
+pub mod errors;
 pub mod import;
 pub mod keys;
 pub mod mail;
 pub mod nodes;
+pub mod now;
 pub mod restore_notice;
 pub mod trace;
 

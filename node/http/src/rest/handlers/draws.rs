@@ -16,6 +16,7 @@ use livedrop_proto::rest::checks::{DrawFile, PassedOverStatement};
 use livedrop_proto::rest::draws as api;
 use livedrop_proto::rest::entries::{DropEntry, NewEntry, Pick};
 use livedrop_proto::rest::problem::code;
+use livedrop_telemetry::spawn_blocking;
 use livedrop_texts::text;
 use livedrop_workers::picks::load_seed;
 
@@ -221,7 +222,7 @@ pub async fn hand_in(
     let wrong = || Problem::field("/signature", text("field-round").with("round", terms.round.to_string()));
     let signature: [u8; 48] = format::unhex(&body.signature).ok_or_else(wrong)?;
     let (public_key, round) = (terms.public_key, terms.round);
-    let checked = tokio::task::spawn_blocking(move || beacon::verify(&public_key, round, &signature)).await;
+    let checked = spawn_blocking(move || beacon::verify(&public_key, round, &signature)).await;
     if !checked.map_err(|error| FatalError::new("checking a beacon", error))? {
         return Err(wrong());
     }

@@ -3,6 +3,7 @@
 //! This file has the purchase, the most latency-sensitive request: its route, the command, and the response. What is done
 //! with an order afterwards is in [`read`], [`lines`] and [`pay`].
 
+pub mod attempts;
 pub mod bill;
 pub mod buyer_email;
 pub mod by_reference;
@@ -161,7 +162,9 @@ async fn propose_purchase(
     };
 
     let command = payments::Purchase { place, terms, amount };
-    let ((order, payment), commit) = propose_idempotent(state, context, idempotency, command).await?;
+    let outcome = propose_idempotent(state, context, idempotency, command).await;
+    attempts::note_outcome(Some(drop_id), &outcome);
+    let ((order, payment), commit) = outcome?;
     if payment.is_some() {
         state.trace_to_order(&context.request_id, order.id);
     }

@@ -12,7 +12,7 @@ use bytes::Bytes;
 use flate2::Compression;
 use flate2::write::GzEncoder;
 use http::{HeaderValue, header};
-use tokio::task::spawn_blocking;
+use livedrop_telemetry::spawn_blocking;
 
 use crate::rest::response::JSON;
 

@@ -3,19 +3,15 @@
 use std::sync::OnceLock;
 use std::time::Duration;
 
-use http::{Method, StatusCode};
-use metrics::{Counter, Histogram, Label};
+use http::StatusCode;
+use livedrop_telemetry::exposition::DURATION_BOUNDS;
+use metrics::{Counter, Histogram};
 use metrics_exporter_prometheus::{Matcher, PrometheusBuilder, PrometheusHandle};
 
-use crate::rest::routes::Route;
+use crate::rest::routes::{Route, RouteTable};
 
-/// Histogram buckets for durations, in seconds.
-const DURATION_BUCKETS: [f64; 14] =
-    [0.000_5, 0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.25, 0.5, 1.0, 2.0, 5.0, 10.0];
 /// How often histogram samples are folded into buckets.
 const UPKEEP_INTERVAL: Duration = Duration::from_secs(5);
-/// Route label of requests without a route.
-const OTHER_ROUTE: &str = "other";
 
 /// Installs the metrics recorder and returns the handle to render it.
 ///
@@ -40,7 +36,7 @@ pub fn install() -> PrometheusHandle {
 
 fn builder() -> PrometheusBuilder {
     let seconds = Matcher::Suffix("_seconds".into());
-    PrometheusBuilder::new().set_buckets_for_metric(seconds, &DURATION_BUCKETS).expect("the buckets are not empty")
+    PrometheusBuilder::new().set_buckets_for_metric(seconds, &DURATION_BOUNDS).expect("the buckets are not empty")
 }
 
 fn describe() {
@@ -97,53 +93,38 @@ pub fn collect_process() {
     metrics_process::Collector::default().collect();
 }
 
-/// Metric handles by route, registered on first use.
-pub struct HttpMetrics {
-    /// The last one is for requests without a route.
-    templates: Vec<String>,
-    by_route: Vec<[MethodMetrics; METHODS.len() + 1]>,
-}
+/// Metric handles by the index of their route, registered on first use.
+pub struct HttpMetrics(Vec<RouteMetrics>);
 
-const METHODS: [Method; 5] = [Method::GET, Method::POST, Method::PATCH, Method::PUT, Method::DELETE];
 const STATUS_CLASSES: [&str; 4] = ["2xx", "3xx", "4xx", "5xx"];
 
 #[derive(Default)]
-struct MethodMetrics {
+struct RouteMetrics {
     duration: OnceLock<Histogram>,
     responses: [OnceLock<Counter>; STATUS_CLASSES.len()],
 }
 
 impl HttpMetrics {
-    /// `labels` are the route templates, such as `/v1/orders/{id}`, in the order of [`Route::label`].
-    pub fn new<'a>(labels: impl IntoIterator<Item = Option<&'a str>>) -> Self {
-        let templates: Vec<String> =
-            labels.into_iter().chain([None]).map(|label| label.unwrap_or(OTHER_ROUTE).to_owned()).collect();
-        let by_route = templates.iter().map(|_| Default::default()).collect();
-        HttpMetrics { templates, by_route }
+    pub fn new(table: &RouteTable) -> Self {
+        HttpMetrics(table.routes().iter().map(|_| RouteMetrics::default()).collect())
     }
 
-    /// Records a response and returns the template of its route.
-    pub fn count(&self, route: Route, method: &Method, status: StatusCode, took: Duration) -> &str {
-        let index = route.label.unwrap_or(self.templates.len() - 1);
-        let method = METHODS.iter().position(|known| known == method).unwrap_or(METHODS.len());
+    pub fn count(&self, route: &Route, status: StatusCode, took: Duration) {
+        let handles = &self.0[route.index];
+        let new_histogram = || metrics::histogram!("livedrop_http_request_duration_seconds", "route" => route.template, "method" => route.method);
+        handles.duration.get_or_init(new_histogram).record(took.as_secs_f64());
+
         let class = usize::from(status.as_u16() / 100).clamp(2, 5) - 2;
-        let (route, of) = (&self.templates[index], &self.by_route[index][method]);
-        let labels = || vec![Label::new("route", route.clone()), Label::new("method", method_name(method))];
-        of.duration
-            .get_or_init(|| metrics::histogram!("livedrop_http_request_duration_seconds", labels()))
-            .record(took.as_secs_f64());
-        of.responses[class]
-            .get_or_init(|| {
-                let labels = [labels(), vec![Label::new("status", STATUS_CLASSES[class])]].concat();
-                metrics::counter!("livedrop_http_requests_total", labels)
-            })
-            .increment(1);
-        route
+        let new_counter = || {
+            metrics::counter!(
+                "livedrop_http_requests_total",
+                "route" => route.template,
+                "method" => route.method,
+                "status" => STATUS_CLASSES[class]
+            )
+        };
+        handles.responses[class].get_or_init(new_counter).increment(1);
     }
-}
-
-fn method_name(place: usize) -> String {
-    METHODS.get(place).map_or(OTHER_ROUTE, Method::as_str).to_owned()
 }
 
 #[cfg(test)]
@@ -156,9 +137,9 @@ mod tests {
         let recorder = builder().build_recorder();
         metrics::with_local_recorder(&recorder, || {
             describe();
-            let metrics = HttpMetrics::new([Some("/v1/orders/{id}")]);
-            let (route, took) = (Route { label: Some(0), ..Route::default() }, Duration::from_millis(3));
-            assert_eq!(metrics.count(route, &Method::GET, StatusCode::OK, took), "/v1/orders/{id}");
+            let table = &crate::rest::routes::ROUTES.table;
+            let route = table.find(&http::Method::GET, "/v1/orders/ord_1");
+            HttpMetrics::new(table).count(&route, StatusCode::OK, Duration::from_millis(3));
             // Set in `server/connection.rs`, and before each exposition.
             metrics::gauge!("livedrop_http_connections").set(1.0);
             metrics::gauge!("livedrop_http_requests_in_flight").set(1.0);

@@ -14,3 +14,4 @@ pub mod rate_limit;
 pub mod rights;
 pub mod takedown;
 pub mod wait_limit;
+pub mod watcher;

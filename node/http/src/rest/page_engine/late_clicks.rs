@@ -21,6 +21,7 @@ use livedrop_domain::{AccountId, DropId, Timestamp, idempotency_record};
 use livedrop_proto::rest::draws::Moment;
 use livedrop_proto::rest::orders::PlaceOrder;
 use livedrop_schema::format;
+use livedrop_telemetry::PurchaseResult;
 use quick_cache::sync::Cache;
 use tokio::time::{Instant, sleep_until};
 
@@ -28,6 +29,7 @@ use super::PageEngine;
 use super::shared_reads::SharedReads;
 use crate::rest::consistency;
 use crate::rest::context::Context;
+use crate::rest::handlers::orders::attempts;
 use crate::rest::handlers::orders::guest_cart::has_guest;
 use crate::rest::handlers::statements::{LateRequest, sign_sold_out};
 use crate::rest::middleware::idempotency::{KeyDigest, fingerprint};
@@ -116,8 +118,12 @@ impl PageEngine {
             None => read_state(&*state.backend, |view| has_guest(view, key))?.value.then_some(ClickCheck::Undecided),
         };
 
-        let late = || ClickCheck::Late { ticket: sale.ticket(buyer, order, sale.index, arrived_at) };
-        Ok(Versioned { value: won.unwrap_or_else(late), index: sale.index })
+        if let Some(won) = won {
+            return Ok(Versioned { value: won, index: sale.index });
+        }
+        attempts::note(Some(drop_id), PurchaseResult::TooLate);
+        let ticket = sale.ticket(buyer, order, sale.index, arrived_at);
+        Ok(Versioned { value: ClickCheck::Late { ticket }, index: sale.index })
     }
 
     /// The result for a buyer whom "sold out" would mislead: this key, another tab or an earlier purchase has got units.

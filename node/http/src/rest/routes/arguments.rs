@@ -14,6 +14,7 @@ use crate::rest::context::Context;
 use crate::rest::middleware::idempotency::{self, OptionalIdempotencyKey};
 use crate::rest::middleware::identity::{Caller, Manager, Operator, Seller};
 use crate::rest::middleware::wait_limit;
+use crate::rest::middleware::watcher::Watcher;
 use crate::rest::pagination::Paged;
 use crate::rest::problem::Problem;
 
@@ -57,6 +58,10 @@ impl<O> Argument<O> for Manager {
 }
 
 impl<O> Argument<O> for Operator {
+    const REQUIREMENT: Requirement = Requirement::Token;
+}
+
+impl<O> Argument<O> for Watcher {
     const REQUIREMENT: Requirement = Requirement::Token;
 }
 

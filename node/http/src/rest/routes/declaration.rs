@@ -72,6 +72,12 @@ impl Declaration {
         self
     }
 
+    /// Declares that requests try to hold units.
+    pub fn purchase(&mut self) -> &mut Self {
+        self.policy.is_purchase = true;
+        self
+    }
+
     /// Counts requests towards no rate limit.
     pub fn no_rate_limit(&mut self) -> &mut Self {
         self.policy.skips_rate_limit = true;

@@ -29,6 +29,8 @@ pub struct Policy {
     pub is_event_stream: bool,
     pub skips_rate_limit: bool,
     pub is_probe: bool,
+    /// Whether a request counts as a failed purchase if it is turned away before its handler has read it.
+    pub is_purchase: bool,
 }
 
 /// What a body may contain, which decides its maximum size.

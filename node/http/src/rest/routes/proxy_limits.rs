@@ -28,7 +28,7 @@ fn nginx_has_a_higher_limit_for_exactly_the_routes_that_need_it() {
     let limits: Vec<usize> = sizes.map(|mebibytes| mebibytes.parse::<usize>().unwrap() << 20).collect();
     let [usual, higher] = limits[..] else { panic!("the limits are {limits:?}") };
     let mut patterns = BTreeSet::new();
-    for template in ROUTES.table.labels().flatten().chain(ROUTES.table.pages()) {
+    for template in ROUTES.table.declared().iter().chain(ROUTES.page_policies.declared()).map(|route| route.template) {
         assert!(largest_body(template) <= higher, "{template}");
         if largest_body(template) > usual {
             patterns.insert(pattern(template));

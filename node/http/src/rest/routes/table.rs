@@ -1,85 +1,108 @@
-//! Finds the policy and the metrics label of a request, before it reaches the router.
+//! Finds the policy, the name and the component of a request, before it reaches the router.
 
 use http::Method;
+use livedrop_telemetry::Component;
 
 use super::Policy;
+use crate::rest::site::PageRoute;
 
-/// The policies of all routes.
-#[derive(Default)]
-pub struct RouteTable {
-    /// Maps a path to its index in `paths`. The router matches with the same library.
-    matcher: matchit::Router<usize>,
-    paths: Vec<PathPolicies>,
-}
+/// The name of what no route serves. Invented paths and methods therefore create no series of metrics.
+const OTHER: &str = "other";
 
-struct PathPolicies {
-    /// Such as `/v1/orders/{id}`.
-    template: String,
-    is_page: bool,
-    by_method: Vec<(Method, Policy)>,
-}
-
-/// The route of a request.
-#[derive(Debug, Clone, Copy, Default)]
+/// One method of one path.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Route {
-    /// The index in [`RouteTable::labels`]; `None` for an unknown path.
-    pub label: Option<usize>,
+    /// Its position in [`RouteTable::routes`].
+    pub index: usize,
+    pub method: &'static str,
+    /// Such as `/v1/orders/{id}`.
+    pub template: &'static str,
+    pub component: Component,
     pub policy: Policy,
 }
 
+impl Default for Route {
+    fn default() -> Self {
+        Route { index: 0, method: OTHER, template: OTHER, component: Component::Cluster, policy: Policy::default() }
+    }
+}
+
+#[derive(Clone)]
+pub struct RouteTable {
+    /// Maps a path to its index in `paths`. The router matches with the same library.
+    matcher: matchit::Router<usize>,
+    /// The template of each path, and the indices of its routes.
+    paths: Vec<(&'static str, Vec<usize>)>,
+    /// The first is for requests without a route.
+    routes: Vec<Route>,
+}
+
+impl Default for RouteTable {
+    fn default() -> Self {
+        RouteTable { matcher: matchit::Router::new(), paths: Vec::new(), routes: vec![Route::default()] }
+    }
+}
+
 impl RouteTable {
-    pub(super) fn add_operation(&mut self, method: Method, template: &str, policy: Policy) {
-        self.add(method, template, false, policy);
-    }
-
-    pub(super) fn add_page(&mut self, method: Method, template: &str, policy: Policy) {
-        self.add(method, template, true, policy);
-    }
-
-    fn add(&mut self, method: Method, template: &str, is_page: bool, policy: Policy) {
-        let index = self.index_of(template).unwrap_or_else(|| {
+    pub(super) fn add(&mut self, method: &Method, template: &'static str, component: Component, policy: Policy) {
+        let path = self.position_of(template).unwrap_or_else(|| {
             self.matcher.insert(template, self.paths.len()).expect("the path conflicts with no other");
-            self.paths.push(PathPolicies { template: template.to_owned(), is_page, by_method: Vec::new() });
+            self.paths.push((template, Vec::new()));
             self.paths.len() - 1
         });
-        let by_method = &mut self.paths[index].by_method;
-        assert!(by_method.iter().all(|(known, _)| *known != method), "{method} {template} is registered twice");
-        by_method.push((method, policy));
+        assert!(self.at(path, method).is_none(), "{method} {template} is registered twice");
+
+        let method = ["GET", "POST", "PUT", "PATCH", "DELETE"].into_iter().find(|name| method == name);
+        let method = method.expect("routes have one of these methods");
+        let index = self.routes.len();
+        self.routes.push(Route { index, method, template, component, policy });
+        self.paths[path].1.push(index);
     }
 
-    /// The route of a request. An unknown path or method has the default policy.
-    pub fn find(&self, method: &Method, path: &str) -> Route {
-        match self.matcher.at(path) {
-            Ok(found) => Route { label: Some(*found.value), policy: self.paths[*found.value].policy(method) },
-            Err(_) => Route::default(),
+    /// This table with the pages. A policy may name a narrower path than its page does, and then gets a route of its own.
+    pub fn with_pages(&self, pages: &[PageRoute], policies: &RouteTable) -> RouteTable {
+        let mut table = self.clone();
+        for page in pages {
+            table.add(&page.method, page.template, page.component, policies.policy(&page.method, page.template));
         }
+
+        for narrower in policies.declared() {
+            let method = narrower.method.parse().expect("it is a standard method");
+            let page = table.find(&method, narrower.template);
+            if page.template != narrower.template {
+                table.add(&method, narrower.template, page.component, narrower.policy);
+            }
+        }
+        table
+    }
+
+    /// The route of a request. An unknown path or method has the default one.
+    pub fn find(&self, method: &Method, path: &str) -> Route {
+        self.matcher.at(path).ok().and_then(|found| self.at(*found.value, method)).unwrap_or_default()
     }
 
     /// The policy of a route that the router has matched.
     pub fn policy(&self, method: &Method, template: &str) -> Policy {
-        self.index_of(template).map(|index| self.paths[index].policy(method)).unwrap_or_default()
+        self.position_of(template).and_then(|path| self.at(path, method)).unwrap_or_default().policy
     }
 
-    /// The metrics label of each path. Pages have none.
-    pub fn labels(&self) -> impl Iterator<Item = Option<&str>> {
-        self.paths.iter().map(|path| (!path.is_page).then_some(path.template.as_str()))
+    /// With the one for requests without a route.
+    pub fn routes(&self) -> &[Route] {
+        &self.routes
     }
 
-    /// The path templates of the pages that have a policy.
-    pub fn pages(&self) -> impl Iterator<Item = &str> {
-        self.paths.iter().filter(|path| path.is_page).map(|path| path.template.as_str())
+    pub fn declared(&self) -> &[Route] {
+        &self.routes[1..]
     }
 
-    fn index_of(&self, template: &str) -> Option<usize> {
-        self.paths.iter().position(|path| path.template == template)
+    fn position_of(&self, template: &str) -> Option<usize> {
+        self.paths.iter().position(|(known, _)| *known == template)
     }
-}
 
-impl PathPolicies {
-    fn policy(&self, method: &Method) -> Policy {
+    fn at(&self, path: usize, method: &Method) -> Option<Route> {
         // The router handles HEAD as GET.
-        let method = if method == Method::HEAD { &Method::GET } else { method };
-        self.by_method.iter().find(|(known, _)| known == method).map(|(_, policy)| *policy).unwrap_or_default()
+        let method = if method == Method::HEAD { "GET" } else { method.as_str() };
+        self.paths[path].1.iter().map(|index| &self.routes[*index]).find(|route| route.method == method).copied()
     }
 }
 
@@ -88,14 +111,14 @@ mod tests {
     use livedrop_domain::people::accounts::Right;
 
     use super::*;
+    use crate::rest::routes::BodyLimit;
 
     fn table() -> RouteTable {
         let with_scope = |scope| Policy { scope: Some(scope), ..Policy::default() };
         let mut table = RouteTable::default();
-        table.add_operation(Method::GET, "/things/{id}", with_scope(Right::Read));
-        table.add_operation(Method::PATCH, "/things/{id}", with_scope(Right::Sell));
-        table.add_operation(Method::DELETE, "/things/{id}", Policy::default());
-        table.add_page(Method::GET, "/live", Policy::default());
+        table.add(&Method::GET, "/things/{id}", Component::Products, with_scope(Right::Read));
+        table.add(&Method::PATCH, "/things/{id}", Component::Products, with_scope(Right::Sell));
+        table.add(&Method::DELETE, "/things/{id}", Component::Products, Policy::default());
         table
     }
 
@@ -115,14 +138,25 @@ mod tests {
     }
 
     #[test]
-    fn an_unknown_path_has_the_default_policy() {
-        let route = table().find(&Method::GET, "/things/1/parts");
-        assert_eq!((route.label, route.policy), (None, Policy::default()));
+    fn an_unknown_path_or_method_has_the_default_route() {
+        assert_eq!(table().find(&Method::GET, "/things/1/parts"), Route::default());
+        assert_eq!(table().find(&Method::PUT, "/things/1"), Route::default());
         assert_eq!(table().policy(&Method::GET, "/things/{id}/parts"), Policy::default());
     }
 
     #[test]
-    fn pages_have_no_metrics_label() {
-        assert_eq!(table().labels().collect::<Vec<_>>(), [Some("/things/{id}"), None]);
+    fn a_page_has_its_pattern_its_component_and_its_policy() {
+        let large = Policy { body_limit: BodyLimit::Table, ..Policy::default() };
+        let mut policies = RouteTable::default();
+        policies.add(&Method::POST, "/tables/parcels", Component::default(), large);
+        let page = PageRoute { method: Method::POST, template: "/tables/{list}", component: Component::Orders };
+        let table = table().with_pages(&[page], &policies);
+
+        let found = |path| {
+            let route = table.find(&Method::POST, path);
+            (route.template, route.component, route.policy)
+        };
+        assert_eq!(found("/tables/invented"), ("/tables/{list}", Component::Orders, Policy::default()));
+        assert_eq!(found("/tables/parcels"), ("/tables/parcels", Component::Orders, large));
     }
 }

@@ -20,6 +20,7 @@ use std::time::Duration;
 
 use futures_util::future::BoxFuture;
 use livedrop_consensus::tls::{self, HttpTls, TlsEndpoint, reject_reason};
+use livedrop_telemetry::Meter;
 use tokio::net::{TcpListener, TcpStream};
 use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 use tokio::task::JoinSet;
@@ -131,18 +132,21 @@ pub fn serve(
                 Ok((mut stream, peer, permit)) => {
                     let server = server.clone();
                     let open = open.clone();
-                    connections.spawn(async move {
-                        let Some(peer) = identify_client(&mut stream, peer, &server).await else { return };
-                        let accepted = Accepted { timer: server.timer(), server, peer };
-                        open.increment(1.0);
-                        // The futures are boxed, so that a connection has the memory of its own protocol only.
-                        let serving = Box::pin(choose_protocol(stream, &accepted)).await;
-                        if let Some(serving) = serving {
-                            serving.await;
+                    connections.spawn(
+                        async move {
+                            let Some(peer) = identify_client(&mut stream, peer, &server).await else { return };
+                            let accepted = Accepted { timer: server.timer(), server, peer };
+                            open.increment(1.0);
+                            // The futures are boxed, so that a connection has the memory of its own protocol only.
+                            let serving = Box::pin(choose_protocol(stream, &accepted)).await;
+                            if let Some(serving) = serving {
+                                serving.await;
+                            }
+                            open.decrement(1.0);
+                            drop(permit);
                         }
-                        open.decrement(1.0);
-                        drop(permit);
-                    });
+                        .metered_as_connection(),
+                    );
                 }
                 Err(error) => {
                     tracing::warn!(%error, "could not accept a connection");

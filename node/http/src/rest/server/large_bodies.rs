@@ -17,6 +17,7 @@ use axum::response::{IntoResponse, Response};
 use bytes::Bytes;
 use futures_util::future::BoxFuture;
 use http::StatusCode;
+use livedrop_telemetry::spawn_blocking;
 use tokio::runtime::Handle;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore, oneshot};
 
@@ -138,7 +139,7 @@ impl LargeBodies {
 async fn on_own_thread(respond: impl Future<Output = Response> + Send + 'static) -> Response {
     let (mut sender, receiver) = oneshot::channel();
     let runtime = Handle::current();
-    tokio::task::spawn_blocking(move || {
+    spawn_blocking(move || {
         let response = runtime.block_on(async {
             tokio::select! {
                 biased;

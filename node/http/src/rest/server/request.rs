@@ -1,10 +1,11 @@
-//! The path of one request: admission, body, dispatch, common headers, metrics and the log line.
+//! The path of one request: admission, body, dispatch and common headers.
 //!
 //! The steps are functions instead of a stack of layers, because each layer costs a future and a clone per request.
 
 use std::net::IpAddr;
+use std::pin::pin;
 use std::sync::Arc;
-use std::time::{Duration, Instant};
+use std::time::Instant;
 
 use axum::Router;
 use axum::body::{Body, HttpBody};
@@ -15,15 +16,15 @@ use http::header::{self, HeaderValue};
 use http::request::Parts;
 use http::{HeaderMap, Method, Request, StatusCode, Uri};
 use livedrop_bridge::{Shortcut, accepts_gzip};
-use livedrop_consensus::clock;
 use livedrop_domain::Timestamp;
-use livedrop_telemetry::{InlineRequestId, Kind, LogBudget, Span};
+use livedrop_telemetry::{Failure, Meter, RequestNotes, load};
 use livedrop_texts::{Language, text};
 use tower::Service;
 
 use super::head::normalize_path;
 use super::large_bodies::Reservation;
 use super::port::{Port, redirect_or_answer};
+use super::record::CompletedRequest;
 use super::request_body::ReadBody;
 use super::timeouts::{Connection, ConnectionTimer};
 use super::{HttpService, InFlightGuard, version_gate};
@@ -36,14 +37,11 @@ use crate::rest::middleware::rate_limit::{IncomingRequest, RateLimitStatus};
 use crate::rest::middleware::{compression, cors};
 use crate::rest::problem::{Problem, at_most_bytes, language_of};
 use crate::rest::response::{INDEX, LEADER, NODE, REQUEST_ID};
-use crate::rest::routes::{BodyLimit, Route, Wait};
+use crate::rest::routes::{BodyLimit, Route};
 use crate::rest::{error_codes, web};
 
 /// The largest unread body that does not close its connection. A body of this size usually arrives with its head.
 const SKIPPED_BODY_BYTES: u64 = 4 << 10;
-
-/// In a crowd all requests are slow together, and a line for each would make them slower.
-static SLOW_REQUESTS: LogBudget = LogBudget::per_second(100);
 
 /// A request extension for tests. The response then has the [`Problem`] that it was rendered from as an extension.
 #[derive(Clone, Copy)]
@@ -76,10 +74,18 @@ struct Received<'a> {
     /// The caller's status, once the rate limit has admitted the request.
     rate_limit: Option<RateLimitStatus>,
     is_body_read: bool,
+    /// Absent for a cached page, and for a request that was refused before its handler.
+    notes: Option<RequestNotes>,
+    /// The error code of the response, and its failure if the server is at fault.
+    code: Option<&'static str>,
+    failure: Option<Failure>,
 }
 
 impl Received<'_> {
-    fn render(&self, problem: Problem) -> Response {
+    fn render(&mut self, problem: Problem) -> Response {
+        self.code = Some(problem.code().name);
+        self.failure = problem.failure();
+
         let language = self.accepted_language.as_ref().map(language_of).unwrap_or_default();
         let kept = if self.keeps_problem { Some(problem.clone()) } else { None };
 
@@ -126,8 +132,11 @@ impl HttpService {
         let mut received = self.receive(&parts, &method, &uri, peer);
         let _in_flight = InFlightGuard::enter(&self.state.0.in_flight);
 
+        // What the connection does next, such as writing the response, counts for this component too.
+        let component = received.route.component;
+        load::assign(component);
         let handled = match path_check {
-            Ok(()) => self.handle(parts, body, timer, &mut received).await,
+            Ok(()) => pin!(self.handle(parts, body, timer, &mut received)).metered(component).await,
             Err(problem) => Err(problem),
         };
         let mut response = handled.unwrap_or_else(|refusal| received.render(refusal));
@@ -170,10 +179,13 @@ impl HttpService {
             keeps_problem: parts.extensions.get::<KeepProblem>().is_some(),
             rate_limit: None,
             is_body_read: false,
+            notes: None,
+            code: None,
+            failure: None,
         }
     }
 
-    /// Finds the route of a request. The two most frequent requests need no lookup.
+    /// Finds the route of a request. The most frequent requests need no lookup.
     fn find_route<'a>(&self, method: &Method, uri: &'a Uri) -> (Dispatch<'a>, Route) {
         if method == Method::POST && uri == orders::PATH {
             return (Dispatch::Purchase, self.purchase_route);
@@ -182,6 +194,9 @@ impl HttpService {
             && let Some(id) = drops::id_in_path(uri.path())
         {
             return (Dispatch::ReadDrop(id), self.drop_route);
+        }
+        if method == Method::GET && is_drop_page(uri.path()) {
+            return (Dispatch::Router, self.drop_page_route);
         }
         (Dispatch::Router, self.routes.find(method, uri.path()))
     }
@@ -235,19 +250,29 @@ impl HttpService {
             arrived_at: received.arrived_at,
         };
 
-        Ok(match received.dispatch {
-            Dispatch::Purchase => orders::purchase(&self.state, &parts.headers, &context, None).await.into_response(),
-            Dispatch::ReadDrop(id) => {
-                drops::read_unrouted(&self.state, id, received.uri, &parts.headers).await.into_response()
+        if matches!(received.dispatch, Dispatch::Router) {
+            if is_preflight(&parts) {
+                return Ok(cors::preflight(&self.state, &parts.headers).into_response());
             }
-            Dispatch::Router if is_preflight(&parts) => cors::preflight(&self.state, &parts.headers).into_response(),
-            Dispatch::Router => match (self.pages.cached_response(&parts), reservation) {
-                (Some(page), _) => page,
-                (None, None) => self.route(parts, context, timer).await,
-                (None, Some(reservation)) => {
-                    Box::pin(self.route_large(parts, context, timer, reservation, policy.body_limit)).await
-                }
-            },
+            if let Some(page) = self.pages.cached_response(&parts) {
+                return Ok(page);
+            }
+        }
+
+        let notes = RequestNotes::new(received.request_id.as_str(), received.incoming.at);
+        received.notes = Some(notes.clone());
+        Ok(match (received.dispatch, reservation) {
+            (Dispatch::Purchase, _reservation) => {
+                notes.scope(pin!(orders::purchase(&self.state, &parts.headers, &context, None))).await.into_response()
+            }
+            (Dispatch::ReadDrop(id), _reservation) => {
+                let read = pin!(drops::read_unrouted(&self.state, id, received.uri, &parts.headers));
+                notes.scope(read).await.into_response()
+            }
+            (Dispatch::Router, None) => notes.scope(pin!(self.route(parts, context, timer))).await,
+            (Dispatch::Router, Some(reservation)) => {
+                notes.scope(Box::pin(self.route_large(parts, context, timer, reservation, policy.body_limit))).await
+            }
         })
     }
 
@@ -283,10 +308,8 @@ impl HttpService {
     }
 
     /// Renders a handler's problem, adds the headers of all responses, and records the request.
-    fn finish(&self, received: Received<'_>, mut response: Response) -> Response {
-        let mut code = None;
+    fn finish(&self, mut received: Received<'_>, mut response: Response) -> Response {
         if let Some(problem) = take_problem(&mut response) {
-            code = Some(problem.code().name);
             let allow = response.headers_mut().remove(header::ALLOW);
             response = received.render(problem);
             if let Some(allow) = allow {
@@ -294,7 +317,7 @@ impl HttpService {
             }
         }
 
-        let Received { method, uri, route, request_id, trace, .. } = received;
+        let Received { method, uri, route, request_id, trace, code, .. } = received;
         if let Some(status) = received.rate_limit {
             status.write_headers(response.headers_mut());
         }
@@ -302,13 +325,19 @@ impl HttpService {
         received.cross_origin.allow(&self.state, method, route.policy, response.headers_mut());
 
         let status = response.status();
-        let took = received.incoming.at.elapsed();
-        let label = self.metrics.count(route, method, status, took);
-        let completed = CompletedRequest { method, route: label, request_id: &request_id, code, took };
-        self.log(&completed, route.policy.wait, uri, status, trace);
-        if request_id.span.is_some() || code.is_some() {
-            self.record_span(completed, status);
-        }
+        let mut noted = received.notes.map(|notes| notes.take()).unwrap_or_default();
+        noted.failure = received.failure.map(Box::new).or(noted.failure);
+        self.record(&CompletedRequest {
+            method,
+            route: &route,
+            request_id: &request_id,
+            trace,
+            status,
+            code,
+            took: received.incoming.at.elapsed(),
+            is_wait_expected: route.policy.wait.is_expected(uri.query()),
+            noted,
+        });
 
         let is_temporary_refusal = matches!(status, StatusCode::TOO_MANY_REQUESTS | StatusCode::SERVICE_UNAVAILABLE);
         if received.is_browser_stream && is_temporary_refusal {
@@ -341,45 +370,6 @@ impl HttpService {
         }
     }
 
-    fn log(&self, request: &CompletedRequest, wait: Wait, uri: &Uri, status: StatusCode, trace: Option<Traceparent>) {
-        let CompletedRequest { method, route, request_id, took, .. } = *request;
-        let ms = took.as_secs_f64() * 1_000.0;
-        let status = status.as_u16();
-        let trace_id = trace.map(|trace| tracing::field::display(format!("{:032x}", trace.id)));
-        let is_unexpectedly_slow = self.state.telemetry.is_slow(took) && !wait.is_expected(uri.query());
-
-        if status == 500 {
-            tracing::error!(%request_id, trace_id, %method, route, status, ms, "answered");
-        } else if status > 500 || (is_unexpectedly_slow && SLOW_REQUESTS.admits()) {
-            tracing::warn!(%request_id, trace_id, %method, route, status, ms, "answered");
-        } else {
-            tracing::debug!(%request_id, trace_id, %method, route, status, ms, "answered");
-        }
-    }
-
-    /// Records a failed or traced request. The number of rejected requests recorded per second is limited.
-    fn record_span(&self, request: CompletedRequest, status: StatusCode) {
-        let telemetry = &self.state.telemetry;
-        let CompletedRequest { method, route, request_id, code, took } = request;
-        let failed = status.is_server_error();
-        let is_always_recorded = failed || request_id.span.is_some();
-        if !is_always_recorded && !telemetry.should_record_rejection() {
-            return;
-        }
-
-        let began = clock::since_epoch().saturating_sub(took);
-        let inline_id = InlineRequestId::new(request_id.as_str());
-        let mut span = Span::new(inline_id, format!("{method} {route}"), began, took)
-            .with_kind(Kind::Server)
-            .with_context(request_id.span)
-            .failed(failed)
-            .with_attribute("http.response.status_code", status.as_u16());
-        if let Some(code) = code {
-            span = span.with_attribute("error.type", code);
-        }
-        telemetry.record(span);
-    }
-
     /// The response to a request whose head could not be parsed. `status` is the one that hyper chose.
     pub(super) fn reject_malformed(&self, status: u16) -> Response {
         let request_id = RequestId::from_headers(&HeaderMap::new());
@@ -399,6 +389,10 @@ impl HttpService {
 /// Whether the rest of a body is known to be so short that the connection can skip it and serve further requests.
 fn can_skip(body: &impl HttpBody) -> bool {
     body.size_hint().exact().is_some_and(|left| left <= SKIPPED_BODY_BYTES)
+}
+
+fn is_drop_page(path: &str) -> bool {
+    path.strip_prefix("/drops/drp_").is_some_and(|rest| !rest.contains('/'))
 }
 
 /// Whether a browser asks what a page of another origin may send.
@@ -442,14 +436,4 @@ pub(in crate::rest) fn take_problem(response: &mut Response) -> Option<Problem> 
 
 fn is_rendered(media_type: &HeaderValue) -> bool {
     media_type == livedrop_proto::rest::problem::MEDIA_TYPE || media_type.as_bytes().starts_with(b"text/html")
-}
-
-/// A request with its result.
-struct CompletedRequest<'a> {
-    method: &'a Method,
-    route: &'a str,
-    request_id: &'a RequestId,
-    /// The error code of the response.
-    code: Option<&'static str>,
-    took: Duration,
 }

@@ -17,7 +17,7 @@ use crate::rest::handlers::orders;
 use crate::rest::middleware::client_address::TrustedProxies;
 use crate::rest::middleware::metrics::HttpMetrics;
 use crate::rest::middleware::rate_limit::RateLimiter;
-use crate::rest::routes::{Route, RouteTable};
+use crate::rest::routes::{ROUTES, Route, RouteTable};
 use crate::rest::site::SitePages;
 
 /// Limits of a single request, and of concurrent requests.
@@ -65,7 +65,8 @@ pub struct Shared {
     pub(super) state: AppState,
     pub(super) router: Router,
     pub(super) pages: Box<dyn SitePages>,
-    pub(super) routes: &'static RouteTable,
+    /// Those of the API and of the pages.
+    pub(super) routes: RouteTable,
     pub(super) metrics: HttpMetrics,
     pub(super) limits: RequestLimits,
     pub(super) rate_limiter: Option<RateLimiter>,
@@ -73,6 +74,7 @@ pub struct Shared {
     /// The routes that are served without the router.
     pub(super) purchase_route: Route,
     pub(super) drop_route: Route,
+    pub(super) drop_page_route: Route,
     pub(super) large_bodies: LargeBodies,
     /// A permit for each request that may open or renew a session now.
     pub session_slots: Semaphore,
@@ -82,19 +84,15 @@ pub struct Shared {
 }
 
 impl HttpService {
-    pub fn new(
-        state: AppState,
-        router: Router,
-        pages: Box<dyn SitePages>,
-        routes: &'static RouteTable,
-        metrics: HttpMetrics,
-        limits: RequestLimits,
-    ) -> Self {
+    pub fn new(state: AppState, router: Router, pages: Box<dyn SitePages>, limits: RequestLimits) -> Self {
+        let routes = ROUTES.table.with_pages(&pages.routes(), &ROUTES.page_policies);
+        let metrics = HttpMetrics::new(&routes);
         let rate_limiter = state.limits.clone().map(RateLimiter::new);
         let shared = Shared {
             node: state.node_id.into(),
             purchase_route: routes.find(&Method::POST, orders::PATH),
             drop_route: routes.find(&Method::GET, "/v1/drops/id"),
+            drop_page_route: routes.find(&Method::GET, "/drops/id"),
             reserve: Reserve::new(limits.in_flight),
             state,
             router,

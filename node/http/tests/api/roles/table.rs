@@ -219,6 +219,8 @@ pub const TABLE: &[Row] = &[
     row("PUT /v1/admin/drain", "401 403 403 403 204", ""),
     row("DELETE /v1/admin/drain", "401 403 403 403 204", ""),
     // Nothing is recorded.
+    row("GET /v1/admin/now", "401 403 403 403 200", ""),
+    row("GET /v1/admin/errors", "401 403 403 403 200", ""),
     row("GET /v1/admin/errors/{request_id}", "401 403 403 403 404", "401 403 403 403 404"),
     row("POST /v1/admin/accounts", "401 403 403 403 201", ""),
     row("GET /v1/admin/accounts", "401 403 403 403 200", ""),

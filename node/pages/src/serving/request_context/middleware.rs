@@ -62,6 +62,7 @@ fn new_context(pages: &Pages, facts: RequestFacts, visitor: Visitor) -> RequestC
         api: visitor.api,
         account: visitor.account,
         obstacle: visitor.obstacle,
+        unrenewed_token: visitor.unrenewed_token,
         has_unread: visitor.has_unread,
         carts: visitor.carts,
         now: facts.now,

@@ -23,13 +23,22 @@ pub(super) struct Visitor {
     pub cookie: Option<HeaderValue>,
     /// Why the account is not known, though the browser has a session.
     pub obstacle: Option<PageError>,
+    /// The refresh token of a session that could not be renewed.
+    pub unrenewed_token: Option<String>,
 }
 
 impl Visitor {
     /// `api` is the client of a visitor who is not signed in.
     pub async fn identify(pages: &Pages, facts: &RequestFacts, headers: &HeaderMap, api: ApiClient) -> Self {
-        let mut visitor =
-            Visitor { api, account: None, has_unread: false, carts: Arc::default(), cookie: None, obstacle: None };
+        let mut visitor = Visitor {
+            api,
+            account: None,
+            has_unread: false,
+            carts: Arc::default(),
+            cookie: None,
+            obstacle: None,
+            unrenewed_token: None,
+        };
         if let Some(tokens) = Tokens::from_cookie(facts.jar, headers) {
             visitor.obstacle = visitor.resume_session(pages, facts, headers, tokens).await.err();
         }
@@ -48,7 +57,11 @@ impl Visitor {
         // A click must not wait for a commit while its token is good. A script asks for the renewal during the countdown.
         let is_click = facts.is_form && facts.address.starts_with("/drops/");
         let renews_early = !is_click && (whole_page || facts.is_from_script);
-        match pages.0.sessions.refresh_if_due(&self.api, &tokens, facts.now, renews_early).await? {
+        let outcome = pages.0.sessions.refresh_if_due(&self.api, &tokens, facts.now, renews_early).await;
+        if outcome.is_err() {
+            self.unrenewed_token = Some(tokens.refresh.clone());
+        }
+        match outcome? {
             RefreshOutcome::Unchanged => {}
             RefreshOutcome::Renewed(next) => {
                 self.cookie = Some(next.to_cookie(facts.jar, &pages.0.settings));

@@ -26,10 +26,12 @@ mod tabs;
 mod timeline;
 mod unpaid;
 
+use livedrop_telemetry::Component;
+
 use crate::serving::routing::{Routes, get, post};
 
 pub fn routes() -> Routes {
-    Routes::new()
+    Routes::of(Component::Orders)
         .route("/studio/orders", get(list::show))
         .route("/studio/orders/export", get(export::filtered))
         .route("/studio/orders/refund", get(item_refund::show).post(item_refund::submit))

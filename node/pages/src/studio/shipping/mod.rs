@@ -13,10 +13,12 @@ mod shared_addresses;
 pub mod shipment;
 mod slips;
 
+use livedrop_telemetry::Component;
+
 use crate::serving::routing::{Routes, get, post};
 
 pub fn routes() -> Routes {
-    Routes::new()
+    Routes::of(Component::Orders)
         .route("/studio/shipping", get(list::show))
         .route("/studio/shipping/ship", get(bulk::show).post(bulk::submit))
         .route("/studio/shipping/pickups", get(pickups::show).post(pickups::mark))

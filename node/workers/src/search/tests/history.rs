@@ -4,6 +4,7 @@ use std::fs;
 
 use livedrop_domain::catalogue::products;
 use livedrop_domain::people::accounts;
+use livedrop_telemetry::spawn_blocking;
 use tokio_util::sync::CancellationToken;
 
 use super::fixture::{TestShop, found_numbers, request_for, settings};
@@ -136,7 +137,7 @@ async fn an_index_with_an_older_schema_is_rebuilt() {
     assert!(search.wait_until_indexed(index, std::time::Duration::from_secs(20)).await);
     assert_eq!(super::fixture::run_search(&search, request_for("")).await.total, 10);
     stop.cancel();
-    tokio::task::spawn_blocking(|| thread.join()).await.expect("the task ends").expect("the thread does not panic");
+    spawn_blocking(|| thread.join()).await.expect("the task ends").expect("the thread does not panic");
     shop.follower(directory.path()).open().map(drop).expect("the index has this version now");
 }
 
@@ -190,7 +191,7 @@ async fn the_indexer_follows_events_and_the_next_start_reuses_its_index() {
     assert!(search.wait_until_indexed(index, timeout).await);
     assert_eq!(super::fixture::run_search(&search, request_for("")).await.total, 10);
     stop.cancel();
-    tokio::task::spawn_blocking(|| thread.join()).await.expect("the task ends").expect("the thread does not panic");
+    spawn_blocking(|| thread.join()).await.expect("the task ends").expect("the thread does not panic");
     let opened = shop.follower(directory.path()).open().expect("the index can be opened");
     assert_eq!(opened.committed, index);
 }

@@ -9,12 +9,13 @@ use tonic::Code;
 use crate::rest::AppState;
 use crate::rest::error_codes;
 use crate::rest::middleware::identity::Operator;
+use crate::rest::middleware::watcher::Watcher;
 use crate::rest::problem::Problem;
 use crate::rest::response::ApiResponse;
 use livedrop_consensus::raft::{OperatorCommand, is_outcome_unknown};
 
 /// List the members of the cluster.
-pub async fn list(State(state): State<AppState>, _: Operator) -> ApiResponse<api::Nodes> {
+pub async fn list(State(state): State<AppState>, _: Watcher) -> ApiResponse<api::Nodes> {
     ApiResponse::ok(&api::Nodes { nodes: state.backend.members() })
 }
 

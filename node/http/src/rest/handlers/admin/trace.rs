@@ -7,14 +7,14 @@ use std::collections::BTreeSet;
 
 use axum::extract::{Path, State};
 use futures_util::future::join_all;
-use livedrop_consensus::raft::merge_moments;
+use livedrop_consensus::raft::{merge_moments, record_to_pb, to_rest};
 use livedrop_domain::{MailId, OrderId};
 use livedrop_proto::rest::admin::{Happened, Moment};
 use livedrop_telemetry::{MAIL_FIELD, ORDER_FIELD};
 
 use crate::rest::AppState;
 use crate::rest::ids::parse_request_id;
-use crate::rest::middleware::identity::Operator;
+use crate::rest::middleware::watcher::Watcher;
 use crate::rest::problem::Problem;
 use crate::rest::response::ApiResponse;
 
@@ -24,7 +24,7 @@ const FOLLOWED_MAX: usize = 8;
 /// Trace a request, an order, an email or a webhook.
 pub async fn read(
     State(state): State<AppState>,
-    _: Operator,
+    _: Watcher,
     Path(id): Path<String>,
 ) -> Result<ApiResponse<Happened>, Problem> {
     let typed = id.trim();
@@ -37,6 +37,7 @@ pub async fn read(
         moments.extend(happened.moments);
         silent.extend(happened.silent);
     }
+    add_listed_errors(&state, typed, &mut moments);
     followed.insert(id);
     for id in &followed {
         moments.extend(stored::moments(&state, id).await?);
@@ -45,6 +46,20 @@ pub async fn read(
         return Err(Problem::not_found("recorded request"));
     }
     Ok(ApiResponse::ok(&Happened { moments: merge_moments(moments), silent: silent.into_iter().collect() }))
+}
+
+/// Every id in the list of errors leads to its cause, also when the records of its node are gone.
+fn add_listed_errors(state: &AppState, typed: &str, moments: &mut Vec<Moment>) {
+    let ids = [typed.to_owned()].into_iter().chain(other_spellings(typed));
+    for record in ids.flat_map(|id| state.telemetry.listed_records_of(&id)) {
+        let listed = to_rest(state.node_id, record_to_pb(record));
+        let says_the_same = |moment: &Moment| {
+            moment.name == listed.name || moment.failed && moment.details.contains_key("error.message")
+        };
+        if !moments.iter().any(|moment| moment.node == listed.node && says_the_same(moment)) {
+            moments.push(listed);
+        }
+    }
 }
 
 /// The exact spelling comes first, because a client can choose any id for its request.

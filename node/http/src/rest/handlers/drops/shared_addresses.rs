@@ -16,6 +16,7 @@ use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::shared_addresses::{self as api, ORDERS_MAX};
 use livedrop_schema::format;
+use livedrop_telemetry::spawn_blocking;
 
 use super::early::all_orders;
 use super::parse_id;
@@ -148,7 +149,7 @@ async fn respond(
     paged: &Paged<Rank>,
     buildings: Buildings,
 ) -> Result<ApiResponse<rest::List<api::SharedAddress>>, Problem> {
-    let groups = tokio::task::spawn_blocking(move || buildings.into_groups()).await;
+    let groups = spawn_blocking(move || buildings.into_groups()).await;
     let mut groups: Vec<(Rank, Vec<Member>)> = groups
         .map_err(|error| FatalError::new("grouping addresses", error))?
         .into_iter()

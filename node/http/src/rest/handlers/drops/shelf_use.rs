@@ -3,16 +3,15 @@
 use std::collections::BTreeSet;
 
 use livedrop_consensus::backend::read_state;
+use livedrop_domain::ProductId;
 use livedrop_domain::catalogue::shelf::{self, Rejection};
 use livedrop_domain::selling::drops::{Edit, NewItem, RenamedVariant, SKU_MAX, ShelfUse};
-use livedrop_domain::{FatalError, ProductId, View};
 use livedrop_proto::input::trim_invisible;
 use livedrop_proto::rest::drops::DEFAULT_SKU;
 use livedrop_proto::rest::items::{ITEMS_MAX, NewDropItem, NewDropItems};
 use livedrop_proto::rest::models::NewDrop;
 use livedrop_texts::text;
 
-use super::items::load_products;
 use crate::rest::AppState;
 use crate::rest::handlers::shelf::problem;
 use crate::rest::problem::Problem;

@@ -3,6 +3,7 @@
 use axum::extract::State;
 use livedrop_domain::FatalError;
 use livedrop_proto::rest::events as api;
+use livedrop_telemetry::spawn_blocking;
 
 use crate::event_streams::Position;
 use crate::rest::AppState;
@@ -46,7 +47,7 @@ pub async fn list(
         })?,
     };
     let index = state.backend.applied();
-    let read = tokio::task::spawn_blocking(move || read_page(&state, after, limit as usize)).await;
+    let read = spawn_blocking(move || read_page(&state, after, limit as usize)).await;
     let page = read.unwrap_or_else(|error| Err(FatalError::new("reading the event log", error)))?;
     Ok(ApiResponse::ok(&api::Events {
         items: page.items,

@@ -51,7 +51,9 @@ pub async fn hold(state: &AppState, context: &Context, tap: GuestTap<'_>) -> Res
     let guest = new_guest(state, &tap, &token, guest_id).await;
     // A command with a key is sent again after a change of leader.
     let key = IdempotencyKey::new(place.order_id.bytes().into(), guest_id, [0; 16]);
-    let (held, commit) = propose_idempotent(state, context, key, PlaceAsGuest { guest, place }).await?;
+    let outcome = propose_idempotent(state, context, key, PlaceAsGuest { guest, place }).await;
+    super::attempts::note_outcome(Some(drop_id), &outcome);
+    let (held, commit) = outcome?;
 
     let account = load_account(state, held.session.account_id).await?;
     let ticket = if account.id == guest_id { Some(ticket) } else { None };

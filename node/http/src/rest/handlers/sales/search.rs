@@ -24,6 +24,7 @@ use livedrop_domain::selling::shipping::{self, Shipment, StoredAddress};
 use livedrop_domain::{AccountId, FatalError, OrderId, View};
 use livedrop_proto::rest::drops::DEFAULT_SKU;
 use livedrop_proto::rest::lines::OrderLine;
+use livedrop_telemetry::Meter;
 use livedrop_workers::search::people::{email_terms, item_terms, name_terms, plain_words, tracking_term};
 use tokio::time::Instant;
 
@@ -102,7 +103,7 @@ fn index_of(state: &AppState, creator: AccountId) -> Result<Option<Arc<SharedInd
     }
     let (shared, is_new) = state.0.buyer_indexes.get(creator);
     if is_new {
-        tokio::spawn(keep_fresh(Arc::downgrade(&state.0), Arc::downgrade(&shared), creator));
+        tokio::spawn(keep_fresh(Arc::downgrade(&state.0), Arc::downgrade(&shared), creator).metered_as_caller());
     }
     Ok(Some(shared))
 }

@@ -2,13 +2,15 @@
 
 use livedrop_domain::people::accounts::Right;
 use livedrop_proto::rest::operations as op;
+use livedrop_telemetry::Component;
 
 use crate::rest::error_codes::*;
 use crate::rest::handlers::{accounts, api_keys, guests, own_account, own_data, passkeys, second_factor};
 use crate::rest::openapi::Header;
 use crate::rest::routes::{Registry, Wait};
 
-pub fn register(routes: &mut Registry) {
+pub fn register(registry: &mut Registry) {
+    let mut routes = registry.of(Component::Accounts);
     routes.add::<op::CreateAccount, _>(accounts::create).wait(Wait::PasswordQueue).rejects(&[
         &EMAIL_TAKEN,
         &INVALID_REQUEST,

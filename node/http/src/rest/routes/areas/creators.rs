@@ -2,6 +2,7 @@
 
 use livedrop_domain::people::accounts::Right;
 use livedrop_proto::rest::operations as op;
+use livedrop_telemetry::Component;
 
 use crate::rest::error_codes::*;
 use crate::rest::handlers::{
@@ -10,7 +11,8 @@ use crate::rest::handlers::{
 };
 use crate::rest::routes::Registry;
 
-pub fn register(routes: &mut Registry) {
+pub fn register(registry: &mut Registry) {
+    let mut routes = registry.of(Component::Products);
     routes.add::<op::ReadCreatorWithLook, _>(creators::read).cors_any_origin().rejects(&[&NOT_FOUND]);
     routes.add::<op::ListLinks, _>(links::list).cors_any_origin();
     routes.add::<op::FindCreatorLink, _>(links::find_creator).cors_any_origin().rejects(&[&NOT_FOUND]);
@@ -26,6 +28,8 @@ pub fn register(routes: &mut Registry) {
         .add::<op::EditLook, _>(look::edit)
         .rejects(&[&INVALID_REQUEST])
         .rejects_if(&WRONG_STATUS, "not all nodes are upgraded.");
+
+    let mut routes = registry.of(Component::Payments);
     routes.add::<op::ReadSellerPayments, _>(connect::read);
     routes.add::<op::RefreshSellerPayments, _>(connect::refresh).rejects(&[&NO_QUORUM, &GATEWAY_UNAVAILABLE]);
     routes
@@ -36,6 +40,8 @@ pub fn register(routes: &mut Registry) {
     routes
         .add::<op::ReviewSandboxAccount, _>(connect::review_sandbox_account)
         .rejects_if(&NOT_FOUND, "the caller has no sandbox account.");
+
+    let mut routes = registry.of(Component::Accounts);
     routes.add::<op::ReadSellerDetails, _>(seller_details::read).rejects_if(&NOT_FOUND, "none were set.");
     routes.add::<op::SetSellerDetails, _>(seller_details::set).rejects(&[&INVALID_REQUEST]);
     routes.add::<op::ReadOwnTerms, _>(own_terms::read).cors_any_origin().rejects(&[&NOT_FOUND]);
@@ -43,6 +49,8 @@ pub fn register(routes: &mut Registry) {
         .add::<op::SetOwnTerms, _>(own_terms::set)
         .rejects(&[&INVALID_REQUEST])
         .rejects_if(&WRONG_STATUS, "not all nodes are upgraded.");
+
+    let mut routes = registry.of(Component::Follows);
     routes.add::<op::ListFollowers, _>(follows::followers).cors_any_origin().rejects(&[&NOT_FOUND]);
     routes.add::<op::ListOwnFollowers, _>(audience::followers::list_names).scope(Right::Read);
     routes.add::<op::ListFollowerDetails, _>(audience::followers::list).scope(Right::Read);
@@ -66,6 +74,8 @@ pub fn register(routes: &mut Registry) {
         .rejects(&[&NOT_FOUND, &TOO_MANY_FOLLOWED])
         .rejects_if(&INVALID_REQUEST, "an account cannot follow itself.");
     routes.add::<op::StopSharingEmail, _>(audience::email_shares::stop).rejects_if(&NOT_FOUND, "the id is invalid.");
+
+    let mut routes = registry.of(Component::Notifications);
     routes.add::<op::ListInbox, _>(inbox::list).scope(Right::Read);
     routes.add::<op::MarkNotificationsRead, _>(inbox::mark_read).rejects(&[&INVALID_REQUEST]);
     routes.add::<op::ReadNotificationPreferences, _>(inbox::preferences);

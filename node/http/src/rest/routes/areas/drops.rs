@@ -2,13 +2,15 @@
 
 use livedrop_domain::people::accounts::Right;
 use livedrop_proto::rest::operations as op;
+use livedrop_telemetry::Component;
 
 use crate::rest::error_codes::*;
 use crate::rest::handlers::{draws, drops, events, statements, waitlist};
 use crate::rest::openapi::Header;
 use crate::rest::routes::{BodyLimit, Registry};
 
-pub fn register(routes: &mut Registry) {
+pub fn register(registry: &mut Registry) {
+    let mut routes = registry.of(Component::Products);
     routes
         .add::<op::CreateDrop, _>(drops::schedule::create)
         .scope(Right::Sell)
@@ -75,6 +77,8 @@ pub fn register(routes: &mut Registry) {
     routes.add::<op::ResumeDrop, _>(drops::status::resume).scope(Right::Sell).rejects(&[&WRONG_STATUS, &LOST_SALES]);
     routes.add::<op::EndDrop, _>(drops::status::end).scope(Right::Sell).rejects(&[&WRONG_STATUS]);
     routes.add::<op::CancelDrop, _>(drops::status::cancel).scope(Right::Sell).rejects(&[&WRONG_STATUS]);
+
+    let mut routes = registry.of(Component::Orders);
     routes
         .add::<op::ListDropOrders, _>(drops::orders::list)
         .scope(Right::Read)
@@ -104,6 +108,8 @@ pub fn register(routes: &mut Registry) {
         .rejects_if(&INVALID_REQUEST, "the body cannot be read. Nothing was recorded.");
     routes.add::<op::ListSharedAddresses, _>(drops::shared_addresses::list).scope(Right::Fulfil).rejects(&[&NOT_FOUND]);
     routes.add::<op::ListOwnSharedAddresses, _>(drops::shared_addresses::list_own).scope(Right::Fulfil);
+
+    let mut routes = registry.of(Component::Payments);
     routes
         .add::<op::RefundSales, _>(drops::refunds::refund_own)
         .scope(Right::Sell)
@@ -118,6 +124,8 @@ pub fn register(routes: &mut Registry) {
         .rejects(&[&NOT_FOUND])
         .rejects_if(&WRONG_STATUS, "the sum is more than `max_amount`. Nothing was refunded.")
         .rejects_with(422, "`invalid_request`, also if an order is not of this drop. Nothing was refunded.");
+
+    let mut routes = registry.of(Component::Orders);
     routes
         .add::<op::WaitForPicks, _>(waitlist::join)
         .scope(Right::Buy)
@@ -217,12 +225,16 @@ pub fn register(routes: &mut Registry) {
         .scope(Right::Read)
         .cors_any_origin()
         .rejects(&[&NOT_FOUND]);
+
+    let mut routes = registry.of(Component::Products);
     routes
         .add::<op::StreamDropEvents, _>(events::of_drop)
         .cors_any_origin()
         .event_stream()
         .rejects(&[&NOT_FOUND])
         .rejects_if(&BAD_REQUEST, "the event id is invalid.");
+
+    let mut routes = registry.of(Component::Notifications);
     routes
         .add::<op::StreamOwnEvents, _>(events::own)
         .scope(Right::Read)

@@ -2,6 +2,7 @@
 
 use livedrop_domain::people::accounts::Right;
 use livedrop_proto::rest::operations as op;
+use livedrop_telemetry::Component;
 
 use crate::rest::error_codes::*;
 use crate::rest::handlers::earnings;
@@ -10,7 +11,8 @@ use crate::rest::routes::Registry;
 
 const INCOMPLETE: &str = "after an upgrade, the journal does not have all orders yet.";
 
-pub fn register(routes: &mut Registry) {
+pub fn register(registry: &mut Registry) {
+    let mut routes = registry.of(Component::Payments);
     routes.add::<op::ReadOwnEarnings, _>(earnings::read_own).scope(Right::Read);
     routes.add::<op::ExportOwnEarnings, _>(earnings::export_own).scope(Right::Read);
     routes

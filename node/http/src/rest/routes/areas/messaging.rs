@@ -2,13 +2,15 @@
 
 use livedrop_domain::people::accounts::Right;
 use livedrop_proto::rest::operations as op;
+use livedrop_telemetry::Component;
 
 use crate::rest::error_codes::*;
 use crate::rest::handlers::{creator_messages, email_status, invitations, messaging, seller_alerts};
 use crate::rest::openapi::Header;
 use crate::rest::routes::{BodyLimit, Registry, Wait};
 
-pub fn register(routes: &mut Registry) {
+pub fn register(registry: &mut Registry) {
+    let mut routes = registry.of(Component::Accounts);
     routes
         .add::<op::RequestEmailVerification, _>(messaging::request_verification)
         .rejects_if(&WRONG_STATUS, "the shop sends no email.")
@@ -42,6 +44,8 @@ pub fn register(routes: &mut Registry) {
         .rejects_if(&BAD_CREDENTIALS, "the code is wrong or has expired.")
         .rejects(&[&SECOND_FACTOR_REQUIRED])
         .rejects_if(&TOO_MANY_REQUESTS, "too many wrong codes or passwords.");
+
+    let mut routes = registry.of(Component::Notifications);
     routes.add::<op::ReadEmailStatus, _>(email_status::read);
     routes.add::<op::ReadChannels, _>(messaging::channels);
     routes.add::<op::SetChannels, _>(messaging::set_channels).rejects(&[&INVALID_REQUEST]);
@@ -75,6 +79,8 @@ pub fn register(routes: &mut Registry) {
     routes.add::<op::ReadMessageReach, _>(creator_messages::reach).scope(Right::Read).rejects(&[&INVALID_REQUEST]);
     routes.add::<op::ReadOutbox, _>(messaging::outbox).rejects_if(&NOT_FOUND, "this is not a demo.");
     routes.add::<op::ReadOutboxHtml, _>(messaging::outbox_html).rejects(&[&NOT_FOUND]);
+
+    let mut routes = registry.of(Component::Follows);
     routes.add::<op::CountInvitations, _>(invitations::counts).scope(Right::Read);
     routes.add::<op::ReadInvitationDelivery, _>(invitations::delivery).scope(Right::Read);
     routes

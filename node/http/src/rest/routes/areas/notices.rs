@@ -2,12 +2,14 @@
 
 use livedrop_domain::people::accounts::Right;
 use livedrop_proto::rest::operations as op;
+use livedrop_telemetry::Component;
 
 use crate::rest::error_codes::*;
 use crate::rest::handlers::{abuse_reports, admin, withdrawals};
 use crate::rest::routes::{BodyLimit, Registry};
 
-pub fn register(routes: &mut Registry) {
+pub fn register(registry: &mut Registry) {
+    let mut routes = registry.of(Component::Products);
     routes.add::<op::CreateAbuseReport, _>(abuse_reports::create).rejects(&[&INVALID_REQUEST]).rejects_if(
         &TOO_MANY_REQUESTS,
         "the network or the email address has sent too many reports today, or too many are open.",
@@ -18,6 +20,8 @@ pub fn register(routes: &mut Registry) {
         .add::<op::DecideAbuseReport, _>(admin::abuse_reports::decide)
         .rejects(&[&NOT_FOUND, &INVALID_REQUEST])
         .rejects_if(&WRONG_STATUS, "it led to a takedown, and cannot be dismissed.");
+
+    let mut routes = registry.of(Component::Orders);
     routes
         .add::<op::CreateWithdrawalNotice, _>(withdrawals::create)
         .body_limit(BodyLimit::Lines)

@@ -1,12 +1,14 @@
 //! Routes for the cluster and its administration.
 
 use livedrop_proto::rest::operations as op;
+use livedrop_telemetry::Component;
 
 use crate::rest::error_codes::*;
 use crate::rest::handlers::{admin, connect, doctor, events, health, orders, payments, stuck_payments};
 use crate::rest::routes::{BodyLimit, Registry, Wait};
 
-pub fn register(routes: &mut Registry) {
+pub fn register(registry: &mut Registry) {
+    let mut routes = registry.of(Component::Cluster);
     routes.add::<op::ReadCluster, _>(health::cluster);
     routes.add::<op::ReadClusterHealth, _>(health::cluster_health);
     routes.add::<op::ReadEcho, _>(doctor::echo);
@@ -21,6 +23,8 @@ pub fn register(routes: &mut Registry) {
     routes
         .add::<op::PromoteNode, _>(admin::nodes::promote)
         .rejects_if(&WRONG_STATUS, "the node is not a member or has not caught up.");
+    routes.add::<op::ReadNow, _>(admin::now::read).rejects(&[&INVALID_REQUEST]);
+    routes.add::<op::ListErrors, _>(admin::errors::list);
     routes
         .add::<op::TraceRequest, _>(admin::trace::read)
         .rejects_if(&NOT_FOUND, "no reachable node has a record of it.");
@@ -30,11 +34,17 @@ pub fn register(routes: &mut Registry) {
         .add::<op::ListEvents, _>(events::admin::list)
         .event_stream()
         .rejects_if(&BAD_REQUEST, "the event id is invalid.");
+
+    let mut routes = registry.of(Component::Accounts);
     routes.add::<op::CreateAnyAccount, _>(admin::accounts::create).rejects(&[&EMAIL_TAKEN]);
     routes.add::<op::ListAccounts, _>(admin::accounts::list);
     routes.add::<op::ReadAnyAccount, _>(admin::accounts::read).rejects(&[&NOT_FOUND]);
+
+    let mut routes = registry.of(Component::Orders);
     routes.add::<op::ListAccountOrders, _>(admin::accounts::orders).rejects(&[&NOT_FOUND]);
     routes.add::<op::FindOrdersByReference, _>(orders::by_reference::find).rejects(&[&INVALID_REQUEST]);
+
+    let mut routes = registry.of(Component::Accounts);
     routes
         .add::<op::CloseAnyAccount, _>(admin::accounts::close)
         .rejects(&[&NOT_FOUND])
@@ -60,6 +70,8 @@ pub fn register(routes: &mut Registry) {
         .add::<op::RevokeSigningKey, _>(admin::keys::revoke)
         .rejects(&[&NOT_FOUND])
         .rejects_if(&WRONG_STATUS, "the id is `statements`, and not all nodes are upgraded.");
+
+    let mut routes = registry.of(Component::Cluster);
     routes
         .add::<op::DismissRestoreNotice, _>(admin::restore_notice::dismiss)
         .rejects_if(&WRONG_STATUS, "not all nodes are upgraded.");
@@ -71,6 +83,8 @@ pub fn register(routes: &mut Registry) {
         .add::<op::RevokeCertificates, _>(admin::certificate::revoke)
         .rejects_if(&WRONG_STATUS, "`https.listen` is not set.");
     routes.add::<op::ListAuditRecords, _>(admin::audit::list);
+
+    let mut routes = registry.of(Component::Notifications);
     routes.add::<op::ListMail, _>(admin::mail::list);
     routes
         .add::<op::ResendMail, _>(admin::mail::resend)
@@ -84,15 +98,21 @@ pub fn register(routes: &mut Registry) {
     routes
         .add::<op::ResumeInvitations, _>(admin::bounces::resume_invitations)
         .rejects_if(&NOT_FOUND, "the invitations are not stopped.");
+
+    let mut routes = registry.of(Component::Accounts);
     routes
         .add::<op::ImportAccounts, _>(admin::import::accounts)
         .body_limit(BodyLimit::Table)
         .rejects_if(&INVALID_REQUEST, "nothing was imported.");
+
+    let mut routes = registry.of(Component::Follows);
     routes
         .add::<op::ImportFollowers, _>(admin::import::followers)
         .body_limit(BodyLimit::Table)
         .rejects(&[&INVALID_REQUEST])
         .rejects_if(&NOT_FOUND, "no such creator.");
+
+    let mut routes = registry.of(Component::Payments);
     routes.add::<op::ListPayments, _>(payments::list);
     routes.add::<op::ListOpenPayments, _>(payments::open);
     routes

@@ -2,6 +2,7 @@
 
 use livedrop_domain::people::accounts::Right;
 use livedrop_proto::rest::operations as op;
+use livedrop_telemetry::Component;
 
 use crate::rest::error_codes::*;
 use crate::rest::handlers::{
@@ -11,9 +12,11 @@ use crate::rest::middleware::rights;
 use crate::rest::openapi::Header;
 use crate::rest::routes::{BodyLimit, Registry, Wait};
 
-pub fn register(routes: &mut Registry) {
+pub fn register(registry: &mut Registry) {
+    let mut routes = registry.of(Component::Orders);
     routes
         .add::<op::CreateOrder, _>(orders::place)
+        .purchase()
         .scope(rights::PURCHASE)
         .site_keys()
         .checks_token_itself()
@@ -94,6 +97,8 @@ pub fn register(routes: &mut Registry) {
         .site_keys()
         .rejects(&[&NOT_FOUND, &HOLD_ENDED, &INVALID_REQUEST])
         .rejects_if(&WRONG_STATUS, "the buyer can no longer change it, or has closed their account.");
+
+    let mut routes = registry.of(Component::Payments);
     routes.add::<op::StartPayment, _>(orders::pay::pay).scope(Right::Buy).header(Header::idempotency_key()).rejects(&[
         &IDEMPOTENCY_KEY_REQUIRED,
         &BAD_REQUEST,
@@ -124,7 +129,11 @@ pub fn register(routes: &mut Registry) {
         .add::<op::DecideSandboxBankPayment, _>(sandbox_bank::decide)
         .rejects(&[&NOT_FOUND])
         .rejects_if(&WRONG_STATUS, "the payment was not sent to the bank.");
+
+    let mut routes = registry.of(Component::Orders);
     routes.add::<op::CancelOrder, _>(orders::pay::cancel).scope(Right::Buy).site_keys().rejects(&[&WRONG_STATUS]);
+
+    let mut routes = registry.of(Component::Payments);
     routes.add::<op::RefundOrder, _>(orders::pay::refund).scope(Right::Sell).header(Header::idempotency_key()).rejects(
         &[
             &IDEMPOTENCY_KEY_REQUIRED,
@@ -160,6 +169,8 @@ pub fn register(routes: &mut Registry) {
         .scope(Right::Sell)
         .rejects(&[&NOT_FOUND])
         .rejects_with(409, "`wrong_status`: the order has no `undeliverable_refund`");
+
+    let mut routes = registry.of(Component::Orders);
     routes.add::<op::ListOwnOrders, _>(orders::read::mine).scope(Right::Read);
     routes.add::<op::ReadOrderNames, _>(orders::names::read).scope(Right::Read).rejects(&[&INVALID_REQUEST]);
     routes
@@ -302,6 +313,8 @@ pub fn register(routes: &mut Registry) {
         .body_limit(BodyLimit::Table)
         .accepts_csv()
         .rejects_if(&INVALID_REQUEST, "the body cannot be read. Nothing was recorded.");
+
+    let mut routes = registry.of(Component::Payments);
     routes
         .add::<op::ReceiveStripeEvent, _>(stripe::take)
         .rejects(&[&BAD_SIGNATURE, &NO_QUORUM])

@@ -22,5 +22,7 @@ pub fn register(routes: &mut Registry) {
     routes.page(Method::POST, "/studio/drops/{id}/parcels").body_limit(BodyLimit::Table);
     routes.page(Method::POST, "/studio/shipping/import").body_limit(BodyLimit::Table);
     routes.page(Method::POST, "/studio/tables/parcels").body_limit(BodyLimit::Table);
+    routes.page(Method::POST, "/drops/{id}/buy").purchase();
+    routes.page(Method::POST, "/drops/{id}/cart").purchase();
     routes.page(Method::GET, "/live").event_stream();
 }

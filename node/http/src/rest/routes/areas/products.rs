@@ -2,13 +2,15 @@
 
 use livedrop_domain::people::accounts::Right;
 use livedrop_proto::rest::operations as op;
+use livedrop_telemetry::Component;
 
 use crate::rest::error_codes::*;
 use crate::rest::handlers::{catalog, pictures, product_batches, products, search, shelf};
 use crate::rest::openapi::Header;
 use crate::rest::routes::{BodyLimit, Registry};
 
-pub fn register(routes: &mut Registry) {
+pub fn register(registry: &mut Registry) {
+    let mut routes = registry.of(Component::Products);
     routes.add::<op::CreateProduct, _>(products::create).scope(Right::Sell).body_limit(BodyLimit::Product);
     routes
         .add::<op::ApplyProductBatch, _>(product_batches::apply)
@@ -51,6 +53,8 @@ pub fn register(routes: &mut Registry) {
         .rejects_if(&INVALID_REQUEST, "`detail` says what is wrong with the file.");
     // A page may have a dozen pictures, and has already counted itself.
     routes.add::<op::ReadPicture, _>(pictures::read).no_rate_limit().rejects(&[&NOT_FOUND]);
+
+    let mut routes = registry.of(Component::Search);
     routes.add::<op::SearchCatalog, _>(search::find).cors_any_origin().rejects(&[&SEARCH_REBUILDING]);
     routes.add::<op::SuggestProducts, _>(search::suggest).cors_any_origin().rejects(&[&SEARCH_REBUILDING]);
 }

@@ -1,13 +1,15 @@
 //! Routes for probes, metrics and the documentation of the API.
 
 use livedrop_proto::rest::operations as op;
+use livedrop_telemetry::Component;
 
 use crate::rest::error_codes::*;
 use crate::rest::handlers::health;
 use crate::rest::openapi;
 use crate::rest::routes::Registry;
 
-pub fn register(routes: &mut Registry) {
+pub fn register(registry: &mut Registry) {
+    let mut routes = registry.of(Component::Cluster);
     routes.add::<op::CheckLiveness, _>(health::livez).probe();
     routes.add::<op::CheckReadiness, _>(health::readyz).probe();
     routes.add::<op::ReadMetrics, _>(health::metrics).probe();

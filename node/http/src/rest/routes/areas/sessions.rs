@@ -1,13 +1,15 @@
 //! Routes for signing in and out.
 
 use livedrop_proto::rest::operations as op;
+use livedrop_telemetry::Component;
 
 use crate::rest::error_codes::*;
 use crate::rest::handlers::{own_account, passkeys, second_factor, sessions};
 use crate::rest::openapi::Header;
 use crate::rest::routes::{Registry, Wait};
 
-pub fn register(routes: &mut Registry) {
+pub fn register(registry: &mut Registry) {
+    let mut routes = registry.of(Component::Accounts);
     routes
         .add::<op::SignIn, _>(sessions::sign_in)
         .wait(Wait::PasswordQueue)

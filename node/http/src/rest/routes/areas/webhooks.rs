@@ -2,12 +2,14 @@
 
 use livedrop_domain::people::accounts::Right;
 use livedrop_proto::rest::operations as op;
+use livedrop_telemetry::Component;
 
 use crate::rest::error_codes::*;
 use crate::rest::handlers::webhooks;
 use crate::rest::routes::Registry;
 
-pub fn register(routes: &mut Registry) {
+pub fn register(registry: &mut Registry) {
+    let mut routes = registry.of(Component::Notifications);
     routes
         .add::<op::CreateWebhookEndpoint, _>(webhooks::create)
         .scope(Right::Sell)

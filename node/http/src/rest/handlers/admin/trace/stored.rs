@@ -5,6 +5,7 @@
 
 use livedrop_consensus::backend::read_state;
 use livedrop_domain::books::payments::{self, GATEWAY_ERROR, Payment};
+use livedrop_domain::machine::event_log;
 use livedrop_domain::notifying::messaging::{self, Mail, MailState};
 use livedrop_domain::notifying::webhooks::{self, Delivery, Endpoint, Position};
 use livedrop_domain::selling::drops;
@@ -28,6 +29,8 @@ const UNPAID_SEARCH_MS: u64 = 7 * DAY_MS;
 /// One stored thing, as a line of the trace.
 struct Line {
     at: Timestamp,
+    /// How long it took to reach this state.
+    took_ms: Option<u64>,
     name: &'static str,
     failed: bool,
     details: Vec<(&'static str, Option<String>)>,
@@ -74,9 +77,10 @@ async fn read<T>(state: &AppState, read: impl FnOnce(&dyn View) -> Result<T, Fat
 async fn of_order(state: &AppState, id: OrderId) -> Result<Vec<Line>, FatalError> {
     let Some(order) = read(state, |view| orders::get(view, id)).await? else { return Ok(Vec::new()) };
     let payment = read(state, |view| payments::get(view, id)).await?;
-    let details = vec![(ORDER_FIELD, Some(id.to_string())), ("status", word(order.status))];
-    let mut lines = vec![Line { at: order.created_at, name: "stored order", failed: false, details }];
-    lines.extend(payment.iter().flat_map(payment_lines));
+    let mut lines = order_lines(&order, time_of(state, order.version).await?);
+    if let Some(payment) = &payment {
+        lines.extend(payment_lines(payment, time_of(state, payment.version).await?));
+    }
     lines.extend(mails_of(state, &order).await?);
     let last_change = payment.map_or(0, |payment| payment.version).max(order.version);
     let Some(drop) = read(state, |view| drops::get(view, order.drop_id)).await? else { return Ok(lines) };
@@ -86,21 +90,40 @@ async fn of_order(state: &AppState, id: OrderId) -> Result<Vec<Line>, FatalError
     Ok(lines)
 }
 
-fn payment_lines(payment: &Payment) -> Vec<Line> {
-    let mut lines = vec![Line {
-        at: payment.started_at,
+/// The time of a log entry; `None` once its events are deleted.
+async fn time_of(state: &AppState, index: u64) -> Result<Option<Timestamp>, FatalError> {
+    Ok(read(state, |view| event_log::get(view, index)).await?.map(|entry| entry.at))
+}
+
+/// A row has only its present state, which belongs at the time of its last change.
+fn order_lines(order: &Order, changed_at: Option<Timestamp>) -> Vec<Line> {
+    let id = (ORDER_FIELD, Some(order.id.to_string()));
+    let placed =
+        Line::new(order.created_at, "order placed", vec![id.clone(), ("drop_id", Some(order.drop_id.to_string()))]);
+    let stored =
+        Line::new(changed_at.unwrap_or(order.created_at), "stored order", vec![id, ("status", word(order.status))]);
+    vec![placed, stored]
+}
+
+fn payment_lines(payment: &Payment, changed_at: Option<Timestamp>) -> Vec<Line> {
+    // After a refund, the last change is not the result of the payment any more.
+    let ended_at = changed_at.filter(|_| payment.refunds.is_empty() && !payment.needs_gateway());
+    let mut lines = vec![Line::new(payment.started_at, "payment started", Vec::new())];
+    lines.push(Line {
+        at: changed_at.unwrap_or(payment.started_at),
+        took_ms: ended_at.map(|at| at.since_ms(payment.started_at)),
         name: "stored payment",
         failed: payment.decline_code.as_deref() == Some(GATEWAY_ERROR),
         details: vec![
             ("stage", word(payment.stage)),
-            ("attempt", Some(payment.attempt.to_string())),
             ("declined", payment.decline_code.clone()),
             ("intent_id", payment.intent_id.clone()),
             ("account_id", payment.account().map(str::to_owned)),
         ],
-    }];
+    });
     lines.extend(payment.refunds.iter().map(|refund| Line {
-        at: refund.requested_at,
+        at: refund.done_at.unwrap_or(refund.requested_at),
+        took_ms: refund.done_at.map(|at| at.since_ms(refund.requested_at)),
         name: "stored refund",
         failed: refund.undeliverable == Some(true) || (refund.done_at.is_none() && refund.attempt > 1),
         details: vec![
@@ -132,6 +155,7 @@ fn mail_line(mail: &Mail) -> Line {
     let is_retried = mail.state == MailState::Pending && mail.tries > 0;
     Line {
         at: mail.created_at,
+        took_ms: None,
         name: "stored email",
         failed: is_retried || matches!(mail.state, MailState::Failed | MailState::Unknown),
         details: vec![
@@ -184,6 +208,7 @@ fn delivery_line(endpoint: &Endpoint, position: Position, delivery: &Delivery) -
     let last = delivery.attempts.last();
     Line {
         at: last.map_or(delivery.created_at, |attempt| attempt.at),
+        took_ms: None,
         name: "stored webhook",
         failed: last.is_some_and(|attempt| !matches!(attempt.status, Some(200..=299))),
         details: vec![
@@ -199,7 +224,7 @@ fn delivery_line(endpoint: &Endpoint, position: Position, delivery: &Delivery) -
 }
 
 fn incomplete(order: &Order, name: &'static str) -> Line {
-    Line { at: order.created_at, name, failed: false, details: Vec::new() }
+    Line::new(order.created_at, name, Vec::new())
 }
 
 fn word(state: impl std::fmt::Debug) -> Option<String> {
@@ -207,14 +232,19 @@ fn word(state: impl std::fmt::Debug) -> Option<String> {
 }
 
 impl Line {
+    fn new(at: Timestamp, name: &'static str, details: Vec<(&'static str, Option<String>)>) -> Self {
+        Line { at, took_ms: None, name, failed: false, details }
+    }
+
     fn into_moment(self, node_id: u64) -> Moment {
         Moment {
-            at: format::time_micros(self.at.0.saturating_mul(1_000)),
+            // The state has milliseconds. What a node has recorded within the same one has led to this.
+            at: format::time_micros(self.at.0.saturating_mul(1_000).saturating_add(999)),
             node: node_id.to_string(),
             kind: MomentKind::Line,
             name: self.name.to_owned(),
             level: Some(if self.failed { "WARN" } else { "INFO" }.to_owned()),
-            took_micros: None,
+            took_micros: self.took_ms.map(|ms| ms * 1_000),
             failed: self.failed,
             trace_id: None,
             span_id: None,

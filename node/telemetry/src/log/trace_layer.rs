@@ -1,26 +1,19 @@
 //! A tracing layer that records log messages which belong to a request, an order, an email or a webhook's event.
 //!
-//! A message names them in its own fields, or in those of a span around it. That way the code that calls another service
-//! need not know for whom.
+//! A message names them in its own fields or in those of a span around it, or is logged while a request is served. That
+//! way the code that calls another service need not know for whom.
 
 use std::borrow::Cow;
-use std::fmt;
 
-use tracing::field::{Field, Visit};
 use tracing::span::{Attributes, Id};
 use tracing::{Event, Level, Metadata, Subscriber};
 use tracing_subscriber::Layer;
 use tracing_subscriber::layer::Context;
 use tracing_subscriber::registry::LookupSpan;
 
-use super::Telemetry;
-use super::problems::{REQUEST_FIELD, WORK_FIELDS};
-use super::recent::{InlineRequestId, RecordKind, TraceRecord};
-use super::span::TraceContext;
-use crate::clock;
-
-/// Details quote other services, and must fit into memory and into a message to another node.
-const DETAIL_BYTES_MAX: usize = 1_000;
+use super::fields::EventFields;
+use crate::problems::{REQUEST_FIELD, WORK_FIELDS};
+use crate::{InlineRequestId, RecordKind, Telemetry, TraceContext, TraceRecord, clock};
 
 /// Receives all log events.
 pub(super) struct RequestLogLayer(Telemetry);
@@ -43,13 +36,7 @@ impl<S: Subscriber + for<'a> LookupSpan<'a>> Layer<S> for RequestLogLayer {
     }
 
     fn on_event(&self, event: &Event<'_>, context: Context<'_, S>) {
-        let mut spans = context.event_scope(event).into_iter().flatten();
-        let inherited = spans.find_map(|span| span.extensions().get::<EventFields>().cloned());
-        if inherited.is_none() && !has_id(event.metadata()) {
-            return;
-        }
-        let mut read = inherited.unwrap_or_default();
-        event.record(&mut read);
+        let read = EventFields::read(event, &context);
         let level = event.metadata().level();
         let work_id = read.details.iter().find(|(name, _)| WORK_FIELDS.contains(&&**name));
         let work_id = work_id.filter(|_| *level <= Level::INFO).map(|(_, id)| InlineRequestId::new(id));
@@ -74,42 +61,6 @@ fn has_id(metadata: &Metadata<'_>) -> bool {
     metadata.fields().iter().any(|field| field.name() == REQUEST_FIELD || WORK_FIELDS.contains(&field.name()))
 }
 
-/// The fields of a log event or a span.
-#[derive(Default, Clone)]
-struct EventFields {
-    request: Option<InlineRequestId>,
-    trace: Option<u128>,
-    span: u64,
-    message: String,
-    details: Vec<(Cow<'static, str>, String)>,
-}
-
-impl EventFields {
-    fn set(&mut self, field: &Field, mut text: String) {
-        match field.name() {
-            REQUEST_FIELD => self.request = Some(InlineRequestId::new(&text)),
-            "trace_id" => self.trace = u128::from_str_radix(&text, 16).ok(),
-            "span_id" => self.span = u64::from_str_radix(&text, 16).unwrap_or_default(),
-            "message" => self.message = text,
-            name => {
-                text.truncate(text.floor_char_boundary(DETAIL_BYTES_MAX));
-                self.details.retain(|(inherited, _)| inherited != name);
-                self.details.push((Cow::Borrowed(name), text));
-            }
-        }
-    }
-}
-
-impl Visit for EventFields {
-    fn record_str(&mut self, field: &Field, value: &str) {
-        self.set(field, value.to_owned());
-    }
-
-    fn record_debug(&mut self, field: &Field, value: &dyn fmt::Debug) {
-        self.set(field, format!("{value:?}"));
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use tracing_subscriber::layer::SubscriberExt;
@@ -118,7 +69,7 @@ mod tests {
 
     #[test]
     fn log_messages_with_a_request_id_are_recorded() {
-        let telemetry = super::super::test_telemetry();
+        let telemetry = crate::test_telemetry();
         let subscriber = tracing_subscriber::registry().with(RequestLogLayer::new(telemetry.clone()));
         tracing::subscriber::with_default(subscriber, || {
             tracing::warn!(request_id = "req_12345678", trace_id = "00ab", node = 3, "the operation failed");
@@ -132,7 +83,7 @@ mod tests {
 
     #[test]
     fn a_message_belongs_to_the_order_of_its_span() {
-        let telemetry = super::super::test_telemetry();
+        let telemetry = crate::test_telemetry();
         let subscriber = tracing_subscriber::registry().with(RequestLogLayer::new(telemetry.clone()));
         tracing::subscriber::with_default(subscriber, || {
             let _payment = tracing::error_span!("payment", order_id = "ord_1").entered();

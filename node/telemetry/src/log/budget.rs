@@ -1,4 +1,4 @@
-//! Limits a log message that an outage of another service would repeat for every payment, email or delivery.
+//! Limits a log message that a crowd would repeat for every request.
 
 use std::sync::{Mutex, PoisonError};
 

@@ -1,0 +1,106 @@
+//! Watches the sale for the page *Now*: what this node has seen, joined with what the others have reported.
+//!
+//! ```text
+//!  committed events ──► sales ───┐
+//!  open pages ────────► visits ──┼──► sampler ──► telemetry: this node's history, and those of the others
+//!  members ───────────► events ──┘                    └──► timeline, load, nodes, status, drops ──► the report
+//! ```
+
+mod drops;
+mod events;
+mod load;
+mod nodes;
+mod sales;
+mod sampler;
+mod status;
+mod timeline;
+mod visits;
+
+use std::sync::{Mutex, MutexGuard, PoisonError};
+
+use livedrop_domain::{FatalError, Timestamp};
+use livedrop_proto::rest::now::{NodeCapacity, Now, NowEvent, NowTotals};
+use livedrop_schema::format;
+
+pub use sampler::Sampler;
+pub(super) use timeline::Range;
+
+use super::AppState;
+use timeline::Timeline;
+
+#[derive(Default)]
+pub(super) struct Watch {
+    pub visits: visits::Visits,
+    sales: Mutex<sales::Sales>,
+    events: Mutex<events::ClusterEvents>,
+}
+
+impl Watch {
+    fn sales(&self) -> MutexGuard<'_, sales::Sales> {
+        self.sales.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    fn events(&self) -> MutexGuard<'_, events::ClusterEvents> {
+        self.events.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
+
+/// Asks no other node.
+pub(super) fn report(state: &AppState, range: Range) -> Result<Now, FatalError> {
+    let watch = &state.0.watch;
+    let now = state.now();
+    let timeline = Timeline::new(range, now);
+    let nodes = nodes::read(state, &timeline);
+
+    let points = timeline.points(&nodes, &watch.sales());
+    let last_minute = load::LastMinute::new(&nodes, now);
+    let totals = NowTotals::builder()
+        .maybe_visitors(sum(nodes.iter().map(|node| Some(node.latest(now)?.visitors))))
+        .maybe_reserved(sum(points.iter().map(|point| point.reserved)))
+        .maybe_paid(sum(points.iter().map(|point| point.paid)))
+        .maybe_errors(sum(nodes.iter().flat_map(|node| timeline.periods(node)).map(|(_, it)| Some(it.errors))))
+        .maybe_purchase_p99_micros(last_minute.purchase_p99_micros());
+
+    let busiest = drops::busiest(state, &nodes, &timeline)?;
+    let mut events = watch.events().since(timeline.start());
+    events.extend(drops::openings(state, &busiest, timeline.start())?);
+    events.sort_by(|one, other| one.at.cmp(&other.at));
+
+    let queues = state.doctor.as_ref().map(|doctor| doctor.queue_totals()).unwrap_or_default();
+    let (services, rest) = last_minute.services(&queues);
+    Ok(Now::builder()
+        .node_id(state.node_id.to_string())
+        .at(format::time(now))
+        .status(status::assess(&nodes, state.backend.health().writes_blocked))
+        .range_seconds(range.seconds)
+        .step_seconds(range.step_seconds)
+        .totals(totals.build())
+        .points(points)
+        .events(events)
+        .nodes(nodes.iter().map(|node| node.shape(&timeline, now)).collect())
+        .services(services)
+        .rest(rest)
+        .routes(last_minute.busiest_routes())
+        .drops(busiest)
+        .maybe_capacity(capacity(state))
+        .build())
+}
+
+/// The sum of what is known; `None` if nothing is.
+fn sum(values: impl Iterator<Item = Option<u64>>) -> Option<u64> {
+    values.flatten().reduce(|sum, value| sum + value)
+}
+
+fn event(at: Timestamp, kind: &str, text: String) -> NowEvent {
+    NowEvent::builder().at(format::time(at)).kind(kind).text(text).build()
+}
+
+/// `None` until the node has an estimate.
+fn capacity(state: &AppState) -> Option<NodeCapacity> {
+    let outlook = state.doctor.as_ref()?.outlook();
+    let capacity = NodeCapacity::builder()
+        .visitors_expected(outlook.visitors)
+        .nodes_needed(outlook.nodes_needed)
+        .nodes_serving(outlook.nodes_serving);
+    (outlook.nodes_needed > 0).then(|| capacity.build())
+}
