@@ -42,17 +42,22 @@ groups:
           action: "`livedropctl status` names the options; correct the configuration and restart the node"
       - alert: LivedropErrors
         expr: >-
-          sum(rate(livedrop_http_requests_total{status="5xx"}[1m]))
-          / sum(rate(livedrop_http_requests_total[1m])) > 0.01
+          sum(rate(livedrop_component_failed_requests_total[1m]))
+          / sum(rate(livedrop_component_requests_total[1m])) > 0.01
         for: 1m
         labels: {severity: page}
         annotations:
           summary: "{{ $value | humanizePercentage }} of the requests fail"
-          action: "trace one with `livedropctl trace REQUEST_ID`"
+          action: "/ops/errors and `livedropctl errors` list the causes"
+      - alert: LivedropServiceErrors
+        expr: sum by (component) (rate(livedrop_component_errors_total[5m])) > 0.1
+        for: 10m
+        labels: {severity: ticket}
+        annotations:
+          summary: "The service {{ $labels.component }} keeps having errors"
+          action: "/ops/errors and `livedropctl errors` list the causes"
       - alert: LivedropPurchasesSlow
-        expr: >-
-          histogram_quantile(0.95, sum by (le) (rate(
-          livedrop_http_request_duration_seconds_bucket{route="/v1/orders",method="POST"}[1m]))) > 0.5
+        expr: histogram_quantile(0.95, sum by (le) (rate(livedrop_purchase_duration_seconds_bucket[1m]))) > 0.5
         for: 2m
         labels: {severity: page}
         annotations:

@@ -40,9 +40,9 @@ tests:
   - name: one failure in fifty requests pages
     interval: 10s
     input_series:
-      - series: 'livedrop_http_requests_total{instance="a",route="/v1/orders",method="POST",status="2xx"}'
-        values: 0+490x30
-      - series: 'livedrop_http_requests_total{instance="a",route="/v1/orders",method="POST",status="5xx"}'
+      - series: 'livedrop_component_requests_total{instance="a",component="orders"}'
+        values: 0+500x30
+      - series: 'livedrop_component_failed_requests_total{instance="a",component="orders"}'
         values: 0+10x30
     alert_rule_test:
       - eval_time: 4m
@@ -51,7 +51,22 @@ tests:
           - exp_labels: {severity: page}
             exp_annotations:
               summary: "2% of the requests fail"
-              action: "trace one with `livedropctl trace REQUEST_ID`"
+              action: "/ops/errors and `livedropctl errors` list the causes"
+  - name: errors of background work name their service, and one burst does not count
+    interval: 1m
+    input_series:
+      - series: 'livedrop_component_errors_total{instance="a",component="notifications"}'
+        values: 0+12x30
+      - series: 'livedrop_component_errors_total{instance="a",component="orders"}'
+        values: 0x11 1000x19
+    alert_rule_test:
+      - eval_time: 15m
+        alertname: LivedropServiceErrors
+        exp_alerts:
+          - exp_labels: {severity: ticket, component: notifications}
+            exp_annotations:
+              summary: "The service notifications keeps having errors"
+              action: "/ops/errors and `livedropctl errors` list the causes"
   - name: a payment that waits for twenty minutes pages
     interval: 1m
     input_series:

@@ -28,6 +28,7 @@ mod reach;
 mod room_verifiers;
 mod sale;
 mod sellers;
+mod service_load;
 mod shipping_shops;
 mod stripe_shapes;
 mod upgrade;
@@ -62,6 +63,7 @@ fn main() -> ExitCode {
         room_verifiers::tests(),
         sale::tests(),
         sellers::tests(),
+        service_load::tests(),
         months::tests(),
         shipping_shops::tests(),
         stripe_shapes::tests(),

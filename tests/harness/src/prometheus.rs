@@ -4,7 +4,7 @@ use std::path::Path;
 use std::process::Command;
 
 use anyhow::{Context, Result};
-use serde_json::json;
+use serde_json::{Value, json};
 use tempfile::TempDir;
 
 use crate::api::Api;
@@ -42,6 +42,18 @@ impl Prometheus {
         let url = format!("http://{address}");
         daemon.wait_serving(&format!("{url}/-/ready")).await?;
         Ok(Prometheus { url, api: Api::new()?, _daemon: daemon, _folder: folder, _ports: ports })
+    }
+
+    /// The labels and the current value of each series that a query returns.
+    pub async fn query(&self, expression: &str) -> Result<Vec<(Value, f64)>> {
+        let url = reqwest::Url::parse_with_params(&format!("{}/api/v1/query", self.url), [("query", expression)])?;
+        let body = self.api.get(url.as_str(), None).await?.expect_status(200, expression)?.body;
+        let mut series = Vec::new();
+        for result in body["data"]["result"].as_array().context("the response has no result")? {
+            let value = result["value"][1].as_str().context("the series has no value")?;
+            series.push((result["metric"].clone(), value.parse()?));
+        }
+        Ok(series)
     }
 
     /// The names of the alerts that are firing.
