@@ -351,7 +351,7 @@ fn serve(arguments: &NodeArguments, open_site: OpenSite) -> ExitCode {
         Err(errors) => return exit_with_config_errors(&errors),
     };
     for doubt in config.warnings().into_iter().chain(secrets::warnings(&config)) {
-        tracing::warn!(%doubt, "the configuration is probably not as intended");
+        tracing::warn!(why = %doubt, "the configuration is probably not as intended");
     }
     resources::set_process_limits();
     let (wanted, allowed) = (config.http.max_connections, resources::connections_max());

@@ -71,7 +71,7 @@ pub(super) fn report(state: &AppState, range: Range) -> Result<Now, FatalError> 
     Ok(Now::builder()
         .node_id(state.node_id.to_string())
         .at(format::time(now))
-        .status(status::assess(&nodes, state.backend.health().writes_blocked))
+        .status(status::assess(&nodes, state.backend.health().writes_blocked, &services))
         .range_seconds(range.seconds)
         .step_seconds(range.step_seconds)
         .totals(totals.build())

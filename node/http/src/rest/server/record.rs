@@ -80,7 +80,7 @@ impl HttpService {
         let CompletedRequest { method, request_id, took, .. } = *request;
         let route = request.route.template;
         let component = request.route.component.name();
-        let ms = took.as_secs_f64() * 1_000.0;
+        let ms = took.as_micros() as f64 / 1_000.0;
         let status = request.status.as_u16();
         let trace_id = request.trace.map(|trace| tracing::field::display(format!("{:032x}", trace.id)));
         let is_unexpectedly_slow = self.state.telemetry.is_slow(took) && !request.is_wait_expected;

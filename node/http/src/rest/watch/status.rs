@@ -1,9 +1,13 @@
 //! Says in plain words whether the shop sells.
 
 use livedrop_proto::rest::cluster::NodeRole;
-use livedrop_proto::rest::now::SalesStatus;
+use livedrop_proto::rest::now::{SalesStatus, ServiceLoad};
+use livedrop_telemetry::Component;
 
 use super::nodes::Node;
+
+/// A payment usually takes a second or two.
+const PAYMENT_PATIENCE_SECONDS: u64 = 10;
 
 /// Why purchases fail or wait.
 struct Obstacle {
@@ -13,13 +17,13 @@ struct Obstacle {
     advice: &'static str,
 }
 
-pub(super) fn assess(nodes: &[Node], writes_blocked: bool) -> SalesStatus {
+pub(super) fn assess(nodes: &[Node], writes_blocked: bool, services: &[ServiceLoad]) -> SalesStatus {
     let members: Vec<&Node> = nodes.iter().filter(|node| node.role.is_some()).collect();
     let voters: Vec<&Node> = members.iter().copied().filter(|node| node.role != Some(NodeRole::Learner)).collect();
     let healthy = voters.iter().filter(|node| node.responds() && node.is_healthy).count();
     let counted = format!("{healthy} of {} healthy", count(voters.len(), "voter"));
 
-    if let Some(obstacle) = find_obstacle(&voters, writes_blocked) {
+    if let Some(obstacle) = find_obstacle(&voters, writes_blocked).or_else(|| find_stuck_payments(services)) {
         return SalesStatus::builder()
             .is_selling(false)
             .severity(obstacle.severity)
@@ -31,8 +35,10 @@ pub(super) fn assess(nodes: &[Node], writes_blocked: bool) -> SalesStatus {
 
     let down = members.iter().filter(|node| !node.responds()).count();
     let has_alarm = members.iter().any(|node| !node.is_healthy || !node.alarms.is_empty());
+    let failing: Vec<&str> = services.iter().filter(|it| it.errors > 0).map(|it| it.component.as_str()).collect();
     let headline = match down {
         0 if has_alarm => "Selling, but a node needs attention".to_owned(),
+        0 if !failing.is_empty() => format!("Selling, with errors in {}", failing.join(", ")),
         0 => "Selling".to_owned(),
         1 => "Selling, with one node down".to_owned(),
         more => format!("Selling, with {more} nodes down"),
@@ -46,6 +52,8 @@ pub(super) fn assess(nodes: &[Node], writes_blocked: bool) -> SalesStatus {
         "Bring back the nodes that do not respond, or remove them."
     } else if has_alarm {
         "See the alarm of the node."
+    } else if !failing.is_empty() {
+        "The errors of the last minute are listed with their causes."
     } else if voters.len() == 1 {
         "Keep backups, and add two voters for failover."
     } else {
@@ -53,7 +61,7 @@ pub(super) fn assess(nodes: &[Node], writes_blocked: bool) -> SalesStatus {
     };
     SalesStatus::builder()
         .is_selling(true)
-        .severity(if down > 0 || has_alarm { "warning" } else { "ok" })
+        .severity(if down > 0 || has_alarm || !failing.is_empty() { "warning" } else { "ok" })
         .headline(headline)
         .summary(format!("{counted}; survives {survived}"))
         .advice(advice)
@@ -100,6 +108,18 @@ fn find_obstacle(voters: &[&Node], writes_blocked: bool) -> Option<Obstacle> {
     })
 }
 
+/// A queue alone is no fault, since Stripe's rate limit makes one in every rush.
+fn find_stuck_payments(services: &[ServiceLoad]) -> Option<Obstacle> {
+    let payments = services.iter().find(|service| service.component == Component::Payments.name())?;
+    let is_waiting = payments.waiting.iter().any(|queue| queue.oldest_seconds >= PAYMENT_PATIENCE_SECONDS);
+    (is_waiting && payments.errors > 0).then(|| Obstacle {
+        severity: "error",
+        headline: "Taking orders, but payments are failing".to_owned(),
+        summary: "payments wait",
+        advice: "They are retried while their orders are held. The errors of Payments name the cause.",
+    })
+}
+
 fn count(number: usize, noun: &str) -> String {
     if number == 1 { format!("1 {noun}") } else { format!("{number} {noun}s") }
 }
@@ -107,6 +127,7 @@ fn count(number: usize, noun: &str) -> String {
 #[cfg(test)]
 mod tests {
     use NodeRole::{Follower, Leader, Learner};
+    use livedrop_proto::rest::now::ServiceQueue;
     use livedrop_telemetry::peers::Contact;
 
     use super::*;
@@ -117,7 +138,7 @@ mod tests {
     }
 
     fn words(nodes: &[Node], writes_blocked: bool) -> String {
-        let status = assess(nodes, writes_blocked);
+        let status = assess(nodes, writes_blocked, &[]);
         format!("{}: {}. {}", status.severity, status.headline, status.summary)
     }
 
@@ -141,11 +162,24 @@ mod tests {
     }
 
     #[test]
+    fn healthy_nodes_do_not_hide_failing_payments() {
+        let headline = |errors, oldest_seconds| {
+            let queue = ServiceQueue::builder().queue("payments").count(3).oldest_seconds(oldest_seconds).build();
+            let payments = ServiceLoad::builder().component("payments").errors(errors).waiting(vec![queue]);
+            let payments = payments.cpu_seconds(0.0).cpu_share_percent(0.0).requests_per_second(0.0).build();
+            assess(&[node(Leader, true)], false, &[payments]).headline
+        };
+        assert_eq!(headline(0, 30), "Selling");
+        assert_eq!(headline(2, 1), "Selling, with errors in payments");
+        assert_eq!(headline(2, 30), "Taking orders, but payments are failing");
+    }
+
+    #[test]
     fn a_voter_that_responds_but_takes_no_entries_is_not_healthy() {
         let stalled = Node { is_healthy: false, ..node(Follower, true) };
         let nodes = [node(Leader, true), node(Follower, true), stalled];
         let expected = "warning: Selling, but a node needs attention. 2 of 3 voters healthy; survives no failure";
         assert_eq!(words(&nodes, false), expected);
-        assert!(!assess(&nodes, true).is_selling);
+        assert!(!assess(&nodes, true, &[]).is_selling);
     }
 }
