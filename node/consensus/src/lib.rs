@@ -18,6 +18,7 @@ pub mod members;
 pub mod propose;
 pub mod raft;
 pub mod readiness;
+pub mod relay_rate;
 pub mod resources;
 pub mod retention;
 pub mod tls;

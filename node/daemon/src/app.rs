@@ -159,6 +159,7 @@ async fn serve(
     }
 
     let indexer = workers.indexer.take();
+    let senders = workers.senders.clone();
     let state = api::build(&startup, &cluster, workers, doctor, site, metrics)?;
     let http_stop = CancellationToken::new();
     let mut http_served = http_ports.serve(config, &state, http_stop.clone());
@@ -199,6 +200,7 @@ async fn serve(
         stop: stop.clone(),
         reader,
         indexer,
+        senders,
         leaves_as_learner: config.scaling.leave_on_stop && removed.is_none(),
     };
     running.shut_down(Duration::from_millis(config.http.drain_ms)).await?;

@@ -13,6 +13,7 @@ pub mod doctor;
 pub mod draws;
 pub mod mail;
 pub mod name_keys;
+pub mod orderly_stop;
 pub mod picks;
 pub mod pictures;
 mod publication;

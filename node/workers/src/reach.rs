@@ -17,13 +17,18 @@ use crate::push::Relevance;
 const QUOTA_MS: u64 = 25 * HOUR_MS;
 /// Emails that all leave within this time are not worth a warning.
 const QUICK_MS: u64 = MINUTE_MS;
+/// With so much of the configured rate, that counts as reached.
+const REACHED_PERCENT: u64 = 95;
 /// The news of a drop that followers get by email.
 const NEWS: [Kind; 4] = [Kind::Published, Kind::Correction, Kind::Reminder, Kind::Opening];
 
 /// What the relay allows.
 #[derive(Debug, Clone, Copy)]
 pub struct RelayLimits {
+    /// As configured.
     pub(crate) per_second: u64,
+    /// What the relay took when mails last had to wait.
+    pub(crate) measured_per_minute: Option<u64>,
     pub(crate) quota: Quota,
 }
 
@@ -36,11 +41,22 @@ pub struct Plan {
 }
 
 impl RelayLimits {
+    /// The measured rate, if it is below the configured one by more than a measurement can err.
+    pub(crate) fn shortfall_per_minute(self) -> Option<u64> {
+        let least = 60 * self.per_second * REACHED_PERCENT / 100;
+        self.measured_per_minute.filter(|measured| *measured < least).map(|measured| measured.max(1))
+    }
+
+    /// The rate to count on.
+    pub(crate) fn per_minute(self) -> u64 {
+        self.shortfall_per_minute().unwrap_or(60 * self.per_second)
+    }
+
     /// How long one email to each follower takes, if nobody else sends any.
     fn duration_ms(self, view: &dyn View, creator: AccountId) -> Result<u64, FatalError> {
         let followers = follows::counts(view, creator)?.followers;
         let per_day = self.quota.limit(view, creator, Share::Opening)?.max(1);
-        let at_rate = |emails: u64| (emails * 1_000).div_ceil(self.per_second);
+        let at_rate = |emails: u64| (emails * MINUTE_MS).div_ceil(self.per_minute());
 
         let full_days = followers.saturating_sub(1) / per_day;
         Ok(at_rate(followers).max(full_days * QUOTA_MS + at_rate(followers - full_days * per_day)))
@@ -108,7 +124,7 @@ impl RelayLimits {
             return Ok(reach);
         }
 
-        let within = |ms: u64| ms * self.per_second / 1_000;
+        let within = |ms: u64| ms * self.per_minute() / MINUTE_MS;
         let by_quota = today.saturating_add(per_day.saturating_mul(window_ms.min(LEAD_MAX_MS) / QUOTA_MS));
         let by_rate = if has_room || window_ms > publication::SOON_MS { within(window_ms.min(LEAD_MAX_MS)) } else { 0 };
         reach.before_opening = Some(sent + by_rate.min(by_quota)).filter(|reached| *reached < followers);

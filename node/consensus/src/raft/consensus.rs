@@ -31,6 +31,7 @@ use super::transfer::{self, TransferError};
 use crate::clock::NodeClock;
 use crate::disk::DiskHealth;
 use crate::health::Health;
+use crate::relay_rate::RelayRate;
 
 /// A read without a leader is retried after this pause, or when leadership changes.
 const READ_RETRY: Duration = Duration::from_millis(20);
@@ -78,6 +79,7 @@ pub(super) struct Inner {
     pub(super) disk: Arc<DiskHealth>,
     pub(super) health: Arc<Health>,
     pub(super) clock: NodeClock,
+    pub(super) relay_rate: Arc<RelayRate>,
     /// The reason, once this node's state was found to have diverged.
     pub(super) diverged: OnceLock<String>,
 }

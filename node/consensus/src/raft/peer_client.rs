@@ -71,6 +71,7 @@ impl Consensus {
         let mut client = self.link(node).ok_or(PeerCallError::NotAMember(node))?.admin();
         let call = async {
             let response = client.status(admin_pb::StatusRequest {}).await?;
+            self.0.relay_rate.merge(response.metadata());
             let load = Load::read(response.metadata());
             let unreached = Unreached::read(response.metadata());
             let steadiness = Steadiness::read(response.metadata());

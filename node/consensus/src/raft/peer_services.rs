@@ -31,6 +31,7 @@ use super::{accept, peer_client};
 use crate::copies::Items;
 use crate::disk::DiskHealth;
 use crate::health::Health;
+use crate::relay_rate::RelayRate;
 use crate::tls::{PeerTls, TicketKeys};
 use livedrop_files::address_keys::AddressKeys;
 use livedrop_files::pictures::PictureFiles;
@@ -60,6 +61,7 @@ struct Inner {
     lost_entries: Arc<LostEntries>,
     disk: Arc<DiskHealth>,
     health: Arc<Health>,
+    relay_rate: Arc<RelayRate>,
 }
 
 /// The consensus handles that the services use.
@@ -98,6 +100,7 @@ impl PeerServices {
             lost_entries: Arc::default(),
             disk: Arc::default(),
             health: Arc::default(),
+            relay_rate: Arc::default(),
         }))
     }
 
@@ -191,6 +194,10 @@ impl PeerServices {
     /// This node's shared options, and the health of all members.
     pub fn health(&self) -> &Arc<Health> {
         &self.0.health
+    }
+
+    pub fn relay_rate(&self) -> &Arc<RelayRate> {
+        &self.0.relay_rate
     }
 
     pub(super) fn identity(&self) -> &Arc<Identity> {

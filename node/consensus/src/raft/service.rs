@@ -255,6 +255,7 @@ impl admin_pb::admin_server::Admin for AdminService {
             response.metadata_mut().insert(status::SYNCED_HEADER, index.into());
         }
         response.metadata_mut().insert(status::CLOCK_HEADER, crate::clock::now().0.into());
+        self.services.relay_rate().write(response.metadata_mut());
         older_release::write_active_version(&self.services.consensus()?.reader, response.metadata_mut());
         self.services.health().unreached().write(response.metadata_mut());
         self.services.health().stalls().steadiness(tokio::time::Instant::now()).write(response.metadata_mut());

@@ -146,6 +146,7 @@ impl Consensus {
             disk,
             health: services.health().clone(),
             diverged: OnceLock::new(),
+            relay_rate: services.relay_rate().clone(),
         };
 
         let consensus = Self(Arc::new(inner));

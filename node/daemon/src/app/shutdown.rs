@@ -9,10 +9,15 @@ use tokio::task::JoinHandle;
 use tokio_util::sync::CancellationToken;
 
 use super::scaling;
-use super::workers::IndexerTask;
+use super::workers::{IndexerTask, Senders};
 use crate::systemd;
 use livedrop_consensus::raft::Consensus;
 use livedrop_http::rest::AppState;
+
+/// How long the hand-over waits for the mail worker, which first gives the recipients without a try back to the log.
+const GIVE_BACK_TIMEOUT: Duration = Duration::from_secs(1);
+/// How long the stop waits for emails and pushes that are under way, and for their results to be in the log.
+const SENDING_TIMEOUT: Duration = Duration::from_secs(20);
 
 /// Everything that has to be shut down on a serving node.
 pub(super) struct RunningNode {
@@ -24,16 +29,20 @@ pub(super) struct RunningNode {
     pub stop: CancellationToken,
     pub reader: Reader,
     pub indexer: Option<IndexerTask>,
+    pub senders: Senders,
     /// Whether it removes itself from the cluster if it is a learner.
     pub leaves_as_learner: bool,
 }
 
 impl RunningNode {
     /// Becomes unready → transfers leadership → waits `drain` for load balancers to notice → closes the event streams →
-    /// finishes requests in flight → stops. Returns an error when data could not be flushed.
+    /// finishes requests, emails and pushes in flight → stops. Returns an error when data could not be flushed.
     pub async fn shut_down(self, drain: Duration) -> anyhow::Result<()> {
         systemd::notify_stopping();
         self.state.drain(true);
+        self.senders.mail.request();
+        self.senders.push.request();
+        let _waited_for_below = tokio::time::timeout(GIVE_BACK_TIMEOUT, self.senders.mail.finished()).await;
         match self.consensus.hand_over().await {
             Ok(leader) => tracing::info!(?leader, "leadership was transferred"),
             Err(error) => tracing::warn!(%error, "leadership was not transferred; the others will elect a leader"),
@@ -44,6 +53,10 @@ impl RunningNode {
         self.http_stop.cancel();
         // The HTTP server itself waits for requests in flight, up to its own timeout.
         let _ended = self.http_served.await;
+        let sending = async { tokio::join!(self.senders.mail.finished(), self.senders.push.finished()) };
+        if tokio::time::timeout(SENDING_TIMEOUT, sending).await.is_err() {
+            tracing::warn!("the results of some emails or pushes are not in the log, so they may be sent again");
+        }
         if self.leaves_as_learner {
             scaling::leave_as_learner(&*self.state.backend, &self.consensus).await;
         }

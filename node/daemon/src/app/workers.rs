@@ -19,6 +19,7 @@ use livedrop_store::EventGroup;
 use livedrop_telemetry::{Component, Meter};
 use livedrop_workers::draws::{self, Beacon};
 use livedrop_workers::mail::{MailWorker, Mailer, ShopIdentity};
+use livedrop_workers::orderly_stop::OrderlyStop;
 use livedrop_workers::pictures::PictureWorker;
 use livedrop_workers::push::{PushSender, PushWorker};
 use livedrop_workers::search::{self, IndexerThread, Search};
@@ -42,6 +43,14 @@ pub(super) struct Workers {
     /// Both are `None` if search is disabled.
     pub search: Option<Search>,
     pub indexer: Option<IndexerTask>,
+    pub senders: Senders,
+}
+
+/// The workers that send to people.
+#[derive(Clone)]
+pub(super) struct Senders {
+    pub mail: OrderlyStop,
+    pub push: OrderlyStop,
 }
 
 /// Starts the thread of the indexer, and returns it.
@@ -67,14 +76,15 @@ impl Workers {
         startup.consensus_runtime.spawn(sharing);
         start_file_upkeep(startup, cluster);
         start_webhooks(startup, cluster)?;
-        let push = start_push(startup, cluster)?;
-        let mailer = start_mail(startup, cluster, shop, &push)?;
+        let (push, push_stop) = start_push(startup, cluster)?;
+        let (mailer, mail_stop) = start_mail(startup, cluster, shop, &push)?;
+        let senders = Senders { mail: mail_stop, push: push_stop };
         let beacon = start_draws(startup, cluster)?;
         let event_hub = start_event_streams(startup, cluster)?;
         start_cdn_purging(startup, cluster)?;
         let search = config.search.enabled.then(Search::default);
         let indexer = search.clone().map(|search| start_indexer(startup, cluster, search));
-        Ok(Workers { auth, limits, payments, mailer, push, beacon, event_hub, search, indexer })
+        Ok(Workers { auth, limits, payments, mailer, push, beacon, event_hub, search, indexer, senders })
     }
 }
 
@@ -136,12 +146,13 @@ fn start_webhooks(startup: &Startup<'_>, cluster: &Cluster) -> anyhow::Result<()
     Ok(())
 }
 
-fn start_push(startup: &Startup<'_>, cluster: &Cluster) -> anyhow::Result<PushSender> {
+fn start_push(startup: &Startup<'_>, cluster: &Cluster) -> anyhow::Result<(PushSender, OrderlyStop)> {
     let Startup { config, stop, .. } = startup;
     let push = settings::push_sender(config)?;
     let worker = PushWorker::new(cluster.backend.clone(), config.node.id, push.clone());
+    let orderly_stop = worker.orderly_stop.clone();
     cluster.spawn_worker(Component::Notifications, stop, worker.run(cluster.consensus.leadership(), stop.clone()));
-    Ok(push)
+    Ok((push, orderly_stop))
 }
 
 fn start_mail(
@@ -149,13 +160,18 @@ fn start_mail(
     cluster: &Cluster,
     shop: ShopIdentity,
     push: &PushSender,
-) -> anyhow::Result<Option<Arc<Mailer>>> {
+) -> anyhow::Result<(Option<Arc<Mailer>>, OrderlyStop)> {
     let Startup { config, stop, .. } = startup;
     let mailer = Mailer::open(&config.mail, shop, settings::outbox(config)).context("preparing mail")?;
+    if let Some(mailer) = &mailer {
+        mailer.share_rate(cluster.peer_services.relay_rate().clone());
+    }
+
     let worker = MailWorker::new(cluster.backend.clone(), mailer.clone(), cluster.address_keys.clone(), config.node.id);
     worker.push_offers_with(push.clone());
+    let orderly_stop = worker.orderly_stop.clone();
     cluster.spawn_worker(Component::Notifications, stop, worker.run(cluster.consensus.leadership(), stop.clone()));
-    Ok(mailer)
+    Ok((mailer, orderly_stop))
 }
 
 fn start_draws(startup: &Startup<'_>, cluster: &Cluster) -> anyhow::Result<Arc<Beacon>> {

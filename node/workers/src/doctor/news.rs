@@ -79,19 +79,29 @@ pub(super) async fn check(
 
 fn rate_problem(relay: RelayLimits, demands: &[Demand]) -> Option<Finding> {
     let largest = demands.iter().max_by_key(|demand| demand.per_second())?;
-    if largest.per_second() <= relay.per_second {
+    if 60 * largest.per_second() <= relay.per_minute() {
         return None;
     }
 
+    let configured = format!("mail.per_second is {}", relay.per_second);
+    let (limit, advice) = match relay.shortfall_per_minute() {
+        None => (configured, "Ask your relay for that rate, then raise mail.per_second on every node."),
+        Some(measured) => (
+            format!(
+                "only {:.1} a second left when emails last had to wait, although {configured}",
+                measured as f64 / 60.0
+            ),
+            "Ask your relay for that rate and for more connections at a time, or use a faster one.",
+        ),
+    };
     let message = format!(
-        "Up to {} emails of {} have to leave within {}. That needs {} a second, and mail.per_second is {}.",
+        "Up to {} emails of {} have to leave within {}. That needs {} a second, and {limit}.",
         largest.emails,
         largest.creator,
         duration(largest.within_ms / 1_000),
         largest.per_second(),
-        relay.per_second
     );
-    Some(Check::News.warning(message, "Ask your relay for that rate, then raise mail.per_second on every node."))
+    Some(Check::News.warning(message, advice))
 }
 
 fn quota_problem(held: &[Demand], planned: &[Demand]) -> Option<Finding> {
@@ -132,7 +142,8 @@ mod tests {
         announce(&backend, &[(schedule.drop_id, CREATOR, Kind::Reminder)]);
         let open = read_open(&backend).await.unwrap();
         let finding = async |per_second, per_day| {
-            let relay = RelayLimits { per_second, quota: Quota { per_day, reserve_percent: 25 } };
+            let relay =
+                RelayLimits { per_second, measured_per_minute: None, quota: Quota { per_day, reserve_percent: 25 } };
             check(&backend, relay, &open).await.unwrap().remove(0)
         };
 
@@ -140,5 +151,8 @@ mod tests {
         assert!(finding(2, 0).await.message.contains("needs 3 a second, and mail.per_second is 2"));
         assert!(finding(3, 1).await.message.contains("holds back up to 30 emails"));
         assert!(finding(3, 20).await.message.contains("has planned a drop for 30 followers"));
+
+        let slow = RelayLimits { per_second: 3, measured_per_minute: Some(90), quota: Quota::default() };
+        assert!(check(&backend, slow, &open).await.unwrap()[0].message.contains("only 1.5 a second left"));
     }
 }

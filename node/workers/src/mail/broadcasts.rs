@@ -15,6 +15,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::time::Duration;
 
+use futures_util::FutureExt;
 use livedrop_domain::notifying::messaging::{
     Advance, Broadcast, FinishedRange, Kind, NextRange, RANGES_MAX, TakenRange,
 };
@@ -25,14 +26,14 @@ use tokio::task::{JoinError, JoinSet};
 use tokio::time::{Instant, sleep};
 use tokio_util::sync::CancellationToken;
 
-use super::connections::Connections;
+use super::connections::{Attempt, Connections, Line};
 use super::content::NewsWriter;
 use super::pace::{Pace, Priority};
 use super::quota::Unreported;
 use super::ranges::{self, OpenRange, Outcome, Range};
-use super::relay::{Delivery, RelayError};
+use super::relay::Delivery;
 use super::worker::{BLOCKED_RETRY_MS, MailWorker, retry_in_ms};
-use super::{Connection, Mailer, OutgoingMail, Sender, content, message_mails, metrics};
+use super::{Mailer, OutgoingMail, content, message_mails, metrics};
 use crate::agenda::{self, Agenda, BroadcastKey, Seen, key};
 use crate::push::{Relevance, read_relevance};
 use livedrop_consensus::backend::read_state;
@@ -55,6 +56,8 @@ const SILENCE_MAX: Duration = Duration::from_secs(60);
 const HANDOVER_TIME: Duration = Duration::from_secs(5);
 /// How long a former leader finishes its ranges. It is less than the time after which the next one takes them over.
 const FINISH_TIMEOUT: Duration = Duration::from_secs(45);
+/// The same for a node that is stopping. It is less than the time that the stop waits.
+const STOP_TIMEOUT: Duration = Duration::from_secs(15);
 
 pub struct NewsSender {
     worker: Arc<MailWorker>,
@@ -62,7 +65,7 @@ pub struct NewsSender {
     pace: Arc<Pace>,
     /// Notified when a sale begins or resumes.
     news: Arc<Notify>,
-    /// Cancelled when this node leads no more. Then it only finishes its ranges.
+    /// Cancelled when this node leads no more, or is stopping. Then it only finishes its ranges.
     ended: CancellationToken,
     /// Those that are being sent to, with the next one first. One of each creator has recipients without a try.
     ranges: Vec<OpenRange>,
@@ -94,10 +97,19 @@ struct Abandoned<'a> {
     range: &'a TakenRange,
 }
 
+/// What keeps the next mail from being begun.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum Obstacle {
+    /// None is due, or none is permitted.
+    NoMail,
+    Rate,
+    Connection,
+}
+
 /// What a task has done.
 enum Done {
-    Connected(Result<Connection, RelayError>),
-    Tried { range: u64, account: AccountId, tries: u32, delivery: Delivery, connection: Option<Connection> },
+    Connected(Attempt),
+    Tried { range: u64, account: AccountId, tries: u32, delivery: Delivery, connection: Option<Line> },
 }
 
 impl NewsSender {
@@ -110,6 +122,7 @@ impl NewsSender {
     ) -> Self {
         let now = Instant::now();
         NewsSender {
+            connections: Connections::new(mailer.clone(), Priority::News),
             worker,
             mailer,
             pace,
@@ -123,7 +136,6 @@ impl NewsSender {
             backoff: Backoff::new(PAUSE),
             count: 0,
             agenda: Agenda::default(),
-            connections: Connections::new(),
             tasks: JoinSet::new(),
             refusals: 0,
             send_at: now,
@@ -133,13 +145,22 @@ impl NewsSender {
     }
 
     pub async fn run(mut self) {
+        let _running = self.worker.orderly_stop.begin();
         // Ranges that this node took in an earlier term must be known, or it would take them again.
-        while !self.ended.is_cancelled() && self.worker.backend.linearizable().await.is_err() {
-            self.backoff.wait().await;
-        }
+        let catching_up = async {
+            while self.worker.backend.linearizable().await.is_err() {
+                self.backoff.wait().await;
+            }
+        };
+        self.ended.run_until_cancelled(catching_up).await;
+
         let mut give_up_at = None;
         loop {
             if self.ended.is_cancelled() {
+                if give_up_at.is_none() && self.worker.orderly_stop.is_requested() {
+                    give_up_at = Some(Instant::now() + STOP_TIMEOUT);
+                    self.prepare_to_stop().await;
+                }
                 let give_up_at = *give_up_at.get_or_insert_with(|| Instant::now() + FINISH_TIMEOUT);
                 if !self.is_sending() || give_up_at <= Instant::now() {
                     return self.finish().await;
@@ -150,9 +171,23 @@ impl NewsSender {
                     false => self.propose_at = Instant::now() + self.backoff.next_delay(),
                 }
             }
-            let pause = self.begin_mails();
+            let pause = self.send_more();
             let has_more = std::mem::take(&mut self.has_more);
             self.wait(if has_more { Duration::ZERO } else { pause }).await;
+        }
+    }
+
+    /// Leaves those without a try to the next leader, who waits for that. Those who were put off get their last try now.
+    async fn prepare_to_stop(&mut self) {
+        let now = self.worker.backend.now();
+        for range in &mut self.ranges {
+            range.hurry(now);
+            if !range.is_inherited {
+                range.give_back();
+            }
+        }
+        while !self.report().await {
+            self.backoff.wait().await;
         }
     }
 
@@ -170,12 +205,18 @@ impl NewsSender {
     /// After the term: reports all ranges, also those with people left.
     async fn finish(mut self) {
         self.pace.set_announcing(BTreeSet::new());
+        self.mailer.meter.set_backlog(Priority::News, false);
+        self.connect(0);
         let now = self.worker.backend.now();
         self.ranges.iter_mut().for_each(|range| range.put_off_rest(now));
         while !self.record_messages().await {
             self.backoff.wait().await;
         }
 
+        // The next leader takes these over, which costs nobody a second copy.
+        if self.worker.orderly_stop.is_requested() {
+            self.ranges.retain(|range| range.is_over() || range.may_have_reached_somebody());
+        }
         self.ranges.iter_mut().for_each(OpenRange::give_up);
         self.worker.mark_refused(&mut self.refused).await;
         while !self.report().await {
@@ -311,7 +352,7 @@ impl NewsSender {
         let Some(range) = Range::find_again(&*self.worker.backend, broadcast.clone(), taken).await else { return };
         let next = NextRange { taken_from: Some(taken.node), ..range.to_next(self.worker.node_id) };
         if self.worker.propose(Advance { next: Some(next), ..ranges::advance(range.key()) }).await == Some(true) {
-            self.open(range);
+            self.open(range).is_inherited = true;
         }
     }
 
@@ -392,7 +433,7 @@ impl NewsSender {
             }
         };
 
-        let per_second = u64::from(self.mailer.per_second) / creators as u64;
+        let per_second = self.mailer.limits().per_minute() / 60 / creators as u64;
         // These are the people who may get it twice if this node dies.
         let max = match broadcast.kind {
             Kind::Message => (per_second / 4).clamp(4, 100),
@@ -416,19 +457,34 @@ impl NewsSender {
     }
 
     /// Begins with a range that was taken.
-    fn open(&mut self, range: Range) {
+    fn open(&mut self, range: Range) -> &mut OpenRange {
         self.count += 1;
         // Recipients who are put off keep the first range open for minutes, and not each its own.
         let mut earlier = self.ranges.iter_mut().filter(|open| open.key() == range.key());
         if let Some(first) = earlier.next() {
             earlier.for_each(|other| first.take_over(other));
         }
-        self.ranges.push(OpenRange::new(self.count, range));
+        self.ranges.push_mut(OpenRange::new(self.count, range))
     }
 
-    /// Begins mails on the connections that are ready, as far as the relay's rate allows it. Returns when to look again.
-    fn begin_mails(&mut self) -> Duration {
-        self.connections.close_unused();
+    /// Begins mails, and opens the connections that the relay's rate needs. Returns when to look again.
+    fn send_more(&mut self) -> Duration {
+        self.connections.close_spare();
+        let had_fresh = self.ranges.iter().any(|range| range.fresh() > 0);
+        let obstacle = self.begin_mails();
+
+        let waiting: usize = self.ranges.iter().map(OpenRange::fresh).sum();
+        self.connect(if obstacle == Obstacle::Connection { waiting.max(1) } else { 0 });
+
+        // When a range has just run out, the next one is yet to be taken, and the backlog goes on.
+        let has_backlog = obstacle != Obstacle::NoMail || had_fresh && waiting == 0;
+        let is_usable = self.connections.open() > 0 && !self.worker.allowance().is_down(Priority::News);
+        self.mailer.meter.set_backlog(Priority::News, has_backlog && is_usable);
+        if has_backlog && is_usable { self.pace.pause() } else { POLL_INTERVAL }
+    }
+
+    /// Begins mails on the connections that are ready, as far as the relay's rate allows it.
+    fn begin_mails(&mut self) -> Obstacle {
         let now = self.worker.backend.now();
         let is_waiting = self.ranges.iter().any(|range| range.is_ready(now));
         // Messages share the rate with invitations and updates, which a long one would otherwise hold up for hours.
@@ -439,27 +495,28 @@ impl NewsSender {
             self.worker.set_relay_up(Priority::News, true);
         }
         if self.send_at > Instant::now() {
-            return POLL_INTERVAL;
+            return if is_waiting { Obstacle::Rate } else { Obstacle::NoMail };
         }
         // A recipient who was refused before may have a wrong address, and so is a poor probe of the relay.
         let is_probe = self.worker.allowance().is_down(Priority::News);
         while let Some(at) = self.next_range(now, is_probe) {
             if !self.worker.allowance().permits(Priority::News, now) {
-                return POLL_INTERVAL;
+                return Obstacle::NoMail;
             }
             let is_first_range = self.ranges[at].is_first();
             if !self.pace.is_free(is_first_range) {
-                return self.pace.pause();
+                return Obstacle::Rate;
             }
             if self.connections.ready() == 0 {
-                self.connect();
-                return POLL_INTERVAL;
+                return Obstacle::Connection;
             }
             if !self.pace.try_take_for_news(is_first_range) {
-                return self.pace.pause();
+                return Obstacle::Rate;
             }
-            let (connection, range) = (self.connections.take(), &mut self.ranges[at]);
-            let Some((connection, (account, tries))) = connection.zip(range.take(now, is_probe)) else { break };
+            self.mailer.meter.count(Instant::now());
+            let range = &mut self.ranges[at];
+            let Some((account, tries)) = range.take(now, is_probe) else { break };
+            let connection = self.connections.take().expect("one is ready");
             let written = match range.broadcast.message_id() {
                 Some(id) => write_message(&self.worker, &self.mailer, &range.broadcast, id, account, tries),
                 None => write(&self.worker, &mut range.writer, &range.broadcast, account, tries),
@@ -470,7 +527,7 @@ impl NewsSender {
                     let (range, mailer, worker) = (range.id, self.mailer.clone(), self.worker.clone());
                     self.tasks.spawn(
                         async move {
-                            let (delivery, connection) = mailer.send(connection, &mail).await;
+                            let (delivery, connection) = connection.send(&mailer, &mail).await;
                             worker.record_delivery(Priority::News, &mail.to, &delivery);
                             Done::Tried { range, account, tries, delivery, connection }
                         }
@@ -479,12 +536,12 @@ impl NewsSender {
                 }
                 Err(outcome) => {
                     range.record(account, tries, outcome);
-                    self.connections.add(connection);
+                    self.connections.put_back(Some(connection));
                 }
             }
             self.ranges[at..].rotate_left(1);
         }
-        POLL_INTERVAL
+        Obstacle::NoMail
     }
 
     /// The position of the range whose turn it is.
@@ -500,11 +557,10 @@ impl NewsSender {
         self.ranges.iter().position(|range| range.is_ready(now))
     }
 
-    /// Begins to open another connection, unless there are enough or the relay has refused one a moment ago.
-    fn connect(&mut self) {
-        if self.in_flight() < connections_max(self.mailer.per_second) && self.connections.begin_to_connect() {
-            let mailer = self.mailer.clone();
-            self.tasks.spawn(async move { Done::Connected(mailer.connect(Sender::News).await) }.metered_as_caller());
+    /// Begins to open connections for so many mails, as far as the relay allows it.
+    fn connect(&mut self, lacking: usize) {
+        for attempt in self.connections.connect(lacking.min(self.pace.free_slots())) {
+            self.tasks.spawn(attempt.map(Done::Connected).metered_as_caller());
         }
     }
 
@@ -524,17 +580,15 @@ impl NewsSender {
 
     fn record(&mut self, done: Result<Done, JoinError>) {
         match done {
-            Ok(Done::Connected(connected)) => match self.connections.record(connected) {
+            Ok(Done::Connected(attempt)) => match self.connections.record(attempt) {
                 Ok(()) => self.worker.set_relay_up(Priority::News, true),
-                // Some relays allow few connections. Then those that are open have to do.
-                Err(error) if self.connections.ready() + self.in_flight() == 0 => {
+                Err(error) => {
                     self.worker.set_relay_up(Priority::News, false);
                     tracing::error!(answer = %error, "the mail relay cannot be used, so announcements are queued");
                 }
-                Err(_) => {}
             },
             Ok(Done::Tried { range, account, tries, delivery, connection }) => {
-                connection.into_iter().for_each(|connection| self.connections.add(connection));
+                self.connections.put_back(connection);
                 let outcome = self.judge(account, tries, &delivery);
                 if let Some(range) = self.ranges.iter_mut().find(|open| open.id == range) {
                     range.record(account, tries, outcome);
@@ -577,11 +631,6 @@ impl NewsSender {
 fn put_off(now: Timestamp, tries: u32) -> Outcome {
     let tries = tries + 1;
     if tries < TRIES_MAX { Outcome::Later(now.after_ms(retry_in_ms(tries))) } else { Outcome::Failed }
-}
-
-/// The most connections for this rate. At a distant relay a mail takes some 100 ms, and a few are always fine.
-fn connections_max(per_second: u32) -> usize {
-    (per_second as usize).div_ceil(10).clamp(4, 32)
 }
 
 /// Writes a mail from the current state, or returns what becomes of the recipient, who had so many tries before.

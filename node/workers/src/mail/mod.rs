@@ -14,6 +14,7 @@ mod bodies;
 pub mod bounce_events;
 mod broadcasts;
 mod byline;
+mod connection_limit;
 mod connections;
 mod content;
 mod delays;
@@ -23,6 +24,7 @@ mod failure_log;
 mod first_follower;
 pub mod links;
 mod message_mails;
+mod meter;
 mod metrics;
 mod notices;
 mod operator_alerts;
@@ -59,12 +61,15 @@ pub(crate) use self::content::{line_label, variant_label};
 pub use self::worker::MailWorker;
 
 use self::bodies::{Bodies, SharedBodies};
+use self::connection_limit::ConnectionLimit;
 use self::content::MailContent;
+use self::meter::Meter;
 use self::outbox::Outbox;
 use self::quota::Quota;
 use self::relay::{Delivery, ReadyConnection, Relay, RelayError};
 use crate::reach::RelayLimits;
 use livedrop_consensus::clock;
+use livedrop_consensus::relay_rate::RelayRate;
 use livedrop_schema::format;
 
 /// The time limit for a test mail.
@@ -80,6 +85,10 @@ pub struct Mailer {
     bodies: SharedBodies,
     per_second: u32,
     quota: Quota,
+    meter: Meter,
+    connection_limit: ConnectionLimit,
+    /// If news has a relay of its own.
+    news_connection_limit: Option<ConnectionLimit>,
     /// Whether news differ from other mail in their sender, relay, login or headers.
     has_own_news: bool,
     /// The hash of the password of the relay's webhook. Hashes are compared in constant time.
@@ -192,6 +201,7 @@ impl Mailer {
         let quota = Quota { per_day: config.per_day, reserve_percent: config.reserve_percent };
         let news_options = [&config.news_from, &config.news_server, &config.news_user, &config.news_headers];
         let has_own_news = news_options.iter().any(|option| !option.is_empty());
+        let has_news_relay = !config.news_server.is_empty() && config.news_server != config.server;
         let bounce_secret = read_bounce_secret(&config.bounce_secret_file).context("mail.bounce_secret_file")?;
         Ok(Some(Arc::new(Mailer {
             transport,
@@ -199,6 +209,9 @@ impl Mailer {
             bodies: SharedBodies::default(),
             per_second: config.per_second,
             quota,
+            meter: Meter::new(&format!("{} {} {}", config.server, config.news_server, config.per_second)),
+            connection_limit: ConnectionLimit::new(),
+            news_connection_limit: has_news_relay.then(ConnectionLimit::new),
             has_own_news,
             bounce_secret,
         })))
@@ -270,8 +283,18 @@ impl Mailer {
         Ok(())
     }
 
+    /// Lets all nodes use the rate that a leader has measured.
+    pub fn share_rate(&self, rate: Arc<RelayRate>) {
+        self.meter.share(rate);
+    }
+
     pub fn limits(&self) -> RelayLimits {
-        RelayLimits { per_second: self.per_second.into(), quota: self.quota }
+        let measured_per_minute = self.meter.per_minute().filter(|_| !self.has_outbox());
+        RelayLimits { per_second: self.per_second.into(), measured_per_minute, quota: self.quota }
+    }
+
+    fn connection_limit(&self, sender: Sender) -> &ConnectionLimit {
+        self.news_connection_limit.as_ref().filter(|_| sender == Sender::News).unwrap_or(&self.connection_limit)
     }
 
     pub fn has_outbox(&self) -> bool {
@@ -397,6 +420,9 @@ impl Mailer {
             bodies: SharedBodies::default(),
             per_second: 1,
             quota: Quota::default(),
+            meter: Meter::new(""),
+            connection_limit: ConnectionLimit::new(),
+            news_connection_limit: None,
             has_own_news: false,
             bounce_secret: None,
         })

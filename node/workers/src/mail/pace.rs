@@ -85,6 +85,12 @@ impl Pace {
         self.has_slot(&self.state(), Priority::News, is_first_range, Instant::now())
     }
 
+    /// How many mails could be begun at once, and at least one. Opening more connections than that would gain nothing.
+    pub fn free_slots(&self) -> usize {
+        let unused = Instant::now().saturating_duration_since(self.state().next_at).min(BURST);
+        1 + (unused.as_nanos() / self.interval.as_nanos()) as usize
+    }
+
     /// How long to wait before another look whether one may be.
     pub fn pause(&self) -> Duration {
         PAUSE.min(self.interval)

@@ -94,6 +94,8 @@ pub struct OpenRange {
     pub id: u64,
     pub broadcast: Broadcast,
     pub writer: NewsWriter,
+    /// Whether it was taken over from another node. Later ranges may follow it, so the log takes nobody back from it.
+    pub is_inherited: bool,
     after: Option<AccountId>,
     /// In their order. Those from `next` on had no try.
     recipients: Vec<AccountId>,
@@ -134,6 +136,7 @@ impl OpenRange {
             after,
             recipients,
             writer: NewsWriter::default(),
+            is_inherited: false,
             next: 0,
             later: BTreeSet::new(),
             in_flight: 0,
@@ -176,6 +179,10 @@ impl OpenRange {
     /// Whether no recipient is left.
     pub fn is_over(&self) -> bool {
         self.fresh() == 0 && self.later.is_empty() && self.in_flight == 0
+    }
+
+    pub fn may_have_reached_somebody(&self) -> bool {
+        self.sent > 0 || self.unknown > 0 || self.in_flight > 0
     }
 
     /// Whether a recipient is due now.
@@ -244,6 +251,11 @@ impl OpenRange {
     fn skip_rest(&mut self) {
         self.recipients.truncate(self.next);
         self.later.clear();
+    }
+
+    /// Makes the next try of those who were put off due at once.
+    pub fn hurry(&mut self, now: Timestamp) {
+        self.later = self.later.iter().map(|(_, account, tries)| (now, *account, *tries)).collect();
     }
 
     /// Treats those without a try as put off until now.

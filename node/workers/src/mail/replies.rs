@@ -29,6 +29,18 @@ pub fn of_message(reply: String) -> Delivery {
     }
 }
 
+/// Whether the relay has put a mail off because it wants fewer connections. It ends one with 421, and Microsoft 365 says
+/// 432 4.3.2.
+pub fn is_about_connections(delivery: &Delivery) -> bool {
+    let (Delivery::Later(reply) | Delivery::Blocked(reply)) = delivery else { return false };
+    reply.starts_with("421") || reply.starts_with("432 4.3.2")
+}
+
+/// Whether a new connection was refused for its login or sender. In a greeting, 554 may mean too many connections.
+pub fn is_about_account(reply: &str) -> bool {
+    reply.starts_with('5') && !reply.starts_with("554")
+}
+
 fn status(reply: &str) -> &str {
     reply.split_whitespace().nth(1).unwrap_or_default()
 }

@@ -1,6 +1,7 @@
 //! The mail worker with an in-memory backend, and a relay that fails on demand.
 
 mod creator_messages;
+mod distant_relay;
 mod outage;
 mod publication;
 mod reruns;
@@ -619,18 +620,6 @@ async fn a_recipient_whom_the_relay_puts_off_delays_no_other() {
     let opening = shop.wait_for("the last try", move_clock).await;
     assert_eq!((opening.mail.sent, opening.mail.failed), (19, 1));
     assert!(shop.backend.now().since_ms(NOW) >= 6 * 60_000, "{:?}", shop.backend.now());
-}
-
-#[tokio::test]
-async fn a_distant_relay_gets_the_connections_that_the_rate_needs() {
-    let backend = backend(100);
-    follow(&backend, 100);
-    let shop = Shop::start_at(backend, 100).await;
-    shop.relay.plan(|plan| plan.always(Step::Data, Fault::Slow(Duration::from_millis(100))));
-    let drop = DropId::from_u128(2);
-    shop.backend.add_drop(drop, 5);
-    assert_eq!(shop.finished(drop, Kind::Opening).await.mail.sent, 100);
-    assert!((5..=10).contains(&shop.relay.connections()), "{} connections", shop.relay.connections());
 }
 
 #[tokio::test]

@@ -8,6 +8,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, MutexGuard, PoisonError};
 use std::time::Duration;
 
+use futures_util::FutureExt;
 use futures_util::future::BoxFuture;
 use livedrop_domain::notifying::messaging::{
     self, BATCH_MAX, Kind, Mail, MailResult, MailState, MarkUnreachable, RecordMail,
@@ -22,15 +23,16 @@ use tokio_util::sync::CancellationToken;
 
 use super::allowance::Allowance;
 use super::broadcasts::NewsSender;
-use super::connections::Connections;
+use super::connections::{Attempt, Connections, Line};
 use super::content::{self, Recipient};
 use super::due::{Creator, DueMails};
 use super::pace::{Pace, Priority};
 use super::quota::{Share, Unreported};
-use super::relay::{Delivery, RelayError};
+use super::relay::Delivery;
 use super::unproven::UnprovenMailboxes;
-use super::{Connection, Mailer, OutgoingMail, Sender, ShopIdentity, metrics, notices, receipt_address};
+use super::{Mailer, OutgoingMail, ShopIdentity, metrics, notices, receipt_address};
 use crate::announcements::Leads;
+use crate::orderly_stop::OrderlyStop;
 use livedrop_consensus::backend::{Backend, read_state};
 use livedrop_consensus::clock;
 use livedrop_consensus::raft::{Leadership, run_leader_term};
@@ -84,6 +86,7 @@ pub struct MailWorker {
     pub(super) unproven: UnprovenMailboxes,
     /// Held by the sender of news. One of an earlier term finishes first: both would take the same range.
     news_sender: Arc<Mutex<()>>,
+    pub orderly_stop: OrderlyStop,
 }
 
 impl MailWorker {
@@ -111,6 +114,7 @@ impl MailWorker {
             push: Default::default(),
             unproven,
             news_sender,
+            orderly_stop: OrderlyStop::default(),
         })
     }
 
@@ -135,7 +139,7 @@ impl MailWorker {
 
     async fn lead(self: &Arc<Self>) {
         // What is being sent when this future is dropped is finished and reported nevertheless.
-        let ended = CancellationToken::new();
+        let ended = self.orderly_stop.child_token();
         let _ends = ended.clone().drop_guard();
         self.reset_metrics();
         let news = Arc::new(Notify::new());
@@ -305,7 +309,7 @@ struct MailSender {
     mailer: Arc<Mailer>,
     pace: Arc<Pace>,
     priority: Priority,
-    /// Cancelled when this node leads no more. Nothing new is begun then.
+    /// Cancelled when this node leads no more, or is stopping. Nothing new is begun then.
     ended: CancellationToken,
     connections: Connections,
     tasks: JoinSet<Done>,
@@ -320,8 +324,8 @@ struct MailSender {
 
 /// What a task has done.
 enum Done {
-    Connected(Result<Connection, RelayError>),
-    Tried { result: MailResult, refused: Option<AccountId>, connection: Option<Connection> },
+    Connected(Attempt),
+    Tried { result: MailResult, refused: Option<AccountId>, connection: Option<Line> },
 }
 
 impl MailSender {
@@ -333,12 +337,12 @@ impl MailSender {
         ended: CancellationToken,
     ) -> Self {
         MailSender {
+            connections: Connections::new(mailer.clone(), priority),
             worker,
             mailer,
             pace,
             priority,
             ended,
-            connections: Connections::new(),
             tasks: JoinSet::new(),
             next_entry_at: Instant::now(),
             next_probe_search_at: Instant::now(),
@@ -349,6 +353,7 @@ impl MailSender {
     }
 
     async fn run(mut self) {
+        let _running = self.worker.orderly_stop.begin();
         let (mut interval, mut give_up_at) = (clock::interval(POLL_INTERVAL), None);
         loop {
             // A fixed order lets a random story repeat exactly. Results are collected below in any case.
@@ -370,8 +375,10 @@ impl MailSender {
             if self.ended.is_cancelled() {
                 // No mail is begun here any more, and news that are being sent would wait for it.
                 self.pace.set_orders_waiting(false);
+                self.mailer.meter.set_backlog(self.priority, false);
+                self.connect(0);
                 let give_up_at = *give_up_at.get_or_insert_with(|| Instant::now() + FINISH_TIMEOUT);
-                if self.tasks.is_empty() && self.results.is_empty() || give_up_at <= Instant::now() {
+                if self.open.is_empty() || give_up_at <= Instant::now() {
                     break;
                 }
             }
@@ -407,7 +414,7 @@ impl MailSender {
 
     /// The due mails to begin now: one for each connection, if the relay's rate allows it.
     fn choose_mails(&mut self) -> Result<Vec<MailId>, FatalError> {
-        self.connections.close_unused();
+        self.connections.close_spare();
         let now = self.worker.backend.now();
         let is_down = self.worker.allowance().is_down(self.priority);
         let needs_probe = is_down && self.next_probe_search_at <= Instant::now();
@@ -430,7 +437,7 @@ impl MailSender {
         if due.is_empty() {
             self.worker.set_relay_up(self.priority, true);
         }
-        let (mut begin, mut needs_connection, mut is_waiting) = (Vec::new(), false, false);
+        let (mut begin, mut lacking, mut is_waiting) = (Vec::new(), 0, false);
         for (creator, mail) in due {
             // All who waited for a star's drop hear of its rerun, and that must not stop the news of others.
             let pace = if mail.kind == Kind::Rerun { Priority::Invitations } else { self.priority };
@@ -441,13 +448,14 @@ impl MailSender {
                 let (id, try_number, state) = (mail.id, mail.tries, MailState::Unknown);
                 let answer = Some("the node that sent it did not report what the relay said".to_owned());
                 self.results.push(MailResult { id, try_number, state, retry_in_ms: 0, answer });
-            } else if needs_connection || is_waiting || !self.is_permitted(&mail, now) {
+            } else if is_waiting || !self.is_permitted(&mail, now) {
                 continue;
             } else if begin.len() == self.connections.ready() {
-                needs_connection = true;
+                lacking += 1;
             } else if self.pace.try_take(pace) {
                 self.worker.due().end_turn(creator, &mail);
                 self.worker.allowance().begin(self.priority);
+                self.mailer.meter.count(Instant::now());
                 begin.push(mail.id);
             } else {
                 is_waiting = pace == self.priority;
@@ -456,9 +464,10 @@ impl MailSender {
         if self.priority == Priority::Orders {
             self.pace.set_orders_waiting(is_waiting);
         }
-        if needs_connection {
-            self.connect();
-        }
+
+        let is_usable = !is_down && self.connections.open() > 0;
+        self.mailer.meter.set_backlog(self.priority, is_usable && (is_waiting || lacking > 0));
+        self.connect(lacking);
         Ok(begin)
     }
 
@@ -480,33 +489,27 @@ impl MailSender {
         self.priority == Priority::Orders && mail.tries == 0 || self.worker.allowance().permits(self.priority, now)
     }
 
-    /// Begins to open another connection, unless there are enough or the relay has refused one a moment ago.
-    fn connect(&mut self) {
-        let (max, sender) = match self.priority {
-            Priority::Orders => (8, Sender::Orders),
-            Priority::News | Priority::Invitations => (2, Sender::News),
-        };
-        if self.connections.ready() + self.tasks.len() < max && self.connections.begin_to_connect() {
-            let mailer = self.mailer.clone();
-            self.tasks.spawn(async move { Done::Connected(mailer.connect(sender).await) }.metered_as_caller());
+    /// Begins to open connections for so many mails, as far as the relay allows it.
+    fn connect(&mut self, lacking: usize) {
+        for attempt in self.connections.connect(lacking.min(self.pace.free_slots())) {
+            self.tasks.spawn(attempt.map(Done::Connected).metered_as_caller());
         }
     }
 
     fn record(&mut self, done: Result<Done, JoinError>) {
         match done {
-            Ok(Done::Connected(connected)) => match self.connections.record(connected) {
+            Ok(Done::Connected(attempt)) => match self.connections.record(attempt) {
                 Ok(()) => self.worker.set_relay_up(self.priority, true),
-                // Some relays allow few connections. Then those that are open have to do.
-                Err(error) if self.connections.ready() == 0 && self.tasks.is_empty() && !self.ended.is_cancelled() => {
+                Err(_) if self.ended.is_cancelled() => {}
+                Err(error) => {
                     self.worker.set_relay_up(self.priority, false);
                     tracing::error!(answer = %error, "the mail relay cannot be used, so emails are queued");
                 }
-                Err(_) => {}
             },
             Ok(Done::Tried { result, refused, connection }) => {
                 self.results.push(result);
                 self.refused.extend(refused);
-                connection.into_iter().for_each(|connection| self.connections.add(connection));
+                self.connections.put_back(connection);
             }
             // A panic ends the process.
             Err(_) => {}
@@ -515,11 +518,11 @@ impl MailSender {
 }
 
 /// Sends a mail that was begun.
-async fn try_mail(worker: Arc<MailWorker>, mailer: Arc<Mailer>, connection: Connection, mail: Mail) -> Done {
+async fn try_mail(worker: Arc<MailWorker>, mailer: Arc<Mailer>, connection: Line, mail: Mail) -> Done {
     let priority = if mail.is_bulk() { Priority::Invitations } else { Priority::Orders };
     let (delivery, connection) = match worker.write(&mailer.shop, &mail).await {
         Ok(Some(outgoing)) => {
-            let (delivery, connection) = mailer.send(connection, &outgoing).await;
+            let (delivery, connection) = connection.send(&mailer, &outgoing).await;
             worker.record_delivery(priority, &outgoing.to, &delivery);
             (Some(delivery), connection)
         }

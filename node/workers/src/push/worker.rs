@@ -35,6 +35,7 @@ use super::message::{Message, Relevance, read_relevance};
 use super::sender::{PushSender, Report, Sending};
 use crate::agenda::{self, Agenda, BroadcastKey, Seen, key};
 use crate::announcements::{Subject, is_told_as_entrant};
+use crate::orderly_stop::OrderlyStop;
 use crate::wording::language_of;
 
 const POLL_INTERVAL: Duration = Duration::from_millis(100);
@@ -68,6 +69,7 @@ pub struct PushWorker {
     sender: PushSender,
     /// Locked while a range is taken, so that the lanes of this node do not race each other.
     observed: Mutex<Observed>,
+    pub orderly_stop: OrderlyStop,
 }
 
 /// With the languages of their owners.
@@ -129,7 +131,13 @@ struct SentRange {
 
 impl PushWorker {
     pub fn new(backend: Arc<dyn Backend>, node_id: u64, sender: PushSender) -> Arc<Self> {
-        Arc::new(PushWorker { backend, node_id, sender, observed: Mutex::default() })
+        Arc::new(PushWorker {
+            backend,
+            node_id,
+            sender,
+            observed: Mutex::default(),
+            orderly_stop: OrderlyStop::default(),
+        })
     }
 
     /// Runs on every node until it is stopped.
@@ -147,7 +155,8 @@ impl PushWorker {
     async fn send_ranges(self: &Arc<Self>, leadership: &watch::Receiver<Leadership>) {
         let (mut interval, mut sent) = (clock::interval(POLL_INTERVAL), VecDeque::new());
         let mut unfinished = JoinSet::new();
-        loop {
+        let _running = self.orderly_stop.begin();
+        while !(self.orderly_stop.is_requested() && unfinished.is_empty() && sent.is_empty()) {
             while let Some(Ok(range)) = unfinished.try_join_next() {
                 sent.push_back(range);
             }
@@ -185,7 +194,7 @@ impl PushWorker {
         let mut turn = None;
         loop {
             let is_leader = leadership.borrow().is_leader;
-            if turn.is_none() {
+            if turn.is_none() && !self.orderly_stop.is_requested() {
                 self.look(&mut observed, is_leader).await?;
                 turn = observed.agenda.take_turn(|_| true);
             }

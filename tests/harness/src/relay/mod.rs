@@ -15,6 +15,7 @@ use std::sync::{Arc, Mutex, MutexGuard};
 use std::time::Duration;
 
 use anyhow::Result;
+use tokio::io::AsyncWriteExt;
 use tokio::net::TcpListener;
 use tokio::task::{JoinHandle, JoinSet};
 
@@ -138,6 +139,9 @@ struct State {
     plan: FaultPlan,
     /// The number of messages after which it refuses all others.
     quota: Option<usize>,
+    /// The number of open connections beyond which it refuses one.
+    connections_max: Option<usize>,
+    admitted_connections: usize,
     /// How it refuses addresses that end with `.invalid`. Without one it takes them.
     dialect: Option<Dialect>,
     messages: Vec<StoredMessage>,
@@ -173,6 +177,11 @@ impl Relay {
     /// Takes only so many messages in all, and then replies as Gmail does at its daily limit.
     pub fn set_quota(&self, messages: usize) {
         self.inner.state().quota = Some(messages);
+    }
+
+    /// Refuses a connection while so many are open.
+    pub fn limit_connections(&self, open: usize) {
+        self.inner.state().connections_max = Some(open);
     }
 
     /// Refuses addresses that end with `.invalid` as this relay does.
@@ -225,6 +234,13 @@ impl Drop for Relay {
 }
 
 impl Inner {
+    fn admit(&self) -> bool {
+        let mut state = self.state();
+        let has_room = state.connections_max.is_none_or(|max| state.admitted_connections < max);
+        state.admitted_connections += usize::from(has_room);
+        has_room
+    }
+
     fn state(&self) -> MutexGuard<'_, State> {
         self.state.lock().expect("no panic while it is locked")
     }
@@ -235,12 +251,17 @@ async fn serve(listener: TcpListener, inner: Arc<Inner>) {
     let mut connections = JoinSet::new();
     loop {
         tokio::select! {
-            accepted = listener.accept() => if let Ok((client, _)) = accepted {
+            accepted = listener.accept() => if let Ok((mut client, _)) = accepted {
                 let inner = inner.clone();
                 inner.state().connections += 1;
                 connections.spawn(async move {
                     // Errors of a connection are left to the client.
-                    let _ = session::serve(client, &inner).await;
+                    if inner.admit() {
+                        let _ = session::serve(client, &inner).await;
+                        inner.state().admitted_connections -= 1;
+                    } else {
+                        let _ = client.write_all(b"421 4.7.0 Too many connections\r\n").await;
+                    }
                     inner.state().ended_connections += 1;
                 });
             },

@@ -6,7 +6,6 @@ use crate::mail::tests::{DROP, announce, backend, buyer, follow};
 use livedrop_consensus::backend::Backend;
 use livedrop_consensus::propose::ProposeError;
 use livedrop_files::address_keys::AddressKeys;
-use livedrop_testing::captured_log::CapturedLog;
 
 /// An opening that so many people hear of, and a leader that takes ranges of ten.
 fn opening(followers: u128) -> (Arc<FakeBackend>, NewsSender) {
@@ -72,23 +71,4 @@ async fn only_recipients_without_an_earlier_try_tell_that_the_relay_needs_a_paus
         }
         assert_eq!(sender.send_at > begun_at, needs_pause);
     }
-}
-
-#[tokio::test]
-async fn a_relay_that_refuses_one_more_connection_can_be_used() {
-    let (log, (_, mut sender)) = (CapturedLog::start(), opening(0));
-    let refusal = || Ok(Done::Connected(Err(RelayError("421 4.7.0 Too many".to_owned()))));
-    let is_reported = || log.text().contains("the mail relay cannot be used");
-    let open = sender.mailer.connect(Sender::News).await.unwrap();
-    sender.connections.add(open);
-    sender.record(refusal());
-    assert!(!is_reported());
-    sender.connections.take();
-    sender.record(refusal());
-    assert!(is_reported());
-}
-
-#[test]
-fn a_high_rate_has_more_connections() {
-    assert_eq!([1, 10, 40, 41, 100, 10_000].map(connections_max), [4, 4, 4, 5, 10, 32]);
 }

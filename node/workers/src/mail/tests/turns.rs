@@ -30,7 +30,7 @@ fn teapot() -> Schedule {
 }
 
 fn limits(per_second: u64, per_day: u32) -> RelayLimits {
-    RelayLimits { per_second, quota: Quota { per_day, reserve_percent: 25 } }
+    RelayLimits { per_second, measured_per_minute: None, quota: Quota { per_day, reserve_percent: 25 } }
 }
 
 fn reach(backend: &FakeBackend, limits: RelayLimits, drop: DropId) -> Reach {
