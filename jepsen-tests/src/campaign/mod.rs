@@ -1,6 +1,7 @@
 //! Runs rounds: each has a new cluster, constant load and one kind of fault, and ends with all checkers.
 
 mod background_load;
+mod files;
 mod probes;
 mod round;
 

@@ -18,13 +18,14 @@ use livedrop_harness::workload::small_drops::SmallDropLoad;
 use tokio::task::JoinSet;
 
 use super::background_load::BackgroundLoad;
+use super::files::FileLoad;
 use super::probes::Probes;
 use super::{Environment, Round, RoundResult};
 use crate::checker::{UNDER_FAULTS, Verdict, progress};
 use crate::disks::Disks;
 use crate::ledger;
 use crate::nemesis::supervisor::Supervisor;
-use crate::nemesis::{Hardware, schedule};
+use crate::nemesis::{Hardware, Nemesis, move_to_a_new_node, schedule};
 
 const BUYERS: usize = 100;
 /// The request timeout. The server promises a response within two seconds.
@@ -85,6 +86,7 @@ async fn sell_under_faults(
     let background = BackgroundLoad::start(cluster, &shop, gateway, &mut rng).await?;
     let last_drop = shop.open_drop(10_000, 0).await?;
     let probes = Probes::start(&shop).await?;
+    let files = FileLoad::start(&shop, round.seed).await?;
     let (stock, purchases_per_second) = ((round.rate * SECONDS_TO_SELL_OUT) as u64, round.rate);
     let hot = HotDropLoad::start(&shop, Pace { purchases_per_second, stock }, "hot", SeededRng::new(rng.next_u64()));
     let small = SmallDropLoad::start(&shop, SMALL_DROPS, STEP_INTERVAL, "small", SeededRng::new(rng.next_u64()));
@@ -97,8 +99,16 @@ async fn sell_under_faults(
     hot.finish().await;
     small.finish().await;
     probes.finish().await?;
-    let of_others = background.finish(cluster, gateway).await?;
+    let mut files = files.finish().await?;
+    let mut of_others = background.finish(cluster, gateway).await?;
     shop.read_everything(cluster).await?;
+
+    // While one of the first nodes remains, it would make up for whatever the others lack.
+    if round.nemesis == Nemesis::Members {
+        files.add_photos(cluster.url(1)).await?;
+        move_to_a_new_node(cluster).await?;
+    }
+    of_others.extend(files.read_all(cluster).await);
     Ok((shop.recorder.history(), of_others))
 }
 

@@ -1,4 +1,4 @@
-//! Disk faults: stalls, failures, full disks, and corruption of a file while its node is stopped. After corruption a node
+//! Disk faults: stalls, hangs, failures, full disks, and corruption of a file while its node is stopped. After corruption a node
 //! may continue with correct data, or stop and be replaced, but it must never continue with wrong data.
 
 use std::collections::BTreeMap;
@@ -24,6 +24,8 @@ pub const NO_DISKS: &str = "the node has no disk of its own: mounting needs root
 /// The duration of a stall, and the pause until the next.
 const STALL: Duration = Duration::from_millis(400);
 const STALL_GAP: Duration = Duration::from_millis(50);
+/// How long a disk hangs.
+pub const HANG: Duration = Duration::from_secs(30);
 
 /// The leader's disk stalls repeatedly, so that each operation takes about half a second.
 pub async fn slow(field: &mut FaultContext<'_>) -> Result<Injection> {
@@ -55,6 +57,21 @@ pub fn slow_syncs(field: &mut FaultContext<'_>) -> Result<Injection> {
     nodes.iter().try_for_each(|id| field.cluster.set_sync_delay(*id, delay))?;
     let what = format!("syncs of {} ms", delay.as_millis());
     Ok(Injection::Done(InjectedFault { what, nodes: nodes.clone(), active: ActiveFault::SlowSyncs(nodes) }))
+}
+
+/// No sync of a node returns until the fault is healed. The victim is as often the leader as a follower.
+pub async fn hang(field: &mut FaultContext<'_>) -> Result<Injection> {
+    let (target, whose) = match field.rng.below(2) {
+        0 => (Target::Leader, "the leader's"),
+        _ => (Target::Follower, "a follower's"),
+    };
+    let Some(victim) = field.choose_nodes(target).await.first().copied() else {
+        return Ok(Injection::Skipped("no such node runs".to_owned()));
+    };
+
+    field.cluster.set_sync_delay(victim, Duration::from_secs(3_600))?;
+    let what = format!("{whose} disk hangs");
+    Ok(Injection::Done(InjectedFault { what, nodes: vec![victim], active: ActiveFault::SlowSyncs(vec![victim]) }))
 }
 
 /// All writes of a node fail until its disk is restored.

@@ -4,16 +4,19 @@ use std::time::Duration;
 
 use anyhow::{Context, Result};
 use livedrop_harness::cluster::{Cluster, STATE_TIMEOUT};
+use livedrop_harness::wait;
 use tokio::time::timeout;
 
-use super::{ActiveFault, FaultContext, InjectedFault, Injection, Target};
+use super::{ActiveFault, FaultContext, InjectedFault, Injection, JOINING_NODES_MAX, Target};
 
 /// A change that takes longer is completed when the fault is healed.
 const CHANGE_TIMEOUT: Duration = Duration::from_secs(15);
+const NEW_DISK_SYNC: Duration = Duration::from_millis(150);
 
 pub async fn add_and_remove(field: &mut FaultContext<'_>) -> Result<Injection> {
     let (id, peer, http) = field.cluster.next_node();
-    if !field.cluster.can_grow() {
+    // Some namespaces are kept for `move_to_a_new_node`.
+    if !field.cluster.can_grow() || id > JOINING_NODES_MAX {
         return Ok(Injection::Skipped("no more nodes can be added".to_owned()));
     }
     let added =
@@ -26,14 +29,36 @@ pub async fn add_and_remove(field: &mut FaultContext<'_>) -> Result<Injection> {
     Ok(Injection::Done(InjectedFault { what, nodes: vec![id], active: ActiveFault::JoinedNode(id, added) }))
 }
 
-/// Removes a node for good, with retries.
+/// Shrinks the cluster to one node, and moves the shop from that to a new one. The new disk is slow, which stands for a
+/// shop with many photos.
+pub async fn move_to_a_new_node(cluster: &mut Cluster) -> Result<()> {
+    let old = cluster.ids();
+    let (last, others) = old.split_last().context("a cluster has a node")?;
+    for id in others {
+        remove(cluster, *id, &["member", "remove", &id.to_string()]).await?;
+    }
+
+    let (new, peer, http) = cluster.next_node();
+    cluster.set_sync_delay(new, NEW_DISK_SYNC)?;
+    let added = cluster.add_member(&["member", "add", &peer, "--http", &http]).await;
+    added.with_context(|| format!("adding node {new}"))?;
+    remove(cluster, *last, &["member", "remove", &last.to_string()]).await?;
+    cluster.set_sync_delay(new, Duration::ZERO)
+}
+
+/// Removes a node for good, even if too few voters are up afterwards.
 pub async fn remove_member(cluster: &mut Cluster, id: usize) -> Result<()> {
+    remove(cluster, id, &["member", "remove", &id.to_string(), "--force"]).await
+}
+
+/// Repeats the command that removes a node until it succeeds.
+async fn remove(cluster: &mut Cluster, id: usize, command: &[&str]) -> Result<()> {
     let began = std::time::Instant::now();
-    while let Err(why) = cluster.start_livedropctl(&["member", "remove", &id.to_string(), "--force"])?.finish().await {
-        if began.elapsed() > STATE_TIMEOUT {
+    while let Err(why) = cluster.start_livedropctl(command)?.finish().await {
+        if began.elapsed() > wait::stretched(STATE_TIMEOUT) {
             return Err(why).with_context(|| format!("removing node {id}"));
         }
-        livedrop_harness::wait::delay(Duration::from_millis(200)).await;
+        wait::delay(Duration::from_millis(200)).await;
     }
     if cluster.is_running(id) {
         cluster.wait_exit(id).await?;

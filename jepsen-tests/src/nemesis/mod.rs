@@ -19,11 +19,12 @@ use livedrop_harness::history::FaultEffect;
 use livedrop_harness::rng::SeededRng;
 use tokio::task::JoinSet;
 
-use crate::checker::progress::Promise;
+use crate::checker::progress::{self, Promise};
 use crate::disks::Disks;
 use crate::network::{self, Network};
 
 pub use disk::{replace_node, survives_corruption};
+pub use membership::move_to_a_new_node;
 
 /// The maximum number of nodes that join in one round; each needs a network namespace.
 pub const JOINING_NODES_MAX: usize = 12;
@@ -93,6 +94,8 @@ pub enum Nemesis {
     SlowSyncs,
     /// The same, and the leader is killed.
     SlowSyncsKillLeader,
+    /// The disk of the leader or of a follower completes no sync for half a minute.
+    HungDisk,
     /// A node's disk fails until it is restored.
     FailingDisk,
     /// A node's disk is full.
@@ -103,7 +106,7 @@ pub enum Nemesis {
     Transfer,
     /// A node is down until its log entries are purged, and needs a snapshot.
     Snapshots,
-    /// A node joins as a voter, and is removed again.
+    /// A node joins as a voter, and is removed again. In the end, the whole shop moves to a new node.
     Members,
     /// One file of a stopped node is corrupted, once per round, and the node is replaced.
     Damage,
@@ -127,7 +130,12 @@ impl Nemesis {
                 let others = others.filter(|it| !matches!(it, Nemesis::None | Nemesis::Chaos | Nemesis::Damage));
                 // A stutter would end a pause, and nodes preload the library for clocks in place of that for syncs.
                 others
-                    .filter(|it| !matches!(it, Nemesis::Stutter | Nemesis::SlowSyncs | Nemesis::SlowSyncsKillLeader))
+                    .filter(|it| {
+                        !matches!(
+                            it,
+                            Nemesis::Stutter | Nemesis::SlowSyncs | Nemesis::SlowSyncsKillLeader | Nemesis::HungDisk
+                        )
+                    })
                     .collect()
             }
             one => vec![one],
@@ -161,6 +169,7 @@ impl Nemesis {
             Nemesis::KillAll | Nemesis::PowerAll => Promise::Nothing,
             // No two nodes have a connection that they can rely on.
             Nemesis::KillMajority | Nemesis::Loss | Nemesis::Resets => Promise::Readiness,
+            Nemesis::HungDisk => Promise::SalesElsewhere,
             _ => Promise::Sales,
         }
     }
@@ -176,7 +185,14 @@ impl Nemesis {
                 | Nemesis::LatencyKillLeader
                 | Nemesis::SlowSyncs
                 | Nemesis::SlowSyncsKillLeader
+                | Nemesis::HungDisk
         )
+    }
+
+    /// How long a lasting fault is kept up. A node works on without its disk until its write buffers are full.
+    fn lasting_duration(self) -> Duration {
+        let usual = progress::fault_duration();
+        if self == Nemesis::HungDisk { usual.max(disk::HANG) } else { usual }
     }
 
     /// Whether it may make a node exit by itself.
@@ -189,8 +205,9 @@ impl Nemesis {
         match self {
             Nemesis::Clock => options.with_guarded_clocks(),
             Nemesis::SlowSyncs | Nemesis::SlowSyncsKillLeader => options.with_slow_disks(),
+            Nemesis::HungDisk => options.with_slow_disks().set("storage", "write_buffer_bytes", 1 << 20),
             Nemesis::Snapshots => options.with_a_short_log(),
-            Nemesis::Members => options.with_extra_nodes(JOINING_NODES_MAX),
+            Nemesis::Members => options.with_slow_disks().with_extra_nodes(JOINING_NODES_MAX),
             // Small buffers, so that there are files of every kind.
             Nemesis::Damage => {
                 options.with_extra_nodes(1).with_a_short_log().set("storage", "write_buffer_bytes", 1 << 20)
@@ -240,6 +257,7 @@ impl Nemesis {
                 let slow_syncs = disk::slow_syncs(field)?;
                 processes::also_kill_leader(field, slow_syncs).await
             }
+            Nemesis::HungDisk => disk::hang(field).await,
             Nemesis::FailingDisk => disk::failing(field).await,
             Nemesis::FullDisk => disk::full(field).await,
             Nemesis::Clock => processes::shift_clock(field).await,

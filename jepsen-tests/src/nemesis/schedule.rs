@@ -11,7 +11,7 @@ use livedrop_harness::workload::recorder::Recorder;
 
 use super::supervisor::Supervisor;
 use super::{FaultContext, Hardware, InjectedFault, Injection, Nemesis};
-use crate::checker::progress::{self, Promise};
+use crate::checker::progress::Promise;
 
 /// The duration of a fault and the pause after it, in milliseconds: minimum, and maximum random addition.
 const FAULT_MS: (u64, u64) = (1_000, 2_000);
@@ -79,8 +79,7 @@ pub async fn run(
             match one.inject(&mut field).await? {
                 Injection::Done(struck) => {
                     has_lasted |= is_lasting;
-                    let lasts =
-                        if is_lasting { progress::fault_duration() } else { random_duration(FAULT_MS, &mut rng) };
+                    let lasts = if is_lasting { one.lasting_duration() } else { random_duration(FAULT_MS, &mut rng) };
                     if one.may_stop_nodes() {
                         supervisor.excuse(&struck.nodes, lasts);
                     }

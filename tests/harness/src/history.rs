@@ -188,6 +188,9 @@ pub struct NodeProbe {
     pub is_ready: bool,
     /// When the purchase was acknowledged, if it was. It is not retried.
     pub sold_ns: Option<u64>,
+    /// The same for a shipping address that was sent with it, and for a read of that order.
+    pub addressed_ns: Option<u64>,
+    pub shown_ns: Option<u64>,
 }
 
 /// The records of one run.

@@ -5,7 +5,7 @@ pub mod rules;
 use std::ops::Range;
 use std::time::Duration;
 
-use livedrop_harness::history::{FaultEffect, FaultPeriod, History};
+use livedrop_harness::history::{FaultEffect, FaultPeriod, History, NodeProbe};
 use livedrop_harness::wait;
 
 use crate::checker::Verdict;
@@ -19,16 +19,28 @@ pub enum Promise {
     Readiness,
     /// The same, and a majority is connected, so it must sell.
     Sales,
+    /// The same, and the victims cannot complete a checkout, so they must say that they are not ready.
+    SalesElsewhere,
 }
 
 /// A verdict for each rule that is promised.
 pub fn check(history: &History, nodes: usize, promise: Promise) -> Vec<(&'static str, Verdict)> {
     let mut verdicts = Vec::new();
-    if promise == Promise::Sales {
-        verdicts.push(("a connected majority sells", judge(history, nodes, |seen| seen.majority_sells())));
+    if promise == Promise::Nothing {
+        return verdicts;
     }
-    if promise != Promise::Nothing {
-        verdicts.push(("a ready node sells", judge(history, nodes, |seen| seen.ready_nodes_sell())));
+
+    let sale: Success = |probe| probe.sold_ns;
+    let majority: Rule = |seen, _| seen.majority_sells();
+    let ready_nodes: Rule = |seen, _| seen.ready_nodes_sell();
+    if promise != Promise::Readiness {
+        verdicts.push(("a connected majority sells", judge(history, nodes, sale, majority)));
+    }
+    verdicts.push(("a ready node sells", judge(history, nodes, sale, ready_nodes)));
+    verdicts.push(("a ready node takes addresses", judge(history, nodes, |probe| probe.addressed_ns, ready_nodes)));
+    verdicts.push(("a ready node shows checkouts", judge(history, nodes, |probe| probe.shown_ns, ready_nodes)));
+    if promise == Promise::SalesElsewhere {
+        verdicts.push(("an unfit node is not ready", judge(history, nodes, sale, victims_are_unready)));
     }
     verdicts
 }
@@ -50,10 +62,25 @@ fn patience_ns() -> u64 {
     wait::stretched(Duration::from_nanos(rules::PATIENCE)).as_nanos() as u64
 }
 
-fn judge(history: &History, nodes: usize, rule: fn(&Observed<'_>) -> Result<(), String>) -> Verdict {
+/// When the request of a probe that a rule counts as its sale has succeeded.
+type Success = fn(&NodeProbe) -> Option<u64>;
+type Rule = fn(&Observed<'_>, &FaultPeriod) -> Result<(), String>;
+
+fn victims_are_unready(seen: &Observed<'_>, fault: &FaultPeriod) -> Result<(), String> {
+    for node in &fault.nodes {
+        let probes = seen.probes.iter().filter(|probe| probe.node == *node && seen.period.contains(&probe.sent));
+        let times_ready = probes.filter(|probe| probe.is_ready).count();
+        if times_ready as u64 * rules::PROBE_INTERVAL > seen.patience {
+            return Err(format!("node {node} was ready {times_ready} times"));
+        }
+    }
+    Ok(())
+}
+
+fn judge(history: &History, nodes: usize, success: Success, rule: Rule) -> Verdict {
     let probes: Vec<Probe> = history
         .probes()
-        .map(|probe| Probe { node: probe.node, sent: probe.sent_ns, is_ready: probe.is_ready, sold: probe.sold_ns })
+        .map(|probe| Probe { node: probe.node, sent: probe.sent_ns, is_ready: probe.is_ready, sold: success(probe) })
         .collect();
 
     let mut violations = Vec::new();
@@ -61,7 +88,7 @@ fn judge(history: &History, nodes: usize, rule: fn(&Observed<'_>) -> Result<(), 
     for (index, fault) in history.fault_periods().enumerate() {
         let Some(period) = judged_period(fault) else { continue };
         examined += probes.iter().filter(|probe| period.contains(&probe.sent)).count();
-        if let Err(why) = rule(&Observed { probes: &probes, nodes, period, patience: patience_ns() }) {
+        if let Err(why) = rule(&Observed { probes: &probes, nodes, period, patience: patience_ns() }, fault) {
             violations.push(format!("fault {}, of nodes {:?} ({}): {why}", index + 1, fault.nodes, fault.what));
         }
     }
@@ -70,16 +97,18 @@ fn judge(history: &History, nodes: usize, rule: fn(&Observed<'_>) -> Result<(), 
 
 #[cfg(test)]
 mod tests {
-    use livedrop_harness::history::{NodeProbe, Record};
+    use livedrop_harness::history::Record;
 
     use super::*;
     use crate::checker::sample::Edit;
 
     const SECOND: u64 = 1_000_000_000;
 
-    #[derive(Clone, Copy)]
+    #[derive(Clone, Copy, PartialEq)]
     enum Node {
         Sells,
+        TakesNoAddress,
+        ShowsNoCheckout,
         Unready,
         ReadyButRefuses,
         SellsButUnready,
@@ -92,13 +121,16 @@ mod tests {
         for sent_ns in (0..lasts_ns).step_by(rules::PROBE_INTERVAL as usize) {
             for (index, node) in behaviour(sent_ns / SECOND).into_iter().enumerate() {
                 let (is_ready, sold_ns) = match node {
-                    Node::Sells => (true, Some(sent_ns + 1)),
+                    Node::Sells | Node::TakesNoAddress | Node::ShowsNoCheckout => (true, Some(sent_ns + 1)),
                     Node::Unready => (false, None),
                     Node::ReadyButRefuses => (true, None),
                     Node::SellsButUnready => (false, Some(sent_ns + 1)),
                     Node::SellsAfterTheFault => (true, Some(lasts_ns + 1)),
                 };
-                history.push(Record::Probe(NodeProbe { node: index + 1, sent_ns, is_ready, sold_ns }));
+                let addressed_ns = sold_ns.filter(|_| node != Node::TakesNoAddress);
+                let shown_ns = sold_ns.filter(|_| node != Node::ShowsNoCheckout);
+                let probe = NodeProbe { node: index + 1, sent_ns, is_ready, sold_ns, addressed_ns, shown_ns };
+                history.push(Record::Probe(probe));
             }
         }
         history.with(Record::FaultPeriod(FaultPeriod {
@@ -117,7 +149,7 @@ mod tests {
 
     /// On the majority, and on ready nodes.
     fn verdicts(history: &History) -> Vec<&'static str> {
-        let words = check(history, 3, Promise::Sales).into_iter().map(|(_, verdict)| match verdict {
+        let words = check(history, 3, Promise::Sales).into_iter().take(2).map(|(_, verdict)| match verdict {
             Verdict::Holds { .. } => "holds",
             Verdict::Broken { .. } => "broken",
             Verdict::Unproven { .. } => "unproven",
@@ -153,6 +185,19 @@ mod tests {
         let flapping = [Node::ReadyButRefuses, Node::Unready];
         let history = long_fault(|second| [Node::Sells, Node::Sells, flapping[second as usize % 2]]);
         assert_eq!(verdicts(&history), ["holds", "broken"]);
+    }
+
+    #[test]
+    fn a_ready_node_owes_the_whole_checkout_and_one_whose_disk_hangs_is_not_ready() {
+        let broken = |third: Node, promise: Promise| -> Vec<&str> {
+            let verdicts = check(&long_fault(|_| [Node::Sells, Node::Sells, third]), 3, promise);
+            verdicts.into_iter().filter(|(_, verdict)| !verdict.holds()).map(|(name, _)| name).collect()
+        };
+
+        assert_eq!(broken(Node::TakesNoAddress, Promise::Sales), ["a ready node takes addresses"]);
+        assert_eq!(broken(Node::ShowsNoCheckout, Promise::Readiness), ["a ready node shows checkouts"]);
+        assert_eq!(broken(Node::Sells, Promise::SalesElsewhere), ["an unfit node is not ready"]);
+        assert_eq!(broken(Node::Unready, Promise::SalesElsewhere), [""; 0]);
     }
 
     #[test]

@@ -68,7 +68,9 @@ impl Observed<'_> {
                 let times_ready = probes().filter(|probe| probe.is_ready && gap.contains(&probe.sent)).count();
                 if times_ready as u64 * PROBE_INTERVAL > self.patience {
                     let when = self.describe(&gap);
-                    return Err(format!("{when}, node {node} was ready {times_ready} times and sold nothing"));
+                    return Err(format!(
+                        "{when}, node {node} was ready {times_ready} times, and no such request succeeded"
+                    ));
                 }
             }
         }

@@ -1,21 +1,31 @@
-/* Makes a disk slow for one process: each sync first waits for as many milliseconds as the file SLOW_SYNC says. */
+/* Makes a disk slow for one process: each sync first waits for as many milliseconds as the file SLOW_SYNC says. A shorter
+   delay also ends the waits that have begun, so a disk that hangs can return. */
 #define _GNU_SOURCE
-#include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <sys/syscall.h>
 #include <time.h>
 #include <unistd.h>
 
-static void wait_before_sync(void) {
+#define STEP_MS 50
+
+static unsigned delay_ms(void) {
   const char *path = getenv("SLOW_SYNC");
   FILE *file = path ? fopen(path, "r") : NULL;
   unsigned ms = 0;
-  if (!file) return;
+  if (!file) return 0;
   if (fscanf(file, "%u", &ms) != 1) ms = 0;
   fclose(file);
-  struct timespec left = {ms / 1000, ms % 1000 * 1000000L};
-  while (ms > 0 && nanosleep(&left, &left) != 0 && errno == EINTR) continue;
+  return ms;
+}
+
+static void wait_before_sync(void) {
+  for (unsigned waited = 0, ms; (ms = delay_ms()) > waited;) {
+    unsigned step = ms - waited < STEP_MS ? ms - waited : STEP_MS;
+    struct timespec left = {0, step * 1000000L};
+    while (nanosleep(&left, &left) != 0) continue;
+    waited += step;
+  }
 }
 
 int fsync(int fd) {

@@ -26,6 +26,14 @@ impl Shop {
         answer.body["id"].as_str().map(str::to_owned).context("a drop has an id")
     }
 
+    /// Opens a drop that ships to Germany and never sells out. Its holds last a day.
+    pub async fn open_parcel_drop(&self) -> Result<String> {
+        let ships_to = json!([{ "country": "DE", "postage": { "amount": 490, "currency": "EUR" } }]);
+        let fields =
+            json!({ "product_id": self.product(), "stock": 1_000_000, "hold_seconds": 86_400, "ships_to": ships_to });
+        self.open_drop_with(fields).await
+    }
+
     /// Changes a drop unconditionally.
     pub async fn change_drop(&self, drop_id: &str, changes: &Value) -> Result<ApiResponse> {
         let path = format!("/v1/drops/{drop_id}");
