@@ -42,7 +42,7 @@ pub use self::event_group::EventGroup;
 pub use self::event_receiver::EventReceiver;
 use self::fail_stop::FailStop;
 pub use self::fail_stop::{BackgroundTask, FailPoint, Hooks, fail_stop};
-pub use self::log::{LogMetrics, LogReader, LogStore};
+pub use self::log::{LogMetrics, LogReader, LogStore, WriteCounts};
 pub use self::offline::{INDEX_JUMP, RaftStatus, RestoreRequest, RestoreSummary, SurvivingNode, TERM_JUMP, restore};
 pub use self::options::Options;
 pub use self::reader::{CommittedEvents, ReadView, Reader, StoreMetrics};

@@ -10,7 +10,7 @@ use livedrop_domain::machine::view::{Row, ScanOrder};
 use livedrop_domain::{Event, FatalError, Timestamp, View};
 use tokio::sync::broadcast;
 
-use crate::log::{LogMetrics, LogStore};
+use crate::log::{LogMetrics, LogStore, WriteCounts};
 use crate::state::{ApplyMetrics, ApplyTiming, MergedView, SharedState, StateDatabase, read_applied};
 use crate::{EventGroup, Payload, StoreError};
 
@@ -126,6 +126,11 @@ impl Reader {
     /// When the entry at `index` was applied here, if it is recent.
     pub fn apply_timing(&self, index: u64) -> Option<ApplyTiming> {
         self.state.metrics.timing_of(index)
+    }
+
+    /// Unlike [`Reader::metrics`], this asks no database, so it also returns while the disk hangs.
+    pub fn log_writes(&self) -> WriteCounts {
+        self.log.writes()
     }
 
     pub fn metrics(&self) -> StoreMetrics {

@@ -12,6 +12,7 @@ mod crowds;
 mod demo;
 mod doctor;
 mod draws;
+mod fitness;
 mod growing;
 mod health;
 mod last_copies;

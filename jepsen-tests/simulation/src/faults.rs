@@ -1,5 +1,6 @@
 //! Random faults, derived from the seed.
 
+use livedrop_consensus::health::Departure;
 use livedrop_domain::Timestamp;
 use livedrop_domain::machine::batch::BatchBuilder;
 use livedrop_store::FailPoint;
@@ -121,7 +122,7 @@ impl Faults {
             _ => {
                 if let (Some(running), Some(handle)) = (nodes[victim].services(), nodes[victim].handle()) {
                     let consensus = running.consensus.clone();
-                    handle.spawn(async move { drop(consensus.hand_over().await) });
+                    handle.spawn(async move { drop(consensus.hand_over(Departure::Certain).await) });
                 }
                 format!("{id} transfers leadership")
             }

@@ -13,7 +13,6 @@ use livedrop_consensus::consistent_reader::ConsistentReader;
 use livedrop_consensus::propose::{Proposer, WritePathLimits};
 use livedrop_consensus::raft::{self, Consensus, ConsensusSettings, PeerServices, StartParams};
 use livedrop_consensus::readiness::Readiness;
-use livedrop_telemetry::Telemetry;
 use livedrop_consensus::{clock, join, upgrade};
 use livedrop_domain::DAY_MS;
 use livedrop_domain::machine::event_log;
@@ -23,6 +22,7 @@ use livedrop_payments::gateway::Gateway;
 use livedrop_payments::worker::{self, PaymentWorker};
 use livedrop_store::types::Member;
 use livedrop_store::{BackgroundTask, FailPoint, Hooks, Options, Reader};
+use livedrop_telemetry::Telemetry;
 use tokio::runtime::{Builder, Handle, Runtime};
 use tokio_stream::wrappers::ReceiverStream;
 use tokio_util::sync::CancellationToken;
@@ -390,7 +390,7 @@ fn start_services(
     tokio::spawn({
         let backend = backend.clone();
         let consensus = consensus.clone();
-        async move { tokio::join!(backend.wait_recovered(), backend.poll_peers(), consensus.health().stalls().watch()) }
+        async move { tokio::join!(backend.wait_recovered(), backend.watch_health(), consensus.health().stalls().watch()) }
     });
     let gateways = Gateways::with_stripe(shop.clone(), options.gateway.clone());
     let worker = PaymentWorker::new(

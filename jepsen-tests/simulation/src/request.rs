@@ -82,7 +82,12 @@ impl PendingRequest {
                 }
                 Err(TryRecvError::Empty) if *until > now => return None,
                 unanswered => {
-                    let refusals = [ProposeError::NoQuorum, ProposeError::Overloaded, ProposeError::DiskFull];
+                    let refusals = [
+                        ProposeError::NoQuorum,
+                        ProposeError::Overloaded,
+                        ProposeError::DiskFull,
+                        ProposeError::DiskHangs,
+                    ];
                     self.may_have_applied |= !matches!(unanswered, Ok(Err(why)) if refusals.contains(&why));
                     if !self.may_have_applied && !self.until_decided && random.chance(300) {
                         return Some(RequestResult::Refused(self.idempotency.clone()));

@@ -1,6 +1,7 @@
 //! The backend of the HTTP API: write path, reads, and the status of the node and its cluster.
 
 mod cluster_view;
+mod fitness;
 mod interface;
 
 use std::collections::BTreeMap;
@@ -10,7 +11,7 @@ use std::sync::{Arc, OnceLock};
 use std::time::{Duration, Instant};
 
 use arc_swap::ArcSwap;
-use futures_util::future::{BoxFuture, join, join_all};
+use futures_util::future::{BoxFuture, join, join_all, join3};
 use livedrop_domain::operating::backups;
 use livedrop_domain::{FatalError, OperatorIdentity, Timestamp, View};
 use livedrop_proto::rest::admin::{Happened, Member, NodeStatus};
@@ -22,7 +23,7 @@ use livedrop_telemetry::peers::{Contact, Peer};
 use tonic::Status;
 
 use crate::consistent_reader::ConsistentReader;
-use crate::health::{Agreement, Assessor, Digests, Poll, Reported, Unreached};
+use crate::health::{Agreement, Assessor, Departure, Digests, Poll, Reported, Symptom, Unreached};
 use crate::propose::{Propose, ProposeError, Proposer};
 use crate::raft::{
     self, Consensus, LeaseProvider, OperatorCaller, OperatorCommand, OperatorRole, PeerReport, PeerServices,
@@ -35,11 +36,6 @@ pub use interface::{Backend, EventLogPage, ReadFn, Versioned, read_event_log, re
 
 /// How often the status of the other members is polled.
 const PEER_POLL_INTERVAL: Duration = Duration::from_secs(1);
-/// The pause after a leader has tried to hand over to a better one.
-const HAND_OVER_RETRY: Duration = Duration::from_secs(10);
-/// Largest lag in log entries at which a node is ready. Under load an entry holds about a hundred purchases, so this is
-/// a few seconds of them.
-const READY_LAG_ENTRIES: u64 = 1_000;
 /// Poll interval until a starting node has caught up with its leader.
 const CATCH_UP_POLL_INTERVAL: Duration = Duration::from_millis(50);
 
@@ -50,7 +46,6 @@ pub struct NodeBackend {
     reads: ConsistentReader,
     cluster_id: String,
     started: Instant,
-    recovered: AtomicBool,
     /// Set once the state was seen to be served, so that requests need not read its version.
     served: AtomicBool,
     /// The latest status of each member that responded to the last poll.
@@ -84,7 +79,8 @@ impl NodeBackend {
     pub fn new(parts: Parts) -> Self {
         let Parts { cluster_id, data_dir, consensus, peer_services, proposer, reads, telemetry, readiness, peer_tls } =
             parts;
-        let (started, recovered) = (Instant::now(), AtomicBool::new(false));
+        consensus.health().set_symptom(Symptom::Recovering, true);
+        let started = Instant::now();
         let (others, limits) = (ArcSwap::default(), OnceLock::new());
         NodeBackend {
             consensus,
@@ -92,7 +88,6 @@ impl NodeBackend {
             reads,
             cluster_id,
             started,
-            recovered,
             served: AtomicBool::new(false),
             peer_statuses: others,
             reported_settings: ArcSwap::default(),
@@ -118,17 +113,23 @@ impl NodeBackend {
             while self.reads.linearizable().await.is_err() {
                 tokio::time::sleep(CATCH_UP_POLL_INTERVAL).await;
             }
-            self.recovered.store(true, Ordering::Release);
+            self.consensus.health().set_symptom(Symptom::Recovering, false);
+        })
+    }
+
+    /// Judges this node and the other members, and hands over if this one should not lead. Runs until it is dropped.
+    pub fn watch_health(&self) -> BoxFuture<'_, ()> {
+        Box::pin(async move {
+            join3(self.watch_own_progress(), self.poll_peers(), self.make_way_for_better_leaders()).await;
         })
     }
 
     /// Polls the status of the other members, for the cluster view and their health.
-    pub fn poll_peers(&self) -> BoxFuture<'_, ()> {
+    fn poll_peers(&self) -> BoxFuture<'_, ()> {
         Box::pin(async move {
             let mut interval = clock::interval(PEER_POLL_INTERVAL);
             let mut assessor = Assessor::default();
             let mut polled_at = tokio::time::Instant::now();
-            let mut hand_over_from = polled_at;
             loop {
                 interval.tick().await;
                 let members = self.consensus.members();
@@ -138,6 +139,7 @@ impl NodeBackend {
                 let mut loads = BTreeMap::new();
                 let mut unreached = BTreeMap::new();
                 let mut steadiness = BTreeMap::new();
+                let mut symptoms = BTreeMap::new();
                 let mut own_unreached = Unreached::default();
                 for (id, (report, digests)) in join_all(requests).await {
                     if let Some(report) = report {
@@ -145,6 +147,7 @@ impl NodeBackend {
                         loads.extend(report.load.map(|load| (id, load)));
                         unreached.insert(id, report.unreached);
                         steadiness.insert(id, report.steadiness);
+                        symptoms.insert(id, report.symptoms);
                     } else {
                         own_unreached.0.insert(id);
                     }
@@ -156,12 +159,15 @@ impl NodeBackend {
                 health.set_unreached(own_unreached.clone());
                 unreached.insert(own.node_id, own_unreached);
                 steadiness.insert(own.node_id, health.stalls().steadiness(tokio::time::Instant::now()));
+                symptoms.insert(own.node_id, health.symptoms());
                 let mut assessment = assessor.assess(&Poll {
                     own: &own,
                     others: &statuses,
                     settings: settings.iter().map(|(id, digests)| (*id, digests)).collect(),
                     unreached,
                     steadiness,
+                    symptoms,
+                    wrong_clocks: self.consensus.clock().wrong_clocks(),
                     elapsed: polled_at.elapsed(),
                 });
                 for (id, alarm) in self.consensus.clock().alarms() {
@@ -177,7 +183,7 @@ impl NodeBackend {
                 self.consensus.disk().update_peers(
                     self.consensus.node_id(),
                     &voters.map(|(id, _)| id).collect(),
-                    disks,
+                    &disks,
                 );
                 if let Some(limits) = self.limits.get() {
                     // Only voters grant rate-limit leases: learners come and go, and each change would redistribute the
@@ -188,10 +194,6 @@ impl NodeBackend {
                     limits.set_owners(voters.len(), &answering, owns);
                 }
                 self.peer_statuses.store(statuses.into());
-
-                if polled_at >= hand_over_from && self.hand_over_to_better_leader().await {
-                    hand_over_from = polled_at + HAND_OVER_RETRY;
-                }
             }
         })
     }
@@ -209,34 +211,6 @@ impl NodeBackend {
             return tokio::time::timeout(PEER_POLL_INTERVAL, asking).await.unwrap_or_default();
         }
         asking.await
-    }
-
-    /// A leader that is behind, that stutters, or that its followers cannot call, keeps them from selling, and its
-    /// heartbeats keep them from electing another. Returns whether it has tried to hand over.
-    async fn hand_over_to_better_leader(&self) -> bool {
-        let assessment = self.consensus.health().latest();
-        if assessment.leader != Some(self.consensus.node_id()) || assessment.better_leaders.is_empty() {
-            return false;
-        }
-
-        let excluded =
-            assessment.members.keys().copied().filter(|id| !assessment.better_leaders.contains(id)).collect();
-        match self.consensus.hand_over_excluding(&excluded).await {
-            Err(raft::TransferError::NoCandidate) => false,
-            outcome if assessment.behind.contains(&self.consensus.node_id()) => {
-                tracing::warn!(?outcome, "this leader is still applying older entries, and has tried to hand over");
-                true
-            }
-            outcome if assessment.stuttering.contains(&self.consensus.node_id()) => {
-                tracing::warn!(?outcome, "this leader is stalled most of the time, and has tried to hand over");
-                true
-            }
-            // The new leader cannot call this node either, so the outcome says nothing.
-            _ => {
-                tracing::warn!("no majority can call this leader, so it has asked another node to take over");
-                true
-            }
-        }
     }
 
     /// The records of all members about a request; names the members that did not respond.
@@ -358,20 +332,18 @@ impl Backend for NodeBackend {
     }
 
     fn checks(&self) -> Vec<Check> {
-        let recovered = self.recovered.load(Ordering::Acquire);
-        let member = self.consensus.members().contains_key(&self.consensus.node_id());
+        let own = self.consensus.node_id();
+        let member = self.consensus.members().contains_key(&own);
         let [leader, quorum] = self.consensus.leader_checks();
-        let stutters = self.consensus.health().latest().stuttering.contains(&self.consensus.node_id());
-        let behind = self.applied_lag();
+        let symptoms = self.consensus.health().symptoms();
         let mut checks = vec![
-            Check::new("recovered", recovered, || "catching up with the entries from before the start".to_owned()),
+            symptoms.check("recovered"),
             Check::new("member", member, || "this node is not a member of the cluster (yet)".to_owned()),
             leader,
             quorum,
-            Check::new("stalls", !stutters, || "its process is stalled most of the time".to_owned()),
-            Check::new("applied_lag", behind <= READY_LAG_ENTRIES, || {
-                format!("{behind} entries behind; the limit is {READY_LAG_ENTRIES}")
-            }),
+            self.consensus.health().latest().stalls_check(own),
+            symptoms.check("progress"),
+            symptoms.check("applied_lag"),
             Check::new("state_version", self.is_served(), || {
                 "a new cluster, or one with the data of an older release, waits for all of its members".to_owned()
             }),
@@ -380,9 +352,17 @@ impl Backend for NodeBackend {
         checks
     }
 
+    fn is_another_node_fit(&self) -> bool {
+        self.consensus.health().latest().has_fit_member_besides(self.consensus.node_id())
+    }
+
+    fn set_drained(&self, is_drained: bool) {
+        self.consensus.health().set_symptom(Symptom::Drained, is_drained);
+    }
+
     fn transfer_leadership(&self) -> BoxFuture<'_, ()> {
         Box::pin(async {
-            if let Err(error) = self.consensus.hand_over().await {
+            if let Err(error) = self.consensus.hand_over(Departure::Optional).await {
                 tracing::warn!(%error, "leadership was not transferred");
             }
         })

@@ -287,11 +287,11 @@ mod tests {
 
     #[test]
     fn every_node_exports_differing_options_and_only_the_leader_health() {
-        let member = |healthy, differing_options| MemberHealth {
-            healthy,
-            takes_entries: healthy,
-            differing_options,
-            alarms: vec![],
+        let member = |healthy, differing_options| {
+            let mut member = MemberHealth::without_faults();
+            member.healthy = healthy;
+            member.differing_options = differing_options;
+            member
         };
         let members = BTreeMap::from([(1, member(true, Some(2))), (2, member(false, None))]);
         let assessment = Assessment { leader: Some(1), writes_blocked: true, members, ..Assessment::default() };

@@ -27,8 +27,8 @@ impl ConsistentReader {
     }
 
     /// Waits until this node's state includes every write that was acknowledged before the call (ReadIndex, Raft
-    /// dissertation section 6.4), and returns the log index that it has at least reached. Errors: `NoQuorum`
-    /// or `Overloaded`.
+    /// dissertation section 6.4), and returns the log index that it has at least reached. Errors: `NoQuorum`,
+    /// `Overloaded` or `DiskHangs`.
     pub async fn linearizable(&self) -> Result<u64, ProposeError> {
         if fault_injection::is_active(Bug::LocalReads) {
             return Ok(self.reader.applied_index());

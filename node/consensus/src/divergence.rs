@@ -13,6 +13,7 @@ use futures_util::future::{BoxFuture, join_all};
 use livedrop_store::Reader;
 use tokio_util::sync::CancellationToken;
 
+use crate::health::Departure;
 use crate::raft::{Consensus, OnFatal};
 use livedrop_schema::format::hex;
 
@@ -62,7 +63,7 @@ pub fn watch(
                     tracing::error!(%error, "the data directory cannot be marked");
                 }
                 // There may be no other node that can lead.
-                let _stays = consensus.hand_over().await;
+                let _stays = consensus.hand_over(Departure::Certain).await;
                 tokio::time::sleep(DRAIN_TIME).await;
                 on_fatal("the state of this node has diverged from the majority");
             }

@@ -39,6 +39,7 @@ use self::submitter::Submitter;
 use self::trace::BatchTracer;
 use crate::clock::EntryClock;
 use crate::disk::DiskHealth;
+use crate::health::Symptom;
 use crate::raft::{Consensus, ForwardOutcome, ForwardedBatch, ProposeForwarded, Refusal};
 
 /// Why a command has no outcome.
@@ -53,6 +54,9 @@ pub enum ProposeError {
     /// Not applied, and never will be: a majority of the nodes has no free disk space.
     #[error("too many nodes have no room on their disks; nothing was done")]
     DiskFull,
+    /// Not applied, and never will be: this node is unfit, whatever the state of the others.
+    #[error("the disk of this node hangs; nothing was done")]
+    DiskHangs,
     /// It may have been applied, or still be. A retry with the same idempotency key settles it.
     #[error("the outcome is not known")]
     Unknown,
@@ -61,6 +65,9 @@ pub enum ProposeError {
 impl ProposeError {
     /// The error of a request that has run out of time without an effect.
     pub(crate) fn out_of_time(consensus: &Consensus) -> Self {
+        if consensus.health().has_symptom(Symptom::DiskHangs) {
+            return ProposeError::DiskHangs;
+        }
         if consensus.knows_quorum() { ProposeError::Overloaded } else { ProposeError::NoQuorum }
     }
 }
@@ -301,7 +308,7 @@ mod tests {
     async fn full_disks_refuse_all_but_changes_of_members() {
         let disk = Arc::new(DiskHealth::default());
         let full = DiskAlarms { full: true, slow: false };
-        disk.update_peers(1, &[1, 2, 3].into(), [(2, full), (3, full)].into());
+        disk.update_peers(1, &[1, 2, 3].into(), &[(2, full), (3, full)].into());
         let (sender, mut batcher) = batcher::new(limits(10, 10));
         let proposer = Proposer {
             queue: Arc::new(sender),

@@ -15,7 +15,7 @@ async fn seal(keys: &AddressKeys, day: u32) -> SealedAddress {
     loop {
         match keys.seal(ORDER, day, ADDRESS).await {
             Ok(sealed) => return sealed,
-            Err(KeyError::NoQuorum) => tokio::time::sleep(Duration::from_millis(10)).await,
+            Err(KeyError::NoQuorum | KeyError::SlowDisk) => tokio::time::sleep(Duration::from_millis(10)).await,
             Err(error) => panic!("{error}"),
         }
     }
@@ -26,7 +26,7 @@ async fn is_readable(keys: &AddressKeys, sealed: &SealedAddress) -> bool {
     loop {
         match keys.unseal(ORDER, sealed).await {
             Ok(plain) => return plain.inspect(|plain| assert_eq!(plain, ADDRESS)).is_some(),
-            Err(KeyError::NoQuorum) => tokio::time::sleep(Duration::from_millis(10)).await,
+            Err(KeyError::NoQuorum | KeyError::SlowDisk) => tokio::time::sleep(Duration::from_millis(10)).await,
             Err(error) => panic!("{error}"),
         }
     }

@@ -65,6 +65,8 @@ struct Inner {
 pub enum KeyError {
     #[error("no majority of the nodes responds")]
     NoQuorum,
+    #[error("the disk of this node has not written the address keys in time")]
+    SlowDisk,
     #[error("the file of address keys cannot be written")]
     Io(#[from] io::Error),
 }
@@ -165,7 +167,7 @@ impl AddressKeys {
         let shared = self.0.ring.load().shared_key(day);
         let (key_id, secret) = match shared {
             Some(key) => key,
-            None => within_deadline(self.create_key(day)).await?,
+            None => self.within_deadline(self.create_key(day)).await?,
         };
         let mut ciphertext = plain.to_vec();
         let nonce = cipher(&secret).seal_in_place_append_tag(Aad::from(owner), &mut ciphertext);
@@ -179,7 +181,7 @@ impl AddressKeys {
         let name = (address.day, address.key_id);
         let mut secret = self.0.ring.load().get(name);
         if secret.is_none() && address.day >= self.0.ring.load().first_day {
-            within_deadline(self.search(name)).await?;
+            self.within_deadline(self.search(name)).await?;
             secret = self.0.ring.load().get(name);
         }
         Ok(secret.and_then(|secret| decrypt(&secret, owner, &address.sealed)))
@@ -224,6 +226,14 @@ impl AddressKeys {
     /// there were.
     pub async fn destroy_before(&self, first_day: u32) -> io::Result<usize> {
         self.change(move |ring| ring.destroy_before(first_day)).await
+    }
+
+    async fn within_deadline<T>(&self, work: impl Future<Output = Result<T, KeyError>>) -> Result<T, KeyError> {
+        if let Ok(result) = tokio::time::timeout(MAJORITY_TIMEOUT, work).await {
+            return result;
+        }
+        let is_writing = self.0.changing.try_lock().is_err();
+        Err(if is_writing { KeyError::SlowDisk } else { KeyError::NoQuorum })
     }
 
     /// Returns a key for `day` that a majority has.
@@ -441,10 +451,6 @@ fn decrypt(secret: &Secret, owner: [u8; 16], sealed: &[u8]) -> Option<Vec<u8>> {
     let length = opened.inspect_err(|_| tracing::error!(owner = hex(&owner), "an address is damaged")).ok()?.len();
     plain.truncate(length);
     Some(plain)
-}
-
-async fn within_deadline<T>(work: impl Future<Output = Result<T, KeyError>>) -> Result<T, KeyError> {
-    tokio::time::timeout(MAJORITY_TIMEOUT, work).await.unwrap_or(Err(KeyError::NoQuorum))
 }
 
 #[cfg(test)]

@@ -1,4 +1,4 @@
-//! Reports this node's gateway setting to the cluster, and passes leadership on while this node cannot charge the shop's
+//! Reports this node's gateway setting to the cluster, and keeps this node from leading while it cannot charge the shop's
 //! payments. The rules are in the domain (`payments/shop_gateway.rs`).
 
 use std::sync::Arc;
@@ -18,8 +18,6 @@ use livedrop_consensus::raft::Consensus;
 const POLL_INTERVAL: Duration = Duration::from_secs(1);
 /// The interval until the setting is recorded: after a change of the gateway, payments wait for that.
 const FIRST_POLL_INTERVAL: Duration = Duration::from_millis(100);
-/// The pause after an attempt to pass leadership on. A node with a full disk may pass it back.
-const HAND_OVER_PAUSE: Duration = Duration::from_secs(5);
 
 /// The gateway setting of this node.
 pub struct GatewaySetting {
@@ -60,11 +58,7 @@ impl GatewaySetting {
             if std::mem::replace(&mut logged, shop.mode) != shop.mode {
                 self.log(shop.mode);
             }
-            let is_leader = consensus.leadership().borrow().is_leader;
-            if is_leader && self.key_mode < shop.mode {
-                hand_over(consensus, &shop).await;
-                tokio::time::sleep(HAND_OVER_PAUSE).await;
-            }
+            consensus.health().set_can_charge(self.key_mode >= shop.mode);
             tokio::time::sleep(POLL_INTERVAL).await;
         }
     }
@@ -96,19 +90,6 @@ impl GatewaySetting {
                  with the shop's [payments] section, or set payments.gateway and the key on every node to change the \
                  shop's"
             );
-        }
-    }
-}
-
-/// Only the leader calls the gateway, so all payments would wait for this node.
-async fn hand_over(consensus: &Consensus, shop: &ShopGateway) {
-    for node in shop.nodes.iter().filter(|node| node.mode == shop.mode) {
-        match consensus.transfer_leader(node.node_id).await {
-            Ok(()) => {
-                tracing::warn!(to = node.node_id, "passed leadership to a node that has the shop's payment settings");
-                return;
-            }
-            Err(error) => tracing::debug!(%error, to = node.node_id, "leadership could not be passed on"),
         }
     }
 }

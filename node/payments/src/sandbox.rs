@@ -49,9 +49,12 @@ impl Sandbox {
             Ok(Err(other)) => {
                 Err(GatewayError::Unknown(format!("the sandbox returned an unexpected rejection: {other:?}")))
             }
-            Err(why @ (ProposeError::NoQuorum | ProposeError::Overloaded | ProposeError::DiskFull)) => {
-                Err(GatewayError::Unavailable(why.to_string()))
-            }
+            Err(
+                why @ (ProposeError::NoQuorum
+                | ProposeError::Overloaded
+                | ProposeError::DiskFull
+                | ProposeError::DiskHangs),
+            ) => Err(GatewayError::Unavailable(why.to_string())),
             Err(why @ ProposeError::Unknown) => Err(GatewayError::Unknown(why.to_string())),
         }
     }

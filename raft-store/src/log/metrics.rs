@@ -36,6 +36,13 @@ pub struct LogMetrics {
     pub current_group_micros: u64,
 }
 
+/// The writes to a disk since the process started.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub struct WriteCounts {
+    pub requested: u64,
+    pub completed: u64,
+}
+
 impl LogMetricsRecorder {
     /// Records the start of a write that a caller waits for.
     pub(super) fn group_started(&self, now: Instant) {

@@ -32,8 +32,8 @@ use tokio::sync::{Notify, oneshot};
 use self::cache::InMemoryLog;
 pub(crate) use self::database::create;
 use self::database::{LogBatch, LogDatabase, RecoveredLog};
-pub use self::metrics::LogMetrics;
 use self::metrics::LogMetricsRecorder;
+pub use self::metrics::{LogMetrics, WriteCounts};
 pub(crate) use self::offline::{OfflineLog, create_after, open_offline};
 use self::sync_count::SyncCount;
 use crate::directory::{DataDirectory, check_log_damage};
@@ -247,6 +247,8 @@ struct QueueState {
     writer_is_idle: bool,
     /// The number of the last operation that was queued. Operations are numbered from 1.
     last_number: u64,
+    /// The number of the last operation that was completed.
+    completed_number: u64,
 }
 
 impl QueueState {
@@ -544,7 +546,9 @@ impl Writer {
             }
         }
 
-        self.log.queue.lock().memory.cache.shrink(self.log.cache_bytes, group.last_number);
+        let mut locked = self.log.queue.lock();
+        locked.completed_number = group.last_number;
+        locked.memory.cache.shrink(self.log.cache_bytes, group.last_number);
     }
 
     /// Stops the node: nothing is written after the first failure, and all waiting operations fail.
@@ -647,6 +651,11 @@ impl LogStore {
     /// The last entry that was deleted from the start of the log.
     pub(crate) fn purged(&self) -> Option<LogId> {
         self.handle.inner.queue.lock().memory.purged
+    }
+
+    pub(crate) fn writes(&self) -> WriteCounts {
+        let locked = self.handle.inner.queue.lock();
+        WriteCounts { requested: locked.last_number, completed: locked.completed_number }
     }
 
     /// Current metrics.

@@ -140,7 +140,7 @@ fn with_consent<T>(message: T, abandon: bool) -> Request<T> {
     request
 }
 
-/// Transfers leadership to a node, or to the most up-to-date follower.
+/// Transfers leadership to a node, or to the best successor.
 pub async fn transfer(context: &Context, reach: &PeerArgs, to: Option<u64>) -> Result<Exit, CommandError> {
     let call = async |wire, _| {
         let request = pb::TransferLeaderRequest { to: to.unwrap_or(0) };

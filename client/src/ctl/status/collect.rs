@@ -15,9 +15,9 @@ use crate::{Answer, Attempt, Client, Endpoint, Error, Policy};
 
 /// After this time the nodes know that one of them has died: they ask each other every second.
 const NOTICE_TIME: Duration = Duration::from_secs(2);
-/// The checks of `/readyz` that a node fails while it does not keep up with the cluster. One that is drained, or fetches
-/// pictures, still votes and takes entries.
-const BEHIND_CHECKS: [&str; 4] = ["recovered", "member", "applied_lag", "hash"];
+/// The checks of `/readyz` that an unfit node fails. They are newer than the verdict of the last poll, and a leader of an
+/// older release does not judge by all of them. A node that is drained, or fetches pictures, is fit.
+const UNFIT_CHECKS: [&str; 7] = ["recovered", "member", "stalls", "progress", "applied_lag", "hash", "not_cut_off"];
 
 /// The combined view of the cluster.
 #[derive(Debug)]
@@ -52,8 +52,8 @@ pub struct Row {
     pub status: Option<NodeStatus>,
     /// The problems that the node or the others report, each as "name: why".
     pub alarms: Vec<String>,
-    /// It does not keep up with the leader, by its own checks or as the others see it.
-    pub is_behind: bool,
+    /// By the verdict of the nodes, or by its own checks.
+    pub is_unfit: bool,
     /// False when the others have seen that it stopped storing the leader's entries.
     pub takes_entries: bool,
 }
@@ -129,11 +129,11 @@ pub async fn collect(context: &Context) -> Result<ClusterView, CommandError> {
     // Either only the others reach it, or it has just died and they do not know yet.
     let is_silent = best.nodes.iter().any(|node| node.reachable && !responds(&node.id));
     // A node may be behind for a moment under load, or have caught up since the others polled it.
-    let is_behind = |alarm: &String| BEHIND_CHECKS.contains(&name_of(alarm)) || name_of(alarm) == "quorum";
+    let is_unfit = |alarm: &String| UNFIT_CHECKS.contains(&name_of(alarm)) || name_of(alarm) == "quorum";
     let is_troubled = |health: &ClusterHealth| {
         health.writes_blocked || health.nodes.iter().any(|node| !node.healthy && responds(&node.id))
     };
-    if is_silent || failing_checks.values().flatten().any(is_behind) || health.as_ref().is_some_and(is_troubled) {
+    if is_silent || failing_checks.values().flatten().any(is_unfit) || health.as_ref().is_some_and(is_troubled) {
         tokio::time::sleep(NOTICE_TIME).await;
         let asked = replies.iter().map(|(endpoint, _)| query_node(&client, endpoint));
         for (answer, name, failing) in join_all(asked).await {
@@ -239,7 +239,7 @@ fn merge(
             version: None,
             status: None,
             alarms: Vec::new(),
-            is_behind: false,
+            is_unfit: false,
             takes_entries: true,
         });
         row.applied = row.applied.max(node.applied_index.map(|index| index.0));
@@ -261,7 +261,7 @@ fn merge(
         row.up = own.is_some() || row.status.is_some();
         row.term = own.map(|(_, reply)| reply.body.term.0).or(row.status.as_ref().map(|status| status.term.0));
         row.alarms = failing_checks.get(&row.id).or(failing_checks.get(&row.http)).cloned().unwrap_or_default();
-        row.is_behind = row.alarms.iter().any(|alarm| BEHIND_CHECKS.contains(&name_of(alarm)));
+        row.is_unfit = row.alarms.iter().any(|alarm| UNFIT_CHECKS.contains(&name_of(alarm)));
         let seen = health.and_then(|health| health.node(&row.id)).filter(|_| row.is_alive());
         // If a node responds here and lacks the leader, that alarm names the broken link. Otherwise it is outdated.
         let is_cut_off = row.lacks_quorum();
@@ -273,15 +273,14 @@ fn merge(
                 row.alarms.push(alarm.clone());
             }
         }
+        // The verdict repeats what the node's own checks say.
+        let own_alarms = row.alarms.clone();
         for alarm in seen_alarms {
-            // The node's own checks have these two as well.
-            let name = name_of(alarm);
-            if matches!(name, "disk" | "stalls") && row.alarms.iter().any(|known| name_of(known) == name) {
-                continue;
+            if !own_alarms.iter().any(|known| name_of(known) == name_of(alarm)) {
+                row.alarms.push(alarm.clone());
             }
-            row.is_behind |= matches!(name, "replication" | "apply");
-            row.alarms.push(alarm.clone());
         }
+        row.is_unfit |= seen.is_some_and(|seen| !seen.healthy);
         row.takes_entries = seen.is_none_or(|seen| seen.takes_entries);
     }
     Ok(ClusterView {

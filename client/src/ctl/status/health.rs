@@ -15,7 +15,7 @@ pub struct ClusterHealth {
     pub full: usize,
     /// Voters that responded and store the leader's entries.
     pub taking: usize,
-    /// Voters that also keep up with the leader and have room.
+    /// Voters that are also fit.
     pub healthy: usize,
     pub has_leader: bool,
     /// A majority answers the leader. All may respond here and still not do so: nodes use other ports among themselves.
@@ -160,7 +160,7 @@ fn takes_entries(row: &Row, view: &ClusterView) -> bool {
 }
 
 fn is_healthy(row: &Row, view: &ClusterView) -> bool {
-    takes_entries(row, view) && !row.is_behind && !row.disk_is_full()
+    takes_entries(row, view) && !row.is_unfit && !row.disk_is_full()
 }
 
 /// Whether a majority answers the leader. When the leader does not respond here, the checks of the others
@@ -195,7 +195,7 @@ struct NodeReport {
     reachable: bool,
     /// It responds to the other nodes.
     reachable_by_cluster: bool,
-    /// It responds, keeps up with the leader, and has room on its disk.
+    /// It responds, and neither the nodes nor its own checks find it unfit.
     healthy: bool,
     term: Option<String>,
     applied_index: Option<String>,
@@ -269,7 +269,7 @@ mod tests {
             applied: None,
             version: None,
             status: None,
-            is_behind: false,
+            is_unfit: false,
             takes_entries: true,
             alarms: if split.contains(&id) { vec!["quorum: there is none".to_owned()] } else { Vec::new() },
         };
@@ -319,9 +319,9 @@ mod tests {
     }
 
     #[test]
-    fn a_voter_that_is_behind_is_not_healthy_and_one_that_takes_no_entries_is_part_of_no_majority() {
+    fn a_voter_that_is_unfit_is_not_healthy_and_one_that_takes_no_entries_is_part_of_no_majority() {
         let mut view = view(&["1", "3"], &["1", "3"], &[]);
-        view.nodes[2].is_behind = true;
+        view.nodes[2].is_unfit = true;
         let health = ClusterHealth::of(&view);
         assert_eq!(
             (health.summary().as_str(), health.can_decide()),

@@ -15,17 +15,6 @@ use crate::{clock, resources};
 use livedrop_schema::format::time as rfc3339;
 
 impl NodeBackend {
-    /// Committed entries that this node has not applied yet.
-    pub(super) fn applied_lag(&self) -> u64 {
-        let others = self.peer_statuses.load();
-        let newest = others
-            .values()
-            .filter_map(|other| other.applied_index)
-            .chain(self.consensus.status().committed_index)
-            .max();
-        newest.unwrap_or(0).saturating_sub(self.applied())
-    }
-
     /// The public view of the cluster.
     pub(super) fn cluster_view(&self) -> Cluster {
         let status = self.consensus.status();

@@ -94,7 +94,15 @@ pub trait Backend: Send + Sync + 'static {
     /// The readiness checks.
     fn checks(&self) -> Vec<Check>;
 
-    /// Transfers leadership if this node leads and another one can take over.
+    /// Whether another node is healthy and not drained, as of this node's last poll.
+    fn is_another_node_fit(&self) -> bool {
+        false
+    }
+
+    /// Tells the other nodes whether this one is drained, so that they do not hand over to it.
+    fn set_drained(&self, _is_drained: bool) {}
+
+    /// Transfers leadership if this node leads and another one is fit to take over.
     fn transfer_leadership(&self) -> BoxFuture<'_, ()> {
         std::future::ready(()).boxed()
     }

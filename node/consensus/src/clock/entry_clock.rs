@@ -5,9 +5,8 @@ use std::time::Instant;
 
 use livedrop_domain::Timestamp;
 use livedrop_domain::machine::batch::BatchBuilder;
-use livedrop_store::Reader;
 
-use super::NodeClock;
+use crate::raft::Consensus;
 
 /// The timestamp for entries that this node proposes.
 ///
@@ -30,18 +29,24 @@ impl EntryClock {
         self.at(own, Instant::now())
     }
 
-    /// The payload of an entry that is proposed now. It has a mark if it may end an outage.
-    pub fn finish(&self, mut batch: BatchBuilder, clock: &NodeClock, reader: &Reader) -> Vec<u8> {
-        let proposed_at = self.stamp(clock.observe());
+    /// The payload of an entry that is proposed now. It has a mark if it may end an outage. `None` while an outage
+    /// lasts, because this node's earlier entries are not applied.
+    pub fn finish(&self, mut batch: BatchBuilder, consensus: &Consensus) -> Option<Vec<u8>> {
+        let now = self.stamp(consensus.clock().observe());
 
+        let mut silence = consensus.clock().silence();
+        if let Some(stamp) = silence.stamp_if_short(now) {
+            return Some(batch.finish(stamp.at));
+        }
+
+        let status = consensus.status();
+        let has_backlog = status.last_log_index > status.applied_index;
         // Another task stops the node when the state cannot be read.
-        let mut silence = clock.silence();
-        if silence.may_be_long(proposed_at)
-            && let Ok(Some(since)) = reader.try_read(|view| silence.since(view, proposed_at))
-        {
+        let stamp = consensus.reader().try_read(|view| silence.stamp(view, now, has_backlog)).ok()??;
+        if let Some(since) = stamp.silent_since {
             batch.set_silent_since(since);
         }
-        batch.finish(proposed_at)
+        Some(batch.finish(stamp.at))
     }
 
     fn at(&self, own: Timestamp, moment: Instant) -> Timestamp {

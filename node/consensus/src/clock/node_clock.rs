@@ -25,7 +25,6 @@ const FIRST_POLL_INTERVAL: Duration = Duration::from_millis(100);
 const ROUND_TRIP_MAX: Duration = Duration::from_secs(2);
 /// The uptime has whole seconds.
 const SUSPENDED_MIN: Duration = Duration::from_secs(3);
-const TRANSFER_RETRY: Duration = Duration::from_secs(10);
 /// Shorter stops, as over a weekend, raise no alarm.
 const REPORTED_JUMP_MS: u64 = 3 * DAY_MS;
 
@@ -62,6 +61,8 @@ pub struct NodeClock {
     origin_ms: AtomicI64,
     is_checked: AtomicBool,
     alarms: Mutex<Vec<(u64, String)>>,
+    /// The members whose system clocks were wrong in the last poll.
+    wrong: Mutex<BTreeSet<u64>>,
     silence: Mutex<Silence>,
 }
 
@@ -73,6 +74,7 @@ impl NodeClock {
             origin_ms: AtomicI64::new(super::now().0 as i64),
             is_checked: AtomicBool::new(false),
             alarms: Mutex::default(),
+            wrong: Mutex::default(),
             silence: Mutex::default(),
         }
     }
@@ -92,6 +94,11 @@ impl NodeClock {
     /// The alarms of the last poll, by node, each as "clock: reason".
     pub fn alarms(&self) -> Vec<(u64, String)> {
         self.alarms.lock().unwrap_or_else(PoisonError::into_inner).clone()
+    }
+
+    /// The members whose system clocks were wrong in the last poll.
+    pub(crate) fn wrong_clocks(&self) -> BTreeSet<u64> {
+        self.wrong.lock().unwrap_or_else(PoisonError::into_inner).clone()
     }
 
     pub(super) fn silence(&self) -> MutexGuard<'_, Silence> {
@@ -129,8 +136,6 @@ struct Watcher {
     uptime: Option<(Duration, Instant)>,
     /// Whether this poll is the first after a suspension of the machine.
     was_suspended: bool,
-    wrong: BTreeSet<u64>,
-    offered_at: Option<Instant>,
 }
 
 /// Compares the clocks until stopped.
@@ -143,8 +148,6 @@ pub(crate) fn watch(consensus: Consensus, reader: Reader, stop: CancellationToke
         readings: BTreeMap::new(),
         uptime: None,
         was_suspended: false,
-        wrong: BTreeSet::new(),
-        offered_at: None,
     };
     Box::pin(async move {
         loop {
@@ -183,7 +186,6 @@ impl Watcher {
         }
 
         self.raise_alarms();
-        self.hand_over_if_wrong().await;
         tokio::time::sleep(if consensus.clock().is_checked() { POLL_INTERVAL } else { FIRST_POLL_INTERVAL }).await;
     }
 
@@ -235,7 +237,7 @@ impl Watcher {
         }
     }
 
-    fn raise_alarms(&mut self) {
+    fn raise_alarms(&self) {
         let clock = self.consensus.clock();
         let limit = clock.settings.wrong_beyond_ms();
         let own = super::now();
@@ -252,10 +254,11 @@ impl Watcher {
             alarms.push((id, format!("clock: it is {by} {direction}; {effect}; check NTP")));
         }
         let wrong: BTreeSet<u64> = alarms.iter().map(|(id, _)| *id).collect();
-        for (node, alarm) in alarms.iter().filter(|(id, _)| !self.wrong.contains(id)) {
+        let wrong_before = clock.wrong_clocks();
+        for (node, alarm) in alarms.iter().filter(|(id, _)| !wrong_before.contains(id)) {
             tracing::warn!(node, "{alarm}");
         }
-        self.wrong = wrong;
+        *clock.wrong.lock().unwrap_or_else(PoisonError::into_inner) = wrong;
         let times = self
             .reader
             .try_read(|view| Ok::<_, FatalError>((event_log::meta(view)?.clock, scheduler::deletion_time(view, now)?)));
@@ -275,20 +278,6 @@ impl Watcher {
             }
         }
         *clock.alarms.lock().unwrap_or_else(PoisonError::into_inner) = alarms;
-    }
-
-    /// Entries get the agreed time on any leader, but certificates and signatures go by its system clock.
-    async fn hand_over_if_wrong(&mut self) {
-        let is_wrong = self.wrong.contains(&self.consensus.node_id());
-        let leads = self.consensus.leadership().borrow().is_leader;
-        if !(is_wrong && leads) || self.offered_at.is_some_and(|at| at.elapsed() < TRANSFER_RETRY) {
-            return;
-        }
-        self.offered_at = Some(Instant::now());
-        match self.consensus.hand_over_excluding(&(&self.wrong | &self.consensus.disk().unfit_leaders())).await {
-            Ok(leader) => tracing::warn!(?leader, "leadership was transferred, because this node's clock is wrong"),
-            Err(error) => tracing::debug!(%error, "no other node can lead"),
-        }
     }
 }
 

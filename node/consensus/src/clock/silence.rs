@@ -3,7 +3,7 @@
 use std::time::Instant;
 
 use livedrop_domain::machine::event_log;
-use livedrop_domain::selling::outages::SILENCE_MS;
+use livedrop_domain::selling::outages::{self, PULSE_MS, SILENCE_MS};
 use livedrop_domain::{FatalError, Timestamp, View};
 
 /// A node's time has jumped if it gains more than this on the monotonic clock between two readings.
@@ -17,6 +17,18 @@ pub(super) struct Silence {
     jumped_to: Timestamp,
     /// The state's time when it was last read. It saves a busy leader a read for each entry.
     reached: Timestamp,
+    /// The time of this node's newest proposal.
+    proposed_at: Timestamp,
+    /// The time of the proposal with which this node has last tried to end an outage.
+    ended_at: Timestamp,
+}
+
+/// The times of an entry.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) struct Stamp {
+    pub at: Timestamp,
+    /// The mark of an entry that may end an outage.
+    pub silent_since: Option<Timestamp>,
 }
 
 impl Silence {
@@ -32,17 +44,45 @@ impl Silence {
         // The time may also have been set back.
         self.jumped_to = self.jumped_to.min(now);
         self.reached = self.reached.min(now);
+        self.proposed_at = self.proposed_at.min(now);
+        self.ended_at = self.ended_at.min(now);
     }
 
-    /// Whether the state has to be read to rule out an outage.
-    pub fn may_be_long(&self, now: Timestamp) -> bool {
-        now.since_ms(self.start()) >= SILENCE_MS
+    /// The stamp of an entry that is proposed `now`, unless the state has to be read to rule out an outage.
+    pub fn stamp_if_short(&mut self, now: Timestamp) -> Option<Stamp> {
+        if now.since_ms(self.start()) >= SILENCE_MS {
+            return None;
+        }
+        self.proposed_at = now;
+        Some(Stamp { at: now, silent_since: None })
     }
 
-    /// The mark for an entry with the time `now`.
-    pub fn since(&mut self, view: &dyn View, now: Timestamp) -> Result<Option<Timestamp>, FatalError> {
+    /// The stamp of an entry that is proposed `now`. `has_backlog` is whether the log has entries that are not applied.
+    ///
+    /// Each marked entry with a later time gives the holds another deadline. So while an outage lasts, there is no
+    /// stamp, and nothing is proposed.
+    pub fn stamp(&mut self, view: &dyn View, now: Timestamp, has_backlog: bool) -> Result<Option<Stamp>, FatalError> {
         self.reached = event_log::meta(view)?.clock;
-        Ok(self.may_be_long(now).then_some(self.start()))
+        if let Some(stamp) = self.stamp_if_short(now) {
+            return Ok(Some(stamp));
+        }
+
+        let silent_since = Some(self.start());
+        // Without a near deadline, the shop may just have been quiet, and its first buyers must not wait.
+        if outages::needs_pulse(view, now)? {
+            // The entry that ends the outage is on its way. This one has the same effect if that one is lost, and none
+            // otherwise.
+            if self.ended_at > self.reached && now.since_ms(self.ended_at) < PULSE_MS {
+                return Ok(Some(Stamp { at: self.ended_at, silent_since }));
+            }
+            if self.proposed_at > self.reached && has_backlog {
+                return Ok(None);
+            }
+            self.ended_at = now;
+        }
+
+        self.proposed_at = now;
+        Ok(Some(Stamp { at: now, silent_since }))
     }
 
     fn start(&self) -> Timestamp {
@@ -54,7 +94,9 @@ impl Silence {
 mod tests {
     use std::time::Duration;
 
-    use livedrop_domain::machine::state_machine::testing::Machine;
+    use livedrop_domain::MINUTE_MS;
+    use livedrop_domain::machine::state_machine::testing::{self, Machine};
+    use livedrop_domain::selling::drops::{self, Schedule};
 
     use super::*;
 
@@ -68,8 +110,8 @@ mod tests {
             now = machine.now.after_ms(shown * 1_000);
             silence.observe(moment, now, moment);
         }
-        let since = silence.since(&machine.view, now).expect("in-memory reads do not fail")?;
-        Some(now.since_ms(since) / 1_000)
+        let stamp = silence.stamp(&machine.view, now, false).expect("in-memory reads do not fail")?;
+        Some(now.since_ms(stamp.silent_since?) / 1_000)
     }
 
     #[test]
@@ -86,5 +128,83 @@ mod tests {
         ] {
             assert_eq!(seconds_of_silence(&machine, readings), expected, "{name}");
         }
+    }
+
+    /// A leader that tries to propose an entry every 100 ms. Its shop has a hold.
+    struct Leader {
+        machine: Machine,
+        silence: Silence,
+        now: Timestamp,
+        backlog: Vec<Stamp>,
+    }
+
+    impl Leader {
+        fn new() -> Self {
+            let mut machine = Machine::with_product();
+            machine.activate_latest_version();
+            machine.run(drops::Command::Schedule(Schedule { hold_ms: MINUTE_MS, ..testing::drop(1) })).unwrap();
+            machine.place(1, 1, 1).unwrap();
+            Leader { now: machine.now, machine, silence: Silence::default(), backlog: Vec::new() }
+        }
+
+        fn propose_for(&mut self, ms: u64) {
+            for _ in 0..ms / 100 {
+                self.now = self.now.after_ms(100);
+                let stamp = self.silence.stamp(&self.machine.view, self.now, !self.backlog.is_empty()).unwrap();
+                self.backlog.extend(stamp);
+            }
+        }
+
+        fn apply(&mut self) {
+            for stamp in self.backlog.drain(..) {
+                self.machine.now = stamp.at;
+                self.machine.silent_since = stamp.silent_since;
+                self.machine.tick();
+            }
+        }
+
+        fn extensions(&self) -> usize {
+            self.machine.event_count("Changed")
+        }
+
+        fn left_ms(&self) -> u64 {
+            self.machine.order(1).held_until().since_ms(self.machine.now)
+        }
+    }
+
+    #[test]
+    fn a_disk_that_hangs_for_half_a_minute_extends_a_hold_once() {
+        let mut leader = Leader::new();
+        leader.propose_for(30_000);
+        leader.apply();
+        assert_eq!(leader.extensions(), 0);
+
+        leader.propose_for(700);
+        assert_eq!(leader.backlog.len(), 7, "buyers do not wait for the entry that ends the outage");
+        leader.apply();
+        assert_eq!(leader.extensions(), 1);
+        assert_eq!(leader.left_ms(), MINUTE_MS - SILENCE_MS + 100);
+    }
+
+    #[test]
+    fn a_hold_is_extended_although_the_first_entries_after_the_outage_are_lost() {
+        for (lost_ms, kept_ms) in [(100, 100), (10_000, 100)] {
+            let mut leader = Leader::new();
+            leader.now = leader.now.after_ms(5 * MINUTE_MS);
+            leader.propose_for(lost_ms);
+            leader.backlog.clear();
+            leader.propose_for(kept_ms);
+            leader.apply();
+            assert_eq!((leader.extensions(), leader.left_ms()), (1, MINUTE_MS));
+        }
+    }
+
+    #[test]
+    fn without_a_near_deadline_each_entry_has_its_own_time() {
+        let mut leader = Leader::new();
+        leader.machine.cancel(1, 1).unwrap();
+        leader.propose_for(30_000);
+        assert_eq!(leader.backlog.len(), 300);
+        assert!(leader.backlog.is_sorted_by(|earlier, later| earlier.at < later.at));
     }
 }

@@ -1,8 +1,8 @@
 //! Disk space and speed: the alarms of this node and its peers.
 //!
 //! ```text
-//!  full    less free space than the reserve    unready, transfers leadership; on a majority: writes are rejected
-//!  slow    syncs take too long for a while     is the last choice in a transfer of leadership
+//!  full    less free space than the reserve    unfit; on a majority: writes are rejected
+//!  slow    syncs take too long for a while     is a late choice in a transfer of leadership
 //!  tight   less free space than the state      only reported
 //! ```
 //!
@@ -16,10 +16,10 @@ mod watch;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
-use std::sync::{Mutex, PoisonError};
+use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
-use arc_swap::ArcSwap;
+use livedrop_store::WriteCounts;
 use livedrop_telemetry::exposition::Exposition;
 use tokio::time::Instant;
 
@@ -47,7 +47,8 @@ pub struct DiskHealth {
     slow: AtomicBool,
     /// Merging all files of the state, which needs room for another copy, could fill the disk.
     tight: AtomicBool,
-    peers: ArcSwap<BTreeMap<u64, DiskAlarms>>,
+    /// The syncs that test whether the disk responds.
+    probes: Mutex<WriteCounts>,
     refuses_writes: AtomicBool,
     /// When a snapshot did not fit, and the free bytes that it needs.
     refused_snapshot: Mutex<Option<(Instant, u64)>>,
@@ -122,8 +123,8 @@ impl DiskHealth {
         }
     }
 
-    /// Stores the alarms of the peers. Peers that did not respond count as healthy.
-    pub fn update_peers(&self, own: u64, voters: &BTreeSet<u64>, others: BTreeMap<u64, DiskAlarms>) {
+    /// Decides whether writes are rejected. Peers that did not respond count as healthy.
+    pub fn update_peers(&self, own: u64, voters: &BTreeSet<u64>, others: &BTreeMap<u64, DiskAlarms>) {
         let is_full = |id: &&u64| match **id == own {
             true => self.alarms().full,
             false => others.get(id).is_some_and(|flags| flags.full),
@@ -140,12 +141,10 @@ impl DiskHealth {
                 ),
             }
         }
-        self.peers.store(others.into());
     }
 
-    /// The nodes that should not become leader.
-    pub fn unfit_leaders(&self) -> BTreeSet<u64> {
-        self.peers.load().iter().filter(|(_, flags)| flags.full || flags.slow).map(|(id, _)| *id).collect()
+    pub(crate) fn probes(&self) -> MutexGuard<'_, WriteCounts> {
+        self.probes.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     pub fn collect(&self, to: &mut Exposition) {
@@ -183,7 +182,7 @@ mod tests {
             (false, vec![(2, FULL), (3, DiskAlarms { full: false, slow: true })], false),
         ] {
             disk.full.store(own_full, Ordering::Relaxed);
-            disk.update_peers(1, &voters, others.iter().copied().collect());
+            disk.update_peers(1, &voters, &others.iter().copied().collect());
             assert_eq!(disk.refuses_writes(), refuses, "{own_full} {others:?}");
         }
     }
@@ -191,10 +190,10 @@ mod tests {
     #[test]
     fn a_single_node_rejects_writes_when_its_disk_is_full() {
         let disk = DiskHealth::default();
-        disk.update_peers(1, &BTreeSet::new(), BTreeMap::new());
+        disk.update_peers(1, &BTreeSet::new(), &BTreeMap::new());
         assert!(!disk.refuses_writes(), "the node is no member yet");
         disk.full.store(true, Ordering::Relaxed);
-        disk.update_peers(1, &BTreeSet::from([1]), BTreeMap::new());
+        disk.update_peers(1, &BTreeSet::from([1]), &BTreeMap::new());
         assert!(disk.refuses_writes() && disk.problem().is_some());
     }
 
@@ -220,14 +219,6 @@ mod tests {
         }
         disk.update_tight(0, 1_000);
         assert_eq!((disk.alarms(), disk.problem()), (DiskAlarms::default(), None));
-    }
-
-    #[test]
-    fn nodes_with_disk_alarms_should_not_lead() {
-        let disk = DiskHealth::default();
-        let others = [(2, FULL), (3, DiskAlarms { full: false, slow: true }), (4, DiskAlarms::default())];
-        disk.update_peers(1, &BTreeSet::from([1, 2, 3, 4]), others.into());
-        assert_eq!(disk.unfit_leaders(), BTreeSet::from([2, 3]));
     }
 
     #[test]

@@ -1,24 +1,21 @@
-//! Polls the disk every second and reacts to its alarms.
+//! Polls the disk every second and raises its alarms.
 
-use std::path::PathBuf;
+use std::fs::File;
+use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
 use std::time::Duration;
 
-use futures_util::future::BoxFuture;
+use futures_util::future::{BoxFuture, join};
 use livedrop_store::{LogMetrics, Reader};
-use tokio::time::Instant;
 use tokio_util::sync::CancellationToken;
 
 use super::alarm::{self, SlowSyncDetector};
 use super::{DiskHealth, space};
-use crate::raft::Consensus;
 
 const POLL_INTERVAL: Duration = Duration::from_secs(1);
 /// Below this the ballast is released, before a write fails.
 const CRITICAL_BYTES: u64 = 8 << 20;
-/// Interval between attempts to transfer leadership.
-const TRANSFER_RETRY: Duration = Duration::from_secs(10);
 
 /// Thresholds of the disk alarms.
 #[derive(Debug, Clone)]
@@ -36,42 +33,50 @@ pub struct Settings {
 pub fn watch(
     disk: Arc<DiskHealth>,
     settings: Settings,
-    consensus: Consensus,
     reader: Reader,
     stop: CancellationToken,
 ) -> BoxFuture<'static, ()> {
     Box::pin(async move {
         disk.reserve_bytes.store(settings.reserve, Ordering::Relaxed);
-        let mut slowness = SlowSyncDetector::new(settings.slow_sync);
-        let mut synced = reader.metrics().log;
-        let mut offered: Option<Instant> = None;
-        let mut interval = crate::clock::interval(POLL_INTERVAL);
-        while stop.run_until_cancelled(interval.tick()).await.is_some() {
-            check_space(&disk, &settings).await;
-            let metrics = reader.metrics();
-            disk.update_tight(disk.free_bytes(), metrics.state_bytes);
-            let now = metrics.log;
-            let slow = slowness.update(sync_time(&synced, &now));
-            synced = now;
-            if disk.slow.swap(slow, Ordering::Relaxed) != slow {
-                let bound = settings.slow_sync;
-                match slow {
-                    true => tracing::warn!(?bound, "disk_slow: syncs of this node take too long"),
-                    false => tracing::info!("syncs of this node are fast enough again"),
-                }
-            }
-            let flags = disk.alarms();
-            let leads = consensus.leadership().borrow().is_leader;
-            // A slow disk is no reason: the followers commit without it, and an election would have to wait for it.
-            if flags.full && leads && offered.is_none_or(|at| at.elapsed() >= TRANSFER_RETRY) {
-                offered = Some(Instant::now());
-                match consensus.hand_over_excluding(&disk.unfit_leaders()).await {
-                    Ok(leader) => tracing::warn!(?leader, ?flags, "leadership was transferred"),
-                    Err(error) => tracing::debug!(%error, "no other node can lead"),
-                }
+        let watching = join(raise_alarms(&disk, &settings, &reader), probe(&disk, &settings.data_dir));
+        stop.run_until_cancelled(watching).await;
+    })
+}
+
+async fn raise_alarms(disk: &DiskHealth, settings: &Settings, reader: &Reader) {
+    let mut slowness = SlowSyncDetector::new(settings.slow_sync);
+    let mut synced = reader.metrics().log;
+    let mut interval = crate::clock::interval(POLL_INTERVAL);
+    loop {
+        interval.tick().await;
+        check_space(disk, settings).await;
+        let metrics = reader.metrics();
+        disk.update_tight(disk.free_bytes(), metrics.state_bytes);
+
+        let slow = slowness.update(sync_time(&synced, &metrics.log));
+        synced = metrics.log;
+        if disk.slow.swap(slow, Ordering::Relaxed) != slow {
+            let bound = settings.slow_sync;
+            match slow {
+                true => tracing::warn!(?bound, "disk_slow: syncs of this node take too long"),
+                false => tracing::info!("syncs of this node are fast enough again"),
             }
         }
-    })
+    }
+}
+
+/// Syncs the data directory again and again. In a quiet shop, the first write to meet a hang would otherwise be a
+/// buyer's, and that of an address key or a picture would not be noticed at all.
+async fn probe(disk: &DiskHealth, data_dir: &Path) {
+    loop {
+        tokio::time::sleep(POLL_INTERVAL).await;
+
+        disk.probes().requested += 1;
+        let data_dir = data_dir.to_owned();
+        // A disk that fails has responded, and the next write ends the process.
+        let _outcome = tokio::task::spawn_blocking(move || File::open(data_dir)?.sync_all()).await;
+        disk.probes().completed += 1;
+    }
 }
 
 async fn check_space(disk: &DiskHealth, settings: &Settings) {

@@ -60,17 +60,15 @@ impl Links {
 
     /// Whether the links between `leader` and each majority are broken, in at least one direction.
     pub(super) fn lacks_majority(&self, leader: u64, voters: &BTreeSet<u64>) -> bool {
-        !self.has_majority(leader, voters, Self::is_broken)
+        self.linked_to(leader, voters, Self::is_broken) <= voters.len() / 2
     }
 
-    /// The voters that `leader` can call, and whose links to a majority work in both directions.
-    pub(super) fn successors(&self, leader: u64, voters: &BTreeSet<u64>) -> BTreeSet<u64> {
-        let called = voters.iter().copied().filter(|id| !self.has_failed(leader, *id));
-        called.filter(|id| self.has_majority(*id, voters, Self::has_failed)).collect()
+    /// Whether the links between `candidate` and a majority work in both directions. Only `able` voters can store a vote.
+    pub(super) fn could_win(&self, candidate: u64, able: &BTreeSet<u64>, voters: usize) -> bool {
+        self.linked_to(candidate, able, Self::has_failed) > voters / 2
     }
 
-    fn has_majority(&self, id: u64, voters: &BTreeSet<u64>, fails: fn(&Self, u64, u64) -> bool) -> bool {
-        let connected = voters.iter().filter(|other| !fails(self, id, **other) && !fails(self, **other, id));
-        connected.count() > voters.len() / 2
+    fn linked_to(&self, id: u64, among: &BTreeSet<u64>, fails: fn(&Self, u64, u64) -> bool) -> usize {
+        among.iter().filter(|other| !fails(self, id, **other) && !fails(self, **other, id)).count()
     }
 }

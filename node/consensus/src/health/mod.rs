@@ -1,7 +1,8 @@
-//! The health of all members, which no node can tell about itself: a follower that the leader cannot replicate to still
-//! responds, and a node with other payment settings works well by them.
+//! The one judgement of whether a node is fit, which readiness, `status`, `doctor`, hand-overs and backups all use.
 //!
-//! Every node polls all members once a second and compares them with the leader and with its earlier polls.
+//! Each node knows its own `symptoms`. It cannot tell the rest about itself: a follower that the leader cannot replicate
+//! to still responds, and a node with other payment settings works well by them. So every node polls all members once a
+//! second, and `Assessor::assess` gives each a verdict, its reasons, and a [`Rank`] among the leader's successors.
 //!
 //! ```text
 //!  alarm         the node                                                     healthy   takes entries
@@ -9,6 +10,10 @@
 //!  link          cannot call the leader                                       no
 //!                cannot call another member that is up
 //!  disk          has a full disk                                              no
+//!  progress      completes no write, or applies no entry, by its own report   no
+//!  recovered     has not caught up since its start, by its own report         no
+//!  applied_lag   is very many entries behind, by its own report               no
+//!  hash          has diverged, by its own report                              no
 //!  replication   acknowledges no heartbeats, or stores no entries it lacks    no        no
 //!                stores them too slowly                                       no
 //!  apply         applies no committed entries, or too slowly                  no
@@ -20,12 +25,15 @@
 
 mod links;
 mod load;
+mod own_progress;
 mod progress;
 mod settings;
 mod stalls;
+mod succession;
+mod symptoms;
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::sync::{Arc, OnceLock};
+use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError};
 use std::time::Duration;
 
 use arc_swap::{ArcSwap, ArcSwapOption};
@@ -33,19 +41,25 @@ use arc_swap::{ArcSwap, ArcSwapOption};
 use self::links::Links;
 pub(crate) use self::links::Unreached;
 pub use self::load::Load;
+pub(crate) use self::own_progress::{OwnProgress, Work};
 use self::progress::{Pace, Progress, SLOW_AFTER, STALLED_AFTER};
 pub(crate) use self::settings::Reported;
 pub use self::settings::{Agreement, Digests};
 pub use self::stalls::Stalls;
 pub(crate) use self::stalls::Steadiness;
+pub(crate) use self::succession::{Candidate, successor};
+pub use self::succession::{Departure, Rank};
+pub(crate) use self::symptoms::{Symptom, Symptoms};
 use crate::raft::{NodeStatus, Role};
+use crate::readiness::Check;
 
 /// The most time that one poll accounts for. If this node was paused, it has seen nothing of the others meanwhile.
 const POLL_TIME_MAX: Duration = Duration::from_secs(2);
 /// A member is behind if it has yet to apply more than this many entries that another had applied a poll ago.
 const BEHIND_ENTRIES: u64 = 64;
+const STUTTER: &str = "its process is stalled most of the time";
 
-/// This node's shared options and load, and what it last saw of the cluster.
+/// This node's shared options, load and symptoms, and what it last saw of the cluster.
 #[derive(Debug, Default)]
 pub struct Health {
     settings: OnceLock<Digests>,
@@ -54,6 +68,7 @@ pub struct Health {
     peer_loads: ArcSwap<BTreeMap<u64, Load>>,
     unreached: ArcSwap<Unreached>,
     stalls: Stalls,
+    symptoms: Mutex<Symptoms>,
 }
 
 impl Health {
@@ -103,6 +118,31 @@ impl Health {
         &self.stalls
     }
 
+    /// Sets whether this node has a key for the shop's payments. Without one it should not lead.
+    pub fn set_can_charge(&self, can_charge: bool) {
+        self.set_symptom(Symptom::CannotCharge, !can_charge);
+    }
+
+    pub(crate) fn symptoms(&self) -> Symptoms {
+        self.lock_symptoms().clone()
+    }
+
+    pub(crate) fn has_symptom(&self, symptom: Symptom) -> bool {
+        self.lock_symptoms().has(symptom)
+    }
+
+    pub(crate) fn set_symptom(&self, symptom: Symptom, is_present: bool) {
+        self.lock_symptoms().set(symptom, is_present);
+    }
+
+    pub(crate) fn observe_work(&self, progress: &mut OwnProgress, work: Work, elapsed: Duration) {
+        progress.observe(work, elapsed, &mut self.lock_symptoms());
+    }
+
+    fn lock_symptoms(&self) -> MutexGuard<'_, Symptoms> {
+        self.symptoms.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
     pub(crate) fn publish(&self, assessment: Assessment) {
         self.latest.store(assessment.into());
     }
@@ -117,14 +157,6 @@ pub struct Assessment {
     pub term: u64,
     /// No majority takes the leader's entries, or it does not commit or apply them.
     pub writes_blocked: bool,
-    /// The members that may have the whole log, but are far from having applied it, as after a restart. No order would
-    /// get its outcome from such a leader.
-    pub behind: BTreeSet<u64>,
-    /// The members that are stalled most of the time, while a voter runs steadily. When all machines lack CPU time,
-    /// neither another leader nor another node for the visitors would help.
-    pub stuttering: BTreeSet<u64>,
-    /// If no majority can call the leader, or it is behind or stutters, the voters that should take over.
-    pub better_leaders: BTreeSet<u64>,
     pub members: BTreeMap<u64, MemberHealth>,
 }
 
@@ -140,12 +172,25 @@ impl Assessment {
         self.members.iter().filter(|(_, member)| !member.takes_entries).map(|(id, _)| *id).collect()
     }
 
-    /// The members that would hardly sell if they led.
-    pub fn unfit_leaders(&self) -> BTreeSet<u64> {
-        &self.behind | &self.stuttering
+    /// The rank of a member with these symptoms, which may be newer than the poll.
+    pub(crate) fn rank(&self, id: u64, symptoms: &Symptoms) -> Rank {
+        let seen = self.members.get(&id).map_or(Rank::Fit, |member| member.seen_rank);
+        seen.max(symptoms.rank())
+    }
+
+    /// Whether a member other than `own` could take its visitors.
+    pub fn has_fit_member_besides(&self, own: u64) -> bool {
+        self.members.iter().any(|(id, member)| *id != own && member.is_fit() && !member.symptoms.has(Symptom::Drained))
+    }
+
+    /// The readiness check `stalls` of a member.
+    pub(crate) fn stalls_check(&self, id: u64) -> Check {
+        let stutters = self.members.get(&id).is_some_and(|member| member.stutters);
+        Check::new("stalls", !stutters, || STUTTER.to_owned())
     }
 }
 
+/// The verdict on one member.
 #[derive(Debug)]
 pub struct MemberHealth {
     pub healthy: bool,
@@ -154,12 +199,82 @@ pub struct MemberHealth {
     pub differing_options: Option<usize>,
     /// Each as "name: reason".
     pub alarms: Vec<String>,
+    symptoms: Symptoms,
+    /// Its rank by everything but its symptoms.
+    seen_rank: Rank,
+    responds: bool,
+    has_slow_disk: bool,
+    stutters: bool,
 }
 
 impl MemberHealth {
+    pub(crate) fn without_faults() -> Self {
+        MemberHealth {
+            healthy: true,
+            takes_entries: true,
+            differing_options: None,
+            alarms: Vec::new(),
+            symptoms: Symptoms::default(),
+            seen_rank: Rank::Fit,
+            responds: true,
+            has_slow_disk: false,
+            stutters: false,
+        }
+    }
+
+    /// The verdict by what a member has reported about itself.
+    fn reported(id: u64, poll: &Poll<'_>) -> Self {
+        let mut health = MemberHealth::without_faults();
+        let Some(status) = poll.status(id) else {
+            // Its rank stays, because a hand-over asks it again, and it may have started by then.
+            health.responds = false;
+            health.healthy = false;
+            health.alarms.push(format!("unreachable: it does not respond to node {}", poll.own.node_id));
+            return health;
+        };
+
+        health.symptoms = poll.symptoms.get(&id).cloned().unwrap_or_default();
+        for alarm in health.symptoms.failures().filter_map(Check::describe_problem) {
+            health.healthy = false;
+            health.alarms.push(alarm);
+        }
+        health.takes_entries = !health.symptoms.has(Symptom::DiskHangs);
+
+        if status.disk.full {
+            health.fail("disk: its data disk is full".to_owned());
+        }
+        if status.disk.slow {
+            health.has_slow_disk = true;
+            health.demote(Rank::SlowDisk);
+        }
+        if poll.steadiness.get(&id).is_some_and(|reported| *reported != Steadiness::Steady) {
+            health.demote(Rank::Uneven);
+        }
+        if poll.wrong_clocks.contains(&id) {
+            health.demote(Rank::WrongClock);
+        }
+        health
+    }
+
+    /// Whether it is healthy, and nothing suggests that this is about to end.
+    fn is_fit(&self) -> bool {
+        self.healthy && !self.symptoms.has(Symptom::Waiting)
+    }
+
+    /// A snapshot needs many syncs, which take minutes on a slow disk. That of a node that lags would lack the newest
+    /// orders.
+    pub fn suits_backups(&self) -> bool {
+        self.is_fit() && !self.has_slow_disk
+    }
+
     fn fail(&mut self, alarm: String) {
         self.healthy = false;
         self.alarms.push(alarm);
+        self.demote(Rank::Unfit);
+    }
+
+    fn demote(&mut self, rank: Rank) {
+        self.seen_rank = self.seen_rank.max(rank);
     }
 }
 
@@ -174,6 +289,10 @@ pub(crate) struct Poll<'a> {
     pub unreached: BTreeMap<u64, Unreached>,
     /// Of this node and of those that responded.
     pub steadiness: BTreeMap<u64, Steadiness>,
+    /// Of this node and of those that responded.
+    pub symptoms: BTreeMap<u64, Symptoms>,
+    /// The members whose system clocks differ from the agreed time.
+    pub wrong_clocks: BTreeSet<u64>,
     /// Since the previous poll.
     pub elapsed: Duration,
 }
@@ -232,18 +351,13 @@ impl Assessor {
         };
         for id in members.keys().copied() {
             let status = poll.status(id);
-            let mut health =
-                MemberHealth { healthy: true, takes_entries: true, differing_options: None, alarms: Vec::new() };
-            match status {
-                None => health.fail(format!("unreachable: it does not respond to node {}", poll.own.node_id)),
-                Some(status) if status.disk.full => health.fail("disk: its data disk is full".to_owned()),
-                Some(_) => {}
-            }
+            let mut health = MemberHealth::reported(id, poll);
             let responding = members.iter().filter(|(to, _)| poll.status(**to).is_some());
             for (to, called) in responding.filter(|(to, _)| self.links.is_broken(id, **to)) {
                 health.alarms.push(format!("link: it cannot call node {to} at {}", called.member.peer));
                 if assessment.leader == Some(*to) {
                     health.healthy = false;
+                    health.demote(Rank::PartlyLinked);
                 }
             }
             let history = self.histories.entry(id).or_default();
@@ -270,39 +384,58 @@ impl Assessor {
         assessment.writes_blocked |= stalled > 0 && voters - stalled <= voters / 2;
 
         let voter_ids: BTreeSet<u64> = members.keys().copied().filter(|id| is_voter(*id)).collect();
-        let steady = &poll.with_steadiness(Steadiness::Steady) & &voter_ids;
-        if steady.iter().any(|id| assessment.members[id].healthy) {
-            assessment.stuttering = poll.with_steadiness(Steadiness::Stuttering);
-        }
-        for (id, health) in &mut assessment.members {
-            if assessment.stuttering.contains(id) {
-                health.fail("stalls: its process is stalled most of the time".to_owned());
-            }
-        }
-
-        assessment.behind = self.find_behind(poll);
-        if let Some(leader) = assessment.leader {
-            let successors = &self.links.successors(leader, &voter_ids) - &assessment.unfit_leaders();
-            if self.links.lacks_majority(leader, &voter_ids) || assessment.behind.contains(&leader) {
-                assessment.better_leaders = successors;
-            } else if assessment.stuttering.contains(&leader) {
-                assessment.better_leaders = &successors & &steady;
-            }
-        }
+        judge_stalls(poll, &voter_ids, &mut assessment);
+        self.demote_behind(poll, &mut assessment);
+        self.demote_unlinked(&voter_ids, &mut assessment);
         assessment
     }
 
-    fn find_behind(&mut self, poll: &Poll<'_>) -> BTreeSet<u64> {
+    /// A member may have the whole log, but be far from having applied it, as after a restart. No order would get its
+    /// outcome from such a leader.
+    fn demote_behind(&mut self, poll: &Poll<'_>, assessment: &mut Assessment) {
         let applied_before = std::mem::take(&mut self.most_applied);
-        let mut behind = BTreeSet::new();
-        for status in poll.others.values().chain([poll.own]) {
+        for (id, health) in &mut assessment.members {
+            let Some(status) = poll.status(*id) else { continue };
             let applied = status.applied_index.unwrap_or(0);
             self.most_applied = self.most_applied.max(applied);
             if applied + BEHIND_ENTRIES < applied_before {
-                behind.insert(status.node_id);
+                health.demote(Rank::Unfit);
             }
         }
-        behind
+    }
+
+    /// A leader that no majority can call keeps them from selling, and its heartbeats keep them from electing another.
+    fn demote_unlinked(&self, voters: &BTreeSet<u64>, assessment: &mut Assessment) {
+        let has_working_disk = |id: &u64| !assessment.members[id].symptoms.has(Symptom::DiskHangs);
+        let able: BTreeSet<u64> = voters.iter().copied().filter(has_working_disk).collect();
+
+        for (id, health) in &mut assessment.members {
+            let is_linked = if assessment.leader == Some(*id) {
+                !self.links.lacks_majority(*id, voters)
+            } else {
+                self.links.could_win(*id, &able, voters.len())
+            };
+            if health.responds && !is_linked {
+                health.demote(Rank::Unfit);
+            }
+        }
+    }
+}
+
+/// Stalls count only while a voter runs steadily. When all machines lack CPU time, neither another leader nor another
+/// node for the visitors would help.
+fn judge_stalls(poll: &Poll<'_>, voters: &BTreeSet<u64>, assessment: &mut Assessment) {
+    let steady = &poll.with_steadiness(Steadiness::Steady) & voters;
+    if !steady.iter().any(|id| assessment.members[id].healthy) {
+        return;
+    }
+
+    let stuttering = poll.with_steadiness(Steadiness::Stuttering);
+    for (id, health) in &mut assessment.members {
+        if stuttering.contains(id) {
+            health.stutters = true;
+            health.fail(format!("stalls: {STUTTER}"));
+        }
     }
 }
 
@@ -345,7 +478,7 @@ impl History {
         let last = leader.last_log_index.unwrap_or(0);
         let pace = self.stored.observe(stored, last, elapsed);
         let is_silent = silence.unwrap_or(self.unheard) >= STALLED_AFTER;
-        health.takes_entries = !is_silent && pace != Pace::Stalled;
+        health.takes_entries &= !is_silent && pace != Pace::Stalled;
         let Some(status) = status else { return };
         let slow = SLOW_AFTER.as_secs();
         match pace {

@@ -60,6 +60,11 @@ impl Progress {
             Pace::InTime
         }
     }
+
+    /// For how long the index has been behind without moving.
+    pub(super) fn pause(&self) -> Duration {
+        self.0.as_ref().map_or(Duration::ZERO, |lag| lag.without_progress)
+    }
 }
 
 #[cfg(test)]

@@ -49,6 +49,8 @@ fn poll(assessor: &mut Assessor, mut others: Statuses, seconds: u64) -> Assessme
         settings: BTreeMap::new(),
         unreached: BTreeMap::new(),
         steadiness: BTreeMap::new(),
+        symptoms: BTreeMap::new(),
+        wrong_clocks: BTreeSet::new(),
         elapsed: Duration::from_secs(seconds),
     })
 }
@@ -67,6 +69,18 @@ fn with_fault(fault: impl Fn(&mut Statuses)) -> Assessment {
 fn alarms(assessment: &Assessment) -> Vec<String> {
     let name = |id: &u64, alarm: &String| format!("{id} {}", alarm.split(':').next().unwrap());
     assessment.members.iter().flat_map(|(id, member)| member.alarms.iter().map(move |alarm| name(id, alarm))).collect()
+}
+
+fn rank(assessment: &Assessment, id: u64) -> Rank {
+    let member = &assessment.members[&id];
+    if member.responds { assessment.rank(id, &member.symptoms) } else { Rank::Unfit }
+}
+
+/// The node to which node 1 hands over without being asked.
+fn heir(assessment: &Assessment) -> Option<u64> {
+    let leader = rank(assessment, 1);
+    let candidates = [2, 3].map(|id| Candidate { rank: rank(assessment, id), lag: 0, id });
+    successor(leader, &candidates, Departure::Optional).filter(|_| leader.makes_way())
 }
 
 #[test]
@@ -114,13 +128,13 @@ fn writes_are_blocked_by_a_leader_that_does_not_commit_or_apply() {
 }
 
 #[test]
-fn a_leader_whose_disk_hangs_keeps_leading_but_is_part_of_no_majority() {
+fn a_leader_that_stores_no_entries_is_part_of_no_majority_and_hands_over() {
     let assessment = with_fault(|all| node(all, 1).synced_index = Some(49));
 
     assert_eq!(alarms(&assessment), ["1 replication"]);
     assert_eq!(assessment.stalled(), BTreeSet::from([1]));
     assert!(!assessment.members[&1].healthy && !assessment.writes_blocked);
-    assert!(assessment.better_leaders.is_empty());
+    assert_eq!(heir(&assessment), Some(2));
 }
 
 #[test]
@@ -176,6 +190,8 @@ fn a_node_with_other_settings_is_named_with_the_options_and_one_that_reports_non
         settings,
         unreached: BTreeMap::new(),
         steadiness: BTreeMap::new(),
+        symptoms: BTreeMap::new(),
+        wrong_clocks: BTreeSet::new(),
         elapsed: Duration::ZERO,
     });
     assert_eq!(alarms(&assessment), ["3 settings"]);
@@ -204,6 +220,8 @@ fn with_links(polls: usize, reports: &[(u64, &[u64])]) -> Assessment {
         settings: BTreeMap::new(),
         unreached,
         steadiness: BTreeMap::new(),
+        symptoms: BTreeMap::new(),
+        wrong_clocks: BTreeSet::new(),
         elapsed: Duration::from_secs(1),
     };
     for _ in 1..polls {
@@ -222,16 +240,16 @@ fn a_link_that_stays_broken_is_named() {
     assert!(assessment.members[&2].alarms[0].starts_with("link: it cannot call node 1"));
     assert!(!assessment.members[&2].healthy);
     assert!(assessment.members[&3].healthy, "it can call the leader");
-    assert!(assessment.better_leaders.is_empty());
+    assert!(heir(&assessment).is_none());
 }
 
 #[test]
 fn a_leader_that_nobody_can_call_hands_over_only_to_a_node_that_can_win() {
-    assert_eq!(with_links(3, &[(1, &[]), (2, &[1]), (3, &[1])]).better_leaders, [2, 3].into());
-    assert_eq!(with_links(3, &[(1, &[3]), (2, &[1])]).better_leaders, [2].into(), "only node 2 reaches node 3");
+    assert_eq!(heir(&with_links(3, &[(1, &[]), (2, &[1]), (3, &[1])])), Some(2));
+    assert_eq!(heir(&with_links(3, &[(1, &[3]), (2, &[1])])), Some(2), "only node 2 reaches node 3");
 
     let with_one_down = with_links(3, &[(1, &[3]), (2, &[1, 3])]);
-    assert!(with_one_down.better_leaders.is_empty());
+    assert!(heir(&with_one_down).is_none());
     assert_eq!(alarms(&with_one_down), ["2 link", "3 unreachable"]);
 }
 
@@ -246,12 +264,12 @@ fn a_leader_that_is_still_applying_its_log_hands_over_to_a_node_that_is_not() {
         })
     };
 
-    assert_eq!(with_applied([100, 200, 600]).better_leaders, [3].into());
-    assert!(with_applied([100, 110, 120]).better_leaders.is_empty(), "all are equally busy");
+    assert_eq!(heir(&with_applied([100, 200, 600])), Some(3));
+    assert!(heir(&with_applied([100, 110, 120])).is_none(), "all are equally busy");
 
     let after_a_followers_restart = with_applied([600, 100, 600]);
-    assert_eq!(after_a_followers_restart.behind, [2].into());
-    assert!(after_a_followers_restart.better_leaders.is_empty());
+    assert_eq!(rank(&after_a_followers_restart, 2), Rank::Unfit);
+    assert!(heir(&after_a_followers_restart).is_none());
 }
 
 fn with_steadiness(reports: [Steadiness; 3]) -> Assessment {
@@ -263,6 +281,8 @@ fn with_steadiness(reports: [Steadiness; 3]) -> Assessment {
         settings: BTreeMap::new(),
         unreached: BTreeMap::new(),
         steadiness: (1..).zip(reports).collect(),
+        symptoms: BTreeMap::new(),
+        wrong_clocks: BTreeSet::new(),
         elapsed: Duration::from_secs(1),
     })
 }
@@ -273,10 +293,10 @@ fn a_node_that_stutters_is_named_and_leaves_the_lead_to_a_steady_one() {
 
     let of_follower = with_steadiness([Steady, Stuttering, Uneven]);
     assert_eq!(alarms(&of_follower), ["2 stalls"]);
-    assert_eq!(of_follower.unfit_leaders(), [2].into());
-    assert!(of_follower.better_leaders.is_empty());
+    assert_eq!(rank(&of_follower, 2), Rank::Unfit);
+    assert!(heir(&of_follower).is_none());
 
-    assert_eq!(with_steadiness([Stuttering, Uneven, Steady]).better_leaders, [3].into());
+    assert_eq!(heir(&with_steadiness([Stuttering, Uneven, Steady])), Some(3));
 }
 
 #[test]
@@ -285,6 +305,65 @@ fn nothing_changes_while_all_nodes_lack_cpu_time() {
 
     let assessment = with_steadiness([Stuttering, Stuttering, Uneven]);
     assert_eq!(alarms(&assessment), [""; 0]);
-    assert!(assessment.stuttering.is_empty());
-    assert!(assessment.better_leaders.is_empty());
+    assert_eq!(assessment.stalls_check(1).problem, None);
+    assert!(heir(&assessment).is_none());
+}
+
+/// One poll of a quiet cluster, in which the nodes report these symptoms. `None` stands for a node that is down.
+fn with_symptoms(reports: [Option<&[Symptom]>; 3]) -> Assessment {
+    let mut symptoms = BTreeMap::new();
+    let mut down = BTreeSet::new();
+    for (id, report) in (1..).zip(reports) {
+        if let Some(report) = report {
+            symptoms.insert(id, Symptoms(report.iter().copied().collect()));
+        } else {
+            down.insert(id);
+        }
+    }
+
+    let mut others = cluster_at(50);
+    let own = others.remove(&1).unwrap();
+    others.retain(|id, _| !down.contains(id));
+    Assessor::default().assess(&Poll {
+        own: &own,
+        others: &others,
+        settings: BTreeMap::new(),
+        unreached: symptoms.keys().map(|id| (*id, Unreached(down.clone()))).collect(),
+        steadiness: BTreeMap::new(),
+        symptoms,
+        wrong_clocks: BTreeSet::new(),
+        elapsed: Duration::from_secs(1),
+    })
+}
+
+#[test]
+fn a_node_whose_disk_hangs_is_unfit_for_everything_and_its_disk_is_named() {
+    let assessment = with_symptoms([Some(&[Symptom::DiskHangs]), Some(&[Symptom::Drained]), Some(&[])]);
+
+    let hung = &assessment.members[&1];
+    assert_eq!(hung.alarms, ["progress: its disk hangs: a write has waited for over 5 s"]);
+    assert!(!hung.healthy && !hung.takes_entries && !hung.suits_backups());
+    assert!(assessment.members[&2].healthy, "a drained node counts as healthy");
+    assert_eq!(heir(&assessment), Some(3));
+    assert!(assessment.has_fit_member_besides(1));
+    assert!(!assessment.has_fit_member_besides(3));
+}
+
+#[test]
+fn the_first_node_to_notice_that_all_disks_hang_keeps_the_lead_and_its_visitors() {
+    let assessment = with_symptoms([Some(&[Symptom::DiskHangs]), Some(&[Symptom::Waiting]), Some(&[Symptom::Waiting])]);
+    assert_eq!(heir(&assessment), None);
+    assert!(!assessment.has_fit_member_besides(1));
+}
+
+#[test]
+fn a_leader_whose_disk_hangs_stays_if_its_successor_would_need_its_vote() {
+    assert_eq!(heir(&with_symptoms([Some(&[Symptom::DiskHangs]), Some(&[]), None])), None);
+    assert_eq!(heir(&with_symptoms([Some(&[Symptom::AppliesNothing]), Some(&[]), None])), Some(2));
+}
+
+#[test]
+fn a_drained_node_that_wins_an_election_makes_way_and_one_that_has_just_started_does_not() {
+    assert_eq!(heir(&with_symptoms([Some(&[Symptom::Drained]), Some(&[]), Some(&[])])), Some(2));
+    assert_eq!(heir(&with_symptoms([Some(&[Symptom::Recovering]), Some(&[]), Some(&[])])), None);
 }

@@ -33,7 +33,9 @@ pub async fn propose<C: TypedCommand>(
 fn propose_error_status(error: ProposeError) -> Status {
     let message = format!("{error}; try again, completed steps are skipped");
     match error {
-        ProposeError::NoQuorum | ProposeError::Overloaded | ProposeError::DiskFull => Status::unavailable(message),
+        ProposeError::NoQuorum | ProposeError::Overloaded | ProposeError::DiskFull | ProposeError::DiskHangs => {
+            Status::unavailable(message)
+        }
         ProposeError::Unknown => outcome_unknown(message),
     }
 }

@@ -197,7 +197,9 @@ impl OperatorHandler for Members {
         steps: &ProgressChannel,
     ) -> Result<(), Status> {
         let (progress, by) = (ProgressSender::new(steps), Some(&caller.operator));
-        self.ensure_leader().await?;
+        if !matches!(change, OperatorCommand::TransferLeader(_)) {
+            self.ensure_leader().await?;
+        }
         match change {
             OperatorCommand::Add(request) => add::add(self, by, request, &progress).await,
             OperatorCommand::Promote(request) => promote::promote_now(self, by, request.node_id, &progress).await,

@@ -23,6 +23,7 @@ use tokio_util::sync::DropGuard;
 use super::trace::{BatchFailure, BatchTrace, BatchTracer};
 use super::{Item, ProposeError, Responder};
 use crate::clock::EntryClock;
+use crate::health::Symptom;
 use crate::raft::{Consensus, ForwardOutcome, Forwarder, Leadership, Refusal};
 
 /// How long a former leader may still respond to a forwarded batch.
@@ -153,7 +154,8 @@ impl Submitter {
         for request in items.iter().flat_map(|item| &item.requests) {
             batch.push(request);
         }
-        let payload = Bytes::from(self.clock.finish(batch, self.consensus.clock(), self.consensus.reader()));
+        let Some(payload) = self.clock.finish(batch, &self.consensus) else { return Attempt::NotProposed };
+        let payload = Bytes::from(payload);
 
         // With several batches in flight, it is not known which rows this one will find.
         let commands: usize = items.iter().map(Item::commands).sum();
@@ -246,7 +248,7 @@ impl Submitter {
         if items.is_empty() {
             return;
         }
-        if ProposeError::out_of_time(&self.consensus) == ProposeError::NoQuorum {
+        if !self.consensus.knows_quorum() {
             return self.reject(items, Refusal::NoQuorum, trace);
         }
 
@@ -283,8 +285,10 @@ impl Submitter {
 
         match std::mem::replace(&mut item.responder, Responder::Answered) {
             Responder::Caller(sender) => {
+                let disk_hangs = self.consensus.health().has_symptom(Symptom::DiskHangs);
                 let _closed = sender.send(Err(match failure {
                     BatchFailure::Unknown => ProposeError::Unknown,
+                    BatchFailure::Refused(_) if disk_hangs => ProposeError::DiskHangs,
                     BatchFailure::Refused(Refusal::Overloaded | Refusal::Expired) => ProposeError::Overloaded,
                     BatchFailure::Refused(_) => ProposeError::NoQuorum,
                 }));

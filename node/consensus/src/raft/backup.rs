@@ -43,16 +43,13 @@ impl BackupService {
         Self { services, in_progress: Default::default() }
     }
 
-    /// A snapshot needs many syncs, which take minutes on a slow disk. That of a node that lags would lack the newest
-    /// orders.
     fn decline_if_unfit<T>(&self, request: &Request<T>) -> Result<(), Status> {
         if !request.metadata().contains_key(MAY_DECLINE_HEADER) {
             return Ok(());
         }
 
         let node = self.services.identity().node_id;
-        let is_unhealthy = self.services.health().latest().members.get(&node).is_some_and(|own| !own.healthy);
-        if is_unhealthy || self.services.disk().alarms().slow {
+        if self.services.health().latest().members.get(&node).is_some_and(|own| !own.suits_backups()) {
             return Err(Status::unavailable(format!("node {node} is not healthy, or its disk is slow")));
         }
         Ok(())
@@ -97,7 +94,7 @@ impl pb::backup_server::Backup for BackupService {
         let text = match self.services.address_keys()?.export().await {
             Ok(text) => text,
             // An incomplete list would replace a complete one.
-            Err(error @ KeyError::NoQuorum) => {
+            Err(error @ (KeyError::NoQuorum | KeyError::SlowDisk)) => {
                 return Err(Status::unavailable(format!(
                     "{error}; try again, or copy {ADDRESS_KEYS_FILE} from the data directory of a node"
                 )));

@@ -1,6 +1,5 @@
 //! The consensus API for the rest of the node. openraft is an implementation detail of this module.
 
-use std::collections::BTreeSet;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::sync::{Arc, Mutex, OnceLock};
 use std::time::Duration;
@@ -27,10 +26,9 @@ use super::read_index::{ReadError, ReadIndex};
 use super::round_trip::RoundTrips;
 use super::settings::ConsensusSettings;
 use super::status::{self, NodeStatus};
-use super::transfer::{self, TransferError};
 use crate::clock::NodeClock;
 use crate::disk::DiskHealth;
-use crate::health::Health;
+use crate::health::{Health, Symptom};
 use crate::relay_rate::RelayRate;
 
 /// A read without a leader is retried after this pause, or when leadership changes.
@@ -76,6 +74,8 @@ pub(super) struct Inner {
     pub(super) follower_reads: ReadIndex,
     pub(super) settings: ConsensusSettings,
     pub(super) stopping: AtomicBool,
+    /// Held during a transfer of leadership, since a drain gives the leader two reasons for one.
+    pub(super) transferring: tokio::sync::Mutex<()>,
     pub(super) disk: Arc<DiskHealth>,
     pub(super) health: Arc<Health>,
     pub(super) clock: NodeClock,
@@ -196,41 +196,6 @@ impl Consensus {
         Forwarder::new(self.clone())
     }
 
-    /// Transfers leadership to node `to` and waits until it leads, for at most three seconds.
-    ///
-    /// Fails when this node does not lead, or when the target is no voter, lags by more than 100 entries, or has not
-    /// responded to a heartbeat within an election timeout.
-    pub async fn transfer_leader(&self, to: u64) -> Result<(), TransferError> {
-        let alive_ms = self.0.detector.timeout(Instant::now()).as_millis() as u64;
-        transfer::transfer_to(&self.0.raft, &self.status(), self.health(), self.leadership(), to, alive_ms).await
-    }
-
-    /// Transfers leadership to the most up-to-date follower, preferably one that keeps up and has no disk alarm.
-    /// Returns the current leader, if known.
-    pub fn hand_over(&self) -> BoxFuture<'_, Result<Option<u64>, TransferError>> {
-        Box::pin(async move {
-            let unfit = &self.0.disk.unfit_leaders() | &self.health().latest().unfit_leaders();
-            match self.hand_over_excluding(&unfit).await {
-                Err(TransferError::NoCandidate) => self.hand_over_excluding(&BTreeSet::new()).await,
-                outcome => outcome,
-            }
-        })
-    }
-
-    /// Like [`hand_over`](Consensus::hand_over), but to none of `excluded`.
-    pub async fn hand_over_excluding(&self, excluded: &BTreeSet<u64>) -> Result<Option<u64>, TransferError> {
-        let known = self.0.leadership.borrow().clone();
-        if !known.is_leader {
-            return Ok(known.leader);
-        }
-
-        let status = self.status();
-        let alive_ms = self.0.detector.timeout(Instant::now()).as_millis() as u64;
-        let best = transfer::best_follower(&status, alive_ms, excluded).ok_or(TransferError::NoCandidate)?;
-        transfer::transfer_to(&self.0.raft, &status, self.health(), self.leadership(), best, alive_ms).await?;
-        Ok(Some(best))
-    }
-
     pub fn status(&self) -> NodeStatus {
         status::local_status(&self.0.raft, &self.0.identity, &self.0.disk)
     }
@@ -256,7 +221,7 @@ impl Consensus {
 }
 
 impl Consensus {
-    /// The disk alarms of this node and its peers.
+    /// The disk alarms of this node.
     pub fn disk(&self) -> &Arc<DiskHealth> {
         &self.0.disk
     }
@@ -274,6 +239,7 @@ impl Consensus {
     /// Marks this node's state as diverged. The first reason is kept.
     pub fn set_diverged(&self, why: &str) {
         let _known = self.0.diverged.set(why.to_owned());
+        self.health().set_symptom(Symptom::Diverged, true);
     }
 
     /// Returns when another node has shown that this one must stop: the cluster was recovered without it, or misses

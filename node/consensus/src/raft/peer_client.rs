@@ -15,7 +15,7 @@ use super::identity_check;
 use super::network::describe;
 use super::peers::{Link, Peers};
 use super::status::{self, NodeStatus};
-use crate::health::{Load, Steadiness, Unreached};
+use crate::health::{Load, Steadiness, Symptoms, Unreached};
 
 /// Timeout of a call with small messages.
 const PEER_TIMEOUT: Duration = Duration::from_secs(2);
@@ -43,6 +43,7 @@ pub(crate) struct PeerReport {
     pub load: Option<Load>,
     pub unreached: Unreached,
     pub steadiness: Steadiness,
+    pub symptoms: Symptoms,
 }
 
 impl Consensus {
@@ -75,12 +76,13 @@ impl Consensus {
             let load = Load::read(response.metadata());
             let unreached = Unreached::read(response.metadata());
             let steadiness = Steadiness::read(response.metadata());
+            let symptoms = Symptoms::read(response.metadata());
             let synced_header = response.metadata().get(status::SYNCED_HEADER);
             let synced_index = synced_header.and_then(|header| header.to_str().ok()?.parse().ok());
 
             Ok(response.map(|response| {
                 let status = NodeStatus { synced_index, ..status::from_pb(response) };
-                PeerReport { status, load, unreached, steadiness }
+                PeerReport { status, load, unreached, steadiness, symptoms }
             }))
         };
         call_peer(node, call).await

@@ -259,6 +259,7 @@ impl admin_pb::admin_server::Admin for AdminService {
         older_release::write_active_version(&self.services.consensus()?.reader, response.metadata_mut());
         self.services.health().unreached().write(response.metadata_mut());
         self.services.health().stalls().steadiness(tokio::time::Instant::now()).write(response.metadata_mut());
+        self.services.health().symptoms().write(response.metadata_mut());
         if let Some(load) = self.services.health().load() {
             load.write(response.metadata_mut());
         }

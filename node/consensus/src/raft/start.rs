@@ -143,6 +143,7 @@ impl Consensus {
             clock: NodeClock::new(settings.clock.clone()),
             settings,
             stopping: AtomicBool::new(false),
+            transferring: tokio::sync::Mutex::default(),
             disk,
             health: services.health().clone(),
             diverged: OnceLock::new(),

@@ -44,7 +44,7 @@ pub(super) fn spawn_all(
 
     tokio::spawn(upgrade::run(consensus.clone(), reader.clone(), proposer.clone(), stop.clone()));
     let (disk, settings) = (consensus.disk().clone(), settings::disk(config));
-    tokio::spawn(disk::watch(disk, settings, consensus.clone(), reader.clone(), stop.clone()));
+    tokio::spawn(disk::watch(disk, settings, reader.clone(), stop.clone()));
     tokio::spawn(members_file::keep_current(consensus.clone(), config.node.data_dir.clone(), stop.clone()));
     founder::spawn_noting(config, consensus, stop);
     let log_max_bytes = config.raft.keep_bytes as u64;
@@ -105,7 +105,7 @@ pub(super) fn spawn_auth(config: &NodeConfig, cluster: &Cluster, stop: &Cancella
     auth
 }
 
-/// Tracks whether this node has recovered since its start (it is unready before), and polls the status of its peers.
+/// Tracks whether this node has recovered since its start (it is unready before), and judges it and its peers.
 pub(super) fn spawn_progress_polling(backend: &Arc<NodeBackend>, stop: &CancellationToken) {
     tokio::spawn({
         // Once consensus has stopped, recovery never completes and returns immediately each time.
@@ -114,6 +114,6 @@ pub(super) fn spawn_progress_polling(backend: &Arc<NodeBackend>, stop: &Cancella
     });
     tokio::spawn({
         let (backend, stop) = (backend.clone(), stop.clone());
-        async move { stop.run_until_cancelled(backend.poll_peers()).await }
+        async move { stop.run_until_cancelled(backend.watch_health()).await }
     });
 }

@@ -11,6 +11,7 @@ use tokio_util::sync::CancellationToken;
 use super::scaling;
 use super::workers::{IndexerTask, Senders};
 use crate::systemd;
+use livedrop_consensus::health::Departure;
 use livedrop_consensus::raft::Consensus;
 use livedrop_http::rest::AppState;
 
@@ -43,7 +44,7 @@ impl RunningNode {
         self.senders.mail.request();
         self.senders.push.request();
         let _waited_for_below = tokio::time::timeout(GIVE_BACK_TIMEOUT, self.senders.mail.finished()).await;
-        match self.consensus.hand_over().await {
+        match self.consensus.hand_over(Departure::Certain).await {
             Ok(leader) => tracing::info!(?leader, "leadership was transferred"),
             Err(error) => tracing::warn!(%error, "leadership was not transferred; the others will elect a leader"),
         }

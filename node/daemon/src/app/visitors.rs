@@ -43,11 +43,16 @@ impl VisitorWatch {
         }
     }
 
-    /// The other checks do not count. A node that fails them still passes orders on, and under load all may lag at once.
+    /// A node that fails the other checks still completes purchases. One that makes no progress keeps its visitors while
+    /// no other node is fit, since all disks can hang at once, and the others may be about to notice that too.
     fn can_sell(&self) -> bool {
-        let checks = self.state.backend.checks();
-        let mut decisive = checks.iter().filter(|check| matches!(check.name, "leader" | "quorum" | "stalls"));
-        decisive.all(|check| check.problem.is_none())
+        let backend = &self.state.backend;
+        let is_decisive = |name: &str| match name {
+            "leader" | "quorum" | "stalls" => true,
+            "progress" => backend.is_another_node_fit(),
+            _ => false,
+        };
+        !backend.checks().iter().any(|check| check.problem.is_some() && is_decisive(check.name))
     }
 
     async fn wait_until_unable_to_sell(&self) {

@@ -217,6 +217,7 @@ impl AppState {
     /// Sets whether `/readyz` reports the node as drained.
     pub fn drain(&self, draining: bool) {
         self.draining.store(draining, Ordering::Relaxed);
+        self.backend.set_drained(draining);
     }
 
     fn reaches_majority(&self) -> bool {

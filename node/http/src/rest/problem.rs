@@ -321,6 +321,7 @@ impl From<ProposeError> for Problem {
             ProposeError::NoQuorum => Problem::new(&error_codes::NO_QUORUM, text("detail-no-quorum")),
             ProposeError::Overloaded => Problem::from(Overloaded),
             ProposeError::DiskFull => Problem::new(&error_codes::DISK_FULL, text("detail-disk-full")).retry_after(5),
+            ProposeError::DiskHangs => Problem::new(&error_codes::OVERLOADED, text("detail-disk-hangs")),
             ProposeError::Unknown => Problem::new(&error_codes::OUTCOME_UNKNOWN, text("detail-outcome-unknown")),
         }
     }
@@ -357,6 +358,7 @@ impl From<KeyError> for Problem {
     fn from(error: KeyError) -> Self {
         match error {
             KeyError::NoQuorum => Problem::from(ProposeError::NoQuorum),
+            KeyError::SlowDisk => Problem::from(ProposeError::DiskHangs),
             KeyError::Io(error) => Problem::from(FatalError::new("writing an address key", error)),
         }
     }

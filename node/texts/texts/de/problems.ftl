@@ -161,6 +161,7 @@ detail-no-request = Mit diesem Schlüssel wurde keine Anfrage verarbeitet.
 detail-nothing-here = Unter diesem Pfad gibt es nichts.
 detail-logged = Der Fehler wurde mit der ID der Anfrage protokolliert.
 detail-no-quorum = Dieser Server erreicht keine Mehrheit der Server. Diese Anfrage hat nichts geändert.
+detail-disk-hangs = Die Festplatte dieses Servers antwortet nicht rechtzeitig. Diese Anfrage hat nichts geändert.
 detail-disk-full = Die Festplatten zu vieler Server sind voll. Diese Anfrage hat nichts geändert.
 detail-outcome-unknown = Vielleicht wurde die Änderung gemacht. Prüfe das, bevor du die Anfrage wiederholst, oder wiederhole sie mit demselben Idempotency-Key, wenn sie einen annimmt.
 detail-unfinished = Die Änderung wurde ganz oder teilweise gemacht, aber dieser Server konnte die Anfrage nicht abschließen. Lies den aktuellen Stand, bevor du sie wiederholst.

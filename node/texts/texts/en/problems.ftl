@@ -146,6 +146,7 @@ detail-no-request = There is no such processed request with this key.
 detail-nothing-here = There is nothing at this path.
 detail-logged = The error was logged with the request id.
 detail-no-quorum = This node reaches no majority of the nodes. This request changed nothing.
+detail-disk-hangs = The disk of this node does not respond in time. This request changed nothing.
 detail-disk-full = The disks of too many nodes are full. This request changed nothing.
 detail-outcome-unknown = The change may have been made. Check before you repeat the request, or repeat it with the same Idempotency-Key if it takes one.
 detail-unfinished = The change was made in whole or in part, but this node could not finish the request. Read the current state before you repeat it.

@@ -161,6 +161,7 @@ detail-no-request = No se ha procesado ninguna solicitud con esta clave.
 detail-nothing-here = No hay nada en esta ruta.
 detail-logged = El error se ha registrado con el número de la solicitud.
 detail-no-quorum = Este servidor no alcanza a una mayoría de los servidores. Esta solicitud no ha cambiado nada.
+detail-disk-hangs = El disco de este servidor no responde a tiempo. Esta solicitud no ha cambiado nada.
 detail-disk-full = Los discos de demasiados servidores están llenos. Esta solicitud no ha cambiado nada.
 detail-outcome-unknown = Puede que el cambio se haya hecho. Compruébalo antes de repetir la solicitud, o repítela con la misma Idempotency-Key si la admite.
 detail-unfinished = El cambio se ha hecho del todo o en parte, pero este servidor no ha podido terminar la solicitud. Consulta el estado actual antes de repetirla.

@@ -162,6 +162,7 @@ detail-no-request = Aucune requête n'a été traitée avec cette clé.
 detail-nothing-here = Il n'y a rien à cette adresse.
 detail-logged = L'erreur a été enregistrée avec l'identifiant de la requête.
 detail-no-quorum = Ce serveur ne parvient pas à joindre une majorité des serveurs. Cette requête n'a rien modifié.
+detail-disk-hangs = Le disque de ce serveur ne répond pas à temps. Cette requête n'a rien modifié.
 detail-disk-full = Trop de serveurs ont leurs disques pleins. Cette requête n'a rien modifié.
 detail-outcome-unknown = La modification a peut-être été faite. Vérifiez avant de répéter la requête, ou répétez-la avec la même Idempotency-Key si elle en accepte une.
 detail-unfinished = La modification a été faite en tout ou en partie, mais ce serveur n'a pas pu terminer la requête. Consultez l'état actuel avant de la répéter.

@@ -82,7 +82,12 @@ fn disk(doctor: &Doctor) -> Vec<Finding> {
     } else if has_alarm("disk_tight:") {
         problems.push(check.warning(format!("Only {space}, less than compacting the database can need."), enlarge));
     }
-    if has_alarm("disk_slow:") {
+    if has_alarm("progress: its disk") {
+        problems.push(check.error(
+            "The data disk hangs: the node is not ready.",
+            "See the kernel's log, and the state of the volume. Replace the node if the disk does not return.",
+        ));
+    } else if has_alarm("disk_slow:") {
         problems.push(check.warning(
             "Syncs take longer than storage.slow_sync_ms. Purchases wait for this disk when a majority needs it.",
             "Check what else uses the disk, or move the data to a faster one.",
@@ -153,6 +158,7 @@ fn cluster(doctor: &Doctor) -> Vec<Finding> {
                     "Check the firewalls and routes between the two. Every node must reach every peer port."
                 }
                 Some("stalls") => "Check whether its machine swaps, or has used up its share of the CPU.",
+                Some("progress") => "Check its disk and its log. Restart it, and replace it if the alarm returns.",
                 _ => status,
             };
             check.warning(format!("Node {}: {alarm}.", node.id), advice)

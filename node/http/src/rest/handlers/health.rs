@@ -18,10 +18,13 @@ use livedrop_consensus::readiness::Check;
 const TEXT: &str = "text/plain; charset=utf-8";
 /// Media type of the Prometheus text format.
 const METRICS: &str = "text/plain; version=0.0.4; charset=utf-8";
+/// The checks that all nodes can fail together, and still show the catalogue. The probe for the catalogue is the one that
+/// excludes `quorum`, so it ignores these too while no other node is fit.
+const SHARED_FAULTS: [&str; 3] = ["disk", "progress", "applied_lag"];
 
 /// Check whether the process is alive.
 pub async fn livez(RawQuery(query): RawQuery) -> ApiResponse<Raw> {
-    report(query.as_deref().unwrap_or_default(), vec![Check { name: "process", problem: None }])
+    report(query.as_deref().unwrap_or_default(), vec![Check { name: "process", problem: None }], &[])
 }
 
 /// Check whether the node is ready for requests.
@@ -31,7 +34,9 @@ pub async fn readyz(State(state): State<AppState>, RawQuery(query): RawQuery) ->
     let problem = || "this node cannot sell, but another one is ready".to_owned();
     checks.push(Check::new("not_cut_off", !state.event_hub.is_cut_off(), problem));
     checks.push(not_draining(&state));
-    report(query.as_deref().unwrap_or_default(), checks)
+
+    let waived_with_quorum: &[&str] = if state.backend.is_another_node_fit() { &[] } else { &SHARED_FAULTS };
+    report(query.as_deref().unwrap_or_default(), checks, waived_with_quorum)
 }
 
 /// Whether the node is neither stopping nor drained by an operator.
@@ -49,10 +54,12 @@ pub async fn metrics(State(state): State<AppState>) -> Result<ApiResponse<Raw>, 
 }
 
 /// `ok`, or one line per check if requested or if a check fails.
-fn report(query: &str, checks: Vec<Check>) -> ApiResponse<Raw> {
+fn report(query: &str, checks: Vec<Check>, waived_with_quorum: &[&str]) -> ApiResponse<Raw> {
     let parameters = || query.split('&').map(|pair| pair.split_once('=').unwrap_or((pair, "")));
     let verbose = parameters().any(|(name, _)| name == "verbose");
-    let excluded = |check: &Check| parameters().any(|(name, value)| name == "exclude" && value == check.name);
+    let excludes = |check: &str| parameters().any(|(name, value)| name == "exclude" && value == check);
+    let excluded =
+        |check: &Check| excludes(check.name) || (excludes("quorum") && waived_with_quorum.contains(&check.name));
     let json = parameters().any(|(name, value)| name == "verbose" && value == "json");
     let mut lines = String::new();
     let mut healthy = true;
@@ -123,7 +130,7 @@ mod tests {
             Check { name: "leader_known", problem: None },
             Check { name: "recovered", problem: Some("3 entries behind".into()) },
         ];
-        let response = report(query, checks).into_response();
+        let response = report(query, checks, &[]).into_response();
         let status = response.status().as_u16();
         let body = response.into_body().collect().await.expect("it is in memory").to_bytes();
         (status, String::from_utf8(body.to_vec()).expect("it is text"))
@@ -139,5 +146,19 @@ mod tests {
         assert_eq!((status, text.as_str()), (503, expected));
         let (status, text) = report_text("verbose&exclude=recovered").await;
         assert_eq!((status, text.ends_with("all checks passed\n")), (200, true));
+    }
+
+    #[test]
+    fn only_the_probe_for_the_catalogue_ignores_a_fault_that_all_nodes_share() {
+        let status = |query: &str, name: &'static str, waived: &[&str]| {
+            let checks = vec![Check { name, problem: Some("it fails".into()) }];
+            report(query, checks, waived).into_response().status().as_u16()
+        };
+        let catalogue = "exclude=leader&exclude=quorum";
+
+        assert_eq!(status(catalogue, "disk", &SHARED_FAULTS), 200);
+        assert_eq!(status(catalogue, "disk", &[]), 503, "another node is fit");
+        assert_eq!(status("", "disk", &SHARED_FAULTS), 503);
+        assert_eq!(status(catalogue, "hash", &SHARED_FAULTS), 503);
     }
 }
