@@ -31,6 +31,8 @@ pub struct Memory {
     pub followers: BTreeMap<Person, BTreeMap<Person, bool>>,
     /// The style of each seller who has chosen one.
     pub styles: BTreeMap<Person, Style>,
+    /// The text of each version of a seller's own terms, and when she wrote it.
+    pub own_terms: BTreeMap<Person, BTreeMap<u64, (String, i64)>>,
     pub taken_down: Vec<Subject>,
     pub disabled: BTreeSet<Person>,
     /// They also count as disabled, for good.

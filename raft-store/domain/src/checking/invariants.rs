@@ -15,6 +15,7 @@ mod money;
 mod moves;
 mod notices;
 mod notifications;
+mod own_terms;
 mod parcels;
 mod pickups;
 mod pictures;
@@ -149,6 +150,7 @@ pub fn check(view: &dyn View) -> Result<(), Violation> {
     pictures::check(view)?;
     products::check(view)?;
     notices::check(view)?;
+    own_terms::check(view)?;
     claims::check(view)?;
     draws::check(view)?;
     early::check(view)?;

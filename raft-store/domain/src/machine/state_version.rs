@@ -390,6 +390,9 @@ features! {
     OwnTerms = 8,
     /// A parcel costs what one cart of its kept units does, whether or not they were shipped.
     ParcelBalance = 8,
+
+    /// Terms that no payment names, and a seller under whom nothing was ordered, are not kept once they are replaced.
+    UnusedVersions = 9,
 }
 
 impl Feature {

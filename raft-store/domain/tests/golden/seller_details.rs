@@ -6,6 +6,7 @@ use livedrop_domain::machine::batch::BatchBuilder;
 use livedrop_domain::machine::keys;
 use livedrop_domain::machine::state_machine::testing::Machine;
 use livedrop_domain::operating::members;
+use livedrop_domain::operating::members::ActivateVersion;
 use livedrop_domain::people::seller_details::{self, OwnTerms, SellerDetails, Set, SetTerms, TermsVersion};
 use livedrop_domain::selling::drops::Drop;
 use livedrop_domain::{Command, MemView, Rejection, Reply, WriteBuffer, apply};
@@ -22,7 +23,7 @@ pub fn commands() -> Vec<Command> {
 }
 
 pub fn replies() -> Vec<Reply> {
-    let terms_set = seller_details::Reply::TermsSet(TermsVersion { number: 2, needs_tick: true });
+    let terms_set = seller_details::Reply::TermsSet(TermsVersion { number: 2, needs_tick: true, is_unused: None });
     vec![seller_details::Reply::Set(details()).into(), terms_set.into()]
 }
 
@@ -60,7 +61,7 @@ pub fn shop() -> MemView {
 /// A state with a drop whose seller was corrected while it sells.
 pub fn corrected_shop() -> MemView {
     let mut machine = Machine::with_product();
-    machine.activate_latest_version();
+    machine.run(ActivateVersion { version: 8 }).expect("it is supported");
     let schedule = sample_shop::drop(1);
     let creator_id = schedule.creator_id;
 
@@ -75,6 +76,16 @@ pub fn corrected_shop() -> MemView {
 fn own_terms_keep_their_bytes() {
     let rows = corrected_shop().0.into_iter().filter(|(key, _)| key[0] == keys::OWN_TERMS);
     check_bytes("rows-of-own-terms.txt", rows.map(|(key, value)| (hex(&key), value)).collect());
+}
+
+#[test]
+fn unused_terms_keep_their_bytes() {
+    let mut machine = Machine::with_product();
+    machine.activate_latest_version();
+    machine.run(set_terms(sample_shop::drop(1).creator_id)).expect("they are valid");
+
+    let rows = machine.view.0.into_iter().filter(|(key, _)| key[0] == keys::OWN_TERMS);
+    check_bytes("rows-of-unused-terms.txt", rows.map(|(key, value)| (hex(&key), value)).collect());
 }
 
 #[test]

@@ -3,6 +3,7 @@
 use livedrop_proto::rest::drops::DropStatus;
 use livedrop_proto::rest::items::TaxClass;
 use livedrop_proto::rest::look::Style;
+use livedrop_proto::rest::seller_details::OwnTerms;
 use livedrop_test_shop::{euros, text_at};
 use serde_json::{Value, json};
 
@@ -195,8 +196,10 @@ impl Actor<'_> {
         self.site.call(drop.seller, "PATCH /v1/me/look", look).expect_success();
 
         let statement = (*style == Style::Market).then_some("I am 21 or older");
-        let terms = json!({"text": format!("No returns after {}.", self.view.now), "statement": statement});
-        self.site.call(drop.seller, "PUT /v1/me/terms", terms).expect_success();
+        let text = format!("No returns after {}.", self.view.now);
+        let response = self.site.call(drop.seller, "PUT /v1/me/terms", json!({"text": text, "statement": statement}));
+        let version = response.json::<OwnTerms>().version;
+        self.memory.own_terms.entry(drop.seller).or_default().entry(version).or_insert((text, self.view.now));
         act
     }
 

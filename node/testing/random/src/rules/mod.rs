@@ -17,6 +17,7 @@ mod messages;
 pub mod news;
 mod options;
 mod outages;
+mod own_terms;
 pub mod pages;
 mod parcels;
 pub mod pickups;
@@ -60,6 +61,7 @@ const SUBJECTS: &[&[Rule]] = &[
     audience::RULES,
     bills::RULES,
     books::RULES,
+    own_terms::RULES,
     banks::RULES,
     outages::RULES,
     journal::RULES,

@@ -69,6 +69,17 @@ pub(crate) fn terms_version(tx: &mut Tx, drop_id: DropId) -> Result<TermsVersion
     }
 }
 
+/// The version of the seller's terms that a new payment names.
+fn keep_terms(tx: &mut Tx, drop_id: DropId) -> Result<Option<u64>, FatalError> {
+    if !tx.has(Feature::OwnTerms) {
+        return Ok(None);
+    }
+    match crate::selling::drops::get_cached(tx, drop_id)? {
+        Some(drop) => seller_details::keep_terms(tx, drop.creator_id),
+        None => Ok(None),
+    }
+}
+
 /// Whether an order is not picked up, or has a slot that is not over and that its drop still has.
 fn has_open_slot(tx: &mut Tx, entry: &Entry, order: &Order) -> Result<bool, FatalError> {
     let Some(pickup) = &order.pickup else { return Ok(true) };
@@ -142,7 +153,7 @@ pub(super) fn begin_payment(
         declines: before.as_ref().and_then(|before| before.declines),
         added_tax: Some(order.added_tax()).filter(|tax| *tax > 0),
         refunds_before_withdrawal: None,
-        own_terms: Some(terms_version(tx, order.drop_id)?.number).filter(|number| *number > 0),
+        own_terms: keep_terms(tx, order.drop_id)?,
         stall: None,
         choice,
         settlement,

@@ -1,6 +1,7 @@
 //! A seller's own terms and return policy. Since state version 8.
 //!
-//! Every version stays, also after her account is closed, because paid orders name theirs.
+//! A version that a payment names stays, also after her account is closed. Any other is deleted when it is replaced.
+//! Its number is never used again, so a buyer who still has it on her screen cannot accept the next one unseen.
 
 use minicbor::{Decode, Encode};
 
@@ -33,6 +34,10 @@ pub struct TermsVersion {
     pub number: u64,
     #[n(1)]
     pub needs_tick: bool,
+    /// Whether no payment names it. Absent for `false`, and for a version from before state version 9, of which that
+    /// is not known.
+    #[n(2)]
+    pub is_unused: Option<bool>,
 }
 
 impl TermsVersion {
@@ -45,15 +50,35 @@ impl TermsVersion {
     }
 }
 
+fn version_key(creator: AccountId) -> [u8; 17] {
+    keys::of_id(keys::OWN_TERMS, creator.bytes())
+}
+
+fn text_key(creator: AccountId, number: u64) -> [u8; 25] {
+    keys::of_id_at(keys::OWN_TERMS, creator.bytes(), number)
+}
+
 pub fn terms_version(view: &dyn View, creator: AccountId) -> Result<TermsVersion, FatalError> {
-    let key = keys::of_id(keys::OWN_TERMS, creator.bytes());
-    Ok(transaction::read_row(view, &key, "the version of a seller's terms")?.unwrap_or_default())
+    Ok(transaction::read_row(view, &version_key(creator), "the version of a seller's terms")?.unwrap_or_default())
+}
+
+/// The number of a seller's present terms, if she has any, for a payment that names them. They then stay for good.
+pub(crate) fn keep_terms(tx: &mut Tx, creator: AccountId) -> Result<Option<u64>, FatalError> {
+    let present = terms_version(tx, creator)?;
+    if present.is_unused == Some(true) {
+        tx.put(version_key(creator), &TermsVersion { is_unused: None, ..present });
+    }
+    Ok(Some(present.number).filter(|number| *number > 0))
+}
+
+/// Whether the text of a version is stored, for invariant checks.
+pub(crate) fn has_terms(view: &dyn View, creator: AccountId, number: u64) -> Result<bool, FatalError> {
+    Ok(view.get(&text_key(creator, number))?.is_some())
 }
 
 /// One version of a seller's terms.
 pub fn own_terms(view: &dyn View, creator: AccountId, number: u64) -> Result<OwnTerms, FatalError> {
-    let key = keys::of_id_at(keys::OWN_TERMS, creator.bytes(), number);
-    Ok(transaction::read_row(view, &key, "a seller's terms")?.unwrap_or_default())
+    Ok(transaction::read_row(view, &text_key(creator, number), "a seller's terms")?.unwrap_or_default())
 }
 
 /// The same terms again make no new version, so nobody has to read them twice. Rejects: `BadField`.
@@ -68,9 +93,17 @@ pub(super) fn set(tx: &mut Tx, command: SetTerms) -> Result<Reply, ApplyError> {
         return Ok(Reply::TermsSet(present));
     }
 
-    let next = TermsVersion { number: present.number + 1, needs_tick: terms.statement.is_some() };
-    tx.put(keys::of_id(keys::OWN_TERMS, creator_id.bytes()), &next);
-    tx.put(keys::of_id_at(keys::OWN_TERMS, creator_id.bytes(), next.number), &terms);
+    if present.is_unused == Some(true) {
+        tx.delete(text_key(creator_id, present.number));
+    }
+
+    let next = TermsVersion {
+        number: present.number + 1,
+        needs_tick: terms.statement.is_some(),
+        is_unused: tx.has(Feature::UnusedVersions).then_some(true),
+    };
+    tx.put(version_key(creator_id), &next);
+    tx.put(text_key(creator_id, next.number), &terms);
     Ok(Reply::TermsSet(next))
 }
 
@@ -79,6 +112,7 @@ mod tests {
     use super::*;
     use crate::books::payments::{self, Pay, PaymentTerms};
     use crate::machine::state_machine::testing::{Machine, drop, payment_terms};
+    use crate::operating::members::ActivateVersion;
     use crate::selling::orders::Status;
 
     fn set_terms(machine: &mut Machine, text: &str, statement: Option<&str>) {
@@ -112,5 +146,60 @@ mod tests {
 
         assert_eq!([1, 2].map(|order| machine.payment(order).own_terms), [Some(1), Some(2)]);
         assert_eq!(own_terms(&machine.view, drop(1).creator_id, 1).expect("no fault").statement, None);
+    }
+
+    fn stored_versions(machine: &Machine) -> Vec<u64> {
+        let rows = machine.view.0.keys().filter(|key| key[0] == keys::OWN_TERMS);
+        rows.filter_map(|key| keys::u64_at(key, 17)).collect()
+    }
+
+    #[test]
+    fn only_the_present_version_and_those_that_payments_name_are_kept() {
+        let mut machine = Machine::with_drop(5);
+        machine.activate_latest_version();
+        machine.place(1, 1, 1).expect("there are five");
+
+        for days in 1..=3 {
+            set_terms(&mut machine, &format!("Returns within {days} days."), None);
+        }
+        assert_eq!(stored_versions(&machine), [3]);
+
+        pay(&mut machine, 1, Some(3)).expect("that is the present version");
+        for days in 4..=6 {
+            set_terms(&mut machine, &format!("Returns within {days} days."), None);
+        }
+        assert_eq!(stored_versions(&machine), [3, 6]);
+        let paid = own_terms(&machine.view, drop(1).creator_id, 3).expect("no fault");
+        assert_eq!(paid.text.as_deref(), Some("Returns within 3 days."));
+    }
+
+    #[test]
+    fn a_replaced_version_on_a_screen_does_not_accept_its_successor() {
+        let mut machine = Machine::with_drop(5);
+        machine.activate_latest_version();
+        machine.place(1, 1, 1).expect("there are five");
+
+        set_terms(&mut machine, "Returns within 30 days.", None);
+        set_terms(&mut machine, "No returns.", None);
+        assert_eq!(pay(&mut machine, 1, Some(1)), Err(payments::Rejection::TermsNotAccepted.into()));
+
+        // The refused payment has named nothing.
+        set_terms(&mut machine, "Returns within 14 days.", None);
+        assert_eq!(stored_versions(&machine), [3]);
+    }
+
+    #[test]
+    fn versions_from_before_state_version_9_stay() {
+        let mut machine = Machine::with_drop(5);
+        machine.run(ActivateVersion { version: 8 }).expect("it is supported");
+        machine.place(1, 1, 1).expect("there are five");
+        set_terms(&mut machine, "First.", None);
+        set_terms(&mut machine, "Second.", None);
+        pay(&mut machine, 1, Some(2)).expect("that is the present version");
+
+        machine.activate_latest_version();
+        set_terms(&mut machine, "Third.", None);
+        set_terms(&mut machine, "Fourth.", None);
+        assert_eq!(stored_versions(&machine), [1, 2, 4]);
     }
 }

@@ -52,6 +52,26 @@ fn an_order_keeps_its_seller_and_the_drop_stays_plain() {
 }
 
 #[test]
+fn a_seller_under_whom_nothing_was_ordered_is_not_kept() {
+    let mut machine = machine_with_details();
+    machine.run(drops::Command::Schedule(drop(1))).expect("the creator has a product");
+
+    let mut orders = Vec::new();
+    for number in 1..=9 {
+        machine.run(set(details(&format!("Seller {number}")))).expect("the details are valid");
+        if number % 4 == 0 {
+            orders.push(machine.place(number, 1, 1).expect("it is live"));
+        }
+    }
+
+    assert_eq!(machine.view.0.keys().filter(|key| key[0] == keys::FORMER_SELLER).count(), 2);
+    for (order, name) in orders.iter().zip(["Seller 4\n", "Seller 8\n"]) {
+        let seller = names::seller(&machine.view, order, &stored_drop(&machine)).expect("in-memory reads do not fail");
+        assert!(seller.starts_with(name), "{seller}");
+    }
+}
+
+#[test]
 fn an_upcoming_drop_has_the_current_details() {
     let mut machine = machine_with_details();
     let upcoming = drops::Schedule { starts_at: Some(machine.now.after_ms(60_000)), ..drop(1) };

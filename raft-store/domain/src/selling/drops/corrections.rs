@@ -2,7 +2,7 @@
 //!
 //! No order changes with a correction. An order has its rates in its bill, and one from before there were bills has the
 //! [uncorrected terms](Drop::uncorrected_terms). A purchase stores no seller. Instead a correction stores the one that it
-//! replaces, with its log index.
+//! replaces, with its log index, if something was ordered under it.
 
 use std::collections::BTreeMap;
 
@@ -126,7 +126,7 @@ pub(super) fn remember(tx: &mut Tx, entry: &Entry, before: &Drop, drop: &mut Dro
             Some(Box::new(OpeningTerms { terms: before.terms.clone(), postage: before.own_postage() }));
     }
 
-    if has_new_seller {
+    if has_new_seller && is_seller_needed(tx, drop.id)? {
         // All orders of an entry have the seller that was stored first in it.
         let key = former_seller_key(drop.id, entry.index);
         let stored: Option<String> = transaction::read_row(tx, &key, "a former seller")?;
@@ -135,6 +135,21 @@ pub(super) fn remember(tx: &mut Tx, entry: &Entry, before: &Drop, drop: &mut Dro
         }
     }
     Ok(())
+}
+
+/// Whether an order was placed since the last former seller of a drop was stored. One change of the seller details
+/// reaches hundreds of drops, so a row for each change would fill the disk.
+fn is_seller_needed(tx: &Tx, drop: DropId) -> Result<bool, FatalError> {
+    if !tx.has(Feature::UnusedVersions) {
+        return Ok(true);
+    }
+
+    let newest_index = |kind: u8| -> Result<Option<u64>, FatalError> {
+        let prefix = keys::of_id(kind, drop.bytes());
+        let newest = transaction::rows_before(tx, &prefix, None, 1)?.pop();
+        Ok(newest.and_then(|(key, _)| keys::u64_at(&key, prefix.len())))
+    };
+    Ok(newest_index(keys::ORDER_BY_DROP)? > newest_index(keys::FORMER_SELLER)?)
 }
 
 /// Stores a drop that follows a correction made elsewhere. Emits `Edited` if it has changed.

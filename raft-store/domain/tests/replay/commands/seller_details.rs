@@ -13,12 +13,13 @@ pub fn seller_details_commands() -> BoxedStrategy<AnyCommand> {
         let details = SellerDetails { is_trader, legal_name, address, email, phone: None, registration: None };
         AnyCommand::from(Command::Set(Set { creator_id, details }))
     };
-    let set_terms = |(creator_id, statement)| {
-        AnyCommand::from(SetTerms { creator_id, terms: OwnTerms { text: Some("No returns.".to_owned()), statement } })
+    let set_terms = |(creator_id, days, statement): (_, u8, _)| {
+        let text = Some(format!("Returns within {days} days."));
+        AnyCommand::from(SetTerms { creator_id, terms: OwnTerms { text, statement } })
     };
     prop_oneof![
         4 => (creator(), any::<bool>(), option::of(Just("Hauptstraße 5".to_owned()))).prop_map(set),
-        1 => (creator(), option::weighted(0.2, Just("I am 21 or older".to_owned()))).prop_map(set_terms),
+        3 => (creator(), 1..4_u8, option::weighted(0.2, Just("I am 21 or older".to_owned()))).prop_map(set_terms),
     ]
     .boxed()
 }
