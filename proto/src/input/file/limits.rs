@@ -7,7 +7,7 @@ pub const UPLOAD_ROWS_MAX: usize = 50_000;
 /// The most rows times columns of such a table: each row is searched for each column.
 const UPLOAD_CELLS_MAX: usize = 10_000_000;
 /// The size of such a table in UTF-8, which can be a multiple of the file's.
-const UPLOAD_TEXT_MAX: usize = 20 << 20;
+pub(super) const UPLOAD_TEXT_MAX: usize = 20 << 20;
 /// The size of one of its rows, and of any JSON entry.
 const ENTRY_BYTES_MAX: usize = 1 << 20;
 /// The most values of a JSON entry. Each takes up to 700 bytes when it is parsed.

@@ -45,6 +45,8 @@ pub use people::PEOPLE_COLUMNS;
 pub use preview::{Defaults, PreviewRow};
 pub use product_plan::ProductPlan;
 pub use products::{CatalogProduct, ListedProduct, PRODUCT_COLUMNS};
+#[doc(hidden)]
+pub use workbook::while_wanted;
 
 use super::{InputError, trim_invisible};
 use columns::{ASSIGNED, Renames};

@@ -2,21 +2,20 @@
 //!
 //! A formula counts with the result that the spreadsheet program has saved.
 
+mod budget;
+
 use std::fmt::Write;
-use std::io::{self, Cursor, Read};
 
 use calamine::{DataRef, Reader, SheetType, SheetVisible, Xlsx, XlsxError};
 
 use super::table::Table;
 use super::{InputError, is_known, limits};
+use budget::{Budget, Metered, UNPACKED_MAX};
 
-/// The size of all parts once they are unpacked. XML takes several times the size of the same table as text.
-const UNPACKED_MAX: u64 = 96 << 20;
-/// The same for each part that describes the workbook. Those take a multiple of their size when they are parsed.
-const DESCRIPTION_MAX: u64 = 2 << 20;
-const PARTS_MAX: usize = 10_000;
+pub use budget::while_wanted;
+
 const SHEETS_MAX: usize = 50;
-/// The cells of all sheets together. Several sheets can name the same part.
+/// The cells of all sheets together.
 const CELLS_MAX: usize = 10_000_000;
 /// A spreadsheet keeps 15 digits of a number.
 const EXACT_MAX: f64 = 1e15;
@@ -25,7 +24,7 @@ const ZIP: &[u8] = b"PK\x03\x04";
 /// The container of workbooks with a password, and of those from before 2007.
 const COMPOUND_FILE: &[u8] = b"\xd0\xcf\x11\xe0";
 
-type Workbook<'a> = Xlsx<Cursor<&'a [u8]>>;
+type Workbook<'a> = Xlsx<Metered<'a>>;
 
 pub(super) fn is_workbook(bytes: &[u8]) -> bool {
     bytes.starts_with(ZIP) || bytes.starts_with(COMPOUND_FILE)
@@ -33,7 +32,17 @@ pub(super) fn is_workbook(bytes: &[u8]) -> bool {
 
 /// The visible sheet that has most of the `known` columns.
 pub(super) fn table(bytes: &[u8], known: &[&[&str]]) -> Result<String, InputError> {
-    let mut workbook = open(bytes)?;
+    let budget = if bytes.starts_with(ZIP) { Budget::measure(bytes)? } else { Budget::default() };
+    let table = find_table(bytes, known, &budget);
+
+    // The library reports a refused read as a damaged file, or goes on without that part.
+    if budget.is_exceeded() { Err(too_large()) } else { table }
+}
+
+fn find_table(bytes: &[u8], known: &[&[&str]], budget: &Budget) -> Result<String, InputError> {
+    let mut workbook = open(budget.meter(bytes))?;
+    budget.begin_sheets();
+
     let sheets = workbook.sheets_metadata().iter();
     let shown = sheets.filter(|sheet| sheet.typ == SheetType::WorkSheet && sheet.visible == SheetVisible::Visible);
     let names: Vec<String> = shown.map(|sheet| sheet.name.clone()).collect();
@@ -45,6 +54,9 @@ pub(super) fn table(bytes: &[u8], known: &[&[&str]]) -> Result<String, InputErro
     let mut cells_left = CELLS_MAX;
     for name in names {
         let text = sheet_text(&mut workbook, &name, &mut cells_left)?;
+        // Any number of cells can name one long text.
+        budget.spend(text.len() as u64).map_err(|_| too_large())?;
+
         let table = Table::detect(&text, known)?;
         let columns = table.header.iter().filter(|heading| is_known(heading, known)).count();
         if table.records(&text).next().is_some() {
@@ -83,40 +95,14 @@ impl Candidates {
     }
 }
 
-fn open(bytes: &[u8]) -> Result<Workbook<'_>, InputError> {
-    if bytes.starts_with(ZIP) {
-        ensure_small(bytes)?;
-    }
-    match Xlsx::new(Cursor::new(bytes)) {
+fn open(file: Metered<'_>) -> Result<Workbook<'_>, InputError> {
+    match Xlsx::new(file) {
         Ok(workbook) if !workbook.sheets_metadata().is_empty() => Ok(workbook),
         Err(XlsxError::Password) => {
             Err(invalid!("input-file-password", "it is protected by a password; save a copy without one"))
         }
         _ => Err(unreadable()),
     }
-}
-
-/// Unpacks each part without keeping it, since the sizes that an archive states can be false.
-fn ensure_small(bytes: &[u8]) -> Result<(), InputError> {
-    let mut archive = zip::ZipArchive::new(Cursor::new(bytes)).map_err(|_| unreadable())?;
-    if archive.len() > PARTS_MAX {
-        return Err(too_large());
-    }
-
-    let mut left = UNPACKED_MAX;
-    for index in 0..archive.len() {
-        let part = archive.by_index(index).map_err(|_| unreadable())?;
-        let name = String::from_utf8_lossy(part.name_raw()).to_lowercase();
-        let describes = ["styles.xml", "workbook.xml", ".rels"].iter().any(|end| name.ends_with(end));
-        let most = if describes { left.min(DESCRIPTION_MAX) } else { left };
-
-        let size = io::copy(&mut part.take(most + 1), &mut io::sink()).map_err(|_| unreadable())?;
-        if size > most {
-            return Err(too_large());
-        }
-        left -= size;
-    }
-    Ok(())
 }
 
 /// Empty rows stay, so that a line has the number of its row.

@@ -1,9 +1,12 @@
+use std::cell::Cell;
 use std::io::{Cursor, Write};
+use std::rc::Rc;
 
 use zip::ZipWriter;
 use zip::write::SimpleFileOptions;
 
 use super::super::{EntryLocation, ImportFile, PRODUCT_COLUMNS};
+use super::budget::DESCRIPTION_MAX;
 use super::*;
 
 const HEADER: &[&str] = &["Name", "Price", "Quantity"];
@@ -19,6 +22,11 @@ fn sheet(rows: &[&[&str]]) -> String {
 }
 
 fn workbook(sheets: &[(&str, String)], styles: &str) -> Vec<u8> {
+    workbook_with(sheets, &[("xl/styles.xml", format!("<styleSheet>{styles}</styleSheet>"))])
+}
+
+/// A sheet without text names the part of the first sheet.
+fn workbook_with(sheets: &[(&str, String)], other_parts: &[(&str, String)]) -> Vec<u8> {
     const KINDS: &str = "http://schemas.openxmlformats.org/officeDocument/2006/relationships";
     let mut archive = ZipWriter::new(Cursor::new(Vec::new()));
     let mut add = |name: &str, text: &str| {
@@ -34,12 +42,15 @@ fn workbook(sheets: &[(&str, String)], styles: &str) -> Vec<u8> {
     for (id, (name, text)) in sheets.iter().enumerate() {
         add(&format!("xl/worksheets/{id}.xml"), text);
         listed += &format!("<sheet name=\"{name}\" r:id=\"r{id}\"/>");
-        links += &link(id, "worksheet", &format!("worksheets/{id}.xml"));
+        let part = if text.is_empty() { 0 } else { id };
+        links += &link(id, "worksheet", &format!("worksheets/{part}.xml"));
     }
     add("_rels/.rels", &format!("<Relationships>{}</Relationships>", link(0, "officeDocument", "xl/workbook.xml")));
     add("xl/workbook.xml", &format!("<workbook xmlns:r=\"{KINDS}\"><sheets>{listed}</sheets></workbook>"));
     add("xl/_rels/workbook.xml.rels", &format!("<Relationships>{links}</Relationships>"));
-    add("xl/styles.xml", &format!("<styleSheet>{styles}</styleSheet>"));
+    for (name, text) in other_parts {
+        add(name, text);
+    }
     archive.finish().unwrap().into_inner()
 }
 
@@ -68,6 +79,49 @@ fn two_lists_a_large_part_and_other_archives_are_refused() {
     assert_eq!(refusal(workbook(&[("Stock", list())], &" ".repeat(DESCRIPTION_MAX as usize))), "input-file-unpacked");
     assert_eq!(refusal(workbook(&[], "")), "input-file-archive");
     assert_eq!(refusal(ZIP.to_vec()), "input-file-archive");
+}
+
+/// So many sheets that all name one part.
+fn sheets_of_one_part(count: usize, text: String, other_parts: &[(&str, String)]) -> Vec<u8> {
+    let names: Vec<String> = (0..count).map(|number| format!("Sheet {number}")).collect();
+    let mut sheets: Vec<_> = names.iter().map(|name| (name.as_str(), String::new())).collect();
+    sheets[0].1 = text;
+    workbook_with(&sheets, other_parts)
+}
+
+#[test]
+fn one_budget_covers_all_sheets() {
+    // Nothing after the cells is parsed, which keeps this test quick.
+    let padded = || sheet(&[HEADER, &["Mug", "20", "1"]]) + &" ".repeat(3 << 20);
+    assert!(ImportFile::read(sheets_of_one_part(1, padded(), &[]), PRODUCT_COLUMNS).is_ok());
+    assert_eq!(refusal(sheets_of_one_part(SHEETS_MAX, padded(), &[])), "input-file-unpacked");
+}
+
+#[test]
+fn only_the_texts_of_cells_may_be_large_beside_the_sheets() {
+    let padding = " ".repeat(DESCRIPTION_MAX as usize);
+    let with_part = |name, text| workbook_with(&[("Stock", sheet(&[HEADER, &["Mug", "20", "1"]]))], &[(name, text)]);
+
+    let texts = with_part("xl/sharedStrings.xml", format!("<sst></sst>{padding}"));
+    assert!(ImportFile::read(texts, PRODUCT_COLUMNS).is_ok());
+    assert_eq!(refusal(with_part("xl/theme/theme1.xml", format!("<theme/>{padding}"))), "input-file-unpacked");
+}
+
+#[test]
+fn reading_ends_when_nobody_waits_for_it() {
+    let file = sheets_of_one_part(SHEETS_MAX, sheet(&[HEADER, &["Mug", "20", "1"]]), &[]);
+    let count_reads = |wanted_reads: usize| {
+        let reads = Rc::new(Cell::new(0));
+        let counted = reads.clone();
+        let is_wanted = move || counted.replace(counted.get() + 1) < wanted_reads;
+        let refusal = while_wanted(is_wanted, || refusal(file.clone()));
+        (reads.get(), refusal)
+    };
+
+    let (all, _) = count_reads(usize::MAX);
+    let before_the_last_sheets = all - SHEETS_MAX / 2;
+    assert_eq!(count_reads(before_the_last_sheets), (before_the_last_sheets + 1, "input-file-archive"));
+    assert_eq!(refusal(file), "input-file-sheets", "the next file on this thread is read to its end");
 }
 
 #[test]
