@@ -63,6 +63,12 @@ groups:
         annotations:
           summary: "A purchase takes {{ $value | humanizeDuration }} (p95); the target is half a second"
           action: "look for the bottleneck: the queue (propose wait), the disk (log sync), a lagging majority"
+      - alert: LivedropNodeFull
+        expr: max_over_time(livedrop_http_full[1m]) > 0
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $labels.instance }} has no room for more connections or streams, so pages get their news late"
+          action: "add a learner with `livedropctl member invite --learner`, or raise the limit of open files"
       - alert: LivedropOverloaded
         expr: sum(rate(livedrop_propose_refused_total[1m])) > 0
         for: 1m

@@ -17,7 +17,7 @@ const RACE: opening::Sale = opening::Sale::Race { within: Duration::from_secs(3)
 
 async fn run_opening(test: &str, sale: opening::Sale, kill_leader: bool) {
     let (mut seed, program) = (seed(test), env!("CARGO_BIN_EXE_scenarios").into());
-    let size = opening::Parameters { visitors: 200, units: 20, sale, kill_leader, program };
+    let size = opening::Parameters { visitors: 200, units: 20, sale, kill_leader, max_connections: None, program };
     let options = Options::three();
     opening::run(options, &mut seed, size).await.unwrap();
 }
@@ -30,6 +30,20 @@ async fn every_visitor_of_an_opening_gets_a_true_result() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn the_results_of_an_opening_are_true_though_the_leader_dies() {
     run_opening("the_results_of_an_opening_are_true_though_the_leader_dies", RACE, true).await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn all_can_buy_on_nodes_with_fewer_connections_than_visitors() {
+    let mut seed = seed("all_can_buy_on_nodes_with_fewer_connections_than_visitors");
+    let size = opening::Parameters {
+        visitors: 400,
+        units: 40,
+        sale: RACE,
+        kill_leader: false,
+        max_connections: Some(100),
+        program: env!("CARGO_BIN_EXE_scenarios").into(),
+    };
+    opening::run(Options::three(), &mut seed, size).await.unwrap();
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

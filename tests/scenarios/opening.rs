@@ -3,6 +3,7 @@
 //! seconds. The winners pay.
 
 mod group;
+mod probes;
 mod verdict;
 mod visitor;
 
@@ -12,6 +13,7 @@ use std::time::{Duration, Instant};
 use anyhow::{Context, Result, ensure};
 use futures_util::future::try_join_all;
 use livedrop_harness::api::Account;
+use livedrop_harness::browser::Tls;
 use livedrop_harness::browser::html::pattern;
 use livedrop_harness::cluster::{Cluster, Options, STATE_TIMEOUT};
 use livedrop_harness::relay::{Relay, StoredMessage, Upstream};
@@ -46,6 +48,8 @@ const CHOICES: u64 = 3;
 const PICKS: usize = 5;
 /// In a race, the nodes together may take this many times the CPU time of the load.
 const CPU_RATIO_MAX: f64 = 2.0;
+/// On full nodes, results may take this many times as long (p99).
+const FULL_RATIO_MAX: f64 = 3.0;
 const COMMANDS: &str = "livedrop_state_commands_total";
 
 /// How the units are sold.
@@ -81,6 +85,8 @@ pub struct Parameters {
     pub sale: Sale,
     /// Kills the leader just before a waiting room ends, or when half of the units have been asked for.
     pub kill_leader: bool,
+    /// A limit for each node that the visitors exceed. The nodes are then probed throughout.
+    pub max_connections: Option<usize>,
     /// The `scenarios` binary, which runs the visitors.
     pub program: PathBuf,
 }
@@ -106,13 +112,60 @@ pub async fn compare(
     Ok([race, room])
 }
 
+/// Runs the opening with the default limit of connections, and then with that of `size`.
+pub async fn compare_limits(options: Options, seed: &mut SeededRng, size: Parameters) -> Result<[Report; 2]> {
+    let roomy = Parameters { max_connections: None, ..size.clone() };
+    let (mut roomy, roomy_p99) = measure(options.clone(), seed, roomy).await?;
+    // It is only the baseline.
+    roomy.missed_targets.clear();
+
+    let (mut full, full_p99) = measure(options, seed, size).await?;
+    let ratio = full_p99.div_duration_f64(roomy_p99);
+    full.add_line(format!("on full nodes, results took {ratio:.1} times as long (p99)"));
+    full.check_target(ratio <= FULL_RATIO_MAX, format!("results took more than {FULL_RATIO_MAX} times as long"));
+    Ok([roomy, full])
+}
+
 /// Starts a cluster with TLS and the default rate limits, and returns the 99th percentile too. It has a mail relay, without
 /// which strangers cannot buy.
 async fn measure(options: Options, seed: &mut SeededRng, size: Parameters) -> Result<(Report, Duration)> {
     let relay = Relay::start(Upstream::Store)?;
     let options = options.set_text("mail", "server", relay.url()).set_text("mail", "from", "orders@shop.example");
-    let options = options.with_client_tls().set("limits", "enabled", true).set("mail", "per_second", 1_000);
-    Cluster::with(options, async |cluster: &mut Cluster| run_on(cluster, &relay, seed, size).await).await
+    let mut options = options.with_client_tls().set("limits", "enabled", true).set("mail", "per_second", 1_000);
+    let Some(max_connections) = size.max_connections else {
+        return Cluster::with(options, async |cluster: &mut Cluster| run_on(cluster, &relay, seed, size).await).await;
+    };
+
+    options = options.set("http", "max_connections", max_connections);
+    Cluster::with(options, async |cluster: &mut Cluster| run_on_full_nodes(cluster, &relay, seed, size).await).await
+}
+
+/// Also fails if a probe does, or if the nodes were not full.
+async fn run_on_full_nodes(
+    cluster: &mut Cluster,
+    relay: &Relay,
+    seed: &mut SeededRng,
+    size: Parameters,
+) -> Result<(Report, Duration)> {
+    ensure!(!size.kill_leader, "a killed node would fail its probes");
+    let tls = Tls::trusting(&cluster.authority())?;
+    let nodes = cluster.http_addresses();
+
+    let mut probe_times = Vec::new();
+    let (mut report, p99) = tokio::select! {
+        measured = run_on(cluster, relay, seed, size) => measured?,
+        Err(error) = probes::run(&tls, &nodes, &mut probe_times) => return Err(error),
+    };
+    report.add_percentiles(&format!("{} probes, of which none failed", probe_times.len()), &probe_times);
+
+    let (mut evicted, mut refused) = (0.0, 0.0);
+    for id in cluster.ids() {
+        evicted += cluster.metric(id, "livedrop_http_connections_evicted_total").await?;
+        refused += cluster.metric(id, "livedrop_event_streams_refused_total").await?;
+    }
+    ensure!(evicted > 0.0, "no node had to close a connection, so the limit is too high for so few visitors");
+    report.add_line(format!("{evicted} connections were closed to make room, and {refused} pages got no stream"));
+    Ok((report, p99))
 }
 
 async fn run_on(

@@ -45,8 +45,8 @@ section! {
         /// The time limit for the body of a request, or for each MiB of a larger one; then the response is 408 and the
         /// connection is closed.
         body_timeout_ms: u64 = 30_000, milliseconds(100..=600_000);
-        /// The maximum number of open connections: event streams, waiting sign-ins, and requests. Further ones wait in
-        /// the listen backlog. The limit is lower if the system allows too few open files. HTTP/2 connections together
+        /// The maximum number of open connections: event streams, waiting sign-ins, and requests. Near it, each new one
+        /// closes an idle one. The limit is lower if the system allows too few open files. HTTP/2 connections together
         /// may have as many requests open beside their first.
         max_connections: usize = 40_000, count("connections", 1..=1_000_000);
         /// The maximum number of concurrent requests. Further ones get 503 with Retry-After at once, except for
@@ -545,8 +545,8 @@ section! {
         keep_bytes: usize = 2_147_483_648, bytes(1_048_576..=1_099_511_627_776);
         /// Memory for the newest part of the feed, from which reconnecting streams are served without reading the disk.
         buffer_bytes: usize = 67_108_864, bytes(65_536..=4_294_967_296);
-        /// The maximum number of open streams; further ones get 503. Streams use at most four fifths of
-        /// http.max_connections.
+        /// The maximum number of open streams; further ones get 503, and pages poll instead. Streams use at most four
+        /// fifths of http.max_connections.
         streams: usize = 20_000, count("streams", 1..=1_000_000);
         /// The maximum number of streams per account; further ones get 429. Only if limits.enabled.
         streams_per_account: usize = 5, count("streams", 1..=1_000_000);

@@ -15,7 +15,8 @@ use livedrop_proto::operate::{MembersRequest, TransferLeaderRequest};
 use livedrop_proto::raft::VoteRequest;
 use livedrop_proto::raft::raft_client::RaftClient;
 use metrics_exporter_prometheus::PrometheusBuilder;
-use tokio::net::TcpListener;
+use tokio::io::AsyncReadExt;
+use tokio::net::{TcpListener, TcpStream};
 use tokio_util::sync::CancellationToken;
 use tonic::metadata::MetadataMap;
 use tonic::transport::{Certificate, Channel, ClientTlsConfig, Endpoint};
@@ -203,4 +204,18 @@ async fn the_role_comes_from_the_certificate() {
     let refused = ask(&node, false).await;
     assert_eq!(refused.code(), Code::PermissionDenied);
     assert!(refused.message().contains("only operators may make this call"), "{refused:?}");
+}
+
+#[tokio::test]
+async fn silent_connections_keep_no_node_out() {
+    let server = PeerServer::start().await;
+    let node = server.node(2);
+    let mut silent = Vec::new();
+    for _ in 0..256 {
+        silent.push(TcpStream::connect(&server.address).await.unwrap());
+    }
+
+    assert!(is_authenticated(&server.hello(Some(&node), 2).await));
+    assert_eq!(silent[0].read(&mut [0]).await.unwrap(), 0);
+    assert!(silent[255].try_read(&mut [0]).is_err(), "the node did not have to wait until they timed out");
 }

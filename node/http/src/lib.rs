@@ -2,6 +2,7 @@
 
 pub mod auth;
 pub mod event_streams;
+mod fullness;
 pub mod key_rotation;
 pub mod limits;
 pub mod rest;

@@ -8,11 +8,14 @@
   const SILENCE_MS = 20_000;
   /** A stream that ends sooner counts as a failure. */
   const STEADY_MS = 10_000;
+  /** A full node sends only the present state. Few pages show an order, and their buyers wait for a payment. */
+  const POLL_MS = source.getAttribute("hx-sse:connect")?.includes("order=") ? 3_000 : 15_000;
   /** @type {Record<string, string>} */
   const headers = { "HX-Request": "true" };
   let connection = new AbortController();
   let failures = 0;
   let isBehind = false;
+  let isPolling = false;
 
   const showMessage = async (message = "") => {
     const lines = message.split("\n");
@@ -22,6 +25,7 @@
     };
     const data = field("data");
     if (field("id")) headers["Last-Event-ID"] = field("id");
+    if (field("event") === "no-stream") isPolling = true;
     if (field("event")) htmx.trigger(source, field("event"), { data });
     else if (data) await htmx.swap({ text: data, sourceElement: source, target: source, swap: "none" });
   };
@@ -47,6 +51,17 @@
     }
   };
 
+  // Only news can show the button, so the page asks soon after its countdown ends, and more rarely if nothing opens.
+  let pollsSinceCountdown = 0;
+  const waitForNextPoll = async () => {
+    const isCountdownOver = () => document.querySelector(".state [data-opens]")?.textContent === "00:00";
+    const dueAt = performance.now() + POLL_MS * (0.5 + Math.random());
+    while (performance.now() < dueAt && !isCountdownOver()) await backOff(0, 500);
+
+    pollsSinceCountdown = isCountdownOver() ? pollsSinceCountdown + 1 : 0;
+    if (pollsSinceCountdown > 0) await backOff(pollsSinceCountdown, POLL_MS);
+  };
+
   // A page in the background needs no stream, and neither does one that retry.js has replaced.
   document.addEventListener("visibilitychange", () => document.hidden && connection.abort());
   new MutationObserver(() => source.isConnected || connection.abort()).observe(document, { childList: true });
@@ -54,6 +69,7 @@
   while (source.isConnected) {
     const openedAt = performance.now();
     let heardAt = openedAt;
+    isPolling = false;
     connection = new AbortController();
     const watchdog = setInterval(() => performance.now() - heardAt > SILENCE_MS && connection.abort(), 1_000);
     await read(() => {
@@ -65,6 +81,13 @@
     if (document.hidden) {
       await new Promise((resolve) => document.addEventListener("visibilitychange", resolve, { once: true }));
       failures = 0;
+      continue;
+    }
+
+    if (isPolling) {
+      failures = 0;
+      isBehind = true;
+      await waitForNextPoll();
       continue;
     }
 

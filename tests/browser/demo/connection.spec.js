@@ -111,3 +111,22 @@ test("a page notices a silent stream, says so, and brings its grid up to date", 
   await expect(addButton(page, "Jug")).toBeHidden();
   await expect(page.locator("#connection")).toBeEmpty();
 });
+
+test("a page that gets no stream asks less often, and reports no failure", async ({ newVisitor, nora }) => {
+  const drop = await createDrop(nora, { stock: 5 });
+  const page = await newVisitor(PHONE);
+  await page.clock.install();
+  const askedAt = [];
+  await page.route(/\/live\?/, async (route) => {
+    askedAt.push(await page.evaluate(() => performance.now()));
+    await route.fulfill({ contentType: "text/event-stream", body: "event: no-stream\ndata:\n\n" });
+  });
+  await page.goto(`/drops/${drop.id}`);
+
+  await expect(async () => {
+    await page.clock.fastForward(3_000);
+    expect(askedAt.length).toBeGreaterThan(2);
+  }).toPass({ intervals: [100] });
+  expect(askedAt[1] - askedAt[0]).toBeGreaterThan(7_000);
+  await expect(page.locator("#connection")).toBeEmpty();
+});

@@ -386,6 +386,9 @@ enum Scenario {
         /// Kills the leader at the opening.
         #[arg(long)]
         kill_leader: bool,
+        /// Runs the race again with this limit on each node, and compares the times. A visitor opens two connections.
+        #[arg(long, conflicts_with_all = ["waiting_room", "kill_leader"])]
+        max_connections: Option<usize>,
     },
     /// Waiting rooms with few and with many entrants: the time to the last hold, entries per second, and memory.
     LargeRoom {
@@ -633,6 +636,7 @@ fn all_scenarios() -> Vec<Scenario> {
         picks,
         beside_race: !picks,
         kill_leader,
+        max_connections: None,
     };
     vec![
         Scenario::Race { rounds: 1_000, rivals: 200 },

@@ -324,7 +324,17 @@ pub async fn run(scenario: Scenario, options: &Options, seed: &mut SeededRng) ->
             let size = large_room::Parameters { entrants, baseline, units, has_picks: picks };
             reports.push(large_room::run(options, seed, size).await?);
         }
-        Scenario::Opening { visitors, units, seconds, waiting_room, pieces, picks, beside_race, kill_leader } => {
+        Scenario::Opening {
+            visitors,
+            units,
+            seconds,
+            waiting_room,
+            pieces,
+            picks,
+            beside_race,
+            kill_leader,
+            max_connections,
+        } => {
             let (within, program) = (Duration::from_secs(seconds), binary::find("scenarios")?);
             let sale = match (waiting_room, pieces) {
                 (false, _) => opening::Sale::Race { within },
@@ -332,10 +342,14 @@ pub async fn run(scenario: Scenario, options: &Options, seed: &mut SeededRng) ->
                 (true, false) => opening::Sale::Room,
                 (true, true) => opening::Sale::Pieces,
             };
-            let size = opening::Parameters { visitors: visitors as usize, units, sale, kill_leader, program };
-            match beside_race {
-                true => reports.extend(opening::compare(options, seed, size, within).await?),
-                false => reports.push(opening::run(options, seed, size).await?),
+            let visitors = visitors as usize;
+            let size = opening::Parameters { visitors, units, sale, kill_leader, max_connections, program };
+            if beside_race {
+                reports.extend(opening::compare(options, seed, size, within).await?);
+            } else if max_connections.is_some() {
+                reports.extend(opening::compare_limits(options, seed, size).await?);
+            } else {
+                reports.push(opening::run(options, seed, size).await?);
             }
         }
         Scenario::ManyPages { drops, rounds, seconds } => {

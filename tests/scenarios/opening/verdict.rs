@@ -143,6 +143,7 @@ mod tests {
             units: 1,
             sale: Sale::Race { within: second },
             kill_leader: false,
+            max_connections: None,
             program: "".into(),
         };
         let orders = [json!({ "id": "ord_1", "buyer_email": email(0), "status": "confirmed", "quantity": 1 })];

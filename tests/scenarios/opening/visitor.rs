@@ -152,9 +152,27 @@ impl Visitor {
     }
 
     async fn start_stream(&mut self) -> Result<()> {
-        let status = self.stream.insert(self.browser.open_stream(&self.live_path).await?).status().await?;
+        // A full node may refuse it, and the page then tries again.
+        let status = wait::until_every(RETRY_DELAY, "a stream", PATIENCE, async || {
+            self.stream = Some(self.browser.open_stream(&self.live_path).await?);
+            let status = self.stream_status().await?;
+            ensure!(status != 503, "it has status 503");
+            Ok(status)
+        });
+        let status = status.await?;
         ensure!(status == 200, "the stream of visitor {} has status {status}", self.person.number);
         Ok(())
+    }
+
+    async fn stream_status(&mut self) -> Result<u16> {
+        let stream = self.stream.as_mut().context("there is no stream")?;
+        let status = stream.status().await;
+        if status.is_ok() || !stream.is_reused {
+            return status;
+        }
+
+        self.browser.disconnect();
+        self.stream.insert(self.browser.open_stream(&self.live_path).await?).status().await
     }
 
     /// Opens the second connection, which a browser has left from loading the page's files.
@@ -212,8 +230,11 @@ impl Visitor {
 
     /// Reads the status of a stream that was opened again, and closes one that has failed.
     async fn check_stream(&mut self) {
-        let Some(stream) = &mut self.stream else { return };
-        let status = timeout(PATIENCE, stream.status()).await.ok().and_then(Result::ok);
+        if self.stream.is_none() {
+            return;
+        }
+
+        let status = timeout(PATIENCE, self.stream_status()).await.ok().and_then(Result::ok);
         if status != Some(200) {
             self.failures.push(status);
             self.stream = None;

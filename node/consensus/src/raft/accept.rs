@@ -1,5 +1,6 @@
 //! Accepts connections of the peer listener and identifies the other side.
 
+use std::collections::VecDeque;
 use std::io::{self, IoSlice};
 use std::net::SocketAddr;
 use std::pin::Pin;
@@ -10,7 +11,8 @@ use std::time::Duration;
 use livedrop_certificates::{Holder, Role};
 use tokio::io::{AsyncRead, AsyncWrite, BufReader, ReadBuf};
 use tokio::net::{TcpListener, TcpStream};
-use tokio::sync::{Semaphore, mpsc};
+use tokio::sync::mpsc;
+use tokio::task::AbortHandle;
 use tokio_rustls::server::TlsStream;
 use tokio_stream::wrappers::ReceiverStream;
 use tokio_util::either::Either;
@@ -19,7 +21,7 @@ use tonic::{Request, Status};
 
 use crate::tls::{self, ClientTrust, PeerTls, RejectReason, TlsEndpoint, reject_reason};
 
-/// Most concurrent handshakes; further connections wait in the backlog.
+/// Most concurrent handshakes. A further one ends the oldest, so that silent connections keep no node out.
 const HANDSHAKES_MAX: usize = 256;
 /// The pause after a failed `accept`, for example when the process is out of file descriptors.
 const ACCEPT_RETRY: Duration = Duration::from_millis(100);
@@ -60,9 +62,8 @@ pub(super) fn accept_peers(listener: TcpListener, tls: Option<PeerTls>) -> Recei
 }
 
 async fn accept_loop(listener: TcpListener, tls: Option<PeerTls>, arrived: mpsc::Sender<io::Result<PeerConnection>>) {
-    let handshakes = Arc::new(Semaphore::new(HANDSHAKES_MAX));
+    let mut handshakes: VecDeque<AbortHandle> = VecDeque::new();
     loop {
-        let permit = handshakes.clone().acquire_owned().await.expect("the semaphore is never closed");
         let accepted = tokio::select! {
             accepted = listener.accept() => accepted,
             () = arrived.closed() => return,
@@ -76,8 +77,16 @@ async fn accept_loop(listener: TcpListener, tls: Option<PeerTls>, arrived: mpsc:
                 continue;
             }
         };
+
+        handshakes.retain(|handshake| !handshake.is_finished());
+        if handshakes.len() >= HANDSHAKES_MAX
+            && let Some(oldest) = handshakes.pop_front()
+        {
+            oldest.abort();
+        }
+
         let (tls, arrived) = (tls.clone(), arrived.clone());
-        tokio::spawn(async move {
+        let task = tokio::spawn(async move {
             let one = match tls {
                 None => Some(PeerConnection::unverified(Either::Left(stream))),
                 Some(tls) => handshake(&tls, stream, from).await,
@@ -86,8 +95,8 @@ async fn accept_loop(listener: TcpListener, tls: Option<PeerTls>, arrived: mpsc:
                 // The receiver is gone while the listener shuts down.
                 let _ = arrived.send(Ok(one)).await;
             }
-            drop(permit);
         });
+        handshakes.push_back(task.abort_handle());
     }
 }
 

@@ -16,6 +16,7 @@ use super::registry::{SubscribeError, SubscriberRegistry};
 use super::ring::Ring;
 use super::subscriber::{Disconnect, DisconnectReason, Origin, Subscriber, Topic};
 use super::{Position, Settings};
+use crate::fullness::Fullness;
 use livedrop_consensus::backend::{Backend, read_state};
 
 /// Streams that may read the event log from disk at the same time.
@@ -30,6 +31,7 @@ pub struct Hub {
     /// Notified when a stream is opened for a drop without a stock sample.
     pub(super) joined: Notify,
     is_cut_off: AtomicBool,
+    fullness: Fullness,
     state: Mutex<State>,
 }
 
@@ -91,6 +93,7 @@ impl Hub {
             log_readers: Arc::new(Semaphore::new(LOG_READERS)),
             joined: Notify::new(),
             is_cut_off: AtomicBool::new(false),
+            fullness: Fullness::default(),
             state: Mutex::new(state),
         }))
     }
@@ -124,7 +127,10 @@ impl Hub {
         if state.out_of_sync {
             return Err(SubscribeError::OutOfSync);
         }
-        state.registry.admit(&self.settings, Some(topic), origin.address)?;
+        // The node's own streams take no connection, and its pages would have no news without them.
+        if origin.is_client() {
+            self.admit(&state, Some(topic), origin.address)?;
+        }
         // Nothing is routed while the lock is held, so there is no gap between missed and live events.
         let through = state.routed_through;
         let present = if through.0 < applied { (applied, u32::MAX) } else { through };
@@ -152,6 +158,20 @@ impl Hub {
             starts_after: begins_after,
             start_index: present.0,
         })
+    }
+
+    fn admit(&self, state: &State, topic: Option<Topic>, address: Option<IpAddr>) -> Result<(), SubscribeError> {
+        let admitted = state.registry.admit(&self.settings, topic, address);
+        if admitted == Err(SubscribeError::Full) {
+            self.fullness.note();
+            self.metrics.refused();
+        }
+        admitted
+    }
+
+    /// Whether a stream was refused lately because all are taken.
+    pub fn is_full(&self) -> bool {
+        self.fullness.is_recent()
     }
 
     /// Closes every stream gracefully and refuses new ones.
@@ -279,7 +299,7 @@ impl Hub {
         if self.is_cut_off() {
             return Err(SubscribeError::CutOff);
         }
-        state.registry.admit(&self.settings, None, Some(address))?;
+        self.admit(&state, None, Some(address))?;
         state.registry.acquire_slot(address);
         self.metrics.streams(state.registry.open());
         let number = state.next_page;

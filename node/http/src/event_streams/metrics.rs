@@ -12,6 +12,7 @@ pub struct StreamMetrics {
     frames: Counter,
     resets: Counter,
     shed: Counter,
+    refused: Counter,
     ring: Gauge,
     delivery: Histogram,
     ring_bytes: Arc<AtomicUsize>,
@@ -25,6 +26,7 @@ impl StreamMetrics {
             frames: metrics::counter!("livedrop_event_frames_total"),
             resets: metrics::counter!("livedrop_event_resets_total"),
             shed: metrics::counter!("livedrop_event_streams_shed_total"),
+            refused: metrics::counter!("livedrop_event_streams_refused_total"),
             ring: metrics::gauge!("livedrop_event_ring_bytes"),
             delivery: metrics::histogram!("livedrop_event_delivery_duration_seconds"),
             ring_bytes,
@@ -45,6 +47,10 @@ impl StreamMetrics {
 
     pub fn shed(&self, streams: usize) {
         self.shed.increment(streams as u64);
+    }
+
+    pub fn refused(&self) {
+        self.refused.increment(1);
     }
 
     pub fn disconnected(&self, reason: &'static str) {
@@ -75,6 +81,7 @@ fn describe() {
         "livedrop_event_streams_shed_total",
         "Streams let go so that they move to emptier nodes."
     );
+    metrics::describe_counter!("livedrop_event_streams_refused_total", "Streams refused because all were taken.");
     metrics::describe_gauge!("livedrop_event_ring_bytes", "Memory held by the newest events.");
     metrics::describe_histogram!(
         "livedrop_event_delivery_duration_seconds",

@@ -19,6 +19,7 @@ mod drop_caches;
 mod error_codes;
 mod handlers;
 mod ids;
+mod live_pages;
 mod long_reads;
 mod middleware;
 mod openapi;
@@ -61,6 +62,7 @@ pub use sources::SourcePolicy;
 
 use crate::auth::{Auth, RelyingParty};
 use crate::event_streams::Hub;
+use crate::fullness::Fullness;
 use crate::limits::ClusterLimiter;
 use drop_caches::DropCaches;
 use handlers::statements::StatementKey;
@@ -93,6 +95,8 @@ struct Inner {
     known_version: AtomicU32,
     /// Requests in flight.
     in_flight: AtomicUsize,
+    /// Of the connections.
+    fullness: Fullness,
     /// Sign-ins by pages. Their visitors may wait in line when the page has begun, and no request is in flight.
     page_sign_ins: AtomicUsize,
     /// Available once the cluster has its keys.
@@ -176,6 +180,7 @@ impl AppState {
             drop_caches: DropCaches::default(),
             known_version: AtomicU32::new(0),
             in_flight: AtomicUsize::new(0),
+            fullness: Fullness::default(),
             page_sign_ins: AtomicUsize::new(0),
             statement_key: std::sync::Mutex::default(),
             file_part: Mutex::default(),
@@ -197,6 +202,7 @@ impl AppState {
         let metrics = self.metrics.as_ref()?;
         middleware::metrics::collect_process();
         ::metrics::gauge!("livedrop_http_requests_in_flight").set(self.in_flight() as f64);
+        ::metrics::gauge!("livedrop_http_full").set(f64::from(self.is_full()));
         ::metrics::gauge!("livedrop_sign_ins_waiting").set(self.auth.passwords.waiting() as f64);
         if let Ok(open) = livedrop_consensus::backend::read_state(&*self.backend, reports::open_count) {
             ::metrics::gauge!("livedrop_abuse_reports_open").set(f64::from(open.value));
@@ -212,6 +218,12 @@ impl AppState {
     /// The number of requests in flight.
     pub fn in_flight(&self) -> usize {
         self.0.in_flight.load(Ordering::Relaxed)
+    }
+
+    /// Whether, in the last ten seconds, a new connection has found the node at its limit, or a stream was refused
+    /// because all were taken.
+    pub fn is_full(&self) -> bool {
+        self.0.fullness.is_recent() || self.event_hub.is_full()
     }
 
     /// Sets whether `/readyz` reports the node as drained.

@@ -6,13 +6,16 @@
 //!                                 body                  └─► router ──► handler ──┘
 //! ```
 //!
-//! `connection` accepts connections, and `http1` and `http2` run them. `request` has what happens for each request, with
-//! the limits in `admission` and `request_body`.
+//! `connection` accepts connections, `capacity` makes room for them, and `http1` and `http2` run them. `request` has what
+//! happens for each request, with the limits in `admission` and `request_body`.
 
 mod admission;
+mod capacity;
 mod connection;
+mod connection_table;
 mod discard;
 mod error_rewriter;
+mod eviction;
 mod head;
 mod http1;
 mod http2;
@@ -30,8 +33,9 @@ mod version_gate;
 
 pub(super) use admission::InFlightGuard;
 pub use admission::{PREFETCH_IN_FLIGHT, SESSIONS_AT_ONCE};
+pub use capacity::ConnectionLimit;
 pub(super) use connection::ACCEPT_RETRY_DELAY;
-pub use connection::{ConnectionLimit, Timeouts, serve};
+pub use connection::{Timeouts, serve};
 pub use http2::STREAMS_MAX;
 pub use port::Port;
 pub use request::KeepProblem;

@@ -14,26 +14,24 @@ use axum::Router;
 use axum::body::{Body, to_bytes};
 use axum::extract::{Request, State};
 use axum::middleware::{Next, from_fn_with_state};
-use axum::response::{IntoResponse, Response};
-use futures_util::StreamExt;
-use http::{HeaderValue, Method, header};
+use axum::response::Response;
+use http::{Method, header};
 use livedrop_bridge::{DemoAccount, ExistingDemoAccounts, ForwardedExtensions, OffersGuests};
 use livedrop_domain::people::accounts;
 use livedrop_proto::rest::events::MEDIA_TYPE;
 
 use super::AppState;
 use super::context::{Context, RequestId};
-use super::middleware::client_address::subnet;
+use super::live_pages;
 use super::middleware::identity::bearer;
 use super::middleware::rate_limit::RateLimiter;
 use super::middleware::wait_limit::PREFER;
-use super::problem::{Problem, requested_language};
+use super::problem::requested_language;
 use super::response::{INDEX, NODE, REQUEST_ID};
 use super::routes::ROUTES;
-use super::server::{Connection, ConnectionTimer, InFlightGuard, Streaming, take_problem};
+use super::server::{Connection, ConnectionTimer, InFlightGuard, take_problem};
 use super::site::SitePages;
 use crate::auth::TokenHash;
-use crate::event_streams::Disconnect;
 use livedrop_consensus::backend::read_state;
 
 /// The client address of the node's own requests.
@@ -78,23 +76,7 @@ async fn serve_page(State(state): State<AppState>, mut request: Request, next: N
     if response.headers().get(header::CONTENT_TYPE).is_none_or(|media_type| media_type != MEDIA_TYPE) {
         return response;
     }
-    let slot = match state.event_hub.acquire_slot(subnet(context.client)) {
-        Ok(slot) => slot,
-        Err(error) => return Problem::from(error).into_response(),
-    };
-    // The slot is also released when the body is dropped at the end of the connection.
-    let visit = state.0.watch.visits.begin(uri.query());
-    let shed = async move {
-        slot.hold().await;
-        drop(visit);
-        if let Some(Connection(timer)) = connection {
-            timer.retire();
-        }
-    };
-    let mut response = response.map(|body| Body::from_stream(body.into_data_stream().take_until(shed)));
-    response.extensions_mut().insert(Streaming);
-    response.headers_mut().insert(header::CONNECTION, HeaderValue::from_static("close"));
-    response
+    live_pages::admit(&state, context.client, connection, uri.query(), response)
 }
 
 #[derive(Clone)]

@@ -16,8 +16,8 @@ use tokio_util::sync::CancellationToken;
 
 use crate::fixture::{NOW, Node};
 
-struct TestServer {
-    address: SocketAddr,
+pub(super) struct TestServer {
+    pub address: SocketAddr,
     stop: CancellationToken,
     serving: JoinHandle<()>,
 }
@@ -27,7 +27,7 @@ async fn start_server(timeouts: Timeouts) -> TestServer {
     start_with_node(&Node::new(), timeouts).await
 }
 
-async fn start_with_node(node: &Node, timeouts: Timeouts) -> TestServer {
+pub(super) async fn start_with_node(node: &Node, timeouts: Timeouts) -> TestServer {
     start_with_service(node.service.clone(), timeouts).await
 }
 
@@ -62,14 +62,14 @@ impl TestServer {
     }
 }
 
-async fn read_to_end(mut stream: TcpStream) -> String {
+pub(super) async fn read_to_end(mut stream: TcpStream) -> String {
     let mut read = Vec::new();
     // A disconnected connection may end with a reset.
     let _reset = stream.read_to_end(&mut read).await;
     String::from_utf8(read).expect("answers are text")
 }
 
-async fn read_answer(stream: &mut TcpStream) -> String {
+pub(super) async fn read_answer(stream: &mut TcpStream) -> String {
     let mut read = String::new();
     while !read.ends_with("ok") {
         let mut some = [0; 1024];
@@ -80,7 +80,7 @@ async fn read_answer(stream: &mut TcpStream) -> String {
     read
 }
 
-const LIVEZ_REQUEST: &str = "GET /livez HTTP/1.1\r\nhost: x\r\n\r\n";
+pub(super) const LIVEZ_REQUEST: &str = "GET /livez HTTP/1.1\r\nhost: x\r\n\r\n";
 
 #[tokio::test]
 async fn a_connection_serves_many_requests() {
@@ -299,18 +299,6 @@ async fn http_2_prior_knowledge_is_rejected_with_goaway() {
     let (go_away, why) = rest.split_at(17);
     assert_eq!((usize::from(go_away[2]), go_away[3], go_away[16]), (8 + why.len(), 7, 0xd));
     assert_eq!(why, b"Speak HTTP/1.1 to this port.");
-}
-
-#[tokio::test]
-async fn connections_beyond_the_limit_wait() {
-    let server = start_server(short(|timeouts| timeouts.connections = ConnectionLimit::new(1))).await;
-    let mut first = server.connect().await;
-    first.write_all(LIVEZ_REQUEST.as_bytes()).await.expect("the node reads");
-    read_answer(&mut first).await;
-    let mut second = server.connect().await;
-    second.write_all(LIVEZ_REQUEST.as_bytes()).await.expect("it is queued");
-    drop(first);
-    read_answer(&mut second).await;
 }
 
 #[tokio::test]

@@ -351,6 +351,38 @@ async fn open_requests_count_towards_the_limit_of_connections() {
 }
 
 #[tokio::test]
+async fn a_full_node_closes_a_connection_without_open_requests() {
+    let node = Node::new();
+    let server = start(&node, |timeouts| timeouts.connections = ConnectionLimit::new(2)).await;
+    let (watching, idle) = (Client::connect(&server).await, Client::connect(&server).await);
+    let _stream = watching.follow("/live").await;
+    idle.ask(head("GET", "/livez")).await.expect(200);
+
+    Client::connect(&server).await.ask(head("GET", "/livez")).await.expect(200);
+    idle.connection.await.unwrap().expect("it ends with GOAWAY and no error");
+    watching.ask(head("GET", "/livez")).await.expect(200);
+    assert!(node.state.is_full());
+}
+
+#[tokio::test]
+async fn a_spare_connection_gets_no_stream_and_is_closed() {
+    let server = start(&Node::new(), |timeouts| timeouts.connections = ConnectionLimit::new(16)).await;
+    let mut watching = Vec::new();
+    for host in 1..=15 {
+        let socket = server.connect_http2_from([127, 0, 1, host].into()).await;
+        let (requests, connection) = h2::client::handshake(socket).await.unwrap();
+        let client = Client { requests, connection: tokio::spawn(connection) };
+        watching.push((client.follow("/live").await, client));
+    }
+
+    for (path, status) in [("/live", 503), ("/livez", 200)] {
+        let spare = Client::connect(&server).await;
+        assert_eq!(spare.ask(head("GET", path)).await.status, status);
+        spare.connection.await.unwrap().unwrap();
+    }
+}
+
+#[tokio::test]
 async fn request_ids_do_not_evict_repeated_headers_from_the_compression_table() {
     let node = Node::new();
     let server = start(&node, |_| {}).await;

@@ -23,6 +23,7 @@ mod entries;
 mod events;
 mod fixture;
 mod follows;
+mod full_node;
 mod guests;
 mod http2;
 mod idempotency;

@@ -1,5 +1,6 @@
 //! Tests of the HTTP port with TLS.
 
+use std::net::Ipv4Addr;
 use std::path::Path;
 use std::sync::Arc;
 use std::time::Duration;
@@ -9,7 +10,7 @@ use livedrop_consensus::tls::{Files, HttpTls, ReloadOutcome};
 use livedrop_http::rest::server::{Timeouts, serve};
 use tempfile::TempDir;
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
-use tokio::net::{TcpListener, TcpStream};
+use tokio::net::{TcpListener, TcpSocket, TcpStream};
 use tokio::task::JoinHandle;
 use tokio_rustls::TlsConnector;
 use tokio_rustls::client::TlsStream;
@@ -67,13 +68,19 @@ impl TlsServer {
 
     /// Offers both protocols, as a browser does.
     pub async fn connect_http2(&self) -> TlsStream<TcpStream> {
+        self.connect_http2_from(Ipv4Addr::LOCALHOST).await
+    }
+
+    pub async fn connect_http2_from(&self, address: Ipv4Addr) -> TlsStream<TcpStream> {
         let mut roots = RootCertStore::empty();
         roots.add(CertificateDer::from_pem_slice(self.authority.1.as_bytes()).expect("PEM")).expect("a certificate");
         let config = ClientConfig::builder_with_provider(Arc::new(crypto::aws_lc_rs::default_provider()));
         let config = config.with_safe_default_protocol_versions().expect("there are ciphers");
         let mut config = config.with_root_certificates(roots).with_no_client_auth();
         config.alpn_protocols = vec![b"h2".to_vec(), b"http/1.1".to_vec()];
-        let socket = TcpStream::connect(self.address).await.expect("it listens");
+        let socket = TcpSocket::new_v4().expect("a file is free");
+        socket.bind((address, 0).into()).expect("it is a loopback address");
+        let socket = socket.connect(self.address).await.expect("it listens");
         socket.set_nodelay(true).expect("it is open");
         let connecting = TlsConnector::from(Arc::new(config)).connect(self.address.ip().into(), socket);
         let stream = connecting.await.expect("a handshake");

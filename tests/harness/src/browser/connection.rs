@@ -163,19 +163,23 @@ fn parse_head(bytes: &[u8]) -> Result<Option<(Head, usize)>> {
 
 /// The live stream of a page. Its updates stay in the socket's buffer until it is closed: that costs the node the same as a
 /// browser that reads them, and costs the load nearly nothing.
-pub struct LiveStream(pub(super) Connection);
+pub struct LiveStream {
+    pub(super) connection: Connection,
+    /// Whether its connection was idle before, so that the node may have closed it. A browser then asks again.
+    pub is_reused: bool,
+}
 
 impl LiveStream {
     /// Waits for the status of the response. Call it once.
     pub async fn status(&mut self) -> Result<u16> {
-        Ok(self.0.read_head().await?.status)
+        Ok(self.connection.read_head().await?.status)
     }
 
     /// Waits for an event of this name, and returns its data and the update that is sent with it.
     pub async fn event_and_update(&mut self, name: &str) -> Result<(String, String)> {
         let start = format!("event: {name}\ndata:");
         loop {
-            let text = String::from_utf8_lossy(&self.0.buffer);
+            let text = String::from_utf8_lossy(&self.connection.buffer);
             if let Some((_, rest)) = text.split_once(&start) {
                 let messages =
                     rest.split_once("\n\n").and_then(|(data, rest)| Some((data, rest.split_once("\n\n")?.0)));
@@ -183,22 +187,22 @@ impl LiveStream {
                     return Ok((data.trim().to_owned(), update.to_owned()));
                 }
             } else {
-                let searched = self.0.buffer.len().saturating_sub(start.len());
-                self.0.buffer.drain(..searched);
+                let searched = self.connection.buffer.len().saturating_sub(start.len());
+                self.connection.buffer.drain(..searched);
             }
-            self.0.receive().await?;
+            self.connection.receive().await?;
         }
     }
 
     /// Discards updates until the connection ends.
     pub async fn ended(&mut self) {
-        while self.0.receive().await.is_ok() {
-            self.0.buffer.clear();
+        while self.connection.receive().await.is_ok() {
+            self.connection.buffer.clear();
         }
     }
 
     pub fn close(self) -> ClosedStream {
-        let (socket, tls) = self.0.stream.into_inner();
+        let (socket, tls) = self.connection.stream.into_inner();
         let mut encrypted = Vec::with_capacity(READ_BYTES);
         while socket.try_read_buf(&mut encrypted).is_ok_and(|length| length > 0) {}
         ClosedStream { tls, encrypted }

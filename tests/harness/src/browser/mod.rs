@@ -130,9 +130,21 @@ impl Browser {
     }
 
     async fn exchange(&mut self, path: &str, headers: &str, form: Option<&str>) -> Result<(Head, Vec<u8>)> {
-        let mut connection = self.connection().await?;
-        connection.send(&self.request(path, headers, form)).await?;
-        let head = connection.read_head().await?;
+        let request = self.request(path, headers, form);
+        let (mut connection, head) = loop {
+            let is_reused = self.idle.is_some();
+            let mut connection = self.connection().await?;
+            let head = async {
+                connection.send(&request).await?;
+                connection.read_head().await
+            };
+            match head.await {
+                Ok(head) => break (connection, head),
+                // A node may close an idle connection at any time, so browsers then send the request on a new one.
+                Err(_) if is_reused => {}
+                Err(error) => return Err(error),
+            }
+        };
         self.store_cookies(&head);
         let body = connection.read_body(&head).await?;
         self.idle = (!head.closes).then_some(connection);
@@ -142,9 +154,16 @@ impl Browser {
     /// Requests a live stream, without waiting for the response. It occupies the idle connection, so the next page needs
     /// another one.
     pub async fn open_stream(&mut self, path: &str) -> Result<LiveStream> {
+        let request = self.request(path, STREAM_HEADERS, None);
+        if let Some(mut idle) = self.idle.take()
+            && idle.send(&request).await.is_ok()
+        {
+            return Ok(LiveStream { connection: idle, is_reused: true });
+        }
+
         let mut connection = self.connection().await?;
-        connection.send(&self.request(path, STREAM_HEADERS, None)).await?;
-        Ok(LiveStream(connection))
+        connection.send(&request).await?;
+        Ok(LiveStream { connection, is_reused: false })
     }
 
     /// Closes the idle connection.

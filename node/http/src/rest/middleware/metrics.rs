@@ -47,6 +47,15 @@ fn describe() {
     );
     metrics::describe_gauge!("livedrop_http_requests_in_flight", "HTTP requests in flight.");
     metrics::describe_gauge!("livedrop_http_connections", "Open HTTP connections.");
+    metrics::describe_gauge!("livedrop_http_connections_limit", "The most HTTP connections that the node can have.");
+    metrics::describe_counter!(
+        "livedrop_http_connections_evicted_total",
+        "HTTP connections closed to make room for new ones, by state: idle, silent or busy."
+    );
+    metrics::describe_gauge!(
+        "livedrop_http_full",
+        "1 if the node has run out of connections or event streams in the last ten seconds."
+    );
     metrics::describe_counter!("livedrop_cache_hits_total", "Response bodies served from the cache.");
     metrics::describe_counter!("livedrop_cache_misses_total", "Response bodies that were not in the cache.");
     metrics::describe_counter!("livedrop_cache_evictions_total", "Response bodies evicted from the cache.");
@@ -140,7 +149,7 @@ mod tests {
             let table = &crate::rest::routes::ROUTES.table;
             let route = table.find(&http::Method::GET, "/v1/orders/ord_1");
             HttpMetrics::new(table).count(&route, StatusCode::OK, Duration::from_millis(3));
-            // Set in `server/connection.rs`, and before each exposition.
+            // Set in `server/capacity.rs`, and before each exposition.
             metrics::gauge!("livedrop_http_connections").set(1.0);
             metrics::gauge!("livedrop_http_requests_in_flight").set(1.0);
             metrics::gauge!("livedrop_sign_ins_waiting").set(0.0);

@@ -10,6 +10,7 @@ use livedrop_texts::text;
 use tokio::sync::SemaphorePermit;
 
 use super::HttpService;
+use super::capacity::OnSpareConnection;
 use super::head::has_valid_host;
 use super::reserve::Place;
 use crate::auth::Overloaded;
@@ -70,6 +71,10 @@ impl HttpService {
             return Ok(None);
         }
 
+        if stays_long(parts, policy) && parts.extensions.get::<OnSpareConnection>().is_some() {
+            return Err(Overloaded);
+        }
+
         let in_flight = self.state.in_flight();
         if in_flight > PREFETCH_IN_FLIGHT && is_prefetch(&parts.headers) {
             return Err(Overloaded);
@@ -111,8 +116,12 @@ impl HttpService {
 
     /// The address towards which a connection from `peer` counts; `None` for a proxy, and without rate limits.
     pub(super) fn limited_address(&self, peer: IpAddr) -> Option<IpAddr> {
-        let is_limited = self.rate_limiter.is_some() && !self.limits.proxies.trusts(peer.to_canonical());
-        if is_limited { Some(subnet(peer)) } else { None }
+        self.network_of(peer).filter(|_| self.rate_limiter.is_some())
+    }
+
+    /// The network of a connection from `peer`; `None` for a trusted proxy, which stands for many.
+    pub(super) fn network_of(&self, peer: IpAddr) -> Option<IpAddr> {
+        if self.limits.proxies.trusts(peer.to_canonical()) { None } else { Some(subnet(peer)) }
     }
 
     pub(super) fn too_many_fields(&self) -> Problem {
@@ -135,6 +144,12 @@ impl Drop for InFlightGuard<'_> {
     fn drop(&mut self) {
         self.0.fetch_sub(1, Ordering::Relaxed);
     }
+}
+
+/// Whether a request may keep its connection for minutes. The queue for sessions moves quickly, and buyers are in it.
+fn stays_long(parts: &Parts, policy: Policy) -> bool {
+    let waits = policy.wait != Wait::SessionQueue && policy.wait.is_expected(parts.uri.query());
+    waits || policy.is_event_stream
 }
 
 /// Whether a browser fetches a page before it is asked for, because the pointer rests on a link.

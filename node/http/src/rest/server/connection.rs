@@ -22,11 +22,11 @@ use futures_util::future::BoxFuture;
 use livedrop_consensus::tls::{self, HttpTls, TlsEndpoint, reject_reason};
 use livedrop_telemetry::Meter;
 use tokio::net::{TcpListener, TcpStream};
-use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 use tokio::task::JoinSet;
 use tokio_rustls::server::TlsStream;
 use tokio_util::sync::CancellationToken;
 
+use super::capacity::{Admission, ConnectionLimit};
 use super::timeouts::{CoarseClock, ConnectionTimer, TimedStream, Watchdog};
 use super::{HttpService, http1, http2, proxy_protocol};
 
@@ -48,19 +48,6 @@ pub struct Timeouts {
     /// For requests in flight when the node stops.
     pub drain: Duration,
     pub connections: ConnectionLimit,
-}
-
-/// The maximum number of connections. Its clones share one count, so it holds for all ports together.
-#[derive(Debug, Clone)]
-pub struct ConnectionLimit {
-    permits: Arc<Semaphore>,
-    pub(super) streams: Arc<http2::Slots>,
-}
-
-impl ConnectionLimit {
-    pub fn new(max: usize) -> Self {
-        ConnectionLimit { permits: Arc::new(Semaphore::new(max)), streams: Arc::new(http2::Slots::new(max)) }
-    }
 }
 
 impl Default for Timeouts {
@@ -101,6 +88,7 @@ pub(super) struct Accepted {
     pub peer: SocketAddr,
     /// Sees the reads and writes of the socket.
     pub timer: Arc<ConnectionTimer>,
+    pub admission: Admission,
 }
 
 /// Serves connections until `stop`, then waits for requests in flight. With `tls`, plain connections are refused,
@@ -114,8 +102,7 @@ pub fn serve(
 ) -> BoxFuture<'static, ()> {
     let listener: Arc<TcpListener> = listener.into();
     Box::pin(async move {
-        let permits = timeouts.connections.permits.clone();
-        let open = metrics::gauge!("livedrop_http_connections");
+        metrics::gauge!("livedrop_http_connections_limit").set(timeouts.connections.max() as f64);
         let timeouts = Arc::new(timeouts);
         let server = Arc::new(Server {
             service,
@@ -126,27 +113,12 @@ pub fn serve(
             stop,
         });
         let mut connections = JoinSet::new();
-        while let Some(accepted) = server.stop.run_until_cancelled(accept(&listener, &permits)).await {
-            // Connections beyond the limit wait until one closes: the next one here, the others in the backlog.
+        while let Some(accepted) = server.stop.run_until_cancelled(accept(&listener, &server)).await {
             match accepted {
-                Ok((mut stream, peer, permit)) => {
-                    let server = server.clone();
-                    let open = open.clone();
-                    connections.spawn(
-                        async move {
-                            let Some(peer) = identify_client(&mut stream, peer, &server).await else { return };
-                            let accepted = Accepted { timer: server.timer(), server, peer };
-                            open.increment(1.0);
-                            // The futures are boxed, so that a connection has the memory of its own protocol only.
-                            let serving = Box::pin(choose_protocol(stream, &accepted)).await;
-                            if let Some(serving) = serving {
-                                serving.await;
-                            }
-                            open.decrement(1.0);
-                            drop(permit);
-                        }
-                        .metered_as_connection(),
-                    );
+                Ok((stream, accepted)) => {
+                    let number = accepted.admission.number;
+                    let task = connections.spawn(serve_connection(stream, accepted).metered_as_connection());
+                    server.timeouts.connections.set_task(number, task);
                 }
                 Err(error) => {
                     tracing::warn!(%error, "could not accept a connection");
@@ -165,15 +137,31 @@ pub fn serve(
     })
 }
 
-async fn accept(
-    listener: &TcpListener,
-    permits: &Arc<Semaphore>,
-) -> io::Result<(TcpStream, SocketAddr, OwnedSemaphorePermit)> {
-    // In this order, a port without visitors takes no permit from the others.
+/// The next connection, once there is room for it. The others wait in the backlog meanwhile.
+async fn accept(listener: &TcpListener, server: &Arc<Server>) -> io::Result<(TcpStream, Accepted)> {
+    // In this order, a port without visitors takes no room from the others.
     let (stream, peer) = listener.accept().await?;
-    let permit = permits.clone().acquire_owned().await.expect("the semaphore is never closed");
     stream.set_nodelay(true)?;
-    Ok((stream, peer, permit))
+
+    let Server { service, timeouts, .. } = &**server;
+    let timer = server.timer();
+    let network = service.network_of(peer.ip());
+    let admission = timeouts.connections.admit(network, &service.state.0.fullness, &timer).await;
+    Ok((stream, Accepted { server: server.clone(), peer, timer, admission }))
+}
+
+async fn serve_connection(mut stream: TcpStream, mut accepted: Accepted) {
+    let Some(client) = identify_client(&mut stream, accepted.peer, &accepted.server).await else { return };
+    if client != accepted.peer {
+        accepted.peer = client;
+        accepted.admission.set_network(accepted.server.service.network_of(client.ip()));
+    }
+
+    // The futures are boxed, so that a connection has the memory of its own protocol only.
+    let serving = Box::pin(choose_protocol(stream, &accepted)).await;
+    if let Some(serving) = serving {
+        serving.await;
+    }
 }
 
 /// The peer, or the client that it names if it is a proxy; `None` if it fails to. Failures are counted.

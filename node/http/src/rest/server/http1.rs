@@ -3,21 +3,25 @@
 use std::convert::Infallible;
 use std::future::poll_fn;
 use std::pin::Pin;
+use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::task::Poll;
 
+use axum::body::{Body, HttpBody};
 use http::Request;
 use http::header::{self, HeaderValue};
+use http_body_util::BodyExt;
 use hyper::body::Incoming;
 use hyper::server::conn::http1;
 use hyper::service::service_fn;
 use hyper_util::rt::{TokioIo, TokioTimer};
 use tokio::io::{AsyncRead, AsyncWrite};
 
+use super::capacity::OnSpareConnection;
 use super::connection::{Accepted, Server};
 use super::discard;
 use super::error_rewriter::{HTTP2, ProblemRewriter, refuse_http2};
-use super::timeouts::{Streaming, TimedOut};
+use super::timeouts::{ConnectionTimer, Streaming, TimedOut};
 use crate::event_streams;
 
 /// Serves one connection until it closes.
@@ -25,19 +29,25 @@ pub(super) async fn serve(stream: impl AsyncRead + AsyncWrite + Unpin + Send, ac
     let timer = &accepted.timer;
     let peer = accepted.peer.ip();
     let Server { service: http_service, timeouts, stop, .. } = &*accepted.server;
+    let is_spare = accepted.admission.is_spare;
     let is_body_left = &AtomicBool::new(false);
 
     let service = service_fn(|request: Request<Incoming>| async move {
         timer.work_begins();
-        let (parts, mut body) = request.into_parts();
+        let (mut parts, mut body) = request.into_parts();
+        if is_spare {
+            parts.extensions.insert(OnSpareConnection);
+        }
         let mut response = http_service.respond(parts, &mut body, timer, peer).await;
 
         is_body_left.store(discard::is_needed(&body, response.status()), Ordering::Relaxed);
-        match response.extensions().get::<Streaming>() {
-            Some(Streaming) => timer.stream_begins(),
-            None => timer.work_ends(),
+        if response.extensions().get::<Streaming>().is_some() {
+            timer.stream_begins();
+        } else {
+            response = response.map(|body| busy_until_produced(body, timer));
+            timer.work_ends();
         }
-        if stop.is_cancelled() {
+        if stop.is_cancelled() || is_spare || timer.is_evicted() {
             let close = HeaderValue::from_static("close");
             response.headers_mut().insert(header::CONNECTION, close);
         }
@@ -67,12 +77,16 @@ pub(super) async fn serve(stream: impl AsyncRead + AsyncWrite + Unpin + Send, ac
                     refuse_http2(parts.io.into_inner()).await;
                 }
             } else if is_body_left.load(Ordering::Relaxed) {
+                // Discarding has its own time limit, and the connection is not idle meanwhile.
+                timer.work_begins();
                 Box::pin(discard::from_connection(connection.into_parts().io.into_inner(), &accepted.server)).await;
             }
             return;
         }
 
-        if stop.is_cancelled() && !closing {
+        // A request that has begun to arrive since the eviction is still served, and its response closes the connection.
+        let makes_room = timer.is_evicted() && !timer.is_at_head();
+        if (stop.is_cancelled() || makes_room) && !closing {
             closing = true;
             Pin::new(&mut connection).graceful_shutdown();
         }
@@ -87,4 +101,17 @@ pub(super) async fn serve(stream: impl AsyncRead + AsyncWrite + Unpin + Send, ac
             Some(TimedOut::Body) | None => {}
         }
     }
+}
+
+/// A download, or a page that waits in line, is produced while it is sent. Any other body is complete.
+fn busy_until_produced(body: Body, timer: &Arc<ConnectionTimer>) -> Body {
+    if body.size_hint().exact().is_some() {
+        return body;
+    }
+
+    let responding = timer.responding();
+    Body::new(body.map_frame(move |frame| {
+        let _until_dropped = &responding;
+        frame
+    }))
 }

@@ -9,6 +9,7 @@
 //! | the rest of a refused body | `body` for each MiB | its stream is reset, after the response |
 //! | requests at once | [`STREAMS_MAX`], and [`slots`] for all connections | `REFUSED_STREAM`, which clients may retry |
 //! | no open request | `head` before the first, then `idle`; pings do not count | `GOAWAY` |
+//! | no open request on a full node | see `capacity` | `GOAWAY` |
 //! | a socket that takes no data | `stalled`, and [`backpressure`] | the connection is reset |
 
 mod backpressure;
@@ -28,6 +29,7 @@ use tokio::io::{AsyncRead, AsyncWrite, AsyncWriteExt};
 use tokio::time::timeout;
 
 use super::connection::Accepted;
+use super::timeouts::ConnectionTimer;
 use backpressure::Backpressure;
 use exchange::Chunk;
 pub(super) use slots::Slots;
@@ -47,11 +49,15 @@ enum Ended {
     ByPeer,
     /// This node has sent `GOAWAY`.
     ByGoAway,
+    /// The same, but its last response has long left, so the socket is closed at once.
+    ByEviction,
 }
 
 /// Serves one connection until it closes.
 pub(super) async fn serve(stream: impl AsyncRead + AsyncWrite + Unpin, accepted: &Accepted) {
     let server = &*accepted.server;
+    let activity = server.timer();
+    accepted.admission.set_timer(&activity);
     let mut stream = Backpressure::new(stream, &accepted.timer);
 
     let ended = {
@@ -68,7 +74,7 @@ pub(super) async fn serve(stream: impl AsyncRead + AsyncWrite + Unpin, accepted:
         let handshake = Box::pin(server.stop.run_until_cancelled(timeout(server.timeouts.head, handshake)));
         let Some(Ok(Ok(mut connection))) = handshake.await else { return };
 
-        serve_requests(&mut connection, accepted).await
+        serve_requests(&mut connection, accepted, &activity).await
     };
 
     if ended == Ended::ByGoAway {
@@ -82,15 +88,18 @@ pub(super) async fn serve(stream: impl AsyncRead + AsyncWrite + Unpin, accepted:
     }
 }
 
-/// Accepts and runs the requests of a connection until it ends.
-async fn serve_requests<S>(connection: &mut Connection<S, Chunk>, accepted: &Accepted) -> Ended
+/// Accepts and runs the requests of a connection until it ends. `activity` is the timer of all of them together.
+async fn serve_requests<S>(
+    connection: &mut Connection<S, Chunk>,
+    accepted: &Accepted,
+    activity: &ConnectionTimer,
+) -> Ended
 where
     S: AsyncRead + AsyncWrite + Unpin,
 {
     let server = &*accepted.server;
-    let activity = server.timer();
     let address = server.service.limited_address(accepted.peer.ip());
-    let mut slots = server.timeouts.connections.streams.of(address);
+    let mut slots = server.timeouts.connections.requests().of(address);
     let mut requests = FuturesUnordered::new();
     let mut closing = false;
 
@@ -131,7 +140,8 @@ where
             if requests.is_empty() {
                 activity.work_ends();
             }
-            if accepted.timer.is_retired() && !closing {
+            let must_close = accepted.timer.is_retired() || accepted.admission.is_spare;
+            if must_close && !closing {
                 closing = true;
                 connection.graceful_shutdown();
                 context.waker().wake_by_ref();
@@ -144,7 +154,16 @@ where
             return Poll::Ready(Ended::ByPeer);
         }
 
-        if activity.poll_needs_check(context).is_pending() {
+        let needs_check = activity.poll_needs_check(context).is_ready();
+        if activity.is_evicted() && requests.is_empty() {
+            // This names the last request that was seen, so the client repeats one that is on its way.
+            connection.abrupt_shutdown(Reason::NO_ERROR);
+            let _written = connection.poll_closed(context);
+            let (_, idle_for) = activity.activity();
+            return Poll::Ready(if idle_for > LINGER { Ended::ByEviction } else { Ended::ByGoAway });
+        }
+
+        if !needs_check {
             return Poll::Pending;
         }
         let should_close = server.stop.is_cancelled() || activity.check(&server.timeouts).is_some();

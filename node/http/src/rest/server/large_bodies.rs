@@ -5,6 +5,9 @@
 //!                   or 503                    or 503                      lists: on a thread of their own
 //! ```
 //!
+//! A file with a list counts as large whatever its size, since a few kilobytes of a workbook can take seconds. Each
+//! uploader's files are read one after the other.
+//!
 //! A slow sender holds only room, of which each account has a share. Creators cannot take the room of operators and
 //! of the mail relay, and their largest bodies cannot take that of small ones.
 
@@ -17,12 +20,16 @@ use axum::response::{IntoResponse, Response};
 use bytes::Bytes;
 use futures_util::future::BoxFuture;
 use http::StatusCode;
+use http::request::Parts;
+use livedrop_proto::input::file::while_wanted;
 use livedrop_telemetry::spawn_blocking;
 use tokio::runtime::Handle;
-use tokio::sync::{OwnedSemaphorePermit, Semaphore, oneshot};
+use tokio::sync::{OwnedSemaphorePermit, Semaphore};
+use tokio_util::sync::CancellationToken;
 
 use super::uploader::Uploader;
 use crate::auth::Overloaded;
+use crate::rest::body::is_csv;
 use crate::rest::routes::BodyLimit;
 
 /// The sum of all large bodies up to which a creator may send one: six of the largest.
@@ -38,35 +45,71 @@ const SHARE_BYTES: usize = 32 << 20;
 const WORKING_BYTES: usize = 288 << 20;
 /// How long a request waits for that.
 const WAIT_MAX: Duration = Duration::from_secs(30);
-/// A list is large from this size, since tiny rows take hundreds of times their size.
+/// A list in JSON is large from this size, since tiny rows take hundreds of times their size.
 const SMALL_LIST_BYTES: usize = 8 << 10;
+/// What the most rows take, beside copies of their text. A workbook of any size may unpack to as many.
+const ROWS_BYTES_MAX: usize = 120 << 20;
+/// How each part of a workbook begins.
+const ZIP: &[u8] = b"PK\x03\x04";
 
-fn is_list(limit: BodyLimit) -> bool {
-    matches!(limit, BodyLimit::Table | BodyLimit::Followers)
+/// The kind of work that a body causes.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Work {
+    /// A file with a list is unpacked or decoded.
+    File,
+    /// A list in JSON is parsed.
+    List,
+    Other,
 }
 
-/// The most bytes that a body may have without a reservation.
-pub(super) fn small_bytes(limit: BodyLimit, configured: usize) -> usize {
-    match limit {
-        // Buyers send these too, and get no reservation.
-        BodyLimit::Lines => limit.bytes(configured),
-        _ if is_list(limit) => SMALL_LIST_BYTES,
-        _ => configured,
+impl Work {
+    pub fn of(parts: &Parts, limit: BodyLimit) -> Self {
+        if !matches!(limit, BodyLimit::Table | BodyLimit::Followers) {
+            return Work::Other;
+        }
+
+        // A page takes its list from a form, whatever the media type says.
+        let is_page = !parts.uri.path().starts_with("/v1/");
+        if is_page || is_csv(&parts.headers) { Work::File } else { Work::List }
+    }
+
+    /// The most bytes that a body may have without a reservation.
+    pub fn small_bytes(self, limit: BodyLimit, configured: usize) -> usize {
+        match self {
+            Work::File => 0,
+            Work::List => SMALL_LIST_BYTES,
+            // Buyers send these too, and get no reservation.
+            Work::Other if limit == BodyLimit::Lines => limit.bytes(configured),
+            Work::Other => configured,
+        }
+    }
+
+    /// An estimate of the most memory that a handler needs for a body. Lists need some for each row, whose number is
+    /// limited, and copies of their text. With their minimum, at most six are handled at once, and two workbooks.
+    fn working_bytes(self, body: &[u8]) -> usize {
+        if self == Work::Other {
+            return (3 * body.len()).min(WORKING_BYTES);
+        }
+
+        let mut rows_bytes = (400 * body.len()).clamp(WORKING_BYTES / 6, ROWS_BYTES_MAX);
+        if rows_bytes < ROWS_BYTES_MAX && self == Work::File && body.windows(ZIP.len()).any(|bytes| bytes == ZIP) {
+            rows_bytes = ROWS_BYTES_MAX;
+        }
+        (rows_bytes + 8 * body.len()).min(WORKING_BYTES)
     }
 }
 
-/// An estimate of the most memory that a handler needs for a body. Lists need some for each row, whose number is
-/// limited, and copies of their text. With their minimum, at most six are handled at once.
-fn working_bytes(limit: BodyLimit, body_bytes: usize) -> usize {
-    let bytes = match is_list(limit) {
-        true => (400 * body_bytes).clamp(WORKING_BYTES / 6, 120 << 20) + 8 * body_bytes,
-        false => 3 * body_bytes,
-    };
-    bytes.min(WORKING_BYTES)
+/// The share of each uploader who has reserved some.
+type Room = Arc<Mutex<HashMap<Uploader, Share>>>;
+
+#[derive(Default)]
+struct Share {
+    bytes: usize,
+    /// Held while a file is read, so that one uploader's files do not keep all others waiting.
+    turn: Turn,
 }
 
-/// The reserved bytes of each uploader who has some.
-type Room = Arc<Mutex<HashMap<Uploader, usize>>>;
+type Turn = Arc<tokio::sync::Mutex<()>>;
 
 pub(super) struct LargeBodies {
     room: Room,
@@ -79,15 +122,16 @@ pub(super) struct Reservation {
     room: Room,
     uploader: Uploader,
     bytes: usize,
+    turn: Turn,
 }
 
 impl Drop for Reservation {
     fn drop(&mut self) {
         let mut room = self.room.lock().unwrap_or_else(PoisonError::into_inner);
-        if let Some(bytes) = room.get_mut(&self.uploader) {
-            *bytes -= self.bytes;
+        if let Some(share) = room.get_mut(&self.uploader) {
+            share.bytes -= self.bytes;
         }
-        room.retain(|_, bytes| *bytes > 0);
+        room.retain(|_, share| share.bytes > 0);
     }
 }
 
@@ -100,32 +144,45 @@ impl LargeBodies {
         // The configured limit can be higher than a share.
         let bytes = bytes.min(SHARE_BYTES);
         let mut room = self.room.lock().unwrap_or_else(PoisonError::into_inner);
-        let own = room.get(&uploader).copied().unwrap_or_default() + bytes;
+        let own = room.get(&uploader).map_or(0, |share| share.bytes) + bytes;
         let sum_max = match uploader {
             Uploader::Operators | Uploader::MailRelay => usize::MAX,
             Uploader::Creator(_) if own > bytes => FURTHER_ROOM_BYTES,
             Uploader::Creator(_) if bytes <= MODEST_BYTES => MODEST_ROOM_BYTES,
             Uploader::Creator(_) => ROOM_BYTES,
         };
-        if own > SHARE_BYTES || room.values().sum::<usize>() + bytes > sum_max {
+        if own > SHARE_BYTES || room.values().map(|share| share.bytes).sum::<usize>() + bytes > sum_max {
             return Err(Overloaded);
         }
-        room.insert(uploader, own);
-        Ok(Reservation { room: self.room.clone(), uploader, bytes })
+
+        let share = room.entry(uploader).or_default();
+        share.bytes = own;
+        Ok(Reservation { room: self.room.clone(), uploader, bytes, turn: share.turn.clone() })
     }
 
     /// Runs the handler of a body when there is memory for it.
     pub async fn handle(
         &self,
         reservation: Reservation,
-        limit: BodyLimit,
-        body_bytes: usize,
+        work: Work,
+        body: Bytes,
         handler: BoxFuture<'static, Response>,
     ) -> Result<Response, Overloaded> {
-        let working = self.working.clone().acquire_many_owned(working_bytes(limit, body_bytes) as u32);
-        let working = tokio::time::timeout(WAIT_MAX, working).await.ok().and_then(Result::ok).ok_or(Overloaded)?;
-        let respond = async move { hold_until_sent(handler.await, reservation, working).await };
-        Ok(if is_list(limit) { on_own_thread(respond).await } else { respond.await })
+        let working_bytes = work.working_bytes(&body) as u32;
+        drop(body);
+
+        let turn = reservation.turn.clone();
+        let waiting = async {
+            let turn = if work == Work::File { Some(turn.lock_owned().await) } else { None };
+            Some((turn, self.working.clone().acquire_many_owned(working_bytes).await.ok()?))
+        };
+        let (turn, working) = tokio::time::timeout(WAIT_MAX, waiting).await.ok().flatten().ok_or(Overloaded)?;
+
+        let respond = async move {
+            let _turn = turn;
+            hold_until_sent(handler.await, reservation, working).await
+        };
+        Ok(if work == Work::Other { respond.await } else { on_own_thread(respond).await })
     }
 
     /// Waits until no handler runs. Those on their own threads must not outlive the runtime's timers.
@@ -135,23 +192,27 @@ impl LargeBodies {
 }
 
 /// A list takes up to seconds to parse and render, which would delay all requests of a worker thread. Like any other
-/// handler, it ends at its next `await` if the connection closes.
+/// handler, it ends at its next `await` if the connection closes, and a workbook is not read any further.
 async fn on_own_thread(respond: impl Future<Output = Response> + Send + 'static) -> Response {
-    let (mut sender, receiver) = oneshot::channel();
+    let abandoned = CancellationToken::new();
+    let _while_awaited = abandoned.clone().drop_guard();
     let runtime = Handle::current();
-    spawn_blocking(move || {
-        let response = runtime.block_on(async {
+
+    let thread = spawn_blocking(move || {
+        let cancelled = abandoned.clone().cancelled_owned();
+        let respond = async {
             tokio::select! {
                 biased;
-                () = sender.closed() => None,
+                () = cancelled => None,
                 response = respond => Some(response),
             }
-        });
-        if let Some(response) = response {
-            let _ = sender.send(response);
-        }
+        };
+        while_wanted(move || !abandoned.is_cancelled(), || runtime.block_on(respond))
     });
-    receiver.await.unwrap_or_else(|_panicked| StatusCode::INTERNAL_SERVER_ERROR.into_response())
+    match thread.await {
+        Ok(Some(response)) => response,
+        Ok(None) | Err(_) => StatusCode::INTERNAL_SERVER_ERROR.into_response(),
+    }
 }
 
 /// A page repeats the list in its form, so it counts for as long as a slow reader keeps it in memory.
@@ -212,7 +273,7 @@ mod tests {
             vec![b'x'; LARGEST].into_response()
         };
         let reservation = bodies.reserve(account(1), SHARE_BYTES).expect("there is room");
-        let response = bodies.handle(reservation, BodyLimit::Followers, LARGEST, handler.boxed()).await;
+        let response = bodies.handle(reservation, Work::File, vec![0; LARGEST].into(), handler.boxed()).await;
         let content = to_bytes(response.expect("it is the only one").into_body(), LARGEST).await.expect("it fits");
         assert_eq!(bodies.working.available_permits(), WORKING_BYTES - LARGEST);
         assert!(bodies.reserve(account(1), 1).is_err());
@@ -221,11 +282,41 @@ mod tests {
         assert!(bodies.reserve(account(1), 1).is_ok());
     }
 
+    #[test]
+    fn a_file_is_never_small_and_a_workbook_counts_like_the_longest_list() {
+        let work = |path: &str, media_type: &str| {
+            let request = http::Request::post(path).header("content-type", media_type).body(()).expect("it is valid");
+            Work::of(&request.into_parts().0, BodyLimit::Table)
+        };
+        assert_eq!(work("/studio/tables/parcels", "application/json"), Work::File);
+        assert_eq!(work("/v1/me/shipments", livedrop_proto::rest::WORKBOOK_MEDIA_TYPE), Work::File);
+        assert_eq!(work("/v1/me/shipments", "application/json"), Work::List);
+
+        assert_eq!(Work::File.small_bytes(BodyLimit::Table, 64 << 10), 0);
+        assert!(Work::File.working_bytes(b"--form\r\n\r\nPK\x03\x04") > ROWS_BYTES_MAX);
+        assert!(Work::File.working_bytes(b"name,price") < ROWS_BYTES_MAX / 2);
+    }
+
+    #[tokio::test]
+    async fn the_files_of_one_uploader_keep_no_other_waiting() {
+        let bodies = LargeBodies::new();
+        let upload = |number, handler| {
+            let reservation = bodies.reserve(account(number), ZIP.len()).expect("there is room");
+            Box::pin(bodies.handle(reservation, Work::File, Bytes::from_static(ZIP), handler))
+        };
+
+        let mut endless: Vec<_> = (0..10).map(|_| upload(1, std::future::pending().boxed())).collect();
+        for handling in &mut endless {
+            assert!(handling.now_or_never().is_none());
+        }
+        assert!(upload(2, std::future::ready(().into_response()).boxed()).await.is_ok());
+    }
+
     #[tokio::test]
     async fn an_abandoned_list_ends() {
         let bodies = LargeBodies::new();
         let reservation = bodies.reserve(account(1), LARGEST).expect("there is room");
-        let handling = bodies.handle(reservation, BodyLimit::Followers, LARGEST, std::future::pending().boxed());
+        let handling = bodies.handle(reservation, Work::File, Bytes::new(), std::future::pending().boxed());
         assert!(handling.now_or_never().is_none());
         bodies.wait_until_idle().await;
     }

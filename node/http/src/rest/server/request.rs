@@ -22,7 +22,7 @@ use livedrop_texts::{Language, text};
 use tower::Service;
 
 use super::head::normalize_path;
-use super::large_bodies::Reservation;
+use super::large_bodies::{Reservation, Work};
 use super::port::{Port, redirect_or_answer};
 use super::record::CompletedRequest;
 use super::request_body::ReadBody;
@@ -300,10 +300,11 @@ impl HttpService {
         limit: BodyLimit,
     ) -> Response {
         parts.extensions.insert(Connection(timer.clone()));
-        let body_bytes = context.body.len();
+        let work = Work::of(&parts, limit);
+        let body = context.body.clone();
         let handler = Box::pin(call_router(self.router.clone(), parts, context));
 
-        let handled = self.large_bodies.handle(reservation, limit, body_bytes, handler).await;
+        let handled = self.large_bodies.handle(reservation, work, body, handler).await;
         handled.unwrap_or_else(|overloaded| Problem::from(overloaded).into_response())
     }
 

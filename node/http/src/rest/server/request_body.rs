@@ -10,7 +10,7 @@ use livedrop_bridge::UnreadForm;
 use livedrop_texts::text;
 
 use super::HttpService;
-use super::large_bodies::{Reservation, small_bytes};
+use super::large_bodies::{Reservation, Work};
 use super::timeouts::ConnectionTimer;
 use super::uploader::Uploader;
 use crate::rest::error_codes;
@@ -42,7 +42,7 @@ impl HttpService {
         B: HttpBody<Data = Bytes> + Unpin,
     {
         let limit = policy.body_limit.bytes(self.limits.body_bytes);
-        let small_limit = small_bytes(policy.body_limit, self.limits.body_bytes);
+        let small_limit = Work::of(parts, policy.body_limit).small_bytes(policy.body_limit, self.limits.body_bytes);
         let declared = declared_bytes(parts).unwrap_or_default();
         if declared > limit {
             return Err(policy.body_limit.exceeded(self.limits.body_bytes));

@@ -105,6 +105,17 @@ const STREAMING: u64 = 5;
 const PHASE_BITS: u32 = 3;
 const PHASE_MASK: u64 = (1 << PHASE_BITS) - 1;
 
+/// What a connection does, as far as a full node has to know.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Activity {
+    /// It is between two requests, and has sent all of its response.
+    Idle,
+    /// It waits for a handshake or the head of a request.
+    Silent,
+    Busy,
+    Streaming,
+}
+
 /// The phase of one connection, or of one request over HTTP/2. Written only by the connection's own task.
 pub struct ConnectionTimer {
     clock: CoarseClock,
@@ -113,6 +124,12 @@ pub struct ConnectionTimer {
     disconnected: AtomicBool,
     /// Set when the client is to use a new connection for its next request.
     retired: AtomicBool,
+    /// Set when the connection is to close, if it is still idle, to make room for another.
+    evicted: AtomicBool,
+    /// Whether the body of a response is still being produced.
+    is_responding: AtomicBool,
+    /// Whether the socket has not taken the last write.
+    is_write_blocked: AtomicBool,
     /// Set by the [`Watchdog`], which then wakes the connection's task.
     needs_check: AtomicBool,
     task: AtomicWaker,
@@ -135,6 +152,9 @@ impl ConnectionTimer {
             state,
             disconnected,
             retired: AtomicBool::new(false),
+            evicted: AtomicBool::new(false),
+            is_responding: AtomicBool::new(false),
+            is_write_blocked: AtomicBool::new(false),
             needs_check,
             task: AtomicWaker::new(),
         }
@@ -143,6 +163,10 @@ impl ConnectionTimer {
     /// A timer that is never checked, for requests without a connection.
     pub fn detached() -> Self {
         ConnectionTimer::new(CoarseClock(Arc::default()))
+    }
+
+    pub fn head_begins(&self) {
+        self.enter(HEAD);
     }
 
     pub fn work_begins(&self) {
@@ -185,6 +209,35 @@ impl ConnectionTimer {
         self.retired.load(Ordering::Relaxed)
     }
 
+    /// What the connection does, and how long ago it has entered its phase or last written.
+    pub(super) fn activity(&self) -> (Activity, Duration) {
+        let (phase, spent) = self.phase_and_time();
+        let is_sending = self.is_responding.load(Ordering::Relaxed) || self.is_write_blocked.load(Ordering::Relaxed);
+        let activity = match phase {
+            IDLE if !is_sending => Activity::Idle,
+            HEAD if !is_sending => Activity::Silent,
+            STREAMING => Activity::Streaming,
+            _ => Activity::Busy,
+        };
+        (activity, spent)
+    }
+
+    /// Keeps the connection from counting as idle until the result is dropped.
+    pub(super) fn responding(self: &Arc<Self>) -> Responding {
+        self.is_responding.store(true, Ordering::Relaxed);
+        Responding(self.clone())
+    }
+
+    /// Asks the task of an idle connection to close it.
+    pub(super) fn evict(&self) {
+        self.evicted.store(true, Ordering::Relaxed);
+        self.wake();
+    }
+
+    pub(super) fn is_evicted(&self) -> bool {
+        self.evicted.load(Ordering::Relaxed)
+    }
+
     /// Ready when the connection's task has to check this timer.
     pub fn poll_needs_check(&self, context: &Context<'_>) -> Poll<()> {
         self.task.register(context.waker());
@@ -220,9 +273,8 @@ impl ConnectionTimer {
     }
 
     fn exceeded(&self, timeouts: &Timeouts) -> Option<TimedOut> {
-        let state = self.state.load(Ordering::Relaxed);
-        let spent = Duration::from_millis(self.clock.now_ms().saturating_sub(state >> PHASE_BITS));
-        match state & PHASE_MASK {
+        let (phase, spent) = self.phase_and_time();
+        match phase {
             _ if self.is_disconnected() => Some(TimedOut::Disconnected),
             STREAMING if spent > timeouts.stalled => Some(TimedOut::Stalled),
             HEAD if spent > timeouts.head => Some(TimedOut::Head),
@@ -230,6 +282,12 @@ impl ConnectionTimer {
             BODY if spent > timeouts.body => Some(TimedOut::Body),
             _ => None,
         }
+    }
+
+    fn phase_and_time(&self) -> (u64, Duration) {
+        let state = self.state.load(Ordering::Relaxed);
+        let spent = Duration::from_millis(self.clock.now_ms().saturating_sub(state >> PHASE_BITS));
+        (state & PHASE_MASK, spent)
     }
 
     fn phase(&self) -> u64 {
@@ -253,6 +311,15 @@ impl ConnectionTimer {
     }
 }
 
+/// See [`ConnectionTimer::responding`].
+pub(super) struct Responding(Arc<ConnectionTimer>);
+
+impl Drop for Responding {
+    fn drop(&mut self) {
+        self.0.is_responding.store(false, Ordering::Relaxed);
+    }
+}
+
 impl Disconnect for ConnectionTimer {
     fn disconnect(&self) {
         self.disconnected.store(true, Ordering::Relaxed);
@@ -273,6 +340,14 @@ pub struct TimedStream {
 impl TimedStream {
     pub fn new(stream: TcpStream, timer: Arc<ConnectionTimer>) -> Self {
         TimedStream { stream, timer }
+    }
+
+    fn note_write<T>(&self, written: Poll<T>) -> Poll<T> {
+        self.timer.is_write_blocked.store(written.is_pending(), Ordering::Relaxed);
+        if written.is_ready() {
+            self.timer.on_write();
+        }
+        written
     }
 }
 
@@ -301,10 +376,7 @@ impl AsyncRead for TimedStream {
 impl AsyncWrite for TimedStream {
     fn poll_write(mut self: Pin<&mut Self>, cx: &mut Context<'_>, bytes: &[u8]) -> Poll<io::Result<usize>> {
         let written = Pin::new(&mut self.stream).poll_write(cx, bytes);
-        if written.is_ready() {
-            self.timer.on_write();
-        }
-        written
+        self.note_write(written)
     }
 
     fn poll_write_vectored(
@@ -313,10 +385,7 @@ impl AsyncWrite for TimedStream {
         bytes: &[io::IoSlice<'_>],
     ) -> Poll<io::Result<usize>> {
         let written = Pin::new(&mut self.stream).poll_write_vectored(cx, bytes);
-        if written.is_ready() {
-            self.timer.on_write();
-        }
-        written
+        self.note_write(written)
     }
 
     fn is_write_vectored(&self) -> bool {

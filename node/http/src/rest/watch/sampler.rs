@@ -69,7 +69,7 @@ impl Sampler {
         let gauges = Gauges {
             visitors: state.event_hub.open_streams() as u64,
             visitors_by_drop: watch.visits.by_drop(),
-            is_full: false,
+            is_full: state.is_full(),
         };
         // After the clock was set back, the second that has ended is the one before the new time.
         state.telemetry.figures().end_second(self.second.min(second.saturating_sub(1)), gauges);

@@ -3,7 +3,7 @@
 
 use http::Method;
 
-use crate::rest::routes::{BodyLimit, Registry};
+use crate::rest::routes::{BodyLimit, Registry, Wait};
 
 pub fn register(routes: &mut Registry) {
     routes.page(Method::POST, "/studio/pictures").body_limit(BodyLimit::Pictures);
@@ -24,5 +24,7 @@ pub fn register(routes: &mut Registry) {
     routes.page(Method::POST, "/studio/tables/parcels").body_limit(BodyLimit::Table);
     routes.page(Method::POST, "/drops/{id}/buy").purchase();
     routes.page(Method::POST, "/drops/{id}/cart").purchase();
+    routes.page(Method::POST, "/sign-in").wait(Wait::PasswordQueue);
+    routes.page(Method::POST, "/sign-up").wait(Wait::PasswordQueue);
     routes.page(Method::GET, "/live").event_stream();
 }

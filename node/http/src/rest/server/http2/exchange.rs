@@ -17,6 +17,7 @@ use tokio::sync::oneshot;
 
 use super::message;
 use crate::event_streams::{self, Disconnect};
+use crate::rest::server::capacity::OnSpareConnection;
 use crate::rest::server::connection::Accepted;
 use crate::rest::server::{ConnectionTimer, Streaming, TimedOut, discard};
 
@@ -87,7 +88,10 @@ async fn answer(
     accepted: &Accepted,
 ) -> Result<(), Reason> {
     let server = &*accepted.server;
-    let (parts, mut request_body) = message::request(request);
+    let (mut parts, mut request_body) = message::request(request);
+    if accepted.admission.is_spare {
+        parts.extensions.insert(OnSpareConnection);
+    }
     let is_head = parts.method == Method::HEAD;
     let mut awaits_continue = expects_continue(&parts.headers);
     let (sending, body, is_body_left) = {
