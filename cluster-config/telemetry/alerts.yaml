@@ -162,6 +162,13 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} lacks {{ $value | humanize }} pictures that products or profiles may show"
           action: "look at its disk and its log; pictures that no node has can be restored from a backup"
+      - alert: LivedropAddressKeysMissing
+        expr: livedrop_address_keys_missing > 0
+        for: 30m
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $labels.instance }} cannot read some shipping addresses, since no node that responds has their key"
+          action: "start the nodes that are down; `livedropctl doctor` says how to restore a key from a backup"
       - alert: LivedropSearchBehind
         expr: histogram_quantile(0.95, sum by (le, instance) (rate(livedrop_search_lag_seconds_bucket[5m]))) > 10
         for: 5m
