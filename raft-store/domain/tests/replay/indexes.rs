@@ -102,8 +102,10 @@ fn drops(view: &MemView) -> CheckResult {
         if has_shares && !drop.sold_out && drop.waitlisted_items.iter().flatten().any(is_kept) {
             continue;
         }
-        // Giving units to early access or to a rerun sells none.
-        let has_given_units = drop.main_drop_id.is_none() && drop.moved_units.is_some();
+        // Giving units to early access or to a rerun sells none. An edit can also leave all units in early access.
+        let has_moved_units = drop.main_drop_id.is_none() && drop.moved_units.is_some();
+        let awaits_early_units = drop.phase == Phase::Scheduled && drop.early_drop_id.is_some();
+        let has_given_units = has_moved_units || awaits_early_units;
         if has_given_units && drop.phase != Phase::Live && !drop.sold_out {
             continue;
         }
