@@ -23,7 +23,10 @@ pub(super) const GROUPS: &[Group] = &[
         heading: "For sellers",
         commands: "seller seller-details handle look connect defaults product shelf drop sales message earnings",
     },
-    Group { heading: "For operators of the shop", commands: "doctor trace payments mail report takedown audit" },
+    Group {
+        heading: "For operators of the shop",
+        commands: "now errors trace doctor payments mail report takedown audit",
+    },
     Group {
         heading: "For operators of the cluster",
         commands: "status member leader drain backup snapshot cert key clock hash",
