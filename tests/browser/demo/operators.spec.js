@@ -6,6 +6,7 @@ import { signInAs } from "../support/steps.js";
 
 test("the Find button stays on one line", async ({ page }) => {
   await signInAs(page, "operator");
+  await page.goto("/ops/errors");
   await page.setViewportSize({ width: 320, height: 700 });
   const lines = await page.getByRole("button", { name: "Find" }).evaluate((button) => {
     const text = document.createRange();
@@ -17,6 +18,7 @@ test("the Find button stays on one line", async ({ page }) => {
 
 test("an operator transfers leadership", async ({ page }) => {
   await signInAs(page, "operator");
+  await page.goto("/ops/cluster");
   await expect(page.getByRole("heading", { name: "3 of 3 voters healthy; survives 1 failure" })).toBeVisible();
   const { follower } = await healthyCluster();
   const card = page.locator(`#node-${follower.id}`);
