@@ -225,7 +225,7 @@ async fn a_form_that_is_too_large_or_cut_off_gets_a_page_and_a_script_a_problem(
     }
     send("/v1/accounts", browser, long(70_000)).await.expect_problem(413, "body_too_large");
     let cut_off = || Body::from_stream(stream::iter([Ok(Bytes::from("table=a")), Err(io::Error::other("cut off"))]));
-    let page = send("/studio/followers", browser, cut_off()).await.expect(400);
+    let page = send("/settings/name", browser, cut_off()).await.expect(400);
     assert!(page.text.starts_with("<!doctype html>") && page.text.contains("The body is incomplete."), "{}", page.text);
     send("/v1/accounts", browser, cut_off()).await.expect_problem(400, "bad_request");
 }

@@ -211,7 +211,7 @@ impl Doctor {
 
     /// How many nodes the next hour needs.
     pub fn outlook(&self) -> Outlook {
-        self.parts.outlook.borrow().clone()
+        *self.parts.outlook.borrow()
     }
 
     pub fn config(&self) -> &NodeConfig {

@@ -2,19 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use http::Method;
-
 use super::ROUTES;
 use crate::rest::server::RequestLimits;
 
 const NGINX: &str = include_str!("../../../../../cluster-config/edge/nginx.conf");
-
-/// The largest body of any method at a path.
-fn largest_body(template: &str) -> usize {
-    let configured = RequestLimits::default().body_bytes;
-    let methods = [Method::POST, Method::PUT, Method::PATCH, Method::DELETE];
-    methods.iter().map(|method| ROUTES.table.policy(method, template).body_limit.bytes(configured)).max().unwrap()
-}
 
 /// A path template as a regular expression, without its first slash.
 fn pattern(template: &str) -> String {
@@ -28,10 +19,11 @@ fn nginx_has_a_higher_limit_for_exactly_the_routes_that_need_it() {
     let limits: Vec<usize> = sizes.map(|mebibytes| mebibytes.parse::<usize>().unwrap() << 20).collect();
     let [usual, higher] = limits[..] else { panic!("the limits are {limits:?}") };
     let mut patterns = BTreeSet::new();
-    for template in ROUTES.table.declared().iter().chain(ROUTES.page_policies.declared()).map(|route| route.template) {
-        assert!(largest_body(template) <= higher, "{template}");
-        if largest_body(template) > usual {
-            patterns.insert(pattern(template));
+    for route in ROUTES.table.declared().iter().chain(ROUTES.page_policies.declared()) {
+        let largest_body = route.policy.body_limit.bytes(RequestLimits::default().body_bytes);
+        assert!(largest_body <= higher, "{}", route.template);
+        if largest_body > usual {
+            patterns.insert(pattern(route.template));
         }
     }
     let location = format!("location ~ ^/({})$ {{", Vec::from_iter(patterns).join("|"));
