@@ -116,7 +116,7 @@ fn backup(doctor: &Doctor) -> Vec<Finding> {
     let age_ms = status.last_success.map(|taken_at| now.since_ms(taken_at));
     findings.push(match (age_ms, behind_ms) {
         (None, _) => check.warning(
-            "No backup has been recorded by a scheduled job. One taken by hand with `livedropctl backup` does not count.",
+            "No backup has been recorded by a scheduled job. One taken by hand does not count.",
             "Schedule backups, as docs/operators/backups.md describes. If you use another tool, have it run \
              `livedropctl backup record`.",
         ),
