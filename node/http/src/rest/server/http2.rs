@@ -44,13 +44,13 @@ const LINGER: Duration = Duration::from_secs(1);
 
 /// Who ended a connection.
 #[derive(PartialEq, Eq)]
-enum Ended {
+enum EndedBy {
     /// The peer is gone, or does not read.
-    ByPeer,
+    Peer,
     /// This node has sent `GOAWAY`.
-    ByGoAway,
+    GoAway,
     /// The same, but its last response has long left, so the socket is closed at once.
-    ByEviction,
+    Eviction,
 }
 
 /// Serves one connection until it closes.
@@ -77,7 +77,7 @@ pub(super) async fn serve(stream: impl AsyncRead + AsyncWrite + Unpin, accepted:
         serve_requests(&mut connection, accepted, &activity).await
     };
 
-    if ended == Ended::ByGoAway {
+    if ended == EndedBy::GoAway {
         // A client sends window updates while it reads. If they found the socket closed, the kernel would discard the
         // data that has not been sent yet.
         let linger = async {
@@ -93,7 +93,7 @@ async fn serve_requests<S>(
     connection: &mut Connection<S, Chunk>,
     accepted: &Accepted,
     activity: &ConnectionTimer,
-) -> Ended
+) -> EndedBy
 where
     S: AsyncRead + AsyncWrite + Unpin,
 {
@@ -110,9 +110,9 @@ where
                 Poll::Ready(Some(Ok(opened))) => opened,
                 Poll::Ready(Some(Err(error))) => {
                     tracing::debug!(%error, "a connection failed");
-                    return Poll::Ready(if error.is_library() { Ended::ByGoAway } else { Ended::ByPeer });
+                    return Poll::Ready(if error.is_library() { EndedBy::GoAway } else { EndedBy::Peer });
                 }
-                Poll::Ready(None) => return Poll::Ready(if closing { Ended::ByGoAway } else { Ended::ByPeer }),
+                Poll::Ready(None) => return Poll::Ready(if closing { EndedBy::GoAway } else { EndedBy::Peer }),
                 Poll::Pending => break,
             };
 
@@ -151,7 +151,7 @@ where
         let has_socket_timed_out =
             accepted.timer.poll_needs_check(context).is_ready() && accepted.timer.check(&server.timeouts).is_some();
         if has_socket_timed_out {
-            return Poll::Ready(Ended::ByPeer);
+            return Poll::Ready(EndedBy::Peer);
         }
 
         let needs_check = activity.poll_needs_check(context).is_ready();
@@ -160,7 +160,7 @@ where
             connection.abrupt_shutdown(Reason::NO_ERROR);
             let _written = connection.poll_closed(context);
             let (_, idle_for) = activity.activity();
-            return Poll::Ready(if idle_for > LINGER { Ended::ByEviction } else { Ended::ByGoAway });
+            return Poll::Ready(if idle_for > LINGER { EndedBy::Eviction } else { EndedBy::GoAway });
         }
 
         if !needs_check {
@@ -179,7 +179,7 @@ where
             // The graceful shutdown waits for the answer to a ping, which a sleeping phone does not send.
             connection.abrupt_shutdown(Reason::NO_ERROR);
             let _written = connection.poll_closed(context);
-            return Poll::Ready(Ended::ByGoAway);
+            return Poll::Ready(EndedBy::GoAway);
         }
         Poll::Pending
     };
