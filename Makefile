@@ -65,7 +65,7 @@ demo-build: linux set-up
 demo: demo-build ## runs three nodes with sample data on 8081, 8082, 8083; DEMO="--empty --dir DIR" passes flags
 	@exec $(dev)/livedropd demo $(DEMO)
 
-screenshots: demo-build ## retakes the screenshots in docs/images from a new demo; installs Chromium and a font if they are missing
+screenshots: demo-build ## retakes the screenshots and the recording in docs/images from a new demo; installs the tools that are missing
 	@scripts/set-up screenshots
 	@scripts/screenshots $(dev)/livedropd
 
