@@ -37,5 +37,6 @@ test("the rush", async ({ page }, testInfo) => {
 
   const last = frames.pop();
   const options = ["-min_size", "-lossy", "-q", "60", "-d", `${FRAME_MS}`];
-  execFileSync("img2webp", [...options, ...frames, "-d", `${LAST_FRAME_MS}`, last, "-o", join(SCREENSHOTS, "rush.webp")]);
+  const recording = join(SCREENSHOTS, "rush.webp");
+  execFileSync("img2webp", [...options, ...frames, "-d", `${LAST_FRAME_MS}`, last, "-o", recording]);
 });
