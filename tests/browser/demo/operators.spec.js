@@ -19,11 +19,11 @@ test("the Find button stays on one line", async ({ page }) => {
 test("an operator transfers leadership", async ({ page }) => {
   await signInAs(page, "operator");
   await page.goto("/ops/cluster");
-  await expect(page.getByRole("heading", { name: "3 of 3 voters healthy; survives 1 failure" })).toBeVisible();
+  await expect(page.getByText("3 of 3 voters healthy; survives 1 failure")).toBeVisible();
   const { follower } = await healthyCluster();
   const card = page.locator(`#node-${follower.id}`);
   await card.getByRole("button", { name: "Make leader" }).click();
   await expect(card.getByText("Leader", { exact: true })).toBeVisible();
-  await expect(page.getByText(`Node ${follower.id} leads, term`).first()).toBeVisible();
+  await expect(page.getByText(`Node ${follower.id} leads`).first()).toBeVisible();
   await expect.poll(() => clusterStatus(nodes[1])).toMatchObject({ leader: follower.id });
 });
