@@ -33,7 +33,7 @@ async fn a_correct_shop_has_no_findings_until_ten_mistakes_are_planted() {
         let findings = report["nodes"][0]["findings"].as_array().unwrap();
         // Wallets need a domain name.
         let others = Vec::from_iter(findings.iter().filter(|finding| finding["status"] != "ok"));
-        ensure!(findings.len() == 19 && others.len() == 1 && others[0]["check"] == "wallets", "{report}");
+        ensure!(findings.len() == 20 && others.len() == 1 && others[0]["check"] == "wallets", "{report}");
         let (text, _) = run(cluster.livedropctl()?, "table")?;
         println!("{text}");
         ensure!(text.matches("Legal pages").count() == 1 && text.ends_with("No problems found.\n"), "{text}");
