@@ -307,7 +307,9 @@ impl AddressKeys {
             ring.add(parse(&stored));
 
             let result = change(&mut ring);
-            if let Some(data_dir) = data_dir.filter(|_| ring.to_text() != stored) {
+            if let Some(data_dir) = data_dir
+                && ring.to_text() != stored
+            {
                 write_keys(data_dir, &ring.to_text())?;
             }
             keys.0.ring.store(Arc::new(ring));

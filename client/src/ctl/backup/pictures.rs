@@ -141,7 +141,11 @@ pub fn check_quickly(folder: &Path, needs: &Needs) -> Vec<String> {
     doubtful.pictures.retain(|(name, _)| changed.contains(name) || !folder.join(name).exists());
     let missing = BTreeSet::from_iter(doubtful.missing_pictures(folder));
     for (name, _) in &doubtful.pictures {
-        let Some(id) = id_of(name).filter(|_| changed.remove(name)) else { continue };
+        let Some(id) = id_of(name) else { continue };
+        if !changed.remove(name) {
+            continue;
+        }
+
         if missing.contains(name.as_str()) {
             print_note(&format!("warning: the copy of {name} was damaged"));
             let _replaced_anyway = fs::remove_file(folder.join(name));

@@ -127,8 +127,8 @@ mod tests {
                     Node::SellsButUnready => (false, Some(sent_ns + 1)),
                     Node::SellsAfterTheFault => (true, Some(lasts_ns + 1)),
                 };
-                let addressed_ns = sold_ns.filter(|_| node != Node::TakesNoAddress);
-                let shown_ns = sold_ns.filter(|_| node != Node::ShowsNoCheckout);
+                let addressed_ns = if node == Node::TakesNoAddress { None } else { sold_ns };
+                let shown_ns = if node == Node::ShowsNoCheckout { None } else { sold_ns };
                 let probe = NodeProbe { node: index + 1, sent_ns, is_ready, sold_ns, addressed_ns, shown_ns };
                 history.push(Record::Probe(probe));
             }

@@ -80,7 +80,7 @@ fn rank(assessment: &Assessment, id: u64) -> Rank {
 fn heir(assessment: &Assessment) -> Option<u64> {
     let leader = rank(assessment, 1);
     let candidates = [2, 3].map(|id| Candidate { rank: rank(assessment, id), lag: 0, id });
-    successor(leader, &candidates, Departure::Optional).filter(|_| leader.makes_way())
+    if leader.makes_way() { successor(leader, &candidates, Departure::Optional) } else { None }
 }
 
 #[test]

@@ -156,7 +156,9 @@ impl Consensus {
         let mut leadership = self.leadership();
         loop {
             let known = self.leadership_by_all_reports();
-            if let Some(leader) = known.leader.filter(|_| known.term > term) {
+            if let Some(leader) = known.leader
+                && known.term > term
+            {
                 return Ok(leader);
             }
             if let Ok(Err(_ended)) = timeout(SUCCESSOR_POLL_INTERVAL, leadership.changed()).await {

@@ -289,12 +289,17 @@ impl Mailer {
     }
 
     pub fn limits(&self) -> RelayLimits {
-        let measured_per_minute = self.meter.per_minute().filter(|_| !self.has_outbox());
+        let measured_per_minute = if self.has_outbox() { None } else { self.meter.per_minute() };
         RelayLimits { per_second: self.per_second.into(), measured_per_minute, quota: self.quota }
     }
 
     fn connection_limit(&self, sender: Sender) -> &ConnectionLimit {
-        self.news_connection_limit.as_ref().filter(|_| sender == Sender::News).unwrap_or(&self.connection_limit)
+        if sender == Sender::News
+            && let Some(limit) = &self.news_connection_limit
+        {
+            return limit;
+        }
+        &self.connection_limit
     }
 
     pub fn has_outbox(&self) -> bool {

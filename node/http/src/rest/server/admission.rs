@@ -116,7 +116,7 @@ impl HttpService {
 
     /// The address towards which a connection from `peer` counts; `None` for a proxy, and without rate limits.
     pub(super) fn limited_address(&self, peer: IpAddr) -> Option<IpAddr> {
-        self.network_of(peer).filter(|_| self.rate_limiter.is_some())
+        if self.rate_limiter.is_some() { self.network_of(peer) } else { None }
     }
 
     /// The network of a connection from `peer`; `None` for a trusted proxy, which stands for many.

@@ -100,7 +100,11 @@ impl Node {
 
     /// `None` unless it responds with current figures.
     pub fn latest(&self, now: Timestamp) -> Option<&Period> {
-        let last = self.history.periods().next_back().filter(|_| self.contact == Contact::Responding)?;
+        if self.contact != Contact::Responding {
+            return None;
+        }
+
+        let last = self.history.periods().next_back()?;
         (last.start + CURRENT_SECONDS >= now.0 / 1_000).then_some(last)
     }
 

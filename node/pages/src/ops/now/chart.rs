@@ -134,7 +134,11 @@ fn marks(now: &Now) -> Vec<Mark> {
 
 /// The name of a drop may be long, and the end of the text says what happened.
 fn shortened(text: &str) -> String {
-    let Some((name, verb)) = text.rsplit_once(' ').filter(|_| text.chars().count() > LABEL_LETTERS_MAX) else {
+    if text.chars().count() <= LABEL_LETTERS_MAX {
+        return text.to_owned();
+    }
+
+    let Some((name, verb)) = text.rsplit_once(' ') else {
         return text.to_owned();
     };
     format!("{}… {verb}", name.chars().take(LABEL_LETTERS_MAX - 8).collect::<String>())

@@ -107,7 +107,7 @@ fn order_lines(order: &Order, changed_at: Option<Timestamp>) -> Vec<Line> {
 
 fn payment_lines(payment: &Payment, changed_at: Option<Timestamp>) -> Vec<Line> {
     // After a refund, the last change is not the result of the payment any more.
-    let ended_at = changed_at.filter(|_| payment.refunds.is_empty() && !payment.needs_gateway());
+    let ended_at = if payment.refunds.is_empty() && !payment.needs_gateway() { changed_at } else { None };
     let mut lines = vec![Line::new(payment.started_at, "payment started", Vec::new())];
     lines.push(Line {
         at: changed_at.unwrap_or(payment.started_at),
