@@ -33,6 +33,7 @@ mod shipping_shops;
 mod stripe_shapes;
 mod upgrade;
 mod voters;
+mod workbooks;
 
 use std::process::ExitCode;
 
@@ -69,6 +70,7 @@ fn main() -> ExitCode {
         stripe_shapes::tests(),
         upgrade::tests(),
         voters::tests(),
+        workbooks::tests(),
     ];
     external::run(tests.into_iter().flatten().collect())
 }

@@ -17,11 +17,6 @@ use super::seed;
 const TEST: &str = "five_hundred_parcels_are_sent_by_one_export_and_one_import_through_libreoffice";
 const PARCELS: usize = 500;
 const BUYERS: usize = 16;
-/// The macro that fills in the table, and the library that it is in.
-const MACRO: [(&str, &str); 2] = [
-    ("Module1.xba", include_str!("../tools/office/Module1.xba")),
-    ("script.xlb", include_str!("../tools/office/script.xlb")),
-];
 
 pub fn tests() -> Vec<Trial> {
     vec![external_test(TEST, missing_office(), parcels_pass_through_a_spreadsheet)]
@@ -94,20 +89,25 @@ async fn buy(shop: &Shop, drop_id: &str, buyer: usize) -> Result<Vec<String>> {
 
 /// Has LibreOffice make `sent.csv` and `sent.xlsx` of `to-send.csv`, and `again/sent.csv` of that. It needs a profile.
 fn fill_in(folder: &Path) -> Result<()> {
-    let library = folder.join("profile/user/basic/Standard");
-    std::fs::create_dir_all(&library)?;
-    for (name, text) in MACRO {
-        std::fs::write(library.join(name), text)?;
-    }
-    office(folder, &["macro:///Standard.Module1.FillIn"]);
+    run_macro(folder, include_str!("../tools/office/Module1.xba"), "FillIn")?;
     std::fs::create_dir(folder.join("again"))?;
     let format = "csv:Text - txt - csv (StarCalc):59,34,76";
     office(folder, &["--convert-to", format, "--outdir", "again", "sent.xlsx"]);
     Ok(())
 }
 
+/// Puts a module of Basic into the profile in `folder`, and calls one of its procedures.
+pub fn run_macro(folder: &Path, module: &str, procedure: &str) -> Result<()> {
+    let library = folder.join("profile/user/basic/Standard");
+    std::fs::create_dir_all(&library)?;
+    std::fs::write(library.join("script.xlb"), include_str!("../tools/office/script.xlb"))?;
+    std::fs::write(library.join("Module1.xba"), module)?;
+    office(folder, &[&format!("macro:///Standard.Module1.{procedure}")]);
+    Ok(())
+}
+
 /// Runs LibreOffice without a window. If it hangs, it is ended with all of its processes.
-fn office(folder: &Path, arguments: &[&str]) {
+pub fn office(folder: &Path, arguments: &[&str]) {
     let mut command = Command::new("timeout");
     command.args(["--kill-after=10", "180", "soffice", "--headless", "--norestore"]).args(arguments);
     command.arg(format!("-env:UserInstallation=file://{}/profile", folder.display()));

@@ -66,6 +66,12 @@ pub async fn import(
         given => given,
     };
 
+    if let Some(note) = list.quantities_note() {
+        print_note(&note.to_string());
+    }
+    if let Some(question) = currency.as_deref().and_then(|currency| list.currency_question(currency)) {
+        print_note(&format!("{question} with --currency"));
+    }
     if reading.dry_run {
         return list_file::dry_run(context, &list, ListKind::Products, Defaults::currency(currency.as_deref()));
     }

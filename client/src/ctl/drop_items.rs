@@ -57,7 +57,7 @@ impl ItemFlags {
     /// The file that is only to be shown, with `--dry-run`.
     pub fn file_to_preview(&self) -> Result<Option<&Path>, CommandError> {
         if self.items_file.is_none() && self.reading.is_any_given() {
-            let why = "--dry-run, --column and --encoding are about a file of items";
+            let why = "--dry-run, --column, --sheet and --encoding are about a file of items";
             return Err(CommandError::new(Exit::Usage, "nothing was changed", why, "add --items-file"));
         }
         Ok(self.items_file.as_deref().filter(|_| self.reading.dry_run))

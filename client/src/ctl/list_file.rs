@@ -4,7 +4,9 @@ use std::io::{Read, stdin};
 use std::path::Path;
 
 use clap::Args;
-use livedrop_proto::input::file::{Assignment, Column, Defaults, EncodingHint, ImportFile, ListKind, PreviewRow};
+use livedrop_proto::input::file::{
+    Assignment, Column, Defaults, EncodingHint, ImportFile, ListKind, PreviewRow, ReadOptions,
+};
 use serde_json::json;
 
 use super::context::Context;
@@ -17,6 +19,9 @@ pub struct ListArgs {
     /// The encoding of a file that is not Unicode: windows-1250, shift_jis, …
     #[arg(long, value_name = "NAME")]
     encoding: Option<String>,
+    /// The sheet of a workbook [default: the one that was open when it was saved]
+    #[arg(long, value_name = "NAME")]
+    sheet: Option<String>,
     /// Read a column as a field, or not at all, as in "Sale price=price" and "Status=ignore"; can be repeated
     #[arg(long, value_name = "HEADING=FIELD", value_parser = parse_assignment)]
     column: Vec<Assignment>,
@@ -27,7 +32,7 @@ pub struct ListArgs {
 
 impl ListArgs {
     pub fn is_any_given(&self) -> bool {
-        self.dry_run || self.encoding.is_some() || !self.column.is_empty()
+        self.dry_run || self.encoding.is_some() || self.sheet.is_some() || !self.column.is_empty()
     }
 }
 
@@ -44,17 +49,30 @@ pub fn open(path: &Path, args: &ListArgs, kind: ListKind) -> Result<ImportFile, 
     } else {
         (path.display().to_string(), std::fs::read(path))
     };
+    let is_workbook = path.extension().is_some_and(|ending| ending.eq_ignore_ascii_case("xlsx"));
+    let advice = if is_workbook {
+        "name a workbook whose open sheet shows the list, or choose a sheet with --sheet"
+    } else {
+        "name a file with a list as CSV or JSON, or - for standard input"
+    };
     let unreadable = |why: String| {
         let what = format!("{name} cannot be read");
-        CommandError::new(Exit::Usage, what, why, "name a file with a list as CSV or JSON, or - for standard input")
+        CommandError::new(Exit::Usage, what, why, advice)
     };
     let bytes = bytes.map_err(|error| unreadable(error.to_string()))?;
     let languages = languages();
     let hint = EncodingHint { name: args.encoding.as_deref(), languages: languages.as_deref() };
-    let list = ImportFile::read_list(bytes, hint, kind, &args.column, false);
+    let options = ReadOptions { hint, sheet: args.sheet.as_deref(), is_upload: false };
+    let list = ImportFile::read_list_with(bytes, options, kind, &args.column);
     let list = list.map_err(|why| unreadable(why.to_string()))?;
     if let Some(guessed) = list.guessed_encoding() {
         print_note(&format!("{name} is not Unicode and is read as {guessed}; --encoding names another one"));
+    }
+    if let Some(sheet) = list.sheet() {
+        sheet.notes().iter().for_each(|note| print_note(&note.to_string()));
+        if sheet.others().next().is_some() {
+            print_note("--sheet NAME reads another sheet");
+        }
     }
     print_columns(&list.columns(kind), kind);
     match list.ensure_clear_consent(kind) {
@@ -105,11 +123,12 @@ pub fn dry_run(context: &Context, list: &ImportFile, kind: ListKind, defaults: D
     }
     let column = |column: Column| json!({ "heading": column.heading, "field": column.field });
     let columns: Vec<_> = list.columns(kind).into_iter().map(column).collect();
-    context.output.list(
-        &json!({ "columns": columns, "rows": documents }),
-        &["PLACE", "RESULT", "READ AS", "NOTES"],
-        rows,
-    )?;
+    let mut document = json!({ "columns": columns, "rows": documents });
+    if let Some(sheet) = list.sheet() {
+        let others: Vec<&str> = sheet.others().collect();
+        document["sheet"] = json!({ "name": sheet.name, "others": others, "hidden_rows": sheet.hidden_rows });
+    }
+    context.output.list(&document, &["PLACE", "RESULT", "READ AS", "NOTES"], rows)?;
     let [ready, skipped, invalid] = counts;
     print_note(&format!("{ready} to import, {skipped} to skip, {invalid} invalid. Nothing was sent to the shop"));
     Ok(if invalid == 0 { Exit::Ok } else { Exit::Usage })

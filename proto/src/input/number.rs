@@ -175,10 +175,22 @@ fn grouped(runs: &[String], signs: &[char]) -> Option<String> {
 }
 
 /// Currency symbols, with the currencies that use them.
-const CURRENCY_SYMBOLS: [(&str, &[&str]); 16] = [
+const CURRENCY_SYMBOLS: [(&str, &[&str]); 28] = [
     ("€", &["EUR"]),
-    ("$", &["USD", "AUD", "CAD", "HKD", "MXN", "NZD", "SGD", "TWD"]),
+    ("$", &["USD", "AUD", "CAD", "HKD", "MXN", "NZD", "SGD", "TWD", "ARS", "CLP", "COP"]),
     ("US$", &["USD"]),
+    ("A$", &["AUD"]),
+    ("AU$", &["AUD"]),
+    ("C$", &["CAD"]),
+    ("CA$", &["CAD"]),
+    ("HK$", &["HKD"]),
+    ("NZ$", &["NZD"]),
+    ("R$", &["BRL"]),
+    ("S$", &["SGD"]),
+    ("R", &["ZAR"]),
+    ("Ft", &["HUF"]),
+    ("lei", &["RON"]),
+    ("₪", &["ILS"]),
     ("£", &["GBP"]),
     ("¥", &["JPY", "CNY"]),
     ("￥", &["JPY", "CNY"]),
@@ -193,6 +205,17 @@ const CURRENCY_SYMBOLS: [(&str, &[&str]); 16] = [
     ("₺", &["TRY"]),
     ("₫", &["VND"]),
 ];
+
+/// The currency that an amount shows, if that is not `currency`. Of several with one symbol, it is the most common.
+pub(super) fn other_currency(text: &str, currency: &str) -> Option<String> {
+    if without_currency(text, currency).err()?.id != "input-other-currency" {
+        return None;
+    }
+    let sign =
+        text.trim_matches(|letter: char| letter.is_numeric() || letter.is_whitespace() || ".,'".contains(letter));
+    let known = CURRENCY_SYMBOLS.iter().find(|(symbol, _)| *symbol == sign);
+    Some(known.map_or(sign, |(_, currencies)| currencies[0]).chars().take(3).collect::<String>().to_uppercase())
+}
 
 /// Strips the currency before or after the number. A different currency than the selected one is an error.
 fn without_currency<'a>(text: &'a str, currency: &str) -> Result<&'a str, InputError> {

@@ -5,7 +5,7 @@ use axum::extract::{FromRequestParts, Query};
 use http::header::{ACCEPT_LANGUAGE, CONTENT_TYPE};
 use http::request::Parts;
 use http::{HeaderMap, HeaderValue, Uri};
-use livedrop_proto::input::file::{EncodingHint, EntryLocation, ImportFile, exceeds_json_values};
+use livedrop_proto::input::file::{EncodingHint, EntryLocation, ImportFile, ReadOptions, exceeds_json_values};
 use livedrop_texts::{Text, text};
 use serde::de::value::{MapDeserializer, SeqDeserializer};
 use serde::de::{DeserializeOwned, IntoDeserializer, MapAccess, Unexpected, Visitor};
@@ -162,15 +162,21 @@ fn is_json(media_type: &HeaderValue) -> bool {
 /// Whether the body is a table.
 pub fn is_csv(headers: &HeaderMap) -> bool {
     let Some(media_type) = headers.get(CONTENT_TYPE) else { return false };
-    // The reader of tables recognizes a workbook, and says how to save it as CSV.
     is_of_type(media_type, "text/csv") || is_of_type(media_type, livedrop_proto::rest::WORKBOOK_MEDIA_TYPE)
 }
 
 /// Parses a table of at most [`UPLOAD_ROWS_MAX`](livedrop_proto::input::file::UPLOAD_ROWS_MAX) rows, of which `columns`
-/// are known. If it is not in Unicode, the languages of the caller help to guess.
-pub fn parse_table(headers: &HeaderMap, body: &[u8], columns: &[&[&str]]) -> Result<ImportFile, Problem> {
+/// are known. If it is not in Unicode, the languages of the caller help to guess. Of a workbook, `sheet` is read, or
+/// else the open one.
+pub fn parse_table(
+    headers: &HeaderMap,
+    body: &[u8],
+    sheet: Option<&str>,
+    columns: &[&[&str]],
+) -> Result<ImportFile, Problem> {
     let languages = headers.get(ACCEPT_LANGUAGE).and_then(|languages| languages.to_str().ok());
-    let file = ImportFile::read_upload(body.to_vec(), EncodingHint { name: charset(headers), languages }, columns);
+    let hint = EncodingHint { name: charset(headers), languages };
+    let file = ImportFile::read_with(body.to_vec(), ReadOptions { hint, sheet, is_upload: true }, columns);
     file.map_err(|why| Problem::field("", text("field-file").with("why", input_detail(&why))))
 }
 
@@ -357,7 +363,7 @@ mod tests {
             ("text/csv; charset=utf8", &b"\xd6sterreichische Post"[..], "Österreichische Post"),
         ] {
             let table = [&b"order_id;carrier\nord_1;"[..], carrier].concat();
-            let file = parse_table(&headers(media_type), &table, PARCEL_COLUMNS).expect("a table");
+            let file = parse_table(&headers(media_type), &table, None, PARCEL_COLUMNS).expect("a table");
             let parcel = file.parcels().next().and_then(|row| row.result.ok().flatten()).expect("a parcel");
             assert_eq!(parcel.carrier, expected, "{media_type}");
         }
@@ -367,13 +373,13 @@ mod tests {
     fn a_table_of_unclear_encoding_needs_a_name_or_a_language() {
         let table = b"order_id;carrier\nord_1;Dvo\xf8\xe1k\n";
         let mut headers = headers("text/csv");
-        let why = parse_table(&headers, table, PARCEL_COLUMNS).map(|_| ()).expect_err("it is unclear");
+        let why = parse_table(&headers, table, None, PARCEL_COLUMNS).map(|_| ()).expect_err("it is unclear");
         let detail = why.errors()[0].detail.to_string();
         for part in ["line 2", "Dvořák (windows-1250)", "`charset`"] {
             assert!(detail.contains(part), "{part} in {detail}");
         }
         headers.insert(ACCEPT_LANGUAGE, HeaderValue::from_static("cs-CZ,cs;q=0.9,en;q=0.8"));
-        let file = parse_table(&headers, table, PARCEL_COLUMNS).expect("a Czech computer has written it");
+        let file = parse_table(&headers, table, None, PARCEL_COLUMNS).expect("a Czech computer has written it");
         let parcel = file.parcels().next().and_then(|row| row.result.ok().flatten()).expect("a parcel");
         assert_eq!((parcel.carrier.as_str(), file.guessed_encoding()), ("Dvořák", Some("windows-1250")));
     }
@@ -382,7 +388,7 @@ mod tests {
     fn a_table_has_a_limited_number_of_rows() {
         // Spreadsheets write many empty rows.
         let longest = format!("email;name\n{}{}", "a;\n".repeat(UPLOAD_ROWS_MAX), ";\n".repeat(100_000));
-        let read = |table: &str| parse_table(&headers("text/csv"), table.as_bytes(), PEOPLE_COLUMNS);
+        let read = |table: &str| parse_table(&headers("text/csv"), table.as_bytes(), None, PEOPLE_COLUMNS);
         assert!(read(&longest).is_ok());
         let why = read(&(longest + "a;\n")).map(|_| ()).expect_err("it is too long");
         let detail = why.errors()[0].detail.to_string();

@@ -116,10 +116,33 @@ async fn every_table_is_also_a_workbook_which_imports_can_read() {
         let sheet = read_to_string(archive.by_name("xl/worksheets/sheet1.xml").unwrap()).unwrap();
         assert!(sheet.contains(cell), "{table}: {sheet}");
 
+        let upload = shop.node.call("POST", "/v1/me/shipments?sheet=Labels").token(&shop.creator).body(file.clone());
+        let refused = upload.header("content-type", WORKBOOK_MEDIA_TYPE).send().await;
+        assert_eq!(refused.status, 422, "{table}: {}", refused.text);
+        assert!(refused.text.contains("no sheet `Labels`, only `Sheet1`"), "{table}: {}", refused.text);
+
         for media_type in ["text/csv", WORKBOOK_MEDIA_TYPE] {
             let upload = shop.node.call("POST", "/v1/me/shipments").token(&shop.creator).body(file.clone());
             let imported = upload.header("content-type", media_type).send().await;
-            assert!(!imported.text.contains("workbook"), "{table}: {}", imported.text);
+            assert_eq!(imported.status, 200, "{table}: {}", imported.text);
+            let result: Value = serde_json::from_str(&imported.text).unwrap();
+            assert_eq!(result["sheet"], json!({"name": "Sheet1", "others": [], "hidden_rows": 0}), "{table}");
+
+            // The workbook has the same rows as the CSV file, so the import says the same about both.
+            let csv = shop.node.get(&format!("/v1/{table}.csv")).token(&shop.creator).send().await.text;
+            let upload = shop.node.call("POST", "/v1/me/shipments").token(&shop.creator).body(csv);
+            let of_csv: Value =
+                serde_json::from_str(&upload.header("content-type", "text/csv").send().await.text).unwrap();
+            for field in ["shipped", "known", "skipped", "failed"] {
+                assert_eq!(result[field], of_csv[field], "{table}: {field}");
+            }
+            if table == "me/shipments" {
+                assert_eq!(
+                    (&result["skipped"], &result["failed"]),
+                    (&json!(1), &json!([])),
+                    "its order is not sent yet"
+                );
+            }
         }
     }
 }

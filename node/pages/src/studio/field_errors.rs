@@ -100,7 +100,7 @@ impl FieldErrors {
 }
 
 /// The API and the parsers give reasons without a capital letter and a full stop.
-fn sentence(reason: &str) -> String {
+pub fn sentence(reason: &str) -> String {
     let mut letters = reason.chars();
     let first = letters.next().into_iter().flat_map(char::to_uppercase);
     first.chain(letters).chain((!reason.ends_with('.')).then_some('.')).collect()

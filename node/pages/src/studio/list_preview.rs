@@ -5,6 +5,7 @@ use livedrop_proto::input::InputError;
 use livedrop_proto::input::file::{Assignment, Defaults, EncodingHint, EntryLocation, ImportFile, ListKind};
 use livedrop_texts::{t, text};
 
+use super::field_errors::sentence;
 use super::wording::translated;
 use crate::forms::form::UploadForm;
 
@@ -23,6 +24,8 @@ pub struct ListForm {
     /// Otherwise the list is imported.
     pub wants_preview: bool,
     assignments: Vec<Assignment>,
+    /// What was left out of the workbook that the table comes from.
+    sheet_note: String,
 }
 
 impl ListForm {
@@ -35,6 +38,7 @@ impl ListForm {
         ListForm {
             wants_preview: form.field("step") == Some("preview"),
             assignments: form.fields.iter().filter_map(assignment).take(ASSIGNMENTS_MAX).collect(),
+            sheet_note: form.field("sheet_note").unwrap_or_default().to_owned(),
         }
     }
 
@@ -45,7 +49,13 @@ impl ListForm {
     }
 
     pub fn preview(&self, file: &ImportFile, kind: ListKind, defaults: Defaults) -> ListPreview {
-        let mut preview = ListPreview::default();
+        let mut preview = ListPreview { sheet_note: self.sheet_note.clone(), ..ListPreview::default() };
+        if kind == ListKind::Products {
+            let as_sentence = |why| sentence(&translated(why).to_string());
+            preview.quantities_note = file.quantities_note().map(as_sentence);
+            preview.currency_question =
+                defaults.currency.and_then(|code| file.currency_question(code)).map(as_sentence);
+        }
         for column in file.columns(kind) {
             let is_assigned = self.assignments.iter().any(|assignment| assignment.heading == column.heading);
             let option = |field: &'static str| {
@@ -99,6 +109,10 @@ pub struct ListPreview {
     pub known: u32,
     pub skipped: Remarks,
     notes: Remarks,
+    pub sheet_note: String,
+    quantities_note: Option<String>,
+    /// Shown at the field for the currency.
+    pub currency_question: Option<String>,
 }
 
 impl askama::filters::HtmlSafe for ListPreview {}

@@ -41,7 +41,12 @@ struct Imported {
 impl ImportPage {
     /// Whether the options are unfolded. Skipped rows may need another currency.
     fn has_options(&self) -> bool {
-        self.update || self.as_drafts || self.preview.as_ref().is_some_and(|preview| preview.ready == 0)
+        let has_nothing_ready = self.preview.as_ref().is_some_and(|preview| preview.ready == 0);
+        self.update || self.as_drafts || has_nothing_ready || self.currency_question().is_some()
+    }
+
+    fn currency_question(&self) -> Option<&str> {
+        self.preview.as_ref()?.currency_question.as_deref()
     }
 
     fn new(context: &RequestContext) -> Self {

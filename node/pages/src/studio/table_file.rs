@@ -6,10 +6,13 @@ use axum::extract::Path;
 use http::HeaderMap;
 use http::header::ACCEPT_LANGUAGE;
 use livedrop_proto::input::file::{
-    EncodingChoice, EncodingHint, ImportFile, PARCEL_COLUMNS, PEOPLE_COLUMNS, PRODUCT_COLUMNS, workbook_table,
+    EncodingChoice, EncodingHint, ImportFile, PARCEL_COLUMNS, PEOPLE_COLUMNS, PRODUCT_COLUMNS, SheetTable,
+    workbook_table,
 };
 use serde::Serialize;
 
+use super::field_errors::sentence;
+use super::list_preview::unreadable;
 use super::wording::translated;
 use crate::forms::form::UploadForm;
 use crate::serving::error_page::PageError;
@@ -20,9 +23,25 @@ pub struct TableEncodings {
     /// The list in a workbook, or else why it cannot be read.
     text: Option<String>,
     refusal: Option<String>,
+    /// The sheet that was read, all that can be chosen, and what was left out.
+    sheet: Option<String>,
+    sheets: Vec<String>,
+    note: String,
     /// Whether the first one is right.
     is_certain: bool,
     encodings: Vec<TableEncoding>,
+}
+
+impl TableEncodings {
+    fn of_sheet(SheetTable { sheet, text }: SheetTable) -> Self {
+        let notes: Vec<String> =
+            sheet.notes().into_iter().map(|note| sentence(&translated(note).to_string())).collect();
+        let found = TableEncodings { sheet: Some(sheet.name), sheets: sheet.all, ..TableEncodings::default() };
+        match text {
+            Ok(text) => TableEncodings { text: Some(text), note: notes.join(" "), ..found },
+            Err(why) => TableEncodings { refusal: Some(unreadable(why)), ..found },
+        }
+    }
 }
 
 #[derive(Serialize)]
@@ -48,11 +67,10 @@ pub async fn encodings(
         _ => return Err(PageError::not_found()),
     };
     let file = form.files.pop().unwrap_or_default();
-    match workbook_table(&file, columns) {
-        Some(Ok(text)) => return Ok(Json(TableEncodings { text: Some(text), ..TableEncodings::default() })),
+    match workbook_table(&file, form.field("sheet"), columns) {
+        Some(Ok(table)) => return Ok(Json(TableEncodings::of_sheet(table))),
         Some(Err(why)) => {
-            let refusal = Some(translated(why).to_string());
-            return Ok(Json(TableEncodings { refusal, ..TableEncodings::default() }));
+            return Ok(Json(TableEncodings { refusal: Some(unreadable(why)), ..TableEncodings::default() }));
         }
         None => {}
     }

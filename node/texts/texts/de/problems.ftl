@@ -114,7 +114,6 @@ input-line = Zeile { $number }
 input-entry = Eintrag { $number }
 input-file-archive = Das ist keine .xlsx-Arbeitsmappe, oder sie ist beschädigt; öffne die Datei und speichere sie als .xlsx oder CSV UTF-8
 input-file-unpacked = Die Arbeitsmappe ist zu groß (entpackt höchstens { $size } MiB); kopiere die Liste in eine neue
-input-file-sheets = Mehrere Blätter können die Liste enthalten ({ $sheets }); speichere das richtige als eigene Datei
 input-file-password = Die Datei ist mit einem Passwort geschützt; speichere eine Kopie ohne
 input-file-packed = Das ist mit gzip gepackt, kein Text; öffne es und speichere die Liste als CSV UTF-8
 input-file-pdf = Das ist ein PDF, kein Text; öffne es und speichere die Liste als CSV UTF-8

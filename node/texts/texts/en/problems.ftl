@@ -114,7 +114,6 @@ input-line = line { $number }
 input-entry = entry { $number }
 input-file-archive = it is no .xlsx workbook, or a damaged one; open it, and save it as .xlsx or CSV UTF-8
 input-file-unpacked = it is too large a workbook (at most { $size } MiB unpacked); copy the list into a new one
-input-file-sheets = several of its sheets may have the list ({ $sheets }); save the right one as a file of its own
 input-file-password = it is protected by a password; save a copy without one
 input-file-packed = it is packed by gzip, not text; open it, and save the list as CSV UTF-8
 input-file-pdf = it is a PDF, not text; open it, and save the list as CSV UTF-8

@@ -114,7 +114,6 @@ input-line = línea { $number }
 input-entry = entrada { $number }
 input-file-archive = no es un libro .xlsx, o está dañado; ábrelo y guárdalo como .xlsx o CSV UTF-8
 input-file-unpacked = el libro es demasiado grande (como máximo { $size } MiB descomprimido); copia la lista a uno nuevo
-input-file-sheets = varias de sus hojas pueden tener la lista ({ $sheets }); guarda la correcta como archivo aparte
 input-file-password = está protegido con contraseña; guarda una copia sin ella
 input-file-packed = está comprimido con gzip, no es texto; ábrelo y guarda la lista como CSV UTF-8
 input-file-pdf = es un PDF, no texto; ábrelo y guarda la lista como CSV UTF-8

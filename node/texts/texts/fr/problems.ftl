@@ -114,7 +114,6 @@ input-line = ligne { $number }
 input-entry = entrée { $number }
 input-file-archive = ce n'est pas un classeur .xlsx, ou il est endommagé ; ouvrez-le et enregistrez-le en .xlsx ou CSV UTF-8
 input-file-unpacked = le classeur est trop grand (au plus { $size } Mio décompressé) ; copiez la liste dans un nouveau
-input-file-sheets = plusieurs de ses feuilles peuvent contenir la liste ({ $sheets }) ; enregistrez la bonne dans un fichier à part
 input-file-password = il est protégé par un mot de passe ; enregistrez une copie sans
 input-file-packed = c'est compressé avec gzip, pas du texte ; ouvrez-le et enregistrez la liste en CSV UTF-8
 input-file-pdf = c'est un PDF, pas du texte ; ouvrez-le et enregistrez la liste en CSV UTF-8

@@ -3,8 +3,8 @@
 use std::sync::Arc;
 
 use super::{
-    EncodingHint, ImportFile, InputError, Layout, Record, accounts, cell, is_known, items, normalize_column, parcels,
-    people, products, shortened,
+    EncodingHint, ImportFile, InputError, Layout, ReadOptions, Record, accounts, cell, is_known, items,
+    normalize_column, parcels, people, products, shortened,
 };
 
 /// Marks the name of a column that was assigned by hand. No normalized name contains it.
@@ -123,6 +123,16 @@ impl ImportFile {
         assignments: &[Assignment],
         is_upload: bool,
     ) -> Result<Self, InputError> {
+        Self::read_list_with(bytes, ReadOptions { hint, sheet: None, is_upload }, kind, assignments)
+    }
+
+    #[doc(hidden)]
+    pub fn read_list_with(
+        bytes: Vec<u8>,
+        options: ReadOptions,
+        kind: ListKind,
+        assignments: &[Assignment],
+    ) -> Result<Self, InputError> {
         let mut renames = Renames::default();
         for Assignment { heading, field } in assignments {
             let name = field.as_deref().map(|field| assigned_name(kind, field)).transpose()?;
@@ -132,8 +142,7 @@ impl ImportFile {
         let assigned: Vec<&str> = renames.0.iter().map(|(heading, _)| heading.as_str()).collect();
         let mut known: Vec<&[&str]> = kind.known_columns();
         known.push(&assigned);
-        let mut file =
-            if is_upload { Self::read_upload(bytes, hint, &known)? } else { Self::read_in(bytes, hint, &known)? };
+        let mut file = Self::read_with(bytes, options, &known)?;
         if assignments.is_empty() {
             return Ok(file);
         }
@@ -160,7 +169,7 @@ impl ImportFile {
     /// Each heading with an example.
     fn headings(&self) -> Vec<(String, String)> {
         let example = |value: &str| crate::input::single_line(&value.chars().take(EXAMPLE_MAX).collect::<String>());
-        let mut records = self.records().take(SAMPLED_ENTRIES).filter_map(|entry| entry.result.ok());
+        let mut records = self.raw_records().take(SAMPLED_ENTRIES).filter_map(|entry| entry.result.ok());
         let mut found: Vec<(String, String)> = Vec::new();
         match &self.layout {
             Layout::Table(table) => {

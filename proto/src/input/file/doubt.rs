@@ -100,7 +100,8 @@ impl ImportFile {
     /// The encodings that a file may be in. Less likely ones are added, in case the others are wrong. It is read once
     /// in each, so it has at most [`UPLOAD_ROWS_MAX`](super::UPLOAD_ROWS_MAX) rows.
     pub fn encodings(bytes: Vec<u8>, hint: EncodingHint, known: &[&[&str]]) -> Result<EncodingChoice, InputError> {
-        let (files, is_certain) = Self::read_all(bytes.clone(), hint, known, true)?;
+        let (files, is_certain) =
+            Self::read_all(bytes.clone(), super::ReadOptions { hint, sheet: None, is_upload: true }, known)?;
         files[0].ensure_short()?;
         let is_certain = is_certain || ensure_same(&files, known).is_ok();
         let is_unicode = files.iter().all(|file| file.guessed_encoding().is_none());
@@ -144,7 +145,7 @@ impl ImportFile {
             compared += line.text.len();
             fits
         };
-        self.records().filter_map(line).filter(|line| !line.text.is_empty()).take_while(fits).collect()
+        self.raw_records().filter_map(line).filter(|line| !line.text.is_empty()).take_while(fits).collect()
     }
 }
 

@@ -103,7 +103,7 @@ impl ImportFile {
             Layout::Table(table) => UPLOAD_ROWS_MAX.min(UPLOAD_CELLS_MAX / table.header.len().max(1)),
             Layout::Json(_) => UPLOAD_ROWS_MAX,
         };
-        match self.records().nth(most) {
+        match self.raw_records().nth(most) {
             Some(_) => Err(invalid!("input-file-long", "it has more than {most} rows; send it in parts", most)),
             None => Ok(()),
         }

@@ -12,6 +12,7 @@ mod accounts;
 mod columns;
 mod doubt;
 mod encoding;
+mod error_values;
 mod html;
 mod items;
 mod json;
@@ -46,7 +47,7 @@ pub use preview::{Defaults, PreviewRow};
 pub use product_plan::ProductPlan;
 pub use products::{CatalogProduct, ListedProduct, PRODUCT_COLUMNS};
 #[doc(hidden)]
-pub use workbook::while_wanted;
+pub use workbook::{Sheet, SheetTable, while_wanted};
 
 use super::{InputError, trim_invisible};
 use columns::{ASSIGNED, Renames};
@@ -66,10 +67,21 @@ pub fn text(bytes: Vec<u8>) -> Result<String, InputError> {
     doubt::certain_text(encoding::decode(bytes, EncodingHint::default())?)
 }
 
-/// The list in a workbook, as text with tabs. `None` for any other kind of file.
+/// The list in a sheet of a workbook, by default the open one, as text with tabs. `None` for any other kind of file.
 #[doc(hidden)]
-pub fn workbook_table(bytes: &[u8], known: &[&[&str]]) -> Option<Result<String, InputError>> {
-    workbook::is_workbook(bytes).then(|| workbook::table(bytes, known))
+pub fn workbook_table(bytes: &[u8], sheet: Option<&str>, known: &[&[&str]]) -> Option<Result<SheetTable, InputError>> {
+    workbook::is_workbook(bytes).then(|| workbook::table(bytes, sheet, known))
+}
+
+/// How a file is read. It is there for the node and `livedropctl`, and may change.
+#[doc(hidden)]
+#[derive(Clone, Copy, Default)]
+pub struct ReadOptions<'a> {
+    pub hint: EncodingHint<'a>,
+    /// The sheet of a workbook, instead of the open one.
+    pub sheet: Option<&'a str>,
+    /// Whether it was sent to a node, so that more limits apply.
+    pub is_upload: bool,
 }
 
 /// A parsed file.
@@ -82,6 +94,8 @@ pub struct ImportFile {
     is_upload: bool,
     layout: Layout,
     renames: Renames,
+    /// Given for a workbook.
+    sheet: Option<Sheet>,
 }
 
 enum Layout {
@@ -132,15 +146,22 @@ impl ImportFile {
 
     /// As [`read`](ImportFile::read), with what is known about the encoding.
     pub fn read_in(bytes: Vec<u8>, hint: EncodingHint, known: &[&[&str]]) -> Result<Self, InputError> {
-        Self::choose(Self::read_all(bytes, hint, known, false)?, hint, known)
+        Self::read_with(bytes, ReadOptions { hint, ..ReadOptions::default() }, known)
     }
 
     /// As [`read_in`](ImportFile::read_in), for a file that was sent to a node: it has at most [`UPLOAD_ROWS_MAX`]
     /// rows.
     pub fn read_upload(bytes: Vec<u8>, hint: EncodingHint, known: &[&[&str]]) -> Result<Self, InputError> {
-        let read = Self::read_all(bytes, hint, known, true)?;
-        read.0[0].ensure_short()?;
-        Self::choose(read, hint, known)
+        Self::read_with(bytes, ReadOptions { hint, sheet: None, is_upload: true }, known)
+    }
+
+    #[doc(hidden)]
+    pub fn read_with(bytes: Vec<u8>, options: ReadOptions, known: &[&[&str]]) -> Result<Self, InputError> {
+        let read = Self::read_all(bytes, options, known)?;
+        if options.is_upload {
+            read.0[0].ensure_short()?;
+        }
+        Self::choose(read, options.hint, known)
     }
 
     /// The most likely one of the files that [`read_all`](ImportFile::read_all) has returned.
@@ -158,16 +179,20 @@ impl ImportFile {
     /// The file in each encoding that it may be in, the most likely one first, and whether that one is certain.
     fn read_all(
         bytes: Vec<u8>,
-        hint: EncodingHint,
+        ReadOptions { hint, sheet, is_upload }: ReadOptions,
         known: &[&[&str]],
-        is_upload: bool,
     ) -> Result<(Vec<Self>, bool), InputError> {
         if let Some((_, id, what)) = NO_TEXT.into_iter().find(|(begin, ..)| bytes.starts_with(begin)) {
             let english = format!("it is {what}, not text; open it, and save the list as CSV UTF-8");
             return Err(InputError { id, values: Vec::new(), english });
         }
-        if let Some(text) = workbook_table(&bytes, known) {
-            return Ok((vec![Self::parse(Reading { encoding: UTF_8, text: text? }, known, is_upload)?], true));
+        if let Some(table) = workbook_table(&bytes, sheet, known) {
+            let SheetTable { sheet, text } = table?;
+            let file = Self::parse(Reading { encoding: UTF_8, text: text? }, known, is_upload)?;
+            return Ok((vec![ImportFile { sheet: Some(sheet), ..file }], true));
+        }
+        if sheet.is_some() {
+            return Err(invalid!("input-sheet-no-workbook", "it is no workbook, so it has no sheets to choose from"));
         }
         if is_upload {
             limits::ensure_small_file(&bytes)?;
@@ -206,7 +231,7 @@ impl ImportFile {
             }
             false => Layout::Table(Table::detect(&text, known)?),
         };
-        Ok(ImportFile { text, encoding, is_named: false, is_upload, layout, renames: Renames::default() })
+        Ok(ImportFile { text, encoding, is_named: false, is_upload, layout, renames: Renames::default(), sheet: None })
     }
 
     fn known_columns(&self, known: &[&[&str]]) -> usize {
@@ -222,6 +247,12 @@ impl ImportFile {
         is_guessed.then(|| self.encoding.name())
     }
 
+    /// Which part of a workbook was read.
+    #[doc(hidden)]
+    pub fn sheet(&self) -> Option<&Sheet> {
+        self.sheet.as_ref()
+    }
+
     /// In the unit of [`Entry::position`].
     pub fn total_length(&self) -> usize {
         self.text.len()
@@ -235,8 +266,14 @@ impl ImportFile {
         }
     }
 
-    /// All entries in order, without empty rows.
+    /// All entries in order, without empty rows. A row with an error value, such as `#N/A`, is invalid.
     pub fn records(&self) -> Box<dyn Iterator<Item = Entry<Record>> + '_> {
+        let checked = |record: Record| record.error_value().map_or(Ok(record), Err);
+        Box::new(self.raw_records().map(move |entry| entry.and_then(checked)))
+    }
+
+    /// The same with the rows that have error values, whose other cells still say something about the list.
+    fn raw_records(&self) -> Box<dyn Iterator<Item = Entry<Record>> + '_> {
         match &self.layout {
             Layout::Table(table) if self.is_upload => {
                 Box::new(table.records(&self.text).map(|entry| entry.and_then(limits::small_row)))

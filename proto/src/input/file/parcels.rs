@@ -3,6 +3,7 @@
 use csv::{ReaderBuilder, Terminator, WriterBuilder};
 
 use super::columns::Field;
+use super::error_values::is_error_value;
 use super::{Entry, ImportFile, InputError, Record, whole};
 use crate::input::number::parse_digits;
 use crate::input::{address, country};
@@ -88,13 +89,15 @@ impl ImportFile {
     pub fn shipments(&self) -> impl Iterator<Item = Entry<Option<models::NewParcel>>> + '_ {
         let needed = [("order_id", ORDER_ID), ("carrier", CARRIER)];
         let missing = needed.into_iter().find(|(_, names)| !self.has_column(names)).map(|(name, _)| name);
+        let is_tracked = |record: Record| has_number(&record) || record.get(NUMBER).is_some_and(is_error_value);
+        let has_numbers = self.raw_records().filter_map(|entry| entry.result.ok()).any(is_tracked);
         let read = move |record: Record| match missing {
             Some(name) => Err(invalid!(
                 "input-parcels-column",
                 "there is no column `{name}`; the first row must have the names",
                 name
             )),
-            None => Ok(with_same_parcel(&record, parcel(&record)?)),
+            None => Ok(with_same_parcel(&record, parcel(&record, has_numbers)?)),
         };
         let rows = if missing.is_some() { 1 } else { usize::MAX };
         self.records().take(rows).flat_map(move |entry| {
@@ -132,7 +135,13 @@ fn revision_in(cell: &str, order: &str) -> Option<u32> {
     revision.parse().ok()
 }
 
-fn parcel(record: &Record) -> Result<Option<NewParcel>, InputError> {
+/// Whether a row has a tracking number. A lookup of an empty cell gives 0, and people write `n/a` or a dash.
+fn has_number(record: &Record) -> bool {
+    record.get(NUMBER).is_some_and(|number| number.contains(|letter| matches!(letter, '1'..='9')))
+}
+
+/// `has_numbers` says that some rows of the list have a tracking number. A row without one then has no label yet.
+fn parcel(record: &Record, has_numbers: bool) -> Result<Option<NewParcel>, InputError> {
     let value = |names| {
         // An apostrophe has a spreadsheet keep a number as text.
         let value = record.get(names).map(|value| value.trim_start_matches('\''));
@@ -164,6 +173,19 @@ fn parcel(record: &Record) -> Result<Option<NewParcel>, InputError> {
         ));
     }
     let order_id = value(ORDER_ID)?.ok_or_else(|| invalid!("input-parcels-order", "there is no order id"))?;
+
+    let is_failed_lookup = number.as_deref().is_some_and(|number| number == "0" || number.starts_with('#'));
+    if !has_number(record) && is_failed_lookup {
+        let text: String = number.unwrap_or_default().chars().take(60).collect();
+        return Err(invalid!("input-parcels-no-number", "`{text}` is not a tracking number", text));
+    }
+    if has_numbers && !has_number(record) && record.get(LINK).is_none() {
+        return Err(invalid!(
+            "input-parcels-carrier-alone",
+            "it has a carrier but no tracking number, unlike other rows; add the number, or mark the order as shipped \
+             by itself"
+        ));
+    }
     Ok(Some(NewParcel { order_id, carrier, number, link: value(LINK)? }))
 }
 
@@ -406,7 +428,21 @@ mod tests {
         assert_eq!(rows[2].1, Ok(None));
         assert_eq!(rows[3].1, Err("there is no carrier".to_owned()));
         assert_eq!(rows[4], ("line 6".to_owned(), Err("there is no order id".to_owned())));
-        assert_eq!(rows[5].1, sent("Post", None, None));
+        assert!(rows[5].1.as_ref().is_err_and(|why| why.contains("a carrier but no tracking number")));
+    }
+
+    #[test]
+    fn a_carrier_alone_ships_only_in_a_list_without_numbers() {
+        let second = |first: &str, second: &str| {
+            read(&format!("order_id;carrier;tracking_number\n{ORDER};Post;{first}\n{ORDER};Post;{second}\n"))
+                .remove(1)
+                .1
+        };
+        assert_eq!(second("", ""), sent("Post", None, None));
+        for missing in ["", "-", "n/a", "FALSE"] {
+            assert!(second("RE123456789DE", missing).is_err_and(|why| why.contains("unlike other rows")), "{missing}");
+        }
+        assert_eq!(second("", "0"), Err("`0` is not a tracking number".to_owned()));
     }
 
     #[test]

@@ -178,7 +178,8 @@ impl ImportFile {
         &self,
         person: fn(&Record) -> Result<String, InputError>,
     ) -> impl Iterator<Item = Entry<String>> + '_ {
-        let refusing = self.records().filter_map(|entry| entry.result.ok()).filter(|it| ensure_consent(it).is_err());
+        let refusing =
+            self.raw_records().filter_map(|entry| entry.result.ok()).filter(|it| ensure_consent(it).is_err());
         let refusing: HashSet<String> = refusing.filter_map(|it| Some(person(&it).ok()?.to_lowercase())).collect();
         let agreeing = move |record: Record| {
             ensure_consent(&record)?;

@@ -16,17 +16,19 @@ mod unknown;
 
 use std::collections::HashMap;
 
-pub(super) use columns::FIELDS;
 pub use columns::PRODUCT_COLUMNS;
+pub(super) use columns::{FIELDS, NAME, PARENT_COLUMNS, TEXT_COLUMNS};
 
+use super::error_values::is_error_value;
 use super::words::{currency_codes, is_no, is_one_of, is_yes};
 use super::{Entry, ImportFile, InputError, ListKind, Record, normalize_column};
+use crate::input::number::other_currency;
 use crate::rest::models::NewProduct;
 use crate::rest::products::CreateProduct;
 use by_name::ProductsByName;
 use columns::{
-    ARCHIVED, CURRENCY, DRAFT, HANDLE, ID, NAME, PARENT, PUBLISHED, SAFETY_INFORMATION, SKU, SQUARE, SQUARESPACE,
-    STATUS, VISIBILITY,
+    ARCHIVED, CURRENCY, DRAFT, HANDLE, ID, PARENT, PUBLISHED, SAFETY_INFORMATION, SKU, SQUARE, SQUARESPACE, STATUS,
+    VISIBILITY,
 };
 use prices::Prices;
 use rows::ProductRows;
@@ -112,7 +114,7 @@ impl ImportFile {
         let unknown = unknown::Columns::of(self);
         let has_one_quantity = quantities::ensure_one_column(self);
         grouped.sort_by_key(|entry| entry.position);
-        let mut records = self.records();
+        let mut records = self.raw_records();
         let (mut variants, most) = (0, UPLOAD_VARIANTS_MAX);
         let with_own_row = |entry: Entry<ProductRows>| {
             let own = records.find(|record| record.position == entry.position).expect("the same text was read before");
@@ -123,6 +125,9 @@ impl ImportFile {
                         "the products before it have {most} variants or more; send the file in parts",
                         most
                     ));
+                }
+                if let Some(why) = &rows.error_value {
+                    return Err(why.clone());
                 }
                 let own = own.result?;
                 unknown.check(&own)?;
@@ -137,6 +142,39 @@ impl ImportFile {
     /// Whether prices may have a currency of their own.
     pub fn names_currencies(&self) -> bool {
         self.has_column(CURRENCY) || self.currency_of_prices(None) != Ok(None)
+    }
+
+    /// Asks for the currency if a price shows another one than `currency`, and the list does not name its own.
+    #[doc(hidden)]
+    pub fn currency_question(&self, currency: &str) -> Option<InputError> {
+        if self.names_currencies() {
+            return None;
+        }
+        self.records().filter_map(|entry| entry.result.ok()).find_map(|record| {
+            let price = rows::price(&record)?;
+            let shown = other_currency(price, &currency.to_uppercase())?;
+            let text: String = price.chars().take(60).collect();
+            Some(invalid!(
+                "input-product-which-currency",
+                "the price `{text}` is not in {currency}; if you sell in {shown}, choose that currency",
+                text,
+                currency,
+                shown
+            ))
+        })
+    }
+
+    /// Says so if a table of products has no quantities.
+    #[doc(hidden)]
+    pub fn quantities_note(&self) -> Option<InputError> {
+        let has_quantity = |record: Record| record.json.is_some() || quantities::of_row(&record).is_some();
+        if self.raw_records().filter_map(|entry| entry.result.ok()).any(has_quantity) {
+            return None;
+        }
+        Some(invalid!(
+            "input-note-no-quantities",
+            "no column of quantities was found, so new products have nothing on the shelf"
+        ))
     }
 
     /// The currency that a heading such as `Price (CAD)` names, or else `default`.
@@ -166,8 +204,9 @@ impl ImportFile {
         let (mut all, mut variants) = (Vec::<Entry<ProductRows>>::new(), Vec::new());
         let mut indexes: HashMap<String, usize> = HashMap::new();
         let mut above: Option<usize> = None;
-        for entry in self.records() {
+        for entry in self.raw_records() {
             if let Ok(record) = &entry.result
+                && !record.get(NAME).is_some_and(is_error_value)
                 && let Some(found) = by_name.add(record, all.len())
             {
                 above = Some(found.index);

@@ -68,7 +68,7 @@ impl ImportFile {
         };
         // `None` for columns that are known.
         let mut columns: BTreeMap<String, Option<Tally>> = BTreeMap::new();
-        for record in self.records().filter_map(|entry| entry.result.ok()) {
+        for record in self.raw_records().filter_map(|entry| entry.result.ok()) {
             for (at, value) in record.values.iter().enumerate() {
                 let Some(value) = super::cell(value) else { continue };
                 let place = record.names.is_empty().then(|| format!("#{}", at + 1));

@@ -1,24 +1,24 @@
-//! Workbooks (`.xlsx`). The sheet with the list becomes a table with tabs, which is then read like any other.
+//! Workbooks (`.xlsx`). What one sheet shows becomes a table with tabs, which is then read like any other.
 //!
 //! A formula counts with the result that the spreadsheet program has saved.
 
 mod budget;
+mod cells;
+mod number_format;
+mod view;
 
-use std::fmt::Write;
+use calamine::{Reader, SheetType, SheetVisible, Xlsx, XlsxError};
 
-use calamine::{DataRef, Reader, SheetType, SheetVisible, Xlsx, XlsxError};
-
+use super::InputError;
 use super::table::Table;
-use super::{InputError, is_known, limits};
 use budget::{Budget, Metered, UNPACKED_MAX};
+use view::View;
 
 pub use budget::while_wanted;
 
 const SHEETS_MAX: usize = 50;
-/// The cells of all sheets together.
-const CELLS_MAX: usize = 10_000_000;
-/// A spreadsheet keeps 15 digits of a number.
-const EXACT_MAX: f64 = 1e15;
+/// The characters of a sheet's name. Excel allows 31, and other programs a few more.
+const NAME_MAX: usize = 255;
 
 const ZIP: &[u8] = b"PK\x03\x04";
 /// The container of workbooks with a password, and of those from before 2007.
@@ -26,73 +26,131 @@ const COMPOUND_FILE: &[u8] = b"\xd0\xcf\x11\xe0";
 
 type Workbook<'a> = Xlsx<Metered<'a>>;
 
+/// Which part of a workbook was read.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Sheet {
+    pub name: String,
+    /// All visible sheets in their order, including this one.
+    pub all: Vec<String>,
+    /// The rows that were left out, because a filter or the author hides them.
+    pub hidden_rows: u64,
+}
+
+/// A sheet with its list, or why it has none. Another sheet may then have one.
+pub struct SheetTable {
+    pub sheet: Sheet,
+    pub text: Result<String, InputError>,
+}
+
+impl Sheet {
+    pub fn others(&self) -> impl Iterator<Item = &str> {
+        self.all.iter().map(String::as_str).filter(|name| *name != self.name)
+    }
+
+    /// What was left out, if anything.
+    pub fn notes(&self) -> Vec<InputError> {
+        let mut notes = Vec::new();
+        if self.all.len() > 1 {
+            let name = &self.name;
+            let others = listed(self.others());
+            notes.push(invalid!("input-note-sheets", "only the sheet `{name}` is read, not {others}", name, others));
+        }
+        if let count @ 1.. = self.hidden_rows {
+            notes.push(invalid!("input-note-hidden-rows", "hidden rows are left out: {count}", count));
+        }
+        notes
+    }
+
+    fn ensure_rows(&self, text: String, known: &[&[&str]]) -> Result<String, InputError> {
+        let name = &self.name;
+        if self.hidden_rows > 0 && Table::detect(&text, known)?.records(&text).next().is_none() {
+            return Err(invalid!(
+                "input-sheet-filtered",
+                "every row of its sheet `{name}` is hidden; change the filter, and save it again",
+                name
+            ));
+        }
+        if text.trim().is_empty() && self.all.len() > 1 {
+            let others = listed(self.others());
+            return Err(invalid!(
+                "input-sheet-empty",
+                "its sheet `{name}` is empty; it also has {others}",
+                name,
+                others
+            ));
+        }
+        if text.trim().is_empty() {
+            return Err(invalid!("input-file-empty", "there is nothing in it"));
+        }
+        Ok(text)
+    }
+}
+
+fn listed<'a>(names: impl Iterator<Item = &'a str>) -> String {
+    names.map(|name| format!("`{name}`")).collect::<Vec<_>>().join(", ")
+}
+
 pub(super) fn is_workbook(bytes: &[u8]) -> bool {
     bytes.starts_with(ZIP) || bytes.starts_with(COMPOUND_FILE)
 }
 
-/// The visible sheet that has most of the `known` columns.
-pub(super) fn table(bytes: &[u8], known: &[&[&str]]) -> Result<String, InputError> {
+/// The sheet with this name, or else the one that was open when the workbook was saved.
+pub(super) fn table(bytes: &[u8], name: Option<&str>, known: &[&[&str]]) -> Result<SheetTable, InputError> {
     let budget = if bytes.starts_with(ZIP) { Budget::measure(bytes)? } else { Budget::default() };
-    let table = find_table(bytes, known, &budget);
+    let table = read_sheet(bytes, name, known, &budget);
 
     // The library reports a refused read as a damaged file, or goes on without that part.
     if budget.is_exceeded() { Err(too_large()) } else { table }
 }
 
-fn find_table(bytes: &[u8], known: &[&[&str]], budget: &Budget) -> Result<String, InputError> {
+fn read_sheet(bytes: &[u8], name: Option<&str>, known: &[&[&str]], budget: &Budget) -> Result<SheetTable, InputError> {
     let mut workbook = open(budget.meter(bytes))?;
     budget.begin_sheets();
+    let visible = visible_sheets(&workbook)?;
+    let unlimited = Budget::default();
+    let mut view = View::read(bytes, &unlimited)?;
 
-    let sheets = workbook.sheets_metadata().iter();
-    let shown = sheets.filter(|sheet| sheet.typ == SheetType::WorkSheet && sheet.visible == SheetVisible::Visible);
-    let names: Vec<String> = shown.map(|sheet| sheet.name.clone()).collect();
-    if names.len() > SHEETS_MAX {
+    let (position, name) = match name {
+        Some(name) => named(&visible, name)?,
+        // A chart may be open, which has no cells.
+        None => visible.iter().find(|(position, _)| *position == view.open_sheet).unwrap_or(&visible[0]),
+    };
+    let hidden = view.hidden_rows(*position)?;
+    let read = cells::read(&mut workbook, name, &hidden, known);
+
+    let sheet = Sheet {
+        name: name.clone(),
+        all: visible.iter().map(|(_, name)| name.clone()).collect(),
+        hidden_rows: read.as_ref().map_or(0, |read| read.hidden_rows),
+    };
+    let text = read.and_then(|read| sheet.ensure_rows(read.text, known));
+    Ok(SheetTable { sheet, text })
+}
+
+/// The name of each sheet that shows cells, after its position among all sheets. There is at least one.
+fn visible_sheets(workbook: &Workbook<'_>) -> Result<Vec<(usize, String)>, InputError> {
+    let sheets = workbook.sheets_metadata().iter().enumerate();
+    let shown = sheets.filter(|(_, sheet)| sheet.typ == SheetType::WorkSheet && sheet.visible == SheetVisible::Visible);
+    let visible: Vec<(usize, String)> = shown.map(|(position, sheet)| (position, sheet.name.clone())).collect();
+
+    if visible.len() > SHEETS_MAX {
         return Err(too_large());
     }
-
-    let mut best = Candidates::default();
-    let mut cells_left = CELLS_MAX;
-    for name in names {
-        let text = sheet_text(&mut workbook, &name, &mut cells_left)?;
-        // Any number of cells can name one long text.
-        budget.spend(text.len() as u64).map_err(|_| too_large())?;
-
-        let table = Table::detect(&text, known)?;
-        let columns = table.header.iter().filter(|heading| is_known(heading, known)).count();
-        if table.records(&text).next().is_some() {
-            best.add(name, columns, text);
-        } else if best.names.is_empty() {
-            best.text = text;
-        }
+    if visible.is_empty() || visible.iter().any(|(_, name)| name.chars().count() > NAME_MAX) {
+        return Err(unreadable());
     }
-
-    if best.names.len() > 1 {
-        let sheets: String = best.names.join(", ").chars().take(200).collect();
-        return Err(invalid!(
-            "input-file-sheets",
-            "several of its sheets may have the list ({sheets}); save the right one as a file of its own",
-            sheets
-        ));
-    }
-    Ok(best.text)
+    Ok(visible)
 }
 
-/// The sheets with rows that have the most known columns so far, and the text of the first.
-#[derive(Default)]
-struct Candidates {
-    names: Vec<String>,
-    columns: usize,
-    text: String,
-}
-
-impl Candidates {
-    fn add(&mut self, name: String, columns: usize, text: String) {
-        if self.names.is_empty() || columns > self.columns {
-            *self = Candidates { names: vec![name], columns, text };
-        } else if columns == self.columns {
-            self.names.push(name);
-        }
-    }
+/// Spreadsheets ignore the case of these names, and nobody sees a space at the end of one.
+fn named<'a>(visible: &'a [(usize, String)], name: &str) -> Result<&'a (usize, String), InputError> {
+    let exact = visible.iter().find(|(_, other)| other == name);
+    let similar = || visible.iter().find(|(_, other)| other.trim().to_lowercase() == name.trim().to_lowercase());
+    exact.or_else(similar).ok_or_else(|| {
+        let name: String = name.chars().take(NAME_MAX).collect();
+        let sheets = listed(visible.iter().map(|(_, name)| name.as_str()));
+        invalid!("input-sheet-missing", "it has no sheet `{name}`, only {sheets}", name, sheets)
+    })
 }
 
 fn open(file: Metered<'_>) -> Result<Workbook<'_>, InputError> {
@@ -103,69 +161,6 @@ fn open(file: Metered<'_>) -> Result<Workbook<'_>, InputError> {
         }
         _ => Err(unreadable()),
     }
-}
-
-/// Empty rows stay, so that a line has the number of its row.
-fn sheet_text(workbook: &mut Workbook<'_>, name: &str, cells_left: &mut usize) -> Result<String, InputError> {
-    let mut cells = workbook.worksheet_cells_reader(name).map_err(|_| unreadable())?;
-    let mut text = String::new();
-    let mut position = (0, 0);
-    while let Some(cell) = cells.next_cell().map_err(|_| unreadable())? {
-        *cells_left = cells_left.checked_sub(1).ok_or_else(too_large)?;
-        let value = cell_text(cell.get_value());
-        let (row, column) = cell.get_position();
-        if value.is_empty() {
-            continue;
-        }
-        if (row, column) < position {
-            return Err(unreadable());
-        }
-
-        let rows = (row - position.0) as usize;
-        let columns = (if rows > 0 { column } else { column - position.1 }) as usize;
-        limits::ensure_small_text(text.len() + rows + columns + value.len())?;
-        text.extend(std::iter::repeat_n('\n', rows));
-        text.extend(std::iter::repeat_n('\t', columns));
-        if value.contains(['"', '\t', '\r', '\n', ',', ';', '|']) || value.starts_with(['[', '{']) {
-            write!(text, "\"{}\"", value.replace('"', "\"\"")).expect("writing to memory cannot fail");
-        } else {
-            text.push_str(&value);
-        }
-        position = (row, column);
-    }
-    Ok(text)
-}
-
-fn cell_text(value: &DataRef) -> String {
-    match value {
-        DataRef::Empty => String::new(),
-        DataRef::SharedString(text) => (*text).to_owned(),
-        DataRef::String(text) | DataRef::DateTimeIso(text) | DataRef::DurationIso(text) => text.clone(),
-        DataRef::Bool(is_true) => is_true.to_string(),
-        DataRef::Int(number) => number.to_string(),
-        DataRef::Float(number) => number_text(*number),
-        DataRef::Error(error) => error.to_string(),
-        DataRef::DateTime(moment) => match moment.to_ymd_hms_milli() {
-            (year, month, day, 0, 0, 0, _) => format!("{year:04}-{month:02}-{day:02}"),
-            (year, month, day, hour, minute, second, _) => {
-                format!("{year:04}-{month:02}-{day:02} {hour:02}:{minute:02}:{second:02}")
-            }
-        },
-    }
-}
-
-/// A long number keeps its exponent, which tells the readers that it has lost digits.
-fn number_text(number: f64) -> String {
-    if number.abs() >= EXACT_MAX {
-        return format!("{number:E}").replace('E', "E+");
-    }
-
-    // The result of a formula may be 23.799999999999997.
-    let rounded: f64 = format!("{number:.14e}").parse().unwrap_or(number);
-    let text = rounded.to_string();
-    // Three digits after a point could be taken for thousands.
-    let is_ambiguous = text.split_once('.').is_some_and(|(_, digits)| digits.len() == 3);
-    if is_ambiguous { text + "0" } else { text }
 }
 
 fn unreadable() -> InputError {

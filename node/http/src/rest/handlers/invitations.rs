@@ -30,6 +30,7 @@ use crate::rest::context::Context;
 use crate::rest::middleware::identity::Seller;
 use crate::rest::problem::{Problem, input_detail, language_of, list_of, requested_language};
 use crate::rest::response::ApiResponse;
+use crate::rest::sheets::{self, SheetRead};
 use crate::rest::validation::{ERRORS_MAX, Validator};
 use crate::rest::{AppState, error_codes, ids};
 use livedrop_consensus::backend::read_state;
@@ -71,11 +72,13 @@ pub async fn delivery(
 pub async fn invite(
     State(state): State<AppState>,
     Seller(creator_id): Seller,
+    uri: http::Uri,
     headers: HeaderMap,
     context: Context,
 ) -> Result<ApiResponse<api::PeopleInvited>, Problem> {
     state.ensure_mail()?;
-    let (mut summary, addresses) = requested_language(&headers).within(|| read_people(&headers, &context))?;
+    let SentPeople { mut summary, addresses, sheet } =
+        requested_language(&headers).within(|| read_people(&uri, &headers, &context))?;
     let strangers = find_strangers(&state, creator_id, &addresses).await?;
     summary.known += (addresses.len() - strangers.len()) as u32;
     let mut index = state.backend.applied();
@@ -88,7 +91,7 @@ pub async fn invite(
         summary.known += counts.known;
         index = applied;
     }
-    Ok(ApiResponse::ok(&summary).at(index))
+    Ok(sheets::response(&summary, sheet).at(index))
 }
 
 /// Read an invitation, by the link in its email.
@@ -139,9 +142,17 @@ pub async fn answer(
     Ok(ApiResponse::no_content().at(index))
 }
 
-/// The normalized addresses of the request, and what is known before they are asked. Errors are in the language of this
-/// task.
-fn read_people(headers: &HeaderMap, context: &Context) -> Result<(api::PeopleInvited, Vec<String>), Problem> {
+/// The people of a request.
+struct SentPeople {
+    /// What is known before they are asked.
+    summary: api::PeopleInvited,
+    /// Normalized.
+    addresses: Vec<String>,
+    sheet: Option<SheetRead>,
+}
+
+/// Errors are in the language of this task.
+fn read_people(uri: &http::Uri, headers: &HeaderMap, context: &Context) -> Result<SentPeople, Problem> {
     let (mut summary, mut addresses) = (api::PeopleInvited::default(), Vec::new());
     let mut add = |location: EntryLocation, row: Result<Option<String>, InputError>| {
         let why = match row {
@@ -162,11 +173,11 @@ fn read_people(headers: &HeaderMap, context: &Context) -> Result<(api::PeopleInv
         }
     };
     if is_csv(headers) {
-        let file = body::parse_table(headers, &context.body, PEOPLE_COLUMNS)?;
+        let file = body::parse_table(headers, &context.body, sheets::chosen(uri).as_deref(), PEOPLE_COLUMNS)?;
         file.ensure_clear_consent(ListKind::People).map_err(|why| Problem::field("", input_detail(&why)))?;
         file.people().for_each(|row| add(row.location, row.result));
         summary.encoding = file.guessed_encoding().map(str::to_owned);
-        return Ok((summary, addresses));
+        return Ok(SentPeople { summary, addresses, sheet: SheetRead::of(&file) });
     }
     let api::InvitePeople { people } = body::parse(headers, &context.body)?;
     if people.len() > LIST_MAX {
@@ -175,7 +186,7 @@ fn read_people(headers: &HeaderMap, context: &Context) -> Result<(api::PeopleInv
     for (at, typed) in people.iter().enumerate() {
         add(EntryLocation::Entry(at as u64 + 1), input::normalize_email(typed).map(Some));
     }
-    Ok((summary, addresses))
+    Ok(SentPeople { summary, addresses, sheet: None })
 }
 
 /// A person whom the creator can ask.

@@ -15,9 +15,9 @@ use utoipa::openapi::{
 };
 
 use super::{Header, groups};
-use crate::rest::downloads;
 use crate::rest::middleware::rights;
 use crate::rest::response::JSON;
+use crate::rest::{downloads, sheets};
 
 /// What a route adds to the definition of its operation.
 #[derive(Default)]
@@ -108,6 +108,9 @@ fn parameters(signature: &Signature, docs: &RouteDocs) -> Vec<Parameter> {
     parameters.extend(docs.headers.iter().map(Header::parameter));
     parameters.extend(docs.extracted_headers.iter().map(|header| header()));
     parameters.extend(signature.queries.iter().flat_map(|query| query()));
+    if docs.accepts_csv {
+        parameters.push(sheets::parameter());
+    }
     if matches!(signature.response_content, Content::Raw(events::MEDIA_TYPE)) {
         let about = "The id of the last event received. Without it, the stream has only new events.";
         parameters.push(Header::new("Last-Event-ID").optional().about(about).parameter());

@@ -5,7 +5,7 @@
 use super::super::columns::Field;
 
 pub(super) const ID: &[&str] = &["id"];
-pub(super) const NAME: &[&str] = &[
+pub(in super::super) const NAME: &[&str] = &[
     "name",
     "title",
     "productname",
@@ -272,6 +272,11 @@ pub(super) const TAXABLE: &[&str] = &["taxable", "varianttaxable", "chargetax", 
 pub(super) const DRAFT: &[&str] = &["draft"];
 /// Only WooCommerce has these, and it escapes texts in its own way.
 pub(super) const WOOCOMMERCE: &[&str] = &["regularprice", "regulärerpreis", "tarifrégulier", "precionormal"];
+
+/// The columns whose values stay text, also if they are numbers.
+pub(in super::super) const TEXT_COLUMNS: &[&[&str]] = &[NAME, DESCRIPTION, TAGS, SKU, VARIATION, OPTION];
+/// The columns that say which product the row of a variant belongs to.
+pub(in super::super) const PARENT_COLUMNS: &[&[&str]] = &[HANDLE, PARENT];
 
 /// The columns of product lists, each with the names that programs use.
 pub const PRODUCT_COLUMNS: &[&[&str]] = &[

@@ -37,10 +37,16 @@ const GONE: &[&str] = &[
 ];
 /// What shops write in place of a quantity that they do not count, or count for the whole product.
 const NOT_COUNTED: &[&str] = &["", "instock", "unlimited", "parent", "available", "verfügbar", "disponible"];
+/// What a number format may show after a count, as in `5 pcs`.
+const PIECES: &[&str] = &["pc", "pcs", "piece", "pieces", "units", "st", "stk", "stück", "pièces", "uds", "unidades"];
 
 /// The cell with the quantity of a row.
 fn cell_of(record: &Record) -> Option<&str> {
     let (heading, cell) = record.find(QUANTITY)?;
+    let cell = match cell.rsplit_once(' ') {
+        Some((count, unit)) if is_one_of(unit, PIECES) => count.trim_end(),
+        _ => cell,
+    };
     is_count(record, heading, cell).then_some(cell)
 }
 

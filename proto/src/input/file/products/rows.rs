@@ -3,9 +3,9 @@
 
 use serde_json::Value;
 
-use super::super::Record;
 use super::super::json::scalar;
 use super::super::words::{is_no, is_one_of, number};
+use super::super::{InputError, Record};
 use super::columns::{
     HANDLE, IMAGE, NAME, ON_SALE, OPTION, PARENT, PRICE, PUBLISHED, ROW_TYPE, SALE_PRICE, SKU, SURCHARGE,
     VARIANT_IMAGE, VARIATION, VISIBILITY,
@@ -25,6 +25,8 @@ pub(super) struct ProductRows {
     pub images: Vec<String>,
     /// Other cells with images, which come after those.
     pub more_images: Vec<String>,
+    /// The first error value in its rows. It stops the whole product, which would otherwise lack a variant.
+    pub error_value: Option<InputError>,
 }
 
 #[derive(Default)]
@@ -86,6 +88,7 @@ impl ProductRows {
         let applies = |price: &String| number(price) != Some(0.0) && !record.get(ON_SALE).is_some_and(is_no);
         ProductRows {
             variants: Vec::new(),
+            error_value: record.error_value(),
             sale_price: owned(record, SALE_PRICE).filter(applies),
             images: Vec::from_iter(main.map(str::to_owned)),
             more_images: record
@@ -109,6 +112,7 @@ impl ProductRows {
     pub fn add(&mut self, other: ProductRows) {
         self.variants.extend(other.variants);
         self.sale_price = self.sale_price.take().or(other.sale_price);
+        self.error_value = self.error_value.take().or(other.error_value);
         self.images.extend(other.images);
         self.more_images.extend(other.more_images);
     }

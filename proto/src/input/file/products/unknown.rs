@@ -54,7 +54,7 @@ impl Columns {
             return columns;
         }
         let mut first_options: HashMap<(String, String), String> = HashMap::new();
-        for record in file.records().filter_map(|entry| entry.result.ok()) {
+        for record in file.raw_records().filter_map(|entry| entry.result.ok()) {
             let Some(name) = record.get(NAME) else { continue };
             let options = record.unknown_cells(PRODUCT_COLUMNS).filter(|(heading, _)| may_be_option(heading));
             let options: Vec<&str> = options.map(|(_, value)| value).collect();

@@ -1,21 +1,18 @@
 //! Bounds the work that a workbook causes, however small its file is.
 //!
 //! All parts are measured first. The library then reads the file through [`Metered`], which charges the unpacked size
-//! of a part each time that it is opened: several sheets can name the same part, and any part can describe the workbook.
+//! of a part each time that it is opened: any part can describe the workbook, and be its sheet too.
 
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
 use std::io::{self, Cursor, Read, Seek, SeekFrom};
 
-use super::super::limits::UPLOAD_TEXT_MAX;
 use super::{InputError, too_large, unreadable};
 
 /// The size of all parts once they are unpacked. XML takes several times the size of the same table as text.
 pub(super) const UNPACKED_MAX: u64 = 96 << 20;
 /// The same for each part that describes the workbook. Those take a multiple of their size when they are parsed.
 pub(super) const DESCRIPTION_MAX: u64 = 2 << 20;
-/// What may be unpacked for all sheets together, and the text that is made of it.
-const SPENT_MAX: u64 = UNPACKED_MAX + UPLOAD_TEXT_MAX as u64;
 const PARTS_MAX: usize = 10_000;
 /// The work can end only between two reads, and a packed byte can stand for a thousand.
 const READ_BYTES: usize = 256;
@@ -96,9 +93,9 @@ impl Budget {
         self.is_exceeded.get()
     }
 
-    pub(super) fn spend(&self, bytes: u64) -> io::Result<()> {
+    fn spend(&self, bytes: u64) -> io::Result<()> {
         self.spent.set(self.spent.get() + bytes);
-        if self.spent.get() > SPENT_MAX { Err(self.exceed()) } else { Ok(()) }
+        if self.spent.get() > UNPACKED_MAX { Err(self.exceed()) } else { Ok(()) }
     }
 
     fn charge(&self, part: &Part) -> io::Result<()> {

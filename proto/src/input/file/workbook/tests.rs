@@ -5,19 +5,29 @@ use std::rc::Rc;
 use zip::ZipWriter;
 use zip::write::SimpleFileOptions;
 
-use super::super::{EntryLocation, ImportFile, PRODUCT_COLUMNS};
+use super::super::{Defaults, EntryLocation, ImportFile, ListKind, PRODUCT_COLUMNS, ReadOptions};
 use super::budget::DESCRIPTION_MAX;
 use super::*;
 
+const HIDDEN: &str = "<!-- hidden -->";
 const HEADER: &[&str] = &["Name", "Price", "Quantity"];
 
-/// A cell that begins with `<` is written as it is, and any other as text.
+/// A cell that begins with `<c` is written as it is, one with another tag inside a cell, and any other as text. A row
+/// that ends with [`HIDDEN`] is hidden.
 fn sheet(rows: &[&[&str]]) -> String {
-    let cell = |value: &&str| match value.starts_with('<') {
-        true => format!("<c>{value}</c>"),
-        false => format!("<c t=\"inlineStr\"><is><t>{value}</t></is></c>"),
+    let cell = |value: &&str| {
+        if value.starts_with("<c") {
+            (*value).to_owned()
+        } else if value.starts_with('<') {
+            format!("<c>{value}</c>")
+        } else {
+            format!("<c t=\"inlineStr\"><is><t>{value}</t></is></c>")
+        }
     };
-    let row = |cells: &&[&str]| format!("<row>{}</row>", cells.iter().map(cell).collect::<String>());
+    let row = |cells: &&[&str]| {
+        let is_hidden = cells.last() == Some(&HIDDEN);
+        format!("<row hidden=\"{is_hidden}\">{}</row>", cells.iter().map(cell).collect::<String>())
+    };
     format!("<worksheet><sheetData>{}</sheetData></worksheet>", rows.iter().map(row).collect::<String>())
 }
 
@@ -25,7 +35,7 @@ fn workbook(sheets: &[(&str, String)], styles: &str) -> Vec<u8> {
     workbook_with(sheets, &[("xl/styles.xml", format!("<styleSheet>{styles}</styleSheet>"))])
 }
 
-/// A sheet without text names the part of the first sheet.
+/// The last sheet is open.
 fn workbook_with(sheets: &[(&str, String)], other_parts: &[(&str, String)]) -> Vec<u8> {
     const KINDS: &str = "http://schemas.openxmlformats.org/officeDocument/2006/relationships";
     let mut archive = ZipWriter::new(Cursor::new(Vec::new()));
@@ -42,11 +52,11 @@ fn workbook_with(sheets: &[(&str, String)], other_parts: &[(&str, String)]) -> V
     for (id, (name, text)) in sheets.iter().enumerate() {
         add(&format!("xl/worksheets/{id}.xml"), text);
         listed += &format!("<sheet name=\"{name}\" r:id=\"r{id}\"/>");
-        let part = if text.is_empty() { 0 } else { id };
-        links += &link(id, "worksheet", &format!("worksheets/{part}.xml"));
+        links += &link(id, "worksheet", &format!("worksheets/{id}.xml"));
     }
     add("_rels/.rels", &format!("<Relationships>{}</Relationships>", link(0, "officeDocument", "xl/workbook.xml")));
-    add("xl/workbook.xml", &format!("<workbook xmlns:r=\"{KINDS}\"><sheets>{listed}</sheets></workbook>"));
+    let view = format!("<bookViews><workbookView activeTab=\"{}\"/></bookViews>", sheets.len().saturating_sub(1));
+    add("xl/workbook.xml", &format!("<workbook xmlns:r=\"{KINDS}\">{view}<sheets>{listed}</sheets></workbook>"));
     add("xl/_rels/workbook.xml.rels", &format!("<Relationships>{links}</Relationships>"));
     for (name, text) in other_parts {
         add(name, text);
@@ -59,7 +69,7 @@ fn refusal(bytes: Vec<u8>) -> &'static str {
 }
 
 #[test]
-fn the_list_is_found_among_the_sheets_below_its_title_and_with_the_results_of_formulas() {
+fn the_list_is_found_below_its_title_and_with_the_results_of_formulas() {
     let notes = sheet(&[&["To do"], &["Buy clay"]]);
     let mug: &[&str] = &["Mug, \"tall\"", "<f>20*1.19</f><v>23.799999999999997</v>", "<v>1200</v>"];
     let stock = sheet(&[&["Spring stock"], &[], HEADER, mug]);
@@ -73,28 +83,96 @@ fn the_list_is_found_among_the_sheets_below_its_title_and_with_the_results_of_fo
 }
 
 #[test]
-fn two_lists_a_large_part_and_other_archives_are_refused() {
+fn a_large_part_and_other_archives_are_refused() {
     let list = || sheet(&[HEADER, &["Mug", "20", "1"]]);
-    assert_eq!(refusal(workbook(&[("2025", list()), ("2026", list())], "")), "input-file-sheets");
     assert_eq!(refusal(workbook(&[("Stock", list())], &" ".repeat(DESCRIPTION_MAX as usize))), "input-file-unpacked");
     assert_eq!(refusal(workbook(&[], "")), "input-file-archive");
     assert_eq!(refusal(ZIP.to_vec()), "input-file-archive");
 }
 
-/// So many sheets that all name one part.
-fn sheets_of_one_part(count: usize, text: String, other_parts: &[(&str, String)]) -> Vec<u8> {
-    let names: Vec<String> = (0..count).map(|number| format!("Sheet {number}")).collect();
-    let mut sheets: Vec<_> = names.iter().map(|name| (name.as_str(), String::new())).collect();
-    sheets[0].1 = text;
-    workbook_with(&sheets, other_parts)
+fn read_products(bytes: &[u8], sheet: Option<&str>) -> Result<ImportFile, String> {
+    let options = ReadOptions { sheet, ..ReadOptions::default() };
+    ImportFile::read_with(bytes.to_vec(), options, PRODUCT_COLUMNS).map_err(|why| why.to_string())
+}
+
+/// Each product as the preview has it, or the id of its error.
+fn products(file: &ImportFile, currency: &str) -> Vec<String> {
+    let rows = file.preview(ListKind::Products, Defaults::currency(Some(currency)));
+    rows.map(|row| row.result.map_or_else(|why| why.id.to_owned(), |values| values.join("|"))).collect()
+}
+
+fn notes(file: &ImportFile) -> Vec<String> {
+    file.sheet().expect("it is a workbook").notes().iter().map(ToString::to_string).collect()
 }
 
 #[test]
-fn one_budget_covers_all_sheets() {
-    // Nothing after the cells is parsed, which keeps this test quick.
-    let padded = || sheet(&[HEADER, &["Mug", "20", "1"]]) + &" ".repeat(3 << 20);
-    assert!(ImportFile::read(sheets_of_one_part(1, padded(), &[]), PRODUCT_COLUMNS).is_ok());
-    assert_eq!(refusal(sheets_of_one_part(SHEETS_MAX, padded(), &[])), "input-file-unpacked");
+fn the_open_sheet_is_read_unless_another_is_chosen() {
+    let sales = sheet(&[&["Name", "Price", "Quantity", "Tags"], &["Sold mug", "20", "1"]]);
+    let book = workbook(&[("Sales", sales), ("Stock", sheet(&[HEADER, &["Bowl", "9", "4"]]))], "");
+
+    let open = read_products(&book, None).unwrap();
+    assert_eq!(products(&open, "EUR"), ["Bowl|9.00 EUR||× 4"]);
+    assert_eq!(notes(&open), ["only the sheet `Stock` is read, not `Sales`"]);
+
+    assert_eq!(products(&read_products(&book, Some("sales")).unwrap(), "EUR"), ["Sold mug|20.00 EUR||× 1"]);
+    assert_eq!(read_products(&book, Some("Mugs")).err().unwrap(), "it has no sheet `Mugs`, only `Sales`, `Stock`");
+    assert!(read_products(b"name,price\nMug,2", Some("Stock")).err().unwrap().contains("no workbook"));
+}
+
+#[test]
+fn an_open_sheet_that_shows_no_rows_is_refused() {
+    let book = workbook(&[("Stock", sheet(&[HEADER, &["Mug", "20", "1"]])), ("New", sheet(&[]))], "");
+    assert_eq!(read_products(&book, None).err().unwrap(), "its sheet `New` is empty; it also has `Stock`");
+
+    let filtered = sheet(&[HEADER, &["Mug", "20", "1", HIDDEN]]);
+    assert_eq!(refusal(workbook(&[("Stock", filtered)], "")), "input-sheet-filtered");
+}
+
+#[test]
+fn hidden_rows_are_left_out_and_give_no_variant_to_another_product() {
+    let stock = sheet(&[
+        &["Name", "Size", "Price"],
+        &["Vase", "", "30", HIDDEN],
+        &["Mug", "Tall", "20"],
+        &["Tee", "S", "15", HIDDEN],
+        &["", "M", "15"],
+        &["", "L", "15"],
+        &[HIDDEN],
+        &["Cap", "", "12"],
+    ]);
+    let file = read_products(&workbook(&[("Stock", stock)], ""), None).unwrap();
+
+    assert_eq!(products(&file, "EUR"), ["Mug|20.00 EUR||Tall", "input-row-hidden-name", "Cap|12.00 EUR|"]);
+    assert_eq!(file.catalog(Some("EUR"))[2].location, EntryLocation::Line(8));
+    assert_eq!(notes(&file), ["hidden rows are left out: 2"]);
+    assert!(file.quantities_note().is_some());
+}
+
+#[test]
+fn cells_are_read_as_they_are_shown_and_another_currency_gets_a_question() {
+    let codes = ["00000", "m\\-d", "[$£-809]#,##0.00", "#,##0&quot; pcs&quot;"];
+    let formats = (1..).zip(codes).map(|(id, code)| format!("<numFmt numFmtId=\"20{id}\" formatCode=\"{code}\"/>"));
+    let styles = (1..=codes.len()).map(|id| format!("<xf numFmtId=\"20{id}\"/>"));
+    let styles = format!(
+        "<numFmts>{}</numFmts><cellXfs><xf/>{}</cellXfs>",
+        String::from_iter(formats),
+        String::from_iter(styles)
+    );
+    let cells: Vec<String> = (1..)
+        .zip([1_234.0, 46_085.0, 14.875, 1_200.0])
+        .map(|(id, it)| format!("<c s=\"{id}\"><v>{it}</v></c>"))
+        .collect();
+    let row: Vec<&str> = cells.iter().map(String::as_str).collect();
+    let book = workbook(&[("Stock", sheet(&[&["Name", "Size", "Price", "Quantity"], &row]))], &styles);
+    let file = read_products(&book, None).unwrap();
+
+    assert_eq!(products(&file, "GBP"), ["01234|14.88 GBP||3-4|× 1200"]);
+    assert_eq!((file.currency_question("GBP"), file.quantities_note()), (None, None));
+    assert_eq!(products(&file, "EUR"), ["input-other-currency"]);
+    assert_eq!(
+        file.currency_question("EUR").unwrap().to_string(),
+        "the price `£14.88` is not in EUR; if you sell in GBP, choose that currency"
+    );
 }
 
 #[test]
@@ -109,24 +187,16 @@ fn only_the_texts_of_cells_may_be_large_beside_the_sheets() {
 
 #[test]
 fn reading_ends_when_nobody_waits_for_it() {
-    let file = sheets_of_one_part(SHEETS_MAX, sheet(&[HEADER, &["Mug", "20", "1"]]), &[]);
+    let file = workbook(&[("Stock", sheet(&[HEADER, &["Mug", "20", "1"]]))], "");
     let count_reads = |wanted_reads: usize| {
         let reads = Rc::new(Cell::new(0));
         let counted = reads.clone();
         let is_wanted = move || counted.replace(counted.get() + 1) < wanted_reads;
-        let refusal = while_wanted(is_wanted, || refusal(file.clone()));
-        (reads.get(), refusal)
+        let is_read = while_wanted(is_wanted, || read_products(&file, None).is_ok());
+        (reads.get(), is_read)
     };
 
     let (all, _) = count_reads(usize::MAX);
-    let before_the_last_sheets = all - SHEETS_MAX / 2;
-    assert_eq!(count_reads(before_the_last_sheets), (before_the_last_sheets + 1, "input-file-archive"));
-    assert_eq!(refusal(file), "input-file-sheets", "the next file on this thread is read to its end");
-}
-
-#[test]
-fn a_number_that_has_lost_digits_says_so() {
-    assert_eq!(number_text(3.404_341_610_94e17), "3.40434161094E+17");
-    assert_eq!(number_text(123_456_789_012_345.0), "123456789012345");
-    assert_eq!(number_text(1.125), "1.1250");
+    assert_eq!(count_reads(all - 1), (all, false));
+    assert!(read_products(&file, None).is_ok(), "the next file on this thread is read to its end");
 }

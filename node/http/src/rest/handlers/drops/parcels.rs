@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use axum::extract::{Path, State};
-use http::HeaderMap;
+use http::{HeaderMap, Uri};
 use livedrop_domain::books::payments::{self, Rehearsals};
 use livedrop_domain::selling::drops;
 use livedrop_domain::selling::drops::Drop;
@@ -36,6 +36,7 @@ use crate::rest::middleware::identity::Seller;
 use crate::rest::pagination::Paged;
 use crate::rest::problem::{Problem, input_detail, list_of, requested_language};
 use crate::rest::response::ApiResponse;
+use crate::rest::sheets::{self, SheetRead};
 use crate::rest::validation::ERRORS_MAX;
 use crate::rest::{body, consistency};
 use livedrop_consensus::backend::read_state;
@@ -252,25 +253,27 @@ pub async fn ship(
     State(state): State<AppState>,
     Seller(creator_id): Seller,
     Path(id): Path<String>,
+    uri: Uri,
     headers: HeaderMap,
     context: Context,
 ) -> Result<ApiResponse<api::ParcelsShipped>, Problem> {
     let id = parse_id(&id)?;
     ensure_owner(consistency::read_existing(&state, |view| drops::get(view, id)).await?, creator_id)?;
-    ship_any(State(state), Seller(creator_id), headers, context).await
+    ship_any(State(state), Seller(creator_id), uri, headers, context).await
 }
 
 /// Record shipments of orders of any of the caller's drops.
 pub async fn ship_any(
     State(state): State<AppState>,
     Seller(creator_id): Seller,
+    uri: Uri,
     headers: HeaderMap,
     context: Context,
 ) -> Result<ApiResponse<api::ParcelsShipped>, Problem> {
     let language = requested_language(&headers);
-    let parcels = language.within(|| SentParcels::read(&state, creator_id, &headers, &context))?;
+    let (parcels, sheet) = language.within(|| SentParcels::read(&state, creator_id, &uri, &headers, &context))?;
     let (summary, index) = language.scope(record(&state, &context, creator_id, parcels)).await?;
-    Ok(ApiResponse::ok(&summary).at(index))
+    Ok(sheets::response(&summary, sheet).at(index))
 }
 
 /// The parcels of a request. Errors are in the language of this task, here and in [`record`].
@@ -298,14 +301,20 @@ impl Failures {
 }
 
 impl SentParcels {
-    fn read(state: &AppState, creator_id: AccountId, headers: &HeaderMap, context: &Context) -> Result<Self, Problem> {
+    fn read(
+        state: &AppState,
+        creator_id: AccountId,
+        uri: &Uri,
+        headers: &HeaderMap,
+        context: &Context,
+    ) -> Result<(Self, Option<SheetRead>), Problem> {
         let mut read = SentParcels::default();
         let find = |typed: &str| own_order(state, creator_id, typed);
         if body::is_csv(headers) {
-            let file = body::parse_table(headers, &context.body, PARCEL_COLUMNS)?;
+            let file = body::parse_table(headers, &context.body, sheets::chosen(uri).as_deref(), PARCEL_COLUMNS)?;
             file.shipments().try_for_each(|row| read.add(row.location, row.result, find))?;
             read.summary.encoding = file.guessed_encoding().map(str::to_owned);
-            return Ok(read);
+            return Ok((read, SheetRead::of(&file)));
         }
         let models::ShipParcels { parcels, dry_run, .. } = body::parse(headers, &context.body)?;
         read.is_dry_run = dry_run;
@@ -315,7 +324,7 @@ impl SentParcels {
         for (at, parcel) in parcels.into_iter().enumerate() {
             read.add(EntryLocation::Entry(at as u64 + 1), Ok(Some(parcel)), find)?;
         }
-        Ok(read)
+        Ok((read, None))
     }
 
     /// `None` is a row of a parcel that was not sent yet.
