@@ -25,6 +25,22 @@
     else dialog.showModal();
   });
 
+  // A field with `data-most` refuses a longer text, and keeps it. `maxlength` would cut pasted text without a word.
+  /** @param {Event} event */
+  const checkLength = ({ target: field, type }) => {
+    if (!(field instanceof HTMLInputElement || field instanceof HTMLTextAreaElement) || !field.dataset.most) return;
+    const { most } = field.dataset;
+    const isLong = [...field.value.trim()].length > Number(most);
+    const message = document.getElementById("announcements")?.dataset.long ?? "";
+    field.setCustomValidity(isLong ? message.replace("{}", most) : "");
+    if (!isLong) return;
+
+    if (type === "input") field.reportValidity();
+    else field.closest("details")?.setAttribute("open", "");
+  };
+  document.addEventListener("input", checkLength);
+  document.addEventListener("invalid", checkLength, true);
+
   // A button with `data-confirm` asks that question first, unless the page has what `data-confirm-unless` selects.
   document.addEventListener("click", (event) => {
     const button = event.target instanceof Element ? event.target.closest("button") : null;

@@ -60,6 +60,29 @@ async fn a_missing_tick_keeps_the_hold_and_the_order_keeps_its_terms() {
     assert_is_text(&confirmation);
     assert!(confirmation.contains("You confirmed:") && !confirmation.contains("Returns are welcome."));
     shop.expect_mail(&["No returns <script>alert(1)</script>"]).await;
+
+    let mut mira = Browser::signed_in(&shop, "mira").await;
+    let order = mira.get("/studio/orders/ord_1").await.text;
+    assert_is_text(&order);
+    assert!(order.contains("The buyer ticked:") && !order.contains("Returns are welcome."));
+    let export = mira.get("/studio/orders/export").await.text.replace('\0', "");
+    assert!(export.contains(POLICY) && export.contains(STATEMENT), "{export}");
+}
+
+#[tokio::test]
+async fn long_terms_are_saved_whole_or_refused_and_shown_again() {
+    let shop = sample_shop().await;
+    let longest = "𠮷".repeat(50_000);
+    assert_eq!(save_terms(&shop, &longest, "").await.status, 303);
+
+    let too_long = "約".repeat(120_000);
+    let refused = save_terms(&shop, &too_long, "").await;
+    assert_eq!(refused.status, 422);
+    assert!(refused.text.contains(&too_long));
+
+    let form = Browser::signed_in(&shop, "mira").await.get("/studio/seller-details").await.text;
+    assert!(form.contains(&longest));
+    assert!(!form.contains("maxlength"), "a browser would cut pasted text");
 }
 
 #[tokio::test]

@@ -133,6 +133,12 @@ pub struct Sale {
     /// When the buyer last changed the address or the note after paying. That also raises `revision`.
     #[schema(format = DateTime)]
     pub changed_by_buyer_at: Option<String>,
+    /// The version of the seller's own terms that applied to the payment. Absent if there were none.
+    pub terms_version: Option<u64>,
+    /// The sentence that the buyer has ticked.
+    pub terms_statement: Option<String>,
+    /// The text of those terms. Lists leave it out.
+    pub terms_text: Option<String>,
     /// Oldest first.
     pub timeline: Vec<SaleEvent>,
 }

@@ -68,7 +68,7 @@ pub struct SellerDetails {
 #[non_exhaustive]
 pub struct NewOwnTerms {
     /// The seller's terms and return policy, as plain text.
-    #[schema(max_length = 10_000)]
+    #[schema(max_length = 50_000)]
     pub text: Option<String>,
     /// One sentence that buyers must tick before they pay.
     #[schema(max_length = 200, example = "I am 21 or older")]

@@ -69,6 +69,8 @@ pub fn sale(context: &Context, sale: &Sale) -> Result<(), CommandError> {
     fields.extend(crate::ctl::receipt::rate_fields(&sale.taxes));
     fields.extend(sale.receipt_number.clone().map(|number| ("receipt", number)));
     fields.extend(sale.payment_method.as_ref().map(|method| ("paid with", method.name.clone())));
+    fields.extend(sale.terms_statement.clone().map(|statement| ("buyer ticked", statement)));
+    fields.extend(sale.terms_text.clone().map(|text| ("terms", text)));
     fields.push(("refundable", money::show(&sale.refundable)));
     let shipment = |sent: &SaleShipment| {
         let parts = [Some(sent.carrier.clone()), sent.number.clone(), sent.link.clone()];

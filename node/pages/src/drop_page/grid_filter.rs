@@ -1,6 +1,6 @@
 //! The filter of a large grid, for a browser without JavaScript. `grid.js` applies the same rule while the visitor types.
 
-/// As the field's `maxlength`.
+/// As the field's `data-most`.
 const LENGTH_MAX: usize = 100;
 
 pub struct GridFilter {

@@ -29,6 +29,7 @@ layout-served-by = Server { $node } · Eintrag { $entry }
 # For screen readers, ten minutes before a drop opens.
 layout-opens-in = Noch { $minutes } min bis zum Start
 layout-copied = Kopiert.
+layout-too-long = Zu lang: höchstens { $most } Zeichen.
 layout-reconnecting = Verbindung wird wiederhergestellt …
 layout-retrying = Wir versuchen es weiter. Lass diese Seite offen.
 dialog-close = Schließen

@@ -26,6 +26,7 @@ layout-served-by = Served by node { $node } · entry { $entry }
 # For screen readers, ten minutes before a drop opens.
 layout-opens-in = Opens in { $minutes } min
 layout-copied = Copied.
+layout-too-long = Too long: at most { $most } characters.
 layout-reconnecting = Reconnecting…
 layout-retrying = Still trying. Keep this page open.
 dialog-close = Close

@@ -27,6 +27,7 @@ layout-served-by = Servidor { $node } · entrada { $entry }
 # For screen readers, ten minutes before a drop opens.
 layout-opens-in = Empieza en { $minutes } min
 layout-copied = Copiado.
+layout-too-long = Demasiado largo: { $most } caracteres como máximo.
 layout-reconnecting = Reconectando…
 layout-retrying = Seguimos intentándolo. Deja esta página abierta.
 dialog-close = Cerrar

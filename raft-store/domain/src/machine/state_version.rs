@@ -393,6 +393,8 @@ features! {
 
     /// Terms that no payment names, and a seller under whom nothing was ordered, are not kept once they are replaced.
     UnusedVersions = 9,
+    /// A seller's own terms can have 50,000 characters instead of 10,000.
+    LongTerms = 9,
 }
 
 impl Feature {

@@ -13,6 +13,7 @@ mod selection;
 pub mod shape;
 pub mod summary;
 pub mod swaps;
+mod terms;
 
 use axum::extract::{OriginalUri, Path, State};
 use http::HeaderMap;
@@ -138,7 +139,12 @@ pub async fn read(
 }
 
 async fn read_one(state: &AppState, reader: Reader, id: OrderId) -> Result<api::Sale, Problem> {
-    shape::read_all(state, reader, [id], sales::Filter::All).await?.pop().ok_or_else(|| Problem::not_found("order"))
+    let found = shape::read_all(state, reader, [id], sales::Filter::All).await?.pop();
+    let mut sale = found.ok_or_else(|| Problem::not_found("order"))?;
+    if let Some(version) = sale.terms_version {
+        sale.terms_text = terms::text(state, reader.creator_id, version)?;
+    }
+    Ok(sale)
 }
 
 fn parse_id(id: &str) -> Result<OrderId, Problem> {

@@ -44,6 +44,8 @@ pub enum BodyLimit {
     /// A refund or a withdrawal notice, which can name each line of an order by a sku with such escapes; or a
     /// creator's default shipping rates.
     Lines,
+    /// A seller's own terms. A text that is far too long still arrives, so that its form can show it again.
+    Terms,
     /// A table of shipments or people, a list of accounts, or a drop with all its items.
     Table,
     /// A creator's followers, as exported by a mail tool with a dozen columns for each.
@@ -67,6 +69,7 @@ impl BodyLimit {
                 const REST_OF_REQUEST: usize = 8 << 10;
                 LINES_MAX * (SKU_MAX * r"\ud83d\ude00".len() + REST_OF_LINE) + REST_OF_REQUEST
             }
+            BodyLimit::Terms => 2 << 20,
             BodyLimit::Table => 1 << 20,
             BodyLimit::Followers => 15 << 20,
             BodyLimit::Pictures => UPLOAD_MAX + OTHER_FIELDS,

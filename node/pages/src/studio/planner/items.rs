@@ -81,9 +81,9 @@ impl Cell {
     /// The name of its column, the id of its label, and an attribute of its input.
     fn spec(self) -> (&'static str, &'static str, (&'static str, &'static str)) {
         match self {
-            Cell::Name => ("name", "catalog-name", ("maxlength", "200")),
-            Cell::Variant => ("variant", "stock-variant", ("maxlength", "64")),
-            Cell::Description => ("description", "items-description", ("maxlength", "20000")),
+            Cell::Name => ("name", "catalog-name", ("data-most", "200")),
+            Cell::Variant => ("variant", "stock-variant", ("data-most", "64")),
+            Cell::Description => ("description", "items-description", ("data-most", "20000")),
             Cell::Price => ("price", "catalog-price", ("inputmode", "decimal")),
             Cell::Units => ("units", "planner-quantity", ("inputmode", "numeric")),
             Cell::Early => ("early", "planner-early-part", ("inputmode", "numeric")),

@@ -12,7 +12,9 @@ use crate::machine::transaction::{self, Tx};
 use crate::{AccountId, ApplyError, FatalError, Feature, View};
 
 /// The longest text, in characters.
-pub const TERMS_MAX: usize = 10_000;
+pub const TERMS_MAX: usize = 50_000;
+/// The same before [`Feature::LongTerms`].
+const TERMS_MAX_OF_VERSION_8: usize = 10_000;
 /// The longest sentence that buyers tick, in characters.
 pub const STATEMENT_MAX: usize = 200;
 
@@ -48,6 +50,11 @@ impl TermsVersion {
             None => !self.needs_tick,
         }
     }
+}
+
+/// The longest text that can be set, given whether [`Feature::LongTerms`] is active.
+pub fn terms_max(has_long_terms: bool) -> usize {
+    if has_long_terms { TERMS_MAX } else { TERMS_MAX_OF_VERSION_8 }
 }
 
 fn version_key(creator: AccountId) -> [u8; 17] {
@@ -86,7 +93,8 @@ pub(super) fn set(tx: &mut Tx, command: SetTerms) -> Result<Reply, ApplyError> {
     let SetTerms { creator_id, terms } = command;
     let fits = |text: &Option<String>, max| text.as_ref().is_none_or(|text| (1..=max).contains(&text.chars().count()));
     ensure(tx.has(Feature::OwnTerms), Rejection::BadField)?;
-    ensure(fits(&terms.text, TERMS_MAX) && fits(&terms.statement, STATEMENT_MAX), Rejection::BadField)?;
+    let text_max = terms_max(tx.has(Feature::LongTerms));
+    ensure(fits(&terms.text, text_max) && fits(&terms.statement, STATEMENT_MAX), Rejection::BadField)?;
 
     let present = terms_version(tx, creator_id)?;
     if own_terms(tx, creator_id, present.number)? == terms {
@@ -146,6 +154,17 @@ mod tests {
 
         assert_eq!([1, 2].map(|order| machine.payment(order).own_terms), [Some(1), Some(2)]);
         assert_eq!(own_terms(&machine.view, drop(1).creator_id, 1).expect("no fault").statement, None);
+    }
+
+    #[test]
+    fn terms_have_up_to_fifty_thousand_characters_of_any_script() {
+        let mut machine = Machine::with_drop(5);
+        machine.activate_latest_version();
+        set_terms(&mut machine, &"約".repeat(TERMS_MAX), None);
+
+        let terms = OwnTerms { text: Some("x".repeat(TERMS_MAX + 1)), statement: None };
+        let refused = machine.run(SetTerms { creator_id: drop(1).creator_id, terms }).map(|_| ());
+        assert_eq!(refused, Err(Rejection::BadField.into()));
     }
 
     fn stored_versions(machine: &Machine) -> Vec<u64> {

@@ -1,5 +1,7 @@
 //! A creator's orders across all drops as CSV (RFC 4180), read and sent in chunks.
 
+use std::collections::BTreeSet;
+
 use axum::extract::State;
 use http::HeaderMap;
 use livedrop_consensus::backend::read_state;
@@ -17,7 +19,7 @@ use livedrop_proto::rest::sales as api;
 
 use super::selection::Selection;
 use super::shape::totals_shape;
-use super::{NO_ORDER, Reader, catch_up};
+use super::{NO_ORDER, Reader, catch_up, terms};
 use crate::rest::AppState;
 use crate::rest::body::Params;
 use crate::rest::handlers::drops::parcels::{parcel_rows, read_parcels};
@@ -33,7 +35,10 @@ const HEADER: &str = "id,reference,paid_at,status,fulfillment,dispute,drop_id,pr
                       revenue,tax_percent,country,buyer_id,buyer_name,buyer_email,name,line1,line2,postal_code,city,\
                       region,phone,carrier,tracking_number,shipped_at,withdrawn_at,pickup_name,pickup_starts_at,\
                       pickup_ends_at,collected_at,line,variant,receipt_date,shipping_hold,note,no_show_at,\
-                      line_amount,line_refunds,added_tax,tax_region\r\n";
+                      line_amount,line_refunds,added_tax,tax_region,terms_version,terms_statement,terms_text,\
+                      terms_text_continued\r\n";
+/// The characters of `terms_text`. A cell of a spreadsheet holds 32,767, and terms can be longer.
+const TERMS_CELL_MAX: usize = 30_000;
 
 /// Download paid orders of the caller's drops as CSV, newest first.
 pub async fn export(
@@ -44,18 +49,27 @@ pub async fn export(
     headers: HeaderMap,
 ) -> Result<ApiResponse<Raw>, Problem> {
     let index = catch_up(&state, &headers, None, Consistency::Linearizable).await?;
-    let selection = Selection::new(&state, Reader::new(seller, &caller), &query).await?;
-    let chunk = move |before: Option<Position>| {
+    let reader = Reader::new(seller, &caller);
+    let selection = Selection::new(&state, reader, &query).await?;
+    let chunk = move |(before, mut written_terms): (Option<Position>, BTreeSet<u64>)| {
         let (state, selection) = (state.clone(), selection.clone());
         async move {
             let (found, next) = selection.page(&state, before, STEP_ORDERS).await?;
             let mut rows = if before.is_none() { HEADER.to_owned() } else { String::new() };
-            rows.extend(found.iter().flat_map(|sale| (0..sale.lines.len()).map(move |index| row(sale, index))));
+            for mut sale in found {
+                // A text is only in the first row with its version, or it would be most of the file.
+                if let Some(version) = sale.terms_version
+                    && written_terms.insert(version)
+                {
+                    sale.terms_text = terms::text(&state, reader.creator_id, version)?;
+                }
+                rows.extend((0..sale.lines.len()).map(|index| row(&sale, index)));
+            }
             tokio::task::yield_now().await;
-            Ok::<_, Problem>((rows, next.map(Some)))
+            Ok::<_, Problem>((rows, next.map(|next| (Some(next), written_terms))))
         }
     };
-    Ok(ApiResponse::file(MEDIA_TYPE, "orders.csv", None, chunk).at(index))
+    Ok(ApiResponse::file(MEDIA_TYPE, "orders.csv", (None, BTreeSet::new()), chunk).at(index))
 }
 
 /// Download the orders of all the caller's drops that are to be shipped as CSV.
@@ -113,6 +127,9 @@ fn row(sale: &api::Sale, index: usize) -> String {
     };
     let pickup = sale.pickup.as_ref();
     let added_tax = sale.added_tax.as_ref().filter(|_| index == 0);
+    let terms = if index == 0 { sale.terms_text.as_deref().unwrap_or_default() } else { "" };
+    let (terms, terms_continued) =
+        terms.split_at(terms.char_indices().nth(TERMS_CELL_MAX).map_or(terms.len(), |(at, _)| at));
     let cells = [
         sale.id.clone(),
         // Quoted, since spreadsheets take some references for dates.
@@ -162,6 +179,10 @@ fn row(sale: &api::Sale, index: usize) -> String {
         line.refunded_amount.as_ref().map_or_else(|| signed_decimal(0, currency), |refunded| refunded.decimal()),
         added_tax.map_or_else(|| signed_decimal(0, currency), |tax| tax.amount.decimal()),
         sale.region.clone().unwrap_or_default(),
+        sale.terms_version.map(|version| version.to_string()).unwrap_or_default(),
+        quoted(sale.terms_statement.as_deref()),
+        quoted(Some(terms)),
+        quoted(Some(terms_continued)),
     ];
     cells.join(",") + "\r\n"
 }

@@ -23,6 +23,7 @@ use livedrop_schema::swaps::named_swaps;
 
 use super::Reader;
 use super::drop_cache::DropCache;
+use super::terms::{AppliedTerms, TermsCache};
 use crate::rest::AppState;
 use crate::rest::handlers::delivery::disclosure;
 use crate::rest::handlers::delivery::recipient::Recipient;
@@ -37,7 +38,8 @@ pub async fn read_all(
 ) -> Result<Vec<api::Sale>, Problem> {
     let read = |view: &dyn View| {
         let (mut drops, rehearsals) = (DropCache::default(), Rehearsals::read(view)?);
-        let read_one = |id| Rows::read(view, &mut drops, &rehearsals, reader, id, filter).transpose();
+        let mut terms = TermsCache::default();
+        let read_one = |id| Rows::read(view, &mut drops, &mut terms, &rehearsals, reader, id, filter).transpose();
         let found = ids.into_iter().filter_map(read_one);
         found.collect::<Result<Vec<Rows>, FatalError>>()
     };
@@ -121,12 +123,14 @@ struct Rows {
     shipments: Vec<(u32, Shipment)>,
     corrections: Vec<Correction>,
     swaps: Vec<Swap>,
+    terms: Option<AppliedTerms>,
 }
 
 impl Rows {
     fn read(
         view: &dyn View,
         drops: &mut DropCache,
+        terms: &mut TermsCache,
         rehearsals: &Rehearsals,
         reader: Reader,
         id: OrderId,
@@ -166,6 +170,7 @@ impl Rows {
             receipt: ReceiptHeading::read(view, drop, &payment)?,
             address: if shows_address { disclosure::recipient(view, &order)? } else { None },
             shipments: shipping::shipment_ids(&corrections).zip(shipments).collect(),
+            terms: terms.of(view, sale.creator_id, payment.own_terms)?,
             pickup,
             corrections,
             buyer,
@@ -245,6 +250,8 @@ impl Rows {
             .revision(shipping::revision(&self.corrections))
             .maybe_changed_by_buyer_at(changed_by_buyer_at(&self.corrections))
             .corrections_left(shipping::corrections_left(&self.corrections) as u32)
+            .maybe_terms_version(self.terms.as_ref().map(|terms| terms.version))
+            .maybe_terms_statement(self.terms.and_then(|terms| terms.statement))
             .timeline(timeline)
             .build()
     }

@@ -9,7 +9,7 @@ use crate::rest::handlers::{
     audience, connect, creators, follows, inbox, links, look, own_followers, own_terms, profiles, search,
     seller_details,
 };
-use crate::rest::routes::Registry;
+use crate::rest::routes::{BodyLimit, Registry};
 
 pub fn register(registry: &mut Registry) {
     let mut routes = registry.of(Component::Products);
@@ -47,6 +47,7 @@ pub fn register(registry: &mut Registry) {
     routes.add::<op::ReadOwnTerms, _>(own_terms::read).cors_any_origin().rejects(&[&NOT_FOUND]);
     routes
         .add::<op::SetOwnTerms, _>(own_terms::set)
+        .body_limit(BodyLimit::Terms)
         .rejects(&[&INVALID_REQUEST])
         .rejects_if(&WRONG_STATUS, "not all nodes are upgraded.");
 
