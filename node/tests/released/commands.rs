@@ -1,11 +1,11 @@
 //! Commands, their abbreviations, flags, their values, environment variables and exit codes.
 
-use std::path::Path;
+use std::collections::BTreeSet;
 
 use clap::{Arg, ArgAction, Command};
 
 use livedrop_client::ctl::roles::{is_public_argument, is_public_command};
-use livedrop_testing::released::{Lines, NEEDS, hold, keeps, paths};
+use livedrop_testing::released::{Lines, NEEDS, contains_lines, hold, keeps, keeps_lines, paths, remove_contained};
 
 #[test]
 fn every_command_and_flag_of_the_server_is_there() {
@@ -14,38 +14,51 @@ fn every_command_and_flag_of_the_server_is_there() {
 
 #[test]
 fn every_command_abbreviation_and_flag_of_livedropctl_is_there() {
+    const FILE: &str = "livedropctl.txt";
     let tree = livedrop_client::ctl::tree();
-    keeps("livedropctl.txt", &lines(&tree));
-    for path in paths("livedropctl.txt") {
-        hold(&path, &lost_abbreviations(&path, tree.clone()));
-    }
-}
+    keeps_lines(FILE, &lines(&tree));
 
-/// The beginnings of names that meant one command in the release, and do not mean it now.
-fn lost_abbreviations(file: &Path, tree: Command) -> Vec<String> {
     // So that arguments may be missing.
     let mut tree = tree.ignore_errors(true);
-    let released = std::fs::read_to_string(file).unwrap();
+    for path in paths(FILE) {
+        let mut lost = Vec::new();
+        for (line, meaning) in abbreviations(&std::fs::read_to_string(&path).unwrap(), &mut tree) {
+            if understood(&mut tree, &line) != meaning {
+                lost.push(format!("{line} no longer means {}; an alias keeps it", meaning.join(" ")));
+            }
+        }
+        hold(&path, &lost);
+    }
+
+    // Only an old release may have an abbreviation that a later command has made ambiguous.
+    let abbreviations_of = |released: &str| abbreviations(released, &mut tree.clone());
+    remove_contained(FILE, |newest, earlier| {
+        contains_lines(newest, earlier) && abbreviations_of(earlier).is_subset(&abbreviations_of(newest))
+    });
+}
+
+/// The command lines with the beginning of a name that meant one command in a release, each with that command.
+fn abbreviations(released: &str, tree: &mut Command) -> BTreeSet<(String, Vec<String>)> {
     // All other lines have a word that begins with something else.
     let named = released.lines().filter(|line| line.split(' ').all(|word| word.starts_with(char::is_lowercase)));
     let mut commands = Vec::new();
     for line in named {
         if let Some((group, name)) = line.rsplit_once(' ') {
-            commands.push((group, name, understood(&mut tree, line)));
+            commands.push((group, name, understood(tree, line)));
         }
     }
-    let mut lost = Vec::new();
+
+    let mut found = BTreeSet::new();
     for (group, name, meaning) in &commands {
         // Clap adds `help` to every group.
         for short in (1..name.len()).map(|end| &name[..end]).filter(|short| !"help".starts_with(*short)) {
             let mut alike = commands.iter().filter(|(other, sibling, _)| other == group && sibling.starts_with(short));
-            let line = format!("{group} {short}");
-            if alike.all(|(_, _, other)| other == meaning) && understood(&mut tree, &line) != *meaning {
-                lost.push(format!("{line} no longer means {name}; an alias keeps it"));
+            if alike.all(|(_, _, other)| other == meaning) {
+                found.insert((format!("{group} {short}"), meaning.clone()));
             }
         }
     }
-    lost
+    found
 }
 
 /// The full names of the commands in a command line.

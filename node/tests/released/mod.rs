@@ -1,4 +1,5 @@
-//! Checks that released interfaces stay compatible. Each release has a folder, and all of them are checked.
+//! Checks that released interfaces stay compatible. Each release has a folder, and all of them are checked. An earlier
+//! release keeps only its programs, and the files that have something which the newest release lacks.
 //!
 //! | file | content | source |
 //! |---|---|---|
@@ -12,9 +13,9 @@
 //! | `*.rs` | a program that uses the Rust crates, and must still compile | `write-program` |
 //!
 //! Removed items, new required inputs and new values of response enums fail the tests; other additions pass. At a release,
-//! `UPDATE_RELEASED=VERSION cargo nextest run released` writes its folder; add its
-//! program below. The files of a release never change, except to remove a line on purpose, which the changelog must
-//! mention.
+//! `UPDATE_RELEASED=VERSION cargo nextest run released` writes its folder, and removes the earlier files that it contains; add
+//! its program below. The files of a release never change, except to remove a line on purpose, which the changelog
+//! must mention.
 
 #![allow(deprecated)]
 

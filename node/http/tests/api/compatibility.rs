@@ -1,7 +1,7 @@
 //! Compares the API with released versions, see `node/tests/released`.
 
 use livedrop_http::rest::testing::ERROR_CODES;
-use livedrop_testing::released::{Lines, NEEDS, broken, columns, hold, keeps, paths, record};
+use livedrop_testing::released::{Lines, NEEDS, broken, columns, hold, keeps, paths, record, remove_contained};
 use serde_json::{Value, json};
 
 use crate::fixture::{Node, OPERATOR_TOKEN, lanterns};
@@ -19,6 +19,11 @@ async fn the_api_stays_compatible_with_released_versions() {
         hold(&path, &broken(&released, &offered));
         hold(&path, &added_response_values(&released, &offered));
     }
+
+    remove_contained(FILE, |newest, earlier| {
+        let (newest, earlier) = (lines(newest), lines(earlier));
+        broken(&earlier, &newest).is_empty() && added_response_values(&earlier, &newest).is_empty()
+    });
 }
 
 /// Lists of event and notification types, which may grow. So may error codes, which are not an enum.
