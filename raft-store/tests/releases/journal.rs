@@ -1,5 +1,7 @@
 //! The orders of each release keep their amounts and receipts, are entered in the journal, and can still be refunded.
 
+use std::collections::BTreeMap;
+
 use livedrop_domain::MemView;
 use livedrop_domain::books::earnings::Totals;
 use livedrop_domain::books::journal::{self, DocumentKind};
@@ -7,7 +9,7 @@ use livedrop_domain::books::payments::{self, Payment, Refund, RefundOutcome, Rep
 use livedrop_domain::catalogue::names;
 use livedrop_domain::checking::invariants;
 use livedrop_domain::machine::state_machine::testing::Machine;
-use livedrop_domain::selling::orders::{self, Order, Status};
+use livedrop_domain::selling::orders::{self, Bill, Order, Status};
 use livedrop_domain::selling::{drops, sales};
 
 use super::{copy_of, release_archives, upgrade};
@@ -51,10 +53,30 @@ fn assert_same_receipt(released: &MemView, view: &MemView, order: &Order, paymen
     let rate = drop_in(released).terms.and_then(|terms| terms.tax_rate(order.location()));
     let tax = payment.added_tax.unwrap_or(payment.amount.included_tax(rate.unwrap_or(0)).amount);
     // Releases since 0.6.0 have stored the bill, which can have several rates.
-    let tax = order.stored_bill.as_ref().map_or(tax, |bill| bill.tax());
+    let tax = order.stored_bill.as_ref().map_or(tax, |bill| tax_of_prices(order, bill));
     let drop = drop_in(view);
     assert_eq!(order.bill(&drop).total(), payment.charged());
     assert_eq!(order.bill(&drop).tax(), tax);
+}
+
+/// Works the tax out from the order's prices and the bill's rates, without the tax amounts that the bill has. It is rounded
+/// half up, once for each rate. Rates are in thousandths of a percent.
+fn tax_of_prices(order: &Order, bill: &Bill) -> u64 {
+    let mut amounts_by_rate: BTreeMap<u64, u64> = BTreeMap::new();
+    for (line, billed) in order.lines().zip(&bill.lines) {
+        let amount = line.unit_price.amount * u64::from(line.quantity) - billed.charge.reduction;
+        *amounts_by_rate.entry(billed.charge.rate.into()).or_default() += amount;
+    }
+    for postage in &bill.shipping {
+        *amounts_by_rate.entry(postage.rate.into()).or_default() += postage.amount - postage.reduction;
+    }
+
+    let mut tax = 0;
+    for (rate, amount) in amounts_by_rate {
+        let whole = if bill.terms.adds_tax { 100_000 } else { 100_000 + rate };
+        tax += (2 * amount * rate + whole) / (2 * whole);
+    }
+    tax
 }
 
 fn assert_entered(released: &MemView, view: &MemView, payment: &Payment) {

@@ -73,15 +73,27 @@ fn is_sellers_choice(moment: &Moment, earlier: Option<&Parcel>, parcel: &Parcel)
         Step::AfterSale {
             action: AfterSale::MoveParcel { refund, .. } | AfterSale::CorrectRates { refund }, ..
         } => {
-            // Postage that the buyer would save pays for added tax that has risen by more. The quote has what is left.
-            let mut orders = parcel.order_ids.iter().filter_map(|id| moment.after.order(id));
-            let bears_tax = orders.any(|order| order.moved_cents()[0] > 0);
-            if pays_too_much { !refund || bears_tax } else { parcel.one_cart > earlier.one_cart }
+            if !pays_too_much {
+                return parcel.one_cart > earlier.one_cart;
+            }
+
+            // Postage that the buyer would save pays for added tax that has risen, but for no more than that.
+            let orders = parcel.order_ids.iter().filter_map(|id| moment.after.order(id));
+            let risen_tax: u64 = orders.map(uncharged_tax).sum();
+            let excess = parcel.balance().map_or(0, i64::unsigned_abs);
+            !refund || excess <= risen_tax + parcel.rounding
         }
         // A swap moves no money, whatever she has chosen to send.
         Step::AfterSale { action: AfterSale::Swap { .. }, .. } => parcel.paid.abs_diff(earlier.paid) <= parcel.rounding,
         _ => false,
     }
+}
+
+/// The added tax that the buyer of a moved order was not charged. Its bill has that as a reduction of the prices before tax.
+fn uncharged_tax(order: &OrderView) -> u64 {
+    let [reduction, _] = order.moved_cents();
+    let highest_rate = order.lines.iter().map(|line| order.rate_of(&line.sku)).max().unwrap_or(0);
+    (reduction * (100_000 + highest_rate)).div_ceil(100_000)
 }
 
 /// She has chosen to ship one order of a parcel alone, so a new address is only for the others. The buyer keeps what sharing
