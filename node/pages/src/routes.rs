@@ -65,6 +65,7 @@ fn products() -> Routes {
         .route("/creators/{id}", get(shop::creator::show))
         .route("/creators/{id}/archive", get(shop::archive::show))
         .route("/creators/{id}/archive/{cursor}", get(shop::archive::show_older))
+        .route("/creators/{id}/terms", get(shop::seller_terms::show))
         .route("/drops/{id}", get(shop::drop::show))
         .route("/drops/{id}/current", get(shop::series::open))
         .route("/report", get(shop::report::show).post(shop::report::submit))

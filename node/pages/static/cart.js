@@ -1,7 +1,7 @@
 // The items and the cart bar of a drop. Both work without this script, by loading the page after each press.
 (() => {
   /** @typedef {{ fingerprint: string, groups: [state: string, text: string, items: number[]][] }} Update */
-  /** @typedef {{ item?: string, step?: string, fields: URLSearchParams }} Press */
+  /** @typedef {{ item?: string, step?: string, isOnItem: boolean, fields: URLSearchParams }} Press */
 
   /** @type {(selector: string) => HTMLElement | null} */
   const find = (selector) => document.querySelector(selector);
@@ -28,11 +28,20 @@
   };
   const isCurrent = () => [undefined, fingerprint].includes(find("#items")?.dataset.fingerprint);
 
+  // An update can hide the pressed button before the response comes, and the browser then forgets that it had the focus.
+  /** @type {Element | null} */
+  let hiddenFocus = null;
+  const focusedElement = () => (document.activeElement === document.body && hiddenFocus) || document.activeElement;
+  document.addEventListener("focusin", () => {
+    hiddenFocus = null;
+  });
+
   const showAvailability = () => {
     for (const item of all("#items [data-item]")) {
       const { state, text } = latest.get(item.dataset.item ?? "") ?? {};
       const words = item.querySelector(".avail");
       if (!state || !words || (item.dataset.state === state && words.textContent === text)) continue;
+      if (item.matches(".busy:focus-within")) hiddenFocus = document.activeElement;
       item.dataset.state = state;
       if (state === "free") find(`#late[data-index="${item.dataset.item}"]`)?.remove();
       words.textContent = text ?? "";
@@ -125,7 +134,8 @@
 
   /** `pressedItem` gets the focus if that was in a field which is gone, as after a stranger's first press. */
   const showBar = (/** @type {HTMLElement} */ next, pressedItem = "") => {
-    const focused = document.activeElement;
+    const focused = focusedElement();
+    hiddenFocus = null;
     const owner = /** @type {HTMLElement | null} */ (focused?.closest(OWNERS) ?? null);
     const list = focused?.closest("#cart details, #cart-picks")?.id;
     for (const { id } of all("#cart details[open]")) next.querySelector(`#${id}`)?.setAttribute("open", "");
@@ -245,12 +255,29 @@
     }
   };
 
+  const GAP_ABOVE_DOCK = 8;
+  /** Scrolls the buttons of a pressed item out from under the dock, which has just grown by the result. */
+  const uncover = (item = "") => {
+    const dock = find(".dock");
+    const row = find(`#items [data-item="${item}"]`);
+    if (!dock || !row || dock.contains(row) || getComputedStyle(dock).position !== "fixed") return;
+
+    const { top, bottom } = row.getBoundingClientRect();
+    const covered = bottom - dock.getBoundingClientRect().top;
+    // A visitor who has scrolled away meanwhile stays where they are.
+    if (covered <= 0 || top > innerHeight) return;
+
+    // The end of the page needs room for the larger dock, which `drop.js` measures only later.
+    root.style.setProperty("--dock", `${dock.offsetHeight}px`);
+    scrollBy(0, covered + GAP_ABOVE_DOCK);
+  };
+
   // An update that has come during a click may be newer than the response.
   let latestAtClick = new Map(latest);
   document.addEventListener("late", (event) => {
     const notice = /** @type {HTMLElement} */ (parse(/** @type {CustomEvent} */ (event).detail).getElementById("late"));
     const { index = "", state = "", text = "" } = notice.dataset;
-    const hadFocus = find(".add:focus");
+    const hadFocus = focusedElement()?.matches(".add");
     for (const former of all(".dock .notice")) former.remove();
     find(".dock")?.prepend(notice);
 
@@ -258,6 +285,7 @@
     if (isCurrent()) showAvailability();
     pauseButtons(index);
     if (hadFocus) find(`[data-item="${index}"] .wait`)?.focus({ preventScroll: true });
+    uncover(index);
     // `shop.js` would ignore the click for another item.
     delete form().dataset.sent;
   });
@@ -265,7 +293,7 @@
   // All clicks of a stranger have one key, so they fill one cart even if the response with the cookie is lost.
   const strangerKey = randomKey();
 
-  const send = async (/** @type {Press} */ { item, step, fields }) => {
+  const send = async (/** @type {Press} */ { item, step, isOnItem, fields }) => {
     // Earlier presses may have changed the line or the picks since this one was made.
     const isPickEdit = ["choose", "unchoose", "prefer", "pick_quantity", "up_to"].some((name) => fields.has(name));
     const line = `#cart [data-line="${item}"]`;
@@ -289,6 +317,7 @@
       const isStale = response.status === 409 && present !== prices;
       showBar(next, item);
       if (!step) pauseButtons(item);
+      if (isOnItem) uncover(item);
       saveCodeStep().catch(() => {});
       if (isStale) await loadItems();
       announce();
@@ -296,6 +325,7 @@
       tabs.postMessage("changed");
     } catch {
       showNotice(bar().dataset.failed);
+      if (isOnItem) uncover(item);
       await refresh();
     }
   };
@@ -364,10 +394,11 @@
     if (button?.name) fields.set(button.name, button.value);
     const owner = /** @type {HTMLElement | null | undefined} */ (button?.closest(OWNERS));
     const step = [".less", ".plus"].find((selector) => button?.matches(selector));
+    const isOnItem = Boolean(owner?.matches("[data-item]"));
     owner?.classList.add("busy");
     enqueue(async () => {
       const item = itemOf(owner);
-      await send({ item, step, fields }).finally(() => owner?.classList.remove("busy"));
+      await send({ item, step, isOnItem, fields }).finally(() => owner?.classList.remove("busy"));
     });
   };
   // Before `shop.js`, which would ignore the second press within seconds.

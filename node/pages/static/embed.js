@@ -42,6 +42,7 @@
    * @property {string} [entrants_first_until]
    * @property {string} [ships_by]
    * @property {string} status
+   * @property {boolean} [all_in_carts]
    * @property {string} starts_at
    * @property {string} ends_at
    * @property {string} server_time
@@ -342,10 +343,10 @@
     if (sizes.length !== values.length || values.some((value, index) => sizes.options[index].value !== value)) {
       sizes.replaceChildren(...values.map((value) => new Option(value || t("embed-select"), value)));
     }
-    for (const { sku, available } of items) {
+    for (const { sku, available, held } of items) {
       const option = sizes.options[values.indexOf(sku)];
       option.disabled = isOnSale() && !available;
-      option.text = option.disabled ? t("embed-option-sold-out", sku) : sku;
+      option.text = option.disabled ? t(held ? "embed-option-in-carts" : "embed-option-sold-out", sku) : sku;
     }
     sizeField.hidden = skus.length < 2 && skus[0] === "default";
   };
@@ -407,9 +408,12 @@
     emailField.hidden = !sellsHere();
     waitlist.hidden = !sellsHere() || items.every(({ available }) => available);
     form.noValidate = !sellsHere();
+    const selected = items.find(({ sku }) => sku === sizes.value);
+    const isInCarts = drop.all_in_carts || (isSelectedGone() && Boolean(selected?.held));
     button.disabled = ["paused", "ended", "cancelled"].includes(status);
     if (button.disabled) button.textContent = t(status === "paused" ? "embed-paused" : "embed-ended");
     else if (status === "upcoming") button.textContent = describeTime(drop.starts_at, "embed-opens-in", "embed-opens");
+    else if (isInCarts) button.textContent = t("embed-all-in-carts");
     else if (status === "sold_out" || isSelectedGone()) button.textContent = t("embed-sold-out");
     else if (isOnSale() && !sellsHere()) button.textContent = t("embed-all-items");
     else button.textContent = t(isOnSale() ? "embed-reserve" : "embed-draw");

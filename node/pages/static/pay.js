@@ -84,6 +84,7 @@
   /** Exchanges the payment for the button that reserves again. The other fields stay as they are. @param {Document} page */
   const showExpiry = (page) => {
     const isNews = !isExpired();
+    document.title = page.title;
     for (const id of ["cart-news", "heading", "hold", "item", "totals"]) part(id).replaceWith(part(id, page));
     for (const gone of document.querySelectorAll("#decline, #wallets, #payment, .cancel-order")) gone.remove();
     if (isNews) part("announcements").textContent = part("heading").textContent;

@@ -56,7 +56,7 @@ pub fn write_order(order: &Order, payment: Option<&Payment>) -> Bytes {
     json.raw(r#"","log_index":""#).value(&order.placed_index).raw("\"");
 
     if let Some(payment) = payment {
-        write_payment(&mut json, payment);
+        write_payment(&mut json, order, payment);
     }
     if let Some(units) = order.refunded_units {
         json.raw(r#","refunded_units":"#).value(&units);
@@ -82,11 +82,16 @@ pub fn write_order(order: &Order, payment: Option<&Payment>) -> Bytes {
     json.into_bytes()
 }
 
-fn write_payment(json: &mut Text, payment: &Payment) {
+fn write_payment(json: &mut Text, order: &Order, payment: &Payment) {
     json.raw(r#","payment":"#).value(&payment_shape(payment));
 
     if payment.method_type() != Method::Card {
         json.raw(r#","payment_method":"#).value(&method_shape(payment.method_type()));
+    }
+    if order.status == Status::Reserved
+        && let Some(version) = payment.own_terms
+    {
+        json.raw(r#","accepted_terms":"#).value(&version);
     }
     if is_paid_late(payment) {
         json.raw(r#","paid_late":true"#);

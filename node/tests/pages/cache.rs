@@ -114,7 +114,9 @@ async fn an_edit_a_sell_out_and_a_takedown_show_at_once() {
     shop.call("mira", "PATCH /v1/products/prd_live", json!({"name": "Ceramic Moon Lamp!"})).await;
     assert_eq!(count_pages_with("Ceramic Moon Lamp!").await, 8);
     shop.reserve("ben", "ord_1", "drp_live", 1).await;
-    // The home page lists only what can be bought.
+    assert_eq!(count_pages_with("All in carts").await, 8);
+    shop.pay("ben", "ord_1").await;
+    // The home page does not list what is sold out.
     assert_eq!(count_pages_with("Ceramic Moon Lamp!").await, 6);
     assert_eq!(count_pages_with("state sold-out").await, 4);
     shop.call("ops", "PUT /v1/admin/takedowns/prd_live", json!({"ground": "terms", "reason": "A copy."})).await;

@@ -139,8 +139,8 @@ async fn a_view_makes_no_search_and_asks_no_leader() {
         let before = shop.requests().len();
         browser.get("/drops/drp_gone").await;
         let requests = shop.requests().split_off(before);
-        // The drop, its product, its creator, their links and its reruns; the account, and its part in the drop.
-        assert_eq!(requests.len(), 5 + personal, "{requests:?}");
+        // The drop, its product, its creator, their links and terms, and its reruns; the account, and its part in the drop.
+        assert_eq!(requests.len(), 6 + personal, "{requests:?}");
         for request in requests {
             assert!(!request.contains("/v1/drops/") || request.contains("consistency=local"), "{request}");
         }
@@ -166,7 +166,7 @@ async fn a_page_that_missed_the_sell_out_still_announces_it() {
     let mut first = browser.connect("/live?drops=drp_live").await;
     first.read_until("data-announce=\"On sale now. 5 or fewer left.\"").await;
     shop.reserve("ada", "ord_1", "drp_live", 2).await;
-    first.read_until("2 in checkout").await;
+    first.read_until("All in carts</b>").await;
     shop.pay("ada", "ord_1").await;
     first.read_until("Sold out</b>\ndata: </p>").await;
     // The update that follows the sell-out is all that a slow or reconnecting page gets.
@@ -210,7 +210,7 @@ async fn a_refusal_names_the_size_while_others_are_left() {
     shop.call("ada", "POST /v1/orders", json!({"drop_id": "drp_live", "sku": "S", "quantity": 1})).await;
     let mut ben = Browser::signed_in(&shop, "ben").await;
     let refused = ben.submit_form(PAGE, "/drops/drp_live/buy", &[("sku", "S")]).await;
-    assert!(between(&refused, "role=\"alert\"", "</p>").contains("S is sold out. Choose another option"));
+    assert!(between(&refused, "role=\"alert\"", "</p>").contains("S is all in carts, and may come back. Choose"));
 }
 
 #[tokio::test]

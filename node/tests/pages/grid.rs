@@ -172,7 +172,10 @@ async fn a_lost_race_tells_a_cart_from_a_sale_and_keeps_the_rest() {
     assert_has(&too_many.text, &["at most 3 of Heron Tee · M"]);
 
     send(&mut ben, "/drops/drp_kiln/wait", &[("sku", "mug")], false).await;
-    assert_has(&ben.get(PAGE).await.text, &["You're next for <bdi>Ash Mug</bdi>.", "other items are available."]);
+    assert_has(
+        &ben.get(PAGE).await.text,
+        &["<bdi>Ash Mug</bdi> is sold out. You stay in line", "other items are available."],
+    );
 }
 
 #[tokio::test]

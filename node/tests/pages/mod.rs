@@ -48,6 +48,7 @@ mod reserving_again;
 mod room_order;
 mod sample_shop;
 mod second_device;
+mod sell_outs;
 mod shared_addresses;
 mod shares;
 mod shelf;

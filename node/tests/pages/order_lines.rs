@@ -159,7 +159,16 @@ async fn a_cart_that_was_changed_elsewhere_is_shown_before_it_is_charged() {
     let checked = press(&mut ada, &shown, FORM, FORM, &[&LEIPZIG[..], &[("check", "")]].concat()).await;
     let again = pay(&mut ada, &shown, "ord_1").await;
     for page in [&checked, &again] {
-        assert_page(page, 409, &["Your cart has changed", "2 × Flat Plate", "Pay €77", "value=\"Leipzig\""]);
+        assert_page(
+            page,
+            409,
+            &[
+                "Your cart has changed. Added: 2 × Flat Plate. Removed: 2 × Speckled Mug.",
+                "2 × Flat Plate",
+                "Pay €77",
+                "value=\"Leipzig\"",
+            ],
+        );
     }
     assert_eq!(order(&shop, "ord_1").await["payment"], Value::Null);
     assert_eq!(pay(&mut ada, &again, "ord_1").await.location(), PAGE);

@@ -124,3 +124,42 @@ async fn terms_that_are_too_long_stay_in_the_form() {
     ids.sort_unstable();
     assert!(ids.windows(2).all(|pair| pair[0] != pair[1]), "a label would lead to another form's field: {ids:?}");
 }
+
+#[tokio::test]
+async fn a_tick_survives_a_declined_card_until_the_terms_change() {
+    let (shop, mut ada, shown) = checkout(STATEMENT).await;
+    assert!(
+        shown.text.contains(">Checkout · ") && !shown.text.contains("value=\"1\" required checked"),
+        "{}",
+        shown.text
+    );
+
+    let payment = json!({"payment_method": "pm_card_declined", "accepted_terms": 1});
+    shop.call("ada", "POST /v1/orders/ord_1/pay?hold_on_decline=true", payment).await;
+    shop.finish_payments().await;
+    let declined = ada.get(ORDER).await.text;
+    assert!(declined.contains("value=\"1\" required checked"), "{declined}");
+    assert!(!declined.contains(">Checkout · "), "the title says that the card was declined");
+
+    save_terms(&shop, "Returns cost €5.", STATEMENT).await;
+    assert!(!ada.get(ORDER).await.text.contains("value=\"2\" required checked"));
+}
+
+#[tokio::test]
+async fn a_drop_shows_the_terms_before_anything_is_reserved_and_links_to_long_ones() {
+    let shop = sample_shop().await;
+    let mut ada = Browser::signed_in(&shop, "ada").await;
+    save_terms(&shop, POLICY, STATEMENT).await;
+    let short = ada.get("/drops/drp_live").await.text;
+    assert_is_text(&short);
+    assert!(short.contains("you will have to confirm") && !short.contains("Read the full terms"), "{short}");
+
+    save_terms(&shop, &format!("{POLICY} {} The end.", "Größe zählt. ".repeat(700)), "").await;
+    let long = ada.get("/drops/drp_live").await.text;
+    assert!(long.contains("href=\"/creators/usr_mira/terms\"") && !long.contains("The end."), "{long}");
+    assert!(long.len() < short.len() + 2_000);
+
+    let whole = ada.get("/creators/usr_mira/terms").await.text;
+    assert_is_text(&whole);
+    assert!(whole.contains("The end."));
+}

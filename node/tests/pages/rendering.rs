@@ -16,7 +16,7 @@ use super::sample_shop::{add_drop, add_drop_of, add_links, add_product, change_s
 const HTML_MAX: usize = 14 << 10;
 const SCRIPTS_MAX: usize = 30 << 10;
 
-const PUBLIC_PAGES: [&str; 27] = [
+const PUBLIC_PAGES: [&str; 28] = [
     "/@mira",
     "/@mira/dock-worker-jacket",
     "/",
@@ -29,6 +29,7 @@ const PUBLIC_PAGES: [&str; 27] = [
     "/drops/drp_over/ledger",
     "/creators/usr_mira",
     "/creators/usr_mira/archive",
+    "/creators/usr_mira/terms",
     "/sign-in",
     "/sign-up",
     "/creators/usr_mira/follow",

@@ -64,7 +64,7 @@ async fn a_drop_is_shown_behind_a_hundred_newer_ones_that_are_sold_out_or_open_l
         add_drop_of(&shop, &format!("later{number}"), "prd_boat", terms).await;
         let terms = json!({"stock": 1, "per_customer_limit": 0});
         add_drop_of(&shop, &format!("gone{number}"), "prd_boat", terms).await;
-        shop.reserve("fan", &format!("ord_gone{number}"), &format!("drp_gone{number}"), 1).await;
+        shop.buy("fan", &format!("ord_gone{number}"), &format!("drp_gone{number}"), 1).await;
     }
     // The home page waits for no index, and that of a test is only built by a search.
     shop.get("", "/v1/search").await;

@@ -276,7 +276,7 @@ async fn each_press_on_the_grid_changes_one_pick() {
     assert_has(&ada.get("/drops/drp_room?sku=d").await.text, &["Add to my picks"]);
     assert_eq!(press(&mut ada, ENTER, &[("sku", "d")]).await.location(), PAGE);
     assert_eq!(choices().await, json!(["c", "a", "e", "b", "d"]));
-    assert_eq!(shop.get("ada", ENTRY).await["up_to"], 5);
+    assert_eq!(shop.get("ada", ENTRY).await["up_to"], 1, "further picks are backups");
 
     press(&mut ada, CART, &[("up_to", "2")]).await;
     press(&mut ada, CART, &[("prefer", "e")]).await;
@@ -375,6 +375,7 @@ async fn the_grid_remembers_a_strangers_pick_while_it_asks_for_the_code() {
     assert_eq!(go_on(&mut kim, &asked, CART, &[("email_code", &shop.mailed_code("kim"))]).await.location(), PAGE);
     press(&mut kim, CART, &[("choose", "c")]).await;
     assert_has(&kim.get(PAGE).await.text, &[&heart(1, "Piece b"), "2 picks"]);
+    press(&mut kim, CART, &[("up_to", "2")]).await;
 
     shop.advance_to(OPENING);
     let page = kim.get(PAGE).await.text;

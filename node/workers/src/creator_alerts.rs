@@ -36,7 +36,7 @@ pub fn after_sales(
         if may_alert(view, &drop, Kind::FirstSale, now)? && !has_sold_before(view, &drop, *at)? {
             alerts.push(alert(&drop, Kind::FirstSale));
         }
-        if units_if_all_sold(view, &drop)?.is_some() && may_alert(view, &drop, Kind::AllSold, now)? {
+        if drops::units_if_sold_out(view, &drop)?.is_some() && may_alert(view, &drop, Kind::AllSold, now)? {
             alerts.push(alert(&drop, Kind::AllSold));
         }
         // The sale may have taken the last place, unless it is shipped.
@@ -112,23 +112,6 @@ fn has_sold_before(view: &dyn View, drop: &Drop, at: Timestamp) -> Result<bool, 
     Ok(false)
 }
 
-/// The number of units, if all are paid for. Reserved ones do not count, since they may come back.
-fn units_if_all_sold(view: &dyn View, drop: &Drop) -> Result<Option<u64>, FatalError> {
-    if drop.moved_items.is_some() {
-        return Ok(None);
-    }
-    let mut sold = 0;
-    for id in parts(drop) {
-        for item in drops::stock(view, id)?.0 {
-            if item.sold < item.stock {
-                return Ok(None);
-            }
-            sold += item.sold;
-        }
-    }
-    Ok(Some(sold).filter(|sold| *sold > 0))
-}
-
 fn orders_to_ship(view: &dyn View, drop: &Drop) -> Result<u64, FatalError> {
     Ok(sales::backlog(view, Scope::Drop(drop.id))?.to_ship)
 }
@@ -194,9 +177,10 @@ pub fn write(
     let counted = |id, count: u64| text(id).with("count", count).to_string();
     let (title, body) = match kind {
         Kind::FirstSale => ("alert-first-sale-subject", Some(t("alert-first-sale-text").to_owned())),
-        Kind::AllSold => {
-            ("alert-all-sold-subject", units_if_all_sold(view, drop)?.map(|sold| counted("alert-all-sold-text", sold)))
-        }
+        Kind::AllSold => (
+            "alert-all-sold-subject",
+            drops::units_if_sold_out(view, drop)?.map(|sold| counted("alert-all-sold-text", sold)),
+        ),
         Kind::FullyBooked if !lacks_pickup_room(view, drop, now)? => return Ok(None),
         Kind::FullyBooked => ("alert-fully-booked-subject", Some(t("alert-fully-booked-text").to_owned())),
         Kind::OffersUnpaid => ("alert-offers-unpaid-subject", about_unpaid_offers(view, drop, &shorten)?),

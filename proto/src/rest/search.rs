@@ -158,6 +158,9 @@ pub struct TitleMatch {
     pub creator_name: String,
     /// That of the whole drop.
     pub status: FoundStatus,
+    /// `true` if its status is `sold_out`, but not all units are paid for, so that some may come back. Absent otherwise.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub all_in_carts: Option<bool>,
 }
 
 /// A product that was found.

@@ -16,7 +16,7 @@ use super::drops::{DropProduct, DropStatus};
 #[serde(deny_unknown_fields)]
 #[non_exhaustive]
 pub struct StorefrontQuery {
-    /// `usr_…`: only drops of this creator, and also those that are restricted, paused, or have only held units left.
+    /// `usr_…`: only drops of this creator, and also those that are restricted or paused.
     pub creator_id: Option<String>,
     /// The most drops in each of the two lists, 1 to 100; 20 when absent.
     #[param(minimum = 1, maximum = 100, default = 20)]
@@ -28,7 +28,8 @@ pub struct StorefrontQuery {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
 #[non_exhaustive]
 pub struct Storefront {
-    /// After those that many wait for, the latest opening first. Those that cannot be bought at the moment come last.
+    /// After those that many wait for, the latest opening first. It includes those that are `all_in_carts`. In one
+    /// creator's list, those that cannot be bought at the moment come last.
     pub on_sale: Vec<ListedDrop>,
     /// After those that many wait for, the earliest opening first.
     pub upcoming: Vec<ListedDrop>,
@@ -65,6 +66,8 @@ pub struct ListedDrop {
     #[builder(default)]
     pub photo_urls: Vec<String>,
     pub status: DropStatus,
+    /// `true` if its status is `sold_out`, but not all units are paid for, so that some may come back. Absent otherwise.
+    pub all_in_carts: Option<bool>,
     #[schema(format = DateTime)]
     pub starts_at: String,
     /// Absent for a drop without an end time.

@@ -56,6 +56,6 @@ test("a buyer who is too late reads why", async ({ newVisitor }) => {
   await placeOrder(await apiClient(people[0], PASSWORD), DROP);
   await reserveButton(page).click();
   await page.getByRole("button", { name: "Why?" }).click();
-  await expect(page.getByRole("heading", { name: "Why it was sold out" })).toBeVisible();
+  await expect(page.getByRole("heading", { name: "Why none were left" })).toBeVisible();
   await expect(page.locator("main .notice")).toHaveText(/^The last one was reserved .* before your request/);
 });

@@ -87,7 +87,7 @@ test("the label swaps a size and ships the first parcel", async ({ newVisitor })
   await label.locator(".orders li", { hasText: "Heron Cap" }).getByRole("link").click();
   await label.locator(".list-row", { hasText: "Heron Tee" }).getByRole("link", { name: "Swap" }).click();
   await swapFor(label, "S");
-  await expect(label.getByRole("alert")).toContainText("sold out");
+  await expect(label.getByRole("alert")).toContainText("None of that item is left");
   await swapFor(label, "L");
   await expect(notice(label)).toContainText("swapped");
 

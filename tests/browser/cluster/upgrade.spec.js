@@ -149,6 +149,8 @@ const VISITS = {
     const resume = async () => {
       await button(page, "Choose: Vase").click();
       await expect(page.locator("#cart-picks bdi")).toHaveText(["Mug", "Vase"]);
+      await button(page, "I want more of these").click();
+      await expect(page.locator(".wanted b")).toHaveText("2");
       await open(potter, drop);
       await expectInCart(page, 2);
       await capture(page, "upgrade-picks");

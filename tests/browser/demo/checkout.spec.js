@@ -23,7 +23,8 @@ test("a hold expires while the buyer types, and is taken again", async ({ newVis
   for (const [name, value] of Object.entries(typed)) await field(name).fill(value);
 
   await ada("PUT", `/v1/orders/${order.id}/lines/M`, { quantity: 1 });
-  await expect(page.getByText("Your cart has changed. New total: €52.90")).toBeInViewport({ ratio: 1 });
+  const news = page.getByText(/Your cart has changed\. Added: .* · M\. New total: €52\.90/);
+  await expect(news).toBeInViewport({ ratio: 1 });
   await expect(payButton(page)).toHaveText("Pay €52.90");
   await capture(page, "checkout-grown");
 

@@ -111,7 +111,7 @@ test("from sold out to an offer, and to the end, with long names", async ({ newV
   await expectFirstScreen(page, "paused", /^Paused$/, "stays reserved");
   await seller("POST", `/v1/drops/${drop.id}/resume`);
   const order = await hold(ben, drop);
-  await expectFirstScreen(page, "sold-out", "Sold out", button(page, "Join the waitlist"));
+  await expectFirstScreen(page, "sold-out", "All in carts", button(page, "Join the waitlist"));
   await button(page, "Join the waitlist").click();
   await expectFirstScreen(page, "waitlist", "1st in line", button(page, "Leave waitlist"));
   const anotherOne = { starts_at: fromNow(26 * 60 * MINUTE), items: [{ sku: "default", stock: 1, from_shelf: 0 }] };

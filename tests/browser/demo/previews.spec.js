@@ -35,7 +35,7 @@ async function createLinks(seller, buyer, newVisitor) {
   await placeOrder(buyer, soldOut.id, { quantity: 2 });
   const cancelled = await create("Fog Bell");
   await seller("POST", `/v1/drops/${cancelled.id}/cancel`);
-  await expectDropStatus(seller, soldOut.id, "sold_out");
+  await expect.poll(async () => (await seller("GET", `/v1/drops/${soldOut.id}`)).items[0].sold).toBe(2);
   await expectDropStatus(seller, cancelled.id, "cancelled");
   const creator = await seller("GET", `/v1/creators/${live.creator_id}`);
   return {

@@ -49,7 +49,7 @@ test("in a race a click is one request, and a late one keeps its page", async ({
       await capture(page, "too-late");
       expect(await accessibilityViolations(page)).toEqual([]);
       await page.getByRole("button", { name: "Why?" }).click();
-      await expect(page.getByRole("heading", { name: "Why it was sold out" })).toBeVisible();
+      await expect(page.getByRole("heading", { name: "Why none were left" })).toBeVisible();
     }
   }
 });

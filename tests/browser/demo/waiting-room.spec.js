@@ -147,6 +147,11 @@ test("a stranger follows a day ahead, joins, gets three pieces and pays once", a
   await expect(page.locator("#announcements")).toHaveText("3 picks");
   await expect(page.locator("#item-2 button:focus")).toBeVisible();
   await expectBarAtRest(page, "picks-three");
+  await expect(page.locator(".wanted b"), "further picks are backups").toHaveText("1");
+  for (const wanted of ["2", "3"]) {
+    await button(page, "I want more of these").click();
+    await expect(page.locator(".wanted b")).toHaveText(wanted);
+  }
 
   await openSoon(nora, drop);
   await expect(win(page)).toBeInViewport();

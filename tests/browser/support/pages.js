@@ -45,6 +45,7 @@ export async function pagesByRole({ nora, ada }) {
       "/@atelier-nora",
       `/creators/${live.creator_id}`,
       `/creators/${live.creator_id}/archive`,
+      `/creators/${live.creator_id}/terms`,
       `/products/${live.product.id}`,
       "/sign-in",
       "/sign-up",

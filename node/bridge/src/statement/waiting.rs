@@ -32,14 +32,14 @@ pub(super) fn statement(sale: &Sale, picks: &Picks, waiting: &[WaitingPick]) -> 
         return Statement { next_step: Some(text("drop-offers-pending")), warnings, ..statement };
     }
 
-    // Of equal positions this is the first, which the buyer prefers.
-    let best = waiting.iter().min_by_key(|pick| pick.position().unwrap_or(u64::MAX));
+    // A place in line for what can still come back counts for more. Of equal positions, the buyer prefers the first.
+    let best = waiting.iter().min_by_key(|pick| (pick.is_gone(), pick.position().unwrap_or(u64::MAX)));
     let missed = if picks.offer.is_none() { Missed::find(sale, picks, &[]) } else { None };
     let headline = if waiting.iter().any(|pick| pick.standing.is_moved_back) {
         text("standing-moved-back")
     } else if missed.as_ref().is_some_and(|missed| missed.items.len() == waiting.len()) {
         text("standing-lost")
-    } else if best.and_then(WaitingPick::position) == Some(1) {
+    } else if best.is_some_and(WaitingPick::is_next) {
         text("standing-next")
     } else {
         text("standing-in-line")
@@ -114,10 +114,21 @@ impl<'a> WaitingPick<'a> {
 
         let name = &self.item.name;
         match self.position() {
-            Some(1) => text("picks-next-for").with("item", name),
+            Some(1) if self.is_next() => text("picks-next-for").with("item", name),
+            Some(1) if self.item.is_withdrawn => text("picks-waiting-for").with("item", name),
+            Some(1) => text("picks-sold-waiting").with("item", name),
             Some(position) => text("picks-place-for").with("item", name).with("place", ordinal(position)),
             None => text("picks-waiting-for").with("item", name),
         }
+    }
+
+    /// Whether no unit can come back from a cart.
+    fn is_gone(&self) -> bool {
+        self.item.is_withdrawn || self.outlook() == Outlook::AllSold
+    }
+
+    fn is_next(&self) -> bool {
+        self.position() == Some(1) && !self.is_gone()
     }
 
     /// Whether those behind it are served first.

@@ -28,17 +28,17 @@ async fn notifications_are_listed_once_newest_first() {
     let order = node.buy(&buyer, &drop, 1, "key").send().await.expect(201).text_at("id");
     node.backend.advance(120_000);
     let page = inbox(&node, &buyer, "").await;
-    assert_eq!(items(&page, "type"), ["order.expired", "drop.restocked", "drop.sold_out", "drop.live"]);
+    assert_eq!(items(&page, "type"), ["order.expired", "drop.restocked", "drop.live"], "nothing was sold");
     let (expired, restocked) = (&page["items"][0], &page["items"][1]);
     assert_eq!((&restocked["drop_id"], &restocked["creator_id"]), (&json!(drop), &json!(creator_id)));
     assert_eq!((&expired["drop_id"], &expired["order_id"]), (&json!(drop), &json!(order)));
     assert!(inbox(&node, &creator, "").await["items"].as_array().is_some_and(Vec::is_empty), "one's own drops");
-    let (mut seen, mut query) = (Vec::new(), "?limit=3".to_owned());
+    let (mut seen, mut query) = (Vec::new(), "?limit=2".to_owned());
     loop {
         let page = inbox(&node, &buyer, &query).await;
         seen.extend(items(&page, "id"));
         let Some(next) = page["next_cursor"].as_str() else { break };
-        query = format!("?limit=3&cursor={next}");
+        query = format!("?limit=2&cursor={next}");
     }
     assert_eq!(seen, items(&page, "id"));
 }

@@ -7,6 +7,7 @@ use livedrop_proto::rest::operations as op;
 use super::Listing;
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
+use crate::views::drop_view::is_part_in_carts;
 use crate::views::gallery::Shape;
 
 pub struct ItemView {
@@ -82,5 +83,6 @@ fn narrow(listing: &Listing, product: &Product, indexes: &[usize]) -> Drop {
     if drop.status == DropStatus::Live && drop.items.iter().all(|item| item.available == 0) {
         drop.status = DropStatus::SoldOut;
     }
+    drop.all_in_carts = is_part_in_carts(drop.status, &drop.items).then_some(true);
     drop
 }

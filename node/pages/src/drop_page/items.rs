@@ -42,6 +42,11 @@ pub fn label(item: &ItemDetails) -> String {
     }
 }
 
+/// The sku and the [`label`] of each item.
+pub fn labels(drop: &Drop) -> Vec<(String, String)> {
+    details(drop).iter().map(|item| (item.sku.clone(), label(item))).collect()
+}
+
 pub fn picture_url(item: &ItemDetails, width: u32) -> String {
     let (pictures, image_url) = (item.picture_id.as_slice(), item.image_url.as_deref());
     ProductImage { name: &item.name, pictures, image_url, ..ProductImage::default() }.url(width)

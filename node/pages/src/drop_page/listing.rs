@@ -9,6 +9,7 @@ use livedrop_proto::rest::operations as op;
 
 use super::items::Availability;
 use super::next_run::NextRun;
+use super::terms_excerpt::TermsExcerpt;
 use super::tile_shape::TileShape;
 use super::{hero, items, load_drop, shown_prices, tile};
 use crate::render::format;
@@ -43,6 +44,7 @@ pub struct Listing {
     /// For early access: the id of its main drop, if that serves the entrants of a waiting room or a draw first.
     pub main_with_entrants: Option<String>,
     pub next_run: Option<NextRun>,
+    pub own_terms: Option<TermsExcerpt>,
     /// Of the product's first photo.
     pub shape: Shape,
     /// The readable links of the drop and its creator.
@@ -57,12 +59,13 @@ impl Listing {
     }
 
     pub async fn load(context: &RequestContext, drop: Drop) -> Result<Self, PageError> {
-        let (product, creator, early_access, main_with_entrants, next_run, links) = tokio::join!(
+        let (product, creator, early_access, main_with_entrants, next_run, own_terms, links) = tokio::join!(
             read_product(context, &drop),
             context.api().get_optional(op::ReadCreatorWithLook::new(&drop.creator_id)),
             find_early_access(context, &drop),
             find_main_with_entrants(context, &drop),
             NextRun::find(context, &drop),
+            TermsExcerpt::load(context, &drop.creator_id),
             Links::load(context, [drop.id.as_str(), drop.creator_id.as_str()]),
         );
         let (path, creator_path) = (links.path(&drop.id), links.path(&drop.creator_id));
@@ -87,6 +90,7 @@ impl Listing {
             early_access,
             main_with_entrants,
             next_run,
+            own_terms,
             shape,
             path,
             creator_path,

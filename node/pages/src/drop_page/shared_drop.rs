@@ -98,8 +98,9 @@ impl Cacheable for SharedItem {
 
 impl Cacheable for SharedDrop {
     fn bytes(&self) -> usize {
-        let Listing { drop, product, creator, items, .. } = &self.listing;
-        estimate_bytes(&(drop, product, creator)) + self.public.bytes() + items.len() * ITEM_BYTES
+        let Listing { drop, product, creator, items, own_terms, .. } = &self.listing;
+        let terms = own_terms.as_ref().map(|terms| (&terms.text, &terms.statement));
+        estimate_bytes(&(drop, product, creator, terms)) + self.public.bytes() + items.len() * ITEM_BYTES
     }
 }
 

@@ -237,7 +237,7 @@ fn has_same_terms(before: &DropView, now: &DropView) -> bool {
         let status = (drop.class(), drop.is_room_open(), drop.entrants_first_until.is_some(), drop.is_fully_booked);
         // The lowest price of a grid changes whenever its cheapest piece is taken or released.
         let price = (!drop.has_items).then_some(drop.price.amount);
-        (status, price, drop.starts_at.clone(), drop.ends_at.clone(), sizes_on_sale, draw)
+        (status, drop.is_all_in_carts, price, drop.starts_at.clone(), drop.ends_at.clone(), sizes_on_sale, draw)
     };
     terms(before) == terms(now)
 }

@@ -24,6 +24,8 @@ use crate::serving::request_context::RequestContext;
 
 /// The field with the [version](cart::version) of the lines that the form has shown.
 pub(super) const CART: &str = "cart";
+/// The field with the [units](cart::Cart::contents) of those lines.
+const CONTENTS: &str = "contents";
 /// The field with the [version](rates_version) of the rates for those lines.
 const RATES: &str = "rates";
 /// The field with the version of the seller's own terms. It is their checkbox if they have one.
@@ -294,6 +296,7 @@ pub(super) fn input_of(context: &RequestContext, typed: TypedAddress) -> Input {
     Input {
         accepted_terms: version(TERMS),
         shown_terms: version(SHOWN_TERMS),
+        shown_contents: typed.get(CONTENTS).cloned(),
         typed: has_address(&typed).then_some((typed, Vec::new())),
         shown_lines,
         shown_rates,

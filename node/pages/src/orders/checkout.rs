@@ -44,6 +44,8 @@ pub struct Input {
     pub refusal: Option<Refusal>,
     /// The [version](super::cart::version) of the lines that the submitted form has shown.
     pub shown_lines: Option<String>,
+    /// The [units](Cart::contents) of those lines.
+    pub shown_contents: Option<String>,
     /// The [version](rates_version) of its rates, and its total.
     pub shown_rates: Option<(String, u64)>,
     /// What a guest is asked about herself.
@@ -70,10 +72,11 @@ pub enum Refusal {
 }
 
 impl Refusal {
-    pub fn message(&self, total: &str) -> String {
+    /// `changes` names the items that were added or removed.
+    pub fn message(&self, total: &str, changes: &str) -> String {
         match self {
             Refusal::NewTotal => text("checkout-new-total").with("total", total).to_string(),
-            Refusal::NewLines => text("checkout-new-lines").with("total", total).to_string(),
+            Refusal::NewLines => text("checkout-new-lines").with("changes", changes).with("total", total).to_string(),
             Refusal::NewRates => text("checkout-new-rates").with("total", total).to_string(),
             Refusal::Other(detail) => detail.clone(),
         }
@@ -140,7 +143,9 @@ impl Checkout {
         let has_other_order = unpaid.iter().any(|other| other.id != order.id && !other.is_paying);
 
         let own_terms = context.api().get_optional(op::ReadOwnTerms::new(&drop.creator_id)).await?.unwrap_or_default();
-        let has_ticked_terms = input.accepted_terms == Some(own_terms.version);
+        // After a declined payment the page is loaded anew, and only the order knows of the tick.
+        let accepted_terms = if input.shown_terms.is_some() { input.accepted_terms } else { order.accepted_terms };
+        let has_ticked_terms = accepted_terms == Some(own_terms.version);
         let terms_notice = terms_notice(&own_terms, &input);
 
         let chosen_method = input.typed.as_ref().and_then(|(typed, _)| typed.get("payment_method").cloned());

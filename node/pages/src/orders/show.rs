@@ -74,6 +74,8 @@ pub struct OrderFragment {
     refusal: Option<String>,
     /// Whether the lines have changed since the buyer saw them, and no refusal says so.
     has_new_lines: bool,
+    /// Names the items that were added or removed since.
+    line_changes: String,
     /// The same for postage or tax that has changed the total.
     has_new_rates: bool,
     /// Absent if the drop cannot be read.
@@ -112,6 +114,10 @@ impl OrderFragment {
         let (names, drop) = (names?, drop?);
         let lines = Pictures::of(&drop).views(&order.drop_id, &names.lines(&order));
         let has_new_lines = input.shown_lines.as_ref().is_some_and(|shown| *shown != cart::version(&order));
+        let line_changes = match (&input.shown_contents, &drop) {
+            (Some(shown), Some(drop)) if has_new_lines => cart::describe_changes(shown, &order, drop),
+            _ => String::new(),
+        };
         let shown_rates = input.shown_rates.clone();
         let refusal = input.refusal.clone();
         let (checkout, confirmation) = match (order.status, &drop) {
@@ -161,7 +167,8 @@ impl OrderFragment {
             photo_shape: photo_shape(context, &lines),
             lines,
             sums,
-            refusal: refusal.as_ref().map(|refusal| refusal.message(&total)),
+            refusal: refusal.as_ref().map(|refusal| refusal.message(&total, &line_changes)),
+            line_changes,
             has_new_lines: has_new_lines && refusal.is_none(),
             has_new_rates: has_new_rates && refusal.is_none(),
             creator_id: drop.as_ref().map(|drop| drop.creator_id.clone()),
@@ -182,6 +189,17 @@ impl OrderFragment {
             reference,
             order,
         })
+    }
+
+    /// The step that the order has reached, with which the title of the page begins.
+    pub fn step_title(&self) -> HtmlText {
+        let can_be_paid = self.order.status == OrderStatus::Reserved && self.checkout.is_some();
+        if can_be_paid && !was_declined(&self.order) { t("checkout-page-title") } else { self.title.clone() }
+    }
+
+    /// The rest of that title, for a live update.
+    pub fn title_suffix(&self) -> String {
+        format!("{} · {}", self.name, self.frame.branding().name())
     }
 
     /// The URL of the order's page, or of something under it.

@@ -17,6 +17,7 @@ pub mod readable;
 pub mod record;
 pub mod report;
 pub mod search;
+pub mod seller_terms;
 pub mod series;
 pub mod sign_in;
 pub mod sign_in_queue;

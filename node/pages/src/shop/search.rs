@@ -13,6 +13,7 @@ use crate::render::format;
 use crate::render::layout::{Frame, Page};
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
+use crate::views::drop_view::none_left_text;
 use crate::{t, text};
 
 const PAGE_SIZE: usize = 24;
@@ -72,7 +73,7 @@ impl Results<'_> {
             FoundStatus::Live => t("search-live"),
             FoundStatus::Upcoming => t("search-upcoming"),
             FoundStatus::Paused => t("drop-paused"),
-            FoundStatus::SoldOut => t("drop-sold-out"),
+            FoundStatus::SoldOut => none_left_text(drop.all_in_carts == Some(true)),
             FoundStatus::Ended | FoundStatus::None => t("drop-ended"),
         }
     }
@@ -197,7 +198,8 @@ impl SearchParams {
         let named = |status: FoundStatus| match status {
             FoundStatus::Live => Some(("live", t("search-live"))),
             FoundStatus::Upcoming => Some(("upcoming", t("search-upcoming"))),
-            FoundStatus::SoldOut => Some(("sold_out", t("drop-sold-out"))),
+            // It also finds what is all in carts.
+            FoundStatus::SoldOut => Some(("sold_out", t("search-none-left"))),
             FoundStatus::Ended => Some(("ended", t("drop-ended"))),
             FoundStatus::None | FoundStatus::Paused => None,
         };

@@ -45,6 +45,7 @@ impl DropState {
             "entering" => ("state-entries-open", "good"),
             "drawing" => ("state-entries-closed", "warning"),
             "paused" => ("state-paused", "warning"),
+            "sold-out" if drop.is_all_in_carts => ("drop-all-in-carts", "good"),
             "sold-out" => ("state-sold-out", "good"),
             "cancelled" => ("state-cancelled", "bad"),
             _ => ("state-ended", ""),

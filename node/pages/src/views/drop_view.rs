@@ -28,6 +28,8 @@ pub struct DropView {
     /// `drp_…`
     pub id: String,
     pub status: DropStatus,
+    /// Whether the status is `SoldOut` although not all units are paid for.
+    pub is_all_in_carts: bool,
     /// The lowest of what can still be bought, if they differ.
     pub price: Money,
     pub prices_differ: bool,
@@ -130,6 +132,7 @@ impl DropView {
             is_taken_down: drop.taken_down,
             id: drop.id.clone(),
             status: drop.status,
+            is_all_in_carts: drop.all_in_carts == Some(true),
             price: price.clone(),
             prices_differ: highest != price,
             has_items: has_items(drop),
@@ -166,6 +169,7 @@ impl DropView {
             is_taken_down: false,
             id,
             status,
+            is_all_in_carts: is_part_in_carts(status, &items),
             price,
             prices_differ: false,
             has_items: false,
@@ -195,6 +199,7 @@ impl DropView {
             is_taken_down: false,
             id: drop.id.clone(),
             status: drop.status,
+            is_all_in_carts: drop.all_in_carts == Some(true),
             price: drop.lowest_price.clone(),
             prices_differ: drop.lowest_price != drop.highest_price,
             has_items: false,
@@ -229,6 +234,11 @@ impl DropView {
             DropStatus::Ended => "ended",
             DropStatus::Cancelled => "cancelled",
         }
+    }
+
+    /// What buyers read while nothing is for sale.
+    pub fn none_left_text(&self) -> &'static str {
+        none_left_text(self.is_all_in_carts)
     }
 
     /// The draw of a live drop, while the units are kept for it.
@@ -328,6 +338,7 @@ impl DropView {
             "drawing" => "live-entries-closed",
             "live" if self.is_fully_booked => "pickup-fully-booked",
             "live" => "live-open",
+            "sold-out" if self.is_all_in_carts => "live-all-in-carts",
             "sold-out" => "live-sold-out",
             "paused" => "live-paused",
             _ => "live-ended",
@@ -386,6 +397,16 @@ impl DrawView {
         let status = if is_open { DrawStatus::Open } else { DrawStatus::Closed };
         DrawView { status, closes_at, round_at: String::new(), entrants: 0 }
     }
+}
+
+/// "Sold out" is said only of what is paid for.
+pub fn none_left_text(is_all_in_carts: bool) -> &'static str {
+    t(if is_all_in_carts { "drop-all-in-carts" } else { "drop-sold-out" })
+}
+
+/// Whether the items of one product are all in carts. The API says that only of a whole drop.
+pub fn is_part_in_carts(status: DropStatus, items: &[Item]) -> bool {
+    status == DropStatus::SoldOut && items.iter().any(|item| item.sold < item.stock)
 }
 
 /// Whether a drop has item details or a cart, and so is shown item by item.

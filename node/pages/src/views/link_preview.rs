@@ -157,6 +157,9 @@ impl LinkPreview {
                 }
             },
             DropStatus::Paused => (named("preview-paused"), format!("{about} {}", t("preview-resumes")), "OutOfStock"),
+            DropStatus::SoldOut if view.is_all_in_carts => {
+                (priced, format!("{} {about}", t("preview-all-in-carts")), "OutOfStock")
+            }
             DropStatus::SoldOut => {
                 let gone = text("preview-gone").with("count", stock).with("creator", creator);
                 (named("preview-sold-out"), gone.to_string(), "SoldOut")

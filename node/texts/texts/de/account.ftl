@@ -289,9 +289,9 @@ inbox-new = Neu
 inbox-drop-scheduled = <b dir="auto">{ $product }</b> ist angekündigt
 inbox-early-access = { $product } (Vorabzugang)
 inbox-drop-live = <b dir="auto">{ $product }</b> ist jetzt im Verkauf
-inbox-drop-low-stock = <b dir="auto">{ $product }</b> ist fast ausverkauft
+inbox-drop-low-stock = Von <b dir="auto">{ $product }</b> ist nur noch wenig da
 inbox-drop-sold-out = <b dir="auto">{ $product }</b> ist ausverkauft
-inbox-drop-restocked = Bei <b dir="auto">{ $product }</b> gibt es Nachschub
+inbox-drop-restocked = Von <b dir="auto">{ $product }</b> ist wieder mehr zu haben
 inbox-drop-paused = <b dir="auto">{ $product }</b> ist pausiert
 inbox-drop-edited = <b dir="auto">{ $product }</b> hat sich geändert
 inbox-drop-delayed = <b dir="auto">{ $product }</b> wird später als geplant versendet
@@ -333,6 +333,7 @@ embed-left = noch { $count }
 embed-reserve = Reservieren
 embed-draw = Zur Verlosung
 embed-sold-out = Ausverkauft: auf die Warteliste
+embed-all-in-carts = Alles in Warenkörben: auf die Warteliste
 embed-paused = Pausiert
 embed-ended = Beendet
 

@@ -40,6 +40,7 @@ field-trader-address = ist für gewerbliche Verkäufer Pflicht
 ## Checkout
 
 checkout-title = Fast deins
+checkout-page-title = Kasse
 checkout-address-title = Wohin soll es gehen?
 checkout-pickup-title = Wann holst du es ab?
 checkout-payment-title = Wie möchtest du zahlen?
@@ -88,8 +89,8 @@ checkout-one-more = Eins mehr
 checkout-one-fewer = Eins weniger
 checkout-remove = Entfernen
 checkout-continue = Weiter einkaufen
-checkout-new-lines = Dein Warenkorb hat sich geändert, und der Gesamtbetrag ist jetzt { $total }. Es wurde noch nichts abgebucht. Prüfe die Artikel und bezahle dann.
-checkout-cart-news = Dein Warenkorb hat sich geändert. Neuer Gesamtbetrag: { $total }
+checkout-new-lines = Dein Warenkorb hat sich geändert. { $changes } Der Gesamtbetrag ist jetzt { $total }. Es wurde noch nichts abgebucht. Prüfe die Artikel und bezahle dann.
+checkout-cart-news = Dein Warenkorb hat sich geändert. { $changes } Neuer Gesamtbetrag: { $total }
 checkout-cart-changed = Dein Warenkorb hat sich geändert, und es wurde nichts abgebucht. Prüfe die Artikel und bezahle dann.
 checkout-not-for-sale = Nicht mehr erhältlich
 checkout-blocked-cart = Etwas in deinem Warenkorb wird nicht mehr verkauft. Entferne es, um fortzufahren. Deine anderen Artikel bleiben reserviert.

@@ -23,7 +23,7 @@ field-protected-needs-email = kann bei einem geschützten Drop nicht false sein
 
 problem-too_many_unpaid_holds = Zu viele unbezahlte Bestellungen
 problem-too_many_declines = Zu viele abgelehnte Zahlungen
-detail-unpaid-holds = Du hast bei diesem Drop mindestens zweimal ausverkaufte Artikel reserviert gehalten und nicht gekauft. Bestellen kannst du wieder in { $minutes ->
+detail-unpaid-holds = Du hast bei diesem Drop mindestens zweimal die letzten Stücke reserviert gehalten und nicht gekauft. Bestellen kannst du wieder in { $minutes ->
         [one] einer Minute
        *[other] { $minutes } Minuten
     }.

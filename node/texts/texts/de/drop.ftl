@@ -4,9 +4,9 @@
 
 drop-read-more = Weiterlesen
 drop-read-less = Weniger anzeigen
-drop-terms-plain = Ablauf
-drop-terms-shipping = Versand und Ablauf
-drop-terms-pickup = Abholung und Ablauf
+drop-terms-plain = Bedingungen
+drop-terms-shipping = Versand und Bedingungen
+drop-terms-pickup = Abholung und Bedingungen
 drop-all-details = Alle Details
 
 ## Fotos
@@ -29,6 +29,7 @@ drop-other-email = Andere E-Mail-Adresse verwenden
 drop-use-password = Mit Passwort anmelden
 drop-signed-in-as = Du bist als <bdi>{ $email }</bdi> angemeldet.
 drop-size-gone = { $item } ist ausverkauft. Wähle eine andere Option oder setz dich für diese auf die Warteliste.
+drop-size-in-carts = { $item } liegt in anderen Warenkörben und kann wieder frei werden. Wähle eine andere Option oder setz dich für diese auf die Warteliste.
 drop-at-limit = Du hast die Höchstmenge pro Person erreicht.
 item-at-limit = Höchstmenge erreicht
 drop-has-access = Du hast Zugang zu diesem Drop.
@@ -61,7 +62,8 @@ embed-select = Auswählen…
 embed-quantity = Anzahl
 embed-option = Variante
 embed-option-sold-out = { $size } (ausverkauft)
-embed-waitlist = Auf die Warteliste für eine ausverkaufte Variante
+embed-option-in-carts = { $size } (in Warenkörben)
+embed-waitlist = Auf die Warteliste für eine nicht verfügbare Variante
 embed-ships-by = Versand bis { $time }
 embed-shipping = Zzgl. { $price } Versand
 embed-shipping-from = Versand ab { $price }

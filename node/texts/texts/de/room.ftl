@@ -69,6 +69,7 @@ picks-withdrawn = Deine { $number }. Wahl wurde aus dem Verkauf genommen. Für d
 picks-sold-early = { $item } wurde im Vorabzugang ausverkauft.
 picks-price-risen = { $item } kostet jetzt { $price } statt { $before }.
 picks-next-for = Für { $item } stehst du ganz oben auf der Warteliste.
+picks-sold-waiting = { $item } ist ausverkauft. Du bleibst auf der Liste, falls wieder etwas frei wird.
 picks-place-for = Für { $item } wartest du an { $place } Stelle.
 picks-waiting-for = Du stehst auf der Warteliste für { $item }.
 picks-others-available =

@@ -68,6 +68,7 @@ search-currency = Währung
 search-price = Preis
 search-live = Im Verkauf
 search-upcoming = Demnächst
+search-none-left = Nichts mehr da
 search-over = über { $price }
 search-results = { $count } Treffer
 search-none = Keine Treffer
@@ -105,6 +106,7 @@ drop-opens-in = Start: noch { $time }
 drop-paused = Pausiert
 drop-paused-note = Dieser Drop ist pausiert. Was für dich reserviert ist, bleibt es auch.
 drop-sold-out = Ausverkauft
+drop-all-in-carts = Alles in Warenkörben
 drop-held-by-others = { $count } noch reserviert, vielleicht wird etwas frei
 drop-ended = Beendet
 drop-cancelled = Abgesagt
@@ -231,6 +233,7 @@ live-enter = Du kannst jetzt an der Verlosung teilnehmen.
 live-entries-closed = Die Teilnahme ist beendet.
 live-drawn = Die Verlosung ist vorbei.
 live-sold-out = Ausverkauft.
+live-all-in-carts = Alles in Warenkörben. Du kannst dich auf die Warteliste setzen.
 live-paused = Der Drop ist pausiert.
 live-ended = Der Drop ist beendet.
 live-few-left =
@@ -316,8 +319,8 @@ ledger-verify = Ob alles aufgeht, prüfst du so: <code data-copy tabindex="0">li
 
 ## Warum ein Kauf zu spät kam: /drops/…/line
 
-ledger-why-title = Warum { $name } ausverkauft war
-ledger-why = Warum es ausverkauft war
+ledger-why-title = Warum von { $name } nichts mehr da war
+ledger-why = Warum nichts mehr da war
 ledger-order = Bestellungen werden in der Reihenfolge ihres Eingangs bearbeitet.
 ledger-see = Verkaufsprotokoll ansehen
 ledger-see-later = Das Verkaufsprotokoll wird veröffentlicht, wenn der Drop endet.
@@ -399,6 +402,7 @@ preview-on-sale = Jetzt im Verkauf.
 preview-paused = Pausiert: { $name }
 preview-resumes = Es geht bald weiter.
 preview-sold-out = Ausverkauft: { $name }
+preview-all-in-carts = Gerade ist alles in Warenkörben. Es gibt eine Warteliste.
 preview-gone =
     { $count ->
         [one] Dieses Stück von { $creator } ist weg. Es gibt eine Warteliste.

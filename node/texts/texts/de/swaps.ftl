@@ -3,7 +3,7 @@
 swap-start = Umtauschen
 swap-title = Artikel umtauschen
 swap-for = Stattdessen gibt es
-swap-sold-out = Ausverkauft
+swap-sold-out = Nichts mehr da
 swap-replacement = Ersatz
 swap-free = Noch { $count }
 swap-units = Wie viele
@@ -25,7 +25,7 @@ swap-refused-price = Dieser Artikel hat einen anderen Preis. Erstatte den bisher
 swap-refused-shipping = Nur einer der beiden Artikel wird verschickt, deshalb lassen sie sich nicht umtauschen.
 swap-refused-part = In dieser Bestellung ist kein Platz für einen weiteren Artikel. Tausche alle Stück um oder keines.
 swap-refused-limit = Der Käufer hätte dann mehr von diesem Produkt, als das Limit von { $limit } erlaubt.
-swap-refused-sold-out = Dieser Artikel ist ausverkauft oder für Wartende reserviert. Es wurde nichts umgetauscht.
+swap-refused-sold-out = Von diesem Artikel ist nichts mehr da, oder er ist für Wartende reserviert. Es wurde nichts umgetauscht.
 swap-refused-few = Von diesem Artikel sind zu wenige übrig: { $count }. Es wurde nichts umgetauscht.
 swap-refused-address = Die Adresse des Käufers ist nicht mehr gespeichert, deshalb lässt sich für diese Bestellung nichts mehr verschicken.
 inbox-order-swapped = Der Verkäufer hat einen Artikel deiner Bestellung umgetauscht: <b dir="auto">{ $product }</b>

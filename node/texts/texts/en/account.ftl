@@ -285,9 +285,9 @@ inbox-new = New
 inbox-drop-scheduled = <b dir="auto">{ $product }</b> is scheduled
 inbox-early-access = { $product } (early access)
 inbox-drop-live = <b dir="auto">{ $product }</b> is on sale now
-inbox-drop-low-stock = <b dir="auto">{ $product }</b> is almost sold out
+inbox-drop-low-stock = Only a few of <b dir="auto">{ $product }</b> are left
 inbox-drop-sold-out = <b dir="auto">{ $product }</b> is sold out
-inbox-drop-restocked = <b dir="auto">{ $product }</b> has new stock
+inbox-drop-restocked = More of <b dir="auto">{ $product }</b> is available
 inbox-drop-paused = <b dir="auto">{ $product }</b> is paused
 inbox-drop-edited = <b dir="auto">{ $product }</b> has changed
 inbox-drop-delayed = <b dir="auto">{ $product }</b> will ship later than planned
@@ -329,6 +329,7 @@ embed-left = { $count } left
 embed-reserve = Reserve
 embed-draw = See the draw
 embed-sold-out = Sold out: join the waitlist
+embed-all-in-carts = All in carts: join the waitlist
 embed-paused = Paused
 embed-ended = Ended
 

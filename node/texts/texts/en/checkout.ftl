@@ -40,6 +40,7 @@ field-trader-address = is required for traders
 ## Checkout
 
 checkout-title = Nearly yours
+checkout-page-title = Checkout
 checkout-address-title = Where should it go?
 checkout-pickup-title = When will you pick it up?
 checkout-payment-title = How will you pay?
@@ -87,8 +88,8 @@ checkout-one-more = One more
 checkout-one-fewer = One fewer
 checkout-remove = Remove
 checkout-continue = Continue shopping
-checkout-new-lines = Your cart has changed, and your total is now { $total }. You have not been charged. Check the items, then pay.
-checkout-cart-news = Your cart has changed. New total: { $total }
+checkout-new-lines = Your cart has changed. { $changes } Your total is now { $total }. You have not been charged. Check the items, then pay.
+checkout-cart-news = Your cart has changed. { $changes } New total: { $total }
 checkout-cart-changed = Your cart has changed, and you have not been charged. Check the items, then pay.
 checkout-not-for-sale = No longer for sale
 checkout-blocked-cart = Something in your cart is no longer for sale. Remove it to continue. Your other items stay reserved.

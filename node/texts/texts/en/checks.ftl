@@ -23,7 +23,7 @@ field-protected-needs-email = cannot be false for a protected drop
 
 problem-too_many_unpaid_holds = Too many unpaid orders
 problem-too_many_declines = Too many declined payments
-detail-unpaid-holds = At least twice, you kept sold-out items of this drop reserved and didn't buy them. You can order again in { $minutes ->
+detail-unpaid-holds = At least twice, you kept the last units of this drop reserved and didn't buy them. You can order again in { $minutes ->
         [one] one minute
        *[other] { $minutes } minutes
     }.

@@ -69,6 +69,7 @@ picks-withdrawn = Your pick number { $number } has been withdrawn from sale. Not
 picks-sold-early = { $item } has sold out in early access.
 picks-price-risen = The price of { $item } has risen from { $before } to { $price }.
 picks-next-for = You're next for { $item }.
+picks-sold-waiting = { $item } is sold out. You stay in line in case it comes back.
 picks-place-for = You're { $place } in line for { $item }.
 picks-waiting-for = You're on the waitlist for { $item }.
 picks-others-available =

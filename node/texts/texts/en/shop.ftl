@@ -64,6 +64,7 @@ search-currency = Currency
 search-price = Price
 search-live = On sale
 search-upcoming = Coming soon
+search-none-left = None left
 search-over = over { $price }
 search-results =
     { $count ->
@@ -108,6 +109,7 @@ drop-opens-in = Opens in { $time }
 drop-paused = Paused
 drop-paused-note = Sales are paused. Anything in your checkout stays reserved.
 drop-sold-out = Sold out
+drop-all-in-carts = All in carts
 drop-held-by-others = { $count } in checkout may become available
 drop-ended = Ended
 drop-cancelled = Cancelled
@@ -234,6 +236,7 @@ live-enter = You can enter the draw now.
 live-entries-closed = Entries are closed.
 live-drawn = The draw is complete.
 live-sold-out = Sold out.
+live-all-in-carts = All in carts. You can join the waitlist.
 live-paused = The drop is paused.
 live-ended = The drop has ended.
 live-few-left =
@@ -319,8 +322,8 @@ ledger-verify = To verify that it adds up, run <code data-copy tabindex="0">live
 
 ## Why a purchase came too late: /drops/…/line
 
-ledger-why-title = Why { $name } was sold out
-ledger-why = Why it was sold out
+ledger-why-title = Why none of { $name } were left
+ledger-why = Why none were left
 ledger-order = Orders are processed in the order they arrive.
 ledger-see = See the sales record
 ledger-see-later = The sales record is published when the drop ends.
@@ -405,6 +408,7 @@ preview-on-sale = On sale now.
 preview-paused = Paused: { $name }
 preview-resumes = Sales will resume soon.
 preview-sold-out = Sold out: { $name }
+preview-all-in-carts = All in carts right now. There is a waitlist.
 preview-gone =
     { $count ->
         [one] This piece by { $creator } is gone. There is a waiting list.

@@ -3,7 +3,7 @@
 swap-start = Swap
 swap-title = Swap an item
 swap-for = The buyer gets instead
-swap-sold-out = Sold out
+swap-sold-out = None left
 swap-replacement = Replacement
 swap-free = { $count } left
 swap-units = How many
@@ -25,7 +25,7 @@ swap-refused-price = That item has another price. Refund this one, and let the b
 swap-refused-shipping = Only one of the two items is shipped, so they cannot be swapped.
 swap-refused-part = This order has no room for a further item. Swap all of this one, or none.
 swap-refused-limit = The buyer would have more of that product than its limit of { $limit }.
-swap-refused-sold-out = That item is sold out, or kept for people who are waiting. Nothing was swapped.
+swap-refused-sold-out = None of that item is left, or it is kept for people who are waiting. Nothing was swapped.
 swap-refused-few = Too few of that item are left: { $count }. Nothing was swapped.
 swap-refused-address = The buyer's address is no longer stored, so nothing more can be shipped for this order.
 inbox-order-swapped = The seller swapped an item in your order of <b dir="auto">{ $product }</b>

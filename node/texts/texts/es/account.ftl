@@ -285,9 +285,9 @@ inbox-new = Nuevo
 inbox-drop-scheduled = Nuevo drop: <b dir="auto">{ $product }</b>
 inbox-early-access = { $product } (acceso anticipado)
 inbox-drop-live = <b dir="auto">{ $product }</b> ya está a la venta
-inbox-drop-low-stock = El drop <b dir="auto">{ $product }</b> está casi agotado
+inbox-drop-low-stock = Quedan pocas unidades en el drop <b dir="auto">{ $product }</b>
 inbox-drop-sold-out = El drop <b dir="auto">{ $product }</b> está agotado
-inbox-drop-restocked = Hay nuevas existencias en el drop <b dir="auto">{ $product }</b>
+inbox-drop-restocked = Hay más unidades a la venta en el drop <b dir="auto">{ $product }</b>
 inbox-drop-paused = El drop <b dir="auto">{ $product }</b> está en pausa
 inbox-drop-edited = El drop <b dir="auto">{ $product }</b> ha cambiado
 inbox-drop-delayed = <b dir="auto">{ $product }</b> se enviará más tarde de lo previsto
@@ -329,6 +329,7 @@ embed-left = { $count } a la venta
 embed-reserve = Reservar
 embed-draw = Ver el sorteo
 embed-sold-out = Agotado: lista de espera
+embed-all-in-carts = Todo en carritos: lista de espera
 embed-paused = En pausa
 embed-ended = Terminado
 

@@ -40,6 +40,7 @@ field-trader-address = es obligatorio para los profesionales
 ## Checkout
 
 checkout-title = Casi tuyo
+checkout-page-title = Pago
 checkout-address-title = ¿Adónde lo enviamos?
 checkout-pickup-title = ¿Cuándo lo recoges?
 checkout-payment-title = ¿Cómo quieres pagar?
@@ -87,8 +88,8 @@ checkout-one-more = Uno más
 checkout-one-fewer = Uno menos
 checkout-remove = Quitar
 checkout-continue = Seguir comprando
-checkout-new-lines = Tu carrito ha cambiado, y el total es ahora { $total }. Aún no se te ha cobrado nada. Revisa los artículos y paga.
-checkout-cart-news = Tu carrito ha cambiado. Nuevo total: { $total }
+checkout-new-lines = Tu carrito ha cambiado. { $changes } El total es ahora { $total }. Aún no se te ha cobrado nada. Revisa los artículos y paga.
+checkout-cart-news = Tu carrito ha cambiado. { $changes } Nuevo total: { $total }
 checkout-cart-changed = Tu carrito ha cambiado y no se te ha cobrado nada. Revisa los artículos y paga.
 checkout-not-for-sale = Ya no está a la venta
 checkout-blocked-cart = Algo de tu carrito ya no está a la venta. Quítalo para continuar. Tus otros artículos siguen reservados.

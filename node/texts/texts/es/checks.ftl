@@ -23,7 +23,7 @@ field-protected-needs-email = no puede ser false en un drop protegido
 
 problem-too_many_unpaid_holds = Demasiados pedidos sin pagar
 problem-too_many_declines = Demasiados pagos rechazados
-detail-unpaid-holds = Al menos dos veces has tenido reservados artículos agotados de este drop sin comprarlos. Podrás volver a pedir en { $minutes ->
+detail-unpaid-holds = Al menos dos veces has tenido reservados los últimos artículos de este drop sin comprarlos. Podrás volver a pedir en { $minutes ->
         [one] un minuto
        *[other] { $minutes } minutos
     }.

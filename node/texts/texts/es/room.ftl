@@ -73,6 +73,7 @@ picks-withdrawn = Tu opción { $number } se ha retirado de la venta. El resto de
 picks-sold-early = { $item } se ha agotado en el acceso anticipado.
 picks-price-risen = El precio de { $item } ha subido de { $before } a { $price }.
 picks-next-for = Encabezas la lista de espera de { $item }.
+picks-sold-waiting = { $item } se ha agotado. Sigues en la lista por si vuelve.
 picks-place-for = Estás en el { $place } puesto de la lista de espera de { $item }.
 picks-waiting-for = Estás en la lista de espera de { $item }.
 picks-others-available =

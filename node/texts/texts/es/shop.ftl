@@ -65,6 +65,7 @@ search-currency = Moneda
 search-price = Precio
 search-live = A la venta
 search-upcoming = Próximamente
+search-none-left = No queda nada
 search-over = más de { $price }
 search-results =
     { $count ->
@@ -110,6 +111,7 @@ drop-opens-in = Empieza en { $time }
 drop-paused = En pausa
 drop-paused-note = Este drop está en pausa. Las unidades que estás pagando siguen reservadas.
 drop-sold-out = Agotado
+drop-all-in-carts = Todo en carritos
 drop-held-by-others =
     { $count ->
         [one] { $count } por pagar, quizá vuelva a la venta
@@ -256,6 +258,7 @@ live-enter = Ya puedes participar en el sorteo.
 live-entries-closed = Participación cerrada.
 live-drawn = El sorteo ya se ha celebrado.
 live-sold-out = Agotado.
+live-all-in-carts = Todo en carritos. Puedes entrar en la lista de espera.
 live-paused = El drop está en pausa.
 live-ended = El drop ha terminado.
 live-few-left =
@@ -356,8 +359,8 @@ ledger-verify = Para comprobar que las cuentas cuadran: <code data-copy tabindex
 
 ## Por qué una compra llegó tarde: /drops/…/line
 
-ledger-why-title = Por qué se agotó { $name }
-ledger-why = Por qué se agotó
+ledger-why-title = Por qué no quedaba nada de { $name }
+ledger-why = Por qué no quedaba nada
 ledger-order = Los pedidos se tramitan por orden de llegada.
 ledger-see = Ver el registro de ventas
 ledger-see-later = El registro de ventas se publica cuando termina el drop.
@@ -442,6 +445,7 @@ preview-on-sale = Ya a la venta.
 preview-paused = En pausa: { $name }
 preview-resumes = Vuelve pronto a la venta.
 preview-sold-out = Agotado: { $name }
+preview-all-in-carts = Ahora mismo está todo en carritos. Hay lista de espera.
 preview-gone =
     { $count ->
         [one] La única unidad de { $creator } ya no está. Hay lista de espera.

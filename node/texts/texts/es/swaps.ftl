@@ -3,7 +3,7 @@
 swap-start = Cambiar
 swap-title = Cambiar un artículo
 swap-for = El comprador recibe a cambio
-swap-sold-out = Agotado
+swap-sold-out = No queda nada
 swap-replacement = Reemplazo
 swap-free = Disponibles: { $count }
 swap-units = Cuántos
@@ -25,7 +25,7 @@ swap-refused-price = Ese artículo tiene otro precio. Reembolsa el anterior y de
 swap-refused-shipping = Solo uno de los dos artículos se envía, así que no se pueden cambiar.
 swap-refused-part = En este pedido no cabe otro artículo. Cambia todas las unidades o ninguna.
 swap-refused-limit = El comprador superaría el límite de { $limit } de ese producto.
-swap-refused-sold-out = Ese artículo está agotado o reservado para quienes esperan. No se ha cambiado nada.
+swap-refused-sold-out = No queda nada de ese artículo, o está reservado para quienes esperan. No se ha cambiado nada.
 swap-refused-few = Quedan muy pocas unidades de ese artículo: { $count }. No se ha cambiado nada.
 swap-refused-address = La dirección del comprador ya no está guardada, así que no se puede enviar nada más de este pedido.
 inbox-order-swapped = El vendedor ha cambiado un artículo de tu pedido de <b dir="auto">{ $product }</b>

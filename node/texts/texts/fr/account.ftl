@@ -286,9 +286,9 @@ inbox-new = Nouveau
 inbox-drop-scheduled = Le drop <b dir="auto">{ $product }</b> est programmé
 inbox-early-access = { $product } (accès anticipé)
 inbox-drop-live = <b dir="auto">{ $product }</b> est en vente
-inbox-drop-low-stock = Le drop <b dir="auto">{ $product }</b> est presque épuisé
+inbox-drop-low-stock = Il ne reste que peu d'exemplaires dans le drop <b dir="auto">{ $product }</b>
 inbox-drop-sold-out = Le drop <b dir="auto">{ $product }</b> est épuisé
-inbox-drop-restocked = Du nouveau stock est en vente dans le drop <b dir="auto">{ $product }</b>
+inbox-drop-restocked = D'autres exemplaires sont en vente dans le drop <b dir="auto">{ $product }</b>
 inbox-drop-paused = Le drop <b dir="auto">{ $product }</b> est en pause
 inbox-drop-edited = Le drop <b dir="auto">{ $product }</b> a été modifié
 inbox-drop-delayed = <b dir="auto">{ $product }</b> sera expédié plus tard que prévu
@@ -330,6 +330,7 @@ embed-left = encore { $count }
 embed-reserve = Réserver
 embed-draw = Voir le tirage au sort
 embed-sold-out = Épuisé : rejoindre la liste d'attente
+embed-all-in-carts = Tout est dans des paniers : rejoindre la liste d'attente
 embed-paused = En pause
 embed-ended = Terminé
 

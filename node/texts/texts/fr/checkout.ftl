@@ -40,6 +40,7 @@ field-trader-address = est obligatoire pour les professionnels
 ## Checkout
 
 checkout-title = Presque à vous
+checkout-page-title = Paiement
 checkout-address-title = Où faut-il livrer ?
 checkout-pickup-title = Quand passerez-vous ?
 checkout-payment-title = Comment payez-vous ?
@@ -87,8 +88,8 @@ checkout-one-more = Un de plus
 checkout-one-fewer = Un de moins
 checkout-remove = Retirer
 checkout-continue = Continuer mes achats
-checkout-new-lines = Votre panier a changé, et le total est maintenant de { $total }. Rien n'a encore été débité. Vérifiez les articles, puis payez.
-checkout-cart-news = Votre panier a changé. Nouveau total : { $total }
+checkout-new-lines = Votre panier a changé. { $changes } Le total est maintenant de { $total }. Rien n'a encore été débité. Vérifiez les articles, puis payez.
+checkout-cart-news = Votre panier a changé. { $changes } Nouveau total : { $total }
 checkout-cart-changed = Votre panier a changé, et rien n'a été débité. Vérifiez les articles, puis payez.
 checkout-not-for-sale = N'est plus en vente
 checkout-blocked-cart = Un article de votre panier n'est plus en vente. Retirez-le pour continuer. Vos autres articles restent réservés.

@@ -23,7 +23,7 @@ field-protected-needs-email = ne peut pas être false pour un drop protégé
 
 problem-too_many_unpaid_holds = Trop de commandes non payées
 problem-too_many_declines = Trop de paiements refusés
-detail-unpaid-holds = À deux reprises au moins, vous avez gardé réservés des articles épuisés de ce drop sans les acheter. Vous pourrez commander à nouveau dans { $minutes ->
+detail-unpaid-holds = À deux reprises au moins, vous avez gardé réservés les derniers exemplaires de ce drop sans les acheter. Vous pourrez commander à nouveau dans { $minutes ->
         [one] une minute
        *[other] { $minutes } minutes
     }.

@@ -73,6 +73,7 @@ picks-withdrawn = Votre choix n° { $number } a été retiré de la vente. Rien
 picks-sold-early = { $item } : tout a été vendu pendant l’accès anticipé.
 picks-price-risen = { $item } : le prix est passé de { $before } à { $price }.
 picks-next-for = Vous êtes en tête de liste pour { $item }.
+picks-sold-waiting = { $item } : tout est vendu. Vous restez sur la liste en cas de retour.
 picks-place-for = Vous êtes { $place } sur la liste d'attente pour { $item }.
 picks-waiting-for = Vous êtes sur la liste d'attente pour { $item }.
 picks-others-available =

@@ -67,6 +67,7 @@ search-currency = Devise
 search-price = Prix
 search-live = En vente
 search-upcoming = Bientôt disponible
+search-none-left = Plus disponible
 search-over = plus de { $price }
 search-results =
     { $count ->
@@ -112,6 +113,7 @@ drop-opens-in = Ouverture dans { $time }
 drop-paused = En pause
 drop-paused-note = Ce drop est en pause. Ce que vous êtes en train de payer reste réservé.
 drop-sold-out = Épuisé
+drop-all-in-carts = Tout est dans des paniers
 drop-held-by-others =
     { $count ->
         [one] { $count } en cours de paiement peut se libérer
@@ -250,6 +252,7 @@ live-enter = Vous pouvez participer au tirage au sort.
 live-entries-closed = Les participations sont closes.
 live-drawn = Le tirage au sort a eu lieu.
 live-sold-out = Épuisé.
+live-all-in-carts = Tout est dans des paniers. Vous pouvez rejoindre la liste d'attente.
 live-paused = Le drop est en pause.
 live-ended = Le drop est terminé.
 live-few-left =
@@ -339,8 +342,8 @@ ledger-verify = Pour vérifier que le compte est bon : <code data-copy tabindex
 
 ## Pourquoi un achat est arrivé trop tard : /drops/…/line
 
-ledger-why-title = Pourquoi c'était épuisé : { $name }
-ledger-why = Pourquoi c'était épuisé
+ledger-why-title = Pourquoi il n'en restait plus : { $name }
+ledger-why = Pourquoi il n'en restait plus
 ledger-order = Les commandes sont traitées dans leur ordre d'arrivée.
 ledger-see = Voir le registre des ventes
 ledger-see-later = Le registre des ventes sera publié à la fin du drop.
@@ -429,6 +432,7 @@ preview-on-sale = En vente maintenant.
 preview-paused = En pause : { $name }
 preview-resumes = La vente reprend bientôt.
 preview-sold-out = Épuisé : { $name }
+preview-all-in-carts = Tout est dans des paniers pour l'instant. Il y a une liste d'attente.
 preview-gone =
     { $count ->
         [one] Le seul exemplaire par { $creator } est parti. Il y a une liste d'attente.

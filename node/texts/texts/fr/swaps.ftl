@@ -3,7 +3,7 @@
 swap-start = Échanger
 swap-title = Échanger un article
 swap-for = L'acheteur reçoit à la place
-swap-sold-out = Épuisé
+swap-sold-out = Plus disponible
 swap-replacement = Remplacement
 swap-free = Encore { $count }
 swap-units = Combien
@@ -25,7 +25,7 @@ swap-refused-price = Cet article a un autre prix. Remboursez le premier, et lais
 swap-refused-shipping = Un seul des deux articles est expédié, ils ne peuvent donc pas être échangés.
 swap-refused-part = Cette commande ne peut pas contenir d'autre article. Échangez tous les exemplaires, ou aucun.
 swap-refused-limit = L'acheteur dépasserait la limite de { $limit } pour ce produit.
-swap-refused-sold-out = Cet article est épuisé ou réservé aux personnes en attente. Rien n'a été échangé.
+swap-refused-sold-out = Cet article n'est plus disponible, ou il est réservé aux personnes en attente. Rien n'a été échangé.
 swap-refused-few = Il reste trop peu d'exemplaires de cet article : { $count }. Rien n'a été échangé.
 swap-refused-address = L'adresse de l'acheteur n'est plus conservée. Plus rien ne peut être expédié pour cette commande.
 inbox-order-swapped = Le vendeur a échangé un article de votre commande : <b dir="auto">{ $product }</b>

@@ -403,7 +403,9 @@ fn broadcast_of(event: &Event) -> Option<(DropId, AccountId, Kind)> {
         {
             (drop_id, creator_id, Kind::Correction)
         }
-        Event::Drops(Drop::SoldOut { drop_id, creator_id }) => (drop_id, creator_id, Kind::SoldOut),
+        Event::Notifications(notifications::Event::AllSold { drop_id, creator_id }) => {
+            (drop_id, creator_id, Kind::SoldOut)
+        }
         Event::Notifications(notifications::Event::MessageStarted { message_id, creator_id }) => {
             return Some((message_id.broadcast(), *creator_id, Kind::Message));
         }

@@ -118,7 +118,7 @@ fn place(backend: &FakeBackend, n: u128, quantity: u32) {
     }));
 }
 
-fn pay(backend: &FakeBackend, n: u128) {
+pub(crate) fn pay(backend: &FakeBackend, n: u128) {
     let (order_id, buyer_id) = (OrderId::from_u128(n), buyer(n));
     let (gateway, method) = (Gateway::Sandbox, "pm_card_ok".to_owned());
     let terms = PaymentTerms {

@@ -33,7 +33,7 @@ impl ProductDrops {
                 Status::Live if has_choice && is_sold_out_in(view, &drop, product)? => (0, 1),
                 Status::Live => (0, 0),
                 Status::Paused => (1, 0),
-                Status::SoldOut if drops::stock(view, drop.id)?.0.iter().any(|item| item.held > 0) => (2, 0),
+                Status::SoldOut if drops::is_all_in_carts(view, &drop)? => (2, 0),
                 Status::Upcoming => (3, drop.starts_at.0),
                 Status::SoldOut => (4, 0),
             };

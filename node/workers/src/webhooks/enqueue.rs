@@ -213,6 +213,9 @@ impl Collector<'_> {
             let has_discord = interested.iter().any(|endpoint| is_discord(endpoint));
             let message = if has_discord { payload::discord_body(view, event, self.public_url)? } else { None };
             for endpoint in interested {
+                if payload::is_only_for_chats(event) && !is_discord(endpoint) {
+                    continue;
+                }
                 let body = if is_discord(endpoint) { message.clone() } else { Some(body.clone()) };
                 let Some(body) = body else { continue };
                 self.bytes += body.len();

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
 
+use livedrop_domain::notifying::notifications::Event::AllSold;
 use livedrop_domain::selling::draws::{self, Stage};
 use livedrop_domain::selling::drops::Drop;
 use livedrop_domain::selling::{drops, orders, waitlist};
@@ -54,8 +55,14 @@ pub fn recipient(
             let (_, creator, kind) = draw_event_parts(event);
             Ok(Some((creator, kind)))
         }
+        Event::Notifications(AllSold { creator_id, .. }) => Ok(Some((*creator_id, "drop.sold_out"))),
         _ => Ok(None),
     }
+}
+
+/// Whether only chats receive an event. Programs get `drop.sold_out` with the last hold, and people with the last payment.
+pub fn is_only_for_chats(event: &Event) -> bool {
+    matches!(event, Event::Notifications(AllSold { .. }))
 }
 
 /// The payload: `{"type": …, "timestamp": …, "data": …}`. An order is included in its current state, which may be newer
@@ -88,7 +95,11 @@ pub fn body(view: &dyn View, kind: &str, at: Timestamp, event: &Event) -> Result
 /// The event as a message in Discord's form (<https://discord.com/developers/docs/resources/webhook#execute-webhook>);
 /// `None` for what is no news for the readers of a channel. Orders never are.
 pub fn discord_body(view: &dyn View, event: &Event, public_url: &str) -> Result<Option<Vec<u8>>, FatalError> {
-    let Some(Audience::Drop { drop_id, .. }) = audience(event) else { return Ok(None) };
+    let drop_id = match (event, audience(event)) {
+        (Event::Notifications(AllSold { drop_id, .. }), _) => *drop_id,
+        (_, Some(Audience::Drop { drop_id, .. })) => drop_id,
+        _ => return Ok(None),
+    };
     let Some(drop) = drops::get(view, drop_id)? else { return Ok(None) };
     if drops::is_taken_down(view, &drop)? {
         return Ok(None);
@@ -114,9 +125,9 @@ fn discord_news(event: &Event, drop: &Drop, name: &str) -> Option<String> {
             Some(draw) => format!("You can enter the draw of {name} until {}", time(draw.closes_at)),
             None => format!("{name} is live"),
         },
-        Event::Drops(LowStock { available, .. }) => format!("{name} is nearly sold out, {available} left"),
-        Event::Drops(SoldOut { .. }) => format!("{name} is sold out"),
-        Event::Drops(Restocked { .. }) => format!("{name} has new stock"),
+        Event::Drops(LowStock { available, .. }) => format!("{name} has only {available} left"),
+        Event::Notifications(AllSold { .. }) => format!("{name} is sold out"),
+        Event::Drops(Restocked { .. }) => format!("More of {name} is available"),
         Event::Drops(Cancelled { .. }) => format!("{name} was cancelled"),
         Event::Draws(draws::Event::Closed { round_at, .. }) => {
             format!("Entries for {name} are closed, and the draw is on {}", time(*round_at))
@@ -201,7 +212,7 @@ mod tests {
         let link = format!("https://shop.example/drops/{DROP}");
         for (event, content) in [
             (drops::Event::Live { drop_id, creator_id }, "**Lamp** is live"),
-            (drops::Event::LowStock { drop_id, creator_id, available: 3 }, "**Lamp** is nearly sold out, 3 left"),
+            (drops::Event::LowStock { drop_id, creator_id, available: 3 }, "**Lamp** has only 3 left"),
             (
                 drops::Event::Scheduled { drop_id, creator_id, starts_at: Timestamp(1_800_000_000_000) },
                 "**Lamp** opens <t:1800000000:F>",
@@ -257,10 +268,9 @@ mod tests {
         let terms = Some(NewTerms { code: Some([7; 16]), ..NewTerms::default() });
         backend.execute(drops::Command::Schedule(Schedule { terms, ..livedrop_testing::drop(7) }));
         for (event, news) in [
-            (drops::Event::Live { drop_id: DROP, creator_id: CREATOR }, "is live"),
-            (drops::Event::SoldOut { drop_id: DROP, creator_id: CREATOR }, "is sold out"),
+            (drops::Event::Live { drop_id: DROP, creator_id: CREATOR }.into(), "is live"),
+            (Event::from(AllSold { drop_id: DROP, creator_id: CREATOR }), "is sold out"),
         ] {
-            let event = event.into();
             let body = read_state(&backend, |view| discord_body(view, &event, "https://shop.example")).unwrap().value;
             let body: Value = serde_json::from_slice(&body.unwrap()).unwrap();
             let expected = format!("**Lamp** (early access) {news}: https://shop.example/drops/{DROP}");

@@ -438,6 +438,8 @@ pub struct Drop {
     /// Present while what is left after the opening or the draw is only for its entrants: when that ends at the latest.
     #[schema(format = DateTime)]
     pub entrants_first_until: Option<String>,
+    /// `true` if its status is `sold_out`, but not all units are paid for, so that some may come back. Absent otherwise.
+    pub all_in_carts: Option<bool>,
     /// `true` if one network or email domain holds at most a tenth of the units unpaid, and `false` if that was switched
     /// off. When absent, it applies to guests if there is a `per_customer_limit`.
     pub share_per_source: Option<bool>,

@@ -60,6 +60,9 @@ pub struct Order {
     pub payment: Option<Payment>,
     /// The method of `payment`, once the gateway has named it. Absent for cards, and wherever `payment` is.
     pub payment_method: Option<PaymentMethod>,
+    /// The version of the seller's own terms that its last payment was made under, while the order is `reserved` again.
+    /// Absent otherwise, and wherever `payment` is.
+    pub accepted_terms: Option<u64>,
     /// `true` if the order is `refunding` or `refunded` because its charge came after it had ended. Absent otherwise, and
     /// wherever `payment` is.
     pub paid_late: Option<bool>,

@@ -392,6 +392,9 @@ pub const SLUG_BACKFILL: [u8; 2] = [0xdf, 1];
 /// `creator, drop` → its current slug.
 pub const SLUG_OF_DROP: [u8; 2] = [0xdf, 2];
 
+/// `drop` whose followers were told that it is sold out. Since state version 9.
+pub const SELL_OUT_TOLD: [u8; 2] = [0xdf, 3];
+
 /// `time, account` of a guest that is closed then, unless it is confirmed or has bought something.
 pub const GUEST_EXPIRY: u8 = 0xd0;
 

@@ -124,8 +124,10 @@ fn apply_request(tx: &mut Tx, entry: &Entry, request: BorrowedRequest) -> Result
         return Ok(outcome);
     }
 
+    let first_event = tx.events().len();
     let result = execute(tx, entry, command, request_id, operator.as_ref())?;
     sales::enter_in_journal(tx, entry)?;
+    notifications::announce_sell_outs(tx, first_event)?;
     let outcome = Outcome { index: entry.index, replayed: false, result };
 
     // A request that came too early may be sent again with the same key.

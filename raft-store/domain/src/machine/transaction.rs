@@ -298,6 +298,11 @@ impl<'a> Tx<'a> {
         self.events.push(event.into());
     }
 
+    /// The events of the entry so far.
+    pub(crate) fn events(&self) -> &[Event] {
+        &self.events
+    }
+
     /// Removes events of the current command that its later steps have made untrue. Returns whether there were any.
     pub(crate) fn retract_events(&mut self, is_untrue: impl Fn(&Event) -> bool) -> bool {
         let count = self.events.len();

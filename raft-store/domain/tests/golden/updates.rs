@@ -11,11 +11,14 @@ use livedrop_domain::{DAY_MS, Event, OrderId, Timestamp};
 
 use crate::golden::file::{check, check_bytes, hex};
 use crate::golden::messaging::mail;
-use crate::golden::values::{BUYER, DROP, ORDER};
+use crate::golden::values::{BUYER, CREATOR, DROP, ORDER};
 
 pub fn events() -> Vec<Event> {
     let reason = Reason::PickupRemoved;
-    vec![notifications::Event::ForBuyer { reason, drop_id: DROP, account_id: BUYER, order_id: Some(ORDER) }.into()]
+    vec![
+        notifications::Event::ForBuyer { reason, drop_id: DROP, account_id: BUYER, order_id: Some(ORDER) }.into(),
+        notifications::Event::AllSold { drop_id: DROP, creator_id: CREATOR }.into(),
+    ]
 }
 
 #[test]

@@ -637,6 +637,7 @@ variants! { events of Event:
     Event::Payments(payments::Event::RefundPending { .. }) => "payments::RefundPending",
     Event::Orders(orders::Event::Changed(_)) => "orders::Changed",
     Event::Notifications(notifications::Event::ForBuyer { .. }) => "notifications::ForBuyer",
+    Event::Notifications(notifications::Event::AllSold { .. }) => "notifications::AllSold",
     Event::Notifications(notifications::Event::MessageToFollowers { .. }) => "notifications::MessageToFollowers",
     Event::Notifications(notifications::Event::MessageToBuyer { .. }) => "notifications::MessageToBuyer",
     Event::Notifications(notifications::Event::MessageStarted { .. }) => "notifications::MessageStarted",

@@ -35,6 +35,10 @@ impl Visitor {
         for choice in self.person.choices.clone().into_iter().skip(1) {
             self.send(&self.last_form()?.with("choose", &piece(choice))).await?;
         }
+        // Further choices are only backups, until the entrant asks for more.
+        if self.person.choices.len() > 1 {
+            self.send(&self.last_form()?.with("up_to", &self.person.choices.len().to_string())).await?;
+        }
         self.form = None;
         ensure!(self.live_path.contains("room=true"), "visitor {} is not in the room", self.person.number);
         self.start_stream().await

@@ -76,6 +76,7 @@ use livedrop_schema::format;
 struct DropDetails {
     drop: Drop,
     stock: Stock,
+    is_all_in_carts: bool,
     early_units: Vec<UnitsElsewhere>,
     product: Product,
     /// Shown in place of `product` while that is taken down and other items are not.
@@ -263,10 +264,12 @@ fn load_details(state: &AppState, view: &dyn View, drop: Drop) -> Result<DropDet
     let stand_in = item_details::stand_in(view, &drop, &product)?;
     let cover = cover::load(view, &drop)?;
     let early_units = moves::load_early_units(view, &drop, &stock)?;
+    let is_all_in_carts = drops::is_all_in_carts(view, &drop)?;
 
     Ok(DropDetails {
         drop,
         stock,
+        is_all_in_carts,
         early_units,
         product,
         stand_in,
@@ -300,6 +303,7 @@ fn details_after_change(
             checks: checks::load(view, &drop)?,
             full_slots: pickup::FullSlots::load(view, &drop)?,
             paused_by_restore: livedrop_domain::operating::restore_marker::has_paused(view, &drop)?,
+            is_all_in_carts: drops::is_all_in_carts(view, &drop)?,
             cover: None,
             early_units: Vec::new(),
             drop,
@@ -339,6 +343,7 @@ impl DropDetails {
         for early in &self.early_units {
             parts.extend(early.sku.bytes().chain(early.units.to_be_bytes()));
         }
+        parts.push(u8::from(self.is_all_in_carts));
         parts.extend(self.room_key_hash.iter().flatten());
         parts.extend(self.checks.map(|checks| u8::from(checks.partial)));
         self.full_slots.add_to_etag(&mut parts);
@@ -368,6 +373,7 @@ impl DropDetails {
         let DropDetails {
             drop,
             stock,
+            is_all_in_carts,
             early_units,
             product,
             stand_in,
@@ -393,6 +399,7 @@ impl DropDetails {
             .maybe_cover_picture_id(cover.as_ref().and_then(|cover| cover.picture_id.clone()))
             .creator_id(drop.creator_id.to_string())
             .status(format::drop_status_shape(drop.status()))
+            .maybe_all_in_carts(is_all_in_carts.then_some(true))
             .starts_at(format::time(drop.starts_at))
             .maybe_ends_at(ends_at)
             .items(stock.0.iter().map(item_shape).collect())

@@ -190,6 +190,7 @@ fn notification_shape(
         Event::Waitlist(waitlist::Event::NotDrawn { .. }) => kind_name(Kind::DrawLost),
         Event::Notifications(notifications::Event::ForCreator { kind, .. }) => kind_name(*kind),
         Event::Notifications(notifications::Event::ForBuyer { reason, .. }) => kind_name(reason.kind()?),
+        Event::Notifications(notifications::Event::AllSold { .. }) => kind_name(Kind::DropSoldOut),
         event => event_schema::kind(event)?,
     };
     let (drop_id, order_id, creator_id) = match &notice.event {
@@ -202,7 +203,10 @@ fn notification_shape(
             | Edited { drop_id, creator_id, .. }
             | Delayed { drop_id, creator_id, .. }
             | Cancelled { drop_id, creator_id },
-        ) => (drop_id, None, Some(creator_id)),
+        )
+        | Event::Notifications(notifications::Event::AllSold { drop_id, creator_id }) => {
+            (drop_id, None, Some(creator_id))
+        }
         Event::Orders(
             Order::Confirmed(order)
             | Order::Failed(order)

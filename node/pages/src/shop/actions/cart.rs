@@ -17,7 +17,7 @@ use super::late;
 use super::picks::{self, Outcome, PickEdit};
 use super::public_form::browser_key;
 use super::refusal::offer_way_out;
-use crate::drop_page::{ItemState, Listing, SharedDrop, Visitor, cart_update, item_label};
+use crate::drop_page::{ItemState, Listing, SharedDrop, Visitor, cart_update, item_label, item_labels};
 use crate::engine::UnpaidOrder;
 use crate::forms::form::UploadForm;
 use crate::forms::resend::default_click;
@@ -84,7 +84,7 @@ async fn change(context: &RequestContext, press: &Press) -> Result<Option<String
         return match orders.iter().find(|order| order.id == *shown_id) {
             Some(order) if order.is_paying => Ok(Some(t("cart-locked").to_owned())),
             Some(order) => set_line(order).await.map(|()| None),
-            None => Ok(Some(what_became_of(context, shown_id).await.to_owned())),
+            None => Ok(Some(what_became_of(context, shown_id).await)),
         };
     }
     if quantity == 0 {
@@ -135,11 +135,21 @@ async fn next_step(context: &RequestContext, drop_id: &str) -> Result<Option<Str
 }
 
 /// Why an order that a page shows is not the cart any more.
-async fn what_became_of(context: &RequestContext, order_id: &str) -> &'static str {
-    match context.api().get(op::ReadOrder::new(order_id)).await.map(|order| order.status) {
-        Ok(OrderStatus::Expired) => t("cart-expired"),
-        Ok(OrderStatus::Confirmed) => t("cart-ordered"),
-        _ => t("cart-changed"),
+async fn what_became_of(context: &RequestContext, order_id: &str) -> String {
+    let Ok(order) = context.api().get(op::ReadOrder::new(order_id)).await else { return t("cart-changed").to_owned() };
+    match order.status {
+        OrderStatus::Expired => t("cart-expired").to_owned(),
+        OrderStatus::Confirmed => t("cart-ordered").to_owned(),
+        OrderStatus::Reserved | OrderStatus::Paying => t("cart-changed").to_owned(),
+        _ => {
+            let Ok(shared) = SharedDrop::get(context, &order.drop_id).await else {
+                return t("cart-changed").to_owned();
+            };
+            let mut items = item_labels(&shared.listing.drop);
+            items.retain(|(sku, _)| order.lines.iter().any(|line| line.sku == *sku));
+            let labels: Vec<String> = items.into_iter().map(|(_, label)| label).collect();
+            text("cart-emptied").with("items", labels.join(", ")).to_string()
+        }
     }
 }
 
@@ -291,7 +301,7 @@ pub async fn show_cart(
     if let Some(shown_id) = order.filter(|_| context.account().is_some())
         && context.api().read_participation(&id).await?.unpaid_orders.is_empty()
     {
-        cart.notice = Some(what_became_of(&context, &shown_id).await.to_owned());
+        cart.notice = Some(what_became_of(&context, &shown_id).await);
     }
     respond(&context, &id, StatusCode::OK, feedback(shown, cart)).await
 }

@@ -96,14 +96,22 @@ impl Outcome {
 }
 
 impl List {
-    fn new(drop: &Drop, stored: &Picks) -> Self {
+    /// A further pick of an entry is a backup, so it leaves the number that is wanted. On the waitlist, each pick is an item
+    /// that the buyer has tried to get.
+    fn new(drop: &Drop, stored: Option<&Picks>, is_entry: bool) -> Self {
         let mut picks = Vec::new();
-        for pick in open_picks(stored) {
+        for pick in stored.into_iter().flat_map(open_picks) {
             let sku = drop.items.get(pick.item).map(|item| item.sku.clone());
             picks.extend(sku.map(|sku| Wanted { sku, quantity: pick.quantity }));
         }
-        let wants_fewer = (1..up_to_max(drop, picks.len())).contains(&stored.up_to);
-        List { picks, up_to: wants_fewer.then_some(stored.up_to) }
+
+        let wanted = stored.map_or(1, |stored| stored.up_to);
+        let most = up_to_max(drop, picks.len());
+        if is_entry {
+            return List { picks, up_to: Some(wanted.min(most).max(1)) };
+        }
+        let wants_fewer = (1..most).contains(&wanted);
+        List { picks, up_to: wants_fewer.then_some(wanted) }
     }
 
     fn apply(&mut self, edit: PickEdit, sku: &str, quantity: Option<u32>) {
@@ -196,7 +204,7 @@ impl Change<'_> {
         }
 
         let stored = participation.picks;
-        let before = stored.as_ref().map(|stored| List::new(self.drop, stored)).unwrap_or_default();
+        let before = List::new(self.drop, stored.as_ref(), self.is_entry);
         let mut list = before.clone();
         list.apply(self.edit, self.sku, quantity);
         // Adding an item again accepts its current price, or leads to its open offer.

@@ -8,7 +8,7 @@ use livedrop_proto::rest::problem::code;
 use super::drop::Press;
 use super::picks::room_refusal;
 use super::{cart, late};
-use crate::drop_page::{Listing, PLACE_MAX, SharedDrop, Visitor, item_label};
+use crate::drop_page::{ItemState, Listing, PLACE_MAX, SharedDrop, Visitor, item_label};
 use crate::render::layout::Page;
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
@@ -105,7 +105,10 @@ pub fn sold_out_notice(listing: &Listing, choice: &Choice) -> String {
         && listing.drop.items.iter().any(|item| item.sku != sku && item.available > 0)
     {
         let item = listing.items.iter().find(|item| listing.has_items() && item.sku == sku);
-        return text("drop-size-gone").with("item", item.map_or_else(|| sku.to_owned(), item_label)).to_string();
+        let index = listing.shown_item(sku);
+        let is_held = index.is_some_and(|index| listing.availability(index).state == ItemState::Held);
+        let notice = if is_held { text("drop-size-in-carts") } else { text("drop-size-gone") };
+        return notice.with("item", item.map_or_else(|| sku.to_owned(), item_label)).to_string();
     }
     t("page-error-sold-out-detail").to_owned()
 }

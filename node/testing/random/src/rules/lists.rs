@@ -16,6 +16,7 @@ use crate::view::{DropView, View};
 pub const LIST_HAS_ITS_DROPS: Expectation = Expectation("A public list shows exactly the drops that belong in it");
 pub const LIST_COUNTS_UNITS: Expectation = Expectation("A list counts the products and units that are left");
 pub const LOWEST_PRICE_CAN_BE_PAID: Expectation = Expectation("The lowest price is that of something still to be had");
+pub const SOLD_OUT_MEANS_PAID: Expectation = Expectation("A drop is all in carts until its last unit is paid for");
 
 pub const RULES: &[Rule] = &[read_lists, summaries_have_prices_on_sale];
 
@@ -45,7 +46,7 @@ struct Reader<'a> {
 }
 
 fn read_lists(moment: &Moment, findings: &mut Vec<Finding>) {
-    let place = |view: &View, drop: &DropView| (section_of(view, drop), is_on_home_page(drop));
+    let place = |view: &View, drop: &DropView| (section_of(view, drop), is_on_home_page(view, drop));
     let has_moved = |drop: &DropView| {
         moment.before.drops.get(&drop.label).map(|before| place(moment.before, before))
             != Some(place(moment.after, drop))
@@ -82,7 +83,7 @@ impl Reader<'_> {
         for (section, listed, shelf) in
             [(Section::OnSale, &storefront.on_sale, "on-sale"), (Section::Upcoming, &storefront.upcoming, "upcoming")]
         {
-            let belongs = |drop: &&DropView| is_on_home_page(drop) && section_of(after, drop) == Some(section);
+            let belongs = |drop: &&DropView| is_on_home_page(after, drop) && section_of(after, drop) == Some(section);
             let expected: Vec<&DropView> = after.drops.values().filter(belongs).collect();
             self.check_list("the storefront", listed, &expected);
             let sellers: BTreeSet<Person> = expected.iter().map(|drop| drop.seller).collect();
@@ -148,6 +149,9 @@ impl Reader<'_> {
             if !words.contains(&format!(" {} ", price_text(&advertised(drop)))) {
                 self.findings.push(LOWEST_PRICE_CAN_BE_PAID.broken_in(drop, format!("the card reads \"{words}\"")));
             }
+            if words.contains(" All in carts ") != is_all_in_carts(self.moment.after, drop) {
+                self.findings.push(SOLD_OUT_MEANS_PAID.broken_in(drop, format!("the card reads \"{words}\"")));
+            }
             let left = units_left(drop).filter(|_| drop.status == DropStatus::Live && !drop.is_undecided());
             if left.is_some_and(|left| !words.contains(&format!(" {left} left "))) {
                 self.findings.push(LIST_COUNTS_UNITS.broken_in(drop, format!("the card reads \"{words}\"")));
@@ -160,18 +164,22 @@ impl Reader<'_> {
     }
 }
 
-fn section_of(view: &View, drop: &DropView) -> Option<Section> {
-    if drop.taken_down || drop.main_drop_id.is_some() {
-        return None;
-    }
+fn is_all_in_carts(view: &View, drop: &DropView) -> bool {
     let may_come_back = |sku: Sku| {
         let mut items = view.family(drop).filter_map(|member| member.item(sku));
         !drop.is_item_taken_down(sku) && items.any(|item| item.available + item.held > 0)
     };
+    drop.status == DropStatus::SoldOut && drop.skus().into_iter().any(may_come_back)
+}
+
+fn section_of(view: &View, drop: &DropView) -> Option<Section> {
+    if drop.taken_down || drop.main_drop_id.is_some() {
+        return None;
+    }
     match drop.status {
         DropStatus::Upcoming => Some(Section::Upcoming),
         DropStatus::Live | DropStatus::Paused => Some(Section::OnSale),
-        DropStatus::SoldOut if drop.skus().into_iter().any(may_come_back) => Some(Section::OnSale),
+        DropStatus::SoldOut if is_all_in_carts(view, drop) => Some(Section::OnSale),
         DropStatus::SoldOut | DropStatus::Ended => {
             (drop.access.is_none() && sold(view, drop) > 0).then_some(Section::Archive)
         }
@@ -179,8 +187,9 @@ fn section_of(view: &View, drop: &DropView) -> Option<Section> {
     }
 }
 
-fn is_on_home_page(drop: &DropView) -> bool {
-    drop.access.is_none() && matches!(drop.status, DropStatus::Live | DropStatus::Upcoming)
+fn is_on_home_page(view: &View, drop: &DropView) -> bool {
+    let is_selling = matches!(drop.status, DropStatus::Live | DropStatus::Upcoming);
+    drop.access.is_none() && (is_selling || is_all_in_carts(view, drop))
 }
 
 /// The free units of an item, with those that will come from early access.

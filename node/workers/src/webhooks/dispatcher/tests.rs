@@ -181,29 +181,43 @@ async fn a_chat_hears_once_that_a_drop_is_sold_out() {
         secret,
         discord: Some(true),
     }));
+    let program = StubServer::start([], Some(|| StatusCode::NO_CONTENT.into_response())).await;
+    let program_id = WebhookId::from_u128(11);
+    backend.execute(Command::Create(Create {
+        endpoint_id: program_id,
+        creator_id: CREATOR,
+        url: format!("{}/", program.url),
+        events: vec!["drop.sold_out".to_owned()],
+        secret: SecretBytes(vec![7; 32]),
+        discord: None,
+    }));
     backend.add_drop(drop_id, 5);
     let reserve_all = |n| {
-        let (order_id, buyer_id) = (OrderId::from_u128(n), AccountId::from_u128(9));
+        let (order_id, buyer_id) = (OrderId::from_u128(n), crate::mail::tests::buyer(n));
         let place = PlaceOrder { order_id, buyer_id, drop_id, sku: None, quantity: 5, sources: None, metadata: None };
         backend.execute(orders::Command::Place(place));
     };
     reserve_all(1);
-    // The first buyer does not pay, and the second one is faster than the message.
+    // The first buyer does not pay, and the second one pays before any message is sent.
     backend.advance(60_000);
     reserve_all(2);
+    crate::mail::tests::pay(&backend, 2);
     let _leading = start_leader(&backend, 16);
     let states = || -> Vec<State> {
         let all = read_state(&*backend, |view| webhooks::deliveries(view, endpoint_id, None, 9));
         all.expect("in-memory reads do not fail").value.into_iter().map(|(_, delivery)| delivery.state).collect()
     };
     let all_done = async {
-        while states() != [State::Delivered; 3] {
+        while states() != [State::Delivered; 2] {
             tokio::time::sleep(Duration::from_millis(5)).await;
         }
     };
     timeout(TIMEOUT, all_done).await.expect("nothing waits");
     let lines: Vec<String> = channel.requests().into_iter().map(|request| request.body).collect();
     assert!(lines.len() == 1 && lines[0].contains("**Lamp** is sold out"), "{lines:?}");
+
+    let to_program = read_state(&*backend, |view| webhooks::deliveries(view, program_id, None, 9));
+    assert_eq!(to_program.expect("in-memory reads do not fail").value.len(), 2, "one for each last hold");
 }
 
 #[tokio::test]

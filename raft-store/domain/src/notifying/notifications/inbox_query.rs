@@ -96,10 +96,10 @@ impl InboxQuery {
         Ok(None)
     }
 
-    /// Whether a newer notification on this page has the same news: a follower with a place is told of a change once, and
-    /// the items that join an order in one log entry are one offer.
+    /// Whether a newer notification on this page has the same news: a follower with a place is told of a change once, so
+    /// is one whose drop gets units back from many carts, and the items that join an order in one log entry are one offer.
     fn repeats(&self, (index, _): Position, event: &Event) -> bool {
-        use drops::Event::{Cancelled, Edited};
+        use drops::Event::{Cancelled, Edited, Restocked};
         use waitlist::Event::Offered;
         self.notifications.iter().any(|((newer_index, _), newer)| match (&newer.event, event) {
             (Event::Notifications(super::Event::ForBuyer { reason, drop_id, .. }), Event::Drops(of_drop)) => {
@@ -112,6 +112,7 @@ impl InboxQuery {
                     _ => false,
                 }
             }
+            (Event::Drops(Restocked { drop_id, .. }), Event::Drops(Restocked { drop_id: id, .. })) => id == drop_id,
             (Event::Waitlist(Offered { order_id, .. }), Event::Waitlist(Offered { order_id: id, .. })) => {
                 id == order_id && *newer_index == index
             }

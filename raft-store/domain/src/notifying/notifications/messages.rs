@@ -108,6 +108,15 @@ pub enum Event {
         #[n(1)]
         creator_id: AccountId,
     },
+    /// All units of a drop are paid for, for the first time. Its followers and chats are told, but not streams or other
+    /// webhooks. Since state version 9.
+    #[n(13)]
+    AllSold {
+        #[n(0)]
+        drop_id: DropId,
+        #[n(1)]
+        creator_id: AccountId,
+    },
 }
 
 impl Event {
@@ -117,7 +126,10 @@ impl Event {
             Event::MessageToFollowers { message_id, .. } | Event::MessageToBuyer { message_id, .. } => {
                 Some(*message_id)
             }
-            Event::ForCreator { .. } | Event::ForBuyer { .. } | Event::MessageStarted { .. } => None,
+            Event::ForCreator { .. }
+            | Event::ForBuyer { .. }
+            | Event::MessageStarted { .. }
+            | Event::AllSold { .. } => None,
         }
     }
 }

@@ -2,13 +2,19 @@ use super::types::{Recipient, classify};
 use super::{Kind, Notification, table};
 use crate::machine::transaction::Tx;
 use crate::people::accounts;
-use crate::{Entry, FatalError, Feature};
+use crate::selling::drops;
+use crate::{Entry, Event, FatalError, Feature};
 
 /// Records the events of an entry that accounts are notified of, after all of its commands.
 ///
 /// Events of purchases and started payments are skipped without a write. Emits nothing.
 pub(crate) fn record(tx: &mut Tx, entry: &Entry) -> Result<(), FatalError> {
+    let waits_for_payments = tx.has(Feature::PaidSellOuts);
     tx.for_each_event(|tx, ordinal, event| {
+        // The last hold is no news for followers. They are told by `AllSold`.
+        if waits_for_payments && matches!(event, Event::Drops(drops::Event::SoldOut { .. })) {
+            return Ok(());
+        }
         let Some((kind, recipient)) = classify(event) else { return Ok(()) };
         if should_record(tx, kind, recipient)? {
             let notification = Notification { at: entry.now, event: event.clone() };

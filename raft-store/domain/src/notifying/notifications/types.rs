@@ -240,6 +240,7 @@ pub(super) fn classify(event: &Event) -> Option<(Kind, Recipient)> {
         Event::Drops(Scheduled { creator_id, .. }) => Some((Kind::DropScheduled, Recipient::Followers(*creator_id))),
         Event::Drops(Live { creator_id, .. }) => Some((Kind::DropLive, Recipient::Followers(*creator_id))),
         Event::Drops(LowStock { creator_id, .. }) => Some((Kind::DropLowStock, Recipient::Followers(*creator_id))),
+        // It is recorded only before state version 9.
         Event::Drops(SoldOut { creator_id, .. }) => Some((Kind::DropSoldOut, Recipient::Followers(*creator_id))),
         Event::Drops(Restocked { creator_id, .. }) => Some((Kind::DropRestocked, Recipient::Followers(*creator_id))),
         Event::Drops(Cancelled { creator_id, .. }) => Some((Kind::DropCancelled, Recipient::Followers(*creator_id))),
@@ -260,6 +261,9 @@ pub(super) fn classify(event: &Event) -> Option<(Kind, Recipient)> {
             Some((Kind::Message, Recipient::Account(*account_id)))
         }
         Event::Notifications(super::Event::MessageStarted { .. }) => None,
+        Event::Notifications(super::Event::AllSold { creator_id, .. }) => {
+            Some((Kind::DropSoldOut, Recipient::Followers(*creator_id)))
+        }
         Event::Accounts(_) | Event::Products(_) | Event::Payments(_) | Event::Webhooks(_) => None,
         Event::Sellers(_) | Event::Follows(_) | Event::Draws(_) => None,
     }

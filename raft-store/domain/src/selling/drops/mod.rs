@@ -57,6 +57,7 @@ mod product_limit;
 mod restore;
 mod room;
 mod schedule;
+mod sell_out;
 mod series;
 mod shelf_link;
 mod slot_changes;
@@ -114,6 +115,8 @@ pub(crate) use restore::{finish_restore, is_restore_unfinished, pause_for_restor
 pub(crate) use room::has_room_entrants;
 pub use room::{ROOM_MS, ShareRule, Shares};
 pub(crate) use schedule::{storable_destinations, terms_are_well_formed};
+pub(crate) use sell_out::has_own_unsold_units;
+pub use sell_out::{is_all_in_carts, units_if_sold_out};
 pub(crate) use series::mark_products;
 pub use series::{Repeat, Run, Series, SetFresh, has_own_prices, main_drop};
 pub use shelf_link::{RenamedVariant, ShelfUse};

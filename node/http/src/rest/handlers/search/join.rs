@@ -4,7 +4,7 @@
 use livedrop_domain::catalogue::products::{self, Product};
 use livedrop_domain::people::accounts;
 use livedrop_domain::selling::drops::{self, Stock};
-use livedrop_domain::{FatalError, Money, ProductId, Timestamp, View};
+use livedrop_domain::{DropId, FatalError, Money, ProductId, Timestamp, View};
 use livedrop_proto::rest::search::{FoundDrop, FoundProduct, Highlights};
 
 use super::params::{ParsedSearch, status_shape};
@@ -26,6 +26,8 @@ pub struct ProductDetails {
     drops: ProductDrops,
     /// That of the current drop.
     stock: Option<Stock>,
+    /// Those of its drops with a title that are all in carts.
+    in_carts: Vec<DropId>,
     /// Whether it has the status of its whole drop, instead of that of its own items.
     stands_for_drop: bool,
 }
@@ -50,7 +52,7 @@ pub fn join(
         joined.index = joined.index.min(read.index);
         let matching = read.value.into_iter().flatten().filter(|whole| whole.matches(&search.filters));
         for details in matching {
-            titles.add(&details.drops, &details.creator_name, &found.highlighter);
+            titles.add(&details.drops, &details.in_carts, &details.creator_name, &found.highlighter);
             joined.value.push(details.shape(Some(&found.highlighter)));
         }
     }
@@ -69,11 +71,20 @@ pub fn load_details(
     let creator = accounts::get(view, product.creator_id)?;
     let drops = ProductDrops::read(view, id)?;
     let stock = drops.current.as_ref().map(|drop| drops::expected_stock(view, drop)).transpose()?;
+
+    let mut in_carts = Vec::new();
+    for (drop, _) in drops.titled() {
+        if drops::is_all_in_carts(view, drop)? {
+            in_carts.push(drop.id);
+        }
+    }
+
     Ok(Some(ProductDetails {
         product,
         creator_name: creator.map(|creator| creator.display_name).unwrap_or_default(),
         drops,
         stock,
+        in_carts,
         stands_for_drop,
     }))
 }

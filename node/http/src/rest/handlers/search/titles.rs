@@ -17,11 +17,12 @@ pub struct TitleMatches {
 }
 
 impl TitleMatches {
-    /// Examines the drops of one result.
-    pub fn add(&mut self, drops: &ProductDrops, creator_name: &str, terms: &Highlighter) {
+    /// Examines the drops of one result, of which `in_carts` are all in carts.
+    pub fn add(&mut self, drops: &ProductDrops, in_carts: &[DropId], creator_name: &str, terms: &Highlighter) {
         for (drop, title) in drops.titled() {
             if self.matches.len() < MATCHES_MAX && self.examined.insert(drop.id) && terms.has_all_terms(title) {
                 let found = TitleMatch::builder().id(drop.id.to_string()).title(title.to_owned());
+                let found = found.maybe_all_in_carts(in_carts.contains(&drop.id).then_some(true));
                 let status = status_shape(Status::of(drop));
                 self.matches.push(found.creator_name(creator_name.to_owned()).status(status).build());
             }

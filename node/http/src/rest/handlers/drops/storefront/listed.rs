@@ -41,6 +41,7 @@ pub fn load(view: &dyn View, drop: &Drop) -> Result<ListedDrop, FatalError> {
         .maybe_cover_picture_id(cover.and_then(|cover| cover.picture_id))
         .photo_urls(photo_urls(view, drop, &advertised)?)
         .status(format::drop_status_shape(drop.status()))
+        .maybe_all_in_carts(drops::is_all_in_carts(view, drop)?.then_some(true))
         .starts_at(format::time(drop.starts_at))
         .maybe_ends_at(Some(drop.ends_at).filter(|at| *at != Timestamp::NEVER).map(format::time))
         .maybe_time_zone(drop.time_zone.clone())

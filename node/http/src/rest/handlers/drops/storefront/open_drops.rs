@@ -28,6 +28,9 @@ pub struct OpenDrops {
     creators: HashMap<AccountId, Creator>,
     /// For each list, the most awaited drop of each creator.
     awaited: [BTreeSet<Rank>; 2],
+    /// The drops that are all in carts, by their own id and that of their early access. Their last payment changes only
+    /// one of these two stocks.
+    in_carts: HashMap<DropId, DropId>,
 }
 
 enum Pending {
@@ -95,11 +98,15 @@ impl OpenDrops {
     }
 
     fn note_changes(&mut self, backend: &dyn Backend) -> Result<(), FatalError> {
-        let tables = [Table::Drops, Table::Draws, Table::FollowCounts];
+        let tables = [Table::Drops, Table::Draws, Table::FollowCounts, Table::Stock];
         let read = read_state(backend, |view| Ok(tables.map(|table| view.changed(table, self.index?, usize::MAX))))?;
 
-        if let [Some(drops), Some(draws), Some(accounts)] = read.value {
-            let drops: BTreeSet<_> = drops.into_iter().chain(draws).map(DropId::from_bytes).collect();
+        if let [Some(drops), Some(draws), Some(accounts), stocks] = read.value {
+            let mut drops: BTreeSet<_> = drops.into_iter().chain(draws).map(DropId::from_bytes).collect();
+            match stocks {
+                Some(ids) => drops.extend(ids.into_iter().filter_map(|id| self.in_carts.get(&DropId::from_bytes(id)))),
+                None => drops.extend(self.in_carts.values()),
+            }
             self.pending.extend(drops.into_iter().map(Pending::Drop));
 
             let accounts = accounts.into_iter().map(AccountId::from_bytes);
@@ -145,9 +152,22 @@ impl OpenDrops {
     }
 
     fn replace(&mut self, view: &dyn View, drop: &Drop) -> Result<(), FatalError> {
+        let mut listed_as = drop.status();
+        if drop.main_drop_id.is_none() {
+            let stock_ids = [Some(drop.id), drop.early_drop_id].into_iter().flatten();
+            if drops::is_all_in_carts(view, drop)? {
+                listed_as = Status::Live;
+                self.in_carts.extend(stock_ids.map(|id| (id, drop.id)));
+            } else {
+                for id in stock_ids {
+                    self.in_carts.remove(&id);
+                }
+            }
+        }
+
         let creator = self.creators.entry(drop.creator_id).or_default();
         for (status, list) in LISTS.into_iter().zip(&mut creator.drops) {
-            if drop.status() != status || drop.main_drop_id.is_some() || drop.takedown.is_some() {
+            if listed_as != status || drop.main_drop_id.is_some() || drop.takedown.is_some() {
                 list.remove(&drop.id);
                 continue;
             }

@@ -19,7 +19,7 @@ pub enum Audience {
     Everybody,
     /// Also sees restricted drops.
     Follower,
-    /// Also sees restricted drops, and those that may soon be on sale again.
+    /// Also sees restricted drops, and those that are paused.
     CreatorPage,
 }
 
@@ -44,11 +44,15 @@ impl Sections {
             match drop.status() {
                 Status::Upcoming => upcoming.push(drop),
                 Status::Live => on_sale.push(drop),
-                _ if audience == Audience::CreatorPage && may_sell_again(view, &drop)? => on_sale.push(drop),
+                Status::SoldOut if drops::is_all_in_carts(view, &drop)? => on_sale.push(drop),
+                Status::Paused if audience == Audience::CreatorPage => on_sale.push(drop),
                 _ => {}
             }
         }
-        on_sale.sort_by_key(|drop| (drop.status() != Status::Live, Reverse((drop.starts_at, drop.id))));
+
+        // Among the drops of many creators, one that is all in carts keeps its place, or the limit would cut it off.
+        let comes_last = |drop: &Drop| audience == Audience::CreatorPage && drop.status() != Status::Live;
+        on_sale.sort_by_key(|drop| (comes_last(drop), Reverse((drop.starts_at, drop.id))));
         upcoming.sort_by_key(|drop| (drop.starts_at, drop.id));
         Ok(Sections {
             on_sale: first_shown(view, &arrange(view, on_sale, awaited)?, limit)?,
@@ -61,18 +65,9 @@ impl Sections {
 pub fn is_archived(view: &dyn View, drop: &Drop) -> Result<bool, FatalError> {
     Ok(matches!(drop.status(), Status::SoldOut | Status::Ended)
         && !drop.is_early_access()
-        && !may_sell_again(view, drop)?
+        && !drops::is_all_in_carts(view, drop)?
         && listed::sold_units(view, drop, &drops::stock(view, drop.id)?)? > 0
         && !is_hidden(view, drop)?)
-}
-
-/// Whether a drop is paused, or is sold out with units that are not paid for yet.
-fn may_sell_again(view: &dyn View, drop: &Drop) -> Result<bool, FatalError> {
-    if drop.status() != Status::SoldOut {
-        return Ok(drop.status() == Status::Paused);
-    }
-    let stock = drops::expected_stock(view, drop)?;
-    Ok(stock.0.iter().enumerate().any(|(index, item)| item.sold < item.stock && !drop.is_item_marked(index)))
 }
 
 fn is_hidden(view: &dyn View, drop: &Drop) -> Result<bool, FatalError> {
