@@ -5,7 +5,7 @@
 item-price-from = ab { $price }
 item-available = Verfügbar
 item-stock = { $count } verfügbar
-item-in-other-cart = In einem anderen Warenkorb
+item-in-other-cart = Gerade reserviert
 item-reserved = Schon reserviert
 item-for-waitlist = Für die Warteliste reserviert
 item-sold = Verkauft
