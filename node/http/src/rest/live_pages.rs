@@ -1,4 +1,5 @@
-//! Counts the live updates of a page as an event stream. A page for which there is no room polls instead.
+//! Counts the live updates of a page as an event stream. A page polls instead if the node has no room for it, or if its
+//! IP address has all the streams that it may have.
 
 use std::net::IpAddr;
 use std::time::Duration;
@@ -30,7 +31,7 @@ pub(super) fn admit(
 ) -> Response {
     let slot = match state.event_hub.acquire_slot(subnet(client)) {
         Ok(slot) => slot,
-        Err(SubscribeError::Full) => return response.map(as_poll),
+        Err(SubscribeError::Full | SubscribeError::AddressLimit) => return response.map(as_poll),
         Err(error) => return Problem::from(error).into_response(),
     };
 

@@ -212,20 +212,19 @@ async fn browsers_get_a_retry_instead_of_an_error() {
     let ask = async |path: &str, accept: &str| {
         node.get(path).header("accept", accept).header("user-agent", "Mozilla/5.0").send().await
     };
-    // As `EventSource` and the live pages send it.
-    for (path, accept) in [(path.as_str(), "text/event-stream"), ("/live?cluster=true", "text/html, text/event-stream")]
-    {
-        let refused = ask(path, accept).await.expect(200);
-        assert_eq!(refused.header("content-type"), "text/event-stream");
-        assert!(refused.text.contains("\nevent: bye\ndata: {\"code\":\"too_many_requests\"}\n\n"), "{}", refused.text);
-        let retry = refused.text.strip_prefix("retry: ").and_then(|rest| rest.lines().next()?.parse().ok());
-        assert!(retry.is_some_and(|retry| (5_000..10_000).contains(&retry)), "{}", refused.text);
-    }
+    // As `EventSource` sends it.
+    let refused = ask(&path, "text/event-stream").await.expect(200);
+    assert_eq!(refused.header("content-type"), "text/event-stream");
+    assert!(refused.text.contains("\nevent: bye\ndata: {\"code\":\"too_many_requests\"}\n\n"), "{}", refused.text);
+    let retry = refused.text.strip_prefix("retry: ").and_then(|rest| rest.lines().next()?.parse().ok());
+    assert!(retry.is_some_and(|retry| (5_000..10_000).contains(&retry)), "{}", refused.text);
+
     ask(&path, "*/*").await.expect_problem(429, "too_many_requests");
     let program = node.get(&path).header("accept", "text/event-stream").header("user-agent", "eventsource/4");
     program.send().await.expect_problem(429, "too_many_requests");
     node.state.event_hub.close();
     assert!(ask(&path, "text/event-stream").await.expect(200).text.contains("\"stopping\""));
+    assert!(ask("/live", "text/html, text/event-stream").await.expect(200).text.contains("\"stopping\""));
     ask("/v1/drops/drp_01KAS0FJX0D2W8NMC0D3F5H7KA/events", "text/event-stream").await.expect_problem(404, "not_found");
 }
 

@@ -144,3 +144,17 @@ async fn a_page_without_a_stream_is_told_to_poll_and_the_node_still_follows_the_
     let own = SubscribeRequest { topic, origin: Origin::default(), after: None, connection: None };
     assert!(node.state.event_hub.subscribe(own).is_ok());
 }
+
+#[tokio::test]
+async fn pages_beyond_the_streams_of_their_address_poll_although_the_node_is_not_full() {
+    let settings = Settings { per_address_max: 1, ..Settings::default() };
+    let node = Node::with_streams(Arc::new(FakeBackend::at(NOW)), settings);
+    let _only_stream = node.get("/live").send_streaming().await;
+
+    for user_agent in ["Mozilla/5.0", "curl/8"] {
+        let request = node.get("/live").header("accept", "text/event-stream").header("user-agent", user_agent);
+        let poll = request.send().await.expect(200);
+        assert!(poll.text.ends_with("event: no-stream\ndata:\n\n"), "{}", poll.text);
+    }
+    assert!(!node.state.is_full());
+}
