@@ -78,3 +78,21 @@ async fn a_cut_off_node_lets_its_visitors_go_and_refuses_them_only_while_another
     };
     Cluster::with(Options::three().with_topology(network.topology()), run).await.unwrap();
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_cut_off_leader_is_removed_although_it_is_the_first_node_that_the_operator_asks() {
+    let network = Network::with_proxies(3);
+    let run = async |cluster: &mut Cluster| {
+        cluster.start_livedropctl(&["leader", "transfer", "--to", "1"])?.finish().await?;
+
+        let _cut = cut_off(&network, 1);
+        wait_status(cluster, READABLE, "503").await?;
+        cluster.start_livedropctl(&["member", "remove", "1"])?.finish().await?;
+        cluster.kill(1)?;
+
+        let members = cluster.api().get(&format!("{}/v1/cluster", cluster.url(2)), None).await?.body;
+        ensure!(members["nodes"].as_array().is_some_and(|nodes| nodes.len() == 2), "{members}");
+        Ok(())
+    };
+    Cluster::with(Options::three().with_topology(network.topology()), run).await.unwrap();
+}

@@ -45,6 +45,21 @@ impl PeerArgs {
         self.call_at(context, what, addresses, call).await
     }
 
+    /// As [`PeerArgs::try_call`], but each attempt begins with another node. A node that is cut off from the others may
+    /// accept a call, and fail only in the stream of its progress.
+    pub async fn try_call_in_turn<T>(
+        &self,
+        context: &Context,
+        what: &str,
+        attempt: usize,
+        call: impl AsyncFn(Wire) -> Result<T, Status>,
+    ) -> Result<Result<T, OperateError>, CommandError> {
+        let mut addresses = self.addresses(context, what, false).await?;
+        let first = attempt % addresses.len().max(1);
+        addresses.rotate_left(first);
+        self.call_at(context, what, addresses, call).await
+    }
+
     /// As [`PeerArgs::call`], but tries the leader last, to keep load off it.
     pub async fn call_follower<T>(
         &self,

@@ -51,8 +51,9 @@ pub async fn try_operation(
     call: impl AsyncFn(Wire, u64) -> Result<Streaming<pb::Progress>, Status>,
 ) -> Result<Result<(), OperateError>, CommandError> {
     let (began, mut last_progress, mut node) = (Instant::now(), Instant::now(), 0);
+    let mut attempt = 0;
     loop {
-        let result = reach.try_call(context, what, async |wire| call(wire, node).await).await?;
+        let result = reach.try_call_in_turn(context, what, attempt, async |wire| call(wire, node).await).await?;
         let error = match result {
             Err(error) => error,
             Ok(mut steps) => loop {
@@ -77,6 +78,7 @@ pub async fn try_operation(
         }
         print_note(&format!("{:>6.1} s  {error}", began.elapsed().as_secs_f64()));
         tokio::time::sleep(RETRY_DELAY).await;
+        attempt += 1;
     }
 }
 

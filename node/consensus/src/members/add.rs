@@ -10,7 +10,7 @@ use tonic::Status;
 use super::invite::{check_addresses, invite};
 use super::progress::ProgressSender;
 use super::promote::catch_up;
-use super::{Members, POLL_INTERVAL, not_leader, promote};
+use super::{Members, POLL_INTERVAL, promote};
 
 /// Interval between progress reports while waiting for the node.
 const REPORT_INTERVAL: Duration = Duration::from_secs(15);
@@ -100,12 +100,8 @@ async fn invite_and_wait(
         }
     };
     let (deadline, mut last_reported) = (Instant::now() + Duration::from_millis(INVITATION_TTL_MAX_MS), Instant::now());
-    let mut leadership = members.consensus.leadership();
     while Instant::now() < deadline {
-        let known = leadership.borrow_and_update().clone();
-        if !known.is_leader {
-            return Err(not_leader(known.leader));
-        }
+        members.ensure_still_leading()?;
         let now = members.consensus.membership();
         if now.nodes.contains_key(&node) && now.settled {
             return Ok(node);

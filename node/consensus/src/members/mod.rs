@@ -141,6 +141,18 @@ impl Members {
         self.consensus.change_members(&change, Instant::now() + CHANGE_TIMEOUT).await.map_err(change_error_status)
     }
 
+    /// For operations that wait. A leader that is cut off never learns of its successor, and would wait in vain.
+    fn ensure_still_leading(&self) -> Result<(), Status> {
+        let known = self.consensus.leadership().borrow().clone();
+        if !known.is_leader {
+            return Err(not_leader(known.leader));
+        }
+        if !known.has_quorum {
+            return Err(Status::unavailable("this leader reaches no majority; try again, completed steps are skipped"));
+        }
+        Ok(())
+    }
+
     /// Succeeds only if this node leads with a quorum; its state is then up to date.
     async fn ensure_leader(&self) -> Result<(), Status> {
         let known = self.consensus.leadership().borrow().clone();

@@ -9,7 +9,7 @@ use tonic::Status;
 use super::commands::propose;
 use super::progress::ProgressSender;
 use super::quorum::is_up;
-use super::{LOCK_TIMEOUT, Members, POLL_INTERVAL, not_leader, operator_name};
+use super::{LOCK_TIMEOUT, Members, POLL_INTERVAL, operator_name};
 use crate::raft::MemberChange;
 
 /// How long other changes wait for a node that falls behind again after it had caught up.
@@ -107,10 +107,8 @@ pub async fn catch_up(members: &Members, node: u64, progress: &ProgressSender<'_
     let (mut round, mut target) = (Instant::now(), None);
     let (mut last_reported, mut last_up, mut furthest) = (Instant::now(), Instant::now(), (None, Instant::now()));
     loop {
+        members.ensure_still_leading()?;
         let status = members.consensus.status();
-        if status.leader != Some(status.node_id) {
-            return Err(not_leader(status.leader));
-        }
         // It has been elected meanwhile, and a leader is up to date.
         if node == status.node_id {
             return Ok(());
