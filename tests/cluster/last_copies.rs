@@ -97,3 +97,38 @@ async fn last_copies_on_a_dead_node_are_given_up_only_on_request_and_come_back_f
     };
     Cluster::with(Options::three(), run).await.unwrap();
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_dead_node_with_a_last_copy_is_replaced_only_if_the_copy_is_abandoned() {
+    let seed = seed("a_dead_node_with_a_last_copy_is_replaced_only_if_the_copy_is_abandoned");
+    let run = async |cluster: &mut Cluster| {
+        let shop = Shop::open(cluster, seed.seed(), 1).await?;
+        let lost = shop.upload_picture(&shop.creator, 1, &photo(1, 200, 150).into()).await?;
+        let kept = shop.upload_picture(&shop.creator, 1, &photo(2, 200, 150).into()).await?;
+
+        for node in [3, 2, 1] {
+            cluster.stop(node).await?;
+        }
+        for node in [1, 2] {
+            let _may_be_absent = fs::remove_file(picture_file(cluster, node, &lost));
+            cluster.start(node)?;
+        }
+        let named = format!("1 picture ({lost})");
+        wait_for_output(cluster, "status", &[&named], &[]).await?;
+
+        let (new, peer, http) = cluster.next_node();
+        let refusal = cluster.add_member(&["member", "replace", "3", &peer, "--http", &http]).await;
+        let refusal = format!("{:#}", refusal.err().context("node 3 was replaced")?);
+        ensure!(refusal.contains(&named) && refusal.contains("--abandon"), "{refusal}");
+        wait_for_output(cluster, "status", &["of 3 voters", "learner"], &[]).await?;
+
+        // The same command goes on with the learner that the first attempt has added.
+        let replace = ["member", "replace", "3", &peer, "--http", &http, "--abandon"];
+        cluster.start_livedropctl(&replace)?.finish().await?;
+        cluster.mark_removed(3);
+        wait_for_output(cluster, "status", &["3 of 3 voters healthy", &named], &["learner"]).await?;
+        ensure!(picture_file(cluster, new, &kept).is_file(), "node {new} lacks a picture that the others have");
+        Ok(())
+    };
+    Cluster::with(Options::three().with_extra_nodes(1), run).await.unwrap();
+}

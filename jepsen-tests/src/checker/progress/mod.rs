@@ -200,6 +200,28 @@ mod tests {
         assert_eq!(broken(Node::Unready, Promise::SalesElsewhere), [""; 0]);
     }
 
+    /// Release 0.7.0 behaves like this: the node forwards purchases and stays ready, and the rest of a checkout fails once
+    /// its write buffers are full.
+    #[test]
+    fn a_checkout_that_fails_only_some_time_after_a_disk_hangs_is_reported() {
+        let buffers_fill_at = 5 * patience_ns() / SECOND;
+        let symptoms = [
+            (Node::TakesNoAddress, "a ready node takes addresses"),
+            (Node::ShowsNoCheckout, "a ready node shows checkouts"),
+        ];
+
+        for (symptom, rule) in symptoms {
+            let history = long_fault(|second| {
+                let hung = if second < buffers_fill_at { Node::Sells } else { symptom };
+                [Node::Sells, Node::Sells, hung]
+            });
+            let verdicts = check(&history, 3, Promise::SalesElsewhere);
+            let broken = verdicts.iter().filter(|(_, verdict)| matches!(verdict, Verdict::Broken { .. }));
+            let broken: Vec<&str> = broken.map(|(name, _)| *name).collect();
+            assert_eq!(broken, [rule, "an unfit node is not ready"]);
+        }
+    }
+
     #[test]
     fn a_run_in_which_nothing_was_judged_is_unproven() {
         let short = fault_of(3 * SECOND, FaultEffect::Installed, |_| [Node::Sells; 3]);

@@ -101,6 +101,34 @@ async fn each_device_hears_of_an_opening_once() {
 }
 
 #[tokio::test]
+async fn after_an_orderly_stop_each_device_has_one_push() {
+    let service = PushService::start().await;
+    // The last range waits for a lane.
+    let followers = LANES * RANGE_DEVICES + 100;
+    let backend = shop(&service, followers as u128);
+    let (_leadership, follower) = watch::channel(Leadership::default());
+    let first = worker(&backend);
+    let running = tokio::spawn(first.clone().run(follower, CancellationToken::new()));
+
+    let stop_after_the_first_push = async {
+        while service.pushes().is_empty() {
+            sleep(Duration::from_millis(5)).await;
+        }
+        first.orderly_stop.request();
+        first.orderly_stop.finished().await;
+    };
+    timeout(TIMEOUT, stop_after_the_first_push).await.expect("the worker finishes what it has begun");
+    running.abort();
+    let left = opening(&backend).push;
+    assert!(left.ranges.is_empty() && !left.is_complete, "{left:?}");
+    assert_eq!(left.sent, service.pushes().len() as u64);
+
+    assert_eq!(finish(&backend).await.sent, followers as u64);
+    let devices: BTreeSet<String> = service.pushes().into_iter().map(|(path, _, _)| path).collect();
+    assert_eq!((devices.len(), service.pushes().len()), (followers, followers));
+}
+
+#[tokio::test]
 async fn followers_are_alerted_in_their_languages() {
     let service = PushService::start().await;
     let backend = shop(&service, 4);
