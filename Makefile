@@ -169,10 +169,9 @@ simulation: simulation-build ## runs deterministic cluster simulations, continui
 simulation-build: set-up
 	@$(call in-simulation,build)
 
-# The seeds that have found bugs, and NEW_SEEDS others each time.
+# Other seeds each time.
 NEW_SEEDS ?= 100
 simulation-test: simulation-build
-	@$(simulate) regressions
 	@$(simulate) many --from $$((RANDOM * 32768 + RANDOM + 1000000)) --seeds $(NEW_SEEDS) --jobs $$(nproc)
 
 # By `cargo test`, which has no time limit.

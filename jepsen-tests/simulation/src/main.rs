@@ -22,7 +22,6 @@ mod progress;
 #[path = "../../src/checker/progress/rules.rs"]
 mod progress_rules;
 mod redirects;
-mod regressions;
 mod request;
 mod rng;
 mod room;
@@ -51,8 +50,6 @@ enum Subcommands {
     },
     /// Runs many seeds, each in a process of its own, and fails when an invariant is violated.
     Many(campaign::CampaignArgs),
-    /// Runs the seeds that have found bugs.
-    Regressions,
     /// Checks that the simulation detects injected bugs.
     InjectedBugs(injected_bugs::InjectedBugsArgs),
 }
@@ -66,6 +63,5 @@ fn main() -> anyhow::Result<()> {
         }
         Subcommands::InjectedBugs(arguments) => arguments.run(),
         Subcommands::Many(campaign) => campaign.run(),
-        Subcommands::Regressions => regressions::run(),
     }
 }

@@ -57,7 +57,7 @@ const SELLERS: [Seller; 4] = {
 /// The seller of the draw.
 const PLAIN: Seller = Seller { id: CREATOR, product: PRODUCT, account: None, fee_basis_points: 0 };
 
-/// Three seeds in eight. None of the older regression seeds is among them, since their runs must not change.
+/// Three seeds in eight.
 pub fn is_chosen(seed: u64) -> bool {
     matches!(seed % 8, 0 | 3 | 6)
 }

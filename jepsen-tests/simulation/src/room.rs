@@ -29,7 +29,7 @@ const FIRST_ACCOUNT: u128 = 1 << 16;
 const DOMAIN: Digest = Digest([CROWD; 16]);
 const SITE: Digest = Digest([CROWD + 1; 16]);
 
-/// One seed in four. No marketplace is among them, and no regression seed, since their runs must not change.
+/// One seed in four. No marketplace is among them.
 pub fn is_chosen(seed: u64) -> bool {
     matches!(seed % 16, 2 | 5 | 9 | 12)
 }
