@@ -550,9 +550,9 @@ section! {
         streams: usize = 20_000, count("streams", 1..=1_000_000);
         /// The maximum number of streams per account; further ones get 429. Only if limits.enabled.
         streams_per_account: usize = 5, count("streams", 1..=1_000_000);
-        /// The maximum number of streams without sign-in per IP address (for IPv6 per /64); further ones get 429.
-        /// Streams of accounts do not count. Many clients may share an IP address: a school, carrier-grade NAT, or
-        /// everybody behind a proxy that is missing in http.trusted_proxies. Only if limits.enabled.
+        /// The maximum number of streams without sign-in per IP address (for IPv6 per /64); further ones get 429,
+        /// and pages poll instead. Streams of accounts do not count. Many clients may share an IP address: a school,
+        /// carrier-grade NAT, or everybody behind a proxy that is missing in http.trusted_proxies. Only if limits.enabled.
         streams_per_address: usize = 1_000, count("streams", 1..=1_000_000);
         /// The interval of heartbeats on idle streams.
         heartbeat_ms: u64 = 15_000, milliseconds(100..=60_000);
