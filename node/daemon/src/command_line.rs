@@ -356,7 +356,8 @@ fn serve(arguments: &NodeArguments, open_site: OpenSite) -> ExitCode {
     resources::set_process_limits();
     let (wanted, allowed) = (config.http.max_connections, resources::connections_max());
     if allowed < wanted {
-        tracing::warn!(wanted, allowed, "the limit of open files allows fewer connections than http.max_connections");
+        // Nothing has failed yet. A node that reaches this limit reports that it is full.
+        tracing::warn!(name: livedrop_telemetry::UNLISTED, wanted, allowed, "the limit of open files allows fewer connections than http.max_connections");
     }
     if arguments.exit_with_parent
         && let Err(error) = supervise::stop_when_stdin_closes()
