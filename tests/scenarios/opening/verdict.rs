@@ -79,6 +79,11 @@ pub fn report_figures(
     // A node sends 503 when it misses its deadline, which depends on the machine.
     let unavailable = count(|status| status == Some(503));
     report.check_target(size.kill_leader || unavailable == 0, format!("{unavailable} responses had status 503"));
+    // The last connections of a full node serve no streams.
+    let refused = outcomes.iter().filter(|outcome| outcome.was_stream_refused).count();
+    let may_refuse = size.kill_leader || size.max_connections.is_some();
+    report.add_line(format!("{refused} pages had to ask again for their stream"));
+    report.check_target(may_refuse || refused == 0, format!("{refused} streams were refused"));
     let p99 = p99(waits)?;
     if let Some(limit) = target(size) {
         report.check_target(p99 <= limit, format!("results took {p99:.0?} (p99); the limit is {limit:?}"));
@@ -153,6 +158,7 @@ mod tests {
                 sent_at: Duration::ZERO,
                 result_at: second,
                 failures: Vec::new(),
+                was_stream_refused: false,
                 saw_opening: true,
                 handshakes: Default::default(),
             });

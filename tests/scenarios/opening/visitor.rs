@@ -80,6 +80,8 @@ pub struct Outcome {
     pub result_at: Duration,
     /// The status of each failed request, or none if the connection failed.
     pub failures: Vec<Option<u16>>,
+    /// Whether a node had no room for a stream that they opened after the press, so that the page had to ask again.
+    pub was_stream_refused: bool,
     /// Whether the stream has reported the opening.
     pub saw_opening: bool,
     /// From the countdown to the result.
@@ -97,6 +99,7 @@ pub struct Visitor {
     live_path: String,
     stream: Option<LiveStream>,
     failures: Vec<Option<u16>>,
+    was_stream_refused: bool,
 }
 
 /// A visitor whose result has not been read yet.
@@ -130,8 +133,20 @@ impl Visitor {
         ensure!(page.path == path, "visitor {number} has arrived at {}", page.path);
         check_names(&html, &person)?;
         let live_path = html::live_path(&html).context("the drop's page has no live stream")?;
-        let (button, failures) = Default::default();
-        Ok((Visitor { person, browser, node, button, form: None, live_path, stream: None, failures }, html))
+        Ok((
+            Visitor {
+                person,
+                browser,
+                node,
+                button: Default::default(),
+                form: None,
+                live_path,
+                stream: None,
+                failures: Vec::new(),
+                was_stream_refused: false,
+            },
+            html,
+        ))
     }
 
     /// Loads the drop's page, fills in its form, and opens its stream.
@@ -234,7 +249,18 @@ impl Visitor {
             return;
         }
 
-        let status = timeout(PATIENCE, self.stream_status()).await.ok().and_then(Result::ok);
+        let give_up_at = Instant::now() + PATIENCE;
+        let status = loop {
+            let status = timeout_at(give_up_at, self.stream_status()).await.ok().and_then(Result::ok);
+            if status != Some(503) || Instant::now() >= give_up_at {
+                break status;
+            }
+
+            self.was_stream_refused = true;
+            self.stream = None;
+            self.browser.disconnect();
+            self.reconnect().await;
+        };
         if status != Some(200) {
             self.failures.push(status);
             self.stream = None;
@@ -298,7 +324,8 @@ impl Pressed {
             other => other.map(|_| Told::Waiting),
         };
         let told = told.unwrap_or_else(|error| Told::Wrong(format!("{error:#}")));
-        Ok(Outcome { told, sent_at, result_at, failures: visitor.failures, saw_opening, handshakes })
+        let Visitor { failures, was_stream_refused, .. } = visitor;
+        Ok(Outcome { told, sent_at, result_at, failures, was_stream_refused, saw_opening, handshakes })
     }
 }
 
