@@ -60,6 +60,7 @@ impl LoginThrottle {
             Policy::Address => self.record_for_address(step, subject.name, now),
             // Keys are too long to be guessed.
             Policy::Key { .. } | Policy::Guests | Policy::Mails | Policy::Declines => 0,
+            Policy::SignIns | Policy::Changes => 0,
         }
     }
 

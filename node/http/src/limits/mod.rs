@@ -55,6 +55,9 @@ const CREDIT_DIVISOR: u32 = 20;
 /// Start of the limiter's clock, in nanoseconds. It is not zero, so that times before the start can be represented.
 const START_NS: u64 = 86_400_000_000_000;
 
+/// The rate of an account's sign-ins, and separately of its changes. The burst lets it follow as many creators as it may.
+pub const AUDITED_ACTIONS: Rate = Rate { per_minute: 10, burst: 3_000 };
+
 /// The kind of caller that a limit applies to.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Policy {
@@ -66,6 +69,10 @@ pub enum Policy {
     Mails,
     /// The payments from a network whose accounts have recently had a decline.
     Declines,
+    /// The sessions that an account opens.
+    SignIns,
+    /// The changes of an account that leave an audit record.
+    Changes,
     /// A key of a program, which has a bucket of its own: a sixth of its requests per minute at once, at least ten.
     Key {
         per_minute: u32,
@@ -160,6 +167,7 @@ impl ClusterLimiter {
             Policy::Address => self.options.address,
             Policy::Guests | Policy::Mails => self.options.guests,
             Policy::Declines => self.options.declines,
+            Policy::SignIns | Policy::Changes => AUDITED_ACTIONS,
             Policy::Key { per_minute } => {
                 // The limit of accounts may have been lowered since the key was made.
                 let per_minute = per_minute.min(self.options.account.per_minute);
@@ -325,6 +333,8 @@ fn subject_to_pb(subject: Subject) -> pb::Subject {
         Policy::Mails => 4,
         Policy::Declines => 5,
         // Stripe's budget has the numbers 6 and 7.
+        Policy::SignIns => 8,
+        Policy::Changes => 9,
         Policy::Key { per_minute } => KEY_POLICY | per_minute,
     };
     pb::Subject { policy, name: Bytes::copy_from_slice(&subject.name.to_be_bytes()) }
@@ -337,6 +347,8 @@ fn subject_from_pb(subject: &pb::Subject) -> Option<Subject> {
         3 => Policy::Guests,
         4 => Policy::Mails,
         5 => Policy::Declines,
+        8 => Policy::SignIns,
+        9 => Policy::Changes,
         key if key >= KEY_POLICY => Policy::Key { per_minute: key - KEY_POLICY },
         _ => return None,
     };

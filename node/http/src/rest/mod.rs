@@ -308,6 +308,7 @@ impl AppState {
         let (span, command) = (request_id.span, command.into());
         let request_id = request_id.as_str().to_owned();
         let request = Request { request_id, idempotency: None, command, operator: by };
+        middleware::audited_actions::admit(self, &request).await?;
         let outcome = self.backend.proposer().propose_traced(request, span).await;
         into_reply::<C>(outcome)
     }

@@ -1,12 +1,14 @@
 //! Tests of rate limits and their headers.
 
 use std::sync::Arc;
+use std::time::Instant;
 
-use livedrop_http::limits::{Options as CallerOptions, Rate};
+use livedrop_domain::AccountId;
+use livedrop_http::limits::{AUDITED_ACTIONS, Options as CallerOptions, Policy, Rate, Subject};
 use livedrop_testing::FakeBackend;
 use serde_json::json;
 
-use crate::fixture::{NOW, Node, caller_limits};
+use crate::fixture::{NOW, Node, PASSWORD, caller_limits};
 
 fn limited(account: u32, address: u32) -> Node {
     let rate = |burst| Rate { per_minute: 60, burst };
@@ -91,4 +93,58 @@ async fn wrong_passwords_are_throttled_by_address() {
     }
     try_in(9, "192.0.2.1").send().await.expect_problem(429, "too_many_requests");
     try_in(9, "192.0.2.2").send().await.expect_problem(401, "bad_credentials");
+}
+
+async fn account_id(node: &Node, token: &str) -> AccountId {
+    node.get("/v1/me").token(token).send().await.expect(200).json()["id"].as_str().unwrap().parse().unwrap()
+}
+
+/// Empties a bucket of an account, as thousands of requests would.
+async fn use_up(node: &Node, token: &str, policy: Policy) {
+    let subject = Subject { policy, name: u128::from_be_bytes(account_id(node, token).await.bytes()) };
+    let limits = node.state.limits.as_ref().unwrap();
+    for _ in 0..AUDITED_ACTIONS.burst {
+        limits.check(subject, Instant::now()).await;
+    }
+}
+
+#[tokio::test]
+async fn an_account_that_has_used_up_its_changes_can_still_buy_unfollow_and_sign_in() {
+    let node = Node::with_limits(Arc::new(FakeBackend::at(NOW)), caller_limits());
+    let creator = node.account("eve", "creator").await;
+    let drop = node.drop(&creator, json!({"stock": 10})).await;
+    let following = format!("/v1/me/following/{}", account_id(&node, &creator).await);
+    let ada = node.account("ada", "buyer").await;
+    let rename = |token: &str| node.call("PATCH", "/v1/me").token(token).json(json!({"display_name": "Another"}));
+    assert!(node.call("PUT", &following).token(&ada).send().await.status < 300);
+
+    use_up(&node, &ada, Policy::Changes).await;
+    let refused = rename(&ada).send().await;
+    assert_eq!(refused.json()["violated-policies"], json!(["changes"]));
+    assert!(refused.has("retry-after"));
+    refused.expect_problem(429, "rate_limited");
+    node.call("DELETE", &following).token(&ada).send().await.expect(204);
+    node.call("PUT", &following).token(&ada).send().await.expect_problem(429, "rate_limited");
+    node.buy(&ada, &drop, 1, "first").send().await.expect(201);
+    node.sign_in("ada").await;
+
+    node.state.limits.as_ref().unwrap().advance(6_000);
+    rename(&ada).send().await.expect(200);
+
+    // An approved seller is exempt.
+    use_up(&node, &creator, Policy::Changes).await;
+    rename(&creator).send().await.expect(200);
+}
+
+#[tokio::test]
+async fn an_account_that_has_used_up_its_sign_ins_opens_no_session_but_can_sign_out() {
+    let node = Node::with_limits(Arc::new(FakeBackend::at(NOW)), caller_limits());
+    let ada = node.account("ada", "buyer").await;
+
+    use_up(&node, &ada, Policy::SignIns).await;
+    let refused = node.post("/v1/sessions", json!({"email": "ada@example.com", "password": PASSWORD})).send().await;
+    assert_eq!(refused.json()["violated-policies"], json!(["sign_ins"]));
+    refused.expect_problem(429, "rate_limited");
+    node.call("DELETE", "/v1/sessions").token(&ada).send().await.expect(204);
+    node.account("bob", "buyer").await;
 }

@@ -8,6 +8,7 @@ use livedrop_domain::catalogue::pictures;
 use livedrop_domain::notifying::{creator_messages, messaging, notifications, webhooks};
 use livedrop_domain::people::{accounts, follows, sellers};
 use livedrop_domain::selling::{draws, orders, shipping, waitlist};
+use livedrop_http::limits::AUDITED_ACTIONS;
 use livedrop_http::rest::testing::{BodyLimit, ERROR_CODES, ROUTES, STOREFRONT};
 use livedrop_proto::input::file::UPLOAD_ROWS_MAX;
 use livedrop_testing::reference::{Page, config_sections, doc_comment, domain_file};
@@ -180,6 +181,15 @@ async fn page_of_limits_is_up_to_date() {
         [module.to_owned(), meaning, value]
     });
     page.table(["Of", "What it limits", "Limit"], rows);
+
+    let about = format!(
+        "An account can sign in {} times at once, and then {} times a minute. The same limit holds for its changes that \
+         leave an audit record, such as following a creator or taking another name. Purchases, signing out and \
+         revoking do not count. Approved sellers and operators are exempt.",
+        grouped(u64::from(AUDITED_ACTIONS.burst)),
+        AUDITED_ACTIONS.per_minute
+    );
+    page.section(2, "Sign-ins and changes of an account", &about);
 
     let about = "Every message uses the shop's sender, whose reputation all creators share.";
     page.section(2, "Messages of creators", about);

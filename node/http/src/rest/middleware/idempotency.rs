@@ -13,6 +13,7 @@ use utoipa::openapi::Required;
 use utoipa::openapi::path::{Parameter, ParameterBuilder, ParameterIn};
 use utoipa::openapi::schema::{ObjectBuilder, Type};
 
+use super::audited_actions;
 use crate::rest::context::Context;
 use crate::rest::problem::Problem;
 use crate::rest::response::{CommitInfo, IDEMPOTENCY_KEY, REPLAYED};
@@ -175,6 +176,7 @@ pub async fn propose_idempotent_as<C: TypedCommand>(
         command: command.into(),
         operator: by,
     };
+    audited_actions::admit(state, &request).await?;
     let outcome = state.backend.proposer().propose_traced(request, context.request_id.span).await?;
     let outcome = outcome.typed::<C>()?;
 

@@ -88,7 +88,8 @@ fn initialize_counters() {
             metrics::counter!(name, label => *value).increment(0);
         }
     };
-    counter("livedrop_limits_refused_total", "policy", &["account", "address", "declines", "guests", "key", "mails"]);
+    let policies = ["account", "address", "changes", "declines", "guests", "key", "mails", "sign_ins"];
+    counter("livedrop_limits_refused_total", "policy", &policies);
     counter("livedrop_event_cuts_total", "reason", &["slow", "gap", "fault", "stalled"]);
     for name in
         ["livedrop_limits_unanswered_total", "livedrop_sign_ins_held_back_total", "livedrop_search_rebuilds_total"]

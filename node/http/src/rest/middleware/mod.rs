@@ -3,6 +3,7 @@
 //! [`HttpService`](super::HttpService) calls these modules directly, or handlers use them as extractors. They are not
 //! layers of the router, which the most frequent requests bypass.
 
+pub mod audited_actions;
 pub mod client_address;
 pub mod compression;
 pub mod cors;

@@ -86,7 +86,7 @@ impl RateLimiter {
     }
 
     /// Counts a request that arrived at this moment, and returns how many remain.
-    async fn count(&self, subject: Subject, at: Instant) -> Result<u32, Problem> {
+    pub(super) async fn count(&self, subject: Subject, at: Instant) -> Result<u32, Problem> {
         let (policy, Verdict { wait_ns, left }) = (subject.policy, self.limits.check(subject, at).await);
         let Some(wait_ns) = wait_ns else { return Ok(left) };
         let wait_s = wait_ns.div_ceil(1_000_000_000).max(1);
@@ -116,9 +116,7 @@ impl RateLimiter {
         let policy = match policy {
             Policy::Account => self.account.clone(),
             Policy::Address => self.address.clone(),
-            Policy::Key { .. } | Policy::Guests | Policy::Mails | Policy::Declines => {
-                policy_header(&self.limits, policy)
-            }
+            _ => policy_header(&self.limits, policy),
         };
         RateLimitStatus { policy, remaining: left }
     }
@@ -161,6 +159,8 @@ pub(super) fn policy_name(policy: Policy) -> &'static str {
         Policy::Guests => "guests",
         Policy::Mails => "mails",
         Policy::Declines => "declines",
+        Policy::SignIns => "sign_ins",
+        Policy::Changes => "changes",
         Policy::Key { .. } => "key",
     }
 }
