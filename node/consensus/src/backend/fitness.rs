@@ -40,12 +40,13 @@ impl NodeBackend {
         let reader = self.reads.reader();
         // A node that gets no entries does not learn from the leader that they are committed.
         let applied_by_others = self.peer_statuses.load().values().filter_map(|other| other.applied_index).max();
-        let committed = self.consensus.status().committed_index.max(applied_by_others);
+        let received = self.consensus.status().committed_index;
         Work {
             log: reader.log_writes(),
             probes: *self.consensus.disk().probes(),
             applied: reader.applied_index(),
-            committed: committed.unwrap_or(0),
+            committed: received.max(applied_by_others).unwrap_or(0),
+            received: received.unwrap_or(0),
         }
     }
 

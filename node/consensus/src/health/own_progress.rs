@@ -26,6 +26,8 @@ pub(crate) struct Work {
     pub applied: u64,
     /// The newest entry that is known to be committed.
     pub committed: u64,
+    /// The newest entry that a leader has told this node to apply.
+    pub received: u64,
 }
 
 /// Remembers the earlier samples.
@@ -35,6 +37,8 @@ pub(crate) struct OwnProgress {
     probes: Progress,
     applied: Progress,
     hang: Option<Symptom>,
+    /// The hang began because no entries arrived, so nothing is wrong with this node once they do.
+    lacked_entries: bool,
     since_last_pause: Duration,
 }
 
@@ -54,9 +58,13 @@ impl OwnProgress {
 
         if log == Pace::Stalled || probes == Pace::Stalled {
             self.hang = Some(Symptom::DiskHangs);
+            self.lacked_entries = false;
         } else if applied == Pace::Stalled {
+            if self.hang.is_none() {
+                self.lacked_entries = work.applied >= work.received;
+            }
             self.hang = Some(Symptom::AppliesNothing);
-        } else if self.since_last_pause >= RECOVERED_AFTER {
+        } else if self.lacked_entries || self.since_last_pause >= RECOVERED_AFTER {
             self.hang = None;
         }
 
@@ -111,12 +119,26 @@ mod tests {
     }
 
     #[test]
+    fn a_node_that_only_lacked_entries_is_fit_as_soon_as_it_applies_them() {
+        let applied = |second: u64| if second < 10 { 40 } else { 50 };
+        let work = |second: u64| Work { applied: applied(second), committed: 50, ..Work::default() };
+        let cut_off = symptoms(|second| Work { received: applied(second), ..work(second) });
+        let stuck = symptoms(|second| Work { received: 50, ..work(second) });
+
+        assert_eq!(cut_off[9], [Waiting, AppliesNothing]);
+        assert_eq!(cut_off[10], []);
+        assert_eq!(stuck[10], [AppliesNothing]);
+        assert_eq!(stuck[12], []);
+    }
+
+    #[test]
     fn slow_is_not_hung_even_if_a_probe_starves() {
         let seen = symptoms(|second| Work {
             log: WriteCounts { requested: 100 * second + 300, completed: 100 * second },
             probes: one_pending_after(0),
             applied: second,
             committed: second + 3,
+            received: second + 3,
         });
         assert!(seen.iter().all(Vec::is_empty), "{seen:?}");
     }
