@@ -29,7 +29,7 @@ layout-served-by = Réponse du serveur { $node } · entrée { $entry }
 # For screen readers, ten minutes before a drop opens.
 layout-opens-in = Ouverture dans { $minutes } min
 layout-copied = Copié.
-layout-too-long = Trop long : { $most } caractères au plus.
+layout-too-long = Trop long : { $most } caractères au plus.
 layout-reconnecting = Reconnexion…
 layout-retrying = Nous réessayons. Gardez cette page ouverte.
 dialog-close = Fermer
