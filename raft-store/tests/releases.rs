@@ -59,7 +59,7 @@ fn copy_of(release: &Path) -> Machine {
 
     let copied = store.reader.read(|view| {
         let meta = event_log::meta(view).expect("no fault");
-        let mut machine = Machine { now: meta.clock, index: meta.index, ..Machine::default() };
+        let mut machine = Machine { now: meta.clock, index: meta.index, ..Machine::at_version(1) };
         for table in 1..u8::MAX {
             machine.view.0.extend(rows(view, table));
         }

@@ -96,7 +96,7 @@ fn module_of(path: &str) -> Option<&str> {
 }
 
 /// Folders that are not modules of their own, but contain submodules.
-const NOT_MODULES: [&str; 2] = ["invariants", "state_machine"];
+const NOT_MODULES: [&str; 3] = ["invariants", "one_client", "state_machine"];
 
 /// A module without an entry in [`ALLOWED_DEPENDENCIES`].
 pub fn unlisted(file: &Source) -> Option<String> {

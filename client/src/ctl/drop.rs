@@ -416,6 +416,7 @@ fn warn_if_deprecated(command: &Command) {
 
 pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandError> {
     warn_if_deprecated(&command);
+    let is_new = matches!(command, Command::Create(_));
 
     let drop = match command {
         Command::Create(args) => {
@@ -505,6 +506,11 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
         }
     };
     show(context, &drop)?;
+    if is_new && drop.per_customer_limit == 0 {
+        print_note(
+            "note: the drop has no limit, so one customer can buy all of it; `drop edit --per-customer-limit N` sets one",
+        );
+    }
     for code in &drop.warnings {
         print_note(&format!("warning: {}", warning_words(code)));
     }

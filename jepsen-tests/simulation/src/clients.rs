@@ -326,7 +326,7 @@ impl Clients {
             self.people[at].planned.push(orders::SetLine { order_id, buyer_id: guest_id, sku, quantity: 2 }.into());
         }
 
-        self.people[at].planned.push(orders::TakeOver { order_id, guest_id, account_id }.into());
+        self.people[at].planned.push(orders::TakeOver { order_id, guest_id, account_id, kind: None }.into());
         let next = self.pay_or_cancel(order_id, account_id);
         self.people[at].planned.extend(next);
     }

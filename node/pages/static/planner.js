@@ -6,6 +6,7 @@
   const SUMMARY_DELAY_MS = 500;
   const LIMIT_MAX = 10;
   const STEADY_LIMIT_MIN = 2;
+  const QUARTER_MAX = 20;
   const form = /** @type {HTMLFormElement} */ (document.querySelector("form.planner"));
   /** @param {string} name */
   const field = (name) => /** @type {HTMLInputElement | null} */ (form.elements.namedItem(name));
@@ -115,7 +116,8 @@
     const units = products.reduce((sum, product) => sum + product.units, 0);
     const oneOfEach = products.reduce((sum, product) => sum + product.share, 0);
     const isSteady = /^(steady|first)/.test(demand);
-    const share = isSteady ? Math.max(units / 4, STEADY_LIMIT_MIN) : Math.min(oneOfEach, units / 10, LIMIT_MAX);
+    const steadyShare = Math.max(Math.min(units / 4, QUARTER_MAX), units / 10, STEADY_LIMIT_MIN);
+    const share = isSteady ? steadyShare : Math.min(oneOfEach, units / 10, LIMIT_MAX);
     const isEdition = form.querySelector("[name=edition]:checked");
     limit.placeholder = String(isEdition ? LIMIT_MAX : Math.max(1, Math.floor(share)));
   };

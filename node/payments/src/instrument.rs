@@ -1,5 +1,5 @@
 //! Creates a payment whose method the state machine has to know: its type if the drop offers several, and the card's
-//! fingerprint if cards are limited. Both are read from the gateway first, so a method can be refused before the payment
+//! fingerprint if a limit or a share depends on it. Both are read from the gateway first, so a method can be refused before the payment
 //! is confirmed. The fingerprint is reported as a keyed digest, and never stored.
 
 use livedrop_consensus::backend::{Backend, read_state};
@@ -22,11 +22,11 @@ const READ_MS: u64 = 10_000;
 /// Whether the next step of a payment is [`create`].
 pub fn is_due(payment: &Payment) -> bool {
     let has_other_methods = payment.offered() != Methods::CARDS || payment.listed() != Methods::CARDS;
-    payment.stage == Stage::Creating && (is_card_limited(payment) || has_other_methods)
+    payment.stage == Stage::Creating && (needs_fingerprint(payment) || has_other_methods)
 }
 
-fn is_card_limited(payment: &Payment) -> bool {
-    payment.card_check == Some(CardCheck::Pending)
+fn needs_fingerprint(payment: &Payment) -> bool {
+    matches!(payment.card_check, Some(CardCheck::Pending | CardCheck::ForShare))
 }
 
 /// Reads the method and creates the payment. If Stripe does not tell the method, a payment that only a card can pay goes on
@@ -56,7 +56,7 @@ pub async fn create(backend: &dyn Backend, gateway: &dyn Gateway, payment: &Paym
     }
 
     let mut card = None;
-    if is_card_limited(payment)
+    if needs_fingerprint(payment)
         && let Instrument::Card { fingerprint: Some(fingerprint) } = &instrument
     {
         match digest(backend, payment, fingerprint) {

@@ -25,7 +25,7 @@ async fn a_buyer_over_the_share_joins_the_waitlist_although_units_are_for_sale()
         let mut fan = Browser::signed_in(&shop, "fan").await;
         let refused = press(&mut fan, form, &[("sku", "default")]).await;
         assert_eq!(refused.status, StatusCode::CONFLICT);
-        assert_has(&refused.text, &["already hold their share"]);
+        assert_has(&refused.text, &["have just reserved or bought their share"]);
         let (_, offer) = refused.text.split_once(&format!(" action=\"{WAIT}\"")).expect("the waitlist is offered");
         assert_has(offer.split("</form>").next().unwrap(), &["name=\"sku\" value=\"default\""]);
         assert_eq!(press(&mut fan, WAIT, &[("sku", "default")]).await.location(), PAGE);

@@ -196,7 +196,7 @@ struct Shop {
 
 impl Shop {
     fn new(version: u32) -> Shop {
-        let mut shop = Shop { machine: Machine::with_product() };
+        let mut shop = Shop { machine: Machine::at_version(1).and_product() };
         shop.entry([members::ActivateVersion { version }.into(), account(1_001, Role::Buyer).into()]);
         shop
     }

@@ -18,8 +18,7 @@ const BUDGET: u32 = 500;
 
 #[test]
 fn backfill_of_100_000_products_runs_in_bounded_steps_beside_purchases() {
-    let mut machine = Machine::with_product();
-    machine.run(ActivateVersion { version: 6 }).unwrap();
+    let mut machine = Machine::at_version(6).and_product();
     machine.run(Schedule { items: units(1_000_000), ..drop(1) }).unwrap();
     let tick = || Command::Scheduler(Tick::new(BUDGET).with_backfill());
     while scheduler::needs_backfill(&machine.view).unwrap() {
@@ -60,7 +59,6 @@ fn backfill_of_100_000_products_runs_in_bounded_steps_beside_purchases() {
 #[test]
 fn run_number_5_000_takes_no_more_rows_than_run_number_100() {
     let mut machine = Machine::with_product();
-    machine.activate_latest_version();
 
     // Each run leaves more than the next one takes, so that all of them keep leftovers.
     let mut rows = Vec::new();

@@ -116,8 +116,7 @@ mod tests {
 
     #[test]
     fn only_time_that_has_passed_is_silence() {
-        let mut machine = Machine::with_creator();
-        machine.activate_latest_version();
+        let machine = Machine::with_creator();
         for (name, readings, expected) in [
             ("an election", &[(0, 0), (3, 3)][..], None),
             ("a freeze", &[(0, 0), (30, 30)][..], Some(30)),
@@ -141,7 +140,6 @@ mod tests {
     impl Leader {
         fn new() -> Self {
             let mut machine = Machine::with_product();
-            machine.activate_latest_version();
             machine.run(drops::Command::Schedule(Schedule { hold_ms: MINUTE_MS, ..testing::drop(1) })).unwrap();
             machine.place(1, 1, 1).unwrap();
             Leader { now: machine.now, machine, silence: Silence::default(), backlog: Vec::new() }

@@ -147,8 +147,8 @@ pub static SHARE_REACHED: ErrorCode = code(
     409,
     named::SHARE_REACHED,
     "problem-share_reached",
-    "One network or email domain holds at most a tenth of a drop's units unpaid, or one customer's limit plus one if that \
-     is more. Join the waitlist, which offers units as those orders are paid or end.",
+    "One network or email domain holds at most a tenth of a drop's units, or one customer's limit plus one if that is more. \
+     A network's paid units count for one hold time too, unless a new card has paid them. Join the waitlist.",
 );
 pub static ENTRANTS_FIRST: ErrorCode = code(
     409,

@@ -169,11 +169,11 @@ async fn page_of_limits_is_up_to_date() {
     ];
     let rows = fixed.map(|(module, name, value)| {
         let file = match name {
-            "LINES_MAX" => "lines",
-            "JOINED_MAX" => "parcel",
-            _ => "types",
+            "LINES_MAX" => domain_file(module, "lines"),
+            "JOINED_MAX" => domain_file(module, "parcel"),
+            "OFFER_MIN_MS" => domain_file("drops", "room"),
+            _ => domain_file(module, "types"),
         };
-        let file = domain_file(module, file);
         let meaning = doc_comment(&file, "", &format!("pub const {name}"));
         assert!(!meaning.contains("milliseconds"), "{module}::{name}: the page shows durations in larger units");
         let value = value.as_u64().expect("a limit is a whole number");

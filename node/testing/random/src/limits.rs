@@ -45,17 +45,21 @@ impl Allowance<'_> {
         units + of_product.map(|line| line.quantity).sum::<u32>() <= limit
     }
 
-    /// Whether so many further units may be more than the buyer's source can hold unpaid. A tenth of the stock may allow
-    /// more.
+    /// Whether so many further units may be more than the buyer's source can hold. A tenth of the stock may allow more.
+    /// What was paid without a card, or was free, counts for a while.
     pub fn may_exceed_share(&self, units: u32) -> bool {
-        let held: u32 = self.orders_of_source().filter(|order| order.is_held()).map(OrderView::units).sum();
+        let had_no_card = |order: &OrderView| order.payment_method.is_some() || order.amount.amount == 0;
+        let counted = self.orders_of_source().filter(|order| order.is_held() || order.was_paid() && had_no_card(order));
+        let held: u32 = counted.map(OrderView::units).sum();
         self.has_shares() && held + units > self.drop.per_customer_limit.max(1) + 1
     }
 
     /// Whether the buyer's source may have let so many holds lapse that its waiters go behind all others.
     pub fn may_be_behind_everybody(&self) -> bool {
         let lapsed = self.orders_of_source().filter(|order| !order.is_held() && order.status != OrderStatus::Confirmed);
-        self.has_shares() && lapsed.count() >= LAPSES_TOLERATED
+        // Without a limit per mailbox, one hold can be enough for a network that had not paid yet.
+        let tolerated = if self.drop.protected == Some(true) { LAPSES_TOLERATED } else { 1 };
+        self.has_shares() && lapsed.count() >= tolerated
     }
 
     fn has_shares(&self) -> bool {

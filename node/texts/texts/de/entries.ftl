@@ -1,10 +1,10 @@
 ### Errors of waiting rooms, choices and shares per source.
 
-problem-share_reached = Zu viele unbezahlte Bestellungen aus deinem Netzwerk oder deiner E-Mail-Domain
+problem-share_reached = Dein Netzwerk oder deine E-Mail-Domain hat vorerst seinen Anteil
 problem-too_many_unpaid = Unbezahlte Bestellungen in zu vielen Drops
 problem-has_entrants = Im Warteraum sind schon Leute
-detail-share-reached = Aus deinem Netzwerk oder mit deiner E-Mail-Domain wurde schon viel reserviert und noch nicht bezahlt. Setz dich auf die Warteliste oder versuch es wieder, wenn etwas davon bezahlt ist.
-detail-share-reached-line = Aus deinem Netzwerk oder mit deiner E-Mail-Domain wurde schon viel reserviert und noch nicht bezahlt. Bezahle, was du hast, oder versuch es wieder, wenn etwas davon bezahlt ist.
+detail-share-reached = Aus deinem Netzwerk oder deiner E-Mail-Domain wurden gerade viele Stück reserviert oder gekauft. Setz dich auf die Warteliste oder versuch es später noch einmal.
+detail-share-reached-line = Aus deinem Netzwerk oder deiner E-Mail-Domain wurden gerade viele Stück reserviert oder gekauft. Bezahle, was du hast, oder versuch es später noch einmal.
 detail-too-many-unpaid = Du hast in { $limit } anderen Drops dieses Creators unbezahlte Bestellungen. Bezahle oder storniere zuerst eine davon.
 detail-has-entrants = Im Warteraum sind schon Leute. Darum kannst du ihn nicht entfernen, keine Artikel entfernen oder umsortieren und die Prüfung der Käufer nicht ändern. Zeiten, Preise und Bestand kannst du ändern und Artikel am Ende anfügen.
 detail-room-opens = Der Warteraum öffnet am { DATETIME($at) }.

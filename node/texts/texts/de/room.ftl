@@ -88,9 +88,9 @@ picks-entrants-first = Wer vorab dabei war, wählt zuerst (bis { $time }). Du ka
 
 ## Anteile und unbezahlte Bestellungen
 
-share-page-reached = Käufer in deinem Netzwerk oder mit deiner E-Mail-Domain haben ihren Anteil an diesem Drop schon reserviert und noch nicht bezahlt. Auf der Warteliste kommst du dran, sobald sie bezahlen, solange der Vorrat reicht.
-share-page-moved-back = Mehrere Reservierungen aus deinem Netzwerk oder mit deiner Mail-Domain wurden nicht bezahlt. Deshalb sind andere vor dir dran, auch wenn sie später dazukommen.
-share-page-passed-over = Andere kommen vor dir dran, solange Käufer in deinem Netzwerk oder mit deiner E-Mail-Domain ihren Anteil an diesem Drop nicht bezahlt haben. Du behältst deinen Platz.
+share-page-reached = Käufer in deinem Netzwerk oder mit deiner E-Mail-Domain haben gerade ihren Anteil an diesem Drop reserviert oder gekauft. Setz dich auf die Warteliste, dann bist du nach ihnen dran, solange der Vorrat reicht.
+share-page-moved-back = Reservierungen aus deinem Netzwerk oder mit deiner Mail-Domain wurden nicht bezahlt. Deshalb sind andere vor dir dran, auch wenn sie später dazukommen.
+share-page-passed-over = Vorerst sind andere vor dir dran, weil Käufer in deinem Netzwerk oder mit deiner E-Mail-Domain gerade ihren Anteil an diesem Drop hatten. Du behältst deinen Platz.
 share-page-unpaid = Unbezahlte Bestellungen ansehen
 share-page-unconfirmed = Bestätige jetzt deine E-Mail-Adresse. Sonst hast du womöglich nur { $minutes } Min. zum Bezahlen, wenn du dran bist.
 

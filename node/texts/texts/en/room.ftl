@@ -92,9 +92,9 @@ picks-entrants-first = Those who entered in advance choose first (until { $time 
 
 ## Shares and unpaid orders
 
-share-page-reached = Buyers on your network or with your email domain already hold their share of this drop unpaid. Join the waitlist to get your turn as they pay, while units last.
-share-page-moved-back = Several reservations from your network or email domain were not paid, so others come before you, even if they join later.
-share-page-passed-over = Others are served before you while buyers on your network or with your email domain hold their share of this drop unpaid. You keep your place.
+share-page-reached = Buyers on your network or with your email domain have just reserved or bought their share of this drop. Join the waitlist to get your turn after them, while units last.
+share-page-moved-back = Reservations from your network or email domain were not paid, so others come before you, even if they join later.
+share-page-passed-over = Others are served before you for now, because buyers on your network or with your email domain have just had their share of this drop. You keep your place.
 share-page-unpaid = See your unpaid orders
 share-page-unconfirmed = Confirm your email address now. Otherwise you may have only { $minutes } min to pay when it's your turn.
 

@@ -1,10 +1,10 @@
 ### Errors of waiting rooms, choices and shares per source.
 
-problem-share_reached = Demasiados pedidos sin pagar desde tu red o tu dominio de correo
+problem-share_reached = Tu red o tu dominio de correo ya tiene su parte por ahora
 problem-too_many_unpaid = Pedidos sin pagar en demasiados drops
 problem-has_entrants = Ya hay gente en la sala de espera
-detail-share-reached = Ya hay muchas unidades reservadas y sin pagar desde tu red o tu dominio de correo. Únete a la lista de espera, o vuelve a intentarlo cuando se hayan pagado algunas.
-detail-share-reached-line = Ya hay muchas unidades reservadas y sin pagar desde tu red o tu dominio de correo. Paga lo que tienes, o vuelve a intentarlo cuando se hayan pagado algunas.
+detail-share-reached = Se acaban de reservar o comprar muchas unidades desde tu red o tu dominio de correo. Únete a la lista de espera o inténtalo más tarde.
+detail-share-reached-line = Se acaban de reservar o comprar muchas unidades desde tu red o tu dominio de correo. Paga lo que tienes o inténtalo más tarde.
 detail-too-many-unpaid = Tienes pedidos sin pagar en otros { $limit } drops de este creador. Paga o cancela primero uno de ellos.
 detail-has-entrants = Ya hay gente en la sala de espera, así que no puedes quitarla, quitar o reordenar artículos ni cambiar los controles de los compradores. Puedes cambiar horarios, precios y existencias, y añadir artículos al final.
 detail-room-opens = La sala de espera abre el { DATETIME($at) }.

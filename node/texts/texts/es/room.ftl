@@ -92,9 +92,9 @@ picks-entrants-first = Quienes se apuntaron antes eligen primero (hasta { $time 
 
 ## Cuotas y pedidos sin pagar
 
-share-page-reached = Los compradores de tu red o de tu dominio de correo ya tienen reservada su cuota de este drop sin pagar. En la lista de espera tendrás tu turno a medida que paguen, mientras queden unidades.
-share-page-moved-back = Varias reservas de tu red o tu dominio de correo no se pagaron, así que otras personas van antes que tú, aunque se apunten después.
-share-page-passed-over = Otros pasan antes que tú mientras los compradores de tu red o de tu dominio de correo no paguen su parte de este drop. Conservas tu puesto.
+share-page-reached = Compradores de tu red o de tu dominio de correo acaban de reservar o comprar su parte de este drop. Únete a la lista de espera para tener tu turno después de ellos, mientras queden unidades.
+share-page-moved-back = Algunas reservas de tu red o tu dominio de correo no se pagaron, así que otras personas van antes que tú, aunque se apunten después.
+share-page-passed-over = Por ahora otros pasan antes que tú, porque compradores de tu red o de tu dominio de correo acaban de tener su parte de este drop. Conservas tu puesto.
 share-page-unpaid = Ver tus pedidos sin pagar
 share-page-unconfirmed = Confirma ahora tu dirección de correo. Si no, puede que solo tengas { $minutes } min para pagar cuando llegue tu turno.
 

@@ -1,10 +1,10 @@
 ### Errors of waiting rooms, choices and shares per source.
 
-problem-share_reached = Trop de commandes non payées depuis votre réseau ou votre domaine de messagerie
+problem-share_reached = Votre réseau ou votre domaine de messagerie a sa part pour le moment
 problem-too_many_unpaid = Des commandes non payées dans trop de drops
 problem-has_entrants = Des personnes sont dans la salle d'attente
-detail-share-reached = Beaucoup d'exemplaires sont déjà réservés et non payés depuis votre réseau ou votre domaine de messagerie. Inscrivez-vous sur la liste d'attente, ou réessayez quand certains seront payés.
-detail-share-reached-line = Beaucoup d'exemplaires sont déjà réservés et non payés depuis votre réseau ou votre domaine de messagerie. Payez ce que vous avez, ou réessayez quand certains seront payés.
+detail-share-reached = De nombreuses unités viennent d'être réservées ou achetées depuis votre réseau ou votre domaine de messagerie. Rejoignez la liste d'attente, ou réessayez plus tard.
+detail-share-reached-line = De nombreuses unités viennent d'être réservées ou achetées depuis votre réseau ou votre domaine de messagerie. Payez ce que vous avez, ou réessayez plus tard.
 detail-too-many-unpaid = Vous avez des commandes non payées dans { $limit } autres drops de ce créateur. Payez ou annulez d'abord l'une d'elles.
 detail-has-entrants = Des personnes sont dans la salle d'attente. Vous ne pouvez donc ni la supprimer, ni retirer ou réordonner des articles, ni changer les contrôles des acheteurs. Vous pouvez modifier les horaires, les prix et le stock, et ajouter des articles à la fin.
 detail-room-opens = La salle d'attente ouvre le { DATETIME($at) }.

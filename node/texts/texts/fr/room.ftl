@@ -92,9 +92,9 @@ picks-entrants-first = Les inscrits choisissent en premier (fin : { $time }). L
 
 ## Parts et commandes impayées
 
-share-page-reached = Des acheteurs de votre réseau ou de votre domaine de messagerie ont déjà réservé leur part de ce drop sans l'avoir payée. Sur la liste d'attente, votre tour viendra à mesure qu'ils paient, s'il reste des exemplaires.
-share-page-moved-back = Plusieurs réservations de votre réseau ou domaine de messagerie n'ont pas été payées. D'autres passent donc avant vous, même en s'inscrivant plus tard.
-share-page-passed-over = D'autres passent avant vous tant que des acheteurs de votre réseau ou de votre domaine de messagerie n'ont pas payé leur part de ce drop. Vous gardez votre place.
+share-page-reached = Des acheteurs de votre réseau ou de votre domaine de messagerie viennent de réserver ou d'acheter leur part de ce drop. Rejoignez la liste d'attente pour passer après eux, tant qu'il reste des unités.
+share-page-moved-back = Des réservations de votre réseau ou domaine de messagerie n'ont pas été payées. D'autres passent donc avant vous, même en s'inscrivant plus tard.
+share-page-passed-over = D'autres passent avant vous pour le moment, car des acheteurs de votre réseau ou de votre domaine de messagerie viennent d'avoir leur part de ce drop. Vous gardez votre place.
 share-page-unpaid = Voir vos commandes impayées
 share-page-unconfirmed = Confirmez votre adresse e-mail maintenant. Sinon, vous pourriez n'avoir que { $minutes } min pour payer quand votre tour viendra.
 

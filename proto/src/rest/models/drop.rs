@@ -120,7 +120,8 @@ pub struct NewDrop {
     #[schema(max_length = 500)]
     pub seller: Option<String>,
     /// How long an offer of the waitlist lasts, in seconds, 600 to 604,800. When absent, a day in a shop that sends
-    /// email; otherwise `hold_seconds`, at least 600.
+    /// email; otherwise `hold_seconds`, at least 600. With shares per source for everybody, a buyer who has waited less than
+    /// an hour gets the shorter time.
     #[schema(minimum = 600, maximum = 604_800)]
     pub offer_seconds: Option<u32>,
     /// Whether only accounts with a confirmed email address may order.

@@ -120,9 +120,7 @@ mod tests {
     const CREATOR: AccountId = AccountId::from_u128(1);
 
     fn shop() -> Machine {
-        let mut machine = Machine::with_drop(9);
-        machine.activate_latest_version();
-        machine
+        Machine::with_drop(9)
     }
 
     fn rename_product(machine: &mut Machine, name: &str) -> Result<Reply, Rejection> {
@@ -230,7 +228,7 @@ mod tests {
 
     #[test]
     fn nothing_is_stored_before_version_4_and_older_orders_keep_their_names_afterwards() {
-        let mut machine = Machine::with_drop(9);
+        let mut machine = Machine::at_version(1).and_drop(9);
         let activate = members::ActivateVersion { version: 3 };
         machine.run(members::Command::ActivateVersion(activate)).expect("the version is supported");
         machine.paid(1, 1, 1);

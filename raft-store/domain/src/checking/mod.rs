@@ -2,5 +2,7 @@
 
 pub mod fault_injection;
 pub mod invariants;
+#[cfg(test)]
+pub(crate) mod one_client;
 pub mod sample_entries;
 pub mod sample_shop;

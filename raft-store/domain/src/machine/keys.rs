@@ -301,6 +301,12 @@ pub const UNPAID_DROPS: u8 = 0xc6;
 
 /// `account` → its unpaid holds and declined payments.
 pub const CONDUCT: u8 = 0xc8;
+/// `time, drop, order` → the paid units that count against a network until then. Since state version 9, like the next two.
+pub const PAID_SHARE: u8 = 0xc7;
+/// `drop, card` that has paid an order which counted against a network.
+pub const SEEN_CARD: u8 = 0xcd;
+/// `guest, drop` in which the guest waits, and had no confirmed address when it joined.
+pub const GUEST_PLACE: u8 = 0xce;
 /// `time, drop, account` → whether the review of picks is for all later accounts instead. Since state version 6.
 pub const PICKS_REVIEW: u8 = 0xc9;
 /// `drop` → the number of waiting picks that are not their buyer's first. Since state version 6.

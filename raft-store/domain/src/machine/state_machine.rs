@@ -3,6 +3,7 @@
 mod audited;
 mod authorize;
 mod restricted;
+mod take_over;
 
 use crate::Timestamp;
 use crate::books::{connect, earnings, payments, sandbox};
@@ -234,11 +235,7 @@ fn dispatch(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Reply, Apply
             }
             sellers::mark_copied_items(tx, entry, reply)?.into()
         }
-        Command::Orders(command @ orders::Command::TakeOver(take_over)) => {
-            let reply = orders::apply(tx, entry, command)?;
-            shipping::follow_take_over(tx, take_over)?;
-            reply.into()
-        }
+        Command::Orders(orders::Command::TakeOver(command)) => take_over::apply(tx, entry, command)?.into(),
         Command::Orders(command) => orders::apply(tx, entry, command)?.into(),
         Command::Payments(command) => {
             let reply = payments::apply(tx, entry, command)?;
@@ -374,7 +371,7 @@ mod tests {
     #[test]
     fn purchases_that_share_writes_leave_the_same_rows() {
         let run = |version| {
-            let mut machine = Machine::with_drop(6);
+            let mut machine = Machine::at_version(1).and_drop(6);
             // Before the activation, because drops that version 3 schedules have a ledger.
             machine.run(drops::Command::Schedule(drop(2))).expect("the creator is allowed");
             let activate = members::ActivateVersion { version };

@@ -397,6 +397,15 @@ features! {
     LongTerms = 9,
     /// Followers are told of a sell-out once, when the last unit is paid for.
     PaidSellOuts = 9,
+    /// Units count against a network for one hold time after their payment, unless a new card has paid them.
+    PaidShares = 9,
+    /// A network that has never paid keeps the waiters of an item waiting for one hold at most. Long offers are for those
+    /// who have waited long, and a mailbox has one place in any waitlist.
+    BoundedDelays = 9,
+    /// An address that nobody has proved uses neither the limit of its mailbox nor its owner's guesses at a code.
+    UnprovedAddresses = 9,
+    /// A guest joins a waitlist before giving an address. Its places, offers and purchases can move to another account.
+    GuestPlaces = 9,
 }
 
 impl Feature {
@@ -489,7 +498,7 @@ mod tests {
 
     #[test]
     fn cluster_starts_at_the_initial_version_and_never_goes_back() {
-        let mut machine = Machine::default();
+        let mut machine = Machine::at_version(INITIAL);
         assert_eq!(current(&machine.view).ok(), Some(INITIAL));
         for (requested, active) in [(2, 2), (1, 2), (2, 2)] {
             assert_eq!(activate(&mut machine, requested), Ok(Reply::VersionActivated(active).into()), "{requested}");
@@ -499,7 +508,7 @@ mod tests {
 
     #[test]
     fn feature_is_active_from_its_version_on() {
-        let mut machine = Machine::default();
+        let mut machine = Machine::at_version(INITIAL);
         for (version, is_active) in [(2, false), (3, true), (LATEST, true)] {
             activate(&mut machine, version).expect("the version is supported");
             assert_eq!(Feature::Draws.is_active(&machine.view).ok(), Some(is_active), "{version}");
@@ -509,6 +518,6 @@ mod tests {
     #[test]
     #[should_panic(expected = "UnsupportedVersion")]
     fn unsupported_version_stops_the_node_before_the_entry_is_applied() {
-        let _stopped = activate(&mut Machine::default(), LATEST + 1);
+        let _stopped = activate(&mut Machine::at_version(INITIAL), LATEST + 1);
     }
 }

@@ -171,7 +171,6 @@ mod tests {
     use super::*;
     use crate::checking::sample_shop;
     use crate::machine::state_machine::testing::{Machine, terms};
-    use crate::operating::members;
     use crate::selling::drops;
 
     fn record(machine: &mut Machine, record: Record) -> Result<Status, crate::Rejection> {
@@ -189,7 +188,7 @@ mod tests {
 
     #[test]
     fn a_failure_keeps_the_last_good_backup_and_ends_with_the_next_one() {
-        let mut machine = Machine::with_creator();
+        let mut machine = Machine::at_version(1).and_creator();
         assert_eq!(record(&mut machine, succeeded(5)), Err(Rejection::BadField.into()), "before state version 4");
         machine.activate_latest_version();
         record(&mut machine, succeeded(5)).expect("it is valid");
@@ -202,7 +201,6 @@ mod tests {
     #[test]
     fn the_last_good_backup_is_never_in_the_future_and_never_gets_older() {
         let mut machine = Machine::with_creator();
-        machine.activate_latest_version();
         let newest = record(&mut machine, succeeded(u64::MAX)).expect("it is valid").last_success;
         assert_eq!(newest, Some(machine.now));
         assert_eq!(record(&mut machine, succeeded(5)).expect("it is valid").last_success, newest);
@@ -211,8 +209,7 @@ mod tests {
     #[test]
     fn a_paid_order_makes_a_backup_due_and_a_hold_does_not() {
         let last_sale = |machine: &Machine| last_sale_index(&machine.view).expect("in-memory reads do not fail");
-        let mut machine = Machine::with_product();
-        machine.run(members::ActivateVersion { version: 6 }).expect("it is supported");
+        let mut machine = Machine::at_version(6).and_product();
         let mut schedule = drops::Schedule { terms: Some(terms()), per_customer_limit: 0, ..sample_shop::drop(1) };
         schedule.items[0].stock = 100;
         machine.run(schedule).expect("it is valid");
@@ -254,7 +251,6 @@ mod tests {
     #[test]
     fn a_reason_is_one_short_line() {
         let mut machine = Machine::with_creator();
-        machine.activate_latest_version();
         for reason in ["", "two\nlines", "\u{1b}[2J", &"ü".repeat(REASON_MAX + 1)] {
             assert_eq!(record(&mut machine, failed(reason)), Err(Rejection::BadField.into()), "{reason:?}");
         }

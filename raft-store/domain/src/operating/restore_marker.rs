@@ -166,8 +166,7 @@ mod tests {
     #[test]
     fn a_live_drop_sells_nothing_after_a_restore_in_any_state_version() {
         for version in 1..=state_version::LATEST {
-            let mut machine = Machine::with_drop(5);
-            machine.run(Command::ActivateVersion(members::ActivateVersion { version })).expect("it is supported");
+            let mut machine = Machine::at_version(version).and_drop(5);
             assert_eq!(restore(&mut machine), PausedDrops { live: 1, scheduled: 0 });
             machine.tick();
             assert_eq!(machine.event_count("Paused"), usize::from(Feature::RestoreEvents.is_in(version)));
@@ -182,7 +181,6 @@ mod tests {
     #[test]
     fn a_scheduled_drop_that_a_restore_pauses_moves_in_its_creators_lists() {
         let mut machine = Machine::with_product();
-        machine.activate_latest_version();
         let schedule = Schedule { starts_at: Some(machine.now.after_ms(9_000)), ..testing::drop(1) };
         let creator_id = schedule.creator_id;
         machine.run(drops::Command::Schedule(schedule)).expect("the creator is allowed");
@@ -196,7 +194,7 @@ mod tests {
 
     #[test]
     fn a_recovery_pauses_a_live_drop_as_a_restore_does() {
-        let (mut machine, drop_id) = (Machine::with_drop(5), change_status().drop_id);
+        let (mut machine, drop_id) = (Machine::at_version(1).and_drop(5), change_status().drop_id);
         let recover = |machine: &mut Machine| {
             let evict = members::EvictMembers { node_ids: vec![2, 3], last_kept_index: Some(machine.index) };
             machine.run(Command::EvictMembers(evict)).expect("it is never rejected");
@@ -215,7 +213,7 @@ mod tests {
 
     #[test]
     fn a_drop_that_was_due_after_the_backup_stays_paused_and_a_later_one_opens_on_time() {
-        let mut machine = Machine::with_product();
+        let mut machine = Machine::at_version(1).and_product();
         let ([missed, later, resumed], now) = ([1, 2, 3].map(DropId::from_u128), machine.now);
         for (drop_id, after_ms) in [(missed, 1_000), (later, 9_000), (resumed, 9_000)] {
             let schedule = Schedule { drop_id, starts_at: Some(now.after_ms(after_ms)), ..testing::drop(1) };
@@ -239,7 +237,6 @@ mod tests {
     #[test]
     fn a_waitlist_gets_no_offers_until_the_restored_drop_is_resumed() {
         let mut machine = Machine::with_drop(1);
-        machine.activate_latest_version();
         machine.place(1, 1, 1).expect("there is one");
         let (drop_id, account_id, order_id) = (change_status().drop_id, machine.buyer(2), OrderId::from_u128(2));
         let join = waitlist::Join {
@@ -296,7 +293,6 @@ mod tests {
 
         for was_paused in [false, true] {
             let mut machine = Machine::with_drop(5);
-            machine.activate_latest_version();
             machine.run(withdraw(1)).unwrap();
             if was_paused {
                 machine.run(drops::Command::Pause(change_status())).unwrap();
@@ -328,7 +324,6 @@ mod tests {
     #[test]
     fn a_pause_by_a_restore_is_told_from_one_by_the_creator() {
         let mut machine = Machine::with_drop(5);
-        machine.activate_latest_version();
         let is_by_restore = |machine: &Machine| {
             let drop = drops::get(&machine.view, change_status().drop_id).expect("in-memory reads do not fail");
             has_paused(&machine.view, &drop.expect("it exists")).expect("in-memory reads do not fail")

@@ -24,7 +24,6 @@ pub struct Shop {
 impl Shop {
     pub fn open() -> Shop {
         let mut machine = Machine::default();
-        machine.activate_latest_version();
         machine.run(accounts::Command::Register(account(1, Role::Creator))).expect("the address is free");
         machine.run(products::Command::Create(product(1, 1))).expect("the creator is allowed");
         let items = vec![NewItem { sku: "default".into(), stock: UNITS }];

@@ -103,8 +103,13 @@ struct Sale {
 impl Sale {
     fn run(version: u32, kind: Kind, seed: u64) -> Sale {
         let dice = Dice(seed << 8 | kind as u64);
-        let mut sale =
-            Sale { machine: Machine::with_product(), dice, kind, last_order: 100, rejections: BTreeSet::new() };
+        let mut sale = Sale {
+            machine: Machine::at_version(1).and_product(),
+            dice,
+            kind,
+            last_order: 100,
+            rejections: BTreeSet::new(),
+        };
         sale.send(members::ActivateVersion { version });
         sale.send(product(2, 1));
         sale.register_buyers();

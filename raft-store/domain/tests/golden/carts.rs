@@ -30,7 +30,7 @@ pub fn commands() -> Vec<Command> {
         orders::LeaveParcel { order_id: ORDER, buyer_id: BUYER }.into(),
         orders::SetMetadata { order_id: ORDER, account_id: CREATOR, changes: super::metadata::metadata() }.into(),
         orders::PlaceAsGuest { guest, place: values::place() }.into(),
-        orders::TakeOver { order_id: ORDER, guest_id: guest_id(BUYER), account_id: BUYER }.into(),
+        orders::TakeOver { order_id: ORDER, guest_id: guest_id(BUYER), account_id: BUYER, kind: None }.into(),
         payments::PlaceAndPayAmount { purchase, amount: 9_998 }.into(),
     ]
 }
@@ -185,7 +185,7 @@ fn lines_keep_their_bytes() {
 
 #[test]
 fn rows_of_items_keep_their_keys() {
-    let mut machine = Machine::with_product();
+    let mut machine = Machine::at_version(1).and_product();
     machine.run(members::ActivateVersion { version: 5 }).expect("the version is supported");
     machine.run(sample_shop::product(2, 1)).expect("the id is free");
     let price = sample_shop::product(2, 1).price;
@@ -200,7 +200,7 @@ fn rows_of_items_keep_their_keys() {
 
 #[test]
 fn lapse_of_a_cart_keeps_its_bytes() {
-    let mut machine = Machine::with_product();
+    let mut machine = Machine::at_version(1).and_product();
     machine.run(members::ActivateVersion { version: 5 }).expect("the version is supported");
     let items = ["mug", "bowl"].map(|sku| NewItem { sku: sku.into(), stock: 1 }).into();
     let options = DropOptions::default().cart(Some(true));

@@ -19,7 +19,7 @@ pub fn replies() -> Vec<Reply> {
 #[test]
 fn confirmed_time_keeps_its_bytes() {
     let now = Timestamp(DAY_MS);
-    let mut machine = Machine::default();
+    let mut machine = Machine::at_version(1);
     machine.run(members::ConfirmTime { now }).expect("it is never rejected");
     let tick = Tick::after_confirmation(LeaderClock { now, deletion_delay_ms: 3 * DAY_MS });
     let row = machine.view.0.into_iter().filter(|(key, _)| key[..] == [keys::META, 5]);
@@ -31,7 +31,7 @@ fn confirmed_time_keeps_its_bytes() {
 fn jumps_of_the_clock_keep_their_bytes() {
     let tick =
         |day: u64| Tick::new(1).with_clock(LeaderClock { now: Timestamp(day * DAY_MS), deletion_delay_ms: 3 * DAY_MS });
-    let mut machine = Machine::default();
+    let mut machine = Machine::at_version(1);
     machine.run(members::ActivateVersion { version: 5 }).expect("the version is supported");
     for day in [1, 401] {
         machine.run(tick(day)).expect("ticks succeed");

@@ -56,7 +56,7 @@ pub fn events() -> Vec<domain::Event> {
 
 /// A shop whose creator has written to the one buyer of a drop.
 pub fn shop() -> Machine {
-    let mut machine = Machine::with_drop(5);
+    let mut machine = Machine::at_version(1).and_drop(5);
     machine.activate_latest_version();
     machine.run(account(1_007, accounts::Role::Buyer)).expect("the address is free");
     machine.paid(1, 7, 1);

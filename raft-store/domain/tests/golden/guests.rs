@@ -49,6 +49,6 @@ fn guests_keep_their_bytes() {
     let order = Order { placed_by: Some(Box::new(guest_id(BUYER))), ..values::order() };
     check("orders-of-guests.txt", vec![("taken over", order)]);
     let (session, is_repeatable) = (Some(SESSION), Some(true));
-    let by_code = SignInByCode { sign_in: values::sign_in(), code: 123_456, session, is_repeatable };
+    let by_code = SignInByCode { sign_in: values::sign_in(), code: 123_456, session, is_repeatable, sender: None };
     check("sign-ins-by-code.txt", vec![("in a guest's browser", by_code)]);
 }

@@ -26,7 +26,7 @@ pub fn rejections() -> Vec<Rejection> {
 
 /// A creator who has changed the handle, and a product with a slug.
 pub fn shop() -> MemView {
-    let mut machine = Machine::with_product();
+    let mut machine = Machine::at_version(1).and_product();
     machine.run(members::ActivateVersion { version: 4 }).expect("the version is supported");
     machine.run(Tick::new(1_000).with_backfill()).expect("ticks succeed");
     let set = Set { creator_id: AccountId::from_u128(1), handle: "ada".into(), name_keys: None };
@@ -45,7 +45,7 @@ fn description_cover_and_slug_of_a_drop_keep_their_bytes() {
     let options = DropOptions::default().description(Some("Wood fired".into())).cover_sku(Some("mug".into()));
     check("drop-options-with-a-description.txt", vec![("and a cover", options)]);
 
-    let mut machine = Machine::with_product();
+    let mut machine = Machine::at_version(1).and_product();
     machine.run(members::ActivateVersion { version: 6 }).expect("the version is supported");
     let options = DropOptions::default().title(Some("Kiln".into()));
     machine.run(Schedule { options, ..testing::drop(1) }).expect("the creator is allowed");

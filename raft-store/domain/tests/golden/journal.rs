@@ -24,7 +24,7 @@ pub fn replies() -> Vec<domain::Reply> {
 
 /// A shop with one sale.
 pub fn shop() -> Machine {
-    let mut machine = Machine::with_product();
+    let mut machine = Machine::at_version(1).and_product();
     machine.activate_latest_version();
     machine.now = NOW;
     machine.run(zone()).expect("it is never rejected");

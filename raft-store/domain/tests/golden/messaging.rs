@@ -35,6 +35,7 @@ pub fn commands() -> Vec<domain::Command> {
             code: 123_456,
             session: None,
             is_repeatable: None,
+            sender: None,
         }),
         Command::Invite(invite()),
         Command::AnswerInvitation(AnswerInvitation { id: INVITATION, accept: Some(new_follower()) }),
@@ -83,7 +84,14 @@ pub fn keys() -> Keys {
 }
 
 fn request_mail() -> RequestMail {
-    RequestMail { mail_id: MAIL, account_id: CREATOR, kind: Kind::SignInCode, secret: [0x44; 16], email: None }
+    RequestMail {
+        mail_id: MAIL,
+        account_id: CREATOR,
+        kind: Kind::SignInCode,
+        secret: [0x44; 16],
+        email: None,
+        sender: None,
+    }
 }
 
 /// With all optional fields.
@@ -179,6 +187,8 @@ pub fn requests() -> Requests {
         session_epoch: Some(2),
         email: Some("ada@new.example".into()),
         sent_to: Some("ada@example.com".into()),
+        senders: None,
+        is_exhausted: None,
     }
 }
 

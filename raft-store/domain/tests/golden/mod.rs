@@ -32,6 +32,7 @@ mod messaging;
 mod metadata;
 mod money;
 mod notices;
+mod one_client;
 mod picks;
 mod pictures;
 mod planning;
@@ -92,6 +93,7 @@ fn commands_keep_their_bytes() {
         looks::commands(),
         shelf::commands(),
         journal::commands(),
+        one_client::commands(),
     ];
     let all = [values::commands(), modules.concat()].concat();
     check("commands.txt", variants::commands(all));

@@ -63,7 +63,7 @@ fn commands_and_events_with_picks_keep_their_bytes() {
 fn lists_of_picks_keep_their_bytes() {
     let list = PickList {
         picks: vec![
-            Pick { item: 1, quantity: 5, offered: 3, sequence: Some(41), order_id: Some(ORDER) },
+            Pick { item: 1, quantity: 5, offered: 3, sequence: Some(41), order_id: Some(ORDER), waits_since: None },
             Pick::new(0, 2),
         ],
         turns_left: 4,
@@ -106,14 +106,25 @@ fn guards_of_picks_keep_their_bytes() {
         is_offer: None,
         delay: None,
         returned_time: None,
+        card: None,
     };
     let offer = Unpaid { is_offer: Some(true), ..unpaid.clone() };
     let order = Order { unpaid: Some(Box::new(unpaid)), ..values::order() };
     check("excused-orders.txt", vec![("with an item that was removed late", order)]);
     let order = Order { unpaid: Some(Box::new(offer)), ..values::order() };
     check("offered-orders.txt", vec![("in a drop with pickup", order)]);
-    let usage = SourceUsage { orders: 2, units: 5, paid: 1, lapses: 3, is_site: Some(true), delay: None };
-    check("usage-of-sites.txt", vec![("all counts", usage)]);
+    let usage = SourceUsage {
+        orders: 2,
+        units: 5,
+        paid: 1,
+        lapses: 3,
+        is_site: Some(true),
+        delay: None,
+        recently_paid: None,
+        has_paid_money: None,
+        blocked_items: None,
+    };
+    check("usage-of-sites.txt", vec![("all counts", usage.clone())]);
     check("usage-with-a-delay.txt", vec![("half a hold", SourceUsage { delay: Some(500_000), ..usage })]);
     let returned_time = Some(livedrop_domain::selling::orders::ReturnedTime { ms: 35_000, counted_until: NOW });
     check("holds-after-an-outage.txt", vec![("extended", Unpaid { returned_time, ..Unpaid::default() })]);
@@ -123,7 +134,7 @@ fn guards_of_picks_keep_their_bytes() {
 /// A room with a cart and a limit of three. Three entrants of one network have had their turns until its share was full, and
 /// the limit has just been raised.
 pub fn shop() -> Machine {
-    let mut machine = Machine::with_product();
+    let mut machine = Machine::at_version(1).and_product();
     machine.run(members::ActivateVersion { version: 6 }).expect("the version is supported");
     machine.run(messaging::Command::AddKeys(golden::messaging::keys())).expect("there are none yet");
     let skus = ["small", "medium", "large"];

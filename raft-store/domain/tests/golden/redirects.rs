@@ -76,7 +76,7 @@ fn fallbacks_and_pending_refunds_keep_their_bytes() {
 
 /// A shop that is refunding a late approval.
 pub fn shop() -> Machine {
-    let mut machine = Machine::with_product();
+    let mut machine = Machine::at_version(1).and_product();
     machine.run(members::ActivateVersion { version: 7 }).expect("the version is supported");
     machine.run(ReportCapabilities { account_id: None, capabilities: capabilities() }).expect("it is the shop's own");
     let options = DropOptions::default().payment_methods(Some(Methods::ALL));

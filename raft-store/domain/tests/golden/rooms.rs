@@ -68,17 +68,31 @@ fn sources_keep_their_bytes() {
         removed_late: None,
         delay: None,
         returned_time: None,
+        card: None,
     }));
     check("unpaid-orders.txt", vec![("with sources", Order { unpaid, ..values::order() })]);
     check(
         "usage-of-sources.txt",
-        vec![("all counts", SourceUsage { orders: 2, units: 5, paid: 1, lapses: 3, is_site: None, delay: None })],
+        vec![(
+            "all counts",
+            SourceUsage {
+                orders: 2,
+                units: 5,
+                paid: 1,
+                lapses: 3,
+                is_site: None,
+                delay: None,
+                recently_paid: None,
+                has_paid_money: None,
+                blocked_items: None,
+            },
+        )],
     );
 }
 
 /// An opened room in which two of a source have offers and a third is passed over, and a draw with an entrant.
 pub fn shop() -> Machine {
-    let mut machine = Machine::with_product();
+    let mut machine = Machine::at_version(1).and_product();
     machine.run(members::ActivateVersion { version: 5 }).expect("the version is supported");
     machine.run(messaging::Command::AddKeys(golden::messaging::keys())).expect("there are none yet");
     let items = || ["small", "large"].map(|sku| NewItem { sku: sku.into(), stock: 2 }).into();

@@ -128,7 +128,7 @@ pub fn shop() -> MemView {
 
 /// A shop that ships, and writes its rows as 0.5.0 did.
 fn parcels_of_version_6(stock: u64) -> Machine {
-    let mut machine = Machine::with_product();
+    let mut machine = Machine::at_version(1).and_product();
     machine.run(members::ActivateVersion { version: 6 }).expect("the version is supported");
     let items = vec![drops::NewItem { sku: "default".into(), stock }];
     machine.run(drops::Schedule { items, terms: Some(terms()), ..sample_shop::drop(1) }).expect("it is valid");
@@ -137,7 +137,7 @@ fn parcels_of_version_6(stock: u64) -> Machine {
 
 /// A shop whose drop got a title, and has more orders than one entry marks as changed.
 pub fn shop_with_renamed_drop() -> MemView {
-    let mut machine = Machine::with_drop(60);
+    let mut machine = Machine::at_version(1).and_drop(60);
     machine.run(members::ActivateVersion { version: 6 }).expect("the version is supported");
     for order in 1..=51 {
         machine.place(order, order, 1).expect("there are enough");
@@ -149,7 +149,7 @@ pub fn shop_with_renamed_drop() -> MemView {
 
 /// A shop with a refund that the card cannot receive.
 pub fn shop_with_undeliverable_refund() -> MemView {
-    let mut machine = Machine::with_drop(1);
+    let mut machine = Machine::at_version(1).and_drop(1);
     machine.run(members::ActivateVersion { version: 5 }).expect("the version is supported");
     let order_id = machine.paid(1, 1, 1).0.id;
     let requested_by = AccountId::from_u128(1);

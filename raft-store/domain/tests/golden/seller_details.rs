@@ -60,7 +60,7 @@ pub fn shop() -> MemView {
 
 /// A state with a drop whose seller was corrected while it sells.
 pub fn corrected_shop() -> MemView {
-    let mut machine = Machine::with_product();
+    let mut machine = Machine::at_version(1).and_product();
     machine.run(ActivateVersion { version: 8 }).expect("it is supported");
     let schedule = sample_shop::drop(1);
     let creator_id = schedule.creator_id;
@@ -80,7 +80,7 @@ fn own_terms_keep_their_bytes() {
 
 #[test]
 fn unused_terms_keep_their_bytes() {
-    let mut machine = Machine::with_product();
+    let mut machine = Machine::at_version(1).and_product();
     machine.activate_latest_version();
     machine.run(set_terms(sample_shop::drop(1).creator_id)).expect("they are valid");
 

@@ -104,7 +104,7 @@ fn rows_of_sellers_keep_their_bytes() {
 
 /// A shop with every kind of row of this module, in the middle of the takedown of a product with many drops.
 pub fn shop() -> MemView {
-    let mut machine = Machine::with_creator();
+    let mut machine = Machine::at_version(1).and_creator();
     machine.run(members::ActivateVersion { version: 4 }).expect("the version is supported");
     let product = products::Create { pictures: Some(vec![PICTURE]), ..sample_shop::product(1, 1) };
     let file = pictures::PictureFile { hash: [7; 32], bytes: 100, width: 40, height: 30, in_bucket: false };

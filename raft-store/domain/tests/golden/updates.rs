@@ -32,7 +32,7 @@ fn reasons_and_their_mails_keep_their_bytes() {
 
 /// A shop in which two of three waiters have been told of their loss.
 pub fn shop() -> Machine {
-    let mut machine = Machine::with_drop(1);
+    let mut machine = Machine::at_version(1).and_drop(1);
     machine.activate_latest_version();
     machine.confirming(1, 9, 1);
     for buyer in 1..=3 {
@@ -51,7 +51,7 @@ fn rows_of_an_announcement_keep_their_keys_and_bytes() {
 
 /// A shop in which one offer has ended unpaid.
 pub fn shop_with_unpaid_offer() -> Machine {
-    let mut machine = Machine::with_drop(1);
+    let mut machine = Machine::at_version(1).and_drop(1);
     machine.activate_latest_version();
     machine.place(1, 9, 1).expect("there is one");
     machine.run(join(&machine, 1)).expect("it is sold out");
@@ -70,7 +70,7 @@ const PICKUP_STARTS: Timestamp = Timestamp(2 * DAY_MS);
 
 /// A shop with a paid order that is picked up the day after tomorrow.
 pub fn shop_with_pickup() -> Machine {
-    let mut machine = Machine::with_product();
+    let mut machine = Machine::at_version(1).and_product();
     machine.activate_latest_version();
     let slots = vec![drops::Slot { starts_at: PICKUP_STARTS, ends_at: PICKUP_STARTS.after_ms(1), id: None }];
     let pickup = Box::new(drops::PickupTerms { place: "Market".into(), slots, capacities: None });

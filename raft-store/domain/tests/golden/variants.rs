@@ -196,6 +196,7 @@ variants! { commands of Command:
     Command::Shelf(shelf::Command::Adjust(_)) => "shelf::Adjust",
     Command::Drops(drops::Command::Save(_)) => "drops::Save",
     Command::Journal(journal::Command::SetZone(_)) => "journal::SetZone",
+    Command::Waitlist(waitlist::Command::TakeOver(_)) => "waitlist::TakeOver",
 }
 
 variants! { replies of Reply:

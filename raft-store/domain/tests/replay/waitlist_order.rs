@@ -269,11 +269,13 @@ impl Step<'_> {
         Ok(())
     }
 
-    /// Whether one of a waiter's sources has let three holds lapse, or has kept others waiting for more than two.
+    /// Whether one of a waiter's sources has let three holds lapse, has kept others waiting for more than two, or has
+    /// blocked an item for more than a quarter of a short offer.
     fn has_lapsed(&self, drop: DropId, place: &WaitingPick) -> bool {
         claims::all_sources(self.view).expect(READS).iter().any(|(of, source, usage)| {
             let is_often = usage.lapses >= 3 || usage.delay > Some(2_000_000);
-            *of == drop && digests(place.waiter.sources).any(|own| own == *source) && is_often
+            let has_blocked = usage.blocked_items.iter().flatten().any(|blocked| blocked.ms > 150_000);
+            *of == drop && digests(place.waiter.sources).any(|own| own == *source) && (is_often || has_blocked)
         })
     }
 

@@ -22,6 +22,8 @@ pub const DEMAND: &str = "demand";
 const LIMIT_MAX: u64 = 10;
 /// Without a rush, anybody may buy a pair.
 const STEADY_LIMIT_MIN: u64 = 2;
+/// A quarter of a small drop, up to this many units. Larger drops give a tenth, so that a few networks cannot hold everything.
+const QUARTER_MAX: u64 = 20;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Demand {
@@ -187,7 +189,7 @@ impl PlanForm {
         let limit = if self.has(Field::Edition) {
             LIMIT_MAX
         } else if self.is_first_come() {
-            (units / 4).max(STEADY_LIMIT_MIN)
+            (units / 4).clamp(STEADY_LIMIT_MIN, QUARTER_MAX).max(units / 10)
         } else {
             let one_of_each: u64 = supplies.values().map(Supply::share).sum();
             one_of_each.min(units / 10).min(LIMIT_MAX)
@@ -234,7 +236,7 @@ mod tests {
 
     #[test]
     fn limit_is_a_share_of_the_units_and_allows_a_pair_unless_there_is_a_rush() {
-        for (answer, expected) in [("steady", [2, 2, 7, 250]), ("rush", [1, 1, 1, 1]), ("draw", [1, 1, 1, 1])] {
+        for (answer, expected) in [("steady", [2, 2, 7, 100]), ("rush", [1, 1, 1, 1]), ("draw", [1, 1, 1, 1])] {
             let limit = |units: u64| {
                 let mut form = PlanForm::empty();
                 form.answer(answer);

@@ -66,7 +66,7 @@ fn limit_by_stock(original: &DropView, copy: &DropView) -> Option<u64> {
     let share = |drop: &DropView| {
         let one_of_each: u64 = products(drop).iter().map(|(_, limit)| u64::from(limit.unwrap_or(1))).sum();
         let units: u64 = drop.items.iter().map(|item| item.stock).sum();
-        if expects_rush { (units / 10).min(one_of_each).clamp(1, 10) } else { (units / 4).max(2) }
+        if expects_rush { (units / 10).min(one_of_each).clamp(1, 10) } else { (units / 4).clamp(2, 20).max(units / 10) }
     };
     let limit = u64::from(original.per_customer_limit);
     (limit > 1 && limit == share(original)).then(|| share(copy))

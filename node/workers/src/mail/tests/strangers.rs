@@ -15,7 +15,14 @@ fn register(shop: &Shop, n: u128, email: String) {
 
 fn request_code(shop: &Shop, n: u128) {
     let (mail_id, account_id, kind) = (MailId::from_u128(n), buyer(n), Kind::SignInCode);
-    shop.backend.execute(Command::RequestMail(RequestMail { mail_id, account_id, kind, secret: [1; 16], email: None }));
+    shop.backend.execute(Command::RequestMail(RequestMail {
+        mail_id,
+        account_id,
+        kind,
+        secret: [1; 16],
+        email: None,
+        sender: None,
+    }));
 }
 
 /// Waits until so many mails have had a try.

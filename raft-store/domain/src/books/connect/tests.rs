@@ -89,7 +89,7 @@ fn a_drop_keeps_its_account_and_fee_and_stays_plain() {
 
 #[test]
 fn nothing_is_stored_before_state_version_4() {
-    let mut machine = Machine::with_product();
+    let mut machine = Machine::at_version(3).and_product();
     machine.run(Schedule { seller_terms: seller_terms(), ..drop(1) }).unwrap();
     assert_eq!(stored_drop(&machine, 1).settlement, None);
 }

@@ -17,7 +17,6 @@ const EUROS: Funds = Funds { currency: Currency::EUR, livemode: true };
 /// Sells for 49.99 and 4.90 shipping, with 19 % tax and a fee of 10 %.
 fn shop() -> Machine {
     let mut machine = Machine::with_product();
-    machine.activate_latest_version();
     let seller_terms = connect::SellerTerms { direct: None, fee_basis_points: 1_000, no_fee_countries: Vec::new() };
     let (seller_terms, terms) = (Some(Box::new(seller_terms)), Some(crate::machine::state_machine::testing::terms()));
     machine.run(drops::Schedule { seller_terms, terms, ..crate::checking::sample_shop::drop(1) }).expect("it is valid");

@@ -21,8 +21,7 @@ const ZONES: [(u128, &str, i32); 2] = [(BERLIN, "Europe/Berlin", 3_600), (NEW_YO
 
 /// A drop in each zone, which sells for 49.99 and 4.90 shipping, with 19 % tax.
 fn shop(version: u32) -> Machine {
-    let mut machine = Machine::with_product();
-    machine.run(members::ActivateVersion { version }).unwrap();
+    let mut machine = Machine::at_version(version).and_product();
     store_zones(&mut machine);
 
     for (id, name, _) in ZONES {

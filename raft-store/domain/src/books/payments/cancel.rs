@@ -208,13 +208,11 @@ mod tests {
     use super::*;
     use crate::books::payments::{Outcome, Pay, PaymentTerms};
     use crate::machine::state_machine::testing::{Machine, drop, payment_terms};
-    use crate::operating::members;
 
     #[test]
     fn gateway_errors_end_an_order_only_after_many_and_never_make_the_account_wait() {
         for (version, tries, waits) in [(4, DECLINES_PER_ORDER, true), (5, FREE_ATTEMPTS + DECLINES_PER_ORDER, false)] {
-            let mut machine = Machine::with_product();
-            machine.run(members::ActivateVersion { version }).expect("it is supported");
+            let mut machine = Machine::at_version(version).and_product();
             let schedule = drops::Schedule { per_customer_limit: 0, ..drop(1) };
             machine.run(drops::Command::Schedule(schedule)).expect("the creator is allowed");
             for order in [1, 2] {

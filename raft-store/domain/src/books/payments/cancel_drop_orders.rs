@@ -145,6 +145,8 @@ mod tests {
     fn cancelled_drop_without_orders_leaves_nothing_due() {
         let mut machine = Machine::with_drop(10);
         cancel_drop(&mut machine);
+        // One tick finds that nobody is to be told.
+        machine.tick();
         assert_eq!(is_due(&machine.view, machine.now).ok(), Some(false));
     }
 

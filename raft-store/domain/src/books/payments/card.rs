@@ -1,7 +1,9 @@
-//! The limit per card. It is checked when a payment was created at the gateway, before it can be charged.
+//! The card of a payment, for the limit per card and the share of its network. It is known when the payment was created at the
+//! gateway, before it can be charged.
 
-use super::{CardCheck, Outcome, Payment, Stage, table};
+use super::{CardCheck, Method, Outcome, Payment, Stage, table};
 use crate::machine::transaction::Tx;
+use crate::selling::claims::PayingCard;
 use crate::selling::orders::Order;
 use crate::selling::{claims, drops, orders};
 use crate::{Entry, FatalError};
@@ -11,10 +13,20 @@ pub const CARD_LIMIT_REACHED: &str = "card_limit_reached";
 /// The decline code of another method than a card, where that limit allows only cards.
 pub const CARD_REQUIRED: &str = "card_required";
 
-/// The check of a new payment, if its drop has a limit per card.
+/// The check of a new payment, if anything depends on its card.
 pub(super) fn initial_check(tx: &mut Tx, entry: &Entry, order: &Order) -> Result<Option<CardCheck>, FatalError> {
-    let drop = drops::get_cached(tx, order.drop_id)?.filter(|drop| drop.limits_cards() && order.amount().amount > 0);
-    let Some(drop) = drop else { return Ok(None) };
+    let Some(drop) = drops::get_cached(tx, order.drop_id)? else { return Ok(None) };
+    if order.amount().amount == 0 {
+        return Ok(None);
+    }
+
+    if !drop.limits_cards() {
+        if !orders::needs_card(tx, order) {
+            return Ok(None);
+        }
+        claims::prepare_cards(tx, entry, &drop)?;
+        return Ok(Some(CardCheck::ForShare));
+    }
     if drop.limits_mailboxes() {
         // An order from before state version 4 has no claims.
         return Ok(order.claims.is_some().then_some(CardCheck::Pending));
@@ -38,13 +50,27 @@ pub(super) fn check(
         Outcome::CreatedWithCard { intent_id, card } => (intent_id, Some(card)),
         other => return Ok(other),
     };
-    if payment.stage == Stage::Creating && payment.card_check == Some(CardCheck::Pending) {
-        let check = match card {
-            Some(card) if orders::claim_card(tx, order, card)? => CardCheck::Passed,
-            Some(_) => return Ok(Outcome::Refused { code: CARD_LIMIT_REACHED.to_owned() }),
-            None => CardCheck::NoFingerprint,
-        };
-        *payment = table::put(tx, entry, Payment { card_check: Some(check), ..payment.clone() }, Some(payment));
+    if payment.stage != Stage::Creating {
+        return Ok(Outcome::Created { intent_id });
+    }
+
+    let card_check = match (payment.card_check, card) {
+        (Some(CardCheck::Pending), Some(card)) => {
+            if !orders::claim_card(tx, order, card)? {
+                return Ok(Outcome::Refused { code: CARD_LIMIT_REACHED.to_owned() });
+            }
+            Some(CardCheck::Passed)
+        }
+        (Some(CardCheck::Pending), None) => Some(CardCheck::NoFingerprint),
+        (Some(CardCheck::ForShare), _) => None,
+        (other, _) => other,
+    };
+    if card_check != payment.card_check {
+        *payment = table::put(tx, entry, Payment { card_check, ..payment.clone() }, Some(payment));
+    }
+
+    if payment.method_type() == Method::Card {
+        orders::note_card(tx, order, PayingCard { digest: card });
     }
     Ok(Outcome::Created { intent_id })
 }

@@ -292,7 +292,7 @@ mod tests {
 
     #[test]
     fn free_order_is_confirmed_at_once() {
-        let mut machine = Machine::with_free_product();
+        let mut machine = Machine::at_version(1).and_free_product();
         machine.run(drops::Command::Schedule(drop(1))).expect("the creator is allowed");
         machine.place(1, 1, 1).expect("there are five");
         let (order, payment) = machine.pay(1, 1).expect("it is reserved");

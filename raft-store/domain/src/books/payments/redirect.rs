@@ -149,9 +149,9 @@ pub(super) fn interpret(
     order: &mut Order,
     payment: &mut Payment,
     result: Outcome,
-) -> Outcome {
+) -> Result<Outcome, FatalError> {
     if !tx.has(Feature::PaymentMethods) {
-        return result;
+        return Ok(result);
     }
 
     let is_waiting = matches!(payment.stage, Stage::Confirming | Stage::RequiresAction | Stage::Unknown);
@@ -167,7 +167,7 @@ pub(super) fn interpret(
             }
         }
         Outcome::ActionRequired { url } if is_waiting && payment.has_redirect() => {
-            grant_time(tx, entry, order, payment);
+            grant_time(tx, entry, order, payment)?;
             Outcome::ActionRequired { url }
         }
         Outcome::Declined { .. } | Outcome::NotConfirmed | Outcome::Canceled if is_at_bank => {
@@ -188,7 +188,7 @@ pub(super) fn interpret(
     if keeps_hold && is_at_bank {
         tx.emit(Event::Due { order_id: order.id });
     }
-    result
+    Ok(result)
 }
 
 fn update(tx: &mut Tx, entry: &Entry, payment: &mut Payment, change: impl FnOnce(&mut Payment)) {
@@ -207,15 +207,19 @@ fn had_redirect(payment: &Payment) -> bool {
 }
 
 /// Extends the hold for the first redirect of an order.
-fn grant_time(tx: &mut Tx, entry: &Entry, order: &mut Order, payment: &mut Payment) {
+fn grant_time(tx: &mut Tx, entry: &Entry, order: &mut Order, payment: &mut Payment) -> Result<(), FatalError> {
     if had_redirect(payment) {
-        return;
+        return Ok(());
     }
     update(tx, entry, payment, |payment| payment.choice.get_or_insert_default().had_redirect = true);
 
     // Earlier payments may have extended the hold already, and that time must not come on top.
-    let latest = order.unpaid_hold_end().after_ms(REDIRECT_MS - LAST_CALL_MS);
+    let mut latest = order.unpaid_hold_end().after_ms(REDIRECT_MS - LAST_CALL_MS);
+    if let Some(for_waiters) = orders::latest_hold_end(tx, order)? {
+        latest = latest.min(for_waiters);
+    }
     orders::extend_hold(tx, entry, order, entry.now.after_ms(REDIRECT_MS).min(latest));
+    Ok(())
 }
 
 /// When the units of an order that had a redirect are released, even if the gateway has not cancelled its payment.

@@ -367,7 +367,7 @@ mod tests {
         assert_eq!((order.status, number), (Status::Refunding, 2));
         complete(&mut machine, 2);
         assert_eq!(machine.order(1).status, Status::Refunding, "the first refund is not done");
-        assert_eq!(machine.event_count("PartiallyRefunded"), 0, "older programs do not know the event");
+        assert_eq!(machine.event_count("PartiallyRefunded"), 1);
         complete(&mut machine, 1);
         assert_eq!((machine.order(1).status, machine.counts()), (Status::Refunded, (1, 0, 0)));
         let stats = orders::stats(&machine.view, drop(1).drop_id).expect("in-memory reads do not fail");
@@ -464,7 +464,6 @@ mod tests {
     #[test]
     fn refunded_unit_can_be_bought_again_by_a_customer_with_a_limit() {
         let mut machine = Machine::with_product();
-        machine.activate_latest_version();
         let limited = drops::Schedule { per_customer_limit: 2, ..drop(1) };
         machine.run(drops::Command::Schedule(limited)).expect("the creator is allowed");
         machine.paid(1, 1, 2);
@@ -496,7 +495,6 @@ mod tests {
         assert_eq!((machine.order(1).status, machine.counts()), (Status::Refunded, (4, 0, 1)));
 
         let mut machine = Machine::with_free_product();
-        machine.activate_latest_version();
         machine.run(drops::Command::Schedule(drop(1))).expect("the creator is allowed");
         machine.place(1, 1, 2).expect("there are five");
         machine.pay(1, 1).expect("it is reserved");
@@ -509,7 +507,7 @@ mod tests {
     #[test]
     fn units_of_a_refund_are_ignored_before_state_version_3() {
         let state_after = |units| {
-            let mut machine = Machine::with_drop(3);
+            let mut machine = Machine::at_version(2).and_drop(3);
             machine.paid(1, 1, 3);
             let request = RequestRefund { units, ..request(None, true) };
             refund(&mut machine, request).expect("it is confirmed");
@@ -634,7 +632,9 @@ mod tests {
 
     #[test]
     fn completed_refund_is_final_before_state_version_3() {
-        let mut machine = refunding();
+        let mut machine = Machine::at_version(2).and_drop(1);
+        machine.paid(1, 1, 1);
+        refund(&mut machine, request(None, false)).expect("it is confirmed");
         report(&mut machine, 1, 1, done()).expect("the attempt is current");
         let payment = machine.payment(1);
         machine.now.0 += 1;
@@ -648,7 +648,6 @@ mod tests {
     fn refund_that_fails_after_completion_is_retried() {
         for restock in [false, true] {
             let mut machine = refunding_and(restock);
-            machine.activate_latest_version();
             report(&mut machine, 1, 1, done()).expect("the attempt is current");
             let (due, counts) = (machine.event_count("Due"), machine.counts());
             report(&mut machine, 1, 1, failed()).expect("the attempt is current");
@@ -665,7 +664,6 @@ mod tests {
     #[test]
     fn partial_refund_that_fails_after_completion_leaves_the_order_confirmed() {
         let mut machine = Machine::with_drop(1);
-        machine.activate_latest_version();
         machine.paid(1, 1, 1);
         refund(&mut machine, request(Some(1_000), false)).expect("it is confirmed");
         for (attempt, refunded) in [(1, 0), (2, 1_000)] {

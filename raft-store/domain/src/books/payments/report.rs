@@ -43,7 +43,7 @@ pub(super) fn report(tx: &mut Tx, entry: &Entry, command: Report) -> Result<Repl
     let mut before = table::get(tx, order.id)?.ok_or(Rejection::NotFound)?;
     ensure(before.attempt == command.attempt, Rejection::Stale { attempt: before.attempt })?;
     // No rejections from here on.
-    let result = redirect::interpret(tx, entry, &mut order, &mut before, command.result);
+    let result = redirect::interpret(tx, entry, &mut order, &mut before, command.result)?;
     let result = card::check(tx, entry, &mut order, &mut before, result)?;
     use Outcome::*;
     let payment = match (before.stage, result) {

@@ -133,7 +133,6 @@ mod tests {
 
     fn shop(nodes: u64) -> Machine {
         let mut machine = Machine::with_drop(5);
-        machine.activate_latest_version();
         (1..=nodes).for_each(|node_id| register(&mut machine, node_id));
         machine
     }

@@ -86,7 +86,6 @@ mod tests {
     use super::*;
     use crate::books::payments::{Command, ReportDispute, RequestRefund};
     use crate::machine::state_machine::testing::{Machine, drop};
-    use crate::operating::members;
     use crate::selling::orders::Status;
     use crate::{AccountId, OrderId};
 
@@ -94,8 +93,7 @@ mod tests {
     const PRICE: u64 = 4_999;
 
     fn refunding(version: u32) -> Machine {
-        let mut machine = Machine::with_drop(1);
-        machine.run(members::ActivateVersion { version }).expect("it is supported");
+        let mut machine = Machine::at_version(version).and_drop(1);
         machine.paid(1, 1, 1);
         let requested_by = drop(1).creator_id;
         let request = RequestRefund {

@@ -32,7 +32,6 @@ impl Machine {
     /// Creator 1 with this many pictures that can be shown, in the latest state version.
     pub fn with_pictures(count: u128) -> Self {
         let mut machine = Machine::with_creator();
-        machine.activate_latest_version();
         for n in 1..=count {
             machine.picture(Command::Add(add(n, 1))).expect("the id is free");
             machine.confirm_picture(n).expect("it has a file");

@@ -77,7 +77,7 @@ mod tests {
 
     #[test]
     fn pictures_are_ignored_before_state_version_3() {
-        let mut machine = Machine::with_creator();
+        let mut machine = Machine::at_version(2).and_creator();
         let created = machine.show(1, &[1]).expect("the creator is allowed");
         assert_eq!(created.pictures, None);
     }

@@ -31,7 +31,6 @@ mod tests {
 
     fn with_draft() -> Machine {
         let mut machine = Machine::with_creator();
-        machine.activate_latest_version();
         let create = Create { draft: Some(true), tags: vec!["tee".into()], ..product(1, 1) };
         machine.run(Command::Create(create)).expect("the creator is allowed");
         machine
@@ -94,7 +93,7 @@ mod tests {
 
     #[test]
     fn there_are_no_drafts_before_state_version_4() {
-        let mut machine = Machine::with_creator();
+        let mut machine = Machine::at_version(3).and_creator();
         machine.run(Command::Create(Create { draft: Some(true), ..product(1, 1) })).expect("the creator is allowed");
         set_draft(&mut machine, true).expect("the field is ignored");
         assert_eq!(stored(&machine).draft, None);

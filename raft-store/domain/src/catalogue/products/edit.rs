@@ -180,7 +180,7 @@ mod tests {
         let red = "https://a.example/red";
         let variants = vec![Variant { image_url: Some(red.into()), ..variant("Red", 5) }, variant("Blue", 5)];
         let edit = Edit { variants: Some(variants), image_url: Some(red.into()), ..empty_edit(0) };
-        let (mut machine, _) = with_product();
+        let mut machine = Machine::at_version(5).and_product();
         assert!(!edited(&mut machine, edit.clone()).expect("the edit is valid").has_variant_images());
         machine.activate_latest_version();
         let product = edited(&mut machine, edit).expect("the edit is valid");
@@ -190,7 +190,7 @@ mod tests {
 
     #[test]
     fn variants_and_more_images_are_stored_since_state_version_5_and_outlast_other_edits() {
-        let mut machine = Machine::with_product();
+        let mut machine = Machine::at_version(1).and_product();
         let lists = |machine: &mut Machine, edit| edited(machine, edit).map(|it| (it.variants, it.more_image_urls));
         let (variants, urls) = (Some(vec![variant("A1", 14_500)]), Some(vec!["https://a.example/b".to_owned()]));
         let edit = Edit { variants: variants.clone(), more_image_urls: urls.clone(), ..empty_edit(0) };
@@ -205,7 +205,6 @@ mod tests {
     #[test]
     fn invalid_variants_are_rejected() {
         let mut machine = Machine::with_product();
-        machine.activate_latest_version();
         let with = |variants| Edit { variants: Some(variants), ..empty_edit(0) };
         edited(&mut machine, with(vec![variant("M", 1)])).expect("it is valid");
         let francs = Money { amount: 1, currency: "CHF".parse().expect("it is a currency") };
@@ -223,7 +222,7 @@ mod tests {
 
     #[test]
     fn safety_information_is_stored_since_state_version_4() {
-        let mut machine = Machine::with_product();
+        let mut machine = Machine::at_version(1).and_product();
         let edit = |machine: &mut Machine, text: Option<&str>| {
             let stored = crate::catalogue::products::get(&machine.view, product(1, 1).product_id);
             let version = stored.expect("in-memory reads do not fail").expect("it exists").version;

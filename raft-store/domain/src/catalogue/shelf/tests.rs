@@ -47,7 +47,6 @@ fn rerun(n: u128, stock: u64) -> Schedule {
 
 fn shop(first: Schedule) -> Machine {
     let mut machine = Machine::with_product();
-    machine.activate_latest_version();
     machine.run(first).unwrap();
     machine
 }
@@ -428,7 +427,6 @@ fn shirt(variant: &str, units: u64) -> products::Create {
 #[test]
 fn new_product_starts_with_counts_and_stays_a_draft_if_they_are_too_few() {
     let mut machine = Machine::with_creator();
-    machine.activate_latest_version();
     assert_eq!(machine.run(shirt("XL", 6)), Err(Rejection::BadUnits.into()));
     machine.run(shirt("M", 6)).unwrap();
 
@@ -440,7 +438,6 @@ fn new_product_starts_with_counts_and_stays_a_draft_if_they_are_too_few() {
 #[test]
 fn corrected_price_reaches_the_product_unless_it_is_only_for_the_drop() {
     let mut machine = Machine::with_creator();
-    machine.activate_latest_version();
     machine.run(shirt("M", 0)).unwrap();
     machine.run(Schedule { items: sizes(2), ..drop(1) }).unwrap();
 

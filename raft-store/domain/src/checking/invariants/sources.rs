@@ -3,10 +3,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::Violation;
-use crate::View;
+use crate::selling::claims::RecentlyPaid;
 use crate::selling::drops::Stage;
 use crate::selling::orders::{Status, UNPAID_DROPS_MAX};
 use crate::selling::{claims, drops, orders, waitlist};
+use crate::{Timestamp, View};
 
 pub(super) fn check(view: &dyn View) -> Result<(), Violation> {
     let drops: BTreeMap<_, _> = drops::all(view)?.into_iter().map(|(drop, _)| (drop.id, drop)).collect();
@@ -26,19 +27,31 @@ pub(super) fn check(view: &dyn View) -> Result<(), Violation> {
             *unpaid.entry((order.buyer_id, drop)).or_default() += 1;
         }
     }
+    let mut paid = BTreeMap::<_, RecentlyPaid>::new();
+    for (_, share) in claims::paid_shares(view, Timestamp::NEVER, usize::MAX)? {
+        for source in share.sources.networks() {
+            let sum = paid.entry((share.drop_id, source)).or_default();
+            sum.orders += 1;
+            sum.units += share.units;
+        }
+    }
     let mut listed = BTreeSet::new();
     for (drop, item, _, waiter) in waitlist::all_waiters(view)? {
         listed.extend(waiter.sources.unwrap_or_default().digests().map(|source| (drop, item, source)));
     }
     for (drop, item, _, parked) in waitlist::all_parked(view)? {
         let Some(source) = parked.source else { continue };
-        if is_open(drop) && !held.contains_key(&(drop, source)) && !listed.contains(&(drop, item, source)) {
+        let has_units = held.contains_key(&(drop, source)) || paid.contains_key(&(drop, source));
+        if is_open(drop) && !has_units && !listed.contains(&(drop, item, source)) {
             return Err(Violation::Waitlist { drop, item, what: "has a parked waiter whom nothing brings back" });
         }
     }
     for (drop, source, usage) in claims::all_sources(view)? {
         if is_open(drop) && held.remove(&(drop, source)).unwrap_or_default() != (usage.orders, usage.units) {
             return Err(Violation::Claim { drop, what: "a source is not the sum of its orders" });
+        }
+        if is_open(drop) && paid.get(&(drop, source)) != usage.recently_paid.as_ref() {
+            return Err(Violation::Claim { drop, what: "a network is not the sum of its paid shares" });
         }
     }
     let mut per_creator = BTreeMap::<_, u32>::new();

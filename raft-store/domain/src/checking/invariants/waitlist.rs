@@ -144,6 +144,11 @@ fn check_entries(view: &dyn View) -> Result<(), Violation> {
         };
         return Err(Violation::WaitlistEntry { drop, account, what });
     }
+    for (account, drop) in waitlist::all_guest_places(view)? {
+        if !waitlist::is_waiting(view, drop, account)? {
+            return Err(Violation::WaitlistEntry { drop, account, what: "is listed for a guest that does not wait" });
+        }
+    }
     for (drop, _) in drops::all(view)? {
         if waitlist::further_places(view, drop.id)? != further_places.remove(&drop.id).unwrap_or_default() {
             return Err(Violation::Waitlist { drop: drop.id, item: 0, what: "has the wrong count of people" });
@@ -183,7 +188,7 @@ mod tests {
     #[test]
     fn missing_waitlist_row_is_detected() {
         assert!(check_after_join(|_| ()).is_ok());
-        assert_eq!(violation_without(keys::WAITLIST_WAITER), "has no matching waiter");
+        assert_eq!(violation_without(keys::WAITLIST_WAITER), "has a pick without its waiter");
         assert_eq!(violation_without(keys::WAITLIST_ENTRY), "does not exist");
         assert_eq!(violation_without(keys::WAITLIST), "does not exist");
     }

@@ -52,6 +52,7 @@ fn set_back(tx: &mut Tx, entry: &Entry, rewind: Rewind) -> Result<(), FatalError
     draws::rewind(tx, rewind)?;
     drops::rewind_head_starts(tx, entry, rewind)?;
     waitlist::rewind(tx, rewind)?;
+    crate::selling::claims::rewind(tx, rewind)?;
     backups::rewind(tx, rewind)?;
     crate::operating::https::rewind(tx, rewind)?;
     let floor = |at: Timestamp| at.min(rewind.to);

@@ -81,7 +81,7 @@ mod tests {
     #[test]
     fn rows_of_earlier_versions_are_indexed_while_they_change() {
         for budget in [1, 3, 100] {
-            let mut machine = Machine::with_product();
+            let mut machine = Machine::at_version(1).and_product();
             for n in 1..=20 {
                 machine.run(Schedule { drop_id: DropId::from_u128(n), ..drop(1) }).expect("the creator is allowed");
             }
@@ -110,7 +110,7 @@ mod tests {
 
     #[test]
     fn followers_are_counted_by_day_from_state_version_4_on() {
-        let mut machine = Machine::with_creator();
+        let mut machine = Machine::at_version(1).and_creator();
         follow(&mut machine, 2);
         assert_eq!(follows::days(&machine.view, CREATOR, 0, 9).expect("readable"), []);
         machine.activate_latest_version();

@@ -181,7 +181,7 @@ mod tests {
 
     /// Whether the audit trail is trimmed after a jump beyond its retention, and after the delay.
     fn trimmed(version: u32) -> [bool; 2] {
-        let mut machine = Machine { now: Timestamp(START), ..Machine::default() };
+        let mut machine = Machine { now: Timestamp(START), ..Machine::at_version(1) };
         let activate = members::Command::ActivateVersion(members::ActivateVersion { version });
         machine.run_unchecked(activate).expect("the version is supported");
         // The newest record is never trimmed.

@@ -230,6 +230,7 @@ pub fn is_due_besides_draws(view: &dyn View, now: Timestamp, deleting: Timestamp
         || !accounts::pending_releases(view, 1)?.is_empty()
         || !waitlist::due(view, 1)?.is_empty()
         || waitlist::is_review_due(view, now)?
+        || claims::is_paid_share_due(view, now)?
         || idempotency::first_due(view, progress.keys.min(deleting), deleting)?.is_some()
         || webhooks::first_expired(view, from(progress.deliveries), deleting)?.is_some()
         || notifications::first_expired(view, from(progress.notifications), deleting)?.is_some()

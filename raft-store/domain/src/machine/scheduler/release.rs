@@ -55,7 +55,7 @@ mod tests {
 
     /// A drop of `stock` units under this state version. Buyer 1 has an account.
     fn shop(version: u32, stock: u64) -> Machine {
-        let mut machine = Machine::with_drop(stock);
+        let mut machine = Machine::at_version(1).and_drop(stock);
         let activate = members::ActivateVersion { version };
         machine.run(members::Command::ActivateVersion(activate)).expect("the version is supported");
         let buyer = Register { account_id: machine.buyer(1), ..account(2, Role::Buyer) };

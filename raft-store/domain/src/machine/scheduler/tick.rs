@@ -12,7 +12,7 @@ use crate::machine::transaction::Tx;
 use crate::notifying::{creator_messages, messaging, notifications, webhooks};
 use crate::operating::audit;
 use crate::people::{accounts, reports, sellers};
-use crate::selling::{draws, drops, orders, outages, sales, waitlist, withdrawals};
+use crate::selling::{claims, draws, drops, orders, outages, sales, waitlist, withdrawals};
 use crate::{Entry, FatalError, Feature, MailId, OrderId, SessionId, Timestamp};
 
 /// Each task first gets this fraction of the remaining budget.
@@ -30,7 +30,7 @@ type Task = fn(&mut Sweep, &Tick) -> Result<(), FatalError>;
 const TASKS: [Task; 20] = [
     |sweep, _| sweep.drops(),
     |sweep, _| sweep.takedowns(),
-    |sweep, _| sweep.waitlists().and_then(|()| sweep.reviews()),
+    |sweep, _| sweep.waitlists().and_then(|()| sweep.reviews()).and_then(|()| sweep.paid_shares()),
     |sweep, _| sweep.crowds(),
     |sweep, _| sweep.holds(),
     |sweep, _| sweep.cancelled_drops(),
@@ -160,6 +160,14 @@ impl Sweep<'_, '_> {
                 0 => break,
                 done => self.spend(done),
             }
+            self.offer_freed_units()?;
+        }
+        Ok(())
+    }
+
+    fn paid_shares(&mut self) -> Result<(), FatalError> {
+        while self.budget > 0 && claims::free_paid_share(self.tx, self.entry)? {
+            self.spend(1);
             self.offer_freed_units()?;
         }
         Ok(())
@@ -696,12 +704,12 @@ mod tests {
         for order in 1..=300 {
             machine.place_keyed(order, 9, &format!("key {order}")).expect("there are enough");
         }
-        machine.place(301, 8, 300).expect("there are three hundred");
+        machine.place(301, 800, 300).expect("there are three hundred");
         for buyer in 1..=300 {
             let join = machine.join_command(10_000 + buyer, buyer, None, 1);
             machine.run_unchecked(join).expect("it is sold out");
         }
-        machine.cancel(301, 8).expect("it is reserved");
+        machine.cancel(301, 800).expect("it is reserved");
         assert_eq!(machine.waiting().len(), 44, "one command makes a bounded number of offers");
         machine.now.0 += RETENTION_MS;
         machine.tick_with(64);
@@ -725,7 +733,7 @@ mod tests {
         let other = drops::Schedule { drop_id, items, ..drop(1) };
         machine.run(drops::Command::Schedule(other)).expect("the creator is allowed");
         let place = |n, quantity| {
-            let (order_id, buyer_id) = (OrderId::from_u128(n), crate::AccountId::from_u128(1_009));
+            let (order_id, buyer_id) = (OrderId::from_u128(n), crate::AccountId::from_u128(1_900));
             orders::Command::Place(orders::PlaceOrder {
                 order_id,
                 buyer_id,
@@ -751,7 +759,7 @@ mod tests {
             };
             machine.run_unchecked(waitlist::Command::Join(join)).expect("it is sold out");
         }
-        machine.cancel(2, 9).expect("it is reserved");
+        machine.cancel(2, 900).expect("it is reserved");
         let left = |machine: &Machine| waitlist::get(&machine.view, drop_id, 0).expect("it is read").waiting;
         assert_eq!(left(&machine), 44, "one command makes a bounded number of offers");
         machine.run(drops::Command::End(change_status())).expect("it is live");

@@ -652,7 +652,7 @@ mod tests {
 
     #[test]
     fn record_names_the_operator() {
-        let mut machine = Machine::with_creator();
+        let mut machine = Machine::at_version(1).and_creator();
         let (account_id, account) = (drop(1).creator_id, AccountId::from_u128(7));
         let disable = || accounts::Command::Disable(Disable { account_id });
         machine.run_by(Some(OperatorIdentity::certificate("anna")), disable().into()).expect("it exists");
@@ -710,6 +710,7 @@ mod tests {
                 code,
                 session: None,
                 is_repeatable: None,
+                sender: None,
             });
             machine.run(command).expect("it is never rejected");
         }
@@ -720,7 +721,6 @@ mod tests {
     #[test]
     fn account_of_an_invited_person_is_recorded_when_it_is_opened() {
         let mut machine = Machine::with_creator();
-        machine.activate_latest_version();
         let (creator_id, account_id, id) = (drop(1).creator_id, AccountId::from_u128(7), InvitationId::from_u128(7));
         machine
             .run(accounts::Command::VerifyEmail(accounts::VerifyEmail { account_id: creator_id }))

@@ -69,6 +69,7 @@ fn actor(command: &Command) -> Option<AccountId> {
         Command::Payments(command) => payment_actor(command),
         Command::Waitlist(waitlist::Command::Join(it)) => Some(it.account_id),
         Command::Waitlist(waitlist::Command::Leave(it)) => Some(it.account_id),
+        Command::Waitlist(waitlist::Command::TakeOver(it)) => Some(it.account_id),
         Command::Products(command) => Some(product_actor(command)),
         Command::Drops(command) => Some(drop_actor(command)),
         Command::Webhooks(command) => webhook_actor(command),
@@ -243,7 +244,7 @@ mod tests {
         assert_eq!(machine.run(drops::Command::Pause(change)), disabled());
         let retire = products::Retire { product_id: drop(1).product_id, creator_id: account_id };
         assert_eq!(machine.run(products::Command::Retire(retire)), disabled());
-        machine.place(1, 2, 1).expect("the drop is still live");
+        assert_eq!(machine.place(1, 2, 1), Err(orders::Rejection::Paused.into()));
     }
 
     #[test]

@@ -61,8 +61,12 @@ fn ensure_address(tx: &Tx, buyer: AccountId) -> Result<(), ApplyError> {
     ensure(!is_missing, orders::Rejection::EmailMissing)
 }
 
-/// An offer belongs to a place in line, which stays the guest's.
+/// Before state version 9, an offer stays with the guest, like its place in line.
 fn ensure_no_offer(tx: &Tx, command: &orders::TakeOver) -> Result<(), ApplyError> {
+    if tx.has(Feature::GuestPlaces) {
+        return Ok(());
+    }
+
     let Some(order) = orders::get(tx, command.order_id)? else { return Ok(()) };
     ensure(waitlist::offer_of(tx, order.drop_id, command.guest_id)? != Some(order.id), orders::Rejection::NotFound)
 }

@@ -30,17 +30,10 @@ pub struct Machine {
     pub silent_since: Option<Timestamp>,
 }
 
+/// It has today's rules. Only a test of an old rule names [its version](Machine::at_version).
 impl Default for Machine {
     fn default() -> Self {
-        let result = Ok(Reply::Scheduler(scheduler::TickReport { done: 0, more: false }));
-        Machine {
-            view: MemView::default(),
-            now: Timestamp(1_000_000),
-            index: 0,
-            last: Outcome { index: 0, replayed: false, result },
-            events: Vec::new(),
-            silent_since: None,
-        }
+        Machine::at_version(state_version::LATEST)
     }
 }
 
@@ -150,37 +143,71 @@ pub fn payment_terms() -> PaymentTerms {
 }
 
 impl Machine {
-    pub fn with_creator() -> Self {
-        let mut machine = Machine::default();
-        machine.run(accounts::Command::Register(account(1, Role::Creator))).expect("the address is free");
+    /// An empty shop with the rules of this state version.
+    pub fn at_version(version: u32) -> Self {
+        let result = Ok(Reply::Scheduler(scheduler::TickReport { done: 0, more: false }));
+        let mut machine = Machine {
+            view: MemView::default(),
+            now: Timestamp(1_000_000),
+            index: 0,
+            last: Outcome { index: 0, replayed: false, result },
+            events: Vec::new(),
+            silent_since: None,
+        };
+
+        if version != state_version::INITIAL {
+            machine.run_unchecked(members::ActivateVersion { version }).expect("the version is supported");
+        }
         machine
     }
 
-    pub fn with_product() -> Self {
-        let mut machine = Machine::with_creator();
+    pub fn and_creator(mut self) -> Self {
+        self.run(accounts::Command::Register(account(1, Role::Creator))).expect("the address is free");
+        self
+    }
+
+    /// Adds the creator too.
+    pub fn and_product(self) -> Self {
+        let mut machine = self.and_creator();
         machine.run(products::Command::Create(product(1, 1))).expect("the creator is allowed");
         machine
     }
 
-    /// Like [`with_product`](Self::with_product), for nothing.
-    pub fn with_free_product() -> Self {
-        let mut machine = Machine::with_creator();
+    /// Like [`and_product`](Self::and_product), for nothing.
+    pub fn and_free_product(self) -> Self {
+        let mut machine = self.and_creator();
         let free = products::Create { price: Money { amount: 0, currency: Currency::EUR }, ..product(1, 1) };
         machine.run(products::Command::Create(free)).expect("the creator is allowed");
         machine
     }
 
-    pub fn with_drop(stock: u64) -> Self {
-        let mut machine = Machine::with_product();
+    /// Adds the creator and the product too.
+    pub fn and_drop(self, stock: u64) -> Self {
+        let mut machine = self.and_product();
         let items = vec![NewItem { sku: "default".into(), stock }];
         machine.run(drops::Command::Schedule(Schedule { items, ..drop(1) })).expect("the creator is allowed");
         machine
     }
 
-    /// Like [`with_drop`](Self::with_drop), with the latest state version and the terms of [`terms`].
+    pub fn with_creator() -> Self {
+        Machine::default().and_creator()
+    }
+
+    pub fn with_product() -> Self {
+        Machine::default().and_product()
+    }
+
+    pub fn with_free_product() -> Self {
+        Machine::default().and_free_product()
+    }
+
+    pub fn with_drop(stock: u64) -> Self {
+        Machine::default().and_drop(stock)
+    }
+
+    /// Like [`with_drop`](Self::with_drop), with the terms of [`terms`].
     pub fn with_parcels(stock: u64) -> Self {
         let mut machine = Machine::with_product();
-        machine.activate_latest_version();
         let items = vec![NewItem { sku: "default".into(), stock }];
         let schedule = Schedule { items, terms: Some(terms()), ..drop(1) };
         machine.run(drops::Command::Schedule(schedule)).expect("the creator is allowed");
@@ -215,7 +242,7 @@ impl Machine {
         self.now = self.now.after_ms(ms);
     }
 
-    /// Activates the latest state version.
+    /// Upgrades a machine that was made [at an older version](Self::at_version).
     pub fn activate_latest_version(&mut self) {
         let adopt = members::ActivateVersion { version: state_version::LATEST };
         self.run(members::Command::ActivateVersion(adopt)).expect("the version is supported");
@@ -248,6 +275,12 @@ impl Machine {
         operator: Option<OperatorIdentity>,
         command: Command,
     ) -> Result<Reply, Rejection> {
+        // The cluster ignores such a command, so a test of an old rule would silently run today's.
+        if let Command::Members(members::Command::ActivateVersion(activation)) = &command {
+            let active = state_version::current(&self.view).expect("in-memory reads do not fail");
+            assert!(activation.version >= active, "begin with `Machine::at_version`");
+        }
+
         let result = self.apply_unchecked(idempotency, operator, command);
         invariants::check(&self.view).expect("every invariant holds after every entry");
         result

@@ -115,8 +115,7 @@ mod tests {
 
     #[test]
     fn nothing_is_raised_before_state_version_4() {
-        let mut machine = Machine::with_drop(5);
-        machine.run(crate::operating::members::ActivateVersion { version: 3 }).expect("it is supported");
+        let mut machine = Machine::at_version(3).and_drop(5);
         machine.announce(Kind::FirstSale);
         assert_eq!(alerts(&machine, CREATOR), 0);
     }

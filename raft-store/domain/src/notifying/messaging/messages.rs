@@ -98,6 +98,9 @@ pub struct RequestMail {
     /// The other address: for [`Kind::NewEmail`] only.
     #[n(4)]
     pub email: Option<String>,
+    /// The network that asks for a [`Kind::SignInCode`]. Since state version 9.
+    #[n(5)]
+    pub sender: Option<super::SenderId>,
 }
 
 /// The secret must not be logged.
@@ -391,6 +394,9 @@ pub struct SignInByCode {
     /// Whether the refresh token is the same for every attempt, so that a repetition gets the session of the first.
     #[n(3)]
     pub is_repeatable: Option<bool>,
+    /// The network that sends the code. Since state version 9.
+    #[n(4)]
+    pub sender: Option<super::SenderId>,
 }
 
 /// Asks people by mail whether they want to follow a creator.

@@ -35,6 +35,7 @@ mod recipients;
 mod request_mail;
 mod rewind;
 mod send;
+mod senders;
 mod subscriptions;
 mod table;
 mod types;
@@ -53,6 +54,7 @@ pub(crate) use notices::{mail_about_order, mail_about_unmatched_withdrawal, mail
 pub use recipients::{audience, creator_of, mail_recipient, message_recipient, push_recipient};
 pub(crate) use request_mail::forget;
 pub(crate) use rewind::rewind;
+pub use senders::{Sender, SenderId};
 pub(crate) use subscriptions::apply_to_follows;
 pub use subscriptions::{Subscriptions, channels_for, subscriptions};
 pub(crate) use table::{all_broadcasts, all_due, all_expiries, expire_mail, first_expired};

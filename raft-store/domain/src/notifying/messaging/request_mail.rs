@@ -24,7 +24,8 @@ const REPLACED_CODES_PER_DAY: u32 = 10;
 /// same, so that all of them work. Since state version 5 the first codes of a day have no pause once the last one has
 /// ended: a stranger may have used up its guesses.
 pub(super) fn request_mail(tx: &mut Tx, entry: &Entry, command: RequestMail) -> Result<Reply, ApplyError> {
-    let RequestMail { mail_id, account_id, kind, secret, email } = command;
+    let RequestMail { mail_id, account_id, kind, secret, email, sender } = command;
+    let sender = if tx.has(Feature::UnprovedAddresses) && kind == Kind::SignInCode { sender } else { None };
     let is_valid = match &email {
         Some(email) => kind == Kind::NewEmail && accounts::is_email(email),
         None => kind != Kind::NewEmail && kind.is_on_request(),
@@ -37,8 +38,9 @@ pub(super) fn request_mail(tx: &mut Tx, entry: &Entry, command: RequestMail) -> 
     let replaces_codes = kind == Kind::SignInCode && Feature::CodeReplacement.is_active(tx)?;
     let is_too_early = before.as_ref().is_some_and(|last| {
         let concerns_it = last.email == email || last.count >= ADDRESSES_PER_DAY;
-        let has_ended = replaces_codes && !last.is_valid(kind, &account, entry.now);
-        let is_replaced = has_ended && (last.count < REPLACED_CODES_PER_DAY || last.day != entry.now.day());
+        let has_ended = replaces_codes && (!last.is_valid(kind, &account, entry.now) || last.guesses_left == 0);
+        let is_among_first = last.count < REPLACED_CODES_PER_DAY || last.day != entry.now.day();
+        let is_replaced = has_ended && (is_among_first || sender.is_some_and(|sender| last.is_new_sender(sender)));
         concerns_it && !is_replaced && entry.now < last.last_at.after_ms(pause_ms(last.count))
     });
     let mail = Mail::new(entry, mail_id, kind, account_id);
@@ -48,8 +50,13 @@ pub(super) fn request_mail(tx: &mut Tx, entry: &Entry, command: RequestMail) -> 
     let day = entry.now.day();
     let count = before.as_ref().filter(|last| last.day == day).map_or(1, |last| last.count + 1);
     let is_good = |last: &Requests| last.email == email && last.is_valid(kind, &account, entry.now);
-    let requests = match before.filter(is_good) {
-        Some(last) => Requests { day, count, last_at: entry.now, ..last },
+    let senders = before.as_ref().filter(|last| last.day == day).and_then(|last| last.senders.clone());
+    let mut requests = match before.filter(is_good) {
+        // A new secret would end the code that the owner of the address may be typing.
+        Some(last) if last.is_exhausted.is_some() => {
+            Requests { day, count, last_at: entry.now, senders, guesses_left: CODE_GUESSES, is_exhausted: None, ..last }
+        }
+        Some(last) => Requests { day, count, last_at: entry.now, senders, ..last },
         None => Requests {
             day,
             count,
@@ -59,8 +66,13 @@ pub(super) fn request_mail(tx: &mut Tx, entry: &Entry, command: RequestMail) -> 
             session_epoch: account.session_epoch,
             email,
             sent_to: kind.lets_in().then(|| account.email.clone()),
+            senders,
+            is_exhausted: None,
         },
     };
+    if let Some(sender) = sender {
+        requests.note_sender(sender);
+    }
     table::put_requests(tx, account_id, kind, &requests);
     Ok(Reply::Accepted)
 }
@@ -93,7 +105,8 @@ pub(crate) fn forget(tx: &mut Tx, _entry: &Entry, account: AccountId, limit: usi
 ///
 /// A wrong code costs a guess. Rejects what [`accounts::sign_in_by_mail`] rejects, and the code stays as it was.
 pub(super) fn sign_in_by_code(tx: &mut Tx, entry: &Entry, command: SignInByCode) -> Result<Reply, ApplyError> {
-    let (SignInByCode { sign_in, code, session, is_repeatable }, kind) = (command, Kind::SignInCode);
+    let (SignInByCode { sign_in, code, session, is_repeatable, sender }, kind) = (command, Kind::SignInCode);
+    let sender = if tx.has(Feature::UnprovedAddresses) { sender } else { None };
     let account_id = sign_in.account_id;
     if is_repeatable == Some(true)
         && let Some(first) = accounts::repeated_session(tx, entry, account_id, &sign_in)?
@@ -102,15 +115,21 @@ pub(super) fn sign_in_by_code(tx: &mut Tx, entry: &Entry, command: SignInByCode)
     }
     let stored = accounts::get(tx, account_id)?.zip(table::requests(tx, account_id, kind)?);
     let valid = stored.filter(|(account, requests)| requests.is_valid(kind, account, entry.now));
-    let Some((account, requests)) = valid else { return Ok(Reply::WrongCode) };
-    let is_right = code == requests.code();
-    let guesses_left = if is_right { 0 } else { requests.guesses_left - 1 };
-    // Only the owner knows the code, and should not wait for the next one.
-    let count = if is_right && Feature::CodeReplacement.is_active(tx)? { 0 } else { requests.count };
-    table::put_requests(tx, account_id, kind, &Requests { count, guesses_left, ..requests });
-    if !is_right {
+    let Some((account, mut requests)) = valid else { return Ok(Reply::WrongCode) };
+    if !requests.allows_guess(sender) {
         return Ok(Reply::WrongCode);
     }
+    if code != requests.code() {
+        requests.count_wrong_guess(sender);
+        table::put_requests(tx, account_id, kind, &requests);
+        return Ok(Reply::WrongCode);
+    }
+
+    // Only the owner knows the code, and should not wait for the next one.
+    let count = if Feature::CodeReplacement.is_active(tx)? { 0 } else { requests.count };
+    let used = Requests { count, guesses_left: 0, senders: None, is_exhausted: None, ..requests };
+    table::put_requests(tx, account_id, kind, &used);
+
     let session = session.map(|id| accounts::session(tx, id)).transpose()?.flatten();
     let is_own_session = session.is_some_and(|session| account.accepts_session(&session));
     let reply = accounts::sign_in_by_mail(tx, entry, sign_in, is_own_session)?;
@@ -207,14 +226,21 @@ mod tests {
         machine.request_mail(1, 2, Kind::ResetPassword);
         assert_eq!(machine.mail(1).kind, Kind::VerifyEmail, "the id was taken");
         let (mail_id, kind) = (MailId::from_u128(9), Kind::Receipt);
-        let receipt = RequestMail { mail_id, account_id: CREATOR, kind, secret: [9; 16], email: None };
+        let receipt = RequestMail { mail_id, account_id: CREATOR, kind, secret: [9; 16], email: None, sender: None };
         assert_eq!(machine.messaging(Command::RequestMail(receipt)), Err(Rejection::BadField.into()));
     }
 
     /// Asks for a mail to another address of the creator, and returns the first byte of the secret that is stored then.
     fn ask_for(machine: &mut Machine, n: u128, email: &str) -> u8 {
         let (mail_id, email) = (MailId::from_u128(n), Some(email.to_owned()));
-        let request = RequestMail { mail_id, account_id: CREATOR, kind: Kind::NewEmail, secret: [n as u8; 16], email };
+        let request = RequestMail {
+            mail_id,
+            account_id: CREATOR,
+            kind: Kind::NewEmail,
+            secret: [n as u8; 16],
+            email,
+            sender: None,
+        };
         assert_eq!(machine.messaging(Command::RequestMail(request)), Ok(Reply::Accepted));
         let stored = requests(&machine.view, CREATOR, Kind::NewEmail).expect("in-memory reads do not fail");
         stored.expect("there was a request").secret[0]
@@ -242,7 +268,7 @@ mod tests {
             (Kind::EmailChanged, None),
         ] {
             let (mail_id, email) = (MailId::from_u128(1), email.map(str::to_owned));
-            let request = RequestMail { mail_id, account_id: CREATOR, kind, secret: [1; 16], email };
+            let request = RequestMail { mail_id, account_id: CREATOR, kind, secret: [1; 16], email, sender: None };
             assert_eq!(machine.messaging(Command::RequestMail(request)), Err(Rejection::BadField.into()), "{kind:?}");
         }
     }
@@ -251,7 +277,13 @@ mod tests {
         let (session_id, refresh_hash) = (SessionId::from_u128(1), [1; 32]);
         let (account_id, lifetime_ms, device) = (CREATOR, 1_000, None);
         let sign_in = SignIn { session_id, account_id, refresh_hash, lifetime_ms, session_epoch, device };
-        machine.messaging(Command::SignInByCode(SignInByCode { sign_in, code, session: None, is_repeatable: None }))
+        machine.messaging(Command::SignInByCode(SignInByCode {
+            sign_in,
+            code,
+            session: None,
+            is_repeatable: None,
+            sender: None,
+        }))
     }
 
     #[test]

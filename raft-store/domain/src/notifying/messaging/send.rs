@@ -293,7 +293,6 @@ mod tests {
     #[test]
     fn reminder_begins_anew_once_the_start_was_moved_by_more_than_a_day() {
         let mut machine = Machine::with_product();
-        machine.activate_latest_version();
         let tomorrow = machine.now.after_ms(DAY_MS);
         let planned = drops::Schedule { starts_at: Some(tomorrow), ..drop(1) };
         machine.run(drops::Command::Schedule(planned)).expect("the creator is allowed");
@@ -310,8 +309,7 @@ mod tests {
     #[test]
     fn reminder_begins_anew_once_when_the_waiting_room_opens() {
         for (version, begins_anew) in [(5, false), (6, true)] {
-            let mut machine = Machine::with_product();
-            machine.run(crate::operating::members::ActivateVersion { version }).expect("it is supported");
+            let mut machine = Machine::at_version(version).and_product();
             let options = drops::DropOptions::default().waiting_room(Some(true));
             let planned = drops::Schedule { starts_at: Some(machine.now.after_ms(DAY_MS)), options, ..drop(1) };
             machine.run(planned).expect("the creator is allowed");

@@ -25,7 +25,6 @@ impl Machine {
     /// Drop 1 and this many followers of its creator, from account 2 on, who have confirmed their addresses.
     pub fn with_followers(followers: u128) -> Self {
         let mut machine = Machine::with_drop(5);
-        machine.activate_latest_version();
         for n in 2..2 + followers {
             let (register, follower_id) = (account(n, Role::Buyer), AccountId::from_u128(n));
             machine.run(accounts::Command::Register(register)).expect("the address is free");
@@ -47,7 +46,7 @@ impl Machine {
     /// Asks for a mail with the secret `[id; 16]`.
     pub fn request_mail(&mut self, id: u128, account: u128, kind: Kind) {
         let (mail_id, account_id) = (MailId::from_u128(id), AccountId::from_u128(account));
-        let request = RequestMail { mail_id, account_id, kind, secret: [id as u8; 16], email: None };
+        let request = RequestMail { mail_id, account_id, kind, secret: [id as u8; 16], email: None, sender: None };
         assert_eq!(self.messaging(Command::RequestMail(request)), Ok(Reply::Accepted));
     }
 

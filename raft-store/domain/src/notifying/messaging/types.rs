@@ -503,6 +503,12 @@ pub struct Requests {
     /// are in the mailbox of a stranger, if the former address was a typing error.
     #[n(7)]
     pub sent_to: Option<String>,
+    /// Those of that day, for a sign-in code. Since state version 9, like the next one.
+    #[n(8)]
+    pub senders: Option<Vec<super::Sender>>,
+    /// Present if wrong guesses have used up `guesses_left`. The code still serves the networks that have not made them.
+    #[n(9)]
+    pub is_exhausted: Option<bool>,
 }
 
 impl Requests {
@@ -511,7 +517,8 @@ impl Requests {
     pub fn is_valid(&self, kind: Kind, account: &Account, now: Timestamp) -> bool {
         let is_alive = kind.lifetime_ms().is_some_and(|lifetime_ms| now.since_ms(self.last_at) < lifetime_ms);
         let has_address = self.sent_to.as_ref().is_none_or(|address| account.has_address(address));
-        is_alive && has_address && self.session_epoch == account.session_epoch && self.guesses_left > 0
+        let has_guesses = self.guesses_left > 0 || self.is_exhausted.is_some();
+        is_alive && has_address && self.session_epoch == account.session_epoch && has_guesses
     }
 
     /// The secret as six digits: its first eight bytes modulo a million.
@@ -760,8 +767,18 @@ mod tests {
     #[test]
     fn secrets_are_not_in_debug_output() {
         let (day, count, last_at, secret, guesses_left) = (1, 2, Timestamp(3), [77; 16], 4);
-        let requests =
-            Requests { day, count, last_at, secret, guesses_left, session_epoch: None, email: None, sent_to: None };
+        let requests = Requests {
+            day,
+            count,
+            last_at,
+            secret,
+            guesses_left,
+            session_epoch: None,
+            email: None,
+            sent_to: None,
+            senders: None,
+            is_exhausted: None,
+        };
         let keys = Keys { push: vec![77; 99], links: [77; 32], replacement: None };
         assert!(!format!("{requests:?} {keys:?}").contains("77"));
         assert_eq!(

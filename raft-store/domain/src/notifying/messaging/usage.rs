@@ -132,7 +132,6 @@ mod tests {
     #[test]
     fn only_mails_that_may_have_been_accepted_are_counted() {
         let mut machine = Machine::with_followers(1);
-        machine.run(crate::operating::members::ActivateVersion { version: 4 }).expect("it is supported");
         machine.create_messages((1..=4).map(receipt).collect(), vec![]);
         for (id, state) in (1..).zip([MailState::Sent, MailState::Unknown, MailState::Pending, MailState::Failed]) {
             machine.begin_mail(id);

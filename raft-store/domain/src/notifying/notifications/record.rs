@@ -117,8 +117,8 @@ mod tests {
     }
 
     #[test]
-    fn only_cancellations_are_recorded_for_drops_of_a_disabled_creator() {
-        let mut machine = Machine::with_drop(5);
+    fn only_cancellations_are_recorded_for_drops_of_a_disabled_creator_before_state_version_4() {
+        let mut machine = Machine::at_version(3).and_drop(5);
         let creator = AccountId::from_u128(1);
         let before = recorded(&machine).len();
         machine.run(accounts::Command::Disable(accounts::Disable { account_id: creator })).expect("it exists");
@@ -133,7 +133,7 @@ mod tests {
 
     #[test]
     fn only_edits_that_matter_to_buyers_are_recorded() {
-        let mut machine = Machine::with_product();
+        let mut machine = Machine::at_version(1).and_product();
         let soon = Schedule { starts_at: Some(machine.now.after_ms(10)), ..drop(1) };
         machine.run(drops::Command::Schedule(soon)).expect("the creator is allowed");
         let edit = |starts_at, hold_ms| drops::Edit { starts_at, hold_ms, ..empty_edit() };

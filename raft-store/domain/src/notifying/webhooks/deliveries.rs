@@ -234,7 +234,7 @@ mod tests {
 
     #[test]
     fn large_bodies_wait_for_their_state_version() {
-        let mut machine = Machine::with_endpoint();
+        let mut machine = Machine::at_version(5).and_endpoint();
         let of_size = |index, bytes| vec![NewDelivery { body: vec![0; bytes], ..new_delivery(index) }];
         assert_eq!(machine.enqueue(of_size(1, SMALL_BODY_MAX + 1)), Err(Rejection::BadField.into()));
         machine.enqueue(of_size(1, SMALL_BODY_MAX)).expect("every version accepts this size");
@@ -384,7 +384,6 @@ mod tests {
     fn line_that_was_left_out_is_no_success_of_its_chat() {
         for (discord, is_failing) in [(Some(true), true), (None, false)] {
             let mut machine = Machine::default();
-            machine.activate_latest_version();
             machine.webhooks(Command::Create(Create { discord, ..create(1) })).expect("there is none");
             machine.enqueue(vec![new_delivery(1), new_delivery(2)]).expect("the cursor is current");
             machine.webhooks(Command::RecordAttempt(new_attempt(1, 500))).expect("it is due");

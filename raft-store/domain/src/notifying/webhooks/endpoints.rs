@@ -182,7 +182,7 @@ mod tests {
 
     #[test]
     fn endpoint_can_get_messages_for_discord_since_state_version_3() {
-        let mut machine = Machine::default();
+        let mut machine = Machine::at_version(1);
         for n in 1..=2 {
             machine.webhooks(Command::Create(Create { discord: Some(true), ..create(n) })).expect("the id is free");
             machine.activate_latest_version();

@@ -57,9 +57,12 @@ pub(super) fn new_attempt(index: u64, status: u16) -> RecordAttempt {
 impl Machine {
     /// With endpoint 1.
     pub(super) fn with_endpoint() -> Self {
-        let mut machine = Machine::default();
-        machine.webhooks(Command::Create(create(1))).expect("there is none");
-        machine
+        Machine::default().and_endpoint()
+    }
+
+    pub(super) fn and_endpoint(mut self) -> Self {
+        self.webhooks(Command::Create(create(1))).expect("there is none");
+        self
     }
 
     /// With endpoint 1 and its deliveries of the events 1 to `events`.

@@ -109,7 +109,8 @@ mod tests {
         let (machine, records) = recorded();
         let summaries: Vec<_> =
             records.iter().map(|record| (record.number, record.index, record.actor.clone())).collect();
-        let one = |n: u64| (n, n, Actor::Account(AccountId::from_u128(n.into())));
+        // The first entry activates the state version.
+        let one = |n: u64| (n, n + 1, Actor::Account(AccountId::from_u128(n.into())));
         assert_eq!(summaries, [one(1), one(2), one(3)]);
         assert!(records.iter().all(|record| record.action == Action::AccountRegistered));
         let newest = head(&machine.view).expect("in-memory reads do not fail");

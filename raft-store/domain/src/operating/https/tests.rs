@@ -2,9 +2,7 @@ use super::*;
 use crate::machine::state_machine::testing::Machine;
 
 fn shop() -> Machine {
-    let mut machine = Machine::with_creator();
-    machine.activate_latest_version();
-    machine
+    Machine::with_creator()
 }
 
 fn read(machine: &Machine) -> State {
@@ -192,7 +190,7 @@ fn steps_of_a_former_leader_or_out_of_order_are_rejected() {
 
 #[test]
 fn the_state_version_and_the_limits_of_texts_are_checked() {
-    assert_eq!(take(&mut Machine::with_creator(), begin("a.example", 1)), Err(Rejection::BadField.into()));
+    assert_eq!(take(&mut Machine::at_version(4).and_creator(), begin("a.example", 1)), Err(Rejection::BadField.into()));
     let mut machine = shop();
     take_all(&mut machine, [begin("a.example", 1)]);
     for step in [

@@ -88,7 +88,7 @@ mod tests {
 
     #[test]
     fn the_notice_of_a_restore_is_dismissed_from_state_version_7_on() {
-        let mut machine = Machine::with_creator();
+        let mut machine = Machine::at_version(1).and_creator();
         assert_eq!(dismissed(&mut machine), None);
 
         let restore = LastRestore {

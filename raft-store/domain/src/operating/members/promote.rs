@@ -32,7 +32,7 @@ mod tests {
         let first = promote(&mut machine).expect("it is a member");
         assert_eq!(promote(&mut machine), Ok(first));
         let member = get(&machine.view, 3).expect("in-memory reads do not fail").expect("it exists");
-        assert_eq!((member.to_vote, member.promoted_index), (Some(true), Some(3)));
+        assert_eq!((member.to_vote, member.promoted_index), (Some(true), Some(4)));
         machine.run(Command::Remove(Remove { node_id: 3 })).expect("it is a member");
         assert_eq!(promote(&mut machine), Err(Rejection::Removed.into()));
     }

@@ -57,7 +57,7 @@ mod tests {
         let first = remove(&mut machine, 3).expect("it is a member");
         assert_eq!(remove(&mut machine, 3), Ok(first));
         let member = get(&machine.view, 3).expect("in-memory reads do not fail").expect("removed members are kept");
-        assert_eq!((member.incarnation, member.removed_index), ([3; 16], Some(2)));
+        assert_eq!((member.incarnation, member.removed_index), ([3; 16], Some(3)));
     }
 
     #[test]

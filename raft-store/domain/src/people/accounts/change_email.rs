@@ -110,7 +110,6 @@ mod tests {
     /// Two accounts with state version 3.
     fn machine() -> Machine {
         let mut machine = Machine::with_creator();
-        machine.activate_latest_version();
         machine.run(Command::Register(account(2, Role::Buyer))).expect("the address is free");
         machine
     }

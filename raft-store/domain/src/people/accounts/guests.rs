@@ -20,7 +20,7 @@ use crate::machine::error::ensure;
 use crate::machine::keys::{self, key};
 use crate::machine::transaction::Tx;
 use crate::machine::view::ScanOrder;
-use crate::{AccountId, ApplyError, DAY_MS, Entry, FatalError, HOUR_MS, SessionId, Timestamp, View};
+use crate::{AccountId, ApplyError, DAY_MS, Entry, FatalError, Feature, HOUR_MS, SessionId, Timestamp, View};
 
 /// The display name of a guest. Names are public, so it is not taken from the email address.
 pub const GUEST_NAME: &str = "Guest";
@@ -71,10 +71,19 @@ pub(crate) fn ensure_no_guest(view: &dyn View, id: AccountId) -> Result<(), Appl
 }
 
 /// Registers a guest. The same address with the same refresh token returns the first session again, so a request whose
-/// response was lost can be repeated. Emits nothing, so that no mail is sent.
+/// response was lost can be repeated. Since state version 9 the address may be empty, for a browser that acts first. Emits
+/// nothing, so that no mail is sent.
 ///
 /// Rejects, in this order: `BadField`, `EmailTaken`.
 pub(super) fn register_guest(tx: &mut Tx, entry: &Entry, command: RegisterGuest) -> Result<Reply, ApplyError> {
+    if command.email.is_empty() && tx.has(Feature::GuestPlaces) {
+        let SignIn { session_id, refresh_hash, .. } = command.sign_in;
+        if let Some(first) = holder_session(tx, session_id, refresh_hash, entry.now)? {
+            return Ok(Reply::SignedIn(first));
+        }
+        return Ok(Reply::SignedIn(register_holder(tx, entry, command)?));
+    }
+
     let RegisterGuest { email, language, sign_in } = command;
     ensure(is_email(&email), Rejection::BadField)?;
     ensure_valid(language.as_deref(), &sign_in)?;

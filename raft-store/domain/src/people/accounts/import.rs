@@ -78,7 +78,7 @@ mod tests {
 
     #[test]
     fn imported_addresses_can_be_known_to_be_right_since_state_version_3() {
-        let mut machine = Machine::default();
+        let mut machine = Machine::at_version(1);
         let mut verified_at = |n, verified| {
             let accounts = vec![imported(n, &format!("{n}@example.com"))];
             machine.run(Command::Import(Import { accounts, verified })).expect("the address is free");

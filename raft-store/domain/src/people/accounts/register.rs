@@ -114,7 +114,7 @@ mod tests {
 
     #[test]
     fn language_is_stored_since_state_version_3() {
-        let mut machine = Machine::default();
+        let mut machine = Machine::at_version(1);
         let mut register = |n, language: &str| {
             let register = Register { language: Some(language.into()), ..account(n, Role::Buyer) };
             let reply = machine.run(Command::Register(register));

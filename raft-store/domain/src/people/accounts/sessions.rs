@@ -153,7 +153,10 @@ mod tests {
 
     /// Ada with sessions 1 to 3, Bob with session 4.
     fn signed_in() -> Machine {
-        let mut machine = Machine::default();
+        sign_in_both(Machine::default())
+    }
+
+    fn sign_in_both(mut machine: Machine) -> Machine {
         machine.run(Command::Register(account(1, Role::Buyer))).expect("the address is free");
         machine.run(Command::Register(account(2, Role::Buyer))).expect("the address is free");
         for n in 1..=3 {
@@ -228,7 +231,7 @@ mod tests {
 
     #[test]
     fn sessions_are_listed_since_state_version_3_and_older_ones_when_they_are_used() {
-        let mut machine = signed_in();
+        let mut machine = sign_in_both(Machine::at_version(2));
         machine.activate_latest_version();
         assert_eq!(devices(&machine, ADA, 9), vec![]);
         machine.run(refresh(2)).expect("it is open");
@@ -248,7 +251,7 @@ mod tests {
 
     #[test]
     fn session_id_that_is_used_again_is_listed_once() {
-        let mut machine = signed_in();
+        let mut machine = sign_in_both(Machine::at_version(2));
         machine.activate_latest_version();
         machine.run(sign_in(ADA, 7, None)).expect("the account exists");
         machine.run(sign_in(BOB, 7, None)).expect("the account exists");

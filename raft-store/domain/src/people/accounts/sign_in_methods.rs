@@ -128,7 +128,7 @@ mod tests {
     const TOTP: Totp = Totp { secret: [7; 20], last_step: 100 };
 
     fn machine() -> Machine {
-        let mut machine = Machine::default();
+        let mut machine = Machine::at_version(1);
         machine.run(Command::Register(account(1, Role::Buyer))).expect("the address is free");
         machine.activate_latest_version();
         machine

@@ -240,7 +240,7 @@ mod tests {
 
     #[test]
     fn time_of_the_last_password_by_mail_is_known_since_state_version_3() {
-        let mut machine = Machine::with_creator();
+        let mut machine = Machine::at_version(1).and_creator();
         let account_id = AccountId::from_u128(1);
         let mailed_at = |by_mail| {
             machine.now.0 += 1;
@@ -326,6 +326,7 @@ mod tests {
             code,
             session: None,
             is_repeatable: None,
+            sender: None,
         })) {
             Ok(AnyReply::Messaging(messaging::Reply::SignedIn(session))) => session,
             other => panic!("not signed in: {other:?}"),
@@ -335,7 +336,6 @@ mod tests {
     #[test]
     fn first_mailed_code_ends_everything_that_opened_the_account_before() {
         let mut machine = Machine::with_creator();
-        machine.activate_latest_version();
         let of_stranger = new_session(&machine, 7);
         machine.run(Command::SignIn(of_stranger)).expect("the password is enough");
         add_ways_in(&mut machine, 1);
@@ -350,7 +350,6 @@ mod tests {
     #[test]
     fn mailed_code_changes_nothing_else_of_an_account_with_a_confirmed_address() {
         let mut machine = Machine::with_creator();
-        machine.activate_latest_version();
         machine.run(Command::VerifyEmail(VerifyEmail { account_id: ADA })).expect("it exists");
         add_ways_in(&mut machine, 1);
         let without = SetSecondFactor { account_id: ADA, required: false, totp: None };
@@ -366,7 +365,6 @@ mod tests {
     #[test]
     fn disowned_account_is_closed_to_the_stranger_and_stays_unconfirmed() {
         let mut machine = Machine::with_creator();
-        machine.activate_latest_version();
         let of_stranger = new_session(&machine, 7);
         machine.run(Command::SignIn(of_stranger)).expect("the password is enough");
         add_ways_in(&mut machine, 1);
@@ -379,7 +377,6 @@ mod tests {
     #[test]
     fn password_by_mail_ends_what_a_stranger_has_added() {
         let mut machine = Machine::with_creator();
-        machine.activate_latest_version();
         add_ways_in(&mut machine, 1);
         assert_eq!(ways_in_after_reset(&mut machine, "new"), (vec![], 0, false), "the address was never confirmed");
         assert_eq!((machine.event_count("SignInChanged"), machine.event_count("SessionClosed")), (3, 1));
@@ -390,7 +387,6 @@ mod tests {
     #[test]
     fn password_by_mail_keeps_what_is_newer_than_the_first_proof_of_an_address() {
         let mut machine = Machine::with_creator();
-        machine.activate_latest_version();
         add_ways_in(&mut machine, 1);
         machine.run(Command::VerifyEmail(VerifyEmail { account_id: ADA })).expect("it exists");
         add_ways_in(&mut machine, 2);

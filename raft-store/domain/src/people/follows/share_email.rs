@@ -53,7 +53,7 @@ mod tests {
 
     #[test]
     fn consent_lasts_until_it_is_withdrawn_or_the_follow_ends() {
-        let mut machine = Machine::with_creator();
+        let mut machine = Machine::at_version(1).and_creator();
         assert_eq!(machine.run(share(true)), Err(Rejection::BadField.into()));
         machine.activate_latest_version();
         assert_eq!(machine.run(share(false)), Ok(Reply::Unfollowed.into()));

@@ -3,7 +3,6 @@ use crate::catalogue::products::{Create, Edit, Retire};
 use crate::machine::keys;
 use crate::machine::scheduler::{self, Tick};
 use crate::machine::state_machine::testing::{Machine, account, change_status, drop, empty_edit, product};
-use crate::operating::members;
 use crate::people::accounts::{self, Role};
 use crate::people::sellers;
 use crate::selling::drops;
@@ -20,7 +19,6 @@ fn register(machine: &mut Machine, n: u128, name: &str) {
 
 fn shop(names: &[&str]) -> Machine {
     let mut machine = Machine::default();
-    machine.activate_latest_version();
     for (n, name) in (1..).zip(names) {
         register(&mut machine, n, name);
     }
@@ -139,7 +137,7 @@ fn slug_follows_the_name_and_former_ones_stay_with_their_product() {
 
 #[test]
 fn older_creators_and_products_are_backfilled_in_bounded_ticks() {
-    let mut machine = Machine::default();
+    let mut machine = Machine::at_version(1);
     register(&mut machine, 1, "Nora");
     register(&mut machine, 2, "Nora");
     (1..=12).for_each(|n| create(&mut machine, n, "Mug"));
@@ -216,8 +214,7 @@ fn drops_and_products_share_the_slugs_of_their_creator() {
 
 #[test]
 fn drop_from_before_state_version_6_gets_its_slug_with_an_edit() {
-    let mut machine = Machine::with_product();
-    machine.run(members::ActivateVersion { version: 5 }).expect("the version is supported");
+    let mut machine = Machine::at_version(5).and_product();
     schedule(&mut machine, 1, "Kiln");
     assert_eq!(slug_of_drop(&machine, 1), None);
     machine.activate_latest_version();

@@ -35,7 +35,6 @@ pub(super) fn edit(tx: &mut Tx, entry: &Entry, command: EditLook) -> Result<Repl
 mod tests {
     use super::*;
     use crate::machine::state_machine::testing::Machine;
-    use crate::operating::members::ActivateVersion;
     use crate::people::profiles::Set;
     use crate::{AccountId, PictureId};
 
@@ -101,8 +100,7 @@ mod tests {
 
     #[test]
     fn version_6_has_no_looks() {
-        let mut machine = Machine::default();
-        machine.run(ActivateVersion { version: 6 }).expect("the version is supported");
+        let mut machine = Machine::at_version(6);
         assert_eq!(machine.run(EditLook::new(CREATOR)), Err(Rejection::BadField.into()));
     }
 }

@@ -40,7 +40,7 @@ fn takedown_reason(machine: &Machine) -> Option<String> {
 
 #[test]
 fn reports_wait_for_state_version_4() {
-    assert_eq!(submit(&mut Machine::with_drop(5), 1, 1, None), Err(Rejection::Unsupported.into()));
+    assert_eq!(submit(&mut Machine::at_version(3).and_drop(5), 1, 1, None), Err(Rejection::Unsupported.into()));
 }
 
 #[test]

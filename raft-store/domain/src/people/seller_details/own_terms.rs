@@ -120,7 +120,6 @@ mod tests {
     use super::*;
     use crate::books::payments::{self, Pay, PaymentTerms};
     use crate::machine::state_machine::testing::{Machine, drop, payment_terms};
-    use crate::operating::members::ActivateVersion;
     use crate::selling::orders::Status;
 
     fn set_terms(machine: &mut Machine, text: &str, statement: Option<&str>) {
@@ -137,7 +136,6 @@ mod tests {
     #[test]
     fn payment_needs_a_tick_only_for_a_statement_and_keeps_its_version() {
         let mut machine = Machine::with_drop(5);
-        machine.activate_latest_version();
         machine.place(1, 1, 1).expect("there are five");
         machine.place(2, 2, 1).expect("there are five");
 
@@ -175,7 +173,6 @@ mod tests {
     #[test]
     fn only_the_present_version_and_those_that_payments_name_are_kept() {
         let mut machine = Machine::with_drop(5);
-        machine.activate_latest_version();
         machine.place(1, 1, 1).expect("there are five");
 
         for days in 1..=3 {
@@ -195,7 +192,6 @@ mod tests {
     #[test]
     fn a_replaced_version_on_a_screen_does_not_accept_its_successor() {
         let mut machine = Machine::with_drop(5);
-        machine.activate_latest_version();
         machine.place(1, 1, 1).expect("there are five");
 
         set_terms(&mut machine, "Returns within 30 days.", None);
@@ -209,8 +205,7 @@ mod tests {
 
     #[test]
     fn versions_from_before_state_version_9_stay() {
-        let mut machine = Machine::with_drop(5);
-        machine.run(ActivateVersion { version: 8 }).expect("it is supported");
+        let mut machine = Machine::at_version(8).and_drop(5);
         machine.place(1, 1, 1).expect("there are five");
         set_terms(&mut machine, "First.", None);
         set_terms(&mut machine, "Second.", None);

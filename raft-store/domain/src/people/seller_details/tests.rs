@@ -22,7 +22,6 @@ fn set(details: SellerDetails) -> Command {
 
 fn machine_with_details() -> Machine {
     let mut machine = Machine::with_product();
-    machine.activate_latest_version();
     machine.run(set(details("Ada Ltd"))).expect("the details are valid");
     machine
 }

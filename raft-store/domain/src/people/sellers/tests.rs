@@ -19,9 +19,7 @@ const SUBJECTS: [Subject; 3] =
 type Outcome = Result<crate::Reply, crate::Rejection>;
 
 fn selling(stock: u64) -> Machine {
-    let mut machine = Machine::with_drop(stock);
-    machine.activate_latest_version();
-    machine
+    Machine::with_drop(stock)
 }
 
 fn take(machine: &mut Machine, subject: Subject) {
@@ -128,7 +126,6 @@ fn drops_that_ticks_have_not_reached_neither_sell_nor_make_offers() {
 #[test]
 fn a_scheduled_drop_does_not_open_until_it_is_restored() {
     let mut machine = Machine::with_product();
-    machine.activate_latest_version();
     let starts_at = machine.now.after_ms(1_000);
     machine.run(drops::Schedule { starts_at: Some(starts_at), ..drop(1) }).expect("the product exists");
     take(&mut machine, SUBJECTS[0]);
@@ -174,7 +171,7 @@ fn disabling_a_creator_or_removing_its_role_takes_it_down_until_that_is_undone()
 
 #[test]
 fn the_upgrade_approves_existing_creators_and_stops_disabled_ones() {
-    let mut machine = Machine::with_drop(5);
+    let mut machine = Machine::at_version(1).and_drop(5);
     machine.run(account(2, Role::Creator)).expect("the address is free");
     machine.run(accounts::Disable { account_id: CREATOR }).expect("it exists");
     let command = TakeDown { subject: SUBJECTS[0], ground: Ground::Terms, reason: "A copy".into() };
@@ -190,7 +187,6 @@ fn the_upgrade_approves_existing_creators_and_stops_disabled_ones() {
 #[test]
 fn an_applicant_prepares_products_and_sells_after_approval() {
     let mut machine = Machine::default();
-    machine.activate_latest_version();
     sign_up(&mut machine, 1, 7).expect("the name is free");
     machine.run(products::Command::Create(product(1, 1))).expect("applicants may");
     assert_eq!(machine.run(drop(1)), Err(Rejection::NotApproved.into()));
@@ -204,7 +200,6 @@ fn an_applicant_prepares_products_and_sells_after_approval() {
 #[test]
 fn only_approved_creators_hold_a_name() {
     let mut machine = Machine::with_creator();
-    machine.activate_latest_version();
     backfill_all(&mut machine);
     machine.run(IndexNames { names: vec![name(1, 7)] }).expect("the keys are valid");
     let taken = Err(Rejection::NameTaken.into());
@@ -222,7 +217,7 @@ fn only_approved_creators_hold_a_name() {
 
 #[test]
 fn an_applicant_has_a_quota_of_products_until_approval() {
-    let (mut machine, most) = (Machine::default(), u128::from(APPLICANT_PRODUCTS_MAX));
+    let (mut machine, most) = (Machine::at_version(1), u128::from(APPLICANT_PRODUCTS_MAX));
     machine.run(crate::operating::members::ActivateVersion { version: 4 }).expect("the version is supported");
     sign_up(&mut machine, 2, 7).expect("the name is free");
     for n in 0..=most {

@@ -11,10 +11,13 @@ use crate::checking::fault_injection::{self, Bug};
 use crate::machine::keys;
 use crate::machine::transaction::Tx;
 use crate::selling::drops::{self, Drop};
-use crate::{DropId, Entry, FatalError, Feature, View};
+use crate::{AccountId, AliasId, DropId, Entry, FatalError, Feature, View};
 
 /// Separates the keys of drops from everything else that is derived from the cluster's secret.
 const KEY_CONTEXT: &str = "livedrop 2026-12-26 claims";
+
+/// Separates an address that is not confirmed from its mailbox. No address has this byte.
+const UNPROVED_PREFIX: &[u8] = b"\0";
 
 /// Whether the drop counts units per mailbox in the active state version.
 pub(crate) fn is_active(view: &dyn View, drop: &Drop) -> Result<bool, FatalError> {
@@ -63,13 +66,22 @@ impl Mailbox {
 
     /// The mailbox of a buyer who begins to pay, in a drop that [counts payers](counts_payers).
     pub(crate) fn of_payer(tx: &Tx, drop: &Drop, email: &str) -> Result<Option<Self>, FatalError> {
-        let Some(mut mailbox) = Mailbox::of_email(tx, drop, email)? else { return Ok(None) };
+        Ok(Mailbox::of_email(tx, drop, email)?.map(Mailbox::complete))
+    }
 
-        // Earlier orders are counted when they are paid, so none has escaped the check.
-        if let Some(row) = &mut mailbox.new_row {
+    /// Like [`of_payer`](Self::of_payer), for an address that is not confirmed. Its units are counted apart, since anybody
+    /// can type it, and so they never stand in the way of the mailbox's owner.
+    pub(crate) fn of_unproved_payer(tx: &Tx, drop: &Drop, email: &str) -> Result<Option<Self>, FatalError> {
+        let address = [UNPROVED_PREFIX, &mailbox::canonical_user(email)].concat();
+        Ok(Mailbox::of_canonical(tx, drop, &address)?.map(Mailbox::complete))
+    }
+
+    /// Earlier orders are counted when they are paid, so none has escaped the check.
+    fn complete(mut self) -> Self {
+        if let Some(row) = &mut self.new_row {
             row.is_partial = false;
         }
-        Ok(Some(mailbox))
+        self
     }
 
     /// The mailbox that a reserved order was placed with, if it counts against one.
@@ -111,6 +123,10 @@ impl Mailbox {
         Ok(Mailbox { drop: drop.id, limit_drop, digest, units, limit: drop.per_customer_limit, new_row: None })
     }
 
+    pub(crate) fn units(&self) -> u32 {
+        self.units
+    }
+
     /// How many more units it may have.
     pub(crate) fn remaining(&self) -> u32 {
         self.limit.saturating_sub(self.units)
@@ -134,8 +150,20 @@ impl Mailbox {
         table::place(view, self.drop, self.digest)
     }
 
-    /// Gives its place to an account.
-    pub(crate) fn take_place(self, tx: &mut Tx, entry: &Entry, place: MailboxPlace) {
+    /// Gives its place to an account, which has an alias if it enters a draw or a waiting room.
+    pub(crate) fn take_place(
+        self,
+        tx: &mut Tx,
+        entry: &Entry,
+        account_id: AccountId,
+        alias: Option<AliasId>,
+    ) -> Result<(), FatalError> {
+        let long_offer = self.place(tx)?.and_then(|place| place.long_offer);
+        self.store_place(tx, entry, MailboxPlace { account_id, alias, long_offer });
+        Ok(())
+    }
+
+    pub(crate) fn store_place(self, tx: &mut Tx, entry: &Entry, place: MailboxPlace) {
         self.store_new_row(tx, entry);
         table::put_place(tx, self.drop, self.digest, &place);
     }

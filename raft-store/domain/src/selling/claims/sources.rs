@@ -1,4 +1,4 @@
-//! The share of a network or an email domain in the unpaid units of a drop. Since state version 5.
+//! The share of a network or an email domain in the units of a drop. Since state version 5.
 //!
 //! Nodes compute the digests: the log then has no IP address, and no result depends on the version of the list of public
 //! suffixes. An order keeps them while it is unpaid, and the counts are deleted when the drop is over.
@@ -8,7 +8,7 @@ mod version_5;
 use minicbor::{Decode, Encode};
 
 use super::count::new_key;
-use super::{Digest, Kind};
+use super::{BlockedItem, Digest, Kind, RecentlyPaid};
 use crate::machine::transaction::{self, Tx};
 use crate::machine::view::ScanOrder;
 use crate::machine::{codec, keys};
@@ -18,7 +18,7 @@ use crate::{DropId, FatalError, Feature, View};
 /// A source may hold one of this many units unpaid.
 pub const SHARE_DIVISOR: u64 = 10;
 /// The share of a [`Sources::site`] is this many times that of a network.
-const SITE_SHARES: u64 = 2;
+pub(super) const SITE_SHARES: u64 = 2;
 /// After this many unpaid holds, the waiters of a source go behind all others.
 const LAPSES_TOLERATED: u32 = 3;
 /// Each paid hold lets a source have this many more unpaid ones.
@@ -59,6 +59,11 @@ impl Sources {
         self.domain.into_iter().chain(self.site).chain(self.network)
     }
 
+    /// The network and its site. Strangers often share an email domain, so the stricter rules leave that out.
+    pub(crate) fn networks(self) -> impl Iterator<Item = Digest> {
+        self.site.into_iter().chain(self.network)
+    }
+
     /// The sources of a command, if the drop counts them.
     pub(crate) fn counted(tx: &Tx, drop: &Drop, sources: Option<&Sources>) -> Option<Sources> {
         if !tx.has(Feature::SourceShares) || drop.share_rule() == ShareRule::Nobody {
@@ -72,7 +77,7 @@ impl Sources {
 }
 
 /// What a source has done in a drop.
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Encode, Decode)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Encode, Decode)]
 pub struct SourceUsage {
     /// Its unpaid orders.
     #[n(0)]
@@ -93,13 +98,23 @@ pub struct SourceUsage {
     /// state version 7.
     #[n(5)]
     pub delay: Option<u64>,
+    /// The paid orders that still count against a network. Since state version 9, like the next ones.
+    #[n(6)]
+    pub recently_paid: Option<RecentlyPaid>,
+    /// Present once a network has paid money in the drop.
+    #[n(7)]
+    pub has_paid_money: Option<bool>,
+    /// The items whose waiters a network has kept waiting in vain, until it pays money.
+    #[n(8)]
+    pub blocked_items: Option<Vec<BlockedItem>>,
 }
 
 impl SourceUsage {
     /// How many more units the source may hold, if a network may hold `share`.
     fn units_left(&self, share: u64) -> u32 {
         let share = if self.is_site.is_some() { share * SITE_SHARES } else { share };
-        u32::try_from(share).unwrap_or(u32::MAX).saturating_sub(self.units)
+        let taken = self.units + self.recently_paid.unwrap_or_default().units;
+        u32::try_from(share).unwrap_or(u32::MAX).saturating_sub(taken)
     }
 
     /// Whether its waiters go behind all others.
@@ -165,8 +180,19 @@ fn key(drop: DropId, source: Digest) -> [u8; 33] {
     keys::of_ids(keys::SOURCE, drop.bytes(), source.0)
 }
 
-fn stored(view: &dyn View, drop: DropId, source: Digest) -> Result<Option<SourceUsage>, FatalError> {
+/// `None` before the source's first order, and once the drop is over.
+pub(super) fn stored(view: &dyn View, drop: DropId, source: Digest) -> Result<Option<SourceUsage>, FatalError> {
     transaction::read_row(view, &key(drop, source), "the usage of a source")
+}
+
+pub(super) fn store(tx: &mut Tx, drop: DropId, source: Digest, usage: &SourceUsage) {
+    tx.put(key(drop, source), usage);
+}
+
+/// Has the parked waiters of a source looked at again, since it may hold more now.
+pub(super) fn queue_waiters(tx: &mut Tx, drop: DropId, source: Digest) {
+    tx.freed_sources.push((drop, source.0));
+    drops::queue_waitlists(tx, drop);
 }
 
 /// How many more units a source may hold in a new order, or, if `is_placed`, in one that it has.
@@ -181,7 +207,8 @@ pub(crate) fn remaining_share(tx: &mut Tx, drop: &Drop, source: Digest, is_place
 
     // Where a customer may have any number of units, so may the only order of a source.
     let usage = stored(tx, drop.id, source)?.unwrap_or_default();
-    let orders = if is_placed { usage.orders } else { usage.orders + 1 };
+    let counted_orders = usage.orders + usage.recently_paid.unwrap_or_default().orders;
+    let orders = if is_placed { counted_orders } else { counted_orders + 1 };
     let unlimited_orders = if drop.per_customer_limit == 0 { 1 } else { 0 };
     if orders <= unlimited_orders {
         return Ok(u32::MAX);
@@ -238,26 +265,29 @@ pub(crate) fn count_hold(tx: &mut Tx, drop: DropId, sources: Sources, change: Ho
             None => continue,
         };
 
-        let before = usage;
+        let had_lapsed_often = usage.has_lapsed_often();
+        let units_before = usage.units;
         usage.count(change);
-        tx.put(key(drop, source), &usage);
+        store(tx, drop, source, &usage);
 
-        if tx.has(Feature::SourceLapses) && usage.has_lapsed_often() && !before.has_lapsed_often() {
+        if tx.has(Feature::SourceLapses) && usage.has_lapsed_often() && !had_lapsed_often {
             drops::review_all_places(tx, drop)?;
         }
 
         // A purchase that shares writes frees only what it has just taken, by confirming a free order.
-        if usage.units < before.units && !tx.shares_writes() {
-            tx.freed_sources.push((drop, source.0));
-            drops::queue_waitlists(tx, drop);
+        if usage.units < units_before && !tx.shares_writes() {
+            queue_waiters(tx, drop, source);
         }
     }
     Ok(())
 }
 
-/// Whether a drop has rows with the digests of sources.
+/// The tables with digests that are deleted when their drop is over.
+const TABLES: [u8; 3] = [keys::SOURCE, keys::ENTRANT_SOURCES, keys::SEEN_CARD];
+
+/// Whether a drop has rows in those tables.
 pub(crate) fn has_sources(view: &dyn View, drop: DropId) -> Result<bool, FatalError> {
-    for table in [keys::SOURCE, keys::ENTRANT_SOURCES] {
+    for table in TABLES {
         let prefix = keys::of_id(table, drop.bytes());
         let rows = view.scan(&prefix, &keys::prefix_end(&prefix), ScanOrder::Forward, 1)?;
         if !rows.is_empty() {
@@ -270,7 +300,7 @@ pub(crate) fn has_sources(view: &dyn View, drop: DropId) -> Result<bool, FatalEr
 /// Deletes at most `limit` of those rows, and returns how many.
 pub(crate) fn delete_sources(tx: &mut Tx, drop: DropId, limit: usize) -> Result<usize, FatalError> {
     let mut deleted = 0;
-    for table in [keys::SOURCE, keys::ENTRANT_SOURCES] {
+    for table in TABLES {
         if deleted < limit {
             deleted += tx.delete_rows(&keys::of_id(table, drop.bytes()), limit - deleted)?;
         }

@@ -1,6 +1,7 @@
 //! Tests of the limits per mailbox and per card. The machine checks the invariants after every command.
 
 mod cards;
+mod networks;
 mod places;
 mod retention;
 
@@ -9,7 +10,6 @@ use crate::Rejection;
 use crate::checking::invariants::{self, Violation};
 use crate::machine::keys;
 use crate::machine::state_machine::testing::{Machine, account, change_status, drop};
-use crate::operating::members;
 use crate::people::accounts::{self, Role};
 use crate::selling::drops::{self, NewItem, NewTerms, Schedule};
 use crate::selling::orders;
@@ -22,8 +22,7 @@ fn protected(stock: u64, limit: u32) -> Schedule {
 
 /// Buyers 1 to 3 share a mailbox, and buyers 4 to 6 each have their own.
 fn shop(version: u32, schedule: Schedule) -> Machine {
-    let mut machine = Machine::with_product();
-    machine.run(members::Command::ActivateVersion(members::ActivateVersion { version })).expect("it is supported");
+    let mut machine = Machine::at_version(version).and_product();
     for (n, name) in (1..).zip(["kim", "kim+2", "KIM+3", "lou", "max", "noa"]) {
         let account_id = machine.buyer(n);
         let email = format!("{name}@example.com");

@@ -4,7 +4,7 @@ use std::fmt;
 
 use minicbor::{Decode, Encode};
 
-use crate::{AccountId, AliasId, DAY_MS, Timestamp};
+use crate::{AccountId, AliasId, DAY_MS, OrderId, Timestamp};
 
 /// How long digests are kept after a drop is over: 14 days. An offer can be paid for a week after the end.
 pub const RETENTION_MS: u64 = 14 * DAY_MS;
@@ -87,4 +87,7 @@ pub struct MailboxPlace {
     /// Present if it entered the draw.
     #[n(1)]
     pub alias: Option<AliasId>,
+    /// The last long offer to any account of the mailbox. Since state version 9.
+    #[n(2)]
+    pub long_offer: Option<OrderId>,
 }

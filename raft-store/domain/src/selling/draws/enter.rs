@@ -93,7 +93,7 @@ pub(super) fn enter(tx: &mut Tx, entry: &Entry, mut command: Enter) -> Result<Re
     let entrant = Entrant { index: entry.index, at: entry.now, ..entrant };
     table::put_entrant(tx, drop_id, alias, &entrant);
     if let Some(mailbox) = mailbox {
-        mailbox.take_place(tx, entry, MailboxPlace { account_id, alias: Some(alias) });
+        mailbox.take_place(tx, entry, account_id, Some(alias))?;
     }
     if !takes_part {
         draw.entrants += 1;
@@ -172,7 +172,7 @@ fn chosen_items(tx: &Tx, drop: &Drop, command: &Enter) -> Result<Wanted, ApplyEr
 /// Whether the account that took the place of a mailbox still takes part. A closed account is left out when the list is
 /// fixed, but a disabled one may be enabled again before that.
 fn has_mailbox_entered(tx: &Tx, drop: DropId, mailbox: &Mailbox) -> Result<bool, FatalError> {
-    let Some(MailboxPlace { account_id, alias: Some(alias) }) = mailbox.place(tx)? else { return Ok(false) };
+    let Some(MailboxPlace { account_id, alias: Some(alias), .. }) = mailbox.place(tx)? else { return Ok(false) };
     let is_in = table::entrant(tx, drop, alias)?.is_some_and(|entrant| entrant.status == EntrantStatus::In);
     Ok(is_in && accounts::is_open(tx, account_id)?)
 }

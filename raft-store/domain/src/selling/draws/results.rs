@@ -58,7 +58,6 @@ mod tests {
     use crate::machine::state_machine::testing::{Machine, change_status, draw_terms, drop};
     use crate::notifying::messaging::{self, Kind};
     use crate::notifying::notifications;
-    use crate::operating::members::{self, ActivateVersion};
     use crate::selling::draws::Stage;
     use crate::{AccountId, Event};
 
@@ -122,8 +121,7 @@ mod tests {
 
     #[test]
     fn nobody_is_told_before_state_version_4() {
-        let mut machine = Machine::with_product();
-        machine.run(members::Command::ActivateVersion(ActivateVersion { version: 3 })).expect("it is supported");
+        let mut machine = Machine::at_version(3).and_product();
         let items = vec![drops::NewItem { sku: "default".into(), stock: 1 }];
         let schedule = drops::Schedule { draw: Some(Box::new(draw_terms(machine.now))), items, ..drop(1) };
         machine.run(drops::Command::Schedule(schedule)).expect("the creator is allowed");

@@ -24,7 +24,6 @@ impl Machine {
 
     pub fn with_draw_of(schedule: Schedule) -> Self {
         let mut machine = Machine::with_product();
-        machine.activate_latest_version();
         let draw = Some(Box::new(draw_terms(machine.now)));
         machine.run(drops::Command::Schedule(Schedule { draw, ..schedule })).expect("the creator is allowed");
         machine
@@ -117,7 +116,6 @@ impl Machine {
     /// A drop with an open waiting room, which starts in ten minutes.
     pub fn with_room(items: &[(&str, u64)]) -> Self {
         let mut machine = Machine::with_product();
-        machine.activate_latest_version();
         let items = items.iter().map(|(sku, stock)| NewItem { sku: (*sku).into(), stock: *stock }).collect();
         let options = drops::DropOptions::default().waiting_room(Some(true)).cart(Some(true));
         let starts_at = Some(machine.now.after_ms(10 * MINUTE_MS));

@@ -170,7 +170,6 @@ fn nothing_is_sold_before_the_draw() {
 #[test]
 fn entry_opens_a_drop_whose_time_has_come() {
     let mut machine = Machine::with_product();
-    machine.activate_latest_version();
     let opens_at = machine.now.after_ms(10);
     let draw = Some(Box::new(draw_terms(machine.now)));
     let planned = Schedule { starts_at: Some(opens_at), draw, ..drop(1) };

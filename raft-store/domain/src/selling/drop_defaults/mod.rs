@@ -124,7 +124,7 @@ mod tests {
 
     #[test]
     fn defaults_are_checked_like_the_terms_of_a_drop() {
-        let mut machine = Machine::with_creator();
+        let mut machine = Machine::at_version(1).and_creator();
         assert_eq!(set(&mut machine, defaults(&["DE"])), Err(Rejection::BadField.into()), "before state version 4");
         machine.activate_latest_version();
         assert_eq!(set(&mut machine, defaults(&["DE", "AT"])), Ok(defaults(&["AT", "DE"])));
@@ -143,7 +143,6 @@ mod tests {
     #[test]
     fn defaults_end_with_their_account() {
         let mut machine = Machine::with_creator();
-        machine.activate_latest_version();
         set(&mut machine, defaults(&["DE"])).expect("they are valid");
         machine.run(accounts::Command::Close(accounts::Close { account_id: CREATOR })).expect("it exists");
         while scheduler::is_due(&machine.view, machine.now).expect("in-memory reads do not fail") {

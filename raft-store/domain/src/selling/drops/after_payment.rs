@@ -87,7 +87,6 @@ mod tests {
 
     fn shop(schedule: Schedule) -> Machine {
         let mut machine = Machine::with_product();
-        machine.activate_latest_version();
         machine.run(Schedule { options: saying("Orchard Lane"), ..schedule }).expect("the creator may sell");
         machine
     }

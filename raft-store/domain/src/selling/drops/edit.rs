@@ -268,7 +268,7 @@ mod tests {
 
     #[test]
     fn started_drop_cannot_be_edited_before_state_version_3() {
-        let mut machine = Machine::with_drop(5);
+        let mut machine = Machine::at_version(2).and_drop(5);
         assert_eq!(
             machine.run(Command::Edit(empty_edit())),
             Err(Rejection::WrongStatus { status: Status::Live }.into())
@@ -278,7 +278,6 @@ mod tests {
     /// A live drop that ends in ten seconds, with a limit of two.
     fn selling() -> Machine {
         let mut machine = Machine::with_product();
-        machine.activate_latest_version();
         let ends_at = Some(machine.now.after_ms(10_000));
         let schedule = Schedule { ends_at, per_customer_limit: 2, low_stock_threshold: 4, ..drop(1) };
         machine.run(Command::Schedule(schedule)).expect("the creator is allowed");
@@ -345,7 +344,7 @@ mod tests {
     fn terms_and_offers_change_nothing_before_state_version_3() {
         let state_after = |terms: Option<NewTerms>| {
             let options = DropOptions::default().offer_ms(terms.as_ref().map(|_| 600_000));
-            let mut machine = Machine::with_product();
+            let mut machine = Machine::at_version(2).and_product();
             let planned = Schedule { starts_at: Some(machine.now.after_ms(10)), terms: terms.clone(), ..drop(1) };
             machine.run(Command::Schedule(planned)).expect("the creator is allowed");
             let edit = Edit { ends_at: Some(machine.now.after_ms(99)), terms, options, ..empty_edit() };
@@ -358,7 +357,6 @@ mod tests {
     #[test]
     fn terms_of_a_scheduled_drop_are_merged() {
         let mut machine = Machine::with_product();
-        machine.activate_latest_version();
         let soon = machine.now.after_ms(10);
         let planned = Schedule { starts_at: Some(soon), terms: Some(terms()), ..drop(1) };
         machine.run(Command::Schedule(planned)).expect("the creator is allowed");
@@ -387,7 +385,6 @@ mod tests {
     #[test]
     fn time_zone_of_a_drop_is_kept_unless_changed() {
         let mut machine = Machine::with_product();
-        machine.activate_latest_version();
         let (soon, later) = (machine.now.after_ms(10), machine.now.after_ms(100));
         let (berlin, tokyo) = (Some("Europe/Berlin".to_owned()), Some("Asia/Tokyo".to_owned()));
         let planned = Schedule { starts_at: Some(soon), time_zone: berlin.clone(), ..drop(1) };
@@ -405,7 +402,6 @@ mod tests {
     fn time_zone_of_a_drop_that_sells_stays() {
         for time_zone in [None, Some("Europe/Berlin".to_owned())] {
             let mut machine = Machine::with_product();
-            machine.activate_latest_version();
             let schedule = Schedule { time_zone: time_zone.clone(), ..drop(1) };
             machine.run(Command::Schedule(schedule)).expect("the creator is allowed");
             let ends_at = Some(machine.now.after_ms(100));

@@ -85,9 +85,7 @@ mod tests {
     }
 
     fn shop() -> Machine {
-        let mut machine = Machine::with_product();
-        machine.activate_latest_version();
-        machine
+        Machine::with_product()
     }
 
     #[test]

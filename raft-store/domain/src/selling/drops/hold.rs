@@ -482,14 +482,12 @@ mod tests {
         let drop = get(&machine.view, change_status().drop_id).expect("in-memory reads do not fail");
         assert_eq!((machine.counts(), drop.map(|drop| drop.status())), ((0, 0, 0), Some(Status::SoldOut)));
         machine.run(Command::End(change_status())).expect("it is live");
-        let wrong_status = Rejection::WrongStatus { status: Status::Ended };
-        assert_eq!(withdraw(&mut machine, "default", 1), Err(wrong_status.into()));
+        assert_eq!(withdraw(&mut machine, "default", 1), Err(Rejection::NotAvailable { available: 0 }.into()));
     }
 
     #[test]
     fn units_can_be_set_aside_before_the_start() {
         let mut machine = Machine::with_product();
-        machine.activate_latest_version();
         let opens_at = machine.now.after_ms(10);
         let planned = Schedule { starts_at: Some(opens_at), low_stock_threshold: 5, ..drop(1) };
         machine.run(Command::Schedule(planned)).expect("the creator is allowed");
@@ -527,6 +525,6 @@ mod tests {
         machine.cancel(1, 9).expect("it is reserved");
         withdraw(&mut machine, "default", 2).expect("there are three");
         machine.resume();
-        assert_eq!((machine.order(101).quantity, machine.counts(), machine.waiting()), (1, (0, 1, 0), vec![]));
+        assert_eq!((machine.order(101).quantity, machine.counts(), machine.waiting()), (1, (0, 1, 0), vec![1]));
     }
 }

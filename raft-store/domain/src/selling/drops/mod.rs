@@ -113,7 +113,7 @@ pub use product_limit::{items_at_limit, product_units_of};
 pub use restore::PausedDrops;
 pub(crate) use restore::{finish_restore, is_restore_unfinished, pause_for_restore};
 pub(crate) use room::has_room_entrants;
-pub use room::{ROOM_MS, ShareRule, Shares};
+pub use room::{OFFER_MIN_MS, ROOM_MS, ShareRule, Shares};
 pub(crate) use schedule::{storable_destinations, terms_are_well_formed};
 pub(crate) use sell_out::has_own_unsold_units;
 pub use sell_out::{is_all_in_carts, units_if_sold_out};
@@ -143,7 +143,7 @@ pub use version_6::pieces_elsewhere;
 pub(crate) use waitlist_link::{
     Review, awaits_early_waiters, early_access_to_take_over, free_units, free_waitlisted_units, hold_for_waitlist,
     is_awaited, queue_review, queue_waitlists, reconsider_shares, refresh_reply, review_all_places, review_key,
-    set_waitlist_demand, take_queued_waitlists,
+    set_waitlist_demand, take_queued_waitlists, unsold_units,
 };
 
 pub use crate::TaxClass;

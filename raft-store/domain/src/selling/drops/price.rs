@@ -77,7 +77,6 @@ mod tests {
 
     fn shop(amount: u64) -> Machine {
         let mut machine = Machine::with_product();
-        machine.activate_latest_version();
         machine.run(Schedule { starts_at: Some(OPENS_AT), options: at(amount), ..drop(1) }).expect("it may sell");
         machine
     }

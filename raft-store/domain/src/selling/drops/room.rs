@@ -23,6 +23,9 @@ pub enum Shares {
     Nobody,
 }
 
+/// The minimum duration of an offer if the drop does not set one: people on the waitlist may be away longer than its holds last.
+pub const OFFER_MIN_MS: u64 = 600_000;
+
 /// Whose unpaid holds count against the share of their network and their email domain.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum ShareRule {
@@ -65,6 +68,11 @@ impl Drop {
             None if self.per_customer_limit != 0 => ShareRule::Guests,
             None => ShareRule::Nobody,
         }
+    }
+
+    /// How long an offer lasts for a waiter who may still be there, unless the seller has chosen less.
+    pub fn short_offer_ms(&self) -> u64 {
+        self.hold_ms.max(OFFER_MIN_MS)
     }
 
     /// Whether it counts sources, or may have done so before they were switched off.

@@ -358,7 +358,7 @@ mod tests {
 
     #[test]
     fn time_zone_of_a_drop_is_stored_since_state_version_3() {
-        let mut machine = Machine::with_product();
+        let mut machine = Machine::at_version(1).and_product();
         let in_berlin = |n| Schedule { time_zone: Some("Europe/Berlin".into()), ..drop(n) };
         machine.run(Command::Schedule(in_berlin(1))).expect("the creator is allowed");
         machine.activate_latest_version();
@@ -372,7 +372,7 @@ mod tests {
 
     #[test]
     fn duration_of_offers_is_stored_since_state_version_3() {
-        let mut machine = Machine::with_product();
+        let mut machine = Machine::at_version(1).and_product();
         let offering = |n, offer_ms| {
             Command::Schedule(Schedule { options: DropOptions::default().offer_ms(Some(offer_ms)), ..drop(n) })
         };
@@ -400,7 +400,7 @@ mod tests {
 
     #[test]
     fn sale_terms_are_stored_since_state_version_3() {
-        let mut machine = Machine::with_product();
+        let mut machine = Machine::at_version(1).and_product();
         let with_terms = |n| Schedule { terms: Some(terms()), ..drop(n) };
         machine.run(Command::Schedule(with_terms(1))).expect("the creator is allowed");
         assert_eq!(terms_of(&machine, 1), None);
@@ -428,7 +428,6 @@ mod tests {
     #[test]
     fn sale_terms_out_of_range_are_rejected() {
         let mut machine = Machine::with_product();
-        machine.activate_latest_version();
         let ships_to = terms().ships_to.expect("it ships");
         let changed = |change: fn(&mut Vec<Destination>)| {
             let mut ships_to = ships_to.clone();
@@ -451,7 +450,7 @@ mod tests {
 
     #[test]
     fn draw_is_stored_since_state_version_3() {
-        let mut machine = Machine::with_product();
+        let mut machine = Machine::at_version(1).and_product();
         let draw = draw_terms(machine.now);
         let drawn = |n| Schedule { draw: Some(Box::new(draw.clone())), ..drop(n) };
         machine.run(Command::Schedule(drawn(1))).expect("older programs do not know the field");
@@ -466,7 +465,6 @@ mod tests {
     #[test]
     fn draw_must_lie_between_start_and_end_and_have_enough_time() {
         let mut machine = Machine::with_product();
-        machine.activate_latest_version();
         let now = machine.now;
         let draw = draw_terms(now);
         let DrawTerms { closes_at, round_at, .. } = draw;

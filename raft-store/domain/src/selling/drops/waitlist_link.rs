@@ -183,6 +183,12 @@ pub(crate) fn review_all_places(tx: &mut Tx, drop: DropId) -> Result<(), FatalEr
     Ok(())
 }
 
+/// The units of an item that are free or held.
+pub(crate) fn unsold_units(view: &dyn View, drop: &Drop, item: u16) -> Result<u64, FatalError> {
+    let stock = super::stock(view, drop.id)?;
+    Ok(stock.0.get(usize::from(item)).map_or(0, |item| item.available + item.held))
+}
+
 /// Whether an item is being sold and has waiters, parked or not.
 pub(crate) fn is_awaited(tx: &mut Tx, id: DropId, sku: &str) -> Result<bool, FatalError> {
     let drop = get_existing(tx, id)?;

@@ -99,7 +99,6 @@ mod tests {
     /// A drop of five units with these terms; buyer 1 follows its creator a second before buyer 2.
     fn with_terms(terms: impl FnOnce(&Machine) -> NewTerms) -> Machine {
         let mut machine = Machine::with_product();
-        machine.activate_latest_version();
         let terms = Some(terms(&machine));
         machine.run(drops::Command::Schedule(Schedule { terms, ..drop(1) })).expect("the creator is allowed");
         for buyer in 1..=2 {
@@ -136,7 +135,6 @@ mod tests {
     #[test]
     fn replaced_code_opens_nothing_for_those_who_gave_it_before() {
         let mut machine = Machine::with_product();
-        machine.activate_latest_version();
         let with_code = |code| Some(NewTerms { code: Some(code), ..NewTerms::default() });
         let starts_at = Some(machine.now.after_ms(1_000));
         let schedule = Schedule { starts_at, terms: with_code(CODE), ..drop(1) };

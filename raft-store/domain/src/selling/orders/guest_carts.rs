@@ -2,14 +2,16 @@
 //!
 //! ```text
 //!  tap ──► guest with a hold ──a new address──► the guest pays
-//!                  └──a sign-in──► the account takes the order over, and pays
+//!                  ├──a sign-in──► the account takes the order over, and pays
+//!                  └──another browser or person──► another guest takes it over, without its delivery
 //! ```
 
 use super::admission::units_to_take_over;
+use super::billing::Terms;
 use super::set_line::reduce_line;
 use super::{
     Event, GuestHold, LineUnits, Order, PlaceAsGuest, PlaceOrder, Rejection, Reply, Request, RequestKind, Status,
-    TakeOver, conduct, parcel, place, release_units, summary, table, unpaid,
+    TakeOver, TakeOverKind, billing, bookings, conduct, parcel, place, release_units, summary, table, unpaid,
 };
 use crate::machine::error::ensure;
 use crate::machine::transaction::Tx;
@@ -49,27 +51,37 @@ fn repeated_hold(view: &dyn View, session: Session, wanted: &PlaceOrder) -> Resu
     Ok(GuestHold { session, order_id: order.map(|order| order.id) })
 }
 
-/// Gives an account the order of an unconfirmed guest, with the same id and deadline. Units beyond the account's limits
-/// are released, the latest first, and an order without any is cancelled. An expired order moves too, so that the account
-/// can reserve it again.
+/// Gives an account the unpaid order of a guest, with the same id and deadline. Units beyond the account's limits are
+/// released, the latest first, and an order without any is cancelled. After a sign-in an expired order moves too, so that
+/// the account can reserve it again.
 ///
-/// Rejects, in this order: `NotFound` (also for other buyers, and for an order that shares a parcel), `WrongStatus`.
-/// Emits `Changed` if the order is still reserved, after the events of the released units.
+/// Rejects, in this order: `NotFound` (also for other buyers), `WrongStatus`, `EmailNotVerified`. Emits `Changed` if the
+/// order is still reserved, after the events of the released units.
 pub(super) fn take_over(tx: &mut Tx, entry: &Entry, command: TakeOver) -> Result<Reply, ApplyError> {
-    let TakeOver { order_id, guest_id, account_id } = command;
-
-    let guest = accounts::get(tx, guest_id)?.filter(|guest| guest.disabled_at.is_none());
-    let can_give = guest.is_some_and(|guest| guest.is_unconfirmed_guest());
-    let can_take = !accounts::is_unconfirmed_guest(tx, account_id)? && !accounts::is_disabled(tx, account_id)?;
-    ensure(tx.has(Feature::GuestCarts) && can_give && can_take, Rejection::NotFound)?;
-
-    let mut order = table::get(tx, order_id)?.filter(|order| order.buyer_id == guest_id).ok_or(Rejection::NotFound)?;
+    let TakeOver { account_id, kind, .. } = command;
+    let mut order = order_to_take_over(tx, &command)?;
     let drop = drops::get_cached(tx, order.drop_id)?.ok_or(Rejection::NotFound)?;
-    ensure(parcel::same_parcel(tx, &order)?.is_empty(), Rejection::NotFound)?;
+
+    let shares_parcel = !parcel::same_parcel(tx, &order)?.is_empty();
+    let can_leave_parcel = tx.has(Feature::GuestPlaces) && order.status == Status::Reserved;
+    ensure(!shares_parcel || can_leave_parcel, Rejection::NotFound)?;
+
     let status = order.status;
-    ensure(matches!(status, Status::Reserved | Status::Expired), Rejection::WrongStatus { status })?;
+    let is_bare = kind == Some(TakeOverKind::BareCart);
+    let can_move = status == Status::Reserved || (status == Status::Expired && !is_bare);
+    ensure(can_move, Rejection::WrongStatus { status })?;
+    if is_bare && drop.needs_verified_email() {
+        ensure(accounts::confirmed_email(tx, account_id)?.is_some(), Rejection::EmailNotVerified)?;
+    }
 
     // No rejections from here on.
+    if is_bare {
+        forget_delivery(tx, entry, &mut order)?;
+    } else if shares_parcel {
+        parcel::leave(tx, entry, &mut order)?;
+        billing::update(tx, &mut order, Terms::Kept)?;
+    }
+
     let mut released_units = 0;
     if status == Status::Reserved {
         let excess = move_allowed_units(tx, entry, &drop, &order, account_id)?;
@@ -84,12 +96,51 @@ pub(super) fn take_over(tx: &mut Tx, entry: &Entry, command: TakeOver) -> Result
         }
     }
 
-    let order = Order { buyer_id: account_id, placed_by: Some(Box::new(guest_id)), version: entry.index, ..order };
-    table::put_for_new_buyer(tx, &order, guest_id);
+    let order = change_buyer(tx, entry, order, account_id);
     if order.status == Status::Reserved {
         tx.emit(Event::Changed(summary(&order)));
     }
     Ok(Reply::TakenOver { released_units })
+}
+
+/// The order of a command, if its buyer may give it and the account may take it. Rejects: `NotFound`.
+pub(super) fn order_to_take_over(tx: &Tx, command: &TakeOver) -> Result<Order, ApplyError> {
+    let TakeOver { order_id, guest_id, account_id, kind } = *command;
+    let feature = if kind.is_some() { Feature::GuestPlaces } else { Feature::GuestCarts };
+    ensure(tx.has(feature) && guest_id != account_id, Rejection::NotFound)?;
+
+    let guest = accounts::get(tx, guest_id)?.ok_or(Rejection::NotFound)?;
+    // A link in a receipt confirms a guest, whose browser may then be used by somebody else.
+    let can_give = if kind == Some(TakeOverKind::BareCart) { guest.is_guest() } else { guest.is_unconfirmed_guest() };
+    ensure(can_give && guest.disabled_at.is_none(), Rejection::NotFound)?;
+
+    let can_take = kind.is_some() || !accounts::is_unconfirmed_guest(tx, account_id)?;
+    ensure(can_take && !accounts::is_disabled(tx, account_id)?, Rejection::NotFound)?;
+
+    let order = table::get(tx, order_id)?.ok_or(Rejection::NotFound)?;
+    ensure(order.buyer_id == guest_id, Rejection::NotFound)?;
+    Ok(order)
+}
+
+/// Stores an order for its new buyer.
+pub(super) fn change_buyer(tx: &mut Tx, entry: &Entry, order: Order, account_id: AccountId) -> Order {
+    let former_buyer_id = order.buyer_id;
+    let placed_by = Some(Box::new(order.first_buyer_id()));
+
+    let order = Order { buyer_id: account_id, placed_by, version: entry.index, ..order };
+    table::put_for_new_buyer(tx, &order, former_buyer_id);
+    order
+}
+
+/// Leaves a reserved order as it was before its buyer chose an address or a pickup time. The caller stores it.
+fn forget_delivery(tx: &mut Tx, entry: &Entry, order: &mut Order) -> Result<(), FatalError> {
+    parcel::leave(tx, entry, order)?;
+    bookings::leave_slot(tx, order);
+
+    order.shipping = None;
+    order.pickup = None;
+    parcel::fit_delivery(tx, entry, order)?;
+    billing::update(tx, order, Terms::Current)
 }
 
 /// Counts as many units against the account as it may have, and returns the others.

@@ -64,7 +64,7 @@ pub struct PlaceAsGuest {
     pub place: PlaceOrder,
 }
 
-/// Gives a guest's unpaid order to the account that its browser has signed in to.
+/// Gives a guest's order to another account.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode)]
 pub struct TakeOver {
     #[n(0)]
@@ -73,6 +73,24 @@ pub struct TakeOver {
     pub guest_id: AccountId,
     #[n(2)]
     pub account_id: AccountId,
+    /// Absent for an unpaid order whose browser has signed in to the account. Since state version 9.
+    #[n(3)]
+    pub kind: Option<TakeOverKind>,
+}
+
+/// The other reasons for which an order moves. Its new buyer may be a guest too.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode)]
+pub enum TakeOverKind {
+    /// A reserved order goes to somebody who may be another person, so it loses its delivery.
+    #[n(0)]
+    BareCart,
+    /// A paid order goes to the address that it was meant for, with the other orders of its parcel.
+    #[n(1)]
+    Purchase {
+        /// The id of the first receipt. Further ones get the ids after it.
+        #[n(0)]
+        mail_id: crate::MailId,
+    },
 }
 
 /// A guest that has asked for units.

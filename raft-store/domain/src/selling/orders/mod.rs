@@ -30,6 +30,7 @@ mod bookings;
 mod conduct;
 mod gone;
 mod guest_carts;
+mod guest_purchases;
 mod id_filter;
 mod item_filter;
 mod limits;
@@ -37,6 +38,7 @@ mod lines;
 mod messages;
 mod metadata;
 mod movements;
+mod network_share;
 mod offers;
 mod parcel;
 mod postage;
@@ -72,11 +74,12 @@ pub(crate) use limits::{claim_card, claim_mailbox, forget_claims};
 pub use lines::{LINES_MAX, Line, LineUnits, StoredLine};
 pub use messages::{
     Command, Event, GuestHold, LeaveParcel, OrderSummary, PlaceAsGuest, PlaceOrder, Rejection, Reply, SetLine,
-    SetMetadata, TakeOver, Unlock,
+    SetMetadata, TakeOver, TakeOverKind, Unlock,
 };
 pub use metadata::Metadata;
 pub(crate) use metadata::forget_metadata;
 pub use movements::{LatePurchase, Movement, MovementKind, late_purchase, movements};
+pub(crate) use network_share::{latest_hold_end, needs_card, note_card};
 pub(crate) use offers::{WaitlistOffer, admit_offer, hold_offer};
 pub use parcel::{JOINED_MAX, Parcel, ParcelOrder, ParcelShare, joinable_orders, same_parcel, share as parcel_share};
 pub(crate) use parcel::{ensure_parcel_open, move_parcel, set_destination, set_postage_paid, with_region};
@@ -110,6 +113,9 @@ pub(crate) fn apply(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Repl
             Ok(Reply::Placed(Order { claims: None, unpaid: None, metadata: None, ..order }))
         }
         Command::PlaceAsGuest(command) => Ok(Reply::PlacedAsGuest(guest_carts::place_as_guest(tx, entry, *command)?)),
+        Command::TakeOver(command @ TakeOver { kind: Some(TakeOverKind::Purchase { .. }), .. }) => {
+            guest_purchases::take_over(tx, entry, command)
+        }
         Command::TakeOver(command) => guest_carts::take_over(tx, entry, command),
         Command::Unlock(command) => access::unlock(tx, command),
         Command::SetLine(command) => Ok(Reply::Changed(set_line::set_line(tx, entry, command)?)),
@@ -322,7 +328,6 @@ mod tests {
     #[test]
     fn drop_can_be_only_for_accounts_with_a_confirmed_address() {
         let mut machine = Machine::with_product();
-        machine.activate_latest_version();
         let terms = Some(drops::NewTerms { verified_email: Some(true), ..drops::NewTerms::default() });
         machine.run(Command::Schedule(Schedule { terms, ..drop(1) })).expect("the creator is allowed");
         let account_id = machine.buyer(1);

@@ -185,7 +185,6 @@ mod tests {
     /// A planned drop of two variants, whose stock was changed twice before it opened.
     fn opened() -> Machine {
         let mut machine = Machine::with_product();
-        machine.activate_latest_version();
         let opens_at = machine.now.after_ms(10);
         let items = |stock| vec![NewItem { sku: "s".into(), stock }, NewItem { sku: "m".into(), stock: 1 }];
         let planned = Schedule { starts_at: Some(opens_at), items: items(9), ..drop(1) };
@@ -273,8 +272,7 @@ mod tests {
 
     #[test]
     fn drop_of_an_older_state_version_has_no_ledger() {
-        let mut machine = Machine::with_drop(5);
-        machine.activate_latest_version();
+        let mut machine = Machine::at_version(2).and_drop(5);
         machine.place(1, 1, 1).expect("there are five");
         machine.cancel(1, 1).expect("it is reserved");
         let kinds: Vec<_> = all(&machine, 9).iter().map(|movement| movement.kind).collect();

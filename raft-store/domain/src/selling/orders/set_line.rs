@@ -4,7 +4,7 @@ use std::cmp::Ordering;
 
 use super::{
     Event, LINES_MAX, Order, QUANTITY_MAX, Rejection, Request, RequestKind, SetLine, Status, StoredLine, admit,
-    billing, conduct, item_on_sale, parcel, release_units, summary, table, unpaid,
+    billing, conduct, item_on_sale, network_share, parcel, release_units, summary, table, unpaid,
 };
 use crate::machine::error::ensure;
 use crate::machine::transaction::Tx;
@@ -159,6 +159,7 @@ pub(super) fn add_held(
 fn release_some(tx: &mut Tx, entry: &Entry, order: &mut Order, sku: &str, units: u32) -> Result<(), FatalError> {
     conduct::record_removal(tx, entry, order, sku)?;
     unpaid::count_delay(tx, entry, order, Some(sku))?;
+    network_share::count_blocking(tx, entry, order, sku, units)?;
     let line = ItemUnits { sku, quantity: units };
     drops::return_units(tx, entry, order.drop_id, order.buyer_id, ReturnFrom::Held { by: order.id }, &[line])?;
     unpaid::change(tx, order, HoldChange::Removed(units))?;

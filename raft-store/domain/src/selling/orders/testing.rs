@@ -29,7 +29,6 @@ pub fn cart(stock: u64) -> Schedule {
 
 pub fn shop(schedule: Schedule) -> Machine {
     let mut machine = Machine::with_product();
-    machine.activate_latest_version();
     for n in [2, 3] {
         machine.run(product(n, 1)).expect("the creator is allowed");
     }

@@ -2,8 +2,8 @@
 
 use super::billing::{self, Terms};
 use super::{
-    Event, LINES_MAX, LineUnits, Order, OrderSummary, Pickup, Status, bookings, conduct, parcel, stats, summary, table,
-    unpaid,
+    Event, LINES_MAX, LineUnits, Order, OrderSummary, Pickup, Status, bookings, conduct, limits, network_share, parcel,
+    stats, summary, table, unpaid,
 };
 use crate::checking::fault_injection::{self, Bug};
 use crate::machine::transaction::Tx;
@@ -149,6 +149,9 @@ pub(crate) fn return_time(
 pub(crate) fn reserve_again(tx: &mut Tx, entry: &Entry, order: Order) -> Result<Order, FatalError> {
     let mut order = Order { status: Status::Reserved, version: entry.index, ..order };
     claims::release_card(tx, order.drop_id, &mut order.claims)?;
+    if let Some(unpaid) = &mut order.unpaid {
+        unpaid.card = None;
+    }
     table::put(tx, &order);
     Ok(order)
 }
@@ -160,6 +163,8 @@ pub(crate) fn confirm(tx: &mut Tx, entry: &Entry, order: Order) -> Result<Order,
     }
 
     let mut order = Order { status: Status::Confirmed, version: entry.index, ..order };
+    limits::claim_paid_address(tx, entry, &mut order)?;
+    network_share::count_payment(tx, entry, &order)?;
     unpaid::end(tx, &mut order, HoldChange::Paid)?;
     parcel::count_payment(tx, &order)?;
     table::put(tx, &order);
@@ -174,6 +179,9 @@ pub(crate) fn confirm(tx: &mut Tx, entry: &Entry, order: Order) -> Result<Order,
 pub(crate) fn release_units(tx: &mut Tx, entry: &Entry, mut order: Order, status: Status) -> Result<Order, FatalError> {
     conduct::record_unpaid_end(tx, entry, &order)?;
     unpaid::count_delay(tx, entry, &mut order, None)?;
+    for line in order.lines() {
+        network_share::count_blocking(tx, entry, &order, line.sku, line.quantity)?;
+    }
     let is_lapse = conduct::is_lapse_of_sources(tx, entry, &order)?;
     if status == Status::Cancelled {
         tell_of_cancelled_hold(tx, &order)?;

@@ -8,7 +8,7 @@ use super::Order;
 use crate::machine::transaction::{self, Tx};
 use crate::machine::view::ScanOrder;
 use crate::machine::{codec, keys};
-use crate::selling::claims::{self, HoldChange, Sources};
+use crate::selling::claims::{self, HoldChange, PayingCard, Sources};
 use crate::selling::drops::{self, Drop};
 use crate::{AccountId, DropId, Entry, FatalError, Feature, Timestamp, View};
 
@@ -38,6 +38,9 @@ pub struct Unpaid {
     /// Present once an outage has interrupted the hold. Since state version 8.
     #[n(6)]
     pub returned_time: Option<ReturnedTime>,
+    /// Present while it is being paid with a card, if it counts against a network. Since state version 9.
+    #[n(7)]
+    pub card: Option<PayingCard>,
 }
 
 /// What a hold has got back after outages.

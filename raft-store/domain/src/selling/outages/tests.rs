@@ -15,7 +15,6 @@ fn vases(stock: u64) -> Schedule {
 /// Order 1 holds a unit.
 fn shop(schedule: Schedule) -> Machine {
     let mut machine = Machine::with_product();
-    machine.activate_latest_version();
     machine.run(drops::Command::Schedule(schedule)).unwrap();
     machine.place(1, 1, 1).unwrap();
     machine
@@ -85,8 +84,7 @@ fn entries_that_have_piled_up_behind_a_stalled_disk_give_the_time_back_once() {
 
 #[test]
 fn nothing_is_given_back_before_version_8_or_after_lost_writes() {
-    let mut old = Machine::with_drop(1);
-    old.run(members::ActivateVersion { version: 7 }).unwrap();
+    let mut old = Machine::at_version(7).and_drop(1);
     old.place(1, 1, 1).unwrap();
 
     let mut recovered = shop(vases(1));

@@ -9,9 +9,7 @@ const MAIN: DropId = DropId::from_u128(1);
 const EARLY: DropId = DropId::from_u128(2);
 
 fn shop() -> Machine {
-    let mut machine = Machine::with_product();
-    machine.activate_latest_version();
-    machine
+    Machine::with_product()
 }
 
 fn with_early_access(early_start: Timestamp) -> Save {

@@ -4,9 +4,10 @@
 
 use minicbor::{Decode, Encode};
 
-use super::{Filter, Mode, Sale, backfill};
+use super::{Filter, Mode, Sale, backfill, table};
 use crate::machine::keys::{self, key};
-use crate::machine::transaction;
+use crate::machine::transaction::{self, Tx};
+use crate::selling::orders;
 use crate::{AccountId, Currency, FatalError, OrderId, View};
 
 /// The paid orders of one buyer in the drops of one creator.
@@ -83,6 +84,30 @@ impl CustomerKey {
     pub fn read(self, view: &dyn View) -> Result<Option<Customer>, FatalError> {
         transaction::read_row(view, &self.row(), "a customer")
     }
+}
+
+/// Counts a customer anew from the stored sales, after an order has moved from or to the buyer. That reads all the buyer's
+/// orders, which is affordable because only the correction of a mistyped address moves one.
+pub(crate) fn recount_customer(tx: &mut Tx, creator: AccountId, buyer: AccountId) -> Result<(), FatalError> {
+    let key = CustomerKey { creator, buyer };
+    if let Some(before) = key.read(tx)? {
+        tx.delete(key.row());
+        tx.delete(key.in_list(before.first_order_id));
+    }
+
+    let mut customer = None;
+    for order in orders::of_buyer(tx, buyer, None, usize::MAX)? {
+        let Some(sale) = table::get(tx, order.id)? else { continue };
+        if sale.creator_id == creator && sale.items.is_some() {
+            customer.get_or_insert_with(|| Customer::new(order.id)).add(order.id, &sale, 1);
+        }
+    }
+
+    if let Some(customer) = customer {
+        tx.put(key.row(), &customer);
+        tx.put_empty(key.in_list(customer.first_order_id));
+    }
+    Ok(())
 }
 
 /// Whether every paid order is counted. Until then, customers must not be shown.

@@ -21,6 +21,7 @@ mod update;
 pub use backfill::is_complete;
 pub(crate) use backfill::{backfill, needs_backfill, skip_backfill_if_empty};
 pub(crate) use buyers::{continue_with_buyer, has_changed_buyers};
+pub(crate) use customers::recount_customer;
 pub use customers::{Customer, Spent, customers, has_all_customers};
 pub(crate) use entering::enter_in_journal;
 pub use items::{ItemSales, by_item};

@@ -16,8 +16,7 @@ const START: ChangePosition = (0, OrderId::from_u128(0));
 
 /// Sells for 49.99 and 4.90 shipping, with 19 % tax.
 fn shop(version: u32) -> Machine {
-    let mut machine = Machine::with_product();
-    machine.run(crate::operating::members::ActivateVersion { version }).expect("it is supported");
+    let mut machine = Machine::at_version(version).and_product();
     let mut schedule = drops::Schedule { terms: Some(terms()), per_customer_limit: 0, ..sample_shop::drop(1) };
     schedule.items[0].stock = 100;
     machine.run(schedule).expect("it is valid");

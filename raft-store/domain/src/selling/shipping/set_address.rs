@@ -168,7 +168,6 @@ mod tests {
         machine.place(1, 1, 1).expect("there are five");
         assert_eq!(set(&mut machine, |_| ()), Err(Rejection::NeedsNoParcel.into()));
         let mut machine = Machine::with_product();
-        machine.activate_latest_version();
         let ships_to = terms().ships_to.map(|ships_to| ships_to[1..].to_vec());
         let only_germany = Schedule { terms: Some(NewTerms { ships_to, ..terms() }), ..drop(1) };
         machine.run(DropCommand::Schedule(only_germany)).expect("the creator is allowed");

@@ -50,13 +50,14 @@ pub(super) fn put_address(tx: &mut Tx, order: &Order, before: Option<&StoredAddr
     }
 }
 
-/// Moves the address of an order that an account has taken over, since addresses are stored by buyer.
-pub(crate) fn follow_take_over(tx: &mut Tx, command: orders::TakeOver) -> Result<(), FatalError> {
-    let order = existing_order(tx, command.order_id)?;
+/// Takes the address of an order from the guest that has given the order away, since addresses are stored by buyer.
+pub(crate) fn follow_take_over(tx: &mut Tx, order: &Order, command: &orders::TakeOver) -> Result<(), FatalError> {
     let before = Order { buyer_id: command.guest_id, ..order.clone() };
-    if let Some(stored) = address(tx, &before)? {
-        put_address(tx, &before, Some(&stored), None);
-        put_address(tx, &order, None, Some(&stored));
+    let Some(stored) = address(tx, &before)? else { return Ok(()) };
+
+    put_address(tx, &before, Some(&stored), None);
+    if command.kind != Some(orders::TakeOverKind::BareCart) {
+        put_address(tx, order, None, Some(&stored));
     }
     Ok(())
 }

@@ -1,14 +1,15 @@
 //! Joining a waitlist, or changing the picks that wait there.
 
-use super::join::{ensure_mailbox_is_free, ensure_room_in_line, is_open_offer, single_item};
+use super::join::{ensure_mailbox_is_free, ensure_room_in_line, is_open_offer, mailbox_of_waiter, single_item};
 use super::lists::Lists;
 use super::wanted::turns_max;
 use super::{
-    Join, OFFERS_PER_COMMAND, PICKS_MAX, Pick, PickList, Rejection, Reply, Wanted, offer, picks, table, version_6,
+    Join, OFFERS_PER_COMMAND, PICKS_MAX, Pick, PickList, Rejection, Reply, Wanted, long_offers, offer, picks, table,
+    version_6,
 };
 use crate::machine::error::ensure;
 use crate::machine::transaction::Tx;
-use crate::selling::claims::{self, Mailbox, MailboxPlace, Sources};
+use crate::selling::claims::{self, Mailbox, Sources};
 use crate::selling::drops::{self, Drop, Phase};
 use crate::selling::orders::{self, Order, Request, RequestKind, Status};
 use crate::{ApplyError, Entry, FatalError, Feature};
@@ -54,7 +55,7 @@ pub(super) fn replace(tx: &mut Tx, entry: &Entry, drop: &Drop, command: &Join) -
         drops::apply_schedule(tx, entry, drop.id)?;
     }
     if let Some(mailbox) = mailbox {
-        mailbox.take_place(tx, entry, MailboxPlace { account_id, alias: None });
+        mailbox.take_place(tx, entry, account_id, None)?;
     }
     drops::stop_if_fenced(tx, entry, drop.id)?;
 
@@ -63,6 +64,9 @@ pub(super) fn replace(tx: &mut Tx, entry: &Entry, drop: &Drop, command: &Join) -
     for pick in &mut list.picks {
         if added.contains(pick) {
             pick.sequence = Some(lists.next_place_for(tx, pick.item, list.rank.is_some())?);
+            if long_offers::are_earned(tx, &drop) {
+                pick.waits_since = Some(entry.now);
+            }
         }
     }
 
@@ -264,6 +268,9 @@ impl<'a> ListChange<'a> {
                 sources: list.sources.as_ref(),
             };
             mailbox = orders::admit(tx, entry, &request).map_err(Rejection::of_admission)?.mailbox;
+            if mailbox.is_none() {
+                mailbox = mailbox_of_waiter(tx, self.drop, account_id)?;
+            }
             if let Some(mailbox) = &mailbox {
                 ensure_mailbox_is_free(tx, self.drop.id, mailbox, account_id)?;
             }

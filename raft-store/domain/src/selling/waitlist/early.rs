@@ -5,12 +5,13 @@
 
 use std::collections::{BTreeMap, VecDeque};
 
+use super::join::mailbox_of_waiter;
 use super::lists::Lists;
 use super::wanted::turns_max;
 use super::{PICKS_MAX, Pick, PickList, losses, parked_waiters, picks, table};
 use crate::machine::transaction::Tx;
 use crate::people::accounts;
-use crate::selling::claims::{Mailbox, MailboxPlace, Sources};
+use crate::selling::claims::Sources;
 use crate::selling::drops::{self, Drop, Phase};
 use crate::{AccountId, DropId, Entry, FatalError, Feature, View};
 
@@ -143,7 +144,7 @@ impl EarlyLists<'_> {
         let main = main_lists.drop();
         let missing = || FatalError::new("moving a waiter", format!("{account} has no such pick in {}", early.id));
         let early_list = picks::list_of(tx, early.id, account)?.ok_or_else(missing)?;
-        let quantity = early_list.pick(item).ok_or_else(missing)?.missing();
+        let early_pick = *early_list.pick(item).ok_or_else(missing)?;
         let before = picks::list_of(tx, main.id, account)?;
 
         let Some(main_item) = self.main_item(item) else { return self.end_pick(tx, account, &early_list, item) };
@@ -159,7 +160,11 @@ impl EarlyLists<'_> {
         }
 
         let sequence = main_lists.next_place(tx, main_item)?;
-        list.picks.push(Pick { sequence: Some(sequence), ..Pick::new(main_item, quantity) });
+        list.picks.push(Pick {
+            sequence: Some(sequence),
+            waits_since: early_pick.waits_since,
+            ..Pick::new(main_item, early_pick.missing())
+        });
         list.version = entry.index;
 
         // The picks of one list arrive in the order of the waitlists, and not in that of the buyer's preference.
@@ -223,8 +228,7 @@ fn wants_all_picks(list: &PickList) -> bool {
 
 /// Gives an account the one place of its mailbox. Returns `false` if another account waits there.
 fn take_mailbox(tx: &mut Tx, entry: &Entry, main: &Drop, account_id: AccountId) -> Result<bool, FatalError> {
-    let email = accounts::confirmed_email(tx, account_id)?;
-    let Some(mailbox) = Mailbox::read(tx, main, email.as_deref())? else { return Ok(true) };
+    let Some(mailbox) = mailbox_of_waiter(tx, main, account_id)? else { return Ok(true) };
 
     if let Some(holder) = mailbox.place(tx)? {
         if holder.account_id == account_id {
@@ -235,6 +239,6 @@ fn take_mailbox(tx: &mut Tx, entry: &Entry, main: &Drop, account_id: AccountId) 
         }
     }
 
-    mailbox.take_place(tx, entry, MailboxPlace { account_id, alias: None });
+    mailbox.take_place(tx, entry, account_id, None)?;
     Ok(true)
 }

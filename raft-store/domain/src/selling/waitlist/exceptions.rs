@@ -88,7 +88,6 @@ mod tests {
     use crate::MINUTE_MS;
     use crate::machine::state_machine::testing::{Machine, account, change_status, drop};
     use crate::machine::state_version;
-    use crate::operating::members;
     use crate::people::accounts::{Close, Register, Role};
     use crate::selling::draws::Enter;
     use crate::selling::drops::{self, DropOptions, Schedule};
@@ -154,8 +153,7 @@ mod tests {
     #[test]
     fn a_closed_account_is_an_exception_only_if_it_was_waiting() {
         for version in [6, state_version::LATEST] {
-            let mut machine = Machine::with_product();
-            machine.run(members::ActivateVersion { version }).expect("it is supported");
+            let mut machine = Machine::at_version(version).and_product();
             let options = DropOptions::default().waiting_room(Some(true));
             let starts_at = Some(machine.now.after_ms(10 * MINUTE_MS));
             machine.run(Schedule { options, starts_at, ..drop(1) }).expect("the creator is allowed");

@@ -4,8 +4,9 @@ use super::lists::Lists;
 use super::{Join, Leave, QUANTITY_MAX, Rejection, Reply, WAITLIST_MAX, change, picks, table, version_5};
 use crate::machine::error::ensure;
 use crate::machine::transaction::Tx;
+use crate::people::accounts;
 use crate::selling::claims::Mailbox;
-use crate::selling::drops::{Drop, Phase};
+use crate::selling::drops::{Drop, Phase, ShareRule};
 use crate::selling::orders::{Order, Status};
 use crate::selling::{drops, orders};
 use crate::{AccountId, ApplyError, DropId, Entry, FatalError, Feature};
@@ -58,6 +59,20 @@ pub(super) fn single_item(tx: &mut Tx, drop: &Drop, command: &Join) -> Result<u1
     ensure(!drops::is_item_stopped_at(tx, drop, item.into())?, drops::Rejection::TakenDown)?;
     ensure((1..=QUANTITY_MAX).contains(&command.quantity), Rejection::BadQuantity)?;
     Ok(item)
+}
+
+/// The mailbox whose one place an account needs, if the drop counts it and the account's address is confirmed.
+pub(super) fn mailbox_of_waiter(tx: &Tx, drop: &Drop, account: AccountId) -> Result<Option<Mailbox>, FatalError> {
+    let has_shares = tx.has(Feature::BoundedDelays) && drop.share_rule() == ShareRule::Everybody;
+    if !has_shares && !drop.limits_mailboxes() {
+        return Ok(None);
+    }
+
+    let email = accounts::confirmed_email(tx, account)?;
+    if has_shares {
+        return Mailbox::of_entrant(tx, drop, email.as_deref());
+    }
+    Mailbox::read(tx, drop, email.as_deref())
 }
 
 /// Rejects an account if another one that took the place of its mailbox is still waiting: `MailboxWaiting`.
@@ -198,7 +213,6 @@ mod tests {
     #[test]
     fn joining_again_after_a_free_offer_returns_it_until_the_hold_expires() {
         let mut machine = Machine::with_free_product();
-        machine.activate_latest_version();
         machine.run(Command::Schedule(drop(1))).expect("the creator is allowed");
         machine.place(1, 9, 1).expect("there are five");
         machine.place(2, 8, 4).expect("there are four");
@@ -248,7 +262,6 @@ mod tests {
     #[test]
     fn joining_opens_a_drop_whose_units_were_set_aside_before_its_start() {
         let mut machine = Machine::with_product();
-        machine.activate_latest_version();
         let opens_at = machine.now.after_ms(10);
         let planned = Schedule { starts_at: Some(opens_at), ..drop(1) };
         machine.run(Command::Schedule(planned)).expect("the creator is allowed");
@@ -307,7 +320,8 @@ mod tests {
             // Nothing is left to do about this one.
             (true, Ok(Reply::Waiting { item: 1, sequence: 0, quantity: 1 })),
         ] {
-            let mut machine = if is_free { Machine::with_free_product() } else { Machine::with_product() };
+            let mut machine =
+                if is_free { Machine::at_version(1).and_free_product() } else { Machine::at_version(1).and_product() };
             machine.activate_latest_version();
             let items = ["s", "m"].map(|sku| drops::NewItem { sku: sku.into(), stock: 1 }).to_vec();
             machine.run(Command::Schedule(Schedule { items, ..drop(1) })).expect("the creator is allowed");

@@ -14,6 +14,9 @@ pub enum Command {
     Join(#[n(0)] Join),
     #[n(1)]
     Leave(#[n(0)] Leave),
+    /// Since state version 9.
+    #[n(2)]
+    TakeOver(#[n(0)] TakeOverPlace),
 }
 
 /// Joins the waitlist of a variant, or sets all picks of the account.
@@ -52,6 +55,17 @@ pub struct Leave {
     pub account_id: AccountId,
 }
 
+/// Gives the places of a guest in a drop to the account that its browser has signed in to.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode)]
+pub struct TakeOverPlace {
+    #[n(0)]
+    pub drop_id: DropId,
+    #[n(1)]
+    pub guest_id: AccountId,
+    #[n(2)]
+    pub account_id: AccountId,
+}
+
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
 pub enum Reply {
     #[n(0)]
@@ -79,6 +93,7 @@ replies! {
     Waitlist:
     Join(Join) -> () { Reply::Waiting { .. } | Reply::Offered { .. } | Reply::Left => () }
     Leave(Leave) -> () { Reply::Left => () }
+    TakeOver(TakeOverPlace) -> () { Reply::Left => () }
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]

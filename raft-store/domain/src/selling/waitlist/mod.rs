@@ -28,8 +28,10 @@ mod close;
 mod early;
 mod entrants;
 mod exceptions;
+mod guests;
 mod join;
 mod lists;
+mod long_offers;
 mod losses;
 mod messages;
 mod offer;
@@ -48,9 +50,12 @@ mod wanted;
 pub use early::keeps_waiters;
 pub(crate) use entrants::{RankedEntrant, add_entrants, expire_head_start};
 pub use exceptions::is_exception;
+pub use guests::drops_of_guest;
+pub(crate) use guests::{all_guest_places, forget_offer};
 pub(crate) use join::{leave_next, remove_waiter};
+pub use long_offers::LONG_WAIT_MS;
 pub(crate) use losses::tell_if_lost;
-pub use messages::{Command, Event, Join, Leave, Rejection, Reply, Turn};
+pub use messages::{Command, Event, Join, Leave, Rejection, Reply, TakeOverPlace, Turn};
 pub(crate) use offer::{can_offer, has_offers_to_make, needs_closing, offer_freed_units, process_due};
 pub(crate) use parked::all_parked;
 pub use parked::{Parked, parked_waiters, was_passed_over};
@@ -64,10 +69,12 @@ pub use table::{
 };
 pub(crate) use table::{all_entries, all_waiters, all_waitlists, due};
 pub use types::{
-    COUNTED_MAX, OFFER_MIN_MS, OFFERS_PER_COMMAND, PICKS_MAX, PickStanding, Position, QUANTITY_MAX, Sequence,
-    WAITLIST_MAX, Waiter, Waitlist, WaitlistEntry, WaitlistStatus,
+    COUNTED_MAX, OFFERS_PER_COMMAND, PICKS_MAX, PickStanding, Position, QUANTITY_MAX, Sequence, WAITLIST_MAX, Waiter,
+    Waitlist, WaitlistEntry, WaitlistStatus,
 };
 pub use wanted::{PickRequest, RequestedPick, Wanted};
+
+pub use crate::selling::drops::OFFER_MIN_MS;
 
 use self::types::Spot;
 use crate::machine::transaction::Tx;
@@ -77,6 +84,7 @@ pub(crate) fn apply(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Repl
     match command {
         Command::Join(command) => join::join(tx, entry, command),
         Command::Leave(command) => join::leave(tx, entry, command),
+        Command::TakeOver(command) => guests::take_over(tx, entry, command),
     }
 }
 

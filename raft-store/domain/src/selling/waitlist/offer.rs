@@ -3,7 +3,7 @@
 use super::close::close;
 use super::early::{self, Fate};
 use super::lists::Lists;
-use super::{OFFER_MIN_MS, Spot, Waiter, entrants, losses, places, review, table, turn, version_5};
+use super::{Spot, Waiter, entrants, losses, places, review, table, turn, version_5};
 use crate::books::payments;
 use crate::checking::fault_injection::{self, Bug};
 use crate::machine::transaction::Tx;
@@ -230,7 +230,7 @@ pub(super) fn first_waiter(tx: &mut Tx, lists: &mut Lists, left: usize) -> Resul
     Ok(first)
 }
 
-/// How long an offer lasts.
+/// How long an offer to this waiter may last.
 pub(super) fn duration_ms(view: &dyn View, entry: &Entry, drop: &Drop, waiter: &Waiter) -> Result<u64, FatalError> {
     // Absent winners of an opening must not block units for a day.
     if let Some(opened_at) = drop.room_closed_at
@@ -239,7 +239,7 @@ pub(super) fn duration_ms(view: &dyn View, entry: &Entry, drop: &Drop, waiter: &
         return Ok(drop.hold_ms);
     }
 
-    let usual_ms = drop.hold_ms.max(OFFER_MIN_MS);
+    let usual_ms = drop.short_offer_ms();
     let chosen_ms = drop.options.offer_ms.unwrap_or(usual_ms);
 
     // Neither must accounts with invented addresses.

@@ -6,7 +6,7 @@
 use minicbor::{Decode, Encode};
 
 use super::lists::Lists;
-use super::{Sequence, Spot, Waiter, WaitlistEntry, exceptions, places, setbacks, table, version_6};
+use super::{Sequence, Spot, Waiter, WaitlistEntry, exceptions, guests, places, setbacks, table, version_6};
 use crate::machine::transaction::Tx;
 use crate::selling::claims::Sources;
 use crate::selling::drops::{Drop, RANKS};
@@ -65,6 +65,9 @@ pub struct Pick {
     /// The order that got its latest units.
     #[n(4)]
     pub order_id: Option<OrderId>,
+    /// When its wait began, if not with the list's. Since state version 9.
+    #[n(5)]
+    pub waits_since: Option<Timestamp>,
 }
 
 /// What a draw or a waiting room has given an entrant.
@@ -91,7 +94,7 @@ impl Rank {
 impl Pick {
     /// A pick without a place.
     pub fn new(item: u16, quantity: u32) -> Self {
-        Pick { item, quantity, offered: 0, sequence: None, order_id: None }
+        Pick { item, quantity, offered: 0, sequence: None, order_id: None, waits_since: None }
     }
 
     /// The units that were not offered yet.
@@ -188,7 +191,7 @@ fn converted(view: &dyn View, drop: DropId, entry: &WaitlistEntry) -> Result<Pic
             return Err(FatalError::new("reading an offer", format!("{order_id} does not exist")));
         };
         let quantity = order.as_first_held().quantity;
-        let pick = Pick { item: entry.item, quantity, offered: quantity, sequence: None, order_id: Some(order_id) };
+        let pick = Pick { offered: quantity, order_id: Some(order_id), ..Pick::new(entry.item, quantity) };
 
         return Ok(PickList {
             picks: vec![pick],
@@ -265,8 +268,10 @@ pub(super) fn save(
     Ok(())
 }
 
-/// Stores an account's entry, or deletes it if the list has nothing left to tell.
-fn store_entry(tx: &mut Tx, drop: &Drop, account: AccountId, mut list: PickList) {
+/// Stores an account's entry, or deletes it if the list has nothing left to tell. The waiters stay as they are.
+pub(super) fn store_entry(tx: &mut Tx, drop: &Drop, account: AccountId, mut list: PickList) {
+    guests::update_index(tx, drop.id, account, &list);
+
     if !list.is_waiting() {
         list.sources = None;
 

@@ -9,7 +9,6 @@ use crate::books::payments;
 use crate::machine::commands::{Command, Rejection};
 use crate::machine::state_machine::testing::{Machine, change_status, drop};
 use crate::machine::{codec, keys, state_version};
-use crate::operating::members;
 use crate::selling::drops::{self, ChangeStatus, DropOptions, NewItem, Schedule};
 use crate::selling::orders;
 
@@ -107,8 +106,7 @@ impl Machine {
     }
 
     pub fn with_sold_items_in(version: u32, per_customer_limit: u32) -> Self {
-        let mut machine = Machine::with_product();
-        machine.run(members::ActivateVersion { version }).expect("it is supported");
+        let mut machine = Machine::at_version(version).and_product();
         let items = [("a", 1), ("b", 1), ("c", 5)].map(|(sku, stock)| NewItem { sku: sku.into(), stock }).to_vec();
         let options = DropOptions::default().cart(Some(true));
         machine.run(Schedule { items, options, per_customer_limit, ..drop(1) }).expect("the creator is allowed");

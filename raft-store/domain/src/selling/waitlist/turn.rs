@@ -3,8 +3,8 @@
 use super::lists::Lists;
 use super::parked::Parked;
 use super::{
-    Event, FIRST_BEHIND, OFFER_MIN_MS, Pick, PickList, Rank, Sequence, Spot, Turn, Waiter, exceptions, offer, picks,
-    places, review, setbacks, version_6, wanted,
+    Event, FIRST_BEHIND, OFFER_MIN_MS, Pick, PickList, Rank, Sequence, Spot, Turn, Waiter, exceptions, long_offers,
+    offer, picks, places, review, setbacks, version_6, wanted,
 };
 use crate::checking::fault_injection::{self, Bug};
 use crate::machine::transaction::Tx;
@@ -102,8 +102,7 @@ impl FirstWaiter<'_> {
 
     /// Chooses the first pick that is admitted in full, or else the first that is admitted in part.
     fn decide(&self, tx: &mut Tx, entry: &Entry, lists: &mut Lists, waiter: &Waiter) -> Result<Decision, FatalError> {
-        let duration_ms = offer::duration_ms(tx, entry, self.drop, waiter)?;
-        let offer_ms = self.drop.payable_ms(tx, entry.now, duration_ms);
+        let longest_ms = offer::duration_ms(tx, entry, self.drop, waiter)?;
         let mut partial = None;
         let mut refusal = None;
 
@@ -117,6 +116,9 @@ impl FirstWaiter<'_> {
                 continue;
             }
 
+            let buyer = (self.account_id, &self.list);
+            let duration_ms = long_offers::duration_ms(tx, entry, self.drop, buyer, pick, longest_ms)?;
+            let offer_ms = self.drop.payable_ms(tx, entry.now, duration_ms);
             let offer = WaitlistOffer {
                 order_id: self.new_order_id(tx, entry)?,
                 buyer_id: self.account_id,
@@ -296,6 +298,7 @@ impl FirstWaiter<'_> {
             turn: Some(turn),
         };
         if is_new_order {
+            long_offers::note_offer(tx, entry, self.drop, &order)?;
             offer::confirm_if_free(tx, entry, lists, order, self.list.sources)?;
         }
         tx.emit(event);
@@ -401,6 +404,7 @@ impl FirstWaiter<'_> {
             _ => {}
         }
 
+        long_offers::restart_wait(tx, entry, self.drop, (self.account_id, &self.list), self.spot.item);
         lists.park(tx, self.spot, &parked)
     }
 }

@@ -14,13 +14,11 @@ pub const PICKS_MAX: usize = 10;
 pub const QUANTITY_MAX: u32 = 10;
 /// The maximum number of offers made by one command; ticks make the others.
 pub const OFFERS_PER_COMMAND: usize = 256;
-/// The minimum duration of an offer if the drop does not set one: people on the waitlist may be away longer than its holds last.
-pub const OFFER_MIN_MS: u64 = 600_000;
 /// The maximum number of waiters counted to determine a position.
 pub const COUNTED_MAX: usize = 1_000;
 
-/// The order in a waitlist: the rank of an entrant, or else the order of joining. Not reused for another account while the
-/// waitlist exists.
+/// The order in a waitlist: the rank of an entrant, or else the order of joining. While the waitlist exists, it passes to
+/// another account only when a guest signs in.
 pub type Sequence = u64;
 
 /// Where a waiter is stored: the waitlist of an item, and the place in it.

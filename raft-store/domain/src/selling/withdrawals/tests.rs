@@ -45,7 +45,7 @@ fn with_paid_order() -> Machine {
 
 #[test]
 fn notices_wait_for_state_version_4() {
-    assert_eq!(withdraw(&mut Machine::with_drop(5), 1), Err(Rejection::Unsupported.into()));
+    assert_eq!(withdraw(&mut Machine::at_version(3).and_drop(5), 1), Err(Rejection::Unsupported.into()));
 }
 
 #[test]

@@ -39,18 +39,27 @@ pub fn guest_commands() -> BoxedStrategy<AnyCommand> {
             let place = orders::PlaceOrder { buyer_id: sign_in.account_id, ..place };
             orders::PlaceAsGuest { guest: accounts::RegisterGuest { email, language: None, sign_in }, place }.into()
         }),
-        8 => (super::shipping::order_id(), guest(), super::buyer())
-            .prop_map(|(order_id, guest_id, account_id)| orders::TakeOver { order_id, guest_id, account_id }.into()),
+        8 => (super::shipping::order_id(), guest(), any_account(), option::of(take_over_kind())).prop_map(
+            |(order_id, guest_id, account_id, kind)| orders::TakeOver { order_id, guest_id, account_id, kind }.into()
+        ),
+        4 => (super::any_place_order(), guest(), super::buyer()).prop_map(|(place, guest_id, account_id)| {
+            livedrop_domain::selling::waitlist::TakeOverPlace { drop_id: place.drop_id, guest_id, account_id }.into()
+        }),
         2 => (guest(), mail_id()).prop_map(|(account_id, mail_id)| {
-            let request = messaging::RequestMail { mail_id, account_id, kind: Kind::SignInCode, secret: [3; 16], email: None };
+            let request = messaging::RequestMail { mail_id, account_id, kind: Kind::SignInCode, secret: [3; 16], email: None, sender: None };
             messaging::Command::RequestMail(request).into()
         }),
         2 => (sign_in(), option::of(session())).prop_map(|(sign_in, session)| {
-            let by_code = messaging::SignInByCode { sign_in, code: LATEST_ATTEMPT, session, is_repeatable: Some(true) };
+            let by_code = messaging::SignInByCode { sign_in, code: LATEST_ATTEMPT, session, is_repeatable: Some(true), sender: None };
             messaging::Command::SignInByCode(by_code).into()
         }),
     ]
     .boxed()
+}
+
+fn take_over_kind() -> impl Strategy<Value = orders::TakeOverKind> {
+    let purchase = (6_000..6_050_u128).prop_map(|id| orders::TakeOverKind::Purchase { mail_id: MailId::from_u128(id) });
+    prop_oneof![Just(orders::TakeOverKind::BareCart), purchase]
 }
 
 fn guest() -> impl Strategy<Value = AccountId> {

@@ -34,7 +34,7 @@ fn mail_commands() -> BoxedStrategy<Command> {
     let kind = prop_oneof![15 => select(Kind::ALL[..3].to_vec()), 5 => Just(Kind::NewEmail), 1 => Just(Kind::Receipt)];
     let request = (mail_id(), account(), kind, 1..9_u8).prop_map(|(mail_id, account_id, kind, byte)| {
         let email = (kind == Kind::NewEmail).then(|| format!("{}@example.com", byte % 2));
-        Command::RequestMail(RequestMail { mail_id, account_id, kind, secret: [byte; 16], email })
+        Command::RequestMail(RequestMail { mail_id, account_id, kind, secret: [byte; 16], email, sender: None })
     });
     prop_oneof![
         1 => (1..3_u8).prop_map(|byte| Command::AddKeys(Keys { push: vec![byte; 9], links: [byte; 32], replacement: None })),
@@ -126,7 +126,7 @@ fn account_commands() -> BoxedStrategy<Command> {
             let (session_id, refresh_hash, session_epoch) = (SessionId::from_u128(session), [1; 32], None);
             let sign_in =
                 SignIn { session_id, account_id, refresh_hash, lifetime_ms: 60_000, session_epoch, device: None };
-            Command::SignInByCode(SignInByCode { sign_in, code, session: None, is_repeatable: None })
+            Command::SignInByCode(SignInByCode { sign_in, code, session: None, is_repeatable: None, sender: None })
         }),
     ]
     .boxed()

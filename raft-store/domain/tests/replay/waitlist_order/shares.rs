@@ -1,9 +1,9 @@
-//! Counts what each source holds unpaid, from the orders and their events.
+//! Counts what each source holds unpaid or has just bought, from the orders and their events.
 
 use std::collections::BTreeMap;
 
 use livedrop_domain::machine::keys;
-use livedrop_domain::selling::claims::{Digest, Sources};
+use livedrop_domain::selling::claims::{Digest, PaidShare, Sources};
 use livedrop_domain::selling::drops::{self, Drop, ShareRule};
 use livedrop_domain::selling::orders::{self, Order};
 use livedrop_domain::selling::waitlist::Waiter;
@@ -16,6 +16,8 @@ use super::{CheckResult, decode, drop_of, rows};
 #[derive(Clone, Default)]
 pub struct Unpaid {
     holds: BTreeMap<OrderId, Hold>,
+    /// The paid orders that still count against their networks.
+    paid: BTreeMap<OrderId, Hold>,
     has_picks: bool,
     /// Whether waiters may be parked under the earlier shares. They return when a hold of their source ends.
     has_earlier_parked: bool,
@@ -46,9 +48,13 @@ impl Unpaid {
                 Hold { drop: order.drop_id, sources: order.unpaid.as_ref()?.sources?, units: order.units() },
             ))
         };
+        let paid = |share: PaidShare| {
+            (share.order_id, Hold { drop: share.drop_id, sources: share.sources, units: share.units })
+        };
         let has_parked = rows(view, keys::PARKED_WAITER).next().is_some();
         Unpaid {
             holds: rows(view, keys::ORDER).filter_map(|(_, row)| hold(decode(row))).collect(),
+            paid: rows(view, keys::PAID_SHARE).map(|(_, row)| paid(decode(row))).collect(),
             has_picks,
             has_earlier_parked: has_parked && (!has_picks || self.has_earlier_parked),
         }
@@ -62,7 +68,11 @@ impl Unpaid {
                 let Some(hold) = after.holds.get(&order.order_id) else { return Ok(()) };
                 let before = self.holds.insert(order.order_id, Hold { units: order.quantity, ..*hold });
                 if before.is_none_or(|before| before.units < order.quantity) {
-                    for usage in self.usages(view, &drop_of(view, hold.drop), Some(hold.sources), self.has_picks) {
+                    // A paid share ends without an event, so one that ends in this entry may have made room.
+                    let mut counted = self.clone();
+                    counted.paid.retain(|id, _| after.paid.contains_key(id));
+
+                    for usage in counted.usages(view, &drop_of(view, hold.drop), Some(hold.sources), self.has_picks) {
                         let fits = usage.orders <= usage.unlimited_orders || usage.units <= usage.share;
                         prop_assert!(fits, "a source holds {} units of {}", usage.units, hold.drop);
                     }
@@ -70,6 +80,9 @@ impl Unpaid {
             }
             Confirmed(order) | Cancelled(order) | Expired(order) | Failed(order) => {
                 self.holds.remove(&order.order_id);
+                if let Some(paid) = after.paid.get(&order.order_id) {
+                    self.paid.insert(order.order_id, *paid);
+                }
             }
             _ => {}
         }
@@ -94,9 +107,10 @@ impl Unpaid {
         let usage = |source: Digest| {
             let is_own = |hold: &&Hold| hold.drop == drop.id && digests(Some(hold.sources)).any(|one| one == source);
             let is_site = sources.is_some_and(|sources| sources.site == Some(source));
+            let own: Vec<&Hold> = self.holds.values().chain(self.paid.values()).filter(is_own).collect();
             Usage {
-                orders: self.holds.values().filter(is_own).count(),
-                units: self.holds.values().filter(is_own).map(|hold| u64::from(hold.units)).sum(),
+                orders: own.len(),
+                units: own.iter().map(|hold| u64::from(hold.units)).sum(),
                 unlimited_orders: if has_picks { usize::from(limit == 0) } else { 2 },
                 share: if is_site { 2 * share } else { share },
             }

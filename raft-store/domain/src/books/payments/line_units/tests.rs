@@ -18,7 +18,6 @@ const CHARGE: u64 = 2 * 4_999 + 3 * 1_250 + 490;
 /// A paid order of two lamps, three mugs and a free card, out of five each.
 fn paid_cart() -> Machine {
     let mut machine = Machine::with_product();
-    machine.activate_latest_version();
     let prices = [("lamp", 4_999), ("mug", 1_250), ("card", 0)];
     let item_terms = prices.map(|(sku, amount)| ItemTerms {
         sku: sku.into(),

@@ -5,7 +5,6 @@ use crate::books::payments::{
 };
 use crate::machine::scheduler::{self, Tick};
 use crate::machine::state_machine::testing::{Machine, change_status, drop, payment_terms, terms};
-use crate::operating::members;
 use crate::selling::drops::{self, Destination, NewTerms, Schedule};
 use crate::selling::orders::testing::{cart, charge, counts, fill, set, shop};
 use crate::selling::sales::{self, Dispatch, Hold};
@@ -286,8 +285,7 @@ fn a_notice_during_a_declined_payment_does_not_hold_the_next_one() {
 
 #[test]
 fn orders_from_before_state_version_6_are_counted_by_item_once() {
-    let mut machine = Machine::with_drop(9);
-    machine.run(members::ActivateVersion { version: 5 }).expect("it is supported");
+    let mut machine = Machine::at_version(5).and_drop(9);
     for order in 1..=5 {
         machine.paid(order, order, 1);
     }

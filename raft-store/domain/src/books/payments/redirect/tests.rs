@@ -6,7 +6,6 @@ use crate::books::payments::{
     ReportStall, RetryRefunds, available_methods,
 };
 use crate::machine::state_machine::testing::{Machine, drop};
-use crate::operating::members;
 use crate::people::sellers;
 use crate::selling::drops::{DropOptions, NewItem, Schedule};
 
@@ -18,8 +17,7 @@ fn all_methods() -> DropOptions {
 
 /// A drop of one unit, which order 1 holds.
 fn shop_with(version: u32, options: DropOptions) -> Machine {
-    let mut machine = Machine::with_product();
-    machine.run(members::ActivateVersion { version }).unwrap();
+    let mut machine = Machine::at_version(version).and_product();
     let items = vec![NewItem { sku: "default".into(), stock: 1 }];
     machine.run(drops::Command::Schedule(Schedule { items, options, per_customer_limit: 1, ..drop(1) })).unwrap();
     machine.place(1, 1, 1).unwrap();

@@ -6,7 +6,6 @@ use crate::books::payments::{
     ReportExternalRefunds, ReportRefund, kept_by_line,
 };
 use crate::machine::state_machine::testing::{Machine, change_status, drop, empty_edit, location, product};
-use crate::operating::members;
 use crate::selling::drops::{Destination, Edit, NewTerms, Schedule, TaxClass};
 use crate::selling::orders::testing::{cart, charge, fill, set};
 use crate::selling::orders::{Delivery, LineUnits, Status};
@@ -55,8 +54,7 @@ fn one_rate(adds_tax: bool) -> Schedule {
 }
 
 fn reserved(version: u32, schedule: Schedule, lines: &[(&str, u32)], place: &str) -> Machine {
-    let mut machine = Machine::with_product();
-    machine.run(members::ActivateVersion { version }).expect("it is supported");
+    let mut machine = Machine::at_version(version).and_product();
     for n in [2, 3] {
         machine.run(product(n, 1)).expect("the creator is allowed");
     }

@@ -186,7 +186,6 @@ fn new_action_url_starts_a_new_attempt() {
 /// An order that is being paid, with `hold_on_decline`.
 fn paying_with_hold_on_decline() -> Machine {
     let mut machine = Machine::with_drop(5);
-    machine.activate_latest_version();
     machine.place(1, 1, 1).expect("there are five");
     pay_again(&mut machine);
     machine

@@ -4,7 +4,6 @@ use crate::books::payments::{
     Verdict,
 };
 use crate::machine::state_machine::testing::{Machine, drop, payment_terms};
-use crate::operating::members;
 use crate::selling::orders::Status;
 use crate::{HOUR_MS, OrderId};
 
@@ -14,8 +13,7 @@ const RECORD: RecordOutsideRefund = RecordOutsideRefund { order_id: ORDER, creat
 const RETRY: RetryRefunds = RetryRefunds { order_id: ORDER, creator_id: None };
 
 fn refunding(version: u32, amounts: &[u64]) -> Machine {
-    let mut machine = Machine::with_drop(1);
-    machine.run(members::ActivateVersion { version }).expect("it is supported");
+    let mut machine = Machine::at_version(version).and_drop(1);
     machine.paid(1, 1, 1);
     for amount in amounts {
         let request = RequestRefund {
@@ -152,7 +150,6 @@ fn operator_settles_a_payment_only_once_it_is_abandoned() {
         [(Verdict::Charged, Stage::Charged, Status::Refunding), (Verdict::NotCharged, Stage::Closed, Status::Expired)]
     {
         let mut machine = Machine::with_drop(1);
-        machine.activate_latest_version();
         let (order, _) = machine.confirming(1, 1, 1);
         let settle = Settle { order_id: ORDER, verdict };
         assert!(machine.run(settle.clone()).is_err(), "it would confirm an order without money");

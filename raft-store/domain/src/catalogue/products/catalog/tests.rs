@@ -38,7 +38,7 @@ fn names(view: &dyn View, text: &str, is_draft: Option<bool>, limit: usize) -> V
 
 #[test]
 fn search_finds_the_same_products_before_and_after_the_backfill() {
-    let mut machine = Machine::with_creator();
+    let mut machine = Machine::at_version(1).and_creator();
     for (n, name) in [(1, "Heron tee"), (2, "Tea teapot"), (3, "Heron mug"), (4, "Old tee")] {
         add(&mut machine, n, name, false);
     }
@@ -84,7 +84,6 @@ impl View for Counting<'_> {
 #[test]
 fn a_page_of_5_000_products_reads_at_most_twice_the_rows_of_500() {
     let mut machine = Machine::with_creator();
-    machine.activate_latest_version();
     backfill(&mut machine, 100);
     let mut rows_after = |numbers: std::ops::RangeInclusive<u128>| {
         for n in numbers {

@@ -2,11 +2,9 @@
 
 use super::*;
 use crate::machine::scheduler::Tick;
-use crate::operating::members::ActivateVersion;
 
 fn old_shop(stock: u64) -> Machine {
-    let mut machine = Machine::with_product();
-    machine.run(ActivateVersion { version: 6 }).unwrap();
+    let mut machine = Machine::at_version(6).and_product();
     machine.run(plain(1, stock)).unwrap();
     machine
 }

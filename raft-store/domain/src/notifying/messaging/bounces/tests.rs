@@ -4,14 +4,12 @@ use super::*;
 use crate::machine::state_machine::testing::Machine;
 use crate::notifying::messaging::testing::{CREATOR, FOLLOWER};
 use crate::notifying::messaging::{Channel, Command, Invite, NewInvitation, channels};
-use crate::operating::members;
 use crate::people::accounts::VerifyEmail;
 use crate::selling::shipping::SealedAddress;
 use crate::{MailId, Rejection as AnyRejection};
 
 fn shop() -> Machine {
     let mut machine = Machine::with_followers(1);
-    machine.run(members::ActivateVersion { version: 4 }).expect("it is supported");
     machine.run(accounts::Command::VerifyEmail(VerifyEmail { account_id: CREATOR })).expect("it exists");
     machine
 }

@@ -33,7 +33,6 @@ fn inbox(machine: &Machine, buyer: u128) -> Vec<Kind> {
 /// Buyer 9 holds the only unit in order 1, and buyers 1 to 5 wait.
 fn with_waiters() -> Machine {
     let mut machine = Machine::sold_out(1);
-    machine.activate_latest_version();
     for buyer in 1..=5 {
         machine.join(100 + buyer, buyer, 1).expect("it is sold out");
     }
@@ -133,7 +132,6 @@ fn entrants_hear_once_that_a_draw_is_called_off_unless_they_have_left() {
 #[test]
 fn a_buyer_hears_of_a_cancelled_hold_unless_they_cancelled_it() {
     let mut machine = Machine::with_drop(5);
-    machine.activate_latest_version();
     machine.place(1, 1, 1).expect("there are five");
     machine.place(2, 2, 1).expect("there are four");
     machine.cancel(1, 1).expect("it is reserved");
@@ -146,7 +144,6 @@ fn a_buyer_hears_of_a_cancelled_hold_unless_they_cancelled_it() {
 #[test]
 fn only_buyers_of_a_removed_pickup_time_are_moved_and_told() {
     let mut machine = Machine::with_product();
-    machine.activate_latest_version();
     let slots = [1, 2, 3].map(|hour| {
         let starts_at = machine.now.after_ms(hour * HOUR_MS);
         Slot { starts_at, ends_at: starts_at.after_ms(HOUR_MS / 2), id: None }

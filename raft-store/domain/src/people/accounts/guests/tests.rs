@@ -89,13 +89,14 @@ fn correct(machine: &mut Machine, email: &str) -> Result<AnyReply, AnyRejection>
 /// Requests a code, and returns the command that opens session 2 with it, in a browser that has `session`.
 fn by_code(machine: &mut Machine, session: Option<u128>) -> messaging::Command {
     let (mail_id, kind) = (MailId::from_u128(1), Kind::SignInCode);
-    let request = RequestMail { mail_id, account_id: guest(), kind, secret: [3; 16], email: None };
+    let request = RequestMail { mail_id, account_id: guest(), kind, secret: [3; 16], email: None, sender: None };
     machine.run(messaging::Command::RequestMail(request)).expect("it is valid");
     messaging::Command::SignInByCode(SignInByCode {
         sign_in: SignIn { session_epoch: stored(machine).session_epoch, ..sign_in(2, 2) },
         code: messaging::requests(&machine.view, guest(), kind).unwrap().expect("it was requested").code(),
         session: session.map(SessionId::from_u128),
         is_repeatable: Some(true),
+        sender: None,
     })
 }
 

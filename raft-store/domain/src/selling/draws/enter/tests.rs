@@ -206,7 +206,6 @@ fn cancelled_drop_closes_its_room() {
 #[test]
 fn room_and_draw_exclude_each_other() {
     let mut machine = Machine::with_product();
-    machine.activate_latest_version();
     let (draw, options) = (Some(Box::new(draw_terms(machine.now))), DropOptions::default().waiting_room(Some(true)));
     assert_eq!(machine.run(Schedule { draw, options, ..drop(1) }), Err(drops::Rejection::BadDraw.into()));
 }

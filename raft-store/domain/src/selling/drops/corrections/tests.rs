@@ -2,12 +2,10 @@ use super::*;
 use crate::TaxClass;
 use crate::catalogue::products;
 use crate::machine::state_machine::testing::{Machine, change_status, drop, empty_edit, location, terms};
-use crate::operating::members;
 use crate::selling::drops::{Destination, ItemChange, NewValue, Repeat, Schedule};
 
 fn shop(schedule: Schedule) -> Machine {
     let mut machine = Machine::with_product();
-    machine.activate_latest_version();
     machine.run(schedule).unwrap();
     machine
 }
@@ -32,8 +30,7 @@ fn surcharges(machine: &Machine, n: u128) -> Vec<u64> {
 
 #[test]
 fn an_order_of_state_version_6_keeps_its_bill() {
-    let mut machine = Machine::with_product();
-    machine.run(members::ActivateVersion { version: 6 }).unwrap();
+    let mut machine = Machine::at_version(6).and_product();
     machine.run(Schedule { terms: Some(terms()), ..drop(1) }).unwrap();
     let (order, _) = machine.paid_parcel(1, 1, 1);
     let bill = order.bill(&stored(&machine, 1)).into_owned();

@@ -14,7 +14,6 @@ use crate::machine::commands::Request;
 use crate::machine::state_machine::testing::{
     Machine, account, change_status, draw_terms, drop, empty_edit, product, terms,
 };
-use crate::operating::members;
 use crate::people::accounts::{self, Role};
 use crate::people::sellers::{Ground, Restore, Subject, TakeDown};
 use crate::selling::drops::{self, ChangeStatus, Delay, Drop, Edit, NewItem, NewTerms, Phase, Rejection, Schedule};
@@ -51,7 +50,6 @@ fn early_drop() -> Schedule {
 /// Buyers 1 and 2 share a mailbox; 3 to 5 have their own.
 fn shop(main: Schedule) -> Machine {
     let mut machine = Machine::with_product();
-    machine.activate_latest_version();
     for (n, name) in (1..).zip(["kim", "kim+2", "lou", "max", "noa"]) {
         let (account_id, email) = (machine.buyer(n), format!("{name}@example.com"));
         let register = accounts::Register { account_id, email, ..account(n, Role::Buyer) };
@@ -246,8 +244,7 @@ fn early_access_must_fit_its_main_drop() {
 #[test]
 fn the_link_is_ignored_before_state_version_4() {
     let state = |main_drop_id| {
-        let mut machine = Machine::with_product();
-        machine.run(members::Command::ActivateVersion(members::ActivateVersion { version: 3 })).unwrap();
+        let mut machine = Machine::at_version(3).and_product();
         machine.run(main_drop()).unwrap();
         machine.run(Schedule { main_drop_id, ..early_drop() }).unwrap();
         machine.view

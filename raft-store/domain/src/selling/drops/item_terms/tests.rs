@@ -52,7 +52,6 @@ fn mug_and_bowl() -> [ItemTerms; 2] {
 /// Products 1 to 3, of which the last is a draft.
 fn shop() -> Machine {
     let mut machine = Machine::with_product();
-    machine.activate_latest_version();
     machine.run(product(2, 1)).unwrap();
     machine.run(products::Create { draft: Some(true), ..product(3, 1) }).unwrap();
     machine
@@ -135,7 +134,7 @@ fn rejection_names_the_flawed_item() {
 #[test]
 fn more_items_and_their_terms_wait_for_state_version_5() {
     let many = |count: usize| (0..count).map(|n| item(&n.to_string(), 1, 1)).collect::<Vec<_>>();
-    let mut machine = Machine::with_product();
+    let mut machine = Machine::at_version(1).and_product();
     assert_eq!(machine.run(selling(1, &many(101))), Err(Rejection::BadField.into()));
     machine.run(selling(1, &many(100))).unwrap();
     assert_eq!(stored(&machine, 1).options, DropOptions::default());
@@ -201,8 +200,7 @@ fn only_new_countries_can_be_added_while_it_sells_in_state_version_6() {
     };
     let shipping =
         |ships_to: &[Destination]| Some(NewTerms { ships_to: Some(ships_to.to_vec()), ..NewTerms::default() });
-    let mut machine = Machine::with_product();
-    machine.run(crate::operating::members::ActivateVersion { version: 6 }).unwrap();
+    let mut machine = Machine::at_version(6).and_product();
     machine.run(Schedule { terms: shipping(&[to("DE", 490)]), ..drop(1) }).unwrap();
     let mut edit = |terms| machine.run(Edit { terms, ..empty_edit() }).map(|_| ());
     let refused = Err(Rejection::WrongStatus { status: Status::Live }.into());

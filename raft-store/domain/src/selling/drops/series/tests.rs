@@ -5,7 +5,6 @@ use crate::{DAY_MS, DropId, ProductId};
 
 fn shop() -> Machine {
     let mut machine = Machine::with_product();
-    machine.activate_latest_version();
     machine.run(drop(1)).expect("the creator may sell");
     machine
 }
@@ -48,7 +47,7 @@ fn run_is_published_once_unless_it_was_cancelled() {
 
 #[test]
 fn repeat_is_ignored_before_state_version_7() {
-    let mut machine = Machine::with_product();
+    let mut machine = Machine::at_version(6).and_product();
     machine.run(repeat(1, 9)).expect("older programs do not know the field");
     assert_eq!(stored(&machine, 1).run, None);
 }
@@ -123,7 +122,7 @@ fn series_lists_a_bounded_number_of_runs() {
 
 #[test]
 fn only_drops_from_before_state_version_7_have_their_own_prices() {
-    let mut machine = Machine::with_product();
+    let mut machine = Machine::at_version(1).and_product();
     machine.run(drop(1)).expect("the creator may sell");
     machine.activate_latest_version();
     machine.now.0 += 1;

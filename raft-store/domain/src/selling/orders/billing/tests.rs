@@ -17,7 +17,6 @@ fn destinations() -> Vec<Destination> {
 
 fn shop(terms: NewTerms) -> Machine {
     let mut machine = Machine::with_product();
-    machine.activate_latest_version();
     let items = vec![NewItem { sku: "default".into(), stock: 9 }];
     let options = DropOptions::default().tax_added(Some(true));
     machine.run(Schedule { items, options, terms: Some(terms), ..drop(1) }).expect("the creator is allowed");
@@ -71,8 +70,7 @@ fn order_without_an_address_has_its_tax_at_once_and_no_fee_on_it() {
 
 #[test]
 fn open_drop_can_only_gain_places_at_state_version_6() {
-    let mut machine = Machine::with_product();
-    machine.run(crate::operating::members::ActivateVersion { version: 6 }).expect("it is supported");
+    let mut machine = Machine::at_version(6).and_product();
     let terms = Some(NewTerms { ships_to: Some(destinations()), ..NewTerms::default() });
     machine.run(Schedule { terms, ..drop(1) }).expect("the creator is allowed");
     machine.tick();
@@ -92,7 +90,6 @@ fn open_drop_can_only_gain_places_at_state_version_6() {
 #[test]
 fn early_access_gets_the_corrected_rates_of_its_main_drop() {
     let mut machine = Machine::with_product();
-    machine.activate_latest_version();
     let terms = NewTerms { ships_to: Some(destinations()[..1].to_vec()), ..NewTerms::default() };
     let main = Schedule { starts_at: Some(machine.now.after_ms(20_000)), terms: Some(terms.clone()), ..drop(1) };
     let early = Schedule {

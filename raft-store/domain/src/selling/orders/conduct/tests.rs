@@ -2,12 +2,10 @@ use super::*;
 use crate::OrderId;
 use crate::books::payments::{self, CancelHold, DECLINES_PER_ORDER, Outcome, Pay, PaymentTerms};
 use crate::machine::state_machine::testing::{Machine, drop, payment_terms};
-use crate::operating::members;
 use crate::selling::orders::{Rejection, Status, testing};
 
 fn shop(version: u32, stock: u64) -> Machine {
-    let mut machine = Machine::with_product();
-    machine.run(members::Command::ActivateVersion(members::ActivateVersion { version })).expect("it is supported");
+    let mut machine = Machine::at_version(version).and_product();
     let items = vec![drops::NewItem { sku: "default".into(), stock }];
     let schedule = drops::Schedule { items, per_customer_limit: 0, ..drop(1) };
     machine.run(drops::Command::Schedule(schedule)).expect("the creator is allowed");

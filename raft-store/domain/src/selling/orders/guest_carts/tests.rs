@@ -40,7 +40,8 @@ fn tap(machine: &mut Machine, browser: u8, n: u128, sku: &str) -> Result<GuestHo
 
 /// Buyer 1 takes order `n` from guest `n`. Returns the released units.
 fn sign_in(machine: &mut Machine, n: u128) -> Result<u32, AnyRejection> {
-    let command = TakeOver { order_id: OrderId::from_u128(n), guest_id: guest(n), account_id: machine.buyer(1) };
+    let command =
+        TakeOver { order_id: OrderId::from_u128(n), guest_id: guest(n), account_id: machine.buyer(1), kind: None };
     Ok(TakeOver::typed_reply(machine.run(command)?).unwrap())
 }
 
@@ -98,7 +99,7 @@ fn only_the_order_of_a_guest_changes_its_owner() {
     let order = fill(&mut machine, 9, 2, &["a"]);
     tap(&mut machine, 1, 1, "a").unwrap();
     for guest_id in [order.buyer_id, guest(1)] {
-        let command = TakeOver { order_id: order.id, guest_id, account_id: machine.buyer(1) };
+        let command = TakeOver { order_id: order.id, guest_id, account_id: machine.buyer(1), kind: None };
         assert_eq!(machine.run(command), Err(Rejection::NotFound.into()));
     }
 }

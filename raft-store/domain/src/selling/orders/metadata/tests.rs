@@ -34,7 +34,7 @@ fn purchase(machine: &Machine, metadata: Metadata) -> PlaceOrder {
 
 #[test]
 fn purchase_stores_its_metadata_since_version_6_and_is_replayed_alike() {
-    let mut machine = Machine::with_drop(5);
+    let mut machine = Machine::at_version(1).and_drop(5);
     let place = purchase(&machine, metadata(&[("campaign", "spring"), ("empty", "")]));
     assert_eq!(machine.run(place.clone()), Err(Rejection::BadMetadata.into()));
     machine.activate_latest_version();

@@ -8,7 +8,6 @@ const ORDER: OrderId = OrderId::from_u128(1);
 
 fn shop() -> Machine {
     let mut machine = Machine::with_parcels(5);
-    machine.activate_latest_version();
     machine.paid_parcel(1, 1, 1);
     machine
 }

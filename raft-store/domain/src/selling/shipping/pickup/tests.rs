@@ -39,7 +39,6 @@ fn menu() -> Schedule {
 
 fn shop(schedule: Schedule) -> Machine {
     let mut machine = Machine::with_product();
-    machine.activate_latest_version();
     machine.run(schedule).expect("the creator may sell");
     machine
 }
@@ -219,7 +218,7 @@ fn early_access_has_the_pickup_of_its_main_drop() {
 
 #[test]
 fn pickup_waits_for_its_state_version() {
-    let mut machine = Machine::with_product();
+    let mut machine = Machine::at_version(4).and_product();
     machine.run(menu()).expect("the option is ignored");
     assert_eq!(machine.place(1, 1, 1).map(|order| order.pickup), Ok(None));
 }

@@ -184,7 +184,6 @@ fn withdrawn_unit_is_not_swapped_although_another_of_its_line_was_refunded() {
 fn order_of_early_access_gets_a_unit_back_from_the_main_drop() {
     let items = |stock| ["s", "m"].map(|sku| NewItem { sku: sku.into(), stock }).into();
     let mut machine = Machine::with_product();
-    machine.activate_latest_version();
     let opens_at = machine.now.after_ms(1_000);
     machine.run(Schedule { starts_at: Some(opens_at), items: items(1), ..drop(2) }).expect("the creator may sell");
     let code = [7; 16];

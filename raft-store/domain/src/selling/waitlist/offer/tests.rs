@@ -6,7 +6,7 @@ use crate::machine::state_machine::testing::{Machine, account, change_status, dr
 use crate::people::accounts;
 use crate::selling::drops::{Command, DropOptions, NewItem, Schedule, Status as DropStatus};
 use crate::selling::orders::{PlaceOrder, Rejection as NotPlaced, Status};
-use crate::selling::waitlist::OFFERS_PER_COMMAND;
+use crate::selling::waitlist::{OFFER_MIN_MS, OFFERS_PER_COMMAND};
 
 fn status(machine: &Machine) -> DropStatus {
     drops::get(&machine.view, drop(1).drop_id).expect("in-memory reads do not fail").expect("it exists").status()
@@ -41,7 +41,6 @@ fn released_units_are_offered_in_the_same_entry() {
 #[test]
 fn offer_of_a_free_product_is_confirmed_at_once() {
     let mut machine = Machine::with_free_product();
-    machine.activate_latest_version();
     machine.run(Command::Schedule(drop(1))).expect("the creator is allowed");
     machine.place(1, 9, 5).expect("there are five");
     machine.join(101, 1, 1).expect("it is sold out");
@@ -74,7 +73,6 @@ fn expired_offer_goes_to_the_next_waiter() {
 #[test]
 fn offer_of_a_day_outlives_the_drop() {
     let mut machine = Machine::with_product();
-    machine.activate_latest_version();
     let ends_at = Some(machine.now.after_ms(DAY_MS / 2));
     let options = DropOptions::default().offer_ms(Some(DAY_MS));
     machine.run(Command::Schedule(Schedule { ends_at, options, ..drop(1) })).expect("the creator is allowed");
@@ -122,7 +120,7 @@ fn partial_quantity_is_offered_when_fewer_units_are_free() {
     machine.join(101, 1, 3).expect("it is sold out");
     machine.join(102, 2, 1).expect("it is sold out");
     machine.cancel(1, 9).expect("it is reserved");
-    assert_eq!((machine.order(101).quantity, machine.waiting()), (2, vec![2]));
+    assert_eq!((machine.order(101).quantity, machine.waiting()), (2, vec![1, 2]), "the rest keeps its place");
 }
 
 #[test]
@@ -148,7 +146,7 @@ fn offers_respect_the_per_customer_limit() {
 }
 
 #[test]
-fn waiter_whose_order_id_was_taken_is_skipped() {
+fn waiter_whose_order_id_was_taken_gets_another_one() {
     let mut machine = Machine::sold_out(1);
     machine.join(2, 1, 1).expect("it is sold out");
     machine.join(103, 2, 1).expect("it is sold out");
@@ -156,7 +154,7 @@ fn waiter_whose_order_id_was_taken_is_skipped() {
     machine.run(Command::Schedule(other)).expect("the creator is allowed");
     machine.run(place_in_another_drop(&machine)).expect("there are five");
     machine.cancel(1, 9).expect("it is reserved");
-    assert_eq!((machine.order(103).buyer_id, machine.waiting()), (machine.buyer(2), vec![]));
+    assert_eq!((machine.held_by(1), machine.waiting()), ("1 default".to_owned(), vec![2]));
 }
 
 fn place_in_another_drop(machine: &Machine) -> crate::Command {
@@ -189,7 +187,9 @@ fn paused_drop_makes_no_offers_until_resumed() {
 #[test]
 fn offers_per_command_are_bounded_and_the_rest_is_reserved_for_the_waitlist() {
     let (units, waiters) = (2 * OFFERS_PER_COMMAND as u32, 2 * OFFERS_PER_COMMAND as u128 + 1);
-    let mut machine = with_waitlist(units, waiters);
+    let mut machine = with_waitlist(units, waiters + 1);
+    // Buyer 9 holds the units, and giving them back would end that wait.
+    machine.leave(9);
     machine.cancel(1, 9).expect("it is reserved");
     assert_eq!(machine.counts(), (u64::from(units) / 2, u64::from(units) / 2, 0));
     assert_eq!(machine.place(2, 8, 1), Err(NotPlaced::SoldOut.into()));
@@ -197,7 +197,7 @@ fn offers_per_command_are_bounded_and_the_rest_is_reserved_for_the_waitlist() {
     machine.tick_with(100);
     assert_eq!(machine.counts(), (u64::from(units) / 2 - 100, u64::from(units) / 2 + 100, 0));
     machine.tick();
-    assert_eq!((machine.waiting(), is_due(&machine.view, machine.now).ok()), (vec![waiters], Some(false)));
+    assert_eq!((machine.waiting(), is_due(&machine.view, machine.now).ok()), (vec![waiters + 1], Some(false)));
 }
 
 #[test]
@@ -224,15 +224,15 @@ fn offer_limit_is_shared_between_variants() {
     let many = OFFERS_PER_COMMAND as u32;
     let items = ["s", "m"].map(|sku| NewItem { sku: sku.into(), stock: many.into() }).to_vec();
     machine.run(Command::Schedule(Schedule { items, ..drop(1) })).expect("the creator is allowed");
-    machine.place_sku(1, 9, Some("s"), many).expect("there are so many");
-    machine.place_sku(2, 9, Some("m"), many).expect("there are so many");
+    machine.place_sku(1, 900, Some("s"), many).expect("there are so many");
+    machine.place_sku(2, 900, Some("m"), many).expect("there are so many");
     for buyer in 1..=u128::from(many) {
         machine.join_sku(100 + buyer, buyer, Some("s"), 1).expect("it is sold out");
     }
     machine.join_sku(1_000, 1_000, Some("m"), 1).expect("it is sold out");
     machine.pause();
-    machine.cancel(1, 9).expect("it is reserved");
-    machine.cancel(2, 9).expect("it is reserved");
+    machine.cancel(1, 900).expect("it is reserved");
+    machine.cancel(2, 900).expect("it is reserved");
     machine.resume();
     assert_eq!(machine.event_count("Offered"), OFFERS_PER_COMMAND);
     machine.tick();
@@ -257,7 +257,6 @@ fn refunded_units_go_to_the_next_waiter() {
 #[test]
 fn one_refunded_unit_of_several_goes_to_the_next_waiter_at_once() {
     let mut machine = Machine::with_drop(3);
-    machine.activate_latest_version();
     machine.paid(1, 9, 3);
     machine.join(101, 1, 1).expect("it is sold out");
     let (order_id, requested_by) = (crate::OrderId::from_u128(1), drop(1).creator_id);
@@ -270,7 +269,6 @@ fn one_refunded_unit_of_several_goes_to_the_next_waiter_at_once() {
 #[test]
 fn free_offer_that_needs_an_address_waits_for_it() {
     let mut machine = Machine::with_free_product();
-    machine.activate_latest_version();
     let schedule = Schedule { terms: Some(terms()), ..drop(1) };
     machine.run(Command::Schedule(schedule)).expect("the creator is allowed");
     machine.place(1, 9, 5).expect("there are five");

@@ -2,7 +2,6 @@
 
 use crate::books::payments::Outcome;
 use crate::machine::state_machine::testing::{Machine, change_status, drop, empty_edit};
-use crate::operating::members;
 use crate::people::sellers::{Ground, Subject, TakeDown};
 use crate::selling::claims::{self, Digest, Sources};
 use crate::selling::draws::testing::network;
@@ -13,7 +12,6 @@ use crate::{DAY_MS, OrderId, ProductId};
 
 fn shop(stock: u64) -> Machine {
     let mut machine = Machine::with_product();
-    machine.activate_latest_version();
     let options = DropOptions::default().shares(Some(Shares::Everybody)).cart(Some(true)).offer_ms(Some(DAY_MS));
     let items = vec![NewItem { sku: "default".into(), stock }];
     machine.run(Schedule { items, options, ..drop(1) }).expect("the creator is allowed");
@@ -236,8 +234,7 @@ fn unconfirmed_waiter_gets_a_short_offer() {
 #[test]
 fn buyer_holds_in_five_drops_of_a_creator_since_version_5() {
     for version in [4, 5] {
-        let mut machine = Machine::with_product();
-        machine.run(members::ActivateVersion { version }).expect("it is supported");
+        let mut machine = Machine::at_version(version).and_product();
         for number in 1..=6 {
             machine.run(Schedule { per_customer_limit: 2, ..drop(number) }).expect("the creator is allowed");
         }
@@ -260,7 +257,6 @@ fn buyer_holds_in_five_drops_of_a_creator_since_version_5() {
 #[test]
 fn waiter_with_unpaid_orders_in_five_drops_still_gets_an_offer() {
     let mut machine = Machine::with_product();
-    machine.activate_latest_version();
     for number in 1..=6 {
         let items = vec![NewItem { sku: "default".into(), stock: 1 }];
         machine.run(Schedule { per_customer_limit: 1, items, ..drop(number) }).expect("the creator is allowed");
@@ -299,7 +295,6 @@ fn changing_picks_brings_no_offer_of_an_item_that_is_being_taken_down() {
 #[test]
 fn further_item_is_refused_while_picks_that_wait_for_their_rest_fill_the_limit() {
     let mut machine = Machine::with_product();
-    machine.activate_latest_version();
     let items = [("a", 1), ("b", 1), ("c", 1)].map(|(sku, stock)| NewItem { sku: sku.into(), stock }).into();
     let options = DropOptions::default().cart(Some(true));
     machine.run(Schedule { items, options, per_customer_limit: 2, ..drop(1) }).expect("the creator is allowed");

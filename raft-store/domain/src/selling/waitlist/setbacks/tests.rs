@@ -170,7 +170,6 @@ fn a_reseller_with_1000_accounts_delays_a_sell_out_by_at_most_three_holds() {
 /// Buyers 1 to 8 have joined the waitlist of the only unit, which is offered to the first.
 fn with_offered_piece() -> Machine {
     let mut machine = Machine::sold_out(1);
-    machine.activate_latest_version();
     for buyer in 1..=8 {
         machine.join(100 + buyer, buyer, 1).expect("it is sold out");
     }

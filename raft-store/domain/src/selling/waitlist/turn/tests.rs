@@ -1,7 +1,6 @@
 //! Who gets which pick, and in which order.
 
 use crate::machine::state_machine::testing::{Machine, drop, empty_edit};
-use crate::operating::members;
 use crate::selling::claims::Sources;
 use crate::selling::draws::Enter;
 use crate::selling::draws::testing::network;
@@ -253,8 +252,7 @@ fn waiters_of_version_5_are_served_in_their_order_in_version_6() {
 
 #[test]
 fn entrants_of_version_5_get_one_of_their_choices_in_version_6() {
-    let mut machine = Machine::with_product();
-    machine.run(members::ActivateVersion { version: 5 }).expect("it is supported");
+    let mut machine = Machine::at_version(5).and_product();
     let items = [("a", 1), ("b", 3)].map(|(sku, stock)| NewItem { sku: sku.into(), stock }).to_vec();
     let options = DropOptions::default().waiting_room(Some(true)).cart(Some(true));
     let starts_at = Some(machine.now.after_ms(10 * MINUTE_MS));

@@ -3,7 +3,7 @@
 use super::waiters;
 use crate::machine::error::ensure;
 use crate::machine::transaction::Tx;
-use crate::selling::claims::{self, MailboxPlace, Sources};
+use crate::selling::claims::{self, Sources};
 use crate::selling::drops::{self, Drop, Phase};
 use crate::selling::orders::{self, Request, RequestKind, Status};
 use crate::selling::waitlist::join::{ensure_mailbox_is_free, ensure_room_in_line, is_open_offer, single_item};
@@ -60,7 +60,7 @@ pub(in crate::selling::waitlist) fn join(
         drops::apply_schedule(tx, entry, drop_id)?;
     }
     if let Some(mailbox) = mailbox {
-        mailbox.take_place(tx, entry, MailboxPlace { account_id, alias: None });
+        mailbox.take_place(tx, entry, account_id, None)?;
     }
 
     let mut lists = Lists::new(drop);

@@ -24,8 +24,7 @@ fn with_early_order(version: u32) -> Machine {
         free_from: None,
     };
     let shipped = NewTerms { ships_to: Some(vec![rate]), ..terms() };
-    let mut machine = Machine::with_product();
-    machine.run(members::ActivateVersion { version }).unwrap();
+    let mut machine = Machine::at_version(version).and_product();
     for n in [2, 3] {
         machine.run(product(n, 1)).unwrap();
     }
