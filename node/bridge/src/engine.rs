@@ -65,22 +65,69 @@ pub trait Engine: Send + Sync + 'static {
         order: &'a PlaceOrder,
     ) -> Pending<'a, Option<String>>;
 
-    /// Creates a guest and its order with one command.
+    /// Creates a guest, and its order with the same command.
     fn hold_as_guest<'a>(&'a self, call: Call<'a>, tap: GuestTap<'a>) -> Pending<'a, GuestHold>;
 
-    /// Gives the unpaid orders of the calling guest to the account with this access token. Returns the ids of those that
-    /// have lost units to the account's limits.
-    fn take_over_carts<'a>(&'a self, call: Call<'a>, account_token: &'a str) -> Pending<'a, Vec<String>>;
+    /// Whether a guest can wait without an address, and can give away more than its carts at a sign-in. Both need state
+    /// version 9.
+    fn moves_guest_places(&self) -> bool;
+
+    /// Moves something from a guest to the account with this access token. Returns the ids of the orders that have lost
+    /// units to the account's limits.
+    fn take_over<'a>(
+        &'a self,
+        call: Call<'a>,
+        account_token: &'a str,
+        what: Belongings<'a>,
+    ) -> Pending<'a, Vec<String>>;
+
+    /// What anybody may know who has the link of an order.
+    fn find_order<'a>(&'a self, order_id: &'a str) -> Pending<'a, LinkedOrder>;
 
     /// Places an order, as `POST /v1/orders` does, and returns its id.
     fn place_order<'a>(&'a self, call: Call<'a>, idempotency_key: &'a str, order: PlaceOrder) -> Pending<'a, String>;
+}
+
+/// What moves from a guest to another account. An order is named by its id.
+#[derive(Debug, Clone, Copy)]
+pub enum Belongings<'a> {
+    /// The unpaid orders of the calling guest. Its places go along, unless a purchase shows that its address is in use.
+    CartsAndPlaces,
+    /// A reserved order of the calling guest, without its delivery.
+    Cart(&'a str),
+    /// The same from whichever unconfirmed guest has it. The id is the proof, since nobody can guess it.
+    LinkedCart(&'a str),
+    /// A paid order of the calling guest.
+    Purchase(&'a str),
+}
+
+/// An order whose link was opened in a browser that cannot read it.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum LinkedOrder {
+    Unknown,
+    /// Its buyer has to sign in.
+    OfAccount,
+    OfGuest {
+        drop_id: String,
+        stage: GuestOrderStage,
+    },
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum GuestOrderStage {
+    Reserved,
+    Paying,
+    Paid,
+    /// It has ended unpaid.
+    Released,
 }
 
 /// What a visitor asks for who is not signed in.
 pub struct GuestTap<'a> {
     /// Known only to the browser. The same secret gets the same guest.
     pub secret: &'a str,
-    pub order: PlaceOrder,
+    /// Absent for a guest who does something else first. It gets no address then.
+    pub order: Option<PlaceOrder>,
     /// Empty if the form had none.
     pub email: &'a str,
     pub language: &'a str,

@@ -35,6 +35,7 @@ fn orders() -> Routes {
         .route("/orders/{id}/address", get(orders::actions::back).post(orders::actions::set_address))
         .route("/orders/{id}/lines", get(orders::actions::back).post(orders::actions::set_line))
         .route("/orders/{id}/again", get(orders::actions::back).post(orders::reserve_again::submit))
+        .route("/orders/{id}/here", get(orders::actions::back).post(orders::elsewhere::bring_here))
         .route("/orders/{id}/cancel", get(orders::actions::back).post(orders::actions::cancel))
         .route(
             "/orders/{id}/email",

@@ -132,8 +132,18 @@
     document.dispatchEvent(new Event("htmx:after:swap"));
   };
 
+  /** Whether the visitor has given no email address yet. */
+  const isStranger = () => Boolean(find("#picks[data-anonymous]"));
+
+  /** Whether the bar asks for an email address or its code. */
+  const isAsking = () => Boolean(find("#cart .question:not([hidden])"));
+
+  /** Whether a stranger has made a first pick. Their page and its stream are still everybody's, so they need their own. */
+  const needsOwnPage = () => Boolean(find("#pick-count")) && !find("#room");
+
   /** `pressedItem` gets the focus if that was in a field which is gone, as after a stranger's first press. */
   const showBar = (/** @type {HTMLElement} */ next, pressedItem = "") => {
+    const wasStranger = isStranger();
     const focused = focusedElement();
     hiddenFocus = null;
     const owner = /** @type {HTMLElement | null} */ (focused?.closest(OWNERS) ?? null);
@@ -150,8 +160,9 @@
     }
     showStatement(next.ownerDocument, pressedItem !== "" && list !== "cart-picks");
 
-    // A stranger has made a first pick. Their page and its stream are still everybody's, so they get their own.
-    if (find("#pick-count") && !find("#room")) return location.assign(url);
+    // The page of a guest who has signed in with a place in line is no longer hers either.
+    const hasSignedIn = wasStranger && !isStranger() && Boolean(find("#pick-count"));
+    if ((needsOwnPage() || hasSignedIn) && !isAsking()) return location.assign(url);
     const asked = find("#cart [autofocus]");
     if (asked) return asked.focus();
     if (focused === document.body || isVisible(focused)) return;
@@ -189,6 +200,7 @@
     const next = parse(await response.text()).getElementById("cart");
     // What is being typed or read stays, unless there is a cart to show or it has gone.
     if (!next || (!find(OWN_ITEMS) && !next.querySelector(OWN_ITEMS))) return;
+    if (isAsking() && Boolean(find("#cart .held")) === Boolean(next.querySelector(".held"))) return;
     const [before, notice] = [heldNow(), find("#cart .notice")];
     showBar(next);
     if (notice && heldNow() === before) form().prepend(notice);
@@ -232,7 +244,6 @@
   // A phone may load the page again while a stranger fetches the mailed code, so the tab keeps the bar that asks for it.
   const CODE_STEP = `code-step:${url}:${shown ?? ""}`;
   const CODE_STEP_MS = 600_000;
-  const isStranger = () => !find("#picks [name=picks_shown]");
   const saveCodeStep = async () => {
     if (!isStranger() || !find("#cart [name=email_code]")) return sessionStorage.removeItem(CODE_STEP);
     sessionStorage.setItem(CODE_STEP, JSON.stringify({ html: bar().outerHTML, until: Date.now() + CODE_STEP_MS }));
@@ -240,8 +251,11 @@
   const restoreCodeStep = async () => {
     const { html, until } = JSON.parse(sessionStorage.getItem(CODE_STEP) ?? "{}");
     const saved = Date.now() < until && parse(html).getElementById("cart");
-    if (saved && isStranger() && !find("[name=email_code]")) showBar(saved);
-    else sessionStorage.removeItem(CODE_STEP);
+    if (!saved || !isStranger() || find("[name=email_code]")) return sessionStorage.removeItem(CODE_STEP);
+
+    bar().replaceChildren(...saved.children);
+    notePrices();
+    find("#cart [autofocus]")?.focus();
   };
   // A browser may refuse the storage.
   restoreCodeStep().catch(() => {});
@@ -339,8 +353,8 @@
 
     const question = find("#ask-email");
     const field = question?.querySelector("input");
-    // A hold comes before the address, unless the server asks for it.
-    if (button.matches(".add")) {
+    // A hold and a place on the waitlist come before the address, unless the server asks for it.
+    if (button.matches(".add, .wait")) {
       field?.removeAttribute("required");
     } else if (question && field && (question.hidden || !field.value)) {
       event.preventDefault();
@@ -363,6 +377,7 @@
     question.querySelector("input")?.removeAttribute("required");
     pressed?.focus({ preventScroll: true });
     pressed = null;
+    if (needsOwnPage()) location.assign(url);
   };
   document.addEventListener("keydown", (event) => {
     if (event.key === "Escape") dismissQuestion(event);

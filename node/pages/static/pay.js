@@ -197,14 +197,48 @@
     return false;
   };
 
-  /** Sends a guest's email address or code, and shows what is asked next. Returns whether the buyer is known now. */
-  const identify = async (button = "identify") => {
-    if (!part("buyer")) return true;
+  /** @param {string} button The name of the button about the buyer that the form is sent with. */
+  const sendBuyer = (button) => {
     const body = formBody();
     body.set(button, "1");
-    const { response, html } = await postWithRetries(`${orderUrl()}/address`, body).catch(() => {
+    return postWithRetries(`${orderUrl()}/address`, body).catch(() => {
       throw new Error(part("card-message")?.dataset.offline);
     });
+  };
+
+  /** Takes over what a page asks about the buyer, with its words on the pay button. @param {Document} page */
+  const showQuestion = (page) => {
+    part("buyer").replaceWith(part("buyer", page));
+    part("pay")?.replaceChildren(part("pay", page)?.textContent ?? "");
+    saveDraft();
+  };
+
+  /** The question about the buyer that was sent without a press. A press waits for its answer. */
+  let asking = Promise.resolve();
+
+  /** Asks for the code as soon as the address is typed, so that it arrives while the buyer fills in the rest. */
+  const askEarly = async () => {
+    const email = field("email")?.value;
+    const { response, html } = await sendBuyer("identify");
+    if (response.headers.get("location") || field("email")?.value !== email) return;
+
+    // A new address needs nothing more. Its field stays, since the form would move under the buyer's finger without it.
+    const page = await readPage(new Response(html));
+    if (!part("buyer", page) || !part("buyer")) return;
+    showQuestion(page);
+    part("announcements").textContent = part("buyer").querySelector("p, .error")?.textContent ?? "";
+  };
+
+  /** Sends a guest's email address or code, and shows what is asked next. Returns whether the buyer is known now. */
+  const identify = async (button = "identify") => {
+    await asking;
+    if (!part("buyer")) return true;
+    if (button === "identify" && field("email_code")?.value === "") {
+      field("email_code")?.focus();
+      return false;
+    }
+
+    const { response, html } = await sendBuyer(button);
     const next = response.headers.get("location");
     if (next) {
       location.assign(next);
@@ -213,7 +247,7 @@
 
     const page = await readPage(new Response(html));
     if (part("buyer", page)) {
-      part("buyer").replaceWith(part("buyer", page));
+      showQuestion(page);
       (field("email_code") ?? field("email"))?.focus();
       // The second half of a double tap would land on these, and ask for another code or another address.
       for (const other of part("buyer").querySelectorAll("button.plain")) {
@@ -240,15 +274,21 @@
     form().querySelectorAll(":is(#address, #pickup) :is(input, select), #field-note, #field-email");
   const DRAFT = "checkout-draft";
 
-  /** Keeps what was typed in this tab, for a buyer who goes back for more items. */
+  /** Whether the buyer may leave the page and return: for more items, or to fetch a code. */
+  const needsDraft = () => Boolean(cartOf() || part("buyer"));
+
+  /** Keeps what was typed in this tab. */
   const saveDraft = () => {
     const values = Object.fromEntries([...deliveryFields()].map(({ name, value }) => [name, value]));
-    sessionStorage.setItem(DRAFT, JSON.stringify({ order: orderUrl(), values }));
+    // A phone may load the page again while the buyer fetches the code, and asking anew would make that code useless.
+    const codeStep = field("email_code") ? part("buyer").outerHTML + (part("pay")?.outerHTML ?? "") : null;
+    ifStorageWorks(() => sessionStorage.setItem(DRAFT, JSON.stringify({ order: orderUrl(), values, codeStep })));
   };
 
   const restoreDraft = async () => {
-    const { order, values } = JSON.parse(sessionStorage.getItem(DRAFT) ?? "{}");
-    if (!cartOf() || order !== orderUrl()) return sessionStorage.removeItem(DRAFT);
+    const { order, values, codeStep } = JSON.parse(sessionStorage.getItem(DRAFT) ?? "{}");
+    if (!needsDraft() || order !== orderUrl()) return sessionStorage.removeItem(DRAFT);
+
     const country = field("country");
     if (country && values.country && country.value !== values.country) {
       country.value = values.country;
@@ -258,6 +298,9 @@
       if ((values[input.name] ?? input.value) === input.value) continue;
       input.value = values[input.name];
       input.closest("details")?.setAttribute("open", "");
+    }
+    if (codeStep && part("buyer") && !field("email_code")) {
+      showQuestion(new DOMParser().parseFromString(codeStep, "text/html"));
     }
     if (field("by_region")) await changePlace();
   };
@@ -614,8 +657,31 @@
     if (target === part("to-bank") && clientSecret && stripe) askBank(clientSecret);
   });
 
+  document.addEventListener("focusout", ({ target, relatedTarget }) => {
+    if (!(target instanceof HTMLInputElement) || !target.matches("#buyer [type=email]:valid") || isBusy) return;
+    // She has left for a button or another app, and not for the next field.
+    if (!(relatedTarget instanceof HTMLInputElement || relatedTarget instanceof HTMLSelectElement)) return;
+    if (target.value === target.dataset.sent) return;
+
+    target.dataset.sent = target.value;
+    // If this fails, the pay button asks again.
+    asking = asking.then(askEarly).catch(() => {});
+  });
+
+  /** A complete code is checked at once, since the account may know the address to ship to. */
+  const confirmCode = async () => {
+    isBusy = true;
+    const isKnown = await identify().catch(() => false);
+    isBusy = false;
+    if (isKnown) goOnward();
+  };
+
   document.addEventListener("input", ({ target }) => {
-    if (cartOf() && target instanceof Element && target.closest("#checkout")) saveDraft();
+    if (needsDraft() && target instanceof Element && target.closest("#checkout")) saveDraft();
+
+    // With everything else filled in, the pay button sends the code.
+    const isCode = target instanceof HTMLInputElement && target.matches("#buyer [name=email_code]");
+    if (isCode && /^\s*\d{3}\s?\d{3}\s*$/.test(target.value) && !isBusy && !form().checkValidity()) confirmCode();
   });
 
   // Before the listener of shop.js, which ignores a second submission.
@@ -641,7 +707,7 @@
         return;
       }
       // Stripe's field asks for the buyer when it makes its token.
-      const isAboutBuyer = Boolean(button?.closest("#buyer"));
+      const isAboutBuyer = Boolean(button?.name && button.closest("#buyer"));
       if (isAboutBuyer || (part("buyer") && !part("card-field"))) {
         event.preventDefault();
         isBusy = true;
@@ -659,7 +725,7 @@
       if (!part("card-field") || field("payment_method")?.value) {
         ifStorageWorks(notePress);
         // The order has the address from now on.
-        if (cartOf()) sessionStorage.removeItem(DRAFT);
+        ifStorageWorks(() => sessionStorage.removeItem(DRAFT));
         return;
       }
       event.preventDefault();

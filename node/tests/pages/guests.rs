@@ -265,10 +265,13 @@ async fn a_mistyped_address_is_corrected_on_the_order() {
     assert!(kim.get(&order_url).await.text.contains("belongs to someone else"));
 
     let form = format!("{order_url}/email");
-    for (typed, why) in [("kim", "Enter a valid email address."), (ADA.1, "belongs to another account")] {
-        let refused = kim.submit_form(&order_url, &form, &[("email", typed)]).await;
-        assert!(refused.status == StatusCode::UNPROCESSABLE_ENTITY && refused.text.contains(why), "{}", refused.text);
-    }
+    let refused = kim.submit_form(&order_url, &form, &[("email", "kim")]).await;
+    assert_eq!(refused.status, StatusCode::UNPROCESSABLE_ENTITY);
+    assert!(refused.text.contains("Enter a valid email address."), "{}", refused.text);
+    let asked = kim.submit_form(&order_url, &form, &[ADA]).await;
+    assert!(asked.text.contains("name=\"email_code\""), "{}", asked.text);
+    assert_eq!(shop.get("ada", "/v1/me/orders").await["items"], json!([]));
+
     for _ in 0..2 {
         assert_eq!(kim.submit_form(&order_url, &form, &[KIM]).await.location(), order_url);
     }
@@ -288,9 +291,9 @@ async fn a_mistyped_provider_is_asked_about_once_and_an_address_without_an_endin
         assert!(page.text.contains("This address is incomplete"), "{}", page.text);
         let page = go_on(&mut browser, &page, url, &[("email", typo)]).await;
         assert!(page.text.contains("@gmail.com") && page.text.contains("or continue if it is right"), "{}", page.text);
-        assert!(!is_signed_in(&mut browser).await);
+        assert!(!browser.get("/orders").await.text.contains(typo), "{url}");
         go_on(&mut browser, &page, url, &[("email", typo)]).await;
-        assert!(is_signed_in(&mut browser).await, "{url}");
+        assert!(browser.get("/orders").await.text.contains(typo), "{url}");
     }
 }
 

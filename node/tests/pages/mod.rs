@@ -18,6 +18,7 @@ mod forms;
 mod grid;
 mod grid_layout;
 mod guest_carts;
+mod guest_moves;
 mod guests;
 mod help;
 mod languages;

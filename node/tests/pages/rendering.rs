@@ -369,6 +369,7 @@ async fn a_past_drop_stays_when_its_creator_closes_the_account() {
 #[tokio::test]
 async fn an_anonymous_visitor_is_redirected_to_sign_in_and_back() {
     let shop = sample_shop().await;
+    shop.reserve("ada", "ord_1", "drp_live", 1).await;
     let mut browser = Browser::new(&shop);
     for address in ["/orders", "/inbox", "/studio", "/orders/ord_1"] {
         let response = browser.get(address).await;

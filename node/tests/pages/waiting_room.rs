@@ -102,7 +102,7 @@ async fn a_stranger_joins_with_a_code_and_the_public_page_stays_shared() {
     assert!(page.header(header::CACHE_CONTROL).starts_with("public") && !page.text.contains("id=\"room\""));
 
     let asked = press(&mut kim, ENTER, &[("sku", "M"), ("email", "kim@demo.example")]).await;
-    assert_has(&asked.text, &["Enter the 6-digit code"]);
+    assert_has(&asked.text, &["enter the 6-digit code"]);
     shop.send_mails().await;
     let joined = go_on(&mut kim, &asked, ENTER, &[("sku", "M"), ("email_code", &shop.mailed_code("kim"))]).await;
     assert_eq!(joined.location(), PAGE);
@@ -432,7 +432,7 @@ async fn a_guest_corrects_the_address_beside_the_code_and_keeps_the_pick_and_a_h
     let link = asked.split('"').find(|part| part.starts_with("/correct-email?")).expect("the address can be corrected");
     let corrected = kim.submit_form(link, "/correct-email", &[("email", "kim@demo.example")]).await;
     let asked = kim.get(corrected.location()).await;
-    assert_has(&asked.text, &["we sent to <bdi>kim@demo.example</bdi>"]);
+    assert_has(&asked.text, &["that <bdi>kim@demo.example</bdi> is yours"]);
     assert_eq!(go_on(&mut kim, &asked, CART, &[("email_code", &shop.mailed_code("kim"))]).await.location(), PAGE);
     assert_has(&kim.get(PAGE).await.text, &[&heart(1, "Piece b")]);
     assert_has(&kim.get("/drops/drp_live").await.text, &[&order_url]);

@@ -64,9 +64,9 @@ async function resetPassword(page) {
 async function signInWithCode(page, email) {
   await page.getByLabel("Email").fill(email);
   await page.getByRole("button", { name: "Send code" }).click();
-  await expect(page.getByLabel("Verification code")).toBeVisible();
+  await expect(page.getByLabel("Sign-in code")).toBeVisible();
   const code = await mailedCode(new URL(page.url()).origin, email);
-  await page.getByLabel("Verification code").fill(code);
+  await page.getByLabel("Sign-in code").fill(code);
   await signInButton(page).click();
   await expectSignedIn(page);
 }

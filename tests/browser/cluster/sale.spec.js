@@ -317,8 +317,6 @@ test("the checkout asks a guest who she is", async ({ newVisitor, baseURL }) => 
       await expect(page.getByText("This code is incorrect")).toBeVisible();
       await code.fill(await mailedCode(baseURL, "mara@example.com"));
       await code.press("Enter");
-      await expect(page.locator(".order-email")).toContainText("mara@example.com");
-      await payButton(page).click();
     }
     await expect(paidOrder(page)).toBeVisible();
     expect(await page.evaluate(() => sessionStorage.testTokenParams)).toContain("mara@example.com");

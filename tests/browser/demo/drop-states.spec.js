@@ -158,8 +158,8 @@ test("a waiting room, before and after joining", async ({ newVisitor, nora }) =>
   const email = newEmail();
   await join(guest).click();
   await giveEmail(guest, email);
-  await expectFirstScreen(guest, "room-code", guest.getByLabel("Confirmation code"), button(guest, "Continue"));
-  await guest.getByLabel("Confirmation code").fill(await mailedCode(nodes[0], email));
+  await expectFirstScreen(guest, "room-code", guest.getByLabel("Sign-in code"), button(guest, "Continue"));
+  await guest.getByLabel("Sign-in code").fill(await mailedCode(nodes[0], email));
   await button(guest, "Continue").click();
   await expectFirstScreen(
     guest,

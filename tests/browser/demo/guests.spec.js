@@ -1,9 +1,18 @@
 // From a link to a paid order on a phone, counted in screens, filled fields and taps.
-import { createDrop } from "../support/api.js";
+import { createDrop, placeOrder } from "../support/api.js";
 import { healthyCluster, killNode } from "../support/cluster.js";
 import { expect } from "../support/fixtures.js";
 import { test } from "../support/sites.js";
-import { checkoutEmail, mailedCode, paidOrder, payButton, reserveButton, sizeButton } from "../support/steps.js";
+import {
+  checkoutEmail,
+  expectSignedIn,
+  giveEmail,
+  mailedCode,
+  paidOrder,
+  payButton,
+  reserveButton,
+  sizeButton,
+} from "../support/steps.js";
 
 const PHONE = { viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true, locale: "en-GB" };
 const ADDRESS = { name: "Mara Lind", line1: "Hauptstraße 5", postal_code: "01067", city: "Dresden" };
@@ -154,15 +163,13 @@ test("going back and pressing again leads to the same order", async ({ newVisito
 });
 
 test("a double tap on Pay keeps the form for the code", async ({ newVisitor, nora, baseURL }) => {
-  const email = `${crypto.randomUUID()}@example.com`;
   const page = await newVisitor(PHONE);
-  const account = { email, password: "marble-heron-4-compass", display_name: "Mara", role: "buyer" };
-  await expect(await page.request.post("/v1/accounts", { data: account })).toBeOK();
+  const email = await registerBuyer(page);
   const drop = await createShirts(nora);
   await page.goto(`/drops/${drop.id}`);
   await sizeM(page).tap();
-  await checkoutEmail(page).fill(email);
   for (const [name, value] of Object.entries(ADDRESS)) await page.locator(`#checkout [name=${name}]`).fill(value);
+  await checkoutEmail(page).fill(email);
 
   // The page taps by itself, so that this comes in time on a slow machine too.
   await page.evaluate(() => {
@@ -179,6 +186,58 @@ test("a double tap on Pay keeps the form for the code", async ({ newVisitor, nor
   const code = await mailedCode(baseURL, email);
   await expect(page.locator("[name=other_email]")).toBeEnabled();
   await page.locator("[name=email_code]").fill(code);
-  await page.locator("[name=identify]").tap();
-  await expect(page.locator("#buyer")).toBeHidden();
+  await page.getByRole("button", { name: /^Confirm and pay/ }).tap();
+  await expect(paidOrder(page)).toContainText(email);
+});
+
+/** Registers a buyer whose browser is not signed in, and returns her address. */
+async function registerBuyer(page) {
+  const email = `${crypto.randomUUID()}@example.com`;
+  const account = { email, password: "marble-heron-4-compass", display_name: "Mara", role: "buyer" };
+  await expect(await page.request.post("/v1/accounts", { data: account })).toBeOK();
+  return email;
+}
+
+test("the checkout still asks for the code after the phone has reloaded it", async ({ newVisitor, nora, baseURL }) => {
+  const page = await newVisitor(PHONE);
+  const email = await registerBuyer(page);
+  const drop = await createShirts(nora);
+  await page.goto(`/drops/${drop.id}`);
+  await sizeM(page).tap();
+  await checkoutEmail(page).fill(email);
+  for (const [name, value] of Object.entries(ADDRESS)) await page.locator(`#checkout [name=${name}]`).fill(value);
+  await expect(page.getByLabel("Sign-in code")).toBeVisible();
+  const code = await mailedCode(baseURL, email);
+
+  await page.reload();
+  await page.getByLabel("Sign-in code").fill(code);
+  await page.getByRole("button", { name: /^Confirm and pay/ }).tap();
+  await expect(paidOrder(page)).toContainText(email);
+});
+
+test("a place counts from the tap, and the sheet then asks who she is", async ({ newVisitor, nora, ben, baseURL }) => {
+  const page = await newVisitor(PHONE);
+  const email = await registerBuyer(page);
+  const drop = await createDrop(nora, { items: [{ sku: "default", stock: 1 }], cart: true });
+  await placeOrder(ben, drop.id);
+  await page.goto(`/drops/${drop.id}`);
+  await page.getByRole("button", { name: "Join the waitlist" }).tap();
+  await expect(page.locator("#ask-email")).toContainText("Your place in line");
+
+  const later = await newVisitor(PHONE);
+  await later.goto(`/drops/${drop.id}`);
+  await later.getByRole("button", { name: "Join the waitlist" }).tap();
+  await later.getByRole("link", { name: "Close" }).tap();
+  await expect(later.getByText("2nd in line")).toBeVisible();
+
+  await giveEmail(page, email);
+  await expect(page.getByLabel("Sign-in code")).toBeVisible();
+  const code = await mailedCode(baseURL, email);
+  await page.reload();
+  await page.getByLabel("Sign-in code").fill(code);
+  await page.locator("#cart").getByRole("button", { name: "Continue" }).tap();
+  await expectSignedIn(page);
+  await expect(page.locator("#standing")).toContainText("You stay in line");
+  await later.reload();
+  await expect(later.getByText("2nd in line")).toBeVisible();
 });

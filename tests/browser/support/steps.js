@@ -89,7 +89,7 @@ export async function giveEmail(page, email) {
 /** Where the checkout asks a guest who they are. */
 export const checkoutEmail = (page) => page.locator("#buyer [name=email]");
 
-export const payButton = (page) => page.getByRole("button", { name: /^Pay / });
+export const payButton = (page) => page.getByRole("button", { name: /^(Pay|Confirm and pay) / });
 
 /** Goes from the page of a drop to an unpaid order. */
 export async function reserve(page) {

@@ -4,6 +4,7 @@ mod caches;
 mod late_clicks;
 mod mailed_order;
 mod shared_reads;
+mod take_over;
 mod unread;
 
 use std::sync::Arc;
@@ -11,8 +12,8 @@ use std::sync::Arc;
 use bytes::Bytes;
 use http::{Extensions, HeaderMap};
 use livedrop_bridge::engine::{
-    Allowance, Call, ClickCheck, Engine, FreeShipping, GuestHold, GuestTap, MailedPicks, Participation, Pending,
-    PickState, Picks, Reply, RunningCart, SignedIn, UnpaidOrder,
+    Allowance, Belongings, Call, ClickCheck, Engine, FreeShipping, GuestHold, GuestTap, LinkedOrder, MailedPicks,
+    Participation, Pending, PickState, Picks, Reply, RunningCart, SignedIn, UnpaidOrder,
 };
 use livedrop_consensus::backend::{Versioned, read_state};
 use livedrop_domain::catalogue::pictures;
@@ -20,7 +21,7 @@ use livedrop_domain::notifying::messaging;
 use livedrop_domain::people::{accounts, follows};
 use livedrop_domain::selling::drops::{self, Drop, Phase};
 use livedrop_domain::selling::orders;
-use livedrop_domain::{AccountId, DropId, FatalError, View};
+use livedrop_domain::{AccountId, DropId, FatalError, Feature, View};
 use livedrop_proto::rest::models;
 use livedrop_proto::rest::orders::PlaceOrder;
 use livedrop_schema::format;
@@ -292,13 +293,29 @@ impl Engine for PageEngine {
         Box::pin(async move { self.reply(call, guest_cart::hold(&self.state, &self.context(call), tap).await) })
     }
 
-    fn take_over_carts<'a>(&'a self, call: Call<'a>, account_token: &'a str) -> Pending<'a, Vec<String>> {
+    fn moves_guest_places(&self) -> bool {
+        self.state.is_active(Feature::GuestPlaces)
+    }
+
+    fn take_over<'a>(&'a self, call: Call<'a>, token: &'a str, what: Belongings<'a>) -> Pending<'a, Vec<String>> {
         let taken = async move {
-            let guest = self.authenticate(call).await?;
-            let account = self.authenticate(Call { token: account_token, ..call }).await?;
-            guest_cart::take_over(&self.state, &self.context(call), guest.account_id(), account.account_id()).await
+            let guest_id = match what {
+                Belongings::LinkedCart(order_id) => take_over::guest_of(&self.state, order_id).await?,
+                _ => self.authenticate(call).await?.account_id(),
+            };
+            let account_id = self.authenticate(Call { token, ..call }).await?.account_id();
+
+            let context = self.context(call);
+            take_over::Move { state: &self.state, context: &context, guest_id, account_id }.carry_out(what).await
         };
         Box::pin(async move { self.reply(call, taken.await) })
+    }
+
+    fn find_order<'a>(&'a self, order_id: &'a str) -> Pending<'a, LinkedOrder> {
+        Box::pin(async move {
+            let call = Call { token: "", min_index: None, extensions: &Extensions::new() };
+            self.reply(call, take_over::find_order(&self.state, order_id).await)
+        })
     }
 
     fn place_order<'a>(&'a self, call: Call<'a>, idempotency_key: &'a str, order: PlaceOrder) -> Pending<'a, String> {

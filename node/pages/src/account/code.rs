@@ -1,8 +1,8 @@
 //! Signing in by a code that is mailed.
 
 use askama::Template;
-use axum::extract::{Query, State};
-use http::{HeaderMap, StatusCode};
+use axum::extract::Query;
+use http::StatusCode;
 use livedrop_proto::rest::operations as op;
 use serde::Deserialize;
 
@@ -12,8 +12,9 @@ use crate::render::layout::{Frame, Page};
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::{RequestContext, local_redirect};
 use crate::shop::actions::sign_in_by_code;
-use crate::shop::sign_in::{refusal, start_session};
-use crate::{Pages, t};
+use crate::shop::arrival::start_session;
+use crate::shop::sign_in::refusal;
+use crate::t;
 
 #[derive(Template)]
 #[template(path = "account/code.html")]
@@ -49,12 +50,7 @@ pub struct CodeForm {
 }
 
 /// Without a code, one is sent; with it, the visitor is signed in.
-pub async fn submit(
-    State(pages): State<Pages>,
-    context: RequestContext,
-    headers: HeaderMap,
-    Form(form): Form<CodeForm>,
-) -> Result<Page, PageError> {
+pub async fn submit(context: RequestContext, Form(form): Form<CodeForm>) -> Result<Page, PageError> {
     let (next, email) = (local_redirect(form.next.as_deref()), form.email.trim());
     let (code, wrong) = match &form.code {
         None => {
@@ -62,7 +58,7 @@ pub async fn submit(
             (wrong.is_none().then_some(""), wrong)
         }
         Some(code) => match sign_in_by_code(&context, email, code).await {
-            Ok(session) => return start_session(&pages, &context, &headers, &session, next).await,
+            Ok(session) => return start_session(&context, &session, next).await,
             Err(error) => match second_step::address(&context, &error, next) {
                 Some(address) => return Ok(Page::redirect(&address)),
                 None => (Some(code.as_str()), Some(refusal(error, t("account-code-wrong"))?)),

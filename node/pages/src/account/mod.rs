@@ -39,13 +39,13 @@ use crate::t;
 /// What became of a form or a link.
 #[derive(Template)]
 #[template(path = "account/notice.html")]
-struct NoticePage<'a> {
-    frame: Frame,
-    title: &'static str,
-    text: &'a str,
+pub struct NoticePage<'a> {
+    pub frame: Frame,
+    pub title: &'static str,
+    pub text: &'a str,
     /// The text of the link to go on, and its address.
-    button: &'static str,
-    next: &'a str,
+    pub button: &'static str,
+    pub next: &'a str,
 }
 
 /// The text of a link, and its address.

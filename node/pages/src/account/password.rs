@@ -74,7 +74,12 @@ pub async fn reset(
     let body = NewPassword { new_password: form.password };
     let call = context.api().request(op::ResetPassword::new(&token, body));
     let Err(error) = call.execute().await else {
-        return Ok(end_session(&context, &headers, "/sign-in?new_password=yes").await);
+        // A guest keeps its session, so that the sign-in that follows takes its cart and its places along.
+        let next = "/sign-in?new_password=yes";
+        if context.is_unconfirmed_guest() {
+            return Ok(Page::redirect(next));
+        }
+        return Ok(end_session(&context, &headers, next).await);
     };
     let wrong = match error.code() {
         Some(code::WEAK_PASSWORD) => t(PASSWORD_TOO_WEAK),

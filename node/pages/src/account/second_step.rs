@@ -4,8 +4,8 @@
 //! here after a wait in line, and then each form sends it.
 
 use askama::Template;
-use axum::extract::{Query, State};
-use http::{HeaderMap, StatusCode};
+use axum::extract::Query;
+use http::StatusCode;
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::passkeys::{SecondFactor, Ticket};
 use livedrop_proto::rest::problem::code;
@@ -18,8 +18,9 @@ use crate::render::layout::{Frame, Page};
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::{RequestContext, local_redirect};
 use crate::serving::sealed;
-use crate::shop::sign_in::{refusal, start_session};
-use crate::{Pages, t};
+use crate::shop::arrival::start_session;
+use crate::shop::sign_in::refusal;
+use crate::t;
 
 #[derive(Template)]
 #[template(path = "account/second_step.html")]
@@ -68,12 +69,7 @@ pub struct StepForm {
     next: Option<String>,
 }
 
-pub async fn submit(
-    State(pages): State<Pages>,
-    context: RequestContext,
-    headers: HeaderMap,
-    Form(form): Form<StepForm>,
-) -> Result<Page, PageError> {
+pub async fn submit(context: RequestContext, Form(form): Form<StepForm>) -> Result<Page, PageError> {
     let next = local_redirect(form.next.as_deref());
     let code = Some(form.code).filter(|code| !code.is_empty());
     let if_wrong = match code {
@@ -83,7 +79,7 @@ pub async fn submit(
     let second = SecondFactor { ticket: form.ticket, code, passkey: serde_json::from_str(&form.answer).ok() };
     let call = context.api().request(op::SignInBySecondFactor::new(second.clone()));
     match call.send().await {
-        Ok(session) => start_session(&pages, &context, &headers, &session, next).await,
+        Ok(session) => start_session(&context, &session, next).await,
         Err(error) => refuse(&context, &second.ticket, next, error, if_wrong),
     }
 }

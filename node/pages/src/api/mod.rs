@@ -22,7 +22,8 @@ use serde::de::DeserializeOwned;
 use tower::ServiceExt;
 
 use crate::engine::{
-    Call, ClickCheck, Engine, GuestHold, GuestTap, MailedPicks, Participation, Picks, Reply, SignedIn,
+    Belongings, Call, ClickCheck, Engine, GuestHold, GuestTap, LinkedOrder, MailedPicks, Participation, Picks, Reply,
+    SignedIn,
 };
 use crate::serving::error_page::PageError;
 
@@ -208,9 +209,24 @@ impl ApiClient {
         self.result_of(true, self.api.engine.hold_as_guest(self.call(), tap).await)
     }
 
-    /// See [`Engine::take_over_carts`].
-    pub async fn take_over_carts(&self, account_token: &str) -> Result<Vec<String>, PageError> {
-        self.result_of(true, self.api.engine.take_over_carts(self.call(), account_token).await)
+    /// See [`Engine::moves_guest_places`].
+    pub fn moves_guest_places(&self) -> bool {
+        self.api.engine.moves_guest_places()
+    }
+
+    /// See [`Engine::take_over`].
+    pub async fn take_over(&self, account_token: &str, what: Belongings<'_>) -> Result<Vec<String>, PageError> {
+        self.result_of(true, self.api.engine.take_over(self.call(), account_token, what).await)
+    }
+
+    /// Gives the visitor the cart that another browser's guest has.
+    pub async fn take_linked_cart(&self, order_id: &str) -> Result<Vec<String>, PageError> {
+        self.take_over(self.call().token, Belongings::LinkedCart(order_id)).await
+    }
+
+    /// See [`Engine::find_order`].
+    pub async fn find_order(&self, order_id: &str) -> Result<LinkedOrder, PageError> {
+        self.result_of(false, self.api.engine.find_order(order_id).await)
     }
 
     /// See [`Engine::place_order`].

@@ -54,6 +54,8 @@ pub struct CartBar<'a> {
     asks_for_email: bool,
     /// Whether that field is visible, because the visitor has clicked something.
     shows_email: bool,
+    /// The item that the question is about.
+    asked_item: Option<AskedItem>,
     /// Whether to offer the confirmation of the visitor's address during the countdown.
     offers_confirmation: bool,
     is_signed_in: bool,
@@ -62,6 +64,13 @@ pub struct CartBar<'a> {
 }
 
 impl HtmlSafe for CartBar<'_> {}
+
+struct AskedItem {
+    label: String,
+    picture: String,
+    /// Whether the visitor has a place in line for it already.
+    is_awaited: bool,
+}
 
 /// All unpaid orders. The timer and the button are those of the most urgent one.
 struct Held {
@@ -141,7 +150,10 @@ impl<'a> CartBar<'a> {
 
         let identifies = context.offers_guests() && !visitor.is_creator;
         let held = Held::new(context, listing, visitor);
-        let asks_for_email = account.is_none() && (identifies || cart.asks_again);
+        let asks_for_email = cart.asks_again || (account.is_none() && identifies);
+        if cart.asks_again && account.is_some() {
+            hidden.push((crate::shop::feedback::ASKS_GUEST, String::new()));
+        }
         let picks = visitor.picks.as_ref();
         if account.is_some() {
             hidden.push((PICKS_SHOWN, list_fingerprint(picks)));
@@ -169,8 +181,9 @@ impl<'a> CartBar<'a> {
             wait_url: Action::Wait.url(&drop.id),
             asks_for_email,
             shows_email: cart.asks_again || !cart.email.is_empty(),
+            asked_item: AskedItem::new(listing, visitor, cart),
             offers_confirmation: identifies && will_need_code(context, drop),
-            is_signed_in: account.is_some(),
+            is_signed_in: account.is_some() && !context.lacks_address(),
             has_outbox: context.has_outbox(),
             hidden,
         }
@@ -209,6 +222,15 @@ fn will_need_code(context: &RequestContext, drop: &Drop) -> bool {
     }
     let is_guest = context.account().is_none_or(|account| account.is_guest());
     needs_confirmed_email(drop) || (is_guest && awaits_room(drop))
+}
+
+impl AskedItem {
+    fn new(listing: &Listing, visitor: &Visitor, cart: &CartFeedback) -> Option<Self> {
+        let index = listing.shown_item(cart.asked_sku.as_deref()?)?;
+        let item = listing.items.get(index)?;
+        let is_awaited = visitor.is_on_waitlist() && visitor.has_picked(index);
+        Some(AskedItem { label: items::label(item), picture: items::picture_url(item, 160), is_awaited })
+    }
 }
 
 impl Held {

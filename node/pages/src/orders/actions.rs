@@ -138,6 +138,11 @@ pub async fn pay(
             if [code::ITEM_UNAVAILABLE, code::SHARED_PARCEL, code::MAILBOX_LIMIT_REACHED]
                 .contains(&problem.code.as_str()) =>
         {
+            if problem.code == code::MAILBOX_LIMIT_REACHED
+                && let Some(page) = buyer::ask_for_proof(&context, &id, &typed, &problem.detail).await?
+            {
+                return Ok(page);
+            }
             show_again(&context, &id, typed, Some(Refusal::Other(problem.detail))).await
         }
         result => back_to_checkout(&context, &id, typed, result).await,

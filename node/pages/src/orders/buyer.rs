@@ -5,14 +5,14 @@ use std::ops::ControlFlow::{self, Break, Continue};
 use http::StatusCode;
 
 use super::actions::{input_of, to_order};
-use super::checkout::Input;
+use super::checkout::{Input, Refusal};
 use super::show::render_page;
 use crate::forms::address::TypedAddress;
 use crate::forms::email_typos::ASKED_EMAIL;
 use crate::render::layout::Page;
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
-use crate::shop::actions::{Credentials, Identity, Prompt, give_address};
+use crate::shop::actions::{Credentials, Identity, Prompt, for_cart, give_address, send_code};
 
 /// The buttons that are only about the buyer.
 const BUTTONS: [&str; 3] = ["identify", "resend", "other_email"];
@@ -35,11 +35,12 @@ pub async fn identify(
 
     // Another tab may have given an address since. The receipt goes to the one that this form shows.
     let has_other_address = credentials.email.as_ref().is_some_and(|email| email.trim() != account.email);
-    let is_correction = has_other_address && account.is_guest() && account.email_verified_at.is_none();
+    let is_about_address = has_other_address || credentials.wants_code(false) || credentials.other_email.is_some();
     let mut buyer = context.clone();
-    if context.lacks_address() || is_correction {
+    if context.lacks_address() || (is_about_address && account.email_verified_at.is_none()) {
         // The response gets its security policy from the request's first context.
         context.card_payments();
+        let context = &Box::pin(for_cart(context, id, &credentials)).await?;
         buyer = match Box::pin(give_address(context, credentials, &format!("/orders/{id}"))).await? {
             Identity::Known(buyer) => buyer,
             Identity::Elsewhere(url) => return Ok(Break(Page::redirect(&url))),
@@ -62,12 +63,34 @@ pub async fn identify(
     Box::pin(render_page(&buyer, id, StatusCode::OK, input)).await.map(Break)
 }
 
+/// Asks for a code after the limit of the buyer's address was reached, if others may have typed that address. Its owner then
+/// has a limit of her own. `None` if the address is confirmed already.
+pub async fn ask_for_proof(
+    context: &RequestContext,
+    id: &str,
+    typed: &TypedAddress,
+    reason: &str,
+) -> Result<Option<Page>, PageError> {
+    let account = context.require_account()?;
+    if account.email_verified_at.is_some() || !context.offers_guests() || !context.api().moves_guest_places() {
+        return Ok(None);
+    }
+
+    let prompt = Some(send_code(context, &account.email).await?);
+    let refusal = Some(Refusal::Other(format!("{reason} {}", crate::t("checkout-prove-address"))));
+    let input = Input { prompt, refusal, ..input_of(context, typed.clone()) };
+    Ok(Some(Box::pin(render_page(context, id, StatusCode::CONFLICT, input)).await?))
+}
+
 /// The question as the form has left it, if it is still open.
 pub fn open_prompt(context: &RequestContext, typed: &TypedAddress) -> Option<Prompt> {
-    if !context.lacks_address() {
+    let awaits_code = typed.contains_key("email_code");
+    let is_unconfirmed = context.account().is_some_and(|account| account.email_verified_at.is_none());
+    let is_open = context.lacks_address() || (awaits_code && is_unconfirmed);
+    if !is_open {
         return None;
     }
 
     let email = typed.get("email")?;
-    Some(Prompt { email: email.clone(), awaits_code: typed.contains_key("email_code"), error: None })
+    Some(Prompt { email: email.clone(), awaits_code, error: None })
 }

@@ -88,6 +88,8 @@ pub struct Checkout {
     pub prompt: Option<Prompt>,
     /// Whether it says where the receipt goes, although that address is confirmed.
     pub names_buyer: bool,
+    /// Whether somebody else at this browser can take the cart from its guest.
+    pub can_start_afresh: bool,
     /// Whether the buyer has another reserved order in the drop, as from another browser.
     pub has_other_order: bool,
     /// If the order is shipped.
@@ -211,6 +213,7 @@ impl Checkout {
         Ok(Checkout {
             prompt,
             names_buyer,
+            can_start_afresh: can_start_afresh(context, order, drop),
             has_other_order,
             known_address: known.map(|known| address::lines(&known.postal())).unwrap_or_default(),
             sums,
@@ -254,6 +257,13 @@ impl Checkout {
     pub fn is_chosen(&self, method: &str, is_first: &bool) -> bool {
         self.chosen_method == method || self.chosen_method.is_empty() && *is_first
     }
+}
+
+/// A new guest has no confirmed address, so it cannot have a cart of a drop that needs one.
+fn can_start_afresh(context: &RequestContext, order: &Order, drop: &Drop) -> bool {
+    let is_guest = context.account().is_some_and(|account| account.is_guest()) && !context.lacks_address();
+    let can_move = order.status == OrderStatus::Reserved && drop.verified_email != Some(true);
+    is_guest && can_move && context.api().moves_guest_places()
 }
 
 fn terms_notice(terms: &OwnTerms, input: &Input) -> Option<&'static str> {

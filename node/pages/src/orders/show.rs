@@ -350,9 +350,11 @@ pub async fn show(
         ..Input::default()
     };
     match render_page(&context, &id, StatusCode::OK, input).await {
-        Err(error) if error.code() == Some(code::NOT_FOUND) => {
-            site.address().map(|address| Page::redirect(&address)).ok_or(error)
-        }
+        Err(error) if error.code() == Some(code::NOT_FOUND) => match site.address() {
+            Some(address) => Ok(Page::redirect(&address)),
+            None => super::elsewhere::explain(&context, &id).await,
+        },
+        Err(PageError::SignInRequired) if site.address().is_none() => super::elsewhere::explain(&context, &id).await,
         page => page,
     }
 }

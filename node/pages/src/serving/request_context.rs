@@ -157,9 +157,19 @@ impl RequestContext {
     /// Signs the browser in, and returns the context for the rest of the request. The browser must have its CSRF
     /// secret.
     pub fn sign_in(&self, session: &Session) -> RequestContext {
-        let Inner { settings, now, jar, .. } = *self.0;
-        self.0.new_session.get_or_init(|| Tokens::new(session, now).to_cookie(jar, &settings));
+        self.keep_session(&Tokens::new(session, self.now()));
         self.with_account(self.0.api.clone().with_token(&session.access_token), &session.account)
+    }
+
+    /// Has the response set the cookie of a new session.
+    pub fn keep_session(&self, tokens: &Tokens) {
+        let Inner { settings, jar, .. } = *self.0;
+        self.0.new_session.get_or_init(|| tokens.to_cookie(jar, &settings));
+    }
+
+    /// Whether the visitor is a guest whose address is missing or not confirmed, and who may well have an account.
+    pub fn is_unconfirmed_guest(&self) -> bool {
+        self.account().is_some_and(|account| account.is_guest() && account.email_verified_at.is_none())
     }
 
     /// The context for the rest of a request that has changed the visitor's account.

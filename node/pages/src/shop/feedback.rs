@@ -2,6 +2,9 @@
 
 use serde::{Deserialize, Serialize};
 
+/// The hidden field of a form that has asked a guest for the address which its press needs.
+pub const ASKS_GUEST: &str = "asks_guest";
+
 /// The outcome of a form. The default is a page that was only opened.
 #[derive(Clone, Default, Hash)]
 pub struct Feedback {
@@ -52,6 +55,8 @@ pub struct CartFeedback {
     /// Whether a stranger is to correct the address. The bar then has its field on an item's view too.
     pub asks_again: bool,
     pub pending: Option<PendingField>,
+    /// The sku of the item for which the address or the code is asked.
+    pub asked_sku: Option<String>,
     /// Where the form goes while it asks for the address or the code.
     pub action: Option<Action>,
 }

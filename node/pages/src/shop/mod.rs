@@ -2,6 +2,7 @@
 
 pub mod actions;
 pub mod archive;
+pub mod arrival;
 pub mod card;
 pub mod creator;
 pub mod draw;

@@ -5,7 +5,7 @@ use axum::Extension;
 use axum::extract::{Query, State};
 use axum::response::{IntoResponse, Response};
 use http::{HeaderMap, StatusCode};
-use livedrop_proto::rest::accounts::{Session, SignIn};
+use livedrop_proto::rest::accounts::SignIn;
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::passkeys::PasskeyAnswer;
 use livedrop_proto::rest::problem::code;
@@ -17,8 +17,7 @@ use crate::render::layout::{Frame, Page};
 use crate::serving::cookies::{CookieJar, SESSION_COOKIE};
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::{RequestContext, local_redirect};
-use crate::serving::session::Tokens;
-use crate::shop::actions::take_carts_along;
+use crate::shop::arrival::{close_session, start_session};
 use crate::shop::sign_in_queue::{self, SessionOutcome, SessionRequest};
 use crate::{DemoAccount, ExistingDemoAccounts, Pages, t};
 
@@ -29,6 +28,8 @@ struct SignInPage<'a> {
     next: &'a str,
     email: &'a str,
     wrong: Option<&'static str>,
+    /// Whether the visitor is signed in, and has to prove who they are.
+    is_again: bool,
     /// Whether the visitor has just chosen a new password.
     has_new_password: bool,
     /// Whether the visitor comes from a page whose session has ended.
@@ -76,15 +77,18 @@ pub async fn show(context: RequestContext, demo: Demo, Query(params): Query<Sign
     context.ensure_known()?;
     let next = local_redirect(params.next.as_deref());
     let account = context.account();
-    if account.is_some() && !context.lacks_address() && params.again.is_none() {
+    if account.is_some() && !context.is_unconfirmed_guest() && params.again.is_none() {
         return Ok(Page::redirect(next));
     }
-    let email = account.map_or("", |account| account.email.as_str());
+    // A guest who comes here by choice has another account in mind.
+    let is_again = account.is_some() && !context.lacks_address() && params.again.is_some();
+    let email = if is_again { account.map_or("", |account| account.email.as_str()) } else { "" };
     Page::render(&SignInPage {
         frame: context.frame(),
         next,
         email,
         wrong: None,
+        is_again,
         has_new_password: params.new_password.is_some(),
         was_signed_out: params.signed_out.is_some(),
         demo_accounts: demo_accounts(demo),
@@ -94,7 +98,6 @@ pub async fn show(context: RequestContext, demo: Demo, Query(params): Query<Sign
 pub async fn submit(
     State(pages): State<Pages>,
     context: RequestContext,
-    headers: HeaderMap,
     demo: Demo,
     Form(form): Form<SignInForm>,
 ) -> Result<Response, PageError> {
@@ -102,9 +105,7 @@ pub async fn submit(
     let wrong_password = |error| refusal(error, t("sign-in-wrong"));
     let sign_in = SignIn { email: email.to_owned(), password: form.password };
     match sign_in_queue::open_session(&context, SessionRequest::SignIn(sign_in)).await {
-        Ok(SessionOutcome::Session(session)) => {
-            Ok(start_session(&pages, &context, &headers, &session, next).await?.into_response())
-        }
+        Ok(SessionOutcome::Session(session)) => Ok(start_session(&context, &session, next).await?.into_response()),
         Ok(SessionOutcome::Queued(waiting)) => waiting.respond(&pages, &context, next, wrong_password),
         Err(error) => match second_step::address(&context, &error, next) {
             Some(address) => Ok(Page::redirect(&address).into_response()),
@@ -125,6 +126,7 @@ fn render_refused(
         next,
         email,
         wrong: Some(wrong),
+        is_again: context.account().is_some() && !context.is_unconfirmed_guest(),
         has_new_password: false,
         was_signed_out: false,
         demo_accounts: demo_accounts(demo),
@@ -139,9 +141,7 @@ pub async fn back() -> Page {
 
 /// Signs in with a passkey, which is both steps in one.
 pub async fn submit_passkey(
-    State(pages): State<Pages>,
     context: RequestContext,
-    headers: HeaderMap,
     demo: Demo,
     Form(form): Form<PasskeyForm>,
 ) -> Result<Page, PageError> {
@@ -151,7 +151,7 @@ pub async fn submit_passkey(
         Ok(answer) => {
             let call = context.api().request(op::SignInByPasskey::new(answer));
             match call.send().await {
-                Ok(session) => return start_session(&pages, &context, &headers, &session, next).await,
+                Ok(session) => return start_session(&context, &session, next).await,
                 Err(error) => refusal(error, wrong_passkey)?,
             }
         }
@@ -170,45 +170,12 @@ pub fn refusal(error: PageError, if_wrong: &'static str) -> Result<&'static str,
     }
 }
 
-/// Sets the session cookie and redirects.
-pub async fn start_session(
-    pages: &Pages,
-    context: &RequestContext,
-    headers: &HeaderMap,
-    session: &Session,
-    next: &str,
-) -> Result<Page, PageError> {
-    let reduced_url = leave_session(context, &session.access_token).await?;
-    let settings = &pages.0.settings;
-    let cookie = Tokens::new(session, pages.now()).to_cookie(CookieJar::for_request(headers), settings);
-    Ok(Page::redirect(reduced_url.as_deref().unwrap_or(next)).with_cookie(cookie))
-}
-
-/// Leaves the browser's session for the one with this token, and returns what [`take_carts_along`] does.
-pub async fn leave_session(context: &RequestContext, access_token: &str) -> Result<Option<String>, PageError> {
-    let reduced_url = take_carts_along(context, access_token).await?;
-
-    // Nobody could use the former session any more, but it would be in the list of sessions. That of a guest without an
-    // address stays, so that its checkout can be sent again after a lost response.
-    if context.account().is_some() && !context.lacks_address() {
-        close_session(context).await;
-    }
-    Ok(reduced_url)
-}
-
 pub async fn sign_out(context: RequestContext, headers: HeaderMap, Form(EmptyForm {}): Form<EmptyForm>) -> Page {
     end_session(&context, &headers, "/").await
 }
 
 /// Ends the session on the cluster, removes the cookie even if that fails, and redirects.
 pub async fn end_session(context: &RequestContext, headers: &HeaderMap, next: &str) -> Page {
-    close_session(context).await;
+    close_session(context.api()).await;
     Page::redirect(next).with_cookie(CookieJar::for_request(headers).remove(SESSION_COOKIE))
-}
-
-/// Ends the session of the request on the cluster, and leaves the cookie as it is.
-async fn close_session(context: &RequestContext) {
-    if let Err(error) = context.api().request(op::EndCurrentSession::new()).execute().await {
-        tracing::debug!(%error, "the session was not closed and will expire");
-    }
 }

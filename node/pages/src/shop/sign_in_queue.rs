@@ -17,14 +17,14 @@ use std::time::Duration;
 
 use askama::Template;
 use axum::body::Body;
-use axum::extract::{Query, State};
+use axum::extract::Query;
 use axum::response::{IntoResponse, Response};
 use bytes::Bytes;
 use futures_util::future::BoxFuture;
 use futures_util::stream::{self, StreamExt};
 use futures_util::{FutureExt, future};
 use http::header::{CACHE_CONTROL, CONTENT_TYPE};
-use http::{HeaderMap, HeaderName, HeaderValue};
+use http::{HeaderName, HeaderValue};
 use livedrop_proto::rest::accounts::{CreateAccount, Session, SignIn};
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::problem::code;
@@ -34,7 +34,6 @@ use tokio::time::{Instant, timeout};
 use crate::account::second_step;
 use crate::render::format::percent_encode;
 use crate::render::layout::{Frame, Page};
-use crate::serving::cookies::CookieJar;
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::{RequestContext, local_redirect};
 use crate::serving::sealed;
@@ -212,13 +211,8 @@ pub struct DoneParams {
 }
 
 /// Sets the cookie of a session that was opened after the headers of the previous page had been sent.
-pub async fn done(
-    State(pages): State<Pages>,
-    context: RequestContext,
-    headers: HeaderMap,
-    Query(params): Query<DoneParams>,
-) -> Result<Page, PageError> {
-    let (next, settings) = (local_redirect(params.next.as_deref()), &pages.0.settings);
+pub async fn done(context: RequestContext, Query(params): Query<DoneParams>) -> Result<Page, PageError> {
+    let next = local_redirect(params.next.as_deref());
     let opened = sealed::open(context.csrf_secret(), &params.key);
     let tokens = opened.as_deref().and_then(|text| {
         let (until, tokens) = text.split_once(' ')?;
@@ -227,7 +221,5 @@ pub async fn done(
     });
     let Some(tokens) = tokens else { return Ok(Page::redirect(&format!("/sign-in?next={}", percent_encode(next)))) };
 
-    let reduced_url = super::actions::take_carts_along(&context, &tokens.access).await?;
-    let cookie = tokens.to_cookie(CookieJar::for_request(&headers), settings);
-    Ok(Page::redirect(reduced_url.as_deref().unwrap_or(next)).with_cookie(cookie))
+    super::arrival::redirect(&context, &tokens, next).await
 }

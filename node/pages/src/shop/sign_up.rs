@@ -6,18 +6,20 @@
 use askama::Template;
 use axum::extract::{Query, State};
 use axum::response::{IntoResponse, Response};
-use http::{HeaderMap, StatusCode};
-use livedrop_proto::rest::accounts::{ChangePassword, CreateAccount, EditAccount, PublicRole};
+use http::StatusCode;
+use livedrop_proto::rest::accounts::{ChangePassword, CreateAccount, EditAccount, PublicRole, Session};
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::problem::code;
 use serde::Deserialize;
 
 use super::actions::{send_code, sign_in_by_code};
-use super::sign_in::{NextParams, leave_session, refusal, start_session};
+use super::arrival::{self, Arrival, start_session};
+use super::sign_in::{NextParams, refusal};
 use crate::forms::form::Form;
 use crate::render::layout::{Frame, Page};
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::{RequestContext, local_redirect};
+use crate::serving::session::Tokens;
 use crate::shop::sign_in_queue::{self, SessionOutcome, SessionRequest};
 use crate::{Pages, t};
 
@@ -61,7 +63,7 @@ pub struct SignUpForm {
 pub async fn show(context: RequestContext, Query(NextParams { next }): Query<NextParams>) -> Result<Page, PageError> {
     context.ensure_known()?;
     let next = local_redirect(next.as_deref());
-    if context.account().is_some() && !context.lacks_address() {
+    if context.account().is_some() && !context.is_unconfirmed_guest() {
         return Ok(Page::redirect(next));
     }
     let sells = next.starts_with("/studio");
@@ -79,7 +81,6 @@ pub async fn show(context: RequestContext, Query(NextParams { next }): Query<Nex
 pub async fn submit(
     State(pages): State<Pages>,
     context: RequestContext,
-    headers: HeaderMap,
     Form(form): Form<SignUpForm>,
 ) -> Result<Response, PageError> {
     let (name, email, sells) = (form.name.trim(), form.email.trim(), form.sells.is_some());
@@ -99,9 +100,7 @@ pub async fn submit(
         return Ok(Page::render_with_status(StatusCode::UNPROCESSABLE_ENTITY, &page)?.into_response());
     }
     match sign_in_queue::open_session(&context, SessionRequest::SignUp(account.clone())).await {
-        Ok(SessionOutcome::Session(session)) => {
-            Ok(start_session(&pages, &context, &headers, &session, next).await?.into_response())
-        }
+        Ok(SessionOutcome::Session(session)) => Ok(start_session(&context, &session, next).await?.into_response()),
         Ok(SessionOutcome::Queued(waiting)) => waiting.respond(&pages, &context, next, late_refusal),
         Err(error) => {
             let awaits_code = is_of_guest(&error) && context.offers_guests();
@@ -110,11 +109,7 @@ pub async fn submit(
                 _ if !awaits_code => field_errors(error)?,
                 "" => with_code(send_code(&context, email).await?.error),
                 code => match sign_in_by_code(&context, email, code).await {
-                    Ok(session) => {
-                        let reduced_url = leave_session(&context, &session.access_token).await?;
-                        return complete(&context.sign_in(&session), account, reduced_url.as_deref().unwrap_or(next))
-                            .await;
-                    }
+                    Ok(session) => return complete(&context, &session, account, next).await,
                     Err(error) => with_code(Some(refusal(error, t("sign-up-code-wrong"))?.to_owned())),
                 },
             };
@@ -130,7 +125,19 @@ fn is_of_guest(error: &PageError) -> bool {
 }
 
 /// Gives a former guest the name and the password of the form. Selling needs an application, as for every buyer.
-async fn complete(context: &RequestContext, account: CreateAccount, next: &str) -> Result<Response, PageError> {
+async fn complete(
+    context: &RequestContext,
+    session: &Session,
+    account: CreateAccount,
+    next: &str,
+) -> Result<Response, PageError> {
+    let detour = match arrival::finish(context, &Tokens::new(session, context.now()), next).await? {
+        Arrival::SignedIn { detour } => detour,
+        Arrival::StaysGuest(url) => return Ok(Page::redirect(&url).into_response()),
+    };
+    let next = detour.as_deref().unwrap_or(next);
+    let context = context.sign_in(session);
+
     let name = EditAccount { display_name: Some(account.display_name), ..EditAccount::default() };
     context.api().request(op::EditMe::new(name)).execute().await?;
     let password = ChangePassword { current_password: String::new(), new_password: account.password };

@@ -3,8 +3,8 @@
 use std::sync::Arc;
 
 use livedrop_bridge::engine::{
-    Call, ClickCheck, Engine, GuestHold, GuestTap, MailedPicks, Participation, Pending, Picks, Reply, SignedIn,
-    Timestamp,
+    Belongings, Call, ClickCheck, Engine, GuestHold, GuestTap, LinkedOrder, MailedPicks, Participation, Pending, Picks,
+    Reply, SignedIn, Timestamp,
 };
 use livedrop_http::rest::PageEngine;
 use livedrop_proto::rest::models::Order;
@@ -110,8 +110,16 @@ impl Engine for FaultyEngine {
         self.call("POST /v1/guests".into(), String::new(), self.engine.hold_as_guest(call, tap))
     }
 
-    fn take_over_carts<'a>(&'a self, call: Call<'a>, account_token: &'a str) -> Pending<'a, Vec<String>> {
-        self.call("POST /take-over".into(), String::new(), self.engine.take_over_carts(call, account_token))
+    fn moves_guest_places(&self) -> bool {
+        self.engine.moves_guest_places()
+    }
+
+    fn take_over<'a>(&'a self, call: Call<'a>, token: &'a str, what: Belongings<'a>) -> Pending<'a, Vec<String>> {
+        self.call("POST /take-over".into(), String::new(), self.engine.take_over(call, token, what))
+    }
+
+    fn find_order<'a>(&'a self, order_id: &'a str) -> Pending<'a, LinkedOrder> {
+        self.engine.find_order(order_id)
     }
 
     fn place_order<'a>(&'a self, call: Call<'a>, idempotency_key: &'a str, order: PlaceOrder) -> Pending<'a, String> {

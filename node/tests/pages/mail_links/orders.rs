@@ -24,7 +24,7 @@ async fn another_browser_sees_the_order_but_not_the_buyer() {
             assert!(!page.text.contains(private), "{private} is in {}", page.text);
         }
         assert!(!page.header(http::header::CACHE_CONTROL).contains("public"));
-        assert!(phone.get(ORDER).await.location().starts_with("/code?"), "the link starts no session");
+        assert!(phone.get("/orders").await.location().starts_with("/code?"), "the link starts no session");
     }
 }
 

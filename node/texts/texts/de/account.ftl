@@ -165,7 +165,6 @@ account-code-send = Code schicken
 account-code-have = Ich habe einen Code
 account-code-password = Stattdessen Passwort oder Passkey verwenden
 account-code-again = Neuen Code schicken
-account-code-field = Bestätigungscode
 account-code-wrong = Dieser Code ist falsch oder gilt nicht mehr.
 
 ## /second-step

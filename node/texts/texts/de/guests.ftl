@@ -39,7 +39,32 @@ order-email-change = E-Mail-Adresse korrigieren
 order-email-hint = Wenn du schon bezahlt hast, schicken wir den Beleg noch einmal.
 order-email-save = E-Mail-Adresse speichern
 order-email-back = Zurück
-order-email-taken = Diese E-Mail-Adresse gehört zu einem anderen Konto, und bezahlte Bestellungen lassen sich nicht übertragen. Verwende eine andere.
+order-email-taken = Diese E-Mail-Adresse gehört zu einem anderen Konto. Um eine bezahlte Bestellung dorthin zu verschieben, korrigiere die Adresse auf der Seite der Bestellung.
+order-email-moved = Diese Bestellung hat ihre neue E-Mail-Adresse
+order-email-moved-text = Wir schicken den Beleg dorthin, und du kannst die Bestellung darüber öffnen. Die anderen Bestellungen in diesem Browser behalten ihre Adresse.
+order-email-not-moved = Diese Bestellung behält ihre E-Mail-Adresse
+order-email-over-limit = Mit dieser Bestellung würde das Konto das Limit des Drops überschreiten. Die Bestellung gilt weiter. Du kannst ihr eine andere Adresse geben.
+order-email-too-late = Sie wird gerade erstattet oder teilt ein Paket mit einer unbezahlten oder erstatteten Bestellung. Der Verkäufer kann dir helfen.
+account-code-replaces = Wenn du ein Passwort gewählt, deine Adresse aber nie bestätigt hast, entfernt der Code dieses Passwort.
+order-email-known = Diese E-Mail-Adresse wurde in diesem Shop schon benutzt.
+order-not-you = Nicht du?
+order-confirm-and-pay = Bestätigen und { $amount } bezahlen
+checkout-prove-address = Vielleicht hat jemand anderes deine Adresse eingegeben. Gib den Code ein, den wir dir geschickt haben, dann zählen nur deine eigenen Bestellungen.
+sign-in-for-order = Diese Bestellung gehört zu einem Konto. Melde dich an, um sie zu öffnen.
+elsewhere-cart = Dieser Warenkorb ist in einem anderen Browser geöffnet
+elsewhere-cart-text = Wenn er dir gehört, kannst du stattdessen hier bezahlen. Deine Artikel bleiben bis zur selben Zeit reserviert, und du gibst deine Daten noch einmal ein.
+elsewhere-go-back = Wenn du bestellt hast, geh zurück zu dem Browser oder der App, wo du angefangen hast.
+elsewhere-paying = Diese Bestellung wird gerade in einem anderen Browser bezahlt
+elsewhere-paid = Diese Bestellung ist schon abgeschlossen
+elsewhere-paid-text = Wenn sie dir gehört, öffne sie über deinen Beleg oder melde dich mit der E-Mail-Adresse an, an die der Beleg ging.
+elsewhere-released = Diese Reservierung ist beendet
+elsewhere-released-text = Die Artikel sind nicht mehr reserviert. Die Seite des Drops zeigt, was noch da ist.
+elsewhere-account = Diese Bestellung gehört zu einem anderen Konto
+elsewhere-account-text = Wenn sie dir gehört, melde dich mit der E-Mail-Adresse an, die du dafür benutzt hast.
+elsewhere-unknown = Dieser Link führt zu keiner Bestellung
+elsewhere-unknown-text = Prüfe, ob der Link vollständig ist, oder öffne die Bestellung über ihren Beleg.
+elsewhere-bring-here = Hier weitermachen
+order-email-of-other = Diese E-Mail-Adresse gehört zu einem anderen Konto. Nimm eine andere.
 
 ## Confirming
 

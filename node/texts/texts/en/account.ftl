@@ -161,7 +161,6 @@ account-code-send = Send code
 account-code-have = I already have a code
 account-code-password = Use a password or passkey instead
 account-code-again = Send a new code
-account-code-field = Verification code
 account-code-wrong = This code is incorrect or has expired.
 
 ## /second-step

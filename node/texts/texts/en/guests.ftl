@@ -39,7 +39,32 @@ order-email-change = Correct email address
 order-email-hint = If you've already paid, we'll send the receipt again.
 order-email-save = Save email address
 order-email-back = Go back
-order-email-taken = This email address belongs to another account, and paid orders can't be moved between accounts. Use a different one.
+order-email-taken = This email address belongs to another account. To move a paid order there, correct the address on that order's page.
+order-email-moved = This order has its new email address
+order-email-moved-text = We are sending its receipt there, and you can open the order from it. The other orders in this browser keep their address.
+order-email-not-moved = This order keeps its email address
+order-email-over-limit = With this order, that account would exceed the limit of the drop. The order is still valid. You can give it another address.
+order-email-too-late = It is being refunded, or shares a parcel with an order that is unpaid or refunded. The seller can help you.
+account-code-replaces = If you chose a password but never confirmed your address, using the code removes that password.
+order-email-known = This email address has been used in this shop before.
+order-not-you = Not you?
+order-confirm-and-pay = Confirm and pay { $amount }
+checkout-prove-address = Somebody else may have typed your address. Enter the code that we have sent you, and only your own orders count.
+sign-in-for-order = This order belongs to an account. Sign in to open it.
+elsewhere-cart = This cart is open in another browser
+elsewhere-cart-text = If it's yours, you can check out here instead. Your items stay reserved until the same time, and you enter your details again.
+elsewhere-go-back = If it's yours, go back to the browser or app where you started.
+elsewhere-paying = This order is being paid in another browser
+elsewhere-paid = This order is already placed
+elsewhere-paid-text = If it's yours, open it from your receipt, or sign in with the email address that got the receipt.
+elsewhere-released = This reservation has ended
+elsewhere-released-text = Its items are no longer reserved. The drop's page shows what is left.
+elsewhere-account = This order belongs to another account
+elsewhere-account-text = If it's yours, sign in with the email address that you used for it.
+elsewhere-unknown = This link leads to no order
+elsewhere-unknown-text = Check that the link is complete, or open the order from its receipt.
+elsewhere-bring-here = Continue here
+order-email-of-other = This email address belongs to another account. Use a different one.
 
 ## Confirming
 

@@ -161,7 +161,6 @@ account-code-send = Enviar código
 account-code-have = Tengo un código
 account-code-password = Usar una contraseña o una llave de acceso
 account-code-again = Enviar otro código
-account-code-field = Código de verificación
 account-code-wrong = Este código no es correcto o ha caducado.
 
 ## /second-step

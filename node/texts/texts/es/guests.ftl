@@ -39,7 +39,32 @@ order-email-change = Corregir el correo
 order-email-hint = Si ya has pagado, te enviaremos el recibo de nuevo.
 order-email-save = Guardar correo
 order-email-back = Volver
-order-email-taken = Este correo pertenece a otra cuenta y los pedidos pagados no se pueden trasladar. Usa otro.
+order-email-taken = Este correo pertenece a otra cuenta. Para pasar allí un pedido pagado, corrige el correo en la página de ese pedido.
+order-email-moved = Este pedido ya tiene su nuevo correo
+order-email-moved-text = Enviamos allí su recibo, desde el que puedes abrir el pedido. Los demás pedidos de este navegador conservan su correo.
+order-email-not-moved = Este pedido conserva su correo
+order-email-over-limit = Con este pedido, esa cuenta superaría el límite del drop. El pedido sigue siendo válido. Puedes darle otro correo.
+order-email-too-late = Se está reembolsando o comparte paquete con un pedido sin pagar o reembolsado. El vendedor puede ayudarte.
+account-code-replaces = Si elegiste una contraseña pero nunca confirmaste tu correo, usar el código elimina esa contraseña.
+order-email-known = Este correo ya se ha usado en esta tienda.
+order-not-you = ¿No eres tú?
+order-confirm-and-pay = Confirmar y pagar { $amount }
+checkout-prove-address = Puede que otra persona haya escrito tu correo. Introduce el código que te hemos enviado y solo contarán tus propios pedidos.
+sign-in-for-order = Este pedido pertenece a una cuenta. Inicia sesión para abrirlo.
+elsewhere-cart = Este carrito está abierto en otro navegador
+elsewhere-cart-text = Si es tuyo, puedes pagar aquí. Tus artículos siguen reservados hasta la misma hora, y vuelves a introducir tus datos.
+elsewhere-go-back = Si es tuyo, vuelve al navegador o a la aplicación donde empezaste.
+elsewhere-paying = Este pedido se está pagando en otro navegador
+elsewhere-paid = Este pedido ya está hecho
+elsewhere-paid-text = Si es tuyo, ábrelo desde tu recibo o inicia sesión con el correo que recibió el recibo.
+elsewhere-released = Esta reserva ha terminado
+elsewhere-released-text = Sus artículos ya no están reservados. La página del drop muestra lo que queda.
+elsewhere-account = Este pedido pertenece a otra cuenta
+elsewhere-account-text = Si es tuyo, inicia sesión con el correo que usaste para hacerlo.
+elsewhere-unknown = Este enlace no lleva a ningún pedido
+elsewhere-unknown-text = Comprueba que el enlace está completo o abre el pedido desde su recibo.
+elsewhere-bring-here = Continuar aquí
+order-email-of-other = Este correo pertenece a otra cuenta. Usa otro.
 
 ## Confirming
 

@@ -162,7 +162,6 @@ account-code-send = Envoyer le code
 account-code-have = J'ai un code
 account-code-password = Utiliser un mot de passe ou une clé d'accès
 account-code-again = Envoyer un autre code
-account-code-field = Code de vérification
 account-code-wrong = Ce code est incorrect ou n'est plus valable.
 
 ## /second-step

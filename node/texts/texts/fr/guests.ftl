@@ -39,7 +39,32 @@ order-email-change = Corriger l'adresse e-mail
 order-email-hint = Si vous avez déjà payé, nous vous renverrons le reçu.
 order-email-save = Enregistrer l'adresse
 order-email-back = Retour
-order-email-taken = Cette adresse appartient à un autre compte, et les commandes payées ne peuvent pas être transférées. Utilisez-en une autre.
+order-email-taken = Cette adresse e-mail appartient à un autre compte. Pour y déplacer une commande payée, corrigez l'adresse sur la page de cette commande.
+order-email-moved = Cette commande a sa nouvelle adresse e-mail
+order-email-moved-text = Nous y envoyons son reçu, depuis lequel vous pouvez ouvrir la commande. Les autres commandes de ce navigateur gardent leur adresse.
+order-email-not-moved = Cette commande garde son adresse e-mail
+order-email-over-limit = Avec cette commande, ce compte dépasserait la limite du drop. La commande reste valable. Vous pouvez lui donner une autre adresse.
+order-email-too-late = Elle est en cours de remboursement, ou partage un colis avec une commande impayée ou remboursée. Le vendeur peut vous aider.
+account-code-replaces = Si vous avez choisi un mot de passe sans jamais confirmer votre adresse, le code supprime ce mot de passe.
+order-email-known = Cette adresse e-mail a déjà été utilisée dans cette boutique.
+order-not-you = Ce n'est pas vous ?
+order-confirm-and-pay = Confirmer et payer { $amount }
+checkout-prove-address = Quelqu'un d'autre a peut-être saisi votre adresse. Saisissez le code que nous vous avons envoyé, et seules vos propres commandes compteront.
+sign-in-for-order = Cette commande appartient à un compte. Connectez-vous pour l'ouvrir.
+elsewhere-cart = Ce panier est ouvert dans un autre navigateur
+elsewhere-cart-text = Si c'est le vôtre, vous pouvez payer ici. Vos articles restent réservés jusqu'à la même heure, et vous saisissez à nouveau vos coordonnées.
+elsewhere-go-back = Si c'est vous qui commandez, retournez dans le navigateur ou l'application où vous avez commencé.
+elsewhere-paying = Cette commande est en cours de paiement dans un autre navigateur
+elsewhere-paid = Cette commande est déjà passée
+elsewhere-paid-text = Si c'est la vôtre, ouvrez-la depuis votre reçu, ou connectez-vous avec l'adresse e-mail qui l'a reçu.
+elsewhere-released = Cette réservation est terminée
+elsewhere-released-text = Ses articles ne sont plus réservés. La page du drop montre ce qui reste.
+elsewhere-account = Cette commande appartient à un autre compte
+elsewhere-account-text = Si c'est la vôtre, connectez-vous avec l'adresse e-mail utilisée pour la passer.
+elsewhere-unknown = Ce lien ne mène à aucune commande
+elsewhere-unknown-text = Vérifiez que le lien est complet, ou ouvrez la commande depuis son reçu.
+elsewhere-bring-here = Continuer ici
+order-email-of-other = Cette adresse e-mail appartient à un autre compte. Utilisez-en une autre.
 
 ## Confirming
 

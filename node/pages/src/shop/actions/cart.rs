@@ -11,7 +11,7 @@ use livedrop_proto::rest::problem::code;
 use serde::Deserialize;
 
 use super::drop::Press;
-use super::identify::{Prompt, address_url, send_code};
+use super::identify::{Prompt, send_code};
 use super::intent::Intent;
 use super::late;
 use super::picks::{self, Outcome, PickEdit};
@@ -233,12 +233,9 @@ pub fn explain_shortage(listing: &Listing, visitor: &Visitor, choice: &Choice) -
 
 /// Has the visitor confirm their address, or give one first.
 pub async fn ask_for_code(context: &RequestContext, press: &Press) -> Result<Page, PageError> {
-    if let Some(url) = address_url(context, &Intent::Drop(press.clone())) {
-        return Ok(Page::redirect(&url));
-    }
     let prompt = match context.account() {
-        Some(account) => send_code(context, &account.email).await?,
-        None => Prompt::default(),
+        Some(account) if !context.lacks_address() => send_code(context, &account.email).await?,
+        _ => Prompt::default(),
     };
     ask(context, press, prompt).await
 }
@@ -251,6 +248,7 @@ pub async fn ask(context: &RequestContext, press: &Press, prompt: Prompt) -> Res
         CartFeedback { email, pending: pending_field(press), action: Some(press.action), ..CartFeedback::default() };
     let mut feedback = feedback(press.shown.clone(), cart);
     feedback.choice.quantity = press.choice.quantity;
+    feedback.cart.asked_sku.clone_from(&press.choice.sku);
     if awaits_code {
         let mut hidden = press.access_code_field();
         if press.action != Action::Cart {
@@ -258,7 +256,7 @@ pub async fn ask(context: &RequestContext, press: &Press, prompt: Prompt) -> Res
         }
         let resume = percent_encode(&Intent::Drop(press.clone()).url(context));
         feedback.cart.code = Some(CodeStep { error, hidden, resume });
-    } else if context.account().is_some() {
+    } else if context.account().is_some() && !context.lacks_address() {
         feedback.cart.notice = error;
     } else {
         feedback.cart.asks_again = true;

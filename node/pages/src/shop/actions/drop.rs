@@ -25,7 +25,7 @@ use crate::forms::resend::CLICK_FIELD;
 use crate::render::layout::Page;
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
-use crate::shop::feedback::{Action, Choice};
+use crate::shop::feedback::{ASKS_GUEST, Action, Choice};
 use crate::views::drop_view::awaits_room;
 
 /// A button that was pressed, with what was chosen.
@@ -100,6 +100,11 @@ impl Press {
             Action::Cart => self.choice.sku.is_some() && self.order_id.is_none() && self.edit.is_none(),
             Action::Enter | Action::Wait | Action::Verify | Action::Unlock => false,
         }
+    }
+
+    /// Whether it asks for a place in line. Before an opening or a draw, the button of a drop with a cart does so too.
+    pub fn adds_pick(&self) -> bool {
+        self.action == Action::Wait || (self.action == Action::Cart && self.edit == Some(PickEdit::Add))
     }
 
     pub fn order(&self) -> PlaceOrder {
@@ -194,8 +199,10 @@ async fn submit(context: &RequestContext, drop_id: String, action: Action, form:
         return Ok(page);
     }
 
-    let needs_no_address = is_plain_hold || (action == Action::Cart && press.order_id.is_some() && !has_code);
-    if needs_no_address && context.account().is_some() {
+    let changes_own_list = press.order_id.is_some() || press.edit.is_some_and(|edit| edit != PickEdit::Add);
+    let needs_no_address = is_plain_hold || (action == Action::Cart && changes_own_list && !has_code);
+    let gives_address = context.lacks_address() && email.is_some() && form.fields.field(ASKS_GUEST).is_some();
+    if needs_no_address && context.account().is_some() && !gives_address {
         return Box::pin(carry_out(context, &press)).await;
     }
 
@@ -210,6 +217,7 @@ async fn submit(context: &RequestContext, drop_id: String, action: Action, form:
     };
     if is_plain_hold
         && !needs_proof
+        && context.account().is_none()
         && let Some(page) = Box::pin(hold_for_stranger(context, &press, email)).await?
     {
         return Ok(page);
@@ -217,9 +225,32 @@ async fn submit(context: &RequestContext, drop_id: String, action: Action, form:
 
     match Box::pin(identify(context, credentials, needs_proof, &Intent::Drop(press.clone()))).await? {
         Identity::Known(context) => Box::pin(carry_out(&context, &press)).await,
+        Identity::Incomplete(prompt) if press.adds_pick() && !needs_proof && !has_code => {
+            let guest = Box::pin(join_first(context, &press)).await?;
+            Box::pin(cart::ask(&guest, &press, prompt)).await
+        }
         Identity::Incomplete(prompt) => Box::pin(cart::ask(context, &press, prompt)).await,
         Identity::Elsewhere(url) => Ok(Page::redirect(&url)),
     }
+}
+
+/// Joins the waitlist for a visitor who has yet to say who they are, so that their place counts from the tap. A refusal is
+/// not shown yet, since the press is carried out again once they are known.
+async fn join_first(context: &RequestContext, press: &Press) -> Result<RequestContext, PageError> {
+    if !context.api().moves_guest_places() {
+        return Ok(context.clone());
+    }
+
+    let guest = match guest::ensure_guest(context).await {
+        Ok(guest) => guest,
+        // A network that has made too many guests can still sign in.
+        Err(error) if error.code() == Some(code::TOO_MANY_REQUESTS) => return Ok(context.clone()),
+        Err(error) => return Err(error),
+    };
+    if let Err(error) = picks::edit(&guest, press, PickEdit::Add).await {
+        tracing::debug!(%error, "a guest got no place before giving an address");
+    }
+    Ok(guest)
 }
 
 /// `None` if the visitor has to say who they are first.

@@ -20,7 +20,7 @@ use crate::views::links;
 /// Whom to follow, and the page to return to.
 #[derive(Clone, Serialize, Deserialize)]
 pub struct Follow {
-    creator_id: String,
+    pub creator_id: String,
     pub next: String,
     /// Whether the visitor has agreed that the creator sees their email address.
     #[serde(default)]

@@ -1,15 +1,18 @@
-//! The cart belongs to the browser: a stranger's tap holds the units, and a sign-in takes them along.
+//! The cart belongs to the browser: a stranger's tap holds the units, before anybody asks who they are.
 
+use livedrop_proto::rest::accounts::Session;
+use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::orders::PlaceOrder;
 use livedrop_proto::rest::problem::code;
 use livedrop_texts::Language;
 
 use super::identify::{Credentials, Identity, give_address};
 use super::public_form::browser_key;
-use crate::engine::{GuestHold, GuestTap};
+use crate::engine::{Belongings, GuestHold, GuestTap};
 use crate::forms::email_typos;
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
+use crate::shop::arrival;
 
 /// What has become of a stranger's tap.
 pub enum Tap {
@@ -56,7 +59,7 @@ pub async fn hold(context: &RequestContext, order: PlaceOrder, email: Option<&st
     let secret = browser_key(context, &["guest"]);
     let tap = GuestTap {
         secret: &secret,
-        order,
+        order: Some(order),
         email: if email_typos::question(email, None).is_none() { email } else { "" },
         language: Language::current().code(),
         user_agent: None,
@@ -73,16 +76,35 @@ pub async fn hold(context: &RequestContext, order: PlaceOrder, email: Option<&st
     }
 }
 
-/// Gives the carts of the browser's guest to the account that it is signing in to. After an error the browser has to stay
-/// that guest, or it would lose them. Returns the URL of an order that has lost units, which the visitor should see next.
-pub async fn take_carts_along(context: &RequestContext, access_token: &str) -> Result<Option<String>, PageError> {
-    if context.account().is_none_or(|account| account.email_verified_at.is_some()) {
-        return Ok(None);
+/// The context of a visitor who may have no address yet. A stranger becomes the browser's guest.
+pub async fn ensure_guest(context: &RequestContext) -> Result<RequestContext, PageError> {
+    context.ensure_known()?;
+    if context.account().is_some() {
+        return Ok(context.clone());
     }
-    match context.api().take_over_carts(access_token).await {
-        Ok(reduced) => Ok(reduced.first().map(|id| format!("/orders/{id}?reduced=1"))),
-        // The sign-in was to the guest's own account, and has ended its former session.
-        Err(error) if error.code() == Some(code::UNAUTHENTICATED) => Ok(None),
-        Err(error) => Err(error),
+
+    let session = register(context, &browser_key(context, &["guest"])).await?;
+    Ok(context.sign_in(&session))
+}
+
+/// Gives a guest's cart to a new guest, for somebody else at the same browser. All else stays with the former one.
+pub async fn start_afresh(context: &RequestContext, order_id: &str) -> Result<RequestContext, PageError> {
+    let former_id = &context.require_account()?.id;
+    let session = register(context, &browser_key(context, &["guest", former_id, order_id])).await?;
+    let newcomer = context.api().clone().with_token(&session.access_token);
+
+    if let Err(error) = context.api().take_over(&session.access_token, Belongings::Cart(order_id)).await {
+        // A second press finds that the first one has moved the cart.
+        if newcomer.get_optional(op::ReadOrder::new(order_id)).await?.is_none() {
+            return Err(error);
+        }
     }
+
+    arrival::leave_session(context).await;
+    Ok(context.sign_in(&session))
+}
+
+async fn register(context: &RequestContext, secret: &str) -> Result<Session, PageError> {
+    let tap = GuestTap { secret, order: None, email: "", language: Language::current().code(), user_agent: None };
+    Ok(context.api().hold_as_guest(tap).await?.session)
 }

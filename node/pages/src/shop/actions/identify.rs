@@ -3,25 +3,24 @@
 use http::StatusCode;
 use livedrop_proto::rest::accounts::{Account, NewEmail, Session};
 use livedrop_proto::rest::guests::NewGuest;
-use livedrop_proto::rest::list::Page;
 use livedrop_proto::rest::messaging::{MailRequest, SignInByCode};
 use livedrop_proto::rest::operations as op;
-use livedrop_proto::rest::orders::OrderStatus;
 use livedrop_proto::rest::problem::code;
 use serde::{Deserialize, Serialize};
 
 use super::intent::Intent;
 use super::public_form::browser_key;
+use super::{guest, purchases};
 use crate::account::second_step;
 use crate::render::format::percent_encode;
+use crate::render::layout::Frame;
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
 use crate::serving::sealed;
-use crate::shop::sign_in::{leave_session, refusal};
+use crate::serving::session::Tokens;
+use crate::shop::arrival::{self, Arrival};
+use crate::shop::sign_in::refusal;
 use crate::t;
-
-/// How many of a guest's newest orders decide whether it may change to another account.
-const ORDERS_SEARCHED: u32 = 20;
 
 /// The fields by which a visitor says who they are.
 #[derive(Default, Deserialize)]
@@ -64,6 +63,11 @@ impl Prompt {
         if self.error.is_some() { StatusCode::UNPROCESSABLE_ENTITY } else { StatusCode::OK }
     }
 
+    /// Whether it is about the address that the visitor's account has already.
+    pub fn has_own_address(&self, frame: &Frame) -> bool {
+        frame.known_account().is_some_and(|account| account.email == self.email)
+    }
+
     /// For a URL, which then shows the address only in this browser.
     pub(super) fn seal(&self, context: &RequestContext) -> String {
         sealed::seal(context.csrf_secret(), &serde_json::to_string(self).expect("it has only text"))
@@ -91,16 +95,8 @@ pub async fn identify(
     intent: &Intent,
 ) -> Result<Identity, PageError> {
     context.ensure_known()?;
-    if let Some(url) = address_url(context, intent) {
-        if credentials.email.as_deref().is_none_or(str::is_empty) {
-            return Ok(Identity::Elsewhere(url));
-        }
-        // The page is from before the guest's first hold, so it had a field for the address.
-        return match give_address(context, credentials, &intent.url(context)).await? {
-            Identity::Known(context) => Box::pin(identify(&context, Credentials::default(), needs_proof, intent)).await,
-            Identity::Incomplete(prompt) => Ok(Identity::Elsewhere(format!("{url}&prompt={}", prompt.seal(context)))),
-            elsewhere => Ok(elsewhere),
-        };
+    if context.lacks_address() {
+        return ask_guest(context, credentials, needs_proof, intent).await;
     }
 
     let wants_code = credentials.wants_code(needs_proof);
@@ -138,13 +134,60 @@ pub async fn identify(
     send_code(context, email).await.map(Identity::Incomplete)
 }
 
-/// Where a guest without an address gives one, before the intent is carried out.
-pub fn address_url(context: &RequestContext, intent: &Intent) -> Option<String> {
-    context.lacks_address().then(|| format!("/correct-email?next={}", percent_encode(&intent.url(context))))
+/// Has a guest give the address that it lacks. A drop's page asks in its own sheet, and other forms lead to a page for it.
+async fn ask_guest(
+    context: &RequestContext,
+    credentials: Credentials,
+    needs_proof: bool,
+    intent: &Intent,
+) -> Result<Identity, PageError> {
+    let mut prompt = Prompt::default();
+    if credentials.email.as_deref().is_some_and(|email| !email.is_empty()) {
+        prompt = match give_address(context, credentials, &intent.url(context)).await? {
+            Identity::Known(context) => {
+                if intent.joins_waitlist() {
+                    request_confirmation(&context).await;
+                }
+                return Box::pin(identify(&context, Credentials::default(), needs_proof, intent)).await;
+            }
+            Identity::Incomplete(prompt) => prompt,
+            Identity::Elsewhere(url) => return Ok(Identity::Elsewhere(url)),
+        };
+    }
+
+    let creator_id = match intent {
+        Intent::Drop(_) => return Ok(Identity::Incomplete(prompt)),
+        Intent::Follow(follow) => follow.creator_id.as_str(),
+        Intent::Connect(_) => "",
+    };
+    let next = percent_encode(&intent.url(context));
+    let creator = percent_encode(creator_id);
+    Ok(Identity::Elsewhere(format!("/correct-email?next={next}&creator={creator}&prompt={}", prompt.seal(context))))
+}
+
+/// The buyer of a cart for which this address was typed. If a guest has bought something under another address, that stays
+/// as it is, and the cart gets a new guest.
+pub async fn for_cart(
+    context: &RequestContext,
+    order_id: &str,
+    credentials: &Credentials,
+) -> Result<RequestContext, PageError> {
+    let account = context.require_account()?;
+    let has_other_address = credentials.email.as_ref().is_some_and(|email| email.trim() != account.email);
+    if !has_other_address || !context.is_unconfirmed_guest() || !context.api().moves_guest_places() {
+        return Ok(context.clone());
+    }
+
+    let purchases = purchases::list(context).await?;
+    if purchases.is_empty() || purchases.iter().any(|order| order.id == order_id) {
+        return Ok(context.clone());
+    }
+    guest::start_afresh(context, order_id).await
 }
 
 /// Gives the visitor's unconfirmed account an address. That of another account needs its code, which signs the browser in
-/// with its carts. `next` is where the visitor goes on after a second factor.
+/// with its carts and places, and with a purchase if `next` [claims](purchases::claim_url) one. That is where the visitor
+/// goes on after a second factor.
 pub async fn give_address(
     context: &RequestContext,
     credentials: Credentials,
@@ -165,14 +208,17 @@ pub async fn give_address(
         return Ok(Identity::Incomplete(Prompt::for_email(email, question)));
     }
 
-    let correction = context.api().request(op::CorrectEmail::new(NewEmail { email: email.to_owned() }));
-    let error = match correction.send().await {
-        Ok(account) => return Ok(Identity::Known(context.with_account(context.api().clone(), &account))),
+    let claimed_id = purchases::claimed_by(context, next);
+    let error = match change_address(context, email, claimed_id.as_deref()).await {
+        Ok(identity) => return Ok(identity),
         Err(error) if error.code() == Some(code::EMAIL_TAKEN) => {
-            if has_only_carts(context).await? {
+            // A guest's other purchases would be left behind, under an address that may be wrong.
+            let is_guest = context.require_account()?.is_guest();
+            if is_guest && (claimed_id.is_some() || purchases::list(context).await?.is_empty()) {
                 return send_code(context, email).await.map(Identity::Incomplete);
             }
-            t("order-email-taken").to_owned()
+            let can_move_purchases = is_guest && context.api().moves_guest_places();
+            t(if can_move_purchases { "order-email-taken" } else { "order-email-of-other" }).to_owned()
         }
         Err(PageError::Refused(problem)) if problem.code == code::WRONG_STATUS => problem.detail,
         Err(error) => email_error(error)?,
@@ -180,14 +226,21 @@ pub async fn give_address(
     Ok(Identity::Incomplete(Prompt::for_email(email, error)))
 }
 
-/// Whether the visitor is a guest who would leave no purchase behind by changing to another account.
-async fn has_only_carts(context: &RequestContext) -> Result<bool, PageError> {
-    use OrderStatus::{Cancelled, Expired, Failed, Reserved};
+/// Changes the address of the visitor's account. A guest with several purchases changes that of the claimed one only.
+async fn change_address(
+    context: &RequestContext,
+    email: &str,
+    claimed_id: Option<&str>,
+) -> Result<Identity, PageError> {
+    if let Some(order_id) = claimed_id
+        && email != context.require_account()?.email
+        && purchases::list(context).await?.len() > 1
+    {
+        return Ok(Identity::Elsewhere(purchases::move_to_new_address(context, order_id, email).await?));
+    }
 
-    let orders = context.api().get(op::ListOwnOrders::new().with_query(Page::first(ORDERS_SEARCHED))).await?.items;
-    let are_unpaid = orders.iter().all(|order| matches!(order.status, Reserved | Expired | Cancelled | Failed));
-    let has_cart = orders.iter().any(|order| order.status == Reserved);
-    Ok(are_unpaid && (context.lacks_address() || has_cart && context.require_account()?.is_guest()))
+    let account = context.api().request(op::CorrectEmail::new(NewEmail { email: email.to_owned() })).send().await?;
+    Ok(Identity::Known(context.with_account(context.api().clone(), &account)))
 }
 
 /// A link confirms the address of a guest, but only a code allows a key, which outlasts the guest's session.
@@ -217,11 +270,10 @@ fn email_error(error: PageError) -> Result<String, PageError> {
 
 async fn check_code(context: &RequestContext, email: &str, code: &str, next: &str) -> Result<Identity, PageError> {
     match sign_in_by_code(context, email, code).await {
-        Ok(session) => {
-            let reduced_url = leave_session(context, &session.access_token).await?;
-            let context = context.sign_in(&session);
-            Ok(reduced_url.map_or(Identity::Known(context), Identity::Elsewhere))
-        }
+        Ok(session) => Ok(match arrival::finish(context, &Tokens::new(&session, context.now()), next).await? {
+            Arrival::SignedIn { detour: None } => Identity::Known(context.sign_in(&session)),
+            Arrival::SignedIn { detour: Some(url) } | Arrival::StaysGuest(url) => Identity::Elsewhere(url),
+        }),
         Err(error) => Ok(match second_step::address(context, &error, next) {
             Some(url) => Identity::Elsewhere(url),
             None => {
@@ -241,7 +293,8 @@ pub async fn sign_in_by_code(context: &RequestContext, email: &str, code: &str) 
 /// Asks a guest to confirm the address, after an action that no receipt follows. A failure is no reason to report that
 /// action as failed: the settings offer the link too.
 pub async fn request_confirmation(context: &RequestContext) {
-    if context.account().is_some_and(|account| account.is_guest() && account.email_verified_at.is_none())
+    if context.is_unconfirmed_guest()
+        && !context.lacks_address()
         && let Err(error) = context.api().request(op::RequestEmailVerification::new()).execute().await
     {
         tracing::debug!(%error, "no confirmation link was sent");

@@ -38,6 +38,10 @@ impl Intent {
         format!("/continue?intent={}&page={}", sealed::seal(context.csrf_secret(), &json), percent_encode(&page))
     }
 
+    pub fn joins_waitlist(&self) -> bool {
+        matches!(self, Intent::Drop(press) if press.adds_pick())
+    }
+
     pub fn sign_in_url(&self, context: &RequestContext) -> String {
         format!("/sign-in?next={}", percent_encode(&self.url(context)))
     }

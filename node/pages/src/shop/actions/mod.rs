@@ -18,12 +18,13 @@ mod late;
 mod new_price;
 mod picks;
 mod public_form;
+pub mod purchases;
 mod refusal;
 mod reserve;
 
 pub use cart::show_cart;
 pub use drop::{buy, change_cart, enter, leave, needs_confirmed_email, quit, unlock, verify, wait};
-pub use guest::take_carts_along;
-pub use identify::{Credentials, Identity, Prompt, give_address, identify, send_code, sign_in_by_code};
+pub use guest::ensure_guest;
+pub use identify::{Credentials, Identity, Prompt, for_cart, give_address, identify, send_code, sign_in_by_code};
 pub use intent::{Intent, resume};
 pub use public_form::ClickForm;

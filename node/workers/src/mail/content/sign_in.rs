@@ -54,7 +54,7 @@ pub(super) fn code(occasion: &Occasion) -> Written {
     Ok(Some(MailContent {
         subject: text("mail-code-subject").with("code", &code).to_string(),
         paragraphs,
-        head: Some(Head::new(Layout::Letter, t("account-code-field").to_owned())),
+        head: Some(Head::new(Layout::Letter, t("drop-email-code").to_owned())),
         code: Some(code),
         reason: t("mail-code-reason").to_owned(),
         ..MailContent::default()

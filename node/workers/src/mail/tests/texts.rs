@@ -444,7 +444,7 @@ fn request(backend: &FakeBackend, kind: Kind, account_id: AccountId) {
         _ => [1; 16],
     };
     let mail_id = MailId::from_u128((u128::from_be_bytes(account_id.bytes()) << 8) + kind as u128);
-    backend.execute(Command::RequestMail(RequestMail { mail_id, account_id, kind, secret, email }));
+    backend.execute(Command::RequestMail(RequestMail { mail_id, account_id, kind, secret, email, sender: None }));
 }
 
 /// Uses the address that was asked for.
