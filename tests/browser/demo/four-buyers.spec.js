@@ -114,6 +114,12 @@ async function join(buyer, [first, ...others], { isFollower = false } = {}) {
     await expect(buyer.page.locator("#cart-picks")).toContainText(name);
     await buyer.sees("picked", entered);
   }
+
+  // Further picks are backups until she says that she wants them too.
+  for (let wanted = 2; wanted <= 1 + others.length; wanted += 1) {
+    await buyer.page.locator(".wanted .raise").click();
+    await expect(buyer.page.locator(".wanted b")).toHaveText(String(wanted));
+  }
 }
 
 async function takeLeftoverAndPay(buyer) {
