@@ -122,7 +122,7 @@ test("the planner adds and removes rows in place and uses the local time zone", 
   await month.addSizes(page, { S: 50, M: 60, Kids: "some" });
   await field("Quantity 2").press("Enter");
   await expect(field("Quantity 3")).toBeFocused();
-  await expect(field("Limit per customer")).toHaveAttribute("placeholder", "27");
+  await expect(field("Limit per customer")).toHaveAttribute("placeholder", "20");
   await page.locator(".piece summary").first().click();
   await page.getByRole("button", { name: "Remove", exact: true }).click();
   await page.locator(".piece summary").first().click();
