@@ -160,7 +160,7 @@
     }
     showStatement(next.ownerDocument, pressedItem !== "" && list !== "cart-picks");
 
-    // The page of a guest who has signed in with a place in line is no longer hers either.
+    // After a sign-in, the rest of the page still shows the guest.
     const hasSignedIn = wasStranger && !isStranger() && Boolean(find("#pick-count"));
     if ((needsOwnPage() || hasSignedIn) && !isAsking()) return location.assign(url);
     const asked = find("#cart [autofocus]");
