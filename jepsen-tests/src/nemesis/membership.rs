@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use anyhow::{Context, Result};
+use anyhow::{Context, Result, ensure};
 use livedrop_harness::cluster::{Cluster, STATE_TIMEOUT};
 use livedrop_harness::wait;
 use tokio::time::timeout;
@@ -29,6 +29,20 @@ pub async fn add_and_remove(field: &mut FaultContext<'_>) -> Result<Injection> {
     Ok(Injection::Done(InjectedFault { what, nodes: vec![id], active: ActiveFault::JoinedNode(id, added) }))
 }
 
+/// Removes the node of [`add_and_remove`]. If another fault has kept it from starting, it may have been invited all the same,
+/// which uses up its id. So it is started first.
+pub async fn remove_joined_node(cluster: &mut Cluster, id: usize) -> Result<()> {
+    let began = std::time::Instant::now();
+    let (peer, http) = cluster.addresses(id);
+    while !cluster.ids().contains(&id) {
+        ensure!(began.elapsed() < wait::stretched(STATE_TIMEOUT), "node {id} could not be invited");
+        let _may_not_vote =
+            timeout(CHANGE_TIMEOUT, cluster.add_member(&["member", "add", &peer, "--http", &http])).await;
+        wait::delay(Duration::from_millis(200)).await;
+    }
+    remove_member(cluster, id).await
+}
+
 /// Shrinks the cluster to one node, and moves the shop from that to a new one. The new disk is slow, which stands for a
 /// shop with many photos.
 pub async fn move_to_a_new_node(cluster: &mut Cluster) -> Result<()> {
@@ -47,7 +61,7 @@ pub async fn move_to_a_new_node(cluster: &mut Cluster) -> Result<()> {
 }
 
 /// Removes a node for good, even if too few voters are up afterwards.
-pub async fn remove_member(cluster: &mut Cluster, id: usize) -> Result<()> {
+async fn remove_member(cluster: &mut Cluster, id: usize) -> Result<()> {
     remove(cluster, id, &["member", "remove", &id.to_string(), "--force"]).await
 }
 

@@ -368,7 +368,7 @@ impl ActiveFault {
             }
             ActiveFault::Clock(id) => cluster.move_clock(id, 0).map(|()| FaultEffect::Installed),
             ActiveFault::JoinedNode(id, joined) => {
-                membership::remove_member(cluster, id).await?;
+                membership::remove_joined_node(cluster, id).await?;
                 Ok(joined.map_or_else(|why| FaultEffect::Indeterminate { why }, |()| FaultEffect::Installed))
             }
             // Corrupted data may be read much later.
