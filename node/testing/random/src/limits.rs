@@ -3,8 +3,10 @@
 //! A refunded unit counts here although it may have been restocked, so the shop allows at least this much.
 
 use livedrop_proto::rest::orders::OrderStatus;
+use livedrop_proto::rest::sales::Sale;
 
 use crate::people::Person;
+use crate::site::seconds_of;
 use crate::view::{DropView, OrderView, View};
 
 /// A source keeps its places until this many of its holds have ended unpaid.
@@ -46,12 +48,29 @@ impl Allowance<'_> {
     }
 
     /// Whether so many further units may be more than the buyer's source can hold. A tenth of the stock may allow more.
-    /// What was paid without a card, or was free, counts for a while.
     pub fn may_exceed_share(&self, units: u32) -> bool {
-        let had_no_card = |order: &OrderView| order.payment_method.is_some() || order.amount.amount == 0;
-        let counted = self.orders_of_source().filter(|order| order.is_held() || order.was_paid() && had_no_card(order));
+        let counted = self.orders_of_source().filter(|order| order.is_held() || self.may_count_although_paid(order));
         let held: u32 = counted.map(OrderView::units).sum();
         self.has_shares() && held + units > self.drop.per_customer_limit.max(1) + 1
+    }
+
+    /// Paid units count against a network for one more hold time, unless a card that is new to the drop has paid them.
+    fn may_count_although_paid(&self, order: &OrderView) -> bool {
+        let Some(sale) = self.view.sale(&order.id) else { return false };
+
+        // The seller may have shortened the holds since.
+        let own_hold = seconds_of(&order.hold_expires_at) - seconds_of(&order.created_at);
+        let hold = own_hold.max(self.drop.hold_seconds.into());
+        self.view.now <= seconds_of(&sale.paid_at) + hold && !self.has_surely_new_card(order, sale)
+    }
+
+    /// Each buyer has one card of their own.
+    fn has_surely_new_card(&self, order: &OrderView, sale: &Sale) -> bool {
+        let is_by_card = sale.payment_method.as_ref().is_some_and(|method| method.kind == "card");
+        let mut of_buyer = self.drop.orders_of(order.buyer).filter(|other| other.id != order.id);
+        let has_paid_before =
+            of_buyer.any(|other| self.view.sale(&other.id).is_some_and(|it| it.paid_at <= sale.paid_at));
+        is_by_card && !has_paid_before && !order.has_tried_shared_card
     }
 
     /// Whether the buyer's source may have let so many holds lapse that its waiters go behind all others.

@@ -96,6 +96,8 @@ pub struct OrderView {
     pub buyer: Person,
     /// Orders are numbered as they appear in the story.
     pub number: usize,
+    /// Whether its buyer has tried to pay it with the card that all buyers have.
+    pub has_tried_shared_card: bool,
     order: Order,
 }
 
@@ -242,7 +244,8 @@ impl DropView {
         let mut orders = Vec::new();
         for order in listed.into_iter().rev().filter(|order| order.drop_id == drop.id) {
             let buyer = site.owner_of(&order.buyer_id);
-            orders.push(OrderView { buyer, number: memory.number_of(&order.id), order });
+            let has_tried_shared_card = memory.tried_shared_card.contains(&order.id);
+            orders.push(OrderView { buyer, number: memory.number_of(&order.id), has_tried_shared_card, order });
         }
         orders.sort_by_key(|order| order.number);
         DropView {

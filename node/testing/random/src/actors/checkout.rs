@@ -31,7 +31,12 @@ impl Actor<'_> {
                 let response = self.site.call(buyer, &format!("PATCH {path}"), body);
                 Act::answered(format!("{buyer} sets metadata of order {number}"), &response)
             }
-            Checkout::Pay { to, card } => self.pay(drop, order, *to, *card),
+            Checkout::Pay { to, card } => {
+                if *card == Card::Shared {
+                    self.memory.tried_shared_card.insert(order.id.clone());
+                }
+                self.pay(drop, order, *to, *card)
+            }
             Checkout::Cancel => {
                 let response = self.site.call(buyer, &format!("POST {path}/cancel"), Value::Null);
                 Act::answered(format!("{buyer} cancels order {number}"), &response)

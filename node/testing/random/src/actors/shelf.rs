@@ -134,7 +134,9 @@ impl Actor<'_> {
         *parts.get_mut(SKU_IN_ROW)? = sku;
         form.set("item0", &parts.join("\t"));
 
+        // The new drop has no delivery, so the item cannot stay one that is only picked up.
         form.set("ships", "no");
+        form.set("item_shipping0", "");
         self.try_refused_saves(drop.seller, good, &form);
         self.publish_form(drop.seller, form, next)
     }

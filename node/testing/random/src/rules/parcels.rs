@@ -1,5 +1,6 @@
 //! What the orders of a parcel pay, and what label files and new addresses do to it.
 
+use livedrop_proto::rest::orders::OrderStatus;
 use livedrop_proto::rest::sales::Sale;
 
 use super::delivery::SHIPPED_IS_PACKED;
@@ -29,7 +30,12 @@ fn pays_as_one_cart(moment: &Moment, findings: &mut Vec<Finding>) {
 
         let rounding = parcel.rounding as i64;
         let is_no_worse = (was.min(0) - rounding..=was.max(0) + rounding).contains(&balance);
-        if !is_no_worse && !is_sellers_choice(moment, earlier, parcel) {
+
+        // A refund leaves the shipping cost that an order needs which has joined the parcel, and is being paid.
+        let mut joined = moment.after.orders().filter(|order| order.ships_with.as_ref() == Some(first));
+        let is_kept_for_payment = balance < 0 && joined.any(|order| order.status == OrderStatus::Paying);
+
+        if !is_no_worse && !is_kept_for_payment && !is_sellers_choice(moment, earlier, parcel) {
             let order_id = &parcel.order_ids[0];
             let text = format!(
                 "The parcel of {} pays {}, and one cart pays {:?}. Its balance was {was}",

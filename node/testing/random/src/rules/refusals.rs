@@ -2,6 +2,7 @@
 
 use livedrop_proto::rest::draws::DrawStatus;
 use livedrop_proto::rest::drops::DropStatus;
+use livedrop_proto::rest::orders::OrderStatus;
 
 use super::{Expectation, Finding, Moment, Rule, pickups};
 use crate::limits::Allowance;
@@ -90,7 +91,7 @@ impl<'a> Request<'a> {
             }
             "shared_parcel" => {
                 let mut own = moment.before.family(drop).flat_map(|part| part.orders_of(buyer));
-                own.any(|other| other.is_held() && other.payment.is_some() && other.ships_with.is_some())
+                own.any(|other| other.status == OrderStatus::Paying && other.ships_with.is_some())
             }
             "email_not_verified" => !buyer.is_confirmed() && (drop.protected == Some(true) || buyer.is_guest()),
             "drop_not_open" => drop.status == DropStatus::Upcoming,
