@@ -3,7 +3,7 @@
 use livedrop_proto::rest::orders::OrderStatus;
 
 use crate::actors::Act;
-use crate::people::Person;
+use crate::people::{GUEST, Person};
 use crate::steps::{Checkout, Label, Sku, Step, Version, Visit};
 use crate::view::{OrderView, View};
 
@@ -22,8 +22,10 @@ pub struct Changes {
     pub taken: Vec<Movement>,
     /// What the shop has reserved for those who wait.
     pub offered: Vec<Movement>,
-    /// The buyer who may have changed their list of picks, and its drop.
-    editor: Option<(Person, Label)>,
+    /// What has come from the guest.
+    pub inherited: Vec<Movement>,
+    /// The buyer who may have changed their list of picks, with each drop in which they may have.
+    edits: Vec<(Person, Label)>,
 }
 
 impl Changes {
@@ -31,7 +33,13 @@ impl Changes {
         let mut changes = Changes::default();
         if let Step::Visit { buyer, drop, action } = step {
             let keeps_list = matches!(action, Visit::Order { .. } | Visit::SendPicks { version: Version::Stale, .. });
-            changes.editor = (act.refusal.is_none() && !keeps_list).then_some((*buyer, *drop));
+            changes.edits.extend((act.refusal.is_none() && !keeps_list).then_some((*buyer, *drop)));
+        }
+        if let Step::HandOver { to, .. } = step
+            && after.disabled.contains(&GUEST)
+        {
+            let waited_in = before.drops.values().filter(|drop| drop.queue.contains(&GUEST));
+            changes.edits.extend(waited_in.map(|drop| (*to, drop.label)));
         }
         for drop in after.drops.values() {
             for order in &drop.orders {
@@ -48,6 +56,8 @@ impl Changes {
                         changes.taken.push(movement);
                     } else if has_gained {
                         changes.offered.push(movement);
+                    } else if has > 0 && earlier.is_some_and(|earlier| earlier.buyer != order.buyer) {
+                        changes.inherited.push(Movement { units: has, ..movement });
                     }
                 }
             }
@@ -57,7 +67,7 @@ impl Changes {
 
     /// Whether the step was a request of this buyer that may have changed their list of picks in this drop.
     pub fn has_edited(&self, buyer: Person, drop: Label) -> bool {
-        self.editor == Some((buyer, drop))
+        self.edits.contains(&(buyer, drop))
     }
 }
 

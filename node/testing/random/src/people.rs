@@ -27,6 +27,7 @@ pub enum Person {
 use Person::*;
 
 pub const BUYERS: [Person; 8] = [Ann, Ben, Cal, Dee, Eli, Gus, Kim, Kit];
+pub const GUEST: Person = Gus;
 pub const SELLERS: [Person; 2] = [Sam, Tess];
 
 impl Person {
@@ -51,7 +52,7 @@ impl Person {
     }
 
     pub fn is_guest(self) -> bool {
-        self == Gus
+        self == GUEST
     }
 
     pub fn is_confirmed(self) -> bool {

@@ -50,6 +50,11 @@ pub enum Step {
         buyer: Person,
         action: AtBank,
     },
+    /// Something that the guest has goes to an account.
+    HandOver {
+        to: Person,
+        way: Handover,
+    },
     /// Something happens to a paid order.
     AfterSale {
         order: Which,
@@ -85,6 +90,16 @@ pub enum Following {
     ShareEmail,
     StopSharingEmail,
     Unfollow,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq)]
+pub enum Handover {
+    /// The guest's browser signs in with the account's password.
+    SignIn,
+    /// The account's browser opens the link of the guest's checkout, and continues there.
+    OpenLink(Which),
+    /// The guest gives a paid order the account's address, and types the code that is sent there.
+    CorrectEmail(Which),
 }
 
 /// One of a buyer's reserved or paid orders in a drop.
@@ -536,7 +551,7 @@ impl Step {
     pub fn buyer(&self) -> Option<Person> {
         match self {
             Step::Checkout { action: Checkout::CancelBySeller, .. } => None,
-            Step::Bank { buyer, .. } => Some(*buyer),
+            Step::Bank { buyer, .. } | Step::HandOver { to: buyer, .. } => Some(*buyer),
             Step::Visit { buyer, .. } | Step::Checkout { order: Which { buyer, .. }, .. } => Some(*buyer),
             _ => None,
         }

@@ -278,7 +278,8 @@ impl DropView {
         // The waiters of early access move to its main drop.
         let may_be_here = |label: Label| label == self.label || memory.drops[&label].family == self.label;
         candidates.extend(memory.wishes.iter().filter(|wish| may_be_here(wish.drop)).map(|wish| wish.buyer));
-        if matches!(step, Step::Visit { drop, .. } if *drop == self.label) {
+        let is_visited = matches!(step, Step::Visit { drop, .. } if *drop == self.label);
+        if is_visited || matches!(step, Step::HandOver { .. }) {
             candidates.extend(step.buyer());
         }
         for buyer in candidates.difference(&memory.disabled).copied() {

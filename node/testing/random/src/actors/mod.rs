@@ -4,6 +4,7 @@ mod after_sale;
 pub mod bank;
 mod checkout;
 mod follow;
+mod guest;
 mod manage;
 mod operate;
 mod parcels;
@@ -63,6 +64,7 @@ impl Actor<'_> {
             Step::Manage { drop, action } => self.manage(view.drops.get(drop)?, action),
             Step::Visit { buyer, .. } | Step::Look { who: buyer, .. } if self.memory.disabled.contains(buyer) => None,
             Step::Visit { buyer, drop, action } => self.visit(*buyer, view.drops.get(drop)?, action),
+            Step::Checkout { .. } if step.buyer().is_some_and(|buyer| self.memory.closed.contains(&buyer)) => None,
             Step::Checkout { order: which, action } => {
                 let order = view.choose(*which, OrderStatus::Reserved)?;
                 let act = self.check_out(&view.drops[&which.drop], order, action)?;
@@ -74,6 +76,7 @@ impl Actor<'_> {
                 Some(Act { order_id: Some(order.id.clone()), ..act })
             }
             Step::Bank { buyer, action } => self.at_bank(*buyer, *action),
+            Step::HandOver { to, way } => self.hand_over(*to, *way),
             Step::Follow { buyer, seller, action } => self.follow(*buyer, *seller, *action),
             Step::Operate(action) => self.operate(action),
             Step::Look { who, drop, at } => {

@@ -42,7 +42,7 @@ fn item(scene: &mut Scene, drop: &DropView, is_free: bool) -> Option<Sku> {
     scene.rng().any(drop.skus().into_iter().filter(|sku| takes_any || (drop.free_units(sku) > 0) == is_free))
 }
 
-fn order(scene: &mut Scene) -> Option<Step> {
+pub(super) fn order(scene: &mut Scene) -> Option<Step> {
     let drop = scene.drop(DropView::is_selling)?;
     let sku = item(scene, drop, true)?;
     let units = if drop.free_units(sku) > 1 { scene.rng().one_of(&UNITS) } else { 1 };
@@ -73,7 +73,7 @@ fn press(scene: &mut Scene) -> Option<Step> {
     visit(scene, drop, Visit::Press { sku })
 }
 
-fn join_waitlist(scene: &mut Scene) -> Option<Step> {
+pub(super) fn join_waitlist(scene: &mut Scene) -> Option<Step> {
     let drop = scene.drop(DropView::is_selling)?;
     let sku = item(scene, drop, false)?;
     if scene.rng().chance(15) {

@@ -6,6 +6,7 @@
 mod banking;
 mod buying;
 mod finishing;
+mod guests;
 mod lead_ins;
 mod operating;
 mod selling;
@@ -57,9 +58,8 @@ impl Generator {
         // The shop's ids come from the same seed, and are to be independent of the story.
         let mut rng = Rng::new(!seed);
         let mut moves = Vec::new();
-        for one in
-            [selling::MOVES, buying::MOVES, serving::MOVES, operating::MOVES, banking::MOVES].into_iter().flatten()
-        {
+        let subjects = [selling::MOVES, buying::MOVES, serving::MOVES, operating::MOVES, banking::MOVES, guests::MOVES];
+        for one in subjects.into_iter().flatten() {
             let taste = rng.one_of(&TASTES).max(usize::from(one.weight >= BASIC_WEIGHT));
             moves.push(Move { weight: one.weight * taste, make: one.make });
         }

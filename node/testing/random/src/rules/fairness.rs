@@ -13,7 +13,8 @@ pub const NETWORK_HOLDS_A_SHARE: Expectation =
 pub const RULES: &[Rule] = &[limits_hold, mailbox_pays_for_one_share, network_holds_a_share];
 
 fn limits_hold(moment: &Moment, findings: &mut Vec<Finding>) {
-    for gain in moment.changes.taken.iter().chain(&moment.changes.offered) {
+    let changes = moment.changes;
+    for gain in changes.taken.iter().chain(&changes.offered).chain(&changes.inherited) {
         let drop = &moment.after.drops[&gain.drop];
         let buyer = gain.buyer;
         let orders = moment.after.family(drop).flat_map(|member| &member.orders);

@@ -10,6 +10,7 @@ pub mod books;
 pub mod copies;
 pub mod delivery;
 pub mod fairness;
+mod guests;
 mod integrations;
 mod journal;
 mod lists;
@@ -53,6 +54,7 @@ const SUBJECTS: &[&[Rule]] = &[
     fairness::RULES,
     refusals::RULES,
     places::RULES,
+    guests::RULES,
     waiting::RULES,
     positions::RULES,
     proofs::RULES,

@@ -8,6 +8,8 @@ use serde_json::{Value, json};
 use super::{Site, fail};
 use crate::people::{BUYERS, Person, SELLERS};
 
+const SESSION_COOKIE: &str = "__Host-livedrop_session";
+
 pub struct Account {
     pub id: String,
     pub token: String,
@@ -65,7 +67,15 @@ impl Site {
     fn keep_session(&self, who: Person, session: &Value) {
         let id = text_at(&session["account"], "id");
         let token = text_at(session, "access_token");
-        self.accounts.borrow_mut().insert(who, Account { id, token, cookies: BTreeMap::new() });
+
+        // A guest cannot sign in again, so his browser has the same session. It never renews the tokens, which would end them
+        // for the API.
+        let mut cookies = BTreeMap::new();
+        if who.is_guest() {
+            let tokens = format!("{}~{token}~{}", i32::MAX, text_at(session, "refresh_token"));
+            cookies.insert(SESSION_COOKIE.to_owned(), tokens);
+        }
+        self.accounts.borrow_mut().insert(who, Account { id, token, cookies });
     }
 
     pub fn account_id(&self, who: Person) -> String {

@@ -15,7 +15,7 @@ impl Site {
     pub fn open_page(&self, who: Person, path: &str) -> Response {
         let is_signed_out = self.accounts.borrow().get(&who).is_some_and(|account| account.cookies.is_empty());
         if is_signed_out {
-            self.sign_browser_in(who);
+            self.sign_browser_in(who, who);
         }
         self.navigate(who, path, None)
     }
@@ -26,13 +26,14 @@ impl Site {
             account.cookies.clear();
         }
         self.submit(who, form);
-        self.sign_browser_in(who);
+        self.sign_browser_in(who, who);
     }
 
-    fn sign_browser_in(&self, who: Person) {
+    /// Signs the browser of `who` in to an account.
+    pub fn sign_browser_in(&self, who: Person, account: Person) {
         let page = self.navigate(who, "/sign-in", None);
         let mut form = Form::with_action(&page.text, "/sign-in").expect("the page has its form");
-        form.set("email", &who.email());
+        form.set("email", &account.email());
         form.set("password", PASSWORD);
         self.submit(who, &form).expect_success();
     }
