@@ -29,6 +29,7 @@ mod creator_messages;
 pub mod ctl;
 mod delivery;
 mod deprecated;
+mod discounts;
 mod downloads;
 mod draws;
 mod drops;

@@ -10,6 +10,7 @@ mod clocks;
 mod connect;
 mod crowds;
 mod demo;
+mod discounts;
 mod doctor;
 mod draws;
 mod fitness;

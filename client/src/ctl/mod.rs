@@ -19,6 +19,7 @@ mod connect;
 mod context;
 mod defaults;
 mod delivery;
+mod discount;
 mod doctor;
 mod download;
 mod drain;
@@ -187,6 +188,7 @@ async fn run(mut cli: Cli, has_endpoints: bool) -> Result<Exit, CommandError> {
         Command::Events(args) => events::run(&context, args).await,
         Command::Waitlist(command) => waitlist::run(&context, command).await,
         Command::Follow(command) => follow::run(&context, command).await,
+        Command::Discount(command) => discount::run(&context, command).await,
         Command::Message(command) => message::run(&context, command).await,
         Command::Inbox(args) => inbox::run(&context, args).await,
         Command::Report(command) => report::run(&context, command).await,

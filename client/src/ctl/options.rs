@@ -6,9 +6,9 @@ use std::time::Duration;
 use clap::{Args, Parser, Subcommand, ValueEnum};
 
 use super::{
-    account, api_key, audit, backup, bench, buy, cert, clock, connect, drain, draw, drop, earnings, events, follow,
-    handle, hash, inbox, key, login, look, mail, member, message, now, order, payments, product, push, report, search,
-    seller, seller_details, snapshot, takedown, trace, waitlist,
+    account, api_key, audit, backup, bench, buy, cert, clock, connect, discount, drain, draw, drop, earnings, events,
+    follow, handle, hash, inbox, key, login, look, mail, member, message, now, order, payments, product, push, report,
+    search, seller, seller_details, snapshot, takedown, trace, waitlist,
 };
 use crate::Endpoints;
 
@@ -183,6 +183,9 @@ pub enum Command {
     /// Join or leave the waitlist of a sold-out drop
     #[command(subcommand)]
     Waitlist(waitlist::Command),
+    /// Create, list and end your discount codes
+    #[command(subcommand)]
+    Discount(discount::Command),
     /// Follow creators and list followers
     #[command(subcommand)]
     Follow(follow::Command),

@@ -5,6 +5,7 @@ use std::time::Duration;
 use clap::{ArgGroup, Args, Subcommand};
 use livedrop_proto::rest::Money;
 use livedrop_proto::rest::checks::CARD_LIMIT_REACHED;
+use livedrop_proto::rest::discounts::CODE_ALREADY_USED;
 use livedrop_proto::rest::lines::OrderLine;
 use livedrop_proto::rest::list::Page;
 use livedrop_proto::rest::models::Order;
@@ -17,7 +18,7 @@ use livedrop_proto::rest::refunds::{NewRefund, QuoteRefund};
 use super::context::Context;
 use super::error::{CommandError, Exit};
 use super::product::{PageFlags, print_next_cursor};
-use super::{delivery, money, prompt, receipt};
+use super::{delivery, discount, money, prompt, receipt};
 use crate::{Answer, Client, Error, IdempotencyKey};
 
 /// How long one long poll waits for a change. A node that does not answer is abandoned soon enough to try another one.
@@ -37,6 +38,15 @@ pub enum Command {
         sku: String,
         /// The units that the order is to have; 0 removes the item, and cancels the order if it is the last one
         quantity: u32,
+    },
+    /// Give a reserved order a discount code, or remove its code
+    Discount {
+        id: String,
+        #[arg(required_unless_present = "remove")]
+        code: Option<String>,
+        /// Remove the code that the order has
+        #[arg(long, conflicts_with = "code")]
+        remove: bool,
     },
     /// Add, replace or remove keys of an order's metadata (the buyer while it is reserved, the drop's creator)
     Metadata {
@@ -168,6 +178,14 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
             let what = format!("the order {id} cannot have {quantity} of {sku}");
             context.signed_in(&what, async |client| client.sales().set_line(&id, &sku, quantity).await).await?.body
         }
+        Command::Discount { id, code: Some(code), .. } => {
+            let what = format!("the order {id} cannot get this code");
+            context.signed_in(&what, async |client| client.set_order_discount_code(&id, &code).await).await?
+        }
+        Command::Discount { id, code: None, .. } => {
+            let what = format!("the code of the order {id} cannot be removed");
+            context.signed_in(&what, async |client| client.remove_order_discount_code(&id).await).await?
+        }
         Command::Metadata { id, changes } => {
             let what = format!("the metadata of the order {id} cannot be changed");
             let set = async |client: Client| client.sales().set_metadata(&id, changes.iter().cloned().collect()).await;
@@ -264,6 +282,7 @@ pub fn payment_result(order: &Order) -> Result<Exit, CommandError> {
     }
     let why = match payment.and_then(|payment| payment.declined.as_ref()) {
         Some(code) if code == CARD_LIMIT_REACHED => format!("the card has reached the limit of this drop: {code}"),
+        Some(code) if code == CODE_ALREADY_USED => format!("the card has used this discount code before: {code}"),
         Some(code) if code == METHOD_NOT_OFFERED => format!("the drop does not offer this method: {code}"),
         Some(code) if code == AMOUNT_OUT_OF_RANGE => format!("the total is too low or high for this method: {code}"),
         Some(code) => format!("the payment was declined: {code}"),
@@ -389,6 +408,7 @@ pub fn show(context: &Context, order: &Order) -> Result<(), CommandError> {
         ("status", status_word(order.status).to_owned()),
         ("created at", order.created_at.clone()),
     ]);
+    fields.extend(order.bill.iter().flat_map(|bill| &bill.discount).map(discount::field));
     fields.extend(order.added_tax.iter().map(|added| receipt::added_tax_field(added, order.bill.as_deref())));
     if matches!(order.status, OrderStatus::Reserved | OrderStatus::Paying) {
         fields.push(("held until", order.hold_expires_at.clone()));

@@ -44,6 +44,7 @@ pub async fn bill(context: &Context, args: BillArgs) -> Result<Exit, CommandErro
         ("shipping back", bill.free_shipping_refund.as_ref()),
     ];
     let mut fields: Vec<_> = amounts.into_iter().filter_map(|(name, sum)| Some((name, money::show(sum?)))).collect();
+    fields.extend(bill.discount.iter().map(super::discount::field));
     fields.extend(rate_fields(&bill.taxes));
     context.output.record(&bill, fields)?;
     Ok(Exit::Ok)
@@ -74,6 +75,7 @@ pub async fn receipt(context: &Context, id: &str) -> Result<Exit, CommandError> 
     }
 
     let bill = receipt.bill.as_ref();
+    fields.extend(bill.iter().flat_map(|bill| &bill.discount).map(super::discount::field));
     fields.extend(receipt.postage.iter().map(|postage| ("postage", money::show(postage))));
     fields.extend(receipt.added_tax.iter().map(|added| added_tax_field(added, bill)));
     fields.push(("amount", money::show(&receipt.amount)));

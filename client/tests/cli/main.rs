@@ -8,6 +8,7 @@ mod cert;
 mod command_line;
 mod connect;
 mod delivery;
+mod discounts;
 mod draws;
 mod earnings;
 mod emergencies;

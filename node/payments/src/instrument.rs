@@ -1,6 +1,6 @@
 //! Creates a payment whose method the state machine has to know: its type if the drop offers several, and the card's
-//! fingerprint if a limit or a share depends on it. Both are read from the gateway first, so a method can be refused before the payment
-//! is confirmed. The fingerprint is reported as a keyed digest, and never stored.
+//! fingerprint if a limit, a share or a discount code depends on it. Both are read from the gateway first, so a method can be
+//! refused before the payment is confirmed. The fingerprint is reported as a keyed digest, and never stored.
 
 use livedrop_consensus::backend::{Backend, read_state};
 use livedrop_domain::FatalError;
@@ -9,7 +9,7 @@ use livedrop_domain::books::payments::{
     Stage,
 };
 use livedrop_domain::selling::claims::{self, Digest};
-use livedrop_domain::selling::orders;
+use livedrop_domain::selling::{discounts, orders};
 
 use super::connect::status;
 use super::gateway::{Gateway, GatewayError, Goods, Instrument};
@@ -59,8 +59,8 @@ pub async fn create(backend: &dyn Backend, gateway: &dyn Gateway, payment: &Paym
     if needs_fingerprint(payment)
         && let Instrument::Card { fingerprint: Some(fingerprint) } = &instrument
     {
-        match digest(backend, payment, fingerprint) {
-            Ok(digest) => card = digest,
+        match digests(backend, payment, fingerprint) {
+            Ok(digests) => card = digests,
             Err(fault) => {
                 tracing::error!(%fault, order_id = %payment.order_id, "the digest of a card could not be computed");
                 return Step::Retry;
@@ -84,7 +84,9 @@ pub async fn create(backend: &dyn Backend, gateway: &dyn Gateway, payment: &Paym
     };
     let created = match (instrument, card) {
         (Instrument::Other(method), _) => Outcome::CreatedWithMethod { intent_id, method },
-        (_, Some(card)) => Outcome::CreatedWithCard { intent_id, card },
+        (_, Some(Digests { for_drop, for_code })) => {
+            Outcome::CreatedWithCard { intent_id, card: for_drop, card_for_code: for_code }
+        }
         (_, None) => Outcome::Created { intent_id },
     };
     Step::Report(steps::report(payment, created))
@@ -120,11 +122,22 @@ fn refuse(payment: &Payment, code: &str) -> Step {
     Step::Report(steps::report(payment, Outcome::Refused { code: code.to_owned() }))
 }
 
-fn digest(backend: &dyn Backend, payment: &Payment, fingerprint: &str) -> Result<Option<Digest>, FatalError> {
+/// The digests of one card.
+struct Digests {
+    for_drop: Digest,
+    for_code: Option<Digest>,
+}
+
+fn digests(backend: &dyn Backend, payment: &Payment, fingerprint: &str) -> Result<Option<Digests>, FatalError> {
     let read = read_state(backend, |view| {
         let order = orders::get(view, payment.order_id)?;
         let order = order.ok_or_else(|| FatalError::new("reading an order", "it does not exist"))?;
-        claims::card_digest(view, order.drop_id, fingerprint)
+        let Some(for_drop) = claims::card_digest(view, order.drop_id, fingerprint)? else { return Ok(None) };
+        let for_code = match &order.discount {
+            Some(applied) => discounts::card_digest(view, applied, fingerprint)?,
+            None => None,
+        };
+        Ok(Some(Digests { for_drop, for_code }))
     });
     Ok(read?.value)
 }

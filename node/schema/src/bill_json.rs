@@ -1,11 +1,13 @@
 //! The JSON of an order's bill.
 
 use livedrop_domain::books::payments::{self, Payment};
+use livedrop_domain::selling::discounts::Benefit;
 use livedrop_domain::selling::orders::{Bill, Charge, Order, RateSum};
 use livedrop_domain::{Currency, Money};
 use livedrop_proto::input::format_percent;
 use livedrop_proto::rest::bills as api;
 use livedrop_proto::rest::destinations::AddedTax;
+use livedrop_proto::rest::discounts::Discount;
 
 use crate::format;
 
@@ -27,6 +29,7 @@ pub fn bill_shape(order: &Order, bill: &Bill) -> api::Bill {
         .maybe_shipping(order.location().map(|_| money(bill.postage())))
         .shipping_parts(bill.shipping.iter().map(charge_shape).collect())
         .maybe_reduction(if_any(bill.reduction()))
+        .maybe_discount(discount_shape(order))
         .maybe_overpaid(if_any(bill.overpaid))
         .tax_added(bill.terms.adds_tax)
         .taxes(if bill.states_tax() { taxes_shape(&bill.rates(), currency) } else { Vec::new() })
@@ -35,6 +38,19 @@ pub fn bill_shape(order: &Order, bill: &Bill) -> api::Bill {
         .total(money(bill.total()))
         .maybe_ships_with(order.ships_with().map(|first| first.to_string()))
         .build()
+}
+
+pub fn discount_shape(order: &Order) -> Option<Discount> {
+    let terms = &order.discount.as_ref()?.terms;
+    let money = |amount| format::money(Money { amount, ..order.unit_price });
+    let missing = terms.missing_for_minimum(order.subtotal().amount);
+
+    let discount = Discount::builder()
+        .code(terms.word.as_str())
+        .amount(money(order.discount_amount()))
+        .free_shipping(terms.benefit == Benefit::FreeShipping)
+        .maybe_missing_for_minimum((missing > 0).then(|| money(missing)));
+    Some(discount.build())
 }
 
 pub fn taxes_shape(rates: &[RateSum], currency: Currency) -> Vec<api::TaxAtRate> {

@@ -49,6 +49,9 @@ pub fn write_order(order: &Order, payment: Option<&Payment>) -> Bytes {
     if let Some(bill) = &order.stored_bill {
         json.raw(r#","bill":"#).value(&bill_shape(order, bill));
     }
+    if let Some(applied) = &order.discount {
+        json.raw(r#","discount_code":"#).value(&applied.terms.word);
+    }
 
     json.raw(r#","status":""#).raw(format::order_status(order.status));
     json.raw(r#"","created_at":""#).time(order.created_at);
@@ -140,6 +143,9 @@ fn write_line(json: &mut Text, order: &Order, line: Line<'_>) {
     json.raw(r#","product_id":""#).id(ProductId::PREFIX, line.product_id.bytes());
     json.raw(r#"","quantity":"#).value(&line.quantity);
     json.raw(r#","unit_price":"#).money(line.unit_price);
+    if let Some(discount) = discount_of(order, line) {
+        json.raw(r#","discount":"#).money(discount);
+    }
 
     if line.refunded_units > 0 {
         json.raw(r#","refunded_units":"#).value(&line.refunded_units);
@@ -157,6 +163,11 @@ fn write_line(json: &mut Text, order: &Order, line: Line<'_>) {
         json.raw(r#","no_shipping":true"#);
     }
     json.raw("}");
+}
+
+fn discount_of(order: &Order, line: Line<'_>) -> Option<Money> {
+    let amount = order.discount_of(line.sku);
+    (amount > 0).then_some(Money { amount, ..line.unit_price })
 }
 
 fn owed_units(order: &Order, line: Line<'_>) -> Option<u32> {
@@ -188,6 +199,7 @@ pub fn named_lines(view: &dyn View, order: &Order, drop: &Drop) -> Result<Vec<Or
             .product_id(line.product_id.to_string())
             .quantity(line.quantity)
             .unit_price(format::money(line.unit_price))
+            .maybe_discount(discount_of(order, line).map(format::money))
             .maybe_refunded_units(unless_zero(refunded_units))
             .maybe_owed_units(owed_units(order, line))
             .maybe_withdrawn_units(unless_zero(line.withdrawn_units))
@@ -442,6 +454,7 @@ mod tests {
             added_tax_rate: None,
             stored_bill: None,
             placed_by: None,
+            discount: None,
             metadata: None,
         }
     }

@@ -36,6 +36,7 @@ macro_rules! files {
             include_str!(concat!("../texts/", $folder, "/parcels.ftl")),
             include_str!(concat!("../texts/", $folder, "/orders.ftl")),
             include_str!(concat!("../texts/", $folder, "/checkout.ftl")),
+            include_str!(concat!("../texts/", $folder, "/discounts.ftl")),
             include_str!(concat!("../texts/", $folder, "/payment_methods.ftl")),
             include_str!(concat!("../texts/", $folder, "/address.ftl")),
             include_str!(concat!("../texts/", $folder, "/tax.ftl")),

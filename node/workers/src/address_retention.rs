@@ -189,6 +189,7 @@ mod tests {
             added_tax_rate: None,
             stored_bill: None,
             placed_by: None,
+            discount: None,
             metadata: None,
         }
     }

@@ -5,6 +5,7 @@ use serde::{Deserialize, Serialize};
 use serde_with::skip_serializing_none;
 use utoipa::{IntoParams, ToSchema};
 
+use super::discounts::Discount;
 use super::lines::LineUnits;
 use super::{Consistency, Money};
 
@@ -25,8 +26,11 @@ pub struct Bill {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[builder(default)]
     pub shipping_parts: Vec<BillCharge>,
-    /// What the seller bears, after changing the address or the rates of the paid order so that it costs more.
+    /// The amount of `discount`, and what the seller bears after changing the address or the rates of the paid order so that
+    /// it costs more.
     pub reduction: Option<Money>,
+    /// Present if the order has a discount code.
+    pub discount: Option<Discount>,
     /// What the buyer has paid too much, if it costs less after such a change. It has the rate 0.
     pub overpaid: Option<Money>,
     /// Whether tax is added to prices and shipping. Otherwise they include it.
@@ -43,6 +47,27 @@ pub struct Bill {
     /// The shipping cost that the earlier orders in its parcel get back once this one is paid, because together they reach
     /// the sum for free shipping. Only in `GET /v1/orders/{id}/bill`, before the payment.
     pub free_shipping_refund: Option<Money>,
+    /// `true` if the seller has a discount code that the order could get. Only in `GET /v1/orders/{id}/bill`, while the order
+    /// is reserved.
+    pub takes_discount_code: Option<bool>,
+}
+
+impl Bill {
+    /// The part of `reduction` that is not the discount, if there is one.
+    pub fn borne_by_seller(&self) -> Option<Money> {
+        let reduction = self.reduction.as_ref()?;
+        let amount = reduction.amount.saturating_sub(self.discount_amount());
+        (amount > 0).then(|| Money { amount, ..reduction.clone() })
+    }
+
+    /// `subtotal` less the discount.
+    pub fn discounted_subtotal(&self) -> Money {
+        Money { amount: self.subtotal.amount.saturating_sub(self.discount_amount()), ..self.subtotal.clone() }
+    }
+
+    fn discount_amount(&self) -> u64 {
+        self.discount.as_ref().map_or(0, |discount| discount.amount.amount)
+    }
 }
 
 /// A line of an order, or a part of its shipping cost.

@@ -34,6 +34,8 @@ pub struct JournalEntry {
     pub order_id: String,
     /// The order's number as buyers see it.
     pub reference: String,
+    /// The discount code of the order. All amounts are after its discount.
+    pub discount_code: Option<String>,
     #[schema(example = "EUR")]
     pub currency: String,
     /// `false` for the sandbox and for Stripe's test mode.

@@ -22,6 +22,8 @@ pub struct OrderLine {
     /// Units, including refunded ones.
     pub quantity: u32,
     pub unit_price: Money,
+    /// What the order's discount code takes off all units of the line, without added tax. Absent if that is nothing.
+    pub discount: Option<Money>,
     /// The units that were given up, with or without money. Absent if there are none. An order leaves out those of its
     /// full refund; sales and receipts count them.
     pub refunded_units: Option<u32>,
@@ -46,6 +48,13 @@ pub struct OrderLine {
 }
 
 impl OrderLine {
+    /// The price of one unit less its share of `discount`, rounded down.
+    pub fn discounted_unit_price(&self) -> Money {
+        let discount =
+            self.discount.as_ref().map_or(0, |discount| discount.amount.div_ceil(self.quantity.max(1).into()));
+        Money { amount: self.unit_price.amount.saturating_sub(discount), ..self.unit_price.clone() }
+    }
+
     /// The price of all its units.
     pub fn amount(&self) -> Money {
         Money { amount: self.unit_price.amount.saturating_mul(self.quantity.into()), ..self.unit_price.clone() }

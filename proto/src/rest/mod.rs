@@ -24,6 +24,7 @@ pub mod creators;
 pub mod delivery;
 mod deprecated;
 pub mod destinations;
+pub mod discounts;
 pub mod doctor;
 pub mod draws;
 pub mod drop_warnings;

@@ -135,6 +135,12 @@ pub mod code {
     pub const ITEM_UNAVAILABLE: &str = "item_unavailable";
     /// 409: the order shares a parcel with another one, and one of them is not paid yet.
     pub const SHARED_PARCEL: &str = "shared_parcel";
+    /// 422: the order's seller has no such discount code.
+    pub const DISCOUNT_CODE_UNKNOWN: &str = "discount_code_unknown";
+    /// 409: the discount code has ended, or it has no use left for this buyer.
+    pub const DISCOUNT_CODE_UNAVAILABLE: &str = "discount_code_unavailable";
+    /// 409: the discount code is not for this drop, or gives this order nothing.
+    pub const DISCOUNT_CODE_NOT_APPLICABLE: &str = "discount_code_not_applicable";
     /// The pickup slot has as many orders as it takes.
     pub const SLOT_FULL: &str = "slot_full";
     /// 409: the order needs an address before it can be paid.

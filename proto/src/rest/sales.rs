@@ -83,8 +83,10 @@ pub struct Sale {
     /// The code of its state or province, as in the order's `shipping_region`. Kept like `country`.
     pub region: Option<String>,
     pub unit_price: Money,
-    /// What was charged: units, shipping and `added_tax`.
+    /// What was charged: units less the discount, shipping and `added_tax`.
     pub amount: Money,
+    /// Present if it was paid with a discount code.
+    pub discount: Option<super::discounts::Discount>,
     /// What was charged as tax, if the drop adds it to its prices. The `totals` for sales and shipping have it in them.
     pub added_tax: Option<super::destinations::AddedTax>,
     /// `false` for the sandbox and for Stripe's test mode.

@@ -30,8 +30,8 @@ pub use machine::typed::{TypedCommand, UnexpectedReply};
 pub use machine::view::{MemView, View};
 pub use machine::write_buffer::{RowKey, WriteBuffer};
 pub use values::id::{
-    AccountId, AliasId, ApiKeyId, DropId, InvitationId, MailId, MessageId, OrderId, ParseIdError, PictureId, ProductId,
-    ReportId, SessionId, WebhookId,
+    AccountId, AliasId, ApiKeyId, DiscountId, DropId, InvitationId, MailId, MessageId, OrderId, ParseIdError,
+    PictureId, ProductId, ReportId, SessionId, WebhookId,
 };
 pub use values::iso_code::{Country, Currency, ParseCodeError};
 pub use values::location::{Location, ParseRegionError, Region};

@@ -294,6 +294,25 @@ pub static SHARED_PARCEL: ErrorCode = code(
     "problem-shared_parcel",
     "The order is shipped together with another one. Its address can be changed once both are paid, and its payment may have to wait for the other's.",
 );
+pub static DISCOUNT_CODE_UNKNOWN: ErrorCode = code(
+    422,
+    named::DISCOUNT_CODE_UNKNOWN,
+    "problem-discount_code_unknown",
+    "The order's seller has no such code. The order stays as it is.",
+);
+pub static DISCOUNT_CODE_UNAVAILABLE: ErrorCode = code(
+    409,
+    named::DISCOUNT_CODE_UNAVAILABLE,
+    "problem-discount_code_unavailable",
+    "The code has ended, is used up, or was used by this customer. If a payment gets this, nothing was charged: remove the code, \
+     show the new total, and pay with a new idempotency key.",
+);
+pub static DISCOUNT_CODE_NOT_APPLICABLE: ErrorCode = code(
+    409,
+    named::DISCOUNT_CODE_NOT_APPLICABLE,
+    "problem-discount_code_not_applicable",
+    "The code is for another drop or currency, the items are below its minimum, or it would take nothing off.",
+);
 pub static SLOT_FULL: ErrorCode = code(
     409,
     named::SLOT_FULL,
@@ -494,7 +513,7 @@ pub static BEHIND: ErrorCode = code(
 );
 
 /// All codes.
-pub static ALL: [&ErrorCode; 83] = [
+pub static ALL: [&ErrorCode; 86] = [
     &BAD_REQUEST,
     &IDEMPOTENCY_KEY_REQUIRED,
     &BAD_SIGNATURE,
@@ -543,6 +562,9 @@ pub static ALL: [&ErrorCode; 83] = [
     &PRODUCT_LIMIT_REACHED,
     &ITEM_UNAVAILABLE,
     &SHARED_PARCEL,
+    &DISCOUNT_CODE_UNKNOWN,
+    &DISCOUNT_CODE_UNAVAILABLE,
+    &DISCOUNT_CODE_NOT_APPLICABLE,
     &SLOT_FULL,
     &EMAIL_NOT_VERIFIED,
     &DRAW_ONLY,

@@ -3,8 +3,8 @@
 use std::cell::RefCell;
 
 use livedrop_domain::{
-    AccountId, ApiKeyId, DropId, MailId, MessageId, OrderId, PictureId, ProductId, ReportId, SessionId, Timestamp,
-    WebhookId,
+    AccountId, ApiKeyId, DiscountId, DropId, MailId, MessageId, OrderId, PictureId, ProductId, ReportId, SessionId,
+    Timestamp, WebhookId,
 };
 use ulid::Ulid;
 
@@ -77,6 +77,10 @@ pub fn webhook(now: Timestamp) -> WebhookId {
 
 pub fn report(now: Timestamp) -> ReportId {
     ReportId::from_u128(ulid(now))
+}
+
+pub fn discount(now: Timestamp) -> DiscountId {
+    DiscountId::from_u128(ulid(now))
 }
 
 pub fn message(now: Timestamp) -> MessageId {

@@ -51,6 +51,7 @@ cursor_for_id!(
     livedrop_domain::AccountId = b'u',
     livedrop_domain::MailId = b'm',
     livedrop_domain::MessageId = b'M',
+    livedrop_domain::DiscountId = b'D',
     livedrop_domain::ReportId = b'R',
 );
 

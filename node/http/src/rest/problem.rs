@@ -403,6 +403,7 @@ impl From<Rejection> for Problem {
             Rejection::Profiles(profiles::Rejection::PictureNotFound) => picture_not_found("/picture"),
             Rejection::Profiles(profiles::Rejection::BannerNotFound) => picture_not_found("/banner"),
             Rejection::SellerDetails(seller_details::Rejection::BadField) => out_of_range(),
+            Rejection::Discounts(rejection) => super::handlers::discount_codes::problem(rejection),
             Rejection::DropDefaults(livedrop_domain::selling::drop_defaults::Rejection::BadField) => out_of_range(),
             Rejection::Notifications(notifications::Rejection::BadField) => {
                 Problem::field("/muted_creators", list_of(notifications::MUTED_MAX))

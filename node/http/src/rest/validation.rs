@@ -98,12 +98,18 @@ impl Validator {
         currency: Option<Currency>,
         terms: &PaymentConfig,
     ) -> Option<u64> {
-        let rate = self.money(input, pointer)?;
+        let rate = self.movable_amount(input, pointer, terms)?;
         self.ensure(Some(rate.currency) == currency, &format!("{pointer}/currency"), text("field-one-currency"));
-        if let Err(unfit) = terms.ensure_divisible(rate) {
+        Some(rate.amount)
+    }
+
+    /// An amount by which the gateway can raise or lower a charge.
+    pub fn movable_amount(&mut self, input: &rest::Money, pointer: &str, terms: &PaymentConfig) -> Option<Money> {
+        let amount = self.money(input, pointer)?;
+        if let Err(unfit) = terms.ensure_divisible(amount) {
             self.ensure(false, pointer, amount_detail(&unfit));
         }
-        Some(rate.amount)
+        Some(amount)
     }
 
     fn money(&mut self, input: &rest::Money, pointer: &str) -> Option<Money> {

@@ -14,6 +14,7 @@ mod cors;
 mod creator_messages;
 mod delivery;
 mod disclosure;
+mod discounts;
 mod draws;
 mod drop_items;
 mod drop_warnings;

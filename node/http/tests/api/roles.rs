@@ -38,6 +38,7 @@ pub struct Fixture {
     pub invitation: String,
     pub mail: String,
     pub message: String,
+    pub discount_code: String,
     pub report: String,
     /// The last part of each link.
     pub verification: String,
@@ -88,8 +89,10 @@ impl Fixture {
         let invitation = invitation_id(&node, &creator_id, fan).to_string();
         let keys = node.get("/v1/admin/keys").token(operator).send().await.expect(200).json();
         let message = node.post("/v1/me/messages", requests::message()).token(creator).send().await;
+        let discount_code = node.post("/v1/me/discount_codes", json!({"code": "TEN", "percent_off": "10"}));
         Fixture {
             message: message.expect(202).text_at("id"),
+            discount_code: discount_code.token(creator).send().await.expect(201).text_at("id"),
             product: product.text_at("id"),
             product_version: product.header("etag").to_owned(),
             picture: node.upload(creator, photo(20, 10)).await.expect(201).text_at("id"),

@@ -39,13 +39,15 @@ pub struct Order {
     #[serde(default)]
     #[builder(default)]
     pub lines: Vec<OrderLine>,
-    /// The total for all lines, including shipping and `added_tax`.
+    /// The total for all lines, less the discount, including shipping and `added_tax`.
     pub amount: Money,
     /// Present if the drop adds tax at a rate above 0, once the address is known or none is needed.
     pub added_tax: Option<AddedTax>,
     /// The parts of `amount`, with each tax rate. It can be absent before the address or the pickup is set, in a drop without
     /// shipping and tax, and for orders from before 0.6.0. `GET /v1/orders/{id}/bill` has it for every order.
     pub bill: Option<Box<Bill>>,
+    /// Its discount code. An order with one always has `bill`, whose `discount` has the amount.
+    pub discount_code: Option<String>,
     pub status: OrderStatus,
     #[schema(format = DateTime)]
     pub created_at: String,

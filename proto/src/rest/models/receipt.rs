@@ -59,8 +59,8 @@ pub struct Receipt {
     /// What was charged as tax, if the drop adds it to its prices.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub added_tax: Option<AddedTax>,
-    /// All lines, with their names. Together with `postage` and `added_tax` they add up to `amount`. Servers before 0.4.0
-    /// send none.
+    /// All lines, with their names. Less their `discount`, and with `postage` and `added_tax`, they add up to `amount`.
+    /// Servers before 0.4.0 send none.
     #[serde(default)]
     #[builder(default)]
     pub lines: Vec<OrderLine>,

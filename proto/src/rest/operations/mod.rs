@@ -23,6 +23,7 @@ mod cluster;
 mod connect;
 mod creator_messages;
 mod creators;
+mod discounts;
 mod drops;
 mod earnings;
 mod events;
@@ -55,6 +56,7 @@ pub use cluster::*;
 pub use connect::*;
 pub use creator_messages::*;
 pub use creators::*;
+pub use discounts::*;
 pub use drops::*;
 pub use earnings::*;
 pub use events::*;
@@ -122,6 +124,7 @@ pub fn signatures() -> impl Iterator<Item = &'static Signature> {
         cluster::SIGNATURES,
         connect::SIGNATURES,
         creator_messages::SIGNATURES,
+        discounts::SIGNATURES,
         creators::SIGNATURES,
         drops::SIGNATURES,
         earnings::SIGNATURES,

@@ -5,6 +5,7 @@ mod claims;
 mod connect;
 mod creator_indexes;
 mod creator_messages;
+mod discounts;
 mod draws;
 mod early;
 mod earnings;
@@ -124,6 +125,8 @@ pub enum Violation {
     CreatorIndex { key: Vec<u8>, what: &'static str },
     #[error("the row {key:02x?} of paid orders is missing or wrong")]
     Sales { key: Vec<u8> },
+    #[error("{id} {what}")]
+    Discount { id: crate::DiscountId, what: &'static str },
     #[error("the journal is wrong: {what}")]
     Journal { what: String },
     #[error("the shelf is wrong: {what}")]
@@ -152,6 +155,7 @@ pub fn check(view: &dyn View) -> Result<(), Violation> {
     notices::check(view)?;
     own_terms::check(view)?;
     claims::check(view)?;
+    discounts::check(view)?;
     draws::check(view)?;
     early::check(view)?;
     moves::check(view)?;

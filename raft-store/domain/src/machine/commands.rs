@@ -10,7 +10,7 @@ use crate::machine::scheduler;
 use crate::notifying::{cdn, creator_messages, messaging, notifications, webhooks};
 use crate::operating::{backups, https, members};
 use crate::people::{accounts, follows, handles, profiles, reports, seller_details, sellers};
-use crate::selling::{draws, drop_defaults, drops, orders, shipping, waitlist, withdrawals};
+use crate::selling::{discounts, draws, drop_defaults, drops, orders, shipping, waitlist, withdrawals};
 
 /// A request: a command with its context. Encoded once, by the node that took it.
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
@@ -182,6 +182,9 @@ pub enum Command {
     /// Since state version 7.
     #[n(74)]
     Journal(#[n(0)] journal::Command),
+    /// Since state version 9.
+    #[n(80)]
+    Discounts(#[n(0)] discounts::Command),
 }
 
 /// The reply to a successful command.
@@ -261,6 +264,9 @@ pub enum Reply {
     /// Since state version 7.
     #[n(74)]
     Journal(#[n(0)] journal::Reply),
+    /// Since state version 9.
+    #[n(80)]
+    Discounts(#[n(0)] discounts::Reply),
 }
 
 /// The reason why a command was rejected. It wrote nothing.
@@ -338,6 +344,9 @@ pub enum Rejection {
     /// Since state version 6.
     #[n(72)]
     CreatorMessages(#[n(0)] creator_messages::Rejection),
+    /// Since state version 9.
+    #[n(80)]
+    Discounts(#[n(0)] discounts::Rejection),
 }
 
 impl Rejection {
@@ -430,6 +439,7 @@ impl_from!(
     reports => Reports: Command Reply Rejection,
     withdrawals => Withdrawals: Command Reply Rejection,
     drop_defaults => DropDefaults: Command Reply Rejection,
+    discounts => Discounts: Command Reply Rejection,
     journal => Journal: Command Reply,
     shelf => Shelf: Command Reply Rejection,
     backups => Backups: Command Reply Rejection,

@@ -153,6 +153,8 @@ pub const CAPABILITIES: u8 = 0x62;
 pub const PAYMENT_WATCHED: u8 = 0x63;
 /// `order` → nothing, only while such a redirect is being refunded.
 pub const LATE_REFUND_OPEN: u8 = 0x64;
+/// `creator, kind, …`: a seller's discount codes, their indexes and their customers. Since state version 9.
+pub const DISCOUNT_CODE: u8 = 0x66;
 
 /// `creator, endpoint`.
 pub const WEBHOOK_ENDPOINT: u8 = 0x68;
@@ -460,7 +462,8 @@ pub const UNSAVED_SALES: [u8; 2] = [BACKUP_STATUS, 2];
 pub const HTTPS: u8 = 0xfa;
 
 /// Rows that end with their account: their keys begin with its id.
-pub const OF_ACCOUNT: [u8; 21] = [
+pub const OF_ACCOUNT: [u8; 22] = [
+    DISCOUNT_CODE,
     SUBSCRIPTIONS,
     LAST_MESSAGE,
     MESSAGE_COMPLAINTS,

@@ -21,7 +21,9 @@ use crate::notifying::{cdn, creator_messages, messaging, notifications, webhooks
 use crate::operating::{audit, backups, https, members, restore_marker};
 use crate::people::{accounts, handles, profiles, reports, seller_details, sellers};
 use crate::selling::orders::NewestOrderIds;
-use crate::selling::{draws, drop_defaults, drops, orders, outages, planning, sales, shipping, waitlist, withdrawals};
+use crate::selling::{
+    discounts, draws, drop_defaults, drops, orders, outages, planning, sales, shipping, waitlist, withdrawals,
+};
 
 /// The context of a command handler, besides the state.
 #[derive(Debug, Clone, Copy)]
@@ -261,6 +263,7 @@ fn dispatch(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Reply, Apply
         }
         Command::SellerDetails(command) => seller_details::apply(tx, command)?.into(),
         Command::DropDefaults(command) => drop_defaults::apply(tx, command)?.into(),
+        Command::Discounts(command) => discounts::apply(tx, entry, command)?.into(),
         Command::Shelf(command) => shelf::apply(tx, entry, command)?.into(),
         Command::Backups(command) => backups::apply(tx, entry, command)?.into(),
         Command::Https(command) => https::apply(tx, entry, command)?.into(),

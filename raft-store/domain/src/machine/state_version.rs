@@ -395,6 +395,8 @@ features! {
     UnusedVersions = 9,
     /// A seller's own terms can have 50,000 characters instead of 10,000.
     LongTerms = 9,
+    /// Sellers have discount codes, and a reserved order can get one.
+    DiscountCodes = 9,
     /// Followers are told of a sell-out once, when the last unit is paid for.
     PaidSellOuts = 9,
     /// Units count against a network for one hold time after their payment, unless a new card has paid them.

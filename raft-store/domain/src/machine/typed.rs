@@ -126,6 +126,7 @@ impl Command {
             Command::SellerDetails(command) => command.check_reply(reply),
             Command::Shelf(command) => command.check_reply(reply),
             Command::DropDefaults(command) => command.check_reply(reply),
+            Command::Discounts(command) => command.check_reply(reply),
             Command::Backups(command) => command.check_reply(reply),
             Command::Https(command) => command.check_reply(reply),
             Command::Draws(command) => command.check_reply(reply),

@@ -1,6 +1,7 @@
 //! Drops, and everything that decides who gets a unit and how it reaches them.
 
 pub mod claims;
+pub mod discounts;
 pub mod draws;
 pub mod drop_defaults;
 pub mod drops;

@@ -126,6 +126,11 @@ id!(
     "msg_"
 );
 id!(
+    /// A seller's discount code.
+    DiscountId,
+    "dsc_"
+);
+id!(
     /// What a creator writes to followers or buyers.
     MessageId,
     "cms_"

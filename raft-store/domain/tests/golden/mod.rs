@@ -15,6 +15,7 @@ mod clock;
 mod conduct;
 mod connect;
 mod creator_messages;
+mod discounts;
 mod draws;
 mod early;
 mod earnings;
@@ -93,6 +94,7 @@ fn commands_keep_their_bytes() {
         looks::commands(),
         shelf::commands(),
         journal::commands(),
+        discounts::commands(),
         one_client::commands(),
     ];
     let all = [values::commands(), modules.concat()].concat();
@@ -125,6 +127,7 @@ fn replies_keep_their_bytes() {
         backups::replies(),
         clock::replies(),
         carts::replies(),
+        discounts::replies(),
         https::replies(),
         creator_messages::replies(),
         emergencies::replies(),
@@ -165,6 +168,7 @@ fn rejections_keep_their_bytes() {
         metadata::rejections(),
         item_changes::rejections(),
         creator_messages::rejections(),
+        discounts::rejections(),
         looks::rejections(),
         shelf::rejections(),
     ];

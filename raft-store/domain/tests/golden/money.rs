@@ -84,6 +84,7 @@ pub fn outcomes() -> Vec<Outcome> {
         Outcome::CreatedWithCard {
             intent_id: "pi_1".into(),
             card: livedrop_domain::selling::claims::Digest([0xca; 16]),
+            card_for_code: None,
         },
         Outcome::CreatedWithMethod {
             intent_id: "pi_1".into(),

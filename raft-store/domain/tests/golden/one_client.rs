@@ -45,7 +45,8 @@ pub fn shop() -> Machine {
         machine.run(order).expect("the share is two units");
         machine.pay(number, number).expect("it is reserved");
 
-        let created = Outcome::CreatedWithCard { intent_id: format!("pi_{number}"), card: Digest([3; 16]) };
+        let created =
+            Outcome::CreatedWithCard { intent_id: format!("pi_{number}"), card: Digest([3; 16]), card_for_code: None };
         machine.report(number, created).expect("the attempt is current");
         machine.report(number, Outcome::Succeeded).expect("the attempt is current");
     }

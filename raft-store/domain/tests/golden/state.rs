@@ -331,6 +331,7 @@ fn every_prefix_has_a_row_in_the_file() {
     let covered = &covered | &golden::updates::shop_with_unpaid_offer().view.0.into_keys().map(|key| key[0]).collect();
     let covered = &covered | &golden::updates::shop_with_pickup().view.0.into_keys().map(|key| key[0]).collect();
     let covered = &covered | &golden::creator_messages::shop().view.0.into_keys().map(|key| key[0]).collect();
+    let covered = &covered | &golden::discounts::shop().view.0.into_keys().map(|key| key[0]).collect();
     let covered = &covered | &golden::sales::shop_with_parcel().view.0.into_keys().map(|key| key[0]).collect();
     let covered = &covered | &golden::tax::shop_with_moved_order().view.0.into_keys().map(|key| key[0]).collect();
     let covered = &covered | &golden::one_client::shop().view.0.into_keys().map(|key| key[0]).collect();

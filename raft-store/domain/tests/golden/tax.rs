@@ -47,9 +47,9 @@ fn bills_keep_their_bytes() {
         is_shipping_taxed: true,
         postage: Some(PostageRates { first_unit: 490, further_unit: 100, surcharge: 50, free_from: Some(20_000) }),
     };
-    let charge = Charge { amount: 9_998, reduction: 98, rate: 7_000, tax: 693 };
+    let charge = Charge { amount: 9_998, reduction: 98, rate: 7_000, tax: 693, discount: None };
     let lines = vec![BillLine { charge, tax_class: TaxClass::Reduced, own_postage: Some(200) }];
-    let shipping = vec![Charge { amount: 450, reduction: 0, rate: 7_000, tax: 32 }];
+    let shipping = vec![Charge { amount: 450, reduction: 0, rate: 7_000, tax: 32, discount: None }];
     let stored_bill = Some(Box::new(Bill { terms, lines, shipping, overpaid: 5 }));
     check("orders-with-a-bill.txt", vec![("every field", Order { stored_bill, ..values::order() })]);
 

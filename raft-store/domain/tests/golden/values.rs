@@ -757,6 +757,7 @@ pub fn order() -> Order {
         added_tax_rate: None,
         stored_bill: None,
         placed_by: None,
+        discount: None,
         metadata: None,
     }
 }

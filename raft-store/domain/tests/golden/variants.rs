@@ -6,7 +6,7 @@ use livedrop_domain::notifying::{cdn, creator_messages, messaging, notifications
 use livedrop_domain::operating::{https, members};
 use livedrop_domain::people::accounts::Role;
 use livedrop_domain::people::{accounts, follows, handles, profiles, reports, seller_details, sellers};
-use livedrop_domain::selling::{draws, drops, orders, shipping, waitlist, withdrawals};
+use livedrop_domain::selling::{discounts, draws, drops, orders, shipping, waitlist, withdrawals};
 use livedrop_domain::{Command, Event, Rejection, Reply};
 
 macro_rules! variants {
@@ -196,6 +196,9 @@ variants! { commands of Command:
     Command::Shelf(shelf::Command::Adjust(_)) => "shelf::Adjust",
     Command::Drops(drops::Command::Save(_)) => "drops::Save",
     Command::Journal(journal::Command::SetZone(_)) => "journal::SetZone",
+    Command::Discounts(discounts::Command::Create(_)) => "discounts::Create",
+    Command::Discounts(discounts::Command::End(_)) => "discounts::End",
+    Command::Orders(orders::Command::SetDiscountCode(_)) => "orders::SetDiscountCode",
     Command::Waitlist(waitlist::Command::TakeOver(_)) => "waitlist::TakeOver",
 }
 
@@ -292,6 +295,7 @@ variants! { replies of Reply:
     Reply::Orders(orders::Reply::Changed(_)) => "orders::Changed",
     Reply::Orders(orders::Reply::PlacedAsGuest(_)) => "orders::PlacedAsGuest",
     Reply::Orders(orders::Reply::TakenOver { .. }) => "orders::TakenOver",
+    Reply::Discounts(discounts::Reply::Changed(_)) => "discounts::Changed",
     Reply::Https(https::Reply::Recorded) => "https::Recorded",
     Reply::CreatorMessages(creator_messages::Reply::Message(_)) => "creator_messages::Message",
     Reply::Members(members::Reply::RestoreDismissed) => "members::RestoreDismissed",
@@ -561,6 +565,21 @@ variants! { rejections of Rejection:
     Rejection::CreatorMessages(creator_messages::Rejection::TooManyToFollowers { .. }) => "creator_messages::TooManyToFollowers",
     Rejection::CreatorMessages(creator_messages::Rejection::TooManyToBuyers { .. }) => "creator_messages::TooManyToBuyers",
     Rejection::CreatorMessages(creator_messages::Rejection::TooMany { .. }) => "creator_messages::TooMany",
+    Rejection::Discounts(discounts::Rejection::BadField) => "discounts::BadField",
+    Rejection::Discounts(discounts::Rejection::NotFound) => "discounts::NotFound",
+    Rejection::Discounts(discounts::Rejection::DropNotFound) => "discounts::DropNotFound",
+    Rejection::Discounts(discounts::Rejection::WordTaken) => "discounts::WordTaken",
+    Rejection::Discounts(discounts::Rejection::TooManyCodes) => "discounts::TooManyCodes",
+    Rejection::Discounts(discounts::Rejection::EndInThePast) => "discounts::EndInThePast",
+    Rejection::Discounts(discounts::Rejection::Unknown) => "discounts::Unknown",
+    Rejection::Discounts(discounts::Rejection::Ended) => "discounts::Ended",
+    Rejection::Discounts(discounts::Rejection::UsedUp) => "discounts::UsedUp",
+    Rejection::Discounts(discounts::Rejection::OtherDrop) => "discounts::OtherDrop",
+    Rejection::Discounts(discounts::Rejection::OtherCurrency) => "discounts::OtherCurrency",
+    Rejection::Discounts(discounts::Rejection::BelowMinimum { .. }) => "discounts::BelowMinimum",
+    Rejection::Discounts(discounts::Rejection::NothingToReduce) => "discounts::NothingToReduce",
+    Rejection::Discounts(discounts::Rejection::AlreadyUsed) => "discounts::AlreadyUsed",
+    Rejection::Discounts(discounts::Rejection::EmailNotVerified) => "discounts::EmailNotVerified",
     Rejection::Profiles(profiles::Rejection::BannerNotFound) => "profiles::BannerNotFound",
     Rejection::Shelf(shelf::Rejection::NotReady) => "shelf::NotReady",
     Rejection::Shelf(shelf::Rejection::NotFound) => "shelf::NotFound",

@@ -9,6 +9,7 @@ mod carts;
 mod cdn;
 mod connect;
 mod creator_messages;
+mod discounts;
 mod draws;
 mod drop_defaults;
 mod earnings;
@@ -78,6 +79,7 @@ fn modules() -> Vec<(u32, BoxedStrategy<Command>)> {
         (10, product_commands()),
         (24, accounts::account_commands()),
         (10, guests::guest_commands()),
+        (6, discounts::discount_commands()),
         (14, sandbox::sandbox_commands()),
         (24, waitlist::waitlist_commands()),
         (24, webhooks::webhook_commands()),

@@ -282,7 +282,7 @@ fn reply(reply: Reply) -> Reply {
             sellers::Reply::DropCancelled(drop(row), stock).into()
         }
         Reply::Sellers(_) | Reply::Handles(_) => reply,
-        Reply::Connect(_) | Reply::CreatorMessages(_) => reply,
+        Reply::Connect(_) | Reply::CreatorMessages(_) | Reply::Discounts(_) => reply,
         Reply::DropDefaults(_) | Reply::Shelf(_) | Reply::Backups(_) | Reply::Https(_) => reply,
     }
 }

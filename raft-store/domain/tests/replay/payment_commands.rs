@@ -92,7 +92,7 @@ fn attempt() -> impl Strategy<Value = u32> {
 fn outcome() -> impl Strategy<Value = Outcome> {
     prop_oneof![
         8 => (1..3_u8).prop_map(|n| Outcome::Created { intent_id: format!("pi_{n}") }),
-        6 => (1..3_u8).prop_map(|n| Outcome::CreatedWithCard { intent_id: format!("pi_{n}"), card: Digest([n; 16]) }),
+        6 => (1..3_u8).prop_map(|n| Outcome::CreatedWithCard { intent_id: format!("pi_{n}"), card: Digest([n; 16]), card_for_code: None }),
         8 => prop_oneof![5 => Just(Method::Ideal), 1 => Just(Method::Twint)]
             .prop_map(|method| Outcome::CreatedWithMethod { intent_id: "pi_3".into(), method }),
         8 => Just(Outcome::Succeeded),

@@ -138,6 +138,7 @@ pub fn resolve_order_target(replica: &Replica, command: &mut orders::Command) {
     }
     if let SetLine(orders::SetLine { order_id, buyer_id, .. })
     | SetMetadata(orders::SetMetadata { order_id, account_id: buyer_id, .. })
+    | SetDiscountCode(orders::SetDiscountCode { order_id, buyer_id, .. })
     | LeaveParcel(orders::LeaveParcel { order_id, buyer_id }) = command
     {
         let order = resolve_order(replica, order_id, |order, _| order.status == Status::Reserved);

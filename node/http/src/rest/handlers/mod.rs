@@ -13,6 +13,7 @@ pub mod connect;
 pub mod creator_messages;
 pub mod creators;
 pub mod delivery;
+pub mod discount_codes;
 pub mod doctor;
 pub mod draws;
 pub mod drops;

@@ -9,6 +9,7 @@ pub mod buyer_email;
 pub mod by_reference;
 pub mod cart;
 mod declines;
+pub mod discount_code;
 mod free_items;
 pub mod guest_cart;
 pub mod line_units;

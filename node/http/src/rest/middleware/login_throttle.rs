@@ -74,6 +74,18 @@ impl AppState {
         attempt.map_err(|wait_ms| too_many(text("detail-too-many-codes"), wait_ms))
     }
 
+    /// Starts a check of a discount code.
+    ///
+    /// Rejects as [`begin_login_attempt`](AppState::begin_login_attempt).
+    pub(in crate::rest) async fn begin_discount_code(
+        &self,
+        id: AccountId,
+        client: IpAddr,
+    ) -> Result<LoginAttempt, Problem> {
+        let attempt = self.begin_attempt(digest(&[&b"discount code"[..], &id.bytes()].concat()), client).await;
+        attempt.map_err(|wait_ms| too_many(text("detail-too-many-codes"), wait_ms))
+    }
+
     /// Errors: how many milliseconds the account or the address has to wait.
     async fn begin_attempt(&self, name: u128, client: IpAddr) -> Result<LoginAttempt, u64> {
         let account = Subject { policy: Policy::Account, name };

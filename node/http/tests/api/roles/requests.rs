@@ -1,8 +1,8 @@
 //! A request for each route that succeeds if the caller is authorized.
 
 use livedrop_domain::{
-    AccountId, ApiKeyId, DropId, InvitationId, MailId, MessageId, OrderId, PictureId, ProductId, ReportId, SessionId,
-    WebhookId,
+    AccountId, ApiKeyId, DiscountId, DropId, InvitationId, MailId, MessageId, OrderId, PictureId, ProductId, ReportId,
+    SessionId, WebhookId,
 };
 use serde_json::{Value, json};
 
@@ -42,6 +42,8 @@ pub fn request_for_existing(route: &str, world: &Fixture) -> Request {
         &world.mail
     } else if route.contains("/me/messages/") {
         &world.message
+    } else if route.contains("/discount_codes/") {
+        &world.discount_code
     } else if route.contains("/abuse_reports/") {
         &world.report
     } else if route.contains("/v1/invitations/") {
@@ -89,6 +91,8 @@ pub fn request_for_missing(route: &str, world: &Fixture) -> Request {
         MailId::from_u128(NEVER).to_string()
     } else if route.contains("/me/messages/") {
         MessageId::from_u128(NEVER).to_string()
+    } else if route.contains("/discount_codes/") {
+        DiscountId::from_u128(NEVER).to_string()
     } else if route.contains("/abuse_reports/") {
         ReportId::from_u128(NEVER).to_string()
     } else if route.contains("/v1/invitations/") {
@@ -225,6 +229,8 @@ fn body(route: &str, world: &Fixture) -> Value {
         "PUT /v1/me/channels" => json!({"mail": ["receipt"], "push": []}),
         "PUT /v1/me/push_subscriptions" => subscription("https://push.example/1"),
         "POST /v1/me/messages" => message(),
+        "POST /v1/me/discount_codes" => json!({"code": "NEW", "percent_off": "10"}),
+        "PUT /v1/orders/{id}/discount_code" => json!({"code": "UNKNOWN"}),
         "POST /v1/me/invitations" => json!({"people": ["another@example.com"]}),
         "PUT /v1/invitations/{id}" => json!({"accept": false}),
         "POST /v1/abuse_reports" => abuse_report(),

@@ -110,6 +110,15 @@ fn thanks(account: &Account) -> String {
 
 fn sums(bill: &Bill) -> Sums {
     let mut sums = Sums { charges: Vec::new(), total: money(&bill.total), rates: Vec::new() };
+    if let Some(discount) = &bill.discount {
+        let label = text("bill-discount").with("code", discount.code.as_str()).to_string();
+        let value = if discount.free_shipping {
+            t("discount-free-shipping").to_owned()
+        } else {
+            format!("−{}", money(&discount.amount))
+        };
+        sums.charges.push((label, value));
+    }
     sums.charges.extend(bill.shipping.as_ref().map(|postage| row(t("mail-receipt-postage"), money(postage))));
 
     for rate in &bill.taxes {

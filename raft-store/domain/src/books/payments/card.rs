@@ -1,5 +1,5 @@
-//! The card of a payment, for the limit per card and the share of its network. It is known when the payment was created at the
-//! gateway, before it can be charged.
+//! The card of a payment, for the limit per card, the share of its network and a code that is once per customer. It is known
+//! when the payment was created at the gateway, before it can be charged.
 
 use super::{CardCheck, Method, Outcome, Payment, Stage, table};
 use crate::machine::transaction::Tx;
@@ -10,6 +10,8 @@ use crate::{Entry, FatalError};
 
 /// The decline code of a card that has reached the drop's limit.
 pub const CARD_LIMIT_REACHED: &str = "card_limit_reached";
+/// The decline code of a card that has paid with the order's discount code before, where that is once per customer.
+pub const CODE_ALREADY_USED: &str = "discount_code_already_used";
 /// The decline code of another method than a card, where that limit allows only cards.
 pub const CARD_REQUIRED: &str = "card_required";
 
@@ -21,7 +23,7 @@ pub(super) fn initial_check(tx: &mut Tx, entry: &Entry, order: &Order) -> Result
     }
 
     if !drop.limits_cards() {
-        if !orders::needs_card(tx, order) {
+        if !orders::needs_card(tx, order) && !order.has_code_once_per_customer() {
             return Ok(None);
         }
         claims::prepare_cards(tx, entry, &drop)?;
@@ -36,7 +38,7 @@ pub(super) fn initial_check(tx: &mut Tx, entry: &Entry, order: &Order) -> Result
 }
 
 /// Claims the card of a payment that was just created, and returns the result to continue with: `Created`, or `Refused`
-/// if the card has reached the limit. The intent of a refused payment is never confirmed, so it charges nothing. Other
+/// if the card has reached the limit or has used the code. The intent of a refused payment is never confirmed, so it charges nothing. Other
 /// results are returned unchanged.
 pub(super) fn check(
     tx: &mut Tx,
@@ -45,13 +47,19 @@ pub(super) fn check(
     payment: &mut Payment,
     result: Outcome,
 ) -> Result<Outcome, FatalError> {
-    let (intent_id, card) = match result {
-        Outcome::Created { intent_id } => (intent_id, None),
-        Outcome::CreatedWithCard { intent_id, card } => (intent_id, Some(card)),
+    let (intent_id, card, card_for_code) = match result {
+        Outcome::Created { intent_id } => (intent_id, None, None),
+        Outcome::CreatedWithCard { intent_id, card, card_for_code } => (intent_id, Some(card), card_for_code),
         other => return Ok(other),
     };
     if payment.stage != Stage::Creating {
         return Ok(Outcome::Created { intent_id });
+    }
+
+    if let Some(digest) = card_for_code
+        && !orders::claim_card_for_code(tx, order, digest)?
+    {
+        return Ok(Outcome::Refused { code: CODE_ALREADY_USED.to_owned() });
     }
 
     let card_check = match (payment.card_check, card) {

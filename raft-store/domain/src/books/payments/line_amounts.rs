@@ -129,8 +129,7 @@ pub fn kept_by_line(order: &Order, payment: &Payment) -> Vec<u64> {
     if paid_back > cost {
         return shares(remaining.iter().sum::<u64>().saturating_sub(difference), &remaining);
     }
-    let given_up: Vec<u64> =
-        order.lines().map(|line| line.unit_price.amount * u64::from(line.refunded_units)).collect();
+    let given_up: Vec<u64> = order.lines().map(|line| order.price_in_line(&line, line.refunded_units)).collect();
     let kept_back = shares(difference.min(given_up.iter().sum()), &given_up);
     remaining.iter().zip(kept_back).map(|(remaining, kept_back)| remaining + kept_back).collect()
 }

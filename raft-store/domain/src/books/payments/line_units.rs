@@ -65,5 +65,5 @@ pub(super) fn keeps_only_free_units(order: &Order, payment: &Payment) -> bool {
     };
     let withdrawn_units = |sku: &str| withdrawn.iter().find(|named| named.sku == sku).map_or(0, |named| named.units);
     let kept = || order.lines().filter(|line| line.units_left() > withdrawn_units(line.sku));
-    kept().all(|line| line.unit_price.amount == 0) && kept().any(|line| line.units_to_deliver() > 0)
+    kept().all(|line| order.price_in_line(&line, line.quantity) == 0) && kept().any(|line| line.units_to_deliver() > 0)
 }

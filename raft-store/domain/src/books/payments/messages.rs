@@ -243,6 +243,9 @@ pub enum Outcome {
         intent_id: String,
         #[n(1)]
         card: Digest,
+        /// Its digest for the order's discount code, if that is once per customer. Since state version 9.
+        #[n(2)]
+        card_for_code: Option<Digest>,
     },
     /// `Created`, with another method than a card. Since state version 7.
     #[n(10)]

@@ -67,7 +67,7 @@ mod version_5;
 
 pub(crate) use cancel::cancel_unpaid;
 pub(crate) use cancel_drop_orders::cancel_drop_order;
-pub use card::{CARD_LIMIT_REACHED, CARD_REQUIRED};
+pub use card::{CARD_LIMIT_REACHED, CARD_REQUIRED, CODE_ALREADY_USED};
 pub(crate) use direct::on_account_problem;
 pub use direct::refunding_on_account;
 pub(crate) use expire_hold::{expire_hold, move_give_up, rewind_payment};

@@ -19,12 +19,13 @@ use crate::{ApplyError, DropId, Entry, FatalError, Feature};
 ///
 /// Rejects, in this order: `BadMethod`, `NotFound` (also for other buyers), `WrongStatus`, `HoldOver`,
 /// `drops::TakenDown`, `orders::ItemUnavailable`, `AddressRequired`, `SlotRequired`, `orders::ParcelClosed`,
-/// `AmountChanged` (if it does not cost `expected`), `TermsNotAccepted`, `WrongGateway`, `orders::MailboxLimitReached`.
+/// `AmountChanged` (if it does not cost `expected`), as [`orders::claim_code`] does, `TermsNotAccepted`, `WrongGateway`,
+/// `orders::MailboxLimitReached`.
 /// Emits `Paying`, then `Due`; for a free order `Confirmed`.
 pub(super) fn pay(tx: &mut Tx, entry: &Entry, command: Pay, expected: Option<u64>) -> Result<Reply, ApplyError> {
     let Pay { order_id, buyer_id, terms } = command;
     ensure(are_valid(&terms), Rejection::BadMethod)?;
-    let order = orders::get(tx, order_id)?.filter(|order| order.buyer_id == buyer_id).ok_or(Rejection::NotFound)?;
+    let mut order = orders::get(tx, order_id)?.filter(|order| order.buyer_id == buyer_id).ok_or(Rejection::NotFound)?;
     if order.status == Status::Confirmed
         && order.amount().amount == 0
         && tx.has(Feature::FreeOrders)
@@ -49,6 +50,7 @@ pub(super) fn pay(tx: &mut Tx, entry: &Entry, command: Pay, expected: Option<u64
     ensure(has_open_slot(tx, entry, &order)?, Rejection::SlotRequired)?;
     orders::ensure_parcel_open(tx, &order)?;
     ensure(expected.is_none_or(|amount| amount == order.amount().amount), Rejection::AmountChanged)?;
+    orders::claim_code(tx, entry, &mut order)?;
     ensure(terms_version(tx, order.drop_id)?.admits(terms.accepted_terms), Rejection::TermsNotAccepted)?;
     ensure_accepted(tx, terms.gateway, order.amount().amount)?;
     let settlement = super::direct::settlement_of(tx, entry, &order)?;

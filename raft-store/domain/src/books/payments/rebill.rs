@@ -131,7 +131,7 @@ impl Move {
         }
 
         // Where postage and added tax change in opposite directions, one pays for the other.
-        let has_tax_risen = has_refunded_postage_risen || unrefunded.order.bill(drop).reduction() > 0;
+        let has_tax_risen = has_refunded_postage_risen || unrefunded.order.bill(drop).borne_tax() > 0;
         if refunded + postage > paid.postage() || has_tax_risen {
             return Move { order: rebilled, payment: restated, difference, has_refund: false }.with_refund(drop, 0);
         }

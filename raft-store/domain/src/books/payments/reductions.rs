@@ -86,7 +86,7 @@ impl<'a> Reductions<'a> {
     pub fn prices_left(&self) -> Vec<u64> {
         let mut prices = Vec::new();
         for line in self.order.lines() {
-            let mut price = line.unit_price.amount * u64::from(line.units_left());
+            let mut price = self.order.price_in_line(&line, line.units_left());
             let share = self.share(line.sku, line.units_left());
             if share > 0 {
                 price -= rounded_share(price, share, self.cost(line.sku, line.units_left()));

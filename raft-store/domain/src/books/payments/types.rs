@@ -124,8 +124,8 @@ numbered! {
         Passed = 1,
         /// The gateway has no fingerprint for the card, so it passed unchecked.
         NoFingerprint = 2,
-        /// The drop has no such limit, but the share of a network depends on the card. The check is removed once the payment
-        /// is created. Since state version 9.
+        /// The drop has no such limit, but the share of a network or a discount code depends on the card. The check is removed
+        /// once the payment is created. Since state version 9.
         ForShare = 3,
     }
 }

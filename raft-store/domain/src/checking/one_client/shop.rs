@@ -209,7 +209,11 @@ impl Shop {
         let created = match payment {
             Payment::Card(number) | Payment::DeclinedCard(number) => {
                 let card = claims::card_digest(&self.machine.view, Shop::DROP, &number.to_string()).expect("no fault");
-                Outcome::CreatedWithCard { intent_id, card: card.expect("the drop compares cards") }
+                Outcome::CreatedWithCard {
+                    intent_id,
+                    card: card.expect("the drop compares cards"),
+                    card_for_code: None,
+                }
             }
             Payment::PayPal | Payment::Unapproved => Outcome::CreatedWithMethod { intent_id, method: Method::PayPal },
         };

@@ -13,7 +13,7 @@ use crate::{AccountId, Entry, FatalError};
 type Forget = fn(&mut Tx, &Entry, AccountId, usize) -> Result<usize, FatalError>;
 
 /// What closed accounts leave, besides follow relationships.
-const MODULES: [Forget; 12] = [
+const MODULES: [Forget; 13] = [
     accounts::forget,
     notifications::forget,
     messaging::forget,
@@ -24,6 +24,7 @@ const MODULES: [Forget; 12] = [
     crate::selling::orders::forget,
     seller_details::forget,
     crate::selling::drop_defaults::forget,
+    crate::selling::discounts::forget,
     products::forget,
     follows::forget_history,
 ];

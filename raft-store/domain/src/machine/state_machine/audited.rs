@@ -51,6 +51,7 @@ pub(super) fn event_for(
         | Command::Handles(_)
         | Command::SellerDetails(_)
         | Command::DropDefaults(_)
+        | Command::Discounts(_)
         | Command::Journal(_)
         | Command::Shelf(_)
         | Command::Draws(_) => None,

@@ -11,7 +11,7 @@ use crate::machine::transaction::Tx;
 use crate::notifying::{creator_messages, messaging, notifications, webhooks};
 use crate::people::accounts::{self, Role};
 use crate::people::{follows, handles, profiles, seller_details, sellers};
-use crate::selling::{draws, drops, orders, shipping, waitlist, withdrawals};
+use crate::selling::{discounts, draws, drops, orders, shipping, waitlist, withdrawals};
 use crate::{AccountId, Entry, FatalError};
 
 /// Whether the requester may act: not a disabled account, and not a former operator.
@@ -51,6 +51,7 @@ fn writes_rows_of_account(command: &Command) -> bool {
             | Command::Profiles(_)
             | Command::SellerDetails(_)
             | Command::DropDefaults(_)
+            | Command::Discounts(_)
             | Command::Shelf(_)
     )
 }
@@ -66,6 +67,9 @@ fn actor(command: &Command) -> Option<AccountId> {
         Command::Orders(orders::Command::LeaveParcel(it)) => Some(it.buyer_id),
         Command::Orders(orders::Command::SetMetadata(it)) => Some(it.account_id),
         Command::Orders(orders::Command::Unlock(it)) => Some(it.account_id),
+        Command::Orders(orders::Command::SetDiscountCode(it)) => Some(it.buyer_id),
+        Command::Discounts(discounts::Command::Create(it)) => Some(it.creator_id),
+        Command::Discounts(discounts::Command::End(it)) => Some(it.creator_id),
         Command::Payments(command) => payment_actor(command),
         Command::Waitlist(waitlist::Command::Join(it)) => Some(it.account_id),
         Command::Waitlist(waitlist::Command::Leave(it)) => Some(it.account_id),

@@ -179,13 +179,13 @@ impl Mailbox {
 /// Derives a drop's key from the secret keys that the first leader of a cluster stores. Drops that were scheduled
 /// before state version 4 need a key too, so it cannot come with the command.
 pub(super) fn new_key(view: &dyn View, limit_drop: DropId) -> Result<Key, FatalError> {
-    derive_key(view, KEY_CONTEXT, limit_drop).map(Key)
+    derive_key(view, KEY_CONTEXT, limit_drop.bytes()).map(Key)
 }
 
-/// A secret of a drop for one purpose.
-pub(crate) fn derive_key(view: &dyn View, context: &str, drop: DropId) -> Result<[u8; 32], FatalError> {
+/// A secret for one purpose, of the drop or the discount code with this id.
+pub(crate) fn derive_key(view: &dyn View, context: &str, id: [u8; 16]) -> Result<[u8; 32], FatalError> {
     let mut hasher = blake3::Hasher::new_derive_key(context);
-    hasher.update(&drop.bytes());
+    hasher.update(&id);
     view.read(&[keys::MESSAGING_KEYS], &mut |secret| _ = hasher.update(secret))?;
     Ok(hasher.finalize().into())
 }

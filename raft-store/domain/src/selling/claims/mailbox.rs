@@ -21,7 +21,7 @@ pub fn user_subdomain(domain: &str) -> Option<&str> {
 }
 
 /// [`canonical`], with a user's subdomain at a provider as that user. Since state version 6.
-pub(super) fn canonical_user(email: &str) -> Vec<u8> {
+pub(crate) fn canonical_user(email: &str) -> Vec<u8> {
     let domain = email.rsplit_once('@').map_or("", |(_, domain)| domain).trim_end_matches('.').to_ascii_lowercase();
     let user = user_subdomain(&domain).map(|subdomain| subdomain.replacen('.', "@", 1));
     canonical(user.as_deref().unwrap_or(email))

@@ -34,6 +34,7 @@ pub use count::card_digest;
 pub(crate) use count::{
     Mailbox, claim_card, counts_payers, derive_key, is_active, prepare_cards, release, release_card, without_mailbox,
 };
+pub(crate) use mailbox::canonical_user;
 pub use mailbox::{canonical as canonical_mailbox, user_subdomain};
 pub use paid_shares::{PaidShare, PayingCard, RecentlyPaid};
 pub(crate) use paid_shares::{PaidWith, count_payment, free_paid_share, is_paid_share_due, paid_shares, rewind};

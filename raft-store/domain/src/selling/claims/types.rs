@@ -18,6 +18,9 @@ pub enum Kind {
     Network = 2,
     Domain = 3,
     Site = 4,
+    /// Only for the customers of discount codes, like the next one.
+    Account = 5,
+    UnprovedAddress = 6,
 }
 
 /// A keyed hash of a mailbox, a card's fingerprint or a source.
@@ -32,13 +35,13 @@ impl fmt::Debug for Digest {
     }
 }
 
-/// The key of a drop's digests.
+/// The key of the digests of a drop or a discount code.
 #[derive(Clone, Copy, PartialEq, Eq, Encode, Decode)]
 #[cbor(transparent)]
 pub struct Key(#[cbor(n(0), with = "minicbor::bytes")] pub [u8; 32]);
 
 impl Key {
-    pub(super) fn digest(&self, kind: Kind, bytes: &[u8]) -> Digest {
+    pub(crate) fn digest(&self, kind: Kind, bytes: &[u8]) -> Digest {
         let hash = blake3::Hasher::new_keyed(&self.0).update(&[kind as u8]).update(bytes).finalize();
         Digest(*hash.as_bytes().first_chunk().expect("a hash has 32 bytes"))
     }

@@ -10,7 +10,7 @@ const ROOM_KEY_CONTEXT: &str = "livedrop 2026-12-28 waiting room";
 
 /// What decides the places in a waiting room, as the [`seed`] does in a draw. It is secret until the drop opens.
 pub fn room_key(view: &dyn View, drop: DropId) -> Result<[u8; 32], FatalError> {
-    claims::derive_key(view, ROOM_KEY_CONTEXT, drop)
+    claims::derive_key(view, ROOM_KEY_CONTEXT, drop.bytes())
 }
 
 /// The SHA-256 of [`room_key`], which is public from the beginning.

@@ -2,7 +2,7 @@
 //!
 //! The amounts are read from its stored bill. An order without one has a single rate: see `billing/version_6.rs`.
 
-use super::{Bill, LineUnits, Order};
+use super::{Bill, Line, LineDiscount, LineUnits, Order};
 use crate::Money;
 use crate::values::money::{amount_step, rounded_share};
 
@@ -16,10 +16,10 @@ impl Order {
         Money { amount, ..self.unit_price }
     }
 
-    /// The price of all units and the postage as it was charged, without added tax.
+    /// The price of all units less the discount, and the postage as it was charged, without added tax.
     pub fn amount_before_tax(&self) -> Money {
         let units = self.subtotal();
-        Money { amount: units.amount + self.charged_postage(), ..units }
+        Money { amount: units.amount - self.discount_amount() + self.charged_postage(), ..units }
     }
 
     /// The part of its amount that was charged as added tax.
@@ -62,10 +62,19 @@ impl Order {
         }
     }
 
-    /// The price of these units, without added tax.
+    /// The price of these units less their discount, without added tax.
     pub(crate) fn price_of(&self, units: &[LineUnits]) -> u64 {
-        let price = |named: &LineUnits| Some(self.line(&named.sku)?.unit_price.amount * u64::from(named.units));
+        let price = |named: &LineUnits| Some(self.price_in_line(&self.line(&named.sku)?, named.units));
         units.iter().filter_map(price).sum()
+    }
+
+    /// The same for some units of one of its lines.
+    pub fn price_in_line(&self, line: &Line, units: u32) -> u64 {
+        line.unit_price.amount * u64::from(units) - self.line_discount(line).of_units(units)
+    }
+
+    pub(super) fn line_discount(&self, line: &Line) -> LineDiscount {
+        LineDiscount { amount: self.discount_of(line.sku), units: line.quantity }
     }
 
     /// The part of the cost of these units that has one rate.

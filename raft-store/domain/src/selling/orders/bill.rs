@@ -69,6 +69,9 @@ pub struct Charge {
     pub rate: u32,
     #[n(3)]
     pub tax: u64,
+    /// The part of `reduction` that a discount code has given. Absent for 0. Since state version 9.
+    #[n(4)]
+    pub discount: Option<u64>,
 }
 
 /// All of a bill or of a refund that has one rate.
@@ -91,11 +94,33 @@ pub(crate) struct Goods {
     pub parcel_units: u32,
     pub tax_class: TaxClass,
     pub own_postage: Option<u64>,
+    pub discount: LineDiscount,
+}
+
+/// What a discount code takes off a whole line. Fewer of its units have their share of that.
+#[derive(Debug, Clone, Copy, Default)]
+pub(crate) struct LineDiscount {
+    pub amount: u64,
+    pub units: u32,
+}
+
+impl LineDiscount {
+    pub fn of_units(&self, units: u32) -> u64 {
+        if self.amount == 0 {
+            return 0;
+        }
+        rounded_share(self.amount, units.into(), self.units.into())
+    }
 }
 
 impl Goods {
-    pub fn value(&self) -> u64 {
+    pub fn price(&self) -> u64 {
         self.unit_price * u64::from(self.units)
+    }
+
+    /// The price less the discount.
+    pub fn value(&self) -> u64 {
+        self.price() - self.discount.of_units(self.units)
     }
 }
 
@@ -107,7 +132,16 @@ impl RateSum {
 
 impl Charge {
     fn new(amount: u64, rate: u32) -> Charge {
-        Charge { amount, reduction: 0, rate, tax: 0 }
+        Charge { amount, reduction: 0, rate, tax: 0, discount: None }
+    }
+
+    fn of_goods(goods: &Goods, rate: u32) -> Charge {
+        let discount = goods.discount.of_units(goods.units);
+        Charge { reduction: discount, discount: (discount > 0).then_some(discount), ..Charge::new(goods.price(), rate) }
+    }
+
+    pub fn discount(&self) -> u64 {
+        self.discount.unwrap_or_default()
     }
 
     fn reduced_amount(&self) -> u64 {
@@ -147,7 +181,7 @@ impl Bill {
     /// The bill for these goods and this postage. Tax is rounded once for each rate.
     pub(crate) fn new(terms: BillTerms, currency: Currency, goods: &[Goods], postage: u64) -> Bill {
         let line = |goods: &Goods| BillLine {
-            charge: Charge::new(goods.value(), terms.rate(goods.tax_class)),
+            charge: Charge::of_goods(goods, terms.rate(goods.tax_class)),
             tax_class: goods.tax_class,
             own_postage: goods.own_postage,
         };
@@ -230,8 +264,18 @@ impl Bill {
         self.charges().map(|charge| charge.tax).sum()
     }
 
+    /// The discount and the borne tax.
     pub fn reduction(&self) -> u64 {
         self.charges().map(|charge| charge.reduction).sum()
+    }
+
+    pub fn discount(&self) -> u64 {
+        self.lines.iter().map(|line| line.charge.discount()).sum()
+    }
+
+    /// What has come out of the prices for added tax that the buyer was not charged.
+    pub(crate) fn borne_tax(&self) -> u64 {
+        self.reduction() - self.discount()
     }
 
     /// The postage as priced.
@@ -295,7 +339,7 @@ fn share_postage(terms: &BillTerms, goods: &[Goods], postage: u64) -> Vec<Charge
         return vec![Charge::new(postage, 0)];
     }
 
-    let are_free = in_parcel().all(|goods| goods.unit_price == 0);
+    let are_free = in_parcel().all(|goods| goods.value() == 0);
     let mut weights: Vec<u64> = Vec::new();
     for rate in rates.iter().rev() {
         let at_rate = in_parcel().filter(|goods| terms.rate(goods.tax_class) == *rate);

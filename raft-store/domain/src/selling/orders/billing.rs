@@ -7,8 +7,12 @@ pub(super) mod version_6;
 
 use std::borrow::Cow;
 
-use super::{Bill, BillLine, BillTerms, Goods, Line, LineUnits, Order, ParcelShare, Status, StoredLine, parcel_share};
+use super::{
+    Bill, BillLine, BillTerms, Goods, Line, LineDiscount, LineUnits, Order, ParcelShare, Status, StoredLine, discount,
+    parcel_share,
+};
 use crate::machine::transaction::Tx;
+use crate::selling::discounts::Benefit;
 use crate::selling::drops::{self, Drop, TaxClass};
 use crate::{FatalError, Feature, Location, min_charge};
 
@@ -37,14 +41,20 @@ impl Order {
         self.location().is_some() || self.slot().is_some()
     }
 
-    /// The bill of an order without an address or a pickup time. It has the current terms, unless those would change the
-    /// total that the buyer has seen.
-    fn bill_of_hold(&self, drop: &Drop) -> Bill {
-        let mut terms = BillTerms::of(drop, None);
+    /// The terms that its drop has now. No rate is known while the address is missing.
+    fn current_terms(&self, drop: &Drop) -> BillTerms {
+        let mut terms = BillTerms::of(drop, self.location());
         if self.needs_address() {
             terms.standard_rate = None;
             terms.reduced_rate = None;
         }
+        terms
+    }
+
+    /// The bill of an order without an address or a pickup time. It has the current terms, unless those would change the
+    /// total that the buyer has seen.
+    fn bill_of_hold(&self, drop: &Drop) -> Bill {
+        let mut terms = self.current_terms(drop);
         // If the drop has begun to add tax since, the price that was shown includes it.
         if terms.adds_tax
             && self.added_tax_rate.is_none()
@@ -75,22 +85,37 @@ impl Order {
     /// Bills a reserved order.
     pub(super) fn update_bill(&mut self, drop: &Drop, terms: Terms, parcel: &ParcelShare) {
         let is_open = !self.has_chosen_delivery();
-        if is_open && (self.needs_address() || !drop.adds_tax()) {
+        if is_open && self.discount.is_none() && (self.needs_address() || !drop.adds_tax()) {
             // The total is the sum of the prices, so a cart is not slowed down by a bill.
             self.stored_bill = None;
             self.added_tax_rate = None;
             return;
         }
 
-        let (terms, goods) = if is_open || terms == Terms::Current {
-            (BillTerms::of(drop, self.location()), self.goods_in(drop))
+        let (terms, mut goods) = if is_open || terms == Terms::Current {
+            (self.current_terms(drop), self.goods_in(drop))
         } else {
             let kept = self.bill(drop);
             (kept.terms, self.goods_on(&kept))
         };
-        let postage = terms.postage.map_or(0, |rates| rates.in_parcel(&goods, drop, parcel));
+
+        // The discount comes first, since the sum for free shipping counts what is left of the prices.
+        let benefit = self.benefit();
+        discount::spread(benefit, self.subtotal(), &mut goods);
+        let mut postage = terms.postage.map_or(0, |rates| rates.in_parcel(&goods, drop, parcel));
+        if let Some(applied) = &mut self.discount {
+            applied.waived_postage = if benefit == Some(Benefit::FreeShipping) { postage } else { 0 };
+            postage -= applied.waived_postage;
+        }
+
         let currency = self.unit_price.currency;
         let mut bill = Bill::new(terms, currency, &goods, postage);
+
+        // What a code leaves can be too little to charge, and is then given up too. Postage may still add to it.
+        if bill.discount() > 0 && bill.total() < min_charge(currency) && !self.needs_address() {
+            discount::spread(Some(Benefit::Amount(self.subtotal())), self.subtotal(), &mut goods);
+            bill = Bill::new(terms, currency, &goods, 0);
+        }
 
         // Prices and full postage are checked when they are set, but free items can add too little to a parcel to charge it.
         if self.ships_with().is_some() && self.subtotal().amount == 0 && bill.total() < min_charge(currency) {
@@ -104,9 +129,9 @@ impl Order {
         self.stored_bill = Some(Box::new(bill));
     }
 
-    /// Its lines with the terms that their items have now.
+    /// Its lines with the terms that their items have now, and the discount that they have on its bill.
     pub(crate) fn goods_in(&self, drop: &Drop) -> Vec<Goods> {
-        self.lines().map(|line| Goods::in_drop(&line, drop)).collect()
+        self.lines().map(|line| Goods { discount: self.line_discount(&line), ..Goods::in_drop(&line, drop) }).collect()
     }
 
     /// Its lines with the terms that they have on its bill.
@@ -134,7 +159,8 @@ impl Order {
         goods
     }
 
-    /// Its lines after they have changed. Items that it had `before` keep their terms on the bill of that.
+    /// Its lines after they have changed. Items that it had `before` keep their terms on the bill of that. Units that have
+    /// moved to another line, as in a swap, take their discount along.
     pub(crate) fn goods_after(&self, before: &Order, bill: &Bill, drop: &Drop) -> Vec<Goods> {
         let mut goods = Vec::new();
         for line in self.lines() {
@@ -142,6 +168,23 @@ impl Order {
                 Some((_, billed)) => goods.push(Goods::as_billed(&line, billed)),
                 None => goods.push(Goods::in_drop(&line, drop)),
             }
+        }
+        if bill.discount() == 0 {
+            return goods;
+        }
+
+        let mut moved = bill.discount();
+        let mut grown = None;
+        for (index, line) in self.lines().enumerate() {
+            let earlier = before.line(line.sku).map(|earlier| before.line_discount(&earlier)).unwrap_or_default();
+            goods[index].discount = LineDiscount { amount: earlier.of_units(line.quantity), units: line.quantity };
+            moved -= goods[index].discount.amount;
+            if line.quantity > earlier.units {
+                grown = Some(index);
+            }
+        }
+        if let Some(index) = grown {
+            goods[index].discount.amount += moved;
         }
         goods
     }
@@ -165,7 +208,14 @@ impl Order {
 impl Goods {
     fn new(line: &Line, tax_class: TaxClass, own_postage: Option<u64>) -> Goods {
         let parcel_units = if line.needs_shipping { line.quantity } else { 0 };
-        Goods { unit_price: line.unit_price.amount, units: line.quantity, parcel_units, tax_class, own_postage }
+        Goods {
+            unit_price: line.unit_price.amount,
+            units: line.quantity,
+            parcel_units,
+            tax_class,
+            own_postage,
+            discount: LineDiscount::default(),
+        }
     }
 
     fn in_drop(line: &Line, drop: &Drop) -> Goods {
@@ -176,7 +226,8 @@ impl Goods {
     }
 
     fn as_billed(line: &Line, billed: &BillLine) -> Goods {
-        Goods::new(line, billed.tax_class, billed.own_postage)
+        let discount = LineDiscount { amount: billed.charge.discount(), units: line.quantity };
+        Goods { discount, ..Goods::new(line, billed.tax_class, billed.own_postage) }
     }
 }
 

@@ -11,7 +11,7 @@ use super::billing::Terms;
 use super::set_line::reduce_line;
 use super::{
     Event, GuestHold, LineUnits, Order, PlaceAsGuest, PlaceOrder, Rejection, Reply, Request, RequestKind, Status,
-    TakeOver, TakeOverKind, billing, bookings, conduct, parcel, place, release_units, summary, table, unpaid,
+    TakeOver, TakeOverKind, billing, bookings, conduct, discount, parcel, place, release_units, summary, table, unpaid,
 };
 use crate::machine::error::ensure;
 use crate::machine::transaction::Tx;
@@ -76,7 +76,7 @@ pub(super) fn take_over(tx: &mut Tx, entry: &Entry, command: TakeOver) -> Result
 
     // No rejections from here on.
     if is_bare {
-        forget_delivery(tx, entry, &mut order)?;
+        forget_choices(tx, entry, &mut order)?;
     } else if shares_parcel {
         parcel::leave(tx, entry, &mut order)?;
         billing::update(tx, &mut order, Terms::Kept)?;
@@ -132,10 +132,11 @@ pub(super) fn change_buyer(tx: &mut Tx, entry: &Entry, order: Order, account_id:
     order
 }
 
-/// Leaves a reserved order as it was before its buyer chose an address or a pickup time. The caller stores it.
-fn forget_delivery(tx: &mut Tx, entry: &Entry, order: &mut Order) -> Result<(), FatalError> {
+/// Leaves a reserved order as it was before its buyer chose an address, a pickup time or a discount code. The caller stores it.
+fn forget_choices(tx: &mut Tx, entry: &Entry, order: &mut Order) -> Result<(), FatalError> {
     parcel::leave(tx, entry, order)?;
     bookings::leave_slot(tx, order);
+    discount::remove_code(tx, order)?;
 
     order.shipping = None;
     order.pickup = None;

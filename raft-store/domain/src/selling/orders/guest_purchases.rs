@@ -1,7 +1,7 @@
 //! A purchase that a guest has made with a wrong address moves to the account of the right one. Since state version 9.
 
 use super::guest_carts::{change_buyer, order_to_take_over};
-use super::{Order, Rejection, Reply, Status, TakeOver, parcel};
+use super::{Order, Rejection, Reply, Status, TakeOver, discount, parcel};
 use crate::machine::error::ensure;
 use crate::machine::transaction::Tx;
 use crate::selling::drops;
@@ -23,6 +23,7 @@ pub(super) fn take_over(tx: &mut Tx, entry: &Entry, command: TakeOver) -> Result
     // A rejection rolls back what has moved so far.
     for order in orders {
         move_units(tx, &order, command.account_id)?;
+        discount::count_new_buyer(tx, &order, command.account_id)?;
         change_buyer(tx, entry, order, command.account_id);
     }
     Ok(Reply::TakenOver { released_units: 0 })

@@ -29,6 +29,9 @@ pub enum Command {
     PlaceAsGuest(#[n(0)] Box<PlaceAsGuest>),
     #[n(12)]
     TakeOver(#[n(0)] TakeOver),
+    /// Since state version 9.
+    #[n(13)]
+    SetDiscountCode(#[n(0)] SetDiscountCode),
 }
 
 /// Places an order and holds its units.
@@ -129,6 +132,18 @@ pub struct SetLine {
     pub quantity: u32,
 }
 
+/// Gives a reserved order a discount code, or takes that away.
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+pub struct SetDiscountCode {
+    #[n(0)]
+    pub order_id: OrderId,
+    #[n(1)]
+    pub buyer_id: AccountId,
+    /// Absent to remove the code.
+    #[n(2)]
+    pub word: Option<String>,
+}
+
 /// Gives a reserved order its own parcel, at the full rate, if the one that it joins is closed. It follows a payment
 /// that was rejected with [`Rejection::ParcelClosed`], since a rejection changes nothing.
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
@@ -179,6 +194,7 @@ replies! {
     TakeOver(TakeOver) -> u32 { Reply::TakenOver { released_units } => released_units }
     Unlock(Unlock) -> () { Reply::Unlocked => () }
     SetLine(SetLine) -> Order { Reply::Changed(order) => order }
+    SetDiscountCode(SetDiscountCode) -> Order { Reply::Changed(order) => order }
     SetMetadata(SetMetadata) -> Order { Reply::Changed(order) => order }
     LeaveParcel(LeaveParcel) -> Order { Reply::Changed(order) => order }
 }
@@ -361,8 +377,8 @@ pub enum Event {
     /// The seller has corrected the shipping address.
     #[n(13)]
     AddressCorrected(#[n(0)] OrderSummary),
-    /// A line of the reserved order was added, changed or removed, an outage has extended the hold, or an account has
-    /// taken the order over. Since state version 5.
+    /// A line or the code of the reserved order was added, changed or removed, an outage has extended the hold, or an
+    /// account has taken the order over. Since state version 5.
     #[n(14)]
     Changed(#[n(0)] OrderSummary),
     /// The seller has swapped units of the paid order for another item. Since state version 6.

@@ -28,6 +28,7 @@ mod bill;
 mod billing;
 mod bookings;
 mod conduct;
+mod discount;
 mod gone;
 mod guest_carts;
 mod guest_purchases;
@@ -60,21 +61,22 @@ pub use access::has_access;
 pub(crate) use admission::{Admitted, Request, RequestKind, admit};
 pub use as_paid::as_paid;
 pub(crate) use as_paid::keep_as_paid;
-pub(crate) use bill::Goods;
 pub use bill::{Bill, BillLine, BillTerms, Charge, RateSum};
+pub(crate) use bill::{Goods, LineDiscount};
 pub(crate) use billing::version_6::DropRates;
 pub(crate) use billing::with_final_bill;
 pub(crate) use bookings::{expected_booking, first_due_reminder, reminder_key, update_booking};
 pub use conduct::{DECLINES_PER_HOUR, had_recent_decline, wait_after_declines};
 pub(crate) use conduct::{excuse, forget, may_be_of_stranger, record_decline, record_hand_over, rewind_conduct};
+pub(crate) use discount::{claim_card_for_code, claim_code};
 pub use gone::gone_item;
 pub(crate) use id_filter::{NewestOrderIds, is_taken};
 pub use item_filter::ItemFilter;
 pub(crate) use limits::{claim_card, claim_mailbox, forget_claims};
 pub use lines::{LINES_MAX, Line, LineUnits, StoredLine};
 pub use messages::{
-    Command, Event, GuestHold, LeaveParcel, OrderSummary, PlaceAsGuest, PlaceOrder, Rejection, Reply, SetLine,
-    SetMetadata, TakeOver, TakeOverKind, Unlock,
+    Command, Event, GuestHold, LeaveParcel, OrderSummary, PlaceAsGuest, PlaceOrder, Rejection, Reply, SetDiscountCode,
+    SetLine, SetMetadata, TakeOver, TakeOverKind, Unlock,
 };
 pub use metadata::Metadata;
 pub(crate) use metadata::forget_metadata;
@@ -119,6 +121,7 @@ pub(crate) fn apply(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Repl
         Command::TakeOver(command) => guest_carts::take_over(tx, entry, command),
         Command::Unlock(command) => access::unlock(tx, command),
         Command::SetLine(command) => Ok(Reply::Changed(set_line::set_line(tx, entry, command)?)),
+        Command::SetDiscountCode(command) => Ok(Reply::Changed(discount::set_code(tx, entry, command)?)),
         Command::SetMetadata(command) => Ok(Reply::Changed(metadata::set_metadata(tx, entry, command)?)),
         Command::LeaveParcel(command) => Ok(Reply::Changed(parcel::leave_closed(tx, entry, command)?)),
     }
@@ -247,6 +250,7 @@ fn reserve(
         metadata,
         stored_bill: None,
         placed_by: None,
+        discount: None,
     };
     order.set_rate_of_hold(request.drop);
 

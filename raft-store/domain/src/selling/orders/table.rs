@@ -95,6 +95,7 @@ pub(crate) fn as_placed(view: &dyn View, id: OrderId) -> Result<Order, FatalErro
         metadata: None,
         stored_bill: None,
         placed_by: None,
+        discount: None,
         ..order
     })
 }

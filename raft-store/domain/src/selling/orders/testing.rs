@@ -1,8 +1,9 @@
 //! A drop with a cart, for tests.
 
-use super::{Order, SetLine};
+use super::{Order, SetDiscountCode, SetLine};
 use crate::books::payments::Outcome;
 use crate::machine::state_machine::testing::{Machine, drop, product};
+use crate::selling::discounts::{Benefit, CodeTerms};
 use crate::selling::drops::{self, ItemTerms, NewItem, Schedule};
 use crate::{Currency, Money, OrderId, ProductId, Rejection, TypedCommand};
 
@@ -50,6 +51,30 @@ pub fn set(machine: &mut Machine, order: u128, sku: &str, quantity: u32) -> Resu
     let (order_id, buyer_id) = (OrderId::from_u128(order), machine.order(order).buyer_id);
     let reply = machine.run(SetLine { order_id, buyer_id, sku: sku.into(), quantity })?;
     Ok(SetLine::typed_reply(reply).expect("it is the reply of the command"))
+}
+
+/// The word of [`code_terms`].
+pub const WORD: &str = "SPRING";
+
+/// A discount code without conditions.
+pub fn code_terms(benefit: Benefit) -> CodeTerms {
+    CodeTerms {
+        word: WORD.into(),
+        benefit,
+        drop_id: None,
+        minimum: None,
+        ends_at: None,
+        max_uses: None,
+        is_once_per_customer: false,
+    }
+}
+
+/// Sets or removes a discount code, as the buyer of the order.
+pub fn give_code(machine: &mut Machine, order: u128, word: Option<&str>) -> Result<Order, Rejection> {
+    let order_id = OrderId::from_u128(order);
+    let buyer_id = machine.order(order).buyer_id;
+    let reply = machine.run(SetDiscountCode { order_id, buyer_id, word: word.map(str::to_owned) })?;
+    Ok(SetDiscountCode::typed_reply(reply).expect("it is the reply of the command"))
 }
 
 pub fn charge(machine: &mut Machine, order: u128, buyer: u128) -> Order {

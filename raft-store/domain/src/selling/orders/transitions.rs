@@ -10,7 +10,7 @@ use crate::machine::transaction::Tx;
 use crate::notifying::updates::{self, Reason};
 use crate::selling::claims::HoldChange;
 use crate::selling::drops::{ItemUnits, ReturnFrom};
-use crate::selling::{claims, drops};
+use crate::selling::{claims, discounts, drops};
 use crate::{Entry, FatalError, Feature, Money};
 
 /// Sets when an order that is not collected is picked up. It is not shipped then, and is no longer a no-show.
@@ -152,6 +152,9 @@ pub(crate) fn reserve_again(tx: &mut Tx, entry: &Entry, order: Order) -> Result<
     if let Some(unpaid) = &mut order.unpaid {
         unpaid.card = None;
     }
+    if let Some(applied) = &mut order.discount {
+        discounts::release_customers(tx, applied);
+    }
     table::put(tx, &order);
     Ok(order)
 }
@@ -167,6 +170,9 @@ pub(crate) fn confirm(tx: &mut Tx, entry: &Entry, order: Order) -> Result<Order,
     network_share::count_payment(tx, entry, &order)?;
     unpaid::end(tx, &mut order, HoldChange::Paid)?;
     parcel::count_payment(tx, &order)?;
+    if let Some(applied) = &mut order.discount {
+        discounts::count_payment(tx, applied)?;
+    }
     table::put(tx, &order);
 
     bookings::schedule_reminder(tx, entry, &order);
@@ -201,6 +207,9 @@ pub(crate) fn release_units(tx: &mut Tx, entry: &Entry, mut order: Order, status
     claims::release(tx, order.drop_id, &mut order.claims, units)?;
     unpaid::end(tx, &mut order, if is_lapse { HoldChange::Lapsed } else { HoldChange::PutBack })?;
     parcel::leave(tx, entry, &mut order)?;
+    if let Some(applied) = &mut order.discount {
+        discounts::release_use(tx, applied)?;
+    }
     table::put(tx, &order);
     stats::record_unsold(tx, &order)?;
 

@@ -4,6 +4,7 @@ use minicbor::{Decode, Encode};
 
 use super::{Bill, Metadata, StoredLine};
 use crate::selling::claims::Claims;
+use crate::selling::discounts::AppliedCode;
 use crate::selling::drops::Slot;
 use crate::{AccountId, Country, DropId, Location, Money, OrderId, ProductId, Region, Timestamp, Unshipped};
 
@@ -130,6 +131,9 @@ pub struct Order {
     /// The guest that has placed it, if an account has taken it over. Since state version 8.
     #[n(28)]
     pub placed_by: Option<Box<AccountId>>,
+    /// An order with a code always stores its bill. Since state version 9.
+    #[n(29)]
+    pub discount: Option<Box<AppliedCode>>,
 }
 
 /// The pickup of an order. The buyer's name is stored in place of an address.

@@ -43,11 +43,15 @@ impl Member {
     }
 }
 
-/// What the seller has waived is not asked for again. Where the drop does not ship, the postage stays.
+/// What the seller has waived is not asked for again. The postage stays where the drop does not ship, and in a parcel that a
+/// code has given free shipping.
 pub(super) fn at_place(members: &[Member], location: Location) -> Vec<u64> {
     let paid: Vec<u64> = members.iter().map(Member::paid).collect();
     let Some(Member { drop, order, .. }) = members.first() else { return paid };
     let Some(new_rates) = BillTerms::of(drop, Some(location)).postage else { return paid };
+    if has_free_shipping_by_code(members) {
+        return paid;
+    }
 
     let goods: Vec<Vec<Goods>> = members.iter().map(Member::goods_as_billed).collect();
     let paid_in_all: u64 = paid.iter().sum();
@@ -78,6 +82,9 @@ pub(super) fn at_current_rates(
         }
     }
     let Some(position) = members.iter().position(|member| member.order.id == order.id) else { return Ok(kept) };
+    if has_free_shipping_by_code(&members) {
+        return Ok(kept);
+    }
 
     let paid: Vec<u64> = members.iter().map(Member::paid).collect();
     let billed_goods: Vec<Goods> = members.iter().flat_map(Member::goods_as_billed).collect();
@@ -88,6 +95,10 @@ pub(super) fn at_current_rates(
     // What was paid beyond the old rates has another cause, such as a move without a refund.
     let change = (after - before.min(0)).min(0);
     Ok(spread(change, &paid, &shares(new_rates, &goods))[position])
+}
+
+fn has_free_shipping_by_code(members: &[Member]) -> bool {
+    members.iter().any(|member| member.order.has_free_shipping_by_code())
 }
 
 /// What each order adds to those that joined before it. Where the whole parcel is free, none adds anything.

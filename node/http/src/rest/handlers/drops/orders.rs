@@ -104,7 +104,7 @@ pub fn wants_csv(headers: &HeaderMap) -> bool {
 const HEADER: &str = "id,buyer_id,product_id,sku,quantity,amount,currency,status,created_at,hold_expires_at,log_index,\
                       total,buyer_name,withdrawn_at,buyer_email,reference,paid_at,country,tax_percent,refunded_units,\
                       livemode,sales,shipping,refunds,disputes,fee,net,tax,revenue,line,unit_price,\
-                      receipt_date,line_amount,line_refunds\r\n";
+                      receipt_date,line_amount,line_refunds,discount_code,line_discount\r\n";
 /// Orders read at once.
 pub const CHUNK_ORDERS: usize = 500;
 
@@ -191,7 +191,10 @@ impl Rows {
         let receipt_date = sale.as_ref().map_or("", |sale| sale.receipt_date.as_str());
         write!(table, "{amounts},{},{},{receipt_date},", index + 1, format::money(line.unit_price).decimal())?;
         let refunded = sale.as_ref().map_or(Money { amount: 0, ..amount }, |sale| sale.line_refunds[index]);
-        write!(table, "{},{}\r\n", format::money(line.amount()).decimal(), format::money(refunded).decimal())
+        write!(table, "{},{},", format::money(line.amount()).decimal(), format::money(refunded).decimal())?;
+        let code = order.discount.as_ref().map(|applied| quoted_cell(&applied.terms.word)).unwrap_or_default();
+        let discount = Money { amount: order.discount_of(line.sku), ..amount };
+        write!(table, "{code},{}\r\n", format::money(discount).decimal())
     }
 }
 

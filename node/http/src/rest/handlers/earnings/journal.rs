@@ -8,7 +8,9 @@ use livedrop_bridge::periods::Period;
 use livedrop_consensus::backend::read_state;
 use livedrop_domain::books::journal::{self, DocumentKind, Kind, Position, Row};
 use livedrop_domain::books::payments::StripeModes;
+use livedrop_domain::selling::orders;
 use livedrop_domain::{AccountId, FatalError, View};
+use livedrop_proto::input::file::quoted_cell;
 use livedrop_proto::input::format_day;
 use livedrop_proto::rest::List;
 use livedrop_proto::rest::earnings::{OfMonth, signed_decimal};
@@ -31,7 +33,7 @@ use crate::rest::response::ApiResponse;
 
 /// Clients rely on the position of columns, so new ones are appended.
 const HEADER: &str = "number,date,kind,receipt,credit_note,reference,currency,livemode,country,region,tax_percent,net,\
-                      tax,gross,fee,earnings,paid_directly,order_id,recorded_at\r\n";
+                      tax,gross,fee,earnings,paid_directly,order_id,recorded_at,discount_code\r\n";
 
 impl Cursor for Position {
     const KIND: u8 = b'J';
@@ -171,6 +173,7 @@ fn shape(view: &dyn View, modes: &StripeModes, row: &Row) -> Result<JournalEntry
     };
     let credit_note = row.document.filter(|document| matches!(document.kind, DocumentKind::CreditNote));
     let order_id = row.order_id.to_string();
+    let discount = orders::get(view, row.order_id)?.and_then(|order| order.discount).filter(|_| !row.is_late());
 
     Ok(JournalEntry::builder()
         .number(row.number.to_string())
@@ -181,6 +184,7 @@ fn shape(view: &dyn View, modes: &StripeModes, row: &Row) -> Result<JournalEntry
         .maybe_credit_note(credit_note.map(|document| document.to_string()))
         .reference(order_reference(&order_id))
         .order_id(order_id)
+        .maybe_discount_code(discount.map(|applied| applied.terms.word))
         .currency(row.currency.to_string())
         .livemode(row.mode.is_live(modes))
         .gross(row.amount)
@@ -204,11 +208,12 @@ fn csv_rows(entry: &JournalEntry) -> String {
         parts.push(format!(",,,,,{}", signed_decimal(entry.gross, currency)));
     }
 
+    let code = entry.discount_code.as_deref().map(quoted_cell).unwrap_or_default();
     let mut rows = String::new();
     for (index, part) in parts.iter().enumerate() {
         let amounts = if index == 0 { [entry.fee, entry.earnings, entry.paid_directly] } else { [0; 3] };
         let amounts = amounts.map(|amount| signed_decimal(amount, currency)).join(",");
-        rows += &format!("{start},{part},{amounts},{order_id},{recorded_at}\r\n");
+        rows += &format!("{start},{part},{amounts},{order_id},{recorded_at},{code}\r\n");
     }
     rows
 }

@@ -6,7 +6,7 @@ use livedrop_consensus::backend::read_state;
 use livedrop_domain::books::payments;
 use livedrop_domain::selling::drops::{self, Drop};
 use livedrop_domain::selling::orders::{self, Delivery, Order, Status};
-use livedrop_domain::selling::shipping;
+use livedrop_domain::selling::{discounts, shipping};
 use livedrop_domain::{Country, Location, Money, OrderId, View};
 use livedrop_proto::input::{address, country};
 use livedrop_proto::rest::{Consistency, bills as api};
@@ -63,6 +63,12 @@ pub async fn read(
     let refund = read_state(&*state.backend, |view| payments::free_shipping_refund(view, &preview.order))?.value;
     if refund > 0 {
         bill.free_shipping_refund = Some(format::money(Money { amount: refund, ..order.unit_price }));
+    }
+
+    if order.status == Status::Reserved {
+        let now = state.now();
+        let has_code = read_state(&*state.backend, |view| discounts::has_code_for(view, &drop, now))?.value;
+        bill.takes_discount_code = has_code.then_some(true);
     }
     Ok(ApiResponse::ok(&bill).at(read.index))
 }

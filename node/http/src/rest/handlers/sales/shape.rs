@@ -87,10 +87,12 @@ pub fn refunded_units(order: &Order, line: Line<'_>) -> u32 {
     }
 }
 
-/// For each line, the part of its price that refunds return.
+/// For each line, the part of its price after the discount that refunds return.
 pub fn refunded_amounts(order: &Order, payment: &Payment) -> Vec<Money> {
     let lines = order.lines().zip(payments::kept_by_line(order, payment));
-    lines.map(|(line, kept)| Money { amount: line.amount().amount - kept, ..line.unit_price }).collect()
+    lines
+        .map(|(line, kept)| Money { amount: order.price_in_line(&line, line.quantity) - kept, ..line.unit_price })
+        .collect()
 }
 
 fn with_refunded_amounts(mut lines: Vec<OrderLine>, order: &Order, payment: &Payment) -> Vec<OrderLine> {
@@ -232,6 +234,7 @@ impl Rows {
             .maybe_country(country.map(|country| country.to_string()))
             .unit_price(format::money(order.unit_price))
             .amount(format::money(payment.amount))
+            .maybe_discount(livedrop_schema::bill_json::discount_shape(&order))
             .livemode(self.livemode)
             .rehearsal(self.is_rehearsal)
             .maybe_added_tax(self.added_tax)

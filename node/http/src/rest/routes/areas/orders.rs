@@ -6,7 +6,7 @@ use livedrop_telemetry::Component;
 
 use crate::rest::error_codes::*;
 use crate::rest::handlers::{
-    delivery, drops, orders, payment_methods, sales, sandbox_bank, statements, stripe, stuck_payments,
+    delivery, discount_codes, drops, orders, payment_methods, sales, sandbox_bank, statements, stripe, stuck_payments,
 };
 use crate::rest::middleware::rights;
 use crate::rest::openapi::Header;
@@ -52,6 +52,31 @@ pub fn register(registry: &mut Registry) {
         ])
         .rejects_if(&NOT_FOUND, "no such drop.")
         .rejects_with(425, "`drop_not_open`, with `opens_at`");
+    routes.add::<op::SetOrderDiscountCode, _>(orders::discount_code::set).scope(Right::Buy).site_keys().rejects(&[
+        &NOT_FOUND,
+        &WRONG_STATUS,
+        &HOLD_ENDED,
+        &DISCOUNT_CODE_UNKNOWN,
+        &DISCOUNT_CODE_UNAVAILABLE,
+        &DISCOUNT_CODE_NOT_APPLICABLE,
+        &INVALID_REQUEST,
+    ]);
+    routes
+        .add::<op::RemoveOrderDiscountCode, _>(orders::discount_code::remove)
+        .scope(Right::Buy)
+        .site_keys()
+        .rejects(&[&NOT_FOUND, &WRONG_STATUS, &HOLD_ENDED]);
+    routes
+        .add::<op::CreateDiscountCode, _>(discount_codes::create)
+        .scope(Right::Sell)
+        .rejects(&[&INVALID_REQUEST])
+        .rejects_if(&WRONG_STATUS, "not all nodes are upgraded.");
+    routes.add::<op::ListDiscountCodes, _>(discount_codes::list).scope(Right::Sell);
+    routes
+        .add::<op::EndDiscountCode, _>(discount_codes::end)
+        .scope(Right::Sell)
+        .rejects(&[&NOT_FOUND])
+        .rejects_if(&WRONG_STATUS, "not all nodes are upgraded.");
     routes.add::<op::SetOrderLine, _>(orders::lines::set).scope(Right::Buy).site_keys().rejects(&[
         &NOT_FOUND,
         &NO_CART,
@@ -111,6 +136,7 @@ pub fn register(registry: &mut Registry) {
         &AMOUNT_CHANGED,
         &TERMS_NOT_ACCEPTED,
         &MAILBOX_LIMIT_REACHED,
+        &DISCOUNT_CODE_UNAVAILABLE,
         &SHARED_PARCEL,
         &ITEM_UNAVAILABLE,
         &INVALID_REQUEST,

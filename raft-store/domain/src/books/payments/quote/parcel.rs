@@ -32,7 +32,7 @@ impl Parcel {
             // An order without units can still pay for the parcel, with the shipping cost that was kept of it.
             let only_pays = other.status == Status::Confirmed && other.units_to_deliver() == 0 && !other.is_shipped();
             let has_used_parcel = counts_shipped && other.status == Status::Confirmed && other.is_shipped();
-            if !needs_parcel(&other) && !only_pays && !has_used_parcel {
+            if !needs_parcel(&other) && !only_pays && !has_used_parcel || other.has_free_shipping_by_code() {
                 continue;
             }
 

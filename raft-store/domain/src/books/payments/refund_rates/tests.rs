@@ -6,8 +6,9 @@ use crate::books::payments::{
     ReportExternalRefunds, ReportRefund, kept_by_line,
 };
 use crate::machine::state_machine::testing::{Machine, change_status, drop, empty_edit, location, product};
+use crate::selling::discounts::{Benefit, CreateCode};
 use crate::selling::drops::{Destination, Edit, NewTerms, Schedule, TaxClass};
-use crate::selling::orders::testing::{cart, charge, fill, set};
+use crate::selling::orders::testing::{WORD, cart, charge, code_terms, fill, give_code, set};
 use crate::selling::orders::{Delivery, LineUnits, Status};
 use crate::selling::shipping::{self, CorrectRates, MoveParcel, MoveQuote, NewAddress, Swap, SwapRefusal};
 use crate::{OrderId, Rejection as AnyRejection};
@@ -441,6 +442,15 @@ fn any_step() -> impl Strategy<Value = Step> {
     ]
 }
 
+fn any_benefit() -> impl Strategy<Value = Benefit> {
+    let amount = |amount| Benefit::Amount(crate::Money { amount, currency: crate::Currency::EUR });
+    prop_oneof![
+        (1..=100_000_u32).prop_map(Benefit::Percent),
+        (1..5_000_u64).prop_map(amount),
+        Just(Benefit::FreeShipping)
+    ]
+}
+
 /// Returns whether the step was accepted.
 fn try_step(machine: &mut Machine, step: Step) -> bool {
     let payment = machine.payment(1);
@@ -486,6 +496,7 @@ proptest! {
         units in (1..4_u32, 0..4_u32, 0..2_u32),
         place in 0..PLACES.len(),
         steps in prop::collection::vec(any_step(), 0..14),
+        benefit in prop::option::of(any_benefit()),
     ) {
         let mut offer = if is_older { one_rate(adds_tax) } else { mixed_rates(adds_tax) };
         for item in offer.options.item_terms.iter_mut().flatten().take(2) {
@@ -493,11 +504,23 @@ proptest! {
         }
         let lines = [("a", units.0), ("b", units.1), ("c", units.2)];
         let mut machine = reserved(if is_older { 6 } else { 7 }, offer, &lines, PLACES[place]);
-        let charged = charge(&mut machine, 1, 1).amount().amount;
+        if let Some(benefit) = benefit {
+            machine.activate_latest_version();
+            let id = crate::DiscountId::from_u128(1);
+            machine.run(CreateCode { id, creator_id: drop(1).creator_id, terms: code_terms(benefit) }).expect("it is valid");
+
+            // This buyer has no confirmed address, which an order needs that a code makes free.
+            if give_code(&mut machine, 1, Some(WORD)).is_ok_and(|order| order.amount().amount == 0) {
+                give_code(&mut machine, 1, None).expect("it is reserved");
+            }
+        }
+        let paid = charge(&mut machine, 1, 1);
+        let charged = paid.amount().amount;
 
         for step in steps {
             try_step(&mut machine, step);
             prop_assert_eq!(bill(&machine).total(), charged);
+            prop_assert_eq!(bill(&machine).discount(), paid.discount_amount());
             for (rate, net, tax) in kept(&machine) {
                 prop_assert!(tax.abs_diff(rounded_share(net, rate.into(), 100_000)) <= 2);
             }

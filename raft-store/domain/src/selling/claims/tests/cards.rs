@@ -13,7 +13,11 @@ pub(super) fn pay_with(machine: &mut Machine, order: u128, card: &str) -> (Order
     let pay = payments::Pay { order_id: OrderId::from_u128(order), buyer_id: machine.order(order).buyer_id, terms };
     machine.run(payments::Command::Pay(pay)).expect("it is reserved");
     let card = card_digest(&machine.view, drop(1).drop_id, card).expect("in-memory reads do not fail");
-    let created = Outcome::CreatedWithCard { intent_id: format!("pi_{order}"), card: card.expect("there is a key") };
+    let created = Outcome::CreatedWithCard {
+        intent_id: format!("pi_{order}"),
+        card: card.expect("there is a key"),
+        card_for_code: None,
+    };
     machine.report(order, created).expect("the attempt is current")
 }
 

@@ -91,7 +91,7 @@ fn pay(machine: &mut Machine, order: u128, buyer: u128, card: u8) -> Status {
     machine.pay(order, buyer).unwrap();
     let card = crate::selling::claims::card_digest(&machine.view, machine.order(order).drop_id, &card.to_string());
     let card = card.unwrap().expect("the drop has a key");
-    let created = payments::Outcome::CreatedWithCard { intent_id: format!("pi_{order}"), card };
+    let created = payments::Outcome::CreatedWithCard { intent_id: format!("pi_{order}"), card, card_for_code: None };
     match machine.report(order, created).unwrap().0.status {
         Status::Paying => machine.report(order, payments::Outcome::Succeeded).unwrap().0.status,
         declined => declined,

@@ -20,7 +20,7 @@ const CALIFORNIA: BillTerms = BillTerms {
 };
 
 fn goods(unit_price: u64, units: u32, tax_class: TaxClass) -> Goods {
-    Goods { unit_price, units, parcel_units: units, tax_class, own_postage: None }
+    Goods { unit_price, units, parcel_units: units, tax_class, own_postage: None, discount: LineDiscount::default() }
 }
 
 fn sums(bill: &Bill) -> Vec<(u32, u64, u64)> {

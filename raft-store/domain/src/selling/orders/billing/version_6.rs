@@ -100,6 +100,7 @@ impl<'a> DropRates<'a> {
                 parcel_units: line.quantity,
                 tax_class: TaxClass::Standard,
                 own_postage: self.drop.terms_of(line.sku).and_then(|item| item.postage),
+                discount: Default::default(),
             });
         }
         self.rates.of_parcel(&goods)

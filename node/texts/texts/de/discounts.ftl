@@ -1,0 +1,67 @@
+### Discount codes.
+
+## At the checkout
+
+discount-code = Rabattcode
+discount-question = Hast du einen Rabattcode?
+discount-apply = Einlösen
+bill-discount = Rabattcode { $code }
+discount-free-shipping = Kostenloser Versand
+discount-missing = Dieser Code gilt erst, wenn du Artikel für weitere { $amount } hinzufügst.
+discount-removed = Ohne ihn beträgt der Gesamtbetrag { $total }. Es wurde noch nichts abgebucht. Prüfe den Betrag und bezahle dann.
+discount-card-has-used = Mit dieser Karte wurde der Rabattcode schon eingelöst. Es wurde nichts abgebucht. Entferne den Code, um den vollen Preis zu zahlen
+discount-prove-address = Gib den Anmeldecode ein, den wir dir geschickt haben.
+
+## Refusals
+
+problem-discount_code_unknown = Unbekannter Rabattcode
+problem-discount_code_unavailable = Der Rabattcode lässt sich nicht mehr einlösen
+problem-discount_code_not_applicable = Der Rabattcode gilt nicht für diese Bestellung
+detail-discount-unknown = Diesen Rabattcode gibt es bei diesem Verkäufer nicht. Prüfe die Schreibweise.
+detail-discount-ended = Dieser Rabattcode ist abgelaufen.
+detail-discount-used-up = Dieser Rabattcode ist aufgebraucht.
+detail-discount-already-used = Dieser Rabattcode gilt einmal pro Person und wurde mit deinem Konto oder deiner E-Mail-Adresse schon eingelöst.
+detail-discount-other-drop = Dieser Rabattcode gilt für einen anderen Drop.
+detail-discount-other-currency = Dieser Rabattcode gilt für Bestellungen in einer anderen Währung.
+detail-discount-nothing = Dieser Rabattcode würde diese Bestellung nicht günstiger machen.
+detail-discount-minimum = Dieser Rabattcode gilt erst ab einem Warenwert von { $minimum }.
+detail-discount-confirm = Mit dem Rabattcode ist diese Bestellung kostenlos und braucht deshalb eine bestätigte E-Mail-Adresse.
+detail-discount-not-found = Du hast keinen solchen Rabattcode.
+field-discount-benefit = genau eines von percent_off, amount_off und free_shipping ist nötig
+field-discount-percent = muss ein Prozentsatz über 0 und bis 100 sein, etwa 10
+field-discount-amount = muss größer als 0 sein
+field-discount-drop = muss einer deiner Drops sein
+field-discount-currency = dieser Drop verkauft in einer anderen Währung als die Beträge des Codes
+field-discount-end = muss in der Zukunft liegen
+field-discount-taken = diesen Code hast du schon; beende ihn zuerst oder wähle ein anderes Wort
+field-discount-too-many = du kannst { $most } Codes gleichzeitig haben; beende zuerst einen
+field-discount-refused = diese Währung kann diese Beträge nicht haben
+
+## In the studio
+
+discounts-title = Rabattcodes
+discounts-new = Neuer Code
+discounts-gives = Was der Code bringt
+discounts-kind-percent = Rabatt in Prozent
+discounts-kind-amount = Rabatt als Betrag
+discounts-value = Prozentsatz oder Betrag
+discounts-conditions = Bedingungen (optional)
+discounts-drop = Gilt für
+discounts-all-drops = Alle meine Drops
+discounts-minimum = Mindestwarenwert
+discounts-last-day = Letzter Tag
+discounts-max-uses = Anzahl der Einlösungen
+discounts-once = Einmal pro Person
+discounts-create = Code anlegen
+discounts-percent-off = { $percent } % Rabatt
+discounts-amount-off = { $amount } Rabatt
+discounts-only-in = nur für { $drop }
+discounts-from = ab { $amount }
+discounts-until = bis { $time }
+discounts-once-each = einmal pro Person
+discounts-uses = Eingelöst: { $count }
+discounts-uses-of = Eingelöst: { $count } von { $most }
+discounts-in-carts = in Warenkörben: { $count }
+discounts-ended = Beendet
+discounts-end = Beenden
+discounts-end-question = { $code } beenden? Wer ihn im Warenkorb hat, kann nicht mehr damit bezahlen.

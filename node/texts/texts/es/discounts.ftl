@@ -1,0 +1,67 @@
+### Discount codes.
+
+## At the checkout
+
+discount-code = Código de descuento
+discount-question = ¿Tienes un código de descuento?
+discount-apply = Aplicar
+bill-discount = Código de descuento { $code }
+discount-free-shipping = Envío gratis
+discount-missing = Este código no descuenta nada hasta que añadas artículos por { $amount } más.
+discount-removed = Sin él, el total es { $total }. Aún no se te ha cobrado nada. Revisa el total y paga.
+discount-card-has-used = Con esta tarjeta ya se ha usado este código de descuento. No se te ha cobrado nada. Quita el código para pagar el precio completo
+discount-prove-address = Introduce el código para iniciar sesión que te hemos enviado.
+
+## Refusals
+
+problem-discount_code_unknown = Código de descuento desconocido
+problem-discount_code_unavailable = El código de descuento ya no se puede usar
+problem-discount_code_not_applicable = El código de descuento no vale para este pedido
+detail-discount-unknown = Este vendedor no tiene ese código de descuento. Comprueba cómo está escrito.
+detail-discount-ended = Este código de descuento ha caducado.
+detail-discount-used-up = Este código de descuento está agotado.
+detail-discount-already-used = Este código de descuento vale para un pedido por cliente y ya se ha usado con tu cuenta o tu dirección de correo.
+detail-discount-other-drop = Este código de descuento es para otro drop.
+detail-discount-other-currency = Este código de descuento es para pedidos en otra moneda.
+detail-discount-nothing = Este código de descuento no rebajaría este pedido.
+detail-discount-minimum = Este código de descuento requiere artículos por al menos { $minimum }.
+detail-discount-confirm = Con el código de descuento este pedido es gratis, por lo que necesita una dirección de correo confirmada.
+detail-discount-not-found = No tienes ese código de descuento.
+field-discount-benefit = hace falta exactamente uno de percent_off, amount_off y free_shipping
+field-discount-percent = debe ser un porcentaje mayor que 0 y de 100 como máximo, como 10
+field-discount-amount = debe ser mayor que 0
+field-discount-drop = debe ser uno de tus drops
+field-discount-currency = este drop vende en otra moneda que los importes del código
+field-discount-end = debe estar en el futuro
+field-discount-taken = ya tienes este código; finalízalo primero o elige otra palabra
+field-discount-too-many = puedes tener { $most } códigos a la vez; finaliza uno primero
+field-discount-refused = esta moneda no admite estos importes
+
+## In the studio
+
+discounts-title = Códigos de descuento
+discounts-new = Nuevo código
+discounts-gives = Qué reciben los compradores
+discounts-kind-percent = Un porcentaje de descuento
+discounts-kind-amount = Un importe de descuento
+discounts-value = Porcentaje o importe
+discounts-conditions = Condiciones (opcional)
+discounts-drop = Válido en
+discounts-all-drops = Todos mis drops
+discounts-minimum = Importe mínimo de los artículos
+discounts-last-day = Último día
+discounts-max-uses = Número de usos
+discounts-once = Una vez por cliente
+discounts-create = Crear código
+discounts-percent-off = { $percent } % de descuento
+discounts-amount-off = { $amount } de descuento
+discounts-only-in = solo en { $drop }
+discounts-from = a partir de { $amount }
+discounts-until = hasta { $time }
+discounts-once-each = una vez por cliente
+discounts-uses = Usos: { $count }
+discounts-uses-of = Usos: { $count } de { $most }
+discounts-in-carts = en carritos: { $count }
+discounts-ended = Finalizado
+discounts-end = Finalizar
+discounts-end-question = ¿Finalizar { $code }? Quien lo tenga en el carrito ya no podrá pagar con él.

@@ -1,0 +1,111 @@
+//! Discount codes.
+
+use bon::Builder;
+use serde::{Deserialize, Serialize};
+use serde_with::skip_serializing_none;
+use utoipa::ToSchema;
+
+use super::Money;
+
+/// The decline code of a card that has paid with the order's code before, where that is once per customer.
+pub const CODE_ALREADY_USED: &str = "discount_code_already_used";
+
+/// A discount code to create. It has one of `percent_off`, `amount_off` and `free_shipping`.
+#[skip_serializing_none]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
+#[builder(on(String, into))]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct NewDiscountCode {
+    /// What buyers type: 2 to 40 characters, whose case and blanks do not matter.
+    #[schema(example = "SPRING10")]
+    pub code: String,
+    /// Off the items: above 0 and at most 100, with up to three decimals.
+    #[schema(example = "10")]
+    pub percent_off: Option<String>,
+    /// Off the items together, and never more than they cost.
+    pub amount_off: Option<Money>,
+    pub free_shipping: Option<bool>,
+    /// `drp_…`: only for this drop and its early access. Absent for all drops of the seller.
+    pub drop_id: Option<String>,
+    /// What the items must cost without the code.
+    pub minimum: Option<Money>,
+    #[schema(format = DateTime)]
+    pub ends_at: Option<String>,
+    /// How many orders can have it. Unpaid ones count for as long as they are held.
+    #[schema(minimum = 1)]
+    pub max_uses: Option<u32>,
+    /// Whether an account, a mailbox and a card can each pay with it only once.
+    pub once_per_customer: Option<bool>,
+}
+
+/// A discount code, as its seller sees it.
+#[skip_serializing_none]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
+#[builder(on(String, into))]
+#[non_exhaustive]
+pub struct DiscountCode {
+    /// `dsc_…`
+    pub id: String,
+    /// In capitals, and without blanks.
+    #[schema(example = "SPRING10")]
+    pub code: String,
+    /// `active`, `used_up` or `ended`. More may be added.
+    #[schema(example = "active")]
+    pub status: String,
+    #[schema(example = "10")]
+    pub percent_off: Option<String>,
+    pub amount_off: Option<Money>,
+    pub free_shipping: bool,
+    /// `drp_…`. Absent if it is for all drops.
+    pub drop_id: Option<String>,
+    pub minimum: Option<Money>,
+    /// When it ends, or was ended.
+    #[schema(format = DateTime)]
+    pub ends_at: Option<String>,
+    pub max_uses: Option<u32>,
+    pub once_per_customer: bool,
+    /// The paid orders that have it, also refunded ones.
+    pub uses: u32,
+    /// The unpaid orders that have it.
+    pub held_uses: u32,
+    #[schema(format = DateTime)]
+    pub created_at: String,
+}
+
+impl DiscountCode {
+    pub fn has_ended(&self) -> bool {
+        self.status == "ended"
+    }
+}
+
+/// The code that a buyer has typed.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct TypedDiscountCode {
+    #[schema(example = "spring10")]
+    pub code: String,
+}
+
+impl TypedDiscountCode {
+    pub fn new(code: impl Into<String>) -> Self {
+        TypedDiscountCode { code: code.into() }
+    }
+}
+
+/// What a discount code does to an order.
+#[skip_serializing_none]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
+#[builder(on(String, into))]
+#[non_exhaustive]
+pub struct Discount {
+    #[schema(example = "SPRING10")]
+    pub code: String,
+    /// What it takes off the items, without added tax. It is a part of the bill's `reduction`.
+    pub amount: Money,
+    /// Whether it is a code for free shipping. The bill then has no shipping cost.
+    pub free_shipping: bool,
+    /// What the items lack of the code's minimum, after the cart has shrunk. The code gives nothing meanwhile.
+    pub missing_for_minimum: Option<Money>,
+}

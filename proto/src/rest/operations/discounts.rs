@@ -1,0 +1,57 @@
+//! Discount codes.
+
+use crate::rest::list::Page;
+use crate::rest::{List, discounts, models};
+
+operations! {
+    /// Create a discount code.
+    ///
+    /// It cannot be changed afterwards, but it can be ended, and its word can then be used again. A seller can have 200 codes
+    /// that have not ended.
+    CreateDiscountCode {
+        POST "/v1/me/discount_codes",
+        tag: "orders",
+        body: discounts::NewDiscountCode,
+        response: discounts::DiscountCode,
+        201: "The code.",
+    }
+
+    /// List the caller's discount codes with their uses, newest first.
+    ListDiscountCodes {
+        GET "/v1/me/discount_codes",
+        tag: "orders",
+        query: Page,
+        response: List<discounts::DiscountCode>,
+        200: "One page.",
+    }
+
+    /// End a discount code.
+    ///
+    /// Reserved orders that have it can no longer be paid with it. Payments that have begun keep it.
+    EndDiscountCode(id: "`dsc_…`") {
+        POST "/v1/me/discount_codes/{id}/end",
+        tag: "orders",
+        response: discounts::DiscountCode,
+        200: "The code.",
+    }
+
+    /// Give a reserved order a discount code.
+    ///
+    /// It replaces the code that the order has, and holds one of its uses for as long as the order is held. A refusal changes
+    /// nothing. Wrong codes are throttled like wrong passwords. The request can be repeated.
+    SetOrderDiscountCode(id: "`ord_…`") {
+        PUT "/v1/orders/{id}/discount_code",
+        tag: "orders",
+        body: discounts::TypedDiscountCode,
+        response: models::Order,
+        200: "The order with its new total.",
+    }
+
+    /// Remove the discount code of a reserved order.
+    RemoveOrderDiscountCode(id: "`ord_…`") {
+        DELETE "/v1/orders/{id}/discount_code",
+        tag: "orders",
+        response: models::Order,
+        200: "The order with its new total.",
+    }
+}

@@ -1,0 +1,126 @@
+//! The stored row of a code, and what an order keeps of it.
+
+use std::ops::RangeInclusive;
+
+use minicbor::{Decode, Encode};
+
+use crate::selling::claims::{Digest, Key};
+use crate::{AccountId, Currency, DiscountId, DropId, Money, Timestamp};
+
+/// The length of a code's word.
+pub const CODE_CHARACTERS: RangeInclusive<usize> = 2..=40;
+/// The maximum number of a seller's codes that have not ended.
+pub const CODES_MAX: usize = 200;
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode)]
+pub enum Benefit {
+    /// Off the items, in thousandths of a percent.
+    #[n(0)]
+    Percent(#[n(0)] u32),
+    /// Off the items together, and never more than they cost.
+    #[n(1)]
+    Amount(#[n(0)] Money),
+    #[n(2)]
+    FreeShipping,
+}
+
+/// What a seller has chosen. It never changes.
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+pub struct CodeTerms {
+    /// In the one spelling to which the node has reduced it, since Unicode's tables differ between versions.
+    #[n(0)]
+    pub word: String,
+    #[n(1)]
+    pub benefit: Benefit,
+    /// The drop, with its early access. Absent for all drops of the seller.
+    #[n(2)]
+    pub drop_id: Option<DropId>,
+    /// What the items must cost without the code.
+    #[n(3)]
+    pub minimum: Option<Money>,
+    #[n(4)]
+    pub ends_at: Option<Timestamp>,
+    #[n(5)]
+    pub max_uses: Option<u32>,
+    #[n(6)]
+    pub is_once_per_customer: bool,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+pub struct Code {
+    #[n(0)]
+    pub id: DiscountId,
+    #[n(1)]
+    pub creator_id: AccountId,
+    #[n(2)]
+    pub terms: CodeTerms,
+    #[n(3)]
+    pub created_at: Timestamp,
+    /// When the seller has ended it.
+    #[n(4)]
+    pub ended_at: Option<Timestamp>,
+    /// The unpaid orders that have it.
+    #[n(5)]
+    pub held_uses: u32,
+    #[n(6)]
+    pub paid_uses: u32,
+    /// The key of its customers' digests.
+    #[n(7)]
+    pub key: Key,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum CodeStatus {
+    Active,
+    /// All uses are paid or in carts. Those in carts can come back.
+    UsedUp,
+    Ended,
+}
+
+/// The code of an order. Its bill has what that takes off each line.
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+pub struct AppliedCode {
+    #[n(0)]
+    pub id: DiscountId,
+    #[n(1)]
+    pub creator_id: AccountId,
+    #[n(2)]
+    pub terms: CodeTerms,
+    /// The postage that the order would have had without free shipping by this code, in minor units.
+    #[n(3)]
+    pub waived_postage: u64,
+    /// The customers that its running payment counts as. Never sent to clients.
+    #[n(4)]
+    pub customers: Vec<Digest>,
+}
+
+impl CodeTerms {
+    /// Absent if it names no amount, and so suits any currency.
+    pub fn currency(&self) -> Option<Currency> {
+        match self.benefit {
+            Benefit::Amount(amount) => Some(amount.currency),
+            Benefit::Percent(_) | Benefit::FreeShipping => self.minimum.map(|minimum| minimum.currency),
+        }
+    }
+
+    /// What items of this price lack of the minimum, in minor units.
+    pub fn missing_for_minimum(&self, subtotal: u64) -> u64 {
+        self.minimum.map_or(0, |minimum| minimum.amount.saturating_sub(subtotal))
+    }
+}
+
+impl Code {
+    pub fn status(&self, now: Timestamp) -> CodeStatus {
+        if self.ended_at.is_some() || self.terms.ends_at.is_some_and(|end| end <= now) {
+            return CodeStatus::Ended;
+        }
+        if self.terms.max_uses.is_some_and(|most| self.uses() >= most) {
+            return CodeStatus::UsedUp;
+        }
+        CodeStatus::Active
+    }
+
+    pub(super) fn uses(&self) -> u32 {
+        self.held_uses.saturating_add(self.paid_uses)
+    }
+}
