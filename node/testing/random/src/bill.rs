@@ -13,7 +13,7 @@ use crate::view::{DropView, OrderView, View};
 /// A rate of 100 percent.
 const WHOLE: u64 = 100_000;
 
-/// A sku, its units, and the price of one.
+/// A sku, its units, and what they cost together.
 pub type Line<'a> = (&'a str, u32, u64);
 /// The net amount and the tax at each rate that has any.
 pub type Rates = BTreeMap<u64, [i64; 2]>;
@@ -131,7 +131,7 @@ impl Terms {
 /// The postage of one cart with these lines. The unit that is dearest to ship pays in full.
 pub fn postage(terms: &Terms, lines: &[Line]) -> u64 {
     let Some(to) = &terms.destination else { return 0 };
-    let value: u64 = lines.iter().map(|(_, units, cents)| u64::from(*units) * cents).sum();
+    let value: u64 = lines.iter().map(|(.., cents)| cents).sum();
     if to.free_from.as_ref().is_some_and(|from| value >= from.amount) {
         return 0;
     }
@@ -154,8 +154,8 @@ pub fn postage(terms: &Terms, lines: &[Line]) -> u64 {
 /// The bill for these lines and this postage, rounded once for each rate.
 pub fn rates(terms: &Terms, lines: &[Line], postage: u64) -> Rates {
     let mut priced = share_postage(terms, lines, postage);
-    for (sku, units, cents) in lines {
-        *priced.entry(terms.rate_of(sku)).or_default() += u64::from(*units) * cents;
+    for (sku, _, cents) in lines {
+        *priced.entry(terms.rate_of(sku)).or_default() += cents;
     }
 
     let mut rates = Rates::new();
@@ -177,7 +177,7 @@ fn share_postage(terms: &Terms, lines: &[Line], postage: u64) -> BTreeMap<u64, u
     let is_all_free = shipped.iter().all(|(.., cents)| *cents == 0);
     let mut values: BTreeMap<u64, u64> = BTreeMap::new();
     for (sku, units, cents) in shipped {
-        *values.entry(terms.rate_of(sku)).or_default() += u64::from(*units) * if is_all_free { 1 } else { *cents };
+        *values.entry(terms.rate_of(sku)).or_default() += if is_all_free { u64::from(*units) } else { *cents };
     }
 
     let whole: u64 = values.values().sum();
@@ -192,7 +192,7 @@ fn share_postage(terms: &Terms, lines: &[Line], postage: u64) -> BTreeMap<u64, u
 }
 
 /// Notes the terms by which each unpaid order is billed: those of when its address or pickup was last set, or without
-/// either, of when its lines were.
+/// either, of when its lines or its code were.
 pub fn follow(known: &mut BTreeMap<String, Terms>, before: &View, after: &View, step: &Step, act: &Act) {
     for drop in after.drops.values() {
         for order in &drop.orders {
@@ -209,7 +209,9 @@ pub fn follow(known: &mut BTreeMap<String, Terms>, before: &View, after: &View, 
 
             let is_meant = act.refusal.is_none() && act.order_id.as_ref() == Some(&order.id);
             let is_chosen = is_meant && matches!(step, Step::Checkout { action: Checkout::Choose(_), .. });
-            let has_other_lines = earlier.priced_lines() != order.priced_lines();
+            let has_new_code = is_meant && matches!(step, Step::Checkout { action: Checkout::TypeCode { .. }, .. });
+            let has_lost_code = earlier.discount_code.is_some() && order.discount_code.is_none() && order.is_held();
+            let has_other_lines = earlier.full_lines() != order.full_lines() || has_new_code || has_lost_code;
             if is_chosen || !earlier.has_destination() && order.has_destination() {
                 *kept = present;
             } else if order.has_destination() {

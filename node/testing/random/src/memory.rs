@@ -10,6 +10,7 @@ use livedrop_proto::rest::sales::Sale;
 use crate::actors::bank::BankPage;
 use crate::bill::Terms;
 use crate::changes::Changes;
+use crate::codes::Codes;
 use crate::people::Person;
 use crate::postage::Parcels;
 use crate::site::{Row, seconds_of};
@@ -27,6 +28,7 @@ pub struct Memory {
     /// The terms by which each order was last billed before its payment.
     pub terms: BTreeMap<String, Terms>,
     pub parcels: Parcels,
+    pub codes: Codes,
     /// The followers of each seller, and whether they share their email address.
     pub followers: BTreeMap<Person, BTreeMap<Person, bool>>,
     /// The style of each seller who has chosen one.

@@ -7,7 +7,7 @@ use livedrop_proto::rest::orders::OrderStatus;
 use crate::actors::Act;
 use crate::bill::{self, Line, Terms};
 use crate::steps::{AfterSale, Step};
-use crate::view::{OrderView, View};
+use crate::view::{OrderView, View, price_in};
 
 /// Parcels are named by the id of their first order.
 #[derive(Default)]
@@ -23,7 +23,8 @@ pub struct Parcels {
 pub struct Parcel {
     pub order_ids: Vec<String>,
     pub paid: u64,
-    /// `None` if the seller has set different rates for its orders, or has sent it to a place that has none.
+    /// `None` if the seller has set different rates for its orders, has sent it to a place that has none, or has waived
+    /// some of it with a code.
     pub one_cart: Option<u64>,
     /// By how much `paid` may be off, since added tax is rounded.
     pub rounding: u64,
@@ -70,12 +71,13 @@ impl Parcels {
     fn parcel(&self, billed: &BTreeMap<String, Terms>, view: &View, orders: &[&OrderView]) -> Parcel {
         let lines = orders.iter().flat_map(|order| &order.lines);
         let kept: Vec<Line> =
-            lines.map(|line| (line.sku.as_str(), line.units_left(), line.unit_price.amount)).collect();
+            lines.map(|line| (line.sku.as_str(), line.units_left(), price_in(line, line.units_left()))).collect();
 
         let rates_of = |order: &OrderView| self.new_rates.get(&order.id).unwrap_or(&billed[&order.id]);
         let rates = rates_of(orders[0]);
         let has_same_rates = orders.iter().all(|order| rates_of(order).ships_like(rates, &kept));
-        let has_one_cart = has_same_rates && rates.has_postage();
+        let has_one_cart =
+            has_same_rates && rates.has_postage() && !orders.iter().any(|order| order.has_waived_postage());
 
         Parcel {
             order_ids: orders.iter().map(|order| order.id.clone()).collect(),

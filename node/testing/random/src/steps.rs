@@ -224,10 +224,35 @@ pub enum Manage {
     },
     /// Stops the seller's last message.
     StopMessage,
+    CreateCode(CodePlan),
+    EndCode {
+        word: &'static str,
+    },
     Pause,
     Resume,
     End,
     Cancel,
+}
+
+/// A discount code.
+#[derive(Debug, Clone, Copy, PartialEq)]
+pub struct CodePlan {
+    pub word: &'static str,
+    pub benefit: Benefit,
+    pub is_for_one_drop: bool,
+    /// In cents.
+    pub minimum: Option<u64>,
+    /// After which it ends.
+    pub seconds: Option<i64>,
+    pub max_uses: Option<u32>,
+    pub is_once_per_customer: bool,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq)]
+pub enum Benefit {
+    Percent(u64),
+    Cents(u64),
+    FreeShipping,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq)]
@@ -379,6 +404,10 @@ pub enum Checkout {
     Choose(Destination),
     /// Sets a key of its metadata.
     Annotate,
+    TypeCode {
+        word: &'static str,
+    },
+    RemoveCode,
     /// Pays, after choosing `to` if the order needs a destination.
     Pay {
         to: Destination,
@@ -471,6 +500,10 @@ pub enum AfterSale {
     /// The seller ships one unit of an item on the order's page, without a tracking number.
     ShipOneUnit(Sku),
     UndoDelivery,
+    /// The buyer's bank disputes the charge, and decides. Only the last step of a story does this.
+    Dispute {
+        is_lost: bool,
+    },
 }
 
 #[derive(Debug, Clone, Copy, PartialEq)]

@@ -9,6 +9,7 @@
 mod actors;
 mod bill;
 mod changes;
+mod codes;
 mod generator;
 mod known_faults;
 mod limits;

@@ -10,6 +10,7 @@ use livedrop_proto::rest::earnings::Earnings;
 use livedrop_proto::rest::entries::{DropEntry, Pick, WaitlistEntry};
 use livedrop_proto::rest::items::ItemDetails;
 use livedrop_proto::rest::journal::JournalEntry;
+use livedrop_proto::rest::lines::OrderLine;
 use livedrop_proto::rest::models::{Drop, Order};
 use livedrop_proto::rest::orders::OrderStatus;
 use livedrop_proto::rest::sales::{Sale, SaleChanges};
@@ -445,8 +446,24 @@ impl OrderView {
         self.postage() + taxed_parts.map(|part| part.tax.amount).sum::<u64>()
     }
 
+    /// Its lines without a discount.
+    pub fn full_lines(&self) -> Vec<bill::Line<'_>> {
+        self.lines.iter().map(|line| (line.sku.as_str(), line.quantity, line.amount().amount)).collect()
+    }
+
     pub fn priced_lines(&self) -> Vec<bill::Line<'_>> {
-        self.lines.iter().map(|line| (line.sku.as_str(), line.quantity, line.unit_price.amount)).collect()
+        self.lines.iter().map(|line| (line.sku.as_str(), line.quantity, price_in(line, line.quantity))).collect()
+    }
+
+    /// What its code takes off the items.
+    pub fn discount_cents(&self) -> u64 {
+        self.lines.iter().filter_map(|line| line.discount.as_ref()).map(|discount| discount.amount).sum()
+    }
+
+    /// Whether it has a code for free shipping, or one that has left too little to charge.
+    pub fn has_waived_postage(&self) -> bool {
+        let discount = self.bill.as_ref().and_then(|bill| bill.discount.as_ref());
+        discount.is_some_and(|discount| discount.free_shipping || self.amount.amount == 0)
     }
 
     /// The tax rate of an item on its bill.
@@ -462,7 +479,8 @@ impl OrderView {
         let mut prices: BTreeMap<u64, u64> = BTreeMap::new();
         for (sku, units) in units {
             let rate = if adds_tax { self.rate_of(sku) } else { 0 };
-            *prices.entry(rate).or_default() += u64::from(units) * self.unit_cents(sku);
+            let line = self.lines.iter().find(|line| line.sku == sku);
+            *prices.entry(rate).or_default() += line.map_or(0, |line| price_in(line, units));
         }
         prices.into_iter().map(|(rate, cents)| cents + bill::added_tax(rate, cents)).sum()
     }
@@ -470,7 +488,9 @@ impl OrderView {
     /// What the seller bears, and what the buyer has paid too much, since the order was moved to another place.
     pub fn moved_cents(&self) -> [u64; 2] {
         let Some(bill) = &self.bill else { return [0, 0] };
-        [&bill.reduction, &bill.overpaid].map(|money| money.as_ref().map_or(0, |money| money.amount))
+        let [reduction, overpaid] =
+            [&bill.reduction, &bill.overpaid].map(|money| money.as_ref().map_or(0, |money| money.amount));
+        [reduction - self.discount_cents(), overpaid]
     }
 
     /// The price at which an item was ordered.
@@ -485,6 +505,13 @@ impl OrderView {
     pub fn units_left(&self) -> u32 {
         self.lines.iter().map(|line| line.units_left()).sum()
     }
+}
+
+/// The price of some units of a line, less their share of its discount.
+pub fn price_in(line: &OrderLine, units: u32) -> u64 {
+    let discount = line.discount.as_ref().map_or(0, |discount| discount.amount);
+    let all = u64::from(line.quantity.max(1));
+    u64::from(units) * line.unit_price.amount - (2 * discount * u64::from(units) + all) / (2 * all)
 }
 
 impl Deref for DropView {

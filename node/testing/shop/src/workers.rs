@@ -6,7 +6,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
 use livedrop_consensus::raft::Leadership;
-use livedrop_domain::books::payments;
+use livedrop_domain::books::payments::{self, Dispute, ReportDispute};
 use livedrop_http::auth::{HashPermit, WaitLimit};
 use livedrop_payments::Gateways;
 use livedrop_payments::worker::{PaymentWorker, WorkerLimits};
@@ -83,6 +83,15 @@ impl Shop {
     /// Injects a fault: from now on nobody looks after the payments that buyers have left at their bank.
     pub fn keep_late_charges(&self) {
         self.0.workers.keeps_late_charges.store(true, Ordering::Relaxed);
+    }
+
+    /// Records that a charge is disputed, and how that has ended. The sandbox gateway has no disputes.
+    pub fn dispute(&self, order_id: &str, is_lost: bool) {
+        let order_id = order_id.parse().expect("it is the id of an order");
+        let outcome = if is_lost { Dispute::Lost } else { Dispute::Won };
+        for (from, to) in [(None, Dispute::Open), (Some(Dispute::Open), outcome)] {
+            self.backend().execute(ReportDispute { order_id, from, to, amount: None });
+        }
     }
 
     /// Takes all open payments and refunds through the sandbox gateway, as far as they do not wait for a buyer.

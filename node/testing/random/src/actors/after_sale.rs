@@ -80,6 +80,12 @@ impl Actor<'_> {
                     self.site.call(seller, &format!("{method} /v1/me/sales/{}/no-show", order.id), Value::Null);
                 Some(Act::answered(format!("{seller} {verb} {order} as a no-show"), &response))
             }
+            AfterSale::Dispute { .. } if self.memory.is_gateway_stalled || sale.refundable.amount == 0 => None,
+            AfterSale::Dispute { is_lost } => {
+                self.site.dispute(&order.id, *is_lost);
+                let outcome = if *is_lost { "loses" } else { "wins" };
+                Some(Act::done(format!("{order} is disputed, and {seller} {outcome}")))
+            }
             AfterSale::PrintSlip => self.print_slip(drop, order, sale),
             AfterSale::Deliver if sale.pickup.is_some() => {
                 let response = self.site.call(seller, &format!("PUT /v1/me/sales/{}/collected", order.id), Value::Null);

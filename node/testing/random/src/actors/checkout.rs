@@ -31,6 +31,8 @@ impl Actor<'_> {
                 let response = self.site.call(buyer, &format!("PATCH {path}"), body);
                 Act::answered(format!("{buyer} sets metadata of order {number}"), &response)
             }
+            Checkout::TypeCode { word } => self.type_code(order, word),
+            Checkout::RemoveCode => self.remove_code(order),
             Checkout::Pay { to, card } => {
                 if *card == Card::Shared {
                     self.memory.tried_shared_card.insert(order.id.clone());

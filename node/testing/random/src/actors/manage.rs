@@ -29,6 +29,8 @@ impl Actor<'_> {
             Manage::TickFresh { sku } => self.tick_fresh(drop, sku)?,
             Manage::MarkFresh { sku } => self.mark_fresh(drop, sku)?,
             Manage::SetMessage { sku } => self.set_message(drop, sku)?,
+            Manage::CreateCode(plan) => self.create_code(drop, plan),
+            Manage::EndCode { word } => self.end_code(drop, word)?,
             Manage::AddCart if drop.has_cart() || drop.family != drop.label => return None,
             Manage::AddCart => self.edit(drop, json!({"cart": true}), "adds a cart to"),
             Manage::Shelf { sku, action } => self.use_shelf(drop, sku, *action)?,

@@ -3,6 +3,7 @@
 mod after_sale;
 pub mod bank;
 mod checkout;
+mod codes;
 mod follow;
 mod guest;
 mod manage;

@@ -27,26 +27,31 @@ pub fn last_steps(view: &View, seed: u64) -> Vec<Step> {
     steps
 }
 
-/// Refunds the parts of the order with the most lines in a random sequence, and then whatever is left of it.
+/// Refunds the parts of the order with the most lines in a random sequence. What is left of it is refunded too, or disputed.
 fn refund_in_parts(view: &View, rng: &mut Rng) -> Vec<Step> {
     let orders = view.drops.values().flat_map(|drop| drop.orders.iter().map(move |order| (drop, order)));
     let paid = orders.filter(|(_, order)| order.status == OrderStatus::Confirmed && order.amount.amount > 0);
-    let Some((drop, order)) = paid.max_by_key(|(_, order)| order.lines.len()) else { return Vec::new() };
+    let Some((drop, order)) = paid.max_by_key(|(_, order)| (order.lines.len(), order.discount_code.is_some())) else {
+        return Vec::new();
+    };
 
     let mut parts = vec![Refund::ThirdOfShipping, Refund::Shipping, Refund::Goodwill];
     for sku in drop.skus() {
         parts.extend(vec![Refund::OneUnit(sku); order.units_left_of(sku).min(2) as usize]);
     }
-    let mut parts = rng.shuffled(parts);
-    parts.push(Refund::Everything);
+    let mut actions: Vec<AfterSale> =
+        rng.shuffled(parts).into_iter().map(|what| AfterSale::Refund { what, restock: false }).collect();
+    if rng.chance(30) {
+        actions.truncate(rng.below(actions.len()));
+        actions.push(AfterSale::Dispute { is_lost: rng.chance(70) });
+    } else {
+        actions.push(AfterSale::Refund { what: Refund::Everything, restock: false });
+    }
 
     let own = drop.orders_of(order.buyer).filter(|other| other.status == OrderStatus::Confirmed);
     let which =
         Which { buyer: order.buyer, drop: drop.label, older: own.take_while(|other| other.id != order.id).count() };
-    parts
-        .into_iter()
-        .map(|what| Step::AfterSale { order: which, action: AfterSale::Refund { what, restock: false } })
-        .collect()
+    actions.into_iter().map(|action| Step::AfterSale { order: which, action }).collect()
 }
 
 /// Frees a held item, which entrants may have waited for, and swaps a sold one for it.

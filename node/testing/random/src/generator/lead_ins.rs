@@ -1,11 +1,12 @@
 //! Rarer steps, which come just before the step that they affect.
 
+use crate::memory::Memory;
 use crate::rng::Rng;
-use crate::steps::{AfterSale, Manage, Refund, Step};
+use crate::steps::{AfterSale, Checkout, Manage, Refund, Step};
 use crate::view::View;
 
 /// A related step that can come just before this one.
-pub(super) fn lead_in(rng: &mut Rng, view: &View, step: &Step) -> Option<Step> {
+pub(super) fn lead_in(rng: &mut Rng, view: &View, memory: &Memory, step: &Step) -> Option<Step> {
     match step {
         Step::Manage { drop: label, action } => {
             let drop = view.drops.get(label)?;
@@ -18,6 +19,11 @@ pub(super) fn lead_in(rng: &mut Rng, view: &View, step: &Step) -> Option<Step> {
                 _ => return None,
             };
             Some(Step::Manage { drop: *label, action })
+        }
+        Step::Checkout { order, action: Checkout::Pay { .. } } => {
+            let seller = view.drops.get(&order.drop)?.seller;
+            let word = rng.any(memory.codes.all.iter().filter(|code| code.seller == seller))?.plan.word;
+            Some(Step::Checkout { order: *order, action: Checkout::TypeCode { word } })
         }
         Step::AfterSale { order, action } => {
             let action = match *action {

@@ -5,6 +5,7 @@
 
 mod banking;
 mod buying;
+mod codes;
 mod finishing;
 mod guests;
 mod lead_ins;
@@ -58,7 +59,15 @@ impl Generator {
         // The shop's ids come from the same seed, and are to be independent of the story.
         let mut rng = Rng::new(!seed);
         let mut moves = Vec::new();
-        let subjects = [selling::MOVES, buying::MOVES, serving::MOVES, operating::MOVES, banking::MOVES, guests::MOVES];
+        let subjects = [
+            selling::MOVES,
+            buying::MOVES,
+            serving::MOVES,
+            operating::MOVES,
+            banking::MOVES,
+            guests::MOVES,
+            codes::MOVES,
+        ];
         for one in subjects.into_iter().flatten() {
             let taste = rng.one_of(&TASTES).max(usize::from(one.weight >= BASIC_WEIGHT));
             moves.push(Move { weight: one.weight * taste, make: one.make });
@@ -75,7 +84,7 @@ impl Generator {
         }
 
         let step = self.make_move(view, memory);
-        if let Some(first) = lead_ins::lead_in(&mut self.rng, view, &step)
+        if let Some(first) = lead_ins::lead_in(&mut self.rng, view, memory, &step)
             && self.rng.chance(40)
         {
             self.postponed = Some(step);

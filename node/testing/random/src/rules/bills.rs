@@ -3,11 +3,13 @@
 use livedrop_proto::rest::bills::Bill;
 
 use super::{Expectation, Finding, Moment, Rule};
-use crate::bill::{self, Rates, Terms};
-use crate::steps::{AfterSale, Manage, Step};
+use crate::bill::{self, Line, Rates, Terms};
+use crate::codes::{self, CHARGE_MIN};
+use crate::steps::{AfterSale, Benefit, Checkout, Manage, Step};
 use crate::view::{DropView, OrderView};
 
 pub const TOTAL_IS_RIGHT: Expectation = Expectation("An order costs its lines, the drop's shipping rate and added tax");
+pub const LINES_ARE_RIGHT: Expectation = Expectation("Each line costs its price, less its share of the discount");
 pub const TAX_IS_RIGHT: Expectation = Expectation("A payment is entered with the net amount and the tax of each rate");
 pub const BILL_ADDS_UP: Expectation = Expectation("The lines and the rates of a bill each add up to its total");
 pub const PAID_BILL_STAYS: Expectation =
@@ -27,11 +29,11 @@ fn bills_are_right(moment: &Moment, findings: &mut Vec<Finding>) {
             }
 
             let terms = &moment.memory.terms[&order.id];
-            let mut lines = order.priced_lines();
-            for (sku, _, cents) in &mut lines {
-                *cents = drop.price_of(sku);
+            let (lines, due) = expected_bill(moment, drop, order, terms);
+            if order.priced_lines() != lines {
+                let text = format!("{order} has {:?}, not {lines:?}", order.priced_lines());
+                findings.push(LINES_ARE_RIGHT.broken_in(drop, text));
             }
-            let due = bill::rates(terms, &lines, postage(moment, drop, order, terms));
             if order.amount.amount as i64 != due.values().flatten().sum::<i64>() {
                 let text = format!("{order} costs {}, not {due:?}", order.amount.amount);
                 findings.push(TOTAL_IS_RIGHT.broken_in(drop, text));
@@ -51,8 +53,33 @@ fn bills_are_right(moment: &Moment, findings: &mut Vec<Finding>) {
     }
 }
 
-fn postage(moment: &Moment, drop: &DropView, order: &OrderView, terms: &Terms) -> u64 {
-    let alone = bill::postage(terms, &order.priced_lines());
+/// The lines of an order after its discount, and the amounts of its rates.
+fn expected_bill<'a>(moment: &Moment, drop: &DropView, order: &'a OrderView, terms: &Terms) -> (Vec<Line<'a>>, Rates) {
+    let mut full_lines = order.full_lines();
+    for (sku, units, cents) in &mut full_lines {
+        *cents = u64::from(*units) * drop.price_of(sku);
+    }
+
+    // A payment removes a code that takes nothing off, so it is looked for in the order as it was before.
+    let codes = &moment.memory.codes;
+    let is_payment = matches!(moment.step, Step::Checkout { action: Checkout::Pay { .. }, .. });
+    let earlier = moment.before.order(&order.id).filter(|_| is_payment);
+    let code = codes.of(earlier.unwrap_or(order));
+    let benefit = code.and_then(|code| code.benefit_for(&full_lines));
+
+    let lines = codes::reduce(&full_lines, benefit);
+    let postage = if benefit == Some(Benefit::FreeShipping) { 0 } else { postage(moment, drop, order, terms, &lines) };
+    let due = bill::rates(terms, &lines, postage);
+
+    let lacks_address = order.shipping.is_some() && !order.has_destination();
+    if lines != full_lines && due.values().flatten().sum::<i64>() < CHARGE_MIN && !lacks_address {
+        return (codes::reduce(&full_lines, Some(Benefit::Percent(100))), Rates::new());
+    }
+    (lines, due)
+}
+
+fn postage(moment: &Moment, drop: &DropView, order: &OrderView, terms: &Terms, lines: &[Line]) -> u64 {
+    let alone = bill::postage(terms, lines);
 
     // The rules of parcels check what joining saves. The saving stays if a correction splits the parcel.
     let mut own_orders = moment.after.family(drop).flat_map(|part| part.orders_of(order.buyer));
@@ -87,7 +114,7 @@ fn adds_up(order: &OrderView, bill: &Bill) -> bool {
     let tax_by_rate: u64 = bill.taxes.iter().map(|rate| rate.tax.amount).sum();
 
     has_prices
-        && priced + added + overpaid == total + reduction
+        && priced + added + overpaid == total + reduction + order.discount_cents()
         && [bill.total.amount, bill.net.amount + tax] == [total; 2]
         && [bill.tax.amount, tax_by_rate] == [tax; 2]
         && (bill.taxes.is_empty() || net_by_rate == bill.net.amount)
@@ -102,7 +129,8 @@ fn paid_bills_stay(moment: &Moment, findings: &mut Vec<Finding>) {
         let Some(order) = moment.after.order(&earlier.id) else { continue };
         let is_rebilled = rebills && moment.act.order_id.as_ref() == Some(&order.id);
         let may_change = is_rebilled || order.place() != earlier.place();
-        if order.amount != earlier.amount || !may_change && charges(order) != charges(earlier) {
+        let has_other_sums = order.amount != earlier.amount || order.discount_cents() != earlier.discount_cents();
+        if has_other_sums || !may_change && charges(order) != charges(earlier) {
             findings.push(PAID_BILL_STAYS.broken(format!("{order} has {:?}, not {:?}", order.bill, earlier.bill)));
         }
     }

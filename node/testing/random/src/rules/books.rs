@@ -12,7 +12,7 @@ use super::{Expectation, Finding, Moment, Rule};
 use crate::bill::destination;
 use crate::people::Person;
 use crate::site::Row;
-use crate::view::{View, YEAR};
+use crate::view::{View, YEAR, price_in};
 
 pub const EXCLUSIONS_HOLD: Expectation = Expectation("No order goes to a place that its drop does not ship to");
 pub const SUMS_AGREE: Expectation =
@@ -20,12 +20,13 @@ pub const SUMS_AGREE: Expectation =
 pub const RECEIPT_AGREES: Expectation = Expectation("A receipt agrees with the seller's books");
 pub const EXPORT_HAS_LINES: Expectation = Expectation("The export has a row for each line");
 pub const EXPORT_HAS_LINE_AMOUNTS: Expectation = Expectation("A column of the export has what each line sold for");
+pub const EXPORT_HAS_DISCOUNT: Expectation = Expectation("The export has the code, and what it takes off each line");
 pub const GATEWAY_AGREES: Expectation = Expectation("The gateway has kept what the books say, and nothing else");
 
 pub const RULES: &[Rule] = &[exclusions_hold, sums_agree, receipts_agree, gateway_agrees];
 
 /// The sums that sales, summaries, exports and earnings have under the same names.
-const SUMS: [&str; 6] = ["sales", "shipping", "refunds", "fee", "net", "tax"];
+const SUMS: [&str; 7] = ["sales", "shipping", "refunds", "disputes", "fee", "net", "tax"];
 
 fn exclusions_hold(moment: &Moment, findings: &mut Vec<Finding>) {
     for drop in moment.after.drops.values() {
@@ -67,6 +68,13 @@ fn check_rows(moment: &Moment, sale: &Sale, export: &[Row], findings: &mut Vec<F
     if !exported.eq(sale.lines.iter().map(|line| format!("{} {}", line.quantity, line.sku))) {
         return findings.push(EXPORT_HAS_LINES.broken(format!("{name} has other lines than its rows")));
     }
+    let word = sale.discount.as_ref().map_or("", |discount| &discount.code);
+    for (row, line) in rows.iter().zip(&sale.lines) {
+        let discount = line.amount().amount - price_in(line, line.quantity);
+        if row["discount_code"] != word || cents(&row["line_discount"]) != Some(discount as i64) {
+            findings.push(EXPORT_HAS_DISCOUNT.broken(format!("{name} has {row:?}")));
+        }
+    }
     let amounts: Vec<Option<i64>> = sale.lines.iter().map(|line| Some(line.amount().amount as i64)).collect();
     let has_amounts = |column: &String| rows.iter().map(|row| cents(&row[column])).eq(amounts.iter().copied());
     if !rows[0].keys().any(has_amounts) {
@@ -84,7 +92,7 @@ fn receipts_agree(moment: &Moment, findings: &mut Vec<Finding>) {
     for (seller, sales) in moment.changed_sales() {
         for sale in sales.iter().filter(|sale| moment.before.sale(&sale.id) != Some(sale)) {
             let receipt: Receipt = moment.site.get(seller, &format!("/v1/orders/{}/receipt", sale.id));
-            let lines: u64 = receipt.lines.iter().map(|line| line.amount().amount).sum();
+            let lines: u64 = receipt.lines.iter().map(|line| price_in(line, line.quantity)).sum();
             let postage = receipt.postage.map_or(0, |postage| postage.amount);
             let tax = receipt.tax.map_or(0, |tax| tax.amount);
             // The books have added tax in their sales and their shipping.
@@ -101,7 +109,13 @@ fn receipts_agree(moment: &Moment, findings: &mut Vec<Finding>) {
             let printed =
                 [lines, postage, receipt.amount.amount, receipt.refunded.amount, tax].map(|cents| cents as i64);
             let totals = &sale.totals;
-            let booked = [totals.sales, totals.shipping, sale.amount.amount as i64, totals.refunds, totals.tax];
+            let booked = [
+                totals.sales,
+                totals.shipping,
+                sale.amount.amount as i64,
+                totals.refunds + totals.disputes,
+                totals.tax,
+            ];
             if printed != booked {
                 let name = moment.name_of(&sale.id);
                 let text = format!("{name} has lines, shipping, total, refunds and tax of {printed:?}, not {booked:?}");

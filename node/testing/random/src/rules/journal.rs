@@ -22,9 +22,23 @@ pub const KEPT_TAX_IS_RIGHT: Expectation =
     Expectation("An order's entries leave what was not refunded, with the tax of its rates, at its present place");
 pub const ALL_GOES_BACK: Expectation = Expectation("All refunds in any order return exactly the charge and its tax");
 pub const UNIT_RETURNS_ITS_RATE: Expectation = Expectation("A unit is refunded at its own tax rate");
+pub const FEE_IS_RIGHT: Expectation =
+    Expectation("The fee is its share of the charge without added tax, and refunds return their share of it");
+pub const DISPUTE_TAKES_THE_REST: Expectation = Expectation("A lost dispute takes what was not refunded, and no more");
 
-pub const RULES: &[Rule] =
-    &[past_stays, dates_are_the_sellers, numbers_run, report_is_the_sum, orders_add_up, unit_returns_its_rate];
+/// The fee of a shop with Connect, in hundredths of a percent.
+const FEE_RATE: i64 = 250;
+
+pub const RULES: &[Rule] = &[
+    past_stays,
+    dates_are_the_sellers,
+    numbers_run,
+    report_is_the_sum,
+    orders_add_up,
+    unit_returns_its_rate,
+    fee_is_right,
+    dispute_takes_the_rest,
+];
 
 /// The net amount and the tax by country, state and rate, without sums of nothing.
 type Sums<'a> = BTreeMap<([Option<&'a str>; 2], u64), [i64; 2]>;
@@ -125,7 +139,7 @@ fn orders_add_up(moment: &Moment, findings: &mut Vec<Finding>) {
             findings.push(ALL_GOES_BACK.broken(format!("{order} leaves {gross} and {kept:?}")));
         }
 
-        let left = sale.amount.amount as i64 - sale.totals.refunds;
+        let left = sale.amount.amount as i64 - sale.totals.refunds - sale.totals.disputes;
         let mut is_right = gross == left && kept.values().flatten().sum::<i64>() == left;
         for (&(place, rate), &[net, tax]) in &kept {
             // Added tax was rounded once on the bill, and once more for what is left of that.
@@ -154,5 +168,37 @@ fn unit_returns_its_rate(moment: &Moment, findings: &mut Vec<Finding>) {
     let returned = sums(refunds.flat_map(|entry| &entry.taxes));
     if returned.keys().any(|(_, rate)| *rate != order.rate_of(sku) && (*rate > 0 || overpaid == 0)) {
         findings.push(UNIT_RETURNS_ITS_RATE.broken(format!("The {sku} of {order} returns {returned:?}")));
+    }
+}
+
+fn fee_is_right(moment: &Moment, findings: &mut Vec<Finding>) {
+    let rate = if moment.site.has_connect { FEE_RATE } else { 0 };
+    for sale in moment.changed_sales().flat_map(|(_, sales)| sales) {
+        let entries = moment.after.entries_of(&sale.id);
+        let Some(payment) = entries.iter().find(|entry| entry.kind == "payment" && !entry.taxes.is_empty()) else {
+            continue;
+        };
+        let added_tax = sale.added_tax.as_ref().map_or(0, |tax| tax.amount.amount as i64);
+        let due = (payment.gross - added_tax) * rate / 10_000;
+
+        // The share that refunds return is rounded.
+        let kept = due * (payment.gross - sale.totals.refunds) / payment.gross;
+        if payment.fee != due || !(kept..=kept + 1).contains(&sale.totals.fee) {
+            let name = moment.name_of(&sale.id);
+            findings.push(
+                FEE_IS_RIGHT.broken(format!("{name} has {} of {}, not {kept} of {due}", sale.totals.fee, payment.fee)),
+            );
+        }
+    }
+}
+
+fn dispute_takes_the_rest(moment: &Moment, findings: &mut Vec<Finding>) {
+    let Step::AfterSale { action: AfterSale::Dispute { is_lost }, .. } = moment.step else { return };
+    let Some(order) = moment.order_before() else { return };
+    let (Some(before), Some(after)) = (moment.before.sale(&order.id), moment.after.sale(&order.id)) else { return };
+
+    let due = if *is_lost { before.refundable.amount as i64 } else { 0 };
+    if after.totals.disputes != due {
+        findings.push(DISPUTE_TAKES_THE_REST.broken(format!("{order} loses {}, not {due}", after.totals.disputes)));
     }
 }

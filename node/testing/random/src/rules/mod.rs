@@ -7,6 +7,7 @@ mod audience;
 pub mod banks;
 mod bills;
 pub mod books;
+mod codes;
 pub mod copies;
 pub mod delivery;
 pub mod fairness;
@@ -62,6 +63,7 @@ const SUBJECTS: &[&[Rule]] = &[
     messages::RULES,
     audience::RULES,
     bills::RULES,
+    codes::RULES,
     books::RULES,
     own_terms::RULES,
     banks::RULES,

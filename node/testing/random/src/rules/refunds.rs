@@ -10,7 +10,7 @@ use super::{Expectation, Finding, Moment, Rule};
 use crate::actors::GOODWILL_CENTS;
 use crate::bill;
 use crate::steps::{AfterSale, Manage, Refund, Step};
-use crate::view::OrderView;
+use crate::view::{OrderView, price_in};
 
 pub const AMOUNT_IS_AS_MEANT: Expectation = Expectation("A refund has the price of what it is for");
 pub const NOT_REFUNDED_TWICE: Expectation = Expectation("Withdrawn units that were paid back are not paid back again");
@@ -98,7 +98,9 @@ fn amount_is_as_meant(moment: &Moment, findings: &mut Vec<Finding>) {
     let shipping = before.refundable_shipping.amount;
     // Each refund rounds the tax anew.
     let adds_tax = order.bill.as_ref().is_some_and(|bill| bill.tax_added && bill.tax.amount > 0);
-    let rounding = if adds_tax { before.timeline.len() as u64 } else { 0 };
+    // The same holds for a unit's share of the discount.
+    let roundings = u64::from(adds_tax) + u64::from(order.discount_cents() > 0);
+    let rounding = roundings * before.timeline.len() as u64;
     // After a move, units have cost less by what the seller bears, and the last ones return what was paid too much.
     let [reduction, overpaid] = order.moved_cents();
     let highest_rate = order.lines.iter().map(|line| order.rate_of(&line.sku)).max().unwrap_or(0);
@@ -148,7 +150,7 @@ fn rest_is_still_owed(moment: &Moment, findings: &mut Vec<Finding>) {
     let order = refund.order;
     let is_by_amount = matches!(refund.what, Refund::Goodwill | Refund::WithdrawnAmount);
     let has_ended = refund.after.status != OrderStatus::Confirmed;
-    let was_only_free = order.lines.iter().all(|line| line.unit_price.amount == 0 || line.units_left() == 0);
+    let was_only_free = order.lines.iter().all(|line| price_in(line, line.units_left()) == 0);
     let must_stay =
         was_only_free && order.withdrawn_at.is_none() && order.lines.iter().any(|line| line.owed_units > Some(0));
     if is_by_amount && refund.after.refundable.amount == 0 && has_ended && !must_stay {
@@ -203,7 +205,8 @@ fn item_sales_agree(moment: &Moment, findings: &mut Vec<Finding>) {
         for line in sales.flat_map(|sale| &sale.lines) {
             let [units, cents] = summed.entry(&line.sku).or_default();
             *units += u64::from(line.units_left());
-            *cents += line.amount().amount - line.refunded_amount.as_ref().map_or(0, |refunded| refunded.amount);
+            *cents +=
+                price_in(line, line.quantity) - line.refunded_amount.as_ref().map_or(0, |refunded| refunded.amount);
         }
         summed.retain(|_, sums| *sums != [0, 0]);
         let summary: SalesSummary = moment.site.get(drop.seller, &format!("/v1/me/sales/summary?drop_id={}", drop.id));

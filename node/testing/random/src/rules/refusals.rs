@@ -4,7 +4,7 @@ use livedrop_proto::rest::draws::DrawStatus;
 use livedrop_proto::rest::drops::DropStatus;
 use livedrop_proto::rest::orders::OrderStatus;
 
-use super::{Expectation, Finding, Moment, Rule, pickups};
+use super::{Expectation, Finding, Moment, Rule, codes, pickups};
 use crate::limits::Allowance;
 use crate::people::Person;
 use crate::site::seconds_of;
@@ -45,9 +45,12 @@ impl<'a> Request<'a> {
                     let units = units.saturating_sub(order?.units_of(sku));
                     Request { picks: vec![AskedPick { sku, units }], ..new(which.buyer, &which.drop) }
                 }
-                Checkout::Choose(_) | Checkout::Annotate | Checkout::Pay { .. } | Checkout::Cancel => {
-                    new(which.buyer, &which.drop)
-                }
+                Checkout::Choose(_)
+                | Checkout::Annotate
+                | Checkout::TypeCode { .. }
+                | Checkout::RemoveCode
+                | Checkout::Pay { .. }
+                | Checkout::Cancel => new(which.buyer, &which.drop),
                 Checkout::CancelBySeller => return None,
             },
             _ => return None,
@@ -93,6 +96,10 @@ impl<'a> Request<'a> {
                 let mut own = moment.before.family(drop).flat_map(|part| part.orders_of(buyer));
                 own.any(|other| other.status == OrderStatus::Paying && other.ships_with.is_some())
             }
+            "discount_code_unknown" | "discount_code_unavailable" | "discount_code_not_applicable" => {
+                self.order.is_some_and(|order| self.is_code_refused(order, code))
+            }
+            "email_not_verified" if self.is_free_by_code() => !buyer.is_confirmed(),
             "email_not_verified" => !buyer.is_confirmed() && (drop.protected == Some(true) || buyer.is_guest()),
             "drop_not_open" => drop.status == DropStatus::Upcoming,
             "drop_paused" => drop.status == DropStatus::Paused || drop.taken_down,
@@ -141,6 +148,30 @@ impl<'a> Request<'a> {
             }
             _ => false,
         }
+    }
+
+    /// Whether typing a discount code, or paying with one, deserves this refusal.
+    fn is_code_refused(&self, order: &OrderView, refusal: &str) -> bool {
+        let moment = self.moment;
+        let known = &moment.memory.codes;
+        let (code, obstacle) = match moment.step {
+            Step::Checkout { action: Checkout::TypeCode { word }, .. } => {
+                (known.with_word(self.drop, word), codes::obstacle(moment, self.drop, order, word))
+            }
+            _ => {
+                let code = known.of(order);
+                let has_ended = code.is_some_and(|code| code.has_ended(moment.before.now));
+                (code, has_ended.then_some("discount_code_unavailable"))
+            }
+        };
+
+        let is_used = code.is_some_and(|code| codes::may_have_had_use(moment, code, order));
+        obstacle == Some(refusal) || is_used && refusal == "discount_code_unavailable"
+    }
+
+    fn is_free_by_code(&self) -> bool {
+        let order = self.order.and_then(|order| self.moment.after.order(&order.id));
+        order.is_some_and(|order| order.discount_code.is_some() && order.amount.amount == 0)
     }
 
     /// A list is for one item without a cart, and cannot have an item that is taken down.

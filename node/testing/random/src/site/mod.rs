@@ -166,6 +166,11 @@ impl Site {
         self.shop.do_due_work();
     }
 
+    /// Lets the gateway report that a charge is disputed, and how that has ended.
+    pub fn dispute(&self, order_id: &str, is_lost: bool) {
+        self.shop.dispute(order_id, is_lost);
+    }
+
     /// Injects the fault that late approvals are not refunded.
     pub fn keep_late_charges(&self) {
         self.shop.keep_late_charges();
