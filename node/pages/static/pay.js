@@ -160,6 +160,35 @@
     ((!isRefused && button.id && part(button.id)) || part("item")).focus();
   };
 
+  /** Applies or removes a discount code without a new page, which would empty the card field. */
+  const changeCode = async () => {
+    const codeForm = /** @type {HTMLFormElement} */ (part("discount"));
+    const body = formBody();
+    const input = /** @type {HTMLInputElement | null} */ (part("field-discount_code"));
+    if (input) body.set("discount_code", input.value);
+    else body.set("remove_code", "1");
+
+    isBusy = true;
+    try {
+      const response = await fetch(codeForm.action, { method: "POST", body });
+      if (response.redirected) return location.assign(response.url);
+      showTotals(await readPage(response));
+      (part("discount-error") ? part("field-discount_code") : part("item")).focus();
+    } catch {
+      // A new page says what went wrong. Sending a code twice does no harm.
+      if (!input) codeForm.append(Object.assign(document.createElement("input"), { type: "hidden", name: "remove_code" }));
+      codeForm.submit();
+    } finally {
+      isBusy = false;
+    }
+  };
+
+  /** Whether the buyer has typed a code that the shop has not seen. */
+  const hasUnsentCode = () => {
+    const input = /** @type {HTMLInputElement | null} */ (part("field-discount_code"));
+    return Boolean(input?.value.trim()) && input?.value !== input?.defaultValue;
+  };
+
   /** Shows that a line was added elsewhere, as by the waitlist, or that the hold has ended. @returns {Promise<void>} */
   const followOrder = async () => {
     while (isBusy) await new Promise((resolve) => setTimeout(resolve, 100));
@@ -688,6 +717,11 @@
   document.addEventListener(
     "submit",
     async (event) => {
+      if (event.target === part("discount")) {
+        event.preventDefault();
+        if (!isBusy) await changeCode();
+        return;
+      }
       if (event.target !== form()) return;
       const button = /** @type {HTMLButtonElement | null} */ (event.submitter);
       if (isBusy) return event.preventDefault();
@@ -705,6 +739,11 @@
         });
         isBusy = false;
         return;
+      }
+      // Whoever types a code and presses the pay button does not mean to pay the full price.
+      if (button === part("pay") && hasUnsentCode()) {
+        event.preventDefault();
+        return changeCode();
       }
       // Stripe's field asks for the buyer when it makes its token.
       const isAboutBuyer = Boolean(button?.name && button.closest("#buyer"));

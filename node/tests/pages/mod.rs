@@ -9,6 +9,7 @@ mod checkout;
 mod connect;
 mod creator_messages;
 mod delivery;
+mod discounts;
 mod draws;
 mod drop_page;
 mod drop_table;

@@ -61,7 +61,7 @@ const BUYER_PAGES: [&str; 13] = [
     "/drops/drp_gone",
     "/connect?drop=drp_live&origin=https://mira.example",
 ];
-const CREATOR_PAGES: [&str; 53] = [
+const CREATOR_PAGES: [&str; 54] = [
     "/studio",
     "/studio/products/new",
     "/studio/products/prd_live",
@@ -75,6 +75,7 @@ const CREATOR_PAGES: [&str; 53] = [
     "/studio/drops/drp_live/items",
     "/studio/drops/drp_over/items",
     "/studio/defaults",
+    "/studio/discounts",
     "/studio/drops/drp_live",
     "/studio/drops/drp_soon",
     "/studio/orders",
@@ -130,8 +131,12 @@ async fn busy_shop() -> Shop {
     shop.call("ada", "PUT /v1/me/following/usr_mira", Value::Null).await;
     add_drop(&shop, "new", "Tide Clock", json!({})).await;
 
+    let code = json!({"code": "TEN", "percent_off": "10", "minimum": euros(1_000), "max_uses": 5});
+    shop.call("mira", "POST /v1/me/discount_codes", code).await;
+
     shop.reserve("ada", "ord_1", "drp_new", 1).await;
     shop.reserve("ada", "ord_2", "drp_live", 1).await;
+    shop.call("ada", "PUT /v1/orders/ord_2/discount_code", json!({"code": "TEN"})).await;
     let address = json!({"name": "Ada", "line1": "Kai 1", "postal_code": "01067", "city": "Dresden", "country": "DE"});
     shop.call("ada", "PUT /v1/orders/ord_2/address", address).await;
     shop.pay("ada", "ord_2").await;

@@ -112,6 +112,7 @@ export async function pagesByRole({ nora, ada }) {
       "/studio/products",
       "/studio/products/import",
       "/studio/defaults",
+      "/studio/discounts",
       "/studio/orders",
       `/studio/orders?product=${live.product.id}`,
       `/studio/orders/refund?product=${live.product.id}`,

@@ -15,7 +15,7 @@ use serde::Deserialize;
 use super::checkout::{Input, Refusal};
 use super::quote::rates_version;
 use super::show::render_page;
-use super::{buyer, cart, pickup};
+use super::{buyer, cart, discount, pickup};
 use crate::forms::address::{self, TypedAddress};
 use crate::forms::form::{EmptyForm, Form};
 use crate::render::layout::Page;
@@ -27,7 +27,7 @@ pub(super) const CART: &str = "cart";
 /// The field with the [units](cart::Cart::contents) of those lines.
 const CONTENTS: &str = "contents";
 /// The field with the [version](rates_version) of the rates for those lines.
-const RATES: &str = "rates";
+pub(super) const RATES: &str = "rates";
 /// The field with the version of the seller's own terms. It is their checkbox if they have one.
 const TERMS: &str = "terms";
 /// The field with that version even if it is not ticked.
@@ -134,13 +134,14 @@ pub async fn pay(
             let input = Input { lacks_consent: true, ..input_of(&context, typed) };
             render_page(&context, &id, StatusCode::CONFLICT, input).await
         }
+        Err(PageError::Refused(problem)) if problem.code == code::DISCOUNT_CODE_UNAVAILABLE => {
+            discount::give_up(&context, &id, typed, problem.detail).await
+        }
         Err(PageError::Refused(problem))
-            if [code::ITEM_UNAVAILABLE, code::SHARED_PARCEL, code::MAILBOX_LIMIT_REACHED]
+            if [code::ITEM_UNAVAILABLE, code::SHARED_PARCEL, code::MAILBOX_LIMIT_REACHED, code::EMAIL_NOT_VERIFIED]
                 .contains(&problem.code.as_str()) =>
         {
-            if problem.code == code::MAILBOX_LIMIT_REACHED
-                && let Some(page) = buyer::ask_for_proof(&context, &id, &typed, &problem.detail).await?
-            {
+            if let Some(page) = buyer::ask_for_proof(&context, &id, &typed, &problem).await? {
                 return Ok(page);
             }
             show_again(&context, &id, typed, Some(Refusal::Other(problem.detail))).await
@@ -329,7 +330,7 @@ fn to_drop(order: &Order) -> Page {
 }
 
 /// As [`back_to_order`], but keeps what was typed if the hold has ended in the meantime.
-async fn back_to_checkout(
+pub(super) async fn back_to_checkout(
     context: &RequestContext,
     id: &str,
     typed: TypedAddress,

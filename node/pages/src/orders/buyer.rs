@@ -3,6 +3,7 @@
 use std::ops::ControlFlow::{self, Break, Continue};
 
 use http::StatusCode;
+use livedrop_proto::rest::problem::{Problem, code};
 
 use super::actions::{input_of, to_order};
 use super::checkout::{Input, Refusal};
@@ -63,21 +64,26 @@ pub async fn identify(
     Box::pin(render_page(&buyer, id, StatusCode::OK, input)).await.map(Break)
 }
 
-/// Asks for a code after the limit of the buyer's address was reached, if others may have typed that address. Its owner then
-/// has a limit of her own. `None` if the address is confirmed already.
+/// Asks for a code if a confirmed address would let a refused payment pass: its owner has a limit of her own, and can have an
+/// order that a discount makes free. `None` for other refusals, and if the address is confirmed already.
 pub async fn ask_for_proof(
     context: &RequestContext,
     id: &str,
     typed: &TypedAddress,
-    reason: &str,
+    problem: &Problem,
 ) -> Result<Option<Page>, PageError> {
+    let request = match problem.code.as_str() {
+        code::MAILBOX_LIMIT_REACHED => crate::t("checkout-prove-address"),
+        code::EMAIL_NOT_VERIFIED if !context.lacks_address() => crate::t("discount-prove-address"),
+        _ => return Ok(None),
+    };
     let account = context.require_account()?;
     if account.email_verified_at.is_some() || !context.offers_guests() || !context.api().moves_guest_places() {
         return Ok(None);
     }
 
     let prompt = Some(send_code(context, &account.email).await?);
-    let refusal = Some(Refusal::Other(format!("{reason} {}", crate::t("checkout-prove-address"))));
+    let refusal = Some(Refusal::Other(format!("{} {request}", problem.detail)));
     let input = Input { prompt, refusal, ..input_of(context, typed.clone()) };
     Ok(Some(Box::pin(render_page(context, id, StatusCode::CONFLICT, input)).await?))
 }

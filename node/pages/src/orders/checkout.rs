@@ -12,6 +12,7 @@ use livedrop_texts::{Language, Value};
 
 use super::cart::Cart;
 use super::countries;
+use super::discount::{CodeField, RefusedCode};
 use super::lines::LineView;
 use super::names::NameLookup;
 use super::offered_methods::OfferedMethods;
@@ -57,6 +58,7 @@ pub struct Input {
     pub accepted_terms: Option<u64>,
     /// Whether a payment was refused because of them.
     pub lacks_consent: bool,
+    pub refused_code: Option<RefusedCode>,
 }
 
 #[derive(Clone)]
@@ -67,6 +69,8 @@ pub enum Refusal {
     NewLines,
     /// The seller has corrected postage or tax since the total was shown.
     NewRates,
+    /// The discount code was removed for this reason, when the order was to be paid.
+    LostCode(String),
     /// In the words of the API.
     Other(String),
 }
@@ -78,6 +82,7 @@ impl Refusal {
             Refusal::NewTotal => text("checkout-new-total").with("total", total).to_string(),
             Refusal::NewLines => text("checkout-new-lines").with("changes", changes).with("total", total).to_string(),
             Refusal::NewRates => text("checkout-new-rates").with("total", total).to_string(),
+            Refusal::LostCode(reason) => format!("{reason} {}", text("discount-removed").with("total", total)),
             Refusal::Other(detail) => detail.clone(),
         }
     }
@@ -112,6 +117,7 @@ pub struct Checkout {
     /// How the shipping cost comes about.
     pub shipping_note: Option<String>,
     pub sums: Sums,
+    pub code_field: CodeField,
     pub method: PaymentMethod,
     pub offered: OfferedMethods,
     /// The test card that was chosen.
@@ -141,6 +147,7 @@ impl Checkout {
     ) -> Result<Self, PageError> {
         let prompt = input.prompt.take().or_else(|| context.lacks_address().then(Prompt::default));
         let names_buyer = input.names_buyer;
+        let refused_code = input.refused_code.take();
         let unpaid = context.api().read_participation(&drop.id).await.unwrap_or_default().unpaid_orders;
         let has_other_order = unpaid.iter().any(|other| other.id != order.id && !other.is_paying);
 
@@ -217,6 +224,7 @@ impl Checkout {
             has_other_order,
             known_address: known.map(|known| address::lines(&known.postal())).unwrap_or_default(),
             sums,
+            code_field: CodeField::new(order, &bill, refused_code),
             note: if address.is_some() || pickup.is_some() { Some(note) } else { None },
             can_switch: !pickup::is_required(order, drop) && (has_slots || pickup.is_some()),
             pickup,
@@ -243,6 +251,10 @@ impl Checkout {
     /// Whether it asks for an address or a pickup.
     pub fn has_delivery(&self) -> bool {
         self.address.is_some() || self.pickup.is_some()
+    }
+
+    pub fn refused_code(&self) -> Option<&RefusedCode> {
+        if let CodeField::Refused(refused) = &self.code_field { Some(refused) } else { None }
     }
 
     pub fn awaits_code(&self) -> bool {

@@ -7,6 +7,7 @@ pub mod cart;
 pub mod checkout;
 mod confirmation;
 pub mod countries;
+pub mod discount;
 pub mod elsewhere;
 pub mod frame;
 pub mod lines;

@@ -25,7 +25,7 @@ pub enum PaymentMethod {
 /// What Stripe's script needs.
 pub struct Card {
     pub field: CardField,
-    /// The price of the units without shipping, in Stripe's unit.
+    /// The price of the units less the discount and without shipping, in Stripe's unit.
     pub subtotal: u64,
     /// The shipping cost, in Stripe's unit.
     pub shipping: u64,
@@ -64,7 +64,7 @@ impl PaymentMethod {
         match (field(&bill.total), context.account()) {
             (Some(card_field), Some(account)) => PaymentMethod::Card(Card {
                 field: card_field,
-                subtotal: in_stripe_unit(&bill.subtotal),
+                subtotal: in_stripe_unit(&bill.discounted_subtotal()),
                 shipping: bill.shipping.as_ref().map_or(0, in_stripe_unit),
                 tax: if bill.tax_added { in_stripe_unit(&bill.tax) } else { 0 },
                 account: drop.stripe_account.clone(),

@@ -159,7 +159,7 @@ impl ReceiptSheet {
         rows.extend(self.bill.shipping.as_ref().map(|shipping| (t("order-shipping").to_owned(), exact(shipping))));
 
         match &self.purchase.receipt.added_tax {
-            Some(added) if self.has_former_layout() => {
+            Some(added) if self.has_former_layout() && self.bill.discount.is_none() => {
                 rows.push((with_rate("order-added-tax", &added.percent), exact(&added.amount)));
             }
             _ => rows.extend(adjustments(&self.bill, exact)),

@@ -11,6 +11,7 @@ use livedrop_proto::rest::problem::code;
 
 use super::actions::{CART, is_unpaid, show_again, to_order};
 use super::checkout::Refusal;
+use super::discount;
 use super::lines::{LineView, Pictures};
 use super::names::NameLookup;
 use super::timeline::may_be_charged;
@@ -75,6 +76,11 @@ pub async fn submit(
     let wanted = Pictures::default().views(&drop.id, &names.lines(&expired));
     let mut missing: Vec<String> = wanted.iter().filter_map(|view| shortfall(view, &order)).collect();
     missing.extend(wanted.iter().filter_map(|view| new_price(view, &order)));
+    if let Some(code) = expired.discount_code.as_ref().filter(|_| order.discount_code.is_none())
+        && let Err(error) = discount::apply(&context, &new_id, code).await
+    {
+        missing.push(reason_for(error)?);
+    }
     let refusal = (!missing.is_empty()).then(|| Refusal::Other([missing, reasons].concat().join(" ")));
     show_again(&context, &new_id, typed, refusal).await
 }

@@ -17,6 +17,7 @@ use serde::Deserialize;
 use super::cart::{self, Cart};
 use super::checkout::{Checkout, Input, Refusal, likely_countries};
 use super::confirmation::Confirmation;
+use super::discount::{self, CodeField};
 use super::lines::{LineView, Pictures, is_partly_withdrawn, photo_shape};
 use super::names::NameLookup;
 use super::payment_method::PaymentMethod;
@@ -349,7 +350,7 @@ pub async fn show(
         likely_countries: likely_countries(languages),
         ..Input::default()
     };
-    match render_page(&context, &id, StatusCode::OK, input).await {
+    match discount::show_with_linked_code(&context, &id, &headers, input).await {
         Err(error) if error.code() == Some(code::NOT_FOUND) => match site.address() {
             Some(address) => Ok(Page::redirect(&address)),
             None => super::elsewhere::explain(&context, &id).await,

@@ -28,7 +28,7 @@ impl Sums {
     /// The amounts that are stored with the order.
     pub async fn load(context: &RequestContext, order: &Order) -> Result<Self, PageError> {
         let country = order.shipping.as_ref().and_then(|shipping| shipping.country.as_deref());
-        if country.is_none() && order.added_tax.is_none() {
+        if country.is_none() && order.added_tax.is_none() && order.discount_code.is_none() {
             return Ok(Sums { parts: Vec::new(), total: exact(&order.amount), tax_note: None, free_shipping: None });
         }
 

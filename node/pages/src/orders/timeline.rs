@@ -2,6 +2,7 @@
 
 use jiff::Timestamp;
 use livedrop_proto::rest::checks::CARD_LIMIT_REACHED;
+use livedrop_proto::rest::discounts::CODE_ALREADY_USED;
 use livedrop_proto::rest::models::Order;
 use livedrop_proto::rest::orders::{Dispute, OrderStatus, PaymentStatus};
 use livedrop_proto::rest::payment_methods::{AMOUNT_OUT_OF_RANGE, METHOD_CHANGED, METHOD_NOT_OFFERED, NOT_APPROVED};
@@ -139,6 +140,7 @@ pub(super) fn decline_reason(order: &Order) -> &'static str {
     match order.payment.as_ref().and_then(|payment| payment.declined.as_deref()) {
         Some("insufficient_funds") => t("order-no-funds"),
         Some(CARD_LIMIT_REACHED) => t("order-card-limit"),
+        Some(CODE_ALREADY_USED) => t("discount-card-has-used"),
         Some("card_required") => t("order-card-required"),
         Some(NOT_APPROVED | METHOD_CHANGED) => t("method-not-approved"),
         Some(METHOD_NOT_OFFERED) => t("method-not-offered"),

@@ -16,6 +16,9 @@ pub const LANGUAGE_TTL_S: u64 = 365 * 86_400;
 /// The carrier that a creator has last shipped with on this browser, and how long it is kept, in seconds.
 pub const CARRIER_COOKIE: &str = "livedrop_carrier";
 pub const CARRIER_TTL_S: u64 = 180 * 86_400;
+/// The discount code of the last link with one that was opened in this browser, and how long it is kept, in seconds.
+pub const DISCOUNT_COOKIE: &str = "livedrop_discount";
+pub const DISCOUNT_TTL_S: u64 = 30 * 86_400;
 /// The browser's time zone, which the studio's script sets.
 pub const ZONE_COOKIE: &str = "livedrop_zone";
 /// The log index of the browser's last write, so that the next page includes it even when another node serves it.

@@ -108,6 +108,11 @@ impl RequestContext {
         Clock::new(self.current_time(), self.0.reader_zone.clone())
     }
 
+    /// The time zone of a browser that is in the studio, or UTC if it has not told one.
+    pub fn reader_zone(&self) -> TimeZone {
+        self.0.reader_zone.clone().unwrap_or(TimeZone::UTC)
+    }
+
     pub fn uses_test_gateway(&self) -> bool {
         self.0.settings.sandbox
     }

@@ -4,6 +4,7 @@
 mod added_units;
 mod chart;
 pub mod customers;
+pub mod discounts;
 pub mod drop;
 mod drop_row;
 pub mod drops;

@@ -13,7 +13,7 @@ const PLACES: [(&str, &str, &str); 5] = [
 ];
 
 /// Parts of the studio, each with the guide that explains it. The first that a page belongs to applies.
-const GUIDES: [(&str, &str); 14] = [
+const GUIDES: [(&str, &str); 15] = [
     (TODAY, "/help/first-drop"),
     ("/studio/products", "/help/drops#prepare-products"),
     ("/studio/drops", "/help/drops"),
@@ -26,6 +26,7 @@ const GUIDES: [(&str, &str); 14] = [
     ("/studio/messages", "/help/followers#write-a-message"),
     ("/studio/earnings", "/help/money#read-your-earnings"),
     ("/studio/payments", "/help/money#get-paid"),
+    ("/studio/discounts", "/help/money#give-a-discount"),
     ("/studio/look", "/help/look"),
     ("/studio/seller-details", "/help/money#enter-your-seller-details"),
 ];

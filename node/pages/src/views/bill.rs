@@ -25,8 +25,17 @@ pub fn local(mut query: ReadBill) -> ReadBill {
 /// The labels and amounts between shipping and the total.
 pub fn adjustments(bill: &Bill, write: fn(&Money) -> String) -> Vec<(String, String)> {
     let mut rows = Vec::new();
-    if let Some(reduction) = &bill.reduction {
-        rows.push((t("bill-reduction").to_owned(), format!("−{}", write(reduction))));
+    if let Some(discount) = bill.discount.as_ref().filter(|discount| discount.missing_for_minimum.is_none()) {
+        let label = text("bill-discount").with("code", discount.code.as_str()).to_string();
+        let value = if discount.free_shipping {
+            t("discount-free-shipping").to_owned()
+        } else {
+            format!("−{}", write(&discount.amount))
+        };
+        rows.push((label, value));
+    }
+    if let Some(borne) = bill.borne_by_seller() {
+        rows.push((t("bill-reduction").to_owned(), format!("−{}", write(&borne))));
     }
     if bill.tax_added {
         let taxed = bill.taxes.iter().filter(|rate| rate.is_taxed());

@@ -77,7 +77,7 @@ impl RefundPage {
         let lines = &self.order.sale.lines;
         let mut fields = Vec::new();
         for (position, (line, (product, variant))) in lines.iter().zip(distinct_names(lines)).enumerate() {
-            let hint = text("refund-units-hint").with("amount", format::money(&line.unit_price));
+            let hint = text("refund-units-hint").with("amount", format::money(&line.discounted_unit_price()));
             let mut hint = hint.with("count", line.units_left()).to_string();
             if let Some(money) = &self.already_refunded[position] {
                 hint = format!("{hint}. {}", text("refund-units-reduced").with("amount", format::money(money)));

@@ -222,7 +222,7 @@ impl Choice {
         let Choice::Part(Part { units, amount: Some(amount), keeps_units: false, .. }) = self else { return false };
 
         let lines = order.sale.lines.iter().zip(units);
-        let price: u64 = lines.map(|(line, units)| line.unit_price.amount * u64::from(*units)).sum();
+        let price: u64 = lines.map(|(line, units)| line.discounted_unit_price().amount * u64::from(*units)).sum();
         *amount > 0 && *amount < u64::min(price, order.sale.refundable.amount)
     }
 
