@@ -3,6 +3,8 @@
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
+use livedrop_proto::rest::orders::OrderStatus;
+
 use crate::actors::Act;
 use crate::bill::Line;
 use crate::people::Person;
@@ -28,6 +30,8 @@ pub struct Codes {
     pub all: Vec<Code>,
     /// The id of the code that each order has got last.
     of_orders: BTreeMap<String, String>,
+    /// The orders that were ever confirmed. A charge that comes too late is refunded, and uses no code.
+    confirmed: BTreeSet<String>,
     /// The orders whose last payment was begun with the card that all buyers have.
     pub with_shared_card: BTreeSet<String>,
 }
@@ -59,10 +63,15 @@ impl Codes {
     /// The orders that have a use of a code, because they are held or were paid.
     pub fn users<'a>(&self, view: &'a View, code: &Code) -> Vec<&'a OrderView> {
         let has_code = |order: &OrderView| self.of(order).is_some_and(|own| own.id == code.id);
-        view.orders().filter(|order| !order.has_ended_unpaid() && has_code(order)).collect()
+        view.orders()
+            .filter(|order| (order.is_held() || self.confirmed.contains(&order.id)) && has_code(order))
+            .collect()
     }
 
-    pub fn follow(&mut self, before: &View, step: &Step, act: &Act) {
+    pub fn follow(&mut self, before: &View, after: &View, step: &Step, act: &Act) {
+        let confirmed = after.orders().filter(|order| order.status == OrderStatus::Confirmed);
+        self.confirmed.extend(confirmed.map(|order| order.id.clone()));
+
         let Step::Checkout { order: which, action } = step else { return };
         let Some(order_id) = act.order_id.clone().filter(|_| act.refusal.is_none()) else { return };
 

@@ -120,7 +120,7 @@ impl Player {
         let after = View::read(site, memory, before, step);
         let changes = Changes::between(before, &after, step, &act);
         memory.workshop.follow(before, &after, step, &act);
-        memory.codes.follow(before, step, &act);
+        memory.codes.follow(before, &after, step, &act);
         bill::follow(&mut memory.terms, before, &after, step, &act);
         memory.parcels.follow(&memory.terms, before, &after, step, &act);
         memory.learn(before, &after, step, &changes);

@@ -108,7 +108,10 @@ fn pickups_add_up(moment: &Moment, findings: &mut Vec<Finding>) {
         let not_withdrawn = |sale: &Sale| match &sale.withdrawn_lines {
             None if sale.withdrawn_at.is_some() => 0,
             None => units_to_deliver(sale),
-            Some(lines) => units_to_deliver(sale).saturating_sub(lines.iter().map(|line| line.units).sum()),
+            Some(lines) => {
+                let withdrawn = |sku: &str| lines.iter().find(|named| named.sku == sku).map_or(0, |named| named.units);
+                sale.lines.iter().map(|line| line.units_to_deliver().saturating_sub(withdrawn(&line.sku))).sum()
+            }
         };
         let owed: u32 = sales.iter().filter(is_owed).map(not_withdrawn).sum();
         let pickups: Pickups = moment.site.get(seller, "/v1/me/pickups");
