@@ -148,8 +148,9 @@ pub struct Sale {
 impl Sale {
     /// Whether the seller has yet to refund what a withdrawal notice is for.
     pub fn is_withdrawal_open(&self) -> bool {
-        let has_price =
-            |named: &LineUnits| self.lines.iter().any(|line| line.sku == named.sku && line.unit_price.amount > 0);
+        let has_price = |named: &LineUnits| {
+            self.lines.iter().any(|line| line.sku == named.sku && line.discounted_unit_price().amount > 0)
+        };
         self.status == OrderStatus::Confirmed
             && self.withdrawn_at.is_some()
             && self.withdrawn_lines.as_ref().is_none_or(|lines| lines.iter().any(has_price))

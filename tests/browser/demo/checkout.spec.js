@@ -61,3 +61,31 @@ test("a hold expires while the buyer types, and is taken again", async ({ newVis
   await expect(page.locator("header .maker")).toContainText("Nora");
   await expect(page.getByRole("link", { name: "Back to the drop" })).toHaveAttribute("href", `/drops/${drop.id}`);
 });
+
+test("a discount code is mistyped and then applied, and the address stays", async ({ newVisitor, nora, ada }) => {
+  const page = await newVisitor(PHONE);
+  await signInAs(page, "buyer");
+  const drop = await createDrop(nora, { stock: 5, ships_to: SHIPS_TO });
+  const code = drop.id.slice(-8);
+  await nora("POST", "/v1/me/discount_codes", { code, percent_off: "10", drop_id: drop.id });
+  const order = await placeOrder(ada, drop.id, { payment_method: undefined });
+  await page.goto(`/orders/${order.id}`);
+  for (const known of await page.locator(".known summary").all()) await known.click();
+  const field = (name) => page.locator(`#checkout [name=${name}]`);
+  const typed = { name: "Mara Lind", line1: "Hauptstraße 5", postal_code: "01067", city: "Dresden" };
+  for (const [name, value] of Object.entries(typed)) await field(name).fill(value);
+
+  await page.getByText("Have a discount code?").click();
+  const codeField = page.getByRole("textbox", { name: "Discount code" });
+  await codeField.fill("WRONG");
+  await codeField.press("Enter");
+  await expect(page.getByRole("alert")).toContainText("no such discount code");
+  expect([...(await accessibilityViolations(page)), ...(await horizontalScroll(page))]).toEqual([]);
+
+  await codeField.fill(code.toLowerCase());
+  await page.getByRole("button", { name: "Apply" }).click();
+  await expect(payButton(page)).toHaveText("Pay €26.50");
+  for (const [name, value] of Object.entries(typed)) await expect(field(name)).toHaveValue(value);
+  await capture(page, "checkout-discount");
+  await payTotal(page, "€26.50");
+});

@@ -188,6 +188,7 @@ impl Checkout {
         };
 
         let mut rows: Vec<_> = lines.iter().map(|view| (view.label(), format::money(&view.amount))).collect();
+        rows.extend(bill::discount(&bill, format::money));
         if let Some((shipping, code)) = bill.shipping.as_ref().zip(country) {
             let country = bill::place_name(code, None);
             rows.push((t("order-shipping").to_owned(), format!("{} ({country})", format::money(shipping))));

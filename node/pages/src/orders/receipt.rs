@@ -19,7 +19,7 @@ use crate::render::layout::{Frame, Page};
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
 use crate::t;
-use crate::views::bill::{adjustments, place_name, with_rate};
+use crate::views::bill::{adjustments, discount, place_name, with_rate};
 use crate::views::earnings::exact;
 
 /// What a receipt and its credit notes have in common.
@@ -155,7 +155,7 @@ impl ReceiptSheet {
 
     /// The rows between the lines and the total.
     fn charges(&self) -> Vec<(String, String)> {
-        let mut rows = Vec::new();
+        let mut rows = Vec::from_iter(discount(&self.bill, exact));
         rows.extend(self.bill.shipping.as_ref().map(|shipping| (t("order-shipping").to_owned(), exact(shipping))));
 
         match &self.purchase.receipt.added_tax {

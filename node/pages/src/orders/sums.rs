@@ -42,6 +42,7 @@ impl Sums {
     pub fn without_country(order: &Order) -> Self {
         let mut parts = Vec::new();
         if let Some(bill) = &order.bill {
+            parts.extend(bill::discount(bill, exact));
             parts.extend(bill.shipping.iter().map(|postage| (t("order-shipping").to_owned(), exact(postage))));
             parts.extend(bill::adjustments(bill, exact));
         }
@@ -50,7 +51,7 @@ impl Sums {
 
     /// A checkout has its own bill, since it may show another `country` than the order has.
     pub fn new(order: &Order, bill: &Bill, country: Option<&str>) -> Self {
-        let mut parts = Vec::new();
+        let mut parts = Vec::from_iter(bill::discount(bill, exact));
         if let Some((postage, country)) = bill.shipping.as_ref().zip(country) {
             parts.push((format!("{} ({})", t("order-shipping"), bill::place_name(country, None)), exact(postage)));
         }

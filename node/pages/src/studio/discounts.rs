@@ -117,6 +117,8 @@ async fn terms(context: &RequestContext, code: &DiscountCode, picker: &DropPicke
             None => context.api().get_optional(op::ReadDrop::new(id)).await?.as_ref().map(drop_name),
         };
         terms.extend(name.map(|name| html::t("discounts-only-in").with("drop", name)));
+    } else {
+        terms.push(html::t("discounts-in-all"));
     }
     if let Some(minimum) = &code.minimum {
         terms.push(html::t("discounts-from").with("amount", format::money(minimum)));

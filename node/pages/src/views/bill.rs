@@ -22,18 +22,19 @@ pub fn local(mut query: ReadBill) -> ReadBill {
     query
 }
 
+/// The label and the amount of a discount code. They stand before shipping, since a percentage is not taken off that.
+pub fn discount(bill: &Bill, write: fn(&Money) -> String) -> Option<(String, String)> {
+    let discount = bill.discount.as_ref().filter(|discount| discount.missing_for_minimum.is_none())?;
+    let label = text("bill-discount").with("code", discount.code.as_str()).to_string();
+    if discount.free_shipping {
+        return Some((label, t("discount-free-shipping").to_owned()));
+    }
+    Some((label, format!("−{}", write(&discount.amount))))
+}
+
 /// The labels and amounts between shipping and the total.
 pub fn adjustments(bill: &Bill, write: fn(&Money) -> String) -> Vec<(String, String)> {
     let mut rows = Vec::new();
-    if let Some(discount) = bill.discount.as_ref().filter(|discount| discount.missing_for_minimum.is_none()) {
-        let label = text("bill-discount").with("code", discount.code.as_str()).to_string();
-        let value = if discount.free_shipping {
-            t("discount-free-shipping").to_owned()
-        } else {
-            format!("−{}", write(&discount.amount))
-        };
-        rows.push((label, value));
-    }
     if let Some(borne) = bill.borne_by_seller() {
         rows.push((t("bill-reduction").to_owned(), format!("−{}", write(&borne))));
     }

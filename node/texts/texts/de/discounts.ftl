@@ -56,6 +56,7 @@ discounts-create = Code anlegen
 discounts-percent-off = { $percent } % Rabatt
 discounts-amount-off = { $amount } Rabatt
 discounts-only-in = nur für { $drop }
+discounts-in-all = in allen Drops
 discounts-from = ab { $amount }
 discounts-until = bis { $time }
 discounts-once-each = einmal pro Person

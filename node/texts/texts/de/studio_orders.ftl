@@ -153,6 +153,7 @@ refund-what = Was möchtest du erstatten?
 refund-all = Alles ({ $amount })
 refund-all-up-to = Alles (bis zu { $amount })
 refund-units-hint = Je { $amount }, höchstens { $count }
+refund-units-hint-discounted = Je { $amount } nach Rabatt, höchstens { $count }
 refund-shipping = Versand erstatten ({ $amount })
 refund-amount = Betrag in { $currency }
 refund-amount-hint = Statt des vollen Preises der Artikel oder des Versands: 0 bis { $amount }

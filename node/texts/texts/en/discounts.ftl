@@ -56,6 +56,7 @@ discounts-create = Create code
 discounts-percent-off = { $percent }% off
 discounts-amount-off = { $amount } off
 discounts-only-in = only in { $drop }
+discounts-in-all = in all drops
 discounts-from = from { $amount }
 discounts-until = until { $time }
 discounts-once-each = once per customer

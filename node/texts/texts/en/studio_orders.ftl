@@ -155,6 +155,7 @@ refund-what = What do you want to refund?
 refund-all = Everything ({ $amount })
 refund-all-up-to = Everything (up to { $amount })
 refund-units-hint = { $amount } each, up to { $count }
+refund-units-hint-discounted = { $amount } each after the discount, up to { $count }
 refund-shipping = Refund shipping ({ $amount })
 refund-amount = Amount in { $currency }
 refund-amount-hint = Instead of the full price of the items or of shipping: 0 to { $amount }

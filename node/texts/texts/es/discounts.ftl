@@ -56,6 +56,7 @@ discounts-create = Crear código
 discounts-percent-off = { $percent } % de descuento
 discounts-amount-off = { $amount } de descuento
 discounts-only-in = solo en { $drop }
+discounts-in-all = en todos los drops
 discounts-from = a partir de { $amount }
 discounts-until = hasta { $time }
 discounts-once-each = una vez por cliente

@@ -161,6 +161,7 @@ refund-what = ¿Qué quieres reembolsar?
 refund-all = Todo ({ $amount })
 refund-all-up-to = Todo (hasta { $amount })
 refund-units-hint = { $amount } por unidad, hasta { $count }
+refund-units-hint-discounted = { $amount } por unidad con el descuento, hasta { $count }
 refund-shipping = Reembolsar el envío ({ $amount })
 refund-amount = Importe en { $currency }
 refund-amount-hint = En vez del precio completo de los artículos o del envío: de 0 a { $amount }

@@ -56,6 +56,7 @@ discounts-create = Créer le code
 discounts-percent-off = { $percent } % de réduction
 discounts-amount-off = { $amount } de réduction
 discounts-only-in = seulement pour { $drop }
+discounts-in-all = dans tous les drops
 discounts-from = à partir de { $amount }
 discounts-until = jusqu'à { $time }
 discounts-once-each = une fois par client

@@ -161,6 +161,7 @@ refund-what = Que voulez-vous rembourser ?
 refund-all = Tout ({ $amount })
 refund-all-up-to = Tout (jusqu’à { $amount })
 refund-units-hint = { $amount } l’unité, jusqu’à { $count }
+refund-units-hint-discounted = { $amount } l’unité après réduction, jusqu’à { $count }
 refund-shipping = Rembourser la livraison ({ $amount })
 refund-amount = Montant en { $currency }
 refund-amount-hint = Au lieu du prix entier des articles ou de la livraison : de 0 à { $amount }

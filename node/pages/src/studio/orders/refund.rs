@@ -77,7 +77,8 @@ impl RefundPage {
         let lines = &self.order.sale.lines;
         let mut fields = Vec::new();
         for (position, (line, (product, variant))) in lines.iter().zip(distinct_names(lines)).enumerate() {
-            let hint = text("refund-units-hint").with("amount", format::money(&line.discounted_unit_price()));
+            let words = if line.discount.is_some() { "refund-units-hint-discounted" } else { "refund-units-hint" };
+            let hint = text(words).with("amount", format::money(&line.discounted_unit_price()));
             let mut hint = hint.with("count", line.units_left()).to_string();
             if let Some(money) = &self.already_refunded[position] {
                 hint = format!("{hint}. {}", text("refund-units-reduced").with("amount", format::money(money)));

@@ -190,6 +190,7 @@ fn sums(order: &SellerOrder, bill: &Bill) -> Vec<Sum> {
     };
 
     let mut sums = vec![line(t("sales-items"), bill.subtotal.amount.into(), false)];
+    sums.extend(bill::discount(bill, format::money).map(|(label, amount)| Sum { label, amount, is_total: false }));
     sums.extend(bill.shipping.iter().map(|shipping| line(t("sales-sum-shipping"), shipping.amount.into(), false)));
     for (label, amount) in bill::adjustments(bill, format::money) {
         sums.push(Sum { label, amount, is_total: false });
