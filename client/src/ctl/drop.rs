@@ -153,6 +153,9 @@ pub struct CreateDropArgs {
     /// Use your defaults where --ships-to, --tax or --seller is absent; --ships-to "" is for a drop that is not shipped
     #[arg(long)]
     defaults: bool,
+    /// Sell only to those who get its link: it is in no list or search, and followers are not told
+    #[arg(long)]
+    unlisted: bool,
     /// The ship-by date, such as 2027-03-14
     #[arg(long, value_name = "DATE")]
     ships_by: Option<String>,
@@ -678,6 +681,7 @@ pub(super) fn show(context: &Context, drop: &Drop) -> Result<(), CommandError> {
     fields.extend(description.map(|line| ("description", line.to_owned())));
     fields.extend(drop.cover_sku.iter().map(|sku| ("cover", sku.clone())));
     fields.extend((drop.announce == Some(false)).then(|| ("announced", "no".to_owned())));
+    fields.extend(drop.is_unlisted().then(|| ("unlisted", "yes".to_owned())));
     fields.extend(drop.has_cart().then(|| ("cart", "yes".to_owned())));
     fields.extend(drop.offer_seconds.map(|seconds| ("offer", format!("{seconds} s"))));
     fields.extend(drop.verified_email.map(|_| ("buyers", "with a confirmed address".to_owned())));
@@ -813,6 +817,7 @@ impl CreateDropArgs {
             .maybe_main_drop_id(self.main_drop)
             .maybe_units_from(self.units_from.map(|id| UnitsFrom::builder().drop_id(id).build()))
             .maybe_use_defaults(self.defaults.then_some(true))
+            .maybe_unlisted(self.unlisted.then_some(true))
             .build()
             .with_options(self.options.into_options(&currency, zone.as_deref())?))
     }

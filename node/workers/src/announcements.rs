@@ -69,7 +69,7 @@ fn neighbours(view: &dyn View, drop: &Drop, kind: Kind) -> Result<Vec<Drop>, Fat
         _ => return Ok(Vec::new()),
     };
     let mut found = drops::list_of_creator(view, drop.creator_id, Some(stage), None, EXAMINED_MAX)?;
-    found.retain(|other| share_news(drop, other, kind));
+    found.retain(|other| !other.is_unlisted() && share_news(drop, other, kind));
     Ok(found)
 }
 
@@ -191,6 +191,8 @@ impl Leads {
                 new.by_mail &= !publication::is_unwanted_email(view, drop, new.kind)?;
             }
             let is_needless = match (new.kind, drop) {
+                // The news of a draw is for its entrants, who have the link.
+                (kind, Some(drop)) if drop.is_unlisted() && kind != Kind::Draw => true,
                 (Kind::Published, Some(drop)) if !publication::is_announced(view, &drop)? => true,
                 (Kind::Correction, Some(drop)) => {
                     let is_told_anyway =

@@ -108,9 +108,14 @@ fn select_for_account(
     entries: &[Arc<Entry>],
 ) -> Result<Vec<Bytes>, FatalError> {
     let (mut requested, mut has_delays) = (BTreeSet::new(), false);
+    let mut drops = BTreeSet::new();
     for_each_event(entries, after, until, |_, _, audience, kind| match audience {
         Audience::Drop { .. } if kind == Some(Kind::DropDelayed) => has_delays = true,
-        Audience::Drop { creator_id, .. } | Audience::Followers(creator_id) => {
+        Audience::Drop { drop_id, creator_id } => {
+            requested.insert((creator_id, kind));
+            drops.insert((drop_id, creator_id));
+        }
+        Audience::Followers(creator_id) => {
             requested.insert((creator_id, kind));
         }
         Audience::Account(_) => {}
@@ -120,11 +125,21 @@ fn select_for_account(
         false => Vec::new(),
     };
     let since = follower_filter::followed_since(hub.backend(), account, &requested.into_iter().collect::<Vec<_>>())?;
+
+    let mut unlisted = BTreeSet::new();
+    for (drop_id, creator_id) in drops {
+        let is_followed = since.iter().any(|((creator, _), index)| *creator == creator_id && index.is_some());
+        if is_followed && follower_filter::is_unlisted(hub.backend(), drop_id)? {
+            unlisted.insert(drop_id);
+        }
+    }
+
     Ok(frames(entries, after, until, |position, audience, kind| match audience {
         Audience::Account(recipient) => recipient == account,
         Audience::Drop { drop_id, .. } if kind == Some(Kind::DropDelayed) => {
             awaited.iter().any(|(drop, since)| *drop == drop_id && *since <= position.0)
         }
+        Audience::Drop { drop_id, .. } if unlisted.contains(&drop_id) => false,
         Audience::Drop { creator_id, .. } | Audience::Followers(creator_id) => {
             since.get(&(creator_id, kind)).copied().flatten().is_some_and(|since| since <= position.0)
         }

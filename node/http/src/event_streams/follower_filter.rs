@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 
 use livedrop_domain::notifying::notifications::{self, Kind};
 use livedrop_domain::people::{accounts, follows};
-use livedrop_domain::selling::shipping;
+use livedrop_domain::selling::{drops, shipping};
 use livedrop_domain::{AccountId, DropId, FatalError, View};
 
 use livedrop_consensus::backend::{Backend, read_state};
@@ -29,6 +29,11 @@ pub fn followers_to_notify(
     select(shop, accounts, ACCOUNTS_PER_READ, |view, account| {
         Ok(notified_since(view, account, creator, kind)?.is_some_and(|since| since <= index))
     })
+}
+
+/// Whether followers get no events of this drop.
+pub fn is_unlisted(shop: &dyn Backend, drop: DropId) -> Result<bool, FatalError> {
+    Ok(read_state(shop, |view| drops::is_unlisted(view, drop))?.value)
 }
 
 /// Those of `accounts` that wait for a parcel of this drop.

@@ -133,10 +133,13 @@ impl Hub {
 
         let backend = self.shared_backend();
         let kind = Kind::of(event);
-        let delayed_drop = if kind == Some(Kind::DropDelayed) { event_schema::drop_of(event) } else { None };
-        let accounts_read = spawn_blocking(move || match delayed_drop {
-            Some(drop) => follower_filter::buyers_to_notify(&*backend, drop, &accounts),
-            None => follower_filter::followers_to_notify(&*backend, creator, kind, position.0, &accounts),
+        let drop = event_schema::drop_of(event);
+        let accounts_read = spawn_blocking(move || match drop {
+            Some(drop) if kind == Some(Kind::DropDelayed) => {
+                follower_filter::buyers_to_notify(&*backend, drop, &accounts)
+            }
+            Some(drop) if follower_filter::is_unlisted(&*backend, drop)? => Ok(Vec::new()),
+            _ => follower_filter::followers_to_notify(&*backend, creator, kind, position.0, &accounts),
         });
 
         match accounts_read.await {

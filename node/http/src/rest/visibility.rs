@@ -97,16 +97,19 @@ pub fn visible_page<T, P: Copy>(
     listing: impl Fn(&T) -> Result<Listing, FatalError>,
 ) -> Result<VisiblePage<T, P>, FatalError> {
     let (mut page, mut skipped) = (VisiblePage { items: Vec::new(), next: None, is_private: false }, 0);
+    // The cursor of a full page is not the position of an omitted entry, since the id of an unlisted drop is its link.
+    let mut last_shown = after;
     while skipped < SKIPPED_MAX {
         let found = fetch(after, limit + 1)?;
         let is_last = found.len() <= limit;
         for (position, entry) in found {
             match listing(&entry)? {
                 Listing::Omitted => skipped += 1,
-                _ if page.items.len() == limit => return Ok(VisiblePage { next: after, ..page }),
+                _ if page.items.len() == limit => return Ok(VisiblePage { next: last_shown, ..page }),
                 shown => {
                     page.is_private |= matches!(shown, Listing::Private);
                     page.items.push(entry);
+                    last_shown = Some(position);
                 }
             }
             after = Some(position);

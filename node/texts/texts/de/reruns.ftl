@@ -5,7 +5,7 @@
 problem-run_exists = Diese Runde gibt es schon
 detail-run-exists = Die Serie hat für diese Termine schon einen Drop: { $drop }. Es wurde nichts angelegt.
 field-fresh-products = darf höchstens { $most } Produkt-IDs enthalten, und `fresh` muss false sein
-field-repeats = muss einen deiner Drops nennen; keiner der beiden darf ein Vorabzugang sein
+field-repeats = muss einen deiner Drops nennen; keiner der beiden darf ein Vorabzugang sein, und beide oder keiner müssen ungelistet sein
 field-no-early-access = braucht einen Drop mit Vorabzugang
 field-units-from = muss einen deiner Drops nennen und Artikel, die beide Drops haben, höchstens mit ihrem Bestand; beim Vorabzugang dessen Haupt-Drop
 field-early-item-limit = lässt sich nur erhöhen, weil es im Vorabzugang schon Bestellungen dieses Produkts gibt

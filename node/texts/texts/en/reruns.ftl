@@ -5,7 +5,7 @@
 problem-run_exists = This run exists already
 detail-run-exists = The series already has a drop for these dates: { $drop }. Nothing was created.
 field-fresh-products = must be at most { $most } ids of products, and needs `fresh` to be false
-field-repeats = must name one of your drops; neither drop can be early access
+field-repeats = must name one of your drops; neither drop can be early access, and both or neither must be unlisted
 field-no-early-access = needs a drop that has early access
 field-units-from = must name one of your drops and items that both drops have, with at most their stock; for early access, its main drop
 field-early-item-limit = can only be raised, because early access already has orders of this product

@@ -5,7 +5,7 @@
 problem-run_exists = Esta edición ya existe
 detail-run-exists = La serie ya tiene un drop en estas fechas: { $drop }. No se ha creado nada.
 field-fresh-products = debe tener como máximo { $most } ids de productos, y `fresh` debe ser false
-field-repeats = debe indicar uno de tus drops; ninguno de los dos puede ser un acceso anticipado
+field-repeats = debe indicar uno de tus drops; ninguno de los dos puede ser un acceso anticipado, y deben estar ocultos los dos o ninguno
 field-no-early-access = necesita un drop con acceso anticipado
 field-units-from = debe indicar uno de tus drops y artículos que tengan ambos drops, sin superar sus existencias; en un acceso anticipado, su drop principal
 field-early-item-limit = solo se puede aumentar, porque el acceso anticipado ya tiene pedidos de este producto

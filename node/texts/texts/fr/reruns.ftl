@@ -5,7 +5,7 @@
 problem-run_exists = Cette édition existe déjà
 detail-run-exists = La série a déjà un drop à ces dates : { $drop }. Rien n'a été créé.
 field-fresh-products = doit contenir au plus { $most } identifiants de produits, et `fresh` doit valoir false
-field-repeats = doit désigner un de vos drops ; aucun des deux ne peut être un accès anticipé
+field-repeats = doit désigner un de vos drops ; aucun des deux ne peut être un accès anticipé, et les deux sont non répertoriés ou aucun
 field-no-early-access = nécessite un drop avec accès anticipé
 field-units-from = doit désigner un de vos drops et des articles communs aux deux drops, sans dépasser leur stock ; pour un accès anticipé, son drop principal
 field-early-item-limit = ne peut qu'augmenter, car l'accès anticipé a déjà des commandes de ce produit

@@ -55,7 +55,7 @@ pub(super) async fn check(
     let mut beyond_quota = Vec::new();
     let upcoming = read_state(backend, |view| drops::starting(view, now, now.after_ms(LEAD_MAX_MS), DROPS_MAX))?.value;
     visit(backend, &upcoming, |view, drop| {
-        if drop.has_room() && drop.room_opens_at() <= now {
+        if drop.is_unlisted() || drop.has_room() && drop.room_opens_at() <= now {
             return Ok(());
         }
 

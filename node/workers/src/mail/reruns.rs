@@ -17,7 +17,8 @@ const DROPS_EXAMINED: usize = 8;
 /// A mail for each who waits, in another drop, for a product of this one, if it was created `at` that time.
 pub fn mails(backend: &dyn Backend, scheduled: DropId, at: Timestamp) -> Result<Vec<NewMail>, FatalError> {
     let rerun = read_state(backend, |view| drops::get(view, scheduled))?.value;
-    let Some(rerun) = rerun.filter(|rerun| rerun.created_at == at && !rerun.is_early_access()) else {
+    let Some(rerun) = rerun.filter(|rerun| rerun.created_at == at && !rerun.is_early_access() && !rerun.is_unlisted())
+    else {
         return Ok(Vec::new());
     };
     let products = rerun.product_ids();

@@ -30,7 +30,7 @@ pub(super) fn read_product(view: &dyn View, id: ProductId) -> Result<Option<Prod
 
 /// The same for a product that was read already.
 pub(super) fn from_product(view: &dyn View, product: Product) -> Result<Option<ProductDocument>, FatalError> {
-    if sellers::is_product_hidden(view, &product)? {
+    if !sellers::is_product_listed(view, &product)? {
         return Ok(None);
     }
     let creator = accounts::get(view, product.creator_id)?;

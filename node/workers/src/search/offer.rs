@@ -8,7 +8,7 @@ use super::{Availability, Status};
 /// How many of the newest drops are examined to find the current or next one.
 const DROPS_EXAMINED: usize = 32;
 
-/// The drops that search knows of a product. Cancelled and hidden drops are ignored.
+/// The drops that search knows of a product. Cancelled, unlisted and hidden drops are ignored.
 pub struct ProductDrops {
     /// The current one, else the next one, else the last one that ended.
     pub current: Option<Drop>,
@@ -20,7 +20,8 @@ impl ProductDrops {
     /// A drop for early access is the current one only if none for all is open or planned. One that is sold out gives way
     /// to the next as soon as no reserved units can come back.
     pub fn read(view: &dyn View, product: ProductId) -> Result<Self, FatalError> {
-        let of_product = drops::of_product(view, product, None, DROPS_EXAMINED)?;
+        let fetch = |before, count| drops::of_product(view, product, before, count);
+        let of_product = drops::newest_listed(DROPS_EXAMINED, fetch)?;
         let has_choice = of_product.iter().filter(|drop| Status::of(drop) == Status::Live).count() > 1;
         // Ties: the latest announced first, except that the earliest upcoming drop is the next one.
         let mut ranked = Vec::new();

@@ -101,7 +101,7 @@ pub fn discord_body(view: &dyn View, event: &Event, public_url: &str) -> Result<
         _ => return Ok(None),
     };
     let Some(drop) = drops::get(view, drop_id)? else { return Ok(None) };
-    if drops::is_taken_down(view, &drop)? {
+    if drop.is_unlisted() || drops::is_taken_down(view, &drop)? {
         return Ok(None);
     }
     let name = escape_markdown(&drop_name(view, &drop)?);

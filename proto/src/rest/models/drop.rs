@@ -44,6 +44,10 @@ pub struct NewDrop {
     /// `false`: followers get no email about the publication. They are still told of the opening of a scheduled drop,
     /// and reminded of it. By default they get its description and photos.
     pub announce: Option<bool>,
+    /// `true`: only those who have its id can find it. It is in no public list, search or stream, followers are told
+    /// nothing, and drafts that it sells become `unlisted` too. What it takes over from open drops and does not sell goes
+    /// back to them. It cannot be changed, and early access and further runs have the same value.
+    pub unlisted: Option<bool>,
     /// `true`: an order can have several lines, which integrations must then read from its `lines`.
     pub cart: Option<bool>,
     /// In the past or absent: live at once. A time may name a time zone instead of an offset, such as
@@ -346,6 +350,8 @@ pub struct Drop {
     pub cover_picture_id: Option<String>,
     /// `false` if the creator has chosen not to announce it to followers; otherwise absent.
     pub announce: Option<bool>,
+    /// `true` if only those who have its id can find it; absent otherwise.
+    pub unlisted: Option<bool>,
     /// `true` if an order can have several lines; absent otherwise.
     pub cart: Option<bool>,
     /// `usr_…`
@@ -510,6 +516,11 @@ impl Drop {
         self.cart == Some(true)
     }
 
+    /// Whether only those who have its id can find it.
+    pub fn is_unlisted(&self) -> bool {
+        self.unlisted == Some(true)
+    }
+
     /// Its title, or else the name of its product.
     pub fn name(&self) -> &str {
         self.title.as_deref().unwrap_or(&self.product.name)
@@ -607,7 +618,7 @@ drop_options! {
     }
     NewDrop also has {
         product_id, starts_at, ends_at, items, stock, from_shelf, per_customer_limit, low_stock_threshold, mode, draw_at,
-        main_drop_id, units_from, use_defaults, repeats, fresh, fresh_products, skus, drop_items, early_access,
+        main_drop_id, units_from, use_defaults, repeats, fresh, fresh_products, skus, drop_items, early_access, unlisted,
     }
     ChangeDrop also has {
         starts_at, ends_at, draw_at, items, drop_items, skus, per_customer_limit, low_stock_threshold, this_drop_only, changes,

@@ -215,6 +215,10 @@ pub struct Product {
     pub download: bool,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub postage: Option<Money>,
+    /// `true` if it was a draft that only unlisted drops have sold. It is in no public list until another drop sells it.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[builder(default)]
+    pub unlisted: bool,
     /// Only in `GET /v1/me/products` with `units=true`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub units: Option<crate::rest::moves::ProductUnits>,

@@ -436,6 +436,8 @@ pub const CUSTOMER_BY_FIRST_ORDER: u8 = 0xd5;
 pub const CHANGED_BUYER: u8 = 0xe6;
 /// `drop` whose older orders are being marked as changed → the progress. Since state version 6.
 pub const RENAMED_DROP: u8 = 0xdb;
+/// `unlisted drop` → the units that it has taken from open drops. Since state version 9.
+pub const SHELF_LOANS: u8 = 0xda;
 /// `order` → the corrections of its shipments and its address.
 pub const SHIPPING_CORRECTIONS: u8 = 0xe7;
 

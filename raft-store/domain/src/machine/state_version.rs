@@ -397,6 +397,8 @@ features! {
     LongTerms = 9,
     /// Sellers have discount codes, and a reserved order can get one.
     DiscountCodes = 9,
+    /// A drop can be unlisted, with the products that were made for it. It returns what it took from open drops.
+    UnlistedDrops = 9,
     /// Followers are told of a sell-out once, when the last unit is paid for.
     PaidSellOuts = 9,
     /// Units count against a network for one hold time after their payment, unless a new card has paid them.

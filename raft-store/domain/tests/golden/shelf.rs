@@ -1,9 +1,9 @@
 //! One value of each type of the `shelf` module, and its rows.
 
-use livedrop_domain::catalogue::products::{Create, Delivery, Settings, StartingCount};
+use livedrop_domain::catalogue::products::{Create, Delivery, Product, Settings, StartingCount};
 use livedrop_domain::catalogue::shelf::{self, Adjust, Change, Counts, Good};
 use livedrop_domain::machine::keys;
-use livedrop_domain::machine::state_machine::testing::{Machine, change_status};
+use livedrop_domain::machine::state_machine::testing::{self, Machine, change_status};
 use livedrop_domain::selling::drops::{self, NewItem, RenamedVariant, Schedule, ShelfUse};
 use livedrop_domain::{Command, Rejection, Reply, TaxClass, Timestamp, Unshipped};
 
@@ -94,6 +94,26 @@ fn what_a_product_remembers_keeps_its_bytes() {
         message_since: Some(Timestamp(7)),
     };
     check("product-deliveries.txt", vec![("delivery", delivery)]);
+}
+
+/// An unlisted drop has taken two units from an open one.
+pub fn shop_with_loan() -> Machine {
+    let mut machine = Machine::with_drop(9);
+    let items = vec![NewItem { sku: "default".into(), stock: 2 }];
+    let takeover_skus = Some(vec!["default".into()]);
+    let shelf = Some(Box::new(ShelfUse { from_shelf: items.clone(), takeover_skus, ..ShelfUse::default() }));
+    let options = drops::DropOptions::default().unlisted(Some(true));
+    machine.run(Schedule { items, shelf, options, ..testing::drop(2) }).unwrap();
+    machine
+}
+
+#[test]
+fn what_is_unlisted_keeps_its_bytes() {
+    check("unlisted-options.txt", vec![("options", drops::DropOptions::default().unlisted(Some(true)))]);
+    check("unlisted-products.txt", vec![("product", Product { unlisted: Some(true), ..values::product() })]);
+
+    let rows = shop_with_loan().view.0.into_iter().filter(|(key, _)| key[0] == keys::SHELF_LOANS);
+    check_bytes("rows-of-loans.txt", rows.map(|(key, value)| (hex(&key), value)).collect());
 }
 
 #[test]

@@ -323,6 +323,7 @@ fn every_prefix_has_a_row_in_the_file() {
     let covered = &covered | &golden::https::shop().0.into_keys().map(|key| key[0]).collect();
     let covered = &covered | &golden::backups::shop().0.into_keys().map(|key| key[0]).collect();
     let covered = &covered | &golden::sales::shop_with_undeliverable_refund().0.into_keys().map(|key| key[0]).collect();
+    let covered = &covered | &golden::shelf::shop_with_loan().view.0.into_keys().map(|key| key[0]).collect();
     let covered = &covered | &golden::journal::shop().view.0.into_keys().map(|key| key[0]).collect();
     let covered = &covered | &golden::redirects::shop().view.0.into_keys().map(|key| key[0]).collect();
     let covered = &covered | &golden::rooms::shop().view.0.into_keys().map(|key| key[0]).collect();

@@ -588,6 +588,7 @@ pub fn product() -> Product {
         tax_class: livedrop_domain::TaxClass::Standard,
         more_image_urls: None,
         delivery: None,
+        unlisted: None,
         fresh: None,
     }
 }

@@ -208,7 +208,10 @@ pub async fn list_for(
             let listed = drops::list(view, filter, after, limit)?;
             Ok(listed.into_iter().map(|drop| (drop.id, drop)).collect())
         };
-        let listing = |drop: &Drop| Ok(Listing::new(drops::is_taken_down(view, drop)?, viewer, drop.creator_id));
+        let listing = |drop: &Drop| {
+            let is_hidden = drop.is_unlisted() || drops::is_taken_down(view, drop)?;
+            Ok(Listing::new(is_hidden, viewer, drop.creator_id))
+        };
         let page = visible_page((page_request.after, page_request.limit), fetch, listing)?;
 
         let details = page.items.into_iter().map(|drop| load_with_items(&state, view, drop, is_export));

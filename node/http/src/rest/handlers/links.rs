@@ -119,7 +119,8 @@ fn find(view: &dyn View, subject: Subject) -> Result<Option<Found>, FatalError> 
 /// Callers read `drop_id` to learn which drop a slug shows, so a drop's link names itself there.
 fn of_slug_owner(view: &dyn View, owner: SlugOwner) -> Result<Option<Found>, FatalError> {
     match owner {
-        SlugOwner::Product(id) => of_product(view, id),
+        // An unlisted product keeps its slug for later, but a name is easy to guess.
+        SlugOwner::Product(id) => Ok(of_product(view, id)?.filter(|found| found.link.slug.is_some())),
         SlugOwner::Drop(id) => Ok(of_drop(view, id)?.map(|mut found| {
             found.link.drop_id = Some(id.to_string());
             found
@@ -141,7 +142,7 @@ fn of_product(view: &dyn View, id: ProductId) -> Result<Option<Found>, FatalErro
     let Some(product) = products::get(view, id)? else { return Ok(None) };
     let creator_id = product.creator_id;
     let handle = handles::handles(view, creator_id)?.map(|handles| handles.current);
-    let slug = handles::slug(view, creator_id, SlugOwner::Product(id))?;
+    let slug = handles::slug(view, creator_id, SlugOwner::Product(id))?.filter(|_| !product.is_unlisted());
     let path = match (&handle, &slug) {
         (Some(handle), Some(slug)) => format!("/@{handle}/{slug}"),
         _ => format!("/products/{id}"),

@@ -408,6 +408,7 @@ pub(super) fn product_shape(product: &Product) -> models::Product {
         .pictures(product.pictures().iter().map(ToString::to_string).collect())
         .maybe_safety_information(product.safety_information.clone())
         .draft(product.is_draft())
+        .unlisted(product.is_unlisted())
         .variants(product.variants().iter().map(variant).collect())
         .more_image_urls(product.more_image_urls().to_vec())
         .tax_class(super::drops::tax_class::shape(product.tax_class))

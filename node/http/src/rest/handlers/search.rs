@@ -113,7 +113,7 @@ pub async fn suggest(
         let mut names: Vec<api::Suggestion> = Vec::new();
         for id in found {
             let Some(product) = products::get(view, id)?.filter(|product| !product.retired) else { continue };
-            if livedrop_domain::people::sellers::is_product_hidden(view, &product)? {
+            if !livedrop_domain::people::sellers::is_product_listed(view, &product)? {
                 continue;
             }
             if names.len() < SUGGESTIONS && names.iter().all(|one| one.name != product.name) {

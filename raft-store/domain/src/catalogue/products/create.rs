@@ -33,6 +33,7 @@ pub(super) fn create(tx: &mut Tx, entry: &Entry, command: Create) -> Result<Repl
         tax_class: crate::TaxClass::Standard,
         fresh: None,
         delivery: None,
+        unlisted: None,
     };
     super::apply_settings(tx, &mut product, command.settings);
     ensure(product.is_well_formed(tx)?, Rejection::BadField)?;

@@ -11,10 +11,12 @@ pub(super) fn storable(view: &dyn View, given: Option<bool>, before: Option<bool
     Ok(given.or(before).filter(|is_draft| *is_draft))
 }
 
-/// Publishes a product if it is a draft, because a drop announces it. Emits `Edited` then.
-pub(crate) fn publish(tx: &mut Tx, entry: &Entry, before: &Product) -> Result<(), FatalError> {
-    if before.is_draft() {
-        table::put(tx, &Product { draft: None, version: entry.index, ..before.clone() }, Some(before))?;
+/// Publishes a product that a drop sells. In an unlisted drop a draft becomes unlisted too, until another drop announces it.
+/// Emits `Edited` if it changes.
+pub(crate) fn publish(tx: &mut Tx, entry: &Entry, before: &Product, in_unlisted_drop: bool) -> Result<(), FatalError> {
+    if before.is_draft() || before.is_unlisted() && !in_unlisted_drop {
+        let unlisted = in_unlisted_drop.then_some(true);
+        table::put(tx, &Product { draft: None, unlisted, version: entry.index, ..before.clone() }, Some(before))?;
         tx.emit(Event::Edited { product_id: before.id });
     }
     Ok(())
@@ -89,6 +91,19 @@ mod tests {
         machine.run(drops::Command::Schedule(drop(1))).expect("a draft can be scheduled");
         assert!(is_public(&machine));
         assert_eq!(set_draft(&mut machine, true), Err(Rejection::InDrop.into()));
+    }
+
+    #[test]
+    fn a_draft_in_an_unlisted_drop_is_in_no_list_until_another_drop_sells_it() {
+        let mut machine = with_draft();
+        let options = drops::DropOptions::default().unlisted(Some(true));
+        machine.run(drops::Schedule { options, ..drop(1) }).expect("a draft can be scheduled");
+        set_draft(&mut machine, false).expect("it is no draft");
+        assert!(stored(&machine).is_unlisted());
+        assert_eq!(list(&machine.view, Filter::All, None, 9).expect("in-memory reads do not fail"), []);
+
+        machine.run(drop(2)).expect("it is for sale");
+        assert!(is_public(&machine));
     }
 
     #[test]

@@ -94,7 +94,7 @@ pub enum Filter<'a> {
     ByTag(&'a str),
 }
 
-/// At most `limit` published products, newest first, older than `before`.
+/// At most `limit` published products that are not unlisted, newest first, older than `before`.
 pub fn list(
     view: &dyn View,
     filter: Filter,
@@ -117,7 +117,8 @@ pub fn list(
         for (row, _) in rows {
             let id = listed_id(&row, &prefix)?;
             before = Some(id);
-            products.extend(get(view, id)?.filter(|product| !product.retired && !product.is_draft()));
+            let is_listed = |product: &Product| !product.retired && !product.is_draft() && !product.is_unlisted();
+            products.extend(get(view, id)?.filter(is_listed));
         }
         if found < remaining {
             break;

@@ -94,6 +94,9 @@ pub struct Product {
     pub fresh: Option<bool>,
     #[n(17)]
     pub delivery: Option<Box<Delivery>>,
+    /// Absent for `false`. Since state version 9.
+    #[n(19)]
+    pub unlisted: Option<bool>,
 }
 
 /// How a product reaches its buyers, as its last drop had it.
@@ -130,6 +133,11 @@ impl Product {
     /// Whether it is hidden because it has not been published.
     pub fn is_draft(&self) -> bool {
         self.draft == Some(true)
+    }
+
+    /// Whether only unlisted drops have sold it since it was a draft. It can be read by its id, and is in no public list.
+    pub fn is_unlisted(&self) -> bool {
+        self.unlisted == Some(true)
     }
 
     /// The first one stands for it.

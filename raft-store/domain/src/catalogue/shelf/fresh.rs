@@ -12,7 +12,12 @@ use crate::machine::transaction::Tx;
 use crate::selling::drops::{self, Drop, ITEMS_MAX, Stage};
 use crate::{AccountId, ApplyError, DropId, Entry, FatalError, ProductId, View};
 
+/// A sale by link tells neither whether a product keeps nor how large its batch is, unless it has had no other drop.
 pub(super) fn newest_drop_id(view: &dyn View, product_id: ProductId) -> Result<Option<DropId>, FatalError> {
+    let listed = drops::newest_listed(1, |before, limit| drops::of_product(view, product_id, before, limit))?;
+    if let Some(drop) = listed.first() {
+        return Ok(Some(drop.id));
+    }
     Ok(drops::ids_of_product(view, product_id, 1)?.pop())
 }
 

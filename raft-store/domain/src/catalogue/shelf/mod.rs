@@ -12,6 +12,7 @@ mod adjust;
 mod backfill;
 mod check;
 mod fresh;
+mod loans;
 mod messages;
 mod pieces;
 mod prices;

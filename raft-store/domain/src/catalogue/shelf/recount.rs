@@ -5,11 +5,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::pieces::Refunds;
 use super::table::{self, DropList};
 use super::types::{Record, Tally, Units};
-use super::{Good, take};
+use super::{Good, loans, take};
 use crate::machine::index_progress;
 use crate::machine::transaction::Tx;
 use crate::selling::drops::{Drop, Phase};
-use crate::{DropId, Entry, FatalError, View};
+use crate::{DropId, Entry, FatalError, Feature, View};
 
 /// What has become of the units that a drop has lost since it was last counted.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -22,7 +22,9 @@ pub(super) enum Removed {
 /// Counts the drops again that were changed by anything but a purchase. Returns the number of changed tallies.
 pub(crate) fn update(tx: &mut Tx, entry: &Entry) -> Result<usize, FatalError> {
     let mut changed = 0;
+    let mut counted = Vec::new();
     while let Some(id) = tx.drops_to_count.pop() {
+        counted.push(id);
         let progress = index_progress::shelf_progress(tx)?;
         if progress.is_done {
             changed += recount(tx, entry, id, Removed::Gone)?;
@@ -30,6 +32,14 @@ pub(crate) fn update(tx: &mut Tx, entry: &Entry) -> Result<usize, FatalError> {
             // The units may have moved to a drop that the backfill has yet to count.
             changed += recount(tx, entry, id, Removed::Taken)?;
         }
+    }
+
+    // Units move only now, when both of their drops are counted.
+    if tx.has(Feature::UnlistedDrops) && !counted.is_empty() {
+        for id in counted {
+            loans::give_back(tx, entry, id)?;
+        }
+        changed += update(tx, entry)?;
     }
     Ok(changed)
 }

@@ -244,6 +244,7 @@ impl Stocking<'_> {
         if !wanted.is_empty() {
             table::put_record(tx, self.main, record, &stocked);
             take::from_shelf(tx, entry, self.main.creator_id, wanted, Purpose::Sale(self.main))?;
+            super::loans::note(tx, self.main, open_drops.as_loans())?;
             open_drops.take(tx, entry)?;
         }
         Ok(())

@@ -118,6 +118,10 @@ pub(super) fn spare_units(view: &dyn View, id: DropId) -> Result<BTreeMap<Good, 
     if drop.stage() == Stage::Live && drop.awaits_draw() {
         return Ok(spare);
     }
+    // Its units are kept for whoever has its link.
+    if drop.is_unlisted() {
+        return Ok(spare);
+    }
 
     for (index, lot) in Record::of(view, &drop)?.lots.into_iter().enumerate() {
         *spare.entry(lot.good).or_default() += drop.unclaimed_units(index, lot.units.available);

@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, btree_map};
 
+use super::loans::Loan;
 use super::table::{self, DropList};
 use super::take::{self, Wanted};
 use super::{DROPS_MAX, Good, swap};
@@ -63,6 +64,17 @@ impl OpenDrops {
             *self.reserved.entry(id).or_default().entry(good).or_default() += taken;
         }
         Ok(units - missing)
+    }
+
+    /// The reserved units, by their drops.
+    pub(super) fn as_loans(&self) -> Vec<Loan> {
+        let mut loans = Vec::new();
+        for (id, wanted) in &self.reserved {
+            for (good, units) in wanted {
+                loans.push(Loan { lender_id: *id, good: good.clone(), units: *units });
+            }
+        }
+        loans
     }
 
     /// Takes the reserved units out of their drops.

@@ -2,6 +2,7 @@
 
 mod backfill;
 mod kept_stock;
+mod loans;
 
 use super::*;
 use crate::books::payments::{ItemizedRefund, RefundItems, RefundOutcome, ReportRefund};

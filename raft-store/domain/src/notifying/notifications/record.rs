@@ -3,7 +3,7 @@ use super::{Kind, Notification, table};
 use crate::machine::transaction::Tx;
 use crate::people::accounts;
 use crate::selling::drops;
-use crate::{Entry, Event, FatalError, Feature};
+use crate::{DropId, Entry, Event, FatalError, Feature};
 
 /// Records the events of an entry that accounts are notified of, after all of its commands.
 ///
@@ -16,12 +16,39 @@ pub(crate) fn record(tx: &mut Tx, entry: &Entry) -> Result<(), FatalError> {
             return Ok(());
         }
         let Some((kind, recipient)) = classify(event) else { return Ok(()) };
+        if matches!(recipient, Recipient::Followers(_))
+            && let Some(id) = advertised_drop(event)
+            && drops::is_unlisted(tx, id)?
+        {
+            return Ok(());
+        }
         if should_record(tx, kind, recipient)? {
             let notification = Notification { at: entry.now, event: event.clone() };
             table::insert(tx, entry, recipient, ordinal, &notification);
         }
         Ok(())
     })
+}
+
+/// The drop that news for followers is about.
+fn advertised_drop(event: &Event) -> Option<DropId> {
+    use drops::Event::*;
+    match event {
+        Event::Drops(
+            Scheduled { drop_id, .. }
+            | Live { drop_id, .. }
+            | LowStock { drop_id, .. }
+            | SoldOut { drop_id, .. }
+            | Restocked { drop_id, .. }
+            | Cancelled { drop_id, .. }
+            | Delayed { drop_id, .. }
+            | Edited { drop_id, .. }
+            | Paused { drop_id, .. }
+            | Ended { drop_id, .. },
+        )
+        | Event::Notifications(super::Event::AllSold { drop_id, .. }) => Some(*drop_id),
+        _ => None,
+    }
 }
 
 /// Whether to record the event. Drops of disabled creators are not advertised, but their cancellation is still

@@ -18,9 +18,10 @@ pub(crate) fn follow_product(tx: &mut Tx, product: &Product) -> Result<(), Fatal
 }
 
 /// Gives a drop the slug of its title. Early access gets none, because it usually has the title of its main drop.
+/// Nor does an unlisted drop, whose link must not be guessed.
 pub(crate) fn follow_drop(tx: &mut Tx, drop: &Drop) -> Result<(), FatalError> {
     let Some(title) = &drop.options.title else { return Ok(()) };
-    if drop.main_drop_id.is_some() || !Feature::DropPresentation.is_active(tx)? {
+    if drop.main_drop_id.is_some() || drop.is_unlisted() || !Feature::DropPresentation.is_active(tx)? {
         return Ok(());
     }
     follow(tx, drop.creator_id, SlugOwner::Drop(drop.id), title)

@@ -32,7 +32,7 @@ pub use messages::{
 };
 pub(crate) use names::is_name_free;
 pub(crate) use standing::{apply_to_account, is_product_blocked};
-pub use standing::{is_creator_hidden, is_picture_hidden, is_product_hidden};
+pub use standing::{is_creator_hidden, is_picture_hidden, is_product_hidden, is_product_listed};
 pub(crate) use sweep::{has_work, mark_copied_items, must_be_down, must_item_be_down, sweep};
 pub(crate) use table::{all_sellers, index_rows};
 pub use table::{pending_applications, seller, takedown, takedowns, unindexed_creators};

@@ -19,6 +19,11 @@ pub fn is_product_hidden(view: &dyn View, product: &Product) -> Result<bool, Fat
     Ok(product.is_draft() || is_product_blocked(view, product)?)
 }
 
+/// Whether people may come across a product without having its link.
+pub fn is_product_listed(view: &dyn View, product: &Product) -> Result<bool, FatalError> {
+    Ok(!product.is_unlisted() && !is_product_hidden(view, product)?)
+}
+
 /// Whether a product would be hidden even if it were published.
 pub(crate) fn is_product_blocked(view: &dyn View, product: &Product) -> Result<bool, FatalError> {
     Ok(table::has_takedown(view, Subject::Product(product.id))? || is_creator_hidden(view, product.creator_id)?)

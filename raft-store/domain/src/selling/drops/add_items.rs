@@ -49,7 +49,7 @@ pub(super) fn add_items(tx: &mut Tx, entry: &Entry, command: AddItems) -> Result
         early::extend_main(tx, entry, &main, (&drop, &stock), first)?;
     }
     // No rejections from here on.
-    item_terms::publish(tx, entry, &drafts)?;
+    item_terms::publish(tx, entry, &drop, &drafts)?;
     item_terms::remember_tax_classes(tx, entry, Some(&before), &drop)?;
     table::put(tx, &drop, Some(&before));
     table::put_stock(tx, drop_id, &stock);

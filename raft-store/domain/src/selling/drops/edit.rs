@@ -42,7 +42,7 @@ pub(super) fn edit(tx: &mut Tx, entry: &Entry, mut command: Edit) -> Result<Repl
     let is_current = command.expected_version.is_none_or(|version| version == before.version);
     ensure(is_current, Rejection::ChangedSince { version: before.version })?;
     command.time_zone = storable_time_zone(tx, command.time_zone)?;
-    ensure(options.are_valid(), Rejection::BadField)?;
+    ensure(options.are_valid() && options.unlisted.is_none(), Rejection::BadField)?;
     if concerns_only_buyers {
         return after_payment::change(tx, entry, &before, command, options);
     }
@@ -60,7 +60,7 @@ pub(super) fn edit(tx: &mut Tx, entry: &Entry, mut command: Edit) -> Result<Repl
     super::early::follow_edit(tx, entry, &before, &mut drop, &mut stock)?;
     super::room::ensure_entrants_stay(tx, &before, &drop, &stock)?;
     // No rejections from here on.
-    item_terms::publish(tx, entry, &drafts)?;
+    item_terms::publish(tx, entry, &drop, &drafts)?;
     item_terms::remember_tax_classes(tx, entry, Some(&before), &drop)?;
     drop.low_stock_notified &= drop.for_sale(&stock) <= drop.low_stock_threshold;
     drop.sold_out &= drop.for_sale(&stock) == 0;

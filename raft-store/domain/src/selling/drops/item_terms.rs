@@ -165,7 +165,7 @@ pub(super) fn are_for<'a>(terms: &'a [ItemTerms], skus: impl Iterator<Item = &'a
     terms.iter().map(|terms| terms.sku.as_str()).eq(skus)
 }
 
-/// Checks the terms of a command for `drop`, and returns the products that are drafts. The products in `known` were
+/// Checks the terms of a command for `drop`, and returns the products that are not public. Those in `known` were
 /// checked when the drop got them: one that was retired since must not block a correction of another item.
 ///
 /// Rejects: `BadField`, and for the first flawed item `ItemProduct`, `ItemCurrency`, `ItemLimit`.
@@ -186,7 +186,7 @@ pub(super) fn check(
             let product = products::get(view, terms.product_id)?.filter(is_for_sale);
             let product = product.ok_or(Rejection::ItemProduct { item })?;
             ensure(product.price.currency == currency, Rejection::ItemCurrency { item })?;
-            drafts.extend(Some(product).filter(Product::is_draft));
+            drafts.extend(Some(product).filter(|product| product.is_draft() || product.is_unlisted()));
         }
         ensure(terms.price.currency == currency, Rejection::ItemCurrency { item })?;
         let limit = *limits.entry(terms.product_id).or_insert(terms.product_limit);
@@ -196,9 +196,9 @@ pub(super) fn check(
 }
 
 /// Publishes the drafts that [`check`] found. It must not flush, since the shelf can still reject the command.
-pub(super) fn publish(tx: &mut Tx, entry: &Entry, drafts: &[Product]) -> Result<(), FatalError> {
+pub(super) fn publish(tx: &mut Tx, entry: &Entry, drop: &Drop, drafts: &[Product]) -> Result<(), FatalError> {
     for draft in drafts {
-        products::publish(tx, entry, draft)?;
+        products::publish(tx, entry, draft, drop.is_unlisted())?;
     }
     Ok(())
 }

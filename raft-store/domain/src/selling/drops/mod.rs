@@ -67,6 +67,7 @@ mod takedown;
 mod tax_rates;
 mod transitions;
 mod types;
+mod unlisted;
 mod version_6;
 mod waitlist_link;
 
@@ -139,6 +140,7 @@ pub use types::{
     HOLD_MS_RANGE, ITEMS_MAX, ITEMS_MAX_WITHOUT_CARTS, Item, KeptUnits, Phase, SHIPS_BY_DAYS_MAX, SKU_MAX, STOCK_MAX,
     SaleTerms, Stage, Status, Stock, TAX_RATE_MAX, TERMS_TEXT_MAX, TakedownMark,
 };
+pub use unlisted::{is_unlisted, newest_listed};
 pub use version_6::pieces_elsewhere;
 pub(crate) use waitlist_link::{
     Review, awaits_early_waiters, early_access_to_take_over, free_units, free_waitlisted_units, hold_for_waitlist,

@@ -138,9 +138,14 @@ pub(crate) fn take(tx: &mut Tx, entry: &Entry, from: &UnitsFrom, drop: &Drop) ->
         item.stock -= units;
         item.available -= units;
         emptied.push(item.clone());
-        *source.moved_units.get_or_insert_default() += units;
-        if is_rerun {
-            source.record_move(MovedItem { item: index as u16, units, drop_id: drop.id });
+        if is_rerun && drop.is_unlisted() {
+            // Anybody can read where moved units went.
+            *source.set_aside.get_or_insert_default() += units;
+        } else {
+            *source.moved_units.get_or_insert_default() += units;
+            if is_rerun {
+                source.record_move(MovedItem { item: index as u16, units, drop_id: drop.id });
+            }
         }
         ledger::record(tx, entry, &source, ChangeKind::SetAside, index as u16, units, None);
     }

@@ -84,7 +84,7 @@ fn drops_that_sell(view: &dyn View, from: &Drop, products: BTreeSet<ProductId>) 
     for id in open_ids {
         let Some(drop) = table::get(view, id)? else { continue };
         let sells = matches!(drop.status(), Status::Live | Status::Upcoming);
-        if sells && !drop.is_early_access() && !is_taken_down(view, &drop)? {
+        if sells && !drop.is_early_access() && !drop.is_unlisted() && !is_taken_down(view, &drop)? {
             drops.push(drop);
         }
     }

@@ -274,6 +274,13 @@ drop_options! {
         changes_while_selling: true,
         is_valid: |_| true,
     }
+    /// It never changes. Read it through [`Drop::is_unlisted`](super::Drop::is_unlisted).
+    #[n(18)]
+    unlisted: bool {
+        feature: Feature::UnlistedDrops,
+        changes_while_selling: false,
+        is_valid: |_| true,
+    }
 }
 
 /// When an option can be set.

@@ -18,7 +18,7 @@ use crate::values::length;
 use crate::{ApplyError, DropId, Entry, FatalError, Feature, PRICE_MAX, Timestamp, View};
 
 /// Schedules a drop of a product, by default at the product's current price; it is live at once if it starts now or
-/// earlier. Products that are drafts are published.
+/// earlier. Products that are drafts are published, as far as the drop is.
 ///
 /// Rejects, in this order: `products::NotFound`, `products::Retired`, `BadField`, `BadTerms`, `EndsTooEarly`,
 /// `BadDraw`, `IdTaken`, `WrongCurrency`, those of [`item_terms::check`], `connect::Inactive`, `BadPickup`,
@@ -32,7 +32,7 @@ pub(super) fn schedule(tx: &mut Tx, entry: &Entry, command: Schedule) -> Result<
     ensure(items_fit && HOLD_MS_RANGE.contains(&command.hold_ms), Rejection::BadField)?;
     let time_zone = storable_time_zone(tx, command.time_zone)?;
     let state_version = state_version::current(tx)?;
-    let options = command.options.known_in(state_version).without_slot_ids();
+    let mut options = command.options.known_in(state_version).without_slot_ids();
     let skus = command.items.iter().map(|item| item.sku.as_str());
     let new_terms = options.item_terms.as_deref().unwrap_or_default();
     ensure(options.are_valid() && (new_terms.is_empty() || item_terms::are_for(new_terms, skus)), Rejection::BadField)?;
@@ -45,6 +45,12 @@ pub(super) fn schedule(tx: &mut Tx, entry: &Entry, command: Schedule) -> Result<
     ensure(draw_fits, Rejection::BadDraw)?;
     ensure(table::get(tx, command.drop_id)?.is_none(), Rejection::IdTaken)?;
     let main_drop_id = command.main_drop_id.filter(|_| Feature::EarlyAccess.is_in(state_version));
+    if let Some(main_id) = main_drop_id {
+        super::unlisted::inherit(tx, &mut options, command.creator_id, main_id, Rejection::BadEarlyAccess)?;
+    }
+    if let Some(repeat) = &command.repeats {
+        super::unlisted::inherit(tx, &mut options, command.creator_id, repeat.drop_id, Rejection::BadRepeat)?;
+    }
     ensure(options.price.is_none_or(|price| price.currency == product.price.currency), Rejection::WrongCurrency)?;
     let unit_price = options.price.or(super::price::inherited(tx, main_drop_id)?).unwrap_or(product.price);
     let mut drop = Drop {
@@ -117,8 +123,8 @@ pub(super) fn schedule(tx: &mut Tx, entry: &Entry, command: Schedule) -> Result<
     if let Some(from) = &units_from {
         moves::take(tx, entry, from, &drop)?;
     }
-    products::publish(tx, entry, &product)?;
-    item_terms::publish(tx, entry, &drafts)?;
+    products::publish(tx, entry, &product, drop.is_unlisted())?;
+    item_terms::publish(tx, entry, &drop, &drafts)?;
     item_terms::remember_tax_classes(tx, entry, None, &drop)?;
     if starts_at == entry.now {
         transitions::open(tx, entry, &mut drop);

@@ -70,7 +70,8 @@ fn apply_step(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Reply, App
     let before = drops::get(tx, drop_id)?;
     let reply = shelf::apply_to_drop(tx, entry, command)?;
     let (Reply::Scheduled(drop, _) | Reply::Changed(drop, _)) = &reply;
-    if drop.main_drop_id.is_none() {
+    // How one buyer gets her goods says nothing about the next drop.
+    if drop.main_drop_id.is_none() && !drop.is_unlisted() {
         delivery::remember(tx, entry, before.as_ref(), drop)?;
     }
     Ok(reply)

@@ -83,6 +83,8 @@ pub fn from_api(state: &AppState, validator: &mut Validator, given: ApiOptions) 
         unannounced: announce.map(|announces| !announces),
         payment_methods: payment_methods.map(|names| checked_choice(validator, &names)),
         methods_despite_card_limit,
+        // Only a new drop has it.
+        unlisted: None,
     };
     let terms = RequestedTerms {
         ships_to,
@@ -123,6 +125,8 @@ fn to_api(drop: &Drop) -> ApiOptions {
         unannounced,
         payment_methods,
         methods_despite_card_limit,
+        // A duplicate inherits it from the drop that it repeats.
+        unlisted: _,
     } = &drop.options;
     let terms = drop.terms.as_deref();
     ApiOptions {
@@ -207,6 +211,7 @@ pub fn add_to_response(drop: &Drop, mut response: models::Drop) -> models::Drop 
     response.cover_sku = cover_sku;
     response.message_product_id = message_product_id;
     response.announce = announce;
+    response.unlisted = drop.options.unlisted;
     response.cart = cart;
     response.pickup = pickup;
     response.own_price = price.map(|_| true);

@@ -3,7 +3,7 @@
 use axum::extract::{Path, State};
 use http::{HeaderMap, StatusCode, header};
 use livedrop_domain::selling::drops::{self, DrawTerms, Edit, ItemTerms, NewItem, NewTerms, STOCK_MAX, Schedule};
-use livedrop_domain::{AccountId, DropId, Timestamp};
+use livedrop_domain::{AccountId, DropId, Feature, Timestamp};
 use livedrop_proto::input::zone;
 use livedrop_proto::rest::draws::DropMode;
 use livedrop_proto::rest::drops as api;
@@ -95,6 +95,10 @@ pub(super) async fn schedule(
     };
     body.offer_seconds = body.offer_seconds.or(state.mailer.is_some().then_some(DropOptions::MAILED_OFFER_SECONDS));
     let Requested { hold_ms, mut options, mut terms } = options::from_api(state, &mut validator, body.take_options())?;
+    if body.unlisted == Some(true) {
+        state.require(Feature::UnlistedDrops)?;
+    }
+    options.unlisted = body.unlisted.filter(|_| state.is_active(Feature::UnlistedDrops));
     check_threshold(&mut validator, body.low_stock_threshold);
     let main_drop_id: Option<DropId> = body
         .main_drop_id

@@ -100,10 +100,11 @@ fn checked_products(is_fresh: Option<bool>, ids: Option<&[String]>) -> Result<Op
     Ok(products)
 }
 
-/// The id of the series, unless the drop is its first run.
+/// The id of the series, unless the drop is its first run. Each run of an unlisted drop has its own buyers, who must not
+/// learn the links of the others.
 pub(super) fn continued_by(drop: &Drop) -> Option<String> {
     let series_id = drop.as_run().series_id;
-    if series_id == drop.id { None } else { Some(series_id.to_string()) }
+    if series_id == drop.id || drop.is_unlisted() { None } else { Some(series_id.to_string()) }
 }
 
 fn find(view: &dyn View, id: DropId, now: Timestamp) -> Result<Option<Found>, FatalError> {
@@ -116,7 +117,7 @@ fn find(view: &dyn View, id: DropId, now: Timestamp) -> Result<Option<Found>, Fa
     let mut runs = Vec::new();
     let mut later_runs = Vec::new();
     for run in stored.runs(view)? {
-        if drops::is_taken_down(view, &run)? {
+        if drops::is_taken_down(view, &run)? || run.is_unlisted() && run.id != drop.id {
             continue;
         }
         if run.follows(&drop, now) {
@@ -129,7 +130,7 @@ fn find(view: &dyn View, id: DropId, now: Timestamp) -> Result<Option<Found>, Fa
     let current = drops::current_run(&drop, &runs).or(last_public).unwrap_or(&drop);
     let onward = Onward::of(view, &drop, &runs)?;
     let series = api::Series::builder()
-        .id(drop.as_run().series_id.to_string())
+        .id(continued_by(&drop).unwrap_or_else(|| drop.id.to_string()))
         .path(path(view, &drop)?)
         .maybe_fresh(stored.is_fresh)
         .maybe_fresh_products(stored.fresh_products.map(|ids| ids.iter().map(ToString::to_string).collect()))
@@ -145,11 +146,11 @@ fn find(view: &dyn View, id: DropId, now: Timestamp) -> Result<Option<Found>, Fa
     Ok(Some(Found { series, creator_id: drop.creator_id, is_taken_down }))
 }
 
-/// The address of a series is made from that of its first run, unless that is taken down.
+/// The address of a series is made from that of its first run, unless that is unlisted or taken down.
 fn path(view: &dyn View, drop: &Drop) -> Result<String, FatalError> {
     let first = drops::get(view, drop.as_run().series_id)?;
     let mut named = first.as_ref().unwrap_or(drop);
-    if drops::is_taken_down(view, named)? {
+    if named.is_unlisted() || drops::is_taken_down(view, named)? {
         named = drop;
     }
 

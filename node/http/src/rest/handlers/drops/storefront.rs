@@ -156,14 +156,18 @@ async fn find_products(state: &AppState, creator: Option<AccountId>, status: Sta
 
 /// The newest drops that have opened, and those that open next.
 fn of_shop(view: &dyn View, limit: usize) -> Result<Vec<Drop>, FatalError> {
-    let mut found = drops::list(view, Filter { stage: Some(Stage::Live), ..Filter::default() }, None, limit)?;
+    let live = Filter { stage: Some(Stage::Live), ..Filter::default() };
+    let mut found = drops::newest_listed(limit, |before, count| drops::list(view, live, before, count))?;
     found.extend(drops::next_to_open(view, limit)?);
     Ok(found)
 }
 
 fn of_creator(view: &dyn View, creator: AccountId, limit: usize) -> Result<Vec<Drop>, FatalError> {
-    let mut found = drops::list_of_creator(view, creator, Some(Stage::Live), None, limit)?;
-    found.extend(drops::list_of_creator(view, creator, Some(Stage::Upcoming), None, limit)?);
+    let mut found = Vec::new();
+    for stage in [Stage::Live, Stage::Upcoming] {
+        let fetch = |before, count| drops::list_of_creator(view, creator, Some(stage), before, count);
+        found.extend(drops::newest_listed(limit, fetch)?);
+    }
     Ok(found)
 }
 

@@ -42,7 +42,8 @@ pub async fn followed(
 fn in_stage(view: &dyn View, creators: &[AccountId], stage: Stage) -> Result<Vec<FoundProduct>, FatalError> {
     let mut open = Vec::new();
     for creator in creators {
-        open.extend(drops::list_of_creator(view, *creator, Some(stage), None, DROPS_PER_CREATOR)?);
+        let fetch = |before, count| drops::list_of_creator(view, *creator, Some(stage), before, count);
+        open.extend(drops::newest_listed(DROPS_PER_CREATOR, fetch)?);
     }
     open.retain(|drop| matches!(drop.status(), Status::Live | Status::Upcoming));
     open.sort_by_key(|drop| (drop.starts_at, drop.id));

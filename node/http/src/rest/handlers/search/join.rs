@@ -65,7 +65,7 @@ pub fn load_details(
     stands_for_drop: bool,
 ) -> Result<Option<ProductDetails>, FatalError> {
     let Some(product) = products::get(view, id)?.filter(|product| !product.retired) else { return Ok(None) };
-    if livedrop_domain::people::sellers::is_product_hidden(view, &product)? {
+    if !livedrop_domain::people::sellers::is_product_listed(view, &product)? {
         return Ok(None);
     }
     let creator = accounts::get(view, product.creator_id)?;

@@ -167,7 +167,7 @@ impl OpenDrops {
 
         let creator = self.creators.entry(drop.creator_id).or_default();
         for (status, list) in LISTS.into_iter().zip(&mut creator.drops) {
-            if listed_as != status || drop.main_drop_id.is_some() || drop.takedown.is_some() {
+            if listed_as != status || drop.main_drop_id.is_some() || drop.takedown.is_some() || drop.is_unlisted() {
                 list.remove(&drop.id);
                 continue;
             }

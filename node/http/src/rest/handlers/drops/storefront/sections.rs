@@ -71,7 +71,7 @@ pub fn is_archived(view: &dyn View, drop: &Drop) -> Result<bool, FatalError> {
 }
 
 fn is_hidden(view: &dyn View, drop: &Drop) -> Result<bool, FatalError> {
-    Ok(drops::is_taken_down(view, drop)? || sellers::is_creator_hidden(view, drop.creator_id)?)
+    Ok(drop.is_unlisted() || drops::is_taken_down(view, drop)? || sellers::is_creator_hidden(view, drop.creator_id)?)
 }
 
 fn arrange(view: &dyn View, mut drops: Vec<Drop>, awaited: &[DropId]) -> Result<Vec<Drop>, FatalError> {
