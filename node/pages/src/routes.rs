@@ -19,6 +19,10 @@ fn orders() -> Routes {
         // People come back to the address of a form when they have signed in or try again.
         .route("/drops/{id}/buy", get(shop::drop::back).post(shop::actions::buy))
         .route("/drops/{id}/cart", get(shop::actions::show_cart).post(shop::actions::change_cart))
+        .route(
+            "/drops/{id}/checkout",
+            get(shop::actions::link_checkout::show).post(shop::actions::link_checkout::submit),
+        )
         .route("/drops/{id}/wait", get(shop::drop::back).post(shop::actions::wait))
         .route("/drops/{id}/leave", get(shop::drop::back).post(shop::actions::leave))
         .route("/drops/{id}/enter", get(shop::drop::back).post(shop::actions::enter))
@@ -88,6 +92,7 @@ fn products() -> Routes {
         .route("/studio/profile/handle", post(studio::profile::save_handle))
         .route("/studio/look", get(studio::look::show).post(studio::look::save))
         .route("/studio/look/preview", get(studio::look::update_preview))
+        .route("/studio/sell", get(studio::link_sale::show).post(studio::link_sale::create))
         .route("/studio/drops", get(studio::drops::show))
         .route("/studio/drops/new", get(studio::planner::create::show).post(studio::planner::create::create))
         .route("/studio/drops/{id}/edit", get(studio::planner::edit::show).post(studio::planner::edit::save))

@@ -61,7 +61,7 @@ const BUYER_PAGES: [&str; 13] = [
     "/drops/drp_gone",
     "/connect?drop=drp_live&origin=https://mira.example",
 ];
-const CREATOR_PAGES: [&str; 54] = [
+const CREATOR_PAGES: [&str; 55] = [
     "/studio",
     "/studio/products/new",
     "/studio/products/prd_live",
@@ -76,6 +76,7 @@ const CREATOR_PAGES: [&str; 54] = [
     "/studio/drops/drp_over/items",
     "/studio/defaults",
     "/studio/discounts",
+    "/studio/sell",
     "/studio/drops/drp_live",
     "/studio/drops/drp_soon",
     "/studio/orders",

@@ -61,6 +61,7 @@ macro_rules! files {
             include_str!(concat!("../texts/", $folder, "/notices.ftl")),
             include_str!(concat!("../texts/", $folder, "/order_changes.ftl")),
             include_str!(concat!("../texts/", $folder, "/swaps.ftl")),
+            include_str!(concat!("../texts/", $folder, "/link_sales.ftl")),
             include_str!(concat!("../texts/", $folder, "/look.ftl")),
             include_str!(concat!("../texts/", $folder, "/checks.ftl")),
             include_str!(concat!("../texts/", $folder, "/room_order.ftl")),

@@ -113,6 +113,7 @@ export async function pagesByRole({ nora, ada }) {
       "/studio/products/import",
       "/studio/defaults",
       "/studio/discounts",
+      "/studio/sell",
       "/studio/orders",
       `/studio/orders?product=${live.product.id}`,
       `/studio/orders/refund?product=${live.product.id}`,

@@ -51,7 +51,7 @@ pub use panel::Panel;
 pub use personal::{PersonalHtml, cart_update};
 pub use pick_list::{PICKS_SHOWN, item_name, list_fingerprint, open_picks, up_to_max};
 pub use public_part::{PublicPart, RELOAD_MIN_S};
-pub use quantity::PLACE_MAX;
+pub use quantity::{ORDER_MAX, PLACE_MAX};
 pub use shared_drop::{SharedDrop, SharedItem, load_drop};
 pub use standing::{Standing, StandingLine, Verdict};
 pub use tile_shape::TileShape;

@@ -6,7 +6,7 @@ use super::Visitor;
 use crate::views::drop_view::DropView;
 
 /// The most units that the API accepts for an order, and for a place on a waitlist or in a draw.
-const ORDER_MAX: u32 = 1_000;
+pub const ORDER_MAX: u32 = 1_000;
 pub const PLACE_MAX: u32 = 10;
 /// Up to so many, the quantity is selected from a list. Longer lists are awkward on a phone, so it is typed.
 const LIST_MAX: u32 = 20;

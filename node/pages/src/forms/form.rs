@@ -19,7 +19,7 @@ use crate::serving::request_context::RequestContext;
 pub const CSRF_TOKEN_FIELD: &str = "form_token";
 
 /// The hidden field with an idempotency key: a form that is submitted twice is processed once.
-const IDEMPOTENCY_KEY_FIELD: &str = "press";
+pub const IDEMPOTENCY_KEY_FIELD: &str = "press";
 
 /// The field with the list of an import, which alone can be long.
 const TABLE_FIELD: &str = "table";

@@ -35,6 +35,11 @@ impl Clock {
         Clock { reader_zone: self.reader_zone.or(chosen), ..self }
     }
 
+    /// The zone that the browser has named, such as `Europe/Berlin`.
+    pub fn reader_zone_name(&self) -> Option<String> {
+        self.reader_zone.as_ref()?.iana_name().map(str::to_owned)
+    }
+
     /// By the reader's clocks: `today 3:50 pm`, `Thu 8 pm`, `Sat 16 Jan, 8 pm`.
     pub fn time(&self, at: impl AsRef<str>) -> String {
         self.time_in(at, "")

@@ -37,6 +37,7 @@ struct DropPage<'a> {
     shows_own_items: bool,
     /// Whether the drop has a waiting room or a draw.
     takes_entries: bool,
+    is_unlisted: bool,
     /// The content of the `refresh` that a browser without JavaScript gets.
     refresh: Option<String>,
 }
@@ -108,6 +109,7 @@ impl<'a> Shown<'a> {
             back: self.item_view().and_then(|item| Some((item.grid_url.as_deref()?, listing.drop.name()))),
             shows_own_items: parts.is_creator,
             takes_entries: listing.drop.waiting_room.is_some() || listing.drop.draw.is_some(),
+            is_unlisted: listing.drop.is_unlisted(),
             refresh: parts.refresh,
         }
     }

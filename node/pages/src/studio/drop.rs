@@ -31,7 +31,7 @@ use crate::render::layout::{Frame, Page};
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
 use crate::views::drop_view::DropView;
-use crate::views::links;
+use crate::views::link_sale;
 use board::{Board, Filter};
 use heading::Heading;
 use numbers::{Numbers, Sales, SalesChart};
@@ -107,7 +107,7 @@ pub async fn show(
         super::reach::notice(&context, ReachQuery::builder().drop_id(id.clone()).build()),
         RecentOrders::load(&context, &drop),
         find_early_access(&context, &drop, &view),
-        links::url(&context, &id),
+        link_sale::url_to_share(&context, &drop),
         unchecked::count_newest(&context, &drop),
     );
     let Sales { numbers, board, chart } = sales?;
@@ -121,7 +121,7 @@ pub async fn show(
         name: drop_name(&drop),
         feedback,
         uncorrected_url,
-        reach,
+        reach: reach.filter(|_| !drop.is_unlisted()),
         draw_failure: drop.draw.as_ref().and_then(|draw| draw.failed_because.clone()),
         heading: Heading::new(&context, &drop, numbers.to_ship),
         blocked: if view.is_open() { blocked::rows(&drop) } else { Vec::new() },

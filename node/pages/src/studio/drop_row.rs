@@ -18,6 +18,7 @@ pub struct DropRow {
     pub thumbnail: String,
     pub state: DropState,
     pub is_upcoming: bool,
+    pub is_unlisted: bool,
     /// Its opening or its end while that is to come, and otherwise the day on which it opened.
     pub when: String,
     /// How many items it has, if they have their own products or prices.
@@ -84,6 +85,7 @@ impl DropRow {
             thumbnail: ProductImage::of_drop(drop).url(160),
             state: DropState::of(&view),
             is_upcoming,
+            is_unlisted: drop.is_unlisted(),
             when,
             items: drop.item_summary.as_ref().map(|_| drop.items.len()),
             sold: view.sold(),

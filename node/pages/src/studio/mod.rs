@@ -14,6 +14,7 @@ mod field_errors;
 pub mod followers;
 mod home_country;
 pub mod invite;
+pub mod link_sale;
 mod list_preview;
 pub mod look;
 pub mod messages;

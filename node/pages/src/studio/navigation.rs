@@ -17,6 +17,7 @@ const GUIDES: [(&str, &str); 15] = [
     (TODAY, "/help/first-drop"),
     ("/studio/products", "/help/drops#prepare-products"),
     ("/studio/drops", "/help/drops"),
+    ("/studio/sell", "/help/drops#sell-by-link"),
     ("/studio/defaults", "/help/drops#set-shipping-and-tax"),
     ("/studio/orders", "/help/orders"),
     ("/studio/shipping/pickups", "/help/orders#hand-over-pickups"),

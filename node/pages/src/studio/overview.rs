@@ -17,7 +17,7 @@ use super::drop_row::DropRow;
 use super::orders::recent::RecentOrders;
 use super::shipping::pickups;
 use super::standing::SellerNotices;
-use super::{revenue, shelf};
+use super::{link_sale, revenue, shelf};
 use crate::render::layout::{Frame, Page};
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
@@ -101,6 +101,9 @@ pub async fn show(context: RequestContext, Query(params): Query<OverviewParams>)
     }
 
     let mut suggestions = Vec::new();
+    if standing.is_approved() {
+        suggestions.push(Task::new("link", t("link-sale-title"), link_sale::PATH));
+    }
     if let Some(newest) = &progress.newest_drop {
         let url = format!("/studio/drops/new?from={}", newest.id);
         let repeat = Task { detail: Some(newest.name().to_owned()), ..Task::new("calendar", t("rerun-action"), &url) };
@@ -124,11 +127,13 @@ pub async fn show(context: RequestContext, Query(params): Query<OverviewParams>)
 
     let mut open = [live.items, scheduled.items].concat();
     open.retain(|drop| drop.main_drop_id.is_none());
-    let featured = match open.first().or(progress.newest_drop.as_ref()) {
+    let position = open.iter().position(|drop| !drop.is_unlisted());
+    let first_listed = position.map(|index| open.remove(index));
+    let featured = match first_listed.as_ref().or(progress.newest_drop.as_ref()) {
         Some(drop) => Some(Featured::load(&context, drop, &progress.look).await?),
         None => None,
     };
-    let rows = DropRow::load_all(&context, open.get(1..).unwrap_or_default()).await?;
+    let rows = DropRow::load_all(&context, &open).await?;
 
     let mut page = OverviewPage {
         frame: context.frame(),

@@ -71,7 +71,7 @@ impl SitePage {
             origins,
             was_saved: false,
             errors: FieldErrors::default(),
-            drops: [scheduled.items, live.items].concat(),
+            drops: scheduled.items.into_iter().chain(live.items).filter(|drop| !drop.is_unlisted()).collect(),
             webhooks,
             begins_with_webhooks: false,
         })

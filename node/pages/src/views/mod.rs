@@ -9,6 +9,7 @@ pub mod early_access;
 pub mod earnings;
 pub mod gallery;
 pub mod link_preview;
+pub mod link_sale;
 pub mod links;
 pub mod product_image;
 pub mod product_lookup;

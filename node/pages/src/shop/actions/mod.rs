@@ -15,6 +15,7 @@ mod guest;
 mod identify;
 mod intent;
 mod late;
+pub mod link_checkout;
 mod new_price;
 mod picks;
 mod public_form;

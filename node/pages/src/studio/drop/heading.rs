@@ -9,8 +9,8 @@ use super::{items, page_url};
 use crate::render::layout::Frame;
 use crate::serving::request_context::RequestContext;
 use crate::studio::drop_row::DropState;
-use crate::studio::messages;
 use crate::studio::wording::drop_name;
+use crate::studio::{link_sale, messages};
 use crate::views::drop_view::DropView;
 use crate::views::sale_terms::is_fully_booked;
 
@@ -54,6 +54,7 @@ enum Action {
     Edit,
     EditAfterEnd,
     RunAgain,
+    SellByLink,
     Items,
     Delay,
     Export,
@@ -97,6 +98,7 @@ fn primary_action(drop: &Drop, to_ship: u64) -> Action {
         DropStatus::Paused => Action::Resume,
         DropStatus::SoldOut | DropStatus::Ended if to_ship > 0 => Action::Ship,
         DropStatus::SoldOut => Action::Items,
+        DropStatus::Ended | DropStatus::Cancelled if drop.is_unlisted() => Action::SellByLink,
         DropStatus::Ended | DropStatus::Cancelled => Action::RunAgain,
     }
 }
@@ -114,7 +116,7 @@ fn possible_actions(drop: &Drop) -> impl Iterator<Item = Action> {
         (Action::Edit, is_public),
         (Action::EditAfterEnd, drop.status == DropStatus::Ended && !drop.taken_down),
         (Action::Items, true),
-        (Action::RunAgain, !drop.taken_down),
+        (Action::RunAgain, !drop.taken_down && !drop.is_unlisted()),
         (Action::Ship, ships && may_have_orders),
         (Action::Pickups, drop.pickup.is_some() && may_have_orders),
         (Action::Write, may_have_orders && !drop.taken_down),
@@ -142,6 +144,7 @@ impl Action {
             Action::EditAfterEnd if drop.pickup.is_some() => ("pickups-edit-after-end", below("edit")),
             Action::EditAfterEnd => ("watch-edit", below("edit")),
             Action::RunAgain => ("rerun-action", format!("/studio/drops/new?from={drop_id}")),
+            Action::SellByLink => ("link-sale-title", link_sale::PATH.to_owned()),
             Action::Items => (items::title(drop), items::url(drop_id)),
             Action::Delay => ("delay-title", below("delay")),
             Action::Export => ("watch-export", below("buyers.csv?format=xlsx")),

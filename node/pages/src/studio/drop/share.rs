@@ -11,7 +11,7 @@ use crate::render::layout::{Frame, Page};
 use crate::render::qr_code::QrImage;
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
-use crate::views::links;
+use crate::views::{link_sale, links};
 
 #[derive(Template)]
 #[template(path = "studio/drop/share.html")]
@@ -24,6 +24,9 @@ struct SharePage {
     early_link: Option<String>,
     /// The link that always opens the current run of its series.
     series_link: String,
+    is_unlisted: bool,
+    /// When an unlisted drop ends, in words.
+    until: Option<String>,
 }
 
 pub async fn show(context: RequestContext, Path(id): Path<String>) -> Result<Page, PageError> {
@@ -34,8 +37,17 @@ pub async fn show(context: RequestContext, Path(id): Path<String>) -> Result<Pag
     };
     let series = context.api().get(op::ReadSeries::new(&id)).await?;
     let series_link = format!("{}{}", context.branding().public_url(), links::encode(&series.path));
-    let (back, link) = (BackLink::to(&drop), links::url(&context, &id).await);
-    Page::render(&SharePage { frame: context.frame(), back, drop_id: drop.id, link, early_link, series_link })
+    let zone = drop.time_zone.as_deref().unwrap_or_default();
+    Page::render(&SharePage {
+        frame: context.frame(),
+        back: BackLink::to(&drop),
+        link: link_sale::url_to_share(&context, &drop).await,
+        early_link,
+        series_link,
+        is_unlisted: drop.is_unlisted(),
+        until: drop.ends_at.as_ref().map(|at| context.clock().time_in(at, zone)),
+        drop_id: drop.id,
+    })
 }
 
 pub async fn qr_svg(context: RequestContext, Path(id): Path<String>) -> Result<Response, PageError> {
@@ -50,7 +62,7 @@ pub async fn qr_png(context: RequestContext, Path(id): Path<String>) -> Result<R
 }
 
 async fn qr_code(context: &RequestContext, id: &str) -> Result<QrImage, PageError> {
-    load_own(context, id).await?;
-    let code = QrImage::new(&links::url(context, id).await);
+    let drop = load_own(context, id).await?;
+    let code = QrImage::new(&link_sale::url_to_share(context, &drop).await);
     code.ok_or_else(|| PageError::Internal("the link is too long for a QR code".to_owned()))
 }

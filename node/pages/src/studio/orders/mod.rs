@@ -3,6 +3,7 @@
 mod address;
 mod address_difference;
 mod cancel;
+mod dearer;
 pub mod drop_picker;
 mod export;
 pub mod item;

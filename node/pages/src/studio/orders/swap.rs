@@ -10,6 +10,7 @@ use livedrop_proto::rest::shelf::{ShelfQuery, Shelves};
 use livedrop_proto::rest::swaps::NewSwap;
 use serde::Deserialize;
 
+use super::dearer::{self, DearerItem};
 use super::item::item_name;
 use super::order::SellerOrder;
 use super::row::product_with_variant;
@@ -28,6 +29,7 @@ struct SwapPage {
     line: OrderLine,
     name: String,
     choices: Vec<Choice>,
+    dearer: Vec<DearerItem>,
     pictures: Pictures,
     /// Whether some of the line's units can be swapped without the others.
     asks_for_units: bool,
@@ -122,6 +124,7 @@ async fn render(
         name: product_with_variant(product, line.variant.as_deref().unwrap_or_default()),
         pictures: Pictures::of([&drop]),
         choices,
+        dearer: dearer::items(&drop, &shelves, &line),
         order,
         line,
         asks_for_units,

@@ -19,6 +19,9 @@ use crate::serving::request_context::RequestContext;
 use crate::studio::payments;
 use crate::studio::shipping::pickups::PickupTask;
 
+/// How many of the newest drops are searched for one that is not a sale by link.
+const DROPS_SEARCHED: u32 = 20;
+
 /// Comparing addresses reads every unshipped order, and may wait for downloads. Beyond these bounds the page only links to it.
 const COMPARED_ORDERS_MAX: u64 = 5_000;
 const COMPARING_MAX: Duration = Duration::from_secs(3);
@@ -82,12 +85,12 @@ impl Progress {
             api.get_optional(op::ReadSellerDetails::new()),
             api.get(op::ReadSellerPayments::new()),
             api.get(op::ListOwnProducts::new().with_query(ListOwnProducts::builder().limit(1).build())),
-            api.get(op::ListOwnDrops::new().with_query(OwnDrops::builder().limit(1).build())),
+            api.get(op::ListOwnDrops::new().with_query(OwnDrops::builder().limit(DROPS_SEARCHED).build())),
             api.get(op::ReadCreatorWithLook::new(creator_id)),
             api.get(op::ReadSignInMethods::new()),
         );
 
-        let mut newest_drop = drops?.items.pop();
+        let mut newest_drop = drops?.items.into_iter().find(|drop| !drop.is_unlisted());
         if let Some(main_id) = newest_drop.as_ref().and_then(|drop| drop.main_drop_id.clone()) {
             newest_drop = Some(api.get(op::ReadDrop::new(&main_id)).await?);
         }

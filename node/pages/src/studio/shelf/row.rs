@@ -19,6 +19,7 @@ pub struct ProductRow {
     pub thumbnail: String,
     pub price: String,
     pub is_draft: bool,
+    pub is_unlisted: bool,
     /// Whether it is a one-off piece that the seller no longer has.
     pub is_sold_piece: bool,
     pub total: Units,
@@ -37,6 +38,7 @@ impl ProductRow {
             thumbnail: ProductImage::of(product).url(160),
             price: format::money(&product.price),
             is_draft: product.draft,
+            is_unlisted: product.unlisted,
             is_sold_piece: shelf.is_some_and(|shelf| shelf.one_off) && !total.has_unsold(),
             total,
             counts: counts.iter().map(VariantRow::of).collect(),

@@ -1,0 +1,148 @@
+//! The form *Sell by link*, and the page that its link opens.
+
+use livedrop_test_shop::{Options, Shop, euros};
+use serde_json::{Value, json};
+
+use super::browser::{Browser, PageResponse};
+use super::sample_shop::{add_drop, sample_shop};
+
+const FORM: &str = "/studio/sell";
+const DAY_MS: u64 = 86_400_000;
+
+#[track_caller]
+fn assert_page(page: &PageResponse, status: u16, parts: &[&str]) {
+    assert_eq!(page.status.as_u16(), status, "{}", page.text);
+    for part in parts {
+        assert!(page.text.contains(part), "{part} in\n{}", page.text);
+    }
+}
+
+/// Sends the form of a page with these fields. Its last day is a week after that of the sample shop.
+async fn submit(browser: &mut Browser, page: &PageResponse, action: &str, typed: &[(&str, &str)]) -> PageResponse {
+    let hidden = page.form(action);
+    let hidden = hidden.iter().map(|(name, value)| (name.as_str(), value.as_str()));
+    let fields: Vec<_> = typed.iter().copied().chain(hidden).chain([("until", "2026-11-30")]).collect();
+    browser.post(action, &fields).await
+}
+
+/// Creates a link, whose drop is then called `drp_link`.
+async fn sell(shop: &Shop, mira: &mut Browser, typed: &[(&str, &str)]) {
+    shop.advance(1);
+    let page = mira.get(FORM).await;
+    let created = submit(mira, &page, FORM, typed).await;
+    assert_page(&created, 303, &[]);
+    assert_eq!(submit(mira, &page, FORM, typed).await.location(), created.location(), "a second tap makes no sale");
+    shop.name("drp_link", &shop.with_ids(created.location().split('/').nth(3).unwrap()));
+}
+
+async fn available(shop: &Shop, drop: &str) -> Value {
+    shop.get("", &format!("/v1/drops/{drop}")).await["items"][0]["available"].clone()
+}
+
+async fn own_products(shop: &Shop) -> usize {
+    shop.get("mira", "/v1/me/products").await["items"].as_array().unwrap().len()
+}
+
+#[tokio::test]
+async fn a_stranger_reaches_the_checkout_of_a_commission_with_one_button() {
+    let shop = sample_shop().await;
+    let rates = json!({"ships_to": [{"country": "DE", "postage": euros(490)}], "tax_percent": "19"});
+    shop.call("mira", "PUT /v1/me/drop_defaults", rates).await;
+    let mut mira = Browser::signed_in(&shop, "mira").await;
+    assert_page(&mira.get("/studio").await, 200, &[FORM]);
+    assert_page(&mira.get(FORM).await, 200, &["2026-11-30", "€4.90"]);
+
+    sell(&shop, &mut mira, &[("name", "Teapot for Ada"), ("price", "120"), ("delivery", "shipped")]).await;
+    let link = "/drops/drp_link/checkout";
+    assert_page(&mira.get("/studio/drops/drp_link/share").await, 200, &[link]);
+    let drop = shop.get("", "/v1/drops/drp_link").await;
+    assert_eq!((&drop["unlisted"], &drop["tax_percent"]), (&json!(true), &json!("19")));
+    assert_eq!(drop["ships_to"][0]["postage"], euros(490));
+
+    let mut stranger = Browser::new(&shop);
+    stranger.offers_guests = true;
+    let page = stranger.get(link).await;
+    assert_page(&page, 200, &["Teapot for Ada", "€120", "noindex", "og:title"]);
+    assert_eq!(available(&shop, "drp_link").await, 1, "a preview holds nothing");
+
+    let mut second_tap = stranger.window();
+    let checkout = submit(&mut stranger, &page, link, &[]).await;
+    assert!(checkout.location().starts_with("/orders/"), "{}", checkout.location());
+    assert_eq!(submit(&mut second_tap, &page, link, &[]).await.location(), checkout.location());
+    assert_eq!(stranger.get(link).await.location(), checkout.location());
+    assert_eq!(Browser::new(&shop).get(link).await.location(), "/drops/drp_link");
+}
+
+#[tokio::test]
+async fn goods_from_two_drops_make_one_order_and_go_back_at_the_end() {
+    let shop = sample_shop().await;
+    for drop in ["drp_live", "drp_low"] {
+        shop.call("mira", &format!("PATCH /v1/drops/{drop}"), json!({"ends_at": "2026-12-24T12:00:00Z"})).await;
+    }
+    let mut mira = Browser::signed_in(&shop, "mira").await;
+    let typed =
+        [("units:prd_live:", "2"), ("price:prd_live:", "40"), ("units:prd_low:", "3"), ("price:prd_low:", "10")];
+    sell(&shop, &mut mira, &typed).await;
+    assert_eq!([available(&shop, "drp_live").await, available(&shop, "drp_low").await], [35, 0]);
+
+    let mut ada = Browser::signed_in(&shop, "ada").await;
+    let link = "/drops/drp_link/checkout";
+    let checkout = ada.submit_form(link, link, &[]).await;
+    assert_page(&ada.get(checkout.location()).await, 200, &["2 × Ceramic Moon Lamp", "3 × Night Ferry", "€110"]);
+
+    shop.advance(8 * DAY_MS);
+    assert_eq!([available(&shop, "drp_live").await, available(&shop, "drp_low").await], [37, 3]);
+    assert_eq!(shop.get("", "/v1/drops/drp_low").await["status"], "live");
+}
+
+#[tokio::test]
+async fn a_refused_form_says_why_and_leaves_nothing_behind() {
+    let shop = sample_shop().await;
+    let mut mira = Browser::signed_in(&shop, "mira").await;
+    let products = own_products(&shop).await;
+
+    let too_many = [("name", "Lid"), ("price", "9"), ("units:prd_low:", "4"), ("price:prd_low:", "10")];
+    for (typed, message) in [
+        (&[][..], "Enter a name and a price"),
+        (&[("name", "Lid")], "Enter a price."),
+        (&[("price", "9")], "Enter a name"),
+        (&[("name", "Lid"), ("price", "nine")], "field-price-error"),
+        (&[("name", &"x".repeat(201)), ("price", "9")], "field-name-error"),
+        (&[("name", "Lid"), ("price", "9"), ("until", "2026-11-22")], "in the past"),
+        (&[("units:prd_low:", "1.5"), ("price:prd_low:", "10")], "class=\"error\""),
+        (&too_many, "sold or in a cart by now"),
+    ] {
+        let page = mira.get(FORM).await;
+        assert_page(&submit(&mut mira, &page, FORM, typed).await, 422, &[message]);
+    }
+    assert_eq!(own_products(&shop).await, products);
+    assert_eq!(available(&shop, "drp_low").await, 3);
+}
+
+#[tokio::test]
+async fn a_cluster_that_is_being_upgraded_refuses_an_unlisted_drop() {
+    let shop = Shop::new(Options { state_version: 8, ..Options::default() });
+    shop.add_account("mira", "creator").await;
+    let mut mira = Browser::signed_in(&shop, "mira").await;
+
+    let page = mira.get(FORM).await;
+    assert_page(&submit(&mut mira, &page, FORM, &[("name", "Lid"), ("price", "9")]).await, 422, &["upgraded"]);
+    assert_eq!(own_products(&shop).await, 0);
+}
+
+#[tokio::test]
+async fn swap_leads_to_a_link_for_the_difference() {
+    let shop = sample_shop().await;
+    let items =
+        json!([{"sku": "M", "stock": 5, "price": euros(4_000)}, {"sku": "XL", "stock": 5, "price": euros(4_550)}]);
+    add_drop(&shop, "tee", "Heron Tee", json!({"stock": null, "items": items})).await;
+    let placed = shop.call("ada", "POST /v1/orders", json!({"drop_id": "drp_tee", "sku": "M", "quantity": 1})).await;
+    shop.name("ord_tee", placed["id"].as_str().unwrap());
+    shop.pay("ada", "ord_tee").await;
+
+    let mut mira = Browser::signed_in(&shop, "mira").await;
+    let swap = mira.get("/studio/orders/ord_tee/swap?sku=M").await;
+    assert_page(&swap, 200, &["€5.50 more"]);
+    let url = swap.text.split('"').find(|part| part.starts_with("/studio/sell?")).unwrap().replace("&#38;", "&");
+    assert_page(&mira.get(&url).await, 200, &["pays the difference", "value=\"5.50\"", "XL"]);
+}

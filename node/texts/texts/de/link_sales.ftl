@@ -1,0 +1,36 @@
+### Verkaufen per Link: das Formular im Studio, und die Seite, die der Link öffnet.
+
+link-sale-title = Per Link verkaufen
+link-sale-badge = Per Link
+link-sale-name = Was verkaufst du?
+link-sale-price = Preis in { $currency }
+link-sale-goods = Aus deinem Regal oder einem Drop
+link-sale-on-shelf = { $count } im Regal
+link-sale-in-drop = { $count } in „{ $drop }“
+link-sale-none-found = Keine deiner Waren heißt so.
+link-sale-delivery = Lieferung
+link-sale-shipped = Versand zu deinen üblichen Kosten
+link-sale-not-shipped = Kein Versand
+link-sale-not-shipped-hint = Du sprichst es mit dem Käufer ab. Er gibt keine Adresse an.
+link-sale-set-rates = Zum Versenden lege erst deine Versandkosten fest
+link-sale-until = Letzter Tag zum Bezahlen
+link-sale-note = Nur wer den Link hat, sieht es.
+link-sale-create = Link erstellen
+link-sale-share = Wer diesen Link hat, kann kaufen. Im Shop erscheint er nicht, und deine Follower erfahren nichts.
+link-sale-share-until = Ende: { $time }. Unverkauftes geht dann dorthin zurück, woher es kam.
+link-sale-dearer = Teurere Artikel
+link-sale-dearer-by = Link für { $amount } Aufpreis senden
+link-sale-difference = Der Käufer zahlt den Aufpreis und bekommt diesen Artikel. Die erste Bestellung bleibt, wie sie ist. Trag deshalb im Regal ein, dass ihr Artikel zurückkam.
+link-sale-difference-name = Aufpreis für { $item }
+link-sale-error-nothing = Gib einen Namen und einen Preis ein, oder wähle etwas von deinen Waren.
+link-sale-error-name = Gib an, was diesen Preis kostet.
+link-sale-error-price = Gib einen Preis ein.
+link-sale-error-units = Ein Link kann höchstens { $count } Stück eines Artikels haben.
+link-sale-error-too-many = Ein Link kann höchstens { $count } verschiedene Artikel haben.
+link-sale-error-gone = Etwas von deiner Auswahl ist inzwischen verkauft oder reserviert, deshalb gibt es keinen Link. Die Liste zeigt, was übrig ist.
+link-sale-error-sent-before = Dieses Formular wurde schon mit anderen Werten gesendet. Sieh in deinen Drops nach, und sende es noch einmal, wenn du einen weiteren Link willst.
+link-checkout-title = Für dich, von { $creator }
+link-checkout-until = Erhältlich bis { $time }.
+link-checkout-sum = Zusammen
+link-checkout-more = Die Summe mit Versand und Steuer siehst du, bevor du zahlst.
+link-checkout-details = Fotos und Details

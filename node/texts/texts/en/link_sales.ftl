@@ -1,0 +1,36 @@
+### Selling by link: the studio's form, and the page that the link opens.
+
+link-sale-title = Sell by link
+link-sale-badge = By link
+link-sale-name = What are you selling?
+link-sale-price = Price in { $currency }
+link-sale-goods = From your shelf or a drop
+link-sale-on-shelf = { $count } on your shelf
+link-sale-in-drop = { $count } in “{ $drop }”
+link-sale-none-found = None of your goods has this name.
+link-sale-delivery = Delivery
+link-sale-shipped = Shipped at your usual rates
+link-sale-not-shipped = No shipping
+link-sale-not-shipped-hint = You arrange it with the buyer, who gives no address.
+link-sale-set-rates = To ship it, set your shipping rates first
+link-sale-until = Last day to pay
+link-sale-note = Only people with the link can see it.
+link-sale-create = Create link
+link-sale-share = Anybody who has this link can buy. It is not shown in the shop, and your followers are not told.
+link-sale-share-until = It ends { $time }. Unsold goods then go back to where they came from.
+link-sale-dearer = Items that cost more
+link-sale-dearer-by = Send a link to pay { $amount } more
+link-sale-difference = The buyer pays the difference and gets this item. The first order stays as it is, so record on your shelf that its item came back.
+link-sale-difference-name = Difference for { $item }
+link-sale-error-nothing = Enter a name and a price, or choose some of your goods.
+link-sale-error-name = Enter a name for what costs this price.
+link-sale-error-price = Enter a price.
+link-sale-error-units = One link can have at most { $count } of an item.
+link-sale-error-too-many = One link can have at most { $count } different items.
+link-sale-error-gone = Some of what you chose is sold or in a cart by now, so no link was created. The list shows what is left.
+link-sale-error-sent-before = This form was sent before with other values. Check your drops, and send it again if you want another link.
+link-checkout-title = For you, from { $creator }
+link-checkout-until = Available until { $time }.
+link-checkout-sum = Together
+link-checkout-more = You see the total with any shipping and tax before you pay.
+link-checkout-details = Photos and details

@@ -1,0 +1,36 @@
+### Vender por enlace: el formulario del estudio y la página que abre el enlace.
+
+link-sale-title = Vender por enlace
+link-sale-badge = Por enlace
+link-sale-name = ¿Qué vendes?
+link-sale-price = Precio en { $currency }
+link-sale-goods = De tu estante o de un drop
+link-sale-on-shelf = { $count } en tu estante
+link-sale-in-drop = { $count } en «{ $drop }»
+link-sale-none-found = Ninguno de tus artículos se llama así.
+link-sale-delivery = Entrega
+link-sale-shipped = Envío con tus tarifas habituales
+link-sale-not-shipped = Sin envío
+link-sale-not-shipped-hint = Lo acuerdas con el comprador, que no da su dirección.
+link-sale-set-rates = Para enviarlo, fija antes tus gastos de envío
+link-sale-until = Último día para pagar
+link-sale-note = Solo lo ve quien tenga el enlace.
+link-sale-create = Crear enlace
+link-sale-share = Quien tenga este enlace puede comprar. No aparece en la tienda y tus seguidores no reciben aviso.
+link-sale-share-until = Fin: { $time }. Lo que no se venda vuelve entonces a su sitio.
+link-sale-dearer = Artículos más caros
+link-sale-dearer-by = Enviar un enlace para pagar { $amount } más
+link-sale-difference = El comprador paga la diferencia y recibe este artículo. El primer pedido no cambia, así que anota en tu estante que su artículo ha vuelto.
+link-sale-difference-name = Diferencia por { $item }
+link-sale-error-nothing = Escribe un nombre y un precio, o elige alguno de tus artículos.
+link-sale-error-name = Escribe el nombre de lo que tiene este precio.
+link-sale-error-price = Escribe un precio.
+link-sale-error-units = Un enlace admite como máximo { $count } unidades de un artículo.
+link-sale-error-too-many = Un enlace admite como máximo { $count } artículos distintos.
+link-sale-error-gone = Algo de lo que elegiste ya está vendido o reservado, así que no se ha creado el enlace. La lista muestra lo que queda.
+link-sale-error-sent-before = Este formulario ya se envió con otros valores. Revisa tus drops y envíalo de nuevo si quieres otro enlace.
+link-checkout-title = Para ti, de { $creator }
+link-checkout-until = Disponible hasta: { $time }.
+link-checkout-sum = En total
+link-checkout-more = Verás el total con envío e impuestos antes de pagar.
+link-checkout-details = Fotos y detalles

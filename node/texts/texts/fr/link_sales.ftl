@@ -1,0 +1,36 @@
+### Vendre par lien : le formulaire du studio, et la page que le lien ouvre.
+
+link-sale-title = Vendre par lien
+link-sale-badge = Par lien
+link-sale-name = Que vendez-vous ?
+link-sale-price = Prix en { $currency }
+link-sale-goods = De votre étagère ou d'un drop
+link-sale-on-shelf = { $count } sur votre étagère
+link-sale-in-drop = { $count } dans « { $drop } »
+link-sale-none-found = Aucun de vos articles ne porte ce nom.
+link-sale-delivery = Livraison
+link-sale-shipped = Expédié à vos tarifs habituels
+link-sale-not-shipped = Sans expédition
+link-sale-not-shipped-hint = Vous vous arrangez avec l'acheteur, qui ne donne pas d'adresse.
+link-sale-set-rates = Pour l'expédier, fixez d'abord vos frais de port
+link-sale-until = Dernier jour pour payer
+link-sale-note = Seuls ceux qui ont le lien le voient.
+link-sale-create = Créer le lien
+link-sale-share = Quiconque a ce lien peut acheter. Il n'apparaît pas dans la boutique, et vos abonnés ne sont pas prévenus.
+link-sale-share-until = Fin : { $time }. Les invendus retournent alors d'où ils viennent.
+link-sale-dearer = Articles plus chers
+link-sale-dearer-by = Envoyer un lien pour payer { $amount } de plus
+link-sale-difference = L'acheteur paie la différence et reçoit cet article. La première commande ne change pas : notez donc sur votre étagère que son article est revenu.
+link-sale-difference-name = Supplément pour { $item }
+link-sale-error-nothing = Saisissez un nom et un prix, ou choisissez parmi vos articles.
+link-sale-error-name = Saisissez le nom de ce qui coûte ce prix.
+link-sale-error-price = Saisissez un prix.
+link-sale-error-units = Un lien peut avoir au plus { $count } exemplaires d'un article.
+link-sale-error-too-many = Un lien peut avoir au plus { $count } articles différents.
+link-sale-error-gone = Une partie de votre choix est vendue ou réservée entre-temps : aucun lien n'a été créé. La liste montre ce qui reste.
+link-sale-error-sent-before = Ce formulaire a déjà été envoyé avec d'autres valeurs. Vérifiez vos drops, et renvoyez-le si vous voulez un autre lien.
+link-checkout-title = { $creator } vous propose
+link-checkout-until = Fin de l'offre : { $time }.
+link-checkout-sum = Ensemble
+link-checkout-more = Vous verrez le total avec le port et les taxes avant de payer.
+link-checkout-details = Photos et détails
