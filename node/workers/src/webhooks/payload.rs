@@ -247,6 +247,18 @@ mod tests {
     }
 
     #[test]
+    fn discord_is_not_told_of_an_unlisted_drop() {
+        let backend = FakeBackend::at(Timestamp(1_700_000_000_000));
+        backend.add_product();
+        let options = drops::DropOptions::default().unlisted(Some(true));
+        backend.execute(drops::Command::Schedule(Schedule { options, ..livedrop_testing::drop(7) }));
+
+        let live = drops::Event::Live { drop_id: DROP, creator_id: CREATOR }.into();
+        let body = read_state(&backend, |view| discord_body(view, &live, "https://shop.example")).unwrap().value;
+        assert_eq!(body, None);
+    }
+
+    #[test]
     fn discord_invites_to_a_draw() {
         let backend = FakeBackend::at(Timestamp(1_700_000_000_000));
         backend.add_product();

@@ -93,7 +93,9 @@ pub(super) fn are_those_of(defaults: &DropDefaults, drop: &Drop) -> bool {
         rates.into_iter().map(|rate| rate.with_general_tax(standard, reduced)).collect()
     };
 
-    (standard.is_some() || !drop.ships_to.is_empty())
+    // What she agrees with one buyer is no correction of her defaults.
+    !drop.is_unlisted()
+        && (standard.is_some() || !drop.ships_to.is_empty())
         && defaults.tax_percent.as_deref() == standard
         && defaults.reduced_tax_percent.as_deref() == reduced
         && defaults.tax_added.unwrap_or(false) == drop.adds_tax()

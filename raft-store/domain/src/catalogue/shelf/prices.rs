@@ -30,7 +30,12 @@ pub(super) fn before(view: &dyn View, command: &Command) -> Result<Prices, Fatal
         return Ok(Prices::new());
     }
 
+    // The price in a sale by link can be a favour, or only the difference of a swap.
     let main = table::main_drop(view, id)?;
+    if main.is_unlisted() {
+        return Ok(Prices::new());
+    }
+
     let items = drops::stock(view, main.id)?.0.into_iter().enumerate();
     Ok(items.map(|(index, item)| (item.sku, main.product_and_price(index))).collect())
 }

@@ -201,6 +201,8 @@ pub struct ItemTable {
     is_for_operator: bool,
     /// Whether it is on the page of its only row's item, which has the photo and the name.
     is_single: bool,
+    /// Whether its prices never reach the products.
+    pub is_unlisted: bool,
     /// Whether the box is ticked that keeps prices from the products. Absent if nothing can change.
     pub this_drop_only: Option<bool>,
     /// Whether what is taken off sale goes on the shelf.
@@ -287,6 +289,7 @@ impl ItemTable {
         let url_of = |item: &ItemDetails| super::item_url(&drop.id, &item.sku);
         let table = ItemTable::new(listed, params, super::url(&drop.id), url_of, cells);
         ItemTable {
+            is_unlisted: drop.is_unlisted(),
             this_drop_only: is_editable.then_some(edits.this_drop_only),
             shelves_units: drop.status != DropStatus::Upcoming,
             ..table
@@ -326,6 +329,7 @@ impl ItemTable {
             is_edition: drop.is_timed_edition(),
             is_for_operator: false,
             is_single: chosen.is_some(),
+            is_unlisted: false,
             this_drop_only: None,
             shelves_units: false,
             currency: drop.product.price.currency.clone(),

@@ -87,6 +87,18 @@ fn fresh_units_go_back_too() {
 }
 
 #[test]
+fn a_new_price_for_a_link_is_not_that_of_the_product() {
+    let mut machine = shop(plain(1, 1));
+    machine.run(by_link(1)).unwrap();
+    let before = products::get(&machine.view, PRODUCT).unwrap().unwrap().price;
+
+    let price = Some(550);
+    let change = ItemChange { sku: "default".into(), price, ..ItemChange::default() };
+    machine.run(Edit { drop_id: LINK, changes: Some(vec![change]), ..empty_edit() }).unwrap();
+    assert_eq!(products::get(&machine.view, PRODUCT).unwrap().unwrap().price, before);
+}
+
+#[test]
 fn no_other_drop_takes_what_is_kept_for_a_link() {
     let mut machine = shop(plain(1, 1));
     machine.run(by_link(1)).unwrap();
