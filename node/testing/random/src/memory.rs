@@ -11,6 +11,7 @@ use crate::actors::bank::BankPage;
 use crate::bill::Terms;
 use crate::changes::Changes;
 use crate::codes::Codes;
+use crate::loans::Loans;
 use crate::people::Person;
 use crate::postage::Parcels;
 use crate::site::{Row, seconds_of};
@@ -24,6 +25,7 @@ use crate::workshop::Workshop;
 pub struct Memory {
     pub drops: BTreeMap<Label, Published>,
     pub workshop: Workshop,
+    pub loans: Loans,
     pub wishes: Wishes,
     /// The terms by which each order was last billed before its payment.
     pub terms: BTreeMap<String, Terms>,
@@ -131,6 +133,7 @@ impl Memory {
     /// Notes what a step has led to.
     pub fn learn(&mut self, before: &View, after: &View, step: &Step, changes: &Changes) {
         self.wishes.update(before, after, step, changes);
+        self.loans.follow(before, after, !self.taken_down.is_empty());
         self.ever_disabled.extend(&after.disabled);
         let new_offers = changes.offered.iter().filter(|offer| before.order(&offer.order_id).is_none());
         self.offers.extend(new_offers.map(|offer| offer.order_id.clone()));

@@ -16,6 +16,7 @@ pub struct Plan {
     /// Whether the items are variants of one product, instead of each having its own.
     pub has_sizes: bool,
     pub has_cart: bool,
+    pub is_unlisted: bool,
     pub turn: Turn,
     /// The limit per customer; 0 is none.
     pub limit: u32,
@@ -69,6 +70,7 @@ impl Default for Plan {
             items: vec![PlannedItem::ONE_OFF],
             has_sizes: false,
             has_cart: false,
+            is_unlisted: false,
             turn: Turn::Now,
             limit: 0,
             limits_first_product: false,
@@ -96,6 +98,7 @@ impl fmt::Display for Plan {
         let mut mention = |applies: bool, term: &str| terms.extend(applies.then(|| term.to_owned()));
         mention(self.has_sizes, "as sizes of one product");
         mention(self.has_cart, "a cart");
+        mention(self.is_unlisted, "unlisted");
         mention(self.turn == Turn::Later, "opening later");
         mention(self.turn == Turn::WaitingRoom, "a waiting room");
         mention(self.turn == Turn::Draw, "a draw");

@@ -142,6 +142,7 @@ fn simpler_plans(plan: &Plan) -> Vec<Plan> {
         Plan { items: with_items(|item| PlannedItem { stock: PlannedItem::ONE_OFF.stock, ..item }), ..plan.clone() },
         Plan { items: with_items(|item| PlannedItem { cents: PlannedItem::ONE_OFF.cents, ..item }), ..plan.clone() },
         Plan { has_sizes: false, ..plan.clone() },
+        Plan { is_unlisted: false, ..plan.clone() },
         Plan { has_cart: false, ..plan.clone() },
         Plan { turn: simplest.turn, ..plan.clone() },
         Plan { limit: 0, is_protected: false, has_shares: false, ..plan.clone() },

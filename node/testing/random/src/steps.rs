@@ -299,6 +299,11 @@ pub enum ShelfAction {
     OfferInStudio {
         next: Label,
     },
+    /// Sells units from the shelf or from open drops by link. With 0 she sells a commission instead.
+    SellByLink {
+        next: Label,
+        units: u32,
+    },
 }
 
 /// Whom a seller writes to.

@@ -13,6 +13,7 @@ mod codes;
 mod generator;
 mod known_faults;
 mod limits;
+mod loans;
 mod memory;
 mod people;
 mod plan;

@@ -5,7 +5,7 @@ use std::fmt;
 use std::ops::Deref;
 
 use livedrop_proto::rest::draws::DrawStatus;
-use livedrop_proto::rest::drops::{DropStatus, Item};
+use livedrop_proto::rest::drops::{DEFAULT_SKU, DropStatus, Item};
 use livedrop_proto::rest::earnings::Earnings;
 use livedrop_proto::rest::entries::{DropEntry, Pick, WaitlistEntry};
 use livedrop_proto::rest::items::ItemDetails;
@@ -266,7 +266,7 @@ impl DropView {
             let variant = match self.details(&item.sku) {
                 Some(details) if details.taken_down => before.and_then(|drop| drop.variants.get(&item.sku).cloned()),
                 Some(details) => details.variant.clone(),
-                None => Some(item.sku.clone()),
+                None => Some(item.sku.clone()).filter(|sku| sku != DEFAULT_SKU),
             };
             if let Some(first_name) = variant.as_deref().and_then(|name| name.split(RESPELLING).next()) {
                 self.variants.insert(item.sku.clone(), first_name.to_owned());
@@ -331,7 +331,7 @@ impl DropView {
     }
 
     pub fn skus(&self) -> Vec<Sku> {
-        SKUS.into_iter().filter(|sku| self.item(sku).is_some()).collect()
+        SKUS.into_iter().chain([DEFAULT_SKU]).filter(|sku| self.item(sku).is_some()).collect()
     }
 
     pub fn item(&self, sku: &str) -> Option<&Item> {

@@ -7,7 +7,7 @@ use std::collections::BTreeSet;
 use crate::changes::{Changes, Movement};
 use crate::limits::Allowance;
 use crate::people::Person;
-use crate::steps::{Label, SKUS, Sku, Step, Visit};
+use crate::steps::{Label, Sku, Step, Visit};
 use crate::view::{DropView, View};
 
 #[derive(Debug, Clone, Copy)]
@@ -160,7 +160,7 @@ impl Wishes {
 fn shown_picks(drop: &DropView, buyer: Person, untouched: Option<&Wish>) -> Vec<Pick> {
     let mut picks = Vec::new();
     for shown in &drop.lists[&buyer].picks {
-        let sku = SKUS.into_iter().find(|sku| *sku == shown.sku).expect("all drops have these skus");
+        let sku = drop.skus().into_iter().find(|sku| *sku == shown.sku).expect("a step can name every item");
         let offered = shown.offered.unwrap_or_default();
         let was_entered = untouched.and_then(|wish| wish.pick(sku)).is_some_and(|pick| pick.is_entered);
         picks.push(Pick {

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use livedrop_proto::rest::drops::DropStatus;
+use livedrop_proto::rest::drops::{DEFAULT_SKU, DropStatus};
 use livedrop_proto::rest::orders::OrderStatus;
 
 use crate::actors::Act;
@@ -63,7 +63,8 @@ impl Workshop {
 
     /// What lies in the workshop and is promised to nobody.
     pub fn in_hand(&self, view: &View, good: &Good) -> i64 {
-        let open = view.items_of(good).into_iter().filter(|(drop, _)| !view.drops[&drop.family].is_over());
+        let is_free = |drop: &DropView| !view.drops[&drop.family].is_over() && !drop.is_unlisted();
+        let open = view.items_of(good).into_iter().filter(|(drop, _)| is_free(drop));
         self.on_shelf(view, good) + open.map(|(_, item)| item.available as i64).sum::<i64>()
     }
 
@@ -166,6 +167,11 @@ impl Workshop {
                 }
             }
             Manage::SaveTable { counted: sku, .. } | Manage::SetAside { sku } => self.count(&good(sku)).gone += 1,
+            Manage::Shelf { action: ShelfAction::SellByLink { next, units: 0 }, .. } => {
+                let commission = after.good(*next, DEFAULT_SKU);
+                self.count(&commission).made += 1;
+                self.ticked.insert(commission.product_id);
+            }
             Manage::Shelf { sku, action } => self.follow_shelf(before, drop, &good(sku), *action),
             _ => {
                 if let Some(copy) = action.copy().and_then(|copy| after.drops.get(&copy)) {
@@ -189,6 +195,12 @@ impl Workshop {
                 self.supplied.insert(next);
             }
             ShelfAction::OfferInStudio { next } => _ = self.supplied.insert(next),
+            ShelfAction::SellByLink { next, .. } => {
+                if self.is_fresh(before, good) {
+                    self.fresh_products.insert(next, good.product_id.clone());
+                }
+                self.supplied.insert(next);
+            }
             ShelfAction::TopUp => _ = self.supplied.insert(drop.family),
             ShelfAction::PutBack => {}
         }

@@ -6,6 +6,7 @@ mod checkout;
 mod codes;
 mod follow;
 mod guest;
+mod link_sale;
 mod manage;
 mod operate;
 mod parcels;

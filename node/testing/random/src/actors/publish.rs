@@ -88,6 +88,7 @@ impl Actor<'_> {
         };
         terms["payment_methods"] = json!(["all"]);
         terms["cart"] = json!(plan.has_cart);
+        terms["unlisted"] = json!(plan.is_unlisted);
         terms["hold_seconds"] = json!(plan.hold_seconds);
         terms["per_customer_limit"] = json!(plan.limit);
         if plan.limit > 0 && plan.is_protected {

@@ -68,6 +68,10 @@ impl Actor<'_> {
             ShelfAction::OfferInStudio { next } => {
                 (format!("publishes what the planner fills in as {next}"), self.plan(drop, &good, sku, next)?)
             }
+            ShelfAction::SellByLink { next, units } => {
+                let what = if units == 0 { "a commission".to_owned() } else { units.to_string() };
+                (format!("sells {what} by link, as {next}"), self.sell_by_link(drop.seller, &good, units, next)?)
+            }
         };
         Some(Act::answered(format!("Of the {sku} of {}, {} {does}", drop.label, drop.seller), &response))
     }
@@ -97,6 +101,11 @@ impl Actor<'_> {
             }
             ShelfAction::TakeBack { .. } => is_one_off || count.gone > 0 && !has_refunded_units_away(self.view, good),
             ShelfAction::OfferInStudio { .. } => good.variant.is_none() && !workshop.is_fresh(self.view, good),
+            // No later step could name a size that has another name by now.
+            ShelfAction::SellByLink { .. } => {
+                let shown = self.view.shelf_count(good);
+                !workshop.is_partly_fresh(self.view, good) && shown.is_some_and(|it| it.former_names.is_empty())
+            }
             _ => true,
         }
     }

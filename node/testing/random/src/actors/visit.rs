@@ -50,6 +50,9 @@ impl Actor<'_> {
         if !drop.is_selling() || buyer.is_guest() || drop.item(sku).is_none() {
             return None;
         }
+        if drop.is_unlisted() && drop.free_units(sku) > 0 && self.follow_link(buyer, drop).is_some() {
+            return Some(Act::done(format!("{buyer} opens the link of {} and presses its button", drop.label)));
+        }
         self.press_button(buyer, drop, sku, "sku")?;
         Some(Act::done(format!("{buyer} presses the button of the {sku} on the page of {}", drop.label)))
     }

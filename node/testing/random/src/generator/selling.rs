@@ -20,6 +20,8 @@ pub(super) const MOVES: &[Move] = &[
     Move { weight: 4, make: change_stock },
     Move { weight: 6, make: use_shelf },
     Move { weight: 3, make: offer_from_shelf },
+    Move { weight: 3, make: sell_by_link },
+    Move { weight: 3, make: stop_link },
     Move { weight: 1, make: refund_item },
     Move { weight: 2, make: move_draw },
     Move { weight: 4, make: edit },
@@ -67,6 +69,7 @@ fn publish(scene: &mut Scene) -> Option<Step> {
         items,
         has_sizes: count > 1 && rng.chance(25),
         has_cart: rng.chance(if count > 1 { 75 } else { 25 }),
+        is_unlisted: rng.chance(12),
         turn: if rng.chance(7) { Turn::Edition } else { rng.one_of(&turns) },
         limit: rng.one_of(&[0, 0, 0, 1, 2, 3, 10]),
         limits_first_product: rng.chance(20),
@@ -139,6 +142,22 @@ fn offer_from_shelf(scene: &mut Scene) -> Option<Step> {
     let (from_shelf, new_units) = scene.rng().one_of(&[(1, 0), (1, 0), (2, 0), (1, 2), (0, 1)]);
     let actions = [ShelfAction::Offer { next, from_shelf, new_units }, ShelfAction::OfferInStudio { next }];
     manage(drop, Manage::Shelf { sku, action: scene.rng().one_of(&actions) })
+}
+
+fn sell_by_link(scene: &mut Scene) -> Option<Step> {
+    if open_drops(scene) >= OPEN_DROPS_MAX {
+        return None;
+    }
+    let drop = scene.drop(|drop| !drop.is_timed_edition())?;
+    let sku = scene.rng().any(drop.skus())?;
+    let action = ShelfAction::SellByLink { next: scene.new_label(), units: scene.rng().one_of(&[0, 1, 1, 1, 2, 3]) };
+    manage(drop, Manage::Shelf { sku, action })
+}
+
+fn stop_link(scene: &mut Scene) -> Option<Step> {
+    let borrowers: Vec<_> = scene.memory.loans.open.iter().map(|loan| loan.borrower).collect();
+    let drop = scene.drop(|drop| !drop.is_over() && borrowers.contains(&drop.label))?;
+    manage(drop, scene.rng().one_of(&[Manage::End, Manage::Cancel]))
 }
 
 fn refund_item(scene: &mut Scene) -> Option<Step> {

@@ -1,5 +1,6 @@
 //! The moves that follow a payment.
 
+use livedrop_proto::rest::drops::DEFAULT_SKU;
 use livedrop_proto::rest::orders::OrderStatus;
 
 use super::{Move, Scene};
@@ -37,7 +38,7 @@ fn is_to_ship(order: &OrderView) -> bool {
 
 fn line(scene: &mut Scene, which: Which) -> Option<Sku> {
     let order = scene.view.choose(which, OrderStatus::Confirmed)?;
-    scene.rng().any(SKUS.into_iter().filter(|sku| order.units_left_of(sku) > 0))
+    scene.rng().any(SKUS.into_iter().chain([DEFAULT_SKU]).filter(|sku| order.units_left_of(sku) > 0))
 }
 
 fn withdraw(scene: &mut Scene) -> Option<Step> {

@@ -85,7 +85,7 @@ fn news_go_to_followers(moment: &Moment, findings: &mut Vec<Finding>) {
         for mail in about_it.filter(|mail| mail.text.contains("because you follow")) {
             let mut followers = followers_of(moment, drop.seller);
             let is_follower = followers.any(|(who, _)| who.email() == mail.to && who.is_confirmed());
-            if !is_follower || !told.insert((drop.label, &mail.to)) {
+            if !is_follower || drop.is_unlisted() || !told.insert((drop.label, &mail.to)) {
                 findings.push(NEWS_GO_TO_FOLLOWERS.broken_in(drop, format!("{} gets \"{}\"", mail.to, mail.subject)));
             }
         }
@@ -105,7 +105,7 @@ fn new_items_are_news(moment: &Moment, findings: &mut Vec<Finding>) {
         let index = |news: &Notification| news.id.split('-').next().and_then(|index| index.parse::<u64>().ok());
         let new = inbox.iter().filter(|news| index(news) > Some(moment.before.log_index));
         let count = new.filter(|news| news.kind == "drop.restocked" && news.drop_id == after.id).count();
-        if count != 1 {
+        if count != usize::from(!after.is_unlisted()) {
             findings.push(NEW_ITEMS_ARE_NEWS.broken_in(after, format!("{buyer} gets {count} notifications")));
         }
     }

@@ -173,7 +173,7 @@ fn is_all_in_carts(view: &View, drop: &DropView) -> bool {
 }
 
 fn section_of(view: &View, drop: &DropView) -> Option<Section> {
-    if drop.taken_down || drop.main_drop_id.is_some() {
+    if drop.taken_down || drop.main_drop_id.is_some() || drop.is_unlisted() {
         return None;
     }
     match drop.status {

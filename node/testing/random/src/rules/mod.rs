@@ -31,6 +31,7 @@ pub mod refunds;
 pub mod refusals;
 mod shelf;
 pub mod stock;
+mod unlisted;
 pub mod waiting;
 
 use livedrop_proto::rest::entries::DropEntry;
@@ -76,6 +77,7 @@ const SUBJECTS: &[&[Rule]] = &[
     parcels::RULES,
     pickups::RULES,
     lists::RULES,
+    unlisted::RULES,
     pages::RULES,
 ];
 

@@ -2,6 +2,8 @@
 
 use std::collections::BTreeSet;
 
+use livedrop_proto::rest::drops::DEFAULT_SKU;
+
 use super::{Expectation, Finding, Moment, Rule};
 use crate::limits::Allowance;
 use crate::people::Person;
@@ -28,7 +30,7 @@ fn position_in(headline: &str) -> Option<u32> {
 fn item_at(list: &ListView, position: u32) -> Option<&str> {
     let named = list.headline.rsplit([' ', '.', RESPELLING]).find(|word| SKUS.contains(word));
     let picks = list.picks.iter().filter(|pick| pick.position == Some(position));
-    picks.map(|pick| pick.sku.as_str()).find(|sku| named.is_none_or(|named| named == *sku))
+    picks.map(|pick| pick.sku.as_str()).find(|sku| named.is_none_or(|named| named == *sku || *sku == DEFAULT_SKU))
 }
 
 fn position_of(drop: &DropView, buyer: Person, sku: &str) -> Option<u32> {

@@ -28,7 +28,7 @@ pub fn of_product(moment: &Moment, drop: &DropView, sku: &str) -> Option<u64> {
 fn product_follows(moment: &Moment, findings: &mut Vec<Finding>) {
     let Step::Manage { drop: label, action: Manage::SaveTable { repriced: sku, .. } } = moment.step else { return };
     let drop = &moment.after.drops[label];
-    if moment.act.refusal.is_some() || drop.family != drop.label {
+    if moment.act.refusal.is_some() || drop.family != drop.label || drop.is_unlisted() {
         return;
     }
 

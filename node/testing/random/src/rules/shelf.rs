@@ -79,7 +79,7 @@ fn free_unit_can_be_taken(moment: &Moment, findings: &mut Vec<Finding>) {
         ShelfAction::Offer { from_shelf, .. } => code == "sold_out" && count.on_shelf >= u64::from(from_shelf),
         ShelfAction::OfferInStudio { .. } => count.on_shelf > 0 && moment.memory.restricted.is_empty(),
         ShelfAction::TopUp => code == "sold_out" && count.on_shelf > 0,
-        ShelfAction::PutBack => false,
+        ShelfAction::PutBack | ShelfAction::SellByLink { .. } => false,
     };
     if is_wrong && moment.memory.taken_down.is_empty() {
         findings.push(FREE_UNIT_CAN_BE_TAKEN.broken(format!("The seller gets {code}, with {count:?}")));

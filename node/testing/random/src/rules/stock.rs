@@ -78,7 +78,8 @@ fn stock_is_as_given(moment: &Moment, findings: &mut Vec<Finding>) {
             moment.step,
             Step::Manage { action: Manage::Shelf { action: ShelfAction::TakeBack { in_studio: true }, .. }, .. }
         );
-        let most = expected + i64::from((is_swap || is_return) && moment.act.refusal.is_none());
+        let returned = moment.memory.loans.returned.get(&main.label).copied().unwrap_or_default();
+        let most = expected + returned + i64::from((is_swap || is_return) && moment.act.refusal.is_none());
         if added > most || added < expected && !may_give_units(moment, main) {
             findings
                 .push(STOCK_IS_AS_GIVEN.broken_in(main, format!("the stock changes by {added}, not by {expected}")));
@@ -95,8 +96,15 @@ fn may_give_units(moment: &Moment, main: &DropView) -> bool {
         return true;
     }
 
+    if main.is_unlisted() && moment.after.drops[&main.label].is_over() {
+        return true;
+    }
+
     match moment.step {
         _ if moment.act.refusal.is_some() => false,
+        Step::Manage { drop, action: Manage::Shelf { sku, action: ShelfAction::SellByLink { .. } } } => {
+            goods.contains(&view.good(*drop, sku)) && !main.is_unlisted()
+        }
         Step::Manage { drop, action: Manage::Shelf { sku, action: ShelfAction::SellElsewhere { .. } } } => {
             goods.contains(&view.good(*drop, sku))
         }
