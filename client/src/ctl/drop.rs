@@ -111,8 +111,8 @@ pub struct CreateDropArgs {
     /// Units of a product with a single variant
     #[arg(
         long,
-        conflicts_with_all = ["items", "items_file"],
-        required_unless_present_any = ["items", "items_file", "timed_edition"]
+        conflicts_with_all = ["items", "items_file", "download"],
+        required_unless_present_any = ["items", "items_file", "download", "timed_edition"]
     )]
     stock: Option<u64>,
     /// How many units of --stock come from your shelf; the others are new
@@ -623,7 +623,8 @@ async fn list(context: &Context, args: ListDropsArgs) -> Result<Exit, CommandErr
     };
     let row = |drop: &Drop| {
         let sum = |count: fn(&Item) -> u64| -> String { drop.items.iter().map(count).sum::<u64>().to_string() };
-        let units = |count: fn(&Item) -> u64| if drop.is_timed_edition() { UNLIMITED.to_owned() } else { sum(count) };
+        let is_unlimited = drop.is_timed_edition() || drop.items.iter().any(Item::is_unlimited);
+        let units = |count: fn(&Item) -> u64| if is_unlimited { UNLIMITED.to_owned() } else { sum(count) };
         vec![
             drop.id.clone(),
             drop.name().to_owned(),
@@ -699,7 +700,8 @@ pub(super) fn show(context: &Context, drop: &Drop) -> Result<(), CommandError> {
     );
     fields.extend(drop.time_zone.iter().map(|zone| ("time zone", zone.clone())));
     for (index, item) in drop.items.iter().enumerate() {
-        let (name, counts) = if drop.is_timed_edition() { edition_field(item) } else { stock_field(item) };
+        let (name, counts) =
+            if drop.is_timed_edition() || item.is_unlimited() { edition_field(item) } else { stock_field(item) };
         fields.push((name, counts + &drop.item_details.get(index).map(drop_items::describe).unwrap_or_default()));
     }
     fields.extend(drop.set_aside.map(|units| ("set aside", units.to_string())));

@@ -31,6 +31,12 @@ pub struct ItemFlags {
     /// Take what the shelf lacks of --item-from-shelf out of your other open drops
     #[arg(long, requires = "item_from_shelf")]
     take_over: bool,
+    /// As --take-over, but the units keep selling there until this drop first takes picks or orders
+    #[arg(long, requires = "item_from_shelf", conflicts_with = "take_over")]
+    take_over_at_opening: bool,
+    /// A download without a limit; can be repeated
+    #[arg(long, value_name = "SKU")]
+    download: Vec<String>,
     /// The product of one item; can be repeated [default: the drop's]
     #[arg(long, value_name = "SKU=ID")]
     item_product: Vec<String>,
@@ -75,6 +81,7 @@ impl ItemFlags {
             None => self.items.into_iter().map(NewDropItem::from).collect(),
         };
         items.extend(skus.into_iter().map(|sku| NewDropItem::builder().sku(sku).build()));
+        items.extend(self.download.into_iter().map(|sku| NewDropItem::builder().sku(sku).download(true).build()));
         for typed in &self.item_product {
             let (item, id) = named(&mut items, typed).map_err(|why| invalid("--item-product", "mug=prd_…", why))?;
             item.product_id = Some(id.to_owned());
@@ -84,6 +91,7 @@ impl ItemFlags {
             let (item, units) = named(&mut items, typed).map_err(invalid)?;
             item.from_shelf = Some(parse_count(units).map_err(|why| invalid(why.to_string()))?);
             item.take_over = self.take_over;
+            item.take_over_at_opening = self.take_over_at_opening;
         }
         for typed in &self.item_price {
             let invalid = |why: String| invalid("--item-price", "XL=54.99", why);

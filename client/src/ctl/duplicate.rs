@@ -37,6 +37,9 @@ pub struct DuplicateDropArgs {
     /// Take only the units that were not sold; the original must be over
     #[arg(long, conflicts_with_all = ["stock", "items"])]
     unsold_only: bool,
+    /// Give fresh goods the batch that was last planned, whatever was corrected or skipped since
+    #[arg(long, conflicts_with_all = ["stock", "items", "unsold_only"])]
+    planned_batches: bool,
     /// Move the original's other dates as far as the pickup or the start, or else by whole weeks
     #[arg(long)]
     shift_dates: bool,
@@ -60,6 +63,7 @@ pub async fn run(context: &Context, args: DuplicateDropArgs) -> Result<Drop, Com
         stock,
         mut items,
         unsold_only,
+        planned_batches,
         shift_dates,
         once,
         fresh,
@@ -78,6 +82,7 @@ pub async fn run(context: &Context, args: DuplicateDropArgs) -> Result<Drop, Com
         .maybe_pickup(pickup.into_pickup(zone)?)
         .maybe_items(Some(items).filter(|items| !items.is_empty()))
         .maybe_unsold_only(unsold_only.then_some(true))
+        .maybe_planned_batches(planned_batches.then_some(true))
         .maybe_once(once.then_some(true))
         .maybe_fresh(fresh)
         .maybe_shift_dates(shift_dates.then_some(true))
@@ -95,6 +100,10 @@ pub async fn run(context: &Context, args: DuplicateDropArgs) -> Result<Drop, Com
 /// The lines of `drop show` about its units in other drops.
 pub fn fields(drop: &Drop) -> Vec<(&'static str, String)> {
     let mut fields = Vec::new();
+    if !drop.awaited_units.is_empty() {
+        let units: u64 = drop.awaited_units.iter().map(|item| item.stock).sum();
+        fields.push(("awaited", format!("up to {units}, which are still elsewhere")));
+    }
     for (label, items) in [("in early access", &drop.early_units), ("moved", &drop.moved_items)] {
         let mut by_drop: BTreeMap<&str, u64> = BTreeMap::new();
         for item in items {

@@ -122,6 +122,9 @@ pub struct RefundOrderArgs {
     /// Put the units back on sale, unless they were shipped or collected; with --amount, only if it is all that is left
     #[arg(long)]
     restock: bool,
+    /// As --restock, for units that were shipped or collected and are back with you
+    #[arg(long, conflicts_with = "outside")]
+    returned: bool,
     /// Send no money, but record that an undeliverable refund of --amount was paid in another way
     #[arg(long, requires = "amount", conflicts_with_all = ["restock", "key"])]
     outside: bool,
@@ -343,7 +346,8 @@ async fn refund_sum(client: &Client, args: &RefundOrderArgs) -> Result<Money, Er
 /// In this command the last units include the shipping cost even of a shipped order, so they are sent as all that is left.
 async fn send_refund(client: &Client, args: &RefundOrderArgs, key: &IdempotencyKey) -> Result<Answer<Order>, Error> {
     let id = &args.id;
-    let as_typed = NewRefund::builder().maybe_units(args.units).maybe_amount(args.amount).restock(args.restock).build();
+    let refund = || NewRefund::builder().restock(args.restock).maybe_returned(args.returned.then_some(true));
+    let as_typed = refund().maybe_units(args.units).maybe_amount(args.amount).build();
     let Some(units @ 1..) = args.units else { return client.create_refund(id, &as_typed, key).await };
 
     let are_last = match client.quote_refund(id, &QuoteRefund::builder().build()).await {
@@ -352,7 +356,7 @@ async fn send_refund(client: &Client, args: &RefundOrderArgs, key: &IdempotencyK
         Err(error) if error.status() == Some(409) => false,
         Err(error) => return Err(error),
     };
-    let everything = NewRefund::builder().restock(args.restock).build();
+    let everything = refund().build();
     let (refund, other) = if are_last { (everything, as_typed) } else { (as_typed, everything) };
 
     match client.create_refund(id, &refund, key).await {

@@ -24,6 +24,9 @@ pub enum Command {
         /// If none is free, cancel the unpaid order that holds one
         #[arg(long)]
         cancel_hold: bool,
+        /// The drop that the units leave first; fresh goods leave no other
+        #[arg(long, value_name = "ID")]
+        drop: Option<String>,
     },
     /// Put units on the shelf that were sold or gone
     CameBack {
@@ -88,7 +91,10 @@ pub struct UnitsArgs {
 
 pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandError> {
     let cancels_hold = matches!(command, Command::SoldElsewhere { cancel_hold: true, .. });
-    let drop_id = if let Command::CameBack { drop, .. } = &command { drop.clone() } else { None };
+    let drop_id = match &command {
+        Command::SoldElsewhere { drop, .. } | Command::CameBack { drop, .. } => drop.clone(),
+        _ => None,
+    };
     let (kind, UnitsArgs { product, units }) = match command {
         Command::List(args) => return list(context, args).await,
         Command::SoldElsewhere { units, .. } => (ShelfChangeKind::SoldElsewhere, units),

@@ -36,7 +36,9 @@
 
   const update = () => {
     const freshBoxes = new Set(all(".fresh-products :checked").map((box) => box.name));
+    const keepsUnits = all("[name=to_shelf]:checked").length > 0;
     let takesOver = false;
+    let couldKeepUnits = false;
     for (const note of all(".split")) {
       const quantity = quantityOf(note);
       const added = Number(quantity.value.replace(/\D/g, "")) - Number(note.dataset.inDrop);
@@ -44,12 +46,16 @@
       const onShelf = isFresh ? 0 : Number(note.dataset.onShelf);
       const inDrops = isFresh ? 0 : Number(note.dataset.inDrops);
 
-      const isShelved = added < 0 && /\d/.test(quantity.value) && "shelves" in note.dataset;
-      const words = isShelved ? t("script-units-to-shelf", -added) : split(added, onShelf, inDrops);
+      const isLowered = added < 0 && /\d/.test(quantity.value) && "counts" in note.dataset;
+      const canBeKept = isLowered && "shelves" in note.dataset;
+      const fate = canBeKept && keepsUnits ? t("script-units-to-shelf", -added) : t("script-units-gone", -added);
+      const words = isLowered ? fate : split(added, onShelf, inDrops);
       if (note.textContent !== words) note.textContent = words;
       takesOver ||= added > onShelf && inDrops > 0;
+      couldKeepUnits ||= canBeKept;
     }
     showBox("[data-with-takeover]", takesOver);
+    showBox("[data-with-fewer]", couldKeepUnits);
 
     for (const total of all("#total-units bdi")) {
       const quantities = all("[name^=item_units]").map((quantity) => Number(quantity.value.replace(/\D/g, "")));

@@ -1,10 +1,11 @@
 //! Earnings in the studio, and payouts on the operator's pages.
 
 use http::StatusCode;
-use serde_json::Value;
+use livedrop_test_shop::euros;
+use serde_json::{Value, json};
 
 use super::browser::Browser;
-use super::sample_shop::sample_shop;
+use super::sample_shop::{add_drop, sample_shop};
 
 const MIRA: &str = "/ops/earnings/usr_mira";
 
@@ -21,6 +22,24 @@ async fn a_creator_sees_the_month_and_the_balance_marked_as_test_money() {
     assert!(mira.get("/studio/earnings?month=2026-10").await.text.contains("No sales or refunds in this month."));
     assert_eq!(mira.get("/studio/earnings/export?month=2026-11").await.status, StatusCode::OK);
     assert_eq!(mira.get(MIRA).await.status, StatusCode::FORBIDDEN);
+}
+
+#[tokio::test]
+async fn tax_on_postage_does_not_count_as_shipping() {
+    let shop = sample_shop().await;
+    let ships_to = json!([{"country": "DE", "postage": euros(1_547), "tax_percent": "19"}]);
+    add_drop(&shop, "mug", "Mug", json!({"ships_to": ships_to})).await;
+    let shipping = async || shop.get("mira", "/v1/me/earnings").await["totals"][0]["shipping_revenue"].as_i64();
+    assert_eq!(shipping().await, Some(0));
+
+    shop.reserve("ada", "ord_mug", "drp_mug", 1).await;
+    let address = json!({"name": "Ada", "line1": "Weg 4", "postal_code": "04109", "city": "Leipzig", "country": "DE"});
+    shop.call("ada", "PUT /v1/orders/ord_mug/address", address).await;
+    shop.pay("ada", "ord_mug").await;
+
+    assert_eq!(shipping().await, Some(1_300));
+    let page = Browser::signed_in(&shop, "mira").await.get("/studio/earnings").await.text;
+    assert!(page.contains("Shipping excl. tax") && page.contains("€13.00") && !page.contains("€15.47"), "{page}");
 }
 
 #[tokio::test]

@@ -130,8 +130,13 @@ pub struct Item {
 }
 
 impl Item {
-    /// The `stock` of each variant of a timed edition.
+    /// The `stock` of each variant of a timed edition, and of a download without a limit.
     pub const UNLIMITED: u64 = 1_000_000_000;
+
+    /// Whether its `stock` stands for no limit. Early access may have sold a part of [`UNLIMITED`](Self::UNLIMITED).
+    pub fn is_unlimited(&self) -> bool {
+        self.stock > Item::UNLIMITED / 2
+    }
 }
 
 /// `GET /v1/drops/{id}/stats`: how a drop sells.

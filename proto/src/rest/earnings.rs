@@ -72,7 +72,7 @@ pub struct EarningsTotals {
     pub livemode: bool,
     /// The number of orders that were paid. Free orders are not counted.
     pub orders: u64,
-    /// Without shipping.
+    /// Without shipping. It includes its tax, as `shipping` does.
     pub sales: i64,
     pub shipping: i64,
     /// Completed refunds. One that fails later is subtracted in the period of the failure.
@@ -91,6 +91,10 @@ pub struct EarningsTotals {
     #[serde(default)]
     #[builder(default)]
     pub revenue: i64,
+    /// Shipping without tax, less refunds and disputes. `revenue + shipping_revenue + tax - fee` is `net`.
+    #[serde(default)]
+    #[builder(default)]
+    pub shipping_revenue: i64,
 }
 
 /// What the operator owes a creator in one currency, over all time. Sales that went to the creator's own Stripe account

@@ -61,7 +61,7 @@ pub struct NewDropItem {
     #[schema(min_length = 1, max_length = 64, example = "L")]
     pub sku: String,
     /// Up to 1,000,000,000 units; 0 if another item has some. Required, except in a timed edition, which has no
-    /// quantities.
+    /// quantities, and for a `download`, which then has no limit and no count.
     #[schema(minimum = 0, maximum = 1_000_000_000)]
     pub stock: Option<u64>,
     /// How many units of `stock` come from the shelf; in an edit, of those that it adds. The others are new. If the shelf has
@@ -72,6 +72,11 @@ pub struct NewDropItem {
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[builder(default)]
     pub take_over: bool,
+    /// `true`: as `take_over`, but those units keep selling where they are until this drop first takes picks or orders. It
+    /// then gets what is left of them. The response is `moves_at_once` if entries or early access would begin at once.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[builder(default)]
+    pub take_over_at_opening: bool,
     /// `true`: its product is made fresh, in this drop and in later ones.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[builder(default)]
@@ -121,6 +126,7 @@ impl NewDropItem {
             stock: _,
             from_shelf: _,
             take_over: _,
+            take_over_at_opening: _,
             fresh: _,
             renamed_from: _,
             product_id,
@@ -173,6 +179,9 @@ pub struct NewDropItems {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schema(max_items = 500)]
     pub early_changes: Vec<ItemChange>,
+    /// `false`: the units that `early_changes` remove count as `gone` instead.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub early_to_shelf: Option<bool>,
     /// `true` also gives the drop a cart, and its main drop if it is early access.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub cart: bool,
@@ -180,7 +189,14 @@ pub struct NewDropItems {
 
 impl NewDropItems {
     pub fn new(items: Vec<NewDropItem>) -> Self {
-        NewDropItems { items, changes: Vec::new(), to_shelf: false, early_changes: Vec::new(), cart: false }
+        NewDropItems {
+            items,
+            changes: Vec::new(),
+            to_shelf: false,
+            early_changes: Vec::new(),
+            early_to_shelf: None,
+            cart: false,
+        }
     }
 
     pub fn with_changes(self, changes: Vec<ItemChange>) -> Self {
@@ -217,6 +233,11 @@ pub struct ItemChange {
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[builder(default)]
     pub take_over: bool,
+    /// `true`: as `take_over`, but those units keep selling where they are until this drop first takes picks or orders. It
+    /// then gets what is left of them. The response is `moves_at_once` if entries or early access would begin at once.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[builder(default)]
+    pub take_over_at_opening: bool,
     /// The stock that the seller saw. If the item has neither this nor `stock`, the response is `item_changed`.
     pub expected_stock: Option<u64>,
     /// An item that is off sale has no `available` units; those that are held can still be paid. In a drop with quantities

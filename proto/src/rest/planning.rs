@@ -175,6 +175,8 @@ pub struct DuplicateDrop {
     /// `true`: only the units that were not sold. The original must be over and hold no units. Not with `items`, nor for
     /// a timed edition.
     pub unsold_only: Option<bool>,
+    /// `true`: fresh goods get the `batch` that was last planned, although the original was corrected or has skipped them.
+    pub planned_batches: Option<bool>,
     /// `true`: absent dates are those of the original, moved as far as the first pickup slot or else `starts_at` is,
     /// by the clock of the drop's time zone. Without both they move by whole weeks, to the next dates that can be
     /// reached; a run that is late opens at once. An original that opened at once and has no pickup keeps its duration.

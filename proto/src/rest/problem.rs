@@ -107,6 +107,8 @@ pub mod code {
     pub const UNIT_HELD: &str = "unit_held";
     /// 409: no unit is free, and a buyer is paying for one.
     pub const UNIT_BEING_PAID: &str = "unit_being_paid";
+    /// 409: units would stop selling in their drops at once, because entries or early access begin at once.
+    pub const MOVES_AT_ONCE: &str = "moves_at_once";
     /// 409: there is nothing to wait for, as units are for sale.
     pub const UNITS_AVAILABLE: &str = "units_available";
     /// 409: the account is already on the waiting list, for another variant or for fewer units.

@@ -59,6 +59,9 @@ pub struct NewRefund {
     pub keep_units: Option<bool>,
     /// Whether the refunded units can be bought again. Refused if any of them was shipped or collected.
     pub restock: Option<bool>,
+    /// `true`: as `restock`, and those of the units that were shipped or collected are back with the seller. They count
+    /// once, also if a `came_back` has recorded them already, and no longer count against the buyer's limits.
+    pub returned: Option<bool>,
     /// The `refundable` of the quote, in minor units. If it has changed, nothing is refunded.
     pub expected_refundable: Option<u64>,
     /// The `amount` of the quote, in minor units. If it has changed, nothing is refunded.

@@ -71,11 +71,15 @@ pub struct ShelfCount {
     pub last_sold_at: Option<String>,
     /// Up to three drops that are not over, and have available or held units.
     pub drops: Vec<UnitsInDrop>,
-    /// The units that another drop can `take_over`, by their main drops. Only in `GET /v1/me/shelves`, like `last_batch`.
+    /// The units that another drop can `take_over`, by their main drops. Only in `GET /v1/me/shelves`, like the next two.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[builder(default)]
     pub free_in_drops: Vec<UnitsInDrop>,
-    /// For a fresh product, the units in its newest drop.
+    /// The units that planned drops await, by their main drops. They count where they still are.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[builder(default)]
+    pub awaited_in_drops: Vec<UnitsInDrop>,
+    /// For a fresh product, the `batch` in its newest drop.
     pub last_batch: Option<u64>,
     /// The earlier names of the variant, which drops may still use.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
@@ -163,6 +167,10 @@ pub struct ItemOnShelf {
     /// What a duplicate has: all units that the drop and its early access had. For a one-off piece it is 1 if the piece is
     /// on the shelf, and otherwise 0.
     pub quantity: u64,
+    /// The last quantity above 0 that was planned for it, here or in the runs before. Changes after the opening do not count.
+    #[serde(default)]
+    #[builder(default)]
+    pub batch: u64,
     /// What the drop has not sold and is still on the shelf. It is 0 until the drop is over.
     pub left: u64,
     pub on_shelf: u64,
@@ -175,7 +183,7 @@ pub struct ItemOnShelf {
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum ShelfChangeKind {
-    /// Takes free units from the shelf, or else from drops.
+    /// Takes free units from the shelf, or else from drops. Fresh goods leave only the drop that is being sold or handed over.
     SoldElsewhere,
     /// Puts units on the shelf that were gone, or else sold.
     CameBack,
@@ -207,6 +215,8 @@ pub struct ShelfChange {
     pub expected: Option<u64>,
     /// For `came_back`: the drop that has sold the units. While it is open they go on sale there, and first to its waitlist.
     /// `last` stands for the drop that sold last, and leaves units that were gone on the shelf.
+    ///
+    /// For `sold_elsewhere`: the drop that the units leave first. Fresh goods leave no other.
     pub drop_id: Option<String>,
 }
 

@@ -327,7 +327,7 @@ mod tests {
         let whole = wrong(r#"["prd_1",null,null,null,null,null,null,null,null,5]"#);
         assert_eq!((whole.0, &whole.1[..]), (422, ""));
         let deep = wrong(
-            r#"{"product_id":"p","items":[{"sku":"a","stock":1},["b",1,null,false,false,null,null,null,false,null,null,null,null,false,false,null]]}"#,
+            r#"{"product_id":"p","items":[{"sku":"a","stock":1},["b",1,null,false,false,false,null,null,null,false,null,null,null,null,false,false,null]]}"#,
         );
         assert_eq!((deep.0, &deep.1[..]), (422, "/items/1"));
         assert!(deep.2.contains("expected an object"), "{}", deep.2);

@@ -176,6 +176,12 @@ pub static UNIT_HELD: ErrorCode = code(
     "problem-unit_held",
     "No unit is free, but a buyer holds one. To take it, send `cancel_hold` with a new idempotency key.",
 );
+pub static MOVES_AT_ONCE: ErrorCode = code(
+    409,
+    named::MOVES_AT_ONCE,
+    "problem-moves_at_once",
+    "Entries or early access begin at once, so the units would stop selling in their drops now. Use `take_over`, or begin later.",
+);
 pub static UNIT_BEING_PAID: ErrorCode = code(
     409,
     named::UNIT_BEING_PAID,
@@ -513,7 +519,7 @@ pub static BEHIND: ErrorCode = code(
 );
 
 /// All codes.
-pub static ALL: [&ErrorCode; 86] = [
+pub static ALL: [&ErrorCode; 87] = [
     &BAD_REQUEST,
     &IDEMPOTENCY_KEY_REQUIRED,
     &BAD_SIGNATURE,
@@ -542,6 +548,7 @@ pub static ALL: [&ErrorCode; 86] = [
     &ITEM_CHANGED,
     &UNIT_HELD,
     &UNIT_BEING_PAID,
+    &MOVES_AT_ONCE,
     &TOO_MANY_UNPAID,
     &HAS_ENTRANTS,
     &RUN_EXISTS,

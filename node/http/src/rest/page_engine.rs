@@ -297,6 +297,10 @@ impl Engine for PageEngine {
         self.state.is_active(Feature::GuestPlaces)
     }
 
+    fn has_stated_counts(&self) -> bool {
+        self.state.is_active(Feature::StatedCounts)
+    }
+
     fn take_over<'a>(&'a self, call: Call<'a>, token: &'a str, what: Belongings<'a>) -> Pending<'a, Vec<String>> {
         let taken = async move {
             let guest_id = match what {

@@ -39,7 +39,7 @@ async fn a_refund_in_a_later_month_leaves_the_month_of_the_sale_unchanged() {
     let first = shop.read("/v1/me/earnings", &shop.creator).await;
     let totals = json!([{
         "currency": "EUR", "livemode": false, "orders": 1, "sales": 4_999, "shipping": 490, "refunds": 0, "disputes": 0,
-        "fee": 0, "net": 5_489, "tax": 359, "paid_directly": 0, "revenue": 4_672,
+        "fee": 0, "net": 5_489, "tax": 359, "paid_directly": 0, "revenue": 4_672, "shipping_revenue": 458,
     }]);
     assert_eq!(first["totals"], totals);
     let refund = format!("/v1/orders/{order}/refund");

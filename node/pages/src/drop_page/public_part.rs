@@ -179,6 +179,7 @@ impl PublicPart {
             0 => t("drop-quantity-no-limit"),
             limit => t("drop-quantity-limit").with("limit", limit.to_string()),
         };
+        let units: u64 = shown.items.iter().map(|item| item.stock).sum();
         let open_slots = sale_terms::open_slots(drop, now);
         let details = Details {
             listing,
@@ -189,9 +190,14 @@ impl PublicPart {
             is_part: part.is_some(),
             terms: &terms,
             seller: SellerView::of(drop),
-            quantity: match view.is_edition {
-                true => quantity.with("count", livedrop_texts::t("edition-name")),
-                false => quantity.with("count", shown.items.iter().map(|item| item.stock).sum::<u64>()),
+            quantity: if view.is_edition {
+                quantity.with("count", livedrop_texts::t("edition-name"))
+            } else if shown.items.iter().any(|item| item.is_unlimited()) {
+                quantity.with("count", livedrop_texts::t("stock-no-limit"))
+            } else if view.awaits_units {
+                quantity.with("count", livedrop_texts::text("stock-up-to").with("count", units).to_string())
+            } else {
+                quantity.with("count", units)
             },
             set_aside: shown.set_aside.unwrap_or_default(),
             shipping: sale_terms::shipping_rates(drop),

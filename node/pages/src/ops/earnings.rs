@@ -88,12 +88,12 @@ impl QuarterPage {
             let cost = |cost: i64| amount(cost.saturating_neg());
             [
                 format::number(totals.orders),
-                amount(totals.sales),
-                amount(totals.shipping),
+                amount(totals.sales.saturating_add(totals.shipping)),
                 cost(totals.refunds),
                 cost(totals.disputes),
                 cost(totals.fee),
                 amount(totals.net),
+                amount(totals.shipping_revenue),
             ]
         };
         let row = |(totals, balance): (Option<&EarningsTotals>, Option<&Balance>)| Row {

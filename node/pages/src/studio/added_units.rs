@@ -8,7 +8,7 @@ use std::collections::BTreeSet;
 use askama::Template;
 use askama::filters::HtmlSafe;
 use aws_lc_rs::digest::{SHA256, digest};
-use livedrop_proto::rest::shelf::Shelf;
+use livedrop_proto::rest::shelf::{Shelf, ShelfCount};
 use livedrop_texts::{t, text};
 
 use super::field_errors::FieldErrors;
@@ -17,6 +17,8 @@ use crate::serving::assets;
 
 /// The checkbox by which the seller says that she has made what she did not have.
 pub const MADE_MORE: &str = "made_more";
+/// The checkbox by which she lets units stop selling in their drops now, for entries or early access.
+pub const MOVE_NOW: &str = "move_now";
 
 /// What the seller has of an item, outside the drop that gets it.
 #[derive(Clone, Default, PartialEq, Eq)]
@@ -25,8 +27,10 @@ pub struct Supply {
     /// Free in her other open drops.
     pub in_drops: u64,
     pub kind: Kind,
-    /// What a form does not carry: the names of those drops, and the last batch of a fresh product.
+    /// What a form does not carry: the names of those drops and of the planned ones that await the same units, and the last
+    /// batch of a fresh product.
     pub drop_names: Vec<String>,
+    pub rival_names: Vec<String>,
     pub last_batch: u64,
 }
 
@@ -52,11 +56,18 @@ impl Supply {
         }
 
         let others = count.free_in_drops.iter().filter(|place| place.drop_id != own_id);
+        let in_drops: u64 = others.clone().filter_map(|place| place.units).sum();
+        let rivals = count.awaited_in_drops.iter().filter(|place| place.drop_id != own_id);
+
+        // What the drop awaits is among its own units already, although it still counts where it is.
+        let awaited = awaited_by(&count, own_id);
+        let real_own_units = own_units.saturating_sub(shelf.total(|count| awaited_by(count, own_id)));
         Supply {
-            on_shelf: count.on_shelf,
-            in_drops: others.clone().filter_map(|place| place.units).sum(),
-            kind: if shelf.total(|count| count.made) > own_units { Kind::Keeps } else { Kind::New },
+            on_shelf: count.on_shelf.saturating_sub(awaited.saturating_sub(in_drops)),
+            in_drops: in_drops.saturating_sub(awaited),
+            kind: if shelf.total(|count| count.made) > real_own_units { Kind::Keeps } else { Kind::New },
             drop_names: others.map(|place| place.name.clone()).collect(),
+            rival_names: rivals.map(|place| place.name.clone()).collect(),
             last_batch: 0,
         }
     }
@@ -111,6 +122,10 @@ impl Supply {
     }
 }
 
+fn awaited_by(count: &ShelfCount, drop_id: &str) -> u64 {
+    count.awaited_in_drops.iter().filter(|place| place.drop_id == drop_id).filter_map(|place| place.units).sum()
+}
+
 /// Says that a quantity was lowered because units were sold or have moved while the form was open.
 pub fn lowered(at_hand: u64, quantity: u64) -> String {
     text("items-shelf-shrunk").with("count", at_hand).with("quantity", format::number(quantity)).to_string()
@@ -121,7 +136,12 @@ pub fn lowered(at_hand: u64, quantity: u64) -> String {
 #[template(path = "studio/added_units.html")]
 pub struct AddedUnits {
     sources: BTreeSet<String>,
+    rivals: BTreeSet<String>,
     takes_over: bool,
+    /// Whether the units keep selling in their drops until this one opens.
+    may_wait: bool,
+    is_move_asked: bool,
+    is_move_allowed: bool,
     questions: Vec<Question>,
     is_asked: bool,
     is_answered: bool,
@@ -140,6 +160,9 @@ impl AddedUnits {
     pub fn add(&mut self, name: String, supply: &Supply, in_drop: u64, added: u64) {
         self.sources.extend(supply.drop_names.iter().cloned());
         self.takes_over |= supply.takes_over(added);
+        if added > 0 {
+            self.rivals.extend(supply.rival_names.iter().cloned());
+        }
 
         let more = supply.in_question(added);
         if more > 0 {
@@ -161,6 +184,14 @@ impl AddedUnits {
         self
     }
 
+    /// The question about moving units now appears once the API has refused to let them wait.
+    pub fn with_timing(mut self, may_wait: bool, is_move_allowed: bool, errors: &FieldErrors) -> Self {
+        self.may_wait = may_wait;
+        self.is_move_allowed = is_move_allowed;
+        self.is_move_asked = is_move_allowed || errors.of(MOVE_NOW).is_some();
+        self
+    }
+
     /// The value of the checkbox.
     fn yes(&self) -> String {
         let numbers: Vec<_> = self.questions.iter().map(|question| (&question.name, question.more)).collect();
@@ -168,6 +199,14 @@ impl AddedUnits {
     }
 
     fn source_names(&self) -> String {
-        self.sources.iter().map(String::as_str).collect::<Vec<_>>().join(", ")
+        joined(&self.sources)
     }
+
+    fn rival_names(&self) -> String {
+        joined(&self.rivals)
+    }
+}
+
+fn joined(names: &BTreeSet<String>) -> String {
+    names.iter().map(String::as_str).collect::<Vec<_>>().join(", ")
 }

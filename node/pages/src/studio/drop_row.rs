@@ -26,7 +26,7 @@ pub struct DropRow {
     pub sold: u64,
     pub held: u64,
     pub stock: u64,
-    pub is_edition: bool,
+    pub has_total: bool,
     /// Absent while the cluster is being upgraded.
     pub revenue: Option<String>,
 }
@@ -91,7 +91,7 @@ impl DropRow {
             sold: view.sold(),
             held: view.held(),
             stock: view.stock(),
-            is_edition: view.is_edition,
+            has_total: view.has_total(),
             revenue: summary.map(|summary| revenue::total_of_drop(&summary, &drop.product.price.currency)),
         })
     }

@@ -5,8 +5,10 @@ use std::fmt::Display;
 
 use http::StatusCode;
 use livedrop_proto::input::InputError;
+use livedrop_proto::rest::problem::code;
 use livedrop_texts::t;
 
+use super::added_units::{MADE_MORE, MOVE_NOW};
 use super::wording::translated;
 use crate::serving::error_page::PageError;
 
@@ -61,6 +63,10 @@ impl FieldErrors {
         if !matches!(problem.status, 403 | 409 | 412 | 422 | 429) {
             return Err(error);
         }
+        if error.code() == Some(code::MOVES_AT_ONCE) {
+            self.add(MOVE_NOW, t("items-error-move-now"));
+            return Ok(());
+        }
         if problem.errors.is_empty() {
             self.add_general(error.message());
         }
@@ -89,7 +95,7 @@ impl FieldErrors {
 
     /// What is shown above the form.
     pub fn summary(&self) -> Option<&str> {
-        let only_question = if self.by_field.len() == 1 { self.of(super::added_units::MADE_MORE) } else { None };
+        let only_question = if self.by_field.len() == 1 { self.of(MADE_MORE).or(self.of(MOVE_NOW)) } else { None };
         self.general.as_deref().or(only_question).or((!self.is_empty()).then(|| t("planner-check-fields")))
     }
 

@@ -56,6 +56,8 @@ pub struct DropView {
     pub free_items: usize,
     /// Whether units can be bought in its early access, and so may be gone by its start.
     pub has_early_units: bool,
+    /// Whether some units still sell in other drops, so that it may open with fewer.
+    pub awaits_units: bool,
     /// Whether it ships nothing, and all its pickup times are full.
     pub is_fully_booked: bool,
     now: Timestamp,
@@ -140,7 +142,10 @@ impl DropView {
             starts_at: drop.starts_at.clone(),
             ends_at: drop.ends_at.clone(),
             items: drop.items.clone(),
-            blocked: items.filter(|(_, details)| details.taken_down).map(|(item, _)| item.available).sum(),
+            blocked: items
+                .filter(|(item, details)| details.taken_down && !item.is_unlimited())
+                .map(|(item, _)| item.available)
+                .sum(),
             moved: drop.moved_items.iter().map(|moved| moved.units).sum(),
             is_edition: drop.is_timed_edition(),
             draw: drop.draw.as_ref().map(DrawView::new),
@@ -148,6 +153,7 @@ impl DropView {
             entrants_first_until: drop.entrants_first_until.clone(),
             free_items: free.count(),
             has_early_units: !drop.early_units.is_empty(),
+            awaits_units: !drop.awaited_units.is_empty(),
             is_fully_booked: drop.ships_to.is_empty() && super::sale_terms::is_fully_booked(drop, now),
             now,
         }
@@ -185,6 +191,7 @@ impl DropView {
             entrants_first_until: None,
             free_items: 0,
             has_early_units: false,
+            awaits_units: false,
             is_fully_booked: false,
             now,
         })
@@ -215,6 +222,7 @@ impl DropView {
             entrants_first_until: None,
             free_items: 0,
             has_early_units: false,
+            awaits_units: false,
             is_fully_booked: false,
             now,
         }
@@ -267,13 +275,22 @@ impl DropView {
         !matches!(self.status, DropStatus::Ended | DropStatus::Cancelled)
     }
 
+    /// Without items that have no limit.
     pub fn left(&self) -> u64 {
-        self.items.iter().map(|item| item.available).sum::<u64>().saturating_sub(self.blocked)
+        let limited = self.items.iter().filter(|item| !item.is_unlimited());
+        limited.map(|item| item.available).sum::<u64>().saturating_sub(self.blocked)
     }
 
-    /// All units that it has offered, so that a drop whose leftovers have moved does not look sold out.
+    /// All units that it has offered, so that a drop whose leftovers have moved does not look sold out. An item without a
+    /// limit counts with what was ordered of it.
     pub fn stock(&self) -> u64 {
-        self.items.iter().map(|item| item.stock).sum::<u64>() + self.moved
+        let offered = |item: &Item| if item.is_unlimited() { item.held + item.sold } else { item.stock };
+        self.items.iter().map(offered).sum::<u64>() + self.moved
+    }
+
+    /// Whether its totals say what can still be bought. They do not once only items without a limit are left.
+    pub fn has_total(&self) -> bool {
+        !self.is_edition && (self.left() > 0 || !self.items.iter().any(Item::is_unlimited))
     }
 
     pub fn held(&self) -> u64 {
@@ -300,7 +317,7 @@ impl DropView {
     }
 
     pub fn is_low(&self) -> bool {
-        self.class() == "live" && self.left() <= LOW_STOCK_MAX
+        self.class() == "live" && self.has_total() && self.left() <= LOW_STOCK_MAX
     }
 
     /// Whether there are several variants to choose from.

@@ -96,9 +96,8 @@ impl Sums {
     fn new(totals: &EarningsTotals) -> Self {
         let line = |(id, amount): (&'static str, i64)| Line { label: t(id), value: money(&amount, &totals.currency) };
 
-        let mut parts = vec![line(("earnings-sales", totals.sales))];
+        let mut parts = vec![line(("earnings-paid", totals.sales.saturating_add(totals.shipping)))];
         let further_parts = [
-            ("earnings-shipping", totals.shipping),
             ("earnings-refunds", totals.refunds.saturating_neg()),
             ("earnings-disputes", totals.disputes.saturating_neg()),
             ("earnings-fee", totals.fee.saturating_neg()),
@@ -106,11 +105,14 @@ impl Sums {
         parts.extend(further_parts.into_iter().filter(|(_, amount)| *amount != 0).map(line));
 
         let mut others = vec![Line { label: t("earnings-orders"), value: format::number(totals.orders) }];
-        if totals.tax != 0 {
-            others.push(line(("earnings-tax", totals.tax)));
-        }
         if totals.revenue != totals.net {
             others.push(line(("earnings-revenue", totals.revenue)));
+        }
+        if totals.shipping_revenue != 0 {
+            others.push(line(("earnings-shipping", totals.shipping_revenue)));
+        }
+        if totals.tax != 0 {
+            others.push(line(("earnings-tax", totals.tax)));
         }
         if totals.paid_directly != 0 {
             others.push(line(("earnings-paid-directly", totals.paid_directly)));

@@ -134,6 +134,7 @@ impl LinkPreview {
         let creator = seller.map_or(t("creator-former"), |creator| creator.display_name.as_str());
         let pieces = match drop.ends_at.as_ref().filter(|_| view.is_edition) {
             Some(end) => text("edition-preview").with("time", moment(drop, end, now)),
+            None if !view.has_total() => text("preview-by"),
             None => text("preview-pieces").with("count", stock),
         };
         let own_words = drop.description.as_deref().map(beginning);

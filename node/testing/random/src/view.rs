@@ -237,6 +237,16 @@ impl FeedView {
 }
 
 impl DropView {
+    /// The listed units of an item that are still in other drops or on the shelf.
+    pub fn awaited(&self, sku: &str) -> u64 {
+        self.awaited_units.iter().filter(|awaited| awaited.sku == sku).map(|awaited| awaited.stock).sum()
+    }
+
+    /// The available units of an item that are in this drop already.
+    pub fn at_hand(&self, item: &Item) -> u64 {
+        item.available.saturating_sub(self.awaited(&item.sku))
+    }
+
     /// The operator reads it, because nobody else can see all orders and what is taken down.
     fn read(site: &Site, memory: &mut Memory, label: Label, published: &Published) -> DropView {
         let drop: Drop = site.get(Person::Operator, &format!("/v1/drops/{}", published.id));

@@ -45,7 +45,7 @@ impl Workshop {
         for (drop, item) in view.items_of(good) {
             in_drops += item.held + item.sold;
             if !view.drops[&drop.family].is_over() || self.is_fresh_in(drop.family, good) {
-                in_drops += item.available;
+                in_drops += drop.at_hand(item);
             }
         }
         let existing = self.counts.get(good).map_or(0, |count| count.made - count.gone + count.returns.len() as i64);
@@ -65,7 +65,7 @@ impl Workshop {
     pub fn in_hand(&self, view: &View, good: &Good) -> i64 {
         let is_free = |drop: &DropView| !view.drops[&drop.family].is_over() && !drop.is_unlisted();
         let open = view.items_of(good).into_iter().filter(|(drop, _)| is_free(drop));
-        self.on_shelf(view, good) + open.map(|(_, item)| item.available as i64).sum::<i64>()
+        self.on_shelf(view, good) + open.map(|(drop, item)| drop.at_hand(item) as i64).sum::<i64>()
     }
 
     fn is_fresh_in(&self, main: Label, good: &Good) -> bool {
@@ -159,6 +159,9 @@ impl Workshop {
             Manage::SaveTable { counted, units, .. } if *units > 0 => {
                 self.add(before, drop, &[good(counted)], i64::from(*units));
             }
+            // She loses nothing by planning with fewer of the units that are still elsewhere.
+            Manage::SaveTable { counted: sku, .. } | Manage::SetAside { sku }
+                if after.drops[&drop.label].awaited(sku) < drop.awaited(sku) => {}
             Manage::SaveTable { counted, .. } if drop.status == DropStatus::Upcoming => {
                 // A planned unit is not made after all, unless it came from the shelf.
                 let good = good(counted);

@@ -114,6 +114,10 @@ impl Engine for FaultyEngine {
         self.engine.moves_guest_places()
     }
 
+    fn has_stated_counts(&self) -> bool {
+        self.engine.has_stated_counts()
+    }
+
     fn take_over<'a>(&'a self, call: Call<'a>, token: &'a str, what: Belongings<'a>) -> Pending<'a, Vec<String>> {
         self.call("POST /take-over".into(), String::new(), self.engine.take_over(call, token, what))
     }

@@ -79,7 +79,7 @@ async fn photos_become_one_drop_however_often_it_is_published() {
     let (page, before) = (mira.get(TABLE).await, count_products(&shop, "").await);
     let page = upload(&mut mira, &page, PLANNER, &[photo(4), b"no photo".to_vec(), photo(5)]).await;
     assert_error(&page, "item_name1", "");
-    assert_eq!(count_products(&shop, "&status=draft").await, 2, "the other photos are kept");
+    assert_eq!(count_products(&shop, "").await, before, "an abandoned plan leaves nothing on the shelf");
     let typed = [("item_name0", "Mug"), ("item_price0", "64"), ("item_name1", "Jug"), ("item_name2", "Mug")];
     let terms =
         [("title", "Winter kiln"), ("ships", "yes"), ("country0", "DE"), ("postage0", "5"), ("further0", "1.5")];
@@ -125,7 +125,7 @@ async fn the_script_creates_joins_and_discards_only_drafts() {
         shop.get("mira", &format!("/v1/products/{front}")).await["pictures"],
         json!(["pic_front", "pic_back"].map(|name| shop.with_ids(name)))
     );
-    assert_eq!(count_products(&shop, "&status=draft").await, 1);
+    assert_eq!(shop.get("mira", &format!("/v1/products/{back}")).await["retired"], true);
     send(&[("discard", "prd_live")]).await;
     assert_eq!(shop.get("", "/v1/products/prd_live").await["retired"], false);
 }

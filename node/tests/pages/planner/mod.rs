@@ -1,5 +1,6 @@
 //! Products, the drop planner, its editor and the creator's defaults.
 
+mod counts;
 mod create;
 mod defaults;
 mod earlier_forms;
@@ -56,11 +57,16 @@ fn fields_of(page: &PageResponse, action: &str) -> Vec<(String, String)> {
     fields
 }
 
-/// Like [`send`], for a seller who has made all the units that she types.
+/// Like [`send`], for a seller who has made all the units that she types, and lets them move at once if they must.
 async fn fill(browser: &mut Browser, page: &PageResponse, action: &str, typed: &[(&str, &str)]) -> PageResponse {
-    let response = send(browser, page, action, typed).await;
-    let Some(yes) = made_more(&response) else { return response };
-    send(browser, &response, action, &[typed, &[("made_more", &yes)]].concat()).await
+    let mut response = send(browser, page, action, typed).await;
+    if let Some(yes) = made_more(&response) {
+        response = send(browser, &response, action, &[typed, &[("made_more", &yes)]].concat()).await;
+    }
+    if response.text.contains("name=\"move_now\" value=\"on\" autofocus") {
+        response = send(browser, &response, action, &[typed, &[("move_now", "on")]].concat()).await;
+    }
+    response
 }
 
 /// The value of the checkbox on a page that asks whether the seller has made more.

@@ -91,7 +91,7 @@ async fn a_menu_keeps_its_cutoff_and_what_it_has_skipped() {
     let dates = json!([copy["starts_at"], copy["ends_at"], copy["pickup"]["slots"][0]["starts_at"]]);
     assert_eq!(dates, json!(["2026-12-01T07:00:00.000Z", "2026-12-03T19:00:00.000Z", "2026-12-05T08:00:00.000Z"]));
     let next = mira.get(&format!("{PLANNER}?from={}", id_of(&copy))).await;
-    assert_eq!(["item_variant0", "item_units0"].map(|name| value_of(&next, PLANNER, name)), ["Rye", "0"]);
+    assert_eq!(["item_variant0", "item_units0"].map(|name| value_of(&next, PLANNER, name)), ["Rye", "20"]);
 }
 
 #[tokio::test]

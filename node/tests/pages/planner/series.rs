@@ -123,7 +123,7 @@ async fn only_the_products_that_are_fresh_are_written_off() {
     let mut mira = Browser::signed_in(&shop, "mira").await;
     publish_second(&shop, &mut mira, &[(cake.as_str(), "on")]).await;
     change_status(&shop, "drp_menu", "cancel").await;
-    assert_eq!(on_shelf(&shop).await, [0, 0, 0], "the second menu has taken over what keeps");
+    assert_eq!(on_shelf(&shop).await, [20, 30, 0], "what keeps waits there for the second menu");
 
     assert!(!mira.get(REPEAT_SECOND).await.text.contains(&cake));
     change_status(&shop, "drp_second", "cancel").await;

@@ -9,25 +9,25 @@ use super::super::overview::assert_has;
 use super::super::sample_shop::{add_drop_of, sample_shop};
 use super::{PLANNER, assert_error, created_drop, fill, made_more, send, stock_of, submit, value_of};
 
-const PLAN: &str = "/studio/drops/new?product=prd_vase&ships=no";
-const TABLE: &str = "/studio/drops/drp_kiln/items";
-const ITEM: &str = "/studio/drops/drp_kiln/items?sku=default";
+pub const PLAN: &str = "/studio/drops/new?product=prd_vase&ships=no";
+pub const TABLE: &str = "/studio/drops/drp_kiln/items";
+pub const ITEM: &str = "/studio/drops/drp_kiln/items?sku=default";
 const EDITOR: &str = "/studio/drops/drp_kiln/edit";
-const SAVED: &str = "/studio/drops/drp_kiln?saved=1";
-const LATER: &str = "2026-11-23T13:30:00Z";
+pub const SAVED: &str = "/studio/drops/drp_kiln?saved=1";
+pub const LATER: &str = "2026-11-23T13:30:00Z";
 
-async fn shop_with_vases(on_shelf: u64) -> (Shop, Browser) {
+pub async fn shop_with_vases(on_shelf: u64) -> (Shop, Browser) {
     let shop = sample_shop().await;
     shop.add_product("mira", "prd_vase", json!({"name": "Vase", "price": euros(3_400), "on_shelf": on_shelf})).await;
     let mira = Browser::signed_in(&shop, "mira").await;
     (shop, mira)
 }
 
-async fn add_kiln(shop: &Shop, stock: u64, starts_at: Option<&str>) {
+pub async fn add_kiln(shop: &Shop, stock: u64, starts_at: Option<&str>) {
     add_drop_of(shop, "kiln", "prd_vase", json!({"title": "Kiln", "stock": stock, "starts_at": starts_at})).await;
 }
 
-async fn made_and_on_shelf(shop: &Shop) -> Value {
+pub async fn made_and_on_shelf(shop: &Shop) -> Value {
     let shelves = shop.get("mira", "/v1/me/shelves?product_ids=prd_vase").await;
     let count = &shelves["items"][0]["counts"][0];
     json!([count["made"], count["on_shelf"]])
@@ -99,7 +99,7 @@ async fn a_new_drop_takes_over_what_is_free_in_an_open_one_even_if_that_sells_me
     let (shop, mut mira) = shop_with_vases(2).await;
     add_kiln(&shop, 15, None).await;
     let stale = mira.get(PLAN).await;
-    assert_has(&stale.text, &["2 from your shelf, 15 from another drop", "stop selling in <bdi>Kiln</bdi>"]);
+    assert_has(&stale.text, &["2 from your shelf, 15 from another drop", "keep selling in <bdi>Kiln</bdi>"]);
     shop.buy("ada", "ord_1", "drp_kiln", 1).await;
 
     let page = send(&mut mira, &stale, PLANNER, &[]).await;
@@ -173,14 +173,16 @@ async fn a_published_drop_is_restocked_from_the_shelf() {
 }
 
 #[tokio::test]
-async fn a_live_item_asks_how_many_are_left_and_the_rest_goes_to_the_shelf() {
+async fn a_live_item_asks_how_many_are_left_and_the_rest_is_gone_unless_she_keeps_it() {
     let (shop, mut mira) = shop_with_vases(0).await;
     add_kiln(&shop, 5, None).await;
     shop.buy("ada", "ord_1", "drp_kiln", 1).await;
     assert_eq!(value_of(&mira.get(TABLE).await, TABLE, "row_units0"), "4");
 
-    submit(&mut mira, TABLE, &[("row_units0", "1")]).await;
-    assert_eq!(made_and_on_shelf(&shop).await, json!([5, 3]));
+    submit(&mut mira, TABLE, &[("row_units0", "3")]).await;
+    assert_eq!(made_and_on_shelf(&shop).await, json!([5, 0]));
+    submit(&mut mira, TABLE, &[("row_units0", "1"), ("to_shelf", "on")]).await;
+    assert_eq!(made_and_on_shelf(&shop).await, json!([5, 2]));
 }
 
 #[tokio::test]
@@ -240,5 +242,5 @@ async fn an_item_on_the_board_is_sold_elsewhere_and_leads_to_its_orders() {
     let sold = mira.submit_form(ITEM, "/studio/products/prd_vase/shelf", &[("kind", "sold_elsewhere")]).await;
     assert_eq!(sold.location(), SAVED, "{}", sold.text);
     assert!(!mira.get("/studio/drops/drp_kiln?show=available").await.text.contains(ITEM));
-    assert_has(&mira.get(ITEM).await.text, &["Came back"]);
+    assert!(!mira.get(ITEM).await.text.contains("Sold elsewhere"));
 }

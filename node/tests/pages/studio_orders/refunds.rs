@@ -311,10 +311,10 @@ async fn shipped_units_that_can_be_sold_again_go_back_on_sale_once() {
     let available = async || shop.get("", "/v1/drops/drp_mug").await["items"][0]["available"].as_u64().unwrap();
     let before = available().await;
     let page = review(&mut mira, "what=all").await;
-    assert_page(&page, 200, &["Can be sold again", "name=\"returned\" value=\"default=2\">"]);
+    assert_page(&page, 200, &["Can be sold again", "name=\"returned\""]);
 
     for _ in 0..2 {
-        let done = submit(&mut mira, &page, ACTION, &[("returned", "default=2")]).await;
+        let done = submit(&mut mira, &page, ACTION, &[("returned", "on")]).await;
         assert_eq!(done.location(), "/studio/orders/ord_1?done=refund");
         shop.finish_payments().await;
     }

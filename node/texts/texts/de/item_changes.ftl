@@ -18,6 +18,7 @@ mail-news-ends = Ende des Verkaufs: { $time }.
 table-title = Artikel und Preise
 table-sales = Verkäufe nach Artikel
 table-quantity = Übrig
+table-to-shelf = In meinem Regal behalten
 table-on-sale = Im Verkauf
 table-unsold = { $count } nicht verkauft
 table-own-shipping = { $amount } Versand pro Stück

@@ -175,6 +175,7 @@ mail-draw-reason = Du erhältst diese E-Mail, weil du an der Verlosung teilnimms
 ## Benachrichtigungen auf Handys und Computern
 
 push-left = noch { $count } · { $price }
+push-on-sale = Jetzt zu haben · { $price }
 push-enter = Verlosung von { $product }: jetzt teilnehmen
 push-price-from = ab { $price }
 push-until = bis { $time } · { $price }

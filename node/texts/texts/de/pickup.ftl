@@ -102,6 +102,11 @@ pickups-hand-over =
         [one] { $count } Bestellung übergeben
        *[other] { $count } Bestellungen übergeben
     }
+pickups-tomorrow =
+    { $count ->
+        [one] { $count } Bestellung wird morgen abgeholt
+       *[other] { $count } Bestellungen werden morgen abgeholt
+    }
 pickups-left =
     { $count ->
         [one] { $count } Bestellung nicht abgeholt

@@ -125,6 +125,8 @@ stock-entries =
 stock-left = Noch <strong>{ $count }</strong> von { $stock }
 stock-sold = <strong>{ $count }</strong> von { $stock } verkauft
 stock-total = <strong>{ $count }</strong> insgesamt
+stock-up-to = Bis zu { $count }
+stock-no-limit = Unbegrenzt
 
 ## Kaufen
 

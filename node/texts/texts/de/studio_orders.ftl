@@ -178,7 +178,6 @@ refund-confirm-title = { $amount } erstatten?
 refund-of-which-shipping = Enthaltener Versand
 refund-total = Erstattung gesamt
 refund-remaining = Danach noch bezahlt
-refund-not-shelved = Erstattung veranlasst, aber nicht alles kam ins Regal. Prüfe dort die Anzahl.
 refund-returned = Nur wenn alles wieder bei dir ist
 refund-final = Das lässt sich nicht rückgängig machen.
 refund-confirm = { $amount } erstatten

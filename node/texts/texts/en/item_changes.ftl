@@ -18,6 +18,7 @@ mail-news-ends = The sale ends { $time }.
 table-title = Items and prices
 table-sales = Sales by item
 table-quantity = Left
+table-to-shelf = Keep them on my shelf
 table-on-sale = On sale
 table-unsold = { $count } unsold
 table-own-shipping = { $amount } shipping each

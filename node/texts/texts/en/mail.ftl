@@ -174,6 +174,7 @@ mail-draw-reason = You are receiving this email because you entered the draw.
 ## Alerts on phones and desktops
 
 push-left = { $count } left · { $price }
+push-on-sale = On sale now · { $price }
 push-enter = The draw for { $product } is open
 push-price-from = from { $price }
 push-until = until { $time } · { $price }

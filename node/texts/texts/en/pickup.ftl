@@ -102,6 +102,11 @@ pickups-hand-over =
         [one] Hand over { $count } order
        *[other] Hand over { $count } orders
     }
+pickups-tomorrow =
+    { $count ->
+        [one] { $count } order will be picked up tomorrow
+       *[other] { $count } orders will be picked up tomorrow
+    }
 pickups-left =
     { $count ->
         [one] { $count } order not collected

@@ -128,6 +128,8 @@ stock-entries =
 stock-left = <strong>{ $count }</strong> of { $stock } left
 stock-sold = <strong>{ $count }</strong> of { $stock } sold
 stock-total = <strong>{ $count }</strong> in total
+stock-up-to = Up to { $count }
+stock-no-limit = Unlimited
 
 ## Buying
 

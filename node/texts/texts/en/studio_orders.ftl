@@ -180,7 +180,6 @@ refund-confirm-title = Refund { $amount }?
 refund-of-which-shipping = Shipping included
 refund-total = Refund total
 refund-remaining = Still paid after this refund
-refund-not-shelved = Refund started, but not everything was added to your shelf. Check the count there.
 refund-returned = Only if all of it is back with you
 refund-final = This can’t be undone.
 refund-confirm = Refund { $amount }

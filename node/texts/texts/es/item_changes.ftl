@@ -18,6 +18,7 @@ mail-news-ends = Fin de la venta: { $time }.
 table-title = Artículos y precios
 table-sales = Ventas por artículo
 table-quantity = Quedan
+table-to-shelf = Guardarlas en mi estante
 table-on-sale = A la venta
 table-unsold = { $count } sin vender
 table-own-shipping = { $amount } de envío por unidad

@@ -183,6 +183,7 @@ push-left =
         [one] queda { $count } · { $price }
        *[other] quedan { $count } · { $price }
     }
+push-on-sale = Ya a la venta · { $price }
 push-enter = Ya puedes participar en el sorteo de { $product }
 push-price-from = desde { $price }
 push-until = hasta el { $time } · { $price }

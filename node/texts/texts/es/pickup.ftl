@@ -102,6 +102,11 @@ pickups-hand-over =
         [one] Entrega { $count } pedido
        *[other] Entrega { $count } pedidos
     }
+pickups-tomorrow =
+    { $count ->
+        [one] Mañana se recoge { $count } pedido
+       *[other] Mañana se recogen { $count } pedidos
+    }
 pickups-left =
     { $count ->
         [one] { $count } pedido sin recoger

@@ -146,6 +146,8 @@ stock-sold =
        *[other] <strong>{ $count }</strong> de { $stock } vendidas
     }
 stock-total = <strong>{ $count }</strong> en total
+stock-up-to = Hasta { $count }
+stock-no-limit = Sin límite
 
 ## Comprar
 

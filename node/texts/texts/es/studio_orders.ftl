@@ -186,7 +186,6 @@ refund-confirm-title = ¿Reembolsar { $amount }?
 refund-of-which-shipping = Envío incluido
 refund-total = Total del reembolso
 refund-remaining = Queda pagado tras el reembolso
-refund-not-shelved = Reembolso iniciado, pero no se añadió todo a tu estante. Comprueba allí la cantidad.
 refund-returned = Solo si ya lo tienes todo de vuelta
 refund-final = No se puede deshacer.
 refund-confirm = Reembolsar { $amount }

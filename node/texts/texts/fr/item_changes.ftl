@@ -18,6 +18,7 @@ mail-news-ends = Fin de la vente : { $time }.
 table-title = Articles et prix
 table-sales = Ventes par article
 table-quantity = Restant
+table-to-shelf = Les garder sur mon étagère
 table-on-sale = En vente
 table-unsold = invendus : { $count }
 table-own-shipping = { $amount } de frais de port par exemplaire

@@ -178,6 +178,7 @@ mail-draw-reason = Vous recevez cet e-mail parce que vous participez au tirage a
 ## Alertes sur les téléphones et les ordinateurs
 
 push-left = encore { $count } · { $price }
+push-on-sale = En vente maintenant · { $price }
 push-enter = Vous pouvez participer au tirage au sort pour { $product }
 push-price-from = dès { $price }
 push-until = jusqu'au { $time } · { $price }

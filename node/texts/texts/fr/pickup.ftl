@@ -102,6 +102,11 @@ pickups-hand-over =
         [one] Remettre { $count } commande
        *[other] Remettre { $count } commandes
     }
+pickups-tomorrow =
+    { $count ->
+        [one] { $count } commande sera retirée demain
+       *[other] { $count } commandes seront retirées demain
+    }
 pickups-left =
     { $count ->
         [one] { $count } commande non retirée

@@ -140,6 +140,8 @@ stock-sold =
        *[other] <strong>{ $count }</strong> vendus sur { $stock }
     }
 stock-total = <strong>{ $count }</strong> au total
+stock-up-to = Jusqu’à { $count }
+stock-no-limit = Illimité
 
 ## Acheter
 

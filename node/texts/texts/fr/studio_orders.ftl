@@ -186,7 +186,6 @@ refund-confirm-title = Rembourser { $amount } ?
 refund-of-which-shipping = Livraison incluse
 refund-total = Total du remboursement
 refund-remaining = Reste payé après ce remboursement
-refund-not-shelved = Remboursement lancé, mais tout n’a pas été ajouté à votre étagère. Vérifiez-y la quantité.
 refund-returned = Seulement si tout vous est revenu
 refund-final = Cette action est irréversible.
 refund-confirm = Rembourser { $amount }

@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 use std::time::Duration;
 
+use livedrop_domain::catalogue::shelf;
 use livedrop_domain::machine::event_log;
 use livedrop_domain::machine::event_log::EntryRecord;
 use livedrop_domain::notifying::messaging::{self, AddKeys, BATCH_MAX, Enqueue, Kind, NewBroadcast, NewMail};
@@ -192,7 +193,9 @@ fn collect_messages(worker: &MailWorker, seen: u64) -> Result<MessageBatch, Fata
     for (index, entry) in &records {
         let mut offered = BTreeSet::new();
         for (ordinal, event) in (0..).zip(&entry.events) {
-            if let Some((drop_id, creator_id, kind)) = broadcast_of(event) {
+            if let Some((drop_id, creator_id, kind)) = broadcast_of(event)
+                && !read_state(backend, |view| is_empty_opening(view, drop_id, kind))?.value
+            {
                 let new = NewBroadcast { drop_id, creator_id, kind, by_mail, starts_after: None };
                 // The result of a draw is an event for each entrant, but one broadcast.
                 if broadcasts.last() != Some(&new) {
@@ -392,6 +395,14 @@ fn subject_of(event: &Event) -> Option<sellers::Subject> {
     }
 }
 
+/// A drop opens without units if all that it awaited was sold elsewhere first. That is no news for followers.
+fn is_empty_opening(view: &dyn View, drop_id: DropId, kind: Kind) -> Result<bool, FatalError> {
+    if kind != Kind::Opening {
+        return Ok(false);
+    }
+    drops::get(view, drop_id)?.map_or(Ok(false), |drop| drops::has_no_units(view, &drop))
+}
+
 /// The broadcast that follows from an event: its drop, the creator, and its kind.
 fn broadcast_of(event: &Event) -> Option<(DropId, AccountId, Kind)> {
     use drops::Event as Drop;
@@ -442,7 +453,7 @@ fn due_reminders(
             continue;
         }
         let lead_ms = relay.map_or(Ok(DAY_MS), |relay| relay.reminder_lead_ms(view, drop.creator_id))?;
-        if !publication::is_reminder_due(view, &drop, lead_ms, now)? {
+        if !publication::is_reminder_due(view, &drop, lead_ms, now)? || !shelf::may_have_units(view, &drop)? {
             continue;
         }
         // Without this, the drop of a disabled creator would cause a command at every search.

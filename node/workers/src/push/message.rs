@@ -85,9 +85,13 @@ impl Message {
             }
             _ => {
                 let title = if drop.is_early_access() { "news-early" } else { "news-live" };
-                let body = match drop.is_timed_edition() {
-                    true => say("push-until").with("time", moment(drop.ends_at)),
-                    false => say("push-left").with("count", drop.for_sale(&drops::stock(view, drop.id)?)),
+                let stock = drops::stock(view, drop.id)?;
+                let body = if drop.is_timed_edition() {
+                    say("push-until").with("time", moment(drop.ends_at))
+                } else if stock.0.iter().any(drops::Item::is_unlimited) {
+                    say("push-on-sale")
+                } else {
+                    say("push-left").with("count", drop.for_sale(&stock))
                 };
                 (say(title), body, "high")
             }

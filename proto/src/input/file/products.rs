@@ -353,6 +353,7 @@ fn product(
         tags: texts::tags(record, &mut notes)?,
         pictures: Vec::new(),
         safety_information: safety_information.map(|text| text.replace("\r\n", "\n")),
+        provisional: false,
         // Anything but a clear "no" keeps the product hidden.
         draft: is_price_in_doubt
             || hidden.is_some()

@@ -467,6 +467,11 @@ pub struct Drop {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[builder(default)]
     pub early_units: Vec<UnitsElsewhere>,
+    /// The part of each item's stock that is still in other drops or on the shelf: see `take_over_at_opening`. The item has
+    /// fewer units if those are sold first. Absent once the drop takes picks or orders.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[builder(default)]
+    pub awaited_units: Vec<crate::rest::drops::NewItem>,
     /// The units that later drops have taken with `units_from`, each item with the last of those drops. They no longer
     /// count in `items`.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]

@@ -46,6 +46,11 @@ pub struct NewProduct {
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[builder(default)]
     pub draft: bool,
+    /// `true`: a `draft` is only for a drop that is being planned. It is in no list, and is deleted after 60 days unless a
+    /// drop has it by then, or an edit has set `draft`.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[builder(default)]
+    pub provisional: bool,
     /// At most 250, each with another name.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[builder(default)]

@@ -73,6 +73,8 @@ pub const SHELF_UNSETTLED: [u8; 2] = [0x2c, 4];
 pub const SHELF_BACKFILL: [u8; 2] = [0x2c, 5];
 /// `main drop` → the skus and goods of the items in its record.
 pub const SHELF_RECORD_NAMES: [u8; 2] = [0x2c, 6];
+/// `time, product`: the provisional drafts, by when they are deleted.
+pub const PROVISIONAL_DRAFT_DUE: u8 = 0x2d;
 
 /// `drop`.
 pub const DROP: u8 = 0x30;

@@ -5,7 +5,6 @@ mod authorize;
 mod restricted;
 mod take_over;
 
-use crate::Timestamp;
 use crate::books::{connect, earnings, payments, sandbox};
 use crate::catalogue::{names, pictures, products, shelf};
 use crate::checking::fault_injection::{self, Bug};
@@ -24,6 +23,7 @@ use crate::selling::orders::NewestOrderIds;
 use crate::selling::{
     discounts, draws, drop_defaults, drops, orders, outages, planning, sales, shipping, waitlist, withdrawals,
 };
+use crate::{DropId, Timestamp};
 
 /// The context of a command handler, besides the state.
 #[derive(Debug, Clone, Copy)]
@@ -207,6 +207,9 @@ fn refresh_reply(tx: &mut Tx, reply: Reply) -> Result<Reply, FatalError> {
 fn dispatch(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Reply, ApplyError> {
     restricted::check(tx, &command)?;
     outages::extend_ahead_of(tx, entry, &command)?;
+    if let Some(drop_id) = drop_asked_for_units(&command) {
+        shelf::bring_in_if_due(tx, entry, drop_id)?;
+    }
 
     let reply = match command {
         Command::Scheduler(command) => Reply::Scheduler(scheduler::tick(tx, entry, &command)?),
@@ -276,6 +279,17 @@ fn dispatch(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Reply, Apply
         Command::Sellers(command) => sellers::apply(tx, entry, command)?.into(),
     };
     Ok(reply)
+}
+
+/// The drop in which a command can be the first pick or order. It need not wait for the tick that opens the drop.
+fn drop_asked_for_units(command: &Command) -> Option<DropId> {
+    match command {
+        Command::Orders(orders::Command::Place(place)) => Some(place.drop_id),
+        Command::Orders(orders::Command::PlaceAsGuest(it)) => Some(it.place.drop_id),
+        Command::Waitlist(waitlist::Command::Join(join)) => Some(join.drop_id),
+        Command::Draws(draws::Command::Enter(enter)) => Some(enter.drop_id),
+        _ => None,
+    }
 }
 
 pub mod testing;

@@ -410,6 +410,11 @@ features! {
     UnprovedAddresses = 9,
     /// A guest joins a waitlist before giving an address. Its places, offers and purchases can move to another account.
     GuestPlaces = 9,
+    /// A planned drop can await units that still sell elsewhere. A sale elsewhere names its drop, a batch is what was
+    /// planned, a refund restocks what was returned, and a download needs no count.
+    StatedCounts = 9,
+    /// A draft can be provisional: it is in no list, and is deleted unless a drop publishes it.
+    ProvisionalDrafts = 9,
 }
 
 impl Feature {

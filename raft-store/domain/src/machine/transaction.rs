@@ -45,7 +45,7 @@ pub struct Tx<'a> {
     /// The main drops that the shelf counts again after the operation.
     pub(crate) drops_to_count: Vec<DropId>,
     /// The sold units that these drops have got back. Their counts do not show that, since purchases may have evened it out.
-    pub(crate) undone_sales: Vec<(DropId, drops::NewItem)>,
+    pub(crate) undone_sales: Vec<UndoneSale>,
     /// The orders that the journal looks at after the command.
     pub(crate) orders_to_enter: Vec<OrderId>,
     /// Those of them that the command has charged.
@@ -72,6 +72,15 @@ pub struct Tx<'a> {
     sharing: Option<DropId>,
     /// What these purchases appended to rows: keys and bytes.
     shared_appends: Vec<(Vec<u8>, Vec<u8>)>,
+}
+
+/// Sold units that a refund or a swap has given back to a drop.
+pub(crate) struct UndoneSale {
+    pub main_id: DropId,
+    pub sku: String,
+    pub units: u64,
+    /// Whether they had left the seller, who may then have counted their return already.
+    pub was_delivered: bool,
 }
 
 struct PendingWrite {
@@ -149,7 +158,7 @@ impl<'a> Tx<'a> {
         // Purchases do not change whether a drop shares writes, so this is asked for the first one.
         if let Some(id) = next
             && self.sharing != next
-            && drops::get_cached(self, id)?.is_none_or(|drop| !drop.shares_writes())
+            && drops::get_cached(self, id)?.is_none_or(|drop| !drop.shares_writes() || self.may_bring_units(&drop))
         {
             next = None;
         }
@@ -163,6 +172,11 @@ impl<'a> Tx<'a> {
         }
         self.flush();
         Ok(())
+    }
+
+    /// Whether a purchase may first bring in the units that the drop awaits, which a rejection has to roll back.
+    fn may_bring_units(&self, drop: &drops::Drop) -> bool {
+        drop.phase == drops::Phase::Scheduled && self.has(Feature::StatedCounts)
     }
 
     pub(crate) fn shares_writes(&self) -> bool {
@@ -281,9 +295,9 @@ impl<'a> Tx<'a> {
     }
 
     /// Notes that a refund or a swap has undone the sale of these units.
-    pub(crate) fn sale_undone(&mut self, main_id: DropId, sku: &str, units: u64) {
+    pub(crate) fn sale_undone(&mut self, main_id: DropId, sku: &str, units: u64, was_delivered: bool) {
         if self.has(Feature::Shelf) {
-            self.undone_sales.push((main_id, drops::NewItem { sku: sku.to_owned(), stock: units }));
+            self.undone_sales.push(UndoneSale { main_id, sku: sku.to_owned(), units, was_delivered });
             self.count_again(main_id);
         }
     }

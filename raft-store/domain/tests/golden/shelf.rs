@@ -1,11 +1,12 @@
 //! One value of each type of the `shelf` module, and its rows.
 
+use livedrop_domain::books::payments::RefundItems;
 use livedrop_domain::catalogue::products::{Create, Delivery, Product, Settings, StartingCount};
 use livedrop_domain::catalogue::shelf::{self, Adjust, Change, Counts, Good};
 use livedrop_domain::machine::keys;
-use livedrop_domain::machine::state_machine::testing::{self, Machine, change_status};
-use livedrop_domain::selling::drops::{self, NewItem, RenamedVariant, Schedule, ShelfUse};
-use livedrop_domain::{Command, Rejection, Reply, TaxClass, Timestamp, Unshipped};
+use livedrop_domain::machine::state_machine::testing::{Machine, change_status, drop, product, terms};
+use livedrop_domain::selling::drops::{self, NewItem, RenamedVariant, Schedule, ShelfMarks, ShelfUse};
+use livedrop_domain::{Command, MemView, Rejection, Reply, TaxClass, Timestamp, Unshipped};
 
 use super::file::{check, check_bytes, hex};
 use super::values::{self, CREATOR, DROP, ORDER, PRODUCT};
@@ -48,7 +49,8 @@ pub fn rejections() -> Vec<Rejection> {
         shelf::Rejection::NameTaken { variant: "M".into() },
     ];
     let lacks_rate = drops::Rejection::NoReducedRateIn { drop_id: DROP, name: "Kiln".into() };
-    rejections.into_iter().map(Rejection::from).chain([lacks_rate.into()]).collect()
+    let stated = [shelf::Rejection::NoneInBatch { free: 5 }, shelf::Rejection::MovesAtOnce].map(Rejection::from);
+    rejections.into_iter().map(Rejection::from).chain([lacks_rate.into()]).chain(stated).collect()
 }
 
 #[test]
@@ -58,6 +60,7 @@ fn uses_of_the_shelf_keep_their_bytes() {
         ("came back", Change::CameBack { units: 2 }),
         ("counted", Change::Counted { units: 3, expected: Some(4) }),
         ("returned", Change::Returned { units: 5, drop_id: Some(DROP) }),
+        ("sold from a drop", Change::SoldFromDrop { units: 6, cancels_holds: true, drop_id: DROP }),
     ];
     check("shelf-changes.txt", changes);
 
@@ -82,10 +85,19 @@ fn what_a_product_remembers_keeps_its_bytes() {
         renamed: Some(vec![RenamedVariant { product_id: PRODUCT, from: "Medum".into(), to: "Medium".into() }]),
         ..ShelfUse::default()
     };
-    check("takeovers.txt", vec![("takeover", shelf_use)]);
+    let later = ShelfUse { awaited_skus: Some(vec!["S".into()]), ..ShelfUse::default() };
+    check("takeovers.txt", vec![("takeover", shelf_use), ("at the opening", later)]);
 
-    let settings = Settings { fresh: Some(true), message: Some("A link".into()), tax_class: Some(TaxClass::Reduced) };
-    check("product-settings.txt", vec![("settings", settings)]);
+    let marks = ShelfMarks { awaited: [("S".into(), 17)].into(), uncounted: ["PDF".into()].into() };
+    check("shelf-marks.txt", vec![("marks", marks)]);
+
+    let returned = RefundItems { are_returned: Some(true), ..RefundItems::default() };
+    check("refunds-of-returns.txt", vec![("returned", returned)]);
+
+    let message = Some("A link".into());
+    let settings = Settings { fresh: Some(true), message, tax_class: Some(TaxClass::Reduced), provisional: None };
+    let provisional = Settings { provisional: Some(true), ..Settings::default() };
+    check("product-settings.txt", vec![("settings", settings), ("provisional", provisional)]);
 
     let delivery = Delivery {
         no_shipping: Some(Unshipped::Download),
@@ -103,7 +115,7 @@ pub fn shop_with_loan() -> Machine {
     let takeover_skus = Some(vec!["default".into()]);
     let shelf = Some(Box::new(ShelfUse { from_shelf: items.clone(), takeover_skus, ..ShelfUse::default() }));
     let options = drops::DropOptions::default().unlisted(Some(true));
-    machine.run(Schedule { items, shelf, options, ..testing::drop(2) }).unwrap();
+    machine.run(Schedule { items, shelf, options, ..drop(2) }).unwrap();
     machine
 }
 
@@ -116,13 +128,36 @@ fn what_is_unlisted_keeps_its_bytes() {
     check_bytes("rows-of-loans.txt", rows.map(|(key, value)| (hex(&key), value)).collect());
 }
 
-#[test]
-fn rows_of_the_shelf_keep_their_bytes() {
-    let mut machine = Machine::with_parcels(9);
+/// The rows of the shelf after a drop that has sold some of its units and has ended.
+fn rows_of_the_shelf(version: u32) -> Vec<(String, Vec<u8>)> {
+    let mut machine = Machine::at_version(version).and_product();
+    let items = vec![NewItem { sku: "default".into(), stock: 9 }];
+    machine.run(drops::Command::Schedule(Schedule { items, terms: Some(terms()), ..drop(1) })).unwrap();
     machine.paid_parcel(1, 1, 2);
     machine.place(2, 2, 3).unwrap();
     machine.run(drops::End(change_status())).unwrap();
 
     let rows = machine.view.0.into_iter().filter(|(key, _)| key[0] == keys::SHELF_TALLY[0]);
-    check_bytes("rows-of-the-shelf.txt", rows.map(|(key, value)| (hex(&key), value)).collect());
+    rows.map(|(key, value)| (hex(&key), value)).collect()
+}
+
+#[test]
+fn rows_of_the_shelf_keep_their_bytes() {
+    check_bytes("rows-of-the-shelf.txt", rows_of_the_shelf(8));
+    check_bytes("rows-of-the-shelf-with-batches.txt", rows_of_the_shelf(9));
+}
+
+/// A shop with a draft that its seller has not chosen to keep.
+pub fn shop() -> MemView {
+    let mut machine = Machine::with_product();
+    let settings = Some(Settings { provisional: Some(true), ..Settings::default() });
+    machine.run(Create { draft: Some(true), settings, ..product(2, 1) }).unwrap();
+    machine.view
+}
+
+#[test]
+fn rows_of_a_provisional_draft_keep_their_bytes() {
+    let prefixes = [keys::PRODUCT, keys::PROVISIONAL_DRAFT_DUE];
+    let rows = shop().0.into_iter().filter(|(key, _)| prefixes.contains(&key[0]));
+    check_bytes("rows-of-provisional-drafts.txt", rows.map(|(key, value)| (hex(&key), value)).collect());
 }

@@ -588,6 +588,7 @@ pub fn product() -> Product {
         tax_class: livedrop_domain::TaxClass::Standard,
         more_image_urls: None,
         delivery: None,
+        expires_at: None,
         unlisted: None,
         fresh: None,
     }
@@ -643,6 +644,7 @@ pub fn drop() -> Drop {
         run: None,
         terms_at_opening: None,
         set_aside_at_restore: None,
+        shelf_marks: None,
     }
 }
 

@@ -592,6 +592,8 @@ variants! { rejections of Rejection:
     Rejection::Shelf(shelf::Rejection::NotOnShelf { .. }) => "shelf::NotOnShelf",
     Rejection::Shelf(shelf::Rejection::NameTaken { .. }) => "shelf::NameTaken",
     Rejection::Drops(drops::Rejection::NoReducedRateIn { .. }) => "drops::NoReducedRateIn",
+    Rejection::Shelf(shelf::Rejection::NoneInBatch { .. }) => "shelf::NoneInBatch",
+    Rejection::Shelf(shelf::Rejection::MovesAtOnce) => "shelf::MovesAtOnce",
 }
 
 variants! { events of Event:

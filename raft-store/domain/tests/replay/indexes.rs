@@ -91,7 +91,9 @@ fn drops(view: &MemView) -> CheckResult {
         let at = drop.head_start.map_or(at, |head_start| at.min(head_start.ends_at));
         (at != Timestamp::NEVER).then(|| [&at.0.to_be_bytes()[..], &drop.id.bytes()].concat())
     });
-    assert_same_entries("drops that are due", due, index_entries(view, keys::DROP_DUE))?;
+    let awaiting = drops.iter().filter(|drop| drop.phase == Phase::Scheduled && drop.awaits_units() && drop.has_room());
+    let rooms = awaiting.map(|drop| [&drop.room_opens_at().0.to_be_bytes()[..], &drop.id.bytes()].concat());
+    assert_same_entries("drops that are due", due.chain(rooms), index_entries(view, keys::DROP_DUE))?;
     // What is left is known after the draw.
     for drop in drops.iter().filter(|drop| !drop.awaits_draw()) {
         let stock = drops::stock(view, drop.id).expect("the drop has stock");

@@ -426,6 +426,7 @@ impl DropDetails {
             .maybe_series_id(series::continued_by(drop))
             .maybe_moved_units(moved_units)
             .early_units(early_units.clone())
+            .awaited_units(moves::awaited_units(drop))
             .moved_items(moves::moved_items(drop, stock))
             .blocked_items(item_changes::blocked_items(drop, stock))
             .maybe_access(terms.and_then(terms::access_shape))

@@ -257,6 +257,7 @@ fn totals_shape((funds, totals): (Funds, Totals)) -> api::EarningsTotals {
         .tax(totals.tax)
         .paid_directly(totals.paid_directly)
         .revenue(totals.revenue)
+        .shipping_revenue(totals.shipping_revenue())
         .build()
 }
 

@@ -116,9 +116,13 @@ impl DropUnits {
     fn of(view: &dyn View, drop: &Drop, stock: &Stock) -> Result<Self, FatalError> {
         let mut counts: BTreeMap<ProductId, Counts> = BTreeMap::new();
         let mut unsold: BTreeMap<Good, u64> = BTreeMap::new();
+        let marked = drops::main_drop(view, drop.clone())?;
         for (item, good) in stock.0.iter().zip(shelf::goods(view, drop)?) {
             let of_product = counts.entry(good.product_id).or_default();
             of_product.sold += item.sold;
+            if marked.is_uncounted(&item.sku) {
+                continue;
+            }
             of_product.unsold += item.available + item.held;
             *unsold.entry(good).or_default() += item.available + item.held;
         }

@@ -184,8 +184,13 @@ pub(super) fn checked_create(
     let safety_information = checked_safety_information(&mut validator, body.safety_information);
     let variants = checked_variants(state, &mut validator, body.variants, price.map(|price| price.currency));
     let more_image_urls = checked_more_images(&mut validator, &body.more_image_urls);
-    let settings = checked_settings(&mut validator, body.fresh, body.message_after_payment, body.tax_class);
+    let mut settings = checked_settings(&mut validator, body.fresh, body.message_after_payment, body.tax_class);
+    validator.ensure(body.draft || !body.provisional, "/provisional", text("field-missing").with("name", "draft"));
     validator.finish()?;
+
+    if body.provisional {
+        settings.get_or_insert_default().provisional = Some(true);
+    }
     Ok(Create {
         product_id,
         creator_id,
@@ -279,7 +284,8 @@ fn checked_settings(
     let message = message.map(|typed| input::trim_invisible(&typed).to_owned());
     validator.length(message.as_deref().unwrap_or_default(), 0..=products::MESSAGE_MAX, "/message_after_payment");
 
-    let settings = Settings { fresh, message, tax_class: tax_class.map(super::drops::tax_class::from_api) };
+    let settings =
+        Settings { fresh, message, tax_class: tax_class.map(super::drops::tax_class::from_api), provisional: None };
     (settings != Settings::default()).then_some(settings)
 }
 

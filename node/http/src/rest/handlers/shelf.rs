@@ -12,7 +12,7 @@ use http::HeaderMap;
 use livedrop_domain::catalogue::products;
 use livedrop_domain::catalogue::shelf::{self, Adjust, Change, Good, Rejection};
 use livedrop_domain::selling::drops::{self, SKU_MAX, STOCK_MAX};
-use livedrop_domain::{OrderId, ProductId, View};
+use livedrop_domain::{Feature, OrderId, ProductId, View};
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::order_reference::order_reference;
 use livedrop_proto::rest::shelf::{PRODUCTS_MAX, Shelf, ShelfChange, ShelfChangeKind, ShelfQuery, Shelves};
@@ -99,6 +99,9 @@ pub async fn change(
 ) -> Result<ApiResponse<Shelf>, Problem> {
     let product_id: ProductId = id.parse().map_err(|_| Problem::not_found("product"))?;
     let change = checked_change(&body)?;
+    if matches!(change, Change::SoldFromDrop { .. }) {
+        state.require(Feature::StatedCounts)?;
+    }
     let found = consistency::read_existing(&state, |view| products::get(view, product_id)).await?;
     let Some(product) = found.filter(|product| product.creator_id == creator_id) else {
         return Err(Problem::not_found("product"));
@@ -124,11 +127,17 @@ fn checked_change(body: &ShelfChange) -> Result<Change, Problem> {
     validator.ensure(is_count || body.expected.is_none(), "/expected", text("field-shelf-kind"));
     validator.ensure(is_sale || !body.cancel_hold, "/cancel_hold", text("field-shelf-kind"));
     let is_return = body.kind == ShelfChangeKind::CameBack;
-    validator.ensure(is_return || body.drop_id.is_none(), "/drop_id", text("field-shelf-kind"));
+    validator.ensure(is_return || is_sale || body.drop_id.is_none(), "/drop_id", text("field-shelf-kind"));
     validator.finish()?;
 
     match body.kind {
-        ShelfChangeKind::SoldElsewhere => Ok(Change::SoldElsewhere { units, cancels_holds: body.cancel_hold }),
+        ShelfChangeKind::SoldElsewhere => {
+            let cancels_holds = body.cancel_hold;
+            match body.drop_id.as_deref().map(super::drops::parse_id).transpose()? {
+                Some(drop_id) => Ok(Change::SoldFromDrop { units, cancels_holds, drop_id }),
+                None => Ok(Change::SoldElsewhere { units, cancels_holds }),
+            }
+        }
         ShelfChangeKind::CameBack => {
             let named = body.drop_id.as_deref().filter(|id| *id != ShelfChange::LAST_DROP);
             let drop_id = named.map(super::drops::parse_id).transpose()?;
@@ -154,6 +163,8 @@ pub fn problem(rejection: Rejection) -> Problem {
         BadUnits => Problem::field("/units", text("field-is-out-of-range")),
         NoneFree { free: 0 } => Problem::new(&error_codes::SOLD_OUT, text("detail-shelf-none-free")),
         NoneFree { free } => Problem::new(&error_codes::SOLD_OUT, text("detail-shelf-few-free").with("count", free)),
+        NoneInBatch { free } => Problem::new(&error_codes::SOLD_OUT, text("detail-shelf-batch").with("count", free)),
+        MovesAtOnce => Problem::new(&error_codes::MOVES_AT_ONCE, text("detail-moves-at-once")),
         InCart { order_id } => Problem::new(&error_codes::UNIT_HELD, about_order("detail-shelf-held", order_id)),
         BeingPaid { order_id } => {
             Problem::new(&error_codes::UNIT_BEING_PAID, about_order("detail-shelf-being-paid", order_id))

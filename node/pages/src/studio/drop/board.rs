@@ -139,11 +139,13 @@ fn state(drop: &Drop, item: &ListedItem) -> (String, &'static str) {
     let is_single = counts.stock == 1;
     let (id, tone) = if item.details.taken_down {
         ("takedown-badge", "")
-    } else if counts.available > 0 && !is_single && !drop.is_timed_edition() {
+    } else if item.is_awaited {
+        return (text("stock-up-to").with("count", counts.available).to_string(), "");
+    } else if counts.available > 0 && !is_single && !drop.is_timed_edition() && !counts.is_unlimited() {
         return (text("board-left").with("count", counts.available).to_string(), "");
     } else if counts.available > 0 && items::is_open(drop) {
         ("board-for-sale", "")
-    } else if drop.is_timed_edition() || counts.stock == 0 {
+    } else if drop.is_timed_edition() || counts.is_unlimited() || counts.stock == 0 {
         ("board-off-sale", "")
     } else if counts.available > 0 {
         ("board-unsold", "")

@@ -96,7 +96,10 @@ pub async fn save(
     }
     // Also when only rows are added: the next page carries the present values, and would hide a conflict.
     let mut added = AddedUnits::default();
-    let Changes { own: changes, early } = edits.check(&listed, &mut added, &mut errors);
+    let Changes { own: mut changes, early } = edits.check(&listed, &mut added, &mut errors);
+    for change in &mut changes {
+        change.take_over_at_opening = change.take_over && context.api().has_stated_counts() && !edits.move_now;
+    }
     if new_rows.update(&context, &fields, files, &mut errors).await? {
         return render(&context, &listed, &params, &edits, &new_rows, &errors).await;
     }
@@ -107,7 +110,8 @@ pub async fn save(
     let mut body = NewDropItems::new(items).with_changes(changes.clone());
     body.early_changes = early_quantities::changes(&context, &drop, &early, &[], &mut errors).await?;
     // Before the opening a quantity is only a plan, and lowering it strikes out what was never made.
-    body.to_shelf = drop.status != DropStatus::Upcoming;
+    body.to_shelf = edits.to_shelf && drop.status != DropStatus::Upcoming;
+    body.early_to_shelf = Some(edits.to_shelf);
     body.cart = new_rows.adds_cart();
     if errors.is_empty()
         && let Err(error) = send(&context, &drop, body).await
@@ -149,8 +153,10 @@ async fn render(
     let drop = listed.drop;
     let table = ItemTable::for_creator(listed, params, edits, errors);
     let mut added = edits.added_units(listed, params.chosen_item(listed));
+    let may_wait = !listed.has_opened && context.api().has_stated_counts();
+    let shown = |added: AddedUnits| added.shown(&edits.made_more, errors).with_timing(may_wait, edits.move_now, errors);
     if let Some(item) = params.chosen_item(listed) {
-        return single::render(context, drop, item, table, added.shown(&edits.made_more, errors), errors);
+        return single::render(context, drop, item, table, shown(added), errors);
     }
 
     let new_rows = if is_open(drop) { Some(new_rows.view(context, &mut added, errors).await?) } else { None };
@@ -162,7 +168,7 @@ async fn render(
         errors,
         table,
         new_rows,
-        added_units: added.shown(&edits.made_more, errors),
+        added_units: shown(added),
         early_id: drop.early_drop_id.as_deref().filter(|_| drop.status == DropStatus::Upcoming),
     };
     Page::render_with_status(errors.status(), &page)

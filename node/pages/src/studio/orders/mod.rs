@@ -17,7 +17,6 @@ mod rates;
 pub mod recent;
 mod refund;
 mod refund_form;
-mod returns;
 pub mod row;
 pub mod scope;
 mod show;

@@ -13,7 +13,6 @@ use serde::Deserialize;
 use super::order::SellerOrder;
 use super::query::url;
 use super::refund_form::{Choice, RefundForm, Refusal};
-use super::returns;
 use super::row::{Item, items, items_left, product_with_variant};
 use crate::forms::form::{UploadForm, field_error_text};
 use crate::orders::lines::{Pictures, distinct_names};
@@ -128,8 +127,8 @@ struct ReviewPage {
     remaining: String,
     /// The refunded units that were still owed, if others were delivered.
     undelivered: Vec<Item>,
-    /// The value of the checkbox for units that the refund itself cannot restock.
-    returnable: Option<String>,
+    /// Whether units that have left the seller are refunded, and may be back with her.
+    may_be_returned: bool,
     /// Whether the seller first has to say if the buyer gets or keeps the items.
     asks_about_delivery: bool,
     has_owed_units: bool,
@@ -257,14 +256,14 @@ pub async fn review(
         None if quote.units > 0 => items_left(&order.sale.lines),
         None => Vec::new(),
     };
-    let returnable = if quote.can_restock { None } else { returns::offer(&context, &order.sale, &items).await? };
+    let may_be_returned = !quote.can_restock && quote.units > 0 && context.api().has_stated_counts();
     let pictures = Pictures::load(&context, [order.sale.drop_id.as_str()].into()).await;
     Page::render(&ReviewPage {
         pictures,
         frame: context.frame(),
         amount: format::money(&quote.amount),
         items,
-        returnable,
+        may_be_returned,
         asks_about_delivery: !typed.removes && choice.may_mean_reduction(&order),
         has_owed_units: choice.has_owed_units(&order),
         undelivered: undelivered(&order, &choice, &quote),
@@ -304,10 +303,6 @@ pub async fn submit(context: RequestContext, Path(id): Path<String>, form: Uploa
     let refund = op::CreateRefund::new(&id, choice.to_request(&order, &typed));
     if let Err(error) = context.api().request(refund).idempotent().execute().await {
         return render_refusal(&context, &id, typed, error).await;
-    }
-
-    if !returns::shelve(&context, &order.sale, &typed.returned).await? {
-        return Ok(Page::redirect(&format!("{}?done=refund-only", order.url())));
     }
     Ok(refunded(&order))
 }

@@ -26,8 +26,8 @@ pub struct RefundForm {
     pub removes: bool,
     /// Whether she has said that they are still delivered.
     pub keeps_units: bool,
-    /// In its place if some units have left the seller: those that can be sold again, by sku.
-    pub returned: Vec<(String, u64)>,
+    /// In place of `restock` if some units have left the seller.
+    pub are_returned: bool,
     /// What was left of the order when the form was shown, in minor units.
     pub seen: Option<u64>,
     /// The units that were left then, which a refund without money changes too.
@@ -105,7 +105,7 @@ impl RefundForm {
             restock: value("restock"),
             removes: value("deliver") == "no",
             keeps_units: value("deliver") == "yes",
-            returned: super::returns::parse(&value("returned"))?,
+            are_returned: !value("returned").is_empty(),
             seen: number("seen")?,
             seen_units: number("seen_units")?,
             total: number("total")?,
@@ -270,6 +270,7 @@ impl Choice {
             .maybe_amount(amount)
             .maybe_keep_units(keep_units)
             .restock(!form.restock.is_empty())
+            .maybe_returned(form.are_returned.then_some(true))
             .maybe_expected_refundable(form.seen)
             .maybe_expected_amount(form.total)
             .build()

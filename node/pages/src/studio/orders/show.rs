@@ -135,7 +135,6 @@ fn done(form: &str, order: &SellerOrder) -> Option<&'static str> {
         "refund" if is_pending => "sales-done-refund-started",
         "refund" if last_refund.is_some_and(|amount| amount.amount == 0) => "sales-done-removed",
         "refund" if sale.totals.refunds > 0 || sale.status == OrderStatus::Refunded => "sales-done-refunded",
-        "refund-only" => "refund-not-shelved",
         "ship" if order.is_shipped() => "sales-done-shipped",
         "ship" if !sale.shipments.is_empty() => "sales-done-partly-shipped",
         "shipment" if !sale.shipments.is_empty() => "sales-done-shipment",

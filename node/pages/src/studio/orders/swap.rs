@@ -158,7 +158,7 @@ fn choices(drop: &Drop, main_drop: Option<&Drop>, shelves: &Shelves, line: &Orde
         let is_sold_out = free == 0 && !drop.is_timed_edition();
         let supply = if is_sold_out {
             t("swap-sold-out").to_owned()
-        } else if drop.is_timed_edition() {
+        } else if drop.is_timed_edition() || item.is_unlimited() {
             String::new()
         } else {
             text("swap-free").with("count", free).to_string()

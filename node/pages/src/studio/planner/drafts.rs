@@ -1,7 +1,8 @@
 //! The products behind the rows that a table gets from photos.
 //!
-//! Each is created as a draft when its photo arrives, and only changed when the drop is published. So its photo outlives
-//! a closed tab, which an unused picture does only for a day, and no repeated form can create a product twice.
+//! Each is created as a provisional draft when its photo arrives, and only changed when the drop is published. So its photo
+//! outlives a closed tab, which an unused picture does only for a day, and no repeated form can create a product twice. The
+//! seller sees none of them on her shelf, and those of an abandoned plan are deleted.
 
 use std::collections::BTreeMap;
 
@@ -41,6 +42,7 @@ pub async fn create(
         .price(Money { amount: 0, currency: currency.to_owned() })
         .pictures(pictures)
         .draft(true)
+        .provisional(true)
         .build();
     Ok(context.api().request(op::CreateProduct::new(product)).idempotent_part(part).send().await?.id)
 }

@@ -198,7 +198,9 @@ async fn add_early_units(context: &RequestContext, drop: &Drop, rows: &mut [Item
     let early = context.api().get(op::ReadDrop::new(id)).await?;
     for (row, item) in rows.iter_mut().zip(&drop.items) {
         if let Some(part) = early.items.iter().find(|part| part.sku == item.sku && part.stock > 0) {
-            row.set(Cell::Units, item.stock + part.stock);
+            if !row.is_unlimited() {
+                row.set(Cell::Units, item.stock + part.stock);
+            }
             row.set(Cell::Early, part.stock);
         }
     }

@@ -62,6 +62,8 @@ fields! {
     From = "from" {}
     /// The answer to the question whether the seller has made more than she had.
     MadeMore = "made_more" {}
+    /// Whether units may stop selling in their drops now.
+    MoveNow = "move_now" {}
     /// The key under which the browser keeps the unfinished form.
     Draft = "draft" {}
     /// The button that was pressed, unless it was the one that saves.

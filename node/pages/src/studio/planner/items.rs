@@ -386,6 +386,7 @@ struct RowView {
     /// Whether its product has an earlier row.
     is_further: bool,
     has_variant: bool,
+    is_download: bool,
     is_cover: bool,
     cells: Vec<CellView>,
     supply: Supply,
@@ -464,6 +465,7 @@ impl ItemsView {
                 image: row.image_url(160),
                 is_further,
                 has_variant: has_siblings || !row.get(Cell::Variant).is_empty() || error_of(Cell::Variant).is_some(),
+                is_download: means_no_shipping(row.get(Cell::Shipping)),
                 is_cover: row.is_cover,
                 cells: cells.iter().copied().map(cell).collect(),
                 supply: row.shelf.shown(),

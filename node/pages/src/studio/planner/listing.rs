@@ -132,7 +132,8 @@ fn is_list_of_sizes(variant: &str) -> bool {
 fn is_left_out(row: &ItemRow) -> bool {
     let is_skipped = row.get(Cell::Units) == "0" && row.sku.is_empty();
     let is_suggested = row.origin == Origin::Catalog && !row.get(Cell::Variant).is_empty() && row.sku.is_empty();
-    row.get(Cell::Early).is_empty() && (is_skipped || row.get(Cell::Units).is_empty() && is_suggested)
+    let lacks_quantity = row.get(Cell::Units).is_empty() && !row.is_unlimited();
+    row.get(Cell::Early).is_empty() && (is_skipped || lacks_quantity && is_suggested)
 }
 
 /// Derives skus that people can read in exports. The same table always gives the same ones.

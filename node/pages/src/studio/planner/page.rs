@@ -105,7 +105,7 @@ pub async fn render(
         currency,
         currencies: if has_currency { Vec::new() } else { currencies(currency) },
         items: items.with_cover(form.get(Field::Cover)),
-        added_units: form.added_units().shown(form.get(Field::MadeMore), errors),
+        added_units: form.shown_units(errors),
         finder,
         preview,
         rerun: RerunNotice::load(context, form).await?,

@@ -23,7 +23,7 @@ use crate::render::html::{self, HtmlText};
 use crate::render::layout::{Frame, Page};
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
-use crate::studio::added_units::{AddedUnits, MADE_MORE, Supply};
+use crate::studio::added_units::{AddedUnits, MADE_MORE, MOVE_NOW, Supply};
 use crate::studio::field_errors::FieldErrors;
 use crate::studio::wording::item_details;
 
@@ -75,6 +75,7 @@ struct InputView {
     label: String,
     input_mode: &'static str,
     is_invalid: bool,
+    is_unlimited: bool,
 }
 
 /// Shows the planner instead if the form needs more than this screen has.
@@ -122,7 +123,7 @@ pub async fn render(
         rows,
         carried: carried(&shown),
         asks_for_code,
-        added_units: shown.added_units().shown(form.get(Field::MadeMore), errors),
+        added_units: shown.shown_units(errors),
         offers_cart: original.drop.items.len() > 1 && !original.drop.has_cart(),
         units,
         followers,
@@ -138,7 +139,7 @@ fn fits(form: &PlanForm, errors: &FieldErrors, asks_for_code: bool) -> bool {
         return false;
     }
 
-    let mut shown = BTreeSet::from([MADE_MORE.to_owned()]);
+    let mut shown = BTreeSet::from([MADE_MORE.to_owned(), MOVE_NOW.to_owned()]);
     for index in 0..form.items.len() {
         shown.extend([Cell::Price.field(index), Cell::Units.field(index)]);
     }
@@ -164,6 +165,7 @@ impl RowView {
             label: text(label).with("name", name.as_str()).to_string(),
             input_mode,
             is_invalid: errors.of(&cell.field(index)).is_some(),
+            is_unlimited: cell == Cell::Units && row.is_unlimited(),
         };
         let mut inputs = vec![input(Cell::Price, "repeat-price-of", "decimal")];
         if !form.has(Field::Edition) {
@@ -231,7 +233,13 @@ fn carried(form: &PlanForm) -> Vec<(String, String)> {
     for &field in Field::ALL {
         let is_elsewhere = matches!(
             field,
-            Field::Intent | Field::Code | Field::MadeMore | Field::Mode | Field::Protection | Field::Cover
+            Field::Intent
+                | Field::Code
+                | Field::MadeMore
+                | Field::MoveNow
+                | Field::Mode
+                | Field::Protection
+                | Field::Cover
         );
         if !is_elsewhere {
             fields.push((field.name().to_owned(), form.get(field).to_owned()));

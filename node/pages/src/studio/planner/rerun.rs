@@ -58,8 +58,8 @@ impl Original {
         Ok(Some(Original::load(context, form.get(Field::From)).await?))
     }
 
-    /// The rows of the new drop. Fresh goods start at their last batch, and others at what the seller has. A batch of which
-    /// nothing is left has a row too, so that a menu keeps what it has skipped.
+    /// The rows of the new drop. Fresh goods start at their last batch, and others at what the seller has. An item of which
+    /// nothing is left has a row too, so that she can make more.
     pub async fn rows(&self, context: &RequestContext, form: &PlanForm) -> Result<Vec<ItemRow>, PageError> {
         let was_priced_in_drop = !self.drop.item_details.is_empty() || self.drop.own_price.is_some();
         let keeps_prices = self.series.own_prices && was_priced_in_drop;
@@ -69,7 +69,7 @@ impl Original {
             let shelf = self.shelves.of_product(&item.product_id);
             let supply = shelf.map(|shelf| Supply::of(shelf, item.variant.as_deref(), "", 0));
             let quantity = match &supply {
-                Some(supply) if supply.kind == Kind::Fresh => item.quantity,
+                Some(supply) if supply.kind == Kind::Fresh => item.batch,
                 Some(supply) => supply.at_hand(),
                 None => item.left,
             };
@@ -87,7 +87,7 @@ impl Original {
             if let Some(class) = found.product_class {
                 row.set(Cell::Tax, class);
             }
-            if !self.drop.is_timed_edition() {
+            if !row.get(Cell::Units).is_empty() {
                 row.set(Cell::Units, quantity);
             }
             if let Some(price) = found.product_price.filter(|price| form.is(Field::Currency, &price.currency)) {
@@ -135,10 +135,10 @@ impl Original {
         }
     }
 
-    /// The units that it had of an item.
+    /// The units that were planned of an item.
     pub fn batch_of(&self, sku: &str) -> u64 {
         let item = self.shelves.drop_items.iter().find(|item| item.sku == sku);
-        item.map_or(0, |item| if item.one_off { 1 } else { item.quantity })
+        item.map_or(0, |item| if item.one_off { 1 } else { item.batch })
     }
 
     /// Products that the form calls fresh start at their last batch, if nothing was left of them. A menu's only cake gets its

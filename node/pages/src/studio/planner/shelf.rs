@@ -9,10 +9,11 @@ use livedrop_texts::text;
 use super::check::Checker;
 use super::field::Field;
 use super::form::PlanForm;
-use super::items::{Cell, ItemRow, Origin};
+use super::items::{Cell, ItemRow, Origin, means_no_shipping};
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
 use crate::studio::added_units::{self, AddedUnits, Kind, Supply};
+use crate::studio::field_errors::FieldErrors;
 
 #[derive(Clone, Default, PartialEq, Eq)]
 pub struct RowShelf {
@@ -51,6 +52,11 @@ impl ItemRow {
         parse_count(self.get(Cell::Units)).unwrap_or_default()
     }
 
+    /// Whether it is a download without a quantity.
+    pub fn is_unlimited(&self) -> bool {
+        self.get(Cell::Units).is_empty() && means_no_shipping(self.get(Cell::Shipping))
+    }
+
     pub fn added_units(&self) -> u64 {
         self.quantity().saturating_sub(self.shelf.in_drop)
     }
@@ -61,6 +67,11 @@ impl ItemRow {
     }
 
     fn fill_in_quantity(&mut self, supply: &Supply) {
+        // A download that a drop has had without a limit stays so, whatever is on the shelf from earlier.
+        if self.is_unlimited() && !self.sku.is_empty() {
+            return;
+        }
+
         let units = if supply.kind == Kind::Fresh { supply.last_batch } else { supply.at_hand() };
         if self.shelf.in_drop + units > 0 {
             self.set(Cell::Units, self.shelf.in_drop + units);
@@ -89,6 +100,7 @@ impl Counts {
         let ids: BTreeSet<String> = rows.map(|row| row.product.clone()).collect();
         let counts = Counts(crate::studio::shelf::load(context, &Vec::from_iter(ids)).await?);
         counts.note_names(&mut form.items);
+        form.may_await_units = context.api().has_stated_counts();
         Ok(counts)
     }
 
@@ -216,6 +228,12 @@ impl PlanForm {
         let mut added = AddedUnits::default();
         self.add_units_to(&mut added);
         added
+    }
+
+    /// What the page says and asks about the units.
+    pub fn shown_units(&self, errors: &FieldErrors) -> AddedUnits {
+        let added = self.added_units().shown(self.get(Field::MadeMore), errors);
+        added.with_timing(self.may_await_units, self.has(Field::MoveNow), errors)
     }
 }
 

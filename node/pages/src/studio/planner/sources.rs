@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use bytes::Bytes;
 use futures_util::future::try_join_all;
 use livedrop_proto::rest::Money;
+use livedrop_proto::rest::drops::Item;
 use livedrop_proto::rest::items::{ITEMS_MAX, ItemDetails};
 use livedrop_proto::rest::models::{Drop, Product};
 use livedrop_proto::rest::operations as op;
@@ -170,7 +171,6 @@ pub async fn rows_of(context: &RequestContext, drop: &Drop) -> Result<Vec<DropRo
     let ids: BTreeSet<&str> = all_details.iter().map(|item| item.product_id.as_str()).collect();
     let products = load_all(context, ids.into_iter().collect()).await?;
     let products: BTreeMap<&str, &Product> = products.iter().map(|product| (product.id.as_str(), product)).collect();
-    let typed = |count: u64| if drop.is_timed_edition() { String::new() } else { count.to_string() };
     let mut rows = Vec::new();
     for (item, details) in drop.items.iter().zip(all_details.iter()) {
         let product = products.get(details.product_id.as_str()).copied();
@@ -189,11 +189,15 @@ pub async fn rows_of(context: &RequestContext, drop: &Drop) -> Result<Vec<DropRo
             row.set(Cell::Tax, details.tax_class.as_str());
         }
         let product_shipping = row.get(Cell::Shipping).to_owned();
+        let is_unlimited_early =
+            drop.early_units.iter().any(|early| early.sku == item.sku && early.units > Item::UNLIMITED / 2);
+        let has_no_quantity =
+            drop.is_timed_edition() || details.download && (item.is_unlimited() || is_unlimited_early);
         let row = row
             .with(Cell::Name, &details.name)
             .with(Cell::Variant, details.variant.as_deref().unwrap_or_default())
             .with(Cell::Price, plain_amount(&details.price))
-            .with(Cell::Units, typed(item.stock))
+            .with(Cell::Units, if has_no_quantity { String::new() } else { item.stock.to_string() })
             .with(Cell::Shipping, super::items::shipping_of(drop, details))
             .with(Cell::Limit, details.product_limit.map(|limit| limit.to_string()).unwrap_or_default());
         let product_price = product.and_then(|product| present_price(product, details, &all_details));

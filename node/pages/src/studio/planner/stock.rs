@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use livedrop_proto::rest::drops::Item;
 use livedrop_proto::rest::items::NewDropItem;
 use livedrop_texts::t;
 
@@ -10,8 +11,6 @@ use super::field::Field;
 use super::items::{Cell, TABLE};
 use super::listing::cell_of;
 use crate::studio::early_quantities::EarlyQuantity;
-
-const STOCK_MAX: u64 = 1_000_000_000;
 
 #[derive(Default)]
 pub struct Stock {
@@ -39,8 +38,10 @@ impl Stock {
     }
 }
 
+/// Without downloads that have no limit.
 pub fn units(items: &[NewDropItem]) -> u64 {
-    items.iter().filter_map(|item| item.stock).sum()
+    let limited = items.iter().filter(|item| !item.download || item.stock != Some(Item::UNLIMITED));
+    limited.filter_map(|item| item.stock).sum()
 }
 
 impl Checker<'_> {
@@ -48,14 +49,11 @@ impl Checker<'_> {
     pub fn add_units(&mut self, stock: &mut Stock, item: &NewDropItem, index: usize) {
         let form = self.form;
         let row = &form.items[index];
-        if row.get(Cell::Units).is_empty() {
-            self.errors.add(&Cell::Units.field(index), t("planner-error-quantity"));
-        }
-        let Some(total) = self.count(&Cell::Units.field(index), row.get(Cell::Units), 0..=STOCK_MAX) else { return };
+        let Some(total) = self.quantity(index) else { return };
         let part = row.get(Cell::Early);
         let mut early = 0;
         if form.has(Field::Version) && !part.is_empty() {
-            early = self.count(&Cell::Early.field(index), part, 0..=STOCK_MAX).unwrap_or_default();
+            early = self.count(&Cell::Early.field(index), part, 0..=Item::UNLIMITED).unwrap_or_default();
         }
         if total < early {
             let field = Cell::Units.field(index);
@@ -65,7 +63,9 @@ impl Checker<'_> {
         let mut item = item.clone();
         let units = total.saturating_sub(early);
         item.stock = Some(units);
-        if !form.is_fresh(row) {
+        if row.is_unlimited() {
+            item.download = true;
+        } else if !form.is_fresh(row) {
             let supply = row.shelf.shown();
             let added = row.added_units().min(units);
             let at_hand = added.min(supply.at_hand());
@@ -74,7 +74,21 @@ impl Checker<'_> {
                 item.from_shelf = Some(at_hand);
             }
             item.take_over = supply.takes_over(added);
+            item.take_over_at_opening = item.take_over && form.may_await_units && !form.has(Field::MoveNow);
         }
         stock.main.push(item);
+    }
+
+    fn quantity(&mut self, index: usize) -> Option<u64> {
+        let form = self.form;
+        let row = &form.items[index];
+        if row.is_unlimited() {
+            return Some(Item::UNLIMITED);
+        }
+
+        if row.get(Cell::Units).is_empty() {
+            self.errors.add(&Cell::Units.field(index), t("planner-error-quantity"));
+        }
+        self.count(&Cell::Units.field(index), row.get(Cell::Units), 0..=Item::UNLIMITED)
     }
 }

@@ -21,12 +21,12 @@ pub struct ShelfForm {
     kind: ShelfChangeKind,
     #[serde(default)]
     variant: String,
-    /// The number that was counted, as it was typed.
+    /// The number that was counted or sold, as it was typed.
     units: Option<String>,
     /// The number that the page showed.
     expected: Option<u64>,
     cancel_hold: Option<String>,
-    /// The drop that has sold what comes back.
+    /// The drop whose item is shown.
     drop: Option<String>,
     /// The page of the form.
     back: Option<String>,
@@ -87,10 +87,14 @@ async fn send(context: &RequestContext, product_id: &str, form: &ShelfForm) -> R
     let Ok(units) = form.units.as_deref().map(input::parse_count).transpose() else {
         return Ok(Some(Refusal { message: t("shelf-error-number").to_owned(), is_held: false }));
     };
-    let sold_in = form.drop.as_deref().unwrap_or(ShelfChange::LAST_DROP);
+    let drop_id = match form.kind {
+        ShelfChangeKind::CameBack => form.drop.as_deref().or(Some(ShelfChange::LAST_DROP)),
+        ShelfChangeKind::SoldElsewhere if context.api().has_stated_counts() => form.drop.as_deref(),
+        _ => None,
+    };
     let change = ShelfChange::builder()
         .kind(form.kind)
-        .maybe_drop_id((form.kind == ShelfChangeKind::CameBack).then_some(sold_in))
+        .maybe_drop_id(drop_id)
         .variant(form.variant.as_str())
         .maybe_units(units)
         .maybe_expected(form.expected)
@@ -103,7 +107,7 @@ async fn send(context: &RequestContext, product_id: &str, form: &ShelfForm) -> R
     let message = match error.code() {
         Some(code::UNIT_HELD | code::UNIT_BEING_PAID | code::ITEM_CHANGED) => error.message(),
         Some(code::IDEMPOTENCY_KEY_REUSED) => t("shelf-error-sent-before").to_owned(),
-        _ => refusal(error, &[("units", "shelf-tab-shelf"), ("variant", "shelf-variant")])?,
+        _ => refusal(error, &[("units", "planner-quantity"), ("variant", "shelf-variant")])?,
     };
     Ok(Some(Refusal { message, is_held }))
 }

@@ -31,7 +31,7 @@ fn nothing_is_sold_twice(moment: &Moment, findings: &mut Vec<Finding>) {
 
 /// The units of an item that buyers of a drop have, are owed, hold or can buy.
 fn promised_units(drop: &DropView, sku: &str) -> u64 {
-    let for_sale = drop.item(sku).filter(|_| !drop.is_over()).map_or(0, |item| item.available);
+    let for_sale = drop.item(sku).filter(|_| !drop.is_over()).map_or(0, |item| drop.at_hand(item));
     let in_orders = drop.orders.iter().map(|order| {
         let is_open = order.is_held() || order.status == OrderStatus::Confirmed;
         order.delivered_units_of(sku).max(if is_open { order.units_left_of(sku) } else { 0 })
@@ -46,7 +46,7 @@ fn shelf_agrees(moment: &Moment, findings: &mut Vec<Finding>) {
         let items = view.items_of(good);
         let Some((first, item)) = items.first() else { continue };
         let open = items.iter().filter(|(drop, _)| !view.drops[&drop.family].is_over());
-        let available: i64 = open.map(|(_, item)| item.available as i64).sum();
+        let available: i64 = open.map(|(drop, item)| drop.at_hand(item) as i64).sum();
         let held: i64 = items.iter().map(|(_, item)| item.held as i64).sum();
         let sold = items.iter().map(|(_, item)| item.sold as i64).sum::<i64>() - count.returns.len() as i64;
         let on_shelf = workshop.on_shelf(view, good);
@@ -71,6 +71,10 @@ fn free_unit_can_be_taken(moment: &Moment, findings: &mut Vec<Finding>) {
         drop.orders.iter().any(|order| order.status == OrderStatus::Reserved && order.units_of(&item.sku) > 0)
     });
     let is_wrong = match *action {
+        // Fresh goods leave only one of their drops, and the seller on paper checks which.
+        ShelfAction::SellElsewhere { .. } if moment.memory.workshop.is_fresh(moment.before, &good) => {
+            count.on_shelf > 0
+        }
         ShelfAction::SellElsewhere { cancels_hold, .. } => {
             count.on_shelf + count.available > 0 || cancels_hold && is_reserved
         }

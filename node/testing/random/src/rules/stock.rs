@@ -100,6 +100,11 @@ fn may_give_units(moment: &Moment, main: &DropView) -> bool {
         return true;
     }
 
+    // A planned drop fetches what it awaits whenever it begins, and strikes out what is gone by then.
+    if goods.iter().flat_map(|good| view.items_of(good)).any(|(drop, item)| drop.awaited(&item.sku) > 0) {
+        return true;
+    }
+
     match moment.step {
         _ if moment.act.refusal.is_some() => false,
         Step::Manage { drop, action: Manage::Shelf { sku, action: ShelfAction::SellByLink { .. } } } => {

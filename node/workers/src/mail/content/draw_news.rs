@@ -48,7 +48,7 @@ fn story(view: &dyn View, announced: &Announced, broadcast: &Broadcast, entrant:
         return Ok(None);
     }
     let Some(root) = draw.root else { return Ok(None) };
-    let units = drops::stock(view, drop.id)?.available();
+    let units = drops::stock(view, drop.id)?.limited_available();
     let entries = announced.say("mail-closed-text").with("entries", draw.entrants).with("units", units);
     let paragraphs = [
         entries.with("time", moment(terms.round_at, drop)).with("round", terms.round),

@@ -91,6 +91,7 @@ pub(super) fn product(json: serde_json::Value) -> Result<CatalogProduct, InputEr
         pictures,
         safety_information,
         draft,
+        provisional: false,
         variants,
         more_image_urls,
     };

@@ -42,6 +42,11 @@ impl Totals {
         self.sales.saturating_add(self.shipping).saturating_sub(costs)
     }
 
+    /// What was kept for shipping, without tax. With `revenue` and `tax` it makes up all that was kept before the fee.
+    pub fn shipping_revenue(&self) -> i64 {
+        self.net().saturating_add(self.fee).saturating_sub(self.tax).saturating_sub(self.revenue)
+    }
+
     /// Adds `other`, or subtracts it if `sign` is -1. Saturating, since anybody can make up huge sales with test money.
     pub(crate) fn add_times(&mut self, other: &Totals, sign: i64) {
         let add = |sum: &mut i64, more: i64| *sum = sum.saturating_add(more.saturating_mul(sign));

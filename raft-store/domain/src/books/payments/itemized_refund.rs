@@ -27,8 +27,11 @@ pub(super) fn refund(tx: &mut Tx, entry: &Entry, command: ItemizedRefund) -> Res
     let quote = refundable.quote(items, &lines)?;
     ensure(expected_refundable.is_none_or(|expected| expected == quote.refundable), Rejection::RefundableChanged)?;
     ensure(expected_amount.is_none_or(|expected| expected == quote.amount), Rejection::RefundableChanged)?;
-    if restock && !quote.can_restock {
-        ensure(!refundable.order.is_handed_over(), Rejection::RestockShipped)?;
+
+    let are_returned = items.are_returned == Some(true) && tx.has(Feature::StatedCounts);
+    let can_restock = quote.can_restock || (are_returned && quote.units > 0);
+    if restock && !can_restock {
+        ensure(are_returned || !refundable.order.is_handed_over(), Rejection::RestockShipped)?;
         return Err(Rejection::RestockNeedsAll.into());
     }
     // No rejections from here on.

@@ -322,6 +322,9 @@ pub struct RefundItems {
     /// Whether the buyer keeps the units, so that `amount` reduces their price. Since state version 7.
     #[n(5)]
     pub keeps_units: Option<bool>,
+    /// Whether units that were shipped or collected are back, so that they can be restocked too. Since state version 9.
+    #[n(6)]
+    pub are_returned: Option<bool>,
 }
 
 /// Reports a result of the gateway for the current attempt of a refund.

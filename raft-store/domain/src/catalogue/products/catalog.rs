@@ -17,7 +17,7 @@ const INDEX_ROWS_MAX: usize = 4_096;
 /// The same for products, while the index is incomplete.
 const PRODUCTS_MAX: usize = 500;
 
-/// Which of a creator's products to list. Retired ones are never listed.
+/// Which of a creator's products to list. Retired and provisional ones are never listed.
 #[derive(Debug, Clone, Copy)]
 pub struct CatalogQuery<'a> {
     pub creator: AccountId,

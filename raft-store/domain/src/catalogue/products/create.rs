@@ -33,8 +33,10 @@ pub(super) fn create(tx: &mut Tx, entry: &Entry, command: Create) -> Result<Repl
         tax_class: crate::TaxClass::Standard,
         fresh: None,
         delivery: None,
+        expires_at: None,
         unlisted: None,
     };
+    product.expires_at = super::provisional::expiry(tx, &product, command.settings.as_ref());
     super::apply_settings(tx, &mut product, command.settings);
     ensure(product.is_well_formed(tx)?, Rejection::BadField)?;
     ensure(table::get(tx, product.id)?.is_none(), Rejection::IdTaken)?;

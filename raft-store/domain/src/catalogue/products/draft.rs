@@ -16,7 +16,8 @@ pub(super) fn storable(view: &dyn View, given: Option<bool>, before: Option<bool
 pub(crate) fn publish(tx: &mut Tx, entry: &Entry, before: &Product, in_unlisted_drop: bool) -> Result<(), FatalError> {
     if before.is_draft() || before.is_unlisted() && !in_unlisted_drop {
         let unlisted = in_unlisted_drop.then_some(true);
-        table::put(tx, &Product { draft: None, unlisted, version: entry.index, ..before.clone() }, Some(before))?;
+        let product = Product { draft: None, expires_at: None, unlisted, version: entry.index, ..before.clone() };
+        table::put(tx, &product, Some(before))?;
         tx.emit(Event::Edited { product_id: before.id });
     }
     Ok(())

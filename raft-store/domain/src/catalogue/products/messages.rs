@@ -66,6 +66,9 @@ pub struct Settings {
     pub message: Option<String>,
     #[n(2)]
     pub tax_class: Option<TaxClass>,
+    /// Whether a new draft is provisional. Since state version 9.
+    #[n(3)]
+    pub provisional: Option<bool>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]

@@ -13,6 +13,7 @@ mod create;
 mod draft;
 mod edit;
 mod messages;
+mod provisional;
 mod retire;
 mod table;
 mod types;
@@ -23,6 +24,7 @@ pub use catalog::{CatalogPosition, CatalogQuery, catalog};
 pub(crate) use draft::publish;
 pub(crate) use edit::store_correction;
 pub use messages::{Command, Create, Edit, Event, Rejection, Reply, Retire, Settings, StartingCount};
+pub(crate) use provisional::{expire as expire_provisional, first_expired};
 pub(crate) use retire::forget;
 pub(crate) use table::all;
 pub use table::{Filter, created_by, get, list};
@@ -49,7 +51,7 @@ pub(crate) fn apply(tx: &mut Tx, entry: &Entry, command: Command, was_in_drop: W
 
 /// Older programs do not know the settings, so they count only since state version 8.
 fn apply_settings(tx: &Tx, product: &mut Product, settings: Option<Settings>) {
-    let Some(Settings { fresh, message, tax_class }) = settings else { return };
+    let Some(Settings { fresh, message, tax_class, provisional: _ }) = settings else { return };
     if !tx.has(Feature::KeptStock) {
         return;
     }

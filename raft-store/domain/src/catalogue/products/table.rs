@@ -33,6 +33,8 @@ pub(super) fn put(tx: &mut Tx, product: &Product, before: Option<&Product>) -> R
     let listed = |product: &Product| {
         let prefixes = if product.retired {
             Vec::new()
+        } else if let Some(at) = product.expires_at {
+            vec![key(keys::PROVISIONAL_DRAFT_DUE, &[&at.0.to_be_bytes()])]
         } else if product.is_draft() {
             vec![draft_prefix(product.creator_id)]
         } else {

@@ -94,6 +94,9 @@ pub struct Product {
     pub fresh: Option<bool>,
     #[n(17)]
     pub delivery: Option<Box<Delivery>>,
+    /// When it is deleted, while it is a provisional draft. Since state version 9.
+    #[n(18)]
+    pub expires_at: Option<Timestamp>,
     /// Absent for `false`. Since state version 9.
     #[n(19)]
     pub unlisted: Option<bool>,

@@ -45,7 +45,7 @@ pub(super) fn parse_suffix(suffix: &[u8]) -> Result<(&str, ProductId), FatalErro
 
 /// The keys of a product's rows. Retired products have none.
 pub(crate) fn keys_of(product: &Product) -> Vec<Vec<u8>> {
-    let words = words::of(product).into_iter().filter(|_| !product.retired);
+    let words = words::of(product).into_iter().filter(|_| !product.retired && product.expires_at.is_none());
     words.map(|word| [prefix(product.creator_id), suffix(&word, product.id)].concat()).collect()
 }
 

@@ -7,13 +7,11 @@ use super::recount::{self, Removed};
 use super::table::{self, DropList};
 use super::take::{self, Purpose, Wanted};
 use super::types::Tally;
-use super::{Adjust, Change, Command, Good, Reader, Rejection, Reply, fresh, is_ready, read, renames, returns};
-use crate::books::payments;
+use super::{Adjust, Change, Command, Good, Reader, Rejection, Reply, elsewhere, fresh, is_ready, renames, returns};
 use crate::catalogue::products::{self, Product};
 use crate::machine::error::ensure;
 use crate::machine::transaction::Tx;
 use crate::selling::drops::{self, STOCK_MAX};
-use crate::selling::orders::{Order, Status};
 use crate::{AccountId, ApplyError, Entry, FatalError, Feature, View};
 
 /// Rejects, in this order: `NotReady`, `NotFound`, `BadUnits`, and what the change cannot do. Emits the events of the drops
@@ -30,21 +28,26 @@ pub(crate) fn apply(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Repl
             recount::recount(tx, entry, id, Removed::Gone)?;
         }
     }
-    let good = spelling_for(tx, spellings, change)?;
+    let source = elsewhere::source(tx, entry, &product, &spellings, change)?;
+    let good = match &source {
+        Some(source) => source.good.clone(),
+        None => spelling_for(tx, spellings, change)?,
+    };
     let tally = table::tally(tx, &good)?;
     ensure(has_variant(&product, &good.variant) || tally != Tally::default(), Rejection::NotFound)?;
 
     let on_shelf = tally.on_shelf();
     match change {
-        Change::SoldElsewhere { units, cancels_holds } => {
+        Change::SoldElsewhere { units, cancels_holds } | Change::SoldFromDrop { units, cancels_holds, .. } => {
             ensure((1..=STOCK_MAX).contains(&units), Rejection::BadUnits)?;
-            sell_elsewhere(tx, entry, creator_id, &good, units, cancels_holds)?;
+            elsewhere::Sale { creator_id, good: &good, units, source }.record(tx, entry, cancels_holds)?;
         }
         Change::CameBack { units } | Change::Returned { units, .. } => {
             let away = tally.gone + tally.sold();
             ensure(units > 0, Rejection::BadUnits)?;
             ensure(units <= away, Rejection::NoneAway { away })?;
             let from_buyers = take_back(tx, creator_id, &good, &tally, units)?;
+            note_possible_returns(tx, creator_id, &good, units - from_buyers)?;
 
             if let Change::Returned { drop_id, .. } = change {
                 ensure(tx.has(Feature::KeptStock), Rejection::NotReady)?;
@@ -70,6 +73,7 @@ pub(crate) fn apply(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Repl
             table::change_tally(tx, creator_id, &good, |tally| {
                 tally.loose = units as i64 - tally.in_drops.left as i64;
                 tally.needs_check = false;
+                tally.maybe_returned = None;
             })?;
         }
     }
@@ -81,7 +85,7 @@ fn spelling_for(view: &dyn View, mut spellings: Vec<Good>, change: Change) -> Re
     for good in &spellings {
         let tally = table::tally(view, good)?;
         let has_units = match change {
-            Change::SoldElsewhere { units, .. } => {
+            Change::SoldElsewhere { units, .. } | Change::SoldFromDrop { units, .. } => {
                 tally.on_shelf() + tally.in_drops.available + tally.in_drops.held >= units
             }
             Change::CameBack { units } | Change::Returned { units, .. } => tally.gone + tally.sold() >= units,
@@ -130,69 +134,15 @@ fn take_back(tx: &mut Tx, creator: AccountId, good: &Good, before: &Tally, units
     Ok(units - before.gone.min(units - refunded))
 }
 
-/// Rejects: `NoneFree`, `InCart`, `BeingPaid`.
-fn sell_elsewhere(
-    tx: &mut Tx,
-    entry: &Entry,
-    creator: AccountId,
-    good: &Good,
-    units: u64,
-    cancels_holds: bool,
-) -> Result<(), ApplyError> {
-    let mut free = table::tally(tx, good)?.on_shelf();
-    for id in table::drop_ids(tx, good, DropList::Open)? {
-        free += table::record(tx, id)?.by_good().get(good).map_or(0, |units| units.available);
+/// Remembers that units which were taken for gone ones may be a buyer's, so that a refund cannot restock them again.
+fn note_possible_returns(tx: &mut Tx, creator: AccountId, good: &Good, units: u64) -> Result<(), FatalError> {
+    if !tx.has(Feature::StatedCounts) {
+        return Ok(());
     }
-    if units <= free {
-        return Ok(take_free_units(tx, entry, creator, good, units)?);
-    }
-
-    let order = find_hold(tx, good, units - free)?.ok_or(Rejection::NoneFree { free })?;
-    ensure(order.status == Status::Reserved, Rejection::BeingPaid { order_id: order.id })?;
-    ensure(cancels_holds, Rejection::InCart { order_id: order.id })?;
-
-    // No rejections from here on. Waiters are served after the command, so they cannot get these units.
-    let drop_id = order.drop_id;
-    payments::cancel_unpaid(tx, entry, order)?;
-    recount::update(tx, entry)?;
-    take_free_units(tx, entry, creator, good, units)?;
-    Ok(take::retract_restock(tx, drop_id)?)
-}
-
-fn take_free_units(tx: &mut Tx, entry: &Entry, creator: AccountId, good: &Good, units: u64) -> Result<(), FatalError> {
-    let from_shelf = table::tally(tx, good)?.on_shelf().min(units);
-    take::from_shelf(tx, entry, creator, Wanted::from([(good.clone(), from_shelf)]), Purpose::Removal)?;
-
-    let mut wanted = Wanted::from([(good.clone(), units - from_shelf)]);
-    for id in table::drop_ids(tx, good, DropList::Open)? {
-        if !table::record(tx, id)?.is_unsettled {
-            take::from_drop(tx, entry, id, &mut wanted, None)?;
-        }
-    }
-
-    // Released units that are fresh or off sale are counted as gone already.
-    let taken = units - wanted[good];
-    table::change_tally(tx, creator, good, |tally| tally.gone += taken)
-}
-
-/// The newest unpaid order with at least `units` of the good, if possible one without a payment in progress. Only the newest
-/// drop with held units is searched, which bounds the work.
-fn find_hold(view: &dyn View, good: &Good, units: u64) -> Result<Option<Order>, FatalError> {
-    for id in table::drop_ids(view, good, DropList::Open)? {
-        let lots = table::record(view, id)?.lots;
-        let skus: BTreeSet<&str> =
-            lots.iter().filter(|lot| lot.good == *good && lot.units.held > 0).map(|lot| lot.sku.as_str()).collect();
-        if skus.is_empty() || table::main_drop(view, id)?.is_timed_edition() {
-            continue;
-        }
-
-        let holds = read::newest_orders(view, id)?.into_iter().filter(|order| {
-            let held: u32 = order.lines().filter(|line| skus.contains(line.sku)).map(|line| line.quantity).sum();
-            matches!(order.status, Status::Reserved | Status::Paying) && u64::from(held) >= units
-        });
-        return Ok(holds.min_by_key(|order| order.status == Status::Paying));
-    }
-    Ok(None)
+    table::change_tally(tx, creator, good, |tally| {
+        let possible = tally.maybe_returned.unwrap_or_default() + units;
+        tally.set_maybe_returned(possible.min(tally.sold()));
+    })
 }
 
 /// Applies a command of products. It fills the shelf of a new one, and follows the names and the freshness of an edited one.

@@ -8,7 +8,7 @@ use super::types::{Lot, Record, Units};
 use crate::catalogue::products;
 use crate::machine::view::ScanOrder;
 use crate::machine::{index_progress, keys};
-use crate::selling::drops::{self, Drop};
+use crate::selling::drops::{self, Drop, Phase};
 use crate::{FatalError, View};
 
 /// Describes the first violation.
@@ -24,6 +24,10 @@ pub(crate) fn check(view: &dyn View) -> Result<Option<String>, FatalError> {
         let mut pairs = record.lots.iter().zip(&now.lots);
         if record.lots.len() != now.lots.len() || !pairs.all(|(old, new)| differs_by_purchases(&drop, old, new)) {
             return Ok(Some(format!("{} was counted as {record:?}, but is {now:?}", drop.id)));
+        }
+
+        if drop.awaits_units() && has_begun(view, &drop)? {
+            return Ok(Some(format!("{} has begun, and still awaits units", drop.id)));
         }
 
         if record.is_unsettled {
@@ -64,6 +68,13 @@ pub(crate) fn check(view: &dyn View) -> Result<Option<String>, FatalError> {
     }
     let wrong_key = stored_keys.symmetric_difference(&index_keys).next();
     Ok(wrong_key.map(|key| format!("the index row {key:02x?} is missing or left over")))
+}
+
+/// A restore pauses a planned drop, which then keeps waiting.
+fn has_begun(view: &dyn View, main: &Drop) -> Result<bool, FatalError> {
+    let early = main.early_drop_id.map(|id| drops::get(view, id)).transpose()?.flatten();
+    let is_early_access_live = early.is_some_and(|early| early.phase == Phase::Live);
+    Ok(is_early_access_live || !matches!(main.phase, Phase::Scheduled | Phase::Paused))
 }
 
 fn differs_by_purchases(drop: &Drop, counted: &Lot, now: &Lot) -> bool {

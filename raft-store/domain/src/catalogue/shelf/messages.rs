@@ -25,7 +25,8 @@ pub struct Adjust {
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode)]
 pub enum Change {
-    /// Takes units from the shelf, and then from drops.
+    /// Takes units from the shelf, and then from drops. Since state version 9, fresh goods leave the drop that is being
+    /// sold or handed over, and no other.
     #[n(0)]
     SoldElsewhere {
         #[n(0)]
@@ -62,6 +63,16 @@ pub enum Change {
         /// Absent for the drop that sold last. Units that were gone then stay on the shelf.
         #[n(1)]
         drop_id: Option<DropId>,
+    },
+    /// As `SoldElsewhere`, but the units leave this drop first. Fresh goods leave no other. Since state version 9.
+    #[n(5)]
+    SoldFromDrop {
+        #[n(0)]
+        units: u64,
+        #[n(1)]
+        cancels_holds: bool,
+        #[n(2)]
+        drop_id: DropId,
     },
 }
 
@@ -130,4 +141,13 @@ pub enum Rejection {
         #[n(0)]
         variant: String,
     },
+    /// The drop has fewer free units of a fresh good. Since state version 9, like the next one.
+    #[n(10)]
+    NoneInBatch {
+        #[n(0)]
+        free: u64,
+    },
+    /// Units that were to stay on sale would leave their drops at once, for entries or early access.
+    #[n(11)]
+    MovesAtOnce,
 }

@@ -9,10 +9,13 @@
 //! other change makes the entry count the drop again. See `docs/developers/design/shelf.md`.
 
 mod adjust;
+mod awaited;
 mod backfill;
 mod check;
+mod elsewhere;
 mod fresh;
 mod loans;
+mod marks;
 mod messages;
 mod pieces;
 mod prices;
@@ -30,10 +33,12 @@ mod tests;
 mod types;
 
 pub(crate) use adjust::{apply, apply_to_product};
+pub use awaited::may_have_units;
+pub(crate) use awaited::{bring_in_if_due, ensure_units_stay_on_sale, follow_plan};
 pub(crate) use backfill::{backfill, needs_backfill, skip_backfill_if_empty};
 pub(crate) use check::check;
 pub use messages::{Adjust, Change, Command, Rejection, Reply};
-pub use read::{Reader, goods, leftovers};
+pub use read::{Reader, batches, goods, leftovers};
 pub(crate) use recount::update;
 pub(crate) use stock_drop::apply_to_drop;
 pub(crate) use swap::provide_for_swap;

@@ -6,13 +6,13 @@ use std::collections::btree_map::Entry;
 use super::table::{self, DropList};
 use super::takeover::OpenDrops;
 use super::types::{Record, Tally, Units};
-use super::{Counts, Good, fresh, is_ready};
+use super::{Counts, Good, awaited, fresh, is_ready};
 use crate::catalogue::products::Product;
 use crate::selling::drops::{self, Drop, Stage};
 use crate::selling::orders::{self, Order};
 use crate::{DropId, FatalError, Feature, ProductId, View};
 
-type DropWithUnits = (Drop, BTreeMap<Good, Units>);
+type DropWithBatches = (Drop, BTreeMap<Good, u64>);
 
 /// How many of a drop's newest orders are searched for a sale or a hold.
 pub(super) const ORDERS_MAX: usize = 2_000;
@@ -25,8 +25,9 @@ pub struct Reader<'a> {
     has_only_pieces: BTreeMap<ProductId, bool>,
     last_sales: BTreeMap<DropId, BTreeMap<Good, Order>>,
     free: OpenDrops,
-    /// The newest drops of products, as main drops with their units.
-    newest: BTreeMap<DropId, DropWithUnits>,
+    /// The newest drops of products, as main drops with their batches.
+    newest: BTreeMap<DropId, DropWithBatches>,
+    awaited: BTreeMap<DropId, BTreeMap<Good, u64>>,
 }
 
 struct OpenDrop {
@@ -43,6 +44,7 @@ impl<'a> Reader<'a> {
             last_sales: BTreeMap::new(),
             free: OpenDrops::default(),
             newest: BTreeMap::new(),
+            awaited: BTreeMap::new(),
         }
     }
 
@@ -76,6 +78,26 @@ impl<'a> Reader<'a> {
         Ok(by_drop)
     }
 
+    /// The units that planned drops await, by their main drops.
+    pub fn awaited_in_drops(&mut self, good: &Good) -> Result<BTreeMap<DropId, u64>, FatalError> {
+        let mut by_drop = BTreeMap::new();
+        for good in table::spellings(self.view, good)? {
+            for id in table::drop_ids(self.view, &good, DropList::Open)? {
+                let by_good = match self.awaited.entry(id) {
+                    Entry::Occupied(known) => known.into_mut(),
+                    Entry::Vacant(unknown) => {
+                        let items = awaited::items(self.view, &table::main_drop(self.view, id)?)?;
+                        unknown.insert(sums(items.into_iter().map(|item| (item.good, item.units))))
+                    }
+                };
+                if let Some(units) = by_good.get(&good) {
+                    *by_drop.entry(id).or_default() += units;
+                }
+            }
+        }
+        Ok(by_drop)
+    }
+
     /// Whether a product is made fresh for each drop.
     pub fn is_fresh(&mut self, product: &Product) -> Result<bool, FatalError> {
         match product.fresh {
@@ -84,21 +106,21 @@ impl<'a> Reader<'a> {
         }
     }
 
-    /// The units of a good in the newest drop of its product.
+    /// The batch of a good in the newest drop of its product.
     pub fn last_batch(&mut self, good: &Good) -> Result<u64, FatalError> {
         let spellings = table::spellings(self.view, good)?;
-        let Some((_, units)) = self.newest_drop(good.product_id)? else { return Ok(0) };
-        Ok(spellings.iter().filter_map(|good| units.get(good)).map(Units::total).sum())
+        let Some((_, batches)) = self.newest_drop(good.product_id)? else { return Ok(0) };
+        Ok(spellings.iter().filter_map(|good| batches.get(good)).sum())
     }
 
-    fn newest_drop(&mut self, product_id: ProductId) -> Result<Option<&DropWithUnits>, FatalError> {
+    fn newest_drop(&mut self, product_id: ProductId) -> Result<Option<&DropWithBatches>, FatalError> {
         let Some(id) = fresh::newest_drop_id(self.view, product_id)? else { return Ok(None) };
         Ok(Some(match self.newest.entry(id) {
             Entry::Occupied(known) => known.into_mut(),
             Entry::Vacant(unknown) => {
                 let drop = table::main_drop(self.view, id)?;
-                let units = table::record(self.view, drop.id)?.by_good();
-                unknown.insert((drop, units))
+                let lots = table::record(self.view, drop.id)?.lots;
+                unknown.insert((drop, sums(lots.iter().map(|lot| (lot.good.clone(), lot.known_batch())))))
             }
         }))
     }
@@ -195,6 +217,20 @@ impl<'a> Reader<'a> {
     }
 }
 
+fn sums(parts: impl Iterator<Item = (Good, u64)>) -> BTreeMap<Good, u64> {
+    let mut sums: BTreeMap<Good, u64> = BTreeMap::new();
+    for (good, units) in parts {
+        *sums.entry(good).or_default() += units;
+    }
+    sums
+}
+
+/// What the seller last planned of each sku of a main drop. It is absent if that is not known.
+pub fn batches(view: &dyn View, main_id: DropId) -> Result<BTreeMap<String, u64>, FatalError> {
+    let lots = table::record(view, main_id)?.lots;
+    Ok(lots.into_iter().filter(|lot| lot.batch > 0).map(|lot| (lot.sku, lot.batch)).collect())
+}
+
 fn last_sales(view: &dyn View, id: DropId) -> Result<BTreeMap<Good, Order>, FatalError> {
     let goods: BTreeMap<String, Good> =
         table::record(view, id)?.lots.into_iter().map(|lot| (lot.sku, lot.good)).collect();
@@ -240,7 +276,8 @@ pub fn leftovers(view: &dyn View, drop: &Drop) -> Result<Vec<u64>, FatalError> {
     let mut listed: BTreeMap<Good, u64> = BTreeMap::new();
     let mut all = Vec::new();
     for (index, item) in drops::stock_with_early_access(view, drop)?.0.iter().enumerate() {
-        let mut units = if elsewhere.contains_key(&item.sku) { 0 } else { item.available };
+        let has_none = elsewhere.contains_key(&item.sku) || drop.is_uncounted(&item.sku);
+        let mut units = if has_none { 0 } else { item.available };
         let good = Good::of_item(drop, index, &item.sku);
         if is_counted && units > 0 && is_shelved(drop, &good) {
             let on_shelf = table::tally(view, &good)?.on_shelf();

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::pieces::Refunds;
 use super::table::{self, DropList};
 use super::types::{Record, Tally, Units};
-use super::{Good, loans, take};
+use super::{Good, awaited, loans, take};
 use crate::machine::index_progress;
 use crate::machine::transaction::Tx;
 use crate::selling::drops::{Drop, Phase};
@@ -25,6 +25,8 @@ pub(crate) fn update(tx: &mut Tx, entry: &Entry) -> Result<usize, FatalError> {
     let mut counted = Vec::new();
     while let Some(id) = tx.drops_to_count.pop() {
         counted.push(id);
+        awaited::give_up_if_over(tx, entry, id)?;
+
         let progress = index_progress::shelf_progress(tx)?;
         if progress.is_done {
             changed += recount(tx, entry, id, Removed::Gone)?;
@@ -52,6 +54,9 @@ pub(super) fn recount(tx: &mut Tx, entry: &Entry, id: DropId, removed: Removed) 
     let mut record = Record::of(tx, &drop)?;
     for (lot, old) in record.lots.iter_mut().zip(&before.lots) {
         lot.from_shelf = old.from_shelf.min(lot.units.total());
+        if tx.has(Feature::StatedCounts) && !drop.is_timed_edition() {
+            lot.batch = old.known_batch();
+        }
     }
     store(tx, entry, &drop, &before, &record, removed)
 }
@@ -81,7 +86,7 @@ pub(super) fn store(
         let old = old_units.get(good).copied().unwrap_or_default();
         let new = new_units.get(good).copied().unwrap_or_default();
         let undone = undone.get(good).copied().unwrap_or_default();
-        if old == new && undone == 0 {
+        if old == new && undone.units == 0 {
             continue;
         }
 
@@ -89,7 +94,10 @@ pub(super) fn store(
         table::set_listed(tx, table::list_key(good, DropList::Open, drop.id), old.open_items > 0, new.open_items > 0);
         table::set_listed(tx, table::list_key(good, DropList::Leftovers, drop.id), old.left > 0, new.left > 0);
 
-        let refunded = if undone > 0 { refunded_since_return(tx, &mut refunds, drop, good, new.sold)? } else { 0 };
+        let mut refunded = 0;
+        if undone.units > 0 {
+            refunded = refunded_since_return(tx, &mut refunds, drop, good, new.sold)?;
+        }
         table::change_tally(tx, drop.creator_id, good, |tally| {
             tally.unrefunded -= refunded;
             let units = follow(tally, drop, &old, &new, undone, removed);
@@ -126,20 +134,31 @@ fn refunded_since_return(
     Ok(sold.saturating_sub(kept + refunded_earlier).min(tally.unrefunded))
 }
 
-fn take_undone_sales(tx: &mut Tx, id: DropId, record: &Record) -> BTreeMap<Good, u64> {
-    let mut undone: BTreeMap<Good, u64> = BTreeMap::new();
-    for (_, item) in tx.undone_sales.iter().filter(|(drop_id, _)| *drop_id == id) {
-        if let Some(lot) = record.lots.iter().find(|lot| lot.sku == item.sku) {
-            *undone.entry(lot.good.clone()).or_default() += item.stock;
+/// The sold units of a good that a drop has got back.
+#[derive(Clone, Copy, Default)]
+struct Undone {
+    units: u64,
+    /// Those of them that had left the seller.
+    delivered: u64,
+}
+
+fn take_undone_sales(tx: &mut Tx, id: DropId, record: &Record) -> BTreeMap<Good, Undone> {
+    let mut by_good: BTreeMap<Good, Undone> = BTreeMap::new();
+    for sale in tx.undone_sales.iter().filter(|sale| sale.main_id == id) {
+        let Some(lot) = record.lots.iter().find(|lot| lot.sku == sale.sku) else { continue };
+        let undone = by_good.entry(lot.good.clone()).or_default();
+        undone.units += sale.units;
+        if sale.was_delivered {
+            undone.delivered += sale.units;
         }
     }
-    tx.undone_sales.retain(|(drop_id, _)| *drop_id != id);
-    undone
+    tx.undone_sales.retain(|sale| sale.main_id != id);
+    by_good
 }
 
 /// Replaces a drop's part in a tally. Returns how many units a refund or a swap has restocked that the seller had put on
 /// the shelf already: they must leave the drop again.
-fn follow(tally: &mut Tally, drop: &Drop, old: &Units, new: &Units, undone: u64, removed: Removed) -> u64 {
+fn follow(tally: &mut Tally, drop: &Drop, old: &Units, new: &Units, undone: Undone, removed: Removed) -> u64 {
     tally.in_drops.replace(old, new);
     // Leftovers that turn out to be fresh may have been taken from the shelf already.
     tally.loose = tally.loose.max(-(tally.in_drops.left as i64));
@@ -147,10 +166,11 @@ fn follow(tally: &mut Tally, drop: &Drop, old: &Units, new: &Units, undone: u64,
         tally.last_sold_in = Some(drop.id);
     }
 
-    let back_twice = settle_returns(tally, drop.id, new, undone);
+    let mut back_twice = settle_returns(tally, drop.id, new, undone.units);
     if drop.is_timed_edition() {
         return 0;
     }
+    back_twice += settle_possible_returns(tally, undone.delivered.saturating_sub(back_twice));
 
     let lost = if removed == Removed::Gone { old.total().saturating_sub(new.total()) } else { 0 };
     tally.gone += lost.saturating_sub(back_twice);
@@ -176,5 +196,16 @@ fn settle_returns(tally: &mut Tally, id: DropId, in_drop: &Units, undone: u64) -
 
     tally.returned -= units;
     tally.unrefunded = tally.unrefunded.saturating_sub(units);
+    units
+}
+
+/// Returns how many of the `delivered` units that a buyer has returned may be those that were taken for gone ones when
+/// they came back. Then the gone ones are still gone, which is the lower count, and the seller is asked.
+fn settle_possible_returns(tally: &mut Tally, delivered: u64) -> u64 {
+    let possible = tally.maybe_returned.unwrap_or_default();
+    let units = delivered.min(possible);
+    tally.set_maybe_returned(possible - units);
+    tally.gone += units;
+    tally.needs_check |= units > 0;
     units
 }

@@ -10,11 +10,11 @@ use super::table::{self, DropList};
 use super::take::{self, Purpose, Wanted};
 use super::takeover::OpenDrops;
 use super::types::{Lot, Record};
-use super::{Reader, Rejection, fresh, is_ready, pieces, prices, read, renames};
+use super::{Reader, Rejection, fresh, is_ready, marks, pieces, prices, read, renames};
 use crate::machine::error::ensure;
 use crate::machine::transaction::Tx;
 use crate::selling::drops::{self, Command, Drop, NewItem, Phase, Reply, ShelfUse, Stage, UnitsFrom, Withdraw};
-use crate::{ApplyError, Entry, FatalError, Feature};
+use crate::{ApplyError, DropId, Entry, FatalError, Feature};
 
 /// How many drops with holds after their end are counted again with each new drop. Paying for such a hold does not update
 /// the record, and so they would stay open for ever.
@@ -28,11 +28,13 @@ pub(crate) fn apply_to_drop(tx: &mut Tx, entry: &Entry, command: Command) -> Res
     }
 
     let mut units_from = None;
+    let mut repeated_id = None;
     let shelf_use = match &command {
         Command::Schedule(schedule) => {
             if schedule.main_drop_id.is_none() {
                 units_from = schedule.units_from.as_deref().cloned();
             }
+            repeated_id = schedule.repeats.as_ref().map(|repeat| repeat.drop_id);
             schedule.shelf.clone()
         }
         Command::Edit(edit) => edit.shelf.clone(),
@@ -51,6 +53,9 @@ pub(crate) fn apply_to_drop(tx: &mut Tx, entry: &Entry, command: Command) -> Res
     if !tx.has(Feature::KeptStock) {
         shelf_use = ShelfUse { takeover_skus: None, fresh_products: None, renamed: None, ..shelf_use };
     }
+    if !tx.has(Feature::StatedCounts) {
+        shelf_use.awaited_skus = None;
+    }
 
     if !is_ready(tx)? {
         ensure(shelf_use.from_shelf.is_empty() && !shelf_use.shelves_removed_units, Rejection::NotReady)?;
@@ -65,8 +70,8 @@ pub(crate) fn apply_to_drop(tx: &mut Tx, entry: &Entry, command: Command) -> Res
     let (Reply::Scheduled(drop, _) | Reply::Changed(drop, _)) = &reply;
     let main = table::main_drop(tx, drop.id)?;
 
-    let stocking =
-        Stocking { main: &main, has_opened: drop.phase != Phase::Scheduled, shelf_use: &shelf_use, units_from };
+    let has_opened = drop.phase != Phase::Scheduled;
+    let stocking = Stocking { main: &main, has_opened, shelf_use: &shelf_use, units_from, repeated_id };
     stocking.apply(tx, entry)?;
     prices::correct(tx, entry, &main, &old_prices, &shelf_use)?;
 
@@ -123,6 +128,8 @@ struct Stocking<'a> {
     shelf_use: &'a ShelfUse,
     /// What the command has taken from an ended drop.
     units_from: Option<UnitsFrom>,
+    /// The drop that a new one runs again.
+    repeated_id: Option<DropId>,
 }
 
 impl Stocking<'_> {
@@ -131,6 +138,15 @@ impl Stocking<'_> {
         let mut record = Record::of(tx, self.main)?;
         let mut former: Vec<&Lot> = before.lots.iter().collect();
         let predecessors = find_predecessors(&record, &mut former);
+
+        let mut marked = self.main.clone();
+        if tx.has(Feature::StatedCounts) {
+            if marks::follow_items(tx, self.main, &predecessors)? {
+                marked = table::main_drop(tx, self.main.id)?;
+                record = Record::of(tx, &marked)?;
+            }
+            self.note_batches(tx, &marked, &mut record, &predecessors)?;
+        }
 
         let mut named = by_sku(&self.shelf_use.from_shelf);
         ensure(named.len() == self.shelf_use.from_shelf.len(), Rejection::BadUnits)?;
@@ -164,7 +180,9 @@ impl Stocking<'_> {
             self.count_removed(tx, old, 0)?;
         }
         for (lot, old) in record.lots.iter().zip(predecessors) {
-            if let Some(old) = old {
+            if let Some(old) = old
+                && !marked.is_uncounted(&lot.sku)
+            {
                 self.count_removed(tx, old, lot.units.total())?;
             }
         }
@@ -174,6 +192,35 @@ impl Stocking<'_> {
             asked[index] = 1;
         }
         self.take_asked(tx, entry, &record, &asked)
+    }
+
+    /// A batch is a quantity that was planned: for a new item, or before the opening. An item that is skipped with 0 keeps
+    /// the batch that it had. `marked` is the main drop with its new marks.
+    fn note_batches(
+        &self,
+        tx: &Tx,
+        marked: &Drop,
+        record: &mut Record,
+        predecessors: &[Option<&Lot>],
+    ) -> Result<(), FatalError> {
+        if marked.is_timed_edition() {
+            return Ok(());
+        }
+        let repeated = self.repeated_id.map(|id| table::record(tx, id)).transpose()?.unwrap_or_default();
+        let in_last_run = find_predecessors(record, &mut repeated.lots.iter().collect());
+
+        for (index, lot) in record.lots.iter_mut().enumerate() {
+            let quantity = lot.units.total() + marked.awaited_units(&lot.sku);
+            let is_planned = predecessors[index].is_none_or(|old| {
+                !self.has_opened && quantity != old.units.total() + self.main.awaited_units(&old.sku)
+            });
+            if is_planned && quantity > 0 {
+                lot.batch = quantity;
+            } else {
+                lot.batch = predecessors[index].or(in_last_run[index]).map_or(0, Lot::known_batch);
+            }
+        }
+        Ok(())
     }
 
     /// Checks that the shelf had the leftovers that the command has taken. Rejects: `drops::UnitsGone`.
@@ -221,24 +268,36 @@ impl Stocking<'_> {
     }
 
     /// Takes the units for each item of the stored `record` from the shelf, and then from open drops if the command says so.
-    /// Rejects: `NotOnShelf`.
+    /// Those that it leaves in their drops for now are awaited. Rejects: `NotOnShelf`.
     fn take_asked(&self, tx: &mut Tx, entry: &Entry, record: &Record, asked: &[u64]) -> Result<(), ApplyError> {
         let takeover_skus: BTreeSet<&String> = self.shelf_use.takeover_skus.iter().flatten().collect();
+        let awaited_skus: BTreeSet<&String> = self.shelf_use.awaited_skus.iter().flatten().collect();
         let mut stocked = record.clone();
         let mut wanted = Wanted::new();
         let mut open_drops = OpenDrops::default();
+        // These reservations only check that the units exist, and are never taken.
+        let mut later_drops = OpenDrops::default();
+        let mut awaited = BTreeMap::new();
         for (lot, units) in stocked.lots.iter_mut().zip(asked.iter().copied()).filter(|(_, units)| *units > 0) {
             let good = table::current(tx, &lot.good)?;
             let taken = wanted.entry(good.clone()).or_default();
             let on_shelf = table::tally(tx, &good)?.on_shelf() - *taken;
 
             let mut left = on_shelf;
+            let is_awaited = awaited_skus.contains(&lot.sku);
             if units > on_shelf && takeover_skus.contains(&lot.sku) {
-                left += open_drops.reserve(tx, self.main.id, &good, units - on_shelf)?;
+                let sources = if is_awaited { &mut later_drops } else { &mut open_drops };
+                left += sources.reserve(tx, self.main.id, &good, units - on_shelf)?;
             }
             ensure(units <= left, Rejection::NotOnShelf { sku: lot.sku.clone(), left })?;
             *taken += units.min(on_shelf);
-            lot.from_shelf += units;
+
+            if is_awaited && units > on_shelf {
+                awaited.insert(lot.sku.clone(), units - on_shelf);
+                lot.from_shelf += on_shelf;
+            } else {
+                lot.from_shelf += units;
+            }
         }
 
         if !wanted.is_empty() {
@@ -246,6 +305,10 @@ impl Stocking<'_> {
             take::from_shelf(tx, entry, self.main.creator_id, wanted, Purpose::Sale(self.main))?;
             super::loans::note(tx, self.main, open_drops.as_loans())?;
             open_drops.take(tx, entry)?;
+        }
+        if !awaited.is_empty() {
+            drops::await_units(tx, self.main.id, awaited)?;
+            recount::recount(tx, entry, self.main.id, Removed::Taken)?;
         }
         Ok(())
     }

@@ -51,7 +51,8 @@ pub(crate) fn provide_for_swap(
     let main = table::main_drop(tx, drop.id)?;
     let good = read::goods(tx, drop)?.swap_remove(item.into());
     let mut on_shelf = table::tally(tx, &good)?.on_shelf();
-    if read::is_shelved(&main, &good) {
+    let sku = drops::stock(tx, drop.id)?.0.swap_remove(item.into()).sku;
+    if read::is_shelved(&main, &good) && !main.is_uncounted(&sku) {
         own = own.min(on_shelf);
         on_shelf -= own;
     }

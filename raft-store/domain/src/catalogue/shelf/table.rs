@@ -33,6 +33,9 @@ struct RecordRow {
     lots: Vec<(Units, u64)>,
     #[n(1)]
     is_unsettled: bool,
+    /// The batch of each item, if any has one. Since state version 9.
+    #[n(2)]
+    batches: Option<Vec<u64>>,
 }
 
 pub(super) fn tally_key(good: &Good) -> Vec<u8> {
@@ -142,9 +145,10 @@ pub(super) fn record(view: &dyn View, id: DropId) -> Result<Record, FatalError> 
     let names: Vec<(String, Good)> =
         transaction::read_row(view, &names_key(id), "the names in a record")?.unwrap_or_default();
 
+    let mut batches = row.batches.into_iter().flatten();
     let mut lots = Vec::new();
     for ((sku, good), (units, from_shelf)) in names.into_iter().zip(row.lots) {
-        lots.push(Lot { sku, good, units, from_shelf });
+        lots.push(Lot { sku, good, units, from_shelf, batch: batches.next().unwrap_or_default() });
     }
     Ok(Record { lots, is_unsettled: row.is_unsettled })
 }
@@ -160,7 +164,9 @@ pub(super) fn put_record(tx: &mut Tx, drop: &Drop, before: &Record, record: &Rec
     }
 
     let lots = record.lots.iter().map(|lot| (lot.units, lot.from_shelf)).collect();
-    tx.put(record_key(drop.id), &RecordRow { lots, is_unsettled: record.is_unsettled });
+    let has_batches = record.lots.iter().any(|lot| lot.batch > 0);
+    let batches = has_batches.then(|| record.lots.iter().map(|lot| lot.batch).collect());
+    tx.put(record_key(drop.id), &RecordRow { lots, is_unsettled: record.is_unsettled, batches });
     set_listed(tx, unsettled_key(drop), before.is_unsettled, record.is_unsettled);
 }
 

@@ -3,8 +3,10 @@
 use std::collections::{BTreeMap, btree_map};
 
 use super::loans::Loan;
+use super::recount::{self, Removed};
 use super::table::{self, DropList};
 use super::take::{self, Wanted};
+use super::types::Record;
 use super::{DROPS_MAX, Good, swap};
 use crate::machine::transaction::Tx;
 use crate::selling::drops::{self, ITEMS_MAX};
@@ -81,6 +83,28 @@ impl OpenDrops {
     pub(super) fn take(self, tx: &mut Tx, entry: &Entry) -> Result<(), FatalError> {
         for (id, mut wanted) in self.reserved {
             take::from_drop(tx, entry, id, &mut wanted, None)?;
+        }
+        Ok(())
+    }
+
+    /// As [`take`](Self::take), but a drop that is only planned keeps listing its units, and awaits what will be left.
+    pub(super) fn take_ahead_of_plans(self, tx: &mut Tx, entry: &Entry) -> Result<(), FatalError> {
+        for (id, mut wanted) in self.reserved {
+            let source = table::main_drop(tx, id)?;
+            if !drops::is_still_planned(tx, &source, entry.now)? {
+                take::from_drop(tx, entry, id, &mut wanted, None)?;
+                continue;
+            }
+
+            let mut given = BTreeMap::new();
+            for lot in Record::of(tx, &source)?.lots {
+                let Some(missing) = wanted.get_mut(&lot.good) else { continue };
+                let units = lot.units.available.min(*missing);
+                *missing -= units;
+                given.insert(lot.sku, units);
+            }
+            drops::give_way(tx, entry, &source, given)?;
+            recount::recount(tx, entry, id, Removed::Taken)?;
         }
         Ok(())
     }

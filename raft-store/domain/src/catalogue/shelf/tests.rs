@@ -1,8 +1,10 @@
 //! The machine compares all records and tallies with the drops after every command.
 
+mod awaited;
 mod backfill;
 mod kept_stock;
 mod loans;
+mod stated_counts;
 
 use super::*;
 use crate::books::payments::{ItemizedRefund, RefundItems, RefundOutcome, ReportRefund};

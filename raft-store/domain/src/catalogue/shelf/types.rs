@@ -144,6 +144,10 @@ pub(super) struct Tally {
     /// The names whose `renamed_to` is this one.
     #[n(11)]
     pub former_names: Option<Vec<String>>,
+    /// Units that have come back and were taken for gone ones, although they may be a buyer's whose order can still be
+    /// refunded. Since state version 9.
+    #[n(12)]
+    pub maybe_returned: Option<u64>,
 }
 
 impl Tally {
@@ -168,6 +172,10 @@ impl Tally {
         self.loose += units as i64;
     }
 
+    pub(super) fn set_maybe_returned(&mut self, units: u64) {
+        self.maybe_returned = if units == 0 { None } else { Some(units) };
+    }
+
     /// Stops counting units on the shelf that may be counted in another drop too, and asks the seller.
     pub(super) fn doubt(&mut self, units: u64) {
         let units = units.min(self.on_shelf());
@@ -184,6 +192,15 @@ pub(super) struct Lot {
     pub units: Units,
     /// How many of them were on the shelf before. They go back if the plan changes before the opening.
     pub from_shelf: u64,
+    /// The last quantity above 0 that was planned for it, here or in the runs before. It is 0 before state version 9.
+    pub batch: u64,
+}
+
+impl Lot {
+    /// The batch of a lot that was counted before state version 9 is what it has now.
+    pub(super) fn known_batch(&self) -> u64 {
+        if self.batch > 0 { self.batch } else { self.units.total() }
+    }
 }
 
 /// The items of a main drop as they were last counted, in the order of its stock.
@@ -195,20 +212,27 @@ pub(super) struct Record {
 }
 
 impl Record {
-    /// Counts a main drop as it is now, without `from_shelf`.
+    /// Counts a main drop as it is now, without `from_shelf` and `batch`.
     pub(super) fn of(view: &dyn View, drop: &Drop) -> Result<Record, FatalError> {
         let is_over = drop.stage() == Stage::Ended;
 
         let mut record = Record::default();
         for (index, item) in drops::stock_with_early_access(view, drop)?.0.into_iter().enumerate() {
             let good = Good::of_item(drop, index, &item.sku);
+            if drop.is_uncounted(&item.sku) {
+                let units = Units { batches: 1, ..Units::default() };
+                record.lots.push(Lot { good, sku: item.sku, units, from_shelf: 0, batch: 0 });
+                continue;
+            }
+
             let is_fresh = drop.is_fresh(good.product_id);
             let mut units = Units { held: item.held, sold: item.sold, ..Units::default() };
             units.batches = u64::from(is_fresh || drop.is_timed_edition());
             units.open_items = u64::from(item.held > 0 || (!is_over && item.available > 0));
 
-            // The units of a timed edition do not exist before they are ordered.
-            let unsold = if drop.is_timed_edition() { 0 } else { item.available };
+            // The units of a timed edition do not exist before they are ordered, and awaited ones count where they are.
+            let own = item.available.saturating_sub(drop.awaited_units(&item.sku));
+            let unsold = if drop.is_timed_edition() { 0 } else { own };
             if !is_over {
                 units.available = unsold;
             } else if is_fresh {
@@ -218,7 +242,7 @@ impl Record {
             }
 
             record.is_unsettled |= is_over && item.held > 0;
-            record.lots.push(Lot { good, sku: item.sku, units, from_shelf: 0 });
+            record.lots.push(Lot { good, sku: item.sku, units, from_shelf: 0, batch: 0 });
         }
         Ok(record)
     }

@@ -240,6 +240,7 @@ pub fn is_due_besides_draws(view: &dyn View, now: Timestamp, deleting: Timestamp
         || accounts::first_expired_guest(view, from(progress.guests), deleting)?.is_some()
         || accounts::any_due(view, now)?
         || reports::first_expired(view, deleting)?.is_some()
+        || crate::catalogue::products::first_expired(view, deleting)?.is_some()
         || withdrawals::first_expired(view, deleting)?.is_some()
         || sales::has_changed_buyers(view)?
         || sales::has_renamed_drops(view)?

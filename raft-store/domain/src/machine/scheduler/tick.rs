@@ -3,7 +3,7 @@ use super::{
     jumps, pickup_reminders, release, sweep_progress, sweep_progress_key,
 };
 use crate::books::payments;
-use crate::catalogue::shelf;
+use crate::catalogue::{products, shelf};
 use crate::checking::fault_injection::{self, Bug};
 use crate::machine::budget::Meter;
 use crate::machine::event_log::{self, Retention};
@@ -41,7 +41,7 @@ const TASKS: [Task; 20] = [
     |sweep, _| sweep.sessions().and_then(|()| sweep.signing_keys()),
     |sweep, _| sweep.expired_notifications().and_then(|()| sweep.pickup_reminders()),
     |sweep, _| sweep.expired_mails(),
-    |sweep, _| sweep.expired_notices(),
+    |sweep, _| sweep.expired_notices().and_then(|()| sweep.provisional_drafts()),
     |sweep, _| sweep.guests().and_then(|()| sweep.accounts()),
     |sweep, _| sweep.changed_buyers().and_then(|()| sweep.renamed_drops()),
     |sweep, _| sweep.claims(),
@@ -113,6 +113,7 @@ impl Sweep<'_, '_> {
             if self.budget == 0 {
                 break;
             }
+            shelf::bring_in_if_due(self.tx, self.entry, id)?;
             drops::apply_schedule(self.tx, self.entry, id)?;
             draws::close(self.tx, self.entry, id)?;
             waitlist::expire_head_start(self.tx, self.entry, id)?;
@@ -422,6 +423,13 @@ impl Sweep<'_, '_> {
         Ok(())
     }
 
+    fn provisional_drafts(&mut self) -> Result<(), FatalError> {
+        while self.budget > 0 && products::expire_provisional(self.tx, self.entry, self.deleting)? {
+            self.spend(1);
+        }
+        Ok(())
+    }
+
     fn guests(&mut self) -> Result<(), FatalError> {
         while self.budget > 0 {
             let from = self.progress.guests.unwrap_or_default().min(self.deleting);
@@ -513,8 +521,8 @@ impl Sweep<'_, '_> {
             self.progress.backfill = Some(progress);
             self.spend(processed);
         }
-        while self.budget > 0 && crate::catalogue::products::needs_backfill(self.tx)? {
-            let done = crate::catalogue::products::backfill(self.tx, self.budget)?;
+        while self.budget > 0 && products::needs_backfill(self.tx)? {
+            let done = products::backfill(self.tx, self.budget)?;
             self.spend(done);
         }
         while self.budget > 0 && sales::needs_backfill(self.tx)? {

@@ -15,6 +15,9 @@ pub(crate) fn record(tx: &mut Tx, entry: &Entry) -> Result<(), FatalError> {
         if waits_for_payments && matches!(event, Event::Drops(drops::Event::SoldOut { .. })) {
             return Ok(());
         }
+        if is_opening_without_units(tx, event)? {
+            return Ok(());
+        }
         let Some((kind, recipient)) = classify(event) else { return Ok(()) };
         if matches!(recipient, Recipient::Followers(_))
             && let Some(id) = advertised_drop(event)
@@ -48,6 +51,14 @@ fn advertised_drop(event: &Event) -> Option<DropId> {
         )
         | Event::Notifications(super::Event::AllSold { drop_id, .. }) => Some(*drop_id),
         _ => None,
+    }
+}
+
+fn is_opening_without_units(tx: &Tx, event: &Event) -> Result<bool, FatalError> {
+    let Event::Drops(drops::Event::Live { drop_id, .. }) = event else { return Ok(false) };
+    match drops::get(tx, *drop_id)? {
+        Some(drop) if tx.has(Feature::StatedCounts) => drops::has_no_units(tx, &drop),
+        _ => Ok(false),
     }
 }
 

@@ -51,7 +51,7 @@ pub(crate) struct ItemUnits<'a> {
 #[derive(Clone, Copy)]
 pub(crate) enum ReturnFrom {
     Held { by: OrderId },
-    Sold,
+    Sold { was_delivered: bool },
 }
 
 /// The index of an item in the stock. The sku may be omitted if there is only one item.
@@ -272,15 +272,16 @@ pub(crate) fn return_units(
         let moved = i64::from(quantity);
         let item = change_counts(tx, id, sku, |counts| match from {
             ReturnFrom::Held { .. } => counts.shift(moved, -moved, 0),
-            ReturnFrom::Sold => counts.shift(moved, 0, -moved),
+            ReturnFrom::Sold { .. } => counts.shift(moved, 0, -moved),
         })?;
         product_limit::count(tx, &drop, item.into(), buyer, -moved)?;
         ledger::record(tx, entry, &drop, ChangeKind::GivenBack, item, quantity.into(), Some(buyer));
 
-        if let ReturnFrom::Held { by } = from {
-            released_items.push(waitlist_link::GivenBack { item, order_id: by });
-        } else {
-            tx.sale_undone(drop.limit_drop_id(), sku, quantity.into());
+        match from {
+            ReturnFrom::Held { by } => released_items.push(waitlist_link::GivenBack { item, order_id: by }),
+            ReturnFrom::Sold { was_delivered } => {
+                tx.sale_undone(drop.limit_drop_id(), sku, quantity.into(), was_delivered);
+            }
         }
     }
 

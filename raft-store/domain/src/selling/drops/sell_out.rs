@@ -28,6 +28,11 @@ pub fn units_if_sold_out(view: &dyn View, drop: &Drop) -> Result<Option<u64>, Fa
     Ok(if sold > 0 { Some(sold) } else { None })
 }
 
+/// Whether a drop has nothing to offer and has sold nothing, as when all that it awaited was sold elsewhere first.
+pub fn has_no_units(view: &dyn View, drop: &Drop) -> Result<bool, FatalError> {
+    Ok(expected_stock(view, drop)?.0.iter().all(|item| item.stock == 0))
+}
+
 /// Whether a drop cannot be sold out because of its own stock, which is taken from the cache.
 pub(crate) fn has_own_unsold_units(tx: &mut Tx, drop: &Drop) -> Result<bool, FatalError> {
     Ok(has_unsold_units(drop, cache::stock(tx, drop.id)?))

@@ -107,7 +107,8 @@ impl Drop {
         self.as_run().number > earlier.as_run().number && !self.is_finished_at(now)
     }
 
-    fn is_finished_at(&self, now: Timestamp) -> bool {
+    /// Whether it has neither its sale nor a pickup ahead.
+    pub(crate) fn is_finished_at(&self, now: Timestamp) -> bool {
         if self.phase == Phase::Cancelled {
             return true;
         }

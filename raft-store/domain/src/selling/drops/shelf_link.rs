@@ -34,6 +34,10 @@ pub struct ShelfUse {
     pub fresh_products: Option<Vec<ProductId>>,
     #[n(6)]
     pub renamed: Option<Vec<RenamedVariant>>,
+    /// Those of `takeover_skus` whose units stay where they are until the drop first takes picks or orders. Since state
+    /// version 9.
+    #[n(7)]
+    pub awaited_skus: Option<Vec<String>>,
 }
 
 /// A variant that keeps its count under another name.

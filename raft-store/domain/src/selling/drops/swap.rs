@@ -16,6 +16,8 @@ pub(crate) struct ItemSwap {
     pub units: u32,
     /// Whether the old units go on sale again. Otherwise they are set aside.
     pub restock: bool,
+    /// Whether the buyer has had any of the old units.
+    pub was_delivered: bool,
 }
 
 /// An item of a main drop, from which its early access can take units back.
@@ -59,7 +61,7 @@ pub(crate) fn swap_items(tx: &mut Tx, entry: &Entry, id: DropId, swap: &ItemSwap
     let mut returned = change_item(tx, id, old_item, |item| item.shift(moved, 0, -moved))?;
     ledger::record(tx, entry, &before, ChangeKind::GivenBack, old_item, units, Some(buyer_id));
     product_limit::count(tx, &before, old_item.into(), buyer_id, -moved)?;
-    tx.sale_undone(before.limit_drop_id(), &returned.sku, units);
+    tx.sale_undone(before.limit_drop_id(), &returned.sku, units, swap.was_delivered);
     if !swap.restock && !before.is_timed_edition() {
         returned = remove_units(tx, entry, &before, old_item, units)?;
         let set_aside = Some(before.set_aside.unwrap_or_default() + units);

@@ -62,6 +62,12 @@ fn due_at(drop: &Drop) -> Option<Timestamp> {
     if at == Timestamp::NEVER { None } else { Some(at) }
 }
 
+/// When a tick has to bring in the units that the drop awaits, if that is before its start.
+fn units_due_at(drop: &Drop) -> Option<Timestamp> {
+    let is_due_earlier = drop.phase == Phase::Scheduled && drop.awaits_units() && drop.begins_at() < drop.starts_at;
+    is_due_earlier.then(|| drop.begins_at())
+}
+
 /// Stores a drop and its index rows; `before` is the stored version.
 ///
 /// The state hash covers the order of these writes, so it must not change.
@@ -73,11 +79,17 @@ pub(super) fn put(tx: &mut Tx, drop: &Drop, before: Option<&Drop>) {
     let old_due_at = before.and_then(due_at);
     let new_due_at = due_at(drop);
     let has_new_due_at = old_due_at != new_due_at;
+    let old_units_due_at = before.and_then(units_due_at);
+    let new_units_due_at = units_due_at(drop);
+    let has_new_units_due_at = old_units_due_at != new_units_due_at;
 
     if has_new_stage && let Some(stage) = old_stage {
         tx.delete(stage_key(stage, drop.id));
     }
     if has_new_due_at && let Some(at) = old_due_at {
+        tx.delete(due_key(at, drop.id));
+    }
+    if has_new_units_due_at && let Some(at) = old_units_due_at {
         tx.delete(due_key(at, drop.id));
     }
     if before.is_some_and(|before| is_renamed(before, drop)) {
@@ -99,6 +111,9 @@ pub(super) fn put(tx: &mut Tx, drop: &Drop, before: Option<&Drop>) {
     }
     index_products(tx, drop, before);
     if has_new_due_at && let Some(at) = new_due_at {
+        tx.put_empty(due_key(at, drop.id));
+    }
+    if has_new_units_due_at && let Some(at) = new_units_due_at {
         tx.put_empty(due_key(at, drop.id));
     }
 }
@@ -182,7 +197,7 @@ pub fn starting(view: &dyn View, after: Timestamp, until: Timestamp, limit: usiz
     let mut from = due_after(after);
     let end = due_after(until);
 
-    // The index also has the drops that end in that time, so one scan may not find enough.
+    // The index also has the drops that end or get their units in that time, so one scan may not find enough.
     let mut drops = Vec::new();
     while drops.len() < limit {
         let rows = view.scan(&from, &end, ScanOrder::Forward, limit - drops.len())?;
@@ -191,7 +206,7 @@ pub fn starting(view: &dyn View, after: Timestamp, until: Timestamp, limit: usiz
 
         for (row, _) in &rows {
             let Some(drop) = get(view, due_drop(row)?)? else { continue };
-            if drop.phase == Phase::Scheduled {
+            if drop.phase == Phase::Scheduled && *row == due_key(drop.starts_at, drop.id) {
                 drops.push(drop);
             }
         }

@@ -192,6 +192,9 @@ pub struct Drop {
     /// Since state version 7.
     #[n(40)]
     pub set_aside_at_restore: Option<u64>,
+    /// Only for a main drop. Since state version 9.
+    #[n(41)]
+    pub shelf_marks: Option<Box<super::ShelfMarks>>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode)]
@@ -409,6 +412,11 @@ impl Item {
         Item { sku, stock, available: stock, held: 0, sold: 0 }
     }
 
+    /// Whether it was given the maximum stock, which stands for no limit. Early access may have sold a part of that.
+    pub fn is_unlimited(&self) -> bool {
+        self.stock > STOCK_MAX / 2
+    }
+
     /// Moves units between the counts.
     ///
     /// # Panics
@@ -438,6 +446,11 @@ pub struct Stock(#[n(0)] pub Vec<Item>);
 impl Stock {
     pub fn available(&self) -> u64 {
         self.0.iter().map(|item| item.available).sum()
+    }
+
+    /// The available units without those of unlimited items, for totals that people read.
+    pub fn limited_available(&self) -> u64 {
+        self.0.iter().filter(|item| !item.is_unlimited()).map(|item| item.available).sum()
     }
 
     pub fn item(&self, sku: &str) -> Option<&Item> {

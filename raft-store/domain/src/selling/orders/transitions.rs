@@ -261,6 +261,7 @@ pub(crate) fn refund_units(
     restock: bool,
 ) -> Result<Order, FatalError> {
     let mut order = Order { version: entry.index, ..order };
+    let was_delivered = order.lines().any(|line| line.units_in(lines) > line.undelivered_units());
 
     let mut stored = order.stored_lines();
     let mut refunded = Vec::new();
@@ -277,7 +278,7 @@ pub(crate) fn refund_units(
 
     if restock {
         for lines in refunded.chunks(lines_at_once(tx)) {
-            drops::return_units(tx, entry, order.drop_id, order.buyer_id, ReturnFrom::Sold, lines)?;
+            drops::return_units(tx, entry, order.drop_id, order.buyer_id, ReturnFrom::Sold { was_delivered }, lines)?;
             claims::release(tx, order.drop_id, &mut order.claims, total_units(lines))?;
         }
     }
@@ -356,8 +357,9 @@ pub(crate) fn complete_refund(
                 sold.push(ItemUnits { sku: line.sku, quantity: line.units_left() });
             }
         }
+        let was_delivered = order.is_handed_over();
         for lines in sold.chunks(lines_at_once(tx)) {
-            drops::return_units(tx, entry, order.drop_id, order.buyer_id, ReturnFrom::Sold, lines)?;
+            drops::return_units(tx, entry, order.drop_id, order.buyer_id, ReturnFrom::Sold { was_delivered }, lines)?;
         }
         claims::release(tx, order.drop_id, &mut order.claims, units_left)?;
     }

@@ -18,12 +18,36 @@ const STEPS_MAX: usize = 4;
 
 /// Applies a command of drops.
 ///
-/// Rejects: those of the command or its steps; for a `Save` also `BadField` and `NoReducedRateIn`.
+/// Rejects: those of the command or its steps, `shelf::MovesAtOnce`; for a `Save` also `BadField` and `NoReducedRateIn`.
 pub(crate) fn apply(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Reply, ApplyError> {
-    match command {
-        Command::Save(command) => save(tx, entry, command),
-        command => apply_step(tx, entry, command),
+    let asks_to_wait = awaits_units(&command);
+    let mut reply = match command {
+        Command::Save(command) => save(tx, entry, command)?,
+        command => apply_step(tx, entry, command)?,
+    };
+
+    // Only the whole command tells when the drop begins, since its early access is a step of its own.
+    let (Reply::Scheduled(drop, stock) | Reply::Changed(drop, stock)) = &mut reply;
+    if tx.has(Feature::StatedCounts) {
+        if asks_to_wait {
+            shelf::ensure_units_stay_on_sale(tx, entry, drop.id)?;
+        }
+        shelf::follow_plan(tx, entry, drop.id)?;
+        *drop = read(tx, drop.id)?;
+        *stock = drops::stock(tx, drop.id)?;
     }
+    Ok(reply)
+}
+
+fn awaits_units(command: &Command) -> bool {
+    let shelf_use = match command {
+        Command::Save(it) => return it.steps.iter().any(awaits_units),
+        Command::Schedule(it) => &it.shelf,
+        Command::Edit(it) => &it.shelf,
+        Command::AddItems(it) => &it.shelf,
+        _ => return false,
+    };
+    shelf_use.as_ref().is_some_and(|shelf_use| shelf_use.awaited_skus.is_some())
 }
 
 fn save(tx: &mut Tx, entry: &Entry, command: Save) -> Result<Reply, ApplyError> {

@@ -93,14 +93,15 @@ pub(super) fn swap(tx: &mut Tx, entry: &Entry, command: Swap) -> Result<Reply, A
     let may_replace = shelf::is_ready(tx)?;
     let new_item = drops::item_index(tx, drop.id, Some(&new_sku))?.filter(|item| may_replace || *item != old_item);
     let new_item = new_item.ok_or(Rejection::Swap(SwapRefusal::UnknownItem))?;
-    let item_swap = ItemSwap { buyer_id: order.buyer_id, old_item, new_item, units, restock };
+    let returned_units = units.saturating_sub(line.undelivered_units());
+    let was_delivered = returned_units > 0;
+    let item_swap = ItemSwap { buyer_id: order.buyer_id, old_item, new_item, units, restock, was_delivered };
     require(!drops::is_item_stopped_at(tx, &drop, new_item.into())?, SwapRefusal::ItemUnavailable)?;
     require(has_same_price(&drop, &item_swap, &line, order.line(&new_sku)), SwapRefusal::OtherPrice)?;
     let unshipped = |sku: &str| drop.terms_of(sku).and_then(|terms| terms.no_shipping);
     require(unshipped(&sku) == unshipped(&new_sku), SwapRefusal::OtherShipping)?;
 
     let (new_product_id, _) = drop.product_and_price(new_item.into());
-    let returned_units = units.saturating_sub(line.undelivered_units());
     let returned_earlier =
         order.line(&new_sku).map_or(0, |line| line.delivered_units.saturating_sub(line.units_left()));
     let line_swap = LineSwap { sku: &sku, new_sku: &new_sku, new_product_id, units, returned_units, returned_earlier };

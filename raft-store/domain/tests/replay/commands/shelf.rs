@@ -24,6 +24,8 @@ fn adjustment() -> impl Strategy<Value = Command> {
     let change = prop_oneof![
         3 => (0..5_u64, any::<bool>()).prop_map(|(units, cancels_holds)| Change::SoldElsewhere { units, cancels_holds }),
         2 => (0..4_u64).prop_map(|units| Change::CameBack { units }),
+        1 => (0..4_u64, any::<bool>(), drop_id())
+            .prop_map(|(units, cancels_holds, drop_id)| Change::SoldFromDrop { units, cancels_holds, drop_id }),
         1 => (0..3_u64, proptest::option::of(drop_id())).prop_map(|(units, drop_id)| Change::Returned { units, drop_id }),
         1 => (0..3_u64).prop_map(|units| Change::MadeMore { units }),
         1 => (0..3_u64, option::of(0..3_u64)).prop_map(|(units, expected)| Change::Counted { units, expected }),
@@ -48,11 +50,13 @@ fn shelf_use() -> impl Strategy<Value = Option<Box<ShelfUse>>> {
         option::of(Just(vec!["s".to_owned()])),
         option::weighted(0.1, Just(vec![product_id])),
         option::weighted(0.2, renamed),
+        any::<bool>(),
     );
-    let shelf_use = parts.prop_map(|(stock, shelves_removed_units, takeover_skus, fresh_products, renamed)| {
+    let shelf_use = parts.prop_map(|(stock, shelves_removed_units, takeover_skus, fresh_products, renamed, waits)| {
         Box::new(ShelfUse {
             from_shelf: units(stock),
             shelves_removed_units,
+            awaited_skus: takeover_skus.clone().filter(|_| waits),
             takeover_skus,
             fresh_products,
             renamed,

@@ -60,6 +60,11 @@ pub async fn create(
             item.moved = 0;
         }
     }
+    if body.planned_batches == Some(true) {
+        for item in items.iter_mut().filter(|item| original.is_fresh(item.good.product_id)) {
+            item.offered = item.batch;
+        }
+    }
     let given = body.take_items();
     if is_unsold_only {
         ensure_final(&original, &items, given.is_some())?;

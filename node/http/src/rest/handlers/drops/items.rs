@@ -110,12 +110,13 @@ pub fn check_some_units(validator: &mut Validator, items: &[NewDropItem]) {
     validator.ensure(!is_empty, &pointer(0, "stock"), from_to(1, STOCK_MAX));
 }
 
-/// Items have a stock, except in a timed edition.
+/// Items have a stock, except in a timed edition. A download may have none.
 pub fn check_quantities(validator: &mut Validator, items: &[NewDropItem], is_edition: bool) {
     for (index, item) in items.iter().enumerate().take(ITEMS_MAX) {
         let detail =
             if is_edition { text("field-not-in-edition") } else { text("field-missing").with("name", "stock") };
-        validator.ensure(item.stock.is_some() != is_edition, &pointer(index, "stock"), detail);
+        let is_valid = if is_edition { item.stock.is_none() } else { item.stock.is_some() || item.download };
+        validator.ensure(is_valid, &pointer(index, "stock"), detail);
     }
 }
 

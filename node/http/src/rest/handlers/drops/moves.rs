@@ -2,6 +2,7 @@
 
 use livedrop_domain::selling::drops::{self, Drop, NewItem, Stage, Stock};
 use livedrop_domain::{DropId, FatalError, View};
+use livedrop_proto::rest::drops as api;
 use livedrop_proto::rest::moves::{UnitsElsewhere, UnitsFrom};
 use livedrop_texts::text;
 
@@ -52,6 +53,11 @@ pub fn load_early_units(view: &dyn View, drop: &Drop, stock: &Stock) -> Result<V
 
     let counts = stock.0.iter().zip(drops::early_units(view, drop, stock)?).filter(|(_, units)| *units > 0);
     Ok(counts.map(|(item, units)| elsewhere(&item.sku, units, early_id)).collect())
+}
+
+pub fn awaited_units(drop: &Drop) -> Vec<api::NewItem> {
+    let awaited = drop.shelf_marks.iter().flat_map(|marks| &marks.awaited);
+    awaited.map(|(sku, units)| api::NewItem { sku: sku.clone(), stock: *units }).collect()
 }
 
 pub fn moved_items(drop: &Drop, stock: &Stock) -> Vec<UnitsElsewhere> {

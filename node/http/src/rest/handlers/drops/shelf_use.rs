@@ -3,9 +3,9 @@
 use std::collections::BTreeSet;
 
 use livedrop_consensus::backend::read_state;
-use livedrop_domain::ProductId;
 use livedrop_domain::catalogue::shelf::{self, Rejection};
 use livedrop_domain::selling::drops::{Edit, NewItem, RenamedVariant, SKU_MAX, ShelfUse};
+use livedrop_domain::{Feature, ProductId};
 use livedrop_proto::input::trim_invisible;
 use livedrop_proto::rest::drops::DEFAULT_SKU;
 use livedrop_proto::rest::items::{ITEMS_MAX, NewDropItem, NewDropItems};
@@ -24,8 +24,8 @@ pub fn of_items(validator: &mut Validator, items: &[NewDropItem]) -> ShelfUse {
             check_units(validator, units, item.stock, &format!("/items/{index}/from_shelf"));
             shelf_use.from_shelf.push(NewItem { sku: item.sku.clone(), stock: units });
         }
-        if item.take_over {
-            shelf_use.takeover_skus.get_or_insert_default().push(item.sku.clone());
+        if item.take_over || item.take_over_at_opening {
+            add_takeover(&mut shelf_use, &item.sku, item.take_over_at_opening);
         }
         if item.corrects_price {
             shelf_use.corrected_skus.push(item.sku.clone());
@@ -52,14 +52,21 @@ pub fn of_additions(validator: &mut Validator, body: &NewDropItems) -> ShelfUse 
             check_units(validator, units, change.stock, &format!("/changes/{index}/from_shelf"));
             shelf_use.from_shelf.push(NewItem { sku: change.sku.clone(), stock: units });
         }
-        if change.take_over {
-            shelf_use.takeover_skus.get_or_insert_default().push(change.sku.clone());
+        if change.take_over || change.take_over_at_opening {
+            add_takeover(&mut shelf_use, &change.sku, change.take_over_at_opening);
         }
         if change.this_drop_only {
             shelf_use.own_price_skus.push(change.sku.clone());
         }
     }
     shelf_use
+}
+
+fn add_takeover(shelf_use: &mut ShelfUse, sku: &str, is_at_opening: bool) {
+    shelf_use.takeover_skus.get_or_insert_default().push(sku.to_owned());
+    if is_at_opening {
+        shelf_use.awaited_skus.get_or_insert_default().push(sku.to_owned());
+    }
 }
 
 /// Adds what the items say about their products. `cover` is the product of those that name none.
@@ -119,6 +126,9 @@ pub fn for_edit(
 
 /// Until the shop has counts, all units are new and no product is corrected. So only taking units must be refused.
 fn if_counted(state: &AppState, shelf_use: ShelfUse) -> Result<Option<Box<ShelfUse>>, Problem> {
+    if shelf_use.awaited_skus.is_some() {
+        state.require(Feature::StatedCounts)?;
+    }
     if read_state(&*state.backend, shelf::is_ready)?.value {
         return Ok(Some(Box::new(shelf_use)));
     }

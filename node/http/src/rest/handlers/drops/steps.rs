@@ -51,7 +51,7 @@ pub async fn of_edit(
     changes: Vec<ItemChange>,
     early_changes: Vec<ItemChange>,
 ) -> Result<Save, Problem> {
-    let mut steps = Vec::from_iter(in_early_access(state, drop, early_changes).await?);
+    let mut steps = Vec::from_iter(in_early_access(state, drop, early_changes, None).await?);
     steps.extend(edit.map(Command::Edit));
 
     // The items come last, since they may need the rates of the edit.
@@ -65,7 +65,7 @@ pub async fn of_edit(
 /// New items and changed ones, with what they ask of early access and of the cart.
 pub async fn of_items(state: &AppState, drop: &Drop, mut body: NewDropItems) -> Result<Proposal<AddItems>, Problem> {
     let early_changes = std::mem::take(&mut body.early_changes);
-    let mut steps = Vec::from_iter(in_early_access(state, drop, early_changes).await?);
+    let mut steps = Vec::from_iter(in_early_access(state, drop, early_changes, body.early_to_shelf).await?);
 
     if steps.is_empty() || !body.items.is_empty() || !body.changes.is_empty() {
         let command = items::command(state, drop, &body).await?;
@@ -81,7 +81,12 @@ pub async fn of_items(state: &AppState, drop: &Drop, mut body: NewDropItems) -> 
 }
 
 /// Early access comes first: its subscribers are buying, so it is the likelier part to be refused.
-async fn in_early_access(state: &AppState, main: &Drop, changes: Vec<ItemChange>) -> Result<Option<Command>, Problem> {
+async fn in_early_access(
+    state: &AppState,
+    main: &Drop,
+    changes: Vec<ItemChange>,
+    to_shelf: Option<bool>,
+) -> Result<Option<Command>, Problem> {
     if changes.is_empty() {
         return Ok(None);
     }
@@ -90,7 +95,7 @@ async fn in_early_access(state: &AppState, main: &Drop, changes: Vec<ItemChange>
     let early = consistency::read_existing(state, |view| drops::get(view, id)).await?.ok_or_else(missing)?;
 
     let mut body = NewDropItems::new(Vec::new()).with_changes(changes);
-    body.to_shelf = early.stage() != Stage::Upcoming;
+    body.to_shelf = early.stage() != Stage::Upcoming && to_shelf != Some(false);
     Ok(Some(Command::AddItems(items::command(state, &early, &body).await?)))
 }
 

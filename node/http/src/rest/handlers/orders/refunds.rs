@@ -105,13 +105,18 @@ pub async fn create(
         amount: body.amount,
         keep_units: body.keep_units,
     };
-    let items = checked_items(named, lines.as_deref())?;
+    let mut items = checked_items(named, lines.as_deref())?;
+    if body.returned == Some(true) {
+        state.require(livedrop_domain::Feature::StatedCounts)?;
+        items.are_returned = Some(true);
+    }
     // Everything else is left to the state machine, so that a repeated request gets its first response.
     if let Some((_, Some(payment))) = read_state(&*state.backend, |view| managed_order(view, &manager, order_id))?.value
     {
         ensure_divisible(&payment, items)?;
     }
-    let (restock, expected_refundable) = (body.restock == Some(true), body.expected_refundable);
+    let restock = body.restock == Some(true) || body.returned == Some(true);
+    let expected_refundable = body.expected_refundable;
     let expected_amount = body.expected_amount;
     let refund = ItemizedRefund { order_id, creator_id, items, restock, expected_refundable, lines, expected_amount };
     let refunded = propose_idempotent_as(&state, &context, operator, idempotency, refund).await;
@@ -140,6 +145,7 @@ fn checked_items(named: Named, lines: Option<&[LineUnits]>) -> Result<RefundItem
         shipping_share: named.shipping_share.filter(|is_wanted| *is_wanted),
         shipping_amount: named.shipping_amount,
         keeps_units: named.keep_units.filter(|is_wanted| *is_wanted),
+        are_returned: None,
     };
     let has_lines = lines.is_some_and(|lines| !lines.is_empty());
     let has_units = has_lines || items.units.is_some();

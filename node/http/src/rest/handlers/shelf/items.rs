@@ -17,6 +17,8 @@ pub struct ItemUnits {
     pub is_one_off: bool,
     /// All that it had, also those that later drops have taken.
     pub offered: u64,
+    /// What the seller last planned.
+    pub batch: u64,
     /// What later drops have taken.
     pub moved: u64,
     pub held: u64,
@@ -34,6 +36,7 @@ impl ItemUnits {
             early_stock.iter().flat_map(|stock| &stock.0).map(|item| (item.sku.as_str(), item)).collect();
         let has_leftovers = drop.stage() == Stage::Ended && !drop.is_timed_edition();
         let leftovers = if has_leftovers { shelf::leftovers(view, drop)? } else { Vec::new() };
+        let batches = shelf::batches(view, drop.limit_drop_id())?;
 
         let mut items = Vec::new();
         for (index, (item, good)) in stock.0.iter().zip(shelf::goods(view, drop)?).enumerate() {
@@ -42,11 +45,13 @@ impl ItemUnits {
             let left =
                 if drop.is_fresh(good.product_id) { 0 } else { leftovers.get(index).copied().unwrap_or_default() };
             let moved = drop.moved_item(index).map_or(0, |moved| moved.units);
+            let offered = sum(|part| part.stock) + moved;
             items.push(ItemUnits {
                 sku: item.sku.clone(),
                 good,
                 is_one_off: false,
-                offered: sum(|part| part.stock) + moved,
+                offered,
+                batch: batches.get(&item.sku).copied().unwrap_or(offered),
                 moved,
                 held: sum(|part| part.held),
                 sold: sum(|part| part.sold),
@@ -95,6 +100,7 @@ impl ItemUnits {
             .maybe_variant(variant_of(&self.good))
             .one_off(self.is_one_off)
             .quantity(self.quantity())
+            .batch(self.batch)
             .left(self.left)
             .on_shelf(self.on_shelf)
             .free_elsewhere(free_elsewhere)

@@ -15,7 +15,7 @@ pub fn register(registry: &mut Registry) {
         .add::<op::CreateDrop, _>(drops::schedule::create)
         .scope(Right::Sell)
         .body_limit(BodyLimit::Table)
-        .rejects(&[&INVALID_REQUEST, &RUN_EXISTS])
+        .rejects(&[&INVALID_REQUEST, &RUN_EXISTS, &MOVES_AT_ONCE])
         .rejects_if(&SOLD_OUT, "the shelf, or the drop of `units_from`, has fewer units left.")
         .rejects_if(&WRONG_STATUS, "the drop of `units_from` still sells.")
         .rejects_if(&NOT_FOUND, "no such product.");
@@ -31,7 +31,7 @@ pub fn register(registry: &mut Registry) {
         .scope(Right::Sell)
         .body_limit(BodyLimit::Table)
         .header(Header::new("If-Match").optional().about("The `ETag` of the version that was read."))
-        .rejects(&[&CHANGED_SINCE, &HAS_ENTRANTS, &INVALID_REQUEST])
+        .rejects(&[&CHANGED_SINCE, &HAS_ENTRANTS, &INVALID_REQUEST, &MOVES_AT_ONCE])
         .rejects_if(&SOLD_OUT, "the shelf has fewer units than `from_shelf`.")
         .rejects_if(
             &WRONG_STATUS,
@@ -50,7 +50,7 @@ pub fn register(registry: &mut Registry) {
         .add::<op::AddDropItems, _>(drops::items::add)
         .scope(Right::Sell)
         .body_limit(BodyLimit::Table)
-        .rejects(&[&INVALID_REQUEST, &ITEM_CHANGED, &TAKEN_DOWN])
+        .rejects(&[&INVALID_REQUEST, &ITEM_CHANGED, &MOVES_AT_ONCE, &TAKEN_DOWN])
         .rejects_if(&NOT_FOUND, "no such drop.")
         .rejects_if(&SOLD_OUT, "a new `stock` is less than the units that are held or sold, or the shelf has too few.")
         .rejects_if(&WRONG_STATUS, "the drop is over, or units of an item with a new price are held.");

@@ -11,7 +11,7 @@ use livedrop_texts::{t, text};
 
 use super::table::{Listed, ListedItem};
 use crate::render::format;
-use crate::studio::added_units::{self, AddedUnits, MADE_MORE, Supply};
+use crate::studio::added_units::{self, AddedUnits, MADE_MORE, MOVE_NOW, Supply};
 use crate::studio::early_quantities::EarlyQuantity;
 use crate::studio::field_errors::FieldErrors;
 
@@ -35,6 +35,9 @@ pub struct Edits {
     pub this_drop_only: bool,
     /// The answer to the question about new units.
     pub made_more: String,
+    pub move_now: bool,
+    /// Whether the seller still has the units that she takes off. Otherwise they are gone.
+    pub to_shelf: bool,
 }
 
 /// What the drop and its early access do not have yet.
@@ -68,7 +71,11 @@ impl Edits {
             let price = values.get(price_field(index).as_str()).map(|typed| typed.trim());
             let price = price.filter(|typed| !parse_amount(typed, currency).is_ok_and(|it| it.amount == shown_price));
             let quantity = values.get(units_field(index).as_str()).map(|typed| typed.trim());
-            let quantity = quantity.filter(|typed| !parse_count(typed).is_ok_and(|units| units == shown_left));
+            let is_as_shown = |typed: &str| match typed {
+                "" => shown_quantity > Item::UNLIMITED / 2,
+                typed => parse_count(typed).is_ok_and(|units| units == shown_left),
+            };
+            let quantity = quantity.filter(|typed| !is_as_shown(typed));
             let supply = values.get(format!("row_shelf{index}").as_str());
             let edit = Edit {
                 shown_price,
@@ -84,6 +91,8 @@ impl Edits {
             by_sku: fields.iter().filter_map(|(name, shown)| read(name, shown)).collect(),
             this_drop_only: values.contains_key("this_drop_only"),
             made_more: values.get(MADE_MORE).copied().unwrap_or_default().to_owned(),
+            move_now: values.contains_key(MOVE_NOW),
+            to_shelf: values.contains_key("to_shelf"),
         }
     }
 
@@ -118,6 +127,9 @@ impl Edits {
             match edit.new_quantity(item, errors) {
                 None => {}
                 Some(quantity) if listed.drop.is_timed_edition() => change.on_sale = Some(quantity > 0),
+                Some(Item::UNLIMITED) if item.details.download => {
+                    change.stock = own_stock(item, Item::UNLIMITED, &mut changes.early, errors);
+                }
                 Some(quantity) => {
                     change.stock = own_stock(item, quantity, &mut changes.early, errors);
                     change.expected_stock = Some(item.own.stock);
@@ -174,6 +186,10 @@ impl Edit {
 
     /// All its units, sold ones included. What was bought while the page was open is among those that she has counted.
     fn new_quantity(&self, item: &ListedItem, errors: &mut FieldErrors) -> Option<u64> {
+        if item.details.download && self.quantity.as_deref() == Some("") {
+            return Some(Item::UNLIMITED);
+        }
+
         let field = units_field(item.index);
         let left = errors.parsed(&field, parse_count(self.quantity.as_deref()?))?;
         let taken = item.quantity - item.left;

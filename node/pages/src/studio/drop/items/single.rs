@@ -9,7 +9,7 @@ use crate::drop_page::TileShape;
 use crate::render::layout::{Frame, Page};
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
-use crate::studio::added_units::AddedUnits;
+use crate::studio::added_units::{AddedUnits, Kind};
 use crate::studio::field_errors::FieldErrors;
 use crate::studio::orders::query::url;
 
@@ -24,7 +24,6 @@ struct ItemPage<'a> {
     product_url: String,
     shelf_variant: &'a str,
     can_be_sold_elsewhere: bool,
-    can_come_back: bool,
     /// Where its row is sent. Absent once that cannot change.
     action: Option<String>,
     errors: &'a FieldErrors,
@@ -48,6 +47,11 @@ pub fn render(
     let sku = item.details.sku.as_str();
     let about_item = |path: &str| url(path, &[("drop", drop.id.as_str()), ("sku", sku)]);
     let count = item.shelf_count.as_ref();
+    let has_units = if item.supply.as_ref().is_some_and(|supply| supply.kind == Kind::Fresh) {
+        is_open(drop) && item.counts.available + item.counts.held > 0
+    } else {
+        count.is_some_and(|count| count.on_shelf + count.in_drops() > 0)
+    };
     let is_editable = is_open(drop) && !item.details.taken_down;
     let page = ItemPage {
         frame: context.frame().with_linked_styles().without_live_updates(),
@@ -57,8 +61,7 @@ pub fn render(
         photo_shape: TileShape::of_pictures(context, item.details.picture_id.as_deref().into_iter()),
         product_url: format!("/studio/products/{}", item.details.product_id),
         shelf_variant: count.and_then(|count| count.variant.as_deref()).unwrap_or_default(),
-        can_be_sold_elsewhere: count.is_some_and(|count| count.on_shelf + count.in_drops() > 0),
-        can_come_back: count.is_some_and(|count| count.gone > 0 || count.sold > 0 && item.refunded > 0),
+        can_be_sold_elsewhere: has_units,
         action: is_editable.then(|| item_url(&drop.id, sku)),
         errors,
         table,

@@ -53,6 +53,8 @@ impl ItemParams {
 pub struct Listed<'a> {
     pub drop: &'a Drop,
     pub items: Vec<ListedItem>,
+    /// Whether the drop or its early access has opened, so that a quantity is a count and no longer a plan.
+    pub has_opened: bool,
 }
 
 pub struct ListedItem {
@@ -66,6 +68,8 @@ pub struct ListedItem {
     pub quantity: u64,
     /// The part of that which is neither sold nor held.
     pub left: u64,
+    /// Whether some of them still sell elsewhere, so that the drop may get fewer.
+    pub is_awaited: bool,
     /// The people who wait for it.
     pub waiting: u64,
     /// What it has sold for, after refunds. Only for the creator.
@@ -94,6 +98,7 @@ impl<'a> Listed<'a> {
                 own: own.clone(),
                 quantity: if drop.is_timed_edition() { u64::from(own.available > 0) } else { counts.stock },
                 left: if drop.is_timed_edition() { u64::from(own.available > 0) } else { counts.available },
+                is_awaited: drop.awaited_units.iter().any(|awaited| awaited.sku == own.sku),
                 counts,
                 waiting: waiting_per_item.get(index).copied().filter(|_| is_open(drop)).unwrap_or_default(),
                 revenue: None,
@@ -102,7 +107,7 @@ impl<'a> Listed<'a> {
                 supply: None,
             });
         }
-        Listed { drop, items }
+        Listed { drop, items, has_opened: drop.status != DropStatus::Upcoming }
     }
 
     /// As [`load`](Self::load), for the drop's creator.
@@ -111,6 +116,9 @@ impl<'a> Listed<'a> {
         let mut listed = listed.with_sales(summary.as_ref());
         if drop.is_timed_edition() {
             return Ok(listed);
+        }
+        if let Some(early_id) = drop.early_drop_id.as_ref().filter(|_| !listed.has_opened) {
+            listed.has_opened = context.api().get(op::ReadDrop::new(early_id)).await?.status != DropStatus::Upcoming;
         }
 
         let shelves = context.api().get(op::ListShelves::new().with_query(ShelfQuery::of_drop(&drop.id))).await?;
@@ -178,7 +186,9 @@ impl ListedItem {
             parts.push(counted("edition-sold", sold));
         }
         parts.extend((self.refunded > 0).then(|| counted("sales-units-refunded", self.refunded)));
-        if !drop.is_timed_edition() && self.counts.available > 0 {
+        if self.is_awaited {
+            parts.push(counted("stock-up-to", self.counts.available));
+        } else if !drop.is_timed_edition() && !self.counts.is_unlimited() && self.counts.available > 0 {
             parts.push(counted(if is_open(drop) { "stock-available" } else { "table-unsold" }, self.counts.available));
         }
         parts.extend((self.counts.held > 0).then(|| counted("items-reserved", self.counts.held)));
@@ -205,8 +215,9 @@ pub struct ItemTable {
     pub is_unlisted: bool,
     /// Whether the box is ticked that keeps prices from the products. Absent if nothing can change.
     pub this_drop_only: Option<bool>,
-    /// Whether what is taken off sale goes on the shelf.
-    shelves_units: bool,
+    /// Whether the box is ticked that keeps on the shelf what is taken off. Absent if nothing can go there.
+    pub to_shelf: Option<bool>,
+    has_opened: bool,
     currency: String,
     rows: Vec<Row>,
 }
@@ -221,6 +232,13 @@ pub struct Search {
 }
 
 impl HtmlSafe for Search {}
+
+impl Search {
+    /// For the page of a drop, which shows all items as photos.
+    pub fn of_long(drop: &Drop) -> Option<Search> {
+        (drop.items.len() > UNSEARCHED_MAX).then(|| Search { path: super::url(&drop.id), query: String::new() })
+    }
+}
 
 struct Row {
     index: usize,
@@ -239,6 +257,8 @@ struct Cells {
     present_price: String,
     quantity: Input,
     in_drop: u64,
+    is_download: bool,
+    is_unlimited: bool,
     supply: Supply,
     split: String,
     error: String,
@@ -251,6 +271,10 @@ struct Input {
 }
 
 impl ItemTable {
+    fn quantity_label(&self) -> &'static str {
+        if self.has_opened { t("table-quantity") } else { t("planner-quantity") }
+    }
+
     pub fn for_operator(listed: &Listed, params: &ItemParams) -> Self {
         let path = format!("/ops/drops/{}/items", listed.drop.id);
         let url_of = |item: &ItemDetails| format!("/ops/takedowns/{}", item.product_id);
@@ -272,7 +296,9 @@ impl ItemTable {
                 value: typed.cloned().unwrap_or(present),
             };
             let present_price = format::plain_amount(&item.details.price);
-            let quantity = input(units_name, edit.and_then(|edit| edit.quantity.as_ref()), item.left.to_string());
+            let is_unlimited = item.counts.is_unlimited() && !drop.is_timed_edition();
+            let left = if is_unlimited { String::new() } else { item.left.to_string() };
+            let quantity = input(units_name, edit.and_then(|edit| edit.quantity.as_ref()), left);
             let added = parse_count(&quantity.value).unwrap_or_default().saturating_sub(item.left);
             let supply = item.supply.clone().unwrap_or_default();
             (is_editable && !item.details.taken_down).then(|| Cells {
@@ -281,6 +307,8 @@ impl ItemTable {
                 present_price,
                 quantity,
                 in_drop: item.left,
+                is_download: item.details.download,
+                is_unlimited,
                 split: supply.split(added),
                 supply,
                 error,
@@ -288,10 +316,13 @@ impl ItemTable {
         };
         let url_of = |item: &ItemDetails| super::item_url(&drop.id, &item.sku);
         let table = ItemTable::new(listed, params, super::url(&drop.id), url_of, cells);
+        let keeps = |cells: &Cells| cells.supply.kind != Kind::Fresh && !cells.is_unlimited;
+        let has_goods_that_keep =
+            !table.is_edition && table.rows.iter().filter_map(|row| row.cells.as_ref()).any(keeps);
         ItemTable {
             is_unlisted: drop.is_unlisted(),
             this_drop_only: is_editable.then_some(edits.this_drop_only),
-            shelves_units: drop.status != DropStatus::Upcoming,
+            to_shelf: (listed.has_opened && has_goods_that_keep).then_some(edits.to_shelf),
             ..table
         }
     }
@@ -331,7 +362,8 @@ impl ItemTable {
             is_single: chosen.is_some(),
             is_unlisted: false,
             this_drop_only: None,
-            shelves_units: false,
+            to_shelf: None,
+            has_opened: listed.has_opened,
             currency: drop.product.price.currency.clone(),
             rows: rows.collect(),
         }

@@ -68,7 +68,7 @@ pub async fn of_today(context: &RequestContext) -> Result<Vec<SlotTotals>, PageE
     slots.retain(|totals| match day_of(totals, now) {
         Day::Earlier => uncollected(totals) > 0,
         Day::Today => true,
-        Day::Later => false,
+        Day::Tomorrow | Day::Later => false,
     });
     Ok(slots)
 }
@@ -88,6 +88,7 @@ pub async fn overdue(context: &RequestContext, from: Option<Timestamp>) -> Resul
 enum Day {
     Earlier,
     Today,
+    Tomorrow,
     Later,
 }
 
@@ -103,6 +104,8 @@ fn day_of(totals: &SlotTotals, now: Timestamp) -> Day {
         Day::Earlier
     } else if day(start) <= day(now) {
         Day::Today
+    } else if day(now).tomorrow().is_ok_and(|tomorrow| day(start) == tomorrow) {
+        Day::Tomorrow
     } else {
         Day::Later
     }
@@ -112,19 +115,25 @@ fn uncollected(totals: &SlotTotals) -> u64 {
     totals.orders - totals.collected_orders
 }
 
-/// The orders to hand over today, and those that are left from earlier days.
+/// The orders to hand over today and tomorrow, and those that are left from earlier days.
 pub async fn to_do(context: &RequestContext) -> Result<Vec<PickupTask>, PageError> {
     let mut tasks = Vec::new();
 
-    let mut today = of_today(context).await?;
-    today.retain(|totals| uncollected(totals) > 0 && day_of(totals, context.now()) == Day::Today);
-    if let Some(first) = today.first() {
-        let places: BTreeSet<&str> = today.iter().map(|totals| totals.place.as_str()).collect();
+    let now = context.now();
+    let mut query = current(now);
+    query.before = Some((now + DAY_MAX + DAY_MAX).to_string());
+    let slots = read_all(context, query).await?;
+
+    let days = [(Day::Today, "pickups-hand-over", "?today=1"), (Day::Tomorrow, "pickups-tomorrow", "")];
+    for (day, title, parameters) in days {
+        let due: Vec<&SlotTotals> = slots.iter().filter(|it| uncollected(it) > 0 && day_of(it, now) == day).collect();
+        let Some(first) = due.first() else { continue };
+        let places: BTreeSet<&str> = due.iter().map(|totals| totals.place.as_str()).collect();
         let time = context.clock().time_in(&first.slot.starts_at, &first.time_zone);
         tasks.push(PickupTask {
-            title: text("pickups-hand-over").with("count", today.iter().map(uncollected).sum::<u64>()).to_string(),
+            title: text(title).with("count", due.iter().copied().map(uncollected).sum::<u64>()).to_string(),
             detail: format!("{} · {time}", Vec::from_iter(places).join(", ")),
-            url: format!("{URL}?today=1"),
+            url: format!("{URL}{parameters}"),
         });
     }
 

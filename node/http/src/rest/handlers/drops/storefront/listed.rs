@@ -29,7 +29,9 @@ pub fn load(view: &dyn View, drop: &Drop) -> Result<ListedDrop, FatalError> {
     let advertised = drop.advertised_items(&stock, None);
     let products: BTreeSet<_> = advertised.iter().map(|item| drop.product_and_price(*item).0).collect();
     let offered = stock.0.iter().enumerate().filter(|(index, _)| !drop.is_item_marked(*index));
-    let available: u64 = offered.map(|(_, item)| item.available).sum();
+    let (unlimited, limited): (Vec<_>, Vec<_>) = offered.map(|(_, item)| item).partition(|item| item.is_unlimited());
+    let available: u64 = limited.iter().map(|item| item.available).sum();
+    let has_total = !drop.is_timed_edition() && (available > 0 || unlimited.is_empty());
     let listed = ListedDrop::builder()
         .id(drop.id.to_string())
         .name(drop.options.title.as_deref().unwrap_or(&shown.name))
@@ -50,7 +52,7 @@ pub fn load(view: &dyn View, drop: &Drop) -> Result<ListedDrop, FatalError> {
         .products(u32::try_from(products.len()).unwrap_or(u32::MAX))
         .lowest_price(format::money(prices.lowest))
         .highest_price(format::money(prices.highest))
-        .maybe_available(Some(available).filter(|_| !drop.is_timed_edition()))
+        .maybe_available(has_total.then_some(available))
         .sold(sold_units(view, drop, &stock)?);
     Ok(listed.build())
 }
