@@ -26,7 +26,7 @@ pub const SHOP_RESPONDS: Expectation = Expectation("The shop responds to every r
 /// The number of random steps that a seed generates.
 const STORY_STEPS: usize = 70;
 /// Handlers that are compiled without optimisation have large frames.
-const STACK_BYTES: usize = 32 << 20;
+pub const STACK_BYTES: usize = 32 << 20;
 
 /// A story that was played. It ends early at a finding that no known fault explains.
 #[derive(Default)]

@@ -15,6 +15,7 @@ mod known_faults;
 mod limits;
 mod loans;
 mod memory;
+mod paper;
 mod people;
 mod plan;
 mod postage;

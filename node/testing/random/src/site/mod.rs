@@ -53,10 +53,14 @@ pub struct Response {
 impl Site {
     /// Opens a shop in which everybody has an account. Needs a new thread, whose randomness and clock it takes over.
     pub fn open(seed: u64) -> Self {
+        Site::open_with(seed, Options::default())
+    }
+
+    pub fn open_with(seed: u64, options: Options) -> Self {
         libc_overrides::take_over_this_thread(seed);
         let runtime = Builder::new_current_thread().enable_time().build().expect("a runtime needs no resources");
         let has_connect = seed.is_multiple_of(4);
-        let options = Options { connect: has_connect, ..Options::default() };
+        let options = Options { connect: has_connect, ..options };
         let shop = runtime.block_on(async { Shop::with_fixed_secrets(options) });
         shop.hold_payments();
         if seed % 3 == 2 {
