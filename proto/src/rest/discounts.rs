@@ -26,7 +26,7 @@ pub struct NewDiscountCode {
     /// Off the items together, and never more than they cost.
     pub amount_off: Option<Money>,
     pub free_shipping: Option<bool>,
-    /// `drp_…`: only for this drop and its early access. Absent for all drops of the seller.
+    /// `drp_…`: only for this drop and its early access. Absent for all drops of the seller, except unlisted ones.
     pub drop_id: Option<String>,
     /// What the items must cost without the code.
     pub minimum: Option<Money>,

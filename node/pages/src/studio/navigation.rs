@@ -13,7 +13,7 @@ const PLACES: [(&str, &str, &str); 5] = [
 ];
 
 /// Parts of the studio, each with the guide that explains it. The first that a page belongs to applies.
-const GUIDES: [(&str, &str); 15] = [
+const GUIDES: [(&str, &str); 16] = [
     (TODAY, "/help/first-drop"),
     ("/studio/products", "/help/drops#prepare-products"),
     ("/studio/drops", "/help/drops"),

@@ -48,7 +48,7 @@ pub fn obstacle(moment: &Moment, drop: &DropView, order: &OrderView, word: &str)
 
 fn is_for(code: &Code, drop: &DropView) -> bool {
     let has_postage = code.plan.benefit != Benefit::FreeShipping || !drop.ships_to.is_empty();
-    code.seller == drop.seller && code.family.is_none_or(|family| family == drop.family) && has_postage
+    code.seller == drop.seller && code.family.map_or(!drop.is_unlisted(), |family| family == drop.family) && has_postage
 }
 
 /// The other orders that were paid with a code that is once per customer, or are being paid with it.

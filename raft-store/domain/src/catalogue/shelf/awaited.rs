@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use super::recount::{self, Removed};
 use super::take::{self, Purpose, Wanted};
 use super::takeover::OpenDrops;
-use super::{Good, Reader, Rejection, table};
+use super::{Good, Reader, Rejection, loans, table};
 use crate::machine::error::ensure;
 use crate::machine::transaction::Tx;
 use crate::selling::drops::{self, Drop, Phase, ShelfMarks, Stage};
@@ -146,7 +146,8 @@ fn bring_in(tx: &mut Tx, entry: &Entry, main: &Drop) -> Result<(), FatalError> {
     table::put_record(tx, main, &counted, &stocked);
 
     take::from_shelf(tx, entry, main.creator_id, from_shelf, Purpose::Sale(main))?;
-    open_drops.take_ahead_of_plans(tx, entry)?;
+    let taken = open_drops.take_ahead_of_plans(tx, entry)?;
+    loans::note(tx, main, taken)?;
     recount::update(tx, entry)?;
     Ok(())
 }

@@ -88,7 +88,9 @@ impl OpenDrops {
     }
 
     /// As [`take`](Self::take), but a drop that is only planned keeps listing its units, and awaits what will be left.
-    pub(super) fn take_ahead_of_plans(self, tx: &mut Tx, entry: &Entry) -> Result<(), FatalError> {
+    /// Returns what the other drops have given.
+    pub(super) fn take_ahead_of_plans(self, tx: &mut Tx, entry: &Entry) -> Result<Vec<Loan>, FatalError> {
+        let mut loans = self.as_loans();
         for (id, mut wanted) in self.reserved {
             let source = table::main_drop(tx, id)?;
             if !drops::is_still_planned(tx, &source, entry.now)? {
@@ -105,8 +107,9 @@ impl OpenDrops {
             }
             drops::give_way(tx, entry, &source, given)?;
             recount::recount(tx, entry, id, Removed::Taken)?;
+            loans.retain(|loan| loan.lender_id != id);
         }
-        Ok(())
+        Ok(loans)
     }
 }
 

@@ -248,3 +248,14 @@ fn a_seller_cannot_store_unused_codes_without_bound() {
 fn codes_wait_for_state_version_9() {
     assert_eq!(create(&mut Machine::at_version(8).and_product(), 1, tenth()), Err(Rejection::BadField.into()));
 }
+
+#[test]
+fn an_unlisted_drop_takes_only_a_code_that_is_made_for_it() {
+    let unlisted = || Schedule { options: cart(99).options.unlisted(Some(true)), ..cart(99) };
+
+    let mut machine = shop_of(unlisted(), tenth());
+    assert_eq!(order_with_code(&mut machine, 1, 1, &["a"]).err(), Some(Rejection::OtherDrop.into()));
+
+    let mut machine = shop_of(unlisted(), CodeTerms { drop_id: Some(drop(1).drop_id), ..tenth() });
+    assert!(order_with_code(&mut machine, 1, 1, &["a"]).is_ok_and(|order| order.has_discount()));
+}

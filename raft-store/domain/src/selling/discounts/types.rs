@@ -32,7 +32,7 @@ pub struct CodeTerms {
     pub word: String,
     #[n(1)]
     pub benefit: Benefit,
-    /// The drop, with its early access. Absent for all drops of the seller.
+    /// The drop, with its early access. Absent for all drops of the seller that are not unlisted.
     #[n(2)]
     pub drop_id: Option<DropId>,
     /// What the items must cost without the code.

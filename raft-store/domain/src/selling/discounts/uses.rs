@@ -11,7 +11,9 @@ fn obstacle(code: &Code, drop: &Drop, now: Timestamp) -> Option<Rejection> {
     if status == CodeStatus::Ended {
         return Some(Rejection::Ended);
     }
-    if code.terms.drop_id.is_some_and(|id| id != drop.limit_drop_id()) {
+    // The price of a private sale was agreed with its buyer, so only a code that is made for it applies.
+    let is_for_drop = code.terms.drop_id.map_or(!drop.is_unlisted(), |id| id == drop.limit_drop_id());
+    if !is_for_drop {
         return Some(Rejection::OtherDrop);
     }
     if code.terms.currency().is_some_and(|currency| currency != drop.unit_price.currency) {

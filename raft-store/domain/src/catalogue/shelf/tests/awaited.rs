@@ -184,3 +184,15 @@ fn units_move_at_once_only_if_anybody_can_then_buy_them() {
     machine.run(awaiting(2, 5, None)).unwrap();
     assert_eq!((available(&machine, 1), available(&machine, 2)), (0, 5));
 }
+
+#[test]
+fn an_unlisted_drop_returns_what_it_has_fetched_at_its_opening() {
+    let mut machine = shop(plain(1, 20));
+    let options = DropOptions::default().unlisted(Some(true));
+    machine.run(Schedule { options, ..awaiting(2, 5, in_days(&machine, 1)) }).unwrap();
+    let_pass(&mut machine, DAY_MS);
+    assert_eq!(available(&machine, 1), 15);
+
+    end(&mut machine, 2);
+    assert_eq!(available(&machine, 1), 20);
+}
