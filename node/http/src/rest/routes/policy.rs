@@ -42,7 +42,7 @@ pub enum BodyLimit {
     /// A product. Many clients write each letter of a description as `\u0436`, and an emoji as two such escapes.
     Product,
     /// A refund or a withdrawal notice, which can name each line of an order by a sku with such escapes; or a
-    /// creator's default shipping rates.
+    /// creator's default shipping rates, or the goods in the form *Sell by link*.
     Lines,
     /// A seller's own terms. A text that is far too long still arrives, so that its form can show it again.
     Terms,

@@ -15,7 +15,7 @@ pub fn register(routes: &mut Registry) {
     routes.page(Method::POST, "/studio/drops/new").body_limit(BodyLimit::Pictures);
     routes.page(Method::POST, "/studio/drops/{id}/edit").body_limit(BodyLimit::Pictures);
     routes.page(Method::POST, "/studio/drops/{id}/items").body_limit(BodyLimit::Pictures);
-    routes.page(Method::POST, "/studio/sell").body_limit(BodyLimit::Table);
+    routes.page(Method::POST, "/studio/sell").body_limit(BodyLimit::Lines);
     routes.page(Method::POST, "/studio/terms").body_limit(BodyLimit::Terms);
     routes.page(Method::POST, "/studio/products/import").body_limit(BodyLimit::Followers);
     routes.page(Method::POST, "/studio/tables/products").body_limit(BodyLimit::Followers);
