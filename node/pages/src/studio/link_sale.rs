@@ -154,7 +154,7 @@ fn new_product(typed: &Typed, errors: &mut FieldErrors) -> Option<NewProduct> {
     let price = errors.parsed("price", input::parse_amount(price, typed.get("currency")))?;
 
     // It is made for this sale, so nothing reaches the shelf if it is not paid for.
-    Some(NewProduct::builder().name(name).price(price).draft(true).fresh(true).build())
+    Some(NewProduct::builder().name(name).price(price).draft(true).provisional(true).fresh(true).build())
 }
 
 /// The end of the chosen day. It does not depend on when the form arrives, so a second tap sends the same request.
