@@ -146,3 +146,21 @@ async fn swap_leads_to_a_link_for_the_difference() {
     let url = swap.text.split('"').find(|part| part.starts_with("/studio/sell?")).unwrap().replace("&#38;", "&");
     assert_page(&mira.get(&url).await, 200, &["pays the difference", "value=\"5.50\"", "XL"]);
 }
+
+#[tokio::test]
+async fn a_name_without_a_price_labels_kept_goods_and_the_link_later_leads_to_the_order() {
+    let shop = sample_shop().await;
+    let mut mira = Browser::signed_in(&shop, "mira").await;
+    sell(&shop, &mut mira, &[("name", "Lamp for Ada"), ("units:prd_live:", "1"), ("price:prd_live:", "40")]).await;
+    let shared = mira.get("/studio/drops/drp_link/share").await;
+    assert_page(&shared, 200, &["Lamp for Ada", "1 × Ceramic Moon Lamp", "€40"]);
+    assert_eq!(Browser::new(&shop).get("/@mira/lamp-for-ada").await.status, 404, "a title is easy to guess");
+
+    let mut ada = Browser::signed_in(&shop, "ada").await;
+    let link = "/drops/drp_link/checkout";
+    let checkout = ada.submit_form(link, link, &[]).await;
+    let order = checkout.location().trim_start_matches("/orders/");
+    shop.pay("ada", order).await;
+    assert_eq!(shop.get("ada", &format!("/v1/orders/{order}")).await["amount"], euros(4_000));
+    assert_eq!(ada.get(link).await.location(), checkout.location());
+}

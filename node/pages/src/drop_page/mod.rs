@@ -44,7 +44,9 @@ pub use cart_bar::CartBar;
 pub use grid::Grid;
 pub use grid_filter::GridFilter;
 pub use item_view::ItemView;
-pub use items::{Availability, ItemState, fingerprint, label as item_label, labels as item_labels};
+pub use items::{
+    Availability, ItemState, details as item_details, fingerprint, label as item_label, labels as item_labels,
+};
 pub use listing::Listing;
 pub use offer_note::OfferNote;
 pub use panel::Panel;

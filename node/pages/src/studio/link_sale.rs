@@ -47,6 +47,12 @@ impl Typed {
         }
     }
 
+    /// A name without a price says whom the chosen goods are for. It is no further item.
+    fn title_for(&self, chosen: &[Chosen]) -> Option<&str> {
+        let name = input::trim_invisible(self.get("name"));
+        (!chosen.is_empty() && !name.is_empty() && self.get("price").is_empty()).then_some(name)
+    }
+
     fn ships(&self) -> bool {
         self.get("delivery") == "shipped"
     }
@@ -120,7 +126,7 @@ pub async fn create(context: RequestContext, UploadForm { fields, .. }: UploadFo
     let mut errors = FieldErrors::default();
 
     let chosen = goods::chosen(&context, &typed, &mut errors).await?;
-    let new_product = new_product(&typed, &mut errors);
+    let new_product = if typed.title_for(&chosen).is_some() { None } else { new_product(&typed, &mut errors) };
     let ends_at = ends_at(&context, &typed, &mut errors);
     let lines = chosen.len() + usize::from(new_product.is_some());
     if lines == 0 && errors.is_empty() {
@@ -184,7 +190,7 @@ async fn publish(
         draft_id = Some(draft.id);
     }
 
-    let drop = new_drop(items, typed.ships(), ends_at);
+    let drop = new_drop(items, typed.title_for(chosen), typed.ships(), ends_at);
     let created = context.api().request(op::CreateDrop::new(drop)).idempotent().send().await;
 
     // After an outage the drop may exist, and the browser repeats the form.
@@ -196,7 +202,7 @@ async fn publish(
     Ok(created?.id)
 }
 
-fn new_drop(mut items: Vec<NewDropItem>, ships: bool, ends_at: Option<String>) -> NewDrop {
+fn new_drop(mut items: Vec<NewDropItem>, title: Option<&str>, ships: bool, ends_at: Option<String>) -> NewDrop {
     for index in 0..items.len() {
         if items[..index].iter().any(|earlier| earlier.sku == items[index].sku) {
             items[index].sku = format!("item-{}", index + 1);
@@ -207,6 +213,7 @@ fn new_drop(mut items: Vec<NewDropItem>, ships: bool, ends_at: Option<String>) -
     NewDrop::builder()
         .product_id(items[0].product_id.clone().unwrap_or_default())
         .maybe_price(items[0].price.clone())
+        .maybe_title(title)
         .unlisted(true)
         .use_defaults(true)
         .maybe_shipping_rates((!ships).then(Vec::new))
@@ -220,7 +227,7 @@ fn explain(error: PageError, chosen: &[Chosen], errors: &mut FieldErrors) -> Res
     // The new product is the last item.
     let price_of = |index: usize| chosen.get(index).map_or("price".to_owned(), |good| goods::price_field(&good.key));
     let field_of = |pointer: &[&str]| match pointer {
-        ["name"] => Some("name".to_owned()),
+        ["name" | "title"] => Some("name".to_owned()),
         ["ends_at"] => Some("until".to_owned()),
         ["ships_to", ..] => Some("delivery".to_owned()),
         ["price", ..] => Some(price_of(0)),

@@ -16,6 +16,7 @@ use livedrop_proto::rest::problem::code;
 
 use super::guest::{self, Tap};
 use super::public_form::browser_key;
+use super::purchases;
 use crate::drop_page::{SharedDrop, item_label};
 use crate::engine::UnpaidOrder;
 use crate::forms::form::{IDEMPOTENCY_KEY_FIELD, UploadForm};
@@ -59,6 +60,14 @@ pub async fn show(context: RequestContext, Path(id): Path<String>) -> Result<Pag
     let shared = SharedDrop::get(&context, &id).await?;
     if let Some(order) = unpaid_order(&context, &id).await? {
         return Ok(Page::redirect(&order_url(&order.id)));
+    }
+
+    // To the buyer, "Sold out" would read as if somebody else had got it.
+    if context.account().is_some() && free_items(&shared.listing.drop).is_empty() {
+        let bought = purchases::list(&context).await?.into_iter().find(|order| order.drop_id == id);
+        if let Some(order) = bought {
+            return Ok(Page::redirect(&order_url(&order.id)));
+        }
     }
     render(&context, &shared, None)
 }

@@ -4,9 +4,13 @@ use askama::Template;
 use axum::extract::Path;
 use axum::response::{IntoResponse, Response};
 use http::header::CONTENT_TYPE;
+use livedrop_proto::rest::Money;
+use livedrop_proto::rest::models::Drop;
 use livedrop_proto::rest::operations as op;
 
 use super::{BackLink, load_own};
+use crate::drop_page::{item_details, item_label};
+use crate::render::format;
 use crate::render::layout::{Frame, Page};
 use crate::render::qr_code::QrImage;
 use crate::serving::error_page::PageError;
@@ -27,6 +31,8 @@ struct SharePage {
     is_unlisted: bool,
     /// When an unlisted drop ends, in words.
     until: Option<String>,
+    /// What the link of a sale by link sells, with the amounts.
+    contents: Vec<(String, String)>,
 }
 
 pub async fn show(context: RequestContext, Path(id): Path<String>) -> Result<Page, PageError> {
@@ -46,8 +52,25 @@ pub async fn show(context: RequestContext, Path(id): Path<String>) -> Result<Pag
         series_link,
         is_unlisted: drop.is_unlisted(),
         until: drop.ends_at.as_ref().map(|at| context.clock().time_in(at, zone)),
+        contents: if link_sale::is_one_order(&drop) { contents(&drop) } else { Vec::new() },
         drop_id: drop.id,
     })
+}
+
+/// A seller checks these before she sends the link, since its buyer can only take them all.
+fn contents(drop: &Drop) -> Vec<(String, String)> {
+    let mut rows = Vec::new();
+    let mut total = Money { amount: 0, ..drop.product.price.clone() };
+    for (item, details) in drop.items.iter().zip(item_details(drop)).filter(|(item, _)| item.stock > 0) {
+        let amount = Money { amount: details.price.amount * item.stock, ..details.price.clone() };
+        total.amount += amount.amount;
+        rows.push((format!("{} × {}", item.stock, item_label(&details)), format::money(&amount)));
+    }
+
+    if rows.len() > 1 {
+        rows.push((livedrop_texts::t("link-checkout-sum").to_owned(), format::money(&total)));
+    }
+    rows
 }
 
 pub async fn qr_svg(context: RequestContext, Path(id): Path<String>) -> Result<Response, PageError> {

@@ -51,6 +51,7 @@ pub async fn confirm(context: RequestContext, Path((id, what)): Path<(String, St
         let consequences = vec![
             said("end-drop-stops", true),
             counted("end-drop-unsold", view.left()).filter(|_| !view.is_edition),
+            said("link-sale-end", drop.is_unlisted() && view.left() > 0 && !view.is_edition),
             counted("end-drop-held", view.held()),
             counted("confirm-waitlist", stats.waiting),
             draw,
