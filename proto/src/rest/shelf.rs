@@ -214,7 +214,7 @@ pub struct ShelfChange {
     /// For `counted`: the `on_shelf` that the seller saw. If it has changed since, the response is `item_changed`.
     pub expected: Option<u64>,
     /// For `came_back`: the drop that has sold the units. While it is open they go on sale there, and first to its waitlist.
-    /// `last` stands for the drop that sold last, and leaves units that were gone on the shelf.
+    /// `last` stands for the drop that sold last, and leaves units that were gone on the shelf, unless they are fresh.
     ///
     /// For `sold_elsewhere`: the drop that the units leave first. Fresh goods leave no other.
     pub drop_id: Option<String>,

@@ -57,6 +57,7 @@ pub(crate) fn apply(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Repl
                 {
                     returns::put_on_sale(tx, entry, creator_id, drop_id, &good, for_sale)?;
                 }
+                returns::put_into_batch(tx, entry, &product, &good, units - from_buyers)?;
             }
         }
         Change::MadeMore { units } => {

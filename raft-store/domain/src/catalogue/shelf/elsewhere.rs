@@ -15,7 +15,7 @@ use crate::{AccountId, ApplyError, DropId, Entry, FatalError, Feature, View};
 
 /// The main drop that units leave first. Since state version 9.
 pub(super) struct Source {
-    drop_id: DropId,
+    pub drop_id: DropId,
     /// Under the name that it has in that drop.
     pub good: Good,
     /// Fresh goods belong to their drop, so no other one gives any.
@@ -56,7 +56,7 @@ pub(super) fn source(
 
 /// The drop whose fresh goods the seller has in hand. It is the first that is being sold or handed over, or else the last
 /// that was. Only a product that was never on sale can have a planned one.
-fn present_batch(
+pub(super) fn present_batch(
     view: &dyn View,
     entry: &Entry,
     product: &Product,

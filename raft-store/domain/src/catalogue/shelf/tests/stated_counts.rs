@@ -47,6 +47,16 @@ fn fresh_goods_never_leave_the_next_menu() {
 }
 
 #[test]
+fn fresh_goods_come_back_to_the_menu_that_they_have_left() {
+    let mut machine = shop(menu(1, units(3)));
+    machine.run(menu(2, units(10))).unwrap();
+
+    adjust(&mut machine, SELL_ONE).unwrap();
+    adjust(&mut machine, Change::Returned { units: 1, drop_id: None }).unwrap();
+    assert_eq!((available(&machine), counts(&machine).as_str()), ([3, 10], "13 available"));
+}
+
+#[test]
 fn batch_is_what_was_last_planned() {
     let last_batch = |machine: &Machine, variant| Reader::new(&machine.view).last_batch(&good(variant)).unwrap();
     let mut machine = shop(Schedule { starts_at: LATER, ..menu(1, units(20)) });
