@@ -49,3 +49,19 @@ test("a price, a quantity and a new item are saved in one table", async ({ page,
   await addButton(buyer, "Vase").click();
   await expectInCart(buyer, 1);
 });
+
+test("Save does not lose a number of sales elsewhere", async ({ page, nora }) => {
+  const drop = await createDrop(nora, { stock: 9 });
+  await signInAs(page, "seller");
+  await page.goto(`/studio/drops/${drop.id}/items?sku=default`);
+  const sold = page.locator(".sold-elsewhere input");
+  await sold.fill("2");
+
+  await page.getByRole("button", { name: "Save" }).click();
+  await expect(sold).toBeFocused();
+  await expect(sold).toHaveJSProperty("validationMessage", "To record these, choose “Sold elsewhere”.");
+
+  await page.getByRole("button", { name: "Sold elsewhere" }).click();
+  await expect(page.getByText("Changes saved")).toBeVisible();
+  expect((await nora("GET", `/v1/drops/${drop.id}`)).items[0].available).toBe(7);
+});

@@ -130,6 +130,7 @@ impl Availability {
                 return said(ItemState::NoPickupTime, "item-no-pickup-time");
             }
             _ if drop.is_timed_edition() => String::new(),
+            _ if drop.awaited_units.iter().any(|awaited| awaited.sku == item.sku) => counted("stock-up-to"),
             _ if drop.status == DropStatus::Upcoming || awaits_draw => counted("item-stock"),
             _ if details.is_some_and(|details| details.waitlisted) => {
                 return said(ItemState::Held, "item-for-waitlist");

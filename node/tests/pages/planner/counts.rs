@@ -25,6 +25,10 @@ async fn a_planned_drop_gets_what_is_left_when_it_opens() {
         assert_eq!(available(&shop, "drp_kiln").await, 17);
         assert_has(&mira.get(&format!("/drops/{id}")).await.text, &["Up to 17"]);
 
+        // With a cart, the page has a tile for the item.
+        shop.call("mira", &format!("PATCH /v1/drops/{id}"), json!({"cart": true})).await;
+        assert!(!mira.get(&format!("/drops/{id}")).await.text.contains("17 available"));
+
         let typed = [("kind", "sold_elsewhere"), ("units", &sold.to_string())];
         assert_eq!(mira.submit_form(ITEM, "/studio/products/prd_vase/shelf", &typed).await.location(), SAVED);
         shop.advance_to(&text_at(&next, "starts_at"));

@@ -144,7 +144,7 @@ async fn the_refund_of_a_lost_shipment_does_not_put_it_on_sale_again() {
     assert_page(&submit(&mut mira, &before_shipping, ACTION, &[("restock", "on")]).await, 422, &["Restocking "]);
 
     let page = review(&mut mira, "what=all").await;
-    assert_page(&page, 200, &["Only if all of it is back"]);
+    assert_page(&page, 200, &["Only if what you refund is back"]);
     assert!(!page.text.contains("name=\"restock\""), "{}", page.text);
     submit(&mut mira, &page, ACTION, &[]).await;
     shop.finish_payments().await;

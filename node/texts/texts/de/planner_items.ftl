@@ -72,6 +72,7 @@ script-units-on-shelf = { $count } in deinem Regal
 script-units-from-shelf = { $count } aus deinem Regal
 script-units-to-shelf = { $count } zurück ins Regal
 script-units-gone = { $count } weg
+script-units-not-recorded = Wähle „Anderswo verkauft“, um sie einzutragen.
 script-units-from-drops = { $count } aus einem anderen Drop
 script-units-new = { $count } neu
 items-shelf-grown = Du hast davon inzwischen { $count }, und sie werden zuerst verwendet. Prüfe die Menge.

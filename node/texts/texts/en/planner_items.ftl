@@ -74,6 +74,7 @@ script-units-on-shelf = { $count } on your shelf
 script-units-from-shelf = { $count } from your shelf
 script-units-to-shelf = { $count } back on your shelf
 script-units-gone = { $count } gone
+script-units-not-recorded = To record these, choose “Sold elsewhere”.
 script-units-from-drops = { $count } from another drop
 script-units-new = { $count } new
 items-shelf-grown = You have { $count } of these by now, and they are used first. Check the quantity.

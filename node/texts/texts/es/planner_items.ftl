@@ -74,6 +74,7 @@ script-units-on-shelf = { $count } en tu estante
 script-units-from-shelf = { $count } de tu estante
 script-units-to-shelf = { $count } de vuelta a tu estante
 script-units-gone = { $count } menos
+script-units-not-recorded = Para anotarlas, elige «Vendido fuera».
 script-units-from-drops = { $count } de otro drop
 script-units-new = { $count } más
 items-shelf-grown = Ahora tienes { $count } de estos, y se usan primero. Revisa la cantidad.

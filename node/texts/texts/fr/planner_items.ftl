@@ -75,6 +75,7 @@ script-units-on-shelf = { $count } sur votre étagère
 script-units-from-shelf = { $count } de votre étagère
 script-units-to-shelf = { $count } de retour sur votre étagère
 script-units-gone = { $count } en moins
+script-units-not-recorded = Pour les enregistrer, choisissez « Vendu ailleurs ».
 script-units-from-drops = { $count } d'un autre drop
 script-units-new = { $count } en plus
 items-shelf-grown = Vous en avez maintenant { $count }, qui sont utilisés en premier. Vérifiez la quantité.
