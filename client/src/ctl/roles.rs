@@ -21,7 +21,7 @@ pub(super) const GROUPS: &[Group] = &[
     Group { heading: "For buyers", commands: "search buy order draw waitlist follow inbox push" },
     Group {
         heading: "For sellers",
-        commands: "seller seller-details handle look connect defaults product shelf drop sales message earnings",
+        commands: "seller seller-details handle look connect defaults product shelf drop discount sales message earnings",
     },
     Group {
         heading: "For operators of the shop",

@@ -125,6 +125,7 @@ impl Workshop {
             }
             _ => {}
         }
+        self.make_awaited_batches(before, after);
 
         for (good, count) in &mut self.counts {
             // A refund that restocks a piece which is back already makes no second one.
@@ -137,6 +138,24 @@ impl Workshop {
             if count.is_doubted && shown.made as i64 == count.made - 1 {
                 count.made -= 1;
                 count.is_doubted = false;
+            }
+        }
+    }
+
+    /// A drop that begins fetches nothing that the seller has called fresh since she planned it. She makes that.
+    fn make_awaited_batches(&mut self, before: &View, after: &View) {
+        for planned in before.drops.values() {
+            let drop = &after.drops[&planned.label];
+            if drop.is_over() || !drop.awaited_units.is_empty() {
+                continue;
+            }
+
+            for awaited in &planned.awaited_units {
+                let good = after.good(drop.label, &awaited.sku);
+                if self.is_fresh_in(drop.family, &good) {
+                    let stock = drop.item(&awaited.sku).map_or(0, |item| item.stock);
+                    self.count(&good).made += awaited.stock.min(stock) as i64;
+                }
             }
         }
     }

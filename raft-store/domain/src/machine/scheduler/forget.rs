@@ -95,6 +95,10 @@ mod tests {
         };
         let set = seller_details::Set { creator_id: CREATOR, details };
         machine.run(seller_details::Command::Set(set)).expect("the details are valid");
+        let terms = crate::selling::orders::testing::code_terms(crate::selling::discounts::Benefit::FreeShipping);
+        let code =
+            crate::selling::discounts::CreateCode { id: crate::DiscountId::from_u128(1), creator_id: CREATOR, terms };
+        machine.run(code).expect("the terms are valid");
         let defaults = crate::selling::drop_defaults::DropDefaults { tax_rate: Some(19_000), ..Default::default() };
         let set = crate::selling::drop_defaults::Set { creator_id: CREATOR, defaults };
         machine.run(crate::selling::drop_defaults::Command::Set(set)).expect("the defaults are valid");
