@@ -88,7 +88,8 @@ impl Allowance<'_> {
     }
 
     fn orders_of_source(&self) -> impl Iterator<Item = &OrderView> {
-        self.drop.orders.iter().filter(|order| order.buyer.may_share_source_with(self.buyer))
+        let shares_source = |other: Person| other.may_share_source_with(self.buyer);
+        self.drop.orders.iter().filter(move |order| shares_source(order.buyer) || shares_source(order.placed_by))
     }
 
     fn is_within_limit(&self, units: u32) -> bool {

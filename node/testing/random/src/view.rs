@@ -95,6 +95,8 @@ pub struct ListView {
 #[derive(Debug, PartialEq)]
 pub struct OrderView {
     pub buyer: Person,
+    /// Its first buyer, against whose network it still counts after it has moved to an account.
+    pub placed_by: Person,
     /// Orders are numbered as they appear in the story.
     pub number: usize,
     /// Whether its buyer has tried to pay it with the card that all buyers have.
@@ -256,7 +258,14 @@ impl DropView {
         for order in listed.into_iter().rev().filter(|order| order.drop_id == drop.id) {
             let buyer = site.owner_of(&order.buyer_id);
             let has_tried_shared_card = memory.tried_shared_card.contains(&order.id);
-            orders.push(OrderView { buyer, number: memory.number_of(&order.id), has_tried_shared_card, order });
+            let placed_by = *memory.first_buyers.entry(order.id.clone()).or_insert(buyer);
+            orders.push(OrderView {
+                buyer,
+                placed_by,
+                number: memory.number_of(&order.id),
+                has_tried_shared_card,
+                order,
+            });
         }
         orders.sort_by_key(|order| order.number);
         DropView {
@@ -386,9 +395,9 @@ impl DropView {
             && last.is_some_and(|slot| seconds_of(&slot.ends_at) <= now)
     }
 
-    /// The orders of all buyers who share a network with this one.
+    /// The orders that were placed from the network of this buyer.
     pub fn orders_of_network(&self, buyer: Person) -> impl Iterator<Item = &OrderView> {
-        self.orders.iter().filter(move |order| order.buyer.network() == buyer.network())
+        self.orders.iter().filter(move |order| order.placed_by.network() == buyer.network())
     }
 }
 
