@@ -176,7 +176,8 @@
       (part("discount-error") ? part("field-discount_code") : part("item")).focus();
     } catch {
       // A new page says what went wrong. Sending a code twice does no harm.
-      if (!input) codeForm.append(Object.assign(document.createElement("input"), { type: "hidden", name: "remove_code" }));
+      if (!input)
+        codeForm.append(Object.assign(document.createElement("input"), { type: "hidden", name: "remove_code" }));
       codeForm.submit();
     } finally {
       isBusy = false;
