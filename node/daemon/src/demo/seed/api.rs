@@ -13,7 +13,6 @@ use livedrop_proto::rest::api_keys::Sites;
 use livedrop_proto::rest::connect::{ConnectedStatus, PaymentRoute, SandboxReview, StartOnboarding};
 use livedrop_proto::rest::drops::{DropStage, ListDrops, ReadDrop, Restock};
 use livedrop_proto::rest::entries::{NewEntry, NewPick};
-use livedrop_proto::rest::items::ShippingRate;
 use livedrop_proto::rest::lines::LineQuantity;
 use livedrop_proto::rest::list::LIMIT_MAX;
 use livedrop_proto::rest::look::{ChangeLook, Look};
@@ -22,7 +21,6 @@ use livedrop_proto::rest::operations::{self as op, Operation};
 use livedrop_proto::rest::orders::{OrderStatus, PayOrder, PlaceOrder};
 use livedrop_proto::rest::pickup::PickupChoice;
 use livedrop_proto::rest::pictures::Profile;
-use livedrop_proto::rest::planning::{DropDefaults, NewDropDefaults};
 use livedrop_proto::rest::problem::{Problem, code};
 use livedrop_proto::rest::products::ListProducts;
 use livedrop_proto::rest::seller_details::NewSellerDetails;
@@ -341,17 +339,6 @@ impl Api {
                 Profile { text: sample.about.to_owned(), links: vec![sample.website.to_owned()], picture: None };
             let call = self.call(op::SetProfile::new(profile)).with_token(&creator.token);
             self.send("set a profile", call).await?;
-        }
-        Ok(())
-    }
-
-    /// Gives a creator default shipping rates unless they have some, as the planner does with their first drop.
-    pub async fn set_default_rates(&self, creator: &SignedIn, rates: Vec<ShippingRate>) -> anyhow::Result<()> {
-        let read = self.call(op::ReadDropDefaults::new()).with_token(&creator.token);
-        if self.send("read the defaults", read).await? == DropDefaults::default() {
-            let defaults = NewDropDefaults::builder().shipping_rates(rates).build();
-            self.send("set the defaults", self.call(op::SetDropDefaults::new(defaults)).with_token(&creator.token))
-                .await?;
         }
         Ok(())
     }

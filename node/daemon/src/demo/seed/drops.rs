@@ -147,7 +147,7 @@ fn items(planned: &DemoDrop, products: &ProductIds) -> Vec<NewDropItem> {
     items
 }
 
-pub(super) fn shipping_rates(planned: &DemoDrop) -> Vec<ShippingRate> {
+fn shipping_rates(planned: &DemoDrop) -> Vec<ShippingRate> {
     let mut home = rate("DE", 690, 150);
     let mut abroad = rate("ZZ", 1_490, 400);
     if !planned.reduced_rate.is_empty() {

@@ -94,9 +94,6 @@ async fn seed_creator(
     api.connect(&creator).await?;
     api.introduce(&creator, sample).await?;
     api.choose_look(&creator, sample).await?;
-    if let Some(shipped) = sample.drops.iter().find(|drop| matches!(drop.delivery, catalogue::Delivery::Shipping)) {
-        api.set_default_rates(&creator, drops::shipping_rates(shipped)).await?;
-    }
     let products = seed_products(api, &creator, sample).await?;
 
     // Lists begin with the newest drop, so they are created one after the other.
