@@ -62,6 +62,8 @@ pub struct DropView {
     drop: Drop,
     /// The variant of each sku that has one. The seller still knows it when a takedown hides it.
     variants: BTreeMap<String, String>,
+    /// For an early access: those of its units that its main drop still awaits, by sku.
+    awaited_by_main: BTreeMap<String, u64>,
     /// Oldest first.
     pub orders: Vec<OrderView>,
     /// Who is in its waiting room, in its draw or on its waitlist. They may also have an offer.
@@ -112,6 +114,9 @@ impl View {
             let mut drop = DropView::read(site, memory, label, &published);
             drop.note_variants(before.drops.get(&label));
             drop.read_queue(site, memory, before.drops.get(&label), step);
+            if let Some(main) = view.drops.get(&drop.family) {
+                drop.note_awaited(main);
+            }
             view.drops.insert(label, drop);
         }
         for seller in SELLERS {
@@ -246,7 +251,15 @@ impl DropView {
 
     /// The available units of an item that are in this drop already.
     pub fn at_hand(&self, item: &Item) -> u64 {
-        item.available.saturating_sub(self.awaited(&item.sku))
+        let by_main = self.awaited_by_main.get(&item.sku).copied().unwrap_or_default();
+        item.available.saturating_sub(self.awaited(&item.sku) + by_main)
+    }
+
+    /// A main drop can await more than it lists itself, since its early access lists the rest.
+    fn note_awaited(&mut self, main: &DropView) {
+        for item in &main.items {
+            self.awaited_by_main.insert(item.sku.clone(), main.awaited(&item.sku).saturating_sub(item.available));
+        }
     }
 
     /// The operator reads it, because nobody else can see all orders and what is taken down.
@@ -274,6 +287,7 @@ impl DropView {
             family: published.family,
             drop,
             variants: BTreeMap::new(),
+            awaited_by_main: BTreeMap::new(),
             orders,
             queue: BTreeSet::new(),
             lists: BTreeMap::new(),
