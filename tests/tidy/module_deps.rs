@@ -61,6 +61,7 @@ pub const ALLOWED_DEPENDENCIES: &[(&str, &[&str])] = &[
             "accounts",
             "audit",
             "creator_messages",
+            "discounts",
             "draws",
             "drops",
             "follows",

@@ -164,3 +164,19 @@ async fn a_name_without_a_price_labels_kept_goods_and_the_link_later_leads_to_th
     assert_eq!(shop.get("ada", &format!("/v1/orders/{order}")).await["amount"], euros(4_000));
     assert_eq!(ada.get(link).await.location(), checkout.location());
 }
+
+#[tokio::test]
+async fn a_seller_who_taxes_her_parcels_says_what_an_order_without_one_carries() {
+    let shop = sample_shop().await;
+    let mut defaults = json!({"ships_to": [{"country": "DE", "postage": euros(490), "tax_percent": "19"}]});
+    shop.call("mira", "PUT /v1/me/drop_defaults", defaults.clone()).await;
+    let mut mira = Browser::signed_in(&shop, "mira").await;
+    let typed = [("name", "Lid"), ("price", "9"), ("delivery", "none")];
+
+    let page = mira.get(FORM).await;
+    assert_page(&submit(&mut mira, &page, FORM, &typed).await, 422, &["first enter the tax rate"]);
+
+    defaults["tax_percent"] = json!("0");
+    shop.call("mira", "PUT /v1/me/drop_defaults", defaults).await;
+    sell(&shop, &mut mira, &typed).await;
+}

@@ -18,7 +18,7 @@ use livedrop_proto::rest::studio::OwnDrops;
 use livedrop_texts::{t, text};
 
 use super::field_errors::FieldErrors;
-use super::planner::drafts;
+use super::planner::{drafts, has_own_tax};
 use super::product::usual_currency;
 use super::wording::price_range;
 use crate::forms::form::UploadForm;
@@ -128,6 +128,10 @@ pub async fn create(context: RequestContext, UploadForm { fields, .. }: UploadFo
     let chosen = goods::chosen(&context, &typed, &mut errors).await?;
     let new_product = if typed.title_for(&chosen).is_some() { None } else { new_product(&typed, &mut errors) };
     let ends_at = ends_at(&context, &typed, &mut errors);
+    if !typed.ships() && lacks_general_tax(&context).await? {
+        errors.add("delivery", t("link-sale-error-tax"));
+    }
+
     let lines = chosen.len() + usize::from(new_product.is_some());
     if lines == 0 && errors.is_empty() {
         errors.add_general(t("link-sale-error-nothing"));
@@ -143,6 +147,12 @@ pub async fn create(context: RequestContext, UploadForm { fields, .. }: UploadFo
         }
     }
     render(&context, typed, errors).await
+}
+
+/// Whether the seller taxes her parcels, and has said nothing about other orders. Those would go untaxed without a word.
+async fn lacks_general_tax(context: &RequestContext) -> Result<bool, PageError> {
+    let defaults = context.api().get(op::ReadDropDefaults::new()).await?;
+    Ok(defaults.tax_percent.is_none() && defaults.shipping_rates().iter().any(has_own_tax))
 }
 
 /// The product for a name and a price, if either was typed.

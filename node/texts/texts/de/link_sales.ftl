@@ -27,6 +27,7 @@ link-sale-difference-name = Aufpreis für { $item }
 link-sale-error-nothing = Gib einen Namen und einen Preis ein, oder wähle etwas von deinen Waren.
 link-sale-error-name = Gib an, was diesen Preis kostet.
 link-sale-error-price = Gib einen Preis ein.
+link-sale-error-tax = Um ohne Versand zu verkaufen, gib zuerst unter „Versand und Steuern“ den Steuersatz für solche Bestellungen ein, oder 0 für keinen.
 link-sale-error-units = Ein Link kann höchstens { $count } Stück eines Artikels haben.
 link-sale-error-too-many = Ein Link kann höchstens { $count } verschiedene Artikel haben.
 link-sale-error-gone = Etwas von deiner Auswahl ist inzwischen verkauft oder reserviert, deshalb gibt es keinen Link. Die Liste zeigt, was übrig ist.

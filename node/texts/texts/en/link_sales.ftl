@@ -27,6 +27,7 @@ link-sale-difference-name = Difference for { $item }
 link-sale-error-nothing = Enter a name and a price, or choose some of your goods.
 link-sale-error-name = Enter a name for what costs this price.
 link-sale-error-price = Enter a price.
+link-sale-error-tax = To sell without shipping, first enter the tax rate for such orders under Shop, “Shipping and tax”, or 0 for none.
 link-sale-error-units = One link can have at most { $count } of an item.
 link-sale-error-too-many = One link can have at most { $count } different items.
 link-sale-error-gone = Some of what you chose is sold or in a cart by now, so no link was created. The list shows what is left.

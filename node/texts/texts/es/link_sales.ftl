@@ -27,6 +27,7 @@ link-sale-difference-name = Diferencia por { $item }
 link-sale-error-nothing = Escribe un nombre y un precio, o elige alguno de tus artículos.
 link-sale-error-name = Escribe el nombre de lo que tiene este precio.
 link-sale-error-price = Escribe un precio.
+link-sale-error-tax = Para vender sin envío, escribe primero en «Envío e impuestos» el tipo de impuesto de esos pedidos, o 0 si no hay.
 link-sale-error-units = Un enlace admite como máximo { $count } unidades de un artículo.
 link-sale-error-too-many = Un enlace admite como máximo { $count } artículos distintos.
 link-sale-error-gone = Algo de lo que elegiste ya está vendido o reservado, así que no se ha creado el enlace. La lista muestra lo que queda.

@@ -27,6 +27,7 @@ link-sale-difference-name = Supplément pour { $item }
 link-sale-error-nothing = Saisissez un nom et un prix, ou choisissez parmi vos articles.
 link-sale-error-name = Saisissez le nom de ce qui coûte ce prix.
 link-sale-error-price = Saisissez un prix.
+link-sale-error-tax = Pour vendre sans livraison, saisissez d’abord le taux de ces commandes sous « Livraison et taxes », ou 0 s’il n’y en a pas.
 link-sale-error-units = Un lien peut avoir au plus { $count } exemplaires d'un article.
 link-sale-error-too-many = Un lien peut avoir au plus { $count } articles différents.
 link-sale-error-gone = Une partie de votre choix est vendue ou réservée entre-temps : aucun lien n'a été créé. La liste montre ce qui reste.

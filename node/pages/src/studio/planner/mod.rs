@@ -45,3 +45,5 @@ mod tax;
 mod times;
 mod turns;
 mod variants;
+
+pub(super) use tax::has_own_tax;

@@ -157,6 +157,6 @@ fn lacks_reduced(rate: &ShippingRate) -> bool {
     has_own_tax(rate) && rate.reduced_tax_percent.is_none()
 }
 
-fn has_own_tax(rate: &ShippingRate) -> bool {
+pub fn has_own_tax(rate: &ShippingRate) -> bool {
     rate.tax_percent.as_deref().is_some_and(|percent| percent != "0")
 }
