@@ -168,15 +168,19 @@ async fn a_name_without_a_price_labels_kept_goods_and_the_link_later_leads_to_th
 #[tokio::test]
 async fn a_seller_who_taxes_her_parcels_says_what_an_order_without_one_carries() {
     let shop = sample_shop().await;
-    let mut defaults = json!({"ships_to": [{"country": "DE", "postage": euros(490), "tax_percent": "19"}]});
-    shop.call("mira", "PUT /v1/me/drop_defaults", defaults.clone()).await;
+    let defaults = json!({"ships_to": [{"country": "DE", "postage": euros(490), "tax_percent": "19"}]});
+    shop.call("mira", "PUT /v1/me/drop_defaults", defaults).await;
     let mut mira = Browser::signed_in(&shop, "mira").await;
     let typed = [("name", "Lid"), ("price", "9"), ("delivery", "none")];
 
     let page = mira.get(FORM).await;
-    assert_page(&submit(&mut mira, &page, FORM, &typed).await, 422, &["first enter the tax rate"]);
+    assert_page(
+        &submit(&mut mira, &page, FORM, &typed).await,
+        422,
+        &["Enter the tax rate for orders that need no shipping"],
+    );
 
-    defaults["tax_percent"] = json!("0");
-    shop.call("mira", "PUT /v1/me/drop_defaults", defaults).await;
-    sell(&shop, &mut mira, &typed).await;
+    sell(&shop, &mut mira, &[&typed[..], &[("tax", "0")]].concat()).await;
+    sell(&shop, &mut mira, &[&typed[..], &[("tax", "7,5 %")]].concat()).await;
+    assert_eq!(shop.get("", "/v1/drops/drp_link").await["tax_percent"], "7.5");
 }

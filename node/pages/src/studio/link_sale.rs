@@ -13,6 +13,7 @@ use livedrop_proto::rest::items::NewDropItem;
 use livedrop_proto::rest::lines::LINES_MAX;
 use livedrop_proto::rest::models::{NewDrop, NewProduct};
 use livedrop_proto::rest::operations as op;
+use livedrop_proto::rest::planning::DropDefaults;
 use livedrop_proto::rest::problem::code;
 use livedrop_proto::rest::studio::OwnDrops;
 use livedrop_texts::{t, text};
@@ -53,6 +54,11 @@ impl Typed {
         (!chosen.is_empty() && !name.is_empty() && self.get("price").is_empty()).then_some(name)
     }
 
+    /// The rate of a sale without shipping, where the defaults have none.
+    fn tax_percent(&self) -> Option<&str> {
+        Some(self.get("tax")).filter(|typed| !typed.is_empty() && !self.ships())
+    }
+
     fn ships(&self) -> bool {
         self.get("delivery") == "shipped"
     }
@@ -67,6 +73,7 @@ struct LinkSalePage {
     goods: Goods,
     /// What shipping costs by the seller's defaults. Absent if they have no rates.
     postage: Option<String>,
+    asks_for_tax: bool,
 }
 
 /// The form for what an item costs more than the one that a buyer has paid for. It takes one unit of that item.
@@ -109,8 +116,12 @@ async fn render(context: &RequestContext, mut typed: Typed, errors: FieldErrors)
     typed.set_default("until", &today.saturating_add(DEFAULT_DAYS.days()).to_string());
     typed.set_default("delivery", if postage.is_some() { "shipped" } else { "none" });
 
+    let asks_for_tax = lacks_general_tax(&defaults);
     let status = errors.status();
-    Page::render_with_status(status, &LinkSalePage { frame: context.frame(), typed, errors, goods, postage })
+    Page::render_with_status(
+        status,
+        &LinkSalePage { frame: context.frame(), typed, errors, goods, postage, asks_for_tax },
+    )
 }
 
 /// Receipts are dated in the zone of their drop, so a sale by link has that of the seller's last drop.
@@ -128,8 +139,9 @@ pub async fn create(context: RequestContext, UploadForm { fields, .. }: UploadFo
     let chosen = goods::chosen(&context, &typed, &mut errors).await?;
     let new_product = if typed.title_for(&chosen).is_some() { None } else { new_product(&typed, &mut errors) };
     let ends_at = ends_at(&context, &typed, &mut errors);
-    if !typed.ships() && lacks_general_tax(&context).await? {
-        errors.add("delivery", t("link-sale-error-tax"));
+    let defaults = context.api().get(op::ReadDropDefaults::new()).await?;
+    if !typed.ships() && lacks_general_tax(&defaults) && typed.tax_percent().is_none() {
+        errors.add("tax", t("planner-error-unshipped-tax"));
     }
 
     let lines = chosen.len() + usize::from(new_product.is_some());
@@ -150,9 +162,8 @@ pub async fn create(context: RequestContext, UploadForm { fields, .. }: UploadFo
 }
 
 /// Whether the seller taxes her parcels, and has said nothing about other orders. Those would go untaxed without a word.
-async fn lacks_general_tax(context: &RequestContext) -> Result<bool, PageError> {
-    let defaults = context.api().get(op::ReadDropDefaults::new()).await?;
-    Ok(defaults.tax_percent.is_none() && defaults.shipping_rates().iter().any(has_own_tax))
+fn lacks_general_tax(defaults: &DropDefaults) -> bool {
+    defaults.tax_percent.is_none() && defaults.shipping_rates().iter().any(has_own_tax)
 }
 
 /// The product for a name and a price, if either was typed.
@@ -200,7 +211,7 @@ async fn publish(
         draft_id = Some(draft.id);
     }
 
-    let drop = new_drop(items, typed.title_for(chosen), typed.ships(), ends_at);
+    let drop = new_drop(items, typed, typed.title_for(chosen), ends_at);
     let created = context.api().request(op::CreateDrop::new(drop)).idempotent().send().await;
 
     // After an outage the drop may exist, and the browser repeats the form.
@@ -212,7 +223,8 @@ async fn publish(
     Ok(created?.id)
 }
 
-fn new_drop(mut items: Vec<NewDropItem>, title: Option<&str>, ships: bool, ends_at: Option<String>) -> NewDrop {
+fn new_drop(mut items: Vec<NewDropItem>, typed: &Typed, title: Option<&str>, ends_at: Option<String>) -> NewDrop {
+    let ships = typed.ships();
     for index in 0..items.len() {
         if items[..index].iter().any(|earlier| earlier.sku == items[index].sku) {
             items[index].sku = format!("item-{}", index + 1);
@@ -224,6 +236,7 @@ fn new_drop(mut items: Vec<NewDropItem>, title: Option<&str>, ships: bool, ends_
         .product_id(items[0].product_id.clone().unwrap_or_default())
         .maybe_price(items[0].price.clone())
         .maybe_title(title)
+        .maybe_tax_percent(typed.tax_percent())
         .unlisted(true)
         .use_defaults(true)
         .maybe_shipping_rates((!ships).then(Vec::new))
@@ -238,6 +251,7 @@ fn explain(error: PageError, chosen: &[Chosen], errors: &mut FieldErrors) -> Res
     let price_of = |index: usize| chosen.get(index).map_or("price".to_owned(), |good| goods::price_field(&good.key));
     let field_of = |pointer: &[&str]| match pointer {
         ["name" | "title"] => Some("name".to_owned()),
+        ["tax_percent"] => Some("tax".to_owned()),
         ["ends_at"] => Some("until".to_owned()),
         ["ships_to", ..] => Some("delivery".to_owned()),
         ["price", ..] => Some(price_of(0)),
