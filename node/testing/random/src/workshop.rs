@@ -153,7 +153,8 @@ impl Workshop {
             for awaited in &planned.awaited_units {
                 let good = after.good(drop.label, &awaited.sku);
                 if self.is_fresh_in(drop.family, &good) {
-                    let stock = drop.item(&awaited.sku).map_or(0, |item| item.stock);
+                    let stock =
+                        after.family(drop).filter_map(|part| part.item(&awaited.sku)).map(|item| item.stock).sum();
                     self.count(&good).made += awaited.stock.min(stock) as i64;
                 }
             }
