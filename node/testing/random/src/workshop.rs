@@ -30,6 +30,8 @@ pub struct Count {
     pub made: i64,
     /// Sold elsewhere, broken or set aside.
     pub gone: i64,
+    /// How many of those have come back. The shop cannot tell them from a buyer's return.
+    undone: i64,
     /// The orders whose piece is back, although their drop still counts it as sold.
     pub returns: Vec<String>,
     /// How often a buyer has brought a unit back.
@@ -135,6 +137,11 @@ impl Workshop {
             let Some(shown) = after.shelf_count(good).filter(|shown| shown.needs_check) else { continue };
             let sold: u64 = after.items_of(good).iter().map(|(_, item)| item.sold).sum();
             count.returns.truncate(sold.saturating_sub(shown.sold) as usize);
+
+            let still_gone = (shown.gone as i64 - count.gone).clamp(0, count.undone);
+            count.gone += still_gone;
+            count.undone -= still_gone;
+
             if count.is_doubted && shown.made as i64 == count.made - 1 {
                 count.made -= 1;
                 count.is_doubted = false;
@@ -287,6 +294,7 @@ impl Workshop {
         let count = self.count(good);
         if count.gone > 0 {
             count.gone -= 1;
+            count.undone += 1;
         } else if let Some((order, _)) = sale {
             count.returns.push(order.id.clone());
             count.times_returned += 1;
