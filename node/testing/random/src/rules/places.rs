@@ -8,7 +8,7 @@ use crate::limits::Allowance;
 use crate::people::Person;
 use crate::site::seconds_of;
 use crate::steps::{AskedPick, Sku, Step, Visit};
-use crate::view::DropView;
+use crate::view::{DropView, OrderView};
 use crate::wishes::Wish;
 
 pub const PLACE_IS_KEPT: Expectation =
@@ -81,7 +81,9 @@ fn place_outlasts_early_access(moment: &Moment, findings: &mut Vec<Finding>) {
 /// Whether held units of an item have left an order of the buyer unsold, in whatever way.
 fn has_given_back(moment: &Moment, drop: &DropView, buyer: Person, sku: Sku) -> bool {
     drop.orders_of(buyer).any(|order| {
-        let Some(earlier) = moment.before.order(&order.id).filter(|earlier| earlier.is_held()) else { return false };
+        // A guest's cart that is released as it moves to the account was never the buyer's to give back.
+        let was_own = |earlier: &&OrderView| earlier.is_held() && earlier.buyer == buyer;
+        let Some(earlier) = moment.before.order(&order.id).filter(was_own) else { return false };
         let has_ended = !order.is_held() && order.status != OrderStatus::Confirmed;
         order.units_of(sku) < earlier.units_of(sku) || has_ended && order.units_of(sku) > 0
     })
