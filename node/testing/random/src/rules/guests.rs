@@ -156,7 +156,26 @@ mod tests {
     use crate::people::Person::{Ann, Dee, Kim};
     use crate::plan::{Plan, PlannedItem};
     use crate::run::play_steps;
-    use crate::steps::{Card, Checkout, Destination, Handover, Label, Step, Visit, Which};
+    use crate::steps::{AskedPick, Card, Checkout, Destination, Handover, Label, Step, Version, Visit, Which};
+
+    #[test]
+    fn backup_choices_follow_a_sign_in_without_a_cart() {
+        let drop = Label('A');
+        let visit = |buyer, action| Step::Visit { buyer, drop, action };
+        let picks = ["mug", "bowl"].map(|sku| AskedPick { sku, units: 1 }).to_vec();
+        let steps = [
+            Step::Publish { drop, plan: Plan { items: vec![PlannedItem::ONE_OFF; 2], ..Plan::default() } },
+            visit(Ann, Visit::Order { sku: "mug", units: 1 }),
+            visit(Kim, Visit::Order { sku: "bowl", units: 1 }),
+            visit(GUEST, Visit::SendPicks { picks, up_to: None, version: Version::Absent }),
+            Step::HandOver { to: Dee, way: Handover::SignIn },
+        ];
+
+        let run = play_steps(1, &steps);
+        assert_eq!(run.faults, [], "{:#?}", run.sentences);
+        let list = &run.last_view.drops[&drop].lists[&Dee];
+        assert_eq!((list.picks.len(), list.up_to), (2, 1));
+    }
 
     /// With other forms or emails, these steps would be skipped, and the rules above would check nothing.
     #[test]

@@ -67,7 +67,8 @@ fn merged(entry: &Entry, drop: &Drop, before: Option<&PickList>, of_guest: &Pick
     };
     list.version = entry.index;
 
-    let picks_max = if drop.has_cart() { PICKS_MAX } else { 1 };
+    // Without a cart, an account that waits keeps its own choice. One that does not gets the guest's backup choices too.
+    let picks_max = if drop.has_cart() || list.picks.is_empty() { PICKS_MAX } else { 1 };
     let mut added = 0;
     for pick in of_guest.waiting() {
         let waits_since = pick.waits_since.or(Some(of_guest.joined_at));
