@@ -76,7 +76,8 @@ pub async fn submit(
     let wanted = Pictures::default().views(&drop.id, &names.lines(&expired));
     let mut missing: Vec<String> = wanted.iter().filter_map(|view| shortfall(view, &order)).collect();
     missing.extend(wanted.iter().filter_map(|view| new_price(view, &order)));
-    if let Some(code) = expired.discount_code.as_ref().filter(|_| order.discount_code.is_none())
+    if order.discount_code.is_none()
+        && let Some(code) = &expired.discount_code
         && let Err(error) = discount::apply(&context, &new_id, code).await
     {
         missing.push(reason_for(error)?);

@@ -123,7 +123,9 @@ async fn terms(context: &RequestContext, code: &DiscountCode, picker: &DropPicke
     if let Some(minimum) = &code.minimum {
         terms.push(html::t("discounts-from").with("amount", format::money(minimum)));
     }
-    if let Some(end) = code.ends_at.as_ref().filter(|_| !code.has_ended()) {
+    if !code.has_ended()
+        && let Some(end) = &code.ends_at
+    {
         terms.push(html::t("discounts-until").with("time", format::near(end)));
     }
     if code.once_per_customer {

@@ -122,7 +122,7 @@ pub async fn show(
         name: drop_name(&drop),
         feedback,
         uncorrected_url,
-        reach: reach.filter(|_| !drop.is_unlisted()),
+        reach: if drop.is_unlisted() { None } else { reach },
         draw_failure: drop.draw.as_ref().and_then(|draw| draw.failed_because.clone()),
         heading: Heading::new(&context, &drop, numbers.to_ship),
         blocked: if view.is_open() { blocked::rows(&drop) } else { Vec::new() },

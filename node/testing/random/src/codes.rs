@@ -73,7 +73,10 @@ impl Codes {
         self.confirmed.extend(confirmed.map(|order| order.id.clone()));
 
         let Step::Checkout { order: which, action } = step else { return };
-        let Some(order_id) = act.order_id.clone().filter(|_| act.refusal.is_none()) else { return };
+        let Some(order_id) = act.order_id.clone() else { return };
+        if act.refusal.is_some() {
+            return;
+        }
 
         match action {
             Checkout::TypeCode { word } => {

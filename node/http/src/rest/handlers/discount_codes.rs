@@ -59,7 +59,7 @@ pub async fn list(
     let mut codes = read.value;
     let has_more = codes.len() > limit;
     codes.truncate(limit);
-    let next = codes.last().filter(|_| has_more).map(|last| last.id);
+    let next = if has_more { codes.last().map(|last| last.id) } else { None };
 
     let now = state.now();
     Ok(paged.respond_until(codes.iter().map(|code| shape(code, now)).collect(), next).at(read.index))

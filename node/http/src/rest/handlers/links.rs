@@ -142,7 +142,7 @@ fn of_product(view: &dyn View, id: ProductId) -> Result<Option<Found>, FatalErro
     let Some(product) = products::get(view, id)? else { return Ok(None) };
     let creator_id = product.creator_id;
     let handle = handles::handles(view, creator_id)?.map(|handles| handles.current);
-    let slug = handles::slug(view, creator_id, SlugOwner::Product(id))?.filter(|_| !product.is_unlisted());
+    let slug = if product.is_unlisted() { None } else { handles::slug(view, creator_id, SlugOwner::Product(id))? };
     let path = match (&handle, &slug) {
         (Some(handle), Some(slug)) => format!("/@{handle}/{slug}"),
         _ => format!("/products/{id}"),

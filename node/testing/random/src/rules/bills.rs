@@ -63,7 +63,7 @@ fn expected_bill<'a>(moment: &Moment, drop: &DropView, order: &'a OrderView, ter
     // A payment removes a code that takes nothing off, so it is looked for in the order as it was before.
     let codes = &moment.memory.codes;
     let is_payment = matches!(moment.step, Step::Checkout { action: Checkout::Pay { .. }, .. });
-    let earlier = moment.before.order(&order.id).filter(|_| is_payment);
+    let earlier = if is_payment { moment.before.order(&order.id) } else { None };
     let code = codes.of(earlier.unwrap_or(order));
     let benefit = code.and_then(|code| code.benefit_for(&full_lines));
 

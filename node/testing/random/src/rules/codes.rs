@@ -111,7 +111,11 @@ fn code_stays(moment: &Moment, findings: &mut Vec<Finding>) {
 
 fn typed_code_applies(moment: &Moment, findings: &mut Vec<Finding>) {
     let Step::Checkout { order: which, action: Checkout::TypeCode { word } } = moment.step else { return };
-    let Some(order) = moment.order_before().filter(|_| moment.act.refusal.is_none()) else { return };
+    let Some(order) = moment.order_before() else { return };
+    if moment.act.refusal.is_some() {
+        return;
+    }
+
     let drop = &moment.before.drops[&which.drop];
 
     let is_second_use = moment.memory.codes.with_word(drop, word).is_some_and(|code| has_had_use(moment, code, order));
@@ -124,7 +128,10 @@ fn payment_keeps_terms(moment: &Moment, findings: &mut Vec<Finding>) {
     let Step::Checkout { action: Checkout::Pay { .. }, .. } = moment.step else { return };
     let Some(order) = moment.order_before().and_then(|order| moment.after.order(&order.id)) else { return };
     let codes = &moment.memory.codes;
-    let Some(code) = codes.of(order).filter(|_| order.was_paid()) else { return };
+    let Some(code) = codes.of(order) else { return };
+    if !order.was_paid() {
+        return;
+    }
 
     let has_shared_card = |order: &OrderView| order.amount.amount > 0 && codes.with_shared_card.contains(&order.id);
     let has_card_had_use = has_shared_card(order)

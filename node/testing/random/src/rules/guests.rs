@@ -25,8 +25,10 @@ fn signed_in_as(moment: &Moment) -> Option<Person> {
 /// The order that the step names, if it is handed over in such a way.
 fn named_order<'a>(moment: &'a Moment, is_wanted: fn(&Handover) -> bool) -> Option<(&'a OrderView, Person)> {
     let Step::HandOver { to, way } = moment.step else { return None };
-    let order = moment.order_before().filter(|_| is_wanted(way))?;
-    Some((order, *to))
+    if !is_wanted(way) {
+        return None;
+    }
+    Some((moment.order_before()?, *to))
 }
 
 fn linked_cart<'a>(moment: &'a Moment) -> Option<(&'a OrderView, Person)> {

@@ -31,7 +31,7 @@ fn nothing_is_sold_twice(moment: &Moment, findings: &mut Vec<Finding>) {
 
 /// The units of an item that buyers of a drop have, are owed, hold or can buy.
 fn promised_units(drop: &DropView, sku: &str) -> u64 {
-    let for_sale = drop.item(sku).filter(|_| !drop.is_over()).map_or(0, |item| drop.at_hand(item));
+    let for_sale = if drop.is_over() { 0 } else { drop.item(sku).map_or(0, |item| drop.at_hand(item)) };
     let in_orders = drop.orders.iter().map(|order| {
         let is_open = order.is_held() || order.status == OrderStatus::Confirmed;
         order.delivered_units_of(sku).max(if is_open { order.units_left_of(sku) } else { 0 })

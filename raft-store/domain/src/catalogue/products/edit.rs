@@ -34,7 +34,7 @@ pub(super) fn edit(tx: &mut Tx, entry: &Entry, command: Edit, was_in_drop: WasIn
         pictures: given_pictures(tx, command.pictures)?.or(pictures).filter(|pictures| !pictures.is_empty()),
         safety_information: storable_safety_information(tx, command.safety_information, safety_information)?,
         draft: draft::storable(tx, command.draft, before.draft)?,
-        expires_at: before.expires_at.filter(|_| command.draft.is_none()),
+        expires_at: if command.draft.is_none() { before.expires_at } else { None },
         variants: storable_list(tx, given_variants(tx, command.variants)?, variants)?,
         more_image_urls: storable_list(tx, command.more_image_urls, more_image_urls)?,
         version: entry.index,

@@ -43,9 +43,13 @@ pub(super) fn parse_suffix(suffix: &[u8]) -> Result<(&str, ProductId), FatalErro
     parse().ok_or_else(|| FatalError::new("searching products", "a key without a word and a product id"))
 }
 
-/// The keys of a product's rows. Retired products have none.
+/// The keys of a product's rows. Retired and provisional products have none.
 pub(crate) fn keys_of(product: &Product) -> Vec<Vec<u8>> {
-    let words = words::of(product).into_iter().filter(|_| !product.retired && product.expires_at.is_none());
+    if product.retired || product.expires_at.is_some() {
+        return Vec::new();
+    }
+
+    let words = words::of(product).into_iter();
     words.map(|word| [prefix(product.creator_id), suffix(&word, product.id)].concat()).collect()
 }
 

@@ -56,7 +56,7 @@ fn shelf_use() -> impl Strategy<Value = Option<Box<ShelfUse>>> {
         Box::new(ShelfUse {
             from_shelf: units(stock),
             shelves_removed_units,
-            awaited_skus: takeover_skus.clone().filter(|_| waits),
+            awaited_skus: if waits { takeover_skus.clone() } else { None },
             takeover_skus,
             fresh_products,
             renamed,

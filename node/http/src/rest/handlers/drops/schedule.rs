@@ -98,7 +98,7 @@ pub(super) async fn schedule(
     if body.unlisted == Some(true) {
         state.require(Feature::UnlistedDrops)?;
     }
-    options.unlisted = body.unlisted.filter(|_| state.is_active(Feature::UnlistedDrops));
+    options.unlisted = if state.is_active(Feature::UnlistedDrops) { body.unlisted } else { None };
     check_threshold(&mut validator, body.low_stock_threshold);
     let main_drop_id: Option<DropId> = body
         .main_drop_id

@@ -173,7 +173,7 @@ fn shape(view: &dyn View, modes: &StripeModes, row: &Row) -> Result<JournalEntry
     };
     let credit_note = row.document.filter(|document| matches!(document.kind, DocumentKind::CreditNote));
     let order_id = row.order_id.to_string();
-    let discount = orders::get(view, row.order_id)?.and_then(|order| order.discount).filter(|_| !row.is_late());
+    let discount = if row.is_late() { None } else { orders::get(view, row.order_id)?.and_then(|order| order.discount) };
 
     Ok(JournalEntry::builder()
         .number(row.number.to_string())

@@ -117,7 +117,9 @@ impl<'a> Listed<'a> {
         if drop.is_timed_edition() {
             return Ok(listed);
         }
-        if let Some(early_id) = drop.early_drop_id.as_ref().filter(|_| !listed.has_opened) {
+        if !listed.has_opened
+            && let Some(early_id) = &drop.early_drop_id
+        {
             listed.has_opened = context.api().get(op::ReadDrop::new(early_id)).await?.status != DropStatus::Upcoming;
         }
 
