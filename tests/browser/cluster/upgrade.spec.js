@@ -42,31 +42,36 @@ async function goToCheckout(page) {
   await page.waitForURL("**/orders/*");
 }
 
+/** A stranger holds units without an address, and gives one at the checkout. */
+const identify = (page, email) => steps.checkoutEmail(page).fill(email);
+
 /**
  * Each visit leaves a page open. It returns its drop, the units of each item that it will buy, and the steps that lead
- * from that page to the checkout.
+ * from that page to a checkout that lacks only the payment.
  */
 const VISITS = {
   async "a countdown"({ page, email, potter }) {
     const drop = await createDrop(potter, { stock: 2, ...later() });
     await steps.watchDrop(page, drop.id);
-    await page.locator("#buy").getByLabel("Email").fill(email);
 
     const resume = async () => {
       await open(potter, drop);
       await steps.reserve(page);
+      await identify(page, email);
     };
     return { drop, sold: [1], resume };
   },
 
-  async "a chosen size"({ page, email, potter }) {
+  async "a choice of sizes"({ page, email, potter }) {
     const drop = await createDrop(potter, { items: ["S", "M"].map((sku) => ({ sku, stock: 2 })) });
     await steps.watchDrop(page, drop.id);
-    await page.locator("[name=sku][value=M]").check();
-    await page.getByLabel("Quantity").selectOption("2");
-    await page.getByLabel("Email").fill(email);
 
-    return { drop, sold: [0, 2], resume: () => steps.reserve(page) };
+    const resume = async () => {
+      await steps.sizeButton(page, "Reserve", "M").click();
+      await page.waitForURL("**/orders/*");
+      await identify(page, email);
+    };
+    return { drop, sold: [0, 1], resume };
   },
 
   async "a grid before its opening"({ page, email, potter }) {
@@ -76,9 +81,9 @@ const VISITS = {
     const resume = async () => {
       await open(potter, drop);
       await addButton(page, "Bowl").click();
-      await steps.giveEmail(page, email);
       await expectInCart(page, 1);
       await goToCheckout(page);
+      await identify(page, email);
     };
     return { drop, sold: [0, 1, 0], resume };
   },
@@ -87,7 +92,6 @@ const VISITS = {
     const drop = await createKiln(potter);
     await steps.watchDrop(page, drop.id);
     await addButton(page, "Mug").click();
-    await steps.giveEmail(page, email);
     await expectInCart(page, 1);
 
     const resume = async () => {
@@ -96,6 +100,7 @@ const VISITS = {
       await addButton(page, "Vase").click();
       await expectInCart(page, 3);
       await goToCheckout(page);
+      await identify(page, email);
     };
     return { drop, sold: [1, 1, 1], resume };
   },
@@ -103,12 +108,12 @@ const VISITS = {
   async "the page of one piece"({ page, email, potter }) {
     const drop = await createKiln(potter);
     await page.goto(`/drops/${drop.id}?sku=Vase`);
-    await page.locator("#buy").getByLabel("Email").fill(email);
 
     const resume = async () => {
       await button(page, "Add to cart").click();
       await expectInCart(page, 1);
       await goToCheckout(page);
+      await identify(page, email);
     };
     return { drop, sold: [0, 0, 1], resume };
   },
@@ -116,8 +121,8 @@ const VISITS = {
   async "a form for a mailed code"({ page, email, potter }) {
     const drop = await createDrop(potter, { stock: 1, verified_email: true });
     await steps.watchDrop(page, drop.id);
-    await page.getByLabel("Email").fill(email);
     await steps.reserveButton(page).click();
+    await steps.giveEmail(page, email);
     await page.getByLabel("Code").fill(await steps.mailedCode(nodes[0], email));
 
     return { drop, sold: [1], resume: () => button(page, "Continue").click() };
@@ -126,8 +131,8 @@ const VISITS = {
   async "a waiting room"({ page, email, potter }) {
     const drop = await createDrop(potter, { stock: 1, waiting_room: true, ...later() });
     await steps.watchDrop(page, drop.id);
-    await page.locator("#buy").getByLabel("Email").fill(email);
     await button(page, "Join the waiting room").click();
+    await steps.giveEmail(page, email);
     await enterCode(page, email, drop);
 
     const resume = async () => {
@@ -162,8 +167,8 @@ const VISITS = {
   async "a checkout with an address"({ page, email, potter }) {
     const drop = await createDrop(potter, { stock: 1, ships_to: SHIPS_TO, ...HOLD });
     await steps.watchDrop(page, drop.id);
-    await page.getByLabel("Email").fill(email);
     await steps.reserve(page);
+    await identify(page, email);
     await fillAddress(page);
 
     return { drop, sold: [1], resume: () => expect(steps.payButton(page)).toContainText("€28.90") };
