@@ -66,7 +66,8 @@ pub enum Command {
     ///
     /// It takes about a minute, and can be watched at /ops. A learner joins, up to 2,000 visitors race for the units,
     /// and the winners pay. The exit code is 0 only if what the visitors were told agrees with the orders on every
-    /// node. Ctrl-C cancels the drop. The demo needs its sample data and at least three nodes.
+    /// node. Ctrl-C cancels the drop. The demo needs its sample data, at least three nodes, and neither Stripe nor a
+    /// mail relay.
     Rush(rush::Options),
 }
 
