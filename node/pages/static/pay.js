@@ -26,6 +26,8 @@
   const form = () => /** @type {HTMLFormElement} */ (part("checkout"));
   /** @param {string} name */
   const field = (name) => /** @type {HTMLInputElement | null} */ (form().elements.namedItem(name));
+  /** @param {Document} page */
+  const codeField = (page = document) => /** @type {HTMLInputElement | null} */ (part("field-discount_code", page));
   /** The total of a page, in Stripe's unit. @param {Document} page */
   const amountOf = (page = document) => Number(part("totals", page).dataset.amount);
   /** Identifies the lines of a page, if they are those of a cart. @param {Document} page */
@@ -97,6 +99,25 @@
     form().submit();
   };
 
+  /** Returns a function that puts the focus and the caret back, once their field has been replaced. */
+  const rememberCaret = () => {
+    const { id, selectionStart, selectionEnd } = /** @type {HTMLInputElement} */ (document.activeElement);
+    return () => {
+      const successor = /** @type {HTMLInputElement | null} */ (part(id));
+      if (!successor || successor === document.activeElement) return;
+      successor.focus({ preventScroll: true });
+      if (typeof selectionStart === "number") successor.setSelectionRange(selectionStart, selectionEnd);
+    };
+  };
+
+  /** Gives a page the code that was typed but not applied, or the buyer would pay in full. @param {Document} page */
+  const passOnCode = (page) => {
+    const successor = codeField(page);
+    if (!hasUnsentCode() || !successor || successor.value) return;
+    successor.value = codeField()?.value ?? "";
+    successor.closest("details")?.setAttribute("open", "");
+  };
+
   /** Shows the lines and the total of another version of the page. @param {Document} page */
   const showTotals = (page) => {
     if (isExpired(page)) return showExpiry(page);
@@ -107,8 +128,11 @@
       return reloadWith("update");
     }
     const canPay = part("pay") && !part("pay").hidden;
+    const restoreCaret = rememberCaret();
+    passOnCode(page);
     for (const id of ["heading", "item", "totals"]) part(id).replaceWith(part(id, page));
     if (canPay) part("pay").hidden = false;
+    restoreCaret();
     watchPayButton();
     part("cart-news").textContent = part("cart-news", page).textContent;
     if (part("cart-news").textContent) surprisedAt = Date.now();
@@ -118,7 +142,7 @@
   /** Shows its address or pickup fields as well. What was typed stays. @param {Document} page */
   const show = (page) => {
     const typed = new FormData(form());
-    const focused = document.activeElement?.id;
+    const restoreCaret = rememberCaret();
     // A parsed page shows the content of <noscript>.
     for (const fallback of page.querySelectorAll("noscript")) fallback.remove();
     if (part("address") && part("address", page)) {
@@ -127,8 +151,8 @@
       part("address").closest("details")?.setAttribute("open", "");
     }
     if (part("pickup") && part("pickup", page)) part("pickup").replaceWith(part("pickup", page));
+    restoreCaret();
     showTotals(page);
-    if (focused) part(focused)?.focus();
   };
 
   /** @param {string} country */
@@ -164,7 +188,7 @@
   const changeCode = async () => {
     const codeForm = /** @type {HTMLFormElement} */ (part("discount"));
     const body = formBody();
-    const input = /** @type {HTMLInputElement | null} */ (part("field-discount_code"));
+    const input = codeField();
     if (input) body.set("discount_code", input.value);
     else body.set("remove_code", "1");
 
@@ -186,7 +210,7 @@
 
   /** Whether the buyer has typed a code that the shop has not seen. */
   const hasUnsentCode = () => {
-    const input = /** @type {HTMLInputElement | null} */ (part("field-discount_code"));
+    const input = codeField();
     return Boolean(input?.value.trim()) && input?.value !== input?.defaultValue;
   };
 
@@ -208,9 +232,7 @@
     const timeLeft = page.querySelector("#hold .dock-label");
     if (timeLeft && !isExpired()) document.querySelector("#hold .dock-label")?.replaceWith(timeLeft.cloneNode(true));
     if (cartOf(page) === cartOf() && isExpired(page) === isExpired()) return;
-    const focused = document.activeElement?.id;
     showTotals(page);
-    if (focused) part(focused)?.focus({ preventScroll: true });
   };
 
   /** Shows what is wrong with address or pickup, or that the cart or its total has changed. The card field stays. */

@@ -89,3 +89,31 @@ test("a discount code is mistyped and then applied, and the address stays", asyn
   await capture(page, "checkout-discount");
   await payTotal(page, "€26.50");
 });
+
+test("a late response for another country keeps the caret and a typed code", async ({ newVisitor, nora, ada }) => {
+  const page = await newVisitor(PHONE);
+  await signInAs(page, "buyer");
+  const austria = { country: "AT", postage: { amount: 990, currency: "EUR" } };
+  const drop = await createDrop(nora, { stock: 5, ships_to: [...SHIPS_TO, austria] });
+  const code = drop.id.slice(-8);
+  await nora("POST", "/v1/me/discount_codes", { code, percent_off: "10", drop_id: drop.id });
+  const order = await placeOrder(ada, drop.id, { payment_method: undefined });
+  await page.goto(`/orders/${order.id}?country=DE`);
+  for (const known of await page.locator(".known summary").all()) await known.click();
+  await page.getByText("Have a discount code?").click();
+  const codeField = page.getByRole("textbox", { name: "Discount code" });
+  await codeField.fill(code);
+
+  const heldRequest = new Promise((resolve) => page.route("**/orders/*?country=AT", resolve));
+  await page.locator("#checkout [name=country]").selectOption("AT");
+  const name = page.locator("#checkout [name=name]");
+  await name.fill("Mar Lind");
+  await name.evaluate((field) => field.setSelectionRange(3, 3));
+  await (await heldRequest).continue();
+  await expect(payButton(page)).toHaveText("Pay €33.90");
+  await page.keyboard.type("a");
+
+  expect.soft(await name.inputValue()).toBe("Mara Lind");
+  expect.soft(await page.locator("#field-discount_code").inputValue()).toBe(code);
+  expect(await codeField.isVisible()).toBe(true);
+});
