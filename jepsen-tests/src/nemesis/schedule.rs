@@ -31,6 +31,13 @@ struct OpenFault {
     until: Instant,
 }
 
+impl OpenFault {
+    /// Healing it removes a member, which takes a leader.
+    fn needs_leader(&self) -> bool {
+        self.nemesis == Nemesis::Members
+    }
+}
+
 /// Injects faults for the given time, then heals all of them. Nodes that exit by themselves are left to the supervisor.
 ///
 /// Short faults test safety best, and only lasting ones test progress. So where progress is promised, the last fault lasts.
@@ -61,7 +68,7 @@ pub async fn run(
 
         supervisor.poll(cluster, recorder)?;
         let now = Instant::now();
-        if let Some(place) = open.iter().position(|fault| fault.until <= now) {
+        if let Some(place) = next_to_heal(&open, now) {
             heal(cluster, recorder, open.swap_remove(place)).await?;
             next = next.max(Instant::now() + random_duration(PAUSE_MS, &mut rng));
             (sold, sells_by) = (recorder.acknowledged(), Instant::now() + SALE_TIMEOUT);
@@ -108,10 +115,23 @@ pub async fn run(
         }
         wait::delay(POLL_INTERVAL).await;
     }
+
+    open.sort_by_key(OpenFault::needs_leader);
     for fault in open {
         heal(cluster, recorder, fault).await?;
     }
     Ok(())
+}
+
+/// The place of the fault that is healed now, if any. One that needs a leader ends the others early: nothing else is
+/// healed while it waits, so it would wait forever beside a killed majority.
+fn next_to_heal(open: &[OpenFault], now: Instant) -> Option<usize> {
+    let due = open.iter().position(|fault| fault.until <= now)?;
+    if !open[due].needs_leader() {
+        return Some(due);
+    }
+    let other = open.iter().position(|fault| !fault.needs_leader());
+    Some(other.unwrap_or(due))
 }
 
 /// A fault only leaves a majority if the victims of the one before are back.
@@ -136,4 +156,26 @@ async fn heal(cluster: &mut Cluster, recorder: &Recorder, fault: OpenFault) -> R
 
 fn random_duration((least, more): (u64, u64), rng: &mut SeededRng) -> Duration {
     Duration::from_millis(least + rng.below(more))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::nemesis::ActiveFault;
+
+    fn fault(nemesis: Nemesis, until: Instant) -> OpenFault {
+        let injected = InjectedFault { what: String::new(), nodes: Vec::new(), active: ActiveFault::Over(Ok(())) };
+        OpenFault { nemesis, injected, began_ns: 0, until }
+    }
+
+    #[test]
+    fn killed_nodes_come_back_before_a_member_is_removed() {
+        let now = Instant::now();
+        let later = now + Duration::from_secs(2);
+
+        assert_eq!(next_to_heal(&[fault(Nemesis::Members, now), fault(Nemesis::KillAll, later)], now), Some(1));
+        assert_eq!(next_to_heal(&[fault(Nemesis::Members, later), fault(Nemesis::Members, now)], now), Some(1));
+        assert_eq!(next_to_heal(&[fault(Nemesis::Loss, later), fault(Nemesis::KillAll, now)], now), Some(1));
+        assert_eq!(next_to_heal(&[fault(Nemesis::Members, later), fault(Nemesis::KillAll, later)], now), None);
+    }
 }
