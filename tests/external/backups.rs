@@ -24,6 +24,11 @@ const TIMER: &str = include_str!("../../cluster-config/systemd/livedrop-backup-s
 const SERVICE: &str = include_str!("../../cluster-config/systemd/livedrop-backup-sales.service");
 /// Gives a command the credentials that `init` has written.
 const AS_OPERATOR: &str = "set -a; . shop/livedropctl.env;";
+/// Prints each call on one line, with the path of its file and without the data.
+const TRACE_READS: &str = "strace -f --seccomp-bpf --successful-only --decode-fds=path --string-limit=0 \
+                           -e trace=read,pread64,copy_file_range,sendfile";
+/// The header of a picture's file, by which a backup notices that its copy was cut short.
+const HEADER_BYTES: u64 = 24;
 
 pub fn tests() -> Vec<Trial> {
     let missing = ["restic", "strace"].into_iter().find(|tool| !is_installed(tool));
@@ -75,12 +80,19 @@ impl Machine {
     }
 
     /// Does what the timer does within any five minutes. Returns the number of stored backups, and lists the
-    /// files that it has opened in `opened`.
+    /// calls that have read or copied files in `reads`.
     fn let_five_minutes_pass(&self) -> usize {
         assert!(TIMER.contains("\nOnCalendar=*:1/5\n") && TIMER.contains("\nFixedRandomDelay=true\n"));
         let command = SERVICE.lines().find_map(|line| line.strip_prefix("ExecStart=/usr/bin/")).unwrap();
-        self.run(&format!("{AS_OPERATOR} strace -f --seccomp-bpf -e trace=openat -o opened {command}"));
+        self.run(&format!("{AS_OPERATOR} {TRACE_READS} -o reads {command}"));
         fs::read_dir(self.path("repository/data/snapshots")).unwrap().count()
+    }
+
+    /// How many bytes the last timed backup has read from files with the name of this photo.
+    fn bytes_read_of(&self, photo_id: &str) -> u64 {
+        let reads = fs::read_to_string(self.path("reads")).unwrap();
+        let calls = reads.lines().filter(|call| call.contains(photo_id));
+        calls.map(|call| call.rsplit_once("= ").unwrap().1.parse::<u64>().unwrap()).sum()
     }
 
     async fn show_photo(&self, creator: &Account) -> String {
@@ -151,8 +163,8 @@ async fn loses_no_sale() {
     let new_photo = machine.show_photo(&creator).await;
     orders.push(machine.sell(&buyer, &drop_id, ORDERS).await);
     assert_eq!(machine.let_five_minutes_pass(), 3, "one order is enough");
-    let opened = fs::read_to_string(machine.path("opened")).unwrap();
-    assert!(opened.contains(&new_photo) && !opened.contains(&old_photo), "only new photos are read or copied");
+    assert!(machine.bytes_read_of(&new_photo) > HEADER_BYTES, "the new photo is stored");
+    assert_eq!(machine.bytes_read_of(&old_photo), HEADER_BYTES, "an old photo is neither read nor copied");
     assert_eq!(machine.let_five_minutes_pass(), 3, "the shop is at rest");
 
     rehearse(&machine, &orders[ORDERS - 1]).await;
