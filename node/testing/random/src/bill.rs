@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 use livedrop_proto::rest::items::{ShippingRate, TaxClass};
 
 use crate::actors::Act;
-use crate::steps::{Checkout, Step};
+use crate::steps::{Checkout, Handover, Step};
 use crate::view::{DropView, OrderView, View};
 
 /// A rate of 100 percent.
@@ -192,7 +192,7 @@ fn share_postage(terms: &Terms, lines: &[Line], postage: u64) -> BTreeMap<u64, u
 }
 
 /// Notes the terms by which each unpaid order is billed: those of when its address or pickup was last set, or without
-/// either, of when its lines or its code were.
+/// either, of when its lines or its code were. A cart that is continued by its link starts its checkout again.
 pub fn follow(known: &mut BTreeMap<String, Terms>, before: &View, after: &View, step: &Step, act: &Act) {
     for drop in after.drops.values() {
         for order in &drop.orders {
@@ -212,7 +212,9 @@ pub fn follow(known: &mut BTreeMap<String, Terms>, before: &View, after: &View, 
             let has_new_code = is_meant && matches!(step, Step::Checkout { action: Checkout::TypeCode { .. }, .. });
             let has_lost_code = earlier.discount_code.is_some() && order.discount_code.is_none() && order.is_held();
             let has_other_lines = earlier.full_lines() != order.full_lines() || has_new_code || has_lost_code;
-            if is_chosen || !earlier.has_destination() && order.has_destination() {
+            let is_link_opened = matches!(step, Step::HandOver { way: Handover::OpenLink(_), .. });
+            let starts_again = is_link_opened && order.buyer != earlier.buyer;
+            if is_chosen || starts_again || !earlier.has_destination() && order.has_destination() {
                 *kept = present;
             } else if order.has_destination() {
                 for line in order.lines.iter().filter(|line| earlier.units_of(&line.sku) == 0) {
