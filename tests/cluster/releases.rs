@@ -10,7 +10,7 @@ use livedrop_harness::cluster::{Cluster, Options, STATE_TIMEOUT};
 /// The data directories that `raft-store/tests/releases.rs` replays.
 const ARCHIVES: &str = "../raft-store/tests/releases";
 /// The state version of the last release, from which a node serves.
-const OLDEST_SERVED: u64 = 8;
+const OLDEST_SERVED: u64 = 9;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn the_data_of_every_release_is_served_backed_up_and_restored() {

@@ -27,7 +27,7 @@ use checkouts::Checkouts;
 use places::Places;
 
 /// The state version of the last release.
-const OLDER_STATE_VERSION: u64 = 8;
+const OLDER_STATE_VERSION: u64 = 9;
 const BUYERS: usize = 30;
 const PAYERS: usize = 8;
 const PAYMENT_INTERVAL: Duration = Duration::from_millis(200);

@@ -21,7 +21,7 @@ use super::status;
 use crate::upgrade;
 
 /// The first release that supports [`OLDEST_SERVED`].
-const PREVIOUS_RELEASE: &str = "0.7.0";
+const PREVIOUS_RELEASE: &str = "0.8.0";
 /// Comes with a status and an invitation: the version of the sender's state. Releases before 0.6.0 do not send it.
 const ACTIVE_VERSION_HEADER: &str = "livedrop-state-version";
 /// How long an older member may go on responding. Machines that are restarted together are some seconds apart.

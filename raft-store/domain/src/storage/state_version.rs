@@ -24,12 +24,12 @@ use crate::{FatalError, View};
 
 /// The newest state version that this program supports. It supports all earlier ones, too.
 ///
-/// Versions up to 8 are released and never change. New features get this one.
-pub const LATEST: u32 = 9;
+/// Versions up to 9 are released and never change. New features get this one.
+pub const LATEST: u32 = 10;
 
 /// The oldest state version at which a node serves and runs its workers: that of the previous release. Older versions
 /// are only replayed, so no code outside the domain asks for a feature of this version or an earlier one.
-pub const OLDEST_SERVED: u32 = 8;
+pub const OLDEST_SERVED: u32 = 9;
 
 /// The version of a new cluster, and of programs that do not report which versions they support.
 pub const INITIAL: u32 = 1;
@@ -415,6 +415,21 @@ features! {
     StatedCounts = 9,
     /// A draft can be provisional: it is in no list, and is deleted unless a drop publishes it.
     ProvisionalDrafts = 9,
+
+    /// A new drop takes its units from the shelf first, unless it names a number.
+    ShelfFirst = 10,
+
+    /// Unlisted drops are in no index that the public reads.
+    ListedIndexes = 10,
+
+    /// The start of a payment does not extend a hold beyond the time that its network may keep others waiting.
+    BoundedPayments = 10,
+
+    /// What an account stores is limited.
+    AccountQuotas = 10,
+
+    /// An order keeps the discount code that its buyer wants, also while the code does not apply.
+    WantedCodes = 10,
 }
 
 impl Feature {
