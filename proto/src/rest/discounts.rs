@@ -80,17 +80,28 @@ impl DiscountCode {
 }
 
 /// The code that a buyer has typed.
+#[skip_serializing_none]
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 #[non_exhaustive]
 pub struct TypedDiscountCode {
+    /// Case, blanks, accents and punctuation do not matter.
     #[schema(example = "spring10")]
     pub code: String,
+    /// Whether the order keeps a code that exists but does not apply, which is otherwise refused. The bill then says why, and
+    /// the code applies as soon as it can.
+    pub keep: Option<bool>,
 }
 
 impl TypedDiscountCode {
+    /// A code that is refused unless it applies.
     pub fn new(code: impl Into<String>) -> Self {
-        TypedDiscountCode { code: code.into() }
+        TypedDiscountCode { code: code.into(), keep: None }
+    }
+
+    /// A code that the order keeps, also while it does not apply.
+    pub fn kept(code: impl Into<String>) -> Self {
+        TypedDiscountCode { code: code.into(), keep: Some(true) }
     }
 }
 
@@ -104,8 +115,21 @@ pub struct Discount {
     pub code: String,
     /// What it takes off the items, without added tax. It is a part of the bill's `reduction`.
     pub amount: Money,
-    /// Whether it is a code for free shipping. The bill then has no shipping cost.
+    /// Whether it is a code for free shipping. The bill has no shipping cost while it applies.
     pub free_shipping: bool,
-    /// What the items lack of the code's minimum, after the cart has shrunk. The code gives nothing meanwhile.
+    /// What the items lack of the code's minimum.
     pub missing_for_minimum: Option<Money>,
+    /// Why it takes nothing off at the moment. Absent if it applies. `below_minimum`, `nothing_to_reduce`, `in_carts`,
+    /// `in_other_order` and `network_share` can pass while the order is held. The others are `used_up`, `ended`,
+    /// `already_used`, `other_drop` and `other_currency`. More may be added.
+    #[schema(example = "in_carts")]
+    pub reason: Option<String>,
+    /// `reason` in words for the buyer. Only in `GET /v1/orders/{id}/bill`, while the order is reserved.
+    pub explanation: Option<String>,
+}
+
+impl Discount {
+    pub fn applies(&self) -> bool {
+        self.reason.is_none()
+    }
 }
