@@ -3,6 +3,7 @@
 //! `tests/releases/add` adds one for each release.
 
 mod journal;
+mod killed;
 mod shelves;
 
 use std::path::{Path, PathBuf};
@@ -34,6 +35,8 @@ const RELEASE_0_4_0: &str = "0.4.0.tar.gz";
 const RELEASE_0_5_0: &str = "0.5.0.tar.gz";
 const RELEASE_0_6_0: &str = "0.6.0.tar.gz";
 const RELEASE_0_7_0: &str = "0.7.0.tar.gz";
+const RELEASE_0_8_0: &str = "0.8.0.tar.gz";
+const KILLED_0_8_0: &str = "0.8.0-killed.tar.gz";
 
 /// The archives, each named after its release.
 fn release_archives() -> Vec<PathBuf> {
@@ -81,7 +84,9 @@ fn upgrade(machine: &mut Machine) {
 #[tokio::test]
 async fn data_of_every_release_opens_and_replays_to_the_same_state() {
     let releases = release_archives();
-    for expected in [RELEASE_0_3_0, RELEASE_0_4_0, RELEASE_0_5_0, RELEASE_0_6_0, RELEASE_0_7_0] {
+    for expected in
+        [RELEASE_0_3_0, RELEASE_0_4_0, RELEASE_0_5_0, RELEASE_0_6_0, RELEASE_0_7_0, RELEASE_0_8_0, KILLED_0_8_0]
+    {
         assert!(releases.iter().any(|release| release.ends_with(expected)), "{expected} is missing: {releases:?}");
     }
     for release in releases {
@@ -119,6 +124,8 @@ async fn data_of_every_release_opens_and_replays_to_the_same_state() {
                 store.reader.read(|view| assert_content_of_0_6_0(view)).expect("no fault");
             } else if release.ends_with(RELEASE_0_7_0) {
                 store.reader.read(|view| assert_content_of_0_7_0(view)).expect("no fault");
+            } else if release.ends_with(RELEASE_0_8_0) {
+                store.reader.read(|view| assert_content_of_0_8_0(view)).expect("no fault");
             }
         }
     }
@@ -208,6 +215,25 @@ fn assert_content_of_0_7_0(view: &dyn View) {
     assert_eq!(cart.lines().map(|line| line.sku).collect::<Vec<_>>(), ["pale", "stout"]);
     let guest = accounts::get(view, cart.buyer_id).expect("no fault").expect("the tap has created it");
     assert!(guest.is_guest() && !guest.email.contains('@'), "{guest:?}");
+}
+
+/// A potter has three discount codes, of which one is in a paid order and one in an open one. She has sold an urn by link.
+fn assert_content_of_0_8_0(view: &dyn View) {
+    assert_eq!(state_version::current(view).expect("no fault"), 9);
+    assert_connect(view);
+    assert_certificate(view);
+
+    let products: Vec<products::Product> = values(view, keys::PRODUCT);
+    let product_id = |name: &str| products.iter().find(|product| product.name == name).expect("it was created").id;
+    let orders: Vec<orders::Order> = values(view, keys::ORDER);
+    let drop_of = |order: &orders::Order| drops::get(view, order.drop_id).expect("no fault").expect("drops are kept");
+
+    let jars = orders.iter().filter(|order| order.product_id == product_id("Salt jar"));
+    let totals: Vec<_> = jars.map(|order| (order.status, order.bill(&drop_of(order)).total())).collect();
+    assert_eq!(totals, [(orders::Status::Confirmed, 2_700), (orders::Status::Reserved, 2_500)]);
+
+    let urn = orders.iter().find(|order| order.product_id == product_id("Urn for Jon")).expect("it was sold");
+    assert!(urn.status == orders::Status::Confirmed && drop_of(urn).is_unlisted());
 }
 
 /// Two orders with added tax share a parcel. The first had two small shirts, of which one was swapped for a large one.

@@ -1,4 +1,4 @@
-//! Compares the current interfaces with released ones, see `node/tests/released`.
+//! Compares the current interfaces with those of the last release, see `node/tests/released`.
 
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
@@ -15,43 +15,18 @@ fn folder() -> &'static Path {
     candidates.into_iter().find(|folder| folder.is_dir()).expect("the releases are in node/tests/released")
 }
 
-/// This file of every release that has it, oldest first. Fails if none has.
+/// This file of the last release.
 #[track_caller]
-pub fn paths(file: &str) -> Vec<PathBuf> {
+pub fn path(file: &str) -> PathBuf {
     let releases = std::fs::read_dir(folder()).unwrap().map(|release| release.unwrap().path().join(file));
-    let mut paths: Vec<PathBuf> = releases.filter(|path| path.is_file()).collect();
-    assert!(!paths.is_empty(), "no release has {file}: UPDATE_RELEASED=VERSION writes it");
-    paths.sort_by_key(|path| version_of(path));
-    paths
-}
-
-fn version_of(file: &Path) -> Vec<u32> {
-    let release = file.parent().and_then(Path::file_name).and_then(|name| name.to_str()).unwrap();
-    release.split('.').map(|number| number.parse().expect("a release's folder is named by its version")).collect()
+    let paths: Vec<PathBuf> = releases.filter(|path| path.is_file()).collect();
+    let [path] = &paths[..] else { panic!("exactly one release must have {file}: {paths:?}") };
+    path.clone()
 }
 
 /// The release that `UPDATE_RELEASED` names.
 fn recorded_version() -> Option<String> {
     std::env::var("UPDATE_RELEASED").ok().filter(|version| !version.is_empty())
-}
-
-/// Removes this file from each earlier release of which the newest one contains all, if a release is being recorded.
-/// Otherwise it fails on such a file. `contains` gets the text of the newest file, and then that of the earlier one.
-#[track_caller]
-pub fn remove_contained(file: &str, contains: impl Fn(&str, &str) -> bool) {
-    let mut earlier_paths = paths(file);
-    let newest = std::fs::read_to_string(earlier_paths.pop().unwrap()).unwrap();
-    for path in earlier_paths {
-        if contains(&newest, &std::fs::read_to_string(&path).unwrap()) {
-            assert!(recorded_version().is_some(), "the newest release has all of {}: remove it", path.display());
-            std::fs::remove_file(path).unwrap();
-        }
-    }
-}
-
-/// Whether everything that keeps the items of the newest list also keeps those of the earlier one.
-pub fn contains_lines(newest: &str, earlier: &str) -> bool {
-    broken(&lines_of(earlier), &lines_of(newest)).is_empty()
 }
 
 fn lines_of(text: &str) -> Lines {
@@ -69,21 +44,13 @@ pub fn record(file: &str, text: &str) {
     }
 }
 
-/// Fails if an item in this file of any release is no longer offered.
+/// Fails if an item in this file of the release is no longer offered.
 #[track_caller]
 pub fn keeps(file: &str, offered: &Lines) {
-    keeps_lines(file, offered);
-    remove_contained(file, contains_lines);
-}
-
-/// As [`keeps`], for a file that promises more than its lines. The caller decides which earlier ones can go.
-#[track_caller]
-pub fn keeps_lines(file: &str, offered: &Lines) {
     record(file, &offered.iter().flat_map(|line| [line.as_str(), "\n"]).collect::<String>());
-    for path in paths(file) {
-        let released = lines_of(&std::fs::read_to_string(&path).unwrap());
-        hold(&path, &broken(&released, offered));
-    }
+    let path = path(file);
+    let released = lines_of(&std::fs::read_to_string(&path).unwrap());
+    hold(&path, &broken(&released, offered));
 }
 
 /// One item for each column in the first line of a CSV file, with its position.

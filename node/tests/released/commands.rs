@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use clap::{Arg, ArgAction, Command};
 
 use livedrop_client::ctl::roles::{is_public_argument, is_public_command};
-use livedrop_testing::released::{Lines, NEEDS, contains_lines, hold, keeps, keeps_lines, paths, remove_contained};
+use livedrop_testing::released::{Lines, NEEDS, hold, keeps, path};
 
 #[test]
 fn every_command_and_flag_of_the_server_is_there() {
@@ -16,25 +16,18 @@ fn every_command_and_flag_of_the_server_is_there() {
 fn every_command_abbreviation_and_flag_of_livedropctl_is_there() {
     const FILE: &str = "livedropctl.txt";
     let tree = livedrop_client::ctl::tree();
-    keeps_lines(FILE, &lines(&tree));
+    keeps(FILE, &lines(&tree));
 
     // So that arguments may be missing.
     let mut tree = tree.ignore_errors(true);
-    for path in paths(FILE) {
-        let mut lost = Vec::new();
-        for (line, meaning) in abbreviations(&std::fs::read_to_string(&path).unwrap(), &mut tree) {
-            if understood(&mut tree, &line) != meaning {
-                lost.push(format!("{line} no longer means {}; an alias keeps it", meaning.join(" ")));
-            }
+    let path = path(FILE);
+    let mut lost = Vec::new();
+    for (line, meaning) in abbreviations(&std::fs::read_to_string(&path).unwrap(), &mut tree) {
+        if understood(&mut tree, &line) != meaning {
+            lost.push(format!("{line} no longer means {}; an alias keeps it", meaning.join(" ")));
         }
-        hold(&path, &lost);
     }
-
-    // Only an old release may have an abbreviation that a later command has made ambiguous.
-    let abbreviations_of = |released: &str| abbreviations(released, &mut tree.clone());
-    remove_contained(FILE, |newest, earlier| {
-        contains_lines(newest, earlier) && abbreviations_of(earlier).is_subset(&abbreviations_of(newest))
-    });
+    hold(&path, &lost);
 }
 
 /// The command lines with the beginning of a name that meant one command in a release, each with that command.

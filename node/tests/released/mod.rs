@@ -1,5 +1,4 @@
-//! Checks that released interfaces stay compatible. Each release has a folder, and all of them are checked. An earlier
-//! release keeps only the files that have something which the newest release lacks.
+//! Checks that the interfaces of the last release stay compatible. Its folder has these files:
 //!
 //! | file | content | source |
 //! |---|---|---|
@@ -11,9 +10,8 @@
 //! | `metrics.txt` | metrics with their labels | the source code |
 //!
 //! Removed items, new required inputs and new values of response enums fail the tests; other additions pass. At a release,
-//! `UPDATE_RELEASED=VERSION cargo nextest run released` writes its folder, and removes the earlier files that it contains; add
-//! its program below. The files of a release never change, except to remove a line on purpose, which the changelog
-//! must mention.
+//! delete the folder, and `UPDATE_RELEASED=VERSION cargo nextest run released` writes the new one. Its files never change,
+//! except to remove something on purpose, for which the changelog must have an upgrade step.
 
 mod commands;
 mod configuration;

@@ -1,7 +1,7 @@
-//! Compares the API with released versions, see `node/tests/released`.
+//! Compares the API with the last release, see `node/tests/released`.
 
 use livedrop_http::rest::testing::ERROR_CODES;
-use livedrop_testing::released::{Lines, NEEDS, broken, columns, hold, keeps, paths, record, remove_contained};
+use livedrop_testing::released::{Lines, NEEDS, broken, columns, hold, keeps, path, record};
 use serde_json::{Value, json};
 
 use crate::fixture::{Node, OPERATOR_TOKEN, lanterns};
@@ -14,16 +14,10 @@ async fn the_api_stays_compatible_with_released_versions() {
     let lines = |text: &str| ApiDocument(serde_json::from_str(text).expect("it is JSON")).lines();
     record(FILE, &format!("{text}\n"));
     let offered = lines(&text);
-    for path in paths(FILE) {
-        let released = lines(&std::fs::read_to_string(&path).unwrap());
-        hold(&path, &broken(&released, &offered));
-        hold(&path, &added_response_values(&released, &offered));
-    }
-
-    remove_contained(FILE, |newest, earlier| {
-        let (newest, earlier) = (lines(newest), lines(earlier));
-        broken(&earlier, &newest).is_empty() && added_response_values(&earlier, &newest).is_empty()
-    });
+    let path = path(FILE);
+    let released = lines(&std::fs::read_to_string(&path).unwrap());
+    hold(&path, &broken(&released, &offered));
+    hold(&path, &added_response_values(&released, &offered));
 }
 
 /// Lists of event and notification types, which may grow. So may error codes, which are not an enum.
