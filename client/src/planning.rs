@@ -21,7 +21,7 @@ impl Sales<'_> {
         Ok(self.client.execute(Call::new(op::ReadDropDefaults::new())).await?.body)
     }
 
-    /// Replaces all defaults. They apply to drops that are created with `use_defaults`.
+    /// Replaces all defaults. They apply to new drops, unless `use_defaults` is `false`.
     pub async fn set_drop_defaults(self, defaults: &NewDropDefaults) -> Result<DropDefaults, Error> {
         Ok(self.client.execute(Call::new(op::SetDropDefaults::new(defaults.clone()))).await?.body)
     }

@@ -187,10 +187,12 @@ async fn open_shop(cluster: &mut Cluster, seed: &SeededRng, people: &[ImportedAc
     Ok(shop)
 }
 
-/// Opens a drop with a limit of one.
+/// Opens a drop with a limit of one, which only its protection and its waiting room defend.
 async fn open_drop(shop: &Shop, mut terms: Value) -> Result<String> {
     terms["product_id"] = json!(shop.product());
     (terms["per_customer_limit"], terms["hold_seconds"]) = (json!(1), json!(HOLD.as_secs()));
+    terms["limit_per_card"] = json!(false);
+    terms["share_per_source"] = json!(terms["waiting_room"] == true);
     let created = shop.post_until_decided("/v1/drops", &shop.creator, "drop", terms).await?;
     created.expect_status(201, "opening a drop")?.body["id"].as_str().map(str::to_owned).context("a drop has an id")
 }

@@ -5,17 +5,15 @@ use std::path::PathBuf;
 
 use clap::builder::RangedI64ValueParser;
 use clap::{Arg, ArgGroup, Args, Subcommand, ValueEnum};
-use livedrop_proto::input::{InputError, format_timestamp, moment_with_zone, parse_count, parse_timestamp};
+use livedrop_proto::input::{InputError, moment_with_zone, parse_count, parse_timestamp};
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::checks::LedgerFile;
 use livedrop_proto::rest::draws::DropMode;
-use livedrop_proto::rest::drop_warnings;
 use livedrop_proto::rest::drops::{DelayDrop, DropStage, DropStatus, Item, ListDrops, NewItem, Restock, Withdraw};
 use livedrop_proto::rest::models::{ChangeDrop, Drop, DropOptions, NewDrop};
 use livedrop_proto::rest::moves::UnitsFrom;
 use livedrop_proto::rest::studio::OwnDrops;
 
-use super::cert::clock;
 use super::context::Context;
 use super::drop_items::{self, AddItemsArgs, ItemFlags};
 use super::error::{CommandError, ErrorContext, Exit};
@@ -115,7 +113,7 @@ pub struct CreateDropArgs {
         required_unless_present_any = ["items", "items_file", "download", "timed_edition"]
     )]
     stock: Option<u64>,
-    /// How many units of --stock come from your shelf; the others are new
+    /// How many units of --stock come from your shelf; the others are new [default: as many as the shelf has]
     #[arg(long, value_name = "UNITS", requires = "stock")]
     from_shelf: Option<u64>,
     #[command(flatten)]
@@ -132,16 +130,16 @@ pub struct CreateDropArgs {
     /// The end time, in the same format [default: none]
     #[arg(long, value_name = "TIME")]
     ends_at: Option<String>,
-    /// The maximum number of units per customer; 0 is no limit
-    #[arg(long, default_value_t = 0)]
-    per_customer_limit: u32,
+    /// The maximum number of units per customer; 0 is no limit [default: a share of the stock, as in the studio]
+    #[arg(long, value_name = "UNITS")]
+    per_customer_limit: Option<u32>,
     #[command(flatten)]
     options: OptionFlags,
-    /// Notify followers when only this many units are left; 0 is never
-    #[arg(long, default_value_t = 0, value_name = "UNITS")]
-    low_stock_threshold: u64,
+    /// Notify followers when only this many units are left; 0 is never [default: a tenth of the stock]
+    #[arg(long, value_name = "UNITS")]
+    low_stock_threshold: Option<u64>,
     /// The countries and states that it ships to, with their shipping rates, such as "DE 4.90, EU 14.90, other 24.90" or
-    /// "US 8, US-HI none" [default: no shipping]
+    /// "US 8, US-HI none"; "" for a drop that is not shipped [default: your default rates, unless it has a pickup]
     #[arg(long, value_name = "LIST")]
     ships_to: Option<String>,
     /// What each unit after the first adds to the rates of --ships-to, such as "DE 1.00, other 3.00" [default: nothing]
@@ -150,16 +148,20 @@ pub struct CreateDropArgs {
     /// The tax rate of one destination of --ships-to, such as CH=0, US-CA=7.25, EU=21 or other=0; can be repeated
     #[arg(long, value_name = "COUNTRY=PERCENT", requires = "ships_to")]
     country_tax: Vec<String>,
-    /// Use your defaults where --ships-to, --tax or --seller is absent; --ships-to "" is for a drop that is not shipped
+    /// Use your default shipping rates beside a pickup, too
     #[arg(long)]
     defaults: bool,
+    /// Ignore your defaults, which apply where --ships-to, --tax, --seller or --payment-methods is absent
+    #[arg(long, conflicts_with = "defaults")]
+    no_defaults: bool,
     /// Sell only to those who get its link: it is in no list or search, and followers are not told
     #[arg(long)]
     unlisted: bool,
     /// The ship-by date, such as 2027-03-14
     #[arg(long, value_name = "DATE")]
     ships_by: Option<String>,
-    /// The tax rate of price and shipping in percent, such as 19, for pickups and destinations without their own
+    /// The tax rate of price and shipping in percent, such as 19, for pickups and a destination without its own; several
+    /// countries need --country-tax
     #[arg(long, value_name = "PERCENT")]
     tax: Option<String>,
     #[command(flatten)]
@@ -171,7 +173,7 @@ pub struct CreateDropArgs {
     #[arg(long)]
     verified_email: bool,
     /// Require a confirmed email address, and apply the limit per mailbox and per card
-    #[arg(long, requires = "per_customer_limit")]
+    #[arg(long)]
     protected: bool,
     /// Sell by a draw among all who enter before this time [default: first come, first served]
     #[arg(long, value_name = "TIME")]
@@ -197,7 +199,7 @@ pub struct CreateDropArgs {
 #[command(group = ArgGroup::new("change").required(true).multiple(true), mut_args = count_as_change)]
 pub struct EditDropArgs {
     id: String,
-    /// The start time; without a time zone, in the zone that the drop was scheduled with
+    /// The start time, or "now"; without a time zone, in the zone that the drop was scheduled with
     #[arg(long, value_name = "TIME")]
     starts_at: Option<String>,
     /// The end time, in the same format
@@ -216,12 +218,9 @@ pub struct EditDropArgs {
     /// Require a confirmed email address, and apply the limit per mailbox and per card; only before the start
     #[arg(long)]
     protected: bool,
-    /// Apply the limit per account only, and require no confirmed email address; only before the start
+    /// Undo --protected, so that buyers need no confirmed email address; only before the start
     #[arg(long, conflicts_with = "protected")]
     open: bool,
-    /// Allow one item per order; only before the start
-    #[arg(long, conflicts_with = "cart")]
-    no_cart: bool,
     /// Let buyers enter before the start, and give them holds in a shuffled order; only before the start
     #[arg(long)]
     waiting_room: bool,
@@ -270,26 +269,30 @@ struct OptionFlags {
     /// Do not email followers about the publication; they still hear when a scheduled drop is about to open
     #[arg(long)]
     no_announce: bool,
-    /// Let buyers order several items at once; cannot be undone once the drop opens
+    /// Let buyers order several items at once; initially on with several items
     #[arg(long)]
     cart: bool,
-    /// Let one network or email domain hold at most a tenth of the units unpaid; initially on with a waiting room
+    /// Allow one item per order; only before the start
+    #[arg(long, conflicts_with = "cart")]
+    no_cart: bool,
+    /// Let one network or email domain hold at most a tenth of the units unpaid; initially on with a limit or a waiting room
     #[arg(long)]
     share_per_source: bool,
-    /// Let one network or email domain hold any number of units, as for a sale at a venue
+    /// Let one network or email domain hold any number of units, as for a sale at a venue or through your own server
     #[arg(long, conflicts_with = "share_per_source")]
     no_share_per_source: bool,
-    /// Apply the limit per card too, without --protected; fixed once the drop opens
+    /// Apply the limit per card too, without --protected; initially on with a limit, and fixed once the drop opens
     #[arg(long)]
     limit_per_card: bool,
     /// Undo --limit-per-card
     #[arg(long, conflicts_with = "limit_per_card")]
     no_limit_per_card: bool,
     /// The ways to pay besides cards, as far as Stripe and the currency allow them: "all", or a list such as
-    /// ideal,klarna,paypal; initially "card", which is only cards
+    /// ideal,klarna,paypal; "card" is only cards; initially your default, or else all
     #[arg(long, value_name = "LIST", value_delimiter = ',')]
     payment_methods: Option<Vec<String>>,
-    /// Offer those although the limit applies per card; a buyer with several accounts can then exceed it
+    /// Offer those although the limit applies per card; a buyer with several accounts can then exceed it. Initially
+    /// true if you list the methods, or if the drop has neither --protected nor a limit of your own
     #[arg(long, value_name = "BOOL")]
     methods_despite_card_limit: Option<bool>,
     /// Add the tax to prices and shipping
@@ -326,6 +329,7 @@ impl OptionFlags {
             cover,
             no_announce,
             cart,
+            no_cart,
             share_per_source,
             no_share_per_source,
             limit_per_card,
@@ -349,7 +353,7 @@ impl OptionFlags {
             description,
             cover_sku: cover,
             announce: no_announce.then_some(false),
-            cart: cart.then_some(true),
+            cart: (cart || no_cart).then_some(cart),
             share_per_source: (share_per_source || no_share_per_source).then_some(share_per_source),
             limit_per_card: (limit_per_card || no_limit_per_card).then_some(limit_per_card),
             payment_methods,
@@ -419,7 +423,6 @@ fn warn_if_deprecated(command: &Command) {
 
 pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandError> {
     warn_if_deprecated(&command);
-    let is_new = matches!(command, Command::Create(_));
 
     let drop = match command {
         Command::Create(args) => {
@@ -427,9 +430,6 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
                 return args.item_flags.preview(context, path, &args.currency(context).await?);
             }
             let request = args.into_request(context).await?;
-            if let Some(starts_at) = &request.starts_at {
-                confirm_start(context, starts_at)?;
-            }
             context
                 .signed_in("the drop cannot be created", async |client| client.sales().create_drop(&request).await)
                 .await?
@@ -509,26 +509,7 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
         }
     };
     show(context, &drop)?;
-    if is_new && drop.per_customer_limit == 0 {
-        print_note(
-            "note: the drop has no limit, so one customer can buy all of it; `drop edit --per-customer-limit N` sets one",
-        );
-    }
-    for code in &drop.warnings {
-        print_note(&format!("warning: {}", warning_words(code)));
-    }
     Ok(Exit::Ok)
-}
-
-fn warning_words(code: &str) -> &str {
-    match code {
-        drop_warnings::NO_TIME_FOR_RUNNERS_UP => {
-            "the drop ends before unpaid wins are passed on; change --ends-at or --offer-hours with `drop edit`"
-        }
-        drop_warnings::SHIPS_BY_PAST => "the ship-by date is in the past",
-        drop_warnings::PICKUP_SLOT_OVER => "a new pickup slot is already over",
-        unknown => unknown,
-    }
 }
 
 async fn edit(context: &Context, args: EditDropArgs) -> Result<Drop, CommandError> {
@@ -537,10 +518,12 @@ async fn edit(context: &Context, args: EditDropArgs) -> Result<Drop, CommandErro
     let drop = context.public(&what, async |client| client.sales().drop(&id, None).await).await?.body;
     let (zone, currency) = (drop.time_zone.as_deref(), drop.product.price.currency.as_str());
     let sent = |typed: Option<String>, flag| typed.map(|typed| planned(typed, zone, flag)).transpose();
-    let (starts_at, ends_at) = (sent(args.starts_at, "--starts-at")?, sent(args.ends_at, "--ends-at")?);
-    if let Some(starts_at) = &starts_at {
-        confirm_start(context, starts_at)?;
-    }
+    let starts_at = match args.starts_at.as_deref() {
+        // This machine's clock may differ from the shop's.
+        Some("now") => Some(drop.server_time.clone()),
+        _ => sent(args.starts_at, "--starts-at")?,
+    };
+    let ends_at = sent(args.ends_at, "--ends-at")?;
     let mut options = args.options.into_options(currency, zone)?;
 
     let mut ships_to = shipping_rates::replace(&drop.shipping_rates(), args.ships_to.as_deref(), currency)?;
@@ -572,24 +555,11 @@ async fn edit(context: &Context, args: EditDropArgs) -> Result<Drop, CommandErro
         .maybe_ends_at(ends_at)
         .maybe_per_customer_limit(args.per_customer_limit)
         .maybe_protected((args.protected || args.open).then_some(args.protected))
-        .maybe_cart(args.no_cart.then_some(false))
         .maybe_waiting_room((args.waiting_room || args.no_waiting_room).then_some(args.waiting_room))
         .build()
         .with_options(options);
     let items = args.item_changes.into_changes(currency)?;
     item_changes::edit(context, &what, &drop, change, items).await
-}
-
-/// A start in the past opens the drop at once, and is usually a mistake, such as last year's date in January.
-pub(super) fn confirm_start(context: &Context, starts_at: &str) -> Result<(), CommandError> {
-    let at = parse_timestamp(starts_at, None).map_err(|why| no_time("--starts-at", &why))?;
-    match at.as_second() < clock::now() as i64 {
-        true => prompt::confirm_if_interactive(
-            context,
-            &format!("{} is in the past. Open the drop now?", format_timestamp(at, "UTC")),
-        ),
-        false => Ok(()),
-    }
 }
 
 fn no_time(flag: &str, why: &InputError) -> CommandError {
@@ -802,8 +772,8 @@ impl CreateDropArgs {
             .maybe_stock(self.stock)
             .maybe_from_shelf(self.from_shelf)
             .maybe_timed_edition(self.timed_edition.then_some(true))
-            .per_customer_limit(self.per_customer_limit)
-            .low_stock_threshold(self.low_stock_threshold)
+            .maybe_per_customer_limit(self.per_customer_limit)
+            .maybe_low_stock_threshold(self.low_stock_threshold)
             .maybe_shipping_rates(ships_to)
             .maybe_ships_by(self.ships_by)
             .maybe_tax_percent(self.tax)
@@ -818,7 +788,7 @@ impl CreateDropArgs {
             .maybe_followers_since(self.followers_since)
             .maybe_main_drop_id(self.main_drop)
             .maybe_units_from(self.units_from.map(|id| UnitsFrom::builder().drop_id(id).build()))
-            .maybe_use_defaults(self.defaults.then_some(true))
+            .maybe_use_defaults((self.defaults || self.no_defaults).then_some(self.defaults))
             .maybe_unlisted(self.unlisted.then_some(true))
             .build()
             .with_options(self.options.into_options(&currency, zone.as_deref())?))

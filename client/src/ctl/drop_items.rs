@@ -26,6 +26,7 @@ pub struct ItemFlags {
     #[arg(long, value_name = "FILE", conflicts_with = "items")]
     items_file: Option<PathBuf>,
     /// How many units of one item come from your shelf, such as L=6; the others are new; can be repeated
+    /// [default: as many as the shelf has]
     #[arg(long, value_name = "SKU=UNITS")]
     item_from_shelf: Vec<String>,
     /// Take what the shelf lacks of --item-from-shelf out of your other open drops
@@ -40,7 +41,7 @@ pub struct ItemFlags {
     /// The product of one item; can be repeated [default: the drop's]
     #[arg(long, value_name = "SKU=ID")]
     item_product: Vec<String>,
-    /// The price of one item, such as XL=54.99; can be repeated [default: its product's]
+    /// The price of one item, such as XL=54.99; can be repeated [default: its variant's, or else its product's]
     #[arg(long, value_name = "SKU=AMOUNT")]
     item_price: Vec<String>,
     /// What shipping each unit of one item costs, such as vase=15, bread=none if it is not shipped, or pattern=download if it

@@ -8,7 +8,7 @@ use livedrop_proto::rest::models::Drop;
 use livedrop_proto::rest::planning::DuplicateDrop;
 
 use super::context::Context;
-use super::drop::{confirm_start, parse_item, planned};
+use super::drop::{parse_item, planned};
 use super::error::CommandError;
 use super::output::print_note;
 
@@ -87,9 +87,6 @@ pub async fn run(context: &Context, args: DuplicateDropArgs) -> Result<Drop, Com
         .maybe_fresh(fresh)
         .maybe_shift_dates(shift_dates.then_some(true))
         .build();
-    if let Some(starts_at) = &request.starts_at {
-        confirm_start(context, starts_at)?;
-    }
     let drop = context.signed_in(&what, async |client| client.sales().duplicate_drop(&id, &request).await).await?;
     if original.early_drop_id.is_some() {
         print_note("early access was not copied: see `drop create --main-drop`");

@@ -2,6 +2,7 @@
 //! changes. `livedrop-server` joins them.
 
 pub mod columns;
+pub mod durations;
 pub mod engine;
 mod extensions;
 pub mod periods;

@@ -3,10 +3,8 @@
 (() => {
   // @ts-expect-error `assets.rs` puts the texts here.
   const t = TEXTS(document.documentElement.lang);
+  const SUMMARY_URL = "/studio/drops/new";
   const SUMMARY_DELAY_MS = 500;
-  const LIMIT_MAX = 10;
-  const STEADY_LIMIT_MIN = 2;
-  const QUARTER_MAX = 20;
   const form = /** @type {HTMLFormElement} */ (document.querySelector("form.planner"));
   /** @param {string} name */
   const field = (name) => /** @type {HTMLInputElement | null} */ (form.elements.namedItem(name));
@@ -65,6 +63,18 @@
     });
   }
 
+  /**
+   * Shows what the server has worked out about the limit.
+   * @param {string} html
+   */
+  const showLimit = (html) => {
+    const limit = field("limit");
+    const summary = new DOMParser().parseFromString(html, "text/html").getElementById("summary");
+    if (!limit) return;
+    limit.placeholder = summary?.dataset.limit ?? "";
+    if (summary) limit.toggleAttribute("data-own-limit", summary.dataset.isOwn === "true");
+  };
+
   let timer = 0;
   let newestRequest = 0;
   const loadSummary = async () => {
@@ -72,10 +82,13 @@
     const typed = [...new FormData(form)].filter(([, value]) => typeof value === "string");
     const body = new URLSearchParams(/** @type {string[][]} */ (typed));
     body.set("intent", "summary");
-    const response = await fetch(form.action, { method: "POST", body, redirect: "error" }).catch(() => undefined);
+    const response = await fetch(SUMMARY_URL, { method: "POST", body, redirect: "error" }).catch(() => undefined);
     const html = response?.ok ? await response.text() : "";
+    if (request !== newestRequest) return;
+    showLimit(html);
+
     const summary = document.getElementById("summary");
-    if (!summary || request !== newestRequest) return;
+    if (!summary) return;
     // An outdated summary would be worse than none.
     if (html) summary.outerHTML = html;
     else summary.replaceChildren();
@@ -86,52 +99,15 @@
   if (zone && "detect" in zone.dataset) zone.value = Intl.DateTimeFormat().resolvedOptions().timeZone || zone.value;
   showZone();
 
-  /** @param {string} name */
-  const count = (name) => Number(field(name)?.value.replace(/\D/g, "") ?? 0);
-
-  /** The units of each product, and what a customer gets of it in a rush. */
-  const supplies = () => {
-    /** @type {Map<string, {units: number, share: number}>} */
-    const products = new Map();
-    for (const { name } of /** @type {NodeListOf<HTMLInputElement>} */ (form.querySelectorAll("[name^=item_units]"))) {
-      const row = name.replace("item_units", "");
-      const product = field(`item${row}`)?.value.split("\t")[0] || row;
-      const share = field(`item_limit${row}`)?.value.trim() ? count(`item_limit${row}`) || LIMIT_MAX : 1;
-      const supply = products.get(product) ?? { units: 0, share };
-      supply.units += count(name);
-      products.set(product, supply);
-    }
-    return [...products.values()].filter(({ units }) => units > 0);
-  };
-
-  // The same rules as in `demand.rs` and `methods.rs`, which apply them.
-  const showLimit = () => {
-    const limit = field("limit");
-    const demand = field("demand")?.value;
-    if (!limit || !demand) return;
-    const isOwn = count("limit") > 0 && count("limit") < (count("methods_limit") || Infinity);
-    limit.toggleAttribute("data-own-limit", isOwn && !demand.endsWith("-email"));
-
-    const products = supplies();
-    const units = products.reduce((sum, product) => sum + product.units, 0);
-    const oneOfEach = products.reduce((sum, product) => sum + product.share, 0);
-    const isSteady = /^(steady|first)/.test(demand);
-    const steadyShare = Math.max(Math.min(units / 4, QUARTER_MAX), units / 10, STEADY_LIMIT_MIN);
-    const share = isSteady ? steadyShare : Math.min(oneOfEach, units / 10, LIMIT_MAX);
-    const isEdition = form.querySelector("[name=edition]:checked");
-    limit.placeholder = String(isEdition ? LIMIT_MAX : Math.max(1, Math.floor(share)));
-  };
-
   form.addEventListener("input", ({ target }) => {
     const draws = field("draws");
     // A time that the answer no longer needs would be refused.
     if (draws && target instanceof HTMLInputElement && target.name === "demand" && !target.value.startsWith("draw")) {
       draws.value = "";
     }
-    showLimit();
     showZone();
     clearTimeout(timer);
-    if (document.getElementById("summary")) timer = setTimeout(loadSummary, SUMMARY_DELAY_MS);
+    if (document.getElementById("summary") || field("demand")) timer = setTimeout(loadSummary, SUMMARY_DELAY_MS);
   });
 
   /** @type {HTMLElement | null} */ (form.querySelector("[aria-invalid]"))?.focus();

@@ -5,11 +5,13 @@
 pub mod authenticators;
 mod backend;
 pub mod captured_log;
+mod drops;
 mod metrics;
 pub mod reference;
 pub mod released;
 pub mod stub_server;
 
 pub use backend::{CREATOR, FakeBackend};
+pub use drops::without_defaults;
 pub use livedrop_domain::checking::sample_shop::{account, drop, product};
 pub use metrics::assert_conventional;

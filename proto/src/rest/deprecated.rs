@@ -319,8 +319,9 @@ macro_rules! convert {
     ($from:ty => $to:ty, [$($field:ident),+ $(,)?] $(, ..$base:expr)?) => {
         impl From<$from> for $to {
             #[allow(clippy::needless_update, reason = "the target gains fields")]
+            #[allow(clippy::useless_conversion, reason = "some fields of the target are optional")]
             fn from(from: $from) -> Self {
-                Self { $($field: from.$field,)+ $(..$base)? }
+                Self { $($field: from.$field.into(),)+ $(..$base)? }
             }
         }
     };

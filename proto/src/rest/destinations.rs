@@ -74,6 +74,12 @@ impl ShippingRate {
         self
     }
 
+    /// Whether it has a tax rate of its own above 0.
+    #[doc(hidden)]
+    pub fn has_own_tax(&self) -> bool {
+        self.tax_percent.as_deref().is_some_and(|percent| percent != "0")
+    }
+
     /// Its place by ISO 3166: `DE` or `US-CA`.
     #[doc(hidden)]
     pub fn code(&self) -> String {

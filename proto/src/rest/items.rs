@@ -65,7 +65,7 @@ pub struct NewDropItem {
     #[schema(minimum = 0, maximum = 1_000_000_000)]
     pub stock: Option<u64>,
     /// How many units of `stock` come from the shelf; in an edit, of those that it adds. The others are new. If the shelf has
-    /// fewer, the response is `sold_out`. When absent, a one-off piece that is on the shelf is taken; 0 makes another one.
+    /// fewer, the response is `sold_out`. When absent, the shelf gives as many as it has; 0 makes all of them new.
     #[schema(minimum = 0, maximum = 1_000_000_000)]
     pub from_shelf: Option<u64>,
     /// `true`: what the shelf lacks of `from_shelf` is taken out of the creator's other open drops, as far as it is free.
@@ -86,21 +86,23 @@ pub struct NewDropItem {
     pub renamed_from: Option<String>,
     /// `prd_…`, one of the creator's own; the drop's product when absent. A draft is published by the drop.
     pub product_id: Option<String>,
-    /// In the drop's currency. When absent, the price of its product; for the drop's product, that of the drop.
+    /// In the drop's currency. When absent, the price of its variant, or else of its product. A drop's `price` takes the
+    /// place of that of its product.
     pub price: Option<Money>,
     /// `true`: `price` also becomes that of its product, or of its variant. In an edit, use `this_drop_only` instead.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[builder(default)]
     pub corrects_price: bool,
-    /// The size or other variant, shown after the product's name. When absent, the `sku` if another item has the same
-    /// product.
+    /// The size or other variant, shown after the product's name. When absent, the `sku` if the product has such a variant,
+    /// or if another item has the same product.
     #[schema(min_length = 1, max_length = 64, example = "Black / M")]
     pub variant: Option<String>,
     /// `pic_…`, one of its product's pictures; the first of them when absent.
     pub picture_id: Option<String>,
     /// The maximum number of units of its product that one customer may hold and buy, in all items with that product.
-    /// If several of them have one, it must be the same.
-    #[schema(minimum = 1)]
+    /// If several of them have one, it must be the same. 0 is no limit. When absent, it is 1 in a waiting room, a draw or
+    /// a protected drop whose default `per_customer_limit` would allow several.
+    #[schema(minimum = 0)]
     pub product_limit: Option<u32>,
     /// What shipping each unit costs in place of the drop's rate, in the drop's currency. A destination that is dearer
     /// than the drop's cheapest adds the difference, once per parcel.
@@ -182,9 +184,9 @@ pub struct NewDropItems {
     /// `false`: the units that `early_changes` remove count as `gone` instead.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub early_to_shelf: Option<bool>,
-    /// `true` also gives the drop a cart, and its main drop if it is early access.
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    pub cart: bool,
+    /// `true` also gives the drop a cart, and its main drop if it is early access. When absent, its second item does.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub cart: Option<bool>,
 }
 
 impl NewDropItems {
@@ -195,7 +197,7 @@ impl NewDropItems {
             to_shelf: false,
             early_changes: Vec::new(),
             early_to_shelf: None,
-            cart: false,
+            cart: None,
         }
     }
 

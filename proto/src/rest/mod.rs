@@ -27,7 +27,7 @@ pub mod destinations;
 pub mod discounts;
 pub mod doctor;
 pub mod draws;
-pub mod drop_warnings;
+pub mod drop_defaults;
 pub mod drops;
 pub mod earnings;
 pub mod entries;

@@ -105,7 +105,7 @@ impl<'de> Deserialize<'de> for NewDropDefaults {
     }
 }
 
-/// The terms that a creator's new drops start from: in the studio, and with `use_defaults` in `POST /v1/drops`.
+/// The terms that a creator's new drops start from: in the studio and in `POST /v1/drops`.
 #[skip_serializing_none]
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
 #[builder(on(String, into))]

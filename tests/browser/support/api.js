@@ -33,12 +33,13 @@ export async function apiClient(email, password) {
 /** The time that many milliseconds from now, as the API takes it. */
 export const fromNow = (ms) => new Date(Date.now() + ms).toISOString();
 
-/** Creates a product and a drop of it. `fields` are those of the drop. */
+/** Creates a product and a drop of it. `fields` are those of the drop, which has no cart and checks no cards without them. */
 export async function createDrop(seller, fields) {
   const name = `Lantern ${crypto.randomUUID().slice(0, 8)}`;
   const price = { amount: 2_400, currency: "EUR" };
   const product = await seller("POST", "/v1/products", { name, price, tags: ["home"] });
-  return seller("POST", "/v1/drops", { product_id: product.id, per_customer_limit: 5, ...fields });
+  const plain = { per_customer_limit: 5, limit_per_card: false, cart: false, use_defaults: false };
+  return seller("POST", "/v1/drops", { product_id: product.id, ...plain, ...fields });
 }
 
 export const LONG_NAME = "Donaudampfschifffahrtselektrizitätenhauptbetriebswerkbauunterbeamtengesellschaft";

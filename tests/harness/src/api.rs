@@ -181,6 +181,7 @@ impl Api {
     ) -> Result<String> {
         let new = json!({
             "product_id": product, "stock": stock, "per_customer_limit": limit, "hold_seconds": 86_400,
+            "limit_per_card": false, "share_per_source": false,
         });
         let answer = self.post(&format!("{node}/v1/drops"), Some(creator), new).await?;
         let answer = answer.expect_status(201, "opening a drop")?;

@@ -49,6 +49,7 @@ impl Business {
         let products = concurrently(0..size.products, product).await?;
         let drop = async |number: usize| {
             let mut drop = json!({"product_id": products[number], "stock": size.orders, "tax_percent": "19"});
+            drop["per_customer_limit"] = json!(0);
             if number.is_multiple_of(2) {
                 drop["ships_to"] = json!([{"country": "DE", "postage": euros(490)}]);
             }

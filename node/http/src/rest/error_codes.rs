@@ -148,7 +148,8 @@ pub static SHARE_REACHED: ErrorCode = code(
     named::SHARE_REACHED,
     "problem-share_reached",
     "One network or email domain holds at most a tenth of a drop's units, or one customer's limit plus one if that is more. \
-     A network's paid units count for one hold time too, unless a new card has paid them. Join the waitlist.",
+     A network's paid units count for one hold time too, unless a new card has paid them. Join the waitlist. A server \
+     that orders for all its customers needs a drop with `\"share_per_source\": false`, or an exemption by the operator.",
 );
 pub static ENTRANTS_FIRST: ErrorCode = code(
     409,

@@ -610,7 +610,8 @@ fn order(rejection: orders::Rejection) -> Problem {
         MailboxLimitReached { limit } => mailbox_limit(text("detail-mailbox-limit").with("limit", limit)),
         MustWait { wait_ms } => must_wait(&error_codes::TOO_MANY_UNPAID_HOLDS, text("detail-unpaid-holds"), wait_ms),
         EntrantsFirst { wait_ms } => must_wait(&error_codes::ENTRANTS_FIRST, text("detail-entrants-first"), wait_ms),
-        ShareReached => Problem::new(&error_codes::SHARE_REACHED, text("detail-share-reached")),
+        ShareReached => Problem::new(&error_codes::SHARE_REACHED, text("detail-share-reached"))
+            .add_detail(text("detail-share-remedy")),
         TooManyUnpaid { limit } => {
             Problem::new(&error_codes::TOO_MANY_UNPAID, text("detail-too-many-unpaid").with("limit", limit))
         }

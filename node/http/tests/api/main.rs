@@ -17,7 +17,7 @@ mod disclosure;
 mod discounts;
 mod draws;
 mod drop_items;
-mod drop_warnings;
+mod drop_plans;
 mod drops;
 mod earnings;
 mod entries;

@@ -13,7 +13,7 @@ pub mod unchecked;
 
 use askama::Template;
 use axum::extract::{Path, Query};
-use livedrop_proto::rest::drop_warnings;
+use livedrop_proto::rest::drop_defaults;
 use livedrop_proto::rest::drops::DropStatus;
 use livedrop_proto::rest::messaging::AlertCounts;
 use livedrop_proto::rest::models::Drop;
@@ -197,7 +197,7 @@ fn facts(context: &RequestContext, drop: &Drop, alerts: &[AlertCounts]) -> Vec<(
     };
     let awaited_room = drop.waiting_room.as_ref().filter(|_| drop.status == DropStatus::Upcoming);
     // The winners of a draw get offers, as people on a waitlist do.
-    let offer_seconds = drop_warnings::seconds_to_pay(drop.offer_seconds, drop.hold_seconds);
+    let offer_seconds = drop_defaults::seconds_to_pay(drop.offer_seconds, drop.hold_seconds);
     let facts = [
         ("watch-price", Some(drop_price(drop))),
         ("watch-room-opens", awaited_room.map(|room| time(&room.opens_at))),

@@ -9,7 +9,7 @@ use jiff::tz::TimeZone;
 use livedrop_proto::input::{self, find_time_zone, moment_with_zone};
 use livedrop_proto::rest::Money;
 use livedrop_proto::rest::drops::DEFAULT_SKU;
-use livedrop_proto::rest::items::NewDropItem;
+use livedrop_proto::rest::items::{NewDropItem, ShippingRate};
 use livedrop_proto::rest::lines::LINES_MAX;
 use livedrop_proto::rest::models::{NewDrop, NewProduct};
 use livedrop_proto::rest::operations as op;
@@ -19,7 +19,7 @@ use livedrop_proto::rest::studio::OwnDrops;
 use livedrop_texts::{t, text};
 
 use super::field_errors::FieldErrors;
-use super::planner::{drafts, has_own_tax};
+use super::planner::drafts;
 use super::product::usual_currency;
 use super::wording::price_range;
 use crate::forms::form::UploadForm;
@@ -138,11 +138,7 @@ pub async fn create(context: RequestContext, UploadForm { fields, .. }: UploadFo
 
     let chosen = goods::chosen(&context, &typed, &mut errors).await?;
     let new_product = if typed.title_for(&chosen).is_some() { None } else { new_product(&typed, &mut errors) };
-    let ends_at = ends_at(&context, &typed, &mut errors);
-    let defaults = context.api().get(op::ReadDropDefaults::new()).await?;
-    if !typed.ships() && lacks_general_tax(&defaults) && typed.tax_percent().is_none() {
-        errors.add("tax", t("planner-error-unshipped-tax"));
-    }
+    let ends_at = ends_at(&typed, &mut errors);
 
     let lines = chosen.len() + usize::from(new_product.is_some());
     if lines == 0 && errors.is_empty() {
@@ -161,9 +157,9 @@ pub async fn create(context: RequestContext, UploadForm { fields, .. }: UploadFo
     render(&context, typed, errors).await
 }
 
-/// Whether the seller taxes her parcels, and has said nothing about other orders. Those would go untaxed without a word.
+/// Whether the seller taxes her parcels, and has said nothing about other orders. The API then asks for their rate.
 fn lacks_general_tax(defaults: &DropDefaults) -> bool {
-    defaults.tax_percent.is_none() && defaults.shipping_rates().iter().any(has_own_tax)
+    defaults.tax_percent.is_none() && defaults.shipping_rates().iter().any(ShippingRate::has_own_tax)
 }
 
 /// The product for a name and a price, if either was typed.
@@ -185,13 +181,10 @@ fn new_product(typed: &Typed, errors: &mut FieldErrors) -> Option<NewProduct> {
 }
 
 /// The end of the chosen day. It does not depend on when the form arrives, so a second tap sends the same request.
-fn ends_at(context: &RequestContext, typed: &Typed, errors: &mut FieldErrors) -> Option<String> {
+fn ends_at(typed: &Typed, errors: &mut FieldErrors) -> Option<String> {
     let zone = typed.get("zone");
     let end_of = |day| input::parse_timestamp(&format!("{}T23:59", input::format_day(day)), Some(zone));
     let at = errors.parsed("until", input::parse_day(typed.get("until")).and_then(end_of))?;
-    if at <= context.now() {
-        errors.add("until", t("planner-error-past-day"));
-    }
     Some(moment_with_zone(at, zone))
 }
 
@@ -238,9 +231,7 @@ fn new_drop(mut items: Vec<NewDropItem>, typed: &Typed, title: Option<&str>, end
         .maybe_title(title)
         .maybe_tax_percent(typed.tax_percent())
         .unlisted(true)
-        .use_defaults(true)
         .maybe_shipping_rates((!ships).then(Vec::new))
-        .maybe_cart((items.len() > 1).then_some(true))
         .maybe_ends_at(ends_at)
         .drop_items(items)
         .build()

@@ -28,12 +28,7 @@ pub fn translated(why: InputError) -> Text {
 
 /// `2 hours`, `10 minutes`, `90 seconds`: in the largest unit that is exact.
 pub fn duration(seconds: u64) -> String {
-    let (id, unit) = match seconds {
-        _ if seconds.is_multiple_of(3_600) => ("studio-hours", 3_600),
-        _ if seconds.is_multiple_of(60) => ("studio-minutes", 60),
-        _ => ("studio-seconds", 1),
-    };
-    text(id).with("count", seconds / unit).to_string()
+    livedrop_bridge::durations::duration(seconds).to_string()
 }
 
 /// What the studio calls a drop. Early access has the same product as the sale to all.

@@ -5,6 +5,7 @@ use std::io::Cursor;
 use image::{ImageFormat, RgbImage};
 use livedrop_proto::beacon::{self, DEMO_SECRET};
 use livedrop_schema::format;
+use livedrop_testing::without_defaults;
 use serde_json::{Value, json};
 
 use crate::{Shop, text_at};
@@ -29,9 +30,9 @@ impl Shop {
         self.create(creator, "POST /v1/products", name, product).await;
     }
 
-    /// Schedules a drop with a name such as `drp_lamp`.
+    /// Schedules a drop with a name such as `drp_lamp`, [`without_defaults`].
     pub async fn add_drop(&self, creator: &str, name: &str, drop: Value) {
-        self.create(creator, "POST /v1/drops", name, drop).await;
+        self.create(creator, "POST /v1/drops", name, without_defaults(drop)).await;
     }
 
     async fn create(&self, creator: &str, request: &str, name: &str, body: Value) {

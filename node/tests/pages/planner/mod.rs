@@ -17,6 +17,7 @@ mod rooms;
 mod series;
 mod shelf;
 mod tax;
+mod three_ways;
 
 use http::StatusCode;
 use livedrop_test_shop::Shop;

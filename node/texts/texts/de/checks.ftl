@@ -18,7 +18,6 @@ problem-mailbox_limit_reached = Limit pro Postfach erreicht
 detail-mailbox-limit = Das Limit ist { $limit } pro Postfach, und Varianten einer E-Mail-Adresse wie name+tag@ zählen als eine. Wenn du in einem anderen Konto eine unbezahlte Bestellung hast, bezahle oder storniere sie dort.
 detail-mailbox-waiting = Du stehst mit diesem Postfach schon auf der Warteliste: Varianten einer E-Mail-Adresse wie name+tag@ zählen als eine. Melde dich mit dem anderen Konto an, oder verlasse dort zuerst die Warteliste.
 detail-mailbox-entered = Du nimmst mit diesem Postfach schon an der Verlosung teil: Varianten einer E-Mail-Adresse wie name+tag@ zählen als eine. Melde dich mit dem anderen Konto an, oder zieh dort zuerst die Teilnahme zurück.
-field-protected-needs-limit = muss bei einem geschützten Drop mindestens 1 sein
 field-protected-needs-email = kann bei einem geschützten Drop nicht false sein
 
 problem-too_many_unpaid_holds = Zu viele unbezahlte Bestellungen

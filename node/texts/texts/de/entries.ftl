@@ -5,6 +5,7 @@ problem-too_many_unpaid = Unbezahlte Bestellungen in zu vielen Drops
 problem-has_entrants = Im Warteraum sind schon Leute
 detail-share-reached = Aus deinem Netzwerk oder deiner E-Mail-Domain wurden gerade viele Stück reserviert oder gekauft. Setz dich auf die Warteliste oder versuch es später noch einmal.
 detail-share-reached-line = Aus deinem Netzwerk oder deiner E-Mail-Domain wurden gerade viele Stück reserviert oder gekauft. Bezahle, was du hast, oder versuch es später noch einmal.
+detail-share-remedy = Wenn dein Server für alle seine Kunden bestellt, muss im Drop "share_per_source": false gesetzt sein oder deine Adresse in limits.share_exempt_networks stehen.
 detail-too-many-unpaid = Du hast in { $limit } anderen Drops dieses Creators unbezahlte Bestellungen. Bezahle oder storniere zuerst eine davon.
 detail-has-entrants = Im Warteraum sind schon Leute. Darum kannst du ihn nicht entfernen, keine Artikel entfernen oder umsortieren und die Prüfung der Käufer nicht ändern. Zeiten, Preise und Bestand kannst du ändern und Artikel am Ende anfügen.
 detail-room-opens = Der Warteraum öffnet am { DATETIME($at) }.

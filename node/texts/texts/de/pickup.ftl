@@ -48,7 +48,7 @@ planner-error-place = Gib an, wo die Bestellungen abgeholt werden.
 planner-error-slot = Gib Tag, Beginn und Ende ein.
 planner-error-slot-end = Das Ende muss nach dem Beginn liegen.
 planner-error-slot-capacity = Gib 1 bis { $most } Bestellungen ein, oder nichts für unbegrenzt.
-planner-error-slot-over = Diese Zeit ist schon vorbei.
+planner-error-slot-over = Diese Zeit ist schon vorbei. Wähle eine spätere.
 planner-error-slot-twice = Eine andere Zeile hat denselben Beginn.
 
 ## Das Studio
@@ -84,7 +84,6 @@ detail-pickup-seller-moves = Die Abholzeit kann jetzt nur noch der Verkäufer ä
 detail-slot-full = Diese Abholzeit ist ausgebucht. Wähle eine andere.
 problem-slot_full = Die Abholzeit ist ausgebucht
 field-slot-not-offered = muss der Beginn einer Abholzeit des Drops sein, die nicht vorbei ist
-field-slot-end = muss nach dem Beginn der Abholzeit liegen
 field-pickup-no-slots = braucht mindestens eine Abholzeit; um die Abholung zu entfernen, lass auch den Ort leer
 field-pickup-last-slot = die letzte Abholzeit muss nach dem Start des Drops enden und ohne Versand nicht vor seinem Ende
 field-pickup-no-slot-left = eine entfernte Abholzeit hat Bestellungen; behalte oder ergänze eine Zeit, die nicht vorbei ist, oder erstatte sie zuerst

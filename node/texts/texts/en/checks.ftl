@@ -18,7 +18,6 @@ problem-mailbox_limit_reached = Limit per mailbox reached
 detail-mailbox-limit = The limit is { $limit } per mailbox, and variants of an email address, such as name+tag@, count as one. If you have an unpaid order in another account, pay or cancel it there.
 detail-mailbox-waiting = Your mailbox is already on the waitlist: variants of an email address, such as name+tag@, count as one. Use the account that joined, or leave the waitlist there first.
 detail-mailbox-entered = Your mailbox has already entered this draw: variants of an email address, such as name+tag@, count as one. Use the account that entered, or leave the draw there first.
-field-protected-needs-limit = must be at least 1 for a protected drop
 field-protected-needs-email = cannot be false for a protected drop
 
 problem-too_many_unpaid_holds = Too many unpaid orders

@@ -5,6 +5,7 @@ problem-too_many_unpaid = Unpaid orders in too many drops
 problem-has_entrants = People are in the waiting room
 detail-share-reached = Many units were just reserved or bought from your network or email domain. Join the waitlist, or try again later.
 detail-share-reached-line = Many units were just reserved or bought from your network or email domain. Pay for what you have, or try again later.
+detail-share-remedy = If your server orders for all its customers, the seller must set "share_per_source": false in the drop, or the operator must list your address in limits.share_exempt_networks.
 detail-too-many-unpaid = You have unpaid orders in { $limit } other drops of this creator. Pay or cancel one of them first.
 detail-has-entrants = People have entered the waiting room, so you cannot remove it, remove or reorder items, or change how buyers are checked. You can change times, prices and stock, and add items at the end.
 detail-room-opens = The waiting room opens at { $at }.

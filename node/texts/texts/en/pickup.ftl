@@ -48,7 +48,7 @@ planner-error-place = Enter where orders are picked up.
 planner-error-slot = Enter a day, a start and an end.
 planner-error-slot-end = It must end after it starts.
 planner-error-slot-capacity = Enter 1 to { $most } orders, or nothing for no limit.
-planner-error-slot-over = This time is already over.
+planner-error-slot-over = This time is already over. Choose a later one.
 planner-error-slot-twice = Another row has the same start.
 
 ## The studio
@@ -84,7 +84,6 @@ detail-pickup-seller-moves = Only the seller can change the pickup time now. Ple
 detail-slot-full = This pickup time is full. Choose another one.
 problem-slot_full = The pickup time is full
 field-slot-not-offered = must be the start of one of the drop's pickup slots that is not over
-field-slot-end = must be after the start of the slot
 field-pickup-no-slots = needs at least one slot; to remove pickup, leave the place empty too
 field-pickup-last-slot = the last pickup slot must end after the drop opens and, without shipping, not before the drop ends
 field-pickup-no-slot-left = a removed pickup time has orders, so keep or add a time that is not over, or refund them first

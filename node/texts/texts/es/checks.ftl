@@ -18,7 +18,6 @@ problem-mailbox_limit_reached = Has llegado al límite por buzón
 detail-mailbox-limit = El límite es de { $limit } por buzón, y las variantes de una dirección de correo, como nombre+etiqueta@, cuentan como una. Si tienes un pedido sin pagar en otra cuenta, págalo o cancélalo allí.
 detail-mailbox-waiting = Ya estás en la lista de espera con este buzón: las variantes de una dirección de correo, como nombre+etiqueta@, cuentan como una. Usa la cuenta con la que te apuntaste, o sal primero de la lista con ella.
 detail-mailbox-entered = Ya participas en este sorteo con este buzón: las variantes de una dirección de correo, como nombre+etiqueta@, cuentan como una. Usa la cuenta con la que te apuntaste, o retira primero esa participación.
-field-protected-needs-limit = debe ser al menos 1 en un drop protegido
 field-protected-needs-email = no puede ser false en un drop protegido
 
 problem-too_many_unpaid_holds = Demasiados pedidos sin pagar

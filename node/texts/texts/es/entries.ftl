@@ -5,6 +5,7 @@ problem-too_many_unpaid = Pedidos sin pagar en demasiados drops
 problem-has_entrants = Ya hay gente en la sala de espera
 detail-share-reached = Se acaban de reservar o comprar muchas unidades desde tu red o tu dominio de correo. Únete a la lista de espera o inténtalo más tarde.
 detail-share-reached-line = Se acaban de reservar o comprar muchas unidades desde tu red o tu dominio de correo. Paga lo que tienes o inténtalo más tarde.
+detail-share-remedy = Si tu servidor hace los pedidos de todos sus clientes, el drop debe tener "share_per_source": false, o tu dirección debe figurar en limits.share_exempt_networks.
 detail-too-many-unpaid = Tienes pedidos sin pagar en otros { $limit } drops de este creador. Paga o cancela primero uno de ellos.
 detail-has-entrants = Ya hay gente en la sala de espera, así que no puedes quitarla, quitar o reordenar artículos ni cambiar los controles de los compradores. Puedes cambiar horarios, precios y existencias, y añadir artículos al final.
 detail-room-opens = La sala de espera abre el { DATETIME($at) }.

@@ -48,7 +48,7 @@ planner-error-place = Indica dónde se recogen los pedidos.
 planner-error-slot = Escribe un día, un inicio y un fin.
 planner-error-slot-end = El fin debe ser posterior al inicio.
 planner-error-slot-capacity = Escribe de 1 a { $most } pedidos, o nada para no limitarlos.
-planner-error-slot-over = Esta hora ya ha pasado.
+planner-error-slot-over = Esta hora ya pasó. Elige una posterior.
 planner-error-slot-twice = Otra fila tiene el mismo inicio.
 
 ## El estudio
@@ -84,7 +84,6 @@ detail-pickup-seller-moves = Ahora solo el vendedor puede cambiar la hora de rec
 detail-slot-full = Esta hora de recogida está completa. Elige otra.
 problem-slot_full = La hora de recogida está completa
 field-slot-not-offered = debe ser el inicio de una hora de recogida del drop que no haya pasado
-field-slot-end = debe ser posterior al inicio de la hora de recogida
 field-pickup-no-slots = necesita al menos una hora; para quitar la recogida, deja vacío también el lugar
 field-pickup-last-slot = la última hora de recogida debe terminar después del inicio del drop y, sin envío, no antes de su fin
 field-pickup-no-slot-left = una hora eliminada tiene pedidos; conserva o añade una hora que no haya pasado, o reembólsalos primero

@@ -18,7 +18,6 @@ problem-mailbox_limit_reached = Limite par boîte mail atteinte
 detail-mailbox-limit = La limite est de { $limit } par boîte mail, et les variantes d'une adresse, comme nom+tag@, comptent pour une seule. Si vous avez une commande non payée sur un autre compte, payez-la ou annulez-la depuis ce compte.
 detail-mailbox-waiting = Vous êtes déjà sur la liste d'attente avec cette boîte mail : les variantes d'une adresse, comme nom+tag@, comptent pour une seule. Utilisez le compte déjà inscrit, ou quittez d'abord la liste depuis ce compte.
 detail-mailbox-entered = Vous participez déjà à ce tirage avec cette boîte mail : les variantes d'une adresse, comme nom+tag@, comptent pour une seule. Utilisez le compte déjà inscrit, ou annulez d'abord sa participation.
-field-protected-needs-limit = doit être d'au moins 1 pour un drop protégé
 field-protected-needs-email = ne peut pas être false pour un drop protégé
 
 problem-too_many_unpaid_holds = Trop de commandes non payées

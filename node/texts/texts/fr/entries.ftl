@@ -5,6 +5,7 @@ problem-too_many_unpaid = Des commandes non payées dans trop de drops
 problem-has_entrants = Des personnes sont dans la salle d'attente
 detail-share-reached = De nombreuses unités viennent d'être réservées ou achetées depuis votre réseau ou votre domaine de messagerie. Rejoignez la liste d'attente, ou réessayez plus tard.
 detail-share-reached-line = De nombreuses unités viennent d'être réservées ou achetées depuis votre réseau ou votre domaine de messagerie. Payez ce que vous avez, ou réessayez plus tard.
+detail-share-remedy = Si votre serveur commande pour tous ses clients, le drop doit avoir "share_per_source": false, ou votre adresse doit figurer dans limits.share_exempt_networks.
 detail-too-many-unpaid = Vous avez des commandes non payées dans { $limit } autres drops de ce créateur. Payez ou annulez d'abord l'une d'elles.
 detail-has-entrants = Des personnes sont dans la salle d'attente. Vous ne pouvez donc ni la supprimer, ni retirer ou réordonner des articles, ni changer les contrôles des acheteurs. Vous pouvez modifier les horaires, les prix et le stock, et ajouter des articles à la fin.
 detail-room-opens = La salle d'attente ouvre le { DATETIME($at) }.

@@ -48,7 +48,7 @@ planner-error-place = Indiquez où les commandes sont retirées.
 planner-error-slot = Saisissez un jour, un début et une fin.
 planner-error-slot-end = La fin doit suivre le début.
 planner-error-slot-capacity = Saisissez de 1 à { $most } commandes, ou rien pour ne pas limiter.
-planner-error-slot-over = Ce créneau est déjà passé.
+planner-error-slot-over = Ce créneau est déjà passé. Choisissez-en un plus tardif.
 planner-error-slot-twice = Une autre ligne a le même début.
 
 ## Le studio
@@ -84,7 +84,6 @@ detail-pickup-seller-moves = Seul le vendeur peut encore modifier le créneau de
 detail-slot-full = Ce créneau de retrait est complet. Choisissez-en un autre.
 problem-slot_full = Le créneau de retrait est complet
 field-slot-not-offered = doit être le début d'un créneau de retrait du drop qui n'est pas passé
-field-slot-end = doit suivre le début du créneau
 field-pickup-no-slots = demande au moins un créneau ; pour supprimer le retrait, laissez aussi le lieu vide
 field-pickup-last-slot = le dernier créneau doit finir après l'ouverture du drop et, sans livraison, pas avant sa fin
 field-pickup-no-slot-left = un créneau supprimé a des commandes ; gardez ou ajoutez un créneau qui n'est pas passé, ou remboursez-les d'abord

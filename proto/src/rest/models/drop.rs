@@ -22,7 +22,7 @@ use crate::rest::pickup::Pickup;
 use crate::rest::seller_details::SellerDetails;
 use crate::rest::widened::{one_json_field, split, take_either};
 
-/// `POST /v1/drops`.
+/// `POST /v1/drops`. A field that is left out means what the studio's untouched form means.
 #[skip_serializing_none]
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
 #[builder(on(String, into))]
@@ -48,12 +48,16 @@ pub struct NewDrop {
     /// nothing, and drafts that it sells become `unlisted` too. What it takes over from open drops and does not sell goes
     /// back to them. It cannot be changed, and early access and further runs have the same value.
     pub unlisted: Option<bool>,
-    /// `true`: an order can have several lines, which integrations must then read from its `lines`.
+    /// `true`: an order can have several lines, which integrations must then read from its `lines`. When absent, a drop
+    /// with several items has a cart.
     pub cart: Option<bool>,
-    /// In the past or absent: live at once. A time may name a time zone instead of an offset, such as
-    /// `2027-06-15T18:00[Europe/Berlin]`, which becomes the drop's `time_zone`.
+    /// Absent, or up to five minutes ago: live at once. An earlier time is refused. A time may name a time zone instead of
+    /// an offset, such as `2027-06-15T18:00[Europe/Berlin]`, which becomes the drop's `time_zone`.
     #[schema(format = DateTime)]
     pub starts_at: Option<String>,
+    /// The zone in which its receipts are dated. When absent, the one that its times name, or else the shop's.
+    #[schema(example = "Europe/Berlin")]
+    pub time_zone: Option<String>,
     /// After `starts_at`; absent: never.
     #[schema(format = DateTime)]
     pub ends_at: Option<String>,
@@ -67,7 +71,7 @@ pub struct NewDrop {
     /// Units of a single variant, whose sku is `default`; 1 to 1,000,000,000. Either this or `items`.
     #[schema(minimum = 1, maximum = 1_000_000_000)]
     pub stock: Option<u64>,
-    /// With `stock`: how many of its units come from the shelf, as in `items`.
+    /// With `stock`: how many of its units come from the shelf. When absent, as many as the shelf has.
     #[schema(minimum = 0, maximum = 1_000_000_000)]
     pub from_shelf: Option<u64>,
     /// `true`: it sells any number of units until `ends_at`, which it needs. Leave out `stock`, also in
@@ -77,41 +81,41 @@ pub struct NewDrop {
     #[schema(min_items = 1, max_items = 500)]
     pub skus: Option<Vec<String>>,
     /// The unit price, in the product's currency. When absent, the product's price; for early access, the one that its
-    /// main drop was given.
+    /// main drop was given. Items whose variants differ in price then need a `price` each.
     pub price: Option<Money>,
     /// A text that only buyers who have paid can read, such as a pickup address or a link.
     #[schema(max_length = 2000)]
     pub message_after_payment: Option<String>,
     /// `prd_…`: only orders with this product show `message_after_payment`, so none do if the drop does not sell it.
     pub message_product_id: Option<String>,
-    /// The maximum number of units that one customer may hold and buy; 0, the default, is no limit.
-    #[serde(default)]
-    #[builder(default)]
-    #[schema(minimum = 0, maximum = 4_294_967_295_u32, default = 0)]
-    pub per_customer_limit: u32,
+    /// The maximum number of units that one customer may hold and buy; 0 is no limit. When absent, a quarter of the units,
+    /// at least 2 and at most 20, or a tenth if that is more. With a waiting room, a draw or protection it is one of each
+    /// product, up to 10 and a tenth of the units. A timed edition gets 10, and an unlisted drop none.
+    #[schema(minimum = 0, maximum = 4_294_967_295_u32)]
+    pub per_customer_limit: Option<u32>,
     /// How long units are held for an order, in seconds, 1 to 86,400; 600 when absent.
     #[schema(minimum = 1, maximum = 86_400, default = 600)]
     pub hold_seconds: Option<u32>,
-    /// Followers are notified once when this many units or fewer are left; 0, the default, is never.
-    #[serde(default)]
-    #[builder(default)]
-    #[schema(minimum = 0, maximum = 1_000_000_000, default = 0)]
-    pub low_stock_threshold: u64,
+    /// Followers are notified once when this many units or fewer are left; 0 is never. When absent, a tenth of the units.
+    #[schema(minimum = 0, maximum = 1_000_000_000)]
+    pub low_stock_threshold: Option<u64>,
     /// `shipping_rates` without further-unit rates.
     #[serde(skip)]
     pub ships_to: Option<Vec<Destination>>,
-    /// The countries and regions that it ships to or excludes, each once, at most 120. Absent or empty: no shipping.
+    /// The countries and regions that it ships to or excludes, each once, at most 120. Empty: no shipping. When absent,
+    /// the creator's default rates, unless the drop has `pickup`.
     #[serde(rename = "ships_to")]
     #[schema(max_items = 120)]
     pub shipping_rates: Option<Vec<ShippingRate>>,
     /// Lets buyers pick up their orders, alone or beside `ships_to`. Without `ships_to` the drop ends with its last slot
     /// at the latest, and by default. Early access has the pickup of its main drop.
     pub pickup: Option<Pickup>,
-    /// The ship-by date.
+    /// The ship-by date, not in the past.
     #[schema(format = Date, example = "2027-03-14")]
     pub ships_by: Option<String>,
-    /// The tax rate in percent, as in `19`: for pickups, for orders without shipping, and for destinations without a rate
-    /// of their own.
+    /// The tax rate in percent, as in `19`: for pickups, for orders without shipping, and for a destination without a rate
+    /// of its own. Beside it, several countries need a rate each, unless they are the EU. A seller who taxes parcels must
+    /// state it, or 0, for a drop that has other orders.
     #[schema(example = "19")]
     pub tax_percent: Option<String>,
     /// Takes the place of `tax_percent` for items whose `tax_class` is `reduced`.
@@ -130,29 +134,32 @@ pub struct NewDrop {
     pub offer_seconds: Option<u32>,
     /// Whether only accounts with a confirmed email address may order.
     pub verified_email: Option<bool>,
-    /// `true`: `per_customer_limit`, which must be set, also applies per mailbox and per card. This includes
+    /// `true`: `per_customer_limit`, which cannot be 0 then, also applies per mailbox and per card. This includes
     /// `verified_email`, which alone makes the limit apply per mailbox.
     pub protected: Option<bool>,
-    /// `true`: `per_customer_limit` applies per card although the drop is not protected, and payments also count per
-    /// mailbox, confirmed or not. Early access takes this from its main drop.
+    /// `true`, the default with a limit: `per_customer_limit` applies per card although the drop is not protected, and
+    /// payments also count per mailbox, confirmed or not. Early access takes this from its main drop.
     pub limit_per_card: Option<bool>,
     /// The ways to pay besides cards: `["all"]`, or some of `ideal`, `bancontact`, `twint`, `swish`, `klarna`, `cashapp`,
-    /// `link` and `paypal`. Each is offered while the Stripe account and the currency allow it. When absent, only cards.
-    /// Early access takes this and the next field from its main drop.
+    /// `link` and `paypal`. Each is offered while the Stripe account and the currency allow it. When absent, the creator's
+    /// default, or else all. `["card"]` leaves only cards. Early access takes this and the next field from its main drop.
     pub payment_methods: Option<Vec<String>>,
     /// `true` offers `payment_methods` although the limit applies per card. Payments with them are not compared, so a
-    /// buyer with several accounts can exceed the limit. Otherwise such a drop takes only cards.
+    /// buyer with several accounts can exceed the limit. With `false` such a drop takes only cards. When absent, methods
+    /// that the seller has listed are offered, and a protected drop that lists some must say which it wants. Without a list,
+    /// they are offered unless the drop is protected or has a `per_customer_limit` of its own.
     pub methods_despite_card_limit: Option<bool>,
     /// Who gets the units; `first_come` when absent.
     pub mode: Option<DropMode>,
-    /// With `mode` `draw`: when entries close, after `starts_at`. The draw comes ten minutes later, before `ends_at`.
+    /// With `mode` `draw`: when entries close, after `starts_at`. The draw comes ten minutes later. `ends_at` must
+    /// leave the winners their time to pay, and five minutes more.
     #[schema(format = DateTime)]
     pub draw_at: Option<String>,
     /// `true`: buyers enter during the last 30 minutes before `starts_at`, which it needs, and the opening gives them holds
     /// in a shuffled order. Not for a draw or a timed edition.
     pub waiting_room: Option<bool>,
-    /// Whether one network or email domain holds at most a tenth of the units unpaid. When absent, this applies to
-    /// everybody with a waiting room, otherwise to guests if there is a `per_customer_limit`. Send `false` if your server
+    /// Whether one network or email domain holds at most a tenth of the units unpaid. When absent, `true` in a drop
+    /// with a limit or a waiting room. Send `false` if your server
     /// orders for all buyers, or for a sale at a venue.
     pub share_per_source: Option<bool>,
     /// Only buyers with this code may order. Case is ignored.
@@ -163,7 +170,7 @@ pub struct NewDrop {
     #[schema(format = DateTime)]
     pub followers_since: Option<String>,
     /// `drp_…`: makes this drop the early access of that one, whose sale has not started. It needs `access_code` or
-    /// `followers_since`, and the same product, limit and protection. Leave out `ends_at`: it ends when the main drop
+    /// `followers_since`, and the same product. It gets the terms of that drop which it leaves out. Leave out `ends_at`: it ends when the main drop
     /// opens or its draw closes, and unsold units then move there. The limit applies to both drops together.
     pub main_drop_id: Option<String>,
     /// Creates its early access in the same step, with its terms and the first pick of all its units. The response names
@@ -172,8 +179,9 @@ pub struct NewDrop {
     /// Takes units out of another drop, in the same step: what is left of one that is over, or for early access some or
     /// all of its main drop's. If that drop has fewer, nothing is created, and the code is `sold_out`.
     pub units_from: Option<UnitsFrom>,
-    /// `true`: the creator's defaults (`/v1/me/drop_defaults`) apply where `ships_to`, the tax or `seller` is
-    /// absent, and items are delivered as in their product's last drop. Send an empty `ships_to` for a drop that is not shipped.
+    /// Unless it is `false`, the creator's defaults (`/v1/me/drop_defaults`) apply where `ships_to`, the tax, `seller` or
+    /// `payment_methods` is absent, and items are delivered as in their product's last drop. `true` also adds the default
+    /// `ships_to` to a drop with `pickup`.
     pub use_defaults: Option<bool>,
     /// `drp_…`: the drop that this one runs again, whose series it continues. If the series has this run already, nothing
     /// is created, and the code is `run_exists`.
@@ -191,7 +199,7 @@ pub struct NewDrop {
 #[serde(deny_unknown_fields)]
 #[non_exhaustive]
 pub struct NewEarlyAccess {
-    /// Before the opening of the drop. In the past or absent: live at once.
+    /// Before the opening of the drop. Absent: live at once.
     #[schema(format = DateTime)]
     pub starts_at: Option<String>,
     #[schema(min_length = 6, max_length = 64)]
@@ -212,7 +220,8 @@ pub struct NewEarlyAccess {
 #[serde(remote = "Self", deny_unknown_fields)]
 #[non_exhaustive]
 pub struct ChangeDrop {
-    /// A time zone that it names instead of an offset becomes the drop's `time_zone`.
+    /// The present time opens the drop, and one that is more than five minutes ago is refused. A time zone that it names
+    /// instead of an offset becomes the drop's `time_zone`.
     #[schema(format = DateTime)]
     pub starts_at: Option<String>,
     #[schema(format = DateTime)]
@@ -232,13 +241,14 @@ pub struct ChangeDrop {
     pub cover_sku: Option<String>,
     /// `false` stops the announcement of a scheduled drop, as far as it is not sent yet. `true` does not start one.
     pub announce: Option<bool>,
-    /// Whether an order can have several lines. While the drop sells, it can only be turned on.
+    /// Whether an order can have several lines. While the drop sells, it can only be turned on. When absent, a second item
+    /// turns it on.
     pub cart: Option<bool>,
     /// `drop_items` that have only a sku and a stock.
     #[serde(skip)]
     pub items: Option<Vec<NewItem>>,
-    /// Replaces all items. If all have only a `sku` and a `stock`, those of other products than the drop's keep their
-    /// product and price. Once the drop has opened, it corrects `price`, `postage` and `tax_class` of the items that it names,
+    /// Replaces all items. If all have only a `sku` and a `stock`, those that the drop has keep their
+    /// product, price and other terms. Once the drop has opened, it corrects `price`, `postage` and `tax_class` of the items that it names,
     /// and must leave all else of them as it is. To add items or change their stock, use `POST /v1/drops/{id}/items`.
     /// A `stock` does not
     /// include `early_units`. Early access gets the new prices too, and stops selling an item that is left out, unless
@@ -269,6 +279,7 @@ pub struct ChangeDrop {
     pub message_after_payment: Option<String>,
     /// `prd_…`, or an empty text for all buyers. It can change whenever `message_after_payment` can.
     pub message_product_id: Option<String>,
+    /// A drop that had no limit also gets `limit_per_card` and `share_per_source`, unless the request turns them off.
     pub per_customer_limit: Option<u32>,
     #[schema(minimum = 1, maximum = 86_400)]
     pub hold_seconds: Option<u32>,
@@ -287,7 +298,7 @@ pub struct ChangeDrop {
     /// An empty text removes it.
     #[schema(example = "2027-03-14")]
     pub ships_by: Option<String>,
-    /// `0` removes it.
+    /// An empty text removes it. `0` does too, and says that no tax is meant.
     #[schema(example = "19")]
     pub tax_percent: Option<String>,
     /// An empty text removes it.
@@ -498,11 +509,6 @@ pub struct Drop {
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[builder(default)]
     pub paused_by_restore: bool,
-    /// Probable mistakes that were accepted, only in the response that creates, duplicates, edits or delays the drop:
-    /// `no_time_for_runners_up`, `ships_by_past` or `pickup_slot_over`. More may be added.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    #[builder(default)]
-    pub warnings: Vec<String>,
     // Keep this field last: cached responses replace the end of the JSON.
     /// Whether an operator has taken it down, or its product or its creator. Only they and the creator can read it then.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
@@ -625,7 +631,7 @@ drop_options! {
         methods_despite_card_limit: bool,
     }
     NewDrop also has {
-        product_id, starts_at, ends_at, items, stock, from_shelf, per_customer_limit, low_stock_threshold, mode, draw_at,
+        product_id, starts_at, time_zone, ends_at, items, stock, from_shelf, per_customer_limit, low_stock_threshold, mode, draw_at,
         main_drop_id, units_from, use_defaults, repeats, fresh, fresh_products, skus, drop_items, early_access, unlisted,
     }
     ChangeDrop also has {

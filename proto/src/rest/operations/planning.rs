@@ -47,7 +47,7 @@ operations! {
 
     /// Set the terms that the caller's new drops start from.
     ///
-    /// The studio fills them in, and `POST /v1/drops` applies them with `use_defaults`. Existing drops do not change.
+    /// The studio fills them in, and `POST /v1/drops` applies them unless `use_defaults` is `false`. Existing drops do not change.
     SetDropDefaults {
         PUT "/v1/me/drop_defaults",
         tag: "drops",

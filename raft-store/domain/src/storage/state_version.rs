@@ -416,7 +416,7 @@ features! {
     /// A draft can be provisional: it is in no list, and is deleted unless a drop publishes it.
     ProvisionalDrafts = 9,
 
-    /// A new drop takes its units from the shelf first, unless it names a number.
+    /// Units that are added to a drop come from the shelf first, unless the command names a number.
     ShelfFirst = 10,
 
     /// Unlisted drops are in no index that the public reads.

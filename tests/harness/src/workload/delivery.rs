@@ -18,8 +18,19 @@ pub fn address(name: &str, country: &str) -> Value {
 }
 
 impl Shop {
-    /// Opens a drop with any fields of the API.
-    pub async fn open_drop_with(&self, fields: Value) -> Result<String> {
+    /// Opens a drop with any fields of the API. It has no limit, no check of cards, no shares and no cart unless they say so.
+    pub async fn open_drop_with(&self, mut fields: Value) -> Result<String> {
+        for (name, off) in [("per_customer_limit", json!(0)), ("limit_per_card", json!(false)), ("cart", json!(false))]
+        {
+            if fields.get(name).is_none() && fields.get("main_drop_id").is_none() {
+                fields[name] = off;
+            }
+        }
+
+        if fields["per_customer_limit"] != 0 && fields["waiting_room"] != true && fields["share_per_source"].is_null() {
+            fields["share_per_source"] = json!(false);
+        }
+
         let key = format!("drop-with-fields-{}", NEXT_DROP_NUMBER.fetch_add(1, Ordering::Relaxed));
         let answer = self.post_until_decided("/v1/drops", &self.creator, &key, fields).await?;
         let answer = answer.expect_status(201, "opening a drop")?;

@@ -121,7 +121,7 @@ impl Shop {
 
     /// The same for another product.
     pub async fn open_short_drop_of(&self, product: &str, stock: u64, hold_seconds: u64) -> Result<String> {
-        let new = serde_json::json!({ "product_id": product, "stock": stock, "hold_seconds": hold_seconds });
+        let new = serde_json::json!({ "product_id": product, "stock": stock, "hold_seconds": hold_seconds, "per_customer_limit": 0 });
         let answer = self.api.post(&format!("{}/v1/drops", self.urls[0]), Some(&self.creator), new).await?;
         anyhow::ensure!(answer.status == 201, "opening a drop: {} {}", answer.status, answer.body);
         Ok(answer.body["id"].as_str().unwrap_or_default().to_owned())

@@ -51,6 +51,9 @@ async fn make_drop(client: &Client, args: &BenchPurchaseArgs) -> Result<String, 
         .product_id("")
         .stock(args.units.unwrap_or(DEFAULT_UNITS))
         .per_customer_limit(limit)
+        // All buyers are on this machine, and would otherwise be served as one.
+        .share_per_source(false)
+        .limit_per_card(false)
         .maybe_protected(args.protected.then_some(true))
         .hold_seconds(HOLD_SECONDS)
         .build();

@@ -23,6 +23,8 @@ const TIME_ZONE: &str = "Europe/Berlin";
 const ENTRY_TIME: SignedDuration = SignedDuration::from_mins(5);
 /// How long a drop sells after its waiting room or draw. It ends so that repeated ones do not pile up.
 const SALE_TIME: SignedDuration = SignedDuration::from_hours(1);
+/// The winners of a draw pay within this time, so that what they leave reaches others before the end.
+const WINNERS_SECONDS: u32 = 1_200;
 /// For how long after its creation a drop's sample orders and entries are completed. Later it is left to its visitors.
 const COMPLETION_TIME: SignedDuration = SignedDuration::from_mins(3);
 /// How many sample buyers enter, each for another item. A visitor who wants one of these has an even chance.
@@ -91,7 +93,7 @@ fn request(planned: &DemoDrop, products: &ProductIds, now: Timestamp) -> anyhow:
         .product_id(&products[planned.products[0]])
         .maybe_title(planned.has_cart().then_some(planned.name))
         .maybe_description(planned.description)
-        .maybe_cart(planned.has_cart().then_some(true))
+        .cart(planned.has_cart())
         .drop_items(items(planned, products))
         .per_customer_limit(planned.per_customer_limit)
         .payment_methods(vec![livedrop_proto::rest::payment_methods::ALL.to_owned()])
@@ -109,6 +111,7 @@ fn request(planned: &DemoDrop, products: &ProductIds, now: Timestamp) -> anyhow:
         Opening::Draw => {
             request.mode = Some(DropMode::Draw);
             request.draw_at = Some(entries_close_at.to_string());
+            request.offer_seconds = Some(WINNERS_SECONDS);
             request.ends_at = Some((entries_close_at + SALE_TIME).to_string());
         }
         Opening::InTwoDays { has_room } => {

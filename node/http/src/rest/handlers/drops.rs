@@ -14,13 +14,16 @@ mod item_changes;
 mod item_details;
 pub mod items;
 pub mod ledger;
+mod left_out;
 mod lost_sales;
+mod missing_tax;
 mod moves;
 mod options;
 pub mod orders;
 pub mod own;
 pub mod parcels;
 mod pickup;
+mod plan;
 mod price;
 pub mod refunds;
 pub mod room_file;
@@ -36,7 +39,6 @@ pub mod storefront;
 pub(super) mod tax_class;
 pub mod terms;
 mod waiting_room;
-mod warnings;
 
 use std::sync::Arc;
 

@@ -3,10 +3,8 @@
 use askama::Template;
 use axum::extract::Path;
 use livedrop_proto::input;
-use livedrop_proto::rest::drop_warnings;
 use livedrop_proto::rest::drops::DelayDrop;
 use livedrop_proto::rest::operations as op;
-use livedrop_texts::t;
 use serde::Deserialize;
 
 use super::{BackLink, load_own, redirect_after_saving};
@@ -48,9 +46,6 @@ pub async fn submit(
 ) -> Result<Page, PageError> {
     context.require_creator()?;
     let errors = match input::parse_day(&form.ships_by) {
-        Ok(day) if drop_warnings::is_day_past(day, context.now().as_millisecond()) => {
-            FieldErrors::at("ships_by", t("planner-error-past-day"))
-        }
         Ok(day) => {
             let delay =
                 DelayDrop { ships_by: input::format_day(day), reason: form.reason.trim().replace("\r\n", "\n") };

@@ -112,7 +112,6 @@ pub async fn save(
     // Before the opening a quantity is only a plan, and lowering it strikes out what was never made.
     body.to_shelf = edits.to_shelf && drop.status != DropStatus::Upcoming;
     body.early_to_shelf = Some(edits.to_shelf);
-    body.cart = new_rows.adds_cart();
     if errors.is_empty()
         && let Err(error) = send(&context, &drop, body).await
     {

@@ -3,7 +3,8 @@
 use askama::Template;
 use askama::filters::HtmlSafe;
 use bytes::Bytes;
-use livedrop_proto::rest::items::{ITEMS_MAX, NewDropItem, TaxClass};
+use livedrop_proto::rest::drop_defaults;
+use livedrop_proto::rest::items::{ITEMS_MAX, NewDropItem};
 use livedrop_proto::rest::models::Drop;
 use livedrop_texts::{t, text};
 
@@ -97,12 +98,6 @@ impl<'a> NewRows<'a> {
         let details = item_details(drop);
         for item in std::mem::take(&mut stock.main) {
             let row = stock.rows[&item.sku];
-            if item.tax_class == Some(TaxClass::Reduced) && tax::lacks_reduced_rate(drop) {
-                checker.errors.add(&Cell::Tax.field(row), t("items-error-reduced-tax"));
-            }
-            if item.download && item.tax_class != Some(TaxClass::Untaxed) && tax::lacks_unshipped_rate(drop) {
-                checker.errors.add(&Cell::Tax.field(row), t("items-error-unshipped-tax"));
-            }
             let present = details
                 .iter()
                 .position(|other| item.product_id.as_ref() == Some(&other.product_id) && item.variant == other.variant);
@@ -130,13 +125,8 @@ impl<'a> NewRows<'a> {
         Ok(self.stock.main.clone())
     }
 
-    /// As in the planner, the second item brings a cart, and a drop that has several without one stays so.
     fn brings_cart(&self) -> bool {
-        self.known == 1 && !self.drop.has_cart()
-    }
-
-    pub fn adds_cart(&self) -> bool {
-        !self.form.items.is_empty() && self.brings_cart()
+        !self.drop.has_cart() && drop_defaults::gains_cart(self.known, self.known + 1)
     }
 
     pub fn add_units_to(&self, added: &mut AddedUnits) {

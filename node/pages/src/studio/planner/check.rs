@@ -1,12 +1,11 @@
-//! Reads the planner's fields, and records all errors at once.
+//! Reads the planner's fields, and records all that cannot be read. Whether the plan makes sense is left to the API.
 
 use std::ops::RangeInclusive;
 
 use jiff::Timestamp;
 use livedrop_proto::input;
-use livedrop_proto::rest::drop_warnings;
 use livedrop_proto::rest::models::DropOptions;
-use livedrop_texts::{t, text};
+use livedrop_texts::text;
 
 use super::field::{Field, MINUTE_SECONDS};
 use super::form::PlanForm;
@@ -47,24 +46,14 @@ impl<'a> Checker<'a> {
         self.count(field.name(), self.given(field)?, range).and_then(|count| count.try_into().ok())
     }
 
-    /// The limit per customer; 0 is none.
-    pub fn limit(&mut self) -> u32 {
-        let form = self.form;
-        let limit = self.small_count(Field::Limit, 0..=u64::from(u32::MAX)).unwrap_or_else(|| form.automatic_limit());
-        if limit == 0 && form.wants_protection() && form.demand().is_some() {
-            self.errors.add(Field::Limit.name(), t("planner-error-no-limit"));
-        }
-        limit
+    /// The limit per customer, if one is typed; 0 is none.
+    pub fn typed_limit(&mut self) -> Option<u32> {
+        self.small_count(Field::Limit, 0..=u64::from(u32::MAX))
     }
 
-    /// Records what contradicts a timed edition.
-    pub fn check_edition(&mut self) {
-        if !self.form.has(Field::Ends) {
-            self.errors.add(Field::Ends.name(), t("planner-error-edition-end"));
-        }
-        if self.form.is(Field::Mode, "draw") {
-            self.errors.add(Field::Edition.name(), t("planner-error-edition-draw"));
-        }
+    /// The limit that the form shows.
+    pub fn limit(&mut self) -> u32 {
+        self.typed_limit().unwrap_or_else(|| self.form.automatic_limit())
     }
 
     /// A duration that is typed as a whole number of units. Unit, range and result are in seconds.
@@ -73,9 +62,8 @@ impl<'a> Checker<'a> {
         self.small_count(field, units).map(|count| count * unit)
     }
 
-    pub fn hold_seconds(&mut self) -> u32 {
+    pub fn hold_seconds(&mut self) -> Option<u32> {
         self.seconds(Field::Hold, MINUTE_SECONDS, DropOptions::HOLD_SECONDS)
-            .unwrap_or(DropOptions::DEFAULT_HOLD_SECONDS)
     }
 
     /// The options of a new drop that have one field each.
@@ -118,23 +106,17 @@ impl<'a> Checker<'a> {
     pub fn ships_by(&mut self) -> Option<String> {
         let typed = self.given(Field::ShipsBy).filter(|_| self.form.is(Field::Ships, "yes"))?;
         let day = self.errors.parsed(Field::ShipsBy.name(), input::parse_day(typed))?;
-        if drop_warnings::is_day_past(day, self.now.as_millisecond()) {
-            self.errors.add(Field::ShipsBy.name(), t("planner-error-past-day"));
-        }
         Some(input::format_day(day))
     }
 
-    pub fn code(&mut self) -> Option<String> {
-        let code = self.given(Field::Code)?;
-        if !DropOptions::ACCESS_CODE_LENGTH.contains(&code.chars().count()) {
-            self.errors.add(Field::Code.name(), t("planner-error-code"));
-        }
-        Some(code.to_owned())
+    pub fn code(&self) -> Option<String> {
+        self.given(Field::Code).map(str::to_owned)
     }
 
-    /// Whether the drop is protected. That needs a limit.
+    /// Whether the drop is protected. A drop that was so from elsewhere ceases to be when its limit is removed, since the
+    /// form has no other way to say that.
     pub fn is_protected(&self, limit: u32) -> bool {
-        self.form.wants_protection() && limit > 0
+        self.form.wants_protection() && (limit > 0 || self.form.demand().is_some())
     }
 }
 
@@ -146,7 +128,9 @@ pub fn field_of(form: &PlanForm, stock: &Stock, rates: &Rates, pointer: &[&str])
         "price" => stock.by_row().keys().next().map(|row| Cell::Price.field(*row)),
         "skus" => Some(TABLE.to_owned()),
         "pickup" if matches!(rest, ["place"]) => Some(Field::Place.name().to_owned()),
-        "pickup" if form.has(Field::Pickup) => Some(super::pickup::SLOTS.id.to_owned()),
+        "pickup" if form.has(Field::Pickup) => Some(super::pickup::field_of(form, rest)),
+        "early_access" if matches!(rest, ["starts_at"]) => Some(Field::EarlyStarts.name().to_owned()),
+        "early_access" => Some(Field::Code.name().to_owned()),
         "ships_to" => Some(rates.field_of(form, rest)),
         name => Field::for_api_name(name).map(|field| field.name().to_owned()),
     }

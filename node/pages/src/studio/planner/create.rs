@@ -1,7 +1,6 @@
 //! Planning a new drop, from the creator's defaults or by running one again.
 
 use axum::extract::Query;
-use jiff::Timestamp;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::draws::DropMode;
 use livedrop_proto::rest::drops::{DropStatus, ListDrops, OfProduct};
@@ -20,7 +19,7 @@ use super::preview::Preview;
 use super::rates::{self, Rates};
 use super::rerun::Original;
 use super::sources::{self, PICK, WHOLE_SHELF};
-use super::stock::{Stock, units};
+use super::stock::Stock;
 use super::summary::Summary;
 use super::{descriptions, drafts, page, repeat, shelf, variants};
 use crate::forms::form::UploadForm;
@@ -146,7 +145,7 @@ pub async fn create(context: RequestContext, UploadForm { fields, files, .. }: U
     let mut checker = Checker { errors, ..Checker::new(&form, currency, context.now()) };
     let mut preview = None;
     if form.is(Field::Intent, "preview") && !has_new_rows {
-        let Plan { stock, .. } = plan(&context, &mut checker, None);
+        let Plan { stock, .. } = plan(&mut checker, None);
         preview = checker.errors.is_empty().then(|| Preview::of(&form, &stock));
     } else if !is_unfinished {
         counts.check(&mut checker);
@@ -191,51 +190,45 @@ struct Plan {
     rates: Rates,
 }
 
-/// The first item stands for the drop. It needs no price of its own if it costs what `product` does.
-fn plan(context: &RequestContext, checker: &mut Checker, product: Option<&Product>) -> Plan {
+/// The request has only what the seller has chosen, and the API fills in the rest. The first item stands for the drop. It
+/// needs no price of its own if it costs what `product` does.
+fn plan(checker: &mut Checker, product: Option<&Product>) -> Plan {
     let form = checker.form;
     let is_edition = form.has(Field::Edition);
-    if is_edition {
-        checker.check_edition();
-    }
-    let stock = checker.listing(&[]);
+    let states_limit = form.has_unspoken_rush();
+    let stock = if states_limit { checker.listing_with_limits() } else { checker.listing(&[]) };
     let plain_items = variants::plain(&stock.main);
     let first = stock.main.iter().find(|item| item.stock != Some(0));
     let rates = checker.shipping();
     let times = checker.times();
-    let limit = checker.limit();
+    let limit = if states_limit { Some(checker.limit()) } else { checker.typed_limit() };
     let mut options = checker.options();
-    let offer_seconds = options.offer_seconds.unwrap_or_else(|| checker.default_offer_seconds());
-    let draw_delay = std::time::Duration::from_secs(context.draw_delay_s());
-    let round_at = times.draws.and_then(|closes_at| closes_at.checked_add(draw_delay).ok());
-    checker.check_time_for_runners_up(round_at, times.ends, offer_seconds);
     let price = first.and_then(|first| first.price.clone());
     let product = product.filter(|product| first.is_some_and(|first| first.product_id.as_ref() == Some(&product.id)));
     options.price =
         price.filter(|price| plain_items.is_none() || product.is_none_or(|product| *price != product.price));
     options.cover_sku.clone_from(&stock.cover);
-    options.cart = form.has_cart(stock.rows.len()).then_some(true);
-    options.pickup = checker.pickup(&[]);
-    options.share_per_source = form.shares(limit);
-    options.limit_per_card = (limit > 0 && form.limits_cards()).then_some(true);
+    options.cart = form.chosen_cart();
+    options.pickup = checker.pickup();
+    options.share_per_source = form.has(Field::Venue).then_some(false);
     options.methods_despite_card_limit = form.methods_despite_limit();
     let mut main = NewDrop::builder()
         .product_id(first.and_then(|first| first.product_id.as_deref()).unwrap_or_default())
         .maybe_timed_edition(is_edition.then_some(true))
-        .per_customer_limit(limit)
+        .maybe_per_customer_limit(limit)
+        // The form began with her defaults, and she may have removed some.
+        .use_defaults(false)
         .maybe_shipping_rates(Some(rates.ships_to.clone()).filter(|ships_to| !ships_to.is_empty()))
         .maybe_ships_by(checker.ships_by())
         .maybe_verified_email((form.is(Field::Protection, "email") && !form.lacks_mail).then_some(true))
-        .maybe_protected(checker.is_protected(limit).then_some(true))
+        .maybe_protected(checker.is_protected(limit.unwrap_or(1)).then_some(true))
         .build()
         .with_options(options);
-    main.low_stock_threshold = units(&stock.main) / 10;
     main.cover_sku.take_if(|sku| stock.main.iter().all(|item| item.sku != *sku));
     main.drop_items = Some(plain_items.unwrap_or_else(|| stock.main.clone()));
 
-    // A start in the past opens the drop at once. Without it no time would name the zone, in which receipts are dated.
-    let needs_zone = [times.starts, times.draws, times.ends].iter().all(Option::is_none) && form.zone() != "UTC";
-    main.starts_at = checker.with_zone(times.starts.or(needs_zone.then_some(Timestamp::UNIX_EPOCH)));
+    main.time_zone = Some(form.zone().to_owned()).filter(|zone| zone != "UTC");
+    main.starts_at = checker.with_zone(times.starts);
     main.ends_at = checker.with_zone(times.ends);
     main.waiting_room = form.has_room().then_some(true);
     main.mode = times.draws.map(|_| DropMode::Draw);
@@ -250,7 +243,7 @@ fn plan(context: &RequestContext, checker: &mut Checker, product: Option<&Produc
         main.access_code = checker.code();
         main.followers_since = checker.followers_since();
     }
-    if matches!(form.get(Field::Access), "early" | "only") && !form.has(Field::Code) && !form.has(Field::Since) {
+    if form.is(Field::Access, "only") && !form.has(Field::Code) && !form.has(Field::Since) {
         checker.errors.add(Field::Code.name(), t("planner-error-no-access"));
     }
     Plan { main, stock, rates }
@@ -267,7 +260,7 @@ async fn publish(
             Some(row) => context.api().get_optional(op::ReadProduct::new(&row.product)).await?,
             None => None,
         };
-    let mut plan = plan(context, checker, product.as_ref());
+    let mut plan = plan(checker, product.as_ref());
     checker.form.added_units().check(checker.form.get(Field::MadeMore), &mut checker.errors);
     if checker.errors.is_empty() {
         if let Some(original) = original {

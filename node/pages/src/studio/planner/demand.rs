@@ -1,11 +1,12 @@
-//! The planner's one question, and the limit per customer that follows from its answer and the stock.
+//! The planner's one question, and the default limit per customer that it shows for the answer and the stock.
 //!
 //! An answer stands for a way to take turns and a level of protection. The form holds those two, so that it can keep a
 //! combination that no answer has.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use livedrop_proto::input::parse_count;
+use livedrop_proto::rest::drop_defaults::{Scarcity, Supplies};
 use livedrop_proto::rest::drops::DropStatus;
 use livedrop_proto::rest::models::Drop;
 use livedrop_texts::t;
@@ -18,12 +19,6 @@ use crate::studio::wording::item_details;
 
 /// The name of the question's radio buttons.
 pub const DEMAND: &str = "demand";
-/// The highest limit that a drop in great demand gets by itself, and that of a timed edition.
-const LIMIT_MAX: u64 = 10;
-/// Without a rush, anybody may buy a pair.
-const STEADY_LIMIT_MIN: u64 = 2;
-/// A quarter of a small drop, up to this many units. Larger drops give a tenth, so that a few networks cannot hold everything.
-const QUARTER_MAX: u64 = 20;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Demand {
@@ -53,29 +48,6 @@ impl Demand {
 
     fn protection(self) -> &'static str {
         if self == Demand::Steady { "open" } else { "protected" }
-    }
-}
-
-/// What is on sale of one product.
-struct Supply {
-    units: u64,
-    /// Its own limit per customer. A typed 0 allows any number.
-    limit: Option<u64>,
-}
-
-impl Supply {
-    /// What a customer gets of it in a rush. A turn serves a whole quantity, so more than one would leave others with none.
-    fn share(&self) -> u64 {
-        match self.limit {
-            _ if self.units == 0 => 0,
-            None => 1,
-            Some(0) => LIMIT_MAX,
-            Some(limit) => limit.min(LIMIT_MAX),
-        }
-    }
-
-    fn lacks_limit(&self) -> bool {
-        self.units > 1 && self.limit.is_none()
     }
 }
 
@@ -157,44 +129,41 @@ impl PlanForm {
         format!("{turns} {checks}")
     }
 
-    /// The limit per customer unless one is typed. `planner.js` has the same rule.
+    /// The limit per customer unless one is typed.
     pub fn automatic_limit(&self) -> u32 {
-        self.limit_for(&self.supplies())
+        self.supplies().customer_limit(self.scarcity())
     }
 
-    /// The products that get a limit of one, because the automatic limit alone would allow several of them.
+    /// The products that get a limit of one together with the automatic limit.
     pub fn products_limited_to_one(&self) -> BTreeSet<&str> {
-        if self.has(Field::Limit) || !self.gives_one_of_each() || self.automatic_limit() == 1 {
+        if self.has(Field::Limit) {
             return BTreeSet::new();
         }
-        self.supplies().into_iter().filter(|(_, supply)| supply.lacks_limit()).map(|(product, _)| product).collect()
+        self.supplies().limited_to_one(self.scarcity())
     }
 
-    fn gives_one_of_each(&self) -> bool {
-        !self.is_first_come() && !self.has(Field::Edition)
+    /// Whether the seller expects a rush, and nothing in the request says so: the drop opens at once, and so has no waiting
+    /// room, in a shop that cannot protect it for lack of email.
+    pub fn has_unspoken_rush(&self) -> bool {
+        self.is(Field::Mode, "room") && !self.has_room() && !self.wants_protection()
     }
 
-    fn supplies(&self) -> BTreeMap<&str, Supply> {
-        let mut supplies = BTreeMap::new();
+    fn scarcity(&self) -> Scarcity {
+        if self.has(Field::Edition) {
+            Scarcity::TimedEdition
+        } else if self.is_first_come() && !self.wants_protection() {
+            Scarcity::Steady
+        } else {
+            Scarcity::Rush
+        }
+    }
+
+    fn supplies(&self) -> Supplies<'_> {
+        let mut supplies = Supplies::default();
         for row in &self.items {
-            let limit = parse_count(row.get(Cell::Limit)).ok();
-            let supply = supplies.entry(row.product.as_str()).or_insert(Supply { units: 0, limit });
-            supply.units = supply.units.saturating_add(parse_count(row.get(Cell::Units)).unwrap_or_default());
+            supplies.add(&row.product, row.quantity(), parse_count(row.get(Cell::Limit)).ok());
         }
         supplies
-    }
-
-    fn limit_for(&self, supplies: &BTreeMap<&str, Supply>) -> u32 {
-        let units = supplies.values().map(|supply| supply.units).fold(0, u64::saturating_add);
-        let limit = if self.has(Field::Edition) {
-            LIMIT_MAX
-        } else if self.is_first_come() {
-            (units / 4).clamp(STEADY_LIMIT_MIN, QUARTER_MAX).max(units / 10)
-        } else {
-            let one_of_each: u64 = supplies.values().map(Supply::share).sum();
-            one_of_each.min(units / 10).min(LIMIT_MAX)
-        };
-        u32::try_from(limit).unwrap_or(u32::MAX).max(1)
     }
 
     /// Works out what the seller had answered for a drop that runs again, which stores only the result.
@@ -205,63 +174,24 @@ impl PlanForm {
         }
 
         let parts: Vec<_> = [Some(drop), early].into_iter().flatten().map(|part| (part, item_details(part))).collect();
-        let mut supplies = BTreeMap::new();
+        let mut supplies = Supplies::default();
         for (item, details) in parts.iter().flat_map(|(part, details)| part.items.iter().zip(details.iter())) {
-            let limit = details.product_limit.map(u64::from);
-            let supply = supplies.entry(details.product_id.as_str()).or_insert(Supply { units: 0, limit });
-            supply.units = supply.units.saturating_add(item.stock);
+            supplies.add(&details.product_id, item.stock, details.product_limit.map(u64::from));
         }
 
         // Either shows that the limit was typed, even if it equals the automatic one.
-        if self.gives_one_of_each() && supplies.values().any(Supply::lacks_limit) {
+        if self.scarcity() == Scarcity::Rush && !supplies.without_limit().is_empty() {
             return;
         }
         if methods::are_off_for_own_limit(drop) {
             return;
         }
 
-        let automatic = self.limit_for(&supplies);
+        let automatic = supplies.customer_limit(self.scarcity());
         // One per customer is more likely a rule of the seller than a share of the stock.
         if drop.per_customer_limit == automatic && automatic > 1 {
             self.set(Field::Limit, "");
             self.set(Field::MethodsLimit, "");
         }
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::super::items::ItemRow;
-    use super::*;
-
-    #[test]
-    fn limit_is_a_share_of_the_units_and_allows_a_pair_unless_there_is_a_rush() {
-        for (answer, expected) in [("steady", [2, 2, 7, 100]), ("rush", [1, 1, 1, 1]), ("draw", [1, 1, 1, 1])] {
-            let limit = |units: u64| {
-                let mut form = PlanForm::empty();
-                form.answer(answer);
-                form.items = vec![ItemRow::default().with(Cell::Units, units), ItemRow::default()];
-                form.automatic_limit()
-            };
-            assert_eq!([1, 3, 30, 1_000].map(limit), expected, "{answer}");
-        }
-    }
-
-    #[test]
-    fn a_rush_gives_one_of_each_product_until_a_limit_is_typed() {
-        let row =
-            |(product, units): (&str, u64)| ItemRow::piece(product.to_owned(), Vec::new()).with(Cell::Units, units);
-        let mut form = PlanForm::empty();
-        form.answer("rush");
-        form.items = [("print", 100), ("tee", 1), ("tee", 1), ("vase", 1), ("gone", 0)].map(row).to_vec();
-        assert_eq!(form.automatic_limit(), 3);
-        assert_eq!(Vec::from_iter(form.products_limited_to_one()), ["print", "tee"]);
-
-        form.items[0].set(Cell::Limit, 4);
-        assert_eq!(form.automatic_limit(), 6);
-        assert_eq!(Vec::from_iter(form.products_limited_to_one()), ["tee"]);
-
-        form.set(Field::Limit, "5");
-        assert!(form.products_limited_to_one().is_empty());
     }
 }

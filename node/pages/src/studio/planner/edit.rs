@@ -3,11 +3,9 @@
 //! Only what was changed is sent, because the fields cannot express every value that a drop may have. A form that is
 //! submitted twice therefore changes nothing the second time.
 
-use std::time::Duration;
-
 use axum::extract::Path;
-use jiff::Timestamp;
-use livedrop_proto::rest::drop_warnings;
+use jiff::{SignedDuration, Timestamp};
+use livedrop_proto::rest::drop_defaults;
 use livedrop_proto::rest::drops::DropStatus;
 use livedrop_proto::rest::models::{ChangeDrop, Drop};
 use livedrop_proto::rest::operations as op;
@@ -21,7 +19,7 @@ use super::items::{Cell, ItemRow};
 use super::rates::Rates;
 use super::shelf;
 use super::sources;
-use super::stock::{Stock, units};
+use super::stock::Stock;
 use super::{defaults, descriptions, drafts, item_rates, opened, page, turns, variants};
 use crate::forms::form::UploadForm;
 use crate::render::layout::Page;
@@ -29,6 +27,9 @@ use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
 use crate::studio::early_quantities;
 use crate::studio::field_errors::FieldErrors;
+
+/// "Now" is sent as this long ago, so that the drop also opens at once if this node's clock is ahead.
+const CLOCK_MARGIN: SignedDuration = SignedDuration::from_mins(1);
 
 pub async fn show(context: RequestContext, Path(id): Path<String>) -> Result<Page, PageError> {
     let (drop, form) = load(&context, &id).await?;
@@ -70,8 +71,6 @@ pub async fn save(
     change.ends_at = checker.with_zone(ends);
     let closes = submitted(&fields, Field::Draws.name()).and_then(|_| new_closing(&mut checker, &current));
     change.draw_at = checker.with_zone(closes);
-    let round_at = closes.and_then(|closes| closes.checked_add(Duration::from_secs(context.draw_delay_s())).ok());
-    check_runners_up(&mut checker, &current, &drop, &change, round_at, ends);
     counts.check(&mut checker);
     form.added_units().check(form.get(Field::MadeMore), &mut checker.errors);
     // Setting units aside changes the ETag, but not the part of it that the API compares.
@@ -178,10 +177,6 @@ async fn load(context: &RequestContext, id: &str) -> Result<(Drop, PlanForm), Pa
         let stored = form.items.clone();
         shelf::note_units_in_drop(&mut form.items, &stored);
     }
-    // A rate of 0 is not stored, and must not be asked for with each edit.
-    if form.lacks_general_tax() {
-        form.set(Field::Tax, 0);
-    }
 
     // Until it starts, editing early access gives it rates of its own.
     let gets_own_rates = drop.main_drop_id.is_some() && drop.status == DropStatus::Upcoming;
@@ -236,7 +231,9 @@ fn changes(checker: &mut Checker, current: &PlanForm, drop: &Drop, has_mail: boo
     change.per_customer_limit = (limit != drop.per_customer_limit).then_some(limit);
     // The API cannot remove it, so it gets the value that applies without one.
     if is_new(Field::Offer) && !form.has(Field::Offer) {
-        change.offer_seconds = Some(checker.default_offer_seconds());
+        let hold_seconds = change.hold_seconds.unwrap_or(drop.hold_seconds);
+        change.offer_seconds =
+            Some(drop_defaults::seconds_to_pay(drop_defaults::offer_seconds(has_mail), hold_seconds));
     }
     let is_upcoming = drop.status == DropStatus::Upcoming;
     // "Now" asks for nothing if the drop has opened in the meantime.
@@ -245,7 +242,7 @@ fn changes(checker: &mut Checker, current: &PlanForm, drop: &Drop, has_mail: boo
         || is_upcoming && is_new(Field::Zone)
     {
         // The editor filled in the time, so unlike in a new drop it does not contradict "Now".
-        let starts = if form.is(Field::Start, "now") { Some(Timestamp::UNIX_EPOCH) } else { checker.start() };
+        let starts = if form.is(Field::Start, "now") { Some(checker.now - CLOCK_MARGIN) } else { checker.start() };
         change.starts_at = checker.with_zone(starts);
     }
     change.timed_edition = is_new(Field::Edition).then_some(form.has(Field::Edition));
@@ -254,23 +251,23 @@ fn changes(checker: &mut Checker, current: &PlanForm, drop: &Drop, has_mail: boo
     if let Some(sku) = stock.cover.as_ref().or(cover_row.map(|row| &row.sku)) {
         change.cover_sku = Some(sku.clone()).filter(|sku| drop.cover_sku.as_ref() != Some(sku));
     }
-    if is_new(Field::Cart) && form.has(Field::Cart) || change.drop_items.is_some() && !drop.has_cart() {
-        let has_cart = form.has_cart(change.drop_items.as_ref().map_or(drop.items.len(), Vec::len));
-        change.cart = Some(has_cart).filter(|has_cart| *has_cart != drop.has_cart());
+    if is_new(Field::Cart) || change.drop_items.is_some() {
+        change.cart = form.chosen_cart();
     }
     let rates = change_rates(checker, &mut change, current, drop);
     let has_new_times = form.slots.rows != current.slots.rows || is_upcoming && is_new(Field::Zone);
     let has_new_pickup = is_new(Field::Pickup) || form.has(Field::Pickup) && (is_new(Field::Place) || has_new_times);
     if has_new_pickup && drop.main_drop_id.is_none() {
-        change.pickup = Some(checker.pickup(&current.slots.rows).unwrap_or_default());
+        change.pickup = Some(checker.pickup().unwrap_or_default());
     }
     if is_new(Field::ShipsBy) || form.is(Field::Ships, "no") && is_new(Field::Ships) {
         let ships_by = checker.ships_by();
         change.ships_by = (ships_by != drop.ships_by).then(|| ships_by.unwrap_or_default());
     }
-    // Removing the limit ends the protection, too. A shop without mail offers no choice.
+    // A shop without mail offers no choice.
     let is_protected = checker.is_protected(limit);
-    if has_mail && is_upcoming && (is_new(Field::Protection) || is_protected != (drop.protected == Some(true))) {
+    let is_concerned = is_new(Field::Protection) || change.per_customer_limit == Some(0);
+    if has_mail && is_upcoming && (is_concerned || is_protected != (drop.protected == Some(true))) {
         change.protected = Some(is_protected);
         change.verified_email = form.is(Field::Protection, "email").then_some(true);
     }
@@ -290,7 +287,6 @@ fn change_rates(checker: &mut Checker, change: &mut ChangeDrop, current: &PlanFo
     let is_edited =
         [Field::Ships, Field::Tax, Field::ReducedTax].into_iter().any(|field| !form.is(field, current.get(field)))
             || form.rates.rows != current.rates.rows
-            || form.sells_without_parcel() != current.sells_without_parcel()
             || form.has_reduced_items() != current.has_reduced_items();
     if !is_edited {
         return Rates::default();
@@ -311,7 +307,7 @@ fn new_end(checker: &mut Checker, current: &PlanForm) -> Option<Timestamp> {
     if !form.has(Field::Ends) && current.has(Field::Ends) {
         checker.errors.add(Field::Ends.name(), t("planner-error-end-stays"));
     }
-    checker.future_time(Field::Ends)
+    checker.time(Field::Ends)
 }
 
 fn new_closing(checker: &mut Checker, current: &PlanForm) -> Option<Timestamp> {
@@ -323,33 +319,7 @@ fn new_closing(checker: &mut Checker, current: &PlanForm) -> Option<Timestamp> {
     if !form.has(Field::Draws) {
         checker.errors.add(Field::Draws.name(), t("planner-error-no-time"));
     }
-    checker.future_time(Field::Draws)
-}
-
-/// A drop that is too short already can still be changed in other ways.
-fn check_runners_up(
-    checker: &mut Checker,
-    current: &PlanForm,
-    drop: &Drop,
-    change: &ChangeDrop,
-    new_round_at: Option<Timestamp>,
-    new_end: Option<Timestamp>,
-) {
-    let Some(draw) = &drop.draw else { return };
-    let hold_seconds = change.hold_seconds.unwrap_or(drop.hold_seconds);
-    let seconds_to_pay = drop_warnings::seconds_to_pay(change.offer_seconds.or(drop.offer_seconds), hold_seconds);
-    let has_same_time_to_pay = seconds_to_pay == drop_warnings::seconds_to_pay(drop.offer_seconds, drop.hold_seconds);
-    let last_pickup = current.last_pickup().map(|(_, ends)| ends);
-    let has_same_last_pickup = checker.form.last_pickup().map(|(_, ends)| ends) == last_pickup;
-    if new_end.is_none() && new_round_at.is_none() && has_same_time_to_pay && has_same_last_pickup {
-        return;
-    }
-
-    // An end that came from the last pickup time moves with it.
-    let stored_end = drop.ends_at.as_deref().and_then(|end| end.parse::<Timestamp>().ok());
-    let own_end = stored_end.filter(|end| Some(*end) != last_pickup);
-    let round_at = new_round_at.or_else(|| draw.round_at.parse().ok());
-    checker.check_time_for_runners_up(round_at, new_end.or(own_end), seconds_to_pay);
+    checker.time(Field::Draws)
 }
 
 /// Puts new items or quantities into `change`, and returns them.
@@ -363,24 +333,18 @@ fn change_items(checker: &mut Checker, change: &mut ChangeDrop, current: &PlanFo
     if has_same_rows && !is_new_kind && !gains_limits {
         return Stock::default();
     }
-    if is_edition {
-        checker.check_edition();
-    }
-    let stock = checker.listing(&[]);
-    let before = Checker::new(current, checker.currency, checker.now).listing(&[]).main;
+    let stock = checker.listing_with_limits();
+    let before = Checker::new(current, checker.currency, checker.now).listing_with_limits().main;
     if stock.main == before && !is_new_kind {
         return stock;
     }
-    // A threshold that was chosen elsewhere stays.
-    let follows_stock = drop.is_timed_edition() || drop.low_stock_threshold == units(&before) / 10;
-    let threshold = Some(units(&stock.main) / 10).filter(|threshold| *threshold != drop.low_stock_threshold);
-    change.low_stock_threshold = threshold.filter(|_| follows_stock && !is_edition);
     // Clients that know no items show the drop's price.
     let of_product = stock.main.iter().find(|item| item.product_id.as_ref() == Some(&drop.product.id));
     change.price = of_product.and_then(|item| item.price.clone()).filter(|price| *price != drop.product.price);
     change.drop_items = match variants::plain(&stock.main) {
         Some(plain) if of_product.is_some() && drop.item_details.is_empty() => {
-            Some(plain).filter(|plain| variants::plain(&before).as_ref() != Some(plain))
+            let known = variants::plain(&before).unwrap_or_default();
+            Some(plain).filter(|plain| variants::differ_beyond_price(plain, &known))
         }
         _ => Some(stock.main.clone()),
     };

@@ -121,7 +121,7 @@ fields! {
         api_name: Some("tax_percent"),
         stored: |drop| drop.general_tax_percent().map(str::to_owned),
         send: |checker, options| options.tax_percent = checker.tax(),
-        remove: Some(|options| options.tax_percent = Some("0".to_owned())),
+        remove: Some(|options| options.tax_percent = Some(String::new())),
     }
     ReducedTax = "reduced_tax" {
         api_name: Some("reduced_tax_percent"),
@@ -182,7 +182,10 @@ fields! {
         stored: |drop| local_time(drop, drop.ends_at.as_deref()?),
     }
     /// An IANA name.
-    Zone = "zone" { stored: |drop| Some(zone_of(drop).to_owned()) }
+    Zone = "zone" {
+        api_name: Some("time_zone"),
+        stored: |drop| Some(zone_of(drop).to_owned()),
+    }
     /// `room`, `draw`, or else first come, first served. The answer about demand sets it.
     Mode = "mode" { stored: |drop| Some(mode_of(drop).to_owned()) }
     /// `on` if one source may hold any number of units.
@@ -210,7 +213,8 @@ fields! {
     Hold = "hold" {
         api_name: Some("hold_seconds"),
         stored: |drop| Some(drop.hold_seconds.div_ceil(MINUTE_SECONDS).to_string()),
-        send: |checker, options| options.hold_seconds = Some(checker.hold_seconds()),
+        send: |checker, options| options.hold_seconds = checker.hold_seconds(),
+        remove: Some(|options| options.hold_seconds = Some(DropOptions::DEFAULT_HOLD_SECONDS)),
     }
     /// In hours.
     Offer = "offer" {

@@ -187,9 +187,9 @@ impl PlanForm {
         self.is(Field::Start, "now") || !self.has(Field::Start) && !self.has(Field::Starts)
     }
 
-    /// Whether a drop with this many items gets a cart.
-    pub fn has_cart(&self, items: usize) -> bool {
-        self.is(Field::Cart, "on") || items > 1 && !self.is(Field::Cart, "off")
+    /// Whether the drop has a cart, if that is not left to the number of its items.
+    pub fn chosen_cart(&self) -> Option<bool> {
+        self.has(Field::Cart).then(|| !self.is(Field::Cart, "off"))
     }
 }
 

@@ -28,7 +28,6 @@ impl Checker<'_> {
         }
         let mut skus = Skus::new(&form.items, taken, products.len() == 1 && taken.is_empty());
         let mut listed = BTreeSet::new();
-        let limited_to_one = form.products_limited_to_one();
         for (index, row) in form.items.iter().enumerate().filter(|(_, row)| is_edition || !is_left_out(row)) {
             if row.product.is_empty() {
                 self.errors.add(&Cell::Name.field(index), t("items-error-no-photo"));
@@ -51,9 +50,8 @@ impl Checker<'_> {
             }
             let price =
                 self.errors.parsed(&Cell::Price.field(index), parse_amount(row.get(Cell::Price), self.currency));
-            let limit = Some(form.items[first].get(Cell::Limit)).filter(|typed| !matches!(*typed, "" | "0"));
-            let limit = limit.and_then(|typed| self.count(&Cell::Limit.field(first), typed, 1..=u64::from(u32::MAX)));
-            let limit = limit.or(limited_to_one.contains(row.product.as_str()).then_some(1));
+            let limit = Some(form.items[first].get(Cell::Limit)).filter(|typed| !typed.is_empty());
+            let limit = limit.and_then(|typed| self.count(&Cell::Limit.field(first), typed, 0..=u64::from(u32::MAX)));
             let mut item = NewDropItem::builder()
                 .sku(skus.of(row, name))
                 .product_id(row.product.as_str())
@@ -80,6 +78,20 @@ impl Checker<'_> {
         let is_empty = !is_edition && form.items.iter().all(|row| row.get(Cell::Units) == "0");
         if is_empty || products.values().all(|(_, count)| *count == 0) {
             self.errors.add(TABLE, t("items-error-none"));
+        }
+        stock
+    }
+
+    /// As [`listing`](Self::listing), with the limits per product that belong to the automatic limit. A request needs them
+    /// if it states that limit.
+    pub fn listing_with_limits(&mut self) -> Stock {
+        let mut stock = self.listing(&[]);
+        let limited_to_one = self.form.products_limited_to_one();
+        for item in &mut stock.main {
+            if item.product_id.as_deref().is_some_and(|id| limited_to_one.contains(id)) {
+                item.product_limit = Some(1);
+            }
+            item.product_limit.take_if(|limit| *limit == 0);
         }
         stock
     }
@@ -181,6 +193,7 @@ pub fn cell_of(api_name: Option<&str>) -> Cell {
         Some("variant") => Cell::Variant,
         Some("postage" | "no_shipping") => Cell::Shipping,
         Some("product_limit") => Cell::Limit,
+        Some("tax_class") => Cell::Tax,
         _ => Cell::Name,
     }
 }

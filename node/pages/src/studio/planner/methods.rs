@@ -6,6 +6,7 @@
 
 use askama::Template;
 use livedrop_proto::input::parse_count;
+use livedrop_proto::rest::drop_defaults::offers_other_methods;
 use livedrop_proto::rest::drops::DropStatus;
 use livedrop_proto::rest::models::{ChangeDrop, Drop};
 use livedrop_proto::rest::operations as op;
@@ -154,14 +155,14 @@ impl PlanForm {
     }
 
     fn has_strict_limit(&self) -> bool {
-        self.is(Field::Protection, "protected") || self.has_own_limit()
+        !offers_other_methods(self.is(Field::Protection, "protected"), self.has_own_limit())
     }
 
-    /// Whether the seller has typed a limit, and so cares that it holds. `planner.js` has the same rule.
+    /// Whether the seller has typed a limit, and so cares that it holds.
     pub fn has_own_limit(&self) -> bool {
         let typed = parse_count(self.get(Field::Limit)).unwrap_or_default();
         let stored = parse_count(self.get(Field::MethodsLimit)).unwrap_or(u64::MAX);
-        self.limits_cards() && typed > 0 && typed < stored
+        typed > 0 && typed < stored
     }
 
     /// Takes over the checkboxes, if the seller has changed any.
@@ -219,14 +220,16 @@ pub fn stored_despite_limit(drop: &Drop) -> Option<String> {
     (drop.protected == Some(true) && drop.methods_despite_card_limit == Some(true)).then(|| "on".to_owned())
 }
 
-/// What a seller's defaults keep of a choice. Offering everything is no decision, so it does not reach API clients.
+/// What a seller's defaults keep of a choice. Offering everything is no decision.
 pub fn for_defaults(methods: Option<Vec<String>>) -> Option<Vec<String>> {
     methods.filter(|methods| *methods != [ALL])
 }
 
 /// Completes `change`, which has the new methods and checks already. `current` is the form of the drop as it is stored.
 pub fn change(change: &mut ChangeDrop, form: &PlanForm, current: &PlanForm) {
-    if form.methods_despite_limit() != current.methods_despite_limit() || change.limit_per_card.is_some() {
+    let changes_checks = change.per_customer_limit.is_some() || change.protected.is_some();
+    let is_concerned = changes_checks || change.payment_methods.is_some();
+    if is_concerned || form.methods_despite_limit() != current.methods_despite_limit() {
         change.methods_despite_card_limit = form.methods_despite_limit();
     }
 }

@@ -45,5 +45,3 @@ mod tax;
 mod times;
 mod turns;
 mod variants;
-
-pub(super) use tax::has_own_tax;

@@ -3,7 +3,6 @@
 use jiff::civil::{Date, DateTime, Time};
 use jiff::{SignedDuration, Span, Timestamp};
 use livedrop_proto::input::{moment_to_type, parse_timestamp};
-use livedrop_proto::rest::drop_warnings;
 use livedrop_proto::rest::models::Drop;
 use livedrop_proto::rest::pickup::{Pickup, PickupSlot};
 use livedrop_texts::{t, text};
@@ -76,24 +75,24 @@ fn end_of(day: &str, from: &str, until: &str) -> Option<String> {
     Some(format!("{day}T{time}"))
 }
 
-impl PlanForm {
-    /// The field and the end of the last time, if orders can only be picked up. Nobody can pay after that.
-    pub fn last_pickup(&self) -> Option<(String, Timestamp)> {
-        if !self.has(Field::Pickup) || self.is(Field::Ships, "yes") {
-            return None;
-        }
-
-        let ends = self.slots.filled().filter_map(|(row, [day, from, until, ..])| {
-            let ends = parse_timestamp(&end_of(day, from, until)?, Some(self.zone())).ok()?;
-            Some((self.slots.field(row, DAY), ends))
-        });
-        ends.max_by_key(|(_, ends)| *ends)
-    }
+/// The field for the rest of a pointer into `/pickup`.
+pub fn field_of(form: &PlanForm, pointer: &[&str]) -> String {
+    let ["slots", index, rest @ ..] = pointer else { return SLOTS.id.to_owned() };
+    let Some((row, _)) = index.parse().ok().and_then(|index| form.slots.filled().nth(index)) else {
+        return SLOTS.id.to_owned();
+    };
+    let column = match rest {
+        ["starts_at"] => FROM,
+        ["ends_at"] => UNTIL,
+        ["capacity"] => CAPACITY,
+        _ => DAY,
+    };
+    form.slots.field(row, column)
 }
 
 impl Checker<'_> {
-    /// The pickup of a drop, if it has one. Only the times in `known` may be over.
-    pub fn pickup(&mut self, known: &[Row<5>]) -> Option<Pickup> {
+    /// The pickup of a drop, if it has one.
+    pub fn pickup(&mut self) -> Option<Pickup> {
         let form = self.form;
         if !form.has(Field::Pickup) {
             return None;
@@ -110,16 +109,7 @@ impl Checker<'_> {
             let Some((starts, ends)) = self.slot_times(row, cells) else { continue };
             let slot = PickupSlot::builder().starts_at(starts.to_string()).ends_at(ends.to_string());
             let id = Some(cells[ID]).filter(|id| !id.is_empty());
-            let slot = slot.maybe_capacity(capacity).maybe_id(id).build();
-            let is_over = drop_warnings::is_slot_over(ends.as_millisecond(), self.now.as_millisecond());
-            if ends <= starts {
-                self.errors.add(&form.slots.field(row, UNTIL), t("planner-error-slot-end"));
-            } else if is_over && !known.iter().any(|other| other[..CAPACITY] == cells[..CAPACITY]) {
-                self.errors.add(&form.slots.field(row, DAY), t("planner-error-slot-over"));
-            } else if slots.iter().any(|other| other.starts_at == slot.starts_at) {
-                self.errors.add(&form.slots.field(row, FROM), t("planner-error-slot-twice"));
-            }
-            slots.push(slot);
+            slots.push(slot.maybe_capacity(capacity).maybe_id(id).build());
         }
         Some(Pickup::builder().place(form.get(Field::Place)).slots(slots).build())
     }

@@ -7,6 +7,7 @@ use livedrop_proto::input::parse_amount;
 use livedrop_proto::input::place::{Place, folded};
 use livedrop_proto::rest::Money;
 use livedrop_proto::rest::destinations::DESTINATIONS_MAX;
+use livedrop_proto::rest::drop_defaults::needs_tax_of_each;
 use livedrop_proto::rest::items::ShippingRate;
 use livedrop_proto::rest::planning::DropDefaults;
 use livedrop_texts::{Language, t, text};
@@ -16,7 +17,6 @@ use super::field::Field;
 use super::form::PlanForm;
 use super::places::{self, PlaceFinder, UNION, find_country};
 use super::rows::{Column, Layout, Row, RowsView};
-use super::tax;
 use crate::render::format::plain_amount;
 use crate::studio::field_errors::FieldErrors;
 use crate::studio::home_country;
@@ -60,8 +60,7 @@ impl PlanForm {
 
     /// Fills in the rows, after the general tax rates. Where a row must state its tax, it shows the one that it has.
     pub fn set_rates(&mut self, mut ships_to: Vec<ShippingRate>, currency: &str) {
-        let rows = rows_of(&ships_to, currency).into_iter().filter(|[_, rate, ..]| !means_not_shipped(rate));
-        if tax::must_be_stated(&ships_to, rows.count()) {
+        if needs_tax_of_each(&ships_to) {
             ships_to = ships_to.into_iter().map(|rate| self.with_general_tax(rate)).collect();
         }
         self.rates.rows = rows_of(&ships_to, currency);
@@ -170,7 +169,6 @@ impl Checker<'_> {
             "no" => {}
             _ => self.errors.add(Field::Ships.name(), t("planner-error-ships")),
         }
-        self.check_general_tax(&rates.ships_to);
         rates
     }
 
@@ -179,7 +177,6 @@ impl Checker<'_> {
         if !rates.ships_to.is_empty() && rates.ships_to.iter().all(|rate| rate.not_shipped) && self.errors.is_empty() {
             self.errors.add(RATES.id, t("planner-error-all-excluded"));
         }
-        self.check_tax_of_rows(&rates);
         rates
     }
 

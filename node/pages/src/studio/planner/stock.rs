@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use livedrop_proto::rest::drop_defaults::counted_units;
 use livedrop_proto::rest::drops::Item;
 use livedrop_proto::rest::items::NewDropItem;
 use livedrop_texts::t;
@@ -40,8 +41,7 @@ impl Stock {
 
 /// Without downloads that have no limit.
 pub fn units(items: &[NewDropItem]) -> u64 {
-    let limited = items.iter().filter(|item| !item.download || item.stock != Some(Item::UNLIMITED));
-    limited.filter_map(|item| item.stock).sum()
+    items.iter().map(counted_units).sum()
 }
 
 impl Checker<'_> {
@@ -69,7 +69,7 @@ impl Checker<'_> {
             let supply = row.shelf.shown();
             let added = row.added_units().min(units);
             let at_hand = added.min(supply.at_hand());
-            // An explicit 0 says that this is not the one-off piece that was made before.
+            // An explicit 0 says that the units are new, whatever has reached the shelf since the row was shown.
             if at_hand > 0 || supply.in_question(added) > 0 {
                 item.from_shelf = Some(at_hand);
             }

@@ -19,6 +19,9 @@ use crate::studio::wording::{duration, price_range};
 #[template(path = "studio/planner/summary.html")]
 pub struct Summary {
     lines: Vec<String>,
+    /// For the field of the limit, which the script keeps up to date.
+    automatic_limit: u32,
+    has_own_limit: bool,
 }
 
 impl HtmlSafe for Summary {}
@@ -41,14 +44,14 @@ impl Summary {
     fn of(form: &PlanForm, currency: &str, now: Timestamp) -> Self {
         let mut checker = Checker::new(form, currency, now);
         let is_edition = form.has(Field::Edition);
-        let stock = checker.listing(&[]);
+        let stock = checker.listing_with_limits();
         let rates = checker.shipping();
         let times = checker.times();
         let limit = checker.limit();
-        let hold = Some(checker.hold_seconds()).filter(|seconds| *seconds != DropOptions::DEFAULT_HOLD_SECONDS);
+        let hold = checker.hold_seconds().filter(|seconds| *seconds != DropOptions::DEFAULT_HOLD_SECONDS);
         let since = checker.given(Field::Since).filter(|_| !form.is(Field::Access, "all"));
         let items = stock.rows.len();
-        let slots = checker.pickup(&[]).map_or(0, |pickup| pickup.slots.len());
+        let slots = checker.pickup().map_or(0, |pickup| pickup.slots.len());
         let counted = |id, count: u64| (count > 0).then(|| text(id).with("count", count).to_string());
         let when = |is_so: bool, id| is_so.then(|| t(id).to_owned());
         // These dates are being confirmed. The time zone is named beside their fields.
@@ -65,14 +68,14 @@ impl Summary {
         let lines = [
             counted("items-count", items as u64).filter(|_| items > 1),
             price_range(&prices),
-            when(items > 1 && !form.has_cart(items), "items-summary-no-cart"),
+            when(items > 1 && form.chosen_cart() == Some(false), "items-summary-no-cart"),
             when(is_edition, "edition-name"),
             counted("planner-summary-units", units(&stock.main)),
             when(form.is(Field::Access, "early"), "planner-access-early"),
             counted("planner-summary-limit", limit.into())
                 .filter(|_| items > 0 && checker.errors.of(Field::Limit.name()).is_none()),
             when(is_one_of_each, "planner-summary-one-each"),
-            when(checker.is_protected(limit), "planner-summary-protected"),
+            when(form.wants_protection() && limit > 0, "planner-summary-protected"),
             when(form.is(Field::Access, "only"), "planner-access-only"),
             since.map(|day| text("planner-summary-since").with("day", day).to_string()),
             hold.map(|seconds| text("planner-summary-hold").with("time", duration(seconds.into())).to_string()),
@@ -90,6 +93,10 @@ impl Summary {
             at("planner-summary-ends", times.ends),
             when(!form.has(Field::Ends) && !is_edition && slots == 0, "planner-summary-no-end"),
         ];
-        Summary { lines: lines.into_iter().flatten().collect() }
+        Summary {
+            lines: lines.into_iter().flatten().collect(),
+            automatic_limit: form.automatic_limit(),
+            has_own_limit: form.has_own_limit(),
+        }
     }
 }

@@ -2,14 +2,10 @@
 
 use jiff::{SignedDuration, Timestamp};
 use livedrop_proto::input::{self, find_time_zone, moment_with_zone};
-use livedrop_proto::rest::drop_warnings;
-use livedrop_proto::rest::models::DropOptions;
-use livedrop_texts::{t, text};
+use livedrop_texts::t;
 
 use super::check::Checker;
 use super::field::Field;
-use crate::render::clock::Clock;
-use crate::studio::wording::duration;
 
 /// What starts without a time starts at once.
 pub struct Times {
@@ -24,56 +20,14 @@ impl Checker<'_> {
     pub fn times(&mut self) -> Times {
         let starts = self.start();
         let draws = match (self.form.is(Field::Mode, "draw"), self.form.has(Field::Draws)) {
-            (true, true) => self.future_time(Field::Draws),
+            (true, true) => self.time(Field::Draws),
             (true, false) => self.refuse(Field::Draws, "planner-error-no-time"),
             (false, true) => self.refuse(Field::Draws, "planner-error-time-without-draw"),
             (false, false) => None,
         };
-        let ends = self.future_time(Field::Ends);
-        self.ensure_order(starts, draws, Field::Draws, "planner-error-before-start");
-        self.ensure_order(starts, ends, Field::Ends, "planner-error-before-start");
-        self.ensure_order(draws, ends, Field::Ends, "planner-error-before-draw");
-        let mut early_starts = None;
-        if self.form.is(Field::Access, "early") {
-            early_starts = self.future_time(Field::EarlyStarts);
-            if self.form.opens_now() {
-                self.errors.add(Field::Starts.name(), t("planner-error-early-needs-later"));
-            }
-            self.ensure_order(early_starts, starts, Field::EarlyStarts, "planner-error-early-too-late");
-        }
+        let ends = self.time(Field::Ends);
+        let early_starts = if self.form.is(Field::Access, "early") { self.time(Field::EarlyStarts) } else { None };
         Times { starts, early_starts, draws, ends }
-    }
-
-    /// The time to pay for an offer in a drop that is given none.
-    pub fn default_offer_seconds(&mut self) -> u32 {
-        if self.form.lacks_mail {
-            drop_warnings::seconds_to_pay(None, self.hold_seconds())
-        } else {
-            DropOptions::MAILED_OFFER_SECONDS
-        }
-    }
-
-    /// Refuses an end that comes before the winners' time to pay is over, since no runner-up could then get a turn.
-    /// A drop that ships nothing ends with its last pickup time.
-    pub fn check_time_for_runners_up(
-        &mut self,
-        round_at: Option<Timestamp>,
-        ends: Option<Timestamp>,
-        offer_seconds: u32,
-    ) {
-        let Some(round_at) = round_at else { return };
-        let is_too_early = |ends: Timestamp| {
-            drop_warnings::lacks_time_for_runners_up(round_at.as_millisecond(), ends.as_millisecond(), offer_seconds)
-        };
-        let time_to_pay = duration(offer_seconds.into());
-
-        if let Some((field, last_pickup)) = self.form.last_pickup()
-            && is_too_early(last_pickup)
-        {
-            self.errors.add(&field, text("planner-error-pickup-before-winners").with("time", time_to_pay));
-        } else if ends.is_some_and(is_too_early) {
-            self.errors.add(Field::Ends.name(), text("planner-error-before-runners-up").with("time", time_to_pay));
-        }
     }
 
     pub fn start(&mut self) -> Option<Timestamp> {
@@ -82,19 +36,14 @@ impl Checker<'_> {
             // A sale that has opened cannot be taken back, so a leftover time is not ignored.
             ("now", true) => self.refuse(Field::Starts, "planner-error-now-and-time"),
             ("later", false) => self.refuse(Field::Starts, "planner-error-no-time"),
-            _ => self.future_time(Field::Starts),
+            _ => self.time(Field::Starts),
         }
     }
 
     /// The time in a field, unless it is empty.
-    pub fn future_time(&mut self, field: Field) -> Option<Timestamp> {
+    pub fn time(&mut self, field: Field) -> Option<Timestamp> {
         let (typed, zone) = (self.given(field)?, self.check_zone()?);
-        let at = self.errors.parsed(field.name(), input::parse_timestamp(typed, Some(&zone)))?;
-        if at <= self.now {
-            let time = Clock::new(self.now, None).with_dates().time_in(at.to_string(), &zone);
-            self.errors.add(field.name(), text("planner-error-past").with("time", time));
-        }
-        Some(at).filter(|at| *at > self.now)
+        self.errors.parsed(field.name(), input::parse_timestamp(typed, Some(&zone)))
     }
 
     /// Since when people must have followed the creator, as the API takes it. Those who followed on that day count.
@@ -115,12 +64,6 @@ impl Checker<'_> {
         match find_time_zone(self.form.zone()) {
             Some(_) => Some(self.form.zone().to_owned()),
             None => self.refuse(Field::Zone, "planner-error-zone"),
-        }
-    }
-
-    fn ensure_order(&mut self, first: Option<Timestamp>, second: Option<Timestamp>, field: Field, error: &'static str) {
-        if first.zip(second).is_some_and(|(first, second)| second <= first) {
-            self.errors.add(field.name(), t(error));
         }
     }
 

@@ -94,14 +94,13 @@ impl Actor<'_> {
         if plan.limit > 0 && plan.is_protected {
             terms["protected"] = json!(true);
         }
-        if plan.limit > 0 && plan.has_shares {
-            terms["share_per_source"] = json!(true);
+        // With shares the drop is a steady one of the studio, or a protected one.
+        if plan.limit > 0 {
+            terms["share_per_source"] = json!(plan.has_shares || plan.turn == Turn::WaitingRoom);
+            terms["limit_per_card"] = json!(plan.has_shares && !plan.is_protected);
+            terms["methods_despite_card_limit"] = json!(plan.has_shares && !plan.is_protected);
         }
-        // As in a steady drop of the studio.
-        if plan.limit > 0 && plan.has_shares && !plan.is_protected {
-            terms["limit_per_card"] = json!(true);
-            terms["methods_despite_card_limit"] = json!(true);
-        }
+        terms["use_defaults"] = json!(false);
         if plan.ships {
             terms["ships_to"] = json!([
                 {"country": "DE", "postage": euros(490), "additional_postage": euros(150)},
@@ -122,6 +121,8 @@ impl Actor<'_> {
         }
         if plan.has_tax {
             terms["tax_percent"] = json!("19");
+        } else if plan.ships {
+            terms["tax_percent"] = json!("0");
         }
 
         if plan.has_tax && plan.has_mixed_rates {
@@ -130,6 +131,16 @@ impl Actor<'_> {
         for rate in terms.get_mut("ships_to").and_then(Value::as_array_mut).into_iter().flatten() {
             if plan.has_free_shipping && rate["country"] == "DE" {
                 rate["free_from"] = euros(4_000);
+            }
+            if plan.has_tax && rate["country"] == "DE" {
+                rate["tax_percent"] = json!("19");
+            }
+            if plan.has_tax && plan.has_mixed_rates && rate["country"] == "DE" {
+                rate["reduced_tax_percent"] = json!("7");
+            }
+            // These states have no reduced rate.
+            if plan.has_mixed_rates && (rate["region"] == "CA" || rate["region"] == "NY") {
+                rate["reduced_tax_percent"] = rate["tax_percent"].clone();
             }
             if plan.has_mixed_rates && rate["country"] == "FR" {
                 rate["reduced_tax_percent"] = json!("5.5");

@@ -1,4 +1,4 @@
-//! A drop gets one unit of a one-off piece, and the command does not say where from. Released clients cannot say it.
+//! A drop gets one unit of a one-off piece, and the command does not say where from.
 //!
 //! The unit is that piece if the seller can have it in hand. Otherwise it is a second one, but the shelf doubts that.
 

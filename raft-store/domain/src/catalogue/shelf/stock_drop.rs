@@ -156,6 +156,7 @@ impl Stocking<'_> {
         let mut shelves = Reader::new(tx);
         let mut asked = vec![0; record.lots.len()];
         let mut piece_items = Vec::new();
+        let mut unstated = Vec::new();
         for (index, lot) in record.lots.iter_mut().enumerate() {
             let old = predecessors[index];
             let moved_in = moved.get(lot.sku.as_str()).copied().unwrap_or_default();
@@ -171,6 +172,8 @@ impl Stocking<'_> {
                 && shelves.is_one_off(&lot.good)?
             {
                 piece_items.push(index);
+            } else if added > 0 && !self.main.is_fresh(lot.good.product_id) && !marked.is_uncounted(&lot.sku) {
+                unstated.push((index, added));
             }
         }
         ensure(named.is_empty(), Rejection::BadUnits)?;
@@ -190,6 +193,9 @@ impl Stocking<'_> {
 
         for index in pieces::gather(tx, entry, self.main, &record, &piece_items)? {
             asked[index] = 1;
+        }
+        if tx.has(Feature::ShelfFirst) {
+            ask_for_rest_of_shelf(tx, &record, &unstated, &mut asked)?;
         }
         self.take_asked(tx, entry, &record, &asked)
     }
@@ -312,6 +318,29 @@ impl Stocking<'_> {
         }
         Ok(())
     }
+}
+
+/// Gives the items that do not say where their added units come from what the other items leave on the shelf. `unstated` has
+/// the index of each, and its added units.
+fn ask_for_rest_of_shelf(
+    tx: &Tx,
+    record: &Record,
+    unstated: &[(usize, u64)],
+    asked: &mut [u64],
+) -> Result<(), FatalError> {
+    let mut claimed = Wanted::new();
+    for (lot, units) in record.lots.iter().zip(asked.iter()).filter(|(_, units)| **units > 0) {
+        *claimed.entry(table::current(tx, &lot.good)?).or_default() += units;
+    }
+
+    for &(index, added) in unstated {
+        let good = table::current(tx, &record.lots[index].good)?;
+        let on_shelf = table::tally(tx, &good)?.on_shelf();
+        let claimed = claimed.entry(good).or_default();
+        asked[index] = added.min(on_shelf.saturating_sub(*claimed));
+        *claimed += asked[index];
+    }
+    Ok(())
 }
 
 fn by_sku(items: &[NewItem]) -> BTreeMap<&str, u64> {

@@ -119,7 +119,7 @@ impl Drop {
     }
 
     /// The terms that an item has in a drop without item terms.
-    pub(super) fn implied_terms(&self, sku: &str) -> ItemTerms {
+    pub fn implied_terms(&self, sku: &str) -> ItemTerms {
         ItemTerms {
             sku: sku.to_owned(),
             product_id: self.product_id,

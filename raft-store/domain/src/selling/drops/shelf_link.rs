@@ -12,8 +12,8 @@ use crate::{DropId, Entry, FatalError, ProductId, View};
 /// What a command of a drop means for the shelf.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Encode, Decode)]
 pub struct ShelfUse {
-    /// How many of the units that the command adds to an item come from the shelf, at most. The others are new. So are
-    /// those of an item that is not listed, unless it gets one unit of a one-off piece.
+    /// How many of the units that the command adds to an item come from the shelf, at most. The others are new. An item
+    /// that is not listed gets as many as the shelf has; before state version 10, only a one-off piece.
     #[n(0)]
     pub from_shelf: Vec<NewItem>,
     /// Whether all units that the command removes go on the shelf.

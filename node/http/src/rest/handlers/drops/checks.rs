@@ -19,7 +19,7 @@ pub fn load(view: &dyn View, drop: &Drop) -> Result<Option<DropChecks>, FatalErr
 /// Rejects a request to protect a drop that will have no limit.
 pub fn ensure_limit(protected: Option<bool>, limit: u32) -> Result<(), Problem> {
     match protected == Some(true) && limit == 0 {
-        true => Err(Problem::field("/per_customer_limit", text("field-protected-needs-limit"))),
+        true => Err(Problem::field("/per_customer_limit", text("planner-error-no-limit"))),
         false => Ok(()),
     }
 }

@@ -3,14 +3,16 @@
 use axum::extract::State;
 use http::HeaderMap;
 use livedrop_domain::selling::drop_defaults::{self, DropDefaults, Set};
-use livedrop_domain::selling::drops::{DropOptions, TERMS_TEXT_MAX};
+use livedrop_domain::selling::drops::TERMS_TEXT_MAX;
 use livedrop_domain::{AccountId, Currency, View};
 use livedrop_proto::input;
+use livedrop_proto::rest::drop_defaults::needs_tax_of_each;
+use livedrop_proto::rest::models::NewDrop;
 use livedrop_proto::rest::{Consistency, planning as api};
-use livedrop_texts::text;
 
 use super::destinations::{RateFields, checked_destinations, rate_shapes};
-use super::terms::{RequestedTerms, checked_rate, checked_reduced_rate};
+use super::missing_tax::{self, Rates};
+use super::terms::{checked_rate, checked_reduced_rate};
 use crate::rest::body::Json;
 use crate::rest::context::Context;
 use crate::rest::handlers::payment_methods::{checked_choice, choice_shape};
@@ -52,6 +54,12 @@ pub async fn set(
     let payment_methods = body.payment_methods.map(|names| checked_choice(&mut validator, &names));
     validator.finish()?;
 
+    let stored = load(&state, creator_id).await?;
+    let before = Rates { ships_to: &stored.ships_to, currency: stored.currency, general: stored.tax_rate };
+    let mut validator = Validator::default();
+    missing_tax::check_defaults(&mut validator, Rates { ships_to: &ships_to, currency, general: tax_rate }, before);
+    validator.finish()?;
+
     let tax_added = body.tax_added.filter(|is_added| *is_added);
     let seller = Some(seller.to_owned()).filter(|seller| !seller.is_empty());
     let defaults = DropDefaults {
@@ -67,32 +75,40 @@ pub async fn set(
     Ok(ApiResponse::ok(&shape(defaults)).at(index))
 }
 
-/// Fills the terms that a new drop leaves out with its creator's defaults. `currency` is the product's.
-pub(super) async fn fill_in(
-    state: &AppState,
-    creator_id: AccountId,
-    currency: Currency,
-    terms: &mut RequestedTerms,
-    options: &mut DropOptions,
-) -> Result<(), Problem> {
-    // A stale read would sell with the rates from before the creator's last change.
+/// A creator's defaults. A stale read would sell with the rates from before her last change.
+pub(super) async fn load(state: &AppState, creator_id: AccountId) -> Result<DropDefaults, Problem> {
     let get = |view: &dyn View| drop_defaults::get(view, creator_id);
-    let defaults = consistency::read(state, &HeaderMap::new(), None, Consistency::Linearizable, get).await?.value;
-    if let Some(other) = defaults.currency.filter(|other| terms.ships_to.is_none() && *other != currency) {
-        return Err(Problem::field("/ships_to", text("field-defaults-currency").with("currency", other.to_string())));
+    Ok(consistency::read(state, &HeaderMap::new(), None, Consistency::Linearizable, get).await?.value)
+}
+
+/// Fills the terms that a new drop leaves out with its creator's defaults. Returns the currency of the shipping rates, if it
+/// has filled those in.
+pub(super) fn fill_in(body: &mut NewDrop, defaults: &DropDefaults) -> Option<Currency> {
+    let mut options = body.take_options();
+    let saved = shape(defaults.clone());
+
+    // Whoever names only a pickup does not expect to send parcels.
+    let wants_rates = options.ships_to.is_none() && (options.pickup.is_none() || body.use_defaults == Some(true));
+    if wants_rates && !defaults.ships_to.is_empty() {
+        let mut rates = saved.shipping_rates();
+        if needs_tax_of_each(&rates) {
+            let (standard, reduced) = (saved.tax_percent.as_deref(), saved.reduced_tax_percent.as_deref());
+            rates = rates.into_iter().map(|rate| rate.with_general_tax(standard, reduced)).collect();
+        }
+        options.ships_to = Some(rates);
     }
-    options.payment_methods = options.payment_methods.or(defaults.payment_methods);
-    let defaults = shape(defaults);
-    terms.ships_to = terms.ships_to.take().or(Some(defaults.shipping_rates()).filter(|rates| !rates.is_empty()));
-    let api::DropDefaults { tax_percent, reduced_tax_percent, tax_added, seller, .. } = defaults;
-    options.tax_added = options.tax_added.or(tax_added);
+
     // The reduced rate of the defaults belongs to their standard rate.
-    if terms.tax_percent.is_none() {
-        terms.tax_percent = tax_percent;
-        terms.reduced_tax_percent = terms.reduced_tax_percent.take().or(reduced_tax_percent);
+    if options.tax_percent.is_none() {
+        options.tax_percent = saved.tax_percent;
+        options.reduced_tax_percent = options.reduced_tax_percent.or(saved.reduced_tax_percent);
     }
-    terms.seller = terms.seller.take().or(seller);
-    Ok(())
+    options.tax_added = options.tax_added.or(saved.tax_added);
+    options.seller = options.seller.or(saved.seller);
+    options.payment_methods = options.payment_methods.or(saved.payment_methods);
+
+    *body = std::mem::take(body).with_options(options);
+    defaults.currency.filter(|_| wants_rates)
 }
 
 fn shape(

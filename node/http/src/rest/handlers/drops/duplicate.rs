@@ -8,7 +8,6 @@ use livedrop_domain::catalogue::products;
 use livedrop_domain::people::sellers;
 use livedrop_domain::selling::drops::{self, Drop, ItemTerms, Stage};
 use livedrop_domain::{FatalError, ProductId, View};
-use livedrop_proto::input::moment_with_zone;
 use livedrop_proto::rest::draws::DropMode;
 use livedrop_proto::rest::drops::NewItem;
 use livedrop_proto::rest::items::NewDropItem;
@@ -17,7 +16,7 @@ use livedrop_proto::rest::moves::UnitsFrom;
 use livedrop_proto::rest::planning::DuplicateDrop;
 use livedrop_texts::text;
 
-use super::items::load_products;
+use super::items::{Known, load_products};
 use super::schedule::{self, Copied};
 use super::{load_product, options, parse_id, shifted_dates};
 use crate::rest::body::Json;
@@ -87,8 +86,10 @@ pub async fn create(
         return Err(Problem::field("/pickup", text("field-pickup-duplicate")));
     }
     let code = original.terms.as_ref().and_then(|terms| terms.code);
-    let item_terms = read_state(&*state.backend, |view| copied_terms(view, &original, &items))?.value;
-    let copied = Copied { code, item_terms, may_exist: body.once != Some(true) };
+    let terms = read_state(&*state.backend, |view| copied_terms(view, &original, &items))?.value;
+    let has_one_price = terms.is_empty() && original.options.price.is_some();
+    let plain_skus = items.iter().filter(|_| has_one_price).map(|item| item.sku.clone()).collect();
+    let copied = Copied { code, items: Some(Known { terms, plain_skus }), may_exist: body.once != Some(true) };
     let mut request = copy(&original, cover, (totals, given), body);
     let is_made_fresh = request.fresh == Some(true) && !is_unsold_only;
     if original.stage() == Stage::Ended && !is_made_fresh {
@@ -181,8 +182,6 @@ fn copy(
     (totals, given): (Vec<NewDropItem>, Option<Vec<NewDropItem>>),
     request: DuplicateDrop,
 ) -> models::NewDrop {
-    // A start in the past opens the drop at once. It carries the time zone, in which receipts are dated.
-    let at_once = original.time_zone.as_ref().map(|zone| moment_with_zone(jiff::Timestamp::UNIX_EPOCH, zone));
     let mut options = options::for_duplicate(original);
     options.pickup = request.pickup;
     options.price = options.price.filter(|_| cover == original.product_id);
@@ -202,9 +201,13 @@ fn copy(
         None if original.is_timed_edition() => (None, Some(totals.into_iter().map(|item| item.sku).collect())),
         None => (Some(totals), None),
     };
+    // Receipts are dated in the zone of their drop.
+    let time_zone = original.time_zone.clone().filter(|_| request.starts_at.is_none());
     models::NewDrop::builder()
         .product_id(cover.to_string())
-        .maybe_starts_at(request.starts_at.or(at_once))
+        .maybe_starts_at(request.starts_at)
+        .maybe_time_zone(time_zone)
+        .use_defaults(false)
         .repeats(original.id.to_string())
         .maybe_fresh(request.fresh)
         .maybe_ends_at(request.ends_at)

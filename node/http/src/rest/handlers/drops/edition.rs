@@ -14,12 +14,11 @@ use crate::rest::validation::Validator;
 /// The variants of a new timed edition. Records the fields that contradict it.
 pub fn checked_new(validator: &mut Validator, body: &NewDrop, given: Option<&[NewDropItem]>) -> Vec<NewItem> {
     let has_end = body.ends_at.is_some() || body.main_drop_id.is_some();
-    validator.ensure(has_end, "/ends_at", text("field-edition-end"));
-    for (is_given, pointer) in [
-        (body.stock.is_some(), "/stock"),
-        (body.low_stock_threshold > 0, "/low_stock_threshold"),
-        (body.draw_at.is_some(), "/draw_at"),
-    ] {
+    validator.ensure(has_end, "/ends_at", text("planner-error-edition-end"));
+    validator.ensure(body.draw_at.is_none(), "/draw_at", text("planner-error-edition-draw"));
+    for (is_given, pointer) in
+        [(body.stock.is_some(), "/stock"), (body.low_stock_threshold > Some(0), "/low_stock_threshold")]
+    {
         validator.ensure(!is_given, pointer, text("field-not-in-edition"));
     }
     if let Some(given) = given {

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use axum::extract::{Path, State};
 use livedrop_domain::catalogue::products::{self, Product};
-use livedrop_domain::selling::drops::{self, AddItems, Drop, ITEMS_MAX, ItemTerms, NewItem, SKU_MAX, STOCK_MAX};
+use livedrop_domain::selling::drops::{self, AddItems, Drop, ITEMS_MAX, ItemTerms, NewItem, SKU_MAX, STOCK_MAX, Stock};
 use livedrop_domain::{AccountId, FatalError, Money, PictureId, ProductId, TaxClass, Unshipped, View};
 use livedrop_proto::input::trim_invisible;
 use livedrop_proto::rest::drops::DEFAULT_SKU;
@@ -33,11 +33,43 @@ pub struct Cover {
     pub creator_id: AccountId,
     pub product_id: ProductId,
     pub price: Money,
+    /// Whether the request states `price`, which then also applies to variants that have their own.
+    pub is_price_stated: bool,
 }
 
 impl Cover {
     pub fn of(drop: &Drop) -> Self {
-        Cover { creator_id: drop.creator_id, product_id: drop.product_id, price: drop.unit_price }
+        Cover {
+            creator_id: drop.creator_id,
+            product_id: drop.product_id,
+            price: drop.unit_price,
+            is_price_stated: false,
+        }
+    }
+}
+
+/// What a stored drop says about the items of a request: those of an edit, of early access or of a duplicate.
+#[derive(Default)]
+pub struct Known {
+    pub terms: Vec<ItemTerms>,
+    /// The skus of a drop without item terms, which all have its price.
+    pub plain_skus: BTreeSet<String>,
+}
+
+impl Known {
+    /// The items that have the price of `drop` get `price`.
+    pub fn of(drop: &Drop, stock: &Stock, price: Money) -> Self {
+        if drop.item_terms().is_empty() {
+            return Known { terms: Vec::new(), plain_skus: stock.0.iter().map(|item| item.sku.clone()).collect() };
+        }
+
+        let mut all = drop.item_terms().to_vec();
+        for terms in
+            all.iter_mut().filter(|terms| (terms.product_id, terms.price) == (drop.product_id, drop.unit_price))
+        {
+            terms.price = price;
+        }
+        Known { terms: all, plain_skus: BTreeSet::new() }
     }
 }
 
@@ -122,25 +154,49 @@ pub fn check_quantities(validator: &mut Validator, items: &[NewDropItem], is_edi
 
 /// The item terms to propose for all `items` of a drop; `None` if it needs none. `given` is the list in the request.
 ///
-/// A request that names only skus and units, as those of earlier clients do, keeps the `known` terms of these skus.
+/// A request that names only skus and units keeps the `known` terms of these skus.
 pub async fn terms(
     state: &AppState,
     cover: Cover,
     (items, given): (&[NewItem], Option<Vec<NewDropItem>>),
-    known: &[ItemTerms],
+    known: &Known,
 ) -> Result<Option<Vec<ItemTerms>>, Problem> {
     let given = given.filter(|given| given.iter().any(NewDropItem::has_terms));
     let kept: BTreeMap<&str, &ItemTerms> =
-        known.iter().filter(|_| given.is_none()).map(|terms| (terms.sku.as_str(), terms)).collect();
-    let is_plain = given.is_none() && items.iter().all(|item| !kept.contains_key(item.sku.as_str()));
+        known.terms.iter().filter(|_| given.is_none()).map(|terms| (terms.sku.as_str(), terms)).collect();
+    let mut given = given.unwrap_or_else(|| items.iter().map(plain_item).collect());
+    for item in given.iter_mut().filter(|item| item.product_id.is_none() && known.plain_skus.contains(&item.sku)) {
+        item.price.get_or_insert_with(|| format::money(cover.price));
+    }
+
+    // The products may just have been created or repriced on another node.
+    state.backend.linearizable().await?;
+    let resolved = resolve(state, cover, &given, &kept, &[])?;
+
+    let names_products = given.iter().any(|item| item.product_id.is_some());
+    let has_kept_terms = items.iter().any(|item| kept.contains_key(item.sku.as_str()));
+    let is_plain = !names_products && !has_kept_terms && resolved.iter().all(|terms| is_plain(terms, cover));
     if is_plain && !product_needs_terms(state, cover.product_id, items)? {
         return Ok(None);
     }
-    let plain = |item: &NewItem| NewDropItem::builder().sku(item.sku.as_str()).build();
-    let given = given.unwrap_or_else(|| items.iter().map(plain).collect());
-    // The products may just have been created or repriced on another node.
-    state.backend.linearizable().await?;
-    resolve(state, cover, &given, &kept, &[]).map(Some)
+    Ok(Some(resolved))
+}
+
+/// An item that is a variant of the drop's product, named by its sku.
+fn plain_item(item: &NewItem) -> NewDropItem {
+    let variant = if item.sku == DEFAULT_SKU { None } else { Some(item.sku.as_str()) };
+    NewDropItem::builder().sku(item.sku.as_str()).maybe_variant(variant).build()
+}
+
+/// Whether a drop without item terms would sell the item in the same way.
+fn is_plain(terms: &ItemTerms, cover: Cover) -> bool {
+    terms.price == cover.price
+        && terms.variant.as_deref().unwrap_or(DEFAULT_SKU) == trim_invisible(&terms.sku)
+        && terms.picture_id.is_none()
+        && terms.product_limit.is_none()
+        && terms.postage.is_none()
+        && terms.needs_shipping()
+        && terms.tax_class == TaxClass::Standard
 }
 
 /// Whether the product has a tax class, or images for these variants. Only items with terms have those.
@@ -150,15 +206,6 @@ fn product_needs_terms(state: &AppState, product_id: ProductId, items: &[NewItem
     };
     let sells_variant = product.variants().iter().any(|variant| items.iter().any(|item| item.sku == variant.name));
     Ok(product.tax_class != TaxClass::Standard || product.has_variant_images() && sells_variant)
-}
-
-/// The item terms of a main drop, in which the items at its own price have `price`, that of its early access.
-pub fn for_early_access(main: &Drop, price: Money) -> Vec<ItemTerms> {
-    let mut all = main.item_terms().to_vec();
-    for terms in all.iter_mut().filter(|terms| (terms.product_id, terms.price) == (main.product_id, main.unit_price)) {
-        terms.price = price;
-    }
-    all
 }
 
 /// Fills in what the items leave out. `sold` has the products of the drop's other items.
@@ -182,6 +229,8 @@ fn resolve(
     }
     let (mut validator, mut resolved) = (Validator::default(), Vec::with_capacity(items.len()));
     let mut limits: BTreeMap<ProductId, u32> = BTreeMap::new();
+    // The prices that a stated one would replace, by the positions of their items.
+    let mut replaced_prices = BTreeMap::new();
     for (index, (item, id)) in items.iter().zip(ids).enumerate() {
         // Another creator's product gets the same error as a missing one, because it may be a draft.
         let product = id.and_then(|id| products.get(&id)).filter(|product| product.creator_id == cover.creator_id);
@@ -191,27 +240,40 @@ fn resolve(
         };
         let terms = match kept.get(item.sku.as_str()) {
             Some(terms) => ItemTerms { taken_down: None, ..ItemTerms::clone(terms) },
-            None => ItemTerms {
-                sku: item.sku.clone(),
-                product_id: product.id,
-                price: checked_price(state, &mut validator, (index, item), product, cover),
-                variant: checked_variant(&mut validator, (index, item), item_counts[&product.id] > 1),
-                picture_id: checked_picture(&mut validator, (index, item), product),
-                product_limit: item.product_limit,
-                taken_down: None,
-                postage: checked_postage(state, &mut validator, (index, item), cover),
-                no_shipping: unshipped(item),
-                tax_class: item.tax_class.map_or(product.tax_class, tax_class::from_api),
-            },
+            None => {
+                let variant = checked_variant(&mut validator, (index, item), product, item_counts[&product.id] > 1);
+                if cover.is_price_stated && product.id == cover.product_id && item.price.is_none() {
+                    replaced_prices.insert(index, product.price_of(variant.as_deref().unwrap_or_default()));
+                }
+                let default = default_price(product, variant.as_deref(), cover);
+                ItemTerms {
+                    sku: item.sku.clone(),
+                    product_id: product.id,
+                    price: checked_price(state, &mut validator, (index, item), default, cover),
+                    variant,
+                    picture_id: checked_picture(&mut validator, (index, item), product),
+                    product_limit: item.product_limit.filter(|limit| *limit > 0),
+                    taken_down: None,
+                    postage: checked_postage(state, &mut validator, (index, item), cover),
+                    no_shipping: unshipped(item),
+                    tax_class: item.tax_class.map_or(product.tax_class, tax_class::from_api),
+                }
+            }
         };
         if let Some(limit) = terms.product_limit {
             let pointer = pointer(index, "product_limit");
-            validator.ensure(limit > 0, &pointer, from_to(1, u64::from(u32::MAX)));
             validator.ensure(*limits.entry(product.id).or_insert(limit) == limit, &pointer, text("field-item-limit"));
         }
         resolved.push(terms);
     }
+
+    // One price for a small and a large print is more likely an oversight than a sale.
+    let first_replaced = replaced_prices.values().next();
+    for (index, price) in &replaced_prices {
+        validator.ensure(Some(price) == first_replaced, &pointer(*index, "price"), text("field-variant-price"));
+    }
     validator.finish()?;
+
     for terms in &mut resolved {
         terms.product_limit = limits.get(&terms.product_id).copied();
     }
@@ -236,13 +298,9 @@ pub fn with_remembered_delivery(
     items: &[NewItem],
     given: Option<&[NewDropItem]>,
 ) -> Result<Option<Vec<NewDropItem>>, FatalError> {
-    let plain = |item: &NewItem| {
-        let variant = if item.sku == DEFAULT_SKU { None } else { Some(item.sku.as_str()) };
-        NewDropItem::builder().sku(item.sku.as_str()).maybe_variant(variant).build()
-    };
     let mut all: Vec<NewDropItem> = match given {
         Some(given) if given.iter().any(NewDropItem::has_terms) => given.to_vec(),
-        _ => items.iter().map(plain).collect(),
+        _ => items.iter().map(plain_item).collect(),
     };
     let product_of =
         |item: &NewDropItem| item.product_id.as_deref().map_or(Some(cover.product_id), |id| id.parse().ok());
@@ -274,15 +332,24 @@ pub fn load_products(
     Ok(found)
 }
 
+/// The price of an item that states none.
+fn default_price(product: &Product, variant: Option<&str>, cover: Cover) -> Money {
+    let of_variant = product.variants().iter().find(|known| Some(known.name.as_str()) == variant);
+    let own_price = of_variant.and_then(|variant| variant.price);
+    if product.id != cover.product_id {
+        return own_price.unwrap_or(product.price);
+    }
+    own_price.filter(|_| !cover.is_price_stated).unwrap_or(cover.price)
+}
+
 fn checked_price(
     state: &AppState,
     validator: &mut Validator,
     (index, item): (usize, &NewDropItem),
-    product: &Product,
+    default: Money,
     cover: Cover,
 ) -> Money {
     let currency = cover.price.currency;
-    let default = if product.id == cover.product_id { cover.price } else { product.price };
     if default.currency != currency {
         let detail = text("field-item-product-currency").with("currency", currency.to_string());
         validator.ensure(false, &pointer(index, "product_id"), detail);
@@ -318,10 +385,12 @@ fn checked_postage(
 fn checked_variant(
     validator: &mut Validator,
     (index, item): (usize, &NewDropItem),
+    product: &Product,
     has_siblings: bool,
 ) -> Option<String> {
     let Some(typed) = &item.variant else {
-        return (has_siblings && item.sku != DEFAULT_SKU).then(|| item.sku.clone());
+        let is_variant = has_siblings || product.variants().iter().any(|variant| variant.name == item.sku);
+        return (is_variant && item.sku != DEFAULT_SKU).then(|| item.sku.clone());
     };
     let variant = trim_invisible(typed);
     validator.line(variant, 1..=SKU_MAX, &pointer(index, "variant"));

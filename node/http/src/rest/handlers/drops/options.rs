@@ -166,6 +166,27 @@ pub fn for_duplicate(drop: &Drop) -> ApiOptions {
     let mut options = to_api(drop);
     options.ships_by = None;
     options.pickup = None;
+
+    // A stored drop lacks the options that are off, and a request that lacks them would get the defaults.
+    options.cart.get_or_insert(false);
+    options.limit_per_card.get_or_insert(false);
+    if options.payment_methods.is_some() {
+        options.methods_despite_card_limit.get_or_insert(false);
+    }
+    options
+}
+
+/// The options that new early access shares with its main drop. Without a price and a message of its own, it follows those
+/// of the main drop when they are corrected.
+pub fn for_early_access(main: &Drop) -> ApiOptions {
+    let mut options = for_duplicate(main);
+    options.ships_by = to_api(main).ships_by;
+    options.price = None;
+    options.message_after_payment = None;
+    options.message_product_id = None;
+    options.waiting_room = None;
+    options.followers_since = None;
+    options.cover_sku = None;
     options
 }
 

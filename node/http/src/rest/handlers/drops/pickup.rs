@@ -27,8 +27,12 @@ pub fn checked(validator: &mut Validator, given: Pickup) -> PickupTerms {
         let (start, end) = (format!("/pickup/slots/{at}/starts_at"), format!("/pickup/slots/{at}/ends_at"));
         let times = validator.time(Some(&slot.starts_at), &start).zip(validator.time(Some(&slot.ends_at), &end));
         let Some((starts_at, ends_at)) = times else { continue };
-        validator.ensure(starts_at < ends_at, &end, text("field-slot-end"));
-        validator.ensure(slots.iter().all(|(other, _)| other.starts_at != starts_at), &start, text("field-unique"));
+        validator.ensure(starts_at < ends_at, &end, text("planner-error-slot-end"));
+        validator.ensure(
+            slots.iter().all(|(other, _)| other.starts_at != starts_at),
+            &start,
+            text("planner-error-slot-twice"),
+        );
         let fits = slot.capacity.is_none_or(|capacity| (1..=CAPACITY_MAX).contains(&capacity));
         validator.ensure(fits, &format!("/pickup/slots/{at}/capacity"), from_to(1, CAPACITY_MAX));
         let id = slot.id.as_deref().and_then(format::parse_slot_id);

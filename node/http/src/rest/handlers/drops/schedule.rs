@@ -2,25 +2,27 @@
 
 use axum::extract::{Path, State};
 use http::{HeaderMap, StatusCode, header};
-use livedrop_domain::selling::drops::{self, DrawTerms, Edit, ItemTerms, NewItem, NewTerms, STOCK_MAX, Schedule};
-use livedrop_domain::{AccountId, DropId, Feature, Timestamp};
-use livedrop_proto::input::zone;
+use livedrop_domain::selling::drops::{self, DrawTerms, Drop, Edit, NewItem, NewTerms, STOCK_MAX, Schedule, Stock};
+use livedrop_domain::{AccountId, DropId, Timestamp, View};
+use livedrop_proto::input::{find_time_zone, zone};
 use livedrop_proto::rest::draws::DropMode;
 use livedrop_proto::rest::drops as api;
 use livedrop_proto::rest::models::{self, DropOptions};
 use livedrop_proto::rest::problem::code;
 use livedrop_texts::text;
 
-use super::items::{self, Cover};
+use super::items::{self, Cover, Known};
 use super::options::{self, Requested, milliseconds};
-use super::status::ensure_owner;
+use super::plan::Plan;
+use super::status::{drop_response, ensure_owner};
 use super::steps::{self, Proposal};
-use super::warnings::NewDates;
-use super::{checks, details_after_change, edition, load_product, parse_id, price, shelf_use, waiting_room};
+use super::{
+    checks, defaults, details_after_change, edition, left_out, load_product, missing_tax, parse_id, price, shelf_use,
+    waiting_room,
+};
 use crate::rest::AppState;
 use crate::rest::body::Json;
 use crate::rest::caching::{Precondition, if_match};
-use crate::rest::consistency;
 use crate::rest::context::Context;
 use crate::rest::handlers::connect;
 use crate::rest::ids;
@@ -31,7 +33,6 @@ use crate::rest::response::ApiResponse;
 use crate::rest::validation::{Validator, amount_detail};
 use livedrop_consensus::backend::read_state;
 use livedrop_consensus::clock::zone_update;
-use livedrop_schema::format;
 
 /// Schedule a drop of one of the caller's products.
 pub async fn create(
@@ -49,7 +50,8 @@ pub async fn create(
 pub(super) struct Copied {
     /// The digest of the access code.
     pub code: Option<[u8; 16]>,
-    pub item_terms: Vec<ItemTerms>,
+    /// Absent unless it is a duplicate.
+    pub items: Option<Known>,
     /// Whether the series may have this run already.
     pub may_exist: bool,
 }
@@ -61,20 +63,43 @@ pub(super) async fn schedule(
     idempotency: OptionalIdempotencyKey,
     context: &Context,
     mut body: models::NewDrop,
-    Copied { code, item_terms: copied_terms, may_exist }: Copied,
+    Copied { code, items: copied_items, may_exist }: Copied,
 ) -> Result<ApiResponse<models::Drop>, Problem> {
     let product_id = body.product_id.parse().map_err(|_| Problem::not_found("product"))?;
+    // This read is linearizable, so the next ones also find drops that were just made on another node.
+    let saved = defaults::load(state, creator_id).await?;
+    let own_drop = |id: Option<&str>| match id.and_then(|id| id.parse().ok()) {
+        Some(id) => load_own(state, id, creator_id),
+        None => Ok(None),
+    };
+    let main = own_drop(body.main_drop_id.as_deref())?.filter(|(main, _)| main.product_id == product_id);
+    let repeated = own_drop(body.repeats.as_deref())?;
+    let origin = main.as_ref().or(repeated.as_ref()).map(|(drop, _)| drop);
+
     let mut validator = Validator::default();
+    if let Some((main, _)) = &main {
+        left_out::follow_main_drop(&mut body, main);
+    }
+    let uses_defaults = body.use_defaults != Some(false);
+    let currency_of_rates = if uses_defaults { defaults::fill_in(&mut body, &saved) } else { None };
+    let mut given = body.take_items();
+    let is_unlisted = body.unlisted.unwrap_or(origin.is_some_and(Drop::is_unlisted));
+    let listed_items = given.as_deref_mut().unwrap_or_default();
+    left_out::complete_new(&mut validator, &mut body, listed_items, is_unlisted, state.mailer.is_some());
+    let per_customer_limit = body.per_customer_limit.unwrap_or_default();
+    let low_stock_threshold = body.low_stock_threshold.unwrap_or_default();
+    let sent_pickup = body.pickup.clone();
+
     let starts_at = validator.time(body.starts_at.as_deref(), "/starts_at");
     let ends_at = validator.time(body.ends_at.as_deref(), "/ends_at");
     let first_slot = body.pickup.as_ref().and_then(|pickup| pickup.slots.first()).map(|slot| slot.starts_at.clone());
-    let time_zone = zone_of(&[&body.starts_at, &body.ends_at, &body.draw_at, &first_slot]);
+    let stated_zone = body.time_zone.as_deref().and_then(|name| checked_zone(&mut validator, name));
+    let time_zone = stated_zone.or_else(|| zone_of(&[&body.starts_at, &body.ends_at, &body.draw_at, &first_slot]));
     let time_zone = time_zone.or_else(|| state.time_zone.clone());
-    let draw = checked_draw(state, &mut validator, (body.mode, body.draw_at.as_deref()), ends_at);
+    let draw = checked_draw(state, &mut validator, body.mode, body.draw_at.as_deref());
     waiting_room::check_new(&mut validator, &body);
     let is_edition = body.timed_edition == Some(true);
     validator.ensure(is_edition || body.skus.is_none(), "/skus", text("field-only-in-edition"));
-    let mut given = body.take_items();
     let mut shelf = shelf_use::of_new_drop(&mut validator, &body, given.as_deref().unwrap_or_default());
     let items = match (given.as_deref(), body.stock) {
         (given, _) if is_edition => edition::checked_new(&mut validator, &body, given),
@@ -93,13 +118,9 @@ pub(super) async fn schedule(
             Vec::new()
         }
     };
-    body.offer_seconds = body.offer_seconds.or(state.mailer.is_some().then_some(DropOptions::MAILED_OFFER_SECONDS));
-    let Requested { hold_ms, mut options, mut terms } = options::from_api(state, &mut validator, body.take_options())?;
-    if body.unlisted == Some(true) {
-        state.require(Feature::UnlistedDrops)?;
-    }
-    options.unlisted = if state.is_active(Feature::UnlistedDrops) { body.unlisted } else { None };
-    check_threshold(&mut validator, body.low_stock_threshold);
+    let Requested { hold_ms, mut options, terms } = options::from_api(state, &mut validator, body.take_options())?;
+    options.unlisted = body.unlisted;
+    check_threshold(&mut validator, low_stock_threshold);
     let main_drop_id: Option<DropId> = body
         .main_drop_id
         .take()
@@ -108,7 +129,7 @@ pub(super) async fn schedule(
     let repeats =
         super::series::checked(body.repeats.as_deref(), body.fresh, body.fresh_products.as_deref(), !may_exist)?;
     super::cover::ensure_among(&options, &items)?;
-    checks::ensure_limit(terms.protected, body.per_customer_limit)?;
+    checks::ensure_limit(terms.protected, per_customer_limit)?;
     // Loaded first, because the response contains it and a missing product is rejected early.
     let product = load_product(state, product_id).await?;
     // The errors below would reveal that another creator's draft exists, and its currency.
@@ -116,26 +137,22 @@ pub(super) async fn schedule(
         return Err(Problem::not_found("product"));
     }
     shelf_use::add_products(&mut shelf, product_id, given.as_deref().unwrap_or_default())?;
-    if body.use_defaults == Some(true) {
-        super::defaults::fill_in(state, creator_id, product.price.currency, &mut terms, &mut options).await?;
+    if let Some(other) = currency_of_rates.filter(|other| *other != product.price.currency) {
+        return Err(Problem::field("/ships_to", text("field-defaults-currency").with("currency", other.to_string())));
     }
     price::ensure_currency(options.price, product.price)?;
-    let main = match main_drop_id {
-        Some(id) => consistency::read_existing(state, |view| drops::get(view, id)).await?,
-        None => None,
-    };
-    let main = main.filter(|main| main.product_id == product_id);
-    // Early access shares its prices with the main drop, so they mean the same there.
-    options.tax_added = options.tax_added.or(main.as_ref().and_then(|main| main.options.tax_added));
-    let unit_price = options.price.or(main.as_ref().and_then(|main| main.options.price)).unwrap_or(product.price);
+    let price_of_main = main.as_ref().and_then(|(main, _)| main.options.price);
+    let unit_price = options.price.or(price_of_main).unwrap_or(product.price);
     if let Err(unfit) = state.payments.ensure_chargeable(unit_price) {
         let detail = text("field-price-of-product").with("why", amount_detail(&unfit));
         return Err(Problem::field("/product_id", detail));
     }
     let mut terms = terms.checked(state, unit_price)?;
-    let known = main.map_or(copied_terms, |main| items::for_early_access(&main, unit_price));
-    let cover = Cover { creator_id, product_id, price: unit_price };
-    if body.use_defaults == Some(true) && main_drop_id.is_none() {
+    let is_price_stated = options.price.is_some() && copied_items.is_none();
+    let cover = Cover { creator_id, product_id, price: unit_price, is_price_stated };
+    let known = main.as_ref().map(|(main, stock)| Known::of(main, stock, unit_price));
+    let known = known.or(copied_items).unwrap_or_default();
+    if uses_defaults && main_drop_id.is_none() {
         given = items::with_remembered_delivery(state, cover, &items, given.as_deref())?.or(given);
     }
     options.item_terms = items::terms(state, cover, (&items, given), &known).await?;
@@ -153,9 +170,9 @@ pub(super) async fn schedule(
         starts_at,
         ends_at,
         items,
-        per_customer_limit: body.per_customer_limit,
+        per_customer_limit,
         hold_ms: hold_ms.unwrap_or(milliseconds(DropOptions::DEFAULT_HOLD_SECONDS)),
-        low_stock_threshold: body.low_stock_threshold,
+        low_stock_threshold,
         time_zone,
         terms,
         options,
@@ -166,6 +183,20 @@ pub(super) async fn schedule(
         units_from,
         shelf: shelf_use::for_command(state, shelf)?,
     };
+
+    // A repetition must get its first response, although its dates may have passed since.
+    if !idempotency.was_used(state, creator_id)? {
+        let mut validator = Validator::default();
+        let plan = Plan::of_new_drop(&command, unit_price.currency);
+        plan.check_dates(&mut validator, None, sent_pickup.as_ref(), state.now());
+        if let Some(early) = &body.early_access {
+            steps::check_early_start(&mut validator, &command, early, state.now());
+        }
+        let taxes_parcels = missing_tax::is_any_taxed(&saved.ships_to);
+        missing_tax::check(&mut validator, &plan, origin.map(Plan::of_stored).as_ref(), taxes_parcels);
+        validator.finish()?;
+    }
+
     store_zone(state, context, command.time_zone.as_deref()).await?;
     let (scheduled, index) = match steps::of_new_drop(state, command, body.early_access, unit_price)? {
         Proposal::Single(command) => idempotency.propose(state, context, creator_id, command).await?,
@@ -176,8 +207,7 @@ pub(super) async fn schedule(
         let _late = state.backend.wait_applied(index.index).await;
     }
     let details = details_after_change(state, scheduled, product)?;
-    let mut shape = details.shape_for_manager(state.now());
-    shape.warnings = NewDates::of_new_drop(&details.drop).warnings(&details.drop, details.drop.created_at);
+    let shape = details.shape_for_manager(state.now());
     let response = ApiResponse::json(StatusCode::CREATED, &shape).at(index);
     let response = response.with(header::ETAG, details.etag());
     Ok(response.with_text(header::LOCATION, format!("/v1/drops/{}", details.drop.id)))
@@ -201,6 +231,15 @@ pub async fn edit(
     let early_changes = body.early_changes.take().unwrap_or_default();
     let edits_drop = body != models::ChangeDrop::default();
 
+    // Defaults and checks depend on the stored drop, which may just have been changed on another node.
+    state.backend.linearizable().await?;
+    let stored = load_own(&state, drop_id, creator_id)?;
+    let sent_pickup = body.pickup.clone();
+    let leaves_tax_open = body.tax_percent.as_deref() == Some("");
+    if leaves_tax_open {
+        body.tax_percent = Some("0".to_owned());
+    }
+
     let mut validator = Validator::default();
     let starts_at = validator.time(body.starts_at.as_deref(), "/starts_at");
     let ends_at = validator.time(body.ends_at.as_deref(), "/ends_at");
@@ -209,6 +248,9 @@ pub async fn edit(
     let mut given = body.take_items();
     let changes =
         super::item_changes::take_corrections(&state, drop_id, creator_id, &mut body.price, &mut given).await?;
+    if let Some((drop, stock)) = &stored {
+        left_out::complete_edit(&mut validator, &mut body, given.as_deref(), (drop, stock));
+    }
     let mut shelf = shelf_use::of_items(&mut validator, given.as_deref().unwrap_or_default());
     let skus = body.skus.take();
     validator.ensure(given.is_none() || skus.is_none(), "/skus", text("field-skus-and-items"));
@@ -226,10 +268,8 @@ pub async fn edit(
     let has_new_charges = !terms.is_empty() || options.price.is_some();
     let mut is_upcoming = false;
     let terms = if has_new_charges || items.is_some() {
-        // The checks depend on the kind, the price and the rates, which may just have been changed on another node.
-        state.backend.linearizable().await?;
         let read = |id| read_state(&*state.backend, |view| drops::get(view, id)).map(|read| read.value);
-        let drop = ensure_owner(read(drop_id)?, creator_id)?;
+        let (drop, stock) = stored.clone().ok_or_else(|| Problem::not_found("drop"))?;
         is_upcoming = drop.stage() == drops::Stage::Upcoming;
         let (mut validator, is_edition) =
             (Validator::default(), options.timed_edition.unwrap_or(drop.is_timed_edition()));
@@ -247,13 +287,13 @@ pub async fn edit(
             }
         }
         checks::ensure_limit(terms.protected, body.per_customer_limit.unwrap_or(drop.per_customer_limit))?;
-        let cover = Cover { price: options.price.unwrap_or(drop.unit_price), ..Cover::of(&drop) };
+        let price = options.price.unwrap_or(drop.unit_price);
+        let cover = Cover { price, is_price_stated: price != drop.unit_price, ..Cover::of(&drop) };
         let terms = terms.checked(&state, cover.price)?;
         let new_rates = terms.as_ref().and_then(|terms| terms.ships_to.as_deref());
         if let Some(items) = &items {
             shelf_use::add_products(&mut shelf, drop.product_id, given.as_deref().unwrap_or_default())?;
-            let of_others = drop.item_terms().iter().filter(|terms| terms.product_id != drop.product_id);
-            let known: Vec<ItemTerms> = of_others.cloned().collect();
+            let known = Known::of(&drop, &stock, cover.price);
             options.item_terms = items::terms(&state, cover, (items, given), &known).await?;
             let rates = new_rates.unwrap_or(price::rates_of(&drop));
             price::ensure_items_fit(&state, options.item_terms.as_deref().unwrap_or_default(), rates)?;
@@ -292,18 +332,32 @@ pub async fn edit(
         shelf: None,
     };
     command.shelf = shelf_use::for_edit(&state, &command, shelf, body.this_drop_only)?;
+
+    if let Some((drop, _)) = &stored {
+        let mut changes = command.changes.clone().unwrap_or_default();
+        changes.extend(super::item_changes::checked(&state, drop, &item_changes)?.unwrap_or_default());
+        let before = Plan::of_stored(drop);
+        let mut plan = before.clone().edited(&command).with_changes(drop, &changes);
+        if leaves_tax_open {
+            plan.tax_rate = None;
+        }
+
+        let mut validator = Validator::default();
+        plan.check_dates(&mut validator, Some(&before), sent_pickup.as_ref(), state.now());
+        missing_tax::check(&mut validator, &plan, Some(&before), missing_tax::is_any_taxed(&before.ships_to));
+        validator.finish()?;
+    }
+
     store_zone(&state, &context, command.time_zone.as_deref()).await?;
-    let dates = NewDates::of_edit(&state, &command)?;
     let proposed = if item_changes.is_empty() && early_changes.is_empty() {
         state.propose(&context.request_id, command).await
     } else {
-        state.backend.linearizable().await?;
-        let drop = ensure_owner(read_state(&*state.backend, |view| drops::get(view, drop_id))?.value, creator_id)?;
+        let drop = ensure_owner(stored.map(|(drop, _)| drop), creator_id)?;
         let save = steps::of_edit(&state, &drop, edits_drop.then_some(command), item_changes, early_changes).await?;
         state.propose(&context.request_id, save).await
     };
     let changed = match proposed {
-        Ok((reply, index)) => super::status::response_with_warnings(&state, (reply, index.into()), dates).await,
+        Ok((reply, index)) => drop_response(&state, (reply, index.into())).await,
         Err(problem) => Err(problem),
     };
     changed.map_err(|problem| match problem.code().name {
@@ -311,6 +365,21 @@ pub async fn edit(
         code::WRONG_STATUS if is_other_offer && !is_upcoming => problem.add_detail(text("detail-drop-before-start")),
         _ => problem,
     })
+}
+
+/// A drop of this creator, with its stock.
+fn load_own(state: &AppState, id: DropId, creator_id: AccountId) -> Result<Option<(Drop, Stock)>, Problem> {
+    let read = |view: &dyn View| match drops::get(view, id)?.filter(|drop| drop.creator_id == creator_id) {
+        Some(drop) => Ok(Some((drop, drops::stock(view, id)?))),
+        None => Ok(None),
+    };
+    Ok(read_state(&*state.backend, read)?.value)
+}
+
+/// The name of a time zone, as it is stored.
+fn checked_zone(validator: &mut Validator, typed: &str) -> Option<String> {
+    let name = find_time_zone(typed).and_then(|zone| zone.iana_name().map(str::to_owned));
+    validator.require(name, "/time_zone", text("planner-error-zone"))
 }
 
 /// Stores the offsets of a drop's zone before it can sell, since the journal dates its sales by them.
@@ -339,20 +408,17 @@ fn draw_terms(state: &AppState, closes_at: Timestamp) -> Box<DrawTerms> {
 fn checked_draw(
     state: &AppState,
     validator: &mut Validator,
-    (mode, draw_at): (Option<DropMode>, Option<&str>),
-    ends_at: Option<Timestamp>,
+    mode: Option<DropMode>,
+    draw_at: Option<&str>,
 ) -> Option<Box<DrawTerms>> {
     let is_draw = mode == Some(DropMode::Draw);
     let detail = if is_draw { "field-draw-needed" } else { "field-draw-mode" };
     validator.ensure(is_draw == draw_at.is_some(), "/draw_at", text(detail));
     let closes_at = validator.time(draw_at, "/draw_at").filter(|_| is_draw)?;
     if closes_at <= state.now() {
-        return validator.require(None, "/draw_at", text("field-future"));
+        return validator.require(None, "/draw_at", text("planner-error-past"));
     }
-    let terms = draw_terms(state, closes_at);
-    let detail = text("field-after-draw").with("at", format::time(terms.round_at));
-    validator.ensure(ends_at.is_none_or(|ends_at| terms.round_at < ends_at), "/ends_at", detail);
-    Some(terms)
+    Some(draw_terms(state, closes_at))
 }
 
 async fn current_version(state: &AppState, id: DropId) -> Result<u64, Problem> {

@@ -3,9 +3,9 @@
 use std::collections::BTreeSet;
 
 use livedrop_consensus::backend::read_state;
+use livedrop_domain::ProductId;
 use livedrop_domain::catalogue::shelf::{self, Rejection};
 use livedrop_domain::selling::drops::{Edit, NewItem, RenamedVariant, SKU_MAX, ShelfUse};
-use livedrop_domain::{Feature, ProductId};
 use livedrop_proto::input::trim_invisible;
 use livedrop_proto::rest::drops::DEFAULT_SKU;
 use livedrop_proto::rest::items::{ITEMS_MAX, NewDropItem, NewDropItems};
@@ -126,9 +126,6 @@ pub fn for_edit(
 
 /// Until the shop has counts, all units are new and no product is corrected. So only taking units must be refused.
 fn if_counted(state: &AppState, shelf_use: ShelfUse) -> Result<Option<Box<ShelfUse>>, Problem> {
-    if shelf_use.awaited_skus.is_some() {
-        state.require(Feature::StatedCounts)?;
-    }
     if read_state(&*state.backend, shelf::is_ready)?.value {
         return Ok(Some(Box::new(shelf_use)));
     }

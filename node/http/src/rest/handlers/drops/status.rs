@@ -9,8 +9,8 @@ use livedrop_proto::rest::drops as api;
 use livedrop_proto::rest::models;
 use livedrop_texts::text;
 
+use super::plan::check_ships_by;
 use super::terms::checked_day;
-use super::warnings::NewDates;
 use super::{details_after_change, load_product, parse_id};
 use crate::rest::AppState;
 use crate::rest::body::Json;
@@ -67,13 +67,17 @@ pub async fn delay(
     let drop_id = parse_id(&id)?;
     let mut validator = Validator::default();
     let ships_by = checked_day(&mut validator, &body.ships_by, state.now());
+    if let Some(day) = ships_by
+        && !idempotency.was_used(&state, creator_id)?
+    {
+        check_ships_by(&mut validator, day, state.now());
+    }
     let reason = trim_invisible(&body.reason).to_owned();
     validator.length(&reason, 1..=TERMS_TEXT_MAX, "/reason");
     validator.finish()?;
     let ships_by = ships_by.expect("invalid days were rejected");
     let command = drops::Delay { drop_id, creator_id, ships_by, reason };
-    let delayed = idempotency.propose(&state, &context, creator_id, command).await?;
-    response_with_warnings(&state, delayed, NewDates { has_ships_by: true, ..NewDates::default() }).await
+    drop_response(&state, idempotency.propose(&state, &context, creator_id, command).await?).await
 }
 
 /// Pause sales.
@@ -163,15 +167,7 @@ async fn change_status<C: TypedCommand<Reply = (Drop, Stock)>>(
 
 pub(super) async fn drop_response(
     state: &AppState,
-    changed: ((Drop, Stock), CommitInfo),
-) -> Result<ApiResponse<models::Drop>, Problem> {
-    response_with_warnings(state, changed, NewDates::default()).await
-}
-
-pub(super) async fn response_with_warnings(
-    state: &AppState,
     ((drop, stock), at): ((Drop, Stock), CommitInfo),
-    dates: NewDates,
 ) -> Result<ApiResponse<models::Drop>, Problem> {
     let product = load_product(state, drop.product_id).await.map_err(Problem::after_change)?;
     if drop.draw.is_some() || drop.has_room() || !drop.item_terms().is_empty() {
@@ -180,8 +176,7 @@ pub(super) async fn response_with_warnings(
         let _late = state.backend.wait_applied(at.index).await;
     }
     let details = details_after_change(state, (drop, stock), product)?;
-    let mut shape = details.shape_for_manager(state.now());
-    shape.warnings = dates.warnings(&details.drop, state.now());
+    let shape = details.shape_for_manager(state.now());
     Ok(ApiResponse::ok(&shape).at(at).with(header::ETAG, details.etag()))
 }
 

@@ -123,9 +123,10 @@ pub(super) fn checked_reduced_rate(validator: &mut Validator, typed: &str) -> Op
     if typed.is_empty() { None } else { checked_rate(validator, typed, "/reduced_tax_percent") }
 }
 
-fn checked_code(validator: &mut Validator, text: &str) -> [u8; 16] {
-    validator.length(input::trim_invisible(text), DropOptions::ACCESS_CODE_LENGTH, "/access_code");
-    code_digest(text)
+fn checked_code(validator: &mut Validator, typed: &str) -> [u8; 16] {
+    let length = input::trim_invisible(typed).chars().count();
+    validator.ensure(DropOptions::ACCESS_CODE_LENGTH.contains(&length), "/access_code", text("planner-error-code"));
+    code_digest(typed)
 }
 
 /// What is stored of an access code. People write it in upper or lower case.
