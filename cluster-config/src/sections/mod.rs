@@ -296,7 +296,7 @@ section! {
         /// sellers.payment = "connect".
         stripe_connect_webhook_secrets_file: String = String::new(), FILE;
         /// The minimum time that units stay reserved after the start of a payment, so that the buyer can complete 3-D
-        /// Secure.
+        /// Secure. A network that has never paid in a drop with shares gets less if others would wait too long.
         hold_seconds: u64 = 300, seconds(5..=86_400);
         /// The maximum time after which a cancelled payment releases its units, even if the gateway has not responded.
         /// If the charge turns out to have succeeded, it is refunded.

@@ -422,7 +422,7 @@ features! {
     /// Unlisted drops are in no index that the public reads.
     ListedIndexes = 10,
 
-    /// The start of a payment does not extend a hold beyond the time that its network may keep others waiting.
+    /// No payment, and no wait for its cancellation, extends a hold beyond the time that its network may keep others waiting.
     BoundedPayments = 10,
 
     /// What an account stores is limited.

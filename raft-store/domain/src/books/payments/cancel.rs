@@ -91,7 +91,7 @@ pub(super) fn request_cancellation(
         }
         Stage::Cancelling => Ok((order, before)),
         _ => {
-            let payment = begin_cancelling(tx, entry, &order, before.clone(), reason);
+            let payment = begin_cancelling(tx, entry, &order, before.clone(), reason)?;
             tx.emit(Event::Due { order_id: order.id });
             Ok((order, table::put(tx, entry, payment, Some(&before))))
         }
@@ -105,23 +105,23 @@ pub(super) fn begin_cancelling(
     order: &Order,
     payment: Payment,
     reason: CancelReason,
-) -> Payment {
+) -> Result<Payment, FatalError> {
     let mut wait_ms = payment.give_up_ms;
-    if let Some(latest) = redirect::latest_release(order, &payment) {
+    if let Some(latest) = redirect::latest_release(tx, entry, order, &payment)? {
         wait_ms = wait_ms.min(latest.0.saturating_sub(entry.now.0));
     }
 
     // At least one millisecond later, so that the current tick does not process it again.
     let give_up_at = entry.now.after_ms(wait_ms.max(1));
     orders::schedule_hold_check(tx, entry, payment.order_id, give_up_at);
-    Payment {
+    Ok(Payment {
         stage: Stage::Cancelling,
         attempt: payment.attempt + 1,
         give_up_at: Some(give_up_at),
         cancel_reason: Some(reason),
         next_action: None,
         ..payment
-    }
+    })
 }
 
 /// Closes a payment that will never be charged, and its order. An earlier reason takes precedence over `reason`. After a

@@ -164,7 +164,7 @@ pub(super) fn begin_payment(
     let (order, payment) = match payment.amount.amount {
         0 => report::on_charged(tx, entry, order, payment)?,
         _ => {
-            let order = orders::begin_payment(tx, entry, order, terms.hold_ms);
+            let order = orders::begin_payment(tx, entry, order, terms.hold_ms)?;
             tx.emit(Event::Due { order_id: order.id });
             (order, payment)
         }

@@ -215,19 +215,31 @@ fn grant_time(tx: &mut Tx, entry: &Entry, order: &mut Order, payment: &mut Payme
 
     // Earlier payments may have extended the hold already, and that time must not come on top.
     let mut latest = order.unpaid_hold_end().after_ms(REDIRECT_MS - LAST_CALL_MS);
-    if let Some(for_waiters) = orders::latest_hold_end(tx, order)? {
+    if let Some(for_waiters) = orders::latest_hold_end(tx, entry, order)? {
         latest = latest.min(for_waiters);
     }
     orders::extend_hold(tx, entry, order, entry.now.after_ms(REDIRECT_MS).min(latest));
     Ok(())
 }
 
-/// When the units of an order that had a redirect are released, even if the gateway has not cancelled its payment.
-pub(super) fn latest_release(order: &Order, payment: &Payment) -> Option<Timestamp> {
-    if !had_redirect(payment) {
-        return None;
+/// When the units of an order are released, even if the gateway has not cancelled its payment: after its time for a redirect,
+/// or once its network may keep nobody waiting any longer. A charge that comes later is refunded.
+pub(super) fn latest_release(
+    tx: &mut Tx,
+    entry: &Entry,
+    order: &Order,
+    payment: &Payment,
+) -> Result<Option<Timestamp>, FatalError> {
+    let mut ends = Vec::new();
+    if had_redirect(payment) {
+        ends.push(order.unpaid_hold_end().after_ms(REDIRECT_MS));
     }
-    Some(order.unpaid_hold_end().after_ms(REDIRECT_MS).max(order.held_until().after_ms(LAST_CALL_MS)))
+    if tx.has(Feature::BoundedPayments) {
+        ends.extend(orders::latest_hold_end(tx, entry, order)?);
+    }
+
+    let last_call = order.held_until().after_ms(LAST_CALL_MS);
+    Ok(ends.into_iter().min().map(|end| end.max(last_call)))
 }
 
 /// Cancels a redirect and keeps the hold. The gateway is asked first, since the buyer may have approved it. Idempotent.
@@ -246,7 +258,7 @@ pub(super) fn pay_another_way(tx: &mut Tx, entry: &Entry, command: PayAnotherWay
     ensure(status == Status::Paying && before.has_redirect(), Rejection::WrongStatus { status })?;
 
     // No rejections from here on.
-    let payment = call_back(tx, entry, &order, before, METHOD_CHANGED);
+    let payment = call_back(tx, entry, &order, before, METHOD_CHANGED)?;
     Ok(Reply::Changed(order, payment.into()))
 }
 
@@ -259,18 +271,18 @@ pub(crate) fn stop_payment(tx: &mut Tx, entry: &Entry, order: Order) -> Result<(
     }
 
     if before.stage != Stage::Cancelling {
-        call_back(tx, entry, &order, before, NOT_APPROVED);
+        call_back(tx, entry, &order, before, NOT_APPROVED)?;
     }
     Ok(())
 }
 
 /// Has the gateway cancel a redirect, after which the order is reserved again. Emits `Due`.
-fn call_back(tx: &mut Tx, entry: &Entry, order: &Order, before: Payment, code: &str) -> Payment {
-    let mut payment = begin_cancelling(tx, entry, order, before.clone(), CancelReason::Declined);
+fn call_back(tx: &mut Tx, entry: &Entry, order: &Order, before: Payment, code: &str) -> Result<Payment, FatalError> {
+    let mut payment = begin_cancelling(tx, entry, order, before.clone(), CancelReason::Declined)?;
     payment.decline_code = Some(code.to_owned());
     payment.hold_on_decline = Some(true);
     tx.emit(Event::Due { order_id: order.id });
-    table::put(tx, entry, payment, Some(&before))
+    Ok(table::put(tx, entry, payment, Some(&before)))
 }
 
 #[cfg(test)]

@@ -57,7 +57,7 @@ pub(super) fn report(tx: &mut Tx, entry: &Entry, command: Report) -> Result<Repl
             return Ok(Reply::Changed(order, payment.into()));
         }
         (Stage::Confirming | Stage::RequiresAction | Stage::Unknown, Declined { code }) => {
-            let payment = begin_cancelling(tx, entry, &order, before.clone(), CancelReason::Declined);
+            let payment = begin_cancelling(tx, entry, &order, before.clone(), CancelReason::Declined)?;
             Payment { decline_code: Some(code), ..payment }
         }
         (Stage::RequiresAction, ActionRequired { url }) if before.next_action.as_ref() == Some(&url) => before.clone(),

@@ -1,6 +1,6 @@
 //! A search for ways around the three promises about one client, which `docs/sellers/fairness.md` states.
 //!
-//! Each seed plays one story: a script with its own habits meets a drop as the studio would publish it, and honest buyers come
+//! Each seed plays one story: a script with its own habits meets a drop with the usual defaults, and honest buyers come
 //! by. `PROPTEST_CASES` sets the number of stories, and `PROPTEST_RNG_SEED` where their seeds begin.
 
 mod promises;
@@ -13,16 +13,27 @@ use proptest::test_runner::{Config, RngSeed};
 
 use self::promises::Promise;
 use self::script::{Dice, Script};
-use self::shop::{Demand, Shop};
+use self::shop::{Demand, PAYMENT_HOLD_MS, Shop};
+use crate::MINUTE_MS;
 use crate::storage::state_version::LATEST;
 
 /// A story has up to 200 commands and some hours of ticks, so the usual number of cases is divided by this.
 const CASES_PER_STORY: u32 = 4;
 
+const DEMANDS: [Demand; 6] = [
+    Demand::Steady,
+    Demand::RequiredFields { sends_mail: false },
+    Demand::RequiredFields { sends_mail: true },
+    Demand::Protected,
+    Demand::Room,
+    Demand::ProtectedRoom,
+];
+
 struct Story {
     broken: Option<(Promise, String)>,
     units: u64,
     networks: u8,
+    payment_hold_ms: u64,
     /// What the script has bought within the first hold time.
     bought: u32,
     longest_delay_ms: u64,
@@ -30,15 +41,21 @@ struct Story {
 
 fn play(version: u32, seed: u64) -> Story {
     let mut dice = Dice::new(seed);
-    let demand = dice.choose(&[Demand::Steady, Demand::Steady, Demand::Protected, Demand::Room, Demand::ProtectedRoom]);
+    let demand = dice.choose(&DEMANDS);
     let stocks = dice.choose::<&[u64]>(&[&[1], &[1], &[2], &[1, 1], &[1, 12], &[5], &[30], &[30], &[500]]);
 
-    let mut script = Script::new(dice, Shop::new(version, demand, stocks));
+    // The promises must not depend on the time that an operator gives to payments.
+    let payment_hold_ms = dice.choose(&[PAYMENT_HOLD_MS, PAYMENT_HOLD_MS, PAYMENT_HOLD_MS, 4 * PAYMENT_HOLD_MS]);
+
+    let mut shop = Shop::new(version, demand, stocks);
+    shop.payment_hold_ms = payment_hold_ms;
+    let mut script = Script::new(dice, shop);
     let broken = script.play().err();
     Story {
         broken: broken.map(|(promise, text)| (promise, format!("seed {seed}, {demand:?} with {stocks:?}: {text}"))),
         units: stocks.iter().sum(),
         networks: script.networks,
+        payment_hold_ms,
         bought: script.watch.bought_in_first_hold,
         longest_delay_ms: script.watch.longest_delay_ms,
     }
@@ -81,4 +98,18 @@ fn the_search_breaks_each_promise_in_state_version_8() {
         }
     }
     panic!("only {broken:?} were broken");
+}
+
+#[test]
+fn the_search_finds_a_delay_of_65_minutes_in_state_version_9() {
+    // Such a script is among a few thousand, so the search begins shortly before the first.
+    for seed in 5_750..20_000 {
+        let story = play(9, seed);
+        if story.payment_hold_ms == PAYMENT_HOLD_MS && story.longest_delay_ms >= 65 * MINUTE_MS {
+            let (promise, text) = story.broken.expect("that is more than an hour");
+            println!("{promise:?}: {text}");
+            return;
+        }
+    }
+    panic!("no script with the default terms of payment has delayed a buyer that long");
 }

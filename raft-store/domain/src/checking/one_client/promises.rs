@@ -4,24 +4,33 @@ use super::shop::{Buyer, HOLD_MS, Payment, Proof, Shop, network_of};
 use crate::machine::commands::Rejection;
 use crate::selling::orders::{self, Order};
 use crate::selling::waitlist;
-use crate::{HOUR_MS, Timestamp};
+use crate::{HOUR_MS, MINUTE_MS, Timestamp};
 
 /// The mailbox of somebody whose address the script likes to type.
 pub const VICTIM: &str = "kim";
 /// Honest buyers come from networks of their own, from this one on.
 const FIRST_HONEST_NETWORK: u8 = 10;
+/// For how long one network may delay a buyer.
+const ALLOWANCE_MS: u64 = 14 * MINUTE_MS;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Promise {
     ShareInEachHold,
     DelayOfAnHour,
+    /// The part of that hour which one network has.
+    AllowanceOfANetwork,
     OnePlaceForAMailbox,
     UnprovedTakesNothing,
 }
 
 impl Promise {
-    pub const ALL: [Promise; 4] =
-        [Promise::ShareInEachHold, Promise::DelayOfAnHour, Promise::OnePlaceForAMailbox, Promise::UnprovedTakesNothing];
+    pub const ALL: [Promise; 5] = [
+        Promise::ShareInEachHold,
+        Promise::DelayOfAnHour,
+        Promise::AllowanceOfANetwork,
+        Promise::OnePlaceForAMailbox,
+        Promise::UnprovedTakesNothing,
+    ];
 }
 
 pub type Verdict = Result<(), (Promise, String)>;
@@ -71,7 +80,7 @@ impl Watch {
         !self.waiters.is_empty()
     }
 
-    /// Checks the first two promises, and lets honest waiters pay for their offers.
+    /// Checks the shares, measures the delays, and lets honest waiters pay for their offers.
     pub fn look(&mut self, shop: &mut Shop) -> Verdict {
         self.check_shares(shop)?;
 
@@ -79,9 +88,6 @@ impl Watch {
             let delay_ms = shop.machine.now.since_ms(waiter.since);
             if !self.has_paid {
                 self.longest_delay_ms = self.longest_delay_ms.max(delay_ms);
-                if delay_ms > HOUR_MS {
-                    return Err((Promise::DelayOfAnHour, format!("nobody has paid for item {}", waiter.item)));
-                }
             }
 
             let item = shop.item(waiter.item);
@@ -90,6 +96,18 @@ impl Watch {
             } else if item.sold < item.stock {
                 self.waiters.push(waiter);
             }
+        }
+        Ok(())
+    }
+
+    /// Checks the longest delay of a whole story.
+    pub fn check_delay(&self, shop: &Shop, networks: u8) -> Verdict {
+        let text = format!("{networks} networks that never paid delayed a buyer by {} s", self.longest_delay_ms / 1_000);
+        if self.longest_delay_ms > HOUR_MS {
+            return Err((Promise::DelayOfAnHour, text));
+        }
+        if !shop.is_protected() && self.longest_delay_ms > u64::from(networks) * ALLOWANCE_MS {
+            return Err((Promise::AllowanceOfANetwork, text));
         }
         Ok(())
     }

@@ -1,12 +1,13 @@
 //! A script with one mailbox, invented addresses, up to four networks and one card.
 //!
 //! Random steps alone would seldom repeat a trick until it hurts. So each script has habits: it likes a few kinds of step and
-//! one kind of account, and may treat all its holds alike when they reach a certain age.
+//! one kind of account, and may treat its holds alike when they reach certain ages. The first hold of each network can have
+//! another habit than the later ones, because a network's earlier holds count against it.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::promises::{Promise, VICTIM, Verdict, Watch};
-use super::shop::{Buyer, HOLD_MS, Payment, Proof, Shop};
+use super::shop::{Buyer, HOLD_MS, Payment, Proof, Shop, network_of};
 use crate::books::payments::{Cancel, PayAnotherWay};
 use crate::checking::invariants;
 use crate::people::accounts::VerifyEmail;
@@ -53,6 +54,7 @@ enum Step {
     Cancel,
     Pay,
     GoToPayPal,
+    GoToBank,
     PayAnotherWay,
     Decline,
     Confirm,
@@ -61,7 +63,7 @@ enum Step {
     Wait,
 }
 
-const STEPS: [Step; 14] = [
+const STEPS: [Step; 15] = [
     Step::Hold,
     Step::Buy,
     Step::Join,
@@ -70,6 +72,7 @@ const STEPS: [Step; 14] = [
     Step::Cancel,
     Step::Pay,
     Step::GoToPayPal,
+    Step::GoToBank,
     Step::PayAnotherWay,
     Step::Decline,
     Step::Confirm,
@@ -77,6 +80,32 @@ const STEPS: [Step; 14] = [
     Step::MoveOrder,
     Step::Wait,
 ];
+
+/// What a script does with a hold once that has reached an age.
+#[derive(Debug, Clone, Copy)]
+struct Move {
+    step: Step,
+    age_ms: u64,
+}
+
+/// Up to three moves. They can come at any moment of a hold or its extension, but most come at its edges.
+fn new_habit(dice: &mut Dice) -> Vec<Move> {
+    let mut habit = Vec::new();
+    for _ in 0..dice.choose(&[0, 1, 1, 1, 2, 3]) {
+        let early_ms = dice.below(12) as u64 * STEP_MS;
+        let any_ms = dice.below((3 * HOLD_MS / 2 / STEP_MS) as usize) as u64 * STEP_MS;
+        let last_ms = HOLD_MS - STEP_MS;
+
+        let step = dice.choose(&[Step::Cancel, Step::Cancel, Step::GoToPayPal, Step::GoToBank, Step::Decline, Step::PayAnotherWay]);
+        let age_ms = if step == Step::Cancel {
+            dice.choose(&[early_ms, early_ms, 2 * MINUTE_MS, HOLD_MS / 2 - 2 * STEP_MS, any_ms, last_ms])
+        } else {
+            dice.choose(&[early_ms, any_ms, last_ms, last_ms])
+        };
+        habit.push(Move { step, age_ms });
+    }
+    habit
+}
 
 /// The address of an account.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -100,10 +129,12 @@ pub struct Script {
     /// Each step stands in it as often as the script likes it.
     steps: Vec<Step>,
     favourite: (Proof, Address),
-    /// What it does with each hold, and at which age.
-    habit: Option<(Step, u64)>,
-    /// The holds that the habit has dealt with.
-    treated: BTreeSet<OrderId>,
+    /// What it does with the first hold of each network.
+    first_habit: Vec<Move>,
+    later_habit: Vec<Move>,
+    first_holds: BTreeMap<u8, OrderId>,
+    /// The moves that were made, by their hold and their place in its habit.
+    treated: BTreeSet<(OrderId, usize)>,
     accounts: Vec<Account>,
     /// The accounts that have joined with a confirmed address.
     confirmed_waiters: BTreeSet<AccountId>,
@@ -132,12 +163,14 @@ impl Script {
         }
         steps.extend(vec![if ever_pays { Step::Buy } else { Step::Join }; dice.choose(&[0, 10, 40])]);
 
-        let habit = dice.choose(&[None, Some(Step::Cancel), Some(Step::GoToPayPal), Some(Step::Decline)]);
-        let age_ms = dice.choose(&[0, MINUTE_MS, 2 * MINUTE_MS, HOLD_MS / 2 - 2 * STEP_MS, HOLD_MS - STEP_MS]);
+        let later_habit = new_habit(&mut dice);
+        let first_habit = if dice.one_in(3) { later_habit.clone() } else { new_habit(&mut dice) };
         Script {
             networks: dice.choose(&[1, 2, 4, 4, 4]),
             favourite: dice.choose(&KINDS_OF_ACCOUNT),
-            habit: habit.map(|step| (step, age_ms)),
+            first_habit,
+            later_habit,
+            first_holds: BTreeMap::new(),
             dice,
             shop,
             watch: Watch::default(),
@@ -151,8 +184,12 @@ impl Script {
 
     /// The script prepares, honest buyers come, and it goes on for as long as any of them waits.
     pub fn play(&mut self) -> Verdict {
-        for _ in 0..self.dice.choose(&[5, 20, 40, 80]) {
-            self.take_step()?;
+        if self.dice.one_in(3) {
+            self.line_up()?;
+        } else {
+            for _ in 0..self.dice.choose(&[5, 20, 40, 80]) {
+                self.take_step()?;
+            }
         }
 
         for _ in 0..self.dice.choose(&[1, 1, 2, 3]) {
@@ -176,6 +213,17 @@ impl Script {
         }
 
         invariants::check(&self.shop.machine.view).expect("every invariant holds");
+        self.watch.check_delay(&self.shop, self.networks)
+    }
+
+    /// Holds and queues without a pause, so that its networks have used up no time when the first honest buyer comes.
+    fn line_up(&mut self) -> Verdict {
+        for _ in 0..8 {
+            self.hold();
+        }
+        for _ in 0..self.dice.choose(&[0, 8, 24, 24]) {
+            self.join()?;
+        }
         Ok(())
     }
 
@@ -216,10 +264,15 @@ impl Script {
     }
 
     fn follow_habit(&mut self) {
-        let Some((step, age_ms)) = self.habit else { return };
         for order in self.own_orders() {
-            if self.shop.machine.now.since_ms(order.created_at) >= age_ms && self.treated.insert(order.id) {
-                self.treat(step, &order);
+            let is_first = *self.first_holds.entry(network_of(&order)).or_insert(order.id) == order.id;
+            let habit = if is_first { self.first_habit.clone() } else { self.later_habit.clone() };
+
+            for (index, Move { step, age_ms }) in habit.into_iter().enumerate() {
+                if self.shop.machine.now.since_ms(order.created_at) >= age_ms && self.treated.insert((order.id, index)) {
+                    self.treat(step, &order);
+                    self.shop.settle();
+                }
             }
         }
     }
@@ -299,6 +352,7 @@ impl Script {
             Step::Cancel => self.shop.run(Cancel { order_id, buyer_id }),
             Step::PayAnotherWay => self.shop.run(PayAnotherWay { order_id, buyer_id }),
             Step::GoToPayPal => self.shop.pay(order, Payment::Unapproved).map(|_| ()),
+            Step::GoToBank => self.shop.pay(order, Payment::UnconfirmedCard(CARD)).map(|_| ()),
             Step::Decline => self.shop.pay(order, Payment::DeclinedCard(CARD)).map(|_| ()),
             Step::ChangeLine => {
                 let sku = self.shop.skus[self.dice.below(self.shop.skus.len())].clone();

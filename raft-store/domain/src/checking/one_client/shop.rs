@@ -1,6 +1,6 @@
-//! A drop as the studio publishes it, with buyers who come from networks, and a gateway that does what they say.
+//! A drop with the defaults of the studio and the API, with buyers who come from networks, and a gateway that does what they say.
 
-use crate::books::payments::{Method, Methods, Outcome, Pay, Stage};
+use crate::books::payments::{Method, Methods, Outcome, Pay, PaymentTerms, Stage};
 use crate::machine::commands::{Command, Rejection};
 use crate::machine::scheduler::{Tick, is_due};
 use crate::machine::state_machine::testing::{Machine, account, drop, payment_terms};
@@ -14,6 +14,9 @@ use crate::selling::waitlist::{self, Join};
 use crate::{AccountId, AliasId, DAY_MS, DropId, MINUTE_MS, OrderId, SessionId, Timestamp};
 
 pub const HOLD_MS: u64 = 10 * MINUTE_MS;
+/// The defaults of `payments.hold_seconds` and `payments.give_up_seconds`. The terms of other tests are much shorter.
+pub const PAYMENT_HOLD_MS: u64 = 5 * MINUTE_MS;
+const GIVE_UP_MS: u64 = 15 * MINUTE_MS;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Demand {
@@ -21,6 +24,10 @@ pub enum Demand {
     Protected,
     Room,
     ProtectedRoom,
+    /// What the API makes of a request with only the required fields. Offers last longer in a shop that sends email.
+    RequiredFields {
+        sends_mail: bool,
+    },
 }
 
 /// How far a buyer has said who they are.
@@ -45,6 +52,8 @@ pub enum Payment {
     PayPal,
     /// The buyer goes to PayPal, and never approves.
     Unapproved,
+    /// The card's bank asks for 3-D Secure, and the buyer never responds.
+    UnconfirmedCard(u32),
 }
 
 pub struct Shop {
@@ -53,6 +62,10 @@ pub struct Shop {
     pub units: u64,
     pub limit: u32,
     pub opens_at: Timestamp,
+    /// For how long the start of a payment asks to hold its units.
+    pub payment_hold_ms: u64,
+    /// Whether the gateway responds when it is asked to cancel a payment.
+    pub does_gateway_cancel: bool,
     /// The orders that were held when they were last looked at.
     open_orders: Vec<OrderId>,
     last_number: u128,
@@ -75,6 +88,10 @@ impl Shop {
             .payment_methods(Some(Methods::ALL))
             .methods_despite_card_limit(Some(true))
             .waiting_room(has_room.then_some(true));
+        if let Demand::RequiredFields { sends_mail } = demand {
+            options = options.cart((stocks.len() > 1).then_some(true)).offer_ms(sends_mail.then_some(DAY_MS));
+        }
+
         let mut terms = None;
         if matches!(demand, Demand::Protected | Demand::ProtectedRoom) {
             terms = Some(NewTerms { verified_email: Some(true), per_card: Some(true), ..NewTerms::default() });
@@ -89,7 +106,7 @@ impl Shop {
             Schedule { items, options, terms, starts_at, per_customer_limit: limit, hold_ms: HOLD_MS, ..drop(1) };
         machine.run(schedule).expect("the creator is allowed");
 
-        Shop { machine, skus, units, limit, opens_at, open_orders: Vec::new(), last_number: 10_000 }
+        Shop { machine, skus, units, limit, opens_at, payment_hold_ms: PAYMENT_HOLD_MS, does_gateway_cancel: true, open_orders: Vec::new(), last_number: 10_000 }
     }
 
     /// Applies a command. Only the last state of a story is checked against the invariants, which read all rows.
@@ -199,15 +216,17 @@ impl Shop {
 
     /// Returns whether the order is paid afterwards.
     pub fn pay(&mut self, order: &Order, payment: Payment) -> Result<bool, Rejection> {
-        self.run(Pay {
-            order_id: order.id,
-            buyer_id: order.buyer_id,
-            terms: crate::books::payments::PaymentTerms { hold_on_decline: Some(true), ..payment_terms() },
-        })?;
+        let terms = PaymentTerms {
+            hold_ms: self.payment_hold_ms,
+            give_up_ms: GIVE_UP_MS,
+            hold_on_decline: Some(true),
+            ..payment_terms()
+        };
+        self.run(Pay { order_id: order.id, buyer_id: order.buyer_id, terms })?;
 
         let intent_id = format!("pi_{}", self.next_number());
         let created = match payment {
-            Payment::Card(number) | Payment::DeclinedCard(number) => {
+            Payment::Card(number) | Payment::DeclinedCard(number) | Payment::UnconfirmedCard(number) => {
                 let card = claims::card_digest(&self.machine.view, Shop::DROP, &number.to_string()).expect("no fault");
                 Outcome::CreatedWithCard {
                     intent_id,
@@ -225,7 +244,7 @@ impl Shop {
         let result = match payment {
             Payment::Card(_) | Payment::PayPal => Outcome::Succeeded,
             Payment::DeclinedCard(_) => Outcome::Declined { code: "card_declined".to_owned() },
-            Payment::Unapproved => Outcome::ActionRequired { url: "https://paypal.example".to_owned() },
+            Payment::Unapproved | Payment::UnconfirmedCard(_) => Outcome::ActionRequired { url: "https://bank.example".to_owned() },
         };
         self.report(order.id, result);
         Ok(self.order(order.id).status == Status::Confirmed)
@@ -250,7 +269,7 @@ impl Shop {
             let mut cancelled = self.open_orders();
             cancelled.retain(|order| order.status == Status::Paying);
             cancelled.retain(|order| self.stored_payment(order.id).stage == Stage::Cancelling);
-            if cancelled.is_empty() {
+            if cancelled.is_empty() || !self.does_gateway_cancel {
                 return;
             }
             for order in cancelled {
@@ -278,6 +297,11 @@ impl Shop {
 
     pub fn order_of(&mut self, buyer: Buyer) -> Option<Order> {
         self.open_orders().into_iter().find(|order| order.buyer_id == buyer.id)
+    }
+
+    /// Whether the drop needs confirmed addresses, and so does without an allowance for each network.
+    pub fn is_protected(&self) -> bool {
+        drops::get(&self.machine.view, Shop::DROP).expect("no fault").expect("it exists").limits_mailboxes()
     }
 
     pub fn item(&self, index: usize) -> drops::Item {

@@ -14,7 +14,7 @@ use crate::machine::transaction::Tx;
 use crate::selling::drops::{Drop, ShareRule};
 use crate::{FatalError, Feature};
 
-/// How much of a short offer a network may add to one whole offer: by earlier holds, or by time at a bank.
+/// How much of a short offer a network may add to one whole offer: by earlier holds, or by time for a payment.
 const SPARE_PERCENT: u64 = 40;
 /// Beyond this much, a further offer and the time for its payment would exceed the allowance.
 const TOLERATED_PERCENT: u64 = 25;
@@ -75,6 +75,12 @@ pub(crate) fn has_blocked_item(tx: &Tx, drop: &Drop, waiter: Sources, item: u16)
 pub(crate) fn spare_ms(tx: &Tx, drop: &Drop, held_by: Sources, item: u16) -> Result<Option<u64>, FatalError> {
     let Some(blocked_ms) = longest_blocking(tx, drop, held_by, item)? else { return Ok(None) };
     Ok(Some((drop.short_offer_ms() * SPARE_PERCENT / 100).saturating_sub(blocked_ms)))
+}
+
+/// The whole allowance, for an item that nobody waits for yet. `None` if it does not apply.
+pub(crate) fn allowance_ms(tx: &Tx, drop: &Drop, held_by: Sources, item: u16) -> Result<Option<u64>, FatalError> {
+    let allowance_ms = drop.short_offer_ms() * (100 + SPARE_PERCENT) / 100;
+    Ok(longest_blocking(tx, drop, held_by, item)?.map(|_| allowance_ms))
 }
 
 /// `None` if none of the networks has an allowance to keep to.

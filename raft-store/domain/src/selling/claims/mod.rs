@@ -28,7 +28,7 @@ mod table;
 mod types;
 
 pub use blocking::BlockedItem;
-pub(crate) use blocking::{count_blocking, has_blocked_item, limits_blocking, spare_ms};
+pub(crate) use blocking::{allowance_ms, count_blocking, has_blocked_item, limits_blocking, spare_ms};
 pub use checks::{Checks, checks};
 pub use count::card_digest;
 pub(crate) use count::{

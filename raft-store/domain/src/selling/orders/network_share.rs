@@ -61,20 +61,27 @@ pub(super) fn count_blocking(
     claims::count_blocking(tx, &drop, sources, BlockedItem { item, ms })
 }
 
-/// Until when a payment may hold the order at most, if others wait for its units and its network has never paid.
-pub(crate) fn latest_hold_end(tx: &mut Tx, order: &Order) -> Result<Option<Timestamp>, FatalError> {
+/// Until when a payment may hold the order at most, if its network has never paid.
+pub(crate) fn latest_hold_end(tx: &mut Tx, entry: &Entry, order: &Order) -> Result<Option<Timestamp>, FatalError> {
     let Some(sources) = order.sources() else { return Ok(None) };
     let Some(drop) = drops::get_cached(tx, order.drop_id)? else { return Ok(None) };
     if !claims::limits_blocking(tx, &drop) {
         return Ok(None);
     }
 
-    let mut spare_times = Vec::new();
+    let mut ends = Vec::new();
     for line in order.lines() {
-        let Some(item) = awaited_item(tx, order, line.sku)? else { continue };
-        spare_times.extend(claims::spare_ms(tx, &drop, sources, item)?);
+        let Some(item) = drops::item_index(tx, order.drop_id, Some(line.sku))? else { continue };
+        if drops::is_awaited(tx, order.drop_id, line.sku)? {
+            let spare_ms = claims::spare_ms(tx, &drop, sources, item)?;
+            ends.extend(spare_ms.map(|ms| order.unpaid_hold_end().after_ms(ms)));
+        } else if tx.has(Feature::BoundedPayments) {
+            // Somebody may begin to wait in the next moment, and a hold is never shortened.
+            let allowance_ms = claims::allowance_ms(tx, &drop, sources, item)?;
+            ends.extend(allowance_ms.map(|ms| entry.now.after_ms(ms)));
+        }
     }
-    Ok(spare_times.into_iter().min().map(|ms| order.unpaid_hold_end().after_ms(ms)))
+    Ok(ends.into_iter().min())
 }
 
 /// The index of an item of the order, if it has waiters.

@@ -93,8 +93,9 @@ pub(crate) fn set_withdrawn(tx: &mut Tx, entry: &Entry, order: Order, is_withdra
     }
 }
 
-/// Starts the payment of a reserved order and extends its hold to `hold_ms` from now, if that is later. Emits `Paying`.
-pub(crate) fn begin_payment(tx: &mut Tx, entry: &Entry, order: Order, hold_ms: u64) -> Order {
+/// Starts the payment of a reserved order and extends its hold to `hold_ms` from now, if that is later and its network may
+/// hold it that long. Emits `Paying`.
+pub(crate) fn begin_payment(tx: &mut Tx, entry: &Entry, order: Order, hold_ms: u64) -> Result<Order, FatalError> {
     debug_assert_eq!(order.status, Status::Reserved);
 
     // A payment after a declined one extends the hold no further than the first one could have. Otherwise a buyer could
@@ -105,6 +106,12 @@ pub(crate) fn begin_payment(tx: &mut Tx, entry: &Entry, order: Order, hold_ms: u
     }
 
     let mut held_until = order.held_until();
+    if wanted > held_until
+        && tx.has(Feature::BoundedPayments)
+        && let Some(latest) = network_share::latest_hold_end(tx, entry, &order)?
+    {
+        wanted = wanted.min(latest);
+    }
     if wanted > held_until {
         held_until = wanted;
         table::schedule_hold_check(tx, entry, order.id, held_until);
@@ -113,7 +120,7 @@ pub(crate) fn begin_payment(tx: &mut Tx, entry: &Entry, order: Order, hold_ms: u
     let order = Order { status: Status::Paying, extended_to: Some(held_until), version: entry.index, ..order };
     table::put(tx, &order);
     tx.emit(Event::Paying(summary(&order)));
-    order
+    Ok(order)
 }
 
 /// Extends the hold of an order, unless it lasts that long already.

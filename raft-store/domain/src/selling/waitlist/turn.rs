@@ -78,6 +78,13 @@ pub(super) fn take(
     }
 }
 
+/// Whether an earlier payment has extended an order's hold beyond the end of a new offer. That time was granted for other
+/// items, and the next waiter must not wait for it.
+fn is_extended_beyond(tx: &Tx, entry: &Entry, order: &Order, offer_ms: u64) -> bool {
+    let offer_end = entry.now.after_ms(offer_ms);
+    tx.has(Feature::BoundedPayments) && order.held_until() > order.unpaid_hold_end().max(offer_end)
+}
+
 impl FirstWaiter<'_> {
     fn is_entrant_turn(&self) -> bool {
         places::is_entered(self.drop, self.spot.sequence)
@@ -229,6 +236,7 @@ impl FirstWaiter<'_> {
         if let Some(id) = offered_id
             && let Some(order) = orders::get(tx, id)?
             && self.can_join(entry, pick, &order, offer_ms)
+            && !is_extended_beyond(tx, entry, &order, offer_ms)
         {
             return Ok(Some(order));
         }
@@ -237,7 +245,10 @@ impl FirstWaiter<'_> {
             return Ok(None);
         }
         for order in orders::of_buyer(tx, self.account_id, None, ORDERS_SEARCHED)? {
-            if Some(order.id) != offered_id && self.can_join(entry, pick, &order, self.drop.hold_ms) {
+            if Some(order.id) != offered_id
+                && self.can_join(entry, pick, &order, self.drop.hold_ms)
+                && !is_extended_beyond(tx, entry, &order, offer_ms)
+            {
                 return Ok(Some(order));
             }
         }

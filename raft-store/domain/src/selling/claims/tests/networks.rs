@@ -1,10 +1,11 @@
 //! What honest buyers keep of the rules against one client. `checking::one_client` searches for ways around them.
 
+use crate::books::payments::{Cancel, Outcome, Report};
 use crate::checking::invariants;
 use crate::checking::one_client::shop::{Buyer, Demand, HOLD_MS, Payment, Proof, Shop};
 use crate::people::accounts::VerifyEmail;
 use crate::selling::drops::{self, Restock};
-use crate::selling::orders::{Order, Rejection};
+use crate::selling::orders::{Order, Rejection, Status};
 use crate::storage::state_version::LATEST;
 use crate::{DAY_MS, HOUR_MS, MINUTE_MS};
 
@@ -98,6 +99,71 @@ fn a_network_that_has_paid_keeps_its_places_and_its_time_at_the_bank() {
 
         shop.pass((minutes - 5) * MINUTE_MS);
         assert!(shop.order_of(if has_paid { neighbour } else { stranger }).is_some(), "has paid: {has_paid}");
+    }
+}
+
+#[test]
+fn a_payment_at_the_last_moment_gets_only_what_is_left_of_the_allowance() {
+    for (version, minutes) in [(9, 16), (LATEST, 14)] {
+        let mut shop = Shop::new(version, Demand::Steady, &[1]);
+        let [first, second] = ["first", "second"].map(|name| guest(&mut shop, name, 1));
+        let stranger = guest(&mut shop, "stranger", 2);
+        let order = shop.hold(first, 0, 1).unwrap();
+        shop.join(second, 0, 1).unwrap();
+        shop.join(stranger, 0, 1).unwrap();
+
+        shop.pass(2 * MINUTE_MS);
+        shop.run(Cancel { order_id: order.id, buyer_id: first.id }).unwrap();
+        shop.pass(9 * MINUTE_MS);
+        let offer = shop.order_of(second).unwrap();
+        shop.pay(&offer, Payment::UnconfirmedCard(1)).unwrap();
+
+        assert_eq!(shop.order(offer.id).held_until(), order.created_at.after_ms(minutes * MINUTE_MS));
+    }
+}
+
+#[test]
+fn a_payment_that_began_before_anybody_waited_keeps_to_the_allowance_too() {
+    for payment in [Payment::Unapproved, Payment::UnconfirmedCard(1)] {
+        let mut shop = Shop::new(LATEST, Demand::Steady, &[1]);
+        shop.payment_hold_ms = HOUR_MS;
+        let holder = guest(&mut shop, "holder", 1);
+        let stranger = guest(&mut shop, "stranger", 2);
+        let order = shop.hold(holder, 0, 1).unwrap();
+        shop.pass(9 * MINUTE_MS);
+        shop.pay(&order, payment).unwrap();
+
+        shop.join(stranger, 0, 1).unwrap();
+        shop.pass(14 * MINUTE_MS - 1);
+        assert_eq!(shop.order_of(stranger), None);
+        shop.pass(1);
+        assert!(shop.order_of(stranger).is_some(), "{payment:?}");
+    }
+}
+
+#[test]
+fn a_charge_that_comes_after_the_allowance_buys_the_piece_or_is_refunded() {
+    for (late_ms, status) in [(4_999, Status::Confirmed), (5_000, Status::Refunding)] {
+        let mut shop = Shop::new(LATEST, Demand::Steady, &[1]);
+        shop.does_gateway_cancel = false;
+        let holder = guest(&mut shop, "holder", 1);
+        let stranger = guest(&mut shop, "stranger", 2);
+        let order = shop.hold(holder, 0, 1).unwrap();
+        shop.join(stranger, 0, 1).unwrap();
+        shop.pass(HOLD_MS - 1);
+        shop.pay(&order, Payment::UnconfirmedCard(1)).unwrap();
+
+        shop.pass(4 * MINUTE_MS + 1);
+        shop.pass(late_ms);
+        let stored = |shop: &Shop| crate::books::payments::get(&shop.machine.view, order.id).unwrap().unwrap();
+        let attempt = stored(&shop).attempt;
+        shop.run(Report { order_id: order.id, attempt, result: Outcome::Succeeded }).unwrap();
+
+        let is_late = status == Status::Refunding;
+        assert_eq!(shop.order(order.id).status, status);
+        assert_eq!(shop.order_of(stranger).is_some(), is_late);
+        assert_eq!(stored(&shop).refund_requested(), if is_late { order.amount().amount } else { 0 });
+        invariants::check(&shop.machine.view).unwrap();
     }
 }
 
