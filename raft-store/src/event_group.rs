@@ -50,6 +50,8 @@ impl EventGroup {
                 | payments::Event::RefundUndeliverable { .. }
                 | payments::Event::RefundOverdue { .. }
                 | payments::Event::RefundPending { .. }
+                | payments::Event::RefundCancelled { .. }
+                | payments::Event::RefundRevoked { .. }
                 | payments::Event::LateChargeRefunded { .. }
                 | payments::Event::DisputeChanged { .. }
                 | payments::Event::PaidOut { .. },

@@ -277,6 +277,10 @@ pub struct Dispute {
     /// The disputed part of the charge, in the minor unit of the charged currency, if the gateway reports it. It can
     /// exceed the charge.
     pub amount: Option<u64>,
+    /// The sum of the charge's earlier disputes that are won, in the same unit.
+    pub earlier_won: u64,
+    /// The sum of those that are lost or open.
+    pub earlier_not_won: u64,
 }
 
 /// Why a gateway call has no usable result. The messages are for the node's log, never for buyers.

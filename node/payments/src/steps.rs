@@ -293,8 +293,10 @@ async fn refund_rest(gateway: &dyn Gateway, payment: &Payment, refund: &Refund, 
 /// The charge is disputed: the bank decides about the money, and nothing may be refunded in parallel.
 async fn wait_for_dispute(gateway: &dyn Gateway, payment: &Payment) -> Step {
     match dispute_update(gateway, payment).await {
-        Ok(Some(update)) => Step::Report(update),
-        Ok(None) => Step::RetryAfter(DISPUTE_POLL_INTERVAL),
+        Ok(Some(Command::ReportDispute(update))) if update.from != Some(update.to) => {
+            Step::Report(Command::ReportDispute(update))
+        }
+        Ok(_) => Step::RetryAfter(DISPUTE_POLL_INTERVAL),
         Err(error) => after_error(payment, "retrieve the dispute", &error),
     }
 }
@@ -303,9 +305,14 @@ async fn wait_for_dispute(gateway: &dyn Gateway, payment: &Payment) -> Step {
 pub async fn dispute_update(gateway: &dyn Gateway, payment: &Payment) -> Result<Option<Command>, GatewayError> {
     let Some(id) = intent_id(payment) else { return Ok(None) };
     let (order_id, from) = (payment.order_id, payment.dispute);
-    let seen = gateway.dispute(id, payment.amount).await?.filter(|seen| from != Some(seen.state));
-    let Some(gateway::Dispute { state: to, amount }) = seen else { return Ok(None) };
-    let mut amount = amount.filter(|amount| is_part(payment, *amount));
+    let Some(seen) = gateway.dispute(id, payment.amount).await? else { return Ok(None) };
+    let to = seen.state;
+    let still_lost = still_lost(payment, seen);
+    if from == Some(to) && still_lost.is_none() {
+        return Ok(None);
+    }
+
+    let mut amount = seen.amount.filter(|amount| is_part(payment, *amount));
     if to == Dispute::Lost
         && let Some(disputed) = amount
     {
@@ -313,7 +320,22 @@ pub async fn dispute_update(gateway: &dyn Gateway, payment: &Payment) -> Result<
         let listed = gateway.refunds(id, payment.amount).await?;
         amount = amount.filter(|_| is_part(payment, disputed + uncounted_manual(&listed, payment)));
     }
-    Ok(Some(Command::ReportDispute(ReportDispute { order_id, from, to, amount })))
+    Ok(Some(Command::ReportDispute(ReportDispute { order_id, from, to, amount, still_lost })))
+}
+
+/// What the bank keeps of the money that the log counts as lost, if it has given some of that back. Stripe calls this a late
+/// win (<https://docs.stripe.com/disputes/how-disputes-work>).
+fn still_lost(payment: &Payment, seen: gateway::Dispute) -> Option<u64> {
+    let latest = seen.amount.unwrap_or(payment.amount.amount);
+    let (won, not_won) = if seen.state == Dispute::Won {
+        (seen.earlier_won.saturating_add(latest), seen.earlier_not_won)
+    } else {
+        (seen.earlier_won, seen.earlier_not_won.saturating_add(latest))
+    };
+
+    // A loss is often recorded as all that was left, which can be more than its disputed amount.
+    let still_lost = if not_won == 0 { 0 } else { not_won.max(payment.lost().saturating_sub(won)) };
+    (still_lost < payment.lost()).then_some(still_lost)
 }
 
 /// Whether only a part of the money is disputed that the buyer has not got back yet. A little less is also all of it:
@@ -431,8 +453,7 @@ fn find_manual<'a>(listed: &'a [gateway::Refund], payment: &Payment, refund: &Re
 /// Whether the whole charge was refunded, by the gateway and by the buyer's bank.
 fn is_charge_returned(listed: &[gateway::Refund], payment: &Payment) -> bool {
     let back: u64 = listed.iter().filter(|seen| seen.state == RefundState::Done).map(|seen| seen.amount).sum();
-    let by_bank: u64 = payment.refunds.iter().filter(|refund| refund.is_by_bank()).map(|refund| refund.amount).sum();
-    back + by_bank >= payment.amount.amount
+    back + payment.lost() >= payment.amount.amount
 }
 
 /// What is left of the charge for this refund, if that is less than its amount: a part was refunded manually.
@@ -482,7 +503,7 @@ fn report_done_refund(payment: &Payment, refund: &Refund, seen: &gateway::Refund
 }
 
 /// The gateway will never complete it under this key. The refund is still owed, so it is retried under the next key,
-/// with growing delays, until the state machine gives it up.
+/// with growing delays, until the state machine gives it up. One that was cancelled is not retried.
 fn report_failed_refund(payment: &Payment, refund: &Refund, code: String) -> Step {
     let attempt = refund.attempt;
     tracing::warn!(
@@ -490,7 +511,7 @@ fn report_failed_refund(payment: &Payment, refund: &Refund, code: String) -> Ste
         number = refund.number,
         attempt,
         code,
-        "a refund failed, and is retried unless it is given up"
+        "a refund failed, and is retried unless it was cancelled or is given up"
     );
     let rest = Duration::from_secs(1 << attempt.min(12)).min(REFUND_RETRY_MAX);
     Step::ReportAndWait(report_refund(payment, refund, RefundOutcome::Failed { code }), rest)

@@ -83,7 +83,12 @@ impl Gateway for FakeGateway {
     }
 
     fn dispute<'a>(&'a self, _: &'a str, _: Money) -> BoxFuture<'a, Result<Option<gateway::Dispute>, GatewayError>> {
-        let dispute = self.dispute.lock().unwrap().map(|state| gateway::Dispute { state, amount: self.disputed });
+        let dispute = self.dispute.lock().unwrap().map(|state| gateway::Dispute {
+            state,
+            amount: self.disputed,
+            earlier_won: 0,
+            earlier_not_won: 0,
+        });
         ready(Ok(dispute)).boxed()
     }
 

@@ -380,7 +380,7 @@ fn payment_shape(payment: &Payment) -> api::Payment {
         declined: payment.decline_code.clone(),
         redirect_url,
         refunded: money(payment.refunded()),
-        refunds: payment.refunds.iter().map(refund).collect(),
+        refunds: payment.valid_refunds().map(refund).collect(),
         dispute: payment.dispute.map(dispute_shape),
         client_secret,
     }

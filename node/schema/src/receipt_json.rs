@@ -171,7 +171,7 @@ fn refunded_units(order: &Order, payment: &Payment, refund: &Refund) -> Vec<Line
     }
 
     // The refund that ends an order names no units, because it is of all that are left.
-    let is_last = payment.refunds.last().is_some_and(|last| last.number == refund.number);
+    let is_last = payment.valid_refunds().next_back().is_some_and(|last| last.number == refund.number);
     if order.status == orders::Status::Confirmed || !is_last {
         return Vec::new();
     }

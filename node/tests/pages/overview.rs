@@ -149,7 +149,7 @@ async fn only_open_disputes_are_a_task() {
     let mut mira = Browser::signed_in(&shop, "mira").await;
     for (from, to, is_task) in [(None, Dispute::Open, true), (Some(Dispute::Open), Dispute::Won, false)] {
         let order_id = shop.with_ids("ord_low").parse().expect("an id");
-        shop.backend().execute(ReportDispute { order_id, from, to, amount: None });
+        shop.backend().execute(ReportDispute { order_id, from, to, amount: None, still_lost: None });
         assert_eq!(mira.get("/studio").await.text.contains("1 open dispute"), is_task, "{to:?}");
     }
 }

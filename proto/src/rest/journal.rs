@@ -21,8 +21,8 @@ pub struct JournalEntry {
     /// When the shop learned of it.
     pub recorded_at: String,
     /// `payment`; `refund`, once it is completed; `failed_refund`, which takes a refund back; `dispute`, once it is lost;
-    /// `correction`, which moves tax to another place or rate; or `late_charge`, which came after its payment was given
-    /// up, and is no sale. More may be added.
+    /// `dispute_reversal`, if it is won after all; `correction`, which moves tax to another place or rate; or `late_charge`,
+    /// which came after its payment was given up, and is no sale. More may be added.
     #[schema(example = "payment")]
     pub kind: String,
     /// The number of the order's receipt, also in its later entries. Orders from before the journal have none.

@@ -174,7 +174,8 @@ pub struct Payment {
     pub redirect_url: Option<String>,
     /// The sum of all completed refunds.
     pub refunded: Money,
-    /// Completed and pending refunds, oldest first.
+    /// Completed and pending refunds, oldest first. One that was cancelled at the gateway, or reversed by the bank, leaves
+    /// the list unless it is still owed.
     pub refunds: Vec<Refund>,
     /// Absent unless the buyer disputes the charge at their bank, or did.
     #[serde(default, skip_serializing_if = "Option::is_none")]

@@ -113,6 +113,8 @@ pub struct Sale {
     pub undeliverable_refund: Option<Money>,
     /// `true` if that was given up without an answer of the gateway, which may have paid it. Absent otherwise.
     pub refund_in_doubt: Option<bool>,
+    /// The refunds that were cancelled at the gateway, and not requested again since. The shop never repeats one by itself.
+    pub cancelled_refund: Option<Money>,
     /// What has no completed or pending refund yet.
     pub refundable: Money,
     /// The part of `refundable` that is shipping cost.
@@ -254,6 +256,10 @@ pub enum SaleEventKind {
     Refunded,
     /// The buyer's bank has returned the amount.
     DisputeLost,
+    /// The bank has given the amount of a lost dispute back to the seller.
+    DisputeReversed,
+    /// A refund was cancelled at the gateway.
+    RefundCancelled,
     Withdrawn,
     /// A value of a newer server.
     #[serde(skip_deserializing)]

@@ -212,7 +212,13 @@ async fn later_order_does_not_join_a_parcel_that_is_on_hold() {
     let shop = Shop::pottery().await;
     let (first, later) = (shop.paid_mug().await, shop.cart("bowl", "later").await);
     let order_id = first.parse().expect("it is an id");
-    shop.node.backend.execute(ReportDispute { order_id, from: None, to: Dispute::Open, amount: None });
+    shop.node.backend.execute(ReportDispute {
+        order_id,
+        from: None,
+        to: Dispute::Open,
+        amount: None,
+        still_lost: None,
+    });
     let order = shop.address(&later, home()).await.expect(200).json();
     assert_eq!((&order["amount"], &order["ships_with"]), (&euros(4_900), &Value::Null));
 }

@@ -212,3 +212,59 @@ async fn thin_events_have_their_payment_read_and_an_operator_can_end_a_dispute()
     let settled = settle.json(json!({"outcome": "dispute_lost"})).send().await.expect(200).json();
     assert_eq!(settled["status"], json!("refunded"));
 }
+
+/// The seller's net earnings, and the kinds of her journal's entries.
+async fn books(node: &Node, creator: &str) -> (Value, Vec<Value>) {
+    let earnings = node.get("/v1/me/earnings").token(creator).send().await.expect(200).json();
+    let journal = node.get("/v1/me/journal").token(creator).send().await.expect(200).json();
+    let kinds = journal["items"].as_array().expect("a list").iter().map(|entry| entry["kind"].clone());
+    (earnings["totals"][0]["net"].clone(), kinds.collect())
+}
+
+#[tokio::test]
+async fn a_refund_that_is_cancelled_in_the_dashboard_leaves_the_order_paid() {
+    let backend = Arc::new(FakeBackend::at(NOW));
+    let gateway = Arc::new(FakeGateway { answers_refunds: true, ..FakeGateway::default() });
+    let (node, creator, order_id) = confirming(&backend, &gateway).await;
+    backend.execute(Report { order_id, attempt: 2, result: Outcome::Succeeded });
+    *gateway.order.lock().unwrap() = Some(order_id);
+    let (earned, _) = books(&node, &creator).await;
+
+    let cancelled = RefundState::Failed { code: "canceled".to_owned() };
+    for (kind, state) in
+        [("refund.created", RefundState::Done), ("refund.updated", cancelled.clone()), ("refund.failed", cancelled)]
+    {
+        let refund =
+            Refund { id: "re_1".to_owned(), number: None, attempt: None, amount: 4_999, created_at: None, state };
+        *gateway.refunds.lock().unwrap() = vec![refund];
+        send_event(&node, kind, json!({"id": "re_1", "payment_intent": "pi_1"})).await;
+    }
+
+    assert_eq!(books(&node, &creator).await, (earned, vec![json!("payment"), json!("refund"), json!("failed_refund")]));
+    let sale = node.get(&format!("/v1/me/sales/{order_id}")).token(&creator).send().await.expect(200).json();
+    assert_eq!((&sale["status"], &sale["cancelled_refund"]["amount"]), (&json!("confirmed"), &json!(4_999)));
+    assert_eq!(sale["timeline"][3]["kind"], json!("refund_cancelled"));
+
+    let again = node.post(&format!("/v1/orders/{order_id}/refunds"), json!({})).token(&creator);
+    again.header("idempotency-key", "b").send().await.expect(202);
+}
+
+#[tokio::test]
+async fn a_dispute_that_is_won_after_it_was_lost_counts_for_the_seller_again() {
+    let backend = Arc::new(FakeBackend::at(NOW));
+    let gateway = Arc::new(FakeGateway { answers_refunds: true, ..FakeGateway::default() });
+    let (node, creator, order_id) = confirming(&backend, &gateway).await;
+    backend.execute(Report { order_id, attempt: 2, result: Outcome::Succeeded });
+    *gateway.order.lock().unwrap() = Some(order_id);
+    let (earned, _) = books(&node, &creator).await;
+
+    for (kind, state) in [("closed", Dispute::Lost), ("funds_reinstated", Dispute::Won), ("closed", Dispute::Won)] {
+        *gateway.dispute.lock().unwrap() = Some(state);
+        send_event(&node, &format!("charge.dispute.{kind}"), json!({"id": "dp_1", "payment_intent": "pi_1"})).await;
+    }
+
+    let kinds = vec![json!("payment"), json!("dispute"), json!("dispute_reversal")];
+    assert_eq!(books(&node, &creator).await, (earned, kinds));
+    let order = node.get(&format!("/v1/orders/{order_id}")).token(&creator).send().await.expect(200).json();
+    assert_eq!((&order["status"], &order["payment"]["refunds"]), (&json!("confirmed"), &json!([])));
+}

@@ -148,6 +148,7 @@ fn payment_with_refund(attempt: u32) -> Payment {
         reduced_lines: None,
         keeps_shipping: None,
         pending_since: None,
+        reversal: None,
         lines: None,
     };
     Payment { refunds: vec![refund], ..payment(Stage::Charged) }
@@ -329,9 +330,28 @@ async fn a_dispute_is_of_a_part_if_that_is_much_less_than_the_buyer_has_paid() {
         let refunds = vec![gateway::Refund { number: None, ..listed(1, 1, manual, RefundState::Done) }].into();
         let dispute = Some(Dispute::Lost).into();
         let gateway = FakeGateway { dispute, disputed, refunds, answers_refunds: true, ..FakeGateway::default() };
-        let report = ReportDispute { order_id: payment.order_id, from: None, to: Dispute::Lost, amount };
+        let report =
+            ReportDispute { order_id: payment.order_id, from: None, to: Dispute::Lost, amount, still_lost: None };
         let update = dispute_update(&gateway, payment).await.unwrap();
         assert_eq!(update, Some(Command::ReportDispute(report)), "{disputed:?}");
+    }
+}
+
+#[test]
+fn only_won_disputes_give_back_what_was_lost() {
+    let mut payment = payment_with_refund(1);
+    payment.refunds[0].amount = 300;
+    payment.refunds[0].refund_id = Some("dispute".to_owned());
+
+    for (state, amount, earlier_won, earlier_not_won, expected) in [
+        (Dispute::Won, 280, 0, 0, Some(0)),
+        (Dispute::Lost, 280, 0, 0, None),
+        (Dispute::Won, 100, 0, 300, None),
+        (Dispute::Won, 100, 0, 200, Some(200)),
+        (Dispute::Lost, 200, 100, 0, Some(200)),
+    ] {
+        let seen = gateway::Dispute { state, amount: Some(amount), earlier_won, earlier_not_won };
+        assert_eq!(still_lost(&payment, seen), expected, "{seen:?}");
     }
 }
 

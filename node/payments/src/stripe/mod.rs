@@ -51,7 +51,7 @@ const PAGE_SIZE: usize = 100;
 const PAGES_MAX: usize = 1_000;
 /// Events that concern payments after they were charged. An event has the API version of its account, and before
 /// 2024-10-28 refunds of charges had only `charge.refund*`.
-const LATE_EVENTS: [&str; 8] = [
+const LATE_EVENTS: [&str; 9] = [
     "charge.refunded",
     "charge.refund.updated",
     "refund.created",
@@ -60,6 +60,7 @@ const LATE_EVENTS: [&str; 8] = [
     "charge.dispute.created",
     "charge.dispute.updated",
     "charge.dispute.closed",
+    "charge.dispute.funds_reinstated",
 ];
 
 /// Connection settings. No `Debug`: they hold the secret key.
@@ -295,8 +296,7 @@ impl Stripe {
         match self.client.get(Endpoint::Disputes, &path).await? {
             ApiResponse::Success(body) => {
                 let disputes: List<types::Dispute> = types::parse(&body)?;
-                // The newest comes first.
-                Ok(disputes.data.iter().find_map(|seen| parse::to_dispute(seen, scale)))
+                Ok(parse::to_dispute(&disputes.data, scale))
             }
             ApiResponse::Error(error) => Err(parse::to_payment_error(&error)),
         }

@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 
-use livedrop_domain::books::payments::{Dispute, GATEWAY_ERROR, METHOD_NOT_OFFERED, NOT_APPROVED};
+use livedrop_domain::books::payments::{Dispute, GATEWAY_ERROR, METHOD_NOT_OFFERED, NOT_APPROVED, REFUND_CANCELLED};
 use livedrop_domain::{Money, OrderId, Timestamp};
 use reqwest::Url;
 
@@ -98,8 +98,25 @@ pub(super) fn order_id(seen: &PaymentIntent) -> Option<OrderId> {
     metadata_text(seen.metadata.as_ref(), "order_id").and_then(|text| text.parse().ok())
 }
 
-/// Converts a dispute. A mere inquiry is none: the payment can still be refunded.
-pub(super) fn to_dispute(seen: &types::Dispute, scale: Scale) -> Option<gateway::Dispute> {
+/// The latest of a charge's disputes, which are listed newest first.
+pub(super) fn to_dispute(listed: &[types::Dispute], scale: Scale) -> Option<gateway::Dispute> {
+    let amount_of = |seen: &types::Dispute| seen.amount.map(|amount| scale.to_shop(amount));
+    let mut disputes = listed.iter().filter_map(|seen| Some((dispute_state(seen)?, amount_of(seen))));
+
+    let (state, amount) = disputes.next()?;
+    let mut latest = gateway::Dispute { state, amount, earlier_won: 0, earlier_not_won: 0 };
+    for (state, amount) in disputes {
+        if state == Dispute::Won {
+            latest.earlier_won = latest.earlier_won.saturating_add(amount.unwrap_or(0));
+        } else {
+            latest.earlier_not_won = latest.earlier_not_won.saturating_add(amount.unwrap_or(u64::MAX));
+        }
+    }
+    Some(latest)
+}
+
+/// A mere inquiry is no dispute: the payment can still be refunded.
+fn dispute_state(seen: &types::Dispute) -> Option<Dispute> {
     let state = match seen.status.as_str() {
         "needs_response" | "under_review" => Dispute::Open,
         "won" => Dispute::Won,
@@ -112,7 +129,7 @@ pub(super) fn to_dispute(seen: &types::Dispute, scale: Scale) -> Option<gateway:
             Dispute::Open
         }
     };
-    Some(gateway::Dispute { state, amount: seen.amount.map(|amount| scale.to_shop(amount)) })
+    Some(state)
 }
 
 /// Stripe prevents a chargeback either by blocking the dispute, or by resolving it, which returns the money
@@ -291,10 +308,14 @@ pub(super) fn parse_refund(body: &[u8], ask: &RefundRequest, scale: Scale) -> Re
 pub(super) fn to_refund(seen: Refund, scale: Scale) -> gateway::Refund {
     let state = match seen.status.as_deref() {
         Some("succeeded") | None => RefundState::Done,
+        // Stripe calls a cancellation a type of failure, with this reason (<https://docs.stripe.com/refunds#cancel-refund>).
+        Some("failed") if seen.failure_reason.as_deref() == Some("merchant_request") => {
+            RefundState::Failed { code: REFUND_CANCELLED.to_owned() }
+        }
         Some("failed") => RefundState::Failed {
             code: seen.failure_reason.as_deref().map_or_else(|| "failed".to_owned(), normalize_code),
         },
-        Some("canceled") => RefundState::Failed { code: "canceled".to_owned() },
+        Some("canceled") => RefundState::Failed { code: REFUND_CANCELLED.to_owned() },
         Some(_) => RefundState::Pending,
     };
     let number_in = |name| metadata_text(seen.metadata.as_ref(), name).and_then(|number| number.parse().ok());

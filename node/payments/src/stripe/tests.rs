@@ -293,10 +293,19 @@ async fn inquiries_are_no_disputes() {
         ("in_arbitration", Some(DisputeState::Open)),
     ] {
         let stub = json_stub([(200, json!({"data": [{"id": "dp_1", "status": status}]}))]).await;
-        let dispute = state.map(|state| Dispute { state, amount: None });
+        let dispute = state.map(|state| Dispute { state, amount: None, earlier_won: 0, earlier_not_won: 0 });
         assert_eq!(stripe_at(&stub).dispute("pi_1", charge().amount).await.unwrap(), dispute, "{status}");
         assert_eq!(stub.requests()[0].line, "GET /v1/disputes?payment_intent=pi_1&limit=100");
     }
+}
+
+#[tokio::test]
+async fn earlier_disputes_of_a_charge_are_summed() {
+    let listed = [("warning_closed", 1), ("won", 20), ("lost", 300), ("won", 4_000)];
+    let data = listed.map(|(status, amount)| json!({"id": "dp_1", "status": status, "amount": amount}));
+    let stub = json_stub([(200, json!({"data": data}))]).await;
+    let latest = Dispute { state: DisputeState::Won, amount: Some(20), earlier_won: 4_000, earlier_not_won: 300 };
+    assert_eq!(stripe_at(&stub).dispute("pi_1", charge().amount).await.unwrap(), Some(latest));
 }
 
 #[tokio::test]
@@ -309,14 +318,15 @@ async fn the_balance_decides_a_prevented_dispute_without_a_case_type() {
         let dispute = json!({"id": "dp_1", "status": "prevented", "balance_transactions": transactions});
         let stub = json_stub([(200, json!({"data": [dispute]}))]).await;
         let seen = stripe_at(&stub).dispute("pi_1", charge().amount).await.unwrap();
-        assert_eq!(seen, Some(Dispute { state, amount: None }), "{transactions}");
+        assert_eq!(seen, Some(Dispute { state, amount: None, earlier_won: 0, earlier_not_won: 0 }), "{transactions}");
     }
 }
 
 #[tokio::test]
 async fn the_disputed_amount_is_converted_from_stripes_unit() {
     let disputes = |amount: u64| (200, json!({"data": [{"id": "dp_1", "amount": amount, "status": "lost"}]}));
-    let lost = |amount| Some(Dispute { state: DisputeState::Lost, amount: Some(amount) });
+    let lost =
+        |amount| Some(Dispute { state: DisputeState::Lost, amount: Some(amount), earlier_won: 0, earlier_not_won: 0 });
     let stub = json_stub([disputes(1_000)]).await;
     assert_eq!(stripe_at(&stub).dispute("pi_1", charge().amount).await.unwrap(), lost(1_000));
     // Payments of older versions are counted in the shop's unit.

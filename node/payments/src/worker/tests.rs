@@ -181,14 +181,76 @@ async fn a_dispute_is_found_beside_a_payment_that_cannot_be_read() {
         ..FakeGateway::default()
     });
     let worker = worker(&backend, &gateway);
+    reconcile_until(&worker, |payment| payment.dispute.is_some()).await;
+}
+
+/// Searches the gateway's events until the payment of order 1 is as wanted.
+async fn reconcile_until(worker: &PaymentWorker, is_wanted: impl Fn(&Payment) -> bool) {
     let is_found = async {
-        while worker.read_payment(order_id).is_none_or(|payment| payment.dispute.is_none()) {
+        while !worker.read_payment(OrderId::from_u128(1)).is_some_and(|payment| is_wanted(&payment)) {
             tokio::time::sleep(Duration::from_millis(5)).await;
         }
     };
     tokio::select! {
         () = worker.run_reconciler() => {}
         () = is_found => {}
+    }
+}
+
+#[tokio::test]
+async fn a_late_win_is_found_without_a_webhook() {
+    let (backend, order_id) = (shop_with_refunds(0), OrderId::from_u128(1));
+    pay(&backend, 1);
+    backend.execute(ReportDispute {
+        order_id,
+        from: None,
+        to: payments::Dispute::Lost,
+        amount: None,
+        still_lost: None,
+    });
+    let gateway = Arc::new(FakeGateway {
+        order: Some(order_id).into(),
+        dispute: Some(payments::Dispute::Won).into(),
+        problems: vec!["pi_1"],
+        answers_refunds: true,
+        ..FakeGateway::default()
+    });
+    let worker = worker(&backend, &gateway);
+
+    reconcile_until(&worker, |payment| payment.dispute == Some(payments::Dispute::Won)).await;
+    assert_eq!(worker.read_payment(order_id).unwrap().refunded(), 0);
+}
+
+#[tokio::test]
+async fn a_refund_of_the_shop_that_was_cancelled_is_found_without_a_webhook_and_not_repeated() {
+    for was_done in [false, true] {
+        let (backend, order_id) = (shop_with_refunds(1), OrderId::from_u128(1));
+        let gateway = Arc::new(FakeGateway {
+            order: Some(order_id).into(),
+            problems: vec!["pi_1"],
+            answers_refunds: true,
+            ..FakeGateway::default()
+        });
+        let worker = worker(&backend, &gateway);
+        if was_done {
+            worker.process_until_done(order_id).await;
+        }
+
+        gateway.refunds.lock().unwrap().push(crate::gateway::Refund {
+            id: "re_1".to_owned(),
+            number: Some(1),
+            attempt: Some(1),
+            amount: worker.read_payment(order_id).unwrap().charged(),
+            created_at: None,
+            state: crate::gateway::RefundState::Failed { code: payments::REFUND_CANCELLED.to_owned() },
+        });
+        if was_done {
+            reconcile_until(&worker, |payment| payment.refunded() == 0).await;
+        }
+        worker.process_until_done(order_id).await;
+
+        assert_eq!(gateway.refunds_requested.load(Ordering::Relaxed), usize::from(was_done));
+        assert_eq!(worker.read_payment(order_id).unwrap().refund_requested(), 0);
     }
 }
 
@@ -233,7 +295,13 @@ fn a_refund_waits_since_it_was_requested_unless_a_bank_decides() {
         // The rest is still owed.
         (Some(payments::Dispute::Open), payments::Dispute::Lost, Some(requested_at)),
     ] {
-        backend.execute(Command::ReportDispute(ReportDispute { order_id, from, to, amount: Some(1) }));
+        backend.execute(Command::ReportDispute(ReportDispute {
+            order_id,
+            from,
+            to,
+            amount: Some(1),
+            still_lost: None,
+        }));
         assert_eq!(since(), expected, "{to:?}");
     }
 }
@@ -241,7 +309,8 @@ fn a_refund_waits_since_it_was_requested_unless_a_bank_decides() {
 #[tokio::test]
 async fn the_gateway_refunds_what_a_bank_has_left_of_the_charge() {
     let (backend, order_id) = (shop_with_refunds(1), OrderId::from_u128(1));
-    let dispute = ReportDispute { order_id, from: None, to: payments::Dispute::Lost, amount: Some(1_000) };
+    let dispute =
+        ReportDispute { order_id, from: None, to: payments::Dispute::Lost, amount: Some(1_000), still_lost: None };
     backend.execute(Command::ReportDispute(dispute));
     let gateway = Arc::new(FakeGateway { answers_refunds: true, ..FakeGateway::default() });
     let worker = worker(&backend, &gateway);

@@ -284,7 +284,8 @@ async fn a_disputed_charge_is_not_refunded_and_the_bank_decides_who_has_the_mone
     for (is_won, decided, went_back) in [(true, Dispute::Won, 500), (false, Dispute::Lost, 4_999)] {
         let (gateway, stripe) = both().await;
         let (card, order) = (charge("pm_card_visa"), ORDER.to_string());
-        let disputed = |state| Some(gateway::Dispute { state, amount: Some(4_999) });
+        let disputed =
+            |state| Some(gateway::Dispute { state, amount: Some(4_999), earlier_won: 0, earlier_not_won: 0 });
         let id = create(&stripe, &card).await;
         assert!(gateway.open_dispute(&order).is_err(), "nothing was charged");
         stripe.confirm("confirm", &id, &card).await.unwrap();
@@ -310,7 +311,7 @@ async fn a_prevented_dispute_is_lost_if_it_was_resolved_and_won_if_it_was_blocke
         gateway.prevent_dispute(&ORDER.to_string(), is_resolved).unwrap();
         assert_eq!(
             stripe.dispute(&id, card.amount).await.unwrap(),
-            Some(gateway::Dispute { state, amount: Some(4_999) })
+            Some(gateway::Dispute { state, amount: Some(4_999), earlier_won: 0, earlier_not_won: 0 })
         );
     }
 }

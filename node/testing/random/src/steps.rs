@@ -508,6 +508,8 @@ pub enum AfterSale {
     /// The buyer's bank disputes the charge, and decides. Only the last step of a story does this.
     Dispute {
         is_lost: bool,
+        /// Whether the bank reverses a loss afterwards.
+        is_won_late: bool,
     },
 }
 

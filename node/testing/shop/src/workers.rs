@@ -90,8 +90,15 @@ impl Shop {
         let order_id = order_id.parse().expect("it is the id of an order");
         let outcome = if is_lost { Dispute::Lost } else { Dispute::Won };
         for (from, to) in [(None, Dispute::Open), (Some(Dispute::Open), outcome)] {
-            self.backend().execute(ReportDispute { order_id, from, to, amount: None });
+            self.backend().execute(ReportDispute { order_id, from, to, amount: None, still_lost: None });
         }
+    }
+
+    /// Records that a lost dispute is won after all.
+    pub fn reverse_dispute(&self, order_id: &str) {
+        let order_id = order_id.parse().expect("it is the id of an order");
+        let from = Some(Dispute::Lost);
+        self.backend().execute(ReportDispute { order_id, from, to: Dispute::Won, amount: None, still_lost: Some(0) });
     }
 
     /// Takes all open payments and refunds through the sandbox gateway, as far as they do not wait for a buyer.

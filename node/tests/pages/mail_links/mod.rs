@@ -458,9 +458,15 @@ async fn mails_about_sales_lead_into_the_studio() {
     });
     reader.expect(Payout, "mira", "Transfer 17").await;
     let (order_id, open) = (shop.with_ids("ord_1").parse().unwrap(), payments::Dispute::Open);
-    shop.backend().execute(ReportDispute { order_id, from: None, to: open, amount: None });
+    shop.backend().execute(ReportDispute { order_id, from: None, to: open, amount: None, still_lost: None });
     reader.expect(Dispute, "mira", "dispute").await;
-    shop.backend().execute(ReportDispute { order_id, from: Some(open), to: payments::Dispute::Won, amount: None });
+    shop.backend().execute(ReportDispute {
+        order_id,
+        from: Some(open),
+        to: payments::Dispute::Won,
+        amount: None,
+        still_lost: None,
+    });
     reader.expect(Dispute, "mira", "Kim Vogel").await;
 
     shop.hold_payments();

@@ -17,7 +17,7 @@ const SLOT: &str = "2026-11-24T09:00:00Z";
 
 fn report_dispute(shop: &Shop, order: &str, from: Option<Dispute>, to: Dispute) {
     let order_id = shop.with_ids(order).parse().expect("an id");
-    shop.backend().execute(ReportDispute { order_id, from, to, amount: None });
+    shop.backend().execute(ReportDispute { order_id, from, to, amount: None, still_lost: None });
 }
 
 /// Without `lines`, from the whole order.

@@ -93,6 +93,7 @@ mail-shipped-no-number = Keine Sendungsnummer
 mail-refund-subject = Deine Erstattung: { $product } (Bestellung { $reference })
 mail-refund-text = Wir haben die Erstattung über deine ursprüngliche Zahlungsart veranlasst. Es kann ein paar Tage dauern, bis sie auf deinem Konto erscheint.
 mail-refund-pending = Eine Erstattung von { $amount } ist auf dem Weg zu dir. Mit { $method } kann das etwa eine Woche dauern.
+mail-refund-cancelled = Eine Erstattung von { $amount } für diese Bestellung wurde storniert und kommt nicht bei dir an. Wenn du sie erwartest, wende dich bitte an den Verkäufer.
 mail-refund-by-bank = Deine Bank hat dir dein Geld zurückgegeben. Damit ist diese Bestellung beendet.
 mail-refund-paid = Bezahlt
 mail-refund-refunded = Erstattet

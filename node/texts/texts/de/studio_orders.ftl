@@ -118,6 +118,10 @@ sales-dispute-mail-won = Eine Anfechtung ist zu deinen Gunsten beendet (Bestellu
 sales-dispute-mail-lost = Eine Zahlung wurde zurückgebucht (Bestellung { $reference })
 sales-dispute-respond = Die Bank setzt eine Frist für Nachweise, etwa eine Sendungsnummer. Reiche sie bei Stripe ein, wenn du dort ein eigenes Konto hast, oder schicke sie sonst dem Betreiber des Shops.
 sales-dispute-won = Die Anfechtung ist beendet, und die Zahlung bleibt bestehen.
+sales-dispute-reversed = Die Bank hat eine verlorene Anfechtung rückgängig gemacht und das Geld zurückgegeben.
+sales-refund-cancelled = Eine Erstattung von { $amount } wurde bei Stripe storniert, deshalb bekommt der Kunde sie nicht. Der Shop sendet sie nicht von sich aus erneut.
+sales-refund-anew = Die Bestellung gilt wieder wie zuvor. Wenn der Kunde das Geld trotzdem bekommen soll, erstatte es erneut.
+sales-refund-cancelled-subject = Eine Erstattung wurde storniert (Bestellung { $reference })
 sales-dispute-held = Versende diese Bestellung vorerst nicht. Sie ist zurückgestellt, bis die Anfechtung entschieden ist.
 sales-dispute-released = Die Bestellung steht in deiner Versandliste.
 sales-refund-undeliverable = Eine Erstattung von { $amount } über die ursprüngliche Zahlungsart konnte nicht abgeschlossen werden, und der Shop versucht es nicht weiter. Versuche es erneut, oder vereinbare mit dem Kunden einen anderen Weg, etwa eine Überweisung, und trage die Zahlung danach ein. Wenn der Shop deine Zahlungen einzieht, bitte seinen Betreiber, sie zu zahlen.
@@ -142,6 +146,8 @@ sales-event-address-corrected = Lieferadresse bearbeitet
 sales-event-refund-started = Erstattung veranlasst
 sales-event-refunded = Erstattung ausgeführt
 sales-event-dispute-lost = Von der Bank zurückgebucht
+sales-event-dispute-reversed = Rückbuchung aufgehoben
+sales-event-refund-cancelled = Erstattung bei Stripe storniert
 sales-event-withdrawn = Widerruf eingegangen
 
 ## Refunds

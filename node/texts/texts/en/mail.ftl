@@ -92,6 +92,7 @@ mail-shipped-no-number = No tracking number
 mail-refund-subject = Your refund: { $product } (order { $reference })
 mail-refund-text = We've issued a refund to your original payment method. It can take a few days to appear on your statement.
 mail-refund-pending = A refund of { $amount } is on its way to you. With { $method }, that can take about a week.
+mail-refund-cancelled = A refund of { $amount } for this order was cancelled, and will not reach you. If you expect it, please contact the seller.
 mail-refund-by-bank = Your bank has returned your payment, so this order is closed.
 mail-refund-paid = Paid
 mail-refund-refunded = Refunded

@@ -120,6 +120,10 @@ sales-dispute-mail-won = A dispute is closed in your favor (order { $reference }
 sales-dispute-mail-lost = A dispute is lost (order { $reference })
 sales-dispute-respond = The bank sets a deadline for evidence, such as a tracking number. Submit it at Stripe if you have your own account there, or else send it to the shop’s operator.
 sales-dispute-won = The dispute is closed, and the payment stands.
+sales-dispute-reversed = The bank has reversed a dispute that was lost, and has given the money back.
+sales-refund-cancelled = A refund of { $amount } was cancelled at Stripe, so the customer does not get it. The shop does not send it again by itself.
+sales-refund-anew = The order counts as it did before. If the customer should still get the money, refund it again.
+sales-refund-cancelled-subject = A refund was cancelled (order { $reference })
 sales-dispute-held = Do not ship this order for now. It is on hold until the dispute is decided.
 sales-dispute-released = The order is in your shipping list.
 sales-refund-undeliverable = A refund of { $amount } to the customer's payment method could not be completed, and the shop has stopped trying. Try it again, or agree on another way with the customer, such as a bank transfer, and record it once it is paid. If the shop collects your payments, ask its operator to pay it.
@@ -144,6 +148,8 @@ sales-event-address-corrected = Shipping address edited
 sales-event-refund-started = Refund started
 sales-event-refunded = Refund issued
 sales-event-dispute-lost = Dispute lost
+sales-event-dispute-reversed = Dispute won after all
+sales-event-refund-cancelled = Refund cancelled at Stripe
 sales-event-withdrawn = Withdrawal received
 
 ## Refunds

@@ -94,6 +94,7 @@ mail-shipped-no-number = Sin número de seguimiento
 mail-refund-subject = Tu reembolso: { $product } (pedido { $reference })
 mail-refund-text = Hemos emitido un reembolso a tu medio de pago original. Puede tardar unos días en aparecer en tu cuenta.
 mail-refund-pending = Un reembolso de { $amount } está en camino. Con { $method }, puede tardar alrededor de una semana.
+mail-refund-cancelled = Un reembolso de { $amount } de este pedido se ha cancelado y no te llegará. Si lo esperas, contacta con el vendedor.
 mail-refund-by-bank = Tu banco te ha devuelto el dinero, así que este pedido ha terminado.
 mail-refund-paid = Pagado
 mail-refund-refunded = Reembolsado

@@ -126,6 +126,10 @@ sales-dispute-mail-won = Una reclamación se ha cerrado a tu favor (pedido { $re
 sales-dispute-mail-lost = El banco ha devuelto un pago (pedido { $reference })
 sales-dispute-respond = El banco fija un plazo para las pruebas, como un número de seguimiento. Preséntalas en Stripe si tienes allí tu propia cuenta o, si no, envíalas al operador de la tienda.
 sales-dispute-won = La reclamación está cerrada y el pago se mantiene.
+sales-dispute-reversed = El banco ha revocado una reclamación que se había perdido y ha devuelto el dinero.
+sales-refund-cancelled = Un reembolso de { $amount } se ha cancelado en Stripe, así que el cliente no lo recibe. La tienda no lo vuelve a enviar por sí sola.
+sales-refund-anew = El pedido vuelve a contar como antes. Si el cliente debe recibir el dinero de todos modos, reembólsalo de nuevo.
+sales-refund-cancelled-subject = Se ha cancelado un reembolso (pedido { $reference })
 sales-dispute-held = No envíes este pedido por ahora. Queda en espera hasta que se resuelva la reclamación.
 sales-dispute-released = El pedido está en tu lista de envíos.
 sales-refund-undeliverable = No se ha podido completar un reembolso de { $amount } al medio de pago original, y la tienda ha dejado de intentarlo. Inténtalo de nuevo, o acuerda otra forma con el cliente, como una transferencia, y regístralo cuando esté pagado. Si la tienda cobra tus pagos, pide a su operador que lo pague.
@@ -150,6 +154,8 @@ sales-event-address-corrected = Dirección de envío editada
 sales-event-refund-started = Reembolso iniciado
 sales-event-refunded = Reembolso emitido
 sales-event-dispute-lost = Contracargo del banco
+sales-event-dispute-reversed = Contracargo revocado
+sales-event-refund-cancelled = Reembolso cancelado en Stripe
 sales-event-withdrawn = Desistimiento recibido
 
 ## Refunds

@@ -93,6 +93,7 @@ mail-shipped-no-number = Pas de numéro de suivi
 mail-refund-subject = Votre remboursement : { $product } (commande { $reference })
 mail-refund-text = Nous avons effectué un remboursement sur votre moyen de paiement. Il peut mettre quelques jours à apparaître sur votre relevé.
 mail-refund-pending = Un remboursement de { $amount } est en route. Avec { $method }, cela peut prendre environ une semaine.
+mail-refund-cancelled = Un remboursement de { $amount } pour cette commande a été annulé et ne vous parviendra pas. Si vous l'attendez, contactez le vendeur.
 mail-refund-by-bank = Votre banque vous a rendu votre argent. Cette commande est donc terminée.
 mail-refund-paid = Payé
 mail-refund-refunded = Remboursé

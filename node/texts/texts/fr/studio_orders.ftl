@@ -126,6 +126,10 @@ sales-dispute-mail-won = Un litige est clos en votre faveur (commande { $referen
 sales-dispute-mail-lost = Un paiement a été repris par la banque (commande { $reference })
 sales-dispute-respond = La banque fixe un délai pour les preuves, comme un numéro de suivi. Déposez-les chez Stripe si vous y avez votre propre compte, sinon envoyez-les à l'exploitant de la boutique.
 sales-dispute-won = Le litige est clos et le paiement est maintenu.
+sales-dispute-reversed = La banque est revenue sur un litige perdu et a restitué l'argent.
+sales-refund-cancelled = Un remboursement de { $amount } a été annulé chez Stripe : le client ne le reçoit donc pas. La boutique ne le renvoie pas d'elle-même.
+sales-refund-anew = La commande compte de nouveau comme avant. Si le client doit quand même recevoir l'argent, remboursez-le à nouveau.
+sales-refund-cancelled-subject = Un remboursement a été annulé (commande { $reference })
 sales-dispute-held = N'expédiez pas cette commande pour l'instant. Elle est en suspens jusqu'à l'issue du litige.
 sales-dispute-released = La commande figure dans votre liste d'expédition.
 sales-refund-undeliverable = Un remboursement de { $amount } sur le moyen de paiement d'origine n'a pas pu être mené à terme, et la boutique a cessé d'essayer. Réessayez, ou convenez d'un autre moyen avec le client, par exemple un virement, puis enregistrez le paiement. Si la boutique encaisse vos paiements, demandez à son exploitant de le verser.
@@ -150,6 +154,8 @@ sales-event-address-corrected = Adresse de livraison modifiée
 sales-event-refund-started = Remboursement lancé
 sales-event-refunded = Remboursement effectué
 sales-event-dispute-lost = Rétrofacturation par la banque
+sales-event-dispute-reversed = Rétrofacturation annulée
+sales-event-refund-cancelled = Remboursement annulé chez Stripe
 sales-event-withdrawn = Rétractation reçue
 
 ## Refunds

@@ -340,6 +340,7 @@ fn mail_of(event: &Event) -> Option<(Kind, AccountId, Option<OrderId>)> {
         }
         Event::Payments(
             livedrop_domain::books::payments::Event::RefundUndeliverable { order_id, creator_id }
+            | livedrop_domain::books::payments::Event::RefundCancelled { order_id, creator_id }
             | livedrop_domain::books::payments::Event::RefundOverdue { order_id, creator_id },
         ) => {
             return Some((Kind::PaymentAccount, *creator_id, Some(*order_id)));
@@ -350,7 +351,10 @@ fn mail_of(event: &Event) -> Option<(Kind, AccountId, Option<OrderId>)> {
         Event::Payments(livedrop_domain::books::payments::Event::LateChargeRefunded { order_id, buyer_id }) => {
             return Some((Kind::LateRefund, *buyer_id, Some(*order_id)));
         }
-        Event::Payments(livedrop_domain::books::payments::Event::RefundPending { order_id, buyer_id }) => {
+        Event::Payments(
+            livedrop_domain::books::payments::Event::RefundPending { order_id, buyer_id }
+            | livedrop_domain::books::payments::Event::RefundRevoked { order_id, buyer_id },
+        ) => {
             return Some((Kind::Refunded, *buyer_id, Some(*order_id)));
         }
         Event::Payments(livedrop_domain::books::payments::Event::PaidOut { creator_id }) => {

@@ -132,7 +132,7 @@ operations! {
 
     /// Record how an `abandoned` payment or an open dispute has ended, if the shop cannot learn that from Stripe.
     ///
-    /// It has the effects of the same result from Stripe, and cannot be undone.
+    /// It has the effects of the same result from Stripe, and cannot be undone. `dispute_won` also reverses a lost dispute.
     SettlePayment(id: "`ord_…`") {
         PUT "/v1/admin/orders/{id}/payment_outcome",
         tag: "operations",

@@ -424,6 +424,8 @@ features! {
 
     /// No payment, and no wait for its cancellation, extends a hold beyond the time that its network may keep others waiting.
     BoundedPayments = 10,
+    /// A refund that was cancelled at the gateway is not repeated, and a lost dispute can still be won.
+    Reversals = 10,
 
     /// What an account stores is limited.
     AccountQuotas = 10,

@@ -25,6 +25,7 @@ pub fn commands() -> Vec<Command> {
             from: Some(Dispute::Open),
             to: Dispute::Lost,
             amount: Some(499),
+            still_lost: None,
         }),
         Command::ReportExternalRefunds(ReportExternalRefunds {
             order_id: ORDER,
@@ -243,6 +244,7 @@ pub fn refunded_payment() -> Payment {
         reduced_lines: None,
         keeps_shipping: None,
         pending_since: None,
+        reversal: None,
         lines: None,
     };
     let left = Refund {
@@ -266,6 +268,7 @@ pub fn refunded_payment() -> Payment {
         reduced_lines: None,
         keeps_shipping: None,
         pending_since: None,
+        reversal: None,
         lines: None,
     };
     let (intent_id, refunds) = (Some("pi_1".into()), vec![first, left]);
@@ -307,4 +310,18 @@ pub fn drop_stats() -> DropStats {
 
 pub fn minute_bucket() -> MinuteBucket {
     MinuteBucket { confirmed_orders: 9, confirmed_units: 12, revenue: 59_988 }
+}
+
+#[test]
+fn reversals_keep_their_bytes() {
+    let mut machine = livedrop_domain::machine::state_machine::testing::Machine::at_version(10).and_drop(1);
+    let order_id = machine.paid(1, 1, 1).0.id;
+    let lost = ReportDispute { order_id, from: None, to: Dispute::Lost, amount: None, still_lost: None };
+    let won = ReportDispute { from: Some(Dispute::Lost), to: Dispute::Won, still_lost: Some(0), ..lost };
+    for report in [lost, won.clone()] {
+        machine.run(report).expect("it is charged");
+    }
+
+    let kind = livedrop_domain::books::journal::Kind::DisputeReversal;
+    crate::golden::file::check("reversals.txt", vec![("late win", (won, machine.payment(1).refunds, kind))]);
 }

@@ -105,7 +105,18 @@ pub fn events() -> Vec<Event> {
     let overdue = payments::Event::RefundOverdue { order_id: ORDER, creator_id: CREATOR };
     let late = payments::Event::LateChargeRefunded { order_id: ORDER, buyer_id: BUYER };
     let pending = payments::Event::RefundPending { order_id: ORDER, buyer_id: BUYER };
-    let of_money = [undeliverable, disputed, payments::Event::PaidOut { creator_id: CREATOR }, overdue, late, pending];
+    let cancelled = payments::Event::RefundCancelled { order_id: ORDER, creator_id: CREATOR };
+    let revoked = payments::Event::RefundRevoked { order_id: ORDER, buyer_id: BUYER };
+    let of_money = [
+        undeliverable,
+        disputed,
+        payments::Event::PaidOut { creator_id: CREATOR },
+        overdue,
+        late,
+        pending,
+        cancelled,
+        revoked,
+    ];
     events.into_iter().map(|event| event(order.clone()).into()).chain(of_money.map(Event::from)).collect()
 }
 

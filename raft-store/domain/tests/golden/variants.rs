@@ -657,6 +657,8 @@ variants! { events of Event:
     Event::Payments(payments::Event::RefundOverdue { .. }) => "payments::RefundOverdue",
     Event::Payments(payments::Event::LateChargeRefunded { .. }) => "payments::LateChargeRefunded",
     Event::Payments(payments::Event::RefundPending { .. }) => "payments::RefundPending",
+    Event::Payments(payments::Event::RefundCancelled { .. }) => "payments::RefundCancelled",
+    Event::Payments(payments::Event::RefundRevoked { .. }) => "payments::RefundRevoked",
     Event::Orders(orders::Event::Changed(_)) => "orders::Changed",
     Event::Notifications(notifications::Event::ForBuyer { .. }) => "notifications::ForBuyer",
     Event::Notifications(notifications::Event::AllSold { .. }) => "notifications::AllSold",

@@ -47,8 +47,8 @@ pub fn command() -> BoxedStrategy<Command> {
         1 => (order_id(), option::of(creator()))
             .prop_map(|(order_id, creator_id)| Command::RetryRefunds(RetryRefunds { order_id, creator_id })),
         1 => (order_id(), verdict()).prop_map(|(order_id, verdict)| Command::Settle(Settle { order_id, verdict })),
-        2 => (order_id(), dispute(), option::weighted(0.5, 1..9_000_u64)).prop_map(|(order_id, to, amount)| {
-            Command::ReportDispute(ReportDispute { order_id, from: None, to, amount })
+        4 => (order_id(), dispute(), option::weighted(0.5, 1..9_000_u64)).prop_map(|(order_id, to, amount)| {
+            Command::ReportDispute(ReportDispute { order_id, from: None, to, amount, still_lost: (to == Dispute::Won).then_some(0) })
         }),
         2 => (order_id(), 1..9_000_u64, any::<bool>()).prop_map(|(order_id, amount, is_done)| {
             let refunds = vec![ExternalRefund { refund_id: format!("re_of_{amount}"), amount, is_done }];
@@ -141,6 +141,7 @@ fn refund_outcome() -> impl Strategy<Value = RefundOutcome> {
     prop_oneof![
         4 => (1..3_u8).prop_map(|n| RefundOutcome::Done { refund_id: format!("re_{n}") }),
         1 => Just(RefundOutcome::Failed { code: "unknown".into() }),
+        2 => Just(RefundOutcome::Failed { code: "canceled".into() }),
         1 => Just(RefundOutcome::Failed { code: "expired_or_canceled_card".into() }),
     ]
 }

@@ -88,10 +88,10 @@ impl Model {
 
     fn dispute(&mut self, seller: &Seller, random: &mut Random) {
         let (order_id, backend) = (self.order_id(), &seller.node.backend);
-        backend.execute(ReportDispute { order_id, from: None, to: Dispute::Open, amount: None });
+        backend.execute(ReportDispute { order_id, from: None, to: Dispute::Open, amount: None, still_lost: None });
         self.is_disputed = true;
         let Some(to) = [None, Some(Dispute::Won), Some(Dispute::Lost)][random.below(3) as usize] else { return };
-        backend.execute(ReportDispute { order_id, from: Some(Dispute::Open), to, amount: None });
+        backend.execute(ReportDispute { order_id, from: Some(Dispute::Open), to, amount: None, still_lost: None });
         if to == Dispute::Lost {
             self.lost = self.units * 4_999 + self.shipping - self.refunded;
         }

@@ -44,6 +44,8 @@ fn entry(event: &SaleEvent) -> Option<Entry> {
         }
         SaleEventKind::Refunded => "sales-event-refunded",
         SaleEventKind::DisputeLost => "sales-event-dispute-lost",
+        SaleEventKind::DisputeReversed => "sales-event-dispute-reversed",
+        SaleEventKind::RefundCancelled => "sales-event-refund-cancelled",
         SaleEventKind::Withdrawn => "sales-event-withdrawn",
         _ => return None,
     };

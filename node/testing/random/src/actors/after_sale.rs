@@ -81,9 +81,13 @@ impl Actor<'_> {
                 Some(Act::answered(format!("{seller} {verb} {order} as a no-show"), &response))
             }
             AfterSale::Dispute { .. } if self.memory.is_gateway_stalled || sale.refundable.amount == 0 => None,
-            AfterSale::Dispute { is_lost } => {
+            AfterSale::Dispute { is_lost, is_won_late } => {
                 self.site.dispute(&order.id, *is_lost);
-                let outcome = if *is_lost { "loses" } else { "wins" };
+                let mut outcome = if *is_lost { "loses" } else { "wins" };
+                if *is_lost && *is_won_late {
+                    self.site.reverse_dispute(&order.id);
+                    outcome = "loses, but wins later";
+                }
                 Some(Act::done(format!("{order} is disputed, and {seller} {outcome}")))
             }
             AfterSale::PrintSlip => self.print_slip(drop, order, sale),

@@ -43,7 +43,7 @@ fn refund_in_parts(view: &View, rng: &mut Rng) -> Vec<Step> {
         rng.shuffled(parts).into_iter().map(|what| AfterSale::Refund { what, restock: false }).collect();
     if rng.chance(30) {
         actions.truncate(rng.below(actions.len()));
-        actions.push(AfterSale::Dispute { is_lost: rng.chance(70) });
+        actions.push(AfterSale::Dispute { is_lost: rng.chance(70), is_won_late: rng.chance(30) });
     } else {
         actions.push(AfterSale::Refund { what: Refund::Everything, restock: false });
     }

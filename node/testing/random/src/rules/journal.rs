@@ -193,11 +193,11 @@ fn fee_is_right(moment: &Moment, findings: &mut Vec<Finding>) {
 }
 
 fn dispute_takes_the_rest(moment: &Moment, findings: &mut Vec<Finding>) {
-    let Step::AfterSale { action: AfterSale::Dispute { is_lost }, .. } = moment.step else { return };
+    let Step::AfterSale { action: AfterSale::Dispute { is_lost, is_won_late }, .. } = moment.step else { return };
     let Some(order) = moment.order_before() else { return };
     let (Some(before), Some(after)) = (moment.before.sale(&order.id), moment.after.sale(&order.id)) else { return };
 
-    let due = if *is_lost { before.refundable.amount as i64 } else { 0 };
+    let due = if *is_lost && !*is_won_late { before.refundable.amount as i64 } else { 0 };
     if after.totals.disputes != due {
         findings.push(DISPUTE_TAKES_THE_REST.broken(format!("{order} loses {}, not {due}", after.totals.disputes)));
     }

@@ -175,6 +175,11 @@ impl Site {
         self.shop.dispute(order_id, is_lost);
     }
 
+    /// Lets the gateway report that a lost dispute is won after all.
+    pub fn reverse_dispute(&self, order_id: &str) {
+        self.shop.reverse_dispute(order_id);
+    }
+
     /// Injects the fault that late approvals are not refunded.
     pub fn keep_late_charges(&self) {
         self.shop.keep_late_charges();

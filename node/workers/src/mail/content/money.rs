@@ -18,7 +18,11 @@ const PAYOUTS_SEARCHED: usize = 100;
 pub(super) fn dispute(occasion: &Occasion, order: &Order) -> Written {
     let view = occasion.view;
     let Some(payment) = payments::get(view, order.id)? else { return Ok(None) };
+    let mut reversals = payment.refunds.iter().filter_map(|refund| refund.reversal.as_deref());
+    let is_reversed =
+        reversals.any(|reversal| reversal.former.is_by_bank() && reversal.at == occasion.mail.id.event_time());
     let (subject, about) = match payment.dispute {
+        _ if is_reversed => ("sales-dispute-mail-won", &["sales-dispute-reversed"][..]),
         Some(Dispute::Open) => ("sales-dispute-mail-open", &["sales-dispute-open", "sales-dispute-respond"][..]),
         Some(Dispute::Won) => ("sales-dispute-mail-won", &["sales-dispute-won"][..]),
         Some(Dispute::Lost) => ("sales-dispute-mail-lost", &["sales-dispute-lost"][..]),

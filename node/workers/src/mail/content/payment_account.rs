@@ -38,19 +38,31 @@ fn account_problem(view: &dyn View, creator: AccountId) -> Written {
     }))
 }
 
-/// Describes a refund that was given up or is overdue; `None` if that is over before the mail is sent.
+/// Describes a refund that was cancelled, given up or is overdue; `None` if that is over before the mail is sent.
 fn stuck_refund(view: &dyn View, order_id: OrderId) -> Written {
     let Some(payment) = payments::get(view, order_id)? else { return Ok(None) };
-    let (subject, lead, amount) = if payment.undeliverable() > 0 {
-        ("sales-refund-mail-subject", "sales-refund-undeliverable", payment.undeliverable())
-    } else if payment.overdue() > 0 {
-        ("sales-refund-overdue-subject", "sales-refund-overdue", payment.overdue())
-    } else {
-        return Ok(None);
+    let about = |id: &'static str, amount| {
+        text(id).with("amount", money(&livedrop_schema::format::money(Money { amount, ..payment.amount }))).to_string()
     };
 
-    let owed = livedrop_schema::format::money(Money { amount, ..payment.amount });
-    let mut paragraphs = vec![text(lead).with("amount", money(&owed)).to_string()];
+    let mut subject = None;
+    let mut paragraphs = Vec::new();
+    if payment.cancelled_refunds() > 0 {
+        subject = Some("sales-refund-cancelled-subject");
+        paragraphs.push(about("sales-refund-cancelled", payment.cancelled_refunds()));
+        if payment.undeliverable() == 0 {
+            paragraphs.push(t("sales-refund-anew").to_owned());
+        }
+    }
+    if payment.undeliverable() > 0 {
+        subject = subject.or(Some("sales-refund-mail-subject"));
+        paragraphs.push(about("sales-refund-undeliverable", payment.undeliverable()));
+    } else if payment.overdue() > 0 {
+        subject = subject.or(Some("sales-refund-overdue-subject"));
+        paragraphs.push(about("sales-refund-overdue", payment.overdue()));
+    }
+    let Some(subject) = subject else { return Ok(None) };
+
     if payment.all_refunds().any(payments::Refund::is_in_doubt) {
         paragraphs.push(t("sales-refund-in-doubt").to_owned());
     }

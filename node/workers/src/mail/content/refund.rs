@@ -21,6 +21,10 @@ pub(super) fn content(occasion: &Occasion, order: &Order) -> Written {
     let Occasion { view, mail, .. } = *occasion;
     let Some(payment) = payments::get(view, order.id)? else { return Ok(None) };
     let Some(about) = OrderMail::read(view, order)? else { return Ok(None) };
+    let mut cancellations = payment.refunds.iter().filter_map(payments::Refund::cancellation);
+    if let Some(cancellation) = cancellations.find(|cancellation| cancellation.at == time_of_event(mail)) {
+        return Ok(cancelled(&about, &payment, &cancellation.former));
+    }
     if let Some(refund) = payment.refunds.iter().find(|refund| refund.pending_since == Some(time_of_event(mail)))
         && refund.done_at != refund.pending_since
     {
@@ -69,6 +73,17 @@ fn on_its_way(about: &OrderMail, payment: &payments::Payment, refund: &payments:
         paragraphs.insert(0, t("mail-cancelled-drop").to_owned());
     }
     Some(about.content("mail-refund-subject", paragraphs, Vec::new()))
+}
+
+/// The mail that takes back the news of a refund. `None` if the seller has refunded again since, which has its own mail.
+fn cancelled(about: &OrderMail, payment: &payments::Payment, refund: &payments::Refund) -> Option<MailContent> {
+    if payment.cancelled_refunds() == 0 {
+        return None;
+    }
+
+    let amount = money(&format::money(livedrop_domain::Money { amount: refund.amount, ..payment.amount }));
+    let news = text("mail-refund-cancelled").with("amount", amount).to_string();
+    Some(about.content("mail-refund-subject", vec![news], Vec::new()))
 }
 
 fn credit_note_rows(receipt: &Receipt, refunds: &[&payments::Refund]) -> Vec<(String, String)> {
@@ -137,7 +152,8 @@ fn time_of_event(mail: &Mail) -> Timestamp {
 /// The refunds that a mail is about: those of its event.
 fn refunds_of<'a>(mail: &Mail, refunds: &'a [payments::Refund]) -> Vec<&'a payments::Refund> {
     let event_at = time_of_event(mail);
-    let times = || refunds.iter().filter_map(|refund| refund.done_at);
+    let valid = || refunds.iter().filter(|refund| !refund.is_void());
+    let times = || valid().filter_map(|refund| refund.done_at);
     let done_at = times().filter(|at| *at <= event_at).max().or_else(|| times().max());
-    refunds.iter().filter(|refund| done_at.is_some() && refund.done_at == done_at).collect()
+    valid().filter(|refund| done_at.is_some() && refund.done_at == done_at).collect()
 }

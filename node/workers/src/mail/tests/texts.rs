@@ -291,12 +291,42 @@ fn buyers_who_wait_for_their_order_hear_of_a_delay() {
 }
 
 #[test]
+fn seller_and_buyer_are_told_of_a_cancelled_refund() {
+    let backend = shop();
+    let order_id = reserve(&backend, 1);
+    pay(&backend, 1);
+    let amount = Some(1_000);
+    backend.execute(RequestRefund {
+        order_id,
+        requested_by: CREATOR,
+        is_operator: false,
+        amount,
+        restock: false,
+        units: None,
+    });
+    let cancelled = RefundOutcome::Failed { code: payments::REFUND_CANCELLED.into() };
+    for result in [RefundOutcome::Done { refund_id: "re_1".into() }, cancelled] {
+        backend.execute(ReportRefund { order_id, number: 1, attempt: 1, result });
+    }
+
+    let id = MailId::of_event(backend.now(), (1, 0));
+    let written = |kind, account_id| text(&backend, &Mail { id, ..mail(kind, account_id, Some(order_id)) }).unwrap();
+    let to_seller = written(Kind::PaymentAccount, CREATOR);
+    assert!(
+        to_seller.contains("€10.00 was cancelled at Stripe") && to_seller.contains("refund it again"),
+        "{to_seller}"
+    );
+    let to_buyer = written(Kind::Refunded, buyer(1));
+    assert!(to_buyer.contains("€10.00 for this order was cancelled"), "{to_buyer}");
+}
+
+#[test]
 fn a_refund_by_the_bank_or_of_a_free_order_is_called_what_it_is() {
     let backend = shop();
     let order_id = reserve(&backend, 1);
     pay(&backend, 1);
     let about = |n, order_id| text(&backend, &mail(Kind::Refunded, buyer(n), Some(order_id)));
-    let lost = ReportDispute { order_id, from: None, to: Dispute::Lost, amount: None };
+    let lost = ReportDispute { order_id, from: None, to: Dispute::Lost, amount: None, still_lost: None };
     backend.execute(payments::Command::ReportDispute(lost));
     let written = about(1, order_id).unwrap();
     assert!(written.contains("Your bank has returned your payment"), "{written}");

@@ -196,7 +196,15 @@ fn dashboard_refunds_and_lost_disputes_return_no_fee() {
     let refunds = vec![ExternalRefund { refund_id: "re_1".to_owned(), amount: 1_000, is_done: true }];
     let version = payment.version;
     machine.run(payments::ReportExternalRefunds { order_id: order.id, version, known: 0, refunds }).unwrap();
-    machine.run(payments::ReportDispute { order_id: order.id, from: None, to: Dispute::Lost, amount: None }).unwrap();
+    machine
+        .run(payments::ReportDispute {
+            order_id: order.id,
+            from: None,
+            to: Dispute::Lost,
+            amount: None,
+            still_lost: None,
+        })
+        .unwrap();
     let payment = machine.payment(1);
     assert_eq!((payment.refunded(), fee_returned_by(&payment, &payment.refunds)), (payment.charged(), 0));
 }

@@ -82,7 +82,9 @@ fn report_refund(machine: &mut Machine, order: u128, is_done: bool) {
 
 fn report_dispute(machine: &mut Machine, order: u128, to: Dispute) {
     let (order_id, from) = (OrderId::from_u128(order), machine.payment(order).dispute);
-    machine.run(payments::ReportDispute { order_id, from, to, amount: None }).expect("the order exists");
+    machine
+        .run(payments::ReportDispute { order_id, from, to, amount: None, still_lost: None })
+        .expect("the order exists");
 }
 
 /// Places an order and creates the intent to pay for it at this gateway.

@@ -158,29 +158,33 @@ impl Writer<'_> {
         Ok(())
     }
 
-    /// Enters each refund that was completed or has failed since the last row. What still differs then is a correction.
+    /// Enters each refund that was completed or has come back since the last row. What still differs then is a correction.
     fn enter_changes(&mut self, tx: &mut Tx) -> Result<(), FatalError> {
         let payment = self.charged.payment;
+        let is_done = |refund: &Refund| refund.done_at.is_some() && !refund.is_void();
+
         let mut counted = Refunds::new();
         for refund in &payment.refunds {
             let newest = self.rows.iter().rfind(|row| row.refund == Some(refund.number));
-            if newest.is_some_and(|row| row.kind != Kind::FailedRefund) {
-                counted.insert(refund.number, refund);
+            if newest.is_some_and(|row| matches!(row.kind, Kind::Refund | Kind::Dispute)) {
+                // Until its own row takes it back, a reversed refund counts as it was entered.
+                let reversal = refund.reversal.as_ref().filter(|reversal| reversal.at == self.now && !is_done(refund));
+                counted.insert(refund.number, reversal.map_or(refund, |reversal| &reversal.former));
             }
         }
 
-        for refund in payment.refunds.iter().filter(|refund| refund.amount > 0) {
-            let is_done = refund.done_at.is_some();
-            if is_done == counted.contains_key(&refund.number) {
+        for refund in payment.refunds.iter().filter(|refund| refund.amount > 0 || refund.is_void()) {
+            if is_done(refund) == counted.contains_key(&refund.number) {
                 continue;
             }
 
-            let kind = if is_done {
-                counted.insert(refund.number, refund);
-                kind_of(refund)
-            } else {
-                counted.remove(&refund.number);
-                Kind::FailedRefund
+            let kind = match counted.remove(&refund.number) {
+                Some(entered) if entered.is_by_bank() => Kind::DisputeReversal,
+                Some(_) => Kind::FailedRefund,
+                None => {
+                    counted.insert(refund.number, refund);
+                    kind_of(refund)
+                }
             };
             self.write(tx, Step { kind, refund: Some(refund.number), past_time: None }, &counted)?;
         }
@@ -248,7 +252,7 @@ impl Writer<'_> {
         match step.kind {
             Kind::Payment => Some(DocumentKind::Receipt),
             Kind::Refund => Some(DocumentKind::CreditNote),
-            Kind::FailedRefund | Kind::Dispute | Kind::Correction | Kind::LateCharge => None,
+            Kind::FailedRefund | Kind::Dispute | Kind::DisputeReversal | Kind::Correction | Kind::LateCharge => None,
         }
     }
 }

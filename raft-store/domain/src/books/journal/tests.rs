@@ -99,7 +99,9 @@ fn report_refund(machine: &mut Machine, order: u128, result: RefundOutcome) {
 
 fn dispute(machine: &mut Machine, order: u128, to: Dispute) {
     let from = machine.payment(order).dispute;
-    machine.run(payments::ReportDispute { order_id: OrderId::from_u128(order), from, to, amount: None }).unwrap();
+    machine
+        .run(payments::ReportDispute { order_id: OrderId::from_u128(order), from, to, amount: None, still_lost: None })
+        .unwrap();
 }
 
 fn set_back(machine: &mut Machine, from: Timestamp, now: Timestamp) {

@@ -69,7 +69,7 @@ pub enum Kind {
     /// A refund was completed.
     #[n(1)]
     Refund,
-    /// The money of a completed refund has come back, and is owed again.
+    /// The money of a completed refund has come back, because it failed or was cancelled.
     #[n(2)]
     FailedRefund,
     /// A dispute was lost.
@@ -81,6 +81,9 @@ pub enum Kind {
     /// A charge that came after its payment was given up. It is no sale, and is refunded in full.
     #[n(5)]
     LateCharge,
+    /// The bank has given back the money of a lost dispute. Since state version 10.
+    #[n(6)]
+    DisputeReversal,
 }
 
 impl Kind {
@@ -92,6 +95,7 @@ impl Kind {
             Kind::Dispute => "dispute",
             Kind::Correction => "correction",
             Kind::LateCharge => "late_charge",
+            Kind::DisputeReversal => "dispute_reversal",
         }
     }
 }

@@ -3,7 +3,7 @@
 use super::refund::{complete_refund, is_fully_refunded, next_refund, refundable};
 use super::refund_rates::record_rates;
 use super::types::BY_BANK;
-use super::{Dispute, Event, Payment, Refund, Rejection, Reply, ReportDispute, Stage, free_shipping, table};
+use super::{Dispute, Event, Payment, Refund, Rejection, Reply, ReportDispute, Stage, free_shipping, reversal, table};
 use crate::machine::transaction::Tx;
 use crate::selling::orders::{Order, Status};
 use crate::selling::{drops, orders};
@@ -13,16 +13,17 @@ use crate::{ApplyError, Entry, FatalError, Feature};
 /// first.
 ///
 /// After a lost dispute the bank has returned the money, which counts as refunded. If that was all, nothing is sent any
-/// more. That stays so should the dispute be won later, which is hardly ever the case: only the seller knows who has the
-/// goods, and so who should have the money.
+/// more. In rare cases the bank [gives it back](reversal) later.
 ///
 /// Rejects: `NotFound`. Emits `DisputeChanged`, `Refunded` if nothing of the charge is left, and `Due` if a refund is
 /// pending, which may now proceed.
 pub(super) fn report_dispute(tx: &mut Tx, entry: &Entry, command: ReportDispute) -> Result<Reply, ApplyError> {
-    let order = orders::get(tx, command.order_id)?.ok_or(Rejection::NotFound)?;
+    let mut order = orders::get(tx, command.order_id)?.ok_or(Rejection::NotFound)?;
     let before = table::get(tx, order.id)?.ok_or(Rejection::NotFound)?;
     // No rejections from here on.
-    let is_news = before.dispute == command.from && before.dispute != Some(command.to);
+    let reinstated = reversal::reinstated_refunds(tx, &before, command.still_lost);
+    let is_changed = before.dispute != Some(command.to);
+    let is_news = before.dispute == command.from && (is_changed || !reinstated.is_empty());
     if before.stage != Stage::Charged || !is_news {
         return Ok(Reply::Changed(order, before.into()));
     }
@@ -31,12 +32,16 @@ pub(super) fn report_dispute(tx: &mut Tx, entry: &Entry, command: ReportDispute)
     {
         tx.emit(Event::DisputeChanged { order_id: order.id, creator_id: drop.creator_id });
     }
-    let payment = Payment { dispute: Some(command.to), ..before.clone() };
+    let mut payment = Payment { dispute: Some(command.to), ..before.clone() };
+    for index in reinstated {
+        order = reversal::reinstate(tx, entry, order, &mut payment, index)?;
+    }
+
     let (order, payment) = match command.to {
-        Dispute::Lost => record_lost(tx, entry, order, payment, command.amount)?,
+        Dispute::Lost if is_changed => record_lost(tx, entry, order, payment, command.amount)?,
         // Its parcel may have reached the sum for free shipping while nothing could be refunded.
         Dispute::Won if order.status == Status::Confirmed => free_shipping::refund_parcel(tx, entry, order, payment)?,
-        Dispute::Open | Dispute::Won => (order, payment),
+        Dispute::Open | Dispute::Won | Dispute::Lost => (order, payment),
     };
     let payment = table::put(tx, entry, payment, Some(&before));
     if payment.needs_gateway() {
@@ -60,7 +65,7 @@ fn record_lost(
     }
 
     let known = payment.refunds.len();
-    add_bank_refund(entry, &mut payment, returned);
+    add_bank_refund(tx, entry, &mut payment, returned);
     record_rates(tx, &order, &mut payment, known)?;
 
     // A late charge was never counted as a sale.
@@ -77,10 +82,11 @@ fn record_lost(
 
 /// Adds a completed refund. What exceeds the part without a requested refund takes the place of pending refunds, oldest
 /// first: the gateway has less to refund then.
-fn add_bank_refund(entry: &Entry, payment: &mut Payment, returned: u64) {
+fn add_bank_refund(tx: &Tx, entry: &Entry, payment: &mut Payment, returned: u64) {
     let (refund_id, done_at) = (Some(BY_BANK.to_owned()), Some(entry.now));
     let mut amount = returned.min(refundable(payment));
     let mut excess = returned - amount;
+    let mut requested_part = 0;
     for refund in payment.refunds.iter_mut().filter(|refund| refund.done_at.is_none()) {
         if excess == 0 {
             break;
@@ -93,8 +99,16 @@ fn add_bank_refund(entry: &Entry, payment: &mut Payment, returned: u64) {
             (refund.refund_id, refund.done_at) = (refund_id.clone(), done_at);
         } else {
             refund.amount -= share;
-            amount += share;
+            requested_part += share;
         }
+    }
+
+    // That part is owed again if the dispute is won after all, so it is kept apart.
+    if requested_part > 0 && tx.has(Feature::Reversals) {
+        let part = next_refund(entry.now, payment, requested_part);
+        payment.refunds.push(Refund { attempt: 2, refund_id: refund_id.clone(), done_at, ..part });
+    } else {
+        amount += requested_part;
     }
     if amount > 0 {
         let refund = Refund { refund_id, done_at, ..next_refund(entry.now, payment, amount) };
@@ -122,7 +136,7 @@ mod tests {
     }
 
     fn report_part(machine: &mut Machine, from: Option<Dispute>, to: Dispute, amount: Option<u64>) {
-        let report = ReportDispute { order_id: ORDER, from, to, amount };
+        let report = ReportDispute { order_id: ORDER, from, to, amount, still_lost: None };
         machine.run(Command::ReportDispute(report)).expect("it is paid");
     }
 
@@ -233,7 +247,10 @@ mod tests {
         }
         lose(&mut machine, CHARGE - 500);
         let rest = CHARGE - 3_000;
-        assert_eq!(refunds(&machine), [(1_000, true, true), (500, false, false), (rest + 1_500, true, true)]);
+        assert_eq!(
+            refunds(&machine),
+            [(1_000, true, true), (500, false, false), (1_500, true, true), (rest, true, true)]
+        );
         assert_eq!(machine.order(1).status, Status::Refunding, "nothing else can be refunded");
         assert_eq!(complete(&mut machine, 2, 1), Err(Rejection::Stale { attempt: 2 }.into()));
         complete(&mut machine, 2, 2).expect("the attempt is current");

@@ -10,7 +10,7 @@ use minicbor::{Decode, Encode};
 
 use super::{
     CancelReason, Event, Obstacle, Payment, Refund, RefundOutcome, Rejection, Reply, ReportLeft, ReportRefund, Stage,
-    refund, report, stall, table, undeliverable,
+    refund, report, reversal, stall, table, undeliverable,
 };
 use crate::checking::fault_injection::{self, Bug};
 use crate::machine::error::ensure;
@@ -159,7 +159,7 @@ pub(super) fn report_refund(tx: &mut Tx, entry: &Entry, command: ReportRefund) -
     ensure(is_current, Rejection::Stale { attempt: refund.attempt })?;
 
     // No rejections from here on.
-    let gives_up = undeliverable::is_final(refund, &command.result);
+    let gives_up = undeliverable::is_final(refund, &command.result) || reversal::is_cancellation(tx, &command.result);
     match command.result {
         RefundOutcome::Failed { .. } => {
             if refund.done_at.take().is_some() {

@@ -348,7 +348,7 @@ pub enum RefundOutcome {
         refund_id: String,
     },
     /// The attempt failed for good and may be retried. Since state version 3 also for a refund that was completed
-    /// before.
+    /// before. Since state version 10 it is not retried after [`REFUND_CANCELLED`](super::REFUND_CANCELLED).
     #[n(1)]
     Failed {
         #[n(0)]
@@ -423,6 +423,10 @@ pub struct ReportDispute {
     /// The disputed part of the charge, in minor units; all that was not refunded if absent.
     #[n(3)]
     pub amount: Option<u64>,
+    /// Present if the bank has given back money of lost disputes: what it keeps of them, in minor units. Since state
+    /// version 10.
+    #[n(4)]
+    pub still_lost: Option<u64>,
 }
 
 /// Reports refunds that the gateway lists and the payment lacks.
@@ -659,6 +663,22 @@ pub enum Event {
     /// The gateway has accepted a refund that takes days. Since state version 8.
     #[n(7)]
     RefundPending {
+        #[n(0)]
+        order_id: OrderId,
+        #[n(1)]
+        buyer_id: AccountId,
+    },
+    /// A refund was cancelled at the gateway, and is not repeated. Since state version 10, like the next one.
+    #[n(8)]
+    RefundCancelled {
+        #[n(0)]
+        order_id: OrderId,
+        #[n(1)]
+        creator_id: AccountId,
+    },
+    /// The same, for a buyer who was told of that refund.
+    #[n(9)]
+    RefundRevoked {
         #[n(0)]
         order_id: OrderId,
         #[n(1)]

@@ -29,6 +29,8 @@
 //!
 //! While a charge is disputed, nothing is refunded. What the buyer's bank has returned after a lost dispute is a refund
 //! that is done, and the gateway is not asked for it. If that was only a part, the order goes on.
+//!
+//! A refund can be cancelled at the gateway, and a lost dispute can still be won: see [`reversal`].
 
 mod cancel;
 mod cancel_drop_orders;
@@ -56,6 +58,7 @@ mod reductions;
 mod refund;
 mod refund_rates;
 mod report;
+mod reversal;
 mod settle;
 mod shop_gateway;
 mod stall;
@@ -95,6 +98,7 @@ pub(crate) use rebill::swap_bill;
 pub(crate) use redirect::stop_payment;
 pub use redirect::{Action, METHOD_CHANGED, MethodChoice, NOT_APPROVED, REDIRECT_MS, RETURN_URL_MAX};
 pub use refund_rates::{kept_rates, kept_revenue, refund_rates};
+pub use reversal::{REFUND_CANCELLED, Reversal};
 pub use shop_gateway::{NodeGateway, ShopGateway, presumed_mode, shop_gateway, shop_gateway_after};
 pub use stall::{Stall, is_disconnected, is_stall_news};
 pub(crate) use table::all;

@@ -3,7 +3,8 @@
 use super::refund_rates::record_rates;
 use super::{
     Event, Obstacle, Payment, REFUNDS_MAX, Refund, RefundItems, RefundOutcome, RefundQuote, Refundable, Rejection,
-    Reply, ReportRefund, RequestRefund, history, kept_shipping, stall, table, undeliverable, version_4, version_5,
+    Reply, ReportRefund, RequestRefund, history, kept_shipping, reversal, stall, table, undeliverable, version_4,
+    version_5,
 };
 use crate::machine::error::ensure;
 use crate::machine::transaction::Tx;
@@ -164,6 +165,7 @@ pub(super) fn next_refund(requested_at: Timestamp, payment: &Payment, amount: u6
         reduced_lines: None,
         keeps_shipping: None,
         pending_since: None,
+        reversal: None,
         lines: None,
     }
 }
@@ -186,7 +188,7 @@ pub(super) fn complete_refund(
 }
 
 /// Records a result of the gateway for a refund. An order that has ended is refunded once the whole charge is. A
-/// completed refund that fails later is retried, unless the card cannot receive it.
+/// completed refund that fails later is retried, unless the card cannot receive it or it was [cancelled](reversal).
 ///
 /// Rejects, in this order: `NotFound`, `Stale`. Emits `Refunded` at the end, `PartiallyRefunded` once for each refund
 /// before it, and `Due` for a retry or `RefundUndeliverable` instead.
@@ -205,6 +207,12 @@ pub(super) fn report_refund(tx: &mut Tx, entry: &Entry, command: ReportRefund) -
     let is_settled = tx.has(Feature::StalledRefunds) && refund.is_paid_outside();
     ensure(!is_settled, Rejection::Stale { attempt: refund.attempt })?;
     // No rejections from here on.
+    let is_at_gateway = refund.done_at.is_none() || (refund.refund_id.is_some() && !refund.is_by_bank());
+    if is_at_gateway && reversal::is_cancellation(tx, &command.result) {
+        let (order, payment) = reversal::cancel_refund(tx, entry, order, before, command.number as usize - 1)?;
+        return Ok(Reply::Changed(order, payment.into()));
+    }
+
     let gives_up = undeliverable::is_final(refund, &command.result);
     if refund.done_at.is_some() {
         // Refunds of free orders are not known to the gateway.
@@ -271,8 +279,25 @@ pub(super) fn reopen_refund(
     number: u32,
     gives_up: bool,
 ) -> Result<(Order, Payment), FatalError> {
-    let (mut payment, was_counted) = (before.clone(), before.cancel_reason.is_none());
-    if order.status == Status::Refunded && was_counted && before.refunds.iter().any(|refund| refund.restock) {
+    let mut payment = before.clone();
+    let order = reopen(tx, entry, order, &mut payment, number, gives_up)?;
+    if payment.needs_gateway() {
+        tx.emit(Event::Due { order_id: order.id });
+    }
+    Ok((order, table::put(tx, entry, payment, Some(&before))))
+}
+
+/// The same for a caller who stores the payment.
+pub(super) fn reopen(
+    tx: &mut Tx,
+    entry: &Entry,
+    order: Order,
+    payment: &mut Payment,
+    number: u32,
+    gives_up: bool,
+) -> Result<Order, FatalError> {
+    let was_counted = payment.cancel_reason.is_none();
+    if order.status == Status::Refunded && was_counted && payment.refunds.iter().any(|refund| refund.restock) {
         payment.units_restocked = Some(true);
     }
     let mut amount = 0;
@@ -286,11 +311,7 @@ pub(super) fn reopen_refund(
             undeliverable::give_up(tx, &order, refund)?;
         }
     }
-    let order = orders::revert_refund(tx, entry, order, amount, was_counted)?;
-    if payment.needs_gateway() {
-        tx.emit(Event::Due { order_id: order.id });
-    }
-    Ok((order, table::put(tx, entry, payment, Some(&before))))
+    orders::revert_refund(tx, entry, order, amount, was_counted)
 }
 
 /// Whether the whole charge was refunded.

@@ -7,7 +7,7 @@ use crate::machine::transaction::Tx;
 use crate::selling::orders;
 use crate::{ApplyError, Entry, Feature};
 
-/// Ends an abandoned payment or an open dispute as if the gateway had reported the result.
+/// Ends an abandoned payment or an open dispute, or reverses a lost one, as if the gateway had reported the result.
 ///
 /// Rejects, in this order: `NotFound`, `WrongStatus`. Emits what `Report` or `ReportDispute` does.
 pub(super) fn settle(tx: &mut Tx, entry: &Entry, command: Settle) -> Result<Reply, ApplyError> {
@@ -15,14 +15,17 @@ pub(super) fn settle(tx: &mut Tx, entry: &Entry, command: Settle) -> Result<Repl
     let Settle { order_id, verdict } = command;
     let order = orders::get(tx, order_id)?.ok_or(Rejection::NotFound)?;
     let payment = table::get(tx, order_id)?.ok_or(Rejection::WrongStatus { status: order.status })?;
+    let is_open = payment.dispute == Some(Dispute::Open);
+    let is_late_win = verdict == Verdict::DisputeWon && !is_open && payment.lost() > 0 && tx.has(Feature::Reversals);
     let is_awaited = match verdict {
         Verdict::Charged | Verdict::NotCharged => payment.stage == Stage::Abandoned,
-        Verdict::DisputeWon | Verdict::DisputeLost => payment.dispute == Some(Dispute::Open),
+        Verdict::DisputeWon | Verdict::DisputeLost => is_open || is_late_win,
     };
     ensure(is_awaited, Rejection::WrongStatus { status: order.status })?;
 
     let of_charge = |result| Report { order_id, attempt: payment.attempt, result };
-    let of_dispute = |to| ReportDispute { order_id, from: payment.dispute, to, amount: None };
+    let of_dispute =
+        |to| ReportDispute { order_id, from: payment.dispute, to, amount: None, still_lost: is_late_win.then_some(0) };
     match verdict {
         Verdict::Charged => report::report(tx, entry, of_charge(Outcome::Succeeded)),
         Verdict::NotCharged => report::report(tx, entry, of_charge(Outcome::Canceled)),

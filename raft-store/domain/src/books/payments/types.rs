@@ -302,6 +302,9 @@ pub struct Refund {
     /// When the gateway accepted this attempt, if its method takes days to pay it. Since state version 8.
     #[n(20)]
     pub pending_since: Option<Timestamp>,
+    /// Present if it was cancelled at the gateway, or the bank has reversed it. Since state version 10.
+    #[n(21)]
+    pub reversal: Option<Box<super::Reversal>>,
 }
 
 impl Refund {

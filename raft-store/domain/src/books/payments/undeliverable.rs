@@ -161,7 +161,7 @@ mod tests {
     fn undeliverable_refund_is_left_to_the_bank_during_a_dispute() {
         let mut machine = refunding(5);
         report(&mut machine, "lost_or_stolen_card");
-        let dispute = |from, to| ReportDispute { order_id: ORDER, from, to, amount: None };
+        let dispute = |from, to| ReportDispute { order_id: ORDER, from, to, amount: None, still_lost: None };
         machine.run(dispute(None, Dispute::Open)).expect("it is charged");
         assert_eq!(machine.run(record(None, PRICE)), Err(Rejection::Disputed.into()));
         machine.run(dispute(Some(Dispute::Open), Dispute::Lost)).expect("it is charged");

@@ -264,6 +264,7 @@ mod tests {
             reduced_lines: None,
             keeps_shipping: None,
             pending_since: None,
+            reversal: None,
             lines: None,
         };
         assert!(matches!(check_with_payment(|payment| payment.refunds.push(refund)), Err(Violation::Payment { .. })));

@@ -102,7 +102,8 @@ impl Watch {
 
     /// Checks the longest delay of a whole story.
     pub fn check_delay(&self, shop: &Shop, networks: u8) -> Verdict {
-        let text = format!("{networks} networks that never paid delayed a buyer by {} s", self.longest_delay_ms / 1_000);
+        let text =
+            format!("{networks} networks that never paid delayed a buyer by {} s", self.longest_delay_ms / 1_000);
         if self.longest_delay_ms > HOUR_MS {
             return Err((Promise::DelayOfAnHour, text));
         }

@@ -96,7 +96,14 @@ fn new_habit(dice: &mut Dice) -> Vec<Move> {
         let any_ms = dice.below((3 * HOLD_MS / 2 / STEP_MS) as usize) as u64 * STEP_MS;
         let last_ms = HOLD_MS - STEP_MS;
 
-        let step = dice.choose(&[Step::Cancel, Step::Cancel, Step::GoToPayPal, Step::GoToBank, Step::Decline, Step::PayAnotherWay]);
+        let step = dice.choose(&[
+            Step::Cancel,
+            Step::Cancel,
+            Step::GoToPayPal,
+            Step::GoToBank,
+            Step::Decline,
+            Step::PayAnotherWay,
+        ]);
         let age_ms = if step == Step::Cancel {
             dice.choose(&[early_ms, early_ms, 2 * MINUTE_MS, HOLD_MS / 2 - 2 * STEP_MS, any_ms, last_ms])
         } else {
@@ -269,7 +276,8 @@ impl Script {
             let habit = if is_first { self.first_habit.clone() } else { self.later_habit.clone() };
 
             for (index, Move { step, age_ms }) in habit.into_iter().enumerate() {
-                if self.shop.machine.now.since_ms(order.created_at) >= age_ms && self.treated.insert((order.id, index)) {
+                if self.shop.machine.now.since_ms(order.created_at) >= age_ms && self.treated.insert((order.id, index))
+                {
                     self.treat(step, &order);
                     self.shop.settle();
                 }

@@ -106,7 +106,17 @@ impl Shop {
             Schedule { items, options, terms, starts_at, per_customer_limit: limit, hold_ms: HOLD_MS, ..drop(1) };
         machine.run(schedule).expect("the creator is allowed");
 
-        Shop { machine, skus, units, limit, opens_at, payment_hold_ms: PAYMENT_HOLD_MS, does_gateway_cancel: true, open_orders: Vec::new(), last_number: 10_000 }
+        Shop {
+            machine,
+            skus,
+            units,
+            limit,
+            opens_at,
+            payment_hold_ms: PAYMENT_HOLD_MS,
+            does_gateway_cancel: true,
+            open_orders: Vec::new(),
+            last_number: 10_000,
+        }
     }
 
     /// Applies a command. Only the last state of a story is checked against the invariants, which read all rows.
@@ -244,7 +254,9 @@ impl Shop {
         let result = match payment {
             Payment::Card(_) | Payment::PayPal => Outcome::Succeeded,
             Payment::DeclinedCard(_) => Outcome::Declined { code: "card_declined".to_owned() },
-            Payment::Unapproved | Payment::UnconfirmedCard(_) => Outcome::ActionRequired { url: "https://bank.example".to_owned() },
+            Payment::Unapproved | Payment::UnconfirmedCard(_) => {
+                Outcome::ActionRequired { url: "https://bank.example".to_owned() }
+            }
         };
         self.report(order.id, result);
         Ok(self.order(order.id).status == Status::Confirmed)

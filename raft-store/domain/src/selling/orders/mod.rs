@@ -94,7 +94,7 @@ pub(crate) use sweep::{cost, sweep_buyer, sweep_drop};
 pub use table::{Position, get, of_buyer, of_drop, recent};
 pub(crate) use table::{all, any_placed_from, as_placed, first_due_hold, schedule_hold_check};
 pub(crate) use transitions::{
-    UnitsAfterRefund, begin_payment, begin_refund, complete_refund, confirm, extend_hold, mark_shipped,
+    UnitsAfterRefund, begin_payment, begin_refund, complete_refund, confirm, confirm_again, extend_hold, mark_shipped,
     record_correction, record_refund, refund_units, release_units, renew, report_partial_refund, reserve_again,
     return_time, revert_refund, set_collected, set_no_show, set_slot, set_withdrawn,
 };

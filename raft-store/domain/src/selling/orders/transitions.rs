@@ -337,6 +337,14 @@ pub(crate) fn revert_refund(
     Ok(begin_refund(tx, entry, order))
 }
 
+/// Confirms a refunding order again, because the refund that had ended it is void. Emits `Changed`.
+pub(crate) fn confirm_again(tx: &mut Tx, entry: &Entry, order: Order) -> Order {
+    let order = Order { status: Status::Confirmed, version: entry.index, ..order };
+    table::put(tx, &order);
+    tx.emit(Event::Changed(summary(&order)));
+    order
+}
+
 /// What happens to the units of a fully refunded order.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum UnitsAfterRefund {

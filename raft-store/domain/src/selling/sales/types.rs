@@ -63,7 +63,7 @@ impl Filter {
             Filter::Confirmed => is_confirmed,
             Filter::ToShip => is_confirmed && order.awaits_parcel(),
             Filter::Shipped => order.is_shipped(),
-            Filter::Refunded => payment.refunds.iter().any(|refund| !refund.is_by_bank()),
+            Filter::Refunded => payment.valid_refunds().any(|refund| !refund.is_by_bank()),
             Filter::Disputed => payment.dispute.is_some(),
             Filter::OpenDispute => payment.dispute == Some(crate::books::payments::Dispute::Open),
             Filter::Withdrawn => crate::books::payments::is_withdrawal_open(order, payment),

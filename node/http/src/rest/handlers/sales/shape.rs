@@ -2,7 +2,7 @@
 
 use livedrop_consensus::backend::read_state;
 use livedrop_domain::books::earnings::{DayFigures, Totals};
-use livedrop_domain::books::payments::{self, Payment, Refund, Rehearsals, StripeModes};
+use livedrop_domain::books::payments::{self, Payment, Refund, Rehearsals, Reversal, StripeModes};
 use livedrop_domain::people::accounts::{self, Account, GUEST_NAME};
 use livedrop_domain::selling::orders::{self, Line, Order, Status};
 use livedrop_domain::selling::sales::{self, Dispatch, Filter, Hold, Mode, Sale};
@@ -244,6 +244,7 @@ impl Rows {
             .totals(totals_shape(sum(&sale.days)))
             .pending_refunds(money(payment.refund_requested() - payment.refunded()))
             .maybe_refund_in_doubt(payment.all_refunds().any(|refund| refund.is_in_doubt()).then_some(true))
+            .maybe_cancelled_refund(Some(payment.cancelled_refunds()).filter(|amount| *amount > 0).map(money))
             .maybe_undeliverable_refund(Some(payment.undeliverable()).filter(|amount| *amount > 0).map(money))
             .refundable(money(payment.charged() - payment.refund_requested()))
             .refundable_shipping(money(payments::refundable_shipping(&order, &payment)))
@@ -294,18 +295,31 @@ impl Rows {
             }
         }
         for refund in &payment.refunds {
-            let kind = match refund.done_at {
-                None => Kind::RefundRequested,
-                Some(_) if refund.is_by_bank() => Kind::DisputeLost,
-                Some(_) => Kind::Refunded,
-            };
-            add(refund.done_at.unwrap_or(refund.requested_at), kind, Some(refund.amount), Some(refund), None);
+            if let Some(Reversal { at, former }) = refund.reversal.as_deref() {
+                let (made_at, kind) = refund_event(former);
+                add(made_at, kind, Some(former.amount), Some(former), None);
+                let kind = if former.is_by_bank() { Kind::DisputeReversed } else { Kind::RefundCancelled };
+                add(*at, kind, Some(former.amount), None, None);
+            }
+            // A reversed refund that is owed has no news until it is completed.
+            if refund.reversal.is_none() || (refund.done_at.is_some() && !refund.is_void()) {
+                let (at, kind) = refund_event(refund);
+                add(at, kind, Some(refund.amount), Some(refund), None);
+            }
         }
         if let Some(at) = order.withdrawn_at {
             add(at, Kind::Withdrawn, None, None, None);
         }
         events.sort_by_key(|(at, _)| *at);
         events.into_iter().map(|(_, event)| event).collect()
+    }
+}
+
+fn refund_event(refund: &Refund) -> (Timestamp, Kind) {
+    match refund.done_at {
+        None => (refund.requested_at, Kind::RefundRequested),
+        Some(at) if refund.is_by_bank() => (at, Kind::DisputeLost),
+        Some(at) => (at, Kind::Refunded),
     }
 }
 

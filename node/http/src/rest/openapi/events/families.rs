@@ -94,7 +94,7 @@ fn of_orders() -> Vec<Family> {
                 ("order.reserved", "An order was placed, and its units are held."),
                 (
                     "order.changed",
-                    "A reserved order has other lines, a longer hold after an outage, or an account as its new buyer.",
+                    "A reserved order has other lines, a longer hold after an outage, or an account as its new buyer. Or a refunded order is confirmed again, because its refund was cancelled or its dispute was won.",
                 ),
                 ("order.paying", "The payment of an order was started."),
                 ("order.confirmed", "An order was paid, or costs nothing."),

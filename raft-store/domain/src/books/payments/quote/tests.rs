@@ -212,7 +212,7 @@ fn after_a_lost_dispute_units_are_given_up_only_without_money() {
     let mut machine = paid(&[("b", 1), ("c", 2)]);
     withdraw(&mut machine, &[("b", 1)]);
     machine
-        .run(ReportDispute { order_id: ORDER, from: None, to: Dispute::Lost, amount: Some(2_000) })
+        .run(ReportDispute { order_id: ORDER, from: None, to: Dispute::Lost, amount: Some(2_000), still_lost: None })
         .expect("charged");
     assert_eq!(refund(&mut machine, of_lines(&[("c", 1)])), Err(Rejection::Disputed.into()));
     assert_eq!((refund(&mut machine, of_lines(&[("b", 1)])), dispatch(&machine)), (Ok(0), Dispatch::Due));

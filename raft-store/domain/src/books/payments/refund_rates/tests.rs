@@ -462,9 +462,15 @@ fn try_step(machine: &mut Machine, step: Step) -> bool {
             let refunds = vec![ExternalRefund { refund_id: format!("re_{known}"), amount, is_done: true }];
             machine.run(ReportExternalRefunds { order_id: ORDER, version: payment.version, known, refunds }).is_ok()
         }
-        Step::LostDispute(amount) => {
-            machine.run(ReportDispute { order_id: ORDER, from: None, to: Dispute::Lost, amount: Some(amount) }).is_ok()
-        }
+        Step::LostDispute(amount) => machine
+            .run(ReportDispute {
+                order_id: ORDER,
+                from: None,
+                to: Dispute::Lost,
+                amount: Some(amount),
+                still_lost: None,
+            })
+            .is_ok(),
         Step::Report { index, is_done } => {
             let Some(made) = payment.refunds.get(index).filter(|made| !made.is_by_bank()) else { return false };
             let result = if is_done {

@@ -136,7 +136,9 @@ fn time_of_a_dispute_does_not_count_and_an_operator_can_end_it() {
     assert!(machine.run(won.clone()).is_err(), "there is no dispute");
 
     meet(&mut machine, 0, Obstacle::NoAnswer);
-    machine.run(ReportDispute { order_id: ORDER, from: None, to: Dispute::Open, amount: None }).expect("it is charged");
+    machine
+        .run(ReportDispute { order_id: ORDER, from: None, to: Dispute::Open, amount: None, still_lost: None })
+        .expect("it is charged");
     meet(&mut machine, 99, Obstacle::NoAnswer);
     machine.run(won).expect("it is open");
     meet(&mut machine, 99, Obstacle::NoAnswer);

@@ -125,7 +125,9 @@ fn payment_lines(payment: &Payment, changed_at: Option<Timestamp>) -> Vec<Line> 
         at: refund.done_at.unwrap_or(refund.requested_at),
         took_ms: refund.done_at.map(|at| at.since_ms(refund.requested_at)),
         name: "stored refund",
-        failed: refund.undeliverable == Some(true) || (refund.done_at.is_none() && refund.attempt > 1),
+        failed: refund.undeliverable == Some(true)
+            || refund.is_void()
+            || (refund.done_at.is_none() && refund.attempt > 1),
         details: vec![
             ("number", Some(refund.number.to_string())),
             ("attempt", Some(refund.attempt.to_string())),

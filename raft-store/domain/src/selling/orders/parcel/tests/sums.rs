@@ -172,7 +172,7 @@ fn order_that_was_being_paid_when_its_parcel_became_free_gets_its_postage_back()
 #[test]
 fn disputed_order_gets_its_postage_back_when_the_dispute_is_won() {
     let mut machine = with_paid(&["c"], "DE", Some(5_000));
-    let dispute = |from, to| ReportDispute { order_id: FIRST, from, to, amount: None };
+    let dispute = |from, to| ReportDispute { order_id: FIRST, from, to, amount: None, still_lost: None };
     machine.run(dispute(None, Dispute::Open)).expect("it is paid");
     assert_eq!(buy_more(&mut machine, 2), 0);
     assert!(refunds(&machine, 1).is_empty());
