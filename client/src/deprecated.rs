@@ -9,7 +9,7 @@ use livedrop_proto::rest::drops::{
     ChangeDrop, CreateDrop, DelayDrop, Drop, EditDrop, ListDrops, NewDrop, Restock, Withdraw,
 };
 use livedrop_proto::rest::list::Page;
-use livedrop_proto::rest::orders::{Order, PayOrder, PlaceOrder, RefundOrder, RefundRequest};
+use livedrop_proto::rest::orders::{Order, PayOrder, PlaceOrder};
 use livedrop_proto::rest::products::{ChangeProduct, CreateProduct, EditProduct, ListProducts, NewProduct, Product};
 use livedrop_proto::rest::{Consistency, List};
 
@@ -154,26 +154,6 @@ impl Client {
         key: &IdempotencyKey,
     ) -> Result<Answer<Order>, Error> {
         self.sales().try_to_pay_order(id, pay, key).await.map(old_answer)
-    }
-
-    #[deprecated(note = "use `sales().refund_order`")]
-    pub async fn refund_order(
-        &self,
-        id: &str,
-        refund: &RefundOrder,
-        key: &IdempotencyKey,
-    ) -> Result<Answer<Order>, Error> {
-        self.sales().refund_order(id, &refund.clone().into(), key).await.map(old_answer)
-    }
-
-    #[deprecated(note = "use `sales().refund_order`")]
-    pub async fn request_refund(
-        &self,
-        id: &str,
-        refund: &RefundRequest,
-        key: &IdempotencyKey,
-    ) -> Result<Answer<Order>, Error> {
-        self.sales().refund_order(id, refund, key).await.map(old_answer)
     }
 
     #[deprecated(note = "use `sales().changed_order`")]

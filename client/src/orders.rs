@@ -7,9 +7,7 @@ use livedrop_proto::rest::lines::LineQuantity;
 use livedrop_proto::rest::list::Page;
 use livedrop_proto::rest::models::{ChangeOrder, NewOrder, Order};
 use livedrop_proto::rest::operations as op;
-use livedrop_proto::rest::orders::{
-    ExpectedAmount, FindOrder, HowToPay, PayOrder, PlaceOrder, ReadOrder, RefundRequest,
-};
+use livedrop_proto::rest::orders::{ExpectedAmount, FindOrder, HowToPay, PayOrder, PlaceOrder, ReadOrder};
 use livedrop_proto::rest::payment_methods::{MethodsForAmount, NewPayment, PaymentMethod};
 use livedrop_proto::rest::payments::{GatewayCharge, ListCharges, Movement, PaymentLine};
 use livedrop_proto::rest::{Consistency, List};
@@ -139,20 +137,6 @@ impl Sales<'_> {
         let query = MethodsForAmount::builder().maybe_amount(amount).build();
         let call = Call::new(op::ListDropPaymentMethods::new(drop_id).with_query(query));
         Ok(self.client.execute(call).await?.body.items)
-    }
-
-    /// Refunds a confirmed order in full, some of its units or an amount, exactly once for each key. Only for the
-    /// drop's creator and operators.
-    ///
-    /// Refused with `wrong_status`, `not_found`, `too_many_refunds`.
-    pub async fn refund_order(
-        self,
-        id: &str,
-        refund: &RefundRequest,
-        key: &IdempotencyKey,
-    ) -> Result<Answer<Order>, Error> {
-        let call = Call::new(op::RefundOrder::new(id, refund.clone())).with_key(key);
-        self.client.execute(call).await
     }
 
     /// Waits for the result of an order's payment or refund, or until a reserved order changes, at most for `patience`

@@ -340,7 +340,7 @@ async fn refund_parts(
     key: &str,
     rng: &mut SeededRng,
 ) -> Result<()> {
-    let (path, mut units) = (format!("/v1/orders/{}/refund", order.order_id), order.quantity);
+    let (path, mut units) = (format!("/v1/orders/{}/refunds", order.order_id), order.quantity);
     for part in 0..=rng.below(3) {
         let left = listing.amount(order) - order.refunded();
         if left == 0 {

@@ -95,7 +95,7 @@ async fn customers_have_their_names_and_what_they_paid_after_refunds() {
         shop.advance(1);
         buy_with_shipping(&shop, buyer, order, "drp_lamp").await;
     }
-    shop.call("mira", "POST /v1/orders/ord_2/refund", json!({})).await;
+    shop.call("mira", "POST /v1/orders/ord_2/refunds", json!({})).await;
     shop.finish_payments().await;
 
     let mut customers = Vec::new();

@@ -196,7 +196,7 @@ async fn a_receipt_names_seller_tax_and_refund() {
     shop.sign_in("ada").await;
     shop.sign_in("mira").await;
     buy_parcel(&shop, "ada", "ord_1", 2).await;
-    shop.call("mira", "POST /v1/orders/ord_1/refund", json!({"units": 1, "restock": false})).await;
+    shop.call("mira", "POST /v1/orders/ord_1/refunds", json!({"units": 1, "restock": false})).await;
     let mut ada = Browser::signed_in(&shop, "ada").await;
     let page = ada.get("/orders/ord_1/receipt").await.text;
     for text in [

@@ -98,7 +98,7 @@ async fn revenue_is_by_period_without_shipping_and_tax_and_after_refunds() {
     for order in ["ord_1", "ord_2", "ord_3"] {
         buy_with_shipping(&shop, "ada", order, "drp_lamp").await;
     }
-    shop.call("mira", "POST /v1/orders/ord_3/refund", json!({})).await;
+    shop.call("mira", "POST /v1/orders/ord_3/refunds", json!({})).await;
     shop.finish_payments().await;
 
     let mut mira = Browser::signed_in(&shop, "mira").await;

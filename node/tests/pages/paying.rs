@@ -276,7 +276,7 @@ async fn the_seller_gets_the_phone_number_and_earlier_clients_do_not() {
 #[tokio::test]
 async fn the_order_list_shows_refunds() {
     let (shop, mut ada) = paid().await;
-    shop.call("mira", "POST /v1/orders/ord_1/refund", json!({"amount": 1_000})).await;
+    shop.call("mira", "POST /v1/orders/ord_1/refunds", json!({"amount": 1_000})).await;
     shop.finish_payments().await;
     let page = ada.get("/orders").await.text;
     assert!(page.contains("Partly refunded") && page.contains("€10 refunded"), "{page}");

@@ -76,7 +76,7 @@ async fn ending_and_cancelling_say_what_will_happen_and_for_how_much() {
     for order in ["ord_1", "ord_2"] {
         buy_with_shipping(&shop, "ada", order, "drp_live").await;
     }
-    shop.call("mira", "POST /v1/orders/ord_2/refund", json!({"amount": 1_000})).await;
+    shop.call("mira", "POST /v1/orders/ord_2/refunds", json!({"amount": 1_000})).await;
     shop.finish_payments().await;
     shop.call("mira", "POST /v1/orders/ord_1/shipments", json!({"carrier": "DHL"})).await;
     shop.reserve("ben", "ord_3", "drp_live", 3).await;

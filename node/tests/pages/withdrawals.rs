@@ -163,7 +163,7 @@ async fn the_buyer_takes_back_a_notice_of_a_stranger_until_the_refund() {
     assert_eq!(mails(&shop, &email("mira"), "took back the withdrawal").await.len(), 1);
 
     withdraw(&shop, "Ada", "ord_1").await;
-    shop.call("mira", "POST /v1/orders/ord_1/refund", json!({})).await;
+    shop.call("mira", "POST /v1/orders/ord_1/refunds", json!({})).await;
     assert!(!ada.get(url).await.text.contains("Take back the withdrawal"));
     assert_eq!(shop.try_call("ada", "DELETE /v1/orders/ord_1/withdrawal_notice", Value::Null).await.0, 409);
 }

@@ -67,41 +67,6 @@ impl ExpectedAmount {
     }
 }
 
-/// `POST /v1/orders/{id}/refund`, as the first release sends it; [`RefundRequest`] has all fields.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-pub struct RefundOrder {
-    /// In the currency's minor unit; the remaining amount when absent.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(minimum = 0)]
-    pub amount: Option<u64>,
-    /// Whether the units can be bought again; only with a refund of all that is left.
-    #[serde(default)]
-    pub restock: bool,
-}
-
-/// `POST /v1/orders/{id}/refund`, with an `Idempotency-Key`.
-#[skip_serializing_none]
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-pub struct RefundRequest {
-    /// In the currency's minor unit; the remaining amount when absent. Either this or `units`.
-    #[schema(minimum = 0)]
-    pub amount: Option<u64>,
-    /// Whether the units can be bought again; not with a part by `amount`.
-    #[serde(default)]
-    pub restock: bool,
-    /// The number of units to refund, at most those not refunded yet. The last units include the shipping cost.
-    #[schema(minimum = 1, maximum = 1_000)]
-    pub units: Option<u32>,
-}
-
-impl From<RefundOrder> for RefundRequest {
-    fn from(RefundOrder { amount, restock }: RefundOrder) -> Self {
-        RefundRequest { amount, restock, units: None }
-    }
-}
-
 /// The status of an order. Units are held from `reserved`, sold at `confirmed`, given back exactly once otherwise.
 /// After a decline an order is `reserved` again if its payment was begun with `hold_on_decline`.
 ///
@@ -247,12 +212,5 @@ mod tests {
     fn a_misspelt_field_is_refused() {
         assert!(serde_json::from_str::<PlaceOrder>(r#"{"drop_id":"drp_1","quantity":1}"#).is_ok());
         assert!(serde_json::from_str::<PlaceOrder>(r#"{"drop_id":"drp_1","quantity":1,"skuu":"L"}"#).is_err());
-    }
-
-    #[test]
-    fn a_refund_of_the_first_release_is_read() {
-        let refund = RefundOrder { amount: Some(5), restock: true };
-        let json = serde_json::to_string(&refund).expect("API types serialize to JSON");
-        assert_eq!(serde_json::from_str::<RefundRequest>(&json).ok(), Some(refund.into()));
     }
 }

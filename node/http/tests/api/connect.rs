@@ -73,7 +73,7 @@ async fn a_creator_connects_sells_and_refunds() {
     };
     assert_eq!(books().await, [4_999, 0, 249, 4_750]);
 
-    shop.post(&shop.creator, &format!("/v1/orders/{order}/refund"), json!({"amount": 1_000})).await.expect(202);
+    shop.post(&shop.creator, &format!("/v1/orders/{order}/refunds"), json!({"amount": 1_000})).await.expect(202);
     assert_eq!(shop.payments().await["open_refunds"][0]["order_id"], order);
     shop.process_payment(&order).await;
     assert_eq!(books().await, [4_999, 1_000, 200, 3_799]);

@@ -238,10 +238,8 @@ async fn units_are_refunded_without_postage_and_the_receipt_says_so() {
     let card = json!({"payment_method": "pm_card_ok"});
     shop.post_with_key(&format!("/v1/orders/{id}/pay"), &shop.buyer, "pay", card).await.expect(202);
     shop.process_payment(&id).await;
-    let refund = format!("/v1/orders/{id}/refund");
-    for (key, wrong) in [("a", json!({"units": 4})), ("b", json!({"units": 1, "amount": 4_999}))] {
-        shop.post_with_key(&refund, &shop.creator, key, wrong).await.expect_invalid_fields(&["/units"]);
-    }
+    let refund = format!("/v1/orders/{id}/refunds");
+    shop.post_with_key(&refund, &shop.creator, "a", json!({"units": 4})).await.expect_invalid_fields(&["/units"]);
     let mut own = shop.node.get("/v1/events").token(&shop.buyer).stream().await;
     let part = json!({"units": 1, "restock": true});
     let order = shop.post_with_key(&refund, &shop.creator, "c", part).await.expect(202).json();

@@ -42,7 +42,7 @@ async fn a_refund_in_a_later_month_leaves_the_month_of_the_sale_unchanged() {
         "fee": 0, "net": 5_489, "tax": 359, "paid_directly": 0, "revenue": 4_672, "shipping_revenue": 458,
     }]);
     assert_eq!(first["totals"], totals);
-    let refund = format!("/v1/orders/{order}/refund");
+    let refund = format!("/v1/orders/{order}/refunds");
     shop.post_with_key(&refund, &shop.creator, "refund", json!({"amount": 1_000})).await.expect(202);
     shop.node.backend.advance(93 * 86_400_000);
     shop.process_payment(&order).await;

@@ -36,7 +36,7 @@ async fn a_refund_has_its_own_entry_and_a_closed_month_keeps_its_files() {
     assert!(journal.contains(&format!(",EUR,false,DE,,7,51.30,3.59,54.89,0.00,54.89,0.00,{order},")), "{journal}");
     assert!(taxes.ends_with(&format!("\n{month},EUR,false,DE,,7,51.30,3.59,54.89\r\n")), "{taxes}");
 
-    let refund = format!("/v1/orders/{order}/refund");
+    let refund = format!("/v1/orders/{order}/refunds");
     shop.post_with_key(&refund, &shop.creator, "refund", json!({"amount": 1_000})).await.expect(202);
     shop.node.backend.advance(32 * 86_400_000);
     shop.process_payment(&order).await;

@@ -136,7 +136,7 @@ async fn the_key_of_an_order_that_was_paid_at_once_leads_to_it() {
 async fn partial_refunds_never_exceed_the_charge() {
     let shop = Shop::with_stock(1).await;
     let id = shop.buy("a", Some("pm_card_ok")).await.expect(201).text_at("id");
-    let refund = format!("/v1/orders/{id}/refund");
+    let refund = format!("/v1/orders/{id}/refunds");
     shop.post_with_key(&refund, &shop.creator, "early", json!({})).await.expect_problem(409, "wrong_status");
     shop.process_payment(&id).await;
     shop.post_with_key(&refund, &shop.buyer, "r", json!({})).await.expect_problem(403, "forbidden");
@@ -177,7 +177,7 @@ async fn the_creator_reads_an_order_as_in_the_list() {
     assert_eq!(read(&order).await.get("payment"), None, "only the buyer sees how it is paid");
     shop.process_payment(&id).await;
     let part = json!({"amount": 1_000});
-    shop.post_with_key(&format!("{order}/refund"), &shop.creator, "part", part).await.expect(202);
+    shop.post_with_key(&format!("{order}/refunds"), &shop.creator, "part", part).await.expect(202);
     let listed = read(&list).await["items"][0].clone();
     assert_eq!(listed["payment"]["refunds"][0]["amount"]["amount"], json!(1_000));
     assert_eq!(read(&order).await, listed);

@@ -60,7 +60,7 @@ async fn chosen_orders_are_refunded_and_restocked_once_for_the_amount_that_was_s
         orders.push(shop.paid_to(key, "Hauptstr. 5").await);
     }
     shop.ship(&orders[0], json!({"carrier": "DHL"})).await.expect(200);
-    let part = format!("/v1/orders/{}/refund", orders[2]);
+    let part = format!("/v1/orders/{}/refunds", orders[2]);
     shop.post_with_key(&part, &shop.creator, "part", json!({"amount": 489})).await.expect(202);
     let euros = |amount: u64| json!({"amount": amount, "currency": "EUR"});
 

@@ -80,7 +80,7 @@ async fn disputes_and_late_refunds_appear_on_the_order() {
     }
     let order = async || node.get(&format!("/v1/orders/{id}")).token(&buyer).send().await.expect(200).json();
     let refund = async |key: &str| {
-        let call = node.post(&format!("/v1/orders/{id}/refund"), json!({})).token(&creator);
+        let call = node.post(&format!("/v1/orders/{id}/refunds"), json!({})).token(&creator);
         call.header("idempotency-key", key).send().await
     };
 

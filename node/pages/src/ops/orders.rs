@@ -7,7 +7,8 @@ use livedrop_proto::rest::Money;
 use livedrop_proto::rest::admin::AdminAccount;
 use livedrop_proto::rest::models::Order;
 use livedrop_proto::rest::operations as op;
-use livedrop_proto::rest::orders::{OrderStatus, RefundRequest};
+use livedrop_proto::rest::orders::OrderStatus;
+use livedrop_proto::rest::refunds::NewRefund;
 use serde::Deserialize;
 
 use super::navigation::require_operator;
@@ -73,7 +74,7 @@ pub async fn refund(
 ) -> Result<Page, PageError> {
     require_operator(&context)?;
     let amount = form.amount.and_then(|amount| amount.parse().ok());
-    let refund = op::RefundOrder::new(&id, RefundRequest { amount, ..RefundRequest::default() });
+    let refund = op::CreateRefund::new(&id, NewRefund::builder().maybe_amount(amount).build());
     let error = context.api().request(refund).idempotent().execute().await.err();
     after_change(&context, &id, error).await
 }

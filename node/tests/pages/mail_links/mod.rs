@@ -274,7 +274,7 @@ async fn mails_about_an_order_lead_to_it() {
         assert_has(&reader.expect(WithdrawalReceived, "kim", "Moon Lamp").await, &["matches no order"]);
         withdraw(&shop, "ord_1").await;
         reader.expect(WithdrawalReceived, "kim", "Take back the withdrawal").await;
-        shop.call("mira", "POST /v1/orders/ord_1/refund", json!({})).await;
+        shop.call("mira", "POST /v1/orders/ord_1/refunds", json!({})).await;
         reader.expect(Refunded, "kim", ">Refunded</h1>").await;
         assert_read(&reader, OF_ORDERS);
     }
@@ -470,7 +470,7 @@ async fn mails_about_sales_lead_into_the_studio() {
     reader.expect(Dispute, "mira", "Kim Vogel").await;
 
     shop.hold_payments();
-    shop.call("mira", "POST /v1/orders/ord_1/refund", json!({})).await;
+    shop.call("mira", "POST /v1/orders/ord_1/refunds", json!({})).await;
     let result = RefundOutcome::Failed { code: "expired_or_canceled_card".to_owned() };
     shop.backend().execute(ReportRefund { order_id, number: 1, attempt: 1, result });
     reader.expect(PaymentAccount, "mira", "Kim Vogel").await;

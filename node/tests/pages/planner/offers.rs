@@ -95,7 +95,7 @@ async fn the_message_is_on_the_page_and_in_the_receipt_of_a_paid_order() {
     let saved = submit(&mut mira, LIVE, &[("message", "Mill Road")]).await;
     assert_eq!(saved.location(), "/studio/drops/drp_live?saved=1");
     assert!(ada.get("/orders/ord_lamp").await.text.contains("Mill Road"));
-    shop.call("mira", "POST /v1/orders/ord_lamp/refund", json!({})).await;
+    shop.call("mira", "POST /v1/orders/ord_lamp/refunds", json!({})).await;
     assert!(!ada.get("/orders/ord_lamp").await.text.contains("Mill Road"));
 }
 

@@ -79,7 +79,7 @@ async fn an_order_is_paid_with_a_name_and_a_slot_and_marked_as_collected() {
     let undone = mira.submit_form("/studio/orders/ord_bread", PICKUPS, &[("undo", "ord_bread")]).await;
     let page = mira.get(undone.location()).await;
     assert_has(&page, &["To collect", IN_STUDIO, "Mark collected"]);
-    shop.call("mira", "POST /v1/orders/ord_bread/refund", json!({})).await;
+    shop.call("mira", "POST /v1/orders/ord_bread/refunds", json!({})).await;
     let token = page.hidden(PICKUPS, "form_token");
     let late = mira.post(PICKUPS, &[("form_token", token.as_str()), ("collect", "ord_bread")]).await;
     assert_eq!(late.status, StatusCode::CONFLICT);

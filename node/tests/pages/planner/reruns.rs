@@ -110,7 +110,7 @@ async fn a_returned_piece_whose_quantity_was_raised_is_still_one_piece() {
     let shop = sample_shop().await;
     add_drop(&shop, "coat", "Coat", json!({"stock": 1, "ends_at": null})).await;
     shop.buy("ada", "ord_coat", "drp_coat", 1).await;
-    shop.call("mira", "POST /v1/orders/ord_coat/refund", json!({"restock": false})).await;
+    shop.call("mira", "POST /v1/orders/ord_coat/refunds", json!({"restock": false})).await;
     shop.finish_payments().await;
     shop.call("mira", "POST /v1/drops/drp_coat/restock", json!({"sku": "default", "quantity": 1})).await;
 

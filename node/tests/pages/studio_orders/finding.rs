@@ -34,7 +34,7 @@ async fn tabs_filters_and_the_export_select_the_same_orders() {
         buy(&shop, "ada", order, drop, 1, address("Kim Vogel")).await;
     }
     ship(&shop, "ord_1", "001").await;
-    shop.call("mira", "POST /v1/orders/ord_3/refund", json!({"amount": 1_050})).await;
+    shop.call("mira", "POST /v1/orders/ord_3/refunds", json!({"amount": 1_050})).await;
     shop.finish_payments().await;
     for (query, expected) in [
         ("status=to_ship", &["ord_3", "ord_2"][..]),

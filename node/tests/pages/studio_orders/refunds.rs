@@ -182,19 +182,12 @@ async fn a_free_order_is_taken_back() {
 }
 
 #[tokio::test]
-async fn the_form_of_the_last_release_still_refunds_but_restocks_nothing_that_was_shipped() {
+async fn a_form_that_has_seen_no_sum_refunds_nothing() {
     let (shop, mut mira) = shop_that_ships().await;
     buy(&shop, "ada", "ord_1", "drp_mug", 3, address("Kim Vogel")).await;
-    ship(&shop, "ord_1", "001").await;
     let token = mira.get(ACTION).await.hidden("/sign-out", "form_token");
-    for (key, amount, units, all_units) in
-        [("a", "15190", "1", "3"), ("a", "15190", "1", "3"), ("b", "10290", "2", "2")]
-    {
-        let fields = [("key", key), ("amount", amount), ("units", units), ("all_units", all_units), ("restock", "on")];
-        assert_eq!(mira.post(ACTION, &[&fields[..], &[("form_token", &token)]].concat()).await.status, 303);
-    }
-    shop.finish_payments().await;
-    assert_eq!((refunds(&shop).await, available(&shop, "drp_mug").await), (vec![4_900, 10_290], json!(97)));
+    assert_eq!(mira.post(ACTION, &[("what", "all"), ("form_token", &token)]).await.status, 409);
+    assert!(refunds(&shop).await.is_empty());
 }
 
 #[tokio::test]

@@ -138,7 +138,7 @@ async fn a_slip_has_the_address_in_local_order_and_the_phone_number() {
         "phone": "+1 787 555 0100",
     });
     buy(&shop, "ada", "ord_1", "drp_mug", 3, address).await;
-    shop.call("mira", "POST /v1/orders/ord_1/refund", json!({"units": 1})).await;
+    shop.call("mira", "POST /v1/orders/ord_1/refunds", json!({"units": 1})).await;
     let single = link(&mira.get("/studio/orders/ord_1").await, "Packing slip");
     for url in [&single, "/studio/drops/drp_mug/slips", "/studio/shipping/slips?all=on"] {
         let parts = ["<bdi>Sam Doe</bdi>", "+1 787 555 0100", "2 × Heron Mug", &reference(&shop, "ord_1")];

@@ -494,7 +494,6 @@ field-territory-not-served = liegt in { $territory }, wohin der Drop nicht verse
 field-access-code = gehört nicht zu diesem Drop
 field-statement = muss von einem Kauf in diesem Drop handeln, der zu spät kam
 field-payment-method = muss aus 1 bis { $most } Zeichen von A-Z, a-z, 0-9, _ und - bestehen
-field-units-or-amount = geht nicht zusammen mit amount
 field-refund-left = muss zwischen 1 und { $left } liegen: So viel wurde noch nicht erstattet
 field-units-left = muss zwischen 1 und { $left } liegen; kostenlose Stücke gehen nur zusammen zurück
 field-restock = geht nur bei einer vollen Erstattung, oder mit units

@@ -457,7 +457,6 @@ field-territory-not-served = is in { $territory }, which the drop does not ship 
 field-access-code = is not the code of this drop
 field-statement = must be one about a late purchase of this drop
 field-payment-method = must be 1 to { $most } of A-Z, a-z, 0-9, _ and -
-field-units-or-amount = cannot be given together with amount
 field-refund-left = must be 1 to { NUMBER($left, useGrouping: "false") }, the amount that was not refunded yet
 field-units-left = must be 1 to { NUMBER($left, useGrouping: "false") }; free units only go back together
 field-restock = is only possible with a full refund, or with units

@@ -494,7 +494,6 @@ field-territory-not-served = es de { $territory }, adonde el drop no se envía
 field-access-code = no es el de este drop
 field-statement = debe tratar de una compra tardía en este drop
 field-payment-method = debe tener de 1 a { $most } caracteres de A-Z, a-z, 0-9, _ y -
-field-units-or-amount = no se puede indicar junto con amount
 field-refund-left = debe estar entre 1 y { $left }, el importe que aún no se ha reembolsado
 field-units-left = debe estar entre 1 y { $left }; las unidades gratuitas solo se devuelven juntas
 field-restock = solo es posible con un reembolso total, o con units

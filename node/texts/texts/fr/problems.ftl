@@ -495,7 +495,6 @@ field-territory-not-served = relève de { $territory }, où le drop n'est pas ex
 field-access-code = n'est pas celui de ce drop
 field-statement = doit porter sur un achat tardif dans ce drop
 field-payment-method = doit avoir de 1 à { $most } caractères parmi A-Z, a-z, 0-9, _ et -
-field-units-or-amount = ne peut pas être donné avec amount
 field-refund-left = doit être entre 1 et { $left }, le montant qui n'a pas encore été remboursé
 field-units-left = doit être entre 1 et { $left } ; les exemplaires gratuits ne reviennent qu'ensemble
 field-restock = n'est possible qu'avec un remboursement total, ou avec units

@@ -147,19 +147,6 @@ operations! {
         200: "The changed order.",
     }
 
-    /// Refund a confirmed order, in full or in part.
-    ///
-    /// Only for the creator of the drop and for operators. Units are refunded at the unit price; the last units refund
-    /// everything that is left, including shipping.
-    RefundOrder(id: "`ord_…`") {
-        POST "/v1/orders/{id}/refund",
-        tag: "orders",
-        released_id: "refund",
-        body: orders::RefundRequest,
-        response: models::Order,
-        202: "The refund was started. The response is the changed order.",
-    }
-
     /// Read an order.
     ///
     /// Only for the buyer, the creator of the drop and operators. The creator sees it as in the list of the drop's orders.

@@ -65,7 +65,7 @@ impl Shop {
 
     /// Refunds `amount`, or everything that is left. `false` if that is not possible.
     pub async fn refund(&self, order: &str, key: &str, amount: Option<u64>, restock: bool) -> Result<bool> {
-        let path = format!("/v1/orders/{order}/refund");
+        let path = format!("/v1/orders/{order}/refunds");
         let mut body = json!({ "restock": restock });
         if let Some(amount) = amount {
             body["amount"] = json!(amount);

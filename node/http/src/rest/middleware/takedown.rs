@@ -17,11 +17,10 @@ use crate::auth::Identity;
 use crate::rest::problem::Problem;
 use crate::rest::{AppState, error_codes};
 
-const ALLOWED_WRITES: [&Signature; 11] = [
+const ALLOWED_WRITES: [&Signature; 10] = [
     op::PauseDrop::SIGNATURE,
     op::EndDrop::SIGNATURE,
     op::CancelDrop::SIGNATURE,
-    op::RefundOrder::SIGNATURE,
     op::RefundOrders::SIGNATURE,
     op::RefundSales::SIGNATURE,
     op::CreateRefund::SIGNATURE,

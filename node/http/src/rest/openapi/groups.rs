@@ -29,7 +29,6 @@ struct Superseded {
 
 /// These keep working, like all released operations.
 const SUPERSEDED: &[Superseded] = &[
-    Superseded { operation: op::RefundOrder::SIGNATURE, successor: op::CreateRefund::SIGNATURE },
     Superseded { operation: op::RestockDrop::SIGNATURE, successor: op::AddDropItems::SIGNATURE },
     Superseded { operation: op::WithdrawUnits::SIGNATURE, successor: op::AddDropItems::SIGNATURE },
 ];

@@ -219,7 +219,7 @@ fn body(route: &str, world: &Fixture) -> Value {
             json!({"accounts": [{"email": "new@example.com", "display_name": "New", "role": "buyer"}]})
         }
         "POST /v1/admin/followers" => json!({"creator_id": world.creator, "followers": [world.buyer]}),
-        "POST /v1/orders/{id}/refund" | "POST /v1/webhook_endpoints/{id}/rotate" => json!({}),
+        "POST /v1/webhook_endpoints/{id}/rotate" => json!({}),
         "POST /v1/webhook_endpoints" => json!({"url": "https://shop.example/more"}),
         "PATCH /v1/webhook_endpoints/{id}" => json!({"enabled": false}),
         "POST /v1/password_resets" | "POST /v1/sign_in_codes" => json!({"email": "bo@example.com"}),

@@ -154,7 +154,6 @@ pub const TABLE: &[Row] = &[
     row("GET /v1/drops/{id}/payment_methods", "200 200 200 200 200", "404 404 404 404 404"),
     row("GET /v1/me/payment_methods", "401 403 200 200 403", ""),
     row("POST /v1/orders/{id}/cancel", "401 200 200 404 200", "401 404 404 404 404"),
-    row("POST /v1/orders/{id}/refund", "401 403 409 404 409", "401 403 404 404 404"),
     row("GET /v1/orders/{id}/refund_quote", "401 403 409 404 409", "401 403 404 404 404"),
     row("POST /v1/orders/{id}/refunds/retry", "401 403 409 404 409", "401 403 404 404 404"),
     row("PUT /v1/admin/orders/{id}/payment_outcome", "401 403 403 403 409", "401 403 403 403 404"),

@@ -5,10 +5,8 @@ use axum::extract::{Path, Query};
 use http::StatusCode;
 use livedrop_proto::rest::Money;
 use livedrop_proto::rest::operations as op;
-use livedrop_proto::rest::orders::RefundRequest;
 use livedrop_proto::rest::problem::code;
 use livedrop_proto::rest::refunds::{QuoteRefund, RefundQuote};
-use serde::Deserialize;
 
 use super::order::SellerOrder;
 use super::query::url;
@@ -289,11 +287,9 @@ pub async fn submit(context: RequestContext, Path(id): Path<String>, form: Uploa
     let order = SellerOrder::load(&context, &id).await?;
     let typed = RefundForm::new(&form.fields)?;
     // Without money, the API cannot tell that another window has removed the same units already.
-    if typed.total == Some(0) && order.can_refund() && typed.is_outdated(&order) {
+    let is_outdated = typed.total == Some(0) && order.can_refund() && typed.is_outdated(&order);
+    if is_outdated || typed.seen.is_none() {
         return render_form(&context, StatusCode::CONFLICT, order, typed, Refusal::new("", t("refund-changed"))).await;
-    }
-    if typed.seen.is_none() {
-        return submit_old_form(&context, &order, form.parse()?).await;
     }
 
     let choice = match typed.choice(&order.sale.amount.currency) {
@@ -304,11 +300,7 @@ pub async fn submit(context: RequestContext, Path(id): Path<String>, form: Uploa
     if let Err(error) = context.api().request(refund).idempotent().execute().await {
         return render_refusal(&context, &id, typed, error).await;
     }
-    Ok(refunded(&order))
-}
-
-fn refunded(order: &SellerOrder) -> Page {
-    Page::redirect(&format!("{}?done=refund", order.url()))
+    Ok(Page::redirect(&format!("{}?done=refund", order.url())))
 }
 
 /// Shows the form again if the API has refused for certain. After other errors the refund may have been made, so their
@@ -332,28 +324,4 @@ async fn render_refusal(
         Some(_) => Refusal::new("", field_error_text(&problem, &LABELS)),
     };
     render_form(context, status, SellerOrder::load(context, id).await?, typed, refusal).await
-}
-
-/// The form that a drop's page had for each order.
-#[derive(Deserialize)]
-struct OldForm {
-    restock: Option<String>,
-    /// All that was left of the order, in minor units, as the form showed it.
-    amount: Option<u64>,
-    /// How many units are refunded, and how many there were to choose from.
-    units: Option<u32>,
-    all_units: Option<u32>,
-    /// The idempotency key.
-    key: Option<String>,
-}
-
-async fn submit_old_form(context: &RequestContext, order: &SellerOrder, form: OldForm) -> Result<Page, PageError> {
-    let units = form.units.filter(|units| Some(*units) != form.all_units);
-    let amount = form.amount.filter(|_| units.is_none());
-    // That form had the box ticked for shipped orders too.
-    let restock = form.restock.is_some() && order.sale.shipments.is_empty();
-    let refund = RefundRequest { amount, restock, units };
-    let key = form.key.unwrap_or_else(|| format!("studio-refund-{}", order.sale.id));
-    context.api().request(op::RefundOrder::new(&order.sale.id, refund)).idempotency_key(&key).execute().await?;
-    Ok(refunded(order))
 }

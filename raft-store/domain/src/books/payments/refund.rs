@@ -13,7 +13,8 @@ use crate::selling::{drops, orders};
 use crate::{ApplyError, Entry, FatalError, Feature, Money, Timestamp};
 
 /// Refunds a part of a charge, some units without their postage, or all that remains, for the creator of the drop or an
-/// operator. Some units are for sale again at once; the gateway is asked until the refund is done.
+/// operator. Some units are for sale again at once; the gateway is asked until the refund is done. Only nodes of 0.8.0 and
+/// earlier propose this command.
 ///
 /// Rejects, in this order: `NotFound` (also for everybody else), `WrongStatus`, `Disputed`, `BadUnits`,
 /// `LinesRequired`, `BadAmount`, `RestockNeedsAll`, `RestockShipped` (if it was collected), `TooManyRefunds`. Emits

@@ -1,10 +1,10 @@
-//! Payments, cancellations and refunds of orders.
+//! Payments and cancellations of orders.
 
 use axum::extract::{OriginalUri, Path, State};
 use http::{HeaderMap, StatusCode, Uri};
 use livedrop_domain::books::payments::{self, METHOD_MAX, PaymentTerms};
 use livedrop_domain::selling::{drops, orders};
-use livedrop_domain::{AccountId, Money, OrderId, Rejection};
+use livedrop_domain::{AccountId, OrderId, Rejection};
 use livedrop_proto::rest::models;
 use livedrop_proto::rest::orders as api;
 use livedrop_proto::rest::payment_methods::NewPayment;
@@ -18,16 +18,15 @@ use crate::rest::consistency;
 use crate::rest::context::Context;
 use crate::rest::error_codes;
 use crate::rest::handlers::payment_methods::checked_choice;
-use crate::rest::middleware::idempotency::{propose_idempotent, propose_idempotent_as, required_key};
-use crate::rest::middleware::identity::{Caller, Manager};
+use crate::rest::middleware::idempotency::{propose_idempotent, required_key};
+use crate::rest::middleware::identity::Caller;
 use crate::rest::middleware::rights;
 use crate::rest::problem::Problem;
 use crate::rest::response::ApiResponse;
-use crate::rest::validation::{Validator, amount_detail};
+use crate::rest::validation::Validator;
 use livedrop_consensus::backend::read_state;
 use livedrop_domain::OperatorIdentity;
 use livedrop_domain::people::accounts::{Right, Role};
-use livedrop_payments::stripe::amounts;
 
 /// The terms of a payment with this method. Rejects malformed methods, and buyers or networks with too many declines.
 pub async fn payment_terms(
@@ -175,54 +174,4 @@ async fn is_managed_order(state: &AppState, caller: &Caller, id: OrderId) -> Res
     let drop = read_state(&*state.backend, |view| drops::get(view, order.drop_id))?.value;
     let is_manager = caller.0.role == Role::Operator || drop.is_some_and(|drop| drop.creator_id == caller.account_id());
     Ok(is_manager && order.buyer_id != caller.account_id())
-}
-
-/// Refund a confirmed order, in full or in part.
-pub async fn refund(
-    State(state): State<AppState>,
-    manager: Manager,
-    Path(id): Path<String>,
-    headers: HeaderMap,
-    context: Context,
-) -> Result<ApiResponse<models::Order>, Problem> {
-    let (requested_by, operator) = match manager {
-        Manager::Creator(id) => (id, None),
-        // All users of a node's operator token count as one.
-        Manager::Operator(by) => (by.account.unwrap_or(AccountId::from_u128(0)), Some(by)),
-    };
-    let idempotency = required_key(&headers, requested_by, "POST", &format!("/v1/orders/{id}/refund"), &context.body)?;
-    let order_id: OrderId = id.parse().map_err(|_| Problem::not_found("order"))?;
-    let body: api::RefundRequest = body::parse(&headers, &context.body)?;
-    let is_operator = operator.is_some();
-    let api::RefundRequest { amount, restock, units } = body;
-    if units.is_some() && amount.is_some() {
-        return Err(Problem::field("/units", text("field-units-or-amount")));
-    }
-    if let Some(part) = amount {
-        ensure_refundable(&state, order_id, (requested_by, is_operator), part)?;
-    }
-    let refund = payments::RequestRefund { order_id, requested_by, is_operator, amount, restock, units };
-    let ((order, payment), commit) = propose_idempotent_as(&state, &context, operator, idempotency, refund).await?;
-    state.trace_to_order(&context.request_id, order.id);
-    Ok(order_response(StatusCode::ACCEPTED, &order, Some(&payment)).at(commit))
-}
-
-/// Rejects amounts that the gateway cannot refund. Orders that the caller may not refund are left to the state machine,
-/// which reports them as not found.
-fn ensure_refundable(
-    state: &AppState,
-    id: OrderId,
-    (by, operator): (AccountId, bool),
-    part: u64,
-) -> Result<(), Problem> {
-    let read = read_state(&*state.backend, |view| {
-        let Some(order) = orders::get(view, id)? else { return Ok(None) };
-        let is_allowed = operator || drops::get(view, order.drop_id)?.is_some_and(|drop| drop.creator_id == by);
-        if is_allowed { payments::get(view, id) } else { Ok(None) }
-    })?;
-    match read.value.filter(|payment| payment.gateway == payments::Gateway::Stripe) {
-        Some(payment) => amounts::ensure_divisible(Money { amount: part, ..payment.amount })
-            .map_err(|unfit| Problem::field("/amount", amount_detail(&unfit))),
-        None => Ok(()),
-    }
 }

@@ -160,18 +160,6 @@ pub fn register(registry: &mut Registry) {
     routes.add::<op::CancelOrder, _>(orders::pay::cancel).scope(Right::Buy).site_keys().rejects(&[&WRONG_STATUS]);
 
     let mut routes = registry.of(Component::Payments);
-    routes.add::<op::RefundOrder, _>(orders::pay::refund).scope(Right::Sell).header(Header::idempotency_key()).rejects(
-        &[
-            &IDEMPOTENCY_KEY_REQUIRED,
-            &BAD_REQUEST,
-            &FORBIDDEN,
-            &NOT_FOUND,
-            &WRONG_STATUS,
-            &TOO_MANY_REFUNDS,
-            &INVALID_REQUEST,
-            &IDEMPOTENCY_KEY_REUSED,
-        ],
-    );
     routes.add::<op::QuoteRefund, _>(orders::refunds::quote).scope(Right::Sell).rejects(&[
         &NOT_FOUND,
         &WRONG_STATUS,
