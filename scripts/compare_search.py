@@ -25,6 +25,8 @@ id = "compare"
 members = [{{ id = 1, peer = "127.0.0.1:{peer_port}", http = "{url}" }}]
 [draws]
 beacon_urls = ""
+[sellers]
+approval = "open"
 [limits]
 enabled = false
 """

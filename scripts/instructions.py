@@ -45,6 +45,8 @@ tolerance_ms = 86400000
 [auth]
 password_memory_kib = 64
 password_passes = 1
+[sellers]
+approval = "open"
 [limits]
 account_burst = 1000000
 address_burst = 1000000

@@ -80,6 +80,7 @@ impl Shop {
             r#"
             cluster = {{ id = "shop", members = [{}] }}
             http.tls = {{ certificate = "certificates/node-{{id}}.pem", key = "certificates/node-{{id}}.key" }}
+            sellers.approval = "open"
             storage.ballast_bytes = 0
             "#,
             [1, 2, 3].map(member).join(", ")

@@ -1,5 +1,6 @@
 //! `livedropd init`: its files and errors, its own HTTPS, its Caddyfile in a real Caddy, and its node growing to three.
 
+use std::collections::BTreeMap;
 use std::fs::{self, File};
 use std::io::{BufRead, BufReader, Write};
 use std::net::TcpListener;
@@ -29,6 +30,7 @@ pub fn tests() -> Vec<Trial> {
     let script = (!is_installed("script")).then(|| "script, of util-linux, is not installed".to_owned());
     vec![
         external_test("init_writes_a_safe_configuration_and_overwrites_nothing", None, writes_a_safe_configuration),
+        external_test("init_leaves_every_choice_to_the_built_in_defaults", None, writes_only_its_answers),
         external_test("init_prints_lines_that_work_when_pasted_at_once", None, prints_lines_to_paste),
         external_test("init_names_bad_input_and_leaves_no_files", None, names_bad_input),
         external_test("init_with_https_writes_no_caddyfile_and_names_the_terms", None, configures_https),
@@ -170,6 +172,69 @@ async fn writes_a_safe_configuration() {
 
     assert!(failure(&mut shop.init(SANDBOX), 2).contains("livedrop.toml"));
     assert_eq!(shop.read("livedrop.toml"), config);
+}
+
+/// The options that describe one installation: its addresses, its files and the operator's answers.
+const OF_INSTALLATION: [&str; 20] = [
+    "node.data_dir",
+    "http.public_url",
+    "http.trusted_proxies",
+    "http.tls.certificate",
+    "http.tls.key",
+    "https.listen",
+    "https.redirect_listen",
+    "peer.tls.authority",
+    "peer.tls.certificate",
+    "peer.tls.key",
+    "shop.name",
+    "shop.contact",
+    "shop.pages",
+    "payments.gateway",
+    "payments.stripe_key_file",
+    "payments.stripe_publishable_key",
+    "payments.stripe_webhook_secrets_file",
+    "mail.server",
+    "mail.from",
+    "mail.news_from",
+];
+
+/// A shop that is set up without `init` must be as safe, so `init` may decide nothing of its own.
+async fn writes_only_its_answers() {
+    let behind_caddy = "shop.localhost --contact help@shop.example --pages legal --stripe-key-file key \
+                        --stripe-publishable-key pk_live_1 --stripe-webhook-secret-file webhook \
+                        --mail-server smtps://smtp.example";
+    for has_https in [false, true] {
+        let shop = Workspace::new();
+        let mut init = if has_https { shop.init_with_https("") } else { shop.init(behind_caddy) };
+        successful_output(init.output());
+
+        let written = shop.read("livedrop.toml");
+        let (cluster, _) = written.split_once("[node]").unwrap();
+        fs::write(shop.path("shortest.toml"), cluster).unwrap();
+        let built_in = effective_options(&shop, "shortest.toml");
+        assert!(built_in.len() > 100, "{built_in:?}");
+
+        for (option, value) in effective_options(&shop, "livedrop.toml") {
+            if !OF_INSTALLATION.contains(&option.as_str()) {
+                assert_eq!(built_in.get(&option), Some(&value), "{option}");
+            }
+        }
+    }
+}
+
+/// The value of each option as `livedropd check` prints it, by its path.
+fn effective_options(shop: &Workspace, file: &str) -> BTreeMap<String, String> {
+    let printed = successful_output(shop.livedropd(&format!("check --config shop/{file}")).output());
+    let mut options = BTreeMap::new();
+    let mut section = "";
+    for line in printed.lines().filter(|line| !line.starts_with('#')) {
+        if let Some(name) = line.strip_prefix('[') {
+            section = name.trim_end_matches(']');
+        } else if let Some((key, value)) = line.split_once(" = ") {
+            options.insert(format!("{section}.{key}"), value.to_owned());
+        }
+    }
+    options
 }
 
 async fn prints_lines_to_paste() {

@@ -66,7 +66,7 @@ impl Services {
         for (example, own) in [
             ("\"pk_live_REPLACE\"", format!("\"pk_test_double\"\nstripe_url = \"{}\"", self.gateway.url())),
             ("smtps://smtp.example", self.relay.url()),
-            ("approval = \"required\"", String::new()),
+            ("[payments]", "[sellers]\napproval = \"open\"\n\n[payments]".to_owned()),
         ] {
             ensure!(config.contains(example), "livedrop.toml lacks {example}");
             config = config.replace(example, &own);

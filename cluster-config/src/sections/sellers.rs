@@ -35,10 +35,10 @@ section! {
         /// With "required", new creators can prepare products, but are not listed and cannot schedule drops or invite
         /// followers until an operator approves them, and no creator can take the name of another one or of the shop.
         /// Existing creators count as approved. With "open", anybody can sign up and sell at once.
-        approval: SellerApproval = SellerApproval::Open, OneOf(APPROVALS);
+        approval: SellerApproval = SellerApproval::Required, OneOf(APPROVALS);
         /// Whether everybody can see the names of a creator's followers. If not, only that creator and operators can.
         /// The number of followers is always public.
-        public_followers: bool = true, Boolean;
+        public_followers: bool = false, Boolean;
         /// With "shop", buyers pay the operator's account, and the operator pays the creators. With "connect", they pay
         /// each creator's own Stripe account, which the creator sets up in the studio before scheduling a paid drop. A
         /// drop keeps the account that it was scheduled with.

@@ -49,7 +49,7 @@ async fn an_address_is_shown_only_while_its_owner_shares_it() {
         assert!(!shown.contains(&email("ben")), "{shown}");
     }
     assert_eq!(shop.get("mira", "/v1/me/followers/usr_ben").await["name"], "Ben");
-    assert!(!shop.get("", "/v1/creators/usr_mira/followers").await.to_string().contains(&email("ada")));
+    assert!(!shop.get("mira", "/v1/creators/usr_mira/followers").await.to_string().contains(&email("ada")));
     assert_eq!(shop.get("ada", "/v1/me/email_shares").await["items"].as_array().map(Vec::len), Some(1));
 
     let key = shop.call("mira", "POST /v1/me/api_keys", json!({"name": "Reports", "rights": ["read"]})).await;

@@ -100,6 +100,7 @@ fn quoted_path(path: &Path) -> String {
     quoted(&path.to_string_lossy())
 }
 
+/// Has only what describes this installation. Any other choice is a built-in default, so that it holds for every shop.
 fn config(layout: &Layout, answers: &Answers) -> String {
     let Answers { domain, peer, .. } = answers;
     let certificate = |name: &str| quoted_path(&layout.certificates().join(name));
@@ -139,11 +140,6 @@ name = {name}
 contact = {contact}
 # Terms, privacy policy and legal notice, as Markdown files.
 {pages}
-
-[sellers]
-# Creators can sell only after an operator has approved them.
-approval = "required"
-public_followers = false
 
 [payments]
 {payments}

@@ -10,6 +10,7 @@ use serde_json::{Value, json};
 
 use crate::fixture::{NOW, Node, OPERATOR_TOKEN, PASSWORD, TestResponse, caller_limits, items, photo};
 
+const OPEN: SellerPolicy = SellerPolicy { requires_approval: false, hides_followers: false };
 const STRICT: SellerPolicy = SellerPolicy { requires_approval: true, hides_followers: true };
 
 fn shop(sellers: SellerPolicy) -> Node {
@@ -40,7 +41,7 @@ async fn sign_up(node: &Node, name: &str) -> TestResponse {
 
 #[tokio::test]
 async fn what_is_taken_down_exists_only_for_its_creator_and_operators() {
-    let node = shop(SellerPolicy::default());
+    let node = shop(OPEN);
     let (cora, bo) = (node.account("cora", "creator").await, node.account("bo", "buyer").await);
     let picture = node.upload(&cora, photo(20, 10)).await.expect(201).text_at("id");
     let product = json!({"name": "Poster", "price": {"amount": 999, "currency": "EUR"}, "pictures": [picture]});
@@ -102,7 +103,7 @@ async fn what_is_taken_down_exists_only_for_its_creator_and_operators() {
 
 #[tokio::test]
 async fn a_takedown_closes_the_streams_of_the_drop() {
-    let node = shop(SellerPolicy::default());
+    let node = shop(OPEN);
     let cora = node.account("cora", "creator").await;
     let (drop, other) = (node.drop(&cora, json!({"stock": 5})).await, node.drop(&cora, json!({"stock": 5})).await);
     let mut stream = node.get(&format!("/v1/drops/{drop}/events")).stream().await;
@@ -116,7 +117,7 @@ async fn a_takedown_closes_the_streams_of_the_drop() {
 
 #[tokio::test]
 async fn pages_of_lists_stay_full_around_hidden_entries() {
-    let node = shop(SellerPolicy::default());
+    let node = shop(OPEN);
     let cora = node.account("cora", "creator").await;
     let mut visible = Vec::new();
     for number in 0..9 {
@@ -142,7 +143,7 @@ async fn pages_of_lists_stay_full_around_hidden_entries() {
 
 #[tokio::test]
 async fn an_operator_stops_any_drop_under_its_own_name() {
-    let node = shop(SellerPolicy::default());
+    let node = shop(OPEN);
     let (cora, olga) = (node.account("cora", "creator").await, node.account("olga", "operator").await);
     let drop = node.drop(&cora, json!({"stock": 5})).await;
     for action in ["pause", "end", "cancel"] {
@@ -226,7 +227,7 @@ async fn no_creator_takes_the_name_of_another_or_of_the_shop() {
 
 #[tokio::test]
 async fn a_buyer_becomes_a_creator_without_signing_in_again() {
-    for (policy, status) in [(SellerPolicy::default(), "approved"), (STRICT, "pending")] {
+    for (policy, status) in [(OPEN, "approved"), (STRICT, "pending")] {
         let node = shop(policy);
         node.account("bo", "buyer").await;
         let session = node.sign_in("bo").await;
@@ -256,7 +257,7 @@ async fn private_followers_are_listed_for_their_creator_only() {
 
 #[tokio::test]
 async fn a_creator_who_is_taken_down_can_wind_up_but_neither_reach_buyers_nor_start_again() {
-    let node = shop(SellerPolicy::default());
+    let node = shop(OPEN);
     let cora = node.account("cora", "creator").await;
     let (drop, creator) = (node.drop(&cora, json!({"stock": 5})).await, own_id(&node, &cora).await);
     take_down(&node, &creator).await.expect(200);
@@ -280,4 +281,28 @@ async fn a_creator_who_is_taken_down_can_wind_up_but_neither_reach_buyers_nor_st
 
     node.call("DELETE", &format!("/v1/admin/takedowns/{creator}")).token(OPERATOR_TOKEN).send().await.expect(204);
     node.call("DELETE", "/v1/me").token(&cora).send().await.expect(204);
+}
+
+#[tokio::test]
+async fn by_default_new_sellers_wait_and_followers_are_private_but_earlier_sellers_go_on() {
+    let open = shop(OPEN);
+    let cora = open.account("cora", "creator").await;
+    let earlier = open.drop(&cora, json!({"stock": 5})).await;
+
+    let mut parts = Node::parts(&open.backend, Default::default(), caller_limits());
+    parts.sellers = SellerPolicy::from(&crate::fixture::config().sellers);
+    let node = Node::with_parts(open.backend.clone(), parts);
+    let cora = node.sign_in("cora").await["access_token"].as_str().expect("it is text").to_owned();
+    let later = node.drop(&cora, json!({"stock": 5})).await;
+    let bo = node.account("bo", "buyer").await;
+    for drop in [earlier, later] {
+        node.buy(&bo, &drop, 1, &drop).send().await.expect(201);
+    }
+    let followers = format!("/v1/creators/{}/followers", own_id(&node, &cora).await);
+    node.get(&followers).token(&bo).send().await.expect(403);
+
+    sign_up(&node, "Nell").await.expect(201);
+    let nell = node.sign_in("new").await["access_token"].as_str().expect("it is text").to_owned();
+    let terms = json!({"product_id": node.product(&nell).await.text_at("id"), "stock": 1});
+    node.post("/v1/drops", terms).token(&nell).send().await.expect_problem(403, "seller_not_approved");
 }

@@ -62,8 +62,8 @@ impl SharedParts {
         let config = NodeConfig::parse(Some(("shop.toml", &text)), std::iter::empty(), Default::default());
         let mut config = config.expect("the configuration is valid");
         config.webhooks.allow_private = options.allow_private;
-        if options.requires_approval {
-            config.sellers.approval = livedrop_config::SellerApproval::Required;
+        if !options.requires_approval {
+            config.sellers.approval = livedrop_config::SellerApproval::Open;
         }
         if let Some(url) = &options.bucket_url {
             let keys_file = folder.path().join("bucket.keys");

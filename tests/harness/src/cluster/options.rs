@@ -77,6 +77,8 @@ impl Options {
         .set("auth", "password_passes", 1)
         .set("auth", "password_hash_queue", 10_000)
         .set("limits", "enabled", false)
+        .set_text("sellers", "approval", "open")
+        .set("sellers", "public_followers", true)
         .set("storage", "ballast_bytes", 0)
         .set_text("draws", "beacon_urls", "")
         .with_stretched_conversions()

@@ -25,7 +25,7 @@ use livedrop_schema::format;
 use livedrop_workers::name_keys::{look_alike, name_keys};
 
 /// The options of `[sellers]` that these routes need.
-#[derive(Debug, Clone, Copy, Default)]
+#[derive(Debug, Clone, Copy)]
 pub struct SellerPolicy {
     /// Whether new creators need approval, and their names must differ.
     pub requires_approval: bool,
