@@ -3,7 +3,7 @@
 use livedrop_proto::rest::List;
 use livedrop_proto::rest::bills::{Bill, ReadBill};
 use livedrop_proto::rest::delivery::{
-    Address, NewShipment, OrderNames, ParcelsShipped, ReadAddress, ReadOrderNames, Receipt, ShipParcels, Shipment,
+    Address, NewShipment, OrderNames, ParcelsShipped, ReadOrderNames, Receipt, ShipParcels, Shipment,
 };
 use livedrop_proto::rest::list::Page;
 use livedrop_proto::rest::models::{self, Order, Parcel, ShippingAddress};
@@ -44,8 +44,7 @@ impl Client {
 
     /// Like [`address`](Self::address), with the phone number and the note.
     pub async fn shipping_address(&self, order: &str) -> Result<Option<ShippingAddress>, Error> {
-        let read = op::ReadOrderAddress::new(order).with_query(ReadAddress::with_phone_and_note());
-        Ok(self.find(Call::new(read)).await?.map(|response| response.body))
+        Ok(self.find(Call::new(op::ReadOrderAddress::new(order))).await?.map(|response| response.body))
     }
 
     /// Records that a parcel was sent, and notifies the buyer. The same carrier and number are recorded once; a new link

@@ -24,6 +24,7 @@ mod protected;
 mod reports;
 mod retry;
 mod room_file;
+mod round_trips;
 mod sales;
 mod seller_details;
 mod sellers;

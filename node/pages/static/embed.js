@@ -28,13 +28,11 @@
    * @property {boolean} [cart]
    * @property {Details[]} [item_details]
    * @property {{ place: string, slots: { ends_at: string }[] }} [pickup]
-   * @property {unknown[]} [additional_postage]
    * @property {{ name: string, price: Money, pictures?: string[], image_url: string | null }} product
    * @property {{ sku: string, stock: number, available: number, held: number, sold: number }[]} items
    * @property {boolean} [timed_edition]
    * @property {number} per_customer_limit
-   * @property {{ postage: Money }[]} [ships_to]
-   * @property {{ postage: Money, not_shipped?: boolean, tax_percent?: string }[]} [destinations]
+   * @property {{ postage: Money, additional_postage?: Money, not_shipped?: boolean, tax_percent?: string }[]} [ships_to]
    * @property {boolean} [tax_added]
    * @property {string} [added_tax_percent]
    * @property {{ status: string }} [draw]
@@ -227,8 +225,8 @@
     return (amount / 10 ** digits).toLocaleString(language, { style: "currency", currency, ...places });
   };
 
-  const describeShipping = (/** @type {Drop} */ { ships_to = [], destinations, additional_postage, item_details }) => {
-    const served = destinations?.filter(({ not_shipped }) => !not_shipped) ?? ships_to;
+  const describeShipping = (/** @type {Drop} */ { ships_to = [], item_details }) => {
+    const served = ships_to.filter(({ not_shipped }) => !not_shipped);
     const rates = served.map(({ postage }) => postage).sort((one, other) => one.amount - other.amount);
     const shipped = item_details?.filter(({ no_shipping }) => !no_shipping);
     if (!rates.length || shipped?.length === 0) return "";
@@ -237,13 +235,13 @@
       return t("embed-shipping-from", money(amounts.sort((one, other) => one.amount - other.amount)[0]));
     }
     const isFlat = rates.every(({ amount }) => amount === rates[0].amount);
-    if (additional_postage) return t("embed-shipping-from", money(rates[0]));
+    if (served.some(({ additional_postage }) => additional_postage)) return t("embed-shipping-from", money(rates[0]));
     if (!rates[0].amount) return t(isFlat ? "embed-free-shipping" : "embed-some-free-shipping");
     return t(isFlat ? "embed-shipping" : "embed-shipping-from", money(rates[0]));
   };
 
-  const describeTax = (/** @type {Drop} */ { tax_added, added_tax_percent, destinations = [] }) => {
-    const hasRate = added_tax_percent || destinations.some(({ tax_percent }) => Number(tax_percent) > 0);
+  const describeTax = (/** @type {Drop} */ { tax_added, added_tax_percent, ships_to = [] }) => {
+    const hasRate = added_tax_percent || ships_to.some(({ tax_percent }) => Number(tax_percent) > 0);
     return tax_added && hasRate ? t("embed-plus-tax") : "";
   };
 

@@ -37,29 +37,6 @@ pub struct Address {
     pub country: String,
 }
 
-/// `GET /v1/orders/{id}/address` and `GET /v1/me/address`.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
-#[into_params(parameter_in = Query)]
-#[non_exhaustive]
-pub struct ReadAddress {
-    /// Includes `phone`. It is left out by default, because earlier clients reject addresses with unknown fields.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub with_phone: Option<bool>,
-    /// Includes the `note` of an order, which is left out for the same reason.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub with_note: Option<bool>,
-}
-
-impl ReadAddress {
-    pub fn with_phone() -> Self {
-        ReadAddress { with_phone: Some(true), with_note: None }
-    }
-
-    pub fn with_phone_and_note() -> Self {
-        ReadAddress { with_phone: Some(true), with_note: Some(true) }
-    }
-}
-
 /// A country that a drop ships to.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]

@@ -156,7 +156,7 @@ pub struct Drop {
     #[schema(format = DateTime)]
     pub created_at: String,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub ships_to: Vec<Destination>,
+    pub ships_to: Vec<super::destinations::DestinationRate>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(format = Date)]
     pub ships_by: Option<String>,

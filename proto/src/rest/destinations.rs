@@ -6,7 +6,6 @@ use serde_with::skip_serializing_none;
 use utoipa::ToSchema;
 
 use super::Money;
-use super::delivery::Destination;
 use super::items::{AdditionalPostage, ShippingRate};
 use crate::input::country::OTHER;
 
@@ -102,10 +101,11 @@ pub(super) fn no_postage() -> Money {
     Money { amount: 0, currency: String::new() }
 }
 
-/// The rates of a response, as a request takes them.
+/// The rates of a response, as a request takes them. A node of 0.8.0 has only a summary in `ships_to`, and a client must
+/// not send that back during an upgrade.
 pub(super) fn shipping_rates(
     destinations: &[DestinationRate],
-    ships_to: &[Destination],
+    ships_to: &[DestinationRate],
     additional: &[AdditionalPostage],
 ) -> Vec<ShippingRate> {
     let exact = |destination: DestinationRate| {
@@ -132,10 +132,10 @@ pub(super) fn shipping_rates(
             free_from,
         }
     };
-    let of_country = |destination: &Destination| {
+    let of_country = |destination: &DestinationRate| {
         let additional = additional.iter().find(|additional| additional.country == destination.country);
         let additional_postage = additional.map(|additional| additional.postage.clone());
-        ShippingRate { additional_postage, ..destination.clone().into() }
+        ShippingRate { additional_postage, ..exact(destination.clone()) }
     };
     match destinations {
         [] => ships_to.iter().map(of_country).collect(),

@@ -111,15 +111,14 @@ impl<'de> Deserialize<'de> for NewDropDefaults {
 #[builder(on(String, into))]
 #[non_exhaustive]
 pub struct DropDefaults {
-    /// Shipping rates, ordered by country.
+    /// Shipping rates as a request takes them, ordered by country.
     #[builder(default)]
-    pub ships_to: Vec<Destination>,
-    /// The countries of `ships_to` to which each further unit costs more.
+    pub ships_to: Vec<DestinationRate>,
+    /// Deprecated: each row of `ships_to` has its `additional_postage`.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[builder(default)]
     pub additional_postage: Vec<AdditionalPostage>,
-    /// All destinations, if one has more than `ships_to` can say. `ships_to` is then only a summary by
-    /// country: it leaves out exclusions, and has the highest rate of a country that is served only in some regions.
+    /// Deprecated: if present, it is the same as `ships_to`.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[builder(default)]
     pub destinations: Vec<DestinationRate>,
@@ -136,7 +135,7 @@ pub struct DropDefaults {
 }
 
 impl DropDefaults {
-    /// `destinations`, or else `ships_to` together with `additional_postage`.
+    /// `ships_to`, in the type of a request.
     pub fn shipping_rates(&self) -> Vec<ShippingRate> {
         destinations::shipping_rates(&self.destinations, &self.ships_to, &self.additional_postage)
     }

@@ -301,7 +301,7 @@ async fn a_phone_number_is_checked_and_the_api_checks_no_country_rules() {
     let refused = shop.set_address(&id, to("call me")).await.expect(422).json();
     assert_eq!(refused["errors"][0]["pointer"], "/phone");
     shop.set_address(&id, to("+1 555 0100")).await.expect(200);
-    let read = shop.get("/v1/me/address?with_phone=true", &shop.buyer).await.expect(200).json();
+    let read = shop.get("/v1/me/address", &shop.buyer).await.expect(200).json();
     assert_eq!(read["phone"], "+1 555 0100");
 }
 

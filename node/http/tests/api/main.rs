@@ -59,6 +59,7 @@ mod refresh;
 mod rights;
 mod roles;
 mod room_file;
+mod round_trips;
 mod sales;
 mod search;
 mod second_factor;

@@ -289,7 +289,8 @@ async fn by_default_new_sellers_wait_and_followers_are_private_but_earlier_selle
     let cora = open.account("cora", "creator").await;
     let earlier = open.drop(&cora, json!({"stock": 5})).await;
 
-    let mut parts = Node::parts(&open.backend, Default::default(), caller_limits());
+    let streams = event_streams::Settings::default();
+    let mut parts = Node::parts(&open.backend, streams, caller_limits(), (Gateway::Sandbox, None), None);
     parts.sellers = SellerPolicy::from(&crate::fixture::config().sellers);
     let node = Node::with_parts(open.backend.clone(), parts);
     let cora = node.sign_in("cora").await["access_token"].as_str().expect("it is text").to_owned();

@@ -33,17 +33,16 @@ async fn schedule(shop: &Shop, mut terms: Value) -> TestResponse {
 }
 
 #[tokio::test]
-async fn earlier_clients_get_a_summary_by_country_without_rates_of_added_tax() {
+async fn a_response_has_every_row_as_a_request_takes_it() {
     let shop = nursery().await;
     let drop = read(&shop, &format!("/v1/drops/{}", shop.drop)).await;
-    let summary = json!([{"country": "CA", "postage": euros(1_500)}, {"country": "US", "postage": euros(800)}]);
-    assert_eq!(drop["ships_to"], summary);
     let california = json!({"country": "US", "region": "CA", "postage": euros(800), "tax_percent": "7.25"});
-    assert_eq!(drop["destinations"][3], california);
+    assert_eq!(drop["ships_to"][3], california);
+    assert_eq!(drop["destinations"], drop["ships_to"]);
 
-    let copy = schedule(&shop, json!({"ships_to": drop["destinations"], "tax_percent": "5", "tax_added": true})).await;
+    let copy = schedule(&shop, json!({"ships_to": drop["ships_to"], "tax_percent": "5", "tax_added": true})).await;
     let copy = copy.expect(201).json();
-    assert_eq!(copy["destinations"], drop["destinations"]);
+    assert_eq!(copy["ships_to"], drop["ships_to"]);
     assert_eq!(json!([copy["tax_percent"], copy["added_tax_percent"]]), json!([null, "5"]));
 }
 

@@ -3,7 +3,6 @@
 
 use livedrop_proto::input::country::OTHER;
 use livedrop_proto::rest::Money;
-use livedrop_proto::rest::delivery::ReadAddress;
 use livedrop_proto::rest::models::{Drop, Order};
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::orders::OrderStatus;
@@ -294,11 +293,11 @@ async fn address_form(
     drop: &Drop,
     input: Input,
 ) -> Result<(AddressForm, bool), PageError> {
-    let (api, query) = (context.api(), ReadAddress::with_phone());
+    let api = context.api();
     let has_address = order.shipping.as_ref().is_some_and(|shipping| shipping.country.is_some());
     let known = match has_address {
-        true => api.get_optional(op::ReadOrderAddress::new(&order.id).with_query(query)).await?,
-        false => api.get_optional(op::ReadLatestAddress::new().with_query(query)).await?,
+        true => api.get_optional(op::ReadOrderAddress::new(&order.id)).await?,
+        false => api.get_optional(op::ReadLatestAddress::new()).await?,
     };
     let known_postal = known.as_ref().map(|known| known.postal());
     let is_just_saved = matches!(input.refusal, Some(Refusal::NewTotal));
@@ -316,7 +315,7 @@ async fn address_form(
         form.select(country);
     }
     // Shipping is usually cheapest in the seller's own country.
-    let listed = drop.ships_to.iter().filter(|to| to.country != OTHER);
+    let listed = drop.ships_to.iter().filter(|to| to.country != OTHER && !to.not_shipped);
     let cheapest = listed.min_by_key(|to| to.postage.amount).map(|to| to.country.as_str());
     let of_language = match Language::current() {
         Language::English => None,

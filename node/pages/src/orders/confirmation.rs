@@ -1,6 +1,5 @@
 //! What the page of a confirmed order says about its receipt, its shipment and its creator.
 
-use livedrop_proto::rest::delivery::ReadAddress;
 use livedrop_proto::rest::list::Page;
 use livedrop_proto::rest::messaging::EmailStatus;
 use livedrop_proto::rest::models::{Creator, Drop, Order, Shipment};
@@ -61,7 +60,7 @@ impl Confirmation {
         let (api, id) = (context.api(), &order.id);
         let address = async {
             match order.shipping {
-                Some(_) => api.get_optional(op::ReadOrderAddress::new(id).with_query(ReadAddress::with_phone())).await,
+                Some(_) => api.get_optional(op::ReadOrderAddress::new(id)).await,
                 None => Ok(None),
             }
         };

@@ -1,6 +1,5 @@
 //! Pickup on the page of an order: the form for a name and a slot, and what a confirmed order says about it.
 
-use livedrop_proto::rest::delivery::ReadAddress;
 use livedrop_proto::rest::drops::DropStatus;
 use livedrop_proto::rest::models::{Drop, Order};
 use livedrop_proto::rest::operations as op;
@@ -104,7 +103,7 @@ async fn stored_choice(context: &RequestContext, order: &Order) -> Result<Option
 /// The buyer's note, whether it was given with an address or with a pickup.
 pub async fn stored_note(context: &RequestContext, order: &Order) -> Result<Option<String>, PageError> {
     if order.shipping.as_ref().is_some_and(|shipping| shipping.country.is_some()) {
-        let read = op::ReadOrderAddress::new(&order.id).with_query(ReadAddress::with_phone_and_note());
+        let read = op::ReadOrderAddress::new(&order.id);
         return Ok(context.api().get_optional(read).await?.and_then(|address| address.note));
     }
     Ok(stored_choice(context, order).await?.and_then(|choice| choice.note))

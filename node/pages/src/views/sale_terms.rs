@@ -97,7 +97,7 @@ pub fn zone(drop: &Drop) -> &str {
 }
 
 fn has_further_rates(drop: &Drop) -> bool {
-    !drop.additional_postage.is_empty() || drop.destinations.iter().any(|to| to.additional_postage.is_some())
+    drop.ships_to.iter().any(|to| to.additional_postage.is_some())
 }
 
 /// `Germany €4.90; the rest of the EU €14.90`

@@ -83,7 +83,8 @@ impl Terms {
             );
         }
 
-        let cheapest = drop.ships_to.iter().map(|to| to.postage.amount).min().unwrap_or_default();
+        let cheapest =
+            drop.ships_to.iter().filter(|to| !to.not_shipped).map(|to| to.postage.amount).min().unwrap_or_default();
         let base_postage = drop.base_postage.as_ref().map_or(cheapest, |postage| postage.amount);
         Terms { adds_tax: drop.adds_tax(), standard_rate, reduced_rate, destination, base_postage, items }
     }

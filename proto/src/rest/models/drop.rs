@@ -406,17 +406,15 @@ pub struct Drop {
     pub time_zone: Option<String>,
     #[schema(format = DateTime)]
     pub created_at: String,
-    /// The countries that it ships to; absent if it needs no shipping.
+    /// The countries and regions that it ships to or excludes, as a request takes them. Absent if it needs no shipping.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[builder(default)]
-    pub ships_to: Vec<Destination>,
-    /// The countries of `ships_to` to which each further unit costs more. Not part of `ships_to`, where earlier clients
-    /// reject unknown fields.
+    pub ships_to: Vec<DestinationRate>,
+    /// Deprecated: each row of `ships_to` has its `additional_postage`.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[builder(default)]
     pub additional_postage: Vec<AdditionalPostage>,
-    /// All destinations, if one has more than `ships_to` can say, or if tax is added. `ships_to` is then only a summary by
-    /// country: it leaves out exclusions, and has the highest rate of a country that is served only in some regions.
+    /// Deprecated: if present, it is the same as `ships_to`.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[builder(default)]
     pub destinations: Vec<DestinationRate>,
@@ -427,10 +425,10 @@ pub struct Drop {
     pub ships_by: Option<String>,
     /// Why `ships_by` was moved last.
     pub delay_reason: Option<String>,
-    /// The tax that the price includes, in percent, as in `19`, for countries without a rate of their own. Absent, also in
-    /// `ships_to`, if `tax_added`.
+    /// The tax that the price includes, in percent, as in `19`, for countries without a rate of their own. Absent if
+    /// `tax_added`.
     pub tax_percent: Option<String>,
-    /// `true` if tax is added to prices and shipping, at the rates of `destinations` and `added_tax_percent`; absent
+    /// `true` if tax is added to prices and shipping, at the rates of `ships_to` and `added_tax_percent`; absent
     /// otherwise.
     pub tax_added: Option<bool>,
     /// The rate that is added for pickups, for orders without shipping, and for destinations without a rate of their own.
@@ -550,7 +548,7 @@ impl Drop {
         self.tax_percent.as_deref().or(self.added_tax_percent.as_deref())
     }
 
-    /// `destinations`, or else `ships_to` together with `additional_postage`.
+    /// `ships_to`, in the type of a request.
     pub fn shipping_rates(&self) -> Vec<ShippingRate> {
         destinations::shipping_rates(&self.destinations, &self.ships_to, &self.additional_postage)
     }

@@ -36,11 +36,11 @@ pub struct ShippingAddress {
     /// ISO 3166-1, two upper-case letters, or `XK` for Kosovo: a country that the drop ships to.
     #[schema(pattern = "^[A-Z]{2}$", example = "DE")]
     pub country: String,
-    /// For the carrier: 5 to 20 digits, with spaces and `+-./()`. Responses only have it with `with_phone=true`.
+    /// For the carrier: 5 to 20 digits, with spaces and `+-./()`.
     #[schema(max_length = 32, example = "+49 351 1234567")]
     pub phone: Option<String>,
     /// The buyer's note to the seller, kept like the address. When absent, an earlier one stays; `""` removes it.
-    /// `GET /v1/orders/{id}/address` has it with `with_note=true`, and a sale has it beside the address.
+    /// A sale has it beside the address.
     #[schema(max_length = 200, example = "Leave it with the neighbour")]
     pub note: Option<String>,
 }

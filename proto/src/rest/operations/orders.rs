@@ -29,7 +29,6 @@ operations! {
     ReadOrderAddress(id: "`ord_…`") {
         GET "/v1/orders/{id}/address",
         tag: "orders",
-        query: delivery::ReadAddress,
         response: models::ShippingAddress,
         200: "The address.",
     }
@@ -38,7 +37,6 @@ operations! {
     ReadLatestAddress {
         GET "/v1/me/address",
         tag: "orders",
-        query: delivery::ReadAddress,
         response: models::ShippingAddress,
         200: "The address.",
     }

@@ -33,8 +33,12 @@ const SUPERSEDED: &[Superseded] = &[
     Superseded { operation: op::WithdrawUnits::SIGNATURE, successor: op::AddDropItems::SIGNATURE },
 ];
 
-/// Fields that `lines` and `picks` supersede, by schema and field.
+/// Fields that `ships_to`, `lines` and `picks` supersede, by schema and field.
 pub(super) const SUPERSEDED_FIELDS: &[(&str, &str)] = &[
+    ("Drop", "additional_postage"),
+    ("Drop", "destinations"),
+    ("DropDefaults", "additional_postage"),
+    ("DropDefaults", "destinations"),
     ("Order", "product_id"),
     ("Order", "sku"),
     ("Order", "quantity"),

@@ -227,8 +227,7 @@ async fn orders_with_different_notes_share_a_parcel_and_keep_them() {
 
     let sale = shop.json(&format!("/v1/me/sales/{first}")).await;
     assert_eq!((&sale["note"], &sale["address"]), (&json!("Leave it next door"), &address("Eva", "DE")));
-    assert_eq!(shop.json(&own).await.get("note"), None, "earlier clients reject it");
-    assert_eq!(shop.json(&format!("{own}?with_note=true")).await["note"], sale["note"]);
+    assert_eq!(shop.json(&own).await["note"], sale["note"]);
     let parcels = shop.get_as_creator(&format!("/v1/drops/{}/shipments.csv", shop.drop)).await.expect(200).text;
     assert_eq!(parcels.matches("Leave it next door").count(), 1, "{parcels}");
 }

@@ -58,7 +58,7 @@ impl<'a> NewRows<'a> {
         form.set(Field::Ships, if drop.ships_to.is_empty() { "no" } else { "yes" });
         form.set(Field::Pickup, if drop.pickup.is_some() { "on" } else { "" });
         let has_reduced_rate =
-            drop.reduced_tax_percent.is_some() || drop.destinations.iter().any(|to| to.reduced_tax_percent.is_some());
+            drop.reduced_tax_percent.is_some() || drop.ships_to.iter().any(|to| to.reduced_tax_percent.is_some());
         let may_need_untaxed = form.sells_without_parcel() && tax::lacks_unshipped_rate(drop);
         if has_reduced_rate || may_need_untaxed || drop.item_details.iter().any(|item| !item.tax_class.is_standard()) {
             form.set(Field::MoreTax, "on");

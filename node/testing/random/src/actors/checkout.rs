@@ -104,7 +104,7 @@ fn offered(drop: &DropView, order: &OrderView, wanted: Destination) -> Option<De
     }
     let is_offered = |to: &Destination| match to {
         Destination::Home | Destination::Abroad => !drop.ships_to.is_empty(),
-        Destination::State(_) => drop.destinations.iter().any(|to| to.region.is_some()),
+        Destination::State(_) => drop.ships_to.iter().any(|to| to.region.is_some()),
         Destination::Pickup => drop.pickup.is_some(),
     };
     [wanted, Destination::Home, Destination::Pickup].into_iter().find(is_offered)

@@ -24,7 +24,7 @@ use super::recipient::{Recipient, checked_note};
 use super::region::location_of;
 use super::territory::locate;
 use super::{disclosure, is_paid, parse_id, read_order};
-use crate::rest::body::{Json, Params};
+use crate::rest::body::Json;
 use crate::rest::context::Context;
 use crate::rest::handlers::orders::order_response;
 use crate::rest::handlers::orders::read::may_see;
@@ -78,7 +78,6 @@ pub async fn address(
     State(state): State<AppState>,
     caller: Caller,
     Path(id): Path<String>,
-    Params(query): Params<api::ReadAddress>,
     headers: HeaderMap,
 ) -> Result<ApiResponse<ShippingAddress>, Problem> {
     let (order, stored, index) = read_order(&state, &caller.0, &id, &headers, disclosure::recipient).await?;
@@ -91,14 +90,13 @@ pub async fn address(
     let stored = if disclosure::is_open_to(&caller.0, &order) { stored } else { None };
     let address =
         decrypt_with_phone(&state, order.id, stored).await?.ok_or_else(|| Problem::not_found("address").at(index))?;
-    Ok(address_response(address, &query).at(index))
+    Ok(ApiResponse::ok(&address).at(index))
 }
 
 /// Read the caller's most recent shipping address, to prefill the next order.
 pub async fn latest_address(
     State(state): State<AppState>,
     caller: Caller,
-    Params(query): Params<api::ReadAddress>,
     headers: HeaderMap,
 ) -> Result<ApiResponse<ShippingAddress>, Problem> {
     let get = |view: &dyn View| shipping::latest_address(view, caller.account_id());
@@ -110,17 +108,7 @@ pub async fn latest_address(
     let mut address = address.ok_or_else(|| Problem::not_found("address").at(read.index))?;
     // A note is about one order.
     address.note = None;
-    Ok(address_response(address, &query).at(read.index))
-}
-
-fn address_response(mut address: ShippingAddress, query: &api::ReadAddress) -> ApiResponse<ShippingAddress> {
-    if query.with_phone != Some(true) {
-        address.phone = None;
-    }
-    if query.with_note != Some(true) {
-        address.note = None;
-    }
-    ApiResponse::ok(&address)
+    Ok(ApiResponse::ok(&address).at(read.index))
 }
 
 async fn propose_address(

@@ -114,36 +114,28 @@ pub(super) fn rate_shapes(ships_to: &[Destination], currency: Currency) -> Vec<S
 /// Shipping rates as a response has them.
 #[derive(Default)]
 pub(super) struct RateFields {
-    pub ships_to: Vec<rest::delivery::Destination>,
+    pub ships_to: Vec<DestinationRate>,
     pub additional_postage: Vec<AdditionalPostage>,
     pub destinations: Vec<DestinationRate>,
 }
 
 impl RateFields {
-    /// Earlier clients take a tax rate of `ships_to` for an included one, so it has none if `is_tax_added`.
     pub fn new(rates: Vec<ShippingRate>, is_tax_added: bool) -> Self {
         let mut fields = RateFields::default();
-        for of_country in rates.chunk_by(|one, other| one.country == other.country) {
-            let Some(rate) = summary_of_country(&rates, of_country) else { continue };
-            let country = of_country[0].country.clone();
-            let further = |postage| AdditionalPostage::builder().country(country.as_str()).postage(postage).build();
+        for rate in rates.iter().filter(|rate| rate.region.is_none()) {
+            let further =
+                |postage| AdditionalPostage::builder().country(rate.country.as_str()).postage(postage).build();
             fields.additional_postage.extend(rate.additional_postage.clone().map(further));
-            let tax_percent = rate.tax_percent.clone().filter(|_| !is_tax_added);
-            fields.ships_to.push(rest::delivery::Destination { country, postage: rate.postage.clone(), tax_percent });
         }
-        if is_tax_added
-            || rates.iter().any(|rate| rate.region.is_some() || rate.not_shipped || rate.has_special_rates())
-        {
-            fields.destinations = rates.into_iter().map(destination_shape).collect();
+
+        let is_special = |rate: &ShippingRate| rate.region.is_some() || rate.not_shipped || rate.has_special_rates();
+        let has_destinations = is_tax_added || rates.iter().any(is_special);
+        fields.ships_to = rates.into_iter().map(destination_shape).collect();
+        if has_destinations {
+            fields.destinations = fields.ships_to.clone();
         }
         fields
     }
-}
-
-/// The rate of a country as a whole, or else the highest of its regions. `None` if nothing is shipped there.
-fn summary_of_country<'a>(rates: &'a [ShippingRate], of_country: &'a [ShippingRate]) -> Option<&'a ShippingRate> {
-    let highest = || of_country.iter().filter(|rate| !rate.not_shipped).max_by_key(|rate| rate.postage.amount);
-    ShippingRate::find(rates, &of_country.first()?.country, None).or_else(highest)
 }
 
 fn destination_shape(rate: ShippingRate) -> DestinationRate {
