@@ -56,7 +56,7 @@ pub fn options(options: Options) -> Options {
 /// cluster with these [`options`].
 pub async fn check(cluster: &mut Cluster, seed: &SeededRng, pictures: usize) -> Result<()> {
     let mut shop = Shop::open(cluster, seed.seed(), cluster.urls().len()).await?;
-    let (ids, _) = upload_all(&shop, seed, pictures).await?;
+    let (ids, _) = upload_all(cluster, &shop, seed, pictures).await?;
     shop.sign_in_again().await?;
     let drop_id = shop.open_drop(100_000_000, 0).await?;
     let index = cluster.applied_index(1).await?;
@@ -71,7 +71,7 @@ pub async fn measure(cluster: &mut Cluster, seed: &SeededRng, size: Parameters) 
     let Parameters { pictures, reads, rounds, round } = size;
     let mut report = Report::new(&format!("purchases in a shop with {pictures} pictures"));
     let mut shop = Shop::open(cluster, seed.seed(), BUYERS).await?;
-    let (ids, uploaded_in) = upload_all(&shop, seed, pictures).await?;
+    let (ids, uploaded_in) = upload_all(cluster, &shop, seed, pictures).await?;
 
     shop.sign_in_again().await?;
     let drop_id = shop.open_drop(100_000_000, 0).await?;
@@ -120,13 +120,18 @@ pub async fn measure(cluster: &mut Cluster, seed: &SeededRng, size: Parameters) 
 }
 
 /// Returns the ids of the pictures, and how long the uploads took.
-async fn upload_all(shop: &Shop, seed: &SeededRng, pictures: usize) -> Result<(Vec<String>, Duration)> {
+async fn upload_all(
+    cluster: &Cluster,
+    shop: &Shop,
+    seed: &SeededRng,
+    pictures: usize,
+) -> Result<(Vec<String>, Duration)> {
     let photos: Vec<Bytes> =
         (0..PHOTOS).take(pictures.div_ceil(CREATORS)).map(|seed| photo(seed, WIDTH, WIDTH * 3 / 4).into()).collect();
     let began = Instant::now();
     let creators = (0..CREATORS).map(|creator| {
         let count = pictures / CREATORS + usize::from(creator < pictures % CREATORS);
-        fill_products(shop, &photos, format!("photographer-{}-{creator}", seed.seed()), creator, count)
+        fill_products(cluster, shop, &photos, format!("photographer-{}-{creator}", seed.seed()), creator, count)
     });
     let ids = try_join_all(creators).await?.concat();
     Ok((ids, began.elapsed()))
@@ -134,6 +139,7 @@ async fn upload_all(shop: &Shop, seed: &SeededRng, pictures: usize) -> Result<(V
 
 /// Uploads photos through one node as a new creator, and makes products with them. Returns the ids.
 async fn fill_products(
+    cluster: &Cluster,
     shop: &Shop,
     photos: &[Bytes],
     name: String,
@@ -142,7 +148,9 @@ async fn fill_products(
 ) -> Result<Vec<String>> {
     let node = creator % shop.urls.len() + 1;
     let url = &shop.urls[node - 1];
-    shop.api.register(url, &name, "creator").await?;
+    let photographer = shop.api.open_account(url, &name, "creator").await?;
+    // The photos exceed the quota of a new seller.
+    cluster.operate(&["seller", "approve", &photographer.id])?;
     let mut ids = Vec::new();
     while ids.len() < count {
         // A session ends before all are uploaded.

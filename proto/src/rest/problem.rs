@@ -166,6 +166,7 @@ pub mod code {
     /// 409: the order was refunded in as many parts as are kept.
     pub const TOO_MANY_REFUNDS: &str = "too_many_refunds";
     /// 409: the creator's pictures take as much room as they may.
+    pub const QUOTA_REACHED: &str = "quota_reached";
     pub const PICTURES_FULL: &str = "pictures_full";
     /// 409: the product was retired.
     pub const PRODUCT_RETIRED: &str = "product_retired";

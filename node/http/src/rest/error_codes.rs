@@ -64,7 +64,7 @@ pub static SELLER_NOT_APPROVED: ErrorCode = code(
     403,
     named::SELLER_NOT_APPROVED,
     "problem-seller_not_approved",
-    "Until an operator approves it, the creator can create 100 products, and cannot schedule drops or invite \
+    "Until an operator approves it, the creator can prepare products, but cannot schedule drops or invite \
      followers. `GET /v1/me/seller_application` has the status.",
 );
 pub static SIGN_IN_AGAIN: ErrorCode = code(
@@ -389,6 +389,13 @@ pub static TOO_MANY_REFUNDS: ErrorCode = code(
     "problem-too_many_refunds",
     "The order has reached the maximum number of refunds. Refund the rest at the payment gateway.",
 );
+pub static QUOTA_REACHED: ErrorCode = code(
+    409,
+    named::QUOTA_REACHED,
+    "problem-quota_reached",
+    "The creator's products, drops and discount codes have reached their storage quota. Delete products that were in \
+     no drop. A new seller gets a larger quota by an operator's approval or, if none is needed, a confirmed address.",
+);
 pub static PICTURES_FULL: ErrorCode = code(
     409,
     named::PICTURES_FULL,
@@ -583,6 +590,7 @@ pub static ALL: &[&ErrorCode] = &[
     &TOO_MANY_FOLLOWED,
     &TOO_MANY_MESSAGES,
     &TOO_MANY_REFUNDS,
+    &QUOTA_REACHED,
     &PICTURES_FULL,
     &PRODUCT_RETIRED,
     &TAKEN_DOWN,

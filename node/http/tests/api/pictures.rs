@@ -129,7 +129,12 @@ async fn pictures_of_a_creator_take_a_limited_amount_of_room() {
     node.backend.execute(Command::Add(Add { id, creator_id, file: Some(file), quota_bytes }));
     let refused = node.upload(&creator, photo(20, 10)).await.expect_problem(409, "pictures_full");
     let detail = refused["detail"].as_str().expect("it is text");
-    assert!(detail.starts_with("Your pictures take 1,023 of 1,024 MiB."), "{detail}");
+    assert!(detail.starts_with("Your pictures take 1,023 of 100 MiB.") && detail.contains("confirm"), "{detail}");
+
+    node.backend.execute(livedrop_domain::people::accounts::VerifyEmail { account_id: creator_id });
+    let refused = node.upload(&creator, photo(20, 10)).await.expect_problem(409, "pictures_full");
+    let detail = refused["detail"].as_str().expect("it is text");
+    assert!(detail.starts_with("Your pictures take 1,023 of 1,024 MiB.") && !detail.contains("confirm"), "{detail}");
 }
 
 #[tokio::test]

@@ -131,8 +131,11 @@ async fn an_account_that_has_used_up_its_changes_can_still_buy_unfollow_and_sign
     node.state.limits.as_ref().unwrap().advance(6_000);
     rename(&ada).send().await.expect(200);
 
-    // An approved seller is exempt.
+    // A seller is exempt once it has the full quota.
     use_up(&node, &creator, Policy::Changes).await;
+    rename(&creator).send().await.expect_problem(429, "rate_limited");
+    let account_id = node.get("/v1/me").token(&creator).send().await.text_at("id").parse().unwrap();
+    node.backend.execute(livedrop_domain::people::accounts::VerifyEmail { account_id });
     rename(&creator).send().await.expect(200);
 }
 

@@ -156,7 +156,6 @@ async fn page_of_limits_is_up_to_date() {
         payments::REFUNDS_MAX,
         pictures::PENDING_MS,
         pictures::UNUSED_MS,
-        sellers::APPLICANT_PRODUCTS_MAX,
         shipping::SHIPMENTS_MAX,
         waitlist::WAITLIST_MAX,
         waitlist::OFFER_MIN_MS,
@@ -182,10 +181,33 @@ async fn page_of_limits_is_up_to_date() {
     });
     page.table(["Of", "What it limits", "Limit"], rows);
 
+    let about = "A seller has the full quota once an operator has approved them. If they needed no approval, a confirmed email \
+                 address is enough. Sizes include indexes: a typical product or drop takes 1 to 3 kB.";
+    page.section(2, "Storage of an account", about);
+    let mib = |bytes: u64| format!("{} MiB", grouped(bytes >> 20));
+    let catalogue = "Products, counts, drops, discount codes and terms";
+    let pictures_quota =
+        format!("{} (`pictures.quota_bytes`)", mib(crate::fixture::config().pictures.quota_bytes as u64));
+    let rows = [
+        [
+            catalogue.to_owned(),
+            mib(sellers::QUOTA_BYTES),
+            mib(sellers::SMALL_QUOTA_BYTES),
+            "`quota_reached`".to_owned(),
+        ],
+        ["Pictures".to_owned(), pictures_quota, mib(pictures::SMALL_QUOTA_BYTES), "`pictures_full`".to_owned()],
+    ];
+    page.table(["What", "Full quota", "Until then", "Error"], rows);
+    page.paragraph(
+        "Deleting a product that was in no drop frees all but its name. Drops and their products stay, because orders refer \
+         to them. A response that is kept for an idempotency key counts for a day. At the quota, open drops keep selling and \
+         can be changed, up to twice the quota. What was stored before release 0.9.0 counts only for pictures.",
+    );
+
     let about = format!(
         "An account can sign in {} times at once, and then {} times a minute. The same limit holds for its changes that \
          leave an audit record, such as following a creator or taking another name. Purchases, signing out and \
-         revoking do not count. Approved sellers and operators are exempt.",
+         revoking do not count. Operators and sellers with the full quota are exempt.",
         grouped(u64::from(AUDITED_ACTIONS.burst)),
         AUDITED_ACTIONS.per_minute
     );

@@ -187,18 +187,28 @@ async fn a_new_creator_is_hidden_and_cannot_sell_until_approved() {
 }
 
 #[tokio::test]
-async fn an_applicant_is_told_the_quota_of_products() {
-    let node = shop(STRICT);
-    sign_up(&node, "Nell").await.expect(201);
-    let nell = node.sign_in("new").await["access_token"].as_str().expect("it is text").to_owned();
-    let most = livedrop_domain::people::sellers::APPLICANT_PRODUCTS_MAX;
-    let item = json!({"create": {"name": "Mug", "price": {"amount": 100, "currency": "EUR"}}});
-    let batch = json!({"items": vec![item; most as usize + 1]});
-    let done = node.post("/v1/me/product_batches", batch).token(&nell).send().await.expect(200).json();
-    let quota = format!("{most} products");
-    assert_eq!(done["created"], most);
-    assert!(done["failed"][0]["detail"].as_str().is_some_and(|detail| detail.contains(&quota)), "{done}");
-    assert!(livedrop_texts::t("application-pending-text").contains(&quota));
+async fn a_new_seller_is_told_the_quota_and_an_approval_raises_it() {
+    for policy in [OPEN, STRICT] {
+        let node = shop(policy);
+        let id = sign_up(&node, "Nell").await.expect(201).text_at("id");
+        let nell = node.sign_in("new").await["access_token"].as_str().expect("it is text").to_owned();
+        let large =
+            json!({"name": "Mug", "price": {"amount": 100, "currency": "EUR"}, "description": "🫖".repeat(20_000)});
+        let batch = json!({"items": vec![json!({"create": large}); 12]});
+        let mut done = Value::Null;
+        for _ in 0..18 {
+            done = node.post("/v1/me/product_batches", batch.clone()).token(&nell).send().await.expect(200).json();
+        }
+        assert!(done["failed"][0]["detail"].as_str().is_some_and(|detail| detail.contains("of 16 MiB")), "{done}");
+
+        let refused = node.post("/v1/products", large.clone()).token(&nell).send().await;
+        let detail = refused.expect_problem(409, "quota_reached")["detail"].to_string();
+        assert!(detail.contains("Delete products") && detail.contains("approves you"), "{detail}");
+
+        let decision = format!("/v1/admin/seller_applications/{id}/decision");
+        put(&node, OPERATOR_TOKEN, &decision, json!({"approved": true})).await.expect(200);
+        node.post("/v1/products", large).token(&nell).send().await.expect(201);
+    }
 }
 
 #[tokio::test]

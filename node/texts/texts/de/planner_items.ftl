@@ -62,7 +62,6 @@ items-error-variant = Gib jeder Variante dieses Produkts einen Namen.
 items-error-variant-twice = Diese Variante ist schon aufgeführt.
 items-error-no-photo = Dieses Foto wurde nicht hochgeladen. Wähle es erneut oder entferne die Zeile.
 items-error-currency = „{ $name }“ wurde nicht hinzugefügt, weil der Preis nicht in { $currency } ist.
-items-error-applicant = Du kannst keine weiteren Produkte anlegen, solange der Shop dich nicht als Verkäufer zugelassen hat.
 items-error-in-drop = Der Drop hat diesen Artikel schon. Ändere die Menge oben in seiner Zeile.
 planner-rate-further = Je weiteres
 items-add-shelf = Alles aus dem Regal hinzufügen

@@ -64,7 +64,6 @@ items-error-variant = Name each variant of this product.
 items-error-variant-twice = This variant is already listed.
 items-error-no-photo = This photo wasn't uploaded. Choose it again, or remove the row.
 items-error-currency = “{ $name }” wasn't added, because its price is not in { $currency }.
-items-error-applicant = You can't add more products unless the shop approves you as a seller.
 items-error-in-drop = The drop has this item already. Change its quantity in its row above.
 planner-rate-further = Each further
 items-add-shelf = Add everything on the shelf

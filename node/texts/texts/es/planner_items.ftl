@@ -64,7 +64,6 @@ items-error-variant = Pon nombre a cada variante de este producto.
 items-error-variant-twice = Esta variante ya está en la lista.
 items-error-no-photo = Esta foto no se ha subido. Elígela de nuevo o quita la fila.
 items-error-currency = «{ $name }» no se ha añadido porque su precio no está en { $currency }.
-items-error-applicant = No puedes añadir más productos mientras la tienda no te apruebe como vendedor.
 items-error-in-drop = El drop ya tiene este artículo. Cambia su cantidad arriba, en su fila.
 planner-rate-further = Cada extra
 items-add-shelf = Añadir todo el estante

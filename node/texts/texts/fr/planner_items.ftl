@@ -65,7 +65,6 @@ items-error-variant = Nommez chaque variante de ce produit.
 items-error-variant-twice = Cette variante figure déjà dans la liste.
 items-error-no-photo = Cette photo n’a pas été envoyée. Choisissez-la de nouveau ou retirez la ligne.
 items-error-currency = « { $name } » n’a pas été ajouté, car son prix n’est pas en { $currency }.
-items-error-applicant = Vous ne pouvez pas ajouter d’autres produits tant que la boutique ne vous a pas accepté comme vendeur.
 items-error-in-drop = Le drop contient déjà cet article. Modifiez sa quantité dans sa ligne ci-dessus.
 planner-rate-further = Chaque ajout
 items-add-shelf = Ajouter toute l’étagère

@@ -108,7 +108,7 @@ operations! {
     /// Retire a product.
     ///
     /// It can no longer be changed or sold. Its drops and orders stay as they are, with the first of its pictures; the others
-    /// are removed after a day.
+    /// are removed after a day. A product that was in no drop keeps only its name and price, which frees storage quota.
     RetireProduct(id: "`prd_…`") {
         DELETE "/v1/products/{id}",
         tag: "products",

@@ -46,7 +46,7 @@ operations! {
     /// Approve or decline an application.
     ///
     /// The applicant is told by email and in the studio. A declined application can still be approved. To stop an approved
-    /// creator, take it down.
+    /// creator, take it down. Approving a creator who needed no approval gives it the full storage quota.
     DecideApplication(id: "`usr_…`") {
         PUT "/v1/admin/seller_applications/{id}/decision",
         tag: "operations",

@@ -6,11 +6,12 @@ use crate::books::payments;
 use crate::checking::fault_injection::{self, Bug};
 use crate::machine::commands::{Idempotency, Outcome, Reply};
 use crate::machine::transaction::{DueRow, Tx};
+use crate::people::sellers;
 use crate::selling::orders;
 use crate::storage::keys::{self, key};
 use crate::storage::view::ScanOrder;
 use crate::storage::{codec, rows};
-use crate::{AccountId, DAY_MS, Entry, FatalError, HOUR_MS, OrderId, Timestamp, View};
+use crate::{AccountId, DAY_MS, Entry, FatalError, Feature, HOUR_MS, OrderId, Timestamp, View};
 
 /// The minimum retention of a key: 24 hours.
 pub const RETENTION_MS: u64 = DAY_MS;
@@ -98,7 +99,12 @@ fn read_stored_record(view: &dyn View, key: &[u8]) -> Result<Option<StoredRecord
 }
 
 /// Stores the outcome of a request under its idempotency key.
-pub(crate) fn store(tx: &mut Tx, entry: &Entry, idempotency: &Idempotency, outcome: &Outcome) {
+pub(crate) fn store(
+    tx: &mut Tx,
+    entry: &Entry,
+    idempotency: &Idempotency,
+    outcome: &Outcome,
+) -> Result<(), FatalError> {
     let row_key = row_key(idempotency.account, &idempotency.key_hash);
     tx.put_with(row_key, |row| {
         Encoder::new(&mut *row)
@@ -108,6 +114,18 @@ pub(crate) fn store(tx: &mut Tx, entry: &Entry, idempotency: &Idempotency, outco
         codec::encode_into(&StoredOutcome::of(outcome), row);
     });
     tx.append(due_key(entry.now.after_ms(RETENTION_MS), entry.index), &row_key[1..]);
+
+    match counted_bytes(tx, outcome) {
+        Some(bytes) => sellers::add_stored_bytes(tx, idempotency.account, bytes),
+        None => Ok(()),
+    }
+}
+
+/// What a kept outcome adds to the stored bytes of its account. One with a whole product or drop counts, or a seller could
+/// fill the disk by creating and deleting the same product all day.
+fn counted_bytes(tx: &Tx, outcome: &Outcome) -> Option<i64> {
+    let is_large = matches!(outcome.result, Ok(Reply::Products(_) | Reply::Drops(_) | Reply::Shelf(_)));
+    (is_large && tx.has(Feature::AccountQuotas)).then(|| codec::encode(outcome).len() as i64)
 }
 
 /// Appends an outcome to the hash input of an entry, which has the row of every placed order already.
@@ -142,8 +160,15 @@ pub(crate) fn expire_key(tx: &mut Tx, entry: &Entry, scoped_key: &[u8]) -> Resul
         && orders::get(tx, id)?.is_some_and(|order| !order.status.is_final())
     {
         tx.append(due_key(entry.now.after_ms(RETENTION_EXTENSION_MS), entry.index), scoped_key);
-    } else {
-        tx.delete(key);
+        return Ok(());
+    }
+
+    tx.delete(key);
+    if let StoredOutcome::Other(outcome) = &record.outcome
+        && let Some(bytes) = counted_bytes(tx, outcome)
+        && let Some(account) = keys::id_at(scoped_key, 0)
+    {
+        sellers::add_stored_bytes(tx, AccountId::from_bytes(account), -bytes)?;
     }
     Ok(())
 }

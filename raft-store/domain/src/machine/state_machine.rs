@@ -2,9 +2,11 @@
 
 mod audited;
 mod authorize;
+mod metered;
 mod restricted;
 mod take_over;
 
+use self::metered::Metered;
 use crate::books::{connect, earnings, payments, sandbox};
 use crate::catalogue::{names, pictures, products, shelf};
 use crate::checking::fault_injection::{self, Bug};
@@ -141,7 +143,7 @@ fn apply_request(tx: &mut Tx, entry: &Entry, request: BorrowedRequest) -> Result
         Err(rejection) => !rejection.is_too_early() && !fault_injection::is_active(Bug::ForgottenRejections),
     };
     if decides_key && let Some(key) = &idempotency {
-        idempotency::store(tx, entry, key, &outcome);
+        idempotency::store(tx, entry, key, &outcome)?;
     }
 
     tx.commit(|record| idempotency::encode_outcome(&outcome, record));
@@ -163,14 +165,12 @@ fn execute(
 
     let audit_event = audited::event_for(tx, &command, operator)?;
     let audited_steps = audited::later_steps(tx, &command)?;
+    // What an operator does to a seller's drop is never refused for the seller's quota.
+    let metered = if operator.is_none() { Metered::begin(tx, &command) } else { None };
     let bytes_before = tx.bytes_written();
     let reply = match dispatch(tx, entry, command) {
         Ok(reply) => reply,
-        Err(ApplyError::Rejected(rejection)) => {
-            tx.rollback();
-            return Ok(Err(rejection));
-        }
-        Err(ApplyError::Fatal(fault)) => return Err(fault),
+        Err(error) => return reject(tx, error),
     };
 
     // A command that changed nothing is not audited.
@@ -188,12 +188,28 @@ fn execute(
     if !tx.drops_to_count.is_empty() {
         shelf::update(tx, entry)?;
     }
+    if let Some(metered) = metered
+        && let Err(error) = metered.finish(tx)
+    {
+        return reject(tx, error);
+    }
     let offers = waitlist::offer_freed_units(tx, entry, waitlist::OFFERS_PER_COMMAND)?;
     if offers == 0 {
         return Ok(Ok(reply));
     }
     let reply = refresh_reply(tx, reply)?;
     Ok(Ok(reply))
+}
+
+/// Takes back the writes of a command that has failed.
+fn reject(tx: &mut Tx, error: ApplyError) -> Result<Result<Reply, Rejection>, FatalError> {
+    match error {
+        ApplyError::Rejected(rejection) => {
+            tx.rollback();
+            Ok(Err(rejection))
+        }
+        ApplyError::Fatal(fault) => Err(fault),
+    }
 }
 
 /// The reply to a command that freed units, after those were offered to waiters.

@@ -56,6 +56,8 @@ pub struct Tx<'a> {
     pub(crate) recently_disabled: Option<accounts::RecentlyDisabled>,
     /// The length of the arena and the number of events when the current command began.
     savepoint: (usize, usize),
+    /// How often writes were made irrevocable.
+    flushes: u64,
     /// Whether purchases may share writes. An entry that activates [`Feature::SharedWrites`] does not use it yet.
     may_share_writes: bool,
     /// Whether takedowns may stop drops that are not marked yet: see `drops::Fence`.
@@ -125,6 +127,7 @@ impl<'a> Tx<'a> {
             newest_order_ids,
             recently_disabled: None,
             savepoint: (start, 0),
+            flushes: 0,
             may_share_writes: false,
             may_have_fences: true,
             state_version: state_version::INITIAL,
@@ -256,6 +259,38 @@ impl<'a> Tx<'a> {
         self.writes.bytes_written()
     }
 
+    /// Increases whenever a rollback can no longer undo the earlier writes.
+    pub(crate) fn flushes(&self) -> u64 {
+        self.flushes
+    }
+
+    /// By how many bytes the unflushed writes grow the keys and values of the tables with these prefixes.
+    pub(crate) fn pending_growth(&self, tables: &[u8]) -> Result<i64, FatalError> {
+        let mut growth = 0;
+        let mut new_sizes = BTreeMap::new();
+        for PendingWrite { kind, key, value } in &self.pending_writes {
+            if !tables.contains(&key.bytes()[0]) {
+                continue;
+            }
+            let size = (key.bytes().len() + value.len()) as i64;
+            match kind {
+                WriteKind::Put => _ = new_sizes.insert(key, size),
+                WriteKind::Delete => _ = new_sizes.insert(key, 0),
+                WriteKind::Append => growth += size,
+            }
+        }
+
+        for (key, new_size) in new_sizes {
+            let mut old_length = None;
+            match self.writes.get(key) {
+                Some(value) => old_length = value.map(<[u8]>::len),
+                None => self.view.read(key.bytes(), &mut |value| old_length = Some(value.len()))?,
+            }
+            growth += new_size - old_length.map_or(0, |length| (key.bytes().len() + length) as i64);
+        }
+        Ok(growth)
+    }
+
     /// Whether the apply batch has written or deleted the row.
     pub(crate) fn is_pending(&self, key: &[u8]) -> bool {
         let key = RowKey::new(key);
@@ -363,6 +398,7 @@ impl<'a> Tx<'a> {
     /// Moves the writes so far to the batch, irrevocably. A read searches all pending writes of the command, so a
     /// command with many steps that cannot be rejected flushes after each.
     pub(crate) fn flush(&mut self) {
+        self.flushes += 1;
         for PendingWrite { kind, key, value } in self.pending_writes.drain(..) {
             match kind {
                 WriteKind::Put => self.writes.put_from_arena(key, value),

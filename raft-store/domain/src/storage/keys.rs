@@ -30,6 +30,9 @@ pub const REVOKED_TOKENS_EXPIRY: u8 = 0x15;
 /// The accounts that were disabled lately, and when their last tokens expire: one row.
 pub const RECENTLY_DISABLED: u8 = 0x16;
 
+/// `account` → the bytes that count against its quota. Since state version 10.
+pub const STORED_BYTES: u8 = 0x17;
+
 /// `creator, bucket, follower`: sorted, since long lists are paged.
 pub const FOLLOWER: u8 = 0x18;
 /// `follower, creator` → since when.

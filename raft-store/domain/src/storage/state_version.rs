@@ -427,7 +427,8 @@ features! {
     /// A refund that was cancelled at the gateway is not repeated, and a lost dispute can still be won.
     Reversals = 10,
 
-    /// What an account stores is limited.
+    /// The bytes of a seller's catalogue are limited, in place of the number of an applicant's products. Deleting a product
+    /// that was in no drop frees them, and an operator can approve a creator who has not applied.
     AccountQuotas = 10,
 
     /// An order keeps the discount code that its buyer wants, also while the code does not apply.

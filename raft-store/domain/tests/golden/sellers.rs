@@ -62,7 +62,8 @@ pub fn replies() -> Vec<domain::Reply> {
 pub fn rejections() -> Vec<domain::Rejection> {
     use Rejection::*;
     let own = [BadField, NotFound, NameTaken, NotApproved, CannotApply, AlreadyApproved, Renamed];
-    own.into_iter().map(Into::into).chain([drops::Rejection::TakenDown.into()]).collect()
+    let full = OverQuota { used_bytes: 16_777_000, quota_bytes: 16_777_216 };
+    own.into_iter().map(Into::into).chain([drops::Rejection::TakenDown.into(), full.into()]).collect()
 }
 
 pub fn events() -> Vec<domain::Event> {

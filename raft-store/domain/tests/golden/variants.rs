@@ -471,6 +471,7 @@ variants! { rejections of Rejection:
     Rejection::Sellers(sellers::Rejection::CannotApply) => "sellers::CannotApply",
     Rejection::Sellers(sellers::Rejection::AlreadyApproved) => "sellers::AlreadyApproved",
     Rejection::Sellers(sellers::Rejection::Renamed) => "sellers::Renamed",
+    Rejection::Sellers(sellers::Rejection::OverQuota { .. }) => "sellers::OverQuota",
     Rejection::Drops(drops::Rejection::TakenDown) => "drops::TakenDown",
     Rejection::Reports(reports::Rejection::Unsupported) => "reports::Unsupported",
     Rejection::Reports(reports::Rejection::BadField) => "reports::BadField",

@@ -35,8 +35,6 @@ use livedrop_workers::pictures::Converted;
 
 /// How long the address of an upload is valid.
 const UPLOAD_URL_MS: u64 = 900_000;
-/// The storage for the pictures of a creator who is not approved.
-const APPLICANT_QUOTA_BYTES: u64 = 100 << 20;
 /// An id always stands for the same picture.
 const CACHE_FOREVER: &str = "public, max-age=31536000, immutable";
 
@@ -165,11 +163,20 @@ async fn add(
     (id, creator_id): (PictureId, AccountId),
     file: Option<PictureFile>,
 ) -> Result<u64, Problem> {
-    let seller = read_state(&*state.backend, |view| livedrop_domain::people::sellers::seller(view, creator_id))?.value;
-    let most = if seller.is_approved() { u64::MAX } else { APPLICANT_QUOTA_BYTES };
-    let command = Add { id, creator_id, file, quota_bytes: state.pictures.quota_bytes().min(most) };
-    let (_, index) = state.propose(request_id, command).await?;
-    Ok(index)
+    let has_full_quota = |view: &dyn View| livedrop_domain::people::sellers::has_full_quota(view, creator_id);
+    let mut quota_bytes = state.pictures.quota_bytes();
+    let can_rise = quota_bytes > pictures::SMALL_QUOTA_BYTES && !read_state(&*state.backend, has_full_quota)?.value;
+    if can_rise {
+        quota_bytes = pictures::SMALL_QUOTA_BYTES;
+    }
+
+    match state.propose(request_id, Add { id, creator_id, file, quota_bytes }).await {
+        Ok((_, index)) => Ok(index),
+        Err(problem) if can_rise && *problem.code() == error_codes::PICTURES_FULL => {
+            Err(problem.add_detail(text("detail-raise-quota")))
+        }
+        Err(problem) => Err(problem),
+    }
 }
 
 /// Announces a picture and stores its content.

@@ -122,8 +122,14 @@ pub async fn decide(
     let (mut validator, shortest) = (Validator::default(), usize::from(!body.approved));
     let reason = checked_text(&mut validator, &body.reason.unwrap_or_default(), shortest..=REASON_MAX, "/reason");
     validator.finish()?;
-    let applicant = load_applicant(&state, &headers, &id).await?.filter(|(_, application)| application.is_some());
-    let (account, _) = applicant.ok_or_else(|| Problem::missing("detail-no-application"))?;
+    let missing = || Problem::missing("detail-no-application");
+    let (account, application) = load_applicant(&state, &headers, &id).await?.ok_or_else(missing)?;
+    if application.is_none() {
+        if !body.approved || account.role != Role::Creator {
+            return Err(missing());
+        }
+        state.require(livedrop_domain::Feature::AccountQuotas)?;
+    }
     index_names(&state, &context).await?;
     let command = Decide { applicant: creator_name(account), is_approved: body.approved, reason };
     // The name is not a field of this request.
@@ -232,11 +238,12 @@ pub fn problem(rejection: &Rejection) -> Problem {
         Rejection::BadField => Problem::field("", text("field-out-of-range")),
         Rejection::NotFound => Problem::missing("detail-no-subject"),
         Rejection::NameTaken => Problem::field("/display_name", text("field-name-taken")),
-        Rejection::NotApproved => Problem::new(
-            &error_codes::SELLER_NOT_APPROVED,
-            text("detail-not-approved")
-                .with("most", u64::from(livedrop_domain::people::sellers::APPLICANT_PRODUCTS_MAX)),
-        ),
+        Rejection::NotApproved => Problem::new(&error_codes::SELLER_NOT_APPROVED, text("detail-not-approved")),
+        Rejection::OverQuota { used_bytes, quota_bytes } => {
+            let detail = text("detail-quota-reached").with("used", used_bytes.div_ceil(1 << 20));
+            let problem = Problem::new(&error_codes::QUOTA_REACHED, detail.with("quota", quota_bytes >> 20));
+            if *quota_bytes < sellers::QUOTA_BYTES { problem.add_detail(text("detail-raise-quota")) } else { problem }
+        }
         Rejection::CannotApply => {
             Problem::new(&error_codes::FORBIDDEN, text("detail-cannot-apply")).refer_to_operator()
         }

@@ -1,8 +1,8 @@
 //! Limits how fast one account adds sessions and audit records.
 //!
 //! Anybody can open an account, and an audit record stays for over a year. At the ordinary rate limits, one account could
-//! fill a disk by signing in or by changing its name all day. Approved sellers and operators are exempt, because their
-//! programs change many products, and because an operator has chosen them.
+//! fill a disk by signing in or by changing its name all day. Operators are exempt, and so are sellers with the full
+//! storage quota, because their programs change many products.
 //!
 //! What ends or removes something is never counted, so that an owner can always sign out, revoke a key or unfollow. It
 //! cannot be repeated without an action that counts. Sign-ins have their own bucket, so that whoever has stolen a session
@@ -16,6 +16,7 @@ use livedrop_domain::catalogue::products;
 use livedrop_domain::notifying::webhooks;
 use livedrop_domain::people::accounts::{self, Role};
 use livedrop_domain::people::{follows, sellers};
+use livedrop_domain::selling::drops;
 use livedrop_domain::{AccountId, Command, FatalError, Request, View};
 
 use super::rate_limit::RateLimiter;
@@ -54,7 +55,7 @@ async fn count(
 fn is_exempt(view: &dyn View, id: AccountId) -> Result<bool, FatalError> {
     Ok(match accounts::get(view, id)?.map(|account| account.role) {
         Some(Role::Operator) => true,
-        Some(Role::Creator) => sellers::seller(view, id)?.is_approved(),
+        Some(Role::Creator) => sellers::has_full_quota(view, id)?,
         Some(Role::Buyer) | None => false,
     })
 }
@@ -90,6 +91,8 @@ fn changes(command: &Command) -> Option<AccountId> {
         Command::Sellers(sellers::Command::Apply(it)) => Some(it.account_id),
         Command::Sellers(sellers::Command::Rename(it)) => Some(it.edit.account_id),
         Command::Products(products::Command::Edit(it)) => Some(it.creator_id),
+        Command::Drops(drops::Command::Edit(it)) => Some(it.creator_id),
+        Command::Drops(drops::Command::Resume(it)) => Some(it.creator_id),
         Command::Webhooks(webhooks::Command::Create(it)) => Some(it.creator_id),
         Command::Webhooks(webhooks::Command::Edit(it)) => Some(it.creator_id),
         Command::Webhooks(webhooks::Command::Rotate(it)) => Some(it.creator_id),

@@ -13,7 +13,6 @@ use livedrop_proto::rest::Money;
 use livedrop_proto::rest::items::ITEMS_MAX;
 use livedrop_proto::rest::models::{ChangeProduct, NewProduct, NewVariant, Product};
 use livedrop_proto::rest::operations as op;
-use livedrop_proto::rest::problem::code;
 use livedrop_proto::rest::product_batches::{BatchItem, FailedItem, ProductBatch};
 use livedrop_texts::t;
 use serde_json::json;
@@ -45,14 +44,6 @@ pub async fn create(
         .provisional(true)
         .build();
     Ok(context.api().request(op::CreateProduct::new(product)).idempotent_part(part).send().await?.id)
-}
-
-/// Why a draft or its photo was refused.
-pub fn reason(error: &PageError) -> String {
-    match error.code() {
-        Some(code::SELLER_NOT_APPROVED) => t("items-error-applicant").to_owned(),
-        _ => error.message(),
-    }
 }
 
 /// Deletes a product if it is still a draft: another tab may have published it.
@@ -129,7 +120,7 @@ pub async fn serve(context: RequestContext, form: UploadForm) -> Result<Response
                 PageError::InvalidForm(_) => StatusCode::UNPROCESSABLE_ENTITY,
                 _ => return Err(error),
             };
-            Ok((status, Json(json!({"detail": reason(&error)}))).into_response())
+            Ok((status, Json(json!({"detail": error.message()}))).into_response())
         }
     }
 }

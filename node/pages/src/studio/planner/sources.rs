@@ -130,7 +130,7 @@ pub async fn update(
         }
         let index = form.items.len();
         let row = add_piece(context, photo, currency, index).await.unwrap_or_else(|error| {
-            errors.add(&Cell::Name.field(index), drafts::reason(&error));
+            errors.add(&Cell::Name.field(index), error.message());
             ItemRow::piece(String::new(), Vec::new())
         });
         form.items.push(row);

@@ -19,7 +19,7 @@ mod uses;
 pub use messages::{Add, Clean, Command, Confirm, Rejection, Reply};
 pub(crate) use table::{all_bytes, all_due};
 pub use table::{due, get, list, used_bytes};
-pub use types::{BATCH_MAX, PENDING_MS, Picture, PictureFile, PictureState, REMOVING_MS, UNUSED_MS};
+pub use types::{BATCH_MAX, PENDING_MS, Picture, PictureFile, PictureState, REMOVING_MS, SMALL_QUOTA_BYTES, UNUSED_MS};
 pub(crate) use uses::change_uses;
 
 use crate::machine::transaction::Tx;

@@ -4,6 +4,8 @@ use minicbor::{Decode, Encode};
 
 use crate::{AccountId, DAY_MS, HOUR_MS, PictureId, Timestamp};
 
+/// The storage for the pictures of a seller who lacks the full quota.
+pub const SMALL_QUOTA_BYTES: u64 = 100 << 20;
 /// How long an upload may take.
 pub const PENDING_MS: u64 = HOUR_MS;
 /// How long a picture is kept that no product or profile shows.

@@ -6,7 +6,7 @@ use super::{Product, Retire, Settings, retire, table};
 use crate::machine::transaction::Tx;
 use crate::storage::keys::{self, key};
 use crate::storage::view::ScanOrder;
-use crate::{ApplyError, DAY_MS, Entry, FatalError, Feature, ProductId, Timestamp, View};
+use crate::{AccountId, ApplyError, DAY_MS, Entry, FatalError, Feature, ProductId, Timestamp, View};
 
 /// A browser keeps an unfinished plan for 30 days after its last change, so this leaves another 30 to work on it.
 const KEPT_MS: u64 = 60 * DAY_MS;
@@ -24,15 +24,15 @@ pub(crate) fn first_expired(view: &dyn View, now: Timestamp) -> Result<Option<Pr
     Ok(rows.first().and_then(|(row, _)| keys::id_at(row, 9)).map(ProductId::from_bytes))
 }
 
-/// Retires the first draft that has expired by `deleting`, and returns whether there was one. Emits `Retired`.
-pub(crate) fn expire(tx: &mut Tx, entry: &Entry, deleting: Timestamp) -> Result<bool, FatalError> {
-    let Some(product_id) = first_expired(tx, deleting)? else { return Ok(false) };
+/// Retires the first draft that has expired by `deleting`, and returns its creator. Emits `Retired`.
+pub(crate) fn expire(tx: &mut Tx, entry: &Entry, deleting: Timestamp) -> Result<Option<AccountId>, FatalError> {
+    let Some(product_id) = first_expired(tx, deleting)? else { return Ok(None) };
     let missing = || FatalError::new("deleting a provisional draft", format!("{product_id} does not exist"));
     let creator_id = table::get(tx, product_id)?.ok_or_else(missing)?.creator_id;
 
     // A draft was never in a drop.
     match retire::retire(tx, entry, Retire { product_id, creator_id }, |_, _| Ok(false)) {
-        Ok(_) => Ok(true),
+        Ok(_) => Ok(Some(creator_id)),
         Err(ApplyError::Rejected(_)) => Err(missing()),
         Err(ApplyError::Fatal(fault)) => Err(fault),
     }

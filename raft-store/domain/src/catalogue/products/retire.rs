@@ -1,10 +1,11 @@
 use super::{Event, Filter, Product, Rejection, Reply, Retire, WasInDrop, table};
 use crate::catalogue::pictures;
 use crate::machine::transaction::Tx;
-use crate::{AccountId, ApplyError, Entry, FatalError, PictureId};
+use crate::{AccountId, ApplyError, Entry, FatalError, Feature, PictureId};
 
 /// Retires a product. Idempotent. Its first picture stays if it was ever in a drop, since buyers see it in their orders.
-/// The others are removed like all that nothing shows.
+/// The others are removed like all that nothing shows. Since state version 10, so are the details of a product that was
+/// in no drop, which frees the storage quota of its seller.
 ///
 /// Rejects: `NotFound`. Emits `Retired`.
 pub(super) fn retire(tx: &mut Tx, entry: &Entry, command: Retire, was_in_drop: WasInDrop) -> Result<Reply, ApplyError> {
@@ -14,14 +15,29 @@ pub(super) fn retire(tx: &mut Tx, entry: &Entry, command: Retire, was_in_drop: W
     if before.retired {
         return Ok(Reply::Retired(before));
     }
-    let stays = usize::from(was_in_drop(tx, before.id)?);
+    let is_shown = was_in_drop(tx, before.id)?;
+    let stays = usize::from(is_shown);
     let shown: Vec<PictureId> = before.pictures().iter().copied().take(stays).collect();
     pictures::change_uses(tx, entry, before.creator_id, before.pictures(), &shown)?;
     let pictures = Some(shown).filter(|shown| !shown.is_empty());
-    let product = Product { retired: true, pictures, version: entry.index, ..before.clone() };
+    let mut product = Product { retired: true, pictures, version: entry.index, ..before.clone() };
+    if !is_shown && tx.has(Feature::AccountQuotas) {
+        remove_details(&mut product);
+    }
     table::put(tx, &product, Some(&before))?;
     tx.emit(Event::Retired { product_id: product.id });
     Ok(Reply::Retired(product))
+}
+
+/// Leaves the name and the price, which the shelf and the audit trail may refer to.
+fn remove_details(product: &mut Product) {
+    product.description = String::new();
+    product.tags = Vec::new();
+    product.image_url = None;
+    product.more_image_urls = None;
+    product.safety_information = None;
+    product.variants = None;
+    product.delivery = None;
 }
 
 /// Retires at most `limit` products of a closed account, and returns how many. Their names stay, since orders refer to

@@ -424,7 +424,13 @@ impl Sweep<'_, '_> {
     }
 
     fn provisional_drafts(&mut self) -> Result<(), FatalError> {
-        while self.budget > 0 && products::expire_provisional(self.tx, self.entry, self.deleting)? {
+        while self.budget > 0
+            && let Some(creator_id) = products::expire_provisional(self.tx, self.entry, self.deleting)?
+        {
+            if self.tx.has(Feature::AccountQuotas) {
+                let growth = sellers::pending_growth(self.tx)?;
+                sellers::add_stored_bytes(self.tx, creator_id, growth)?;
+            }
             self.spend(1);
         }
         Ok(())

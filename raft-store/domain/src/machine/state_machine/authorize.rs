@@ -58,7 +58,7 @@ fn writes_rows_of_account(command: &Command) -> bool {
 
 /// The account whose token authorized the command; `None` for commands of nodes and for those that the `accounts`
 /// module checks itself.
-fn actor(command: &Command) -> Option<AccountId> {
+pub(super) fn actor(command: &Command) -> Option<AccountId> {
     match command {
         Command::Orders(orders::Command::Place(it)) => Some(it.buyer_id),
         Command::Orders(orders::Command::PlaceAsGuest(_)) => None,

@@ -270,6 +270,11 @@ impl Machine {
         self.apply(Some(idempotency), None, command)
     }
 
+    /// Runs a command with the idempotency key of any account.
+    pub fn run_with_key(&mut self, key: Idempotency, command: Command) -> Result<Reply, Rejection> {
+        self.apply(Some(key), None, command)
+    }
+
     fn apply(
         &mut self,
         idempotency: Option<Idempotency>,

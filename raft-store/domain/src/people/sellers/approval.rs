@@ -3,8 +3,8 @@
 use super::names::{edit_account, ensure_free};
 use super::standing::{follow_account, update};
 use super::{
-    APPLICANT_PRODUCTS_MAX, Application, ApplicationState, Apply, CreatorName, Decide, Event, MESSAGE_MAX, REASON_MAX,
-    Register, Rejection, Reply, table,
+    Application, ApplicationState, Apply, CreatorName, Decide, Event, MESSAGE_MAX, REASON_MAX, Register, Rejection,
+    Reply, table,
 };
 use crate::catalogue::products;
 use crate::machine::error::ensure;
@@ -12,6 +12,9 @@ use crate::machine::transaction::Tx;
 use crate::people::accounts::{self, Role};
 use crate::values::length;
 use crate::{ApplyError, Entry, Feature};
+
+/// The most products that a creator could create before approval, including those deleted since.
+pub(super) const APPLICANT_PRODUCTS_MAX: u32 = 100;
 
 /// Registers a creator with a pending application. Registering the same id again returns the existing account.
 ///
@@ -64,14 +67,23 @@ pub(super) fn apply(tx: &mut Tx, entry: &Entry, command: Apply) -> Result<Reply,
     Ok(Reply::Application(account, seller.application))
 }
 
-/// Decides an application. A decline can be turned into an approval. The same decision again changes nothing.
+/// Decides an application. A decline can be turned into an approval. The same decision again changes nothing. Since
+/// state version 10, a creator who needed no approval can get one, which raises its quota.
 ///
 /// Rejects, in this order: `BadField`, `NotFound`, `AlreadyApproved`, `Renamed`, `NameTaken`. Emits `Decided`.
 pub(super) fn decide(tx: &mut Tx, entry: &Entry, command: Decide) -> Result<Reply, ApplyError> {
     let Decide { applicant: CreatorName { account_id: id, name, keys }, is_approved, reason } = command;
     ensure((is_approved || !reason.is_empty()) && length::at_most(tx, REASON_MAX, &reason)?, Rejection::BadField)?;
-    let found = accounts::get(tx, id)?.zip(table::seller(tx, id)?.application);
-    let (account, before) = found.ok_or(Rejection::NotFound)?;
+    let account = accounts::get(tx, id)?.ok_or(Rejection::NotFound)?;
+    let application = table::seller(tx, id)?.application;
+    let sells_already = application.is_none() && account.role == Role::Creator && account.closed_at.is_none();
+    let before = match application {
+        Some(application) => application,
+        None if sells_already && is_approved && tx.has(Feature::AccountQuotas) => {
+            Application::pending(String::new(), entry.now)
+        }
+        None => return Err(Rejection::NotFound.into()),
+    };
     let state = if is_approved { ApplicationState::Approved } else { ApplicationState::Declined };
     if before.state == state {
         return Ok(Reply::Application(account, Some(before)));
@@ -79,6 +91,8 @@ pub(super) fn decide(tx: &mut Tx, entry: &Entry, command: Decide) -> Result<Repl
     ensure(before.state != ApplicationState::Approved, Rejection::AlreadyApproved)?;
     if is_approved {
         ensure(account.display_name == name, Rejection::Renamed)?;
+    }
+    if is_approved && !sells_already {
         ensure_free(tx, id, keys)?;
     }
     // No rejections from here on.
@@ -91,11 +105,16 @@ pub(super) fn decide(tx: &mut Tx, entry: &Entry, command: Decide) -> Result<Repl
     Ok(Reply::Application(account, seller.application))
 }
 
-/// Counts a new product of a creator who is not approved. Deleting one gives nothing back, since its row stays.
+/// Counts a new product of a creator who is not approved. Deleting one gives nothing back, since its row stays. Since
+/// state version 10, the storage quota applies instead.
 ///
 /// Rejects: `NotApproved`, when the quota is used up.
 pub(crate) fn count_product(tx: &mut Tx, entry: &Entry, command: &products::Command) -> Result<(), ApplyError> {
     let products::Command::Create(products::Create { creator_id, .. }) = *command else { return Ok(()) };
+    if tx.has(Feature::AccountQuotas) {
+        return Ok(());
+    }
+
     let seller = table::seller(tx, creator_id)?;
     if seller.is_approved() || !Feature::ApplicantQuota.is_active(tx)? {
         return Ok(());

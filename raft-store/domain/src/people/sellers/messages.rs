@@ -170,6 +170,14 @@ pub enum Rejection {
     /// The applicant has another name than the proposer read.
     #[n(6)]
     Renamed,
+    /// The seller's catalogue has no room for the command. Since state version 10.
+    #[n(7)]
+    OverQuota {
+        #[n(0)]
+        used_bytes: u64,
+        #[n(1)]
+        quota_bytes: u64,
+    },
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]

@@ -1,4 +1,4 @@
-//! Who may sell: approval of creators, their names, and takedowns.
+//! Who may sell: approval of creators, their names, their storage quota, and takedowns.
 //!
 //! ```text
 //!  sign up, apply ──► pending ──approve──► approved        a creator without an application is approved
@@ -16,6 +16,7 @@ mod approval;
 mod backfill;
 mod messages;
 mod names;
+mod quota;
 mod standing;
 mod sweep;
 mod table;
@@ -31,6 +32,8 @@ pub use messages::{
     TakeDown,
 };
 pub(crate) use names::is_name_free;
+pub(crate) use quota::{Purpose, add_stored_bytes, ensure_room, pending_growth};
+pub use quota::{QUOTA_BYTES, SMALL_QUOTA_BYTES, has_full_quota, stored_bytes};
 pub(crate) use standing::{apply_to_account, is_product_blocked};
 pub use standing::{is_creator_hidden, is_picture_hidden, is_product_hidden, is_product_listed};
 pub(crate) use sweep::{has_work, mark_copied_items, must_be_down, must_item_be_down, sweep};
@@ -39,8 +42,8 @@ pub use table::{pending_applications, seller, takedown, takedowns, unindexed_cre
 pub use takedown::creator_of;
 pub(crate) use takedown::take_down;
 pub use types::{
-    APPLICANT_PRODUCTS_MAX, Application, ApplicationState, Ground, MESSAGE_MAX, NAMES_MAX, NameKeys, Position,
-    REASON_MAX, Seller, Subject, Takedown,
+    Application, ApplicationState, Ground, MESSAGE_MAX, NAMES_MAX, NameKeys, Position, REASON_MAX, Seller, Subject,
+    Takedown,
 };
 
 use crate::machine::error::ensure;

@@ -216,14 +216,14 @@ fn only_approved_creators_hold_a_name() {
 }
 
 #[test]
-fn an_applicant_has_a_quota_of_products_until_approval() {
-    let (mut machine, most) = (Machine::at_version(1), u128::from(APPLICANT_PRODUCTS_MAX));
+fn before_state_version_10_an_applicant_has_a_number_of_products() {
+    let (mut machine, most) = (Machine::at_version(1), u128::from(approval::APPLICANT_PRODUCTS_MAX));
     machine.run(crate::operating::members::ActivateVersion { version: 4 }).expect("the version is supported");
     sign_up(&mut machine, 2, 7).expect("the name is free");
     for n in 0..=most {
         machine.run(product(1_000 + n, 2)).expect("there is no quota yet");
     }
-    machine.activate_latest_version();
+    machine.run(crate::operating::members::ActivateVersion { version: 9 }).expect("the version is supported");
     machine.run(products::Create { name: String::new(), ..product(1, 2) }).expect_err("it has no name");
     for n in 1..=most {
         machine.run(product(n, 2)).expect("it is within the quota");

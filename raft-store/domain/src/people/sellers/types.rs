@@ -13,8 +13,6 @@ pub const REASON_MAX: usize = 2_000;
 pub const MESSAGE_MAX: usize = 2_000;
 /// The maximum number of names in one command.
 pub const NAMES_MAX: usize = 200;
-/// The most products that a creator can create before approval, including those deleted since.
-pub const APPLICANT_PRODUCTS_MAX: u32 = 100;
 
 /// Digests of two simplified forms of a name. Names that share one look alike. The node that takes the request computes
 /// them, because Unicode's tables change. Neither is 0.
@@ -119,7 +117,7 @@ pub struct Seller {
     /// Present while it is an approved creator: applicants cannot block a name.
     #[n(2)]
     pub name_keys: Option<NameKeys>,
-    /// How many products it has created while it was not approved. Absent for 0. Since state version 5.
+    /// How many products it has created while it was not approved. Absent for 0. From state version 5 to 9.
     #[n(3)]
     pub unapproved_products: Option<u32>,
 }

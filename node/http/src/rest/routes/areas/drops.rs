@@ -15,7 +15,7 @@ pub fn register(registry: &mut Registry) {
         .add::<op::CreateDrop, _>(drops::schedule::create)
         .scope(Right::Sell)
         .body_limit(BodyLimit::Table)
-        .rejects(&[&INVALID_REQUEST, &RUN_EXISTS, &MOVES_AT_ONCE])
+        .rejects(&[&INVALID_REQUEST, &QUOTA_REACHED, &RUN_EXISTS, &MOVES_AT_ONCE])
         .rejects_if(&SOLD_OUT, "the shelf, or the drop of `units_from`, has fewer units left.")
         .rejects_if(&WRONG_STATUS, "the drop of `units_from` still sells.")
         .rejects_if(&NOT_FOUND, "no such product.");
@@ -41,7 +41,7 @@ pub fn register(registry: &mut Registry) {
         .add::<op::DuplicateDrop, _>(drops::duplicate::create)
         .scope(Right::Sell)
         .body_limit(BodyLimit::Table)
-        .rejects(&[&INVALID_REQUEST, &RUN_EXISTS])
+        .rejects(&[&INVALID_REQUEST, &QUOTA_REACHED, &RUN_EXISTS])
         .rejects_if(&NOT_FOUND, "no such drop.")
         .rejects_if(&WRONG_STATUS, "it is early access, the currency has changed, or no units are known to be left.")
         .rejects_if(&SOLD_OUT, "another request has just taken what was left.")

@@ -11,7 +11,11 @@ use crate::rest::routes::{BodyLimit, Registry};
 
 pub fn register(registry: &mut Registry) {
     let mut routes = registry.of(Component::Products);
-    routes.add::<op::CreateProduct, _>(products::create).scope(Right::Sell).body_limit(BodyLimit::Product);
+    routes
+        .add::<op::CreateProduct, _>(products::create)
+        .scope(Right::Sell)
+        .body_limit(BodyLimit::Product)
+        .rejects(&[&QUOTA_REACHED]);
     routes
         .add::<op::ApplyProductBatch, _>(product_batches::apply)
         .scope(Right::Sell)
