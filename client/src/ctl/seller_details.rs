@@ -11,7 +11,7 @@ use super::output::print_note;
 pub enum Command {
     /// Show your seller details
     Show,
-    /// Replace your seller details; drops that you schedule afterwards show them publicly
+    /// Replace your seller details; your drops show them publicly
     Set(SetArgs),
 }
 

@@ -25,12 +25,9 @@ pub(crate) fn relevance(view: &dyn View, id: MessageId, now: Timestamp) -> Resul
     Ok(sendable(view, id, now)?.map_or(Relevance::Over, until))
 }
 
-/// Where replies go: to the address in the seller details, or else to the confirmed one of the account.
+/// Where replies go: to the address in the seller details. The one that a creator signs in with is private.
 pub fn reply_address(view: &dyn View, creator: AccountId) -> Result<Option<String>, FatalError> {
-    if let Some(details) = seller_details::get(view, creator)? {
-        return Ok(Some(details.email));
-    }
-    Ok(accounts::get(view, creator)?.filter(|account| account.email_verified_at.is_some()).map(|account| account.email))
+    Ok(seller_details::get(view, creator)?.map(|details| details.email))
 }
 
 /// The JSON for the service worker. A test is in no inbox, so it has none.

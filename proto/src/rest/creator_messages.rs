@@ -128,7 +128,7 @@ pub struct MessageReach {
     /// When the next one can be sent, if none is left.
     #[schema(format = DateTime)]
     pub next_at: Option<String>,
-    /// The email address that replies go to: that of the seller details, or else the account's confirmed one.
+    /// The email address that replies go to: that of the seller details. Absent without those.
     pub reply_to: Option<String>,
     /// Whether the shop sends email.
     pub by_email: bool,

@@ -185,8 +185,7 @@ operations! {
 
     /// Set the caller's seller details.
     ///
-    /// Drops copy them when they are scheduled, and when they are edited before they open. Drops that have opened keep
-    /// their copy, but buyers' replies go to the new email address.
+    /// Drops that are not over show them, and buyers' replies go to their email address. Orders keep their seller.
     SetSellerDetails {
         PUT "/v1/me/seller_details",
         tag: "creators",

@@ -242,7 +242,7 @@ operations! {
     /// Postpone the ship-by date.
     ///
     /// The buyers of undelivered orders are notified, with the reason. They can reply to the email address in the seller
-    /// details, or without those to that of the creator's account.
+    /// details.
     DelayDrop(id: "`drp_…`") {
         POST "/v1/drops/{id}/delay",
         tag: "drops",

@@ -30,14 +30,14 @@ fn broadcast() -> (DropId, AccountId, Kind) {
 }
 
 #[tokio::test]
-async fn typed_words_stay_text_and_replies_go_to_the_creator() {
+async fn typed_words_stay_text_and_the_sign_in_address_stays_private() {
     let backend = written(1, "=?utf-8?b?QmNj?= <b>", "<a href=\"x\">Hi</a>\n\nUnsubscribe: https://other.example");
     announce(&backend, &[broadcast()]);
     let shop = Shop::start(backend).await;
     shop.finished(MESSAGE.broadcast(), Kind::Message).await;
     let mail = shop.relay.messages().remove(0);
     assert_eq!(mail.header("Subject"), Some("=\u{2060}?utf-8?b?QmNj?= <b>"));
-    assert_eq!(mail.header("Reply-To"), Some("ada@example.com"));
+    assert_eq!(mail.header("Reply-To"), None);
     assert!(mail.header("List-Unsubscribe").is_some_and(|link| link.contains("/leave/")));
     assert!(mail.text.contains("\n> Unsubscribe: https://other.example\n"), "{}", mail.text);
 
@@ -49,6 +49,20 @@ async fn typed_words_stay_text_and_replies_go_to_the_creator() {
     assert!(html.contains("Hi") && !html.contains("<a href=\"x\"") && !html.contains("= <b>"), "{html}");
     let namesake = html_in(&ShopIdentity { name: "Ada".to_owned(), ..ShopIdentity::new("https://shop.example") });
     assert!(namesake.contains("<title>A message from a seller</title>"), "{namesake}");
+}
+
+#[tokio::test]
+async fn replies_go_to_the_address_in_the_seller_details() {
+    use livedrop_domain::people::seller_details::{self, SellerDetails};
+
+    let backend = written(1, "Friday", "Soon.");
+    let (legal_name, email) = ("Ada".to_owned(), "shop@ada.example".to_owned());
+    let details = SellerDetails { is_trader: false, legal_name, address: None, email, phone: None, registration: None };
+    backend.execute(seller_details::Set { creator_id: CREATOR, details });
+    announce(&backend, &[broadcast()]);
+    let shop = Shop::start(backend).await;
+    shop.finished(MESSAGE.broadcast(), Kind::Message).await;
+    assert_eq!(shop.relay.messages()[0].header("Reply-To"), Some("shop@ada.example"));
 }
 
 #[tokio::test]
