@@ -51,7 +51,7 @@ pub struct NewAddressArgs {
     /// The country, such as DE or USA
     #[arg(long, required = false, value_name = "CODE")]
     country: String,
-    /// The recipient's phone number, for the carrier
+    /// The recipient's phone number, for the carrier; "" removes it [default: the present one]
     #[arg(long)]
     phone: Option<String>,
     /// The buyer's note to the seller; "" removes it
@@ -60,14 +60,20 @@ pub struct NewAddressArgs {
 }
 
 impl NewAddressArgs {
-    pub fn into_address(self) -> ShippingAddress {
-        let NewAddressArgs { name, line1, line2, postal_code, city, region, country, phone, buyer_note } = self;
+    /// The new address of an order. Whoever corrects a street does not mean to delete the phone number.
+    pub async fn for_order(self, context: &Context, id: &str, what: &str) -> Result<ShippingAddress, CommandError> {
+        let NewAddressArgs { name, line1, line2, postal_code, city, region, country, mut phone, buyer_note } = self;
+        if phone.is_none() {
+            let present = context.signed_in(what, async |client| client.shipping_address(id).await).await?;
+            phone = present.and_then(|address| address.phone);
+        }
+
         let postal_code = postal_code.unwrap_or_default();
         let country = livedrop_proto::input::country::find(&country).map_or(country, str::to_owned);
         let mut address = ShippingAddress::from(Address { name, line1, line2, postal_code, city, region, country });
         address.phone = phone;
         address.note = buyer_note;
-        address
+        Ok(address)
     }
 }
 
@@ -110,8 +116,9 @@ pub struct ParcelsArgs {
 }
 
 pub async fn address(context: &Context, AddressArgs { id, new }: AddressArgs) -> Result<Exit, CommandError> {
-    if let Some(address) = new.map(NewAddressArgs::into_address) {
+    if let Some(new) = new {
         let what = format!("the address of {id} cannot be set");
+        let address = new.for_order(context, &id, &what).await?;
         let order =
             context.signed_in(&what, async |client| client.sales().set_shipping_address(&id, &address).await).await?;
         order::show(context, &order)?;

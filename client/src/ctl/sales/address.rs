@@ -28,8 +28,8 @@ pub struct CorrectArgs {
 
 pub async fn run(context: &Context, args: CorrectArgs) -> Result<(), CommandError> {
     let id = args.order.id(context).await?;
-    let address = args.address.into_address();
     let what = format!("the address of {id} cannot be corrected");
+    let address = args.address.for_order(context, &id, &what).await?;
 
     let mut accepted = AcceptDifference::default();
     if args.anywhere {
