@@ -1,5 +1,6 @@
 //! Validation of request fields. All invalid fields are reported at once, before anything is proposed.
 
+use livedrop_domain::selling::drops::SKU_MAX;
 use livedrop_domain::{Currency, Money, PRICE_MAX, Timestamp};
 use livedrop_proto::{input, rest};
 use livedrop_texts::{Text, text};
@@ -55,6 +56,12 @@ impl Validator {
         self.length(typed, characters, pointer);
         self.ensure(!typed.contains(input::is_control), pointer, text("field-control"));
         self.ensure(typed.is_empty() || !is_blank(typed), pointer, text("field-blank"));
+    }
+
+    /// The sku of a new item. It becomes a segment of a path, from which clients remove `.` and `..`.
+    pub fn sku(&mut self, typed: &str, pointer: &str) {
+        self.line(typed, 1..=SKU_MAX, pointer);
+        self.ensure(!matches!(typed, "." | ".."), pointer, text("field-sku-dots"));
     }
 
     pub fn time(&mut self, input: Option<&str>, pointer: &str) -> Option<Timestamp> {

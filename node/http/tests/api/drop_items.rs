@@ -364,3 +364,18 @@ async fn description_and_cover_change_while_it_sells_and_are_duplicated() {
     shop.edit(&id, json!({"description": "", "cover_sku": ""})).await.expect(200);
     assert_eq!(shown(&shop.read(&id).await.json()), json!([null, null, null]));
 }
+
+#[tokio::test]
+async fn a_sku_that_no_url_can_name_is_refused() {
+    let node = Node::new();
+    let creator = node.account("ada", "creator").await;
+    let product = node.product(&creator).await.text_at("id");
+    let create = async |sku: &str| {
+        let terms = json!({"product_id": product, "items": [{"sku": sku, "stock": 1}]});
+        node.post("/v1/drops", terms).token(&creator).send().await
+    };
+
+    create(".").await.expect_invalid_fields(&["/items/0/sku"]);
+    create("..").await.expect_invalid_fields(&["/items/0/sku"]);
+    create("...").await.expect(201);
+}

@@ -402,6 +402,7 @@ field-control = darf keine Steuerzeichen enthalten
 field-blank = muss ein sichtbares Zeichen enthalten
 field-out-of-range = liegt außerhalb des Erlaubten
 field-is-out-of-range = liegt außerhalb des Erlaubten
+field-sku-dots = darf nicht . oder .. sein, weil das in einer URL nicht geht
 field-unique = darf nur einmal vorkommen
 field-one-of = muss eines davon sein: { $names }
 field-each-one-of = müssen alle aus dieser Liste sein: { $names }

@@ -37,6 +37,7 @@ mail-removed-text = Der Anbieter hat die folgenden Artikel aus deiner Bestellung
 mail-cancelled-after-refund = Der Rest dieser Bestellung wurde storniert. Alles, was du dafür bezahlt hast, wurde schon erstattet.
 field-amount-or-shipping = lässt sich nicht mit Versandkosten kombinieren
 field-share-needs-units = braucht die Stücke, deren Anteil erstattet wird
+field-return-of-owed-units = würde Stücke stornieren, die noch zu versenden sind; versende sie zuerst, oder sende stattdessen restock, um sie zu stornieren
 field-keep-needs-units = braucht Stücke und einen Betrag
 sales-field-product = muss die ID eines Produkts sein
 refund-item-not-left = Von diesem Artikel ist in der Bestellung nichts mehr zu erstatten.

@@ -365,6 +365,7 @@ field-control = must have no control characters
 field-blank = must have a visible character
 field-out-of-range = a field is out of range
 field-is-out-of-range = is out of range
+field-sku-dots = cannot be . or .., which are not allowed in a URL
 field-unique = must be unique
 field-one-of = must be one of { $names }
 field-each-one-of = must each be one of { $names }

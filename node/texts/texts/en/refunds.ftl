@@ -47,6 +47,7 @@ mail-removed-text = The seller has removed the items below from your order. No m
 mail-cancelled-after-refund = The rest of this order was cancelled. All that you paid for it was refunded earlier.
 field-amount-or-shipping = cannot be combined with shipping
 field-share-needs-units = needs the units whose share is refunded
+field-return-of-owed-units = would cancel units that are still to be sent; ship those first, or send restock in its place to cancel them
 field-keep-needs-units = needs units and an amount
 sales-field-product = must be the ID of a product
 refund-item-not-left = The order has none of this item left to refund.

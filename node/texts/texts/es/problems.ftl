@@ -402,6 +402,7 @@ field-control = no debe contener caracteres de control
 field-blank = debe contener algún carácter visible
 field-out-of-range = está fuera de los límites
 field-is-out-of-range = está fuera de los límites
+field-sku-dots = no puede ser . ni .., porque no se admiten en una URL
 field-unique = solo debe aparecer una vez
 field-one-of = debe ser uno de estos: { $names }
 field-each-one-of = solo debe tener elementos de esta lista: { $names }

@@ -49,6 +49,7 @@ mail-removed-text = El vendedor ha quitado de tu pedido los siguientes artículo
 mail-cancelled-after-refund = Se ha anulado el resto de este pedido. Todo lo que pagaste ya se había reembolsado.
 field-amount-or-shipping = no se puede combinar con gastos de envío
 field-share-needs-units = necesita las unidades cuya parte se reembolsa
+field-return-of-owed-units = cancelaría unidades que aún hay que enviar; envíalas primero, o indica restock en su lugar para cancelarlas
 field-keep-needs-units = necesita unidades y un importe
 sales-field-product = debe ser el ID de un producto
 refund-item-not-left = En el pedido no queda nada que reembolsar de este artículo.

@@ -403,6 +403,7 @@ field-control = ne doit pas contenir de caractères de contrôle
 field-blank = doit contenir un caractère visible
 field-out-of-range = est hors limites
 field-is-out-of-range = est hors limites
+field-sku-dots = ne peut pas être . ou .., qui sont impossibles dans une URL
 field-unique = ne doit figurer qu'une fois
 field-one-of = doit être une valeur parmi { $names }
 field-each-one-of = ne doit contenir que des valeurs parmi { $names }

@@ -49,6 +49,7 @@ mail-removed-text = Le vendeur a retiré les articles ci-dessous de votre comman
 mail-cancelled-after-refund = Le reste de cette commande a été annulé. Tout ce que vous avez payé a déjà été remboursé.
 field-amount-or-shipping = ne peut pas être combiné avec les frais de port
 field-share-needs-units = nécessite les articles dont la part est remboursée
+field-return-of-owed-units = annulerait des articles qui restent à expédier ; expédiez-les d’abord, ou envoyez restock à la place pour les annuler
 field-keep-needs-units = nécessite des articles et un montant
 sales-field-product = doit être l’identifiant d’un produit
 refund-item-not-left = La commande n’a plus rien à rembourser pour cet article.

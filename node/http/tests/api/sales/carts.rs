@@ -259,3 +259,20 @@ async fn a_parcel_goes_to_any_place_once_the_difference_is_accepted_and_its_old_
         assert_eq!(result.json()["shipped"], shipped);
     }
 }
+
+#[tokio::test]
+async fn a_return_does_not_cancel_a_unit_that_is_still_to_be_sent() {
+    let shop = Shop::winter_kiln().await;
+    let id = shop.sell_cart(2).await;
+    let ship = async |number: &str| {
+        let parcel = json!({"carrier": "DHL", "number": number, "lines": cups(1)});
+        shop.node.post(&format!("/v1/orders/{id}/shipments"), parcel).token(&shop.creator).send().await.expect(200);
+    };
+    let came_back = json!({"lines": cups(1), "returned": true});
+
+    ship("001").await;
+    shop.refund(&id, "early", came_back.clone()).await.expect_invalid_fields(&["/returned"]);
+    ship("002").await;
+    shop.refund(&id, "back", came_back.clone()).await.expect(202);
+    assert_eq!(shop.refund(&id, "back", came_back).await.expect(202).header("idempotent-replayed"), "true");
+}

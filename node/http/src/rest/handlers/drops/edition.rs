@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use livedrop_domain::selling::drops::{ITEMS_MAX, NewItem, SKU_MAX, STOCK_MAX};
+use livedrop_domain::selling::drops::{ITEMS_MAX, NewItem, STOCK_MAX};
 use livedrop_proto::rest::drops::DEFAULT_SKU;
 use livedrop_proto::rest::items::NewDropItem;
 use livedrop_proto::rest::models::NewDrop;
@@ -34,7 +34,7 @@ pub fn checked_skus(validator: &mut Validator, skus: Vec<String>) -> Vec<NewItem
     let mut seen = BTreeSet::new();
     for (position, sku) in skus.iter().enumerate().take(ITEMS_MAX) {
         let pointer = format!("/skus/{position}");
-        validator.line(sku, 1..=SKU_MAX, &pointer);
+        validator.sku(sku, &pointer);
         validator.ensure(seen.insert(sku), &pointer, text("field-unique"));
     }
     skus.into_iter().map(|sku| NewItem { sku, stock: STOCK_MAX }).collect()

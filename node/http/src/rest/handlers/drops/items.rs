@@ -127,7 +127,7 @@ pub fn checked(validator: &mut Validator, items: &[NewDropItem]) -> Vec<NewItem>
     check_count(validator, items.len(), "/items");
     let (mut skus, mut checked) = (BTreeSet::new(), Vec::new());
     for (index, item) in items.iter().enumerate().take(ITEMS_MAX) {
-        validator.line(&item.sku, 1..=SKU_MAX, &pointer(index, "sku"));
+        validator.sku(&item.sku, &pointer(index, "sku"));
         validator.ensure(skus.insert(&item.sku), &pointer(index, "sku"), text("field-unique"));
         let stock = item.stock.unwrap_or(STOCK_MAX);
         validator.ensure(stock <= STOCK_MAX, &pointer(index, "stock"), from_to(0, STOCK_MAX));

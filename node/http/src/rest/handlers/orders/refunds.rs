@@ -115,6 +115,9 @@ pub async fn create(
     {
         ensure_divisible(&payment, items)?;
     }
+    if body.returned == Some(true) {
+        ensure_return_fits(&state, &manager, order_id, items, lines.as_deref().unwrap_or_default()).await?;
+    }
     let restock = body.restock == Some(true) || body.returned == Some(true);
     let expected_refundable = body.expected_refundable;
     let expected_amount = body.expected_amount;
@@ -123,6 +126,33 @@ pub async fn create(
     let ((order, payment), commit) = refunded.map_err(|problem| about_items(problem, items))?;
     state.trace_to_order(&context.request_id, order.id);
     Ok(order_response(StatusCode::ACCEPTED, &order, Some(&payment)).at(commit))
+}
+
+/// Rejects a return that would cancel a unit which is still to be sent, while a delivered one has come back. Its buyer
+/// would then have paid for a unit and get none.
+async fn ensure_return_fits(
+    state: &AppState,
+    manager: &Manager,
+    id: OrderId,
+    items: RefundItems,
+    lines: &[LineUnits],
+) -> Result<(), Problem> {
+    let read = |view: &dyn View| {
+        let Some((order, Some(payment))) = managed_order(view, manager, id)? else { return Ok(None) };
+        Refundable::read(view, order, payment).map(Some)
+    };
+    let found = consistency::read(state, &HeaderMap::new(), None, Consistency::Linearizable, read).await?.value;
+    let Some(refundable) = found else { return Ok(()) };
+    let Ok(quote) = refundable.quote(items, lines) else { return Ok(()) };
+
+    for line in refundable.order.lines() {
+        let is_named = quote.lines.iter().any(|named| named.sku == line.sku);
+        let has_delivered_units = line.undelivered_units() < line.units_left();
+        if quote.can_restock && is_named && has_delivered_units {
+            return Err(Problem::field("/returned", text("field-return-of-owed-units")));
+        }
+    }
+    Ok(())
 }
 
 /// What a quote or a refund names beside lines, as it was sent.
