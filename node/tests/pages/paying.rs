@@ -261,14 +261,11 @@ async fn the_confirmation_only_promises_a_receipt_that_is_emailed() {
 }
 
 #[tokio::test]
-async fn the_seller_gets_the_phone_number_and_earlier_clients_do_not() {
+async fn the_seller_gets_the_phone_number_and_the_buyer_gets_it_for_the_next_order() {
     let (shop, _) = paid().await;
     assert_eq!(shop.get("mira", "/v1/orders/ord_1/address").await["phone"], "0351 123456");
     assert_eq!(shop.get("mira", "/v1/drops/drp_live/shipments").await["items"][0]["phone"], "0351 123456");
-    for (caller, path) in [("mira", "/v1/orders/ord_1/address"), ("ada", "/v1/me/address")] {
-        let released = serde_json::from_value::<livedrop_proto::rest::delivery::Address>(shop.get(caller, path).await);
-        assert!(released.is_ok(), "{released:?}");
-    }
+    assert_eq!(shop.get("ada", "/v1/me/address").await["phone"], "0351 123456");
     let file = Browser::signed_in(&shop, "mira").await.get("/studio/drops/drp_live/parcels.csv").await.text;
     assert!(file.contains("\tphone\t") && file.contains("\t0351 123456\t"), "{file}");
 }

@@ -172,7 +172,7 @@ async fn the_key_of_an_operator_sees_no_orders_of_others() {
     let path = format!("/v1/orders/{order}");
     node.get(&path).token(&operator).send().await.expect(200);
     node.get(&path).token(&key).send().await.expect_problem(404, "not_found");
-    let refund = node.post(&format!("{path}/refund"), json!({})).token(&key).header("idempotency-key", "refund");
+    let refund = node.post(&format!("{path}/refunds"), json!({})).token(&key).header("idempotency-key", "refund");
     refund.send().await.expect_problem(403, "forbidden");
 }
 

@@ -63,7 +63,7 @@ pub fn rejections() -> Vec<domain::Rejection> {
     use Rejection::*;
     let own = [BadField, NotFound, NameTaken, NotApproved, CannotApply, AlreadyApproved, Renamed];
     let full = OverQuota { used_bytes: 16_777_000, quota_bytes: 16_777_216 };
-    own.into_iter().map(Into::into).chain([drops::Rejection::TakenDown.into(), full.into()]).collect()
+    own.into_iter().map(Into::into).chain([full.into(), drops::Rejection::TakenDown.into()]).collect()
 }
 
 pub fn events() -> Vec<domain::Event> {
