@@ -55,6 +55,19 @@ async fn the_checkout_offers_what_the_currency_allows_and_begins_with_a_card() {
 }
 
 #[tokio::test]
+async fn no_bank_is_named_until_the_gateway_has_answered() {
+    for method in ["pm_card_ok", "pm_bank_ideal"] {
+        let (shop, mut ada) = reserved_with(json!({"payment_methods": ["all"]})).await;
+        shop.hold_payments();
+        pay(&mut ada, method).await;
+
+        let page = ada.get(PAGE).await;
+        assert_shows(&page, &["Processing your payment"]);
+        assert!(!page.text.contains("Waiting for"), "{}", page.text);
+    }
+}
+
+#[tokio::test]
 async fn another_browser_learns_the_result_and_nothing_about_the_buyer() {
     let (shop, mut ada, bank) = at_the_bank().await;
     assert_shows(&ada.get(PAGE).await, &["Waiting for iDEAL", "Continue to iDEAL", "Pay another way", &bank]);

@@ -87,6 +87,26 @@ async fn a_forgotten_password_is_replaced() {
 }
 
 #[tokio::test]
+async fn a_password_reset_ends_on_the_page_of_this_shop_where_it_began() {
+    let password = ("password", "four unusual words");
+    for (began, ends) in [("%2Forders%2Ford_1", "/orders/ord_1"), ("%2F%2Felsewhere.example", "/")] {
+        let shop = sample_shop().await;
+        shop.reserve("ada", "ord_1", "drp_live", 1).await;
+        let mut ada = Browser::new(&shop);
+
+        let sign_in = ada.get(&format!("/sign-in?next={began}")).await.text;
+        let forgot = sign_in.split('"').find(|part| part.starts_with("/forgot")).expect("the page has the link");
+        ada.submit_form(forgot, "/forgot", &[("email", "ada@demo.example")]).await;
+        let link = format!("/reset/{}", shop.link(Purpose::ResetPassword, "ada"));
+        let done = ada.submit_form(&link, &link, &[password]).await;
+        let signed_in = ada.submit_form(done.location(), "/sign-in", &[("email", "ada@demo.example"), password]).await;
+
+        assert_eq!(signed_in.location(), ends);
+        assert!(!ada.cookies.contains_key("livedrop_after_reset"));
+    }
+}
+
+#[tokio::test]
 async fn a_new_address_is_used_or_given_back() {
     let shop = sample_shop().await;
     shop.sign_in("ada").await;

@@ -63,6 +63,7 @@ async fn a_product_that_is_taken_down_is_on_no_public_page_and_its_creator_is_to
     }
     let order = Browser::signed_in(&shop, "ada").await.get("/orders/ord_ada").await.text;
     assert!(order.contains("cannot be paid") && !order.contains("ord_ada/address"), "{order}");
+    assert!(order.contains("Not available right now") && !order.contains("Reserved for you"), "{order}");
     let mut mira = Browser::signed_in(&shop, "mira").await;
     assert!(mira.get("/studio").await.text.contains("/studio/takedowns"));
     assert!(mira.get("/studio/drops/drp_live").await.text.contains("taken this off sale"));

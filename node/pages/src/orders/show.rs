@@ -159,10 +159,12 @@ impl OrderFragment {
         let reference = order_reference(&order.id);
         let contact = |email| format!("{}?subject={reference}", seller::mailto(email));
         let total = format::money(checkout.as_ref().map_or(&order.amount, |checkout| &checkout.total));
-        let is_taken_down = |drop: &Drop| drop.taken_down || Cart::new(&order, drop).is_blocked();
+        let is_taken_down = drop.as_ref().is_none_or(|drop| drop.taken_down || Cart::new(&order, drop).is_blocked());
+        // The hold goes on, but it is no promise while the order cannot be paid.
+        let is_unavailable = is_reserved && is_taken_down;
         Ok(OrderFragment {
             frame: context.frame(),
-            title: title(&order, checkout.as_ref(), offer.as_ref()),
+            title: if is_unavailable { t("order-unavailable") } else { title(&order, checkout.as_ref(), offer.as_ref()) },
             offer,
             name: names.product(&order.id, drop.as_ref().map_or("", Drop::name)),
             photo_shape: photo_shape(context, &lines),
@@ -178,12 +180,12 @@ impl OrderFragment {
             timer: format::time_left(now, until),
             decline: (is_reserved && was_declined(&order) && refusal.is_none()).then(|| decline_reason(&order)),
             card_key: context.card_payments().map(CardPayments::key),
-            is_taken_down: drop.as_ref().is_none_or(is_taken_down),
+            is_taken_down,
             stripe_account: drop.and_then(|drop| drop.stripe_account),
             may_be_charged: may_be_charged(&order),
             has_receipt: has_receipt(&order),
             seller_contact: names.seller_email(&order.id).map(contact),
-            steps: steps(&order, now),
+            steps: if is_unavailable { Vec::new() } else { steps(&order, now) },
             checkout,
             confirmation,
             still_to_pay,
@@ -257,20 +259,15 @@ impl OrderFragment {
 
 pub(super) fn title(order: &Order, checkout: Option<&Checkout>, offer: Option<&OfferNote>) -> HtmlText {
     let declined = if is_by_card(order) { t("order-your-card-declined") } else { t("method-not-completed") };
-    let is_cancelling = order.payment.as_ref().is_some_and(|payment| payment.status == PaymentStatus::Cancelling);
 
     match order.status {
         OrderStatus::Reserved | OrderStatus::Failed if super::timeline::is_not_the_cards_fault(order) => {
             t("connect-order-title")
         }
         OrderStatus::Reserved if was_declined(order) => declined,
-        OrderStatus::Reserved if checkout.is_none_or(|checkout| checkout.cart.is_blocked()) => t("order-held"),
+        OrderStatus::Reserved if checkout.is_none() => t("order-held"),
         OrderStatus::Reserved => offer.map_or(t("checkout-title"), |offer| offer.headline.clone()),
-        OrderStatus::Paying => match &order.payment_method {
-            Some(_) if is_cancelling => t("method-cancelling"),
-            Some(method) => t("method-waiting").with("method", method.name.as_str()),
-            None => t("order-awaits-bank"),
-        },
+        OrderStatus::Paying => paying_title(order),
         OrderStatus::Confirmed if is_partly_sent(order) => t("order-has-partly-shipped"),
         OrderStatus::Confirmed if was_sent(order) => t("order-has-shipped"),
         OrderStatus::Confirmed if super::pickup::is_collected(order) => t("pickup-order-collected"),
@@ -282,6 +279,17 @@ pub(super) fn title(order: &Order, checkout: Option<&Checkout>, offer: Option<&O
         OrderStatus::Refunding | OrderStatus::Refunded if order.paid_late.is_some() => t("late-title"),
         OrderStatus::Refunding => t("order-refunding"),
         OrderStatus::Refunded => t("order-refunded"),
+    }
+}
+
+/// Names a bank or a payment app only while it is known to have the payment. Otherwise the gateway may not even have been
+/// reached.
+fn paying_title(order: &Order) -> HtmlText {
+    match (order.payment.as_ref().map(|payment| payment.status), &order.payment_method) {
+        (Some(PaymentStatus::RequiresAction), Some(method)) => t("method-waiting").with("method", method.name.as_str()),
+        (Some(PaymentStatus::RequiresAction), None) => t("order-awaits-bank"),
+        (Some(PaymentStatus::Cancelling), _) => t("method-cancelling"),
+        _ => t("order-processing"),
     }
 }
 

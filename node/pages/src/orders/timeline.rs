@@ -48,7 +48,7 @@ pub fn steps(order: &Order, now: Timestamp) -> Vec<Step> {
                 Some(PaymentStatus::RequiresAction) if order.payment_method.is_some() => t("method-needs-approval"),
                 Some(PaymentStatus::RequiresAction) => t("order-bank-asks"),
                 Some(PaymentStatus::Cancelling) => t("order-cancelling"),
-                _ => t("order-awaits-bank"),
+                _ => t("order-processing"),
             };
             steps.push(step("now", t("order-payment"), detail));
             steps.push(step("later", t("order-confirmed"), ""));

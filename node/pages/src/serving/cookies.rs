@@ -13,6 +13,9 @@ pub const CSRF_COOKIE: &str = "livedrop_form";
 pub const LANGUAGE_COOKIE: &str = "livedrop_language";
 /// How long it is kept, in seconds: a year.
 pub const LANGUAGE_TTL_S: u64 = 365 * 86_400;
+/// The page on which a password reset began, percent-encoded. It is kept as long as the link in the email lasts, in seconds.
+pub const AFTER_RESET_COOKIE: &str = "livedrop_after_reset";
+pub const AFTER_RESET_TTL_S: u64 = 3_600;
 /// The carrier that a creator has last shipped with on this browser, and how long it is kept, in seconds.
 pub const CARRIER_COOKIE: &str = "livedrop_carrier";
 pub const CARRIER_TTL_S: u64 = 180 * 86_400;

@@ -24,8 +24,10 @@ order-refunded = Erstattet
 ## Die Seite einer Bestellung
 
 order-held = Für dich reserviert
+order-unavailable = Zurzeit nicht erhältlich
 order-your-card-declined = Deine Karte wurde abgelehnt
 order-awaits-bank = Wir warten auf deine Bank
+order-processing = Deine Zahlung wird bearbeitet
 order-is-confirmed = Bestellung bestätigt
 order-has-expired = Bestellung abgelaufen
 order-still-held = Deine Bestellung ist weiter reserviert.

@@ -24,8 +24,10 @@ order-refunded = Refunded
 ## The page of an order
 
 order-held = Reserved for you
+order-unavailable = Not available right now
 order-your-card-declined = Your card was declined
 order-awaits-bank = Waiting for your bank
+order-processing = Processing your payment
 order-is-confirmed = Order confirmed
 order-has-expired = Order expired
 order-still-held = Your order is still reserved.

@@ -24,8 +24,10 @@ order-refunded = Reembolsado
 ## La página de un pedido
 
 order-held = Reservado para ti
+order-unavailable = No disponible en este momento
 order-your-card-declined = Tarjeta rechazada
 order-awaits-bank = Esperando a tu banco
+order-processing = Procesando tu pago
 order-is-confirmed = Pedido confirmado
 order-has-expired = Pedido caducado
 order-still-held = Tu pedido sigue reservado.

@@ -24,8 +24,10 @@ order-refunded = Remboursée
 ## La page d'une commande
 
 order-held = Réservé pour vous
+order-unavailable = Indisponible pour le moment
 order-your-card-declined = Votre carte a été refusée
 order-awaits-bank = En attente de votre banque
+order-processing = Traitement de votre paiement
 order-is-confirmed = Commande confirmée
 order-has-expired = Commande expirée
 order-still-held = Votre commande est toujours réservée.
