@@ -7,8 +7,8 @@ use livedrop_harness::cluster::{Cluster, Options};
 use livedrop_harness::push_service::PushService;
 use livedrop_harness::relay::{Relay, Upstream};
 use livedrop_scenarios::{
-    come_back, many_followers, many_items, many_pages, opening, overload, picks, push, reach, search, sign_in_rush,
-    slow_disk,
+    come_back, many_followers, many_items, many_pages, opening, overload, picks, push, reach, search, search_pages,
+    sign_in_rush, slow_disk,
 };
 
 use crate::seed;
@@ -109,6 +109,13 @@ async fn everybody_signs_in_by_passkey_or_session_after_an_opening() {
 async fn all_nodes_give_the_same_search_results_even_after_an_index_rebuild() {
     let mut seed = seed("all_nodes_give_the_same_search_results_even_after_an_index_rebuild");
     let run = async |cluster: &mut Cluster| search::check(cluster, &mut seed, 1_000).await;
+    Cluster::with(Options::three(), run).await.unwrap();
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn search_pages_have_each_product_once_while_stock_comes_and_goes() {
+    let mut seed = seed("search_pages_have_each_product_once_while_stock_comes_and_goes");
+    let run = async |cluster: &mut Cluster| search_pages::check(cluster, &mut seed).await;
     Cluster::with(Options::three(), run).await.unwrap();
 }
 

@@ -63,6 +63,7 @@ pub mod rolling_restart;
 pub mod sale;
 pub mod search;
 pub mod search_load;
+pub mod search_pages;
 pub mod sell_out;
 pub mod sign_in_load;
 pub mod sign_in_rush;

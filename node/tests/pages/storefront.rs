@@ -1,7 +1,7 @@
 //! The home page, a creator's page and search: which cards they show, and in which order.
 
 use http::StatusCode;
-use livedrop_test_shop::{Shop, euros};
+use livedrop_test_shop::{Fault, Shop, euros};
 use serde_json::{Value, json};
 
 use super::browser::Browser;
@@ -244,4 +244,14 @@ async fn the_next_drop_offers_a_reminder_unless_it_is_about_to_open() {
     let followed = ada.submit_form("/@mira", "/creators/usr_mira/follow", &[]).await;
     assert_eq!(followed.location(), "/drops/drp_later");
     assert!(!ada.get("/@mira").await.text.contains("Remind me"));
+}
+
+#[tokio::test]
+async fn a_search_whose_cursor_has_expired_offers_its_first_page() {
+    let shop = sample_shop().await;
+    shop.inject(Fault::Refuse(410, "cursor_expired").on("GET /v1/search"));
+    let page = Browser::new(&shop).get("/search?q=lamp&sort=price&cursor=old").await;
+    assert_eq!(page.status, StatusCode::GONE);
+    assert!(page.text.contains("The results have changed"), "{}", page.text);
+    assert!(page.text.contains("sort=price\">Search again</a>"), "{}", page.text);
 }

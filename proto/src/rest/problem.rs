@@ -176,6 +176,8 @@ pub mod code {
     pub const SELLER_NOT_APPROVED: &str = "seller_not_approved";
     /// 412: it has changed since the caller read it.
     pub const CHANGED_SINCE: &str = "changed_since";
+    /// 410: the list has changed too much since its first page; begin again without a cursor.
+    pub const CURSOR_EXPIRED: &str = "cursor_expired";
     /// 413: the body is longer than the node takes.
     pub const BODY_TOO_LARGE: &str = "body_too_large";
     /// 415: the body is not `application/json`.

@@ -75,7 +75,8 @@ pub struct SearchProducts {
     /// The page size, 1 to 100; 20 when absent.
     #[param(minimum = 1, maximum = 100, default = 20)]
     pub limit: Option<u32>,
-    /// The `next_cursor` of the previous page, of the same search, from any node; the first page when absent.
+    /// The `next_cursor` of the previous page, of the same search, from any node; the first page when absent. It has up
+    /// to 2,000 characters. Each product that matches from the first page to the last is on exactly one of them.
     pub cursor: Option<String>,
     /// `local` when absent.
     #[param(inline)]

@@ -2,7 +2,7 @@
 // of each step and a contact sheet of each language.
 import { join } from "node:path";
 
-import { createDropWithLongWords, LONG_NAME, LONG_SKU, placeOrder } from "../support/api.js";
+import { createDrop, createDropWithLongWords, LONG_NAME, LONG_SKU, placeOrder } from "../support/api.js";
 import { accessibilityViolations, overflow, withFontSizes } from "../support/audits.js";
 import { expect, test } from "../support/fixtures.js";
 import { openEmail, paidOrder, waitForHtmx } from "../support/steps.js";
@@ -151,6 +151,41 @@ test("every language buys on a phone", async ({ newVisitor, nora, ben }) => {
     if (SCREENSHOTS) await saveContactSheet(await newVisitor(), language, screenshots);
   };
   await Promise.all(Object.entries(LOCALES).map(visit));
+});
+
+/** The words of an element that are spread over more than one line. */
+function brokenWords(locator) {
+  return locator.evaluate(({ firstChild: text }) => {
+    const isBroken = ({ 0: word, index }) => {
+      const range = new Range();
+      range.setStart(text, index);
+      range.setEnd(text, index + word.length);
+      return range.getClientRects().length > 1;
+    };
+    return [...text.textContent.matchAll(/\S+/g)].filter(isBroken).map(([word]) => word);
+  });
+}
+
+test("the cart bar breaks no word on the narrowest phone", async ({ newVisitor, nora }) => {
+  const drop = await createDrop(nora, { stock: 20, cart: true });
+  for (const [language, locale] of Object.entries(LOCALES)) {
+    const page = await newVisitor({ viewport: { width: 320, height: 640 }, locale });
+    await page.goto(`/drops/${drop.id}`);
+    await page.locator(".add").first().click();
+    const checkout = page.locator("#cart .held > a");
+    await expect(checkout).toBeVisible();
+
+    for (const style of ["gallery", "market", "bold"]) {
+      await nora("PATCH", "/v1/me/look", { style });
+      await page.reload();
+      for (const state of ["closed", "open"]) {
+        const where = `${language}-${style}-${state}`;
+        if (state === "open") await page.locator("#cart-lines summary").click();
+        expect.soft([...(await brokenWords(checkout)), ...(await overflow(page))], where).toEqual([]);
+        if (SCREENSHOTS) await page.screenshot({ path: join(SCREENSHOTS, `cart-bar-${where}.png`) });
+      }
+    }
+  }
 });
 
 test("changing the language keeps a search", async ({ newVisitor }) => {

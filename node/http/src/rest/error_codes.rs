@@ -412,6 +412,13 @@ pub static TAKEN_DOWN: ErrorCode = code(
 );
 pub static PRODUCT_RETIRED: ErrorCode =
     code(409, named::PRODUCT_RETIRED, "problem-product_retired", "The product can no longer be changed or sold.");
+pub static CURSOR_EXPIRED: ErrorCode = code(
+    410,
+    named::CURSOR_EXPIRED,
+    "problem-cursor_expired",
+    "So many entries have changed their places that the next page could repeat or skip some. Begin again without a \
+     cursor. The cursors of a search with `sort=newest` never expire.",
+);
 pub static CHANGED_SINCE: ErrorCode = code(
     412,
     named::CHANGED_SINCE,
@@ -594,6 +601,7 @@ pub static ALL: &[&ErrorCode] = &[
     &PICTURES_FULL,
     &PRODUCT_RETIRED,
     &TAKEN_DOWN,
+    &CURSOR_EXPIRED,
     &CHANGED_SINCE,
     &BODY_TOO_LARGE,
     &URI_TOO_LONG,

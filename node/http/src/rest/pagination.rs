@@ -1,5 +1,6 @@
 //! Cursor pagination. A cursor holds the position of the last entry, so pages are stable while entries are added, and
-//! the last page costs as much as the first.
+//! the last page costs as much as the first. Where entries change their places, it holds
+//! [those that were shown](livedrop_workers::search::Shown) instead.
 
 use axum::extract::{FromRequestParts, OriginalUri};
 use base64::Engine;
@@ -188,6 +189,11 @@ fn page_response<T: Serialize>(uri: &Uri, items: Vec<T>, next: Option<(u8, Vec<u
         Some(link) => response.with_text(header::LINK, link),
         None => response,
     }
+}
+
+/// For a list whose order has changed so much that its next page could repeat or skip entries.
+pub fn cursor_expired() -> Problem {
+    Problem::new(&error_codes::CURSOR_EXPIRED, text("detail-cursor-expired"))
 }
 
 fn encode_cursor(kind: u8, place: &[u8]) -> String {

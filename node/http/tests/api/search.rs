@@ -153,6 +153,50 @@ async fn cursors_continue_their_own_search_only() {
 }
 
 #[tokio::test]
+async fn a_product_that_sells_out_or_comes_back_is_on_one_page() {
+    let node = Node::new();
+    let (creator, buyer) = (node.account("nora", "creator").await, node.account("ada", "buyer").await);
+    let (mut products, mut drops) = (Vec::new(), Vec::new());
+    for n in 0..5 {
+        node.backend.advance(1);
+        products.push(product(&node, &creator, "Ferry", 1_000).await);
+        drops.push(create_drop(&node, &creator, &products[n], 1).await);
+    }
+    let held = node.buy(&buyer, &drops[4], 1, "newest").send().await.expect(201).text_at("id");
+    let mut index = indexed(&node);
+    let first = search(&node, "limit=2").await;
+    assert_eq!(items(&first, "id"), [products[3].as_str(), &products[2]]);
+
+    node.buy(&buyer, &drops[3], 1, "shown").send().await.expect(201);
+    node.call("POST", &format!("/v1/orders/{held}/cancel")).token(&buyer).send().await.expect(200);
+    node.backend.advance(1);
+    product(&node, &creator, "Later Ferry", 1_000).await;
+    index.catch_up();
+
+    let rest = search(&node, &format!("cursor={}", first["next_cursor"].as_str().expect("there are more"))).await;
+    assert_eq!(items(&rest, "id"), [products[4].as_str(), &products[1], &products[0]]);
+    assert_eq!(rest["has_more"], json!(false));
+}
+
+#[tokio::test]
+async fn during_an_upgrade_a_cursor_is_only_a_sort_key_and_works_afterwards() {
+    let node = Node::new();
+    node.backend.activate_version(9);
+    let creator = node.account("nora", "creator").await;
+    let mut created = Vec::new();
+    for n in 0..3 {
+        created.push(product(&node, &creator, "Ferry", 1_000 + n).await);
+    }
+    let _index = indexed(&node);
+    let first = search(&node, "sort=price&limit=1").await;
+    let cursor = first["next_cursor"].as_str().expect("there are more");
+    assert_eq!(cursor.len(), 48, "36 bytes, as in the previous release");
+
+    node.backend.activate_latest_version();
+    assert_eq!(items(&search(&node, &format!("sort=price&cursor={cursor}")).await, "id"), created[1..]);
+}
+
+#[tokio::test]
 async fn any_text_is_a_valid_search() {
     let node = Node::new();
     let creator = node.account("nora", "creator").await;

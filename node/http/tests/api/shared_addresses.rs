@@ -1,5 +1,7 @@
 //! Tests of orders to the same address, and of refunding several orders at once.
 
+use livedrop_domain::notifying::messaging;
+use livedrop_workers::push;
 use serde_json::{Value, json};
 
 use crate::fixture::{Shop, TestResponse, lanterns};
@@ -50,6 +52,31 @@ async fn orders_are_grouped_by_building_until_all_are_shipped() {
         shop.ship(&orders[index], json!({"carrier": "DHL"})).await.expect(200);
     }
     assert_eq!(shop.groups().await, [of(&[3, 5, 1])]);
+}
+
+#[tokio::test]
+async fn a_group_that_grows_or_shrinks_between_pages_is_listed_once() {
+    let shop = lanterns().await;
+    shop.node.backend.execute(messaging::Command::AddKeys(push::generate_keys()));
+    let mut orders = Vec::new();
+    let streets = ["Hauptstr. 5", "Hauptstr. 5", "Am Markt 1", "Am Markt 1", "Hauptstr. 5"];
+    for (index, street) in streets.into_iter().enumerate() {
+        orders.push(shop.paid_to(&format!("order-{index}"), street).await);
+    }
+    let read = async |query: &str| {
+        shop.node.get(&format!("/v1/me/shared_addresses?{query}")).token(&shop.creator).send().await.expect(200).json()
+    };
+    let first = read("limit=1").await;
+    assert_eq!(first["items"][0]["orders"][0]["order_id"], json!(orders[0]));
+
+    shop.ship(&orders[0], json!({"carrier": "DHL"})).await.expect(200);
+    for key in ["third", "fourth"] {
+        shop.paid_to(key, "Am Markt 1").await;
+    }
+
+    let rest = read(&format!("cursor={}", first["next_cursor"].as_str().expect("there are more"))).await;
+    assert_eq!(rest["items"].as_array().map(Vec::len), Some(1));
+    assert_eq!(rest["items"][0]["orders"][0]["order_id"], json!(orders[2]));
 }
 
 #[tokio::test]

@@ -47,7 +47,11 @@ pub struct EmailForm {
 }
 
 /// The link in the email is the same wherever it was asked for, so the browser remembers where to go afterwards.
-pub async fn send_link(context: RequestContext, headers: HeaderMap, Form(form): Form<EmailForm>) -> Result<Page, PageError> {
+pub async fn send_link(
+    context: RequestContext,
+    headers: HeaderMap,
+    Form(form): Form<EmailForm>,
+) -> Result<Page, PageError> {
     let (next, email) = (local_redirect(form.next.as_deref()), form.email.trim());
     match request_mail(&context, op::RequestPasswordReset::new, email).await? {
         None => {

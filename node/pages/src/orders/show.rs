@@ -164,7 +164,11 @@ impl OrderFragment {
         let is_unavailable = is_reserved && is_taken_down;
         Ok(OrderFragment {
             frame: context.frame(),
-            title: if is_unavailable { t("order-unavailable") } else { title(&order, checkout.as_ref(), offer.as_ref()) },
+            title: if is_unavailable {
+                t("order-unavailable")
+            } else {
+                title(&order, checkout.as_ref(), offer.as_ref())
+            },
             offer,
             name: names.product(&order.id, drop.as_ref().map_or("", Drop::name)),
             photo_shape: photo_shape(context, &lines),

@@ -3,12 +3,15 @@
 use askama::Template;
 use askama::filters::HtmlSafe;
 use axum::extract::Query;
+use http::StatusCode;
 use livedrop_proto::rest::Money;
 use livedrop_proto::rest::operations::{self as op, Operation};
+use livedrop_proto::rest::problem::code;
 use livedrop_proto::rest::search::{CatalogPage, CurrencyCount, Facets, FoundStatus, PriceCount, TitleMatch};
 use serde::Deserialize;
 
 use super::card::{self, ProductCard};
+use crate::account::NoticePage;
 use crate::render::format;
 use crate::render::layout::{Frame, Page};
 use crate::serving::error_page::PageError;
@@ -106,7 +109,10 @@ pub async fn show(context: RequestContext, Query(params): Query<SearchParams>) -
         .with_query(&[("limit", PAGE_SIZE)])
         .with_query(&params.pairs(&[]));
     let CatalogPage { page: found, ignored_words, drops, .. } =
-        context.api().request_encoded::<CatalogPage>(search).send().await?;
+        match context.api().request_encoded::<CatalogPage>(search).send().await {
+            Err(error) if error.code() == Some(code::CURSOR_EXPIRED) => return offer_first_page(&context, &params),
+            answer => answer?,
+        };
     let cards = ProductCard::load_all(&context, &found.items).await;
     let more = found.next_cursor.map(|cursor| format!("/search?{}", params.query(&[("cursor", &cursor)])));
     if context.wants_fragment() && !params.cursor.is_empty() {
@@ -128,6 +134,17 @@ pub async fn show(context: RequestContext, Query(params): Query<SearchParams>) -
         true => Page::render(&results),
         false => Page::render(&SearchResultsPage { frame: context.frame(), params: &params, results }),
     }
+}
+
+fn offer_first_page(context: &RequestContext, params: &SearchParams) -> Result<Page, PageError> {
+    let page = NoticePage {
+        frame: context.frame(),
+        title: t("search-changed"),
+        text: t("search-changed-lead"),
+        button: t("search-again"),
+        next: &format!("/search?{}", params.query(&[("cursor", "")])),
+    };
+    Page::render_with_status(StatusCode::GONE, &page)
 }
 
 impl SearchParams {

@@ -59,6 +59,7 @@ problem-disk_full = Die Festplatten sind voll
 problem-gateway_unavailable = Der Zahlungsdienst antwortet nicht
 problem-storage_unavailable = Bilder lassen sich gerade nicht speichern oder lesen
 problem-search_rebuilding = Der Suchindex wird gerade aufgebaut
+problem-cursor_expired = Die Liste hat sich zu stark verändert
 problem-stopping = Der Server fährt herunter
 problem-behind = Der Server ist im Rückstand
 
@@ -376,6 +377,7 @@ detail-key-needed = Diese Anfrage braucht einen Header Idempotency-Key.
 detail-key-malformed = Ein Idempotency-Key muss 1 bis 255 sichtbare ASCII-Zeichen haben.
 detail-other-list = Der Cursor gehört zu einer anderen Liste.
 detail-other-search = Der Cursor gehört zu einer anderen Suche.
+detail-cursor-expired = Seit der ersten Seite haben zu viele Einträge ihren Platz gewechselt. Beginne wieder auf der ersten Seite, ohne Cursor.
 detail-event-id = Last-Event-ID muss die ID eines Ereignisses sein: `<index>-<ordinal>`.
 detail-no-event-yet = Das Ereignis { $id } gibt es noch nicht: Das Protokoll endet bei { $end }.
 detail-min-index = Livedrop-Min-Index muss ein Index des Protokolls sein.

@@ -59,6 +59,7 @@ problem-disk_full = The disks are full
 problem-gateway_unavailable = The payment gateway does not respond
 problem-storage_unavailable = Pictures cannot be stored or read right now
 problem-search_rebuilding = The search index is being built
+problem-cursor_expired = The list has changed too much
 problem-stopping = The node is stopping
 problem-behind = The node is behind
 
@@ -343,6 +344,7 @@ detail-key-needed = This request needs an Idempotency-Key header.
 detail-key-malformed = An Idempotency-Key must be 1 to 255 visible ASCII characters.
 detail-other-list = The cursor belongs to another list.
 detail-other-search = The cursor belongs to another search.
+detail-cursor-expired = Too many entries have changed their places since the first page. Begin again at the first page, without a cursor.
 detail-event-id = Last-Event-ID must be the id of an event: `<index>-<ordinal>`.
 detail-no-event-yet = There is no event { $id } yet: the log ends at { $end }.
 detail-min-index = Livedrop-Min-Index must be a log index.

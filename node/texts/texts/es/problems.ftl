@@ -59,6 +59,7 @@ problem-disk_full = Los discos están llenos
 problem-gateway_unavailable = El servicio de pago no responde
 problem-storage_unavailable = Ahora no se pueden guardar ni leer imágenes
 problem-search_rebuilding = El índice de búsqueda se está creando
+problem-cursor_expired = La lista ha cambiado demasiado
 problem-stopping = El servidor se está deteniendo
 problem-behind = El servidor va con retraso
 
@@ -376,6 +377,7 @@ detail-key-needed = Esta solicitud necesita una cabecera Idempotency-Key.
 detail-key-malformed = Un Idempotency-Key debe tener de 1 a 255 caracteres ASCII visibles.
 detail-other-list = El cursor pertenece a otra lista.
 detail-other-search = El cursor pertenece a otra búsqueda.
+detail-cursor-expired = Demasiadas entradas han cambiado de lugar desde la primera página. Vuelve a empezar por la primera página, sin cursor.
 detail-event-id = Last-Event-ID debe ser el id de un evento: `<index>-<ordinal>`.
 detail-no-event-yet = El evento { $id } aún no existe: el registro termina en { $end }.
 detail-min-index = Livedrop-Min-Index debe ser un índice del registro.

@@ -59,6 +59,7 @@ problem-disk_full = Les disques sont pleins
 problem-gateway_unavailable = Le service de paiement ne répond pas
 problem-storage_unavailable = Les images ne peuvent être ni enregistrées ni lues pour le moment
 problem-search_rebuilding = L'index de recherche est en cours de création
+problem-cursor_expired = La liste a trop changé
 problem-stopping = Le serveur s'arrête
 problem-behind = Le serveur est en retard
 
@@ -377,6 +378,7 @@ detail-key-needed = Cette requête a besoin d'un en-tête Idempotency-Key.
 detail-key-malformed = Un Idempotency-Key doit avoir de 1 à 255 caractères ASCII visibles.
 detail-other-list = Le curseur appartient à une autre liste.
 detail-other-search = Le curseur appartient à une autre recherche.
+detail-cursor-expired = Trop d'entrées ont changé de place depuis la première page. Recommencez à la première page, sans curseur.
 detail-event-id = Last-Event-ID doit être l'identifiant d'un événement : `<index>-<ordinal>`.
 detail-no-event-yet = L'événement { $id } n'existe pas encore : le journal s'arrête à { $end }.
 detail-min-index = Livedrop-Min-Index doit être un index du journal.

@@ -39,6 +39,8 @@ pub(super) struct PageCollector {
     /// Whether a product stands for its whole drop.
     pub lists_drops: bool,
     pub after: Option<SortKey>,
+    /// Newer products are only counted.
+    pub newest: Option<ProductId>,
     pub limit: usize,
     pub count_facets: bool,
     /// Whether creators take turns.
@@ -52,16 +54,27 @@ pub(super) struct Page {
     /// The number of all results, on any page.
     pub total: u64,
     pub counts: Counts,
+    /// The newest of all results.
+    pub newest: Option<ProductId>,
 }
 
 /// The best results of a segment for each creator, or for `None` if creators take no turns.
 type Groups = Vec<(Option<AccountId>, Vec<SortKey>)>;
 
-/// The results of one segment.
+/// What was collected from one segment.
+pub(super) struct SegmentResults {
+    groups: Groups,
+    total: u64,
+    counts: Counts,
+    newest: Option<ProductId>,
+}
+
+/// Collects the results of one segment.
 pub(super) struct SegmentPage {
     sort: Sort,
     has_terms: bool,
     after: Option<SortKey>,
+    age_min: u128,
     limit: usize,
     columns: Arc<SegmentColumns>,
     mix_creators: bool,
@@ -69,6 +82,7 @@ pub(super) struct SegmentPage {
     keys: Vec<BinaryHeap<SortKey>>,
     total: u64,
     counts: Option<SegmentCounts>,
+    lowest_age: u128,
 }
 
 impl Collector for PageCollector {
@@ -84,6 +98,8 @@ impl Collector for PageCollector {
             sort: self.sort,
             has_terms: self.has_terms,
             after: self.after,
+            age_min: self.newest.map_or(0, |id| !u128::from_be_bytes(id.bytes())),
+            lowest_age: u128::MAX,
             limit: self.limit,
             mix_creators: self.mix_creators,
             keys: vec![BinaryHeap::new(); if self.mix_creators { columns.creator_ids.len() } else { 1 }],
@@ -97,14 +113,15 @@ impl Collector for PageCollector {
         self.sort == Sort::Relevance && self.has_terms
     }
 
-    fn merge_fruits(&self, segments: Vec<(Groups, u64, Counts)>) -> tantivy::Result<Page> {
+    fn merge_fruits(&self, segments: Vec<SegmentResults>) -> tantivy::Result<Page> {
         let mut all = Page::default();
         let mut merged: HashMap<Option<AccountId>, Vec<SortKey>> = HashMap::new();
-        for (groups, total, counts) in segments {
+        for SegmentResults { groups, total, counts, newest } in segments {
             for (creator, keys) in groups {
                 merged.entry(creator).or_default().extend(keys);
             }
             all.total += total;
+            all.newest = all.newest.max(newest);
             all.counts.add(counts);
         }
         let mut turns: Vec<(usize, SortKey)> = Vec::new();
@@ -148,7 +165,7 @@ fn relevance(score: Score, availability: Availability, name_words: u8) -> u64 {
 }
 
 impl SegmentCollector for SegmentPage {
-    type Fruit = (Groups, u64, Counts);
+    type Fruit = SegmentResults;
 
     fn collect(&mut self, doc: DocId, score: Score) {
         self.total += 1;
@@ -156,7 +173,8 @@ impl SegmentCollector for SegmentPage {
             counts.count(doc);
         }
         let key = self.sort_key(doc, score);
-        if self.after.is_some_and(|after| key <= after) {
+        self.lowest_age = self.lowest_age.min(key.age);
+        if key.age < self.age_min || self.after.is_some_and(|after| key <= after) {
             return;
         }
         let group = if self.mix_creators { self.columns.creators[doc as usize] as usize } else { 0 };
@@ -174,6 +192,11 @@ impl SegmentCollector for SegmentPage {
         let counts = self.counts.map(SegmentCounts::finish).unwrap_or_default();
         let creator = |group: usize| self.mix_creators.then(|| self.columns.creator_ids[group]);
         let groups = self.keys.into_iter().enumerate().filter(|(_, keys)| !keys.is_empty());
-        (groups.map(|(group, keys)| (creator(group), keys.into_vec())).collect(), self.total, counts)
+        SegmentResults {
+            groups: groups.map(|(group, keys)| (creator(group), keys.into_vec())).collect(),
+            total: self.total,
+            counts,
+            newest: (self.total > 0).then(|| ProductId::from_u128(!self.lowest_age)),
+        }
     }
 }

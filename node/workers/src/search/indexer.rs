@@ -30,6 +30,7 @@ use tokio_util::sync::CancellationToken;
 
 use super::document::{from_product, read_product};
 use super::index_dir::{self, IndexDir, IndexDirError, IndexMetadata};
+use super::paging::EarlierSnapshots;
 use super::searcher::IndexSnapshot;
 use super::stock_watch::{self, StockWatch};
 use super::{IndexIdentity, Search, metrics, schema};
@@ -156,6 +157,8 @@ impl Indexer {
         }
         self.refresh(&mut open_index)?;
         self.publish(&open_index)?;
+        // They belong to an index that could not be used any longer.
+        *self.search.earlier() = EarlierSnapshots::default();
         index_dir::remove_others(&self.settings.root, open_index.dir.path());
         let mut interval = livedrop_consensus::clock::interval(self.settings.commit_every);
         let search = self.search.clone();
@@ -293,6 +296,9 @@ impl Indexer {
                 before = page.last().map(|product| product.id);
                 products.extend(page.into_iter().map(|product| product.id));
             }
+        }
+        if let Some(current) = self.search.snapshot() {
+            self.search.earlier().before_replacing(current, products.len());
         }
         for some in Vec::from_iter(products).chunks(PRODUCTS_PER_READ) {
             let subjects =

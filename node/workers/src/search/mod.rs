@@ -9,7 +9,7 @@
 //! availability are read from the current rows.
 //!
 //! All nodes return the same results, however their indexes were built: scores are constants ([`query`]), and sort keys
-//! depend on the documents' content only ([`collector`]). So a cursor can hold a sort key and works on every node.
+//! depend on the documents' content only ([`collector`]). A cursor works on every node ([`paging`]).
 
 mod collector;
 mod columns;
@@ -23,12 +23,14 @@ mod indexer;
 mod metrics;
 mod normalize;
 mod offer;
+mod paging;
 mod parser;
 pub mod people;
 mod query;
 mod queue;
 mod schema;
 mod searcher;
+mod shown;
 mod stock_watch;
 pub mod testing;
 #[cfg(test)]
@@ -45,7 +47,9 @@ pub use index_dir::IndexIdentity;
 pub use indexer::{IndexSource, IndexerThread, Settings, spawn};
 pub use normalize::fold;
 pub use offer::{Offer, ProductDrops, current_drop, representative};
+pub use paging::{Bookmark, Rest};
 pub use searcher::{Leniency, Search, SearchError, SearchRequest, SearchResults};
+pub use shown::Shown;
 
 /// The status of a drop, or of a product in its current or next drop.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]

@@ -1,6 +1,6 @@
 //! Runs searches on the current index snapshot.
 
-use std::sync::Arc;
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
 use arc_swap::ArcSwapOption;
@@ -14,6 +14,7 @@ use tokio::sync::{Notify, watch};
 use super::collector::{Page, PageCollector, SortKey};
 use super::columns::{self, Columns};
 use super::facets::Facets;
+use super::paging::{Bookmark, EarlierSnapshots, Rest};
 use super::parser::ParsedQuery;
 use super::query::{MatchMode, query, suggestions};
 use super::queue::Queue;
@@ -29,6 +30,7 @@ pub struct Search(Arc<Inner>);
 
 struct Inner {
     snapshot: ArcSwapOption<IndexSnapshot>,
+    earlier: Mutex<EarlierSnapshots>,
     /// The log index of the snapshot; 0 without one.
     indexed_index: watch::Sender<u64>,
     /// Wakes the indexer when a reader waits for an index.
@@ -45,6 +47,8 @@ pub enum SearchError {
     IndexMissing,
     /// The queue is too long.
     Overloaded,
+    /// So many products have moved since the earlier pages that it is no longer known which of them were shown.
+    BookmarkExpired,
     /// An internal error that is specific to this query.
     Failed,
 }
@@ -55,8 +59,8 @@ pub struct SearchRequest {
     pub text: String,
     pub filters: Filters,
     pub sort: Sort,
-    /// The last key of the previous page, and how lenient that page was.
-    pub after: Option<(SortKey, Leniency)>,
+    /// The end of the previous page. [Wait](Search::wait_until_indexed) for its log index first.
+    pub after: Option<Bookmark>,
     pub limit: usize,
 }
 
@@ -71,9 +75,8 @@ pub struct Leniency {
 /// A page of results.
 pub struct SearchResults {
     pub keys: Vec<SortKey>,
-    /// Whether there may be more results after the last one.
-    pub more: bool,
-    pub leniency: Leniency,
+    /// Absent on the last page.
+    pub next: Option<Bookmark>,
     /// The words that no product has, as they were typed.
     pub ignored_words: Vec<String>,
     /// The number of all results, on any page.
@@ -90,6 +93,7 @@ impl Default for Search {
         let cores = std::thread::available_parallelism().map_or(1, usize::from);
         Search(Arc::new(Inner {
             snapshot: ArcSwapOption::empty(),
+            earlier: Mutex::default(),
             indexed_index: watch::Sender::new(0),
             index_requested: Notify::new(),
             damaged: watch::Sender::new(false),
@@ -101,13 +105,15 @@ impl Default for Search {
 impl Search {
     /// Runs a search. The products may have changed since they were indexed, so read their rows.
     pub async fn find(&self, request: SearchRequest) -> Result<SearchResults, SearchError> {
-        self.run_blocking(move |shown| {
+        let search = self.clone();
+        let found = self.run_blocking(move |current| {
             let started = std::time::Instant::now();
-            let found = find(shown, request);
+            let earlier = request.after.as_ref().map(|bookmark| search.earlier().since(bookmark.index));
+            let found = find(current, &earlier.unwrap_or_default(), request);
             metrics::answered(started.elapsed());
             found
-        })
-        .await
+        });
+        found.await?.ok_or(SearchError::BookmarkExpired)
     }
 
     /// At most `limit` products, best first, whose names contain words with the given prefixes.
@@ -145,6 +151,10 @@ impl Search {
     /// The current snapshot.
     pub(super) fn snapshot(&self) -> Option<Arc<IndexSnapshot>> {
         self.0.snapshot.load_full()
+    }
+
+    pub(super) fn earlier(&self) -> MutexGuard<'_, EarlierSnapshots> {
+        self.0.earlier.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     /// Returns when a reader waits for the index.
@@ -198,32 +208,63 @@ fn is_corruption(error: &TantivyError) -> bool {
     matches!(error, IoError(_) | OpenReadError(_) | OpenDirectoryError(_) | DataCorruption(_) | IncompatibleIndex(_))
 }
 
-fn find(snapshot: &IndexSnapshot, request: SearchRequest) -> tantivy::Result<SearchResults> {
+/// `None` if the bookmark has expired.
+fn find(
+    snapshot: &IndexSnapshot,
+    earlier: &[Arc<IndexSnapshot>],
+    request: SearchRequest,
+) -> tantivy::Result<Option<SearchResults>> {
     let parsed = ParsedQuery::parse(&request.text);
-    let page = match request.after {
-        Some(_) => Arc::new(answer(snapshot, &parsed, &request)?),
+    let page = match &request.after {
+        Some(bookmark) => {
+            let snapshots = [snapshot].into_iter().chain(earlier.iter().map(Arc::as_ref));
+            let Some(page) = later_page(snapshots, &parsed, &request, bookmark)? else { return Ok(None) };
+            Arc::new(page)
+        }
         None => {
             let SearchRequest { text, filters, sort, limit, .. } = request.clone();
             let page = FirstPageKey { text, filters, sort, limit };
             snapshot.first_pages.get_or_insert_with(&page, || answer(snapshot, &parsed, &request).map(Arc::new))?
         }
     };
-    Ok(SearchResults {
+
+    let facets = request.after.is_none().then(|| page.facets.clone());
+    let start =
+        |newest| Bookmark { leniency: page.leniency, index: snapshot.index, rest: Rest::all(request.sort, newest) };
+    let before = request.after.or_else(|| page.newest.map(start));
+    let next = before.filter(|_| page.more).map(|before| Bookmark { rest: before.rest.without(&page.keys), ..before });
+    Ok(Some(SearchResults {
         keys: page.keys.clone(),
-        more: page.more,
-        leniency: page.leniency,
+        next,
         ignored_words: parsed.typed_words(page.leniency.ignored),
         total: page.total,
-        facets: request.after.is_none().then(|| page.facets.clone()),
+        facets,
         index: snapshot.index,
         highlighter: Highlighter::of(&parsed.without(page.leniency.ignored), page.leniency.allows_typos),
-    })
+    }))
 }
 
-fn answer(snapshot: &IndexSnapshot, parsed: &ParsedQuery, request: &SearchRequest) -> tantivy::Result<CachedPage> {
-    if let Some((_, leniency)) = request.after {
-        return collect_page(snapshot, parsed, request, leniency);
+/// The best results that were not shown yet, in the first of these snapshots in which they can be told from the others.
+fn later_page<'a>(
+    snapshots: impl Iterator<Item = &'a IndexSnapshot>,
+    parsed: &ParsedQuery,
+    request: &SearchRequest,
+    bookmark: &Bookmark,
+) -> tantivy::Result<Option<CachedPage>> {
+    for snapshot in snapshots {
+        let mut page = collect(snapshot, parsed, request, bookmark.leniency)?;
+        if let Rest::Except { shown, .. } = &bookmark.rest {
+            let Some(were_shown) = shown.find_in(page.keys.iter().map(|key| key.age)) else { continue };
+            let unseen = page.keys.iter().zip(were_shown).filter(|(_, was_shown)| !was_shown);
+            page.keys = unseen.map(|(key, _)| *key).collect();
+        }
+        return Ok(Some(CachedPage::new(page, request, bookmark.leniency)));
     }
+    Ok(None)
+}
+
+/// The first page. If nothing is found, it ignores words that no product has.
+fn answer(snapshot: &IndexSnapshot, parsed: &ParsedQuery, request: &SearchRequest) -> tantivy::Result<CachedPage> {
     let page = first_page(snapshot, parsed, request, 0)?;
     if page.total == 0 {
         for ignored in ignored::candidates(&snapshot.searcher, &snapshot.fields, parsed)? {
@@ -243,20 +284,29 @@ fn first_page(
     request: &SearchRequest,
     ignored: ignored::Positions,
 ) -> tantivy::Result<CachedPage> {
-    let exact = collect_page(snapshot, parsed, request, Leniency { allows_typos: false, ignored })?;
+    let page =
+        |leniency| collect(snapshot, parsed, request, leniency).map(|page| CachedPage::new(page, request, leniency));
+    let exact = page(Leniency { allows_typos: false, ignored })?;
     if exact.total >= FUZZY_BELOW || parsed.words.is_empty() {
         return Ok(exact);
     }
-    collect_page(snapshot, parsed, request, Leniency { allows_typos: true, ignored })
+    page(Leniency { allows_typos: true, ignored })
 }
 
-fn collect_page(
+/// Collects the results among which those of the requested page are.
+fn collect(
     snapshot: &IndexSnapshot,
     parsed: &ParsedQuery,
     request: &SearchRequest,
     leniency: Leniency,
-) -> tantivy::Result<CachedPage> {
+) -> tantivy::Result<Page> {
     let SearchRequest { filters, sort, after, limit, .. } = request;
+    let (last_key, newest, reach) = match after.as_ref().map(|bookmark| &bookmark.rest) {
+        None => (None, None, 0),
+        Some(Rest::After(key)) => (Some(*key), None, 0),
+        Some(Rest::Except { shown, newest }) => (None, Some(*newest), shown.reach()),
+    };
+
     let parsed = parsed.without(leniency.ignored);
     let mode = if leniency.allows_typos { MatchMode::Fuzzy } else { MatchMode::Exact };
     let collector = PageCollector {
@@ -264,17 +314,15 @@ fn collect_page(
         sort: *sort,
         has_terms: parsed.has_terms(),
         lists_drops: filters.lists_drops_for(&parsed),
-        after: after.map(|(sort_key, _)| sort_key),
+        after: last_key,
+        newest,
         // One more result shows whether there is another page.
-        limit: limit + 1,
+        limit: reach + limit + 1,
         count_facets: after.is_none(),
         mix_creators: filters.mix_creators,
     };
     let query = query(&snapshot.fields, &parsed, filters, mode);
-    let Page { mut keys, total, counts } = search(snapshot, &*query, &collector)?;
-    let more = keys.len() > *limit && !filters.mix_creators;
-    keys.truncate(*limit);
-    Ok(CachedPage { keys, more, leniency, total, facets: counts.facets() })
+    search(snapshot, &*query, &collector)
 }
 
 fn suggest(snapshot: &IndexSnapshot, text: &str, limit: usize) -> tantivy::Result<(Vec<ProductId>, u64)> {
@@ -285,6 +333,7 @@ fn suggest(snapshot: &IndexSnapshot, text: &str, limit: usize) -> tantivy::Resul
         has_terms: true,
         lists_drops: false,
         after: None,
+        newest: None,
         limit,
         count_facets: false,
         mix_creators: false,
@@ -342,6 +391,16 @@ pub(super) struct CachedPage {
     pub leniency: Leniency,
     pub total: u64,
     pub facets: Facets,
+    pub newest: Option<ProductId>,
+}
+
+impl CachedPage {
+    fn new(page: Page, request: &SearchRequest, leniency: Leniency) -> Self {
+        let Page { mut keys, total, counts, newest } = page;
+        let more = keys.len() > request.limit && !request.filters.mix_creators;
+        keys.truncate(request.limit);
+        CachedPage { keys, more, leniency, total, facets: counts.facets(), newest }
+    }
 }
 
 impl IndexSnapshot {

@@ -3,6 +3,7 @@
 pub(crate) mod fixture;
 mod history;
 mod market;
+mod moves;
 mod pages;
 mod relevance;
 mod scripts;

@@ -419,6 +419,9 @@ features! {
     /// Units that are added to a drop come from the shelf first, unless the command names a number.
     ShelfFirst = 10,
 
+    /// Every node reads cursors that hold the entries of earlier pages.
+    ShownInCursors = 10,
+
     /// Unlisted drops are in no index that the public reads.
     ListedIndexes = 10,
 

@@ -11,7 +11,7 @@ use axum::extract::{OriginalUri, State};
 use http::{HeaderMap, header};
 use livedrop_domain::catalogue::products;
 use livedrop_domain::people::accounts;
-use livedrop_domain::{AccountId, Currency, View};
+use livedrop_domain::{AccountId, Currency, Feature, View};
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::search as api;
 use livedrop_texts::text;
@@ -20,13 +20,15 @@ use crate::rest::AppState;
 use crate::rest::body::{Params, parse_pairs};
 use crate::rest::consistency;
 use crate::rest::error_codes;
-use crate::rest::pagination::{PageRequest, next_link};
+use crate::rest::pagination::{self, PageRequest, next_link};
 use crate::rest::problem::Problem;
 use crate::rest::response::ApiResponse;
 use join::join;
 use livedrop_consensus::backend::read_state;
 use livedrop_schema::format;
-use livedrop_workers::search::{Facets, PRICE_RANGES, Search, SearchError, SearchRequest, SearchResults};
+use livedrop_workers::search::{
+    Bookmark, Facets, PRICE_RANGES, Rest, Search, SearchError, SearchRequest, SearchResults,
+};
 use params::{ParsedSearch, SearchCursor};
 use titles::TitleMatches;
 
@@ -50,40 +52,39 @@ pub async fn find(
     let search = search_index(&state)?;
     let page_request = PageRequest::<SearchCursor>::new(query.limit, query.cursor.as_deref())?;
     let read = ParsedSearch::new(&query, &also, page_request.after.as_ref())?;
-    wait_indexed(&state, search, &headers, query.consistency).await?;
+    let mut after = page_request.after.as_ref().map(|cursor| cursor.bookmark.clone());
+    let first_page_index = after.as_ref().map_or(0, |bookmark| bookmark.index);
+    wait_indexed(&state, search, &headers, query.consistency, first_page_index).await?;
+
     let mut items = Vec::with_capacity(page_request.limit);
-    let (mut after, mut first) = (page_request.after.clone(), None);
+    let mut first = None;
     let mut state_index = u64::MAX;
-    let mut more = true;
     let mut titles = TitleMatches::default();
     for _ in 0..FILLS_MAX {
         let request = SearchRequest {
             text: read.text.clone(),
             filters: read.filters.clone(),
             sort: read.sort,
-            after: after.as_ref().map(|after| (after.position, after.leniency)),
+            after,
             limit: page_request.limit - items.len(),
         };
         let found = search.find(request).await?;
         let joined = join(&state, &read, &found, &mut titles)?;
         state_index = state_index.min(joined.index);
         items.extend(joined.value);
-        more = found.more;
-        if let Some(place) = found.keys.last() {
-            after = Some(read.cursor(*place, found.leniency));
-        }
+        after = next_bookmark(&state, &found);
         first.get_or_insert(found);
-        if !more || items.len() >= page_request.limit {
+        if after.is_none() || items.len() >= page_request.limit {
             break;
         }
     }
     let SearchResults { index: indexed, total, facets, ignored_words, .. } =
         first.expect("the index was queried at least once");
-    let next_cursor = after.filter(|_| more).map(|after| page_request.cursor_for(&after));
+    let next_cursor = after.map(|bookmark| page_request.cursor_for(&read.cursor(bookmark)));
     let link = next_cursor.as_deref().map(|cursor| next_link(&uri, cursor));
     let page = api::SearchPage {
         items,
-        has_more: more,
+        has_more: next_cursor.is_some(),
         next_cursor,
         indexed_index: indexed.into(),
         total,
@@ -100,6 +101,15 @@ pub async fn find(
     })
 }
 
+/// During an upgrade, the next page may be served by a node that can only continue after a sort key.
+fn next_bookmark(state: &AppState, found: &SearchResults) -> Option<Bookmark> {
+    let next = found.next.clone()?;
+    if state.is_active(Feature::ShownInCursors) {
+        return Some(next);
+    }
+    Some(Bookmark { leniency: next.leniency, index: 0, rest: Rest::After(*found.keys.last()?) })
+}
+
 /// Suggest product names for a prefix.
 pub async fn suggest(
     State(state): State<AppState>,
@@ -107,7 +117,7 @@ pub async fn suggest(
     headers: HeaderMap,
 ) -> Result<ApiResponse<api::Suggestions>, Problem> {
     let search = search_index(&state)?;
-    wait_indexed(&state, search, &headers, None).await?;
+    wait_indexed(&state, search, &headers, None, 0).await?;
     let (found, indexed) = search.suggest(query.q, SUGGESTED_FROM).await?;
     let names = |view: &dyn View| {
         let mut names: Vec<api::Suggestion> = Vec::new();
@@ -131,14 +141,16 @@ fn search_index(state: &AppState) -> Result<&Search, Problem> {
     state.search.as_ref().ok_or_else(|| Problem::new(&error_codes::NOT_FOUND, text("detail-search-disabled")))
 }
 
-/// Waits until the index includes what the client has seen, or everything acknowledged before a linearizable read.
+/// Waits until the index includes `at_least`, what the client has seen, and everything acknowledged before a
+/// linearizable read.
 async fn wait_indexed(
     state: &AppState,
     search: &Search,
     headers: &HeaderMap,
     requested: Option<Consistency>,
+    at_least: u64,
 ) -> Result<(), Problem> {
-    let mut index = consistency::min_index(headers)?.unwrap_or(0);
+    let mut index = consistency::min_index(headers)?.unwrap_or(0).max(at_least);
     if requested == Some(Consistency::Linearizable) {
         index = index.max(state.backend.linearizable().await?);
     }
@@ -192,6 +204,7 @@ impl From<SearchError> for Problem {
     fn from(why: SearchError) -> Self {
         match why {
             SearchError::IndexMissing => Problem::new(&error_codes::SEARCH_REBUILDING, text("detail-search-building")),
+            SearchError::BookmarkExpired => pagination::cursor_expired(),
             SearchError::Failed => Problem::new(&error_codes::INTERNAL, text("detail-search-failed")),
             SearchError::Overloaded => Problem::new(&error_codes::OVERLOADED, text("detail-search-busy")),
         }

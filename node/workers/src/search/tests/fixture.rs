@@ -212,8 +212,8 @@ pub async fn all_pages(search: &Search, question: &SearchRequest, mut meanwhile:
     loop {
         let found = run_search(search, SearchRequest { after, ..question.clone() }).await;
         all.extend(&found.keys);
-        after = found.keys.last().map(|last| (*last, found.leniency));
-        if !found.more {
+        after = found.next;
+        if after.is_none() {
             return all;
         }
         meanwhile().await;

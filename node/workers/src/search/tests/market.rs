@@ -184,7 +184,14 @@ fn expected_numbers(drops: &[MarketDrop], expected: &str) -> Vec<u64> {
 /// All that a response takes from the index.
 async fn whole_answer(search: &Search, query: &str) -> String {
     let found = run_search(search, request_for(query)).await;
-    format!("{:?} {} {:?} {:?} {:?}", found.keys, found.total, found.facets, found.leniency, found.ignored_words)
+    format!(
+        "{:?} {} {:?} {:?} {:?}",
+        found.keys,
+        found.total,
+        found.facets,
+        found.next.map(|next| next.leniency),
+        found.ignored_words
+    )
 }
 
 async fn count_in_stock(search: &Search) -> u64 {

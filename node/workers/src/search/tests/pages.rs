@@ -222,5 +222,5 @@ async fn mixed_creators_take_turns_on_one_page() {
         }
     }
     assert!(most > 0 && most - 1 <= fewest, "one creator has {most} turns, and another one {fewest}");
-    assert_eq!((mixed.keys.len(), mixed.more), (100, false));
+    assert_eq!((mixed.keys.len(), mixed.next), (100, None));
 }

@@ -3,15 +3,17 @@
 
 mod building;
 mod limits;
+mod paging;
 
-use std::cmp::Reverse;
 use std::collections::{BTreeMap, HashSet};
 
 use axum::extract::{Path, State};
+use livedrop_consensus::backend::read_state;
+use livedrop_domain::notifying::messaging;
 use livedrop_domain::selling::orders::{self, Order, Position, Status};
 use livedrop_domain::selling::sales::{self, Filter, Scope};
 use livedrop_domain::selling::{drops, shipping};
-use livedrop_domain::{AccountId, DropId, FatalError, OrderId, Timestamp, View};
+use livedrop_domain::{AccountId, DropId, FatalError, Feature, OrderId, Timestamp, View};
 use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::shared_addresses::{self as api, ORDERS_MAX};
@@ -27,36 +29,15 @@ use crate::rest::handlers::sales::catch_up;
 use crate::rest::handlers::sales::drop_cache::DropCache;
 use crate::rest::long_reads::{LongRead, STEP_ORDERS};
 use crate::rest::middleware::identity::Seller;
-use crate::rest::pagination::{Cursor, Paged};
+use crate::rest::pagination::Paged;
 use crate::rest::problem::Problem;
 use crate::rest::response::ApiResponse;
 use building::{Building, join_similar};
 use limits::LimitUse;
+use paging::{GroupPage, Rest};
 
-/// The position of a group in the list: those over a limit first, then by its number of orders, then by its oldest order.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Rank(Reverse<u64>, OrderId);
-
-impl Rank {
-    fn of(members: &[Member]) -> Self {
-        let weight = (u64::from(is_over_limit(members)) << 63) | members.len() as u64;
-        Rank(Reverse(weight), members[members.len() - 1].order_id)
-    }
-}
-
-impl Cursor for Rank {
-    const KIND: u8 = b'G';
-
-    fn to_bytes(&self) -> Vec<u8> {
-        let Rank(Reverse(count), oldest) = self;
-        [&count.to_be_bytes()[..], &oldest.bytes()].concat()
-    }
-
-    fn from_bytes(bytes: &[u8]) -> Option<Self> {
-        let (count, oldest) = bytes.split_first_chunk()?;
-        Some(Rank(Reverse(u64::from_be_bytes(*count)), OrderId::from_bytes(oldest.try_into().ok()?)))
-    }
-}
+/// Keeps the key for spellings apart from anything else that is derived from the same secret.
+const KEY_CONTEXT: &str = "livedrop 2027-01-05 shared addresses";
 
 /// What is kept of each order while all are read.
 struct Member {
@@ -67,6 +48,8 @@ struct Member {
     parcel: OrderId,
     /// How many newer orders there are.
     age: usize,
+    /// The [id](Building::id) of its building, as the buyer spelled it. It is set when the groups are formed.
+    spelling: u128,
     limit_uses: Vec<LimitUse>,
 }
 
@@ -90,7 +73,12 @@ struct Buildings {
 
 impl Buildings {
     /// Each group has its newest order first.
-    fn into_groups(self) -> Vec<Vec<Member>> {
+    fn into_groups(mut self, key: &[u8; 32]) -> Vec<Vec<Member>> {
+        for (building, members) in &mut self.members {
+            let spelling = building.id(key);
+            members.iter_mut().for_each(|member| member.spelling = spelling);
+        }
+
         let mut groups = join_similar(self.members);
         for members in &mut groups {
             members.sort_by_key(|member| member.age);
@@ -104,7 +92,7 @@ pub async fn list(
     State(state): State<AppState>,
     Seller(creator_id): Seller,
     Path(id): Path<String>,
-    paged: Paged<Rank>,
+    paged: Paged<Rest>,
 ) -> Result<ApiResponse<rest::List<api::SharedAddress>>, Problem> {
     let id = parse_id(&id)?;
     let found = paged.read_latest(&state, |view| drops::get(view, id)).await?;
@@ -121,7 +109,7 @@ pub async fn list(
 pub async fn list_own(
     State(state): State<AppState>,
     Seller(creator_id): Seller,
-    paged: Paged<Rank>,
+    paged: Paged<Rest>,
 ) -> Result<ApiResponse<rest::List<api::SharedAddress>>, Problem> {
     let index = catch_up(&state, &paged.headers, paged.consistency, Consistency::Linearizable).await?;
     let read = state.begin_long_read().await?;
@@ -146,25 +134,23 @@ pub async fn list_own(
 async fn respond(
     state: &AppState,
     read: &LongRead<'_>,
-    paged: &Paged<Rank>,
+    paged: &Paged<Rest>,
     buildings: Buildings,
 ) -> Result<ApiResponse<rest::List<api::SharedAddress>>, Problem> {
-    let groups = spawn_blocking(move || buildings.into_groups()).await;
-    let mut groups: Vec<(Rank, Vec<Member>)> = groups
-        .map_err(|error| FatalError::new("grouping addresses", error))?
-        .into_iter()
-        .filter(|members| members.iter().any(|member| member.parcel != members[0].parcel))
-        .filter(|members| members.iter().any(|member| !member.is_shipped))
-        .map(|members| (Rank::of(&members), members))
-        .filter(|(rank, _)| paged.request.after.is_none_or(|after| *rank > after))
-        .collect();
-    let limit = paged.request.limit;
-    // Only this page is sorted.
-    let next = (groups.len() > limit).then(|| groups.select_nth_unstable_by_key(limit - 1, |(rank, _)| *rank).1.0);
-    groups.truncate(limit);
-    groups.sort_unstable_by_key(|(rank, _)| *rank);
+    // Cursors end up in the logs of proxies, where nobody may test them for an address.
+    let secret = read_state(&*state.backend, messaging::keys)?.value;
+    let key = secret.map(|secret| blake3::derive_key(KEY_CONTEXT, secret.signing_secret()));
+    let may_hold_shown = key.is_some() && state.is_active(Feature::ShownInCursors);
+
+    let groups = spawn_blocking(move || buildings.into_groups(&key.unwrap_or_default())).await;
+    let mut groups = groups.map_err(|error| FatalError::new("grouping addresses", error))?;
+    groups.retain(|members| members.iter().any(|member| member.parcel != members[0].parcel));
+    groups.retain(|members| members.iter().any(|member| !member.is_shipped));
+
+    let GroupPage { groups, next } =
+        paging::page(groups, paged.request.after.as_ref(), paged.request.limit, may_hold_shown)?;
     let mut items = Vec::with_capacity(groups.len());
-    for (_, members) in groups {
+    for members in groups {
         items.push(group_shape(state, read, members).await?);
     }
     Ok(paged.respond_until(items, next))
@@ -202,6 +188,7 @@ async fn add_members(state: &AppState, paid: Vec<Paid>, buildings: &mut Building
             is_shipped: !order.awaits_parcel(),
             parcel: order.ships_with().unwrap_or(order.id),
             age: buildings.order_count,
+            spelling: 0,
             limit_uses,
         };
         buildings.members.entry(Building::of(&address)).or_default().push(member);

@@ -1,12 +1,17 @@
 //! Search parameters and cursors.
 
+use livedrop_domain::ProductId;
 use livedrop_proto::rest::search::{FoundStatus, SearchAlso, SearchProducts, SearchSort};
 use livedrop_texts::text;
 
 use crate::rest::error_codes;
 use crate::rest::pagination;
 use crate::rest::problem::Problem;
-use livedrop_workers::search::{Filters, Leniency, Sort, SortKey, Status};
+use livedrop_workers::search::{Bookmark, Filters, Leniency, Rest, Shown, Sort, SortKey, Status};
+
+/// The flags of a cursor.
+const ALLOWS_TYPOS: u8 = 1;
+const HAS_SHOWN: u8 = 2;
 
 /// A parsed search request.
 pub struct ParsedSearch {
@@ -20,8 +25,7 @@ pub struct ParsedSearch {
 /// The end of a page of search results.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct SearchCursor {
-    pub position: SortKey,
-    pub leniency: Leniency,
+    pub bookmark: Bookmark,
     fingerprint: [u8; 8],
 }
 
@@ -58,8 +62,8 @@ impl ParsedSearch {
         Ok(ParsedSearch { text: typed, filters, sort, fingerprint })
     }
 
-    pub fn cursor(&self, place: SortKey, leniency: Leniency) -> SearchCursor {
-        SearchCursor { position: place, leniency, fingerprint: self.fingerprint }
+    pub fn cursor(&self, bookmark: Bookmark) -> SearchCursor {
+        SearchCursor { bookmark, fingerprint: self.fingerprint }
     }
 }
 
@@ -79,28 +83,56 @@ impl pagination::Cursor for SearchCursor {
     const KIND: u8 = b's';
 
     fn to_bytes(&self) -> Vec<u8> {
-        let SortKey { rank, age } = self.position;
-        let Leniency { allows_typos, ignored } = self.leniency;
-        let mut bytes =
-            [&self.fingerprint[..], &[u8::from(allows_typos)], &rank.to_be_bytes(), &age.to_be_bytes()].concat();
-        // Without ignored words, nodes of older releases can read it.
-        if ignored != 0 {
-            bytes.extend(ignored.to_be_bytes());
+        let Bookmark { leniency, index, rest } = &self.bookmark;
+        let flags = if leniency.allows_typos { ALLOWS_TYPOS } else { 0 };
+
+        let mut bytes = self.fingerprint.to_vec();
+        match rest {
+            Rest::After(SortKey { rank, age }) => {
+                bytes.push(flags);
+                bytes.extend(rank.to_be_bytes());
+                bytes.extend(age.to_be_bytes());
+            }
+            Rest::Except { newest, .. } => {
+                bytes.push(flags | HAS_SHOWN);
+                bytes.extend(newest.bytes());
+            }
+        }
+
+        bytes.extend(leniency.ignored.to_be_bytes());
+        match rest {
+            // Without a log index, nodes of the previous release can read it.
+            Rest::After(_) if *index == 0 => {}
+            Rest::After(_) => bytes.extend(index.to_be_bytes()),
+            Rest::Except { shown, .. } => bytes.extend(index.to_be_bytes().into_iter().chain(shown.to_bytes())),
         }
         bytes
     }
 
     fn from_bytes(bytes: &[u8]) -> Option<Self> {
-        let (fingerprint, rest) = bytes.split_first_chunk()?;
-        let (allows_typos, rest) = rest.split_first()?;
-        let (rank, rest) = rest.split_first_chunk()?;
-        let (age, rest) = rest.split_first_chunk()?;
-        let ignored = if rest.is_empty() { 0 } else { u16::from_be_bytes(rest.try_into().ok()?) };
-        Some(SearchCursor {
-            position: SortKey { rank: u64::from_be_bytes(*rank), age: u128::from_be_bytes(*age) },
-            leniency: Leniency { allows_typos: *allows_typos == 1, ignored },
-            fingerprint: *fingerprint,
-        })
+        let (fingerprint, bytes) = bytes.split_first_chunk()?;
+        let (flags, bytes) = bytes.split_first()?;
+
+        let (ignored, index, rest) = if flags & HAS_SHOWN == 0 {
+            let (rank, bytes) = bytes.split_first_chunk()?;
+            let (age, bytes) = bytes.split_first_chunk()?;
+            let (ignored, bytes) = if bytes.is_empty() { (&[0; 2], bytes) } else { bytes.split_first_chunk()? };
+            let index: [u8; 8] = if bytes.is_empty() { [0; 8] } else { bytes.try_into().ok()? };
+            (*ignored, index, Rest::After(SortKey { rank: u64::from_be_bytes(*rank), age: u128::from_be_bytes(*age) }))
+        } else {
+            let (newest, bytes) = bytes.split_first_chunk()?;
+            let (ignored, bytes) = bytes.split_first_chunk()?;
+            let (index, bytes) = bytes.split_first_chunk()?;
+            (
+                *ignored,
+                *index,
+                Rest::Except { shown: Shown::from_bytes(bytes)?, newest: ProductId::from_bytes(*newest) },
+            )
+        };
+
+        let leniency = Leniency { allows_typos: flags & ALLOWS_TYPOS != 0, ignored: u16::from_be_bytes(ignored) };
+        let bookmark = Bookmark { leniency, index: u64::from_be_bytes(index), rest };
+        Some(SearchCursor { bookmark, fingerprint: *fingerprint })
     }
 }
 
@@ -146,7 +178,8 @@ mod tests {
         let query = SearchProducts { q: Some("poster".into()), ..SearchProducts::default() };
         let also = SearchAlso::default();
         let read = ParsedSearch::new(&query, &also, None).unwrap_or_else(|_| panic!("the input is well-formed"));
-        let place = read.cursor(SortKey { rank: 7, age: 1 << 100 }, Leniency { allows_typos: true, ignored: 2 });
+        let leniency = Leniency { allows_typos: true, ignored: 2 };
+        let place = read.cursor(Bookmark { leniency, index: 9, rest: Rest::After(SortKey { rank: 7, age: 1 << 100 }) });
         assert_eq!(SearchCursor::from_bytes(&place.to_bytes()), Some(place.clone()));
         assert!(ParsedSearch::new(&query, &also, Some(&place)).is_ok());
         assert!(ParsedSearch::new(&query, &SearchAlso::in_currency("EUR"), Some(&place)).is_err());
@@ -154,6 +187,12 @@ mod tests {
         let other = SearchProducts { q: Some("posters".into()), ..query };
         assert!(ParsedSearch::new(&other, &also, Some(&place)).is_err());
         assert_eq!(SearchCursor::from_bytes(&place.to_bytes()[1..]), None);
+
+        let mut shown = Shown::default();
+        shown.add(7);
+        let rest = Rest::Except { shown, newest: ProductId::from_u128(8) };
+        let place = read.cursor(Bookmark { leniency, index: 9, rest });
+        assert_eq!(SearchCursor::from_bytes(&place.to_bytes()), Some(place));
     }
 
     #[test]

@@ -106,8 +106,14 @@ pub fn register(registry: &mut Registry) {
         .accepts_csv()
         .rejects(&[&NOT_FOUND])
         .rejects_if(&INVALID_REQUEST, "the body cannot be read. Nothing was recorded.");
-    routes.add::<op::ListSharedAddresses, _>(drops::shared_addresses::list).scope(Right::Fulfil).rejects(&[&NOT_FOUND]);
-    routes.add::<op::ListOwnSharedAddresses, _>(drops::shared_addresses::list_own).scope(Right::Fulfil);
+    routes
+        .add::<op::ListSharedAddresses, _>(drops::shared_addresses::list)
+        .scope(Right::Fulfil)
+        .rejects(&[&NOT_FOUND, &CURSOR_EXPIRED]);
+    routes
+        .add::<op::ListOwnSharedAddresses, _>(drops::shared_addresses::list_own)
+        .scope(Right::Fulfil)
+        .rejects(&[&CURSOR_EXPIRED]);
 
     let mut routes = registry.of(Component::Payments);
     routes

@@ -59,6 +59,6 @@ pub fn register(registry: &mut Registry) {
     routes.add::<op::ReadPicture, _>(pictures::read).no_rate_limit().rejects(&[&NOT_FOUND]);
 
     let mut routes = registry.of(Component::Search);
-    routes.add::<op::SearchCatalog, _>(search::find).cors_any_origin().rejects(&[&SEARCH_REBUILDING]);
+    routes.add::<op::SearchCatalog, _>(search::find).cors_any_origin().rejects(&[&CURSOR_EXPIRED, &SEARCH_REBUILDING]);
     routes.add::<op::SuggestProducts, _>(search::suggest).cors_any_origin().rejects(&[&SEARCH_REBUILDING]);
 }

@@ -124,6 +124,12 @@ enum Token {
 }
 
 impl Building {
+    /// Tells nothing about the address to somebody without the key.
+    pub fn id(&self, key: &[u8; 32]) -> u128 {
+        let hash = blake3::keyed_hash(key, format!("{}\n{}", self.place, self.street).as_bytes());
+        u128::from_be_bytes(*hash.as_bytes().first_chunk().expect("a digest has 32 bytes"))
+    }
+
     pub fn of(address: &Address) -> Self {
         let lines = [Some(&address.line1), address.line2.as_ref()].into_iter().flatten();
         let parts = lines.flat_map(|line| line.split([',', ';'])).map(|part| without_units(tokens(part)));
