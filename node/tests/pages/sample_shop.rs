@@ -69,7 +69,9 @@ async fn add_drop_with_sales(shop: &Shop, id: &str, name: &str, sold: u32) {
 }
 
 async fn add_drawn_drop(shop: &Shop) {
-    let terms = json!({"stock": 10, "per_customer_limit": 10, "mode": "draw", "draw_at": "2026-11-23T13:05:00Z"});
+    let terms = json!({
+        "stock": 10, "per_customer_limit": 10, "mode": "draw", "draw_at": "2026-11-23T13:05:00Z", "ends_at": null,
+    });
     add_drop(shop, "gone", "Harbor Lantern", terms).await;
     shop.call("fan", "PUT /v1/drops/drp_gone/entry", json!({"quantity": 10})).await;
     shop.draw("drp_gone").await;
