@@ -766,7 +766,7 @@ impl CreateDropArgs {
             [&self.starts_at, &self.ends_at].into_iter().flatten().find_map(|time| livedrop_proto::input::zone(time));
         Ok(NewDrop::builder()
             .product_id(self.product)
-            .maybe_starts_at(self.starts_at)
+            .maybe_starts_at(self.starts_at.map(|typed| planned(typed, None, "--starts-at")).transpose()?)
             .maybe_ends_at(self.ends_at)
             .maybe_drop_items(self.item_flags.into_items(self.skus, &currency)?)
             .maybe_stock(self.stock)

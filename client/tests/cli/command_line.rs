@@ -108,6 +108,7 @@ async fn a_declined_order_can_keep_its_units_for_another_method() {
 async fn a_payment_at_a_bank_needs_the_sellers_choice_and_can_be_replaced() {
     let cluster = Cluster::selling(1, 1).await;
     let shell = cluster.shell();
+    assert_eq!(shell.run("drop edit drp_1 --payment-methods card --token ada").await.code, 0);
     assert_eq!(shell.run("buy drp_1 --key held --token ada").await.code, 0);
     let refused = shell.run("order pay ord_1 --method pm_bank_ideal --token ada").await;
     assert!(refused.code == 5 && refused.stderr.contains("does not offer this method"), "{refused:?}");

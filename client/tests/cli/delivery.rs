@@ -39,17 +39,14 @@ async fn a_drop_is_planned_with_postage_and_tax() {
     let line = "drop create --product prd_1 --stock 5 --token ada";
     assert_eq!(shell.run(line).await.code, 0);
     let sent: Value = serde_json::from_slice(&cluster.sent_bodies("POST /v1/drops")[0]).unwrap();
-    for field in
-        ["ships_to", "ships_by", "tax_percent", "seller", "offer_seconds", "verified_email", "mode", "access_code"]
-    {
-        assert_eq!(sent.get(field), None, "an older node would refuse {field}");
-    }
+    assert_eq!(sent, json!({"product_id": cluster.with_ids("prd_1"), "stock": 5}), "the defaults are left to the API");
 
     let wrong = shell.run_with(line, &["--ships-to", "DE"]).await;
     assert!(wrong.code == 2 && wrong.stderr.contains("is not a country followed by its shipping rate"), "{wrong:?}");
     let terms =
         ["--ships-to", "DE 4.90, other 24.90", "--ships-by", "2027-03-14", "--tax", "19", "--seller", "Noor A."];
-    let planned = shell.run_with(line, &terms).await;
+    let taxed = format!("{line} --country-tax DE=19 --country-tax other=0");
+    let planned = shell.run_with(&taxed, &terms).await;
     for words in ["DE for 4.90 EUR", "other for 24.90 EUR", "2027-03-14", "19 % included", "Noor A."] {
         assert!(planned.code == 0 && planned.stdout.contains(words), "{words}: {planned:?}");
     }
@@ -62,7 +59,7 @@ async fn a_drop_changes_while_it_sells() {
     assert_eq!(shell.run("drop edit drp_1 --token ada").await.code, 2, "nothing would change");
     let (none, delay): (&[&str], &[&str]) = (&[], &["--reason", "The glass arrived broken."]);
     for (line, more, words) in [
-        ("drop edit drp_1 --per-customer-limit 4 --hold-seconds 900", none, ["per customer  4", "900 s"]),
+        ("drop edit drp_1 --per-customer-limit 4 --hold-seconds 900", none, ["per customer      4", "900 s"]),
         ("drop withdraw drp_1 --quantity 2", none, ["7 available", "of 7"]),
         ("drop delay drp_1 --ships-by 2027-04-01", delay, ["2027-04-01", delay[1]]),
     ] {
@@ -162,11 +159,11 @@ async fn an_order_is_sent_receipted_and_refunded_in_part() {
 }
 
 #[tokio::test]
-async fn a_past_ship_by_date_is_accepted_with_a_warning() {
+async fn a_past_ship_by_date_is_refused() {
     let cluster = Cluster::with_product().await;
     let line = "drop create --product prd_1 --stock 5 --ships-by 2020-03-14 --token ada";
-    let created = cluster.shell().run_with(line, &["--ships-to", "DE 4.90"]).await;
-    assert!(created.code == 0 && created.stderr.contains("warning: the ship-by date is in the past"), "{created:?}");
+    let refused = cluster.shell().run_with(line, &["--ships-to", "DE 4.90"]).await;
+    assert!(refused.code == 5 && refused.stderr.contains("/ships_by: This date is in the past"), "{refused:?}");
 }
 
 #[tokio::test]

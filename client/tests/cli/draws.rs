@@ -26,7 +26,7 @@ const LEDGER_ROOT: &str = "ef488100d21d090a1b57efe9f49885b70e2018e361d77fa80cf18
 async fn drawing_shop() -> (Cluster, Shell) {
     let cluster = Cluster::with_product().await;
     let shell = cluster.shell();
-    let line = "drop create --product prd_1 --stock 3 --token ada --draw-at 2037-03-05T18:00Z";
+    let line = "drop create --product prd_1 --stock 3 --per-customer-limit 0 --token ada --draw-at 2037-03-05T18:00Z";
     let planned = shell.run(&format!("{line} --access-code lantern --followers-since 2037-01-01T00:00Z")).await;
     for words in ["entries close", "2037-03-05T18:00", "with the code", "followers since 2037-01-01T00:00"] {
         assert!(planned.code == 0 && planned.stdout.contains(words), "{words}: {planned:?}");

@@ -50,9 +50,11 @@ async fn a_drop_starts_from_the_defaults_and_is_duplicated() {
     let refused = shell.run_with(set, &["DE 4.90"]).await;
     assert!(refused.code == 2 && refused.stderr.contains("no shipping rate for CH"), "{refused:?}");
     assert_eq!(shell.run_with(set, &["DE 4.90, CH 9"]).await.code, 0);
-    shell.run("defaults set --token ada --tax 19").await;
+    let refused = shell.run("defaults set --token ada --tax 19").await;
+    assert!(refused.code == 5 && refused.stderr.contains("tax rate for this place"), "{refused:?}");
+    assert_eq!(shell.run("defaults set --token ada --tax 19 --country-tax DE=19").await.code, 0);
     shell.run("product create --token ada --name Heron --price 5").await;
-    for command in ["defaults show", "drop create --product prd_1 --stock 7 --defaults", "drop duplicate drp_1"] {
+    for command in ["defaults show", "drop create --product prd_1 --stock 7", "drop duplicate drp_1"] {
         let shown = shell.run(&format!("{command} --token ada")).await;
         assert!(
             shown.stdout.contains("CH for 9.00 EUR, tax 0 %") && shown.stdout.contains("19 % included"),

@@ -7,10 +7,10 @@ async fn a_drop_is_protected_or_open_and_its_ledger_says_so() {
     let cluster = Cluster::with_product().await;
     let shell = cluster.shell();
     let create = "drop create --product prd_1 --stock 5 --starts-at 2099-01-01T00:00:00Z --protected --token ada";
-    assert!(shell.run(create).await.stderr.contains("--per-customer-limit"));
+    assert!(shell.run(&format!("{create} --per-customer-limit 0")).await.stderr.contains("/per_customer_limit"));
     let checks = "limit per account, mailbox and card";
     for (line, is_protected) in [
-        (format!("{create} --per-customer-limit 1").as_str(), true),
+        (create, true),
         ("drop edit drp_1 --open --token ada", false),
         ("drop edit drp_1 --protected --token ada", true),
         ("drop cancel drp_1 --yes --token ada", true),

@@ -1,6 +1,7 @@
 //! An in-memory backend that runs the real domain, with one log entry per request.
 
 use std::cell::Cell;
+use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, Mutex};
 use std::time::Instant;
 
@@ -38,7 +39,8 @@ const EVENT_CHANNEL_CAPACITY: usize = 64;
 /// The creator of [`FakeBackend::add_product`].
 pub const CREATOR: AccountId = AccountId::from_u128(1);
 
-pub struct FakeBackend(Mutex<State>, broadcast::Sender<Arc<CommittedEvents>>);
+/// The third field is a copy of the state's time, since a reader may ask for that while it holds the state, as on a real node.
+pub struct FakeBackend(Mutex<State>, broadcast::Sender<Arc<CommittedEvents>>, AtomicU64);
 
 #[derive(Default)]
 struct State {
@@ -71,9 +73,19 @@ impl FakeBackend {
     /// An empty shop at the newest state version.
     pub fn at(now: Timestamp) -> Self {
         let state = State { now, ..State::default() };
-        let backend = FakeBackend(Mutex::new(state), broadcast::Sender::new(EVENT_CHANNEL_CAPACITY));
+        let backend = FakeBackend::with_state(state);
         backend.activate_latest_version();
         backend
+    }
+
+    fn with_state(state: State) -> Self {
+        let now = AtomicU64::new(state.now.0);
+        FakeBackend(Mutex::new(state), broadcast::Sender::new(EVENT_CHANNEL_CAPACITY), now)
+    }
+
+    fn move_clock(&self, state: &mut State, ms: u64) {
+        state.now.0 += ms;
+        self.2.store(state.now.0, Ordering::SeqCst);
     }
 
     fn state(&self) -> std::sync::MutexGuard<'_, State> {
@@ -139,7 +151,7 @@ impl FakeBackend {
 
     /// Advances the time and runs one tick, which leaves the work beyond its budget to the next.
     pub fn advance_with_budget(&self, ms: u64, budget: u32) {
-        self.state().now.0 += ms;
+        self.move_clock(&mut self.state(), ms);
         self.execute(Command::Scheduler(scheduler::Tick::new(budget)));
     }
 
@@ -147,7 +159,7 @@ impl FakeBackend {
     pub fn be_down_for(&self, ms: u64) {
         let mut state = self.state();
         state.silent_since = Some(state.now);
-        state.now.0 += ms;
+        self.move_clock(&mut state, ms);
     }
 
     /// Adds three thousand entries and truncates the event log to a thousand.
@@ -207,7 +219,7 @@ impl FakeBackend {
             now: *now,
             ..State::default()
         };
-        FakeBackend(Mutex::new(state), broadcast::Sender::new(EVENT_CHANNEL_CAPACITY))
+        FakeBackend::with_state(state)
     }
 
     /// Makes writes and linearizable reads fail, or work again.
@@ -349,7 +361,7 @@ impl Backend for FakeBackend {
     }
 
     fn now(&self) -> Timestamp {
-        self.state().now
+        Timestamp(self.2.load(Ordering::SeqCst))
     }
 
     fn applied(&self) -> u64 {

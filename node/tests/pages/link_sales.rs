@@ -1,6 +1,6 @@
 //! The form *Sell by link*, and the page that its link opens.
 
-use livedrop_test_shop::{Options, Shop, euros};
+use livedrop_test_shop::{Shop, euros};
 use serde_json::{Value, json};
 
 use super::browser::{Browser, PageResponse};
@@ -117,17 +117,6 @@ async fn a_refused_form_says_why_and_leaves_nothing_behind() {
     }
     assert_eq!(own_products(&shop).await, products);
     assert_eq!(available(&shop, "drp_low").await, 3);
-}
-
-#[tokio::test]
-async fn a_cluster_that_is_being_upgraded_refuses_an_unlisted_drop() {
-    let shop = Shop::new(Options { state_version: 8, ..Options::default() });
-    shop.add_account("mira", "creator").await;
-    let mut mira = Browser::signed_in(&shop, "mira").await;
-
-    let page = mira.get(FORM).await;
-    assert_page(&submit(&mut mira, &page, FORM, &[("name", "Lid"), ("price", "9")]).await, 422, &["upgraded"]);
-    assert_eq!(own_products(&shop).await, 0);
 }
 
 #[tokio::test]

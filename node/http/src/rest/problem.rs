@@ -234,6 +234,12 @@ impl Problem {
             Some(addition) => format!("{detail} {addition}"),
             None => detail.to_string(),
         };
+        // The reason of a field can be a whole sentence, which brings its own full stop.
+        if let Some(reason) =
+            errors.first().map(|first| first.detail.to_string()).filter(|reason| reason.ends_with('.'))
+        {
+            detail = detail.replacen(&format!("{reason}."), &reason, 1);
+        }
         if self.0.refers_to_operator {
             static BUDGET: LogBudget = LogBudget::per_second(5);
             if BUDGET.admits() {

@@ -56,7 +56,7 @@ impl Pottery {
     /// The id of a drop with one mug and two bowls.
     async fn kiln(&self, mut body: Value) -> String {
         body["items"] = json!([{"sku": "mug", "stock": 1}, {"sku": "bowl", "stock": 2, "product_id": self.bowl}]);
-        self.create(body).await.expect(201).text_at("id")
+        self.create(livedrop_testing::without_defaults(body)).await.expect(201).text_at("id")
     }
 
     async fn edit(&self, drop: &str, change: Value) -> TestResponse {
@@ -241,7 +241,7 @@ async fn a_list_of_skus_and_units_keeps_the_products_of_the_items() {
     }
     let only_mugs = shop.kiln(json!({"starts_at": LATER})).await;
     let edited = shop.edit(&only_mugs, json!({"items": [{"sku": "mug", "stock": 3}]})).await.expect(200);
-    assert_eq!(edited.json().get("item_details"), None);
+    assert_eq!(details(&edited.json(), "price"), json!([euros(6_400)]));
 }
 
 #[tokio::test]

@@ -63,9 +63,8 @@ async fn a_drop_keeps_the_time_zone_that_it_was_planned_in() {
 async fn a_drop_without_a_time_zone_gets_that_of_the_shop() {
     let node = Node::in_time_zone("Europe/Berlin");
     let creator = node.account("ada", "creator").await;
-    for (starts_at, zone) in [(Value::Null, "Europe/Berlin"), (json!("1970-01-01T00:00:00Z[Asia/Tokyo]"), "Asia/Tokyo")]
-    {
-        let drop = node.drop(&creator, json!({"stock": 5, "starts_at": starts_at})).await;
+    for (time_zone, zone) in [(Value::Null, "Europe/Berlin"), (json!("asia/tokyo"), "Asia/Tokyo")] {
+        let drop = node.drop(&creator, json!({"stock": 5, "time_zone": time_zone})).await;
         let seen = node.get(&format!("/v1/drops/{drop}")).send().await.expect(200).json();
         assert_eq!((&seen["status"], &seen["time_zone"]), (&json!("live"), &json!(zone)));
     }
@@ -451,7 +450,7 @@ async fn a_node_that_lags_still_confirms_a_drop_with_early_access() {
     let node = Node::new();
     let creator = node.account("ada", "creator").await;
     let product = node.product(&creator).await.json();
-    node.backend.freeze_reads_for_good();
+    let node = node.falling_behind();
 
     let early = json!({"access_code": "LANTERN"});
     let body =

@@ -27,7 +27,7 @@ pub fn room(skus: &[&str]) -> Value {
 impl Shop {
     async fn create(&self, mut body: Value) -> TestResponse {
         body["product_id"] = self.node.product(&self.creator).await.json()["id"].clone();
-        self.node.post("/v1/drops", body).token(&self.creator).send().await
+        self.node.post("/v1/drops", livedrop_testing::without_defaults(body)).token(&self.creator).send().await
     }
 
     pub async fn add_drop(&self, body: Value) -> String {
@@ -244,7 +244,7 @@ async fn the_room_is_fixed_at_the_opening_and_the_share_is_not() {
     let shop = Shop::with_mail().await;
     let drop = shop.add_drop(room(&["cup"])).await;
     let plain = shop.edit_drop(&drop, json!({"waiting_room": false})).await.expect(200).json();
-    assert_eq!((plain.get("waiting_room"), plain.get("share_per_source")), (None, None));
+    assert_eq!((plain.get("waiting_room"), plain.get("share_per_source")), (None, Some(&json!(true))));
     assert!(shop.edit_drop(&drop, json!({"waiting_room": true})).await.expect(200).json()["waiting_room"].is_object());
     shop.open_drops();
     shop.edit_drop(&drop, json!({"waiting_room": false})).await.expect_problem(409, "wrong_status");

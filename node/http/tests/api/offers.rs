@@ -84,7 +84,14 @@ async fn a_drop_that_became_free_after_an_early_attempt_confirms_orders_at_once(
     let eve = node.account("eve", "buyer").await;
     let drop = node.drop(&ada, json!({"stock": 5, "starts_at": LATER})).await;
     node.buy(&eve, &drop, 1, "early").send().await.expect(425);
-    edit(&node, &ada, &drop, json!({"price": euros(0), "starts_at": "2000-01-01T00:00:00Z"})).await.expect(200);
+    edit(
+        &node,
+        &ada,
+        &drop,
+        json!({"price": euros(0), "starts_at": livedrop_schema::format::time(crate::fixture::NOW)}),
+    )
+    .await
+    .expect(200);
     assert_eq!(node.buy(&eve, &drop, 1, "open").send().await.expect(201).text_at("status"), "confirmed");
 }
 

@@ -89,7 +89,7 @@ async fn own_products_are_searched_in_pages() {
 }
 
 #[tokio::test]
-async fn defaults_fill_in_what_a_drop_leaves_out_if_it_asks_for_them() {
+async fn defaults_fill_in_what_a_drop_leaves_out_unless_it_declines_them() {
     let (node, ada) = node_with_creator().await;
     let set = |defaults: Value| node.call("PUT", DEFAULTS).json(defaults).token(&ada).send();
     let rate = |country, currency| json!({"country": country, "postage": money(490, currency), "tax_percent": "0"});
@@ -105,14 +105,14 @@ async fn defaults_fill_in_what_a_drop_leaves_out_if_it_asks_for_them() {
     };
     let terms = |drop: Value| json!([drop["ships_to"], drop["tax_percent"], drop["seller"]]);
     for (request, expected) in [
-        (json!({}), json!([null, null, null])),
-        (json!({"use_defaults": true}), terms(defaults)),
-        (json!({"use_defaults": true, "ships_to": [], "tax_percent": "7"}), json!([null, "7", "Ada Ltd"])),
+        (json!({"use_defaults": false}), json!([null, null, null])),
+        (json!({}), terms(defaults)),
+        (json!({"ships_to": [], "tax_percent": "7"}), json!([null, "7", "Ada Ltd"])),
     ] {
         assert_eq!(terms(create(request).await.expect(201).json()), expected);
     }
     set(json!({"ships_to": [rate("CH", "USD")]})).await.expect(200);
-    create(json!({"use_defaults": true})).await.expect_invalid_fields(&["/ships_to"]);
+    create(json!({})).await.expect_invalid_fields(&["/ships_to"]);
 }
 
 #[tokio::test]

@@ -145,9 +145,10 @@ async fn protection_is_validated_and_can_change_before_the_start() {
         let drop = edit(body).await.expect(200).json();
         json!([drop["protected"], drop["verified_email"], drop["checks"]])
     };
-    assert_eq!(choice(json!({"protected": false})).await, json!([null, null, null]));
+    let only_cards = json!([null, null, {"mailbox": false, "card": true}]);
+    assert_eq!(choice(json!({"protected": false})).await, only_cards);
     assert_eq!(choice(json!({"protected": true})).await, json!([true, true, {"mailbox": true, "card": true}]));
-    assert_eq!(choice(json!({"verified_email": false})).await, json!([null, null, null]));
+    assert_eq!(choice(json!({"verified_email": false, "limit_per_card": false})).await, json!([null, null, null]));
     assert_eq!(choice(json!({"verified_email": true})).await, json!([null, true, {"mailbox": true, "card": false}]));
     edit(json!({"protected": true, "verified_email": false})).await.expect_invalid_fields(&["/verified_email"]);
     edit(json!({"protected": true, "per_customer_limit": 0})).await.expect_invalid_fields(&["/per_customer_limit"]);

@@ -36,7 +36,7 @@ impl Seller {
     async fn shipping_drop(&self) -> String {
         let euros = |amount| json!({"amount": amount, "currency": "EUR"});
         let ships_to = json!([
-            {"country": "ZZ", "postage": euros(1_490)},
+            {"country": "ZZ", "postage": euros(1_490), "tax_percent": "19"},
             {"country": "DE", "postage": euros(490), "tax_percent": "7"},
         ]);
         self.node.drop(&self.token, json!({"stock": 10_000, "ships_to": ships_to, "tax_percent": "19"})).await

@@ -138,14 +138,15 @@ async fn a_domain_counts_confirmed_addresses_on_all_networks() {
 }
 
 #[tokio::test]
-async fn a_limit_alone_counts_guests_until_the_creator_chooses() {
+async fn a_limit_brings_shares_until_the_creator_turns_them_off() {
     let (shop, _outbox) = selling(json!({"stock": 20, "per_customer_limit": 1})).await;
     let choose = async |is_on: bool| {
         let edit = shop.node.call("PATCH", &format!("/v1/drops/{}", shop.drop));
         edit.json(json!({"share_per_source": is_on})).token(&shop.creator).send().await.expect(200);
     };
     assert_eq!(shop.guests_order_from("first", &[CAMPUS; 3]).await, [201, 201, 409]);
-    shop.order_from(CAMPUS, &shop.buyer, "key").await.expect(201);
+    let refused = shop.order_from(CAMPUS, &shop.buyer, "key").await.expect_problem(409, "share_reached");
+    assert!(refused["detail"].to_string().contains("share_per_source"), "the remedy is missing in {refused}");
 
     choose(false).await;
     assert_eq!(shop.guests_order_from("second", &[CAMPUS]).await, [201]);

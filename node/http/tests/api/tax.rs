@@ -40,10 +40,12 @@ async fn a_response_has_every_row_as_a_request_takes_it() {
     assert_eq!(drop["ships_to"][3], california);
     assert_eq!(drop["destinations"], drop["ships_to"]);
 
-    let copy = schedule(&shop, json!({"ships_to": drop["ships_to"], "tax_percent": "5", "tax_added": true})).await;
+    let copy = schedule(&shop, json!({"ships_to": drop["ships_to"], "tax_added": true})).await;
     let copy = copy.expect(201).json();
     assert_eq!(copy["ships_to"], drop["ships_to"]);
-    assert_eq!(json!([copy["tax_percent"], copy["added_tax_percent"]]), json!([null, "5"]));
+
+    let added = schedule(&shop, json!({"tax_percent": "5", "tax_added": true})).await.expect(201).json();
+    assert_eq!(json!([added["tax_percent"], added["added_tax_percent"]]), json!([null, "5"]));
 }
 
 #[tokio::test]

@@ -5,6 +5,7 @@
 use std::ops::RangeInclusive;
 
 use livedrop_domain::selling::drops::{Drop, DropOptions, ShareRule, Shares, TITLE_MAX};
+use livedrop_domain::storage::state_version::OLDEST_SERVED;
 use livedrop_domain::{Money, ProductId};
 use livedrop_proto::input::{format_day, format_percent, is_control, trim_invisible};
 use livedrop_proto::rest::models::{self, DropOptions as ApiOptions};
@@ -98,7 +99,7 @@ pub fn from_api(state: &AppState, validator: &mut Validator, given: ApiOptions) 
         followers_since,
     };
 
-    for rule in options.rules() {
+    for rule in options.rules().filter(|rule| !rule.feature.is_in(OLDEST_SERVED)) {
         state.require(rule.feature)?;
     }
     Ok(Requested { hold_ms, options, terms })

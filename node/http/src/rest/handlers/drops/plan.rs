@@ -153,8 +153,14 @@ impl Plan {
                 validator.ensure(Some(ends_at) > self.starts_at, "/ends_at", text("planner-error-before-start"));
             }
         }
-        if let Some(draw) = self.draw.as_ref().filter(|_| before.is_none()) {
-            validator.ensure(Some(draw.closes_at) > self.starts_at, "/draw_at", text("planner-error-before-start"));
+
+        let closes_at = |plan: &Plan| plan.draw.as_ref().map(|draw| draw.closes_at);
+        if let Some(new_closing) = closes_at(self).filter(|at| before.and_then(closes_at) != Some(*at)) {
+            if new_closing <= now {
+                validator.ensure(false, "/draw_at", text("planner-error-past"));
+            } else {
+                validator.ensure(Some(new_closing) > self.starts_at, "/draw_at", text("planner-error-before-start"));
+            }
         }
 
         if let Some(day) = self.ships_by.filter(|_| before.is_none_or(|before| before.ships_by != self.ships_by)) {

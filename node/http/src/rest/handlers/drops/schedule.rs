@@ -415,9 +415,6 @@ fn checked_draw(
     let detail = if is_draw { "field-draw-needed" } else { "field-draw-mode" };
     validator.ensure(is_draw == draw_at.is_some(), "/draw_at", text(detail));
     let closes_at = validator.time(draw_at, "/draw_at").filter(|_| is_draw)?;
-    if closes_at <= state.now() {
-        return validator.require(None, "/draw_at", text("planner-error-past"));
-    }
     Some(draw_terms(state, closes_at))
 }
 
