@@ -84,7 +84,7 @@ pub fn tests() -> Vec<Trial> {
 }
 
 /// The missing requirement.
-fn missing_requirement(required: anyhow::Result<()>) -> Option<String> {
+pub fn missing_requirement(required: anyhow::Result<()>) -> Option<String> {
     let error = required.err()?;
     assert!(error.is::<NotInstalled>(), "{error:#}");
     Some(error.to_string())

@@ -22,6 +22,7 @@ mod one_connection;
 mod openapi;
 mod own_site;
 mod package;
+mod pages_behind_proxies;
 mod parcels;
 mod passkeys;
 mod pictures;
@@ -59,6 +60,7 @@ fn main() -> ExitCode {
         openapi::tests(),
         own_site::tests(),
         package::tests(),
+        pages_behind_proxies::tests(),
         parcels::tests(),
         passkeys::tests(),
         pictures::tests(),

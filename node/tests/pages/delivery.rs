@@ -31,7 +31,7 @@ async fn buy_parcel(shop: &Shop, buyer: &str, order: &str, quantity: u32) {
 }
 
 /// A shop that charges real cards.
-fn with_stripe(stripe_url: &str) -> Settings {
+pub(super) fn with_stripe(stripe_url: &str) -> Settings {
     let card_payments = CardPayments::new("pk_test_1", stripe_url, |money| Some(money.amount));
     Settings { sandbox: false, card_payments: Some(card_payments), ..settings() }
 }
@@ -81,7 +81,6 @@ async fn an_order_with_a_parcel_is_paid_after_its_address_was_given() {
 async fn the_page_of_an_order_has_the_card_field_and_its_policy() {
     let shop = sample_shop().await;
     shop.reserve("ada", "ord_1", "drp_live", 1).await;
-    let usual = Browser::new(&shop).get("/").await.header(header::CONTENT_SECURITY_POLICY).to_owned();
     let double = "http://127.0.0.1:4242";
     for (stripe_url, script, sources) in [
         (
@@ -103,7 +102,7 @@ async fn the_page_of_an_order_has_the_card_field_and_its_policy() {
         assert!(policy.contains(&format!("connect-src 'self' {stripe_url}{link};")), "{policy}");
         for address in ["/", "/orders", "/drops/drp_live", "/orders/ord_1/receipt", "/nothing"] {
             let page = ada.get(address).await;
-            assert_eq!(page.header(header::CONTENT_SECURITY_POLICY), usual, "{address}");
+            assert!(!page.header(header::CONTENT_SECURITY_POLICY).contains("://"), "{address}");
             assert!(!page.text.contains("stripe"), "{address}");
         }
     }

@@ -88,7 +88,6 @@ async fn entrants_read_their_result_on_the_page_and_in_the_inbox() {
 #[tokio::test]
 async fn the_page_of_a_draw_says_how_to_check_it() {
     let shop = shop_with_draw(&["ada", "ben", "nell"]).await;
-    let usual = Browser::new(&shop).get("/").await.header(header::CONTENT_SECURITY_POLICY).to_owned();
     let mut ada = Browser::signed_in(&shop, "ada").await;
     assert!(!ada.get("/drops/drp_live/draw").await.text.contains("Verify the draw"), "there is nothing to check yet");
 
@@ -105,7 +104,10 @@ async fn the_page_of_a_draw_says_how_to_check_it() {
     let (plain, _) =
         page.text.split_once("<h1 ").and_then(|(_, main)| main.split_once("<details")).expect("it has details");
     assert!(!plain.contains(&text_at(&draw, "root")) && !plain.contains(&round), "{plain}");
-    assert_eq!(page.header(header::CONTENT_SECURITY_POLICY), usual);
+    assert!(
+        page.header(header::CONTENT_SECURITY_POLICY)
+            .contains("script-src 'self'; frame-src 'self'; connect-src 'self';")
+    );
     let verifier = page.text.split_once("data-verifier=\"").and_then(|(_, after)| after.split_once('"'));
     let file = ada.get(verifier.expect("the page names the program").0).await;
     assert_eq!((file.status, file.header(header::CONTENT_TYPE)), (StatusCode::OK, "text/javascript; charset=utf-8"));

@@ -21,6 +21,7 @@ mod grid_layout;
 mod guest_carts;
 mod guest_moves;
 mod guests;
+mod headers;
 mod help;
 mod languages;
 mod late_clicks;

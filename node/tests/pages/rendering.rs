@@ -16,7 +16,7 @@ use super::sample_shop::{add_drop, add_drop_of, add_links, add_product, change_s
 const HTML_MAX: usize = 14 << 10;
 const SCRIPTS_MAX: usize = 30 << 10;
 
-const PUBLIC_PAGES: [&str; 28] = [
+pub(super) const PUBLIC_PAGES: [&str; 28] = [
     "/@mira",
     "/@mira/dock-worker-jacket",
     "/",
@@ -46,7 +46,7 @@ const PUBLIC_PAGES: [&str; 28] = [
     "/invited/inv_1",
     "/outbox",
 ];
-const BUYER_PAGES: [&str; 13] = [
+pub(super) const BUYER_PAGES: [&str; 13] = [
     "/orders",
     "/orders/ord_1",
     "/orders/ord_2/receipt",
@@ -61,7 +61,7 @@ const BUYER_PAGES: [&str; 13] = [
     "/drops/drp_gone",
     "/connect?drop=drp_live&origin=https://mira.example",
 ];
-const CREATOR_PAGES: [&str; 55] = [
+pub(super) const CREATOR_PAGES: [&str; 55] = [
     "/studio",
     "/studio/products/new",
     "/studio/products/prd_live",
@@ -122,10 +122,11 @@ const CREATOR_PAGES: [&str; 55] = [
 /// How an element begins that has data.
 const DATA: &str = "script type=\"application/ld+json\"";
 
-const OPERATOR_PAGES: [&str; 5] = ["/ops", "/ops/errors", "/ops/cluster", "/ops/reports", "/ops/requests?id=req_1"];
+pub(super) const OPERATOR_PAGES: [&str; 5] =
+    ["/ops", "/ops/errors", "/ops/cluster", "/ops/reports", "/ops/requests?id=req_1"];
 
 /// A shop in which each of those pages has something to show.
-async fn busy_shop() -> Shop {
+pub(super) async fn busy_shop() -> Shop {
     let ships_to = json!([{"country": "DE", "postage": euros(490)}]);
     let shop = shop_with_terms(json!({"per_customer_limit": 2, "ships_to": ships_to})).await;
     add_links(&shop).await;

@@ -9,7 +9,7 @@ pub const LIMIT_DEFAULT: u32 = 20;
 /// The most entries of one page.
 pub const LIMIT_MAX: u32 = 100;
 
-/// One page of a list. The `Link` header names the next page too.
+/// One page of a list. The `Link` header names the next page too, unless its URL has more than about 2,000 bytes.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct List<T> {
     /// At most `limit` entries.

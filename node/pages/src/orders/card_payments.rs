@@ -4,10 +4,9 @@
 //!  card field ── card ──► Stripe ── token ──► pay.js ── form ──► the node, which confirms the payment
 //! ```
 
-use http::HeaderValue;
 use livedrop_proto::rest::Money;
 
-use crate::serving::assets;
+use crate::serving::content_policy::OtherSites;
 
 const STRIPE: &str = "https://api.stripe.com";
 /// Where Stripe's script and its frames come from.
@@ -21,8 +20,10 @@ pub struct CardPayments {
     publishable_key: String,
     /// The address of Stripe's script.
     script: String,
-    /// What pages with the card field may use besides this site, by directive.
-    sources: [(&'static str, String); 3],
+    /// What pages with the card field may use besides this site, each after a space.
+    scripts: String,
+    frames: String,
+    connections: String,
     /// An amount in the unit that Stripe uses; `None` if Stripe cannot charge it.
     amount: fn(&Money) -> Option<u64>,
 }
@@ -47,8 +48,14 @@ impl CardPayments {
             ),
             other => (format!("{other}/v3/"), other.to_owned(), other.to_owned(), other.to_owned()),
         };
-        let sources = [("script-src", scripts), ("frame-src", frames), ("connect-src", requests)];
-        Box::leak(Box::new(CardPayments { publishable_key: publishable_key.to_owned(), script, sources, amount }))
+        Box::leak(Box::new(CardPayments {
+            publishable_key: publishable_key.to_owned(),
+            script,
+            scripts: format!(" {scripts}"),
+            frames: format!(" {frames}"),
+            connections: format!(" {requests}"),
+            amount,
+        }))
     }
 
     pub(crate) fn key(&'static self) -> &'static str {
@@ -59,9 +66,9 @@ impl CardPayments {
         &self.script
     }
 
-    /// The content security policy of pages with the card field.
-    pub(crate) fn policy(&self) -> HeaderValue {
-        assets::wider_policy(&self.sources.each_ref().map(|(directive, sources)| (*directive, sources.as_str())))
+    /// What the content security policy of pages with the card field allows.
+    pub(crate) fn sites(&self) -> OtherSites<'_> {
+        OtherSites { scripts: &self.scripts, frames: &self.frames, connections: &self.connections }
     }
 
     /// The card field for an amount, if Stripe can charge it.

@@ -20,6 +20,7 @@ use super::stencil::Slot;
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
 use crate::serving::styles::{self, Palettes};
+use crate::serving::{assets, content_policy};
 use crate::text;
 
 /// Most pages fit, so their buffer need not grow.
@@ -104,7 +105,7 @@ impl Frame {
         if self.rules.is_empty() {
             return Safe(String::new());
         }
-        self.allow_style(&self.rules);
+        self.allow_style(&content_policy::source_of(self.rules.as_bytes()));
         Safe(format!("<style>{}</style>", self.rules))
     }
 
@@ -183,7 +184,13 @@ impl Frame {
 
     /// The tag for a stylesheet.
     pub fn stylesheet(&self, name: &str) -> Safe<String> {
-        Safe(crate::serving::assets::stylesheet_tag(name, !self.links_styles))
+        if !self.links_styles
+            && let Some((tag, source)) = assets::inlined_stylesheet(name)
+        {
+            self.allow_style(source);
+            return Safe(tag);
+        }
+        Safe(assets::linked_stylesheet(name))
     }
 
     /// The URL to return to after signing in, percent-encoded.

@@ -3,10 +3,7 @@
 //! The usual templates render it, for a stand-in whose name, tokens and so on are marks. The HTML is then cut at the
 //! marks. They are random, new for each stencil and never sent, so no text that somebody has written can be one.
 
-use std::sync::Arc;
-
 use super::page_writer::{PageWriter, Piece};
-use crate::serving::assets::StylePermit;
 use crate::serving::page_cache::Cacheable;
 use crate::serving::request_context::random_token;
 
@@ -85,8 +82,8 @@ impl Marks {
 pub struct Stencil {
     start: Piece,
     rest: Vec<Part>,
-    /// Present if the HTML has a style of its own, which each response must allow.
-    pub style_permit: Option<Arc<StylePermit>>,
+    /// The sources of its inline styles, which the policy of each response must have.
+    pub style_sources: String,
 }
 
 struct Part {
@@ -103,7 +100,7 @@ impl Stencil {
             let slot = slot.expect("a mark ends with the letter of its slot");
             Part { slot, after: Piece::new(piece[1..].to_owned()) }
         };
-        Stencil { start, rest: pieces.map(part).collect(), style_permit: None }
+        Stencil { start, rest: pieces.map(part).collect(), style_sources: String::new() }
     }
 
     /// `fill` writes the value of a slot.
@@ -131,9 +128,8 @@ impl Stencil {
 impl Cacheable for Stencil {
     fn bytes(&self) -> usize {
         let html = self.start.html().len() + self.rest.iter().map(|part| part.after.html().len()).sum::<usize>();
-        let policy = self.style_permit.as_ref().map_or(0, |permit| permit.policy.len());
         // The compressed copy is never larger.
-        2 * html + policy + self.rest.capacity() * size_of::<Part>()
+        2 * html + self.style_sources.len() + self.rest.capacity() * size_of::<Part>()
     }
 }
 

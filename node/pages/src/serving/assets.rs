@@ -12,8 +12,6 @@ use std::sync::LazyLock;
 use aws_lc_rs::digest::{SHA256, digest};
 use axum::extract::{Path, State};
 use axum::response::{IntoResponse, Response};
-use base64::Engine;
-use base64::engine::general_purpose::STANDARD;
 use bytes::Bytes;
 use flate2::Compression;
 use flate2::write::GzEncoder;
@@ -27,63 +25,7 @@ use livedrop_texts::{Language, text};
 use rust_embed::RustEmbed;
 
 use crate::Pages;
-use crate::serving::styles;
-
-/// The content security policy: scripts and stylesheets of this site (inline styles by hash), connections to this node,
-/// and images from any https address.
-static CONTENT_POLICY: LazyLock<HeaderValue> = LazyLock::new(|| {
-    let sheets = ASSETS.values().filter(|file| file.media_type == CSS);
-    let styles: String = sheets.map(|file| format!(" 'sha256-{}'", STANDARD.encode(file.sha256))).collect();
-    content_policy(&styles)
-});
-
-/// The same for a page that links its stylesheets. The hashes would be a third of its compressed response.
-pub static LINKED_STYLES_POLICY: LazyLock<HeaderValue> = LazyLock::new(|| content_policy(""));
-
-/// `styles` are the sources of inline styles, each after a space.
-fn content_policy(styles: &str) -> HeaderValue {
-    let policy = format!(
-        "default-src 'self'; img-src 'self' data: https:; style-src 'self'{styles}; script-src 'self'; \
-         frame-src 'self'; connect-src 'self'; object-src 'none'; base-uri 'none'; form-action 'self'; \
-         frame-ancestors 'none'"
-    );
-    HeaderValue::try_from(policy).expect("base64 is a valid header value")
-}
-
-/// The content security policy of pages that also use other sites: directives, each with the sources to add.
-pub fn wider_policy(more: &[(&str, &str)]) -> HeaderValue {
-    add_sources(&CONTENT_POLICY, more)
-}
-
-fn add_sources(policy: &HeaderValue, more: &[(&str, &str)]) -> HeaderValue {
-    let policy = policy.to_str().expect("the policy is ASCII").to_owned();
-    let policy = more.iter().fold(policy, |policy, (directive, sources)| {
-        policy.replace(&format!("{directive} 'self'"), &format!("{directive} 'self' {sources}"))
-    });
-    HeaderValue::try_from(policy).expect("checked addresses are valid in a header")
-}
-
-/// Allows the one `<style>` of a page that is no static file, such as that with a creator's colour.
-pub struct StylePermit {
-    /// The hash of its content, as a source of `style-src`.
-    source: String,
-    /// The usual policy with that source. It is kept, so that a cached page need not build it for each request.
-    pub policy: HeaderValue,
-}
-
-impl StylePermit {
-    pub fn new(css: &str, links_styles: bool) -> Self {
-        let source = format!("'sha256-{}'", STANDARD.encode(digest(&SHA256, css.as_bytes())));
-        let usual: &HeaderValue = if links_styles { &LINKED_STYLES_POLICY } else { &CONTENT_POLICY };
-        let policy = add_sources(usual, &[("style-src", source.as_str())]);
-        StylePermit { source, policy }
-    }
-
-    /// Allows the style in another policy than the usual one.
-    pub fn add_to(&self, policy: &HeaderValue) -> HeaderValue {
-        add_sources(policy, &[("style-src", self.source.as_str())])
-    }
-}
+use crate::serving::{content_policy, styles};
 
 /// Names the rules by which browsers fetch the page of a link before it is clicked.
 pub static PREFETCH_RULES: LazyLock<HeaderValue> = LazyLock::new(|| {
@@ -105,7 +47,8 @@ struct Asset {
     /// The hash in the URL.
     hash: String,
     url: String,
-    sha256: [u8; 32],
+    /// What a content security policy needs to allow the file as an inline style.
+    policy_source: String,
     media_type: &'static str,
     bytes: Bytes,
     /// The content, gzip-compressed.
@@ -173,8 +116,9 @@ fn prepare(name: &str, bytes: Cow<'static, [u8]>) -> Option<Asset> {
     let sha256 = <[u8; 32]>::try_from(digest(&SHA256, &bytes).as_ref()).ok()?;
     let packed = gzip(&bytes, Compression::best()).ok()?;
     let hash = short_hash(&sha256);
+    let policy_source = content_policy::source_of(&bytes);
     let released = RELEASED_NAMES.iter().find(|(file, _)| *file == name).map_or(name, |(_, released)| released);
-    Some(Asset { url: format!("/static/{hash}/{released}"), hash, sha256, media_type, bytes, gzipped: packed })
+    Some(Asset { url: format!("/static/{hash}/{released}"), hash, policy_source, media_type, bytes, gzipped: packed })
 }
 
 /// Replaces the names of vendored files in a stylesheet with their URLs, which also work when it is inlined.
@@ -288,13 +232,16 @@ fn find(name: &str) -> Option<&'static Asset> {
     ASSETS.get(RELEASED_NAMES.iter().find(|(_, released)| *released == name).map_or(name, |(file, _)| file))
 }
 
-/// The tag for a stylesheet: inlined, or linked when the browser has it cached. Both variants may be cached by proxies.
-pub fn stylesheet_tag(name: &str, inline: bool) -> String {
-    let (address, file) = (url(name), inline.then(|| ASSETS.get(name)).flatten());
-    match file.and_then(|file| std::str::from_utf8(&file.bytes).ok()) {
-        Some(css) => format!("<style data-file=\"{address}\">{css}</style>"),
-        None => ["<link rel=\"stylesheet\" href=\"", address, "\">"].concat(),
-    }
+/// The tag that links a stylesheet, for a browser that has it cached.
+pub fn linked_stylesheet(name: &str) -> String {
+    ["<link rel=\"stylesheet\" href=\"", url(name), "\">"].concat()
+}
+
+/// The tag with the content of a stylesheet, and the source that allows it. Proxies may cache a page with either tag.
+pub fn inlined_stylesheet(name: &str) -> Option<(String, &'static str)> {
+    let file = ASSETS.get(name)?;
+    let css = std::str::from_utf8(&file.bytes).ok()?;
+    Some((format!("<style data-file=\"{}\">{css}</style>", file.url), &file.policy_source))
 }
 
 pub async fn serve(Path((hash, name)): Path<(String, String)>, request_headers: HeaderMap) -> Response {
@@ -363,7 +310,7 @@ pub fn file_response(content: impl IntoResponse, media_type: &'static str, keep:
 
 /// Sets the security headers that every response has.
 pub fn set_security_headers(headers: &mut HeaderMap) {
-    headers.insert(CONTENT_SECURITY_POLICY, CONTENT_POLICY.clone());
+    headers.insert(CONTENT_SECURITY_POLICY, content_policy::USUAL.clone());
     headers.insert(X_CONTENT_TYPE_OPTIONS, HeaderValue::from_static("nosniff"));
     headers.insert(REFERRER_POLICY, HeaderValue::from_static("same-origin"));
     headers.insert(PERMISSIONS_POLICY, HeaderValue::from_static("camera=(), microphone=(), geolocation=()"));

@@ -28,6 +28,8 @@ pub const ZONE_COOKIE: &str = "livedrop_zone";
 pub const MIN_INDEX_COOKIE: &str = "livedrop_made";
 /// How long that index is requested from nodes, in seconds: many times the usual replication delay.
 pub const MIN_INDEX_TTL_S: u64 = 5;
+/// The longest value of a cookie that holds what somebody has typed. All headers of a response must fit into 3 KiB.
+pub const COOKIE_BYTES_MAX: usize = 512;
 
 /// The name prefix and the attributes of cookies for one request.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

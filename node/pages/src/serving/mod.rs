@@ -1,6 +1,7 @@
 //! The way from a request to its page and back: routing, sessions, the context, caches, errors and static files.
 
 pub mod assets;
+pub mod content_policy;
 pub mod cookies;
 mod csrf;
 pub mod dispatch;

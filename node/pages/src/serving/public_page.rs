@@ -22,8 +22,8 @@ use crate::serving::page_cache::{Cacheable, Key, Lookup, Subject};
 use crate::serving::request_context::{has_cached_assets, provide_context, requested_language};
 use crate::shop::feedback::Choice;
 
-/// Estimated size of the headers. The long ones are shared between pages.
-const HEADER_BYTES: usize = 2_048;
+/// Estimated size of the headers.
+const HEADER_BYTES: usize = 3_072;
 /// Most pages are looked at once, so a fast level pays. With the fastest, a drop's page would take a second round trip.
 const GZIP_LEVEL: u32 = 3;
 

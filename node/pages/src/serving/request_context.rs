@@ -25,7 +25,7 @@ use crate::engine::RunningCart;
 use crate::render::clock::Clock;
 use crate::render::layout::Frame;
 use crate::render::stencil::{Marks, Slot};
-use crate::serving::assets::StylePermit;
+use crate::serving::content_policy::InlineStyles;
 use crate::serving::cookies::CookieJar;
 use crate::serving::csrf;
 use crate::serving::error_page::PageError;
@@ -69,8 +69,8 @@ struct Inner {
     has_card_field: AtomicBool,
     /// Whether the page uploads files into the bucket, which needs a wider content security policy.
     uploads: AtomicBool,
-    /// Present if the page has a style of its own. It is shared with the context that a sign-in returns.
-    style_permit: Arc<OnceLock<Arc<StylePermit>>>,
+    /// It is shared with the context that a sign-in returns.
+    inline_styles: Arc<InlineStyles>,
     /// Whether only a fragment of the page was requested.
     wants_fragment: bool,
     /// Whether the request comes from another page of this site, so that static files are cached.
@@ -134,9 +134,9 @@ impl RequestContext {
         self.0.settings.bucket
     }
 
-    /// From now on, the page's policy allows a `<style>` with this content. Only the first call counts.
-    pub fn allow_style(&self, css: &str) {
-        self.0.style_permit.get_or_init(|| Arc::new(StylePermit::new(css, self.has_cached_assets())));
+    /// From now on, the page's policy allows the `<style>` with this source.
+    pub fn allow_style(&self, source: &str) {
+        self.0.inline_styles.allow(source);
     }
 
     /// How long after the closing of its entries a draw takes place, in seconds.
@@ -185,7 +185,7 @@ impl RequestContext {
             address: self.0.address.clone(),
             csrf_cookie: self.0.csrf_cookie.clone().or_else(|| self.0.new_csrf_secret.get().cloned()),
             new_session: self.0.new_session.clone(),
-            style_permit: self.0.style_permit.clone(),
+            inline_styles: self.0.inline_styles.clone(),
             ..self.without_visitor()
         }))
     }
@@ -206,7 +206,7 @@ impl RequestContext {
             has_form: AtomicBool::new(false),
             has_card_field: AtomicBool::new(false),
             uploads: AtomicBool::new(false),
-            style_permit: Arc::default(),
+            inline_styles: Arc::default(),
             has_unread: false,
             carts: Arc::default(),
             new_session: Arc::default(),

@@ -27,6 +27,8 @@ const REUSE_WINDOW: Duration = Duration::from_secs(60);
 /// Twice what a refresh token has. They are remembered before the cluster has checked them, so a visitor could fill the
 /// memory with longer ones.
 const REFRESH_TOKEN_MAX: usize = 128;
+/// Twice what an access token has.
+const ACCESS_TOKEN_MAX: usize = 1_024;
 /// Separates the parts of the cookie, and occurs in none of them.
 const SEPARATOR: char = '~';
 
@@ -55,7 +57,7 @@ impl Tokens {
         // The text may come from an address that the visitor has made up, and becomes a cookie.
         // Counting has no early exit, so it checks many bytes at once.
         let unfit = text.bytes().filter(|letter| !letter.is_ascii_graphic() | (*letter == b';')).count();
-        if refresh.len() > REFRESH_TOKEN_MAX || unfit > 0 {
+        if access.len() > ACCESS_TOKEN_MAX || refresh.len() > REFRESH_TOKEN_MAX || unfit > 0 {
             return None;
         }
         Some(Tokens { access: access.to_owned(), refresh: refresh.to_owned(), expires_s: expires.parse().ok()? })

@@ -20,15 +20,17 @@ use axum::body::Body;
 use axum::extract::Query;
 use axum::response::{IntoResponse, Response};
 use bytes::Bytes;
-use futures_util::future::BoxFuture;
+use futures_util::future::{self, BoxFuture};
 use futures_util::stream::{self, StreamExt};
-use futures_util::{FutureExt, future};
 use http::header::{CACHE_CONTROL, CONTENT_TYPE};
 use http::{HeaderName, HeaderValue};
 use livedrop_proto::rest::accounts::{CreateAccount, Session, SignIn};
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::problem::code;
+use livedrop_telemetry::Meter;
+use livedrop_texts::Language;
 use serde::Deserialize;
+use tokio::task::JoinSet;
 use tokio::time::{Instant, timeout};
 
 use crate::account::second_step;
@@ -114,11 +116,24 @@ pub async fn open_session(context: &RequestContext, request: SessionRequest) -> 
     }
     let ready_at = Instant::now() + context.api().retry_after().unwrap_or_default();
     let (context, has_account) = (context.clone(), matches!(request, SessionRequest::SignIn(_)));
-    let mut opening = async move { request.send(&context, "wait=600").await }.boxed();
+    let mut opening = in_own_task(async move { request.send(&context, "wait=600").await });
     match timeout(ORDINARY_RESPONSE_MAX, &mut opening).await {
         Ok(outcome) => outcome.map(opened),
         Err(_) => Ok(SessionOutcome::Queued(QueuedVisitor { session: opening, ready_at, has_account })),
     }
+}
+
+/// A page is produced only as fast as its visitor reads it. One who reads nothing must not keep the turn to check a
+/// password from all others. The task ends when the result is dropped.
+fn in_own_task(
+    opening: impl Future<Output = Result<Session, PageError>> + Send + 'static,
+) -> BoxFuture<'static, Result<Session, PageError>> {
+    let mut task = JoinSet::new();
+    task.spawn(Language::current().scope(opening).metered_as_caller());
+    Box::pin(async move {
+        let joined = task.join_next().await.expect("the set has a task");
+        joined.map_err(|error| PageError::Internal(error.to_string()))?
+    })
 }
 
 impl QueuedVisitor {

@@ -44,7 +44,8 @@ pub async fn download(context: RequestContext, Query(params): Query<PeriodParams
         (Some(entry), _) => entry.date.chars().take("2027-03".len()).collect(),
         _ => "empty".to_owned(),
     };
-    let styles = ["receipt-file.css", "receipt.css"].map(|file| assets::stylesheet_tag(file, true)).concat();
+    let styles =
+        ["receipt-file.css", "receipt.css"].map(|file| format!("<style>{}</style>", assets::text_of(file))).concat();
     let beginning = render(&Beginning { language: Language::current(), styles })?;
 
     let sheets = stream::try_unfold(Some(first), move |entries| {

@@ -84,8 +84,14 @@ fn reader_zone(jar: CookieJar, request: &Request) -> Option<TimeZone> {
 }
 
 /// Whether the request comes from another page of this site.
+///
+/// Safari before 16.4 does not say so. But a page that a script fetches must link its styles there too, since it is shown
+/// under the content security policy of the page before it.
 pub fn has_cached_assets(headers: &HeaderMap) -> bool {
-    headers.get("sec-fetch-site").is_some_and(|site| site == "same-origin")
+    match headers.get("sec-fetch-site") {
+        Some(site) => site == "same-origin",
+        None => resend::is_from_script(headers) || headers.contains_key("hx-request"),
+    }
 }
 
 /// What the browser asks for: the choice at the foot of a page, else what it is set to.

@@ -83,7 +83,7 @@ fn new_context(pages: &Pages, facts: RequestFacts, visitor: Visitor) -> RequestC
         has_form: AtomicBool::new(false),
         has_card_field: AtomicBool::new(false),
         uploads: AtomicBool::new(false),
-        style_permit: Arc::default(),
+        inline_styles: Arc::default(),
         marks: None,
     }))
 }

@@ -8,7 +8,9 @@ use http::{HeaderMap, HeaderName, HeaderValue, StatusCode};
 use livedrop_texts::Language;
 
 use super::RequestContext;
+use crate::Settings;
 use crate::serving::assets;
+use crate::serving::content_policy::{self, OtherSites};
 use crate::serving::cookies::{CSRF_COOKIE, MIN_INDEX_COOKIE, MIN_INDEX_TTL_S, SESSION_COOKIE};
 
 /// For content delivery networks (RFC 9213): `s-maxage` would forbid them to serve a stale page when no node responds.
@@ -75,27 +77,21 @@ fn set_caching(headers: &mut HeaderMap, context: &RequestContext, status: Status
 
 fn set_security_policy(headers: &mut HeaderMap, context: &RequestContext) {
     assets::set_security_headers(headers);
-    let policy = match (wider_policy(context), context.0.style_permit.get()) {
-        (Some(wider), Some(permit)) => permit.add_to(&wider),
-        (Some(wider), None) => wider,
-        (None, Some(permit)) => permit.policy.clone(),
-        (None, None) if context.has_cached_assets() => assets::LINKED_STYLES_POLICY.clone(),
-        (None, None) => return,
-    };
-    headers.insert(CONTENT_SECURITY_POLICY, policy);
-}
 
-/// The policy of a page that uses another site.
-fn wider_policy(context: &RequestContext) -> Option<HeaderValue> {
-    if let Some(bucket) = context.0.settings.bucket
+    let styles = context.0.inline_styles.sources();
+    let Settings { bucket, card_payments, .. } = context.0.settings;
+    let policy = if let Some(bucket) = bucket
         && context.0.uploads.load(Ordering::Relaxed)
     {
-        return Some(assets::wider_policy(&[("connect-src", bucket)]));
-    }
-    if let Some(cards) = context.0.settings.card_payments
+        content_policy::build(&styles, OtherSites { connections: &format!(" {bucket}"), ..OtherSites::default() })
+    } else if let Some(cards) = card_payments
         && context.0.has_card_field.load(Ordering::Relaxed)
     {
-        return Some(cards.policy());
-    }
-    None
+        content_policy::build(&styles, cards.sites())
+    } else if !styles.is_empty() {
+        content_policy::build(&styles, OtherSites::default())
+    } else {
+        return;
+    };
+    headers.insert(CONTENT_SECURITY_POLICY, policy);
 }

@@ -39,13 +39,11 @@ impl RequestContext {
             let marks = Marks::random();
             let stand_in = self.stand_in(&marks);
             let mut stencil = Stencil::cut(&render(&stand_in), &marks);
-            stencil.style_permit = stand_in.0.style_permit.get().cloned();
+            stencil.style_sources.clone_from(&stand_in.0.inline_styles.sources());
             cache.insert_derived(key, source, stencil)
         });
 
-        if let Some(permit) = &stencil.style_permit {
-            self.0.style_permit.get_or_init(|| Arc::clone(permit));
-        }
+        self.allow_style(&stencil.style_sources);
         stencil
     }
 

@@ -11,7 +11,7 @@ use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::sales::{SaleFilter, SalesQuery};
 
 use crate::render::format;
-use crate::serving::cookies::{CARRIER_COOKIE, CARRIER_TTL_S, CookieJar};
+use crate::serving::cookies::{CARRIER_COOKIE, CARRIER_TTL_S, COOKIE_BYTES_MAX, CookieJar};
 use crate::serving::request_context::RequestContext;
 
 /// The most characters of a carrier, a tracking number and a link.
@@ -45,9 +45,13 @@ impl LastCarrier {
         shipment.map(|shipment| shipment.carrier).unwrap_or_default()
     }
 
-    /// The cookie that remembers this carrier.
+    /// The cookie that remembers this carrier. One that is too long for it is found in the newest shipped order.
     pub fn remember(&self, name: &str) -> HeaderValue {
-        self.jar.set(CARRIER_COOKIE, &format::percent_encode(name.trim()), Some(CARRIER_TTL_S))
+        let value = format::percent_encode(name.trim());
+        if value.len() > COOKIE_BYTES_MAX {
+            return self.jar.remove(CARRIER_COOKIE);
+        }
+        self.jar.set(CARRIER_COOKIE, &value, Some(CARRIER_TTL_S))
     }
 }
 
