@@ -29,6 +29,7 @@ mod releases;
 mod reseller;
 mod rush;
 mod stall;
+mod stalled_requests;
 mod stripe;
 mod studio;
 mod takedown;

@@ -49,8 +49,9 @@ section! {
         /// closes an idle one. The limit is lower if the system allows too few open files. HTTP/2 connections together
         /// may have as many requests open beside their first.
         max_connections: usize = 40_000, count("connections", 1..=1_000_000);
-        /// The maximum number of concurrent requests. Further ones get 503 with Retry-After at once, except for
-        /// probes. Checkouts have a reserve of the same size, and so have drops, of which each gets an eighth.
+        /// The maximum number of concurrent requests, without those that wait for their clients. Further ones get 503
+        /// with Retry-After at once, except for probes. Checkouts have a reserve of the same size, and so have drops, of
+        /// which each gets an eighth.
         max_in_flight: usize = 8_192, count("requests", 1..=1_000_000);
         /// How long a stopping node fails /readyz but still serves requests. Set it a little above the time that the
         /// load balancer takes to notice.

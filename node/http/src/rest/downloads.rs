@@ -21,12 +21,12 @@ use livedrop_proto::input::find_time_zone;
 use livedrop_proto::rest::WORKBOOK_MEDIA_TYPE;
 use livedrop_telemetry::spawn_blocking;
 use tokio::runtime::Handle;
-use tokio::sync::{OwnedSemaphorePermit, Semaphore, oneshot};
+use tokio::sync::{Semaphore, oneshot};
 
 use super::AppState;
 use super::problem::Problem;
+use super::server::{Connection, Room, Taken};
 use super::visibility::Viewer;
-use crate::auth::Overloaded;
 use workbook::WorkbookWriter;
 
 pub const CSV: &str = "text/csv";
@@ -37,12 +37,12 @@ const WORKBOOKS_MAX: usize = 64;
 
 pub struct Downloads {
     threads: Arc<Semaphore>,
-    workbooks: Arc<Semaphore>,
+    workbooks: Room<()>,
 }
 
 impl Default for Downloads {
     fn default() -> Self {
-        Downloads { threads: Arc::new(Semaphore::new(THREADS_MAX)), workbooks: Arc::new(Semaphore::new(WORKBOOKS_MAX)) }
+        Downloads { threads: Arc::new(Semaphore::new(THREADS_MAX)), workbooks: Room::new() }
     }
 }
 
@@ -53,7 +53,12 @@ pub fn accepts(headers: &HeaderMap, media_type: &str) -> bool {
 }
 
 /// Takes the response of a handler, in which each chunk must consist of whole rows.
-pub async fn send(state: &AppState, request: &HeaderMap, response: Response) -> Result<Response, Problem> {
+pub async fn send(
+    state: &AppState,
+    request: &HeaderMap,
+    connection: Option<Connection>,
+    response: Response,
+) -> Result<Response, Problem> {
     if !response.status().is_success() {
         return Ok(response);
     }
@@ -64,8 +69,9 @@ pub async fn send(state: &AppState, request: &HeaderMap, response: Response) -> 
 
     if accepts(request, WORKBOOK_MEDIA_TYPE) {
         let zone = zone_of_caller(state, request).await?;
-        let permit = Arc::clone(&limits.workbooks).try_acquire_owned().map_err(|_| Overloaded)?;
-        download.workbook = Some((WorkbookWriter::new(zone), permit));
+        let Connection(timer) = connection.unwrap_or_default();
+        let taken = limits.workbooks.take((), 1, &timer, |_| Ok(WORKBOOKS_MAX))?;
+        download.workbook = Some((WorkbookWriter::new(zone), taken));
         head.headers.insert(CONTENT_TYPE, HeaderValue::from_static(WORKBOOK_MEDIA_TYPE));
         if let Some(disposition) = head.headers.get_mut(CONTENT_DISPOSITION) {
             let renamed = disposition.to_str().unwrap_or_default().replace(".csv\"", ".xlsx\"");
@@ -91,7 +97,7 @@ async fn zone_of_caller(state: &AppState, request: &HeaderMap) -> Result<Option<
 
 struct Download {
     rows: BodyDataStream,
-    workbook: Option<(WorkbookWriter, OwnedSemaphorePermit)>,
+    workbook: Option<(WorkbookWriter, Taken<()>)>,
     threads: Arc<Semaphore>,
 }
 

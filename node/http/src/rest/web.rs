@@ -29,7 +29,7 @@ use super::middleware::wait_limit::PREFER;
 use super::problem::requested_language;
 use super::response::{INDEX, NODE, REQUEST_ID};
 use super::routes::ROUTES;
-use super::server::{Connection, ConnectionTimer, InFlightGuard, take_problem};
+use super::server::{Connection, InFlightGuard, take_problem};
 use super::site::SitePages;
 use crate::auth::TokenHash;
 use livedrop_consensus::backend::read_state;
@@ -112,7 +112,7 @@ async fn serve_api_call(State(state): State<PageApiState>, request: Request, nex
         return limit.exceeded(body_bytes).render(request_id.as_str(), language);
     };
     let connection = page.get::<Connection>().cloned();
-    parts.extensions.insert(connection.unwrap_or_else(|| Connection(Arc::new(ConnectionTimer::detached()))));
+    parts.extensions.insert(connection.unwrap_or_default());
     parts.extensions.insert(Context { request_id: request_id.clone(), body, client, caller, arrived_at });
     let mut response = next.run(Request::from_parts(parts, Body::empty())).await;
     if let Some(problem) = take_problem(&mut response) {

@@ -74,8 +74,8 @@ async fn a_large_body_is_read_only_from_creators_and_operators() {
 #[tokio::test]
 async fn a_busy_node_refuses_to_serve_pages_ahead_of_a_click() {
     let node = Node::new();
-    let stalled = || Body::from_stream(stream::pending::<Result<Bytes, Infallible>>());
-    let work = |_| Box::pin(node.call("POST", "/v1/accounts").body(stalled()).send());
+    let _all = node.service.session_slots.acquire_many(SESSIONS_AT_ONCE as u32).await.expect("it is never closed");
+    let work = |_| Box::pin(node.post("/v1/sessions/refresh", json!({"refresh_token": "none"})).send());
     let mut in_work: Vec<_> = (0..PREFETCH_IN_FLIGHT).map(work).collect();
     for request in &mut in_work {
         assert!(request.as_mut().now_or_never().is_none());

@@ -31,7 +31,7 @@ pub(super) async fn start_with_node(node: &Node, timeouts: Timeouts) -> TestServ
     start_with_service(node.service.clone(), timeouts).await
 }
 
-async fn start_with_service(service: Arc<HttpService>, timeouts: Timeouts) -> TestServer {
+pub(super) async fn start_with_service(service: Arc<HttpService>, timeouts: Timeouts) -> TestServer {
     start_at("127.0.0.1:0", service, timeouts).await
 }
 

@@ -27,7 +27,7 @@ async fn start(node: &Node, connections: ConnectionLimit) -> TestServer {
 }
 
 /// Connects from a loopback address that ends with `host`, and sends `text`.
-async fn send(server: &TestServer, host: u8, text: &str) -> TcpStream {
+pub(super) async fn send(server: &TestServer, host: u8, text: &str) -> TcpStream {
     let socket = TcpSocket::new_v4().unwrap();
     socket.bind((Ipv4Addr::new(127, 0, 1, host), 0).into()).unwrap();
     let mut stream = socket.connect(server.address).await.unwrap();
@@ -35,18 +35,18 @@ async fn send(server: &TestServer, host: u8, text: &str) -> TcpStream {
     stream
 }
 
-async fn idle_connection(server: &TestServer, host: u8) -> TcpStream {
+pub(super) async fn idle_connection(server: &TestServer, host: u8) -> TcpStream {
     let mut stream = send(server, host, LIVEZ_REQUEST).await;
     read_answer(&mut stream).await;
     stream
 }
 
-async fn assert_open(stream: &mut TcpStream) {
+pub(super) async fn assert_open(stream: &mut TcpStream) {
     stream.write_all(LIVEZ_REQUEST.as_bytes()).await.unwrap();
     read_answer(stream).await;
 }
 
-async fn status(stream: &mut TcpStream) -> String {
+pub(super) async fn status(stream: &mut TcpStream) -> String {
     let mut line = [0; "HTTP/1.1 200".len()];
     stream.read_exact(&mut line).await.unwrap();
     String::from_utf8_lossy(&line["HTTP/1.1 ".len()..]).into_owned()

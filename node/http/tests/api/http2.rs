@@ -5,12 +5,16 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use bytes::Bytes;
+use futures_util::StreamExt;
+use futures_util::future::try_join_all;
+use futures_util::stream::FuturesUnordered;
 use h2::client::{Builder, ResponseFuture, SendRequest};
 use h2::{Reason, RecvStream, SendStream};
 use http::{Request, request};
 use livedrop_http::event_streams;
 use livedrop_http::limits::{Options as CallerOptions, Rate};
 use livedrop_http::rest::server::{ConnectionLimit, STREAMS_MAX, Timeouts};
+use livedrop_proto::rest::WORKBOOK_MEDIA_TYPE;
 use livedrop_testing::FakeBackend;
 use serde_json::json;
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
@@ -22,6 +26,7 @@ use crate::fixture::{NOW, Node, TestResponse, caller_limits};
 use crate::tls::TlsServer;
 
 const AT_ONCE: Duration = Duration::from_millis(1);
+const HOUR: Duration = Duration::from_secs(3_600);
 
 struct Client {
     requests: SendRequest<Bytes>,
@@ -38,8 +43,16 @@ impl Client {
         Client::connect_with(server, Builder::new().initial_window_size(0)).await
     }
 
+    async fn connect_from(server: &TlsServer, host: u8) -> Self {
+        Client::over(server.connect_http2_from([127, 0, 1, host].into()).await, &Builder::new()).await
+    }
+
     async fn connect_with(server: &TlsServer, builder: &Builder) -> Self {
-        let (requests, connection) = builder.handshake(server.connect_http2().await).await.unwrap();
+        Client::over(server.connect_http2().await, builder).await
+    }
+
+    async fn over(socket: TlsStream<TcpStream>, builder: &Builder) -> Self {
+        let (requests, connection) = builder.handshake(socket).await.unwrap();
         Client { requests, connection: tokio::spawn(connection) }
     }
 
@@ -369,9 +382,7 @@ async fn a_spare_connection_gets_no_stream_and_is_closed() {
     let server = start(&Node::new(), |timeouts| timeouts.connections = ConnectionLimit::new(16)).await;
     let mut watching = Vec::new();
     for host in 1..=15 {
-        let socket = server.connect_http2_from([127, 0, 1, host].into()).await;
-        let (requests, connection) = h2::client::handshake(socket).await.unwrap();
-        let client = Client { requests, connection: tokio::spawn(connection) };
+        let client = Client::connect_from(&server, host).await;
         watching.push((client.follow("/live").await, client));
     }
 
@@ -380,6 +391,71 @@ async fn a_spare_connection_gets_no_stream_and_is_closed() {
         assert_eq!(spare.ask(head("GET", path)).await.status, status);
         spare.connection.await.unwrap().unwrap();
     }
+}
+
+#[tokio::test]
+async fn a_full_node_closes_a_connection_whose_requests_all_wait_for_the_client() {
+    let server =
+        start(&Node::new(), |timeouts| (timeouts.connections, timeouts.body) = (ConnectionLimit::new(2), HOUR)).await;
+    let (watching, stalling) = (Client::connect_from(&server, 1).await, Client::connect_from(&server, 2).await);
+    let _open = (watching.follow("/live").await, watching.begin_sign_up().await);
+    let _stalled = stalling.begin_sign_up().await;
+    stalling.ask(head("GET", "/livez")).await.expect(200);
+
+    Client::connect(&server).await.ask(head("GET", "/livez")).await.expect(200);
+    let _closed = stalling.connection.await.unwrap();
+    watching.ask(head("GET", "/livez")).await.expect(200);
+}
+
+#[tokio::test]
+async fn unread_responses_beyond_the_limit_end_in_the_networks_that_have_most() {
+    // Half as many requests may wait for their clients.
+    let connections = ConnectionLimit::new(300);
+    let server = start(&Node::new(), |timeouts| (timeouts.connections, timeouts.idle) = (connections, HOUR)).await;
+    let phone = Client::connect_from(&server, 1).await;
+    let (slow_response, mut slow_body) = phone.begin_sign_up().await;
+
+    let (mut hoarders, mut unread) = (Vec::new(), FuturesUnordered::new());
+    for host in 2..5 {
+        let socket = server.connect_http2_from([127, 0, 1, host].into()).await;
+        let hoarder = Client::over(socket, Builder::new().initial_window_size(0)).await;
+        for _ in 0..STREAMS_MAX {
+            let mut response = hoarder.follow("/").await;
+            unread.push(async move { response.data().await });
+        }
+        hoarders.push(hoarder);
+    }
+    while unread.len() > 150 {
+        let cut = unread.next().await.flatten().expect("it has not ended").unwrap_err();
+        assert_eq!(cut.reason(), Some(Reason::CANCEL));
+    }
+
+    slow_body.send_data(Bytes::from("{}"), true).unwrap();
+    read(slow_response).await.expect_problem(422, "invalid_request");
+}
+
+#[tokio::test]
+async fn unread_downloads_keep_no_turn_and_no_workbook_from_another_network() {
+    let node = Node::new();
+    let (server, creator) =
+        (start(&node, |timeouts| timeouts.idle = HOUR).await, node.account("cleo", "creator").await);
+    let download = |method, media_type| {
+        head(method, "/v1/me/followers.csv")
+            .header("authorization", format!("Bearer {creator}"))
+            .header("accept", media_type)
+    };
+
+    let (hoarder, mut opened) = (Client::without_window(&server).await, Vec::new());
+    for media_type in ["text/csv", WORKBOOK_MEDIA_TYPE, WORKBOOK_MEDIA_TYPE, WORKBOOK_MEDIA_TYPE].repeat(25) {
+        opened.push(hoarder.open(download("GET", media_type), true).await.0);
+    }
+    let unread = try_join_all(opened).await.unwrap();
+    assert!(unread.iter().any(|response| response.status() == 503), "all workbooks are taken");
+
+    // It gets its turn after the first part of each of the others.
+    let other = Client::connect_from(&server, 1).await;
+    other.ask(download("GET", "text/csv")).await.expect(200);
+    other.ask(download("HEAD", WORKBOOK_MEDIA_TYPE)).await.expect(200);
 }
 
 #[tokio::test]

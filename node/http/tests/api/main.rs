@@ -72,6 +72,7 @@ mod sign_in_queue;
 mod single_lines;
 mod sources;
 mod sse_reader;
+mod stalled_requests;
 mod statements;
 mod storefront;
 mod stream_resume;

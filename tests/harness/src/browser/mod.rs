@@ -5,6 +5,7 @@ pub mod html;
 mod http1;
 mod http2;
 mod message;
+mod stalling;
 mod stream;
 mod tls;
 
@@ -16,6 +17,7 @@ use anyhow::{Context, Result, bail, ensure};
 use flate2::bufread::GzDecoder;
 
 use message::{Head, Headers, Request};
+pub use stalling::{Stall, StallingClients};
 use stream::Source;
 pub use stream::{ClosedStream, LiveStream};
 pub use tls::{Handshakes, Tls};

@@ -112,8 +112,9 @@ pub fn as_download(handler: ErasedHandler) -> ErasedHandler {
     Box::new(move |call: Call| {
         let state = call.state.clone();
         let headers = call.parts.headers.clone();
+        let connection = call.parts.extensions.get().cloned();
         let response = handler(call);
-        Box::pin(async move { downloads::send(&state, &headers, response.await).await.into_response() })
+        Box::pin(async move { downloads::send(&state, &headers, connection, response.await).await.into_response() })
     })
 }
 

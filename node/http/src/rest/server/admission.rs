@@ -75,7 +75,8 @@ impl HttpService {
             return Err(Overloaded);
         }
 
-        let in_flight = self.state.in_flight();
+        // A request that waits for its own client must not take the place of one that can be served.
+        let in_flight = self.state.in_flight().saturating_sub(self.waiting_for_client.load(Ordering::Relaxed));
         if in_flight > PREFETCH_IN_FLIGHT && is_prefetch(&parts.headers) {
             return Err(Overloaded);
         }

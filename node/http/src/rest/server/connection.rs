@@ -27,8 +27,11 @@ use tokio_rustls::server::TlsStream;
 use tokio_util::sync::CancellationToken;
 
 use super::capacity::{Admission, ConnectionLimit};
-use super::timeouts::{CoarseClock, ConnectionTimer, TimedStream, Watchdog};
+use super::timed_stream::TimedStream;
+use super::timeouts::{CoarseClock, ConnectionTimer};
+use super::watchdog::Watchdog;
 use super::{HttpService, http1, http2, proxy_protocol};
+use crate::rest::middleware::client_address::subnet;
 
 /// Delay after a failed accept, such as when the process is out of file descriptors.
 pub(in crate::rest) const ACCEPT_RETRY_DELAY: Duration = Duration::from_millis(100);
@@ -76,7 +79,12 @@ pub(super) struct Server {
 impl Server {
     /// A new timer, which is checked for as long as it exists.
     pub fn timer(&self) -> Arc<ConnectionTimer> {
-        let timer = Arc::new(ConnectionTimer::new(self.clock.clone()));
+        self.watch(ConnectionTimer::new(self.clock.clone()))
+    }
+
+    /// Has a timer checked for as long as it exists.
+    pub fn watch(&self, timer: ConnectionTimer) -> Arc<ConnectionTimer> {
+        let timer = Arc::new(timer);
         self.watchdog.watch(&timer);
         timer
     }
@@ -156,6 +164,7 @@ async fn serve_connection(mut stream: TcpStream, mut accepted: Accepted) {
         accepted.peer = client;
         accepted.admission.set_network(accepted.server.service.network_of(client.ip()));
     }
+    accepted.timer.set_network(subnet(client.ip()));
 
     // The futures are boxed, so that a connection has the memory of its own protocol only.
     let serving = Box::pin(choose_protocol(stream, &accepted)).await;

@@ -121,7 +121,7 @@ impl Table {
         }
 
         let staying = self.connections.keys().filter_map(|number| self.candidate(*number));
-        self.candidates = eviction::choose(staying, |network| self.size_of(network), self.open());
+        self.candidates = eviction::choose(staying.collect());
         let has_found_any = self.close_next(network);
         self.last_search = Some(Search { at: now, has_found_any });
         if has_found_any { Room::Made } else { Room::None }
@@ -136,7 +136,12 @@ impl Table {
         let entry = self.connections.get(&number)?;
         let (activity, quiet_for) = entry.timer.activity();
         let is_closing = entry.task.is_none() || activity == Activity::Idle && entry.timer.is_evicted();
-        (!is_closing).then_some(Candidate { number, network: entry.network, activity, quiet_for })
+
+        let mut network = entry.network;
+        if network.is_none() && activity == Activity::Waiting {
+            network = entry.timer.network();
+        }
+        (!is_closing).then_some(Candidate { number, network, activity, quiet_for })
     }
 
     /// Closes the next candidate that has done nothing since the search. Returns whether there was one.
@@ -177,7 +182,7 @@ impl Table {
         let state = match candidate.activity {
             Activity::Idle => "idle",
             Activity::Silent => "silent",
-            Activity::Busy | Activity::Streaming => "busy",
+            Activity::Waiting | Activity::Busy | Activity::Streaming => "busy",
         };
         metrics::counter!("livedrop_http_connections_evicted_total", "state" => state).increment(1);
     }

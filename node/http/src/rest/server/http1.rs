@@ -115,9 +115,7 @@ where
                     refuse_http2(parts.io.into_inner()).await;
                 }
             } else if is_body_left.load(Ordering::Relaxed) {
-                // Discarding has its own time limit, and the connection is not idle meanwhile.
-                timer.work_begins();
-                Box::pin(discard::from_connection(connection.into_parts().io.into_inner(), &accepted.server)).await;
+                Box::pin(discard_rest(connection.into_parts().io.into_inner(), accepted)).await;
             }
             return None;
         }
@@ -145,6 +143,22 @@ where
             let parts = connection.into_parts();
             return parts.read_buf.is_empty().then(|| parts.io.into_inner());
         }
+    }
+}
+
+/// Reads the rest of a refused body, unless the connection is cut off.
+async fn discard_rest(stream: impl AsyncRead + Unpin + Send, accepted: &Accepted) {
+    let Accepted { timer, server, .. } = accepted;
+    timer.discarding_begins();
+
+    let cut_off = async {
+        while timer.check(&server.timeouts).is_none() {
+            poll_fn(|context| timer.poll_needs_check(context)).await;
+        }
+    };
+    tokio::select! {
+        () = discard::from_connection(stream, server) => {}
+        () = cut_off => {}
     }
 }
 

@@ -10,6 +10,7 @@
 //! | requests at once | [`STREAMS_MAX`], and [`slots`] for all connections | `REFUSED_STREAM`, which clients may retry |
 //! | no open request | `head` before the first, then `idle`; pings do not count | `GOAWAY` |
 //! | no open request on a full node | see `capacity` | `GOAWAY` |
+//! | only requests that wait for the client, on a full node | see `eviction` | the connection is closed |
 //! | a socket that takes no data | `stalled`, and [`backpressure`] | the connection is reset |
 
 mod backpressure;
@@ -19,6 +20,7 @@ mod slots;
 mod wakeups;
 
 use std::future::poll_fn;
+use std::sync::Arc;
 use std::task::{Context, Poll};
 use std::time::Duration;
 
@@ -94,7 +96,7 @@ pub(super) async fn serve(stream: impl AsyncRead + AsyncWrite + Unpin, accepted:
 async fn serve_requests<S>(
     connection: &mut Connection<S, Chunk>,
     accepted: &Accepted,
-    activity: &ConnectionTimer,
+    activity: &Arc<ConnectionTimer>,
 ) -> EndedBy
 where
     S: AsyncRead + AsyncWrite + Unpin,
@@ -129,7 +131,8 @@ where
             }
             if slots.hold(requests.len()) {
                 activity.work_begins();
-                requests.push(exchange::run(request, reply, accepted));
+                requests.push(exchange::run(request, reply, accepted, activity));
+                activity.set_open_requests(requests.len());
             } else {
                 reply.send_reset(Reason::REFUSED_STREAM);
             }
@@ -143,6 +146,7 @@ where
         run_requests(&mut requests, &mut requests_context);
         if requests.len() < were_open {
             slots.hold(requests.len().saturating_sub(1));
+            activity.set_open_requests(requests.len());
             if requests.is_empty() {
                 activity.work_ends();
             }

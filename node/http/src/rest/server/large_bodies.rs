@@ -1,21 +1,20 @@
-//! Bounds the memory that large request bodies take together, from their first byte to the last of their responses.
+//! Bounds the memory that large request bodies take together, from their first byte until they are handled.
 //!
 //! ```text
-//!  authenticate ──► reserve room ──► read ──► wait for working memory ──► handle ──► send the response
+//!  authenticate ──► reserve room ──► read ──► wait for working memory ──► handle
 //!                   or 503                    or 503                      lists: on a thread of their own
 //! ```
 //!
 //! A file with a list counts as large whatever its size, since a few kilobytes of a workbook can take seconds. Each
 //! uploader's files are read one after the other.
 //!
-//! A slow sender holds only room, of which each account has a share. Creators cannot take the room of operators and
-//! of the mail relay, and their largest bodies cannot take that of small ones.
+//! A slow sender holds only room, of which each account has a share, and only while [no other needs it](Room). Creators
+//! cannot take the room of operators and of the mail relay, and their largest bodies cannot take that of small ones.
 
 use std::collections::HashMap;
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::{Arc, Mutex, PoisonError, Weak};
 use std::time::Duration;
 
-use axum::body::{Body, HttpBody, to_bytes};
 use axum::response::{IntoResponse, Response};
 use bytes::Bytes;
 use futures_util::future::BoxFuture;
@@ -24,9 +23,11 @@ use http::request::Parts;
 use livedrop_proto::input::file::while_wanted;
 use livedrop_telemetry::spawn_blocking;
 use tokio::runtime::Handle;
-use tokio::sync::{OwnedSemaphorePermit, Semaphore};
+use tokio::sync::Semaphore;
 use tokio_util::sync::CancellationToken;
 
+use super::room::{Room, Taken};
+use super::timeouts::ConnectionTimer;
 use super::uploader::Uploader;
 use crate::auth::Overloaded;
 use crate::rest::body::is_csv;
@@ -41,6 +42,8 @@ const MODEST_ROOM_BYTES: usize = ROOM_BYTES + (16 << 20);
 const MODEST_BYTES: usize = 1 << 20;
 /// The sum of those of one uploader: two of the largest.
 const SHARE_BYTES: usize = 32 << 20;
+/// What a body counts as at least, which limits the number of tiny files.
+const RESERVED_BYTES_MIN: usize = 64 << 10;
 /// What their handlers may need, by [`working_bytes`]: the largest list and a small one.
 const WORKING_BYTES: usize = 288 << 20;
 /// How long a request waits for that.
@@ -99,65 +102,51 @@ impl Work {
     }
 }
 
-/// The share of each uploader who has reserved some.
-type Room = Arc<Mutex<HashMap<Uploader, Share>>>;
-
-#[derive(Default)]
-struct Share {
-    bytes: usize,
-    /// Held while a file is read, so that one uploader's files do not keep all others waiting.
-    turn: Turn,
-}
-
-type Turn = Arc<tokio::sync::Mutex<()>>;
+/// Held while a file is read, so that one uploader's files do not keep all others waiting.
+type Turn = tokio::sync::Mutex<()>;
 
 pub(super) struct LargeBodies {
-    room: Room,
+    room: Room<Uploader>,
+    /// Of the uploaders who have a reservation.
+    turns: Mutex<HashMap<Uploader, Weak<Turn>>>,
     /// A permit for each byte.
     working: Arc<Semaphore>,
 }
 
 /// Room for one body, until it is dropped.
 pub(super) struct Reservation {
-    room: Room,
-    uploader: Uploader,
-    bytes: usize,
-    turn: Turn,
-}
-
-impl Drop for Reservation {
-    fn drop(&mut self) {
-        let mut room = self.room.lock().unwrap_or_else(PoisonError::into_inner);
-        if let Some(share) = room.get_mut(&self.uploader) {
-            share.bytes -= self.bytes;
-        }
-        room.retain(|_, share| share.bytes > 0);
-    }
+    _room: Taken<Uploader>,
+    turn: Arc<Turn>,
 }
 
 impl LargeBodies {
     pub fn new() -> Self {
-        LargeBodies { room: Room::default(), working: Arc::new(Semaphore::new(WORKING_BYTES)) }
+        LargeBodies { room: Room::new(), turns: Mutex::default(), working: Arc::new(Semaphore::new(WORKING_BYTES)) }
     }
 
-    pub fn reserve(&self, uploader: Uploader, bytes: usize) -> Result<Reservation, Overloaded> {
+    /// Reserves room for the body of the request with this timer.
+    pub fn reserve(
+        &self,
+        uploader: Uploader,
+        bytes: usize,
+        timer: &Arc<ConnectionTimer>,
+    ) -> Result<Reservation, Overloaded> {
         // The configured limit can be higher than a share.
-        let bytes = bytes.min(SHARE_BYTES);
-        let mut room = self.room.lock().unwrap_or_else(PoisonError::into_inner);
-        let own = room.get(&uploader).map_or(0, |share| share.bytes) + bytes;
-        let sum_max = match uploader {
-            Uploader::Operators | Uploader::MailRelay => usize::MAX,
-            Uploader::Creator(_) if own > bytes => FURTHER_ROOM_BYTES,
-            Uploader::Creator(_) if bytes <= MODEST_BYTES => MODEST_ROOM_BYTES,
-            Uploader::Creator(_) => ROOM_BYTES,
+        let bytes = bytes.clamp(RESERVED_BYTES_MIN, SHARE_BYTES);
+        let capacity = |own: usize| match uploader {
+            _ if own + bytes > SHARE_BYTES => Err(Overloaded),
+            Uploader::Operators | Uploader::MailRelay => Ok(usize::MAX),
+            Uploader::Creator(_) if own > 0 => Ok(FURTHER_ROOM_BYTES),
+            Uploader::Creator(_) if bytes <= MODEST_BYTES => Ok(MODEST_ROOM_BYTES),
+            Uploader::Creator(_) => Ok(ROOM_BYTES),
         };
-        if own > SHARE_BYTES || room.values().map(|share| share.bytes).sum::<usize>() + bytes > sum_max {
-            return Err(Overloaded);
-        }
+        let taken = self.room.take(uploader, bytes, timer, capacity)?;
 
-        let share = room.entry(uploader).or_default();
-        share.bytes = own;
-        Ok(Reservation { room: self.room.clone(), uploader, bytes, turn: share.turn.clone() })
+        let mut turns = self.turns.lock().unwrap_or_else(PoisonError::into_inner);
+        turns.retain(|_, turn| turn.strong_count() > 0);
+        let turn = turns.get(&uploader).and_then(Weak::upgrade).unwrap_or_default();
+        turns.insert(uploader, Arc::downgrade(&turn));
+        Ok(Reservation { _room: taken, turn })
     }
 
     /// Runs the handler of a body when there is memory for it.
@@ -179,8 +168,8 @@ impl LargeBodies {
         let (turn, working) = tokio::time::timeout(WAIT_MAX, waiting).await.ok().flatten().ok_or(Overloaded)?;
 
         let respond = async move {
-            let _turn = turn;
-            hold_until_sent(handler.await, reservation, working).await
+            let _until_handled = (turn, working, reservation);
+            handler.await
         };
         Ok(if work == Work::Other { respond.await } else { on_own_thread(respond).await })
     }
@@ -215,28 +204,6 @@ async fn on_own_thread(respond: impl Future<Output = Response> + Send + 'static)
     }
 }
 
-/// A page repeats the list in its form, so it counts for as long as a slow reader keeps it in memory.
-async fn hold_until_sent(response: Response, reservation: Reservation, mut working: OwnedSemaphorePermit) -> Response {
-    struct Held {
-        content: Bytes,
-        _memory: (Reservation, Option<OwnedSemaphorePermit>),
-    }
-    impl AsRef<[u8]> for Held {
-        fn as_ref(&self) -> &[u8] {
-            &self.content
-        }
-    }
-    if response.body().size_hint().exact().is_none_or(|bytes| bytes <= SMALL_LIST_BYTES as u64) {
-        return response;
-    }
-    let (head, body) = response.into_parts();
-    let Ok(content) = to_bytes(body, usize::MAX).await else {
-        return StatusCode::INTERNAL_SERVER_ERROR.into_response();
-    };
-    let kept = working.split(content.len().min(working.num_permits()));
-    Response::from_parts(head, Body::from(Bytes::from_owner(Held { content, _memory: (reservation, kept) })))
-}
-
 #[cfg(test)]
 mod tests {
     use futures_util::FutureExt;
@@ -250,36 +217,37 @@ mod tests {
         Uploader::Creator(AccountId::from_u128(number))
     }
 
+    fn reserve(bodies: &LargeBodies, uploader: Uploader, bytes: usize) -> Result<Reservation, Overloaded> {
+        bodies.reserve(uploader, bytes, &Arc::new(ConnectionTimer::detached()))
+    }
+
     #[test]
     fn each_uploader_has_a_share_of_the_room() {
         let bodies = LargeBodies::new();
         let mut reserved = Vec::new();
         for (number, sum) in [(1, 2), (2, 3), (3, 4), (4, 5), (5, 6), (6, 6)] {
-            reserved.extend((0..3).filter_map(|_| bodies.reserve(account(number), LARGEST).ok()));
+            reserved.extend((0..3).filter_map(|_| reserve(&bodies, account(number), LARGEST).ok()));
             assert_eq!(reserved.len(), sum, "creator {number}");
         }
-        let modest: Vec<_> = (10..20).map(|number| bodies.reserve(account(number), MODEST_BYTES)).collect();
-        assert!(modest.iter().all(Result::is_ok) && bodies.reserve(Uploader::Operators, LARGEST).is_ok());
+        let modest: Vec<_> = (10..20).map(|number| reserve(&bodies, account(number), MODEST_BYTES)).collect();
+        assert!(modest.iter().all(Result::is_ok) && reserve(&bodies, Uploader::Operators, LARGEST).is_ok());
         drop(modest);
         reserved.pop();
-        assert!(bodies.reserve(account(6), LARGEST).is_ok());
+        assert!(reserve(&bodies, account(6), LARGEST).is_ok());
     }
 
     #[tokio::test]
-    async fn a_list_is_handled_on_another_thread_and_counts_until_its_response_is_sent() {
+    async fn a_list_is_handled_on_another_thread_and_its_unread_response_keeps_no_room() {
         let (bodies, own_thread) = (LargeBodies::new(), std::thread::current().id());
         let handler = async move {
             assert_ne!(std::thread::current().id(), own_thread);
             vec![b'x'; LARGEST].into_response()
         };
-        let reservation = bodies.reserve(account(1), SHARE_BYTES).expect("there is room");
+        let reservation = reserve(&bodies, account(1), SHARE_BYTES).expect("there is room");
         let response = bodies.handle(reservation, Work::File, vec![0; LARGEST].into(), handler.boxed()).await;
-        let content = to_bytes(response.expect("it is the only one").into_body(), LARGEST).await.expect("it fits");
-        assert_eq!(bodies.working.available_permits(), WORKING_BYTES - LARGEST);
-        assert!(bodies.reserve(account(1), 1).is_err());
-        drop(content);
-        bodies.wait_until_idle().await;
-        assert!(bodies.reserve(account(1), 1).is_ok());
+        assert!(response.is_ok());
+        assert_eq!(bodies.working.available_permits(), WORKING_BYTES);
+        assert!(reserve(&bodies, account(1), SHARE_BYTES).is_ok());
     }
 
     #[test]
@@ -301,7 +269,7 @@ mod tests {
     async fn the_files_of_one_uploader_keep_no_other_waiting() {
         let bodies = LargeBodies::new();
         let upload = |number, handler| {
-            let reservation = bodies.reserve(account(number), ZIP.len()).expect("there is room");
+            let reservation = reserve(&bodies, account(number), ZIP.len()).expect("there is room");
             Box::pin(bodies.handle(reservation, Work::File, Bytes::from_static(ZIP), handler))
         };
 
@@ -315,7 +283,7 @@ mod tests {
     #[tokio::test]
     async fn an_abandoned_list_ends() {
         let bodies = LargeBodies::new();
-        let reservation = bodies.reserve(account(1), LARGEST).expect("there is room");
+        let reservation = reserve(&bodies, account(1), LARGEST).expect("there is room");
         let handling = bodies.handle(reservation, Work::File, Bytes::new(), std::future::pending().boxed());
         assert!(handling.now_or_never().is_none());
         bodies.wait_until_idle().await;

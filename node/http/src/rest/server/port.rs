@@ -13,6 +13,7 @@ use livedrop_consensus::health::Agreement;
 use livedrop_consensus::tls::PublicTls;
 use livedrop_domain::operating::https;
 
+use super::long_headers;
 use crate::rest::AppState;
 use crate::rest::response::NODE;
 
@@ -58,8 +59,7 @@ impl SecurePort {
         if state.backend.agreement(&["http.public_url"]) != Agreement::Unanimous {
             return None;
         }
-        let location = location(&state.public_url, &request.uri).into_bytes();
-        let mut response = (StatusCode::PERMANENT_REDIRECT, [(header::LOCATION, location)]).into_response();
+        let mut response = redirect_to(&state.public_url, &request.uri);
         // A browser would otherwise keep it for good, though the two names may swap their roles.
         response.headers_mut().insert(header::CACHE_CONTROL, HeaderValue::from_static("no-store"));
         response.headers_mut().insert(header::STRICT_TRANSPORT_SECURITY, self.hsts.clone());
@@ -102,10 +102,7 @@ pub(super) async fn redirect_or_answer(state: &AppState, request: &Parts) -> Res
             Ok(None) => StatusCode::NOT_FOUND.into_response(),
             Err(status) => status.into_response(),
         },
-        None => {
-            let location = location(&state.public_url, &request.uri).into_bytes();
-            (StatusCode::PERMANENT_REDIRECT, [(header::LOCATION, location)]).into_response()
-        }
+        None => redirect_to(&state.public_url, &request.uri),
     };
     response.headers_mut().insert(NODE, state.node_id.into());
     response.headers_mut().insert(header::CONNECTION, HeaderValue::from_static("close"));
@@ -126,7 +123,12 @@ async fn answer(backend: &dyn Backend, token: &str) -> Result<Option<String>, St
 }
 
 /// The client chooses path and query, but never the host.
-fn location(public_url: &str, uri: &Uri) -> String {
+fn redirect_to(public_url: &str, uri: &Uri) -> Response {
     let rest = uri.path_and_query().map(|rest| rest.as_str()).filter(|rest| rest.starts_with('/'));
-    format!("{public_url}{}", rest.unwrap_or("/"))
+    let location = format!("{public_url}{}", rest.unwrap_or("/"));
+    if location.len() > long_headers::LOCATION_BYTES_MAX {
+        return (StatusCode::URI_TOO_LONG, format!("This URL is too long to redirect. Use {public_url}."))
+            .into_response();
+    }
+    (StatusCode::PERMANENT_REDIRECT, [(header::LOCATION, location.into_bytes())]).into_response()
 }

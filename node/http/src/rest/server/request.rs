@@ -27,21 +27,24 @@ use super::port::{Port, redirect_or_answer};
 use super::record::CompletedRequest;
 use super::request_body::ReadBody;
 use super::timeouts::{Connection, ConnectionTimer};
-use super::{HttpService, InFlightGuard, version_gate};
+use super::{HttpService, InFlightGuard, long_headers, version_gate};
 use crate::auth::TokenHash;
 use crate::rest::context::{CORRELATION_ID, Context, RequestId, TRACEPARENT, Traceparent};
 use crate::rest::handlers::{drops, events, orders};
+use crate::rest::middleware::client_address::subnet;
 use crate::rest::middleware::cors::CrossOrigin;
 use crate::rest::middleware::identity::bearer;
 use crate::rest::middleware::rate_limit::{IncomingRequest, RateLimitStatus};
 use crate::rest::middleware::{compression, cors};
 use crate::rest::problem::{Problem, at_most_bytes, language_of};
 use crate::rest::response::{INDEX, LEADER, NODE, REQUEST_ID};
-use crate::rest::routes::{BodyLimit, Route};
+use crate::rest::routes::{BodyLimit, Route, Wait};
 use crate::rest::{error_codes, web};
 
 /// The largest unread body that does not close its connection. A body of this size usually arrives with its head.
 const SKIPPED_BODY_BYTES: u64 = 4 << 10;
+/// An estimate of what a response keeps in memory that is produced while it is sent.
+const STREAMED_BYTES: u64 = 256 << 10;
 
 /// A request extension for tests. The response then has the [`Problem`] that it was rendered from as an extension.
 #[derive(Clone, Copy)]
@@ -130,6 +133,7 @@ impl HttpService {
         let method = parts.method.clone();
         let uri = parts.uri.clone();
         let mut received = self.receive(&parts, &method, &uri, peer);
+        timer.set_network(subnet(received.incoming.client));
         let _in_flight = InFlightGuard::enter(&self.state.0.in_flight);
 
         // What the connection does next, such as writing the response, counts for this component too.
@@ -145,7 +149,9 @@ impl HttpService {
             response.headers_mut().insert(header::CONNECTION, HeaderValue::from_static("close"));
         }
 
-        self.finish(received, response)
+        let response = self.finish(received, response);
+        timer.hold(response.body().size_hint().exact().unwrap_or(STREAMED_BYTES) as usize);
+        response
     }
 
     /// Collects what the later steps need from a request's head.
@@ -223,7 +229,16 @@ impl HttpService {
             received.rate_limit = rate_limiter.admit(&self.state, &parts.headers, received.incoming).await?;
         }
 
+        // The client decides how long its body takes, so the request gives up its place until that has arrived.
+        let has_body = !body.is_end_stream();
+        let mut waiting = None;
+        if has_body {
+            drop(place_in_reserve.take());
+            waiting = Some(InFlightGuard::enter(&self.waiting_for_client));
+        }
         let read = self.read_body(body, &parts, policy, timer).await;
+        drop(waiting);
+
         received.is_body_read = read.is_ok();
         let ReadBody { bytes, reservation } = match read {
             Ok(body) => body,
@@ -237,8 +252,19 @@ impl HttpService {
             }
         };
 
+        // Large bodies are few, and one that has taken minutes is not thrown away for a busy moment.
+        if has_body && reservation.is_none() {
+            place_in_reserve = self.check_load(&parts, policy)?;
+        }
         if let Some(place) = &mut place_in_reserve {
             self.reserve.check_body(place, parts.uri.path(), &bytes)?;
+        }
+
+        // The client also decides how long a long poll takes, for example by not paying its order.
+        let mut _long_poll = None;
+        if policy.wait == Wait::LongPoll && policy.wait.is_expected(parts.uri.query()) {
+            drop(place_in_reserve.take());
+            _long_poll = Some(InFlightGuard::enter(&self.waiting_for_client));
         }
 
         let _session_slot = self.session_slot(policy).await?;
@@ -332,6 +358,11 @@ impl HttpService {
         }
         self.set_common_headers(response.headers_mut(), &request_id, trace);
         received.cross_origin.allow(&self.state, method, route.policy, response.headers_mut());
+
+        // Purchases, reads of drops and cached pages repeat no URL.
+        if matches!(received.dispatch, Dispatch::Router) && received.notes.is_some() {
+            long_headers::shorten(&mut response);
+        }
 
         let status = response.status();
         let mut noted = received.notes.map(|notes| notes.take()).unwrap_or_default();

@@ -1,5 +1,7 @@
 //! Reads the body of a request, within its limits of size and time.
 
+use std::sync::Arc;
+
 use axum::body::HttpBody;
 use bytes::{Bytes, BytesMut};
 use http::header::{self, HeaderValue};
@@ -19,6 +21,8 @@ use crate::rest::routes::{BodyLimit, Policy};
 
 const KIB: usize = 1 << 10;
 const MIB: usize = 1 << 20;
+/// A body counts as moving each time that so much more has arrived, which takes a second on the slowest mobile networks.
+const STEP_BYTES: usize = 4 * KIB;
 
 /// The body of a request.
 #[derive(Default)]
@@ -36,7 +40,7 @@ impl HttpService {
         body: &mut B,
         parts: &Parts,
         policy: Policy,
-        timer: &ConnectionTimer,
+        timer: &Arc<ConnectionTimer>,
     ) -> Result<ReadBody, Problem>
     where
         B: HttpBody<Data = Bytes> + Unpin,
@@ -54,7 +58,7 @@ impl HttpService {
         let mut received = ReceivedBytes::default();
         let mut reservation = None;
         if declared > small_limit {
-            reservation = Some(Box::pin(self.reserve(parts, policy, declared)).await?);
+            reservation = Some(Box::pin(self.reserve(parts, policy, declared, timer)).await?);
             received.make_room_for(declared);
         }
 
@@ -72,13 +76,19 @@ impl HttpService {
                     Some(rest) => limit.min(total.saturating_add(rest as usize)),
                     None => limit,
                 };
-                reservation = Some(Box::pin(self.reserve(parts, policy, expected)).await?);
+                reservation = Some(Box::pin(self.reserve(parts, policy, expected, timer)).await?);
                 received.make_room_for(expected);
             }
 
             // Each MiB has a time limit of its own.
             if total / MIB > received.len() / MIB {
                 timer.body_begins();
+            }
+            if total / STEP_BYTES > received.len() / STEP_BYTES {
+                timer.body_moves();
+            }
+            if reservation.is_none() {
+                timer.hold(total);
             }
             received.push(data);
         }
@@ -88,9 +98,15 @@ impl HttpService {
     }
 
     /// Authenticates the sender of a large body, and reserves memory from their share.
-    async fn reserve(&self, parts: &Parts, policy: Policy, bytes: usize) -> Result<Reservation, Problem> {
+    async fn reserve(
+        &self,
+        parts: &Parts,
+        policy: Policy,
+        bytes: usize,
+        timer: &Arc<ConnectionTimer>,
+    ) -> Result<Reservation, Problem> {
         let uploader = Uploader::of(&self.state, parts, policy).await?;
-        Ok(self.large_bodies.reserve(uploader, bytes)?)
+        Ok(self.large_bodies.reserve(uploader, bytes, timer)?)
     }
 
     /// What a page should say about a form whose body was refused. Returns `None` for all other requests, which are

@@ -28,7 +28,7 @@ pub struct RequestLimits {
     pub header_bytes: usize,
     /// Path and query.
     pub uri_bytes: usize,
-    /// Maximum number of concurrent requests.
+    /// Maximum number of concurrent requests, without those that wait for their clients.
     pub in_flight: usize,
     /// Proxies that may report a client address.
     pub proxies: TrustedProxies,
@@ -80,6 +80,8 @@ pub struct Shared {
     pub session_slots: Semaphore,
     /// How many requests wait for one of these slots.
     pub(super) waiting_for_session: AtomicUsize,
+    /// How many requests wait for their bodies, or are long polls.
+    pub(super) waiting_for_client: AtomicUsize,
     pub(super) reserve: Reserve,
 }
 
@@ -104,6 +106,7 @@ impl HttpService {
             large_bodies: LargeBodies::new(),
             session_slots: Semaphore::new(SESSIONS_AT_ONCE),
             waiting_for_session: AtomicUsize::new(0),
+            waiting_for_client: AtomicUsize::new(0),
         };
         HttpService { shared: Arc::new(shared), port: Port::Private }
     }

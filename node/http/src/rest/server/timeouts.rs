@@ -1,29 +1,25 @@
 //! The phase of a connection and its timeouts.
 
 use std::future::Future;
-use std::io;
-use std::pin::{Pin, pin};
-use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
-use std::sync::{Arc, Mutex, PoisonError, Weak};
+use std::net::IpAddr;
+use std::pin::pin;
+use std::sync::atomic::{AtomicBool, AtomicU64, AtomicUsize, Ordering};
+use std::sync::{Arc, Mutex, PoisonError};
 use std::task::{Context, Poll};
 use std::time::{Duration, Instant};
 
 use futures_util::task::AtomicWaker;
-use livedrop_consensus::clock;
-use tokio::io::{AsyncRead, AsyncWrite, ReadBuf};
-use tokio::net::TcpStream;
-use tokio_util::sync::CancellationToken;
 
 use super::Timeouts;
 use crate::event_streams::Disconnect;
 
-/// How often the timers are checked.
-const CHECK_INTERVAL: Duration = Duration::from_millis(500);
+/// An unfinished head of more than this takes memory that is worth counting. A TLS handshake has less.
+const LONG_HEAD_BYTES: usize = 16 << 10;
 /// A connection that has been idle for this long gives up its buffers.
 const REST_AFTER: Duration = Duration::from_secs(1);
 
 /// A clock shared by all connections: reading it is an atomic load instead of a system call.
-#[derive(Clone)]
+#[derive(Clone, Default)]
 pub struct CoarseClock(Arc<AtomicU64>);
 
 impl CoarseClock {
@@ -48,40 +44,11 @@ impl CoarseClock {
     fn now_ms(&self) -> u64 {
         self.0.load(Ordering::Relaxed)
     }
-}
 
-/// Checks the timers of all connections. With a timer of the runtime for each, thousands of idle connections would wake
-/// up all the time, and busy ones would poll it with every request.
-pub struct Watchdog(Arc<Mutex<Vec<Weak<ConnectionTimer>>>>);
-
-impl Watchdog {
-    /// Runs until it is dropped. After `stop` it wakes every connection.
-    pub fn start(timeouts: Arc<Timeouts>, stop: CancellationToken) -> Self {
-        let watchdog = Watchdog(Arc::default());
-        let watched = Arc::downgrade(&watchdog.0);
-        tokio::spawn(async move {
-            let mut interval = clock::interval(CHECK_INTERVAL);
-            loop {
-                interval.tick().await;
-                let Some(watched) = watched.upgrade() else { return };
-                let lock = || watched.lock().unwrap_or_else(PoisonError::into_inner);
-                // New connections need not wait meanwhile.
-                let mut timers = std::mem::take(&mut *lock());
-                timers.retain(|timer| {
-                    let Some(timer) = timer.upgrade() else { return false };
-                    if stop.is_cancelled() || timer.exceeded(&timeouts).is_some() || timer.should_rest() {
-                        timer.wake();
-                    }
-                    true
-                });
-                lock().append(&mut timers);
-            }
-        });
-        watchdog
-    }
-
-    pub fn watch(&self, timer: &Arc<ConnectionTimer>) {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner).push(Arc::downgrade(timer));
+    /// Moves a clock that was not started.
+    #[cfg(test)]
+    pub(super) fn advance(&self, by: Duration) {
+        self.0.fetch_add(by.as_millis() as u64, Ordering::Relaxed);
     }
 }
 
@@ -93,7 +60,7 @@ pub enum TimedOut {
     Idle,
     /// The reader of a stream does not read.
     Stalled,
-    /// The sender of a stream has disconnected its reader.
+    /// The sender of a stream has disconnected its reader, or the node needs what the request holds.
     Disconnected,
 }
 
@@ -103,6 +70,7 @@ const BODY_TIMED_OUT: u64 = 2;
 const WORKING: u64 = 3;
 const IDLE: u64 = 4;
 const STREAMING: u64 = 5;
+const DISCARDING: u64 = 6;
 /// The low bits of the state hold the phase; the others hold its start in milliseconds.
 const PHASE_BITS: u32 = 3;
 const PHASE_MASK: u64 = (1 << PHASE_BITS) - 1;
@@ -114,11 +82,13 @@ pub(super) enum Activity {
     Idle,
     /// It waits for a handshake or the head of a request.
     Silent,
+    /// All of its requests wait for the client to send a body or to read a response.
+    Waiting,
     Busy,
     Streaming,
 }
 
-/// The phase of one connection, or of one request over HTTP/2. Written only by the connection's own task.
+/// The phase of one connection, or of one request over HTTP/2. Only the connection's own task changes the phase.
 pub struct ConnectionTimer {
     clock: CoarseClock,
     state: AtomicU64,
@@ -128,20 +98,40 @@ pub struct ConnectionTimer {
     retired: AtomicBool,
     /// Set when the connection is to close, if it is still idle, to make room for another.
     evicted: AtomicBool,
+    /// Set when the request is to end, if it still waits for its client.
+    is_cut_off: AtomicBool,
+    /// The client's network. Behind a trusted proxy, it changes with each request.
+    network: Mutex<Option<IpAddr>>,
+    /// The size of the head, body or response that is in memory while the request waits for its client.
+    held_bytes: AtomicUsize,
+    /// When a body has last moved, which may be later than the start of the phase.
+    moved_ms: AtomicU64,
+    /// For a request over HTTP/2, the timer of all requests of its connection.
+    connection: Option<Arc<ConnectionTimer>>,
+    /// In that timer, how many requests are open, and how many of them the watchdog has found waiting since.
+    open_requests: AtomicUsize,
+    waiting_requests: AtomicUsize,
     /// Whether the body of a response is still being produced.
     is_responding: AtomicBool,
-    /// Whether the socket has not taken the last write.
+    /// Whether the client has not taken the last write.
     is_write_blocked: AtomicBool,
     /// Whether the connection has buffers that it could give up between two requests.
     has_buffers: AtomicBool,
-    /// Set by the [`Watchdog`], which then wakes the connection's task.
+    /// Set by the watchdog, which then wakes the connection's task.
     needs_check: AtomicBool,
     task: AtomicWaker,
 }
 
-/// The timer of a request, for event streams, which outlive its handler.
+/// The timer of a request, for event streams and downloads, which outlive its handler.
 #[derive(Clone)]
 pub struct Connection(pub Arc<ConnectionTimer>);
+
+impl Default for Connection {
+    /// For a request without a connection.
+    fn default() -> Self {
+        Connection(Arc::new(ConnectionTimer::detached()))
+    }
+}
 
 /// Response extension that marks an endless stream.
 #[derive(Clone, Copy)]
@@ -157,6 +147,13 @@ impl ConnectionTimer {
             disconnected,
             retired: AtomicBool::new(false),
             evicted: AtomicBool::new(false),
+            is_cut_off: AtomicBool::new(false),
+            network: Mutex::default(),
+            held_bytes: AtomicUsize::new(0),
+            moved_ms: AtomicU64::new(0),
+            connection: None,
+            open_requests: AtomicUsize::new(0),
+            waiting_requests: AtomicUsize::new(0),
             is_responding: AtomicBool::new(false),
             is_write_blocked: AtomicBool::new(false),
             has_buffers: AtomicBool::new(false),
@@ -167,7 +164,12 @@ impl ConnectionTimer {
 
     /// A timer that is never checked, for requests without a connection.
     pub fn detached() -> Self {
-        ConnectionTimer::new(CoarseClock(Arc::default()))
+        ConnectionTimer::new(CoarseClock::default())
+    }
+
+    /// The timer of one request of the HTTP/2 connection that has this one.
+    pub(super) fn for_request(self: &Arc<Self>) -> Self {
+        ConnectionTimer { connection: Some(self.clone()), ..ConnectionTimer::new(self.clock.clone()) }
     }
 
     pub fn head_begins(&self) {
@@ -182,12 +184,23 @@ impl ConnectionTimer {
         self.enter(BODY);
     }
 
+    /// A good part of the body has arrived. Its time limit runs on.
+    pub(super) fn body_moves(&self) {
+        self.moved_ms.store(self.clock.now_ms(), Ordering::Relaxed);
+    }
+
     pub fn body_ends(&self) {
         self.enter(WORKING);
     }
 
     pub fn work_ends(&self) {
         self.enter(IDLE);
+    }
+
+    /// The response is sent, and the rest of a refused body is read. That has a time limit of its own.
+    pub(super) fn discarding_begins(&self) {
+        self.hold(0);
+        self.enter(DISCARDING);
     }
 
     /// The response is a stream. It continues as long as its peer reads.
@@ -206,7 +219,7 @@ impl ConnectionTimer {
     }
 
     /// Whether to reset the connection instead of closing it after all data was delivered.
-    fn is_disconnected(&self) -> bool {
+    pub(super) fn is_disconnected(&self) -> bool {
         self.disconnected.load(Ordering::Relaxed)
     }
 
@@ -214,7 +227,7 @@ impl ConnectionTimer {
         self.retired.load(Ordering::Relaxed)
     }
 
-    /// What the connection does, and how long ago it has entered its phase or last written.
+    /// What the connection does, and how long ago it has entered its phase or last moved.
     pub(super) fn activity(&self) -> (Activity, Duration) {
         let (phase, spent) = self.phase_and_time();
         let is_sending = self.is_responding.load(Ordering::Relaxed) || self.is_write_blocked.load(Ordering::Relaxed);
@@ -222,9 +235,79 @@ impl ConnectionTimer {
             IDLE if !is_sending => Activity::Idle,
             HEAD if !is_sending => Activity::Silent,
             STREAMING => Activity::Streaming,
+            _ if self.waiting_for_client().is_some() || self.has_only_waiting_requests() => {
+                return (Activity::Waiting, self.quiet_for());
+            }
             _ => Activity::Busy,
         };
         (activity, spent)
+    }
+
+    /// For how long the request has stood still, if it waits for its client. Event streams have limits of their own.
+    pub(super) fn waiting_for_client(&self) -> Option<Duration> {
+        let is_waiting = match self.phase() {
+            BODY | DISCARDING => true,
+            STREAMING => false,
+            HEAD if self.held_bytes() > LONG_HEAD_BYTES => true,
+            _ => self.is_write_blocked.load(Ordering::Relaxed),
+        };
+        is_waiting.then(|| self.quiet_for())
+    }
+
+    fn quiet_for(&self) -> Duration {
+        let since_move = self.clock.now_ms().saturating_sub(self.moved_ms.load(Ordering::Relaxed));
+        let (_, spent) = self.phase_and_time();
+        spent.min(Duration::from_millis(since_move))
+    }
+
+    pub(super) fn set_network(&self, network: IpAddr) {
+        *self.network.lock().unwrap_or_else(PoisonError::into_inner) = Some(network);
+    }
+
+    pub(super) fn network(&self) -> Option<IpAddr> {
+        *self.network.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    /// From now on, the request keeps so many bytes in memory while it waits for its client.
+    pub(super) fn hold(&self, bytes: usize) {
+        self.held_bytes.store(bytes, Ordering::Relaxed);
+    }
+
+    pub(super) fn held_bytes(&self) -> usize {
+        self.held_bytes.load(Ordering::Relaxed)
+    }
+
+    pub(super) fn set_write_blocked(&self, is_blocked: bool) {
+        self.is_write_blocked.store(is_blocked, Ordering::Relaxed);
+    }
+
+    /// Asks the task of a request that waits for its client to end it: a body with 408, and otherwise with a reset.
+    pub(super) fn cut_off(&self) {
+        self.is_cut_off.store(true, Ordering::Relaxed);
+        self.wake();
+    }
+
+    /// An HTTP/2 connection counts as busy until the watchdog has looked at these requests.
+    pub(super) fn set_open_requests(&self, count: usize) {
+        self.forget_waiting_requests();
+        self.open_requests.store(count, Ordering::Relaxed);
+    }
+
+    pub(super) fn forget_waiting_requests(&self) {
+        self.waiting_requests.store(0, Ordering::Relaxed);
+    }
+
+    /// Tells the HTTP/2 connection of this request, if it has one, that it waits for the client.
+    pub(super) fn count_as_waiting_request(&self, quiet_for: Duration) {
+        let Some(connection) = &self.connection else { return };
+        let moved_ms = self.clock.now_ms().saturating_sub(quiet_for.as_millis() as u64);
+        connection.moved_ms.fetch_max(moved_ms, Ordering::Relaxed);
+        connection.waiting_requests.fetch_add(1, Ordering::Relaxed);
+    }
+
+    fn has_only_waiting_requests(&self) -> bool {
+        let open = self.open_requests.load(Ordering::Relaxed);
+        open > 0 && self.waiting_requests.load(Ordering::Relaxed) >= open
     }
 
     pub(super) fn set_has_buffers(&self, has_buffers: bool) {
@@ -278,16 +361,20 @@ impl ConnectionTimer {
 
     /// The timeout that the connection has exceeded, if any, which then takes effect.
     pub fn check(&self, timeouts: &Timeouts) -> Option<TimedOut> {
-        let exceeded = self.exceeded(timeouts);
+        let mut exceeded = self.exceeded(timeouts);
+        if self.is_cut_off.swap(false, Ordering::Relaxed) && self.waiting_for_client().is_some() {
+            exceeded = Some(if self.is_at_body() { TimedOut::Body } else { TimedOut::Disconnected });
+        }
+
         match exceeded {
-            Some(TimedOut::Stalled) => self.disconnect(),
+            Some(TimedOut::Stalled | TimedOut::Disconnected) => self.disconnect(),
             Some(TimedOut::Body) => self.enter(BODY_TIMED_OUT),
             _ => {}
         }
         exceeded
     }
 
-    fn exceeded(&self, timeouts: &Timeouts) -> Option<TimedOut> {
+    pub(super) fn exceeded(&self, timeouts: &Timeouts) -> Option<TimedOut> {
         let (phase, spent) = self.phase_and_time();
         match phase {
             _ if self.is_disconnected() => Some(TimedOut::Disconnected),
@@ -313,9 +400,16 @@ impl ConnectionTimer {
         self.state.store(self.clock.now_ms() << PHASE_BITS | phase, Ordering::Relaxed);
     }
 
-    fn on_read(&self) {
+    pub(super) fn on_read(&self, bytes: usize) {
         if self.phase() == IDLE {
             self.enter(HEAD);
+            // A response that the client has not read is still in memory.
+            if !self.is_write_blocked.load(Ordering::Relaxed) {
+                self.hold(0);
+            }
+        }
+        if self.phase() == HEAD {
+            self.hold(self.held_bytes() + bytes);
         }
     }
 
@@ -343,75 +437,5 @@ impl Disconnect for ConnectionTimer {
     /// Only HTTP/2 needs this, since a connection of HTTP/1.1 closes after a stream.
     fn retire(&self) {
         self.retired.store(true, Ordering::Relaxed);
-    }
-}
-
-/// A stream that reports reads and writes to the timer.
-pub struct TimedStream {
-    stream: TcpStream,
-    timer: Arc<ConnectionTimer>,
-}
-
-impl TimedStream {
-    pub fn new(stream: TcpStream, timer: Arc<ConnectionTimer>) -> Self {
-        TimedStream { stream, timer }
-    }
-
-    fn note_write<T>(&self, written: Poll<T>) -> Poll<T> {
-        self.timer.is_write_blocked.store(written.is_pending(), Ordering::Relaxed);
-        if written.is_ready() {
-            self.timer.on_write();
-        }
-        written
-    }
-}
-
-impl Drop for TimedStream {
-    /// Discards the unsent data of a disconnected stream: its peer does not read.
-    fn drop(&mut self) {
-        if self.timer.is_disconnected()
-            && let Err(error) = self.stream.set_zero_linger()
-        {
-            tracing::debug!(%error, "could not reset a connection");
-        }
-    }
-}
-
-impl AsyncRead for TimedStream {
-    fn poll_read(mut self: Pin<&mut Self>, cx: &mut Context<'_>, buf: &mut ReadBuf<'_>) -> Poll<io::Result<()>> {
-        let before = buf.filled().len();
-        let read = Pin::new(&mut self.stream).poll_read(cx, buf);
-        if buf.filled().len() > before {
-            self.timer.on_read();
-        }
-        read
-    }
-}
-
-impl AsyncWrite for TimedStream {
-    fn poll_write(mut self: Pin<&mut Self>, cx: &mut Context<'_>, bytes: &[u8]) -> Poll<io::Result<usize>> {
-        let written = Pin::new(&mut self.stream).poll_write(cx, bytes);
-        self.note_write(written)
-    }
-
-    fn poll_write_vectored(
-        mut self: Pin<&mut Self>,
-        cx: &mut Context<'_>,
-        bytes: &[io::IoSlice<'_>],
-    ) -> Poll<io::Result<usize>> {
-        let written = Pin::new(&mut self.stream).poll_write_vectored(cx, bytes);
-        self.note_write(written)
-    }
-
-    fn is_write_vectored(&self) -> bool {
-        self.stream.is_write_vectored()
-    }
-
-    fn poll_flush(mut self: Pin<&mut Self>, cx: &mut Context<'_>) -> Poll<io::Result<()>> {
-        Pin::new(&mut self.stream).poll_flush(cx)
-    }
-
-    fn poll_shutdown(mut self: Pin<&mut Self>, cx: &mut Context<'_>) -> Poll<io::Result<()>> {
-        Pin::new(&mut self.stream).poll_shutdown(cx)
     }
 }

@@ -50,8 +50,13 @@ impl Buf for Chunk {
 }
 
 /// Answers a request, or resets its stream. That frees what `h2` still holds of the response.
-pub(super) async fn run(request: Request<RecvStream>, mut reply: SendResponse<Chunk>, accepted: &Accepted) {
-    let timer = accepted.server.timer();
+pub(super) async fn run(
+    request: Request<RecvStream>,
+    mut reply: SendResponse<Chunk>,
+    accepted: &Accepted,
+    activity: &Arc<ConnectionTimer>,
+) {
+    let timer = accepted.server.watch(activity.for_request());
     timer.work_begins();
     let answered = {
         let mut answering = pin!(answer(request, &mut reply, &timer, accepted));
@@ -125,8 +130,7 @@ async fn answer(
     // Both at once, because a client may read nothing before it has sent everything.
     let sent = async {
         send_body(body, sending, timer).await?;
-        // Discarding has its own time limit.
-        timer.work_begins();
+        timer.discarding_begins();
         Ok(())
     };
     let discarded = discard::from_body(request_body, server).map(Ok);
@@ -149,25 +153,50 @@ async fn send_body(
     timer: &Arc<ConnectionTimer>,
 ) -> Result<(), Reason> {
     let Some(mut body) = body else { return Ok(()) };
+    let mut next = None;
     loop {
-        let (bytes, is_last) = poll_fn(|context| match sending.poll_reset(context) {
-            Poll::Ready(_) => Poll::Ready(Err(Reason::CANCEL)),
-            Poll::Pending => poll_parts(&mut body, context).map_err(failed),
+        let (bytes, is_last) = poll_fn(|context| {
+            if sending.poll_reset(context).is_ready() {
+                return Poll::Ready(Err(Reason::CANCEL));
+            }
+            match next.take() {
+                Some(part) => Poll::Ready(part),
+                None => poll_parts(&mut body, JOINED_BYTES, context).map_err(failed),
+            }
         })
         .await?;
-        let (held, released) = oneshot::channel();
+
+        // A short chunk has left the body in the middle of its next part. It may be in line there for something that all
+        // requests share, and would keep that for as long as the client does not read. So it finishes that part.
+        let is_producing = !is_last && bytes.len() < JOINED_BYTES;
+        let (held, mut released) = oneshot::channel();
         sending.send_data(Chunk { bytes, timer: timer.clone(), _held: held }, is_last).map_err(failed)?;
-        let _written_or_reset = released.await;
+        timer.set_write_blocked(true);
+        poll_fn(|context| {
+            if released.poll_unpin(context).is_ready() {
+                return Poll::Ready(());
+            }
+            if is_producing
+                && next.is_none()
+                && let Poll::Ready(part) = poll_parts(&mut body, 1, context)
+            {
+                next = Some(part.map_err(failed));
+            }
+            Poll::Pending
+        })
+        .await;
+        timer.set_write_blocked(false);
+
         if is_last {
             return Ok(());
         }
     }
 }
 
-/// The parts of `body` that are ready, and whether they are the last.
-fn poll_parts(body: &mut Body, context: &mut Context<'_>) -> Poll<Result<(Bytes, bool), axum::Error>> {
+/// The parts of `body` that are ready, until they have `enough` bytes, and whether they are the last.
+fn poll_parts(body: &mut Body, enough: usize, context: &mut Context<'_>) -> Poll<Result<(Bytes, bool), axum::Error>> {
     let mut bytes = Bytes::new();
-    while !body.is_end_stream() && bytes.len() < JOINED_BYTES {
+    while !body.is_end_stream() && bytes.len() < enough {
         let part = match Pin::new(&mut *body).poll_frame(context)? {
             Poll::Ready(Some(frame)) => frame.into_data().unwrap_or_default(),
             Poll::Ready(None) => return Poll::Ready(Ok((bytes, true))),
