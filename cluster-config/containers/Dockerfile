@@ -1,6 +1,6 @@
 # One image for nodes and operators, and the target `demo`. The context is the repository, and the programs are compiled:
 #
-#   docker build --file cluster-config/containers/Dockerfile --tag livedrop:0.8.0 .
+#   docker build --file cluster-config/containers/Dockerfile --tag livedrop:0.9.0 .
 #
 # For the target `prebuilt`, as in `make release`, the context is a folder with livedropd, livedropctl and livedrop-backup.
 

@@ -5,7 +5,7 @@
 name: livedrop
 
 x-node: &node
-  image: &image ${LIVEDROP_IMAGE:-livedrop:0.8.0}
+  image: &image ${LIVEDROP_IMAGE:-livedrop:0.9.0}
   # All nodes take the same operator token, so that `doctor` and `drain` work from any of them.
   entrypoint: [/bin/sh, -ec, 'cp /certificates/operator.token /var/lib/livedrop/; exec livedropd "$$@"', livedropd]
   depends_on:

@@ -6,7 +6,7 @@ apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources: [voters.yaml, learners.yaml, services.yaml]
 images:
-  - { name: livedrop, newName: registry.example/livedrop, newTag: "0.8.0" }
+  - { name: livedrop, newName: registry.example/livedrop, newTag: "0.9.0" }
 # Changed files get a new name, so that nodes are restarted one by one.
 configMapGenerator:
   - { name: livedrop, files: [livedrop.toml, invite] }

@@ -5,4 +5,4 @@ apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources: [backup.yaml, sales.yaml, rehearsal.yaml]
 images:
-  - { name: livedrop, newName: registry.example/livedrop, newTag: "0.8.0" }
+  - { name: livedrop, newName: registry.example/livedrop, newTag: "0.9.0" }

@@ -3,6 +3,6 @@ apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources: [begin.yaml]
 images:
-  - { name: livedrop, newName: registry.example/livedrop, newTag: "0.8.0" }
+  - { name: livedrop, newName: registry.example/livedrop, newTag: "0.9.0" }
 configMapGenerator:
   - { name: livedrop-begin, files: [livedrop.toml=begin.toml, begin] }

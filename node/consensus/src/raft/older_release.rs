@@ -181,7 +181,7 @@ mod tests {
     async fn a_member_that_stays_on_an_older_release_is_named_with_advice() {
         let ask = || async { vec![member("two:9090", OLDEST_SERVED), member("three:9090", TOO_OLD)] };
         let advice = wait_until_none_is_older(Duration::ZERO, ask).await.expect_err("the node stops").to_string();
-        for words in ["three:9090", "upgrade all nodes to 0.7.0 first", "stop all nodes"] {
+        for words in ["three:9090", "upgrade all nodes to 0.8.0 first", "stop all nodes"] {
             assert!(advice.contains(words), "{advice}");
         }
     }
