@@ -20,12 +20,19 @@ use crate::fixture::{Node, PASSWORD};
 
 const HEAD_BYTES_MAX: usize = 3 << 10;
 /// What a node adds to the headers of a page at most: the status line, the date, two request ids of 64 characters, the
-/// trace, rate limits, HSTS and the log index. A third of it is for a cookie with that index, and one that is removed.
-const ADDED_BYTES: usize = 800;
+/// trace, rate limits, HSTS and the log index. The rest is for a cookie with that index, and a long name of the cluster.
+const ADDED_BYTES: usize = 700;
 const SESSION_COOKIE: &str = "__Host-livedrop_session";
 
 fn bytes_of(headers: &HeaderMap) -> usize {
     headers.iter().map(|(name, value)| name.as_str().len() + value.len() + 4).sum()
+}
+
+/// The cookie begins with the time at which its access token expires.
+fn expire_session(browser: &mut Browser) {
+    if let Some(session) = browser.cookies.get_mut(SESSION_COOKIE) {
+        *session = format!("0~{}", session.split_once('~').unwrap().1);
+    }
 }
 
 /// The listed pages, and every route with the ids of the sample shop.
@@ -84,9 +91,7 @@ async fn every_page_has_short_headers_and_allows_exactly_its_own_styles() {
             for is_returning in [false, true] {
                 if is_returning {
                     browser.cookies.retain(|name, _| name == SESSION_COOKIE);
-                    if let Some(session) = browser.cookies.get_mut(SESSION_COOKIE) {
-                        *session = format!("0~{}", session.split_once('~').unwrap().1);
-                    }
+                    expire_session(&mut browser);
                 }
                 let page = browser.get(&address).await;
                 assert_policy_fits(&page, &address);
@@ -100,6 +105,28 @@ async fn every_page_has_short_headers_and_allows_exactly_its_own_styles() {
     }
     println!("the largest headers: {largest:?}");
     assert!(largest.0 + ADDED_BYTES <= HEAD_BYTES_MAX, "{largest:?}");
+}
+
+#[tokio::test]
+async fn a_renewed_session_and_the_codes_of_many_sellers_fit_beside_the_policy() {
+    let shop = busy_shop().await;
+    shop.call("mira", "PATCH /v1/me/look", json!({"style": "market", "colour": "#f6b93b"})).await;
+    let mut ada = Browser::new(&shop);
+    ada.host = "shop.example";
+    let mut ada = ada.sign_in("ada").await;
+
+    let code = "A".repeat(39);
+    for seller in 0..10 {
+        for address in [
+            format!("/drops/drp_live?discount={code}{seller}"),
+            format!("/creators/usr_{seller:026}/discount?code={code}"),
+        ] {
+            expire_session(&mut ada);
+            ada.cookies.remove("__Host-livedrop_form");
+            let page = ada.get(&address).await;
+            assert!(bytes_of(&page.headers) + ADDED_BYTES <= HEAD_BYTES_MAX, "{address}: {:?}", page.headers);
+        }
+    }
 }
 
 #[tokio::test]

@@ -39,8 +39,11 @@ pub async fn download(context: RequestContext, Query(params): Query<PeriodParams
     let first = read_journal(&context, &period, None).await?;
 
     let name = match (first.items.first(), serde_urlencoded::to_string(&period)) {
-        // The API has accepted the period, so it is a date.
-        (_, Ok(query)) if !query.is_empty() => query.rsplit('=').next().unwrap_or_default().to_owned(),
+        // The API has accepted the period, so it is a date, though perhaps with any number of leading zeros.
+        (_, Ok(query)) if !query.is_empty() => {
+            let period = query.rsplit('=').next().unwrap_or_default();
+            period[period.len().saturating_sub("2027-03".len())..].to_owned()
+        }
         (Some(entry), _) => entry.date.chars().take("2027-03".len()).collect(),
         _ => "empty".to_owned(),
     };

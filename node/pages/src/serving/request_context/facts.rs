@@ -83,15 +83,17 @@ fn reader_zone(jar: CookieJar, request: &Request) -> Option<TimeZone> {
     jar.read(request.headers(), ZONE_COOKIE).and_then(find_time_zone)
 }
 
-/// Whether the request comes from another page of this site.
-///
-/// Safari before 16.4 does not say so. But a page that a script fetches must link its styles there too, since it is shown
-/// under the content security policy of the page before it.
+/// Whether the browser has been here before, so that its page links the stylesheets.
 pub fn has_cached_assets(headers: &HeaderMap) -> bool {
-    match headers.get("sec-fetch-site") {
+    let is_from_shop = match headers.get("sec-fetch-site") {
         Some(site) => site == "same-origin",
+        // Safari before 16.4 does not say so. But a page that a script fetches is shown under the content security policy
+        // of the page before it, which would forbid other inline styles.
         None => resend::is_from_script(headers) || headers.contains_key("hx-request"),
-    }
+    };
+
+    // A page may set this cookie again, and a long one would not fit into the headers beside the hashes of all its styles.
+    is_from_shop || CookieJar::for_request(headers).read(headers, crate::serving::cookies::DISCOUNT_COOKIE).is_some()
 }
 
 /// What the browser asks for: the choice at the foot of a page, else what it is set to.
