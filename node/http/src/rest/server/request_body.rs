@@ -88,7 +88,8 @@ impl HttpService {
                 timer.body_moves();
             }
             if reservation.is_none() {
-                timer.hold(total);
+                // The connection's buffer has grown to as much.
+                timer.hold(2 * total);
             }
             received.push(data);
         }
