@@ -2,6 +2,7 @@
 
 use super::shop::{Buyer, HOLD_MS, Payment, Proof, Shop, network_of};
 use crate::machine::commands::Rejection;
+use crate::selling::drops::HEAD_START_MS;
 use crate::selling::orders::{self, Order};
 use crate::selling::waitlist;
 use crate::{HOUR_MS, MINUTE_MS, Timestamp};
@@ -85,16 +86,19 @@ impl Watch {
         self.check_shares(shop)?;
 
         for waiter in std::mem::take(&mut self.waiters) {
-            let delay_ms = shop.machine.now.since_ms(waiter.since);
-            if !self.has_paid {
-                self.longest_delay_ms = self.longest_delay_ms.max(delay_ms);
+            let offer = shop.order_of(waiter.buyer);
+            let item = shop.item(waiter.item);
+            // Somebody else has bought the last unit, so she waits for no hold.
+            if offer.is_none() && item.sold == item.stock {
+                continue;
             }
 
-            let item = shop.item(waiter.item);
-            if let Some(offer) = shop.order_of(waiter.buyer) {
-                pay_honestly(shop, waiter.buyer, &offer)?;
-            } else if item.sold < item.stock {
-                self.waiters.push(waiter);
+            if !self.has_paid {
+                self.longest_delay_ms = self.longest_delay_ms.max(shop.machine.now.since_ms(waiter.since));
+            }
+            match offer {
+                Some(offer) => pay_honestly(shop, waiter.buyer, &offer)?,
+                None => self.waiters.push(waiter),
             }
         }
         Ok(())
@@ -107,7 +111,12 @@ impl Watch {
         if self.longest_delay_ms > HOUR_MS {
             return Err((Promise::DelayOfAnHour, text));
         }
-        if !shop.is_protected() && self.longest_delay_ms > u64::from(networks) * ALLOWANCE_MS {
+
+        // After a waiting room, latecomers may also wait while free units are kept for its entrants.
+        let drop = shop.stored_drop();
+        let head_start_ms = if drop.has_room() { HEAD_START_MS } else { 0 };
+        // A drop that needs confirmed addresses has no allowance for each network.
+        if !drop.limits_mailboxes() && self.longest_delay_ms > u64::from(networks) * ALLOWANCE_MS + head_start_ms {
             return Err((Promise::AllowanceOfANetwork, text));
         }
         Ok(())

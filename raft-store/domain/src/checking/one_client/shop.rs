@@ -311,9 +311,8 @@ impl Shop {
         self.open_orders().into_iter().find(|order| order.buyer_id == buyer.id)
     }
 
-    /// Whether the drop needs confirmed addresses, and so does without an allowance for each network.
-    pub fn is_protected(&self) -> bool {
-        drops::get(&self.machine.view, Shop::DROP).expect("no fault").expect("it exists").limits_mailboxes()
+    pub fn stored_drop(&self) -> drops::Drop {
+        drops::get(&self.machine.view, Shop::DROP).expect("no fault").expect("it exists")
     }
 
     pub fn item(&self, index: usize) -> drops::Item {
