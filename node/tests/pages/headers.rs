@@ -40,12 +40,12 @@ fn every_page() -> BTreeSet<String> {
     let listed = [&PUBLIC_PAGES[..], &BUYER_PAGES, &CREATOR_PAGES, &OPERATOR_PAGES].concat();
     let mut pages: BTreeSet<String> = listed.into_iter().map(str::to_owned).collect();
 
-    for route in livedrop_pages::route_names() {
+    for (method, template, _) in livedrop_pages::route_names() {
         // That stream never ends.
-        if route.method != "GET" || route.template == "/live" {
+        if method != "GET" || template == "/live" {
             continue;
         }
-        let mut path = route.template.replace("{handle}", "mira").replace("{slug}", "dock-worker-jacket");
+        let mut path = template.replace("{handle}", "mira").replace("{slug}", "dock-worker-jacket");
         for (folder, id) in [("drops", "drp_live"), ("orders", "ord_2"), ("products", "prd_live")] {
             path = path.replace(&format!("{folder}/{{id}}"), &format!("{folder}/{id}"));
         }

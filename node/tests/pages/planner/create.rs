@@ -123,7 +123,7 @@ async fn early_access_and_a_draw_are_scheduled_and_duplicated_together() {
     let too_soon = [("ends", "2026-11-27T19:00"), ("offer", "2")];
     let refused = submit(&mut mira, NEW_DROP, &[&typed[..], &too_soon].concat()).await;
     assert_error(&refused, "ends", "Winners have 2 hours to pay");
-    let counted_from_closing = [("ends", "2026-11-27T20:08"), ("offer", "2")];
+    let counted_from_closing = [("ends", "2026-11-27T20:05"), ("offer", "2")];
     let refused = submit(&mut mira, NEW_DROP, &[&typed[..], &counted_from_closing].concat()).await;
     assert_error(&refused, "ends", "Winners have 2 hours to pay");
     let at_once = [&stock[..], &access, &[("demand", "draw"), ("draws", "2026-11-27T18:00")]].concat();
@@ -149,8 +149,7 @@ async fn early_access_and_a_draw_are_scheduled_and_duplicated_together() {
 #[tokio::test]
 async fn a_duplicate_needs_one_press_and_a_private_drop_stays_private() {
     let shop = sample_shop().await;
-    let ships_to =
-        json!([{"country": "CH", "postage": euros(900), "tax_percent": "0"}, {"country": "ZZ", "postage": euros(0)}]);
+    let ships_to = json!([{"country": "CH", "postage": euros(900), "tax_percent": "0"}, {"country": "ZZ", "postage": euros(0), "tax_percent": "7"}]);
     let items = json!([{"sku": "S", "stock": 4}, {"sku": "M", "stock": 6}]);
     let terms =
         json!({"stock": null, "items": items, "ships_to": ships_to, "tax_percent": "7", "ships_by": "2026-12-01"});

@@ -21,7 +21,7 @@ async fn only_what_was_changed_is_sent_and_only_once() {
     for _ in 0..2 {
         assert_eq!(fill(&mut mira, &page, PLANNED, &typed).await.location(), saved);
     }
-    let sent = r#"PATCH /v1/drops/drp_soon {"items":[{"sku":"default","stock":40}],"this_drop_only":false,"low_stock_threshold":4,"ships_to":[{"country":"DE","postage":{"amount":490,"currency":"EUR"}}],"tax_percent":"7"}"#;
+    let sent = r#"PATCH /v1/drops/drp_soon {"items":[{"sku":"default","stock":40,"price":{"amount":4900,"currency":"EUR"}}],"this_drop_only":false,"ships_to":[{"country":"DE","postage":{"amount":490,"currency":"EUR"}}],"tax_percent":"7"}"#;
     assert_eq!((shop.count_requests(sent), shop.count_requests("PATCH")), (1, 1), "{:?}", shop.requests());
 
     let refused = submit(&mut mira, PLANNED, &[("item_units0", "100"), ("country0", "Atlantis")]).await;

@@ -72,15 +72,25 @@ async fn lowering_the_automatic_limit_leaves_only_cards() {
     assert_eq!(offered(&shop, &id).await, ["card"]);
 }
 
+/// Stores `drp_tee` without payment methods, which no request can do, but stored data can have.
+fn add_drop_without_a_choice(shop: &Shop) {
+    let mut schedule = livedrop_testing::drop(77);
+    schedule.creator_id = shop.with_ids("usr_mira").parse().expect("it is an id");
+    schedule.product_id = shop.with_ids("prd_live").parse().expect("it is an id");
+    shop.name("drp_tee", &schedule.drop_id.to_string());
+    shop.backend().execute(schedule);
+}
+
 #[tokio::test]
 async fn an_existing_drop_stays_with_cards_until_a_method_is_chosen() {
     let shop = sample_shop().await;
+    add_drop_without_a_choice(&shop);
     let mut mira = Browser::signed_in(&shop, "mira").await;
-    submit(&mut mira, "/studio/drops/drp_live/edit", &[("title", "Lamps")]).await;
-    assert_eq!(offered(&shop, "drp_live").await, ["card"]);
+    submit(&mut mira, "/studio/drops/drp_tee/edit", &[("title", "Lamps")]).await;
+    assert_eq!(offered(&shop, "drp_tee").await, ["card"]);
 
-    submit(&mut mira, "/studio/drops/drp_live/edit", &[("method_ideal", "on")]).await;
-    assert_eq!(offered(&shop, "drp_live").await, ["card", "ideal"]);
+    submit(&mut mira, "/studio/drops/drp_tee/edit", &[("method_ideal", "on")]).await;
+    assert_eq!(offered(&shop, "drp_tee").await, ["card", "ideal"]);
 
     let debit = json!({"payment_methods": ["ideal", "sepa_debit"]});
     let (status, problem) = shop.try_call("mira", "PATCH /v1/drops/drp_live", debit).await;
@@ -102,9 +112,13 @@ async fn a_method_that_is_off_in_the_defaults_is_off_in_new_drops() {
 
 #[tokio::test]
 async fn a_rerun_offers_all_methods_unless_only_cards_were_chosen() {
-    for (terms, expected) in [(json!({}), &IN_EUROS[..]), (json!({"payment_methods": ["card"]}), &IN_EUROS[..1])] {
+    for (has_chosen, expected) in [(false, &IN_EUROS[..]), (true, &IN_EUROS[..1])] {
         let shop = sample_shop().await;
-        add_drop(&shop, "tee", "Heron Tee", terms).await;
+        if has_chosen {
+            add_drop(&shop, "tee", "Heron Tee", json!({"payment_methods": ["card"]})).await;
+        } else {
+            add_drop_without_a_choice(&shop);
+        }
         change_status(&shop, "drp_tee", "end").await;
         let mut mira = Browser::signed_in(&shop, "mira").await;
 

@@ -24,7 +24,13 @@ pub async fn shop_with_vases(on_shelf: u64) -> (Shop, Browser) {
 }
 
 pub async fn add_kiln(shop: &Shop, stock: u64, starts_at: Option<&str>) {
-    add_drop_of(shop, "kiln", "prd_vase", json!({"title": "Kiln", "stock": stock, "starts_at": starts_at})).await;
+    add_drop_of(
+        shop,
+        "kiln",
+        "prd_vase",
+        json!({"title": "Kiln", "stock": stock, "from_shelf": 0, "starts_at": starts_at}),
+    )
+    .await;
 }
 
 pub async fn made_and_on_shelf(shop: &Shop) -> Value {

@@ -207,7 +207,7 @@ fn comparable(reason: &str) -> String {
 }
 
 fn utc(time: &str) -> String {
-    format!("{time}:00Z")
+    format!("{time}:00Z[UTC]")
 }
 
 fn sku(item: &Item) -> &'static str {

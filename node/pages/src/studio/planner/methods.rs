@@ -227,8 +227,9 @@ pub fn for_defaults(methods: Option<Vec<String>>) -> Option<Vec<String>> {
 
 /// Completes `change`, which has the new methods and checks already. `current` is the form of the drop as it is stored.
 pub fn change(change: &mut ChangeDrop, form: &PlanForm, current: &PlanForm) {
-    let changes_checks = change.per_customer_limit.is_some() || change.protected.is_some();
-    let is_concerned = changes_checks || change.payment_methods.is_some();
+    // The form has shown what these changes mean for the methods, so the request says so.
+    let gains_limit = current.is(Field::Limit, "0") && change.per_customer_limit.is_some();
+    let is_concerned = gains_limit || change.protected.is_some() || change.payment_methods.is_some();
     if is_concerned || form.methods_despite_limit() != current.methods_despite_limit() {
         change.methods_despite_card_limit = form.methods_despite_limit();
     }

@@ -134,10 +134,17 @@ impl Actor<'_> {
                     return None;
                 }
                 rates.push(json!({"country": "AT", "postage": euros(190), "tax_percent": "20"}));
-                self.edit(drop, json!({"ships_to": rates}), "adds a cheaper country to")
+                self.edit(drop, with_all_tax_rates(drop, rates, None), "adds a cheaper country to")
             }
             Correction::Tax(percent) => {
-                self.edit(drop, json!({"tax_percent": percent}), &format!("sets a tax of {percent} % in"))
+                if let Some(home) = home {
+                    rates[home]["tax_percent"] = json!(percent);
+                }
+                self.edit(
+                    drop,
+                    with_all_tax_rates(drop, rates, Some(percent)),
+                    &format!("sets a tax of {percent} % in"),
+                )
             }
             Correction::ToggleAddedTax => {
                 let does = if drop.adds_tax() { "includes tax in the prices of" } else { "adds tax to the prices of" };
@@ -150,8 +157,15 @@ impl Actor<'_> {
                     Some(TaxClass::Untaxed) => "standard",
                     _ => "reduced",
                 };
-                let changes = json!({"changes": [{"sku": sku, "tax_class": class}]});
-                self.post(drop, "items", changes, &format!("sets the tax of the {sku} to {class} in"))
+                let changes = json!([{"sku": sku, "tax_class": class}]);
+                let does = format!("sets the tax of the {sku} to {class} in");
+                if class == "untaxed" {
+                    return Some(self.post(drop, "items", json!({"changes": changes}), &does));
+                }
+
+                let mut edit = with_all_tax_rates(drop, rates, None);
+                edit["changes"] = changes;
+                self.edit(drop, edit, &does)
             }
         })
     }
@@ -270,4 +284,21 @@ impl Actor<'_> {
         let response = self.site.call(drop.seller, &format!("PATCH /v1/drops/{}", drop.id), change);
         Act::answered(format!("{} {does} {}", drop.seller, drop.label), &response)
     }
+}
+
+/// An edit with these rows that also states every tax rate which the shop may ask for. A place that had no reduced rate gets
+/// its standard one. `general` replaces the drop's rate for orders without a parcel.
+fn with_all_tax_rates(drop: &DropView, mut rates: Vec<Value>, general: Option<&str>) -> Value {
+    let general = general.or(drop.general_tax_percent()).unwrap_or("0");
+    for rate in rates.iter_mut().filter(|rate| !rate["tax_percent"].is_null() && rate["reduced_tax_percent"].is_null())
+    {
+        rate["reduced_tax_percent"] = rate["tax_percent"].clone();
+    }
+
+    let reduced = drop.reduced_tax_percent.as_deref().unwrap_or(general);
+    let mut edit = json!({"tax_percent": general, "reduced_tax_percent": reduced});
+    if !rates.is_empty() {
+        edit["ships_to"] = json!(rates);
+    }
+    edit
 }

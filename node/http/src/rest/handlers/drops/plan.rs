@@ -170,7 +170,7 @@ impl Plan {
         let known = before.map_or(&[][..], |before| &before.slots);
         for slot in self.slots.iter().filter(|slot| slot.ends_at <= now) {
             let is_known = known.iter().any(|old| (old.starts_at, old.ends_at) == (slot.starts_at, slot.ends_at));
-            validator.ensure(is_known, &slot_pointer(sent, slot.ends_at), text("planner-error-slot-over"));
+            validator.ensure(is_known, &self.slot_pointer(sent, slot.ends_at), text("planner-error-slot-over"));
         }
 
         self.check_time_for_runners_up(validator, before, sent);
@@ -190,10 +190,21 @@ impl Plan {
         let time_to_pay = duration(self.ms_to_pay() / 1_000);
         if let Some(last_pickup) = self.last_pickup().filter(|end| *end < earliest_end) {
             let detail = text("planner-error-pickup-before-winners").with("time", time_to_pay);
-            validator.ensure(false, &slot_pointer(sent, last_pickup), detail);
+            validator.ensure(false, &self.slot_pointer(sent, last_pickup), detail);
         } else if self.ends_at.is_some_and(|end| end < earliest_end) {
             validator.ensure(false, "/ends_at", text("planner-error-before-runners-up").with("time", time_to_pay));
         }
+    }
+
+    /// The slot with this end, by its position in the request, or else in the stored drop.
+    fn slot_pointer(&self, sent: Option<&Pickup>, ends_at: Timestamp) -> String {
+        let index = match sent {
+            Some(pickup) => {
+                pickup.slots.iter().position(|slot| format::parse_time(&slot.ends_at).ok() == Some(ends_at))
+            }
+            None => self.slots.iter().position(|slot| slot.ends_at == ends_at),
+        };
+        format!("/pickup/slots/{}", index.unwrap_or_default())
     }
 }
 
@@ -205,13 +216,4 @@ pub fn check_start(validator: &mut Validator, starts_at: Timestamp, pointer: &st
 /// Yesterday in UTC may still be today for the seller.
 pub fn check_ships_by(validator: &mut Validator, day: u32, now: Timestamp) {
     validator.ensure(day + 1 >= now.day(), "/ships_by", text("planner-error-past-day"));
-}
-
-/// The slot with this end, by its position in the request.
-fn slot_pointer(sent: Option<&Pickup>, ends_at: Timestamp) -> String {
-    let slots = sent.map_or(&[][..], |pickup| &pickup.slots);
-    match slots.iter().position(|slot| format::parse_time(&slot.ends_at).is_ok_and(|end| end == ends_at)) {
-        Some(index) => format!("/pickup/slots/{index}"),
-        None => "/pickup/slots".to_owned(),
-    }
 }
