@@ -202,7 +202,8 @@ fn table(products: &[Product]) -> String {
             escape_formula(&product.tags.join(", ")),
             product.image_url.clone().unwrap_or_default(),
             escape_formula(product.safety_information.as_deref().unwrap_or_default()),
-            product.draft.to_string(),
+            // An import cannot make a product unlisted, and a draft is as private.
+            (!product.is_public()).to_string(),
             escape_formula(&format_variants(&product.new_variants())),
             product.more_image_urls.join("\n"),
             product.tax_class.as_str().to_owned(),

@@ -30,4 +30,5 @@ mod seller_details;
 mod sellers;
 mod shelf;
 mod support;
+mod unlisted;
 mod waiting_room;

@@ -92,7 +92,7 @@ struct VariantTraits<'a> {
 
 /// [`Product`] and `NewProduct` have these fields under the same names.
 macro_rules! traits {
-    ($product:expr) => {
+    ($product:expr, $is_hidden:expr) => {
         Traits {
             image_url: $product.image_url.as_deref(),
             more_image_urls: &$product.more_image_urls,
@@ -106,7 +106,7 @@ macro_rules! traits {
             })),
             amount: $product.price.amount,
             currency: &$product.price.currency,
-            draft: $product.draft,
+            draft: $is_hidden,
         }
     };
 }
@@ -182,13 +182,13 @@ impl<'a> Namesakes<'a> {
         }
         let mut by_key: HashMap<K, VecDeque<&'a Product>> = HashMap::new();
         for &product in &self.products {
-            if let Some(key) = key(traits!(product)) {
+            if let Some(key) = key(traits!(product, !product.is_public())) {
                 by_key.entry(key).or_default().push_back(product);
             }
         }
         let pair = |index: &usize| {
             let entry: &'b CatalogProduct = listed[*index];
-            Some((*index, by_key.get_mut(&key(traits!(entry.product))?)?.pop_front()?))
+            Some((*index, by_key.get_mut(&key(traits!(entry.product, entry.product.draft))?)?.pop_front()?))
         };
         let pairs = self.entries.iter().filter_map(pair).collect();
         self.add(pairs);
@@ -293,7 +293,9 @@ impl Update<'_> {
         };
         let more_image_urls: Vec<String> =
             new.more_image_urls.iter().map(|url| trim_invisible(url).to_owned()).collect();
-        let has_new_status = listed.has_status && new.draft != before.draft && (new.draft || !as_drafts);
+        // Only a drop publishes an unlisted product, and it cannot become a draft again.
+        let has_new_status =
+            listed.has_status && !before.unlisted && new.draft != before.draft && (new.draft || !as_drafts);
         let has_new_description = !new.description.is_empty() && new.description != before.description;
         // Tags are compared as the text of a table cell.
         let has_new_tags = !new.tags.is_empty() && new.tags.join(", ") != before.tags.join(", ");

@@ -241,6 +241,11 @@ pub struct Product {
 }
 
 impl Product {
+    /// Whether it is neither a draft nor unlisted.
+    pub fn is_public(&self) -> bool {
+        !self.draft && !self.unlisted
+    }
+
     /// Its variants, as a request names them.
     pub fn new_variants(&self) -> Vec<NewVariant> {
         self.variants.iter().cloned().map(NewVariant::from).collect()

@@ -26,6 +26,8 @@ pub(super) fn product(json: serde_json::Value) -> Result<CatalogProduct, InputEr
         safety_information: Option<String>,
         draft: Option<bool>,
         #[serde(default)]
+        unlisted: bool,
+        #[serde(default)]
         variants: Vec<ApiVariant>,
         #[serde(default)]
         more_image_urls: Vec<String>,
@@ -53,6 +55,7 @@ pub(super) fn product(json: serde_json::Value) -> Result<CatalogProduct, InputEr
         tags,
         safety_information,
         draft,
+        unlisted,
         variants,
         more_image_urls,
         tax_class,
@@ -77,7 +80,8 @@ pub(super) fn product(json: serde_json::Value) -> Result<CatalogProduct, InputEr
     }
     // Earlier versions stored, and export, names with line breaks.
     let name = if name.contains(is_control) { single_line(&name) } else { name };
-    let (has_status, draft, pictures) = (draft.is_some(), draft.unwrap_or_default(), Vec::new());
+    // Only a sale by link makes a product unlisted, and until then a draft is as private.
+    let (has_status, draft, pictures) = (draft.is_some(), draft.unwrap_or_default() || unlisted, Vec::new());
     let product = NewProduct {
         on_shelf: None,
         fresh: None,
