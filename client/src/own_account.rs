@@ -4,6 +4,7 @@ use http::StatusCode;
 use livedrop_proto::rest::List;
 use livedrop_proto::rest::accounts::{Account, EditAccount, NewEmail, OpenSession};
 use livedrop_proto::rest::api_keys::{ApiKey, NewApiKey, Sites};
+use livedrop_proto::rest::list::Page;
 use livedrop_proto::rest::operations as op;
 
 use crate::draws::{FILE_MAX, FILE_TIMEOUT};
@@ -30,9 +31,17 @@ impl Client {
         Ok(received.status == StatusCode::NO_CONTENT)
     }
 
-    /// The open sessions of this client's account, newest first, at most 100.
+    /// The open sessions of this client's account, newest first. It reads all pages.
     pub async fn sessions(&self) -> Result<List<OpenSession>, Error> {
-        Ok(self.execute(Call::new(op::ListSessions::new())).await?.body)
+        let mut all = self.execute(Call::new(op::ListSessions::new())).await?.body;
+        while let Some(cursor) = all.next_cursor.take() {
+            let page = Page { cursor: Some(cursor), ..Page::default() };
+            let next = self.execute(Call::new(op::ListSessions::new().with_query(page))).await?.body;
+            all.items.extend(next.items);
+            all.has_more = next.has_more;
+            all.next_cursor = next.next_cursor;
+        }
+        Ok(all)
     }
 
     /// Ends one session of this client's account, on every node at once.

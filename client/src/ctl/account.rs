@@ -18,7 +18,7 @@ use super::context::Context;
 use super::error::{CommandError, ErrorContext, Exit};
 use super::list_file::{self, ListArgs};
 use super::output::print_note;
-use super::product::{PageFlags, print_next_cursor};
+use super::paging::{PageFlags, print_next_cursor};
 use super::prompt;
 use crate::{Client, IdempotencyKey};
 

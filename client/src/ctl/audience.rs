@@ -10,7 +10,7 @@ use super::context::Context;
 use super::download::{self, CsvStyle};
 use super::error::CommandError;
 use super::money;
-use super::product::{PageFlags, print_next_cursor};
+use super::paging::{PageFlags, print_next_cursor};
 use super::sales::latest;
 
 #[derive(Debug, Args)]

@@ -9,7 +9,7 @@ use serde::Serialize;
 use super::context::Context;
 use super::error::{CommandError, Exit};
 use super::output::print_note;
-use super::product::print_next_cursor;
+use super::paging::{PageFlags, print_next_cursor};
 
 #[derive(Debug, Args)]
 pub struct AuditArgs {
@@ -38,9 +38,12 @@ pub async fn run(context: &Context, args: AuditArgs) -> Result<Exit, CommandErro
         return verify(context).await;
     }
     let AuditArgs { actor, subject, after, limit, cursor, verify: _ } = args;
-    let query = ReadAudit { limit: Some(limit), cursor, after, actor, subject, consistency: None };
-    let what = "the audit trail cannot be read";
-    let list = context.signed_in(what, async |client| client.audit(&query).await).await?;
+    let read = async |PageFlags { limit, cursor }| {
+        let (actor, subject) = (actor.clone(), subject.clone());
+        let query = ReadAudit { limit: Some(limit), cursor, after, actor, subject, consistency: None };
+        context.signed_in("the audit trail cannot be read", async |client| client.audit(&query).await).await
+    };
+    let list = PageFlags { limit, cursor }.fill(read).await?;
     let row = |record: &AuditRecord| {
         let AuditRecord { number, at, actor, action, subject, detail, .. } = record.clone();
         vec![number.to_string(), at, actor, action, subject, detail]

@@ -9,7 +9,7 @@ use super::context::Context;
 use super::error::{CommandError, Exit};
 use super::money;
 use super::output::print_note;
-use super::product::{PageFlags, print_next_cursor};
+use super::paging::{PageFlags, print_next_cursor};
 
 #[derive(Debug, Subcommand)]
 pub enum Command {

@@ -17,7 +17,7 @@ use super::error::{CommandError, Exit};
 use super::list_file::{self, ListArgs};
 use super::order;
 use super::output::print_note;
-use super::product::{PageFlags, print_next_cursor};
+use super::paging::{PageFlags, print_next_cursor};
 use super::sales::parse_line;
 
 /// The most parcels in one request.

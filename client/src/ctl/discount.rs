@@ -9,7 +9,7 @@ use super::context::Context;
 use super::drop::planned;
 use super::error::{CommandError, Exit};
 use super::money;
-use super::product::{PageFlags, print_next_cursor};
+use super::paging::{PageFlags, print_next_cursor};
 use crate::IdempotencyKey;
 
 #[derive(Debug, Subcommand)]

@@ -19,8 +19,8 @@ use super::drop_items::{self, AddItemsArgs, ItemFlags};
 use super::error::{CommandError, ErrorContext, Exit};
 use super::item_changes;
 use super::output::{print_deprecation, print_note};
+use super::paging::{PageFlags, print_next_cursor};
 use super::pickup::{PickupFlags, show_slot_with_id};
-use super::product::{PageFlags, print_next_cursor};
 use super::{checks, delivery, draw, drop_stats, money, prompt, shared_addresses, shipping_rates};
 
 const HOUR_SECONDS: u32 = 3_600;
@@ -582,15 +582,17 @@ async fn list(context: &Context, args: ListDropsArgs) -> Result<Exit, CommandErr
         StatusFilter::Live => DropStage::Live,
         StatusFilter::Ended => DropStage::Ended,
     });
-    let PageFlags { limit, cursor } = args.page;
     let what = "the drops cannot be listed";
-    let list = if let Some(words) = args.matching {
-        let query = OwnDrops::builder().maybe_status(status).q(words).limit(limit).maybe_cursor(cursor).build();
-        context.signed_in(what, async |client| client.own_drops(&query).await).await?
-    } else {
-        let request = ListDrops { status, creator_id: args.creator, limit: Some(limit), cursor, consistency: None };
-        context.as_user(what, async |client| client.sales().drops(&request).await).await?
+    let read = async |PageFlags { limit, cursor }| {
+        if let Some(words) = &args.matching {
+            let query = OwnDrops::builder().maybe_status(status).q(words).limit(limit).maybe_cursor(cursor).build();
+            return context.signed_in(what, async |client| client.own_drops(&query).await).await;
+        }
+        let creator_id = args.creator.clone();
+        let request = ListDrops { status, creator_id, limit: Some(limit), cursor, ..ListDrops::default() };
+        context.as_user(what, async |client| client.sales().drops(&request).await).await
     };
+    let list = args.page.fill(read).await?;
     let row = |drop: &Drop| {
         let sum = |count: fn(&Item) -> u64| -> String { drop.items.iter().map(count).sum::<u64>().to_string() };
         let is_unlimited = drop.is_timed_edition() || drop.items.iter().any(Item::is_unlimited);

@@ -13,7 +13,7 @@ use super::context::Context;
 use super::download::{self, CsvStyle};
 use super::error::{CommandError, Exit};
 use super::output::print_note;
-use super::product::{PageFlags, print_next_cursor};
+use super::paging::{PageFlags, print_next_cursor};
 use super::{journal, money, prompt};
 use crate::{Client, IdempotencyKey};
 

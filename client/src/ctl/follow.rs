@@ -17,7 +17,7 @@ use super::context::Context;
 use super::error::{CommandError, Exit};
 use super::list_file::{self, ListArgs};
 use super::output::print_note;
-use super::product::{PageFlags, print_next_cursor};
+use super::paging::{PageFlags, print_next_cursor};
 
 /// The most people in one request.
 const PEOPLE_MAX: usize = 1_000;

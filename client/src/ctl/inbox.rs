@@ -7,7 +7,7 @@ use livedrop_proto::rest::notifications::InboxEntry;
 use super::context::Context;
 use super::error::{CommandError, Exit};
 use super::output::print_note;
-use super::product::{PageFlags, print_next_cursor};
+use super::paging::{PageFlags, print_next_cursor};
 
 #[derive(Debug, Args)]
 #[command(args_conflicts_with_subcommands = true)]
@@ -37,9 +37,11 @@ pub async fn run(context: &Context, args: InboxArgs) -> Result<Exit, CommandErro
 }
 
 async fn list(context: &Context, page: PageFlags) -> Result<(), CommandError> {
-    let page = Page { limit: Some(page.limit), cursor: page.cursor, consistency: None };
-    let what = "the inbox cannot be listed";
-    let list = context.signed_in(what, async |client| client.inbox(&page).await).await?;
+    let read = async |PageFlags { limit, cursor }| {
+        let page = Page { limit: Some(limit), cursor, consistency: None };
+        context.signed_in("the inbox cannot be listed", async |client| client.inbox(&page).await).await
+    };
+    let list = page.fill(read).await?;
     let row = |entry: &InboxEntry| {
         let one = &entry.notification;
         let about = match &entry.message {

@@ -8,7 +8,7 @@ use super::context::Context;
 use super::download::{self, CsvStyle};
 use super::earnings::{ReportArgs, funds, print_period};
 use super::error::{CommandError, Exit};
-use super::product::{PageFlags, print_next_cursor};
+use super::paging::{PageFlags, print_next_cursor};
 use super::sales::latest;
 use crate::Client;
 

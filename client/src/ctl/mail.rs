@@ -6,7 +6,7 @@ use livedrop_proto::rest::messaging::{AdminMail, ListMail, MailState};
 
 use super::context::Context;
 use super::error::{CommandError, Exit};
-use super::product::{PageFlags, print_next_cursor};
+use super::paging::{PageFlags, print_next_cursor};
 
 #[derive(Debug, Subcommand)]
 pub enum Command {
@@ -120,18 +120,13 @@ async fn report_bounces(context: &Context, addresses: &[String], are_complaints:
     Ok(Exit::Ok)
 }
 
-/// Reads pages until there are enough mails: with a filter, a page can have few or none.
 async fn list(context: &Context, ListMailArgs { state, page }: ListMailArgs) -> Result<Exit, CommandError> {
-    let what = "the emails cannot be listed";
-    let mut query = ListMail { state: state.map(Into::into), limit: Some(page.limit), cursor: page.cursor };
-    let mut list = context.signed_in(what, async |client| client.mails(&query).await).await?;
-    while let Some(cursor) = list.next_cursor.take_if(|_| list.items.len() < page.limit as usize) {
-        query.limit = Some(page.limit - list.items.len() as u32);
-        query.cursor = Some(cursor);
-        let next = context.signed_in(what, async |client| client.mails(&query).await).await?;
-        list.items.extend(next.items);
-        (list.has_more, list.next_cursor) = (next.has_more, next.next_cursor);
-    }
+    let state: Option<MailState> = state.map(Into::into);
+    let read = async |PageFlags { limit, cursor }| {
+        let query = ListMail { state, limit: Some(limit), cursor };
+        context.signed_in("the emails cannot be listed", async |client| client.mails(&query).await).await
+    };
+    let list = page.fill(read).await?;
     let row = |mail: &AdminMail| {
         let about = mail.order_id.as_ref().unwrap_or(&mail.account_id).clone();
         let answer = mail.answer.clone().unwrap_or_else(|| "-".to_owned());

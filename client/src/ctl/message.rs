@@ -9,7 +9,7 @@ use livedrop_proto::rest::list::Page;
 use super::context::Context;
 use super::error::{CommandError, Exit};
 use super::output::print_note;
-use super::product::{PageFlags, print_next_cursor};
+use super::paging::{PageFlags, print_next_cursor};
 use super::text_file;
 use crate::IdempotencyKey;
 

@@ -50,6 +50,7 @@ mod now;
 mod options;
 mod order;
 mod output;
+mod paging;
 mod payments;
 mod peers;
 mod picks;

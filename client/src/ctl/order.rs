@@ -17,7 +17,7 @@ use livedrop_proto::rest::refunds::{NewRefund, QuoteRefund};
 
 use super::context::Context;
 use super::error::{CommandError, Exit};
-use super::product::{PageFlags, print_next_cursor};
+use super::paging::{PageFlags, print_next_cursor};
 use super::{delivery, discount, money, prompt, receipt};
 use crate::{Answer, Client, Error, IdempotencyKey};
 

@@ -14,7 +14,7 @@ use livedrop_proto::rest::products::ListProducts;
 
 use super::context::Context;
 use super::error::{CommandError, Exit};
-use super::output::print_note;
+use super::paging::{PageFlags, print_next_cursor};
 use super::{catalog, money};
 use crate::Client;
 
@@ -148,16 +148,6 @@ pub struct ListProductsArgs {
 }
 
 /// The flags of paginated lists.
-#[derive(Debug, Args)]
-pub struct PageFlags {
-    /// The maximum number of entries to show
-    #[arg(long, default_value_t = 20, value_parser = clap::value_parser!(u32).range(1..=100))]
-    pub limit: u32,
-    /// The cursor of the next page, as printed with the previous page
-    #[arg(long)]
-    pub cursor: Option<String>,
-}
-
 pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandError> {
     match command {
         Command::Create(mut args) => {
@@ -200,12 +190,14 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
             edit(context, &id, &change, &what).await?;
         }
         Command::List(ListProductsArgs { creator, tag, page }) => {
-            let PageFlags { limit, cursor } = page;
-            let query =
-                ListProducts { creator_id: creator, tag, limit: Some(limit), cursor, ..ListProducts::default() };
-            let list = context
-                .as_user("the products cannot be listed", async |client| client.sales().products(&query).await)
-                .await?;
+            let read = async |PageFlags { limit, cursor }| {
+                let (creator_id, tag) = (creator.clone(), tag.clone());
+                let query = ListProducts { creator_id, tag, limit: Some(limit), cursor, ..ListProducts::default() };
+                context
+                    .as_user("the products cannot be listed", async |client| client.sales().products(&query).await)
+                    .await
+            };
+            let list = page.fill(read).await?;
             let row =
                 |one: &Product| vec![one.id.clone(), one.name.clone(), money::show(&one.price), one.tags.join(",")];
             let rows = list.items.iter().map(row).collect();
@@ -241,16 +233,25 @@ async fn list_own(context: &Context, args: OwnProductsArgs) -> Result<(), Comman
         Status::Draft => ProductStatus::Draft,
         Status::Published => ProductStatus::Published,
     });
-    let query = ListOwnProducts::builder()
-        .maybe_q(Some(args.words.join(" ")).filter(|words| !words.is_empty()))
-        .maybe_status(status)
-        .limit(args.page.limit)
-        .maybe_cursor(args.page.cursor)
-        .build();
-    let what = "your products cannot be listed";
-    let list = context.signed_in(what, async |client| client.sales().own_products(&query).await).await?;
+    let read = async |PageFlags { limit, cursor }| {
+        let query = ListOwnProducts::builder()
+            .maybe_q(Some(args.words.join(" ")).filter(|words| !words.is_empty()))
+            .maybe_status(status)
+            .limit(limit)
+            .maybe_cursor(cursor)
+            .build();
+        let what = "your products cannot be listed";
+        context.signed_in(what, async |client| client.sales().own_products(&query).await).await
+    };
+    let list = args.page.fill(read).await?;
     let row = |product: &Product| {
-        let status = if product.draft { "draft" } else { "published" };
+        let status = if product.draft {
+            "draft"
+        } else if product.unlisted {
+            "unlisted"
+        } else {
+            "published"
+        };
         vec![product.id.clone(), product.name.clone(), money::show(&product.price), status.to_owned()]
     };
     context.output.list(&list, &["PRODUCT", "NAME", "PRICE", "STATUS"], list.items.iter().map(row).collect())?;
@@ -265,13 +266,6 @@ async fn edit(context: &Context, id: &str, change: &ChangeProduct, what: &str) -
         client.sales().edit_product(id, &etag, change).await
     };
     show(context, &context.signed_in(what, replace).await?)
-}
-
-/// Prints the flag that shows the next page.
-pub fn print_next_cursor(next_cursor: Option<&str>) {
-    if let Some(cursor) = next_cursor {
-        print_note(&format!("next page: --cursor {cursor}"));
-    }
 }
 
 /// Uploads pictures in this order, after all were read. Returns their ids.

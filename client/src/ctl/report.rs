@@ -5,7 +5,7 @@ use livedrop_proto::rest::abuse_reports::{AbuseReport, ListAbuseReports, ReportA
 
 use super::context::Context;
 use super::error::{CommandError, Exit};
-use super::product::{PageFlags, print_next_cursor};
+use super::paging::{PageFlags, print_next_cursor};
 use super::takedown::Ground;
 
 #[derive(Debug, Subcommand)]

@@ -24,7 +24,7 @@ use super::download::{self, CsvStyle};
 use super::error::{CommandError, Exit};
 use super::list_file::ListArgs;
 use super::output::print_note;
-use super::product::{PageFlags, print_next_cursor};
+use super::paging::{PageFlags, print_next_cursor};
 use super::{money, order, prompt, shared_addresses};
 use crate::IdempotencyKey;
 
@@ -234,8 +234,14 @@ impl FilterArgs {
 pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandError> {
     match command {
         Command::List { filters, page } => {
-            let (query, page, what) = (filters.into_query(), latest(page), "the orders cannot be listed");
-            let list = context.signed_in(what, async |client| client.list_sales(&query, &page).await).await?;
+            let query = filters.into_query();
+            let read = async |page: PageFlags| {
+                let page = latest(page);
+                context
+                    .signed_in("the orders cannot be listed", async |client| client.list_sales(&query, &page).await)
+                    .await
+            };
+            let list = page.fill(read).await?;
             print::list(context, &list, &list.items)?;
             print_next_cursor(list.next_cursor.as_deref());
         }

@@ -7,7 +7,7 @@ use super::context::Context;
 use super::error::{CommandError, ErrorContext, Exit};
 use super::money;
 use super::output::print_note;
-use super::product::{PageFlags, print_next_cursor};
+use super::paging::{PageFlags, print_next_cursor};
 
 #[derive(Debug, Args)]
 pub struct SearchArgs {

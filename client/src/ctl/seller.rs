@@ -6,7 +6,7 @@ use livedrop_proto::rest::sellers::{Application, ApplicationDecision, Applicatio
 
 use super::context::Context;
 use super::error::{CommandError, Exit};
-use super::product::{PageFlags, print_next_cursor};
+use super::paging::{PageFlags, print_next_cursor};
 
 #[derive(Debug, Subcommand)]
 pub enum Command {

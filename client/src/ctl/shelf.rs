@@ -8,7 +8,7 @@ use super::context::Context;
 use super::error::{CommandError, Exit};
 use super::money;
 use super::output::print_note;
-use super::product::{PageFlags, print_next_cursor};
+use super::paging::{PageFlags, print_next_cursor};
 use crate::IdempotencyKey;
 
 const COUNT_COLUMNS: [&str; 7] = ["VARIANT", "SHELF", "AVAILABLE", "HELD", "SOLD", "GONE", "NOTE"];
@@ -126,15 +126,18 @@ async fn list(context: &Context, args: ListArgs) -> Result<Exit, CommandError> {
         PlaceFlag::Sold => ShelfPlace::Sold,
         PlaceFlag::ToCheck => ShelfPlace::ToCheck,
     });
-    let query = ListOwnProducts::builder()
-        .maybe_q(Some(args.words.join(" ")).filter(|words| !words.is_empty()))
-        .maybe_place(place)
-        .units(true)
-        .limit(args.page.limit)
-        .maybe_cursor(args.page.cursor)
-        .build();
-    let what = "your shelf cannot be listed";
-    let found = context.signed_in(what, async |client| client.sales().own_products(&query).await).await?;
+    let read = async |PageFlags { limit, cursor }| {
+        let query = ListOwnProducts::builder()
+            .maybe_q(Some(args.words.join(" ")).filter(|words| !words.is_empty()))
+            .maybe_place(place)
+            .units(true)
+            .limit(limit)
+            .maybe_cursor(cursor)
+            .build();
+        let what = "your shelf cannot be listed";
+        context.signed_in(what, async |client| client.sales().own_products(&query).await).await
+    };
+    let found = args.page.fill(read).await?;
 
     let mut rows = Vec::new();
     for product in &found.items {

@@ -7,7 +7,7 @@ use livedrop_proto::rest::sellers::{self, NewTakedown, Takedown};
 use super::context::Context;
 use super::error::{CommandError, Exit};
 use super::output::print_note;
-use super::product::{PageFlags, print_next_cursor};
+use super::paging::{PageFlags, print_next_cursor};
 use crate::{Client, Error};
 
 #[derive(Debug, Subcommand)]

@@ -14,6 +14,7 @@ mod earnings;
 mod emergencies;
 mod handle;
 mod help;
+mod long_lists;
 mod look;
 mod messaging;
 mod newer_server;

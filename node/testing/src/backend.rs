@@ -198,9 +198,14 @@ impl FakeBackend {
             }
         }
 
-        // Likewise, a shop without drops has no shelves to count, and nothing to enter in the journal.
+        // Likewise, a shop without drops has no shelves to count, and nothing to index or to enter in the journal.
         let has_drops = rows.range(vec![keys::DROP]..vec![keys::DROP + 1]).next().is_some();
-        for (feature, marker) in [(Feature::Shelf, keys::SHELF_BACKFILL), (Feature::Journal, keys::JOURNAL_BACKFILL)] {
+        let backfills = [
+            (Feature::Shelf, keys::SHELF_BACKFILL),
+            (Feature::Journal, keys::JOURNAL_BACKFILL),
+            (Feature::ListedIndexes, keys::LISTED_DROP_BACKFILL),
+        ];
+        for (feature, marker) in backfills {
             if !feature.is_in(rules.into()) {
                 rows.retain(|key, _| key[0] != marker[0]);
             } else if !has_drops {

@@ -31,6 +31,7 @@ mod live;
 mod look;
 mod mail_links;
 mod many_creators;
+mod many_links;
 mod messages;
 mod now_and_errors;
 mod on_a_node;

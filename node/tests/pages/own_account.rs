@@ -106,6 +106,21 @@ async fn sessions_are_seen_and_ended() {
 }
 
 #[tokio::test]
+async fn signing_out_elsewhere_ends_more_sessions_than_one_page_lists() {
+    let shop = sample_shop().await;
+    for _ in 0..105 {
+        shop.sign_in("ada").await;
+    }
+    let first = shop.get("ada", "/v1/sessions").await;
+    assert_eq!((first["items"].as_array().unwrap().len(), &first["has_more"]), (100, &Value::Bool(true)));
+
+    let mut ada = Browser::signed_in(&shop, "ada").await;
+    ada.submit_form("/settings/sessions", "/settings/sessions/others/end", &[]).await;
+    shop.sign_in("ada").await;
+    assert_eq!(shop.get("ada", "/v1/sessions").await["items"].as_array().unwrap().len(), 2);
+}
+
+#[tokio::test]
 async fn a_new_key_is_shown_once() {
     let shop = sample_shop().await;
     let mut ada = Browser::signed_in(&shop, "ada").await;

@@ -82,8 +82,26 @@ fn paths(pattern: &str) -> Vec<String> {
     KNOWN.iter().map(|known| format!("{start}{known}{end}")).filter(|path| !path.contains('{')).collect()
 }
 
+/// The outbox of a demo has everybody's emails, and streams do not end.
+fn is_walked(pattern: &&str) -> bool {
+    !["/outbox", "/events", "/live"].iter().any(|end| pattern.contains(end))
+}
+
+pub async fn api_paths(shop: &Shop) -> Vec<String> {
+    let document = shop.get("", "/openapi.json").await;
+    let routes = document["paths"].as_object().unwrap().iter().filter(|(_, methods)| methods.get("get").is_some());
+    routes.map(|(pattern, _)| pattern.as_str()).filter(is_walked).flat_map(paths).collect()
+}
+
+pub fn page_paths() -> Vec<String> {
+    let table = include_str!("../../pages/src/routes.rs");
+    let patterns = table.split('"').filter(|part| part.starts_with('/') && !part.contains(char::is_whitespace));
+    let is_public = |pattern: &&str| !pattern.starts_with("/studio") && !pattern.starts_with("/ops");
+    patterns.filter(is_public).filter(is_walked).flat_map(paths).collect()
+}
+
 /// What a stream sends until it has named the last public drop.
-async fn read_stream(shop: &Shop, mut body: Body) -> String {
+pub async fn read_stream(shop: &Shop, mut body: Body) -> String {
     let mut text = String::new();
     while !shop.with_names(&text).contains("drp_last") {
         let frame = body.frame().await.expect("the stream goes on").unwrap();
@@ -92,7 +110,7 @@ async fn read_stream(shop: &Shop, mut body: Body) -> String {
     text
 }
 
-async fn open_stream(shop: &Shop, query: &str) -> Body {
+pub async fn open_stream(shop: &Shop, query: &str) -> Body {
     let request = Request::get(format!("/v1/events{query}"));
     let request = request.header(header::AUTHORIZATION, format!("Bearer {}", shop.token("ada")));
     let response = shop.router(0).oneshot(request.body(Body::empty()).unwrap()).await.unwrap();
@@ -125,13 +143,8 @@ async fn no_list_search_stream_or_email_has_what_is_unlisted() {
     let resumed = open_stream(&shop, &format!("?last_event_id={before}")).await;
     assert_secret(&shop, "the resumed stream", &read_stream(&shop, resumed).await);
 
-    // The outbox of a demo has everybody's emails, and streams do not end.
-    let is_walked = |pattern: &&str| !["/outbox", "/events", "/live"].iter().any(|end| pattern.contains(end));
-
-    let document = shop.get("", "/openapi.json").await;
-    let routes = document["paths"].as_object().unwrap().iter().filter(|(_, methods)| methods.get("get").is_some());
     let mut found = 0;
-    for path in routes.map(|(pattern, _)| pattern.as_str()).filter(is_walked).flat_map(paths) {
+    for path in api_paths(&shop).await {
         for caller in ["", "ada"] {
             let (status, response) = shop.try_call(caller, &format!("GET {path}"), Value::Null).await;
             found += usize::from(status == 200);
@@ -146,11 +159,8 @@ async fn no_list_search_stream_or_email_has_what_is_unlisted() {
     }
     assert!(found > 200, "only {found} requests were answered");
 
-    let table = include_str!("../../pages/src/routes.rs");
-    let patterns = table.split('"').filter(|part| part.starts_with('/') && !part.contains(char::is_whitespace));
-    let is_public = |pattern: &&str| !pattern.starts_with("/studio") && !pattern.starts_with("/ops");
     let mut browsers = [Browser::new(&shop), Browser::signed_in(&shop, "ada").await];
-    for path in patterns.filter(is_public).filter(is_walked).flat_map(paths) {
+    for path in page_paths() {
         for browser in &mut browsers {
             let response = browser.request(Request::get(&path).body(Body::empty()).unwrap()).await;
             let headers = format!("{:?}", response.headers());

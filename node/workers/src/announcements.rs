@@ -68,8 +68,9 @@ fn neighbours(view: &dyn View, drop: &Drop, kind: Kind) -> Result<Vec<Drop>, Fat
         Kind::Published | Kind::Reminder => Stage::Upcoming,
         _ => return Ok(Vec::new()),
     };
-    let mut found = drops::list_of_creator(view, drop.creator_id, Some(stage), None, EXAMINED_MAX)?;
-    found.retain(|other| !other.is_unlisted() && share_news(drop, other, kind));
+    let filter = drops::Filter { stage: Some(stage), creator: Some(drop.creator_id), product: None };
+    let mut found = drops::listed(view, filter, None, EXAMINED_MAX)?;
+    found.retain(|other| share_news(drop, other, kind));
     Ok(found)
 }
 

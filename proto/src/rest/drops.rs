@@ -194,6 +194,9 @@ pub struct ListDrops {
     pub status: Option<DropStage>,
     /// `usr_…`: only drops of this creator.
     pub creator_id: Option<String>,
+    /// `true`: only the drops that everybody sees. Otherwise their creator and operators also get those that are unlisted
+    /// or taken down, in the list of a creator or a product.
+    pub public: Option<bool>,
     /// The page size, 1 to 100; 20 when absent.
     #[param(minimum = 1, maximum = 100, default = 20)]
     pub limit: Option<u32>,

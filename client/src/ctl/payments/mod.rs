@@ -12,7 +12,7 @@ use super::context::Context;
 use super::error::{CommandError, Exit};
 use super::money;
 use super::order::status_word;
-use super::product::{PageFlags, print_next_cursor};
+use super::paging::{PageFlags, print_next_cursor};
 
 #[derive(Debug, Subcommand)]
 pub enum Command {

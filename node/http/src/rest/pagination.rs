@@ -54,6 +54,7 @@ cursor_for_id!(
     livedrop_domain::MessageId = b'M',
     livedrop_domain::DiscountId = b'D',
     livedrop_domain::ReportId = b'R',
+    livedrop_domain::SessionId = b'N',
 );
 
 impl Cursor for livedrop_domain::selling::orders::Position {
@@ -138,6 +139,7 @@ pub struct Paged<P> {
     pub headers: HeaderMap,
     pub consistency: Option<Consistency>,
     uri: Uri,
+    has_limit: bool,
 }
 
 impl<P: Cursor, S: Send + Sync> FromRequestParts<S> for Paged<P> {
@@ -147,11 +149,16 @@ impl<P: Cursor, S: Send + Sync> FromRequestParts<S> for Paged<P> {
         let Params(Page { limit, cursor, consistency }) = Params::from_request_parts(parts, state).await?;
         let Ok(OriginalUri(uri)) = OriginalUri::from_request_parts(parts, state).await;
         let request = PageRequest::new(limit, cursor.as_deref())?;
-        Ok(Paged { request, headers: parts.headers.clone(), consistency, uri })
+        Ok(Paged { request, headers: parts.headers.clone(), consistency, uri, has_limit: limit.is_some() })
     }
 }
 
 impl<P: Cursor> Paged<P> {
+    /// The page size of a list that is by default as long as it can be.
+    pub fn limit_or_most(&self) -> usize {
+        if self.has_limit { self.request.limit } else { LIMIT_MAX as usize }
+    }
+
     /// Reads the state with the requested consistency, by default locally.
     pub async fn read<T>(
         &self,

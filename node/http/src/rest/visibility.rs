@@ -12,8 +12,10 @@ use super::middleware::rights;
 use super::problem::Problem;
 use super::response::ApiResponse;
 
-/// The maximum number of omitted entries that a page skips. It then ends early, with a cursor.
+/// After so many omitted entries a page ends early, with a cursor.
 const SKIPPED_MAX: usize = 1_000;
+/// An id begins with the millisecond in which it was made, and these further bits are random.
+const RANDOM_BITS: u32 = 80;
 
 /// The caller of a public route.
 #[derive(Debug, Clone, Copy)]
@@ -82,41 +84,82 @@ impl Listing {
 }
 
 /// A page of a list without the entries that its reader may not see.
-pub struct VisiblePage<T, P> {
+pub struct VisiblePage<T> {
     pub items: Vec<T>,
-    /// Where to continue, if there may be more.
-    pub next: Option<P>,
+    /// The id below which to continue, if there may be more. It is never that of an omitted entry.
+    pub next: Option<[u8; 16]>,
     /// Whether it has hidden entries, and so must not be cached.
     pub is_private: bool,
 }
 
-/// Collects `limit` entries after `after`. `fetch` returns at most so many entries after a position, with their positions.
-pub fn visible_page<T, P: Copy>(
-    (mut after, limit): (Option<P>, usize),
-    fetch: impl Fn(Option<P>, usize) -> Result<Vec<(P, T)>, FatalError>,
+/// Collects `limit` entries with ids below `before`. `fetch` returns at most so many entries below an id, newest first,
+/// with their ids.
+pub fn visible_page<T>(
+    mut before: Option<[u8; 16]>,
+    limit: usize,
+    fetch: impl Fn(Option<[u8; 16]>, usize) -> Result<Vec<([u8; 16], T)>, FatalError>,
     listing: impl Fn(&T) -> Result<Listing, FatalError>,
-) -> Result<VisiblePage<T, P>, FatalError> {
-    let (mut page, mut skipped) = (VisiblePage { items: Vec::new(), next: None, is_private: false }, 0);
-    // The cursor of a full page is not the position of an omitted entry, since the id of an unlisted drop is its link.
-    let mut last_shown = after;
-    while skipped < SKIPPED_MAX {
-        let found = fetch(after, limit + 1)?;
+) -> Result<VisiblePage<T>, FatalError> {
+    let mut page = VisiblePage { items: Vec::new(), next: None, is_private: false };
+    let mut last_shown = before;
+    let mut skipped = 0;
+    loop {
+        let found = fetch(before, limit + 1)?;
         let is_last = found.len() <= limit;
-        for (position, entry) in found {
+        for (id, entry) in found {
+            // A page that ends early does so between two milliseconds, so that its cursor is only a time.
+            let boundary = before.map(start_of_millisecond);
+            if skipped >= SKIPPED_MAX && Some(id) < boundary {
+                return Ok(VisiblePage { next: boundary, ..page });
+            }
+
             match listing(&entry)? {
                 Listing::Omitted => skipped += 1,
                 _ if page.items.len() == limit => return Ok(VisiblePage { next: last_shown, ..page }),
                 shown => {
                     page.is_private |= matches!(shown, Listing::Private);
                     page.items.push(entry);
-                    last_shown = Some(position);
+                    last_shown = Some(id);
                 }
             }
-            after = Some(position);
+            before = Some(id);
         }
         if is_last {
             return Ok(page);
         }
     }
-    Ok(VisiblePage { next: after, ..page })
+}
+
+fn start_of_millisecond(id: [u8; 16]) -> [u8; 16] {
+    ((u128::from_be_bytes(id) >> RANDOM_BITS) << RANDOM_BITS).to_be_bytes()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn cursors_name_no_omitted_entry_and_lose_no_shown_one() {
+        // Seven ids share each millisecond.
+        let id = |n: u128| (((n / 7) << RANDOM_BITS) + n % 7 + 1).to_be_bytes();
+        let is_shown = |n: &u128| [0, 1, 2_399, 2_400, 2_401, 3_500].contains(n);
+        let fetch = |before: Option<[u8; 16]>, count| {
+            let older = (0..5_000).rev().filter(|n| before.is_none_or(|before| id(*n) < before));
+            Ok(older.take(count).map(|n| (id(n), n)).collect())
+        };
+        let listing = |n: &u128| Ok(if is_shown(n) { Listing::Public } else { Listing::Omitted });
+
+        for limit in [1, 2, 9, 100] {
+            let mut page = visible_page(None, limit, fetch, listing).unwrap();
+            assert!(page.items.is_empty(), "the page has not ended early");
+
+            let mut shown = Vec::new();
+            while let Some(cursor) = page.next {
+                assert!((0..5_000).all(|n| is_shown(&n) || id(n) != cursor));
+                page = visible_page(Some(cursor), limit, fetch, listing).unwrap();
+                shown.append(&mut page.items);
+            }
+            assert_eq!(shown, [3_500, 2_401, 2_400, 2_399, 1, 0]);
+        }
+    }
 }

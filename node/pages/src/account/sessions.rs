@@ -3,6 +3,7 @@
 use askama::Template;
 use axum::extract::{Path, Query};
 use livedrop_proto::rest::accounts::OpenSession;
+use livedrop_proto::rest::list;
 use livedrop_proto::rest::operations as op;
 
 use super::delete;
@@ -33,8 +34,16 @@ pub async fn show(context: RequestContext, Query(offset): Query<Offset>) -> Resu
 }
 
 async fn sessions(context: &RequestContext) -> Result<Vec<OpenSession>, PageError> {
-    let sessions = context.api().get(op::ListSessions::new()).await?;
-    Ok(sessions.items)
+    let mut all = Vec::new();
+    let mut query = list::Page::default();
+    loop {
+        let page = context.api().get(op::ListSessions::new().with_query(query)).await?;
+        all.extend(page.items);
+        if page.next_cursor.is_none() {
+            return Ok(all);
+        }
+        query = list::Page { cursor: page.next_cursor, ..list::Page::default() };
+    }
 }
 
 /// The address of a form, opened as a page.

@@ -164,7 +164,8 @@ async fn find_early_access(context: &RequestContext, drop: &Drop) -> Option<(Str
     if drop.access.is_some() || !(drop.status == DropStatus::Upcoming || takes_entries) {
         return None;
     }
-    let live = ListDrops { status: Some(DropStage::Live), limit: Some(100), ..ListDrops::default() };
+    let live =
+        ListDrops { status: Some(DropStage::Live), public: Some(true), limit: Some(100), ..ListDrops::default() };
     let list = op::ListDrops::new().with_query(live).with_extra_query(OfProduct::new(&drop.product.id));
     let others = context.api().get(list).await.ok()?.items.into_iter();
     others.filter(|other| other.status == DropStatus::Live).find_map(|other| Some((other.id, other.access?)))

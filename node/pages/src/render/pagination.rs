@@ -1,7 +1,7 @@
 //! Pagination of long lists.
 
 use livedrop_proto::rest::List;
-use livedrop_proto::rest::list::Page;
+use livedrop_proto::rest::list::{LIMIT_MAX, Page};
 use livedrop_proto::rest::operations::Operation;
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
@@ -10,7 +10,7 @@ use crate::render::format;
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
 
-/// The most pages of the API that [`fetch_filtered`](PageParams::fetch_filtered) reads at once.
+/// The most pages of the API that are read for one page, which then ends with a link to the next.
 const READS_MAX: usize = 200;
 
 /// The cursor of a page; empty for the first.
@@ -27,6 +27,41 @@ pub struct ListPage<T> {
     pub more: Option<String>,
 }
 
+impl<T> ListPage<T> {
+    fn of(list: List<T>, address: &str) -> Self {
+        ListPage { items: list.items, more: list.next_cursor.map(|cursor| PageParams { cursor }.url(address)) }
+    }
+}
+
+/// Reads a list of the API from `first` on, past pages that are empty although more follow.
+pub async fn read_some<T: DeserializeOwned, O: Operation<Response = List<T>>>(
+    context: &RequestContext,
+    list: impl Fn(Page) -> O,
+    first: Page,
+) -> Result<List<T>, PageError> {
+    read_enough(context, list, first, 1).await
+}
+
+async fn read_enough<T: DeserializeOwned, O: Operation<Response = List<T>>>(
+    context: &RequestContext,
+    list: impl Fn(Page) -> O,
+    first: Page,
+    enough: usize,
+) -> Result<List<T>, PageError> {
+    let mut found = context.api().get(list(first.clone())).await?;
+    for _ in 1..READS_MAX {
+        if found.items.len() >= enough || found.next_cursor.is_none() {
+            break;
+        }
+
+        let next = context.api().get(list(Page { cursor: found.next_cursor.take(), ..first.clone() })).await?;
+        found.items.extend(next.items);
+        found.has_more = next.has_more;
+        found.next_cursor = next.next_cursor;
+    }
+    Ok(found)
+}
+
 impl PageParams {
     /// Reads at most `limit` items of a list of the API, for the page at `address`. `list` returns the operation
     /// that reads one page of it.
@@ -37,8 +72,7 @@ impl PageParams {
         limit: usize,
         address: &str,
     ) -> Result<ListPage<T>, PageError> {
-        let List { items, next_cursor, .. } = context.api().get(list(self.page(limit))).await?;
-        Ok(ListPage { items, more: next_cursor.map(|cursor| PageParams { cursor }.url(address)) })
+        Ok(ListPage::of(read_some(context, list, self.page(limit)).await?, address))
     }
 
     /// As [`fetch`](PageParams::fetch), for lists whose pages may have few items although there are more: reads on
@@ -50,17 +84,8 @@ impl PageParams {
         enough: usize,
         address: &str,
     ) -> Result<ListPage<T>, PageError> {
-        let (mut items, mut next, mut reads) = (Vec::new(), Some(self.clone()), 0);
-        while items.len() < enough
-            && reads < READS_MAX
-            && let Some(from) = next.take()
-        {
-            let page = context.api().get(list(from.page(enough.min(100)))).await?;
-            items.extend(page.items);
-            next = page.next_cursor.map(|cursor| PageParams { cursor });
-            reads += 1;
-        }
-        Ok(ListPage { items, more: next.map(|next| next.url(address)) })
+        let first = self.page(enough.min(LIMIT_MAX as usize));
+        Ok(ListPage::of(read_enough(context, list, first, enough).await?, address))
     }
 
     fn page(&self, limit: usize) -> Page {

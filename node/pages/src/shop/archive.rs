@@ -10,6 +10,7 @@ use livedrop_proto::rest::operations as op;
 
 use super::card::ProductCard;
 use crate::render::layout::{Frame, Page};
+use crate::render::pagination::read_some;
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
 use crate::views::links;
@@ -45,7 +46,7 @@ pub async fn show_older(
 async fn view(context: &RequestContext, id: &str, cursor: Option<String>) -> Result<Page, PageError> {
     let creator = context.api().get(op::ReadCreatorWithLook::new(id)).await?;
     let page = list::Page { cursor, ..list::Page::first(PAGE_SIZE) };
-    let archive = context.api().get(op::ListArchive::new(id).with_query(page)).await?;
+    let archive = read_some(context, |page| op::ListArchive::new(id).with_query(page), page).await?;
     let creator_url = links::path(context, id).await;
     Page::render(&ArchivePage {
         frame: context.frame().with_creator(&creator, &creator_url),

@@ -14,6 +14,7 @@ use super::card::{self, ProductCard};
 use super::follow_button::FollowButton;
 use crate::render::format;
 use crate::render::layout::{Frame, Page};
+use crate::render::pagination::read_some;
 use crate::serving::error_page::PageError;
 use crate::serving::page_cache::{Cacheable, Subject, estimate_bytes};
 use crate::serving::request_context::RequestContext;
@@ -94,7 +95,7 @@ impl CreatorShop {
         let query = StorefrontQuery::builder().creator_id(id).limit(CARDS_MAX).build();
         let (open, past) = tokio::try_join!(
             context.api().get(op::ReadStorefront::new().with_query(query)),
-            context.api().get(op::ListArchive::new(id).with_query(list::Page::first(ARCHIVED_CARDS))),
+            read_some(&context, |page| op::ListArchive::new(id).with_query(page), list::Page::first(ARCHIVED_CARDS)),
         )?;
 
         let drops: Vec<&ListedDrop> = open.on_sale.iter().chain(&open.upcoming).chain(&past.items).collect();

@@ -67,11 +67,9 @@ pub async fn view(context: &RequestContext, id: &str) -> Result<Page, PageError>
 }
 
 async fn last_drop(context: &RequestContext, product_id: &str) -> Result<Option<String>, PageError> {
-    let query = ListDrops { status: Some(DropStage::Ended), ..ListDrops::default() };
+    let query = ListDrops { status: Some(DropStage::Ended), public: Some(true), ..ListDrops::default() };
     let list = op::ListDrops::new().with_query(query).with_extra_query(OfProduct::new(product_id));
-    // The seller's own list has her unlisted drops, and she is to see what others do.
-    let listed = context.api().get(list).await?.items.into_iter().filter(|drop| !drop.is_unlisted());
-    let ended = listed.filter(|drop| drop.status == DropStatus::Ended);
+    let ended = context.api().get(list).await?.items.into_iter().filter(|drop| drop.status == DropStatus::Ended);
     Ok(ended.min_by_key(|drop| drop.access.is_some()).map(|drop| drop.id))
 }
 

@@ -62,11 +62,7 @@ pub async fn show(context: RequestContext, Query(params): Query<DropsParams>) ->
         op::ListOwnDrops::new().with_query(wanted.build())
     };
     let from = PageParams { cursor: params.cursor };
-    let mut page = from.fetch(&context, list, DROPS_PER_PAGE, &url).await?;
-    if page.items.is_empty() && page.more.is_some() {
-        // A search ends a page early after many drops that do not match.
-        page = from.fetch_filtered(&context, list, 1, &url).await?;
-    }
+    let page = from.fetch(&context, list, DROPS_PER_PAGE, &url).await?;
     Page::render(&DropsPage {
         frame: context.frame(),
         states: STATES.map(|(name, id, _)| Tab::new(state_url(name), t(id), name == state)).into(),

@@ -1,11 +1,23 @@
-//! The drops of a product that are planned or sell, for pages that link to them.
+//! The drops that are planned or sell, for pages that link to them.
 
 use livedrop_proto::rest::drops::{DropStage, ListDrops, OfProduct};
 use livedrop_proto::rest::models::Drop;
 use livedrop_proto::rest::operations as op;
 
 use super::wording::{drop_name, drop_price};
+use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
+
+/// The visitor's newest drops without sales by link, of which there can be any number.
+pub async fn newest_public(
+    context: &RequestContext,
+    status: Option<DropStage>,
+    limit: u32,
+) -> Result<Vec<Drop>, PageError> {
+    let creator_id = Some(context.require_creator()?.id.clone());
+    let query = ListDrops { status, creator_id, public: Some(true), limit: Some(limit), ..ListDrops::default() };
+    Ok(context.api().get(op::ListDrops::new().with_query(query)).await?.items)
+}
 
 pub struct OpenDrop {
     pub id: String,

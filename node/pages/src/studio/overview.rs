@@ -8,6 +8,7 @@ mod tasks;
 use askama::Template;
 use axum::extract::Query;
 use livedrop_proto::rest::drops::{DropStage, DropStatus};
+use livedrop_proto::rest::models::Drop;
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::studio::OwnDrops;
 use livedrop_texts::t;
@@ -67,18 +68,28 @@ impl OverviewPage {
     }
 }
 
+/// The newest drops in a stage, followed by the public ones that sales by link would push off the page.
+async fn drops_in(context: &RequestContext, stage: DropStage) -> Result<Vec<Drop>, PageError> {
+    let query = OwnDrops::builder().status(stage).limit(DROPS_PER_STAGE).build();
+    let newest = context.api().get(op::ListOwnDrops::new().with_query(query)).await?;
+
+    let mut drops = newest.items;
+    if newest.has_more && drops.iter().any(Drop::is_unlisted) {
+        let mut public = super::open_drops::newest_public(context, Some(stage), DROPS_PER_STAGE).await?;
+        public.retain(|drop| drops.iter().all(|known| known.id != drop.id));
+        drops.extend(public);
+    }
+    Ok(drops)
+}
+
 pub async fn show(context: RequestContext, Query(params): Query<OverviewParams>) -> Result<Page, PageError> {
     let account = context.require_creator()?;
-    let drops = |stage| {
-        let query = OwnDrops::builder().status(stage).limit(DROPS_PER_STAGE).build();
-        context.api().get(op::ListOwnDrops::new().with_query(query))
-    };
     let (standing, (period, summary), progress, live, scheduled) = tokio::try_join!(
         SellerNotices::load(&context),
         revenue::until_today(&context, &params.period),
         Progress::load(&context, &account.id),
-        drops(DropStage::Live),
-        drops(DropStage::Upcoming),
+        drops_in(&context, DropStage::Live),
+        drops_in(&context, DropStage::Upcoming),
     )?;
     // While the cluster is being upgraded there are no counts, and a creator with a drop may have orders.
     let has_orders = summary.as_ref().map_or(progress.has_drops(), |summary| summary.counts.all > 0);
@@ -92,7 +103,7 @@ pub async fn show(context: RequestContext, Query(params): Query<OverviewParams>)
         let due = pickups::to_do(&context).await?;
         tasks.extend(due.into_iter().map(Task::of_pickup));
     }
-    tasks.extend(pickups::fully_booked(&live.items, context.now()).into_iter().map(Task::of_pickup));
+    tasks.extend(pickups::fully_booked(&live, context.now()).into_iter().map(Task::of_pickup));
     if checklist.is_empty() {
         tasks.extend(progress.tasks());
     }
@@ -125,7 +136,7 @@ pub async fn show(context: RequestContext, Query(params): Query<OverviewParams>)
         suggestions.push(Task::new("lock", t("task-second-factor"), "/settings/sign-in"));
     }
 
-    let mut open = [live.items, scheduled.items].concat();
+    let mut open = [live, scheduled].concat();
     open.retain(|drop| drop.main_drop_id.is_none());
     let position = open.iter().position(|drop| !drop.is_unlisted());
     let first_listed = position.map(|index| open.remove(index));

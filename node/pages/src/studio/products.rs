@@ -1,6 +1,7 @@
 //! One page of a creator's products, for the shelf and for the planner's picker.
 
 use askama::Template;
+use livedrop_proto::rest::list;
 use livedrop_proto::rest::models::Product;
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::planning::{ListOwnProducts, ProductStatus};
@@ -9,6 +10,7 @@ use serde::{Deserialize, Serialize};
 
 use super::shelf::ProductRow;
 use crate::render::layout::{Frame, Page};
+use crate::render::pagination::read_some;
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
 
@@ -44,7 +46,7 @@ impl ProductParams {
         self.q.is_empty() && self.status.is_empty() && self.place.is_empty() && self.cursor.is_empty()
     }
 
-    fn query(&self) -> ListOwnProducts {
+    fn query(&self, cursor: Option<String>) -> ListOwnProducts {
         let given = |text: &str| Some(text.trim().to_owned()).filter(|text| !text.is_empty());
         let status = match self.status.as_str() {
             "draft" => Some(ProductStatus::Draft),
@@ -63,7 +65,7 @@ impl ProductParams {
             .maybe_q(given(&self.q))
             .maybe_status(status)
             .maybe_place(place)
-            .maybe_cursor(given(&self.cursor))
+            .maybe_cursor(cursor.or_else(|| given(&self.cursor)))
             .units(true)
             .limit(PAGE_SIZE)
             .build()
@@ -79,7 +81,8 @@ pub struct ProductList {
 
 impl ProductList {
     pub async fn load(context: &RequestContext, params: ProductParams, path: &str) -> Result<Self, PageError> {
-        let found = context.api().get(op::ListOwnProducts::new().with_query(params.query())).await?;
+        let list = |page: list::Page| op::ListOwnProducts::new().with_query(params.query(page.cursor));
+        let found = read_some(context, list, list::Page::default()).await?;
         let rows = found.items.iter().map(|product| ProductRow::new(product, product.shelf.as_ref())).collect();
         let more = found.next_cursor.map(|cursor| ProductParams { cursor, ..params.clone() }.url(path));
         Ok(ProductList { params, rows, more })

@@ -9,7 +9,6 @@ use livedrop_proto::rest::api_keys::Sites;
 use livedrop_proto::rest::drops::DropStage;
 use livedrop_proto::rest::models::Drop;
 use livedrop_proto::rest::operations as op;
-use livedrop_proto::rest::studio::OwnDrops;
 
 use super::field_errors::FieldErrors;
 use super::navigation::SavedParams;
@@ -60,10 +59,7 @@ impl SitePage {
             origins.push(String::new());
         }
 
-        let list = |stage| {
-            let query = OwnDrops::builder().status(stage).limit(DROPS_PER_STAGE).build();
-            context.api().get(op::ListOwnDrops::new().with_query(query))
-        };
+        let list = |stage| super::open_drops::newest_public(context, Some(stage), DROPS_PER_STAGE);
         let (scheduled, live) = tokio::try_join!(list(DropStage::Upcoming), list(DropStage::Live))?;
 
         Ok(SitePage {
@@ -71,7 +67,7 @@ impl SitePage {
             origins,
             was_saved: false,
             errors: FieldErrors::default(),
-            drops: scheduled.items.into_iter().chain(live.items).filter(|drop| !drop.is_unlisted()).collect(),
+            drops: [scheduled, live].concat(),
             webhooks,
             begins_with_webhooks: false,
         })

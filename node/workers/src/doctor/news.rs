@@ -53,9 +53,10 @@ pub(super) async fn check(
     .await?;
 
     let mut beyond_quota = Vec::new();
-    let upcoming = read_state(backend, |view| drops::starting(view, now, now.after_ms(LEAD_MAX_MS), DROPS_MAX))?.value;
+    let mut upcoming = read_state(backend, |view| drops::next_to_open(view, Default::default(), DROPS_MAX))?.value;
+    upcoming.retain(|drop| now < drop.starts_at && drop.starts_at <= now.after_ms(LEAD_MAX_MS));
     visit(backend, &upcoming, |view, drop| {
-        if drop.is_unlisted() || drop.has_room() && drop.room_opens_at() <= now {
+        if drop.has_room() && drop.room_opens_at() <= now {
             return Ok(());
         }
 

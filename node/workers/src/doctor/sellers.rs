@@ -34,7 +34,8 @@ pub(super) fn check(doctor: &Doctor) -> Finding {
     } else if config.sellers.approval == SellerApproval::Open {
         "Anybody can sign up and sell"
     } else {
-        return check.ok("At most one creator sells, and new ones need approval.");
+        return check
+            .ok(format!("The newest {DROPS_READ} drops have at most one seller, and new sellers need approval."));
     };
     check.warning(
         format!(

@@ -26,7 +26,9 @@ fn findings(view: &dyn View, now: Timestamp) -> Result<Vec<Finding>, FatalError>
     let mut pending = payments::with_late_refund(view, None, READ_MAX)?;
     pending.retain(|payment| payment.overdue() > 0 && !payment.needs_gateway());
     let mut unknown = Vec::new();
-    for payment in payments::open(view, None, READ_MAX)? {
+    let open = payments::open(view, None, READ_MAX)?;
+    let has_more = open.len() == READ_MAX;
+    for payment in open {
         let is_lost = payments::is_disconnected(view, &payment)?;
         let is_old = now.since_ms(payment.started_at) >= DAY_MS;
         let has_unknown_charge = payment.stage == Stage::Abandoned && (is_lost || is_old);
@@ -54,7 +56,9 @@ fn findings(view: &dyn View, now: Timestamp) -> Result<Vec<Finding>, FatalError>
         "has a charge or a dispute whose result the shop cannot get from Stripe",
         "Find it out in Stripe's dashboard or from the seller, and record it with `livedropctl payments settle`",
     ));
-    if findings.is_empty() {
+    if findings.is_empty() && has_more {
+        findings.push(CHECK.ok(format!("None of the {READ_MAX} oldest open payments waits for a person.")));
+    } else if findings.is_empty() {
         findings.push(CHECK.ok("No payment or refund waits for a person."));
     }
     Ok(findings)

@@ -5,14 +5,13 @@ use std::collections::BTreeMap;
 use livedrop_consensus::backend::{Backend, read_state};
 use livedrop_domain::notifying::messaging::{Kind, NewMail};
 use livedrop_domain::people::sellers;
-use livedrop_domain::selling::drops::{self, Drop, Phase};
+use livedrop_domain::selling::drops::{self, Drop, Stage};
 use livedrop_domain::selling::waitlist;
-use livedrop_domain::{DropId, FatalError, MailId, Timestamp};
+use livedrop_domain::{DropId, FatalError, MailId, Timestamp, View};
 
 /// Applying waits while waiters are read.
 const WAITERS_PER_READ: usize = 250;
-/// How many of a product's newest drops are searched for waiters.
-const DROPS_EXAMINED: usize = 8;
+const DROPS_PER_READ: usize = 16;
 
 /// A mail for each who waits, in another drop, for a product of this one, if it was created `at` that time.
 pub fn mails(backend: &dyn Backend, scheduled: DropId, at: Timestamp) -> Result<Vec<NewMail>, FatalError> {
@@ -22,13 +21,21 @@ pub fn mails(backend: &dyn Backend, scheduled: DropId, at: Timestamp) -> Result<
         return Ok(Vec::new());
     };
     let products = rerun.product_ids();
-    // Entrants of a waiting room that is still to open are in its waitlists too.
-    let is_on_sale = |drop: &Drop| drop.id != scheduled && matches!(drop.phase, Phase::Live | Phase::Paused);
+
+    // Only drops that have opened count, since the entrants of a waiting room are in its waitlists too.
     let mut earlier = BTreeMap::new();
-    for product in &products {
-        let found = read_state(backend, |view| drops::of_product(view, *product, None, DROPS_EXAMINED))?.value;
-        earlier.extend(found.into_iter().filter(is_on_sale).map(|drop| (drop.id, drop)));
+    let mut before = None;
+    loop {
+        let live =
+            |view: &dyn View| drops::list_of_creator(view, rerun.creator_id, Some(Stage::Live), before, DROPS_PER_READ);
+        let page = read_state(backend, live)?.value;
+        let Some(last) = page.last() else { break };
+        before = Some(last.id);
+
+        let shares_product = |drop: &Drop| drop.id != scheduled && !drop.product_ids().is_disjoint(&products);
+        earlier.extend(page.into_iter().filter(shares_product).map(|drop| (drop.id, drop)));
     }
+
     let mut mails = Vec::new();
     for drop in earlier.values() {
         let is_sold_again = |item: u16| products.contains(&drop.product_and_price(item.into()).0);

@@ -33,7 +33,16 @@ pub struct Schedule {
 impl Schedule {
     pub fn read(view: &dyn View, now: Timestamp, follower_percent: u64) -> Result<Self, FatalError> {
         let mut openings = Vec::new();
-        for drop in drops::starting(view, now, now.after_ms(HORIZON_MS), DROPS_MAX)? {
+        let until = now.after_ms(HORIZON_MS);
+        let mut starting = drops::starting(view, now, until, DROPS_MAX)?;
+        if let Some(last) = starting.get(DROPS_MAX - 1).map(|drop| (drop.starts_at, drop.id)) {
+            // Those may all be sales by link, which must not hide the openings that draw a crowd.
+            let listed = drops::next_to_open(view, Default::default(), DROPS_MAX)?;
+            starting
+                .extend(listed.into_iter().filter(|drop| (drop.starts_at, drop.id) > last && drop.starts_at <= until));
+        }
+
+        for drop in starting {
             let followers = follows::counts(view, drop.creator_id)?.followers;
             let entrants = draws::get(view, drop.id)?.map_or(0, |draw| draw.entrants);
             let visitors = entrants.max(followers.saturating_mul(follower_percent) / 100);

@@ -1,11 +1,13 @@
 //! The drops of one product, and what they sell of it.
 
-use livedrop_domain::selling::drops::{self, Drop, Item, Stage, Stock};
+use std::cmp::Reverse;
+
+use livedrop_domain::selling::drops::{self, Drop, Filter, Item, Stage, Stock};
 use livedrop_domain::{FatalError, Money, ProductId, View};
 
 use super::{Availability, Status};
 
-/// How many of the newest drops are examined to find the current or next one.
+/// How many of a product's listed drops in each stage are examined: the newest, and those that open next.
 const DROPS_EXAMINED: usize = 32;
 
 /// The drops that search knows of a product. Cancelled, unlisted and hidden drops are ignored.
@@ -20,15 +22,20 @@ impl ProductDrops {
     /// A drop for early access is the current one only if none for all is open or planned. One that is sold out gives way
     /// to the next as soon as no reserved units can come back.
     pub fn read(view: &dyn View, product: ProductId) -> Result<Self, FatalError> {
-        let fetch = |before, count| drops::of_product(view, product, before, count);
-        let of_product = drops::newest_listed(DROPS_EXAMINED, fetch)?;
+        let in_stage = |stage| Filter { stage: Some(stage), ..Filter::of_product(product) };
+        let mut of_product = drops::listed(view, in_stage(Stage::Live), None, DROPS_EXAMINED)?;
+        of_product.extend(drops::next_to_open(view, in_stage(Stage::Upcoming), DROPS_EXAMINED)?);
+        if of_product.is_empty() {
+            of_product = drops::listed(view, in_stage(Stage::Ended), None, DROPS_EXAMINED)?;
+        }
+        of_product.sort_by_key(|drop| Reverse(drop.id));
+
         let has_choice = of_product.iter().filter(|drop| Status::of(drop) == Status::Live).count() > 1;
         // Ties: the latest announced first, except that the earliest upcoming drop is the next one.
         let mut ranked = Vec::new();
         for drop in of_product {
             let rank = match Status::of(&drop) {
                 Status::None => continue,
-                _ if drop.takedown.is_some() => continue,
                 Status::Ended => (6, 0),
                 _ if drop.is_early_access() => (5, 0),
                 Status::Live if has_choice && is_sold_out_in(view, &drop, product)? => (0, 1),

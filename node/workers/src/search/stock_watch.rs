@@ -46,7 +46,7 @@ pub(super) fn open_drops(backend: &dyn Backend) -> Result<BTreeSet<DropId>, Fata
         let filter = drops::Filter { stage: Some(stage), ..drops::Filter::default() };
         let mut before = None;
         loop {
-            let page = read_state(backend, |view| drops::list(view, filter, before, DROPS_PER_READ))?.value;
+            let page = read_state(backend, |view| drops::listed(view, filter, before, DROPS_PER_READ))?.value;
             let Some(last) = page.last() else { break };
             before = Some(last.id);
             open.extend(page.iter().filter(|drop| needs_watching(drop)).map(|drop| drop.id));

@@ -133,7 +133,7 @@ operations! {
     /// List live and upcoming products of the creators that the caller follows.
     ///
     /// At most 8 that are live, the latest opening first, then at most 8 that are upcoming, the earliest first. Creators
-    /// take turns. The products are chosen from the newest drops of the first 200 followed creators.
+    /// take turns.
     ListFollowedProducts {
         GET "/v1/me/followed_products",
         tag: "creators",

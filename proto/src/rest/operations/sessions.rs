@@ -1,6 +1,6 @@
 //! Sessions and sign-in methods.
 
-use crate::rest::{List, accounts, messaging, passkeys};
+use crate::rest::{List, accounts, list, messaging, passkeys};
 
 operations! {
     /// Request a sign-in code by email.
@@ -32,10 +32,11 @@ operations! {
 
     /// List where the caller is signed in, newest first.
     ///
-    /// At most 100. Sessions from before this list appear when they are used.
+    /// Without `limit`, a page has 100. Sessions from before this list appear when they are used.
     ListSessions {
         GET "/v1/sessions",
         tag: "sessions",
+        query: list::Page,
         response: List<accounts::OpenSession>,
         200: "The open sessions.",
     }

@@ -172,6 +172,9 @@ pub fn check(view: &dyn View) -> Result<(), Violation> {
         return Err(Violation::Shelf { what });
     }
     creator_indexes::check(view)?;
+    if let Some(key) = crate::selling::drops::wrong_index_key(view)? {
+        return Err(Violation::CreatorIndex { key, what: "of a listed drop is missing or stale" });
+    }
     waitlist::check(view)?;
     sources::check(view)
 }

@@ -97,6 +97,13 @@ pub const DROP_STATS: u8 = 0x36;
 pub const DROP_MINUTE: u8 = 0x37;
 /// `product, drop`.
 pub const DROP_BY_PRODUCT: u8 = 0x38;
+/// `scope, stage, drop` that the public may find, and `scope, 0, start, drop` while it is upcoming. A scope is the shop,
+/// a creator or a product. Since state version 10, like the next two.
+pub const LISTED_DROP: [u8; 2] = [0x3b, 0];
+/// How far the drops from before state version 10 have these rows: one row.
+pub const LISTED_DROP_BACKFILL: [u8; 2] = [0x3b, 1];
+/// `creator` whose older open drops are getting new seller details → the progress.
+pub const SELLER_DETAILS_DUE: [u8; 2] = [0x3b, 2];
 /// `drop, index` → what changed the units for sale in that entry, besides purchases, concatenated.
 pub const STOCK_CHANGE: u8 = 0x3d;
 /// `first drop` → the series that continues it.

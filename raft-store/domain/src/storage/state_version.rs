@@ -424,6 +424,8 @@ features! {
 
     /// Unlisted drops are in no index that the public reads.
     ListedIndexes = 10,
+    /// Counts, corrections and the time given back after an outage reach all open drops, however many there are.
+    AllOpenDrops = 10,
 
     /// No payment, and no wait for its cancellation, extends a hold beyond the time that its network may keep others waiting.
     BoundedPayments = 10,

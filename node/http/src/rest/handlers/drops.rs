@@ -203,21 +203,27 @@ pub async fn list_for(
     if is_of_whole_shop && filter.stage.is_none() {
         filter.stage = Some(Stage::Live);
     }
-    let viewer = if is_of_whole_shop { Viewer::Anonymous } else { viewer };
+    let viewer = if is_of_whole_shop || query.public == Some(true) { Viewer::Anonymous } else { viewer };
 
     let load_page = |view: &dyn View| {
-        let fetch = |after, limit| {
-            let listed = drops::list(view, filter, after, limit)?;
-            Ok(listed.into_iter().map(|drop| (drop.id, drop)).collect())
+        let owner = match filter.product {
+            Some(id) => products::get(view, id)?.map(|product| product.creator_id),
+            None => filter.creator,
+        };
+        let list = if owner.is_some_and(|owner| viewer.is_insider(owner)) { drops::list } else { drops::listed };
+        let fetch = |before: Option<[u8; 16]>, limit| {
+            let found = list(view, filter, before.map(DropId::from_bytes), limit)?;
+            Ok(found.into_iter().map(|drop| (drop.id.bytes(), drop)).collect())
         };
         let listing = |drop: &Drop| {
             let is_hidden = drop.is_unlisted() || drops::is_taken_down(view, drop)?;
             Ok(Listing::new(is_hidden, viewer, drop.creator_id))
         };
-        let page = visible_page((page_request.after, page_request.limit), fetch, listing)?;
+        let page = visible_page(page_request.after.map(|id| id.bytes()), page_request.limit, fetch, listing)?;
+        let next = page.next.map(DropId::from_bytes);
 
         let details = page.items.into_iter().map(|drop| load_with_items(&state, view, drop, is_export));
-        Ok(DropPage { drops: details.collect::<Result<_, _>>()?, next: page.next, is_private: page.is_private })
+        Ok(DropPage { drops: details.collect::<Result<_, _>>()?, next, is_private: page.is_private })
     };
     let read = consistency::read(&state, &headers, query.consistency, Consistency::Local, load_page).await?;
     let page = read.value;

@@ -4,14 +4,13 @@
 //! that restores it, and still works for a week.
 
 use axum::extract::{Path, State};
-use http::HeaderMap;
 use livedrop_domain::catalogue::products;
 use livedrop_domain::notifying::messaging::{self, Kind};
 use livedrop_domain::people::accounts::{self, ChangeEmail, Close, Edit, RestoreEmail, Session, SignOut};
 use livedrop_domain::selling::drops::{self, Filter, Stage};
 use livedrop_domain::{AccountId, OperatorIdentity, Rejection, SessionId, Timestamp, View};
+use livedrop_proto::rest::List;
 use livedrop_proto::rest::accounts as api;
-use livedrop_proto::rest::{Consistency, List};
 use livedrop_texts::{Language, text};
 
 use super::accounts::{account_shape, find_account, may_have_legacy_spelling, validate_display_name, validate_email};
@@ -22,6 +21,7 @@ use crate::rest::body::Json;
 use crate::rest::context::Context;
 use crate::rest::middleware::identity::Caller;
 use crate::rest::middleware::takedown;
+use crate::rest::pagination::Paged;
 use crate::rest::problem::Problem;
 use crate::rest::response::ApiResponse;
 use crate::rest::validation::Validator;
@@ -30,8 +30,6 @@ use livedrop_consensus::backend::read_state;
 use livedrop_schema::format;
 use livedrop_workers::mail::links::{self, Purpose};
 
-/// The most sessions of a list.
-const SESSIONS_MAX: usize = 100;
 /// Drops that are read at once.
 const DROPS_PER_READ: usize = 100;
 
@@ -133,10 +131,11 @@ pub async fn undo_email(
 pub async fn sessions(
     State(state): State<AppState>,
     caller: Caller,
-    headers: HeaderMap,
+    paged: Paged<SessionId>,
 ) -> Result<ApiResponse<List<api::OpenSession>>, Problem> {
-    let get = |view: &dyn View| accounts::sessions_of(view, caller.account_id(), SESSIONS_MAX);
-    let read = consistency::read(&state, &headers, None, Consistency::Local, get).await?;
+    let get =
+        |view: &dyn View| accounts::session_page(view, caller.account_id(), paged.request.after, paged.limit_or_most());
+    let read = paged.read(&state, get).await?;
     let open = |session: Session| api::OpenSession {
         id: session.id.to_string(),
         opened_at: format::time(session.opened_at),
@@ -144,8 +143,8 @@ pub async fn sessions(
         current: session.id == caller.0.session_id,
         device: session.device.unwrap_or_default(),
     };
-    let items = read.value.into_iter().map(open).collect();
-    Ok(ApiResponse::ok(&List { items, has_more: false, next_cursor: None }).at(read.index))
+    let (sessions, next) = read.value;
+    Ok(paged.respond_until(sessions.into_iter().map(open).collect(), next).at(read.index))
 }
 
 /// End a session of the caller.

@@ -48,7 +48,9 @@ fn untyped<T>(
 /// The parts of the document by their names.
 static PARTS: [(&str, Read); 25] = [
     ("account", |call| untyped(accounts::me(call.state(), call.caller(), HeaderMap::new()))),
-    ("sessions", |call| untyped(own_account::sessions(call.state(), call.caller(), HeaderMap::new()))),
+    ("sessions", |call| {
+        untyped(async move { own_account::sessions(call.state(), call.caller(), call.page().await?).await })
+    }),
     ("api_keys", |call| untyped(api_keys::list(call.state(), call.caller(), HeaderMap::new()))),
     ("sign_in_methods", |call| untyped(second_factor::methods(call.state(), call.caller(), HeaderMap::new()))),
     ("channels", |call| untyped(messaging::channels(call.state(), call.caller(), HeaderMap::new()))),

@@ -97,17 +97,20 @@ pub async fn list(
     };
     let viewer = if creator.is_some() { Viewer::of(&state, &headers).await? } else { Viewer::Anonymous };
     let get = |view: &dyn View| {
-        let fetch =
-            |after, limit| Ok(products::list(view, which, after, limit)?.into_iter().map(|it| (it.id, it)).collect());
+        let fetch = |before: Option<[u8; 16]>, limit| {
+            let found = products::list(view, which, before.map(ProductId::from_bytes), limit)?;
+            Ok(found.into_iter().map(|product| (product.id.bytes(), product)).collect())
+        };
         let listing = |product: &Product| match query.tag.as_ref().filter(|_| creator.is_some()) {
             // There is no index for both.
             Some(tag) if !product.tags.contains(tag) => Ok(Listing::Omitted),
             _ => Ok(Listing::new(is_product_hidden(view, product)?, viewer, product.creator_id)),
         };
-        visible_page((page_request.after, page_request.limit), fetch, listing)
+        visible_page(page_request.after.map(|id| id.bytes()), page_request.limit, fetch, listing)
     };
     let read = consistency::read(&state, &headers, query.consistency, Consistency::Local, get).await?;
     let VisiblePage { items, next, is_private } = read.value;
+    let next = next.map(ProductId::from_bytes);
     let page = page_request.respond_until(&uri, items.iter().map(product_shape).collect(), next);
     let page = if is_private { private(page) } else { cacheable_list(page, query.consistency, "products", creator) };
     Ok(page.at(read.index))

@@ -11,16 +11,12 @@ use livedrop_proto::rest::models::Drop;
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::planning::ListOwnProducts;
 use livedrop_proto::rest::sales::SalesCounts;
-use livedrop_proto::rest::studio::OwnDrops;
 use livedrop_texts::{t, text};
 
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
 use crate::studio::payments;
 use crate::studio::shipping::pickups::PickupTask;
-
-/// How many of the newest drops are searched for one that is not a sale by link.
-const DROPS_SEARCHED: u32 = 20;
 
 /// Comparing addresses reads every unshipped order, and may wait for downloads. Beyond these bounds the page only links to it.
 const COMPARED_ORDERS_MAX: u64 = 5_000;
@@ -85,12 +81,12 @@ impl Progress {
             api.get_optional(op::ReadSellerDetails::new()),
             api.get(op::ReadSellerPayments::new()),
             api.get(op::ListOwnProducts::new().with_query(ListOwnProducts::builder().limit(1).build())),
-            api.get(op::ListOwnDrops::new().with_query(OwnDrops::builder().limit(DROPS_SEARCHED).build())),
+            crate::studio::open_drops::newest_public(context, None, 1),
             api.get(op::ReadCreatorWithLook::new(creator_id)),
             api.get(op::ReadSignInMethods::new()),
         );
 
-        let mut newest_drop = drops?.items.into_iter().find(|drop| !drop.is_unlisted());
+        let mut newest_drop = drops?.pop();
         if let Some(main_id) = newest_drop.as_ref().and_then(|drop| drop.main_drop_id.clone()) {
             newest_drop = Some(api.get(op::ReadDrop::new(&main_id)).await?);
         }

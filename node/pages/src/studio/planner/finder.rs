@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use askama::Template;
 use askama::filters::HtmlSafe;
+use livedrop_proto::rest::list::Page;
 use livedrop_proto::rest::models::Product;
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::planning::ListOwnProducts;
@@ -13,6 +14,7 @@ use super::field::Field;
 use super::form::PlanForm;
 use super::items::ItemRow;
 use crate::render::format;
+use crate::render::pagination::read_some;
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
 
@@ -76,13 +78,13 @@ impl Finder {
     pub async fn load(context: &RequestContext, form: &PlanForm) -> Result<Option<Self>, PageError> {
         let Some(cursor) = form.get(Field::Intent).strip_prefix("find-") else { return Ok(None) };
         let query: String = form.get(Field::Find).chars().take(QUERY_MAX).collect();
-        let wanted = ListOwnProducts::builder()
-            .maybe_q(Some(query.as_str()).filter(|query| !query.is_empty()))
-            .maybe_cursor(Some(cursor).filter(|cursor| !cursor.is_empty()))
-            .units(true)
-            .limit(PAGE_SIZE)
-            .build();
-        let page = context.api().get(op::ListOwnProducts::new().with_query(wanted)).await?;
+        let list = |page: Page| {
+            let words = Some(query.as_str()).filter(|query| !query.is_empty());
+            let wanted = ListOwnProducts::builder().maybe_q(words).maybe_cursor(page.cursor).maybe_limit(page.limit);
+            op::ListOwnProducts::new().with_query(wanted.units(true).build())
+        };
+        let cursor = Some(cursor.to_owned()).filter(|cursor| !cursor.is_empty());
+        let page = read_some(context, list, Page { cursor, ..Page::first(PAGE_SIZE) }).await?;
         let listed: BTreeSet<&str> = form.items.iter().map(|row| row.product.as_str()).collect();
         let found = |product: &Product| Found::new(product, listed.contains(product.id.as_str()));
         Ok(Some(Finder {

@@ -168,7 +168,7 @@ pub(crate) fn apply_to_product(
         if let Some(is_fresh) = product.fresh
             && product.fresh != before.fresh
         {
-            fresh::pass_on(tx, entry, &BTreeSet::from([product.id]), is_fresh)?;
+            fresh::pass_on(tx, entry, product.creator_id, &BTreeSet::from([product.id]), is_fresh)?;
         }
     }
     let products::Reply::Created(product) = &reply else { return Ok(reply) };

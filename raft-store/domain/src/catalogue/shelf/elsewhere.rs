@@ -62,8 +62,16 @@ pub(super) fn present_batch(
     product: &Product,
     spellings: &[Good],
 ) -> Result<Option<Source>, FatalError> {
+    let mut ids = BTreeSet::from_iter(drops::ids_of_product(view, product.id, DROPS_MAX)?);
+    if Feature::AllOpenDrops.is_active(view)? {
+        // The newest drops can all be sales by link, or runs that were planned far ahead.
+        let ended = drops::Filter { stage: Some(Stage::Ended), ..drops::Filter::of_product(product.id) };
+        ids.extend(drops::live_and_next_ids(view, product.id, DROPS_MAX)?);
+        ids.extend(drops::listed(view, ended, None, DROPS_MAX)?.iter().map(|drop| drop.id));
+    }
+
     let mut batches = Vec::new();
-    for id in drops::ids_of_product(view, product.id, DROPS_MAX)? {
+    for id in ids {
         let drop = table::main_drop(view, id)?;
         if drop.id != id || drop.phase == Phase::Cancelled || drop.is_timed_edition() {
             continue;

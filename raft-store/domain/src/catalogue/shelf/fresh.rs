@@ -3,19 +3,25 @@
 //! Each drop stores which of its products are fresh, because its counts must follow from the drop alone. A product of which
 //! the seller has said nothing is what its newest drop calls it, so a series keeps the answer that it was given.
 
+mod version_9;
+
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::{DROPS_MAX, Rejection, recount, table};
 use crate::catalogue::products::{self, Product};
 use crate::machine::error::ensure;
 use crate::machine::transaction::Tx;
-use crate::selling::drops::{self, Drop, ITEMS_MAX, Stage};
-use crate::{AccountId, ApplyError, DropId, Entry, FatalError, ProductId, View};
+use crate::selling::drops::{self, Drop, Filter, ITEMS_MAX, Stage};
+use crate::{AccountId, ApplyError, DropId, Entry, FatalError, Feature, ProductId, View};
 
 /// A sale by link tells neither whether a product keeps nor how large its batch is, unless it has had no other drop.
 pub(super) fn newest_drop_id(view: &dyn View, product_id: ProductId) -> Result<Option<DropId>, FatalError> {
-    let listed = drops::newest_listed(1, |before, limit| drops::of_product(view, product_id, before, limit))?;
-    if let Some(drop) = listed.first() {
+    let newest_listed = if Feature::ListedIndexes.is_active(view)? {
+        drops::listed(view, Filter::of_product(product_id), None, 1)?.pop()
+    } else {
+        version_9::newest_listed(view, product_id)?
+    };
+    if let Some(drop) = newest_listed {
         return Ok(Some(drop.id));
     }
     Ok(drops::ids_of_product(view, product_id, 1)?.pop())
@@ -46,14 +52,15 @@ pub(super) fn mark(tx: &mut Tx, entry: &Entry, creator: AccountId, ids: &[Produc
             changed.insert(*id);
         }
     }
-    Ok(pass_on(tx, entry, &changed, true)?)
+    Ok(pass_on(tx, entry, creator, &changed, true)?)
 }
 
-/// Tells their newest drops that these products are fresh now, or keep. Fresh leftovers are written off. Only the very
+/// Tells their open and their newest drops that these products are fresh now, or keep. Fresh leftovers are written off. Only the very
 /// last drop gets its leftovers back, since those of the others may have been thrown away or counted as new.
 pub(super) fn pass_on(
     tx: &mut Tx,
     entry: &Entry,
+    creator: AccountId,
     products: &BTreeSet<ProductId>,
     is_fresh: bool,
 ) -> Result<(), FatalError> {
@@ -62,7 +69,15 @@ pub(super) fn pass_on(
         ids.extend(drops::ids_of_product(tx, *id, DROPS_MAX)?);
     }
 
-    for (age, id) in ids.into_iter().rev().take(DROPS_MAX).enumerate() {
+    let mut ids: BTreeSet<DropId> = ids.into_iter().rev().take(DROPS_MAX).collect();
+    if tx.has(Feature::AllOpenDrops) && !products.is_empty() {
+        ids.extend(drops::open_with_products(tx, creator, products)?);
+        for id in products {
+            ids.extend(newest_drop_id(tx, *id)?);
+        }
+    }
+
+    for (age, id) in ids.into_iter().rev().enumerate() {
         let drop = table::main_drop(tx, id)?;
         if is_fresh || age == 0 || drop.stage() != Stage::Ended {
             drops::mark_products(tx, &drop, |id| if products.contains(&id) { is_fresh } else { drop.is_fresh(id) });

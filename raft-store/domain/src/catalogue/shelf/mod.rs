@@ -49,6 +49,6 @@ pub use types::{Counts, Good};
 
 pub use crate::storage::index_progress::has_shelves as is_ready;
 
-/// The most drops that one step of a command takes units from or counts again, and the most open drops of a good that are
-/// read. It bounds the work however often a product was sold.
+/// The most ended drops that one step of a command reads or changes, which bounds the work however often a product was sold.
+/// Before state version 10 it also limited the open drops.
 const DROPS_MAX: usize = 32;

@@ -29,7 +29,7 @@ pub(super) fn gather(
     for good in pieces.keys() {
         open.extend(other_open_drop(tx, good, drop.id)?);
     }
-    for id in open.into_iter().take(DROPS_MAX) {
+    for id in open.into_iter().take(table::open_drops_max(tx)?) {
         recount::recount(tx, entry, id, Removed::Gone)?;
     }
 

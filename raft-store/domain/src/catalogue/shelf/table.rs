@@ -9,12 +9,10 @@ use crate::machine::transaction::Tx;
 use crate::selling::drops::{self, Drop};
 use crate::storage::view::ScanOrder;
 use crate::storage::{codec, keys, rows};
-use crate::{AccountId, DropId, FatalError, ProductId, View};
+use crate::{AccountId, DropId, FatalError, Feature, ProductId, View};
 
 /// The most variants of a product that are listed. Drops can name more than the product does.
 const VARIANTS_MAX: usize = 1_000;
-/// The most rows that are searched for products to check.
-const CHECK_ROWS_MAX: usize = 2_000;
 
 /// The two lists of drops that a good has.
 #[derive(Clone, Copy)]
@@ -169,10 +167,19 @@ pub(super) fn put_record(tx: &mut Tx, drop: &Drop, before: &Record, record: &Rec
     set_listed(tx, unsettled_key(drop), before.is_unsettled, record.is_unsettled);
 }
 
-/// The newest drops in one of a good's lists.
+/// How many open drops a command or a count may read.
+pub(super) fn open_drops_max(view: &dyn View) -> Result<usize, FatalError> {
+    Ok(if Feature::AllOpenDrops.is_active(view)? { usize::MAX } else { DROPS_MAX })
+}
+
+/// The drops in one of a good's lists, newest first. Of those with leftovers only the newest are needed.
 pub(super) fn drop_ids(view: &dyn View, good: &Good, list: DropList) -> Result<Vec<DropId>, FatalError> {
     let prefix = list_prefix(good, list);
-    let rows = rows::rows_before(view, &prefix, None, DROPS_MAX)?;
+    let limit = match list {
+        DropList::Open => open_drops_max(view)?,
+        DropList::Leftovers => DROPS_MAX,
+    };
+    let rows = rows::rows_before(view, &prefix, None, limit)?;
     rows.iter().map(|(key, _)| id_at(key, prefix.len()).map(DropId::from_bytes)).collect()
 }
 
@@ -188,12 +195,15 @@ pub fn to_check(view: &dyn View, creator: AccountId, limit: usize) -> Result<Vec
     let prefix = [&keys::SHELF_CHECK[..], &creator.bytes()].concat();
 
     let mut ids = Vec::new();
-    for (key, _) in rows::rows_before(view, &prefix, None, CHECK_ROWS_MAX)? {
-        if ids.len() == limit {
+    let mut before: Option<[u8; 16]> = None;
+    while ids.len() < limit {
+        // Each step passes over the other variants of a product.
+        let Some((key, _)) = rows::rows_before(view, &prefix, before.as_ref().map(|id| &id[..]), 1)?.pop() else {
             break;
-        }
+        };
         let id = ProductId::from_bytes(id_at(&key, prefix.len())?);
-        if ids.last() != Some(&id) && products::get(view, id)?.is_some_and(|product| !product.retired) {
+        before = Some(id.bytes());
+        if products::get(view, id)?.is_some_and(|product| !product.retired) {
             ids.push(id);
         }
     }

@@ -4,6 +4,7 @@ mod awaited;
 mod backfill;
 mod kept_stock;
 mod loans;
+mod many_drops;
 mod stated_counts;
 
 use super::*;

@@ -200,6 +200,7 @@ pub fn needs_backfill(view: &dyn View) -> Result<bool, FatalError> {
         || crate::catalogue::products::needs_backfill(view)?
         || crate::books::journal::needs_backfill(view)?
         || crate::catalogue::shelf::needs_backfill(view)?
+        || drops::needs_backfill(view)?
         || creator_indexes::needs_backfill(view)?)
 }
 
@@ -245,6 +246,7 @@ pub fn is_due_besides_draws(view: &dyn View, now: Timestamp, deleting: Timestamp
         || withdrawals::first_expired(view, deleting)?.is_some()
         || sales::has_changed_buyers(view)?
         || sales::has_renamed_drops(view)?
+        || drops::has_seller_changes(view)?
         || claims::first_due(view, deleting)?.is_some()
         || accounts::any_signing_key_expired(view, now)?)
 }

@@ -43,7 +43,7 @@ const TASKS: [Task; 20] = [
     |sweep, _| sweep.expired_mails(),
     |sweep, _| sweep.expired_notices().and_then(|()| sweep.provisional_drafts()),
     |sweep, _| sweep.guests().and_then(|()| sweep.accounts()),
-    |sweep, _| sweep.changed_buyers().and_then(|()| sweep.renamed_drops()),
+    |sweep, _| sweep.changed_buyers().and_then(|()| sweep.renamed_drops()).and_then(|()| sweep.seller_changes()),
     |sweep, _| sweep.claims(),
     |sweep, tick| sweep.audit(tick.audit_retention_ms),
     |sweep, tick| sweep.event_log(tick.event_log_retention()),
@@ -121,6 +121,13 @@ impl Sweep<'_, '_> {
             self.spend(tallies.max(1));
         }
         self.offer_freed_units()
+    }
+
+    fn seller_changes(&mut self) -> Result<(), FatalError> {
+        while self.budget > 0 && drops::continue_seller_change(self.tx, self.entry)? {
+            self.spend(1);
+        }
+        Ok(())
     }
 
     fn takedowns(&mut self) -> Result<(), FatalError> {
@@ -546,6 +553,10 @@ impl Sweep<'_, '_> {
         while self.budget > 0 && creator_indexes::needs_backfill(self.tx)? {
             let done = creator_indexes::backfill(self.tx, self.budget)?;
             self.spend(done);
+        }
+        while self.budget > 0 && drops::needs_backfill(self.tx)? {
+            drops::backfill(self.tx)?;
+            self.spend(1);
         }
         while self.budget > 0 && shelf::needs_backfill(self.tx)? {
             let done = shelf::backfill(self.tx, self.entry)?;

@@ -66,8 +66,8 @@ pub(crate) use table::{
     first_expired, is_disabled, is_marked_disabled, put_due, sessions_after,
 };
 pub use table::{
-    active_session, api_key, api_keys, by_email, get, is_open, is_site, list, session, sessions_of, sign_in_methods,
-    signer, signing_keys,
+    active_session, api_key, api_keys, by_email, get, is_open, is_site, list, session, session_page, sessions_of,
+    sign_in_methods, signer, signing_keys,
 };
 pub use types::{
     API_KEYS_MAX, Account, ApiKey, CREDENTIAL_ID_MAX, DEVICE_MAX, DISPLAY_NAME_MAX, EMAIL_MAX, FORMER_EMAIL_MS,

@@ -220,17 +220,34 @@ pub fn active_session(view: &dyn View, id: SessionId) -> Result<Option<(Session,
     Ok(account.map(|account| (session, account)))
 }
 
-/// At most `limit` valid sessions of an account, newest first. Of an account with very many, some are left out.
+/// The first [`session_page`].
 pub fn sessions_of(view: &dyn View, account: AccountId, limit: usize) -> Result<Vec<Session>, FatalError> {
-    let Some(account) = get(view, account)? else { return Ok(Vec::new()) };
+    Ok(session_page(view, account, None, limit)?.0)
+}
+
+/// At most `limit` valid sessions of an account that are older than `before`, newest first, and where to continue.
+pub fn session_page(
+    view: &dyn View,
+    account: AccountId,
+    before: Option<SessionId>,
+    limit: usize,
+) -> Result<(Vec<Session>, Option<SessionId>), FatalError> {
+    let Some(account) = get(view, account)? else { return Ok((Vec::new(), None)) };
+    let prefix = keys::of_id(keys::SESSION_BY_ACCOUNT, account.id.bytes());
+    let before = before.map(|id| id.bytes());
+    let rows = rows::rows_before(view, &prefix, before.as_ref().map(|id| &id[..]), SESSIONS_READ)?;
+
     let mut sessions = Vec::new();
-    for id in listed_sessions(view, account.id, SESSIONS_READ)? {
+    let mut last = None;
+    for (row, _) in &rows {
         if sessions.len() == limit {
-            break;
+            return Ok((sessions, last));
         }
+        let (_, id) = parse_listed_session(row)?;
         sessions.extend(session(view, id)?.filter(|session| account.accepts_session(session)));
+        last = Some(id);
     }
-    Ok(sessions)
+    Ok((sessions, last.filter(|_| rows.len() == SESSIONS_READ)))
 }
 
 /// At most `limit` sessions that are listed for an account, newest first. They may be closed.

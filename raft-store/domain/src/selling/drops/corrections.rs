@@ -8,17 +8,12 @@ use std::collections::BTreeMap;
 
 use minicbor::{Decode, Encode};
 
-use super::{Drop, Edit, NewTerms, Phase, SaleTerms, Stage, early, list_of_creator, table};
+use super::{Drop, Edit, NewTerms, Phase, SaleTerms, early, table};
 use crate::books::connect;
 use crate::machine::transaction::Tx;
-use crate::people::seller_details;
 use crate::storage::view::ScanOrder;
 use crate::storage::{codec, keys, rows};
-use crate::{AccountId, ApplyError, DropId, Entry, FatalError, Feature, View};
-
-/// How many of a creator's live drops get new seller details at once, and how many upcoming ones. It bounds the work of
-/// a log entry. Older drops get them with their next edit.
-const FOLLOWING_DROPS_MAX: usize = 200;
+use crate::{ApplyError, DropId, Entry, FatalError, Feature, View};
 
 /// What a drop had before its first correction.
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
@@ -153,7 +148,7 @@ fn is_seller_needed(tx: &Tx, drop: DropId) -> Result<bool, FatalError> {
 }
 
 /// Stores a drop that follows a correction made elsewhere. Emits `Edited` if it has changed.
-fn store(tx: &mut Tx, entry: &Entry, before: &Drop, mut drop: Drop) -> Result<(), FatalError> {
+pub(super) fn store(tx: &mut Tx, entry: &Entry, before: &Drop, mut drop: Drop) -> Result<(), FatalError> {
     if drop == *before {
         return Ok(());
     }
@@ -162,21 +157,6 @@ fn store(tx: &mut Tx, entry: &Entry, before: &Drop, mut drop: Drop) -> Result<()
     remember(tx, entry, before, &mut drop)?;
     table::put(tx, &drop, Some(before));
     early::emit_edited(tx, &drop, None);
-    Ok(())
-}
-
-/// Gives a creator's present seller details to the drops that are not over. Emits `Edited` for each that changes.
-pub(crate) fn follow_seller_details(tx: &mut Tx, entry: &Entry, creator: AccountId) -> Result<(), FatalError> {
-    if !tx.has(Feature::Bills) {
-        return Ok(());
-    }
-
-    let details = seller_details::for_drop(tx, creator)?;
-    for stage in [Stage::Upcoming, Stage::Live] {
-        for before in list_of_creator(tx, creator, Some(stage), None, FOLLOWING_DROPS_MAX)? {
-            store(tx, entry, &before, Drop { seller_details: details.clone(), ..before.clone() })?;
-        }
-    }
     Ok(())
 }
 

@@ -1,11 +1,13 @@
 //! The index of each creator's drops by stage, so that listing the live ones does not read all that have ended. Since
 //! state version 4.
 
+use std::collections::BTreeSet;
+
 use super::{Drop, Filter, Stage, table};
 use crate::machine::transaction::Tx;
 use crate::storage::keys::{self, key};
 use crate::storage::{index_progress, rows};
-use crate::{AccountId, DropId, FatalError, Feature, View};
+use crate::{AccountId, DropId, FatalError, Feature, ProductId, View};
 
 fn prefix(creator: AccountId, stage: Stage) -> Vec<u8> {
     key(keys::DROP_BY_CREATOR_STAGE, &[&creator.bytes(), &[stage as u8]])
@@ -46,4 +48,18 @@ pub fn list_of_creator(
         .iter()
         .map(|(row, _)| read(row)?.ok_or_else(|| FatalError::new("listing a creator's drops", "a key without a drop")))
         .collect()
+}
+
+/// The ids of all drops of a creator that have not ended and sell one of these products.
+pub(crate) fn open_with_products(
+    view: &dyn View,
+    creator: AccountId,
+    products: &BTreeSet<ProductId>,
+) -> Result<Vec<DropId>, FatalError> {
+    let mut ids = Vec::new();
+    for stage in [Stage::Upcoming, Stage::Live] {
+        let open = list_of_creator(view, creator, Some(stage), None, usize::MAX)?;
+        ids.extend(open.iter().filter(|drop| !drop.product_ids().is_disjoint(products)).map(|drop| drop.id));
+    }
+    Ok(ids)
 }

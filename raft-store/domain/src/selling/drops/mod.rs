@@ -46,6 +46,7 @@ mod hold;
 mod item_takedown;
 mod item_terms;
 mod ledger;
+mod listed;
 mod messages;
 mod moves;
 mod on_sale;
@@ -58,6 +59,7 @@ mod restore;
 mod room;
 mod schedule;
 mod sell_out;
+mod seller_changes;
 mod series;
 mod shelf_link;
 mod shelf_marks;
@@ -81,9 +83,9 @@ pub(crate) use cancellation::{pending_cancellations, save_cancellation_progress}
 pub use change_items::{ChangeRefusal, ItemChange};
 pub(crate) use change_status::cancel_any;
 pub use corrections::OpeningTerms;
-pub(crate) use corrections::{follow_seller_details, stated_seller_at};
-pub(crate) use creator_index::creator_stage_key;
+pub(crate) use corrections::stated_seller_at;
 pub use creator_index::list_of_creator;
+pub(crate) use creator_index::{creator_stage_key, open_with_products};
 pub use destination::Destination;
 pub use direct::live_on_account;
 pub(crate) use direct::{is_payable, pause_on_account};
@@ -101,6 +103,8 @@ pub(crate) use item_takedown::{is_item_stopped, is_item_stopped_at, set_items_ta
 pub use item_terms::{ItemTerms, TITLE_MAX};
 pub(crate) use ledger::stock_changes_before;
 pub use ledger::{ChangeKind, StockChange, stock_changes};
+pub(crate) use listed::{backfill, needs_backfill, skip_backfill_if_empty, wrong_index_key};
+pub use listed::{listed, live_and_next_ids, next_to_open};
 pub use messages::{
     AddItems, Cancel, ChangeStatus, Command, Delay, Edit, End, Event, NewItem, NewTerms, NewValue, Pause, Rejection,
     Reply, Restock, Resume, Save, Schedule, Withdraw,
@@ -119,6 +123,7 @@ pub use room::{OFFER_MIN_MS, ROOM_MS, ShareRule, Shares};
 pub(crate) use schedule::{storable_destinations, terms_are_well_formed};
 pub(crate) use sell_out::has_own_unsold_units;
 pub use sell_out::{has_no_units, is_all_in_carts, units_if_sold_out};
+pub(crate) use seller_changes::{continue_seller_change, follow_seller_details, has_seller_changes};
 pub(crate) use series::mark_products;
 pub use series::{Repeat, Run, Series, SetFresh, has_own_prices, main_drop};
 pub use shelf_link::{RenamedVariant, ShelfUse};
@@ -128,9 +133,7 @@ pub(crate) use shelf_marks::{await_units, end_wait, give_way, is_still_planned, 
 pub(crate) use slot_changes::SlotChange;
 pub use slot_changes::{booked_orders, is_fully_booked, is_slot_full};
 pub(crate) use swap::{ItemSwap, swap_items, units_for_swap};
-pub use table::{
-    Filter, get, ids_of_product, list, list_after, next_to_open, of_product, starting, stock, units_of, visit_encoded,
-};
+pub use table::{Filter, get, ids_of_product, list, list_after, of_product, starting, stock, units_of, visit_encoded};
 pub(crate) use table::{all, due, ensure_product_index, was_in_drop};
 pub use takedown::is_taken_down;
 pub(crate) use takedown::{
@@ -143,7 +146,7 @@ pub use types::{
     HOLD_MS_RANGE, ITEMS_MAX, ITEMS_MAX_WITHOUT_CARTS, Item, KeptUnits, Phase, SHIPS_BY_DAYS_MAX, SKU_MAX, STOCK_MAX,
     SaleTerms, Stage, Status, Stock, TAX_RATE_MAX, TERMS_TEXT_MAX, TakedownMark,
 };
-pub use unlisted::{is_unlisted, newest_listed};
+pub use unlisted::is_unlisted;
 pub use version_6::pieces_elsewhere;
 pub(crate) use waitlist_link::{
     Review, awaits_early_waiters, early_access_to_take_over, free_units, free_waitlisted_units, hold_for_waitlist,

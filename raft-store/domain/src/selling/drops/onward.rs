@@ -3,12 +3,12 @@
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::{Drop, Stage, Status, Stock, expected_stock, is_item_taken_down, is_taken_down, table};
+use super::{Drop, Filter, Stage, Status, Stock, expected_stock, is_item_taken_down, is_taken_down, listed, table};
 use crate::{DropId, FatalError, ProductId, View};
 
-/// How many of a product's newest drops are searched.
+/// How many of a product's live drops are candidates, and how many upcoming ones.
 const DROPS_PER_PRODUCT: usize = 8;
-/// How many other drops are read in all.
+/// How many drops are candidates in all.
 const DROPS_MAX: usize = 20;
 
 /// An item of a drop that another drop sells, now or once it opens.
@@ -67,24 +67,20 @@ fn urgency(drop: &Drop) -> (u8, u64, Reverse<u64>) {
 
 /// The other drops of these products in which anybody can buy, now or once they open. The most urgent comes first.
 fn drops_that_sell(view: &dyn View, from: &Drop, products: BTreeSet<ProductId>) -> Result<Vec<Drop>, FatalError> {
-    let mut ids = BTreeSet::new();
+    // The products of a menu are mostly in the same few drops, so each of those is decoded once.
+    let mut live = BTreeSet::new();
+    let mut upcoming = BTreeSet::new();
     for product in products {
-        ids.extend(table::ids_of_product(view, product, DROPS_PER_PRODUCT)?);
-    }
-    ids.remove(&from.id);
-
-    let mut open_ids = Vec::new();
-    for id in ids.into_iter().rev() {
-        if open_ids.len() < DROPS_MAX && !table::is_in_stage(view, id, Stage::Ended)? {
-            open_ids.push(id);
-        }
+        let filter = Filter::of_product(product);
+        live.extend(listed::ids(view, Filter { stage: Some(Stage::Live), ..filter }, None, DROPS_PER_PRODUCT)?);
+        upcoming.extend(listed::next_ids(view, filter, DROPS_PER_PRODUCT)?);
     }
 
     let mut drops = Vec::new();
-    for id in open_ids {
+    for id in live.into_iter().rev().chain(upcoming.into_iter().rev()).filter(|id| *id != from.id).take(DROPS_MAX) {
         let Some(drop) = table::get(view, id)? else { continue };
         let sells = matches!(drop.status(), Status::Live | Status::Upcoming);
-        if sells && !drop.is_early_access() && !drop.is_unlisted() && !is_taken_down(view, &drop)? {
+        if sells && !drop.is_early_access() && !is_taken_down(view, &drop)? {
             drops.push(drop);
         }
     }

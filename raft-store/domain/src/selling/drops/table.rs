@@ -1,6 +1,6 @@
 //! Row keys and typed reads.
 
-use super::{Drop, Phase, Stage, Stock, cache, creator_index, direct};
+use super::{Drop, Phase, Stage, Stock, cache, creator_index, direct, listed};
 use crate::machine::transaction::Tx;
 use crate::storage::keys::{self, key};
 use crate::storage::view::ScanOrder;
@@ -103,6 +103,7 @@ pub(super) fn put(tx: &mut Tx, drop: &Drop, before: Option<&Drop>) {
 
     direct::index(tx, drop, before);
     creator_index::update(tx, drop, before);
+    listed::update(tx, drop, before);
     if has_new_stage {
         tx.put_empty(stage_key(drop.stage(), drop.id));
     }
@@ -169,7 +170,7 @@ pub fn get(view: &dyn View, id: DropId) -> Result<Option<Drop>, FatalError> {
 }
 
 /// Whether a drop is in this stage, without decoding it.
-pub(super) fn is_in_stage(view: &dyn View, id: DropId, stage: Stage) -> Result<bool, FatalError> {
+fn is_in_stage(view: &dyn View, id: DropId, stage: Stage) -> Result<bool, FatalError> {
     Ok(view.get(&stage_key(stage, id))?.is_some())
 }
 
@@ -214,35 +215,6 @@ pub fn starting(view: &dyn View, after: Timestamp, until: Timestamp, limit: usiz
     Ok(drops)
 }
 
-/// The scheduled drops, in no order. If there are more than `limit`, it returns about `limit` of the newest, and as many
-/// of those that open first.
-///
-/// Unlike [`starting`], it reads a bounded number of rows, however many drops end before the next one opens.
-pub fn next_to_open(view: &dyn View, limit: usize) -> Result<Vec<Drop>, FatalError> {
-    let upcoming = Filter { stage: Some(Stage::Upcoming), ..Filter::default() };
-    let mut drops = list(view, upcoming, None, limit + 1)?;
-    if drops.len() <= limit {
-        return Ok(drops);
-    }
-
-    let first_due = view.scan(&[keys::DROP_DUE], &[keys::DROP_DUE + 1], ScanOrder::Forward, 4 * limit)?;
-    for (row, _) in first_due {
-        let id = due_drop(&row)?;
-        let is_upcoming = is_in_stage(view, id, Stage::Upcoming)?;
-        if is_upcoming
-            && drops.iter().all(|known| known.id != id)
-            && let Some(drop) = get(view, id)?
-        {
-            drops.push(drop);
-        }
-
-        if drops.len() > 2 * limit {
-            break;
-        }
-    }
-    Ok(drops)
-}
-
 /// The drop of a [`due_key`].
 fn due_drop(row: &[u8]) -> Result<DropId, FatalError> {
     let id = keys::id_at(row, 9).ok_or_else(|| FatalError::new("reading due drops", "a key without a drop id"))?;
@@ -258,6 +230,10 @@ pub struct Filter {
 }
 
 impl Filter {
+    pub fn of_product(id: ProductId) -> Self {
+        Filter { product: Some(id), ..Filter::default() }
+    }
+
     /// The prefix of the narrowest index that has all matching drops. In its keys, the id of a drop comes next.
     fn index_prefix(&self) -> Vec<u8> {
         if let Some(product) = self.product {
@@ -273,7 +249,7 @@ impl Filter {
     }
 
     /// Whether a drop from that index is listed. The index has matched the product already.
-    fn matches(&self, drop: &Drop) -> bool {
+    pub(super) fn matches(&self, drop: &Drop) -> bool {
         let has_stage = self.stage.is_none_or(|stage| drop.stage() == stage);
         let has_creator = self.creator.is_none_or(|creator| drop.creator_id == creator);
         has_stage && has_creator
@@ -296,7 +272,15 @@ pub fn list(view: &dyn View, filter: Filter, before: Option<DropId>, limit: usiz
             };
             cursor = Some(id);
 
-            let Some(drop) = get(view, DropId::from_bytes(id))? else { continue };
+            // Most drops of a product have ended, and one with many items takes long to decode.
+            let id = DropId::from_bytes(id);
+            if let (Some(stage), Some(_)) = (filter.stage, filter.product)
+                && !is_in_stage(view, id, stage)?
+            {
+                continue;
+            }
+
+            let Some(drop) = get(view, id)? else { continue };
             if filter.matches(&drop) {
                 drops.push(drop);
             }
@@ -316,7 +300,7 @@ pub fn of_product(
     before: Option<DropId>,
     limit: usize,
 ) -> Result<Vec<Drop>, FatalError> {
-    list(view, Filter { product: Some(product), ..Filter::default() }, before, limit)
+    list(view, Filter::of_product(product), before, limit)
 }
 
 /// The ids of at most `limit` drops of a product, newest first.

@@ -122,7 +122,12 @@ pub fn needs_pulse(view: &dyn View, now: Timestamp) -> Result<bool, FatalError> 
 
     // The first pulse ends a long silence, so it must come while that cannot move the deadline.
     let until = now.after_ms(TIME_LEFT_MAX_MS + SILENCE_MS);
-    Ok(may_have_holds(view, reached, until)? || !drops::with_head_start(view, until, SEARCHED_MAX)?.is_empty())
+    Ok(may_have_holds(view, reached, until)? || may_have_head_starts(view, until)?)
+}
+
+fn may_have_head_starts(view: &dyn View, until: Timestamp) -> Result<bool, FatalError> {
+    let are_too_many = drops::due(view, until, SEARCHED_MAX + 1)?.len() > SEARCHED_MAX;
+    Ok(are_too_many || !drops::with_head_start(view, until, SEARCHED_MAX)?.is_empty())
 }
 
 /// Whether a hold may end in this time. The check of a hold stays scheduled when its order is paid.
@@ -152,7 +157,8 @@ pub(crate) fn record(tx: &mut Tx, entry: &Entry, from: Timestamp) -> Result<(), 
 
     let outage = Outage { from, to: entry.now };
     let until = entry.now.after_ms(TIME_LEFT_MAX_MS);
-    for drop in drops::with_head_start(tx, until, SEARCHED_MAX)? {
+    let limit = if tx.has(Feature::AllOpenDrops) { usize::MAX } else { SEARCHED_MAX };
+    for drop in drops::with_head_start(tx, until, limit)? {
         drops::move_head_start(tx, entry, &drop, |ends_at| outage.moved(ends_at));
         tx.flush();
     }

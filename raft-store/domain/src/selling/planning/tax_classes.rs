@@ -6,10 +6,10 @@ use crate::catalogue::products;
 use crate::catalogue::shelf::{self, Good};
 use crate::machine::transaction::Tx;
 use crate::selling::drops::{self, AddItems, Command, Drop, ItemChange, Rejection};
-use crate::{ApplyError, Entry, FatalError, TaxClass, View};
+use crate::{AccountId, ApplyError, DropId, Entry, FatalError, Feature, ProductId, TaxClass, View};
 
-/// How many of a product's newest drops are searched, and how many drops are corrected in all.
-const DROPS_MAX: usize = 32;
+/// Before state version 10, a correction reached only so many of the newest drops with its products.
+const DROPS_MAX_OF_VERSION_9: usize = 32;
 
 /// The sku and the class of each item, with what it sells.
 pub(super) type Classes = Vec<(String, Good, TaxClass)>;
@@ -27,16 +27,19 @@ pub(super) fn of(view: &dyn View, drop: &Drop) -> Result<Classes, FatalError> {
 /// `before` has the classes that `drop` had before the command. Rejects: `NoReducedRateIn`.
 pub(super) fn correct_other_drops(tx: &mut Tx, entry: &Entry, drop: &Drop, before: &Classes) -> Result<(), ApplyError> {
     let mut corrections: BTreeMap<&Good, (TaxClass, TaxClass)> = BTreeMap::new();
-    let mut ids = BTreeSet::new();
     for (sku, good, wrong) in before {
         let right = drop.tax_class(sku);
         if right != *wrong {
             corrections.insert(good, (*wrong, right));
-            ids.extend(drops::ids_of_product(tx, good.product_id, DROPS_MAX)?);
         }
     }
 
-    for id in ids.into_iter().rev().take(DROPS_MAX) {
+    if corrections.is_empty() {
+        return Ok(());
+    }
+
+    let products = corrections.keys().map(|good| good.product_id).collect();
+    for id in drops_to_correct(tx, drop.creator_id, &products)? {
         // Early access follows its main drop by itself.
         let other = super::read(tx, id)?;
         if other.main_drop_id.is_some() || other.id == drop.limit_drop_id() || other.is_over_at(entry.now) {
@@ -56,6 +59,18 @@ pub(super) fn correct_other_drops(tx: &mut Tx, entry: &Entry, drop: &Drop, befor
         }
     }
     Ok(())
+}
+
+fn drops_to_correct(tx: &Tx, creator: AccountId, products: &BTreeSet<ProductId>) -> Result<Vec<DropId>, FatalError> {
+    if tx.has(Feature::AllOpenDrops) {
+        return drops::open_with_products(tx, creator, products);
+    }
+
+    let mut ids = BTreeSet::new();
+    for product in products {
+        ids.extend(drops::ids_of_product(tx, *product, DROPS_MAX_OF_VERSION_9)?);
+    }
+    Ok(ids.into_iter().rev().take(DROPS_MAX_OF_VERSION_9).collect())
 }
 
 fn correct(tx: &mut Tx, entry: &Entry, drop: &Drop, changes: Vec<ItemChange>) -> Result<(), ApplyError> {

@@ -1,7 +1,9 @@
 use crate::catalogue::products::{self, Delivery};
 use crate::machine::state_machine::testing::{Machine, drop, empty_edit};
-use crate::selling::drops::{self, Command, DropOptions, Edit, ItemTerms, NewItem, NewTerms, Save, Schedule};
-use crate::{AccountId, DropId, ProductId, Timestamp, Unshipped};
+use crate::selling::drops::{
+    self, Command, DropOptions, Edit, ItemChange, ItemTerms, NewItem, NewTerms, Save, Schedule,
+};
+use crate::{AccountId, DropId, ProductId, TaxClass, Timestamp, Unshipped};
 
 const CREATOR: AccountId = AccountId::from_u128(1);
 const PRODUCT: ProductId = ProductId::from_u128(1);
@@ -72,4 +74,20 @@ fn a_product_remembers_that_it_is_a_download_and_its_message_until_that_is_corre
     let for_all = DropOptions::default().message_product_id(Some(DropOptions::ANY_PRODUCT));
     machine.run(Edit { options: for_all, ..empty_edit() }).unwrap();
     assert_eq!(delivery(&machine).message, None);
+}
+
+#[test]
+fn a_corrected_tax_class_reaches_an_open_drop_behind_many_newer_ones() {
+    for (version, expected) in [(9, TaxClass::Standard), (10, TaxClass::Untaxed)] {
+        let mut machine = Machine::at_version(version).and_product();
+        for n in 1..=40 {
+            machine.run_unchecked(drop(n)).unwrap();
+        }
+
+        let drop_id = DropId::from_u128(40);
+        let change = ItemChange { sku: "default".into(), tax_class: Some(TaxClass::Untaxed), ..ItemChange::default() };
+        let steps = vec![Command::Edit(Edit { drop_id, changes: Some(vec![change]), ..empty_edit() })];
+        machine.run(Save { drop_id, creator_id: CREATOR, steps, corrects_other_drops: true }).unwrap();
+        assert_eq!(drops::get(&machine.view, MAIN).unwrap().unwrap().tax_class("default"), expected);
+    }
 }

@@ -3,10 +3,11 @@ use crate::books::earnings::Books;
 use crate::books::payments::{self, ItemizedRefund, RefundItems, RefundOutcome, RefundQuote, Rejection};
 use crate::checking::{invariants, sample_shop};
 use crate::machine::scheduler::{self, Tick};
-use crate::machine::state_machine::testing::{Machine, terms};
+use crate::machine::state_machine::testing::{Machine, location, payment_terms, terms};
+use crate::operating::members;
 use crate::people::accounts;
 use crate::selling::drops;
-use crate::selling::shipping::{NewParcel, Ship};
+use crate::selling::shipping::{NewParcel, SealedAddress, SetAddress, Ship};
 use crate::storage::keys;
 use crate::{AccountId, DropId, OrderId, Timestamp};
 
@@ -207,4 +208,36 @@ fn customers_have_what_they_paid_and_kept_also_before_the_upgrade() {
     let regular = (machine.buyer(1), 2, 0, 2 * 5_489 - 1_000);
     assert_eq!(customers_of(&machine, None), [(machine.buyer(2), 0, 1, 0), regular]);
     assert_eq!(customers_of(&machine, Some(OrderId::from_u128(2))), [regular]);
+}
+
+#[test]
+fn thousands_of_test_orders_are_all_on_hold_once_the_shop_is_live() {
+    const ORDERS: u128 = 2_010;
+    let mut machine = Machine::with_parcels(ORDERS as u64);
+    for n in 1..=ORDERS {
+        let order_id = OrderId::from_u128(n);
+        let buyer_id = machine.buyer(n);
+        machine.run_unchecked(machine.place_command(n, n, None, 1)).unwrap();
+
+        let address = SealedAddress { day: 30, key_id: [3; 8], sealed: vec![4; 60] };
+        let country = location("DE").country;
+        let set = SetAddress { order_id, buyer_id, country, address, ships_with: None, region: None, others: None };
+        machine.run_unchecked(set).unwrap();
+        machine.run_unchecked(payments::Pay { order_id, buyer_id, terms: payment_terms() }).unwrap();
+        for result in [payments::Outcome::Created { intent_id: format!("pi_{n}") }, payments::Outcome::Succeeded] {
+            machine.run_unchecked(payments::Report { order_id, attempt: machine.payment(n).attempt, result }).unwrap();
+        }
+    }
+    assert_eq!(backlog(&machine.view, OWN).unwrap().to_ship, ORDERS as u64);
+
+    machine.now.0 += 1;
+    machine.run_unchecked(members::Register { node_id: 1, incarnation: [1; 16], secret: None }).unwrap();
+    let mode = payments::GatewayMode::StripeLive;
+    machine
+        .run_unchecked(payments::ReportGateway { node_id: 1, mode, source: payments::SettingSource::Named })
+        .unwrap();
+
+    let backlog = backlog(&machine.view, OWN).unwrap();
+    assert_eq!((backlog.to_ship, backlog.on_hold.len()), (0, ORDERS as usize));
+    assert!(!has_due(&machine.view, OWN, (Timestamp(0), START.1)..(Timestamp::NEVER, START.1)).unwrap());
 }

@@ -12,8 +12,8 @@ use crate::selling::orders::{self, Order, Status};
 use crate::storage::view::ScanOrder;
 use crate::{DAY_MS, FatalError, OrderId, Timestamp, View};
 
-/// The most orders that are read for each reason to leave one out of a count. Applying entries waits meanwhile.
-const EXAMINED_MAX: usize = 2_000;
+/// How many orders are listed at a time in search of one that is due. Mostly the first one is.
+const ORDERS_PER_READ: usize = 32;
 const NO_ORDER: OrderId = OrderId::from_u128(0);
 
 /// Whether an order is to be shipped.
@@ -93,16 +93,21 @@ pub fn backlog(view: &dyn View, scope: Scope) -> Result<Backlog, FatalError> {
 }
 
 /// Whether any order that was paid within `range` is to be shipped.
-pub fn has_due(view: &dyn View, scope: Scope, range: Range<Position>) -> Result<bool, FatalError> {
+pub fn has_due(view: &dyn View, scope: Scope, mut range: Range<Position>) -> Result<bool, FatalError> {
     let rehearsals = Rehearsals::read(view)?;
-    for limit in [1, EXAMINED_MAX] {
-        for (_, id) in table::list(view, scope, Filter::ToShip, range.clone(), limit)? {
-            if Dispatch::read_id(view, id, &rehearsals)? == Dispatch::Due {
+    loop {
+        let page = table::list(view, scope, Filter::ToShip, range.clone(), ORDERS_PER_READ)?;
+        for (_, id) in &page {
+            if Dispatch::read_id(view, *id, &rehearsals)? == Dispatch::Due {
                 return Ok(true);
             }
         }
+
+        match page.last() {
+            Some(last) if page.len() == ORDERS_PER_READ => range.end = *last,
+            _ => return Ok(false),
+        }
     }
-    Ok(false)
 }
 
 /// Whether a withdrawal notice still waits for the seller.
@@ -130,12 +135,12 @@ pub fn open_withdrawals(view: &dyn View, scope: Scope) -> Result<u64, FatalError
     Ok(open)
 }
 
-/// The orders that are in two lists, found among the newest of the shorter one.
+/// The orders that are in two lists, found by reading the shorter one. One of them has only what waits for a decision.
 fn in_both(view: &dyn View, scope: Scope, mut filters: [Filter; 2]) -> Result<Vec<Position>, FatalError> {
     let counts = table::counts(view, scope)?;
     filters.sort_by_key(|filter| counts.of(*filter));
     let (all, mut found) = ((Timestamp(0), NO_ORDER)..(Timestamp::NEVER, NO_ORDER), Vec::new());
-    for position in table::list(view, scope, filters[0], all, EXAMINED_MAX)? {
+    for position in table::list(view, scope, filters[0], all, usize::MAX)? {
         if table::get(view, position.1)?.is_some_and(|sale| sale.is_in(filters[1])) {
             found.push(position);
         }
@@ -143,15 +148,15 @@ fn in_both(view: &dyn View, scope: Scope, mut filters: [Filter; 2]) -> Result<Ve
     Ok(found)
 }
 
-/// The unshipped orders of the days on which test money has moved. Oldest first, since a shop goes live after its tests.
+/// The unshipped orders of the days on which test money has moved.
 fn unshipped_on_test_days(view: &dyn View, scope: Scope) -> Result<Vec<Position>, FatalError> {
     let books = table::books(view, scope, 0..u32::MAX)?;
     let days: BTreeSet<u32> = books.by_day().filter(|(_, funds, _)| !funds.livemode).map(|(day, ..)| day).collect();
     let start = |day: u32| (Timestamp(u64::from(day) * DAY_MS), NO_ORDER);
     let mut found = Vec::new();
     for day in days {
-        let (range, limit) = (start(day)..start(day + 1), EXAMINED_MAX - found.len());
-        found.extend(table::list_in_order(view, scope, Filter::ToShip, range, ScanOrder::Forward, limit)?);
+        let range = start(day)..start(day + 1);
+        found.extend(table::list_in_order(view, scope, Filter::ToShip, range, ScanOrder::Forward, usize::MAX)?);
     }
     Ok(found)
 }

@@ -27,8 +27,8 @@ const QUERY_MAX: usize = 200;
 const STEP_ROWS: usize = 16;
 /// After this many steps a page ends early.
 const STEPS_MAX: usize = 64;
-/// Titles have no index, so a word that no product has is looked for in the titles of this many drops.
-const TITLES_MAX: usize = 200;
+/// Titles have no index, so a page also ends early after the titles of this many drops.
+const TITLES_MAX: usize = STEPS_MAX * STEP_ROWS;
 
 /// Drops, newest first, and the drop after which the next page begins.
 type DropPage = (Vec<Drop>, Option<DropId>);
@@ -91,13 +91,7 @@ fn search(
         let (matches, next) = products::catalog(view, query, last_product.as_ref(), STEP_ROWS)?;
         product_ids.extend(matches.iter().map(|product| product.id));
         if next.is_none() {
-            let mut found = newest_drops(view, &product_ids, stage, before, limit + 1)?;
-            for drop in drops::list_of_creator(view, query.creator, stage, before, TITLES_MAX)? {
-                if has_matching_title(view, query, &drop)? {
-                    found.push(drop);
-                }
-            }
-            return Ok(first_page(newest_first(found), limit));
+            return by_products_and_titles(view, query, &product_ids, stage, before, limit);
         }
         last_product = next;
 
@@ -114,6 +108,30 @@ fn search(
         }
     }
     Ok((found, last_drop))
+}
+
+/// A page of the drops that have one of these products, or a matching title.
+fn by_products_and_titles(
+    view: &dyn View,
+    query: CatalogQuery,
+    product_ids: &[ProductId],
+    stage: Option<Stage>,
+    before: Option<DropId>,
+    limit: usize,
+) -> Result<DropPage, FatalError> {
+    let mut found = newest_drops(view, product_ids, stage, before, limit + 1)?;
+    let examined = drops::list_of_creator(view, query.creator, stage, before, TITLES_MAX)?;
+    let reached = examined.get(TITLES_MAX - 1).map(|drop| drop.id);
+    for drop in examined {
+        if has_matching_title(view, query, &drop)? {
+            found.push(drop);
+        }
+    }
+
+    // Older drops belong to a later page, where their titles are compared too.
+    found.retain(|drop| Some(drop.id) >= reached);
+    let (found, next) = first_page(newest_first(found), limit);
+    Ok((found, next.or(reached)))
 }
 
 /// Compares the title as if it were the name of the drop's product.

@@ -41,7 +41,7 @@ const SPARE_CANDIDATES: usize = 40;
 const CREATOR_CANDIDATES: usize = 200;
 /// How many products of each status are taken from the search index.
 const FOUND_PRODUCTS_MAX: usize = 32;
-/// The newest drops of a found product that are looked at: this week's menu, and those of the next weeks.
+/// How many live drops of a found product are looked at, and how many upcoming ones.
 const DROPS_PER_PRODUCT: usize = 6;
 /// The length of each list of followed creators' drops.
 const FOLLOWED_LIMIT: usize = 8;
@@ -67,10 +67,7 @@ pub async fn read(
         None => state.drop_caches().highlights.awaited(&*state.backend).await?,
     };
 
-    let from_state = |view: &dyn View| match creator {
-        Some(creator) => of_creator(view, creator, per_stage),
-        None => of_shop(view, per_stage),
-    };
+    let from_state = |view: &dyn View| newest_and_next(view, creator, per_stage);
     let choose_if_complete = |view: &dyn View| {
         let candidates = from_state(view)?;
         if candidates.len() >= per_stage {
@@ -120,15 +117,16 @@ pub async fn list_archive(
         if accounts::get(view, creator)?.is_none_or(|account| account.role != Role::Creator) {
             return Ok(None);
         }
-        let fetch = |after, limit| {
-            let found = drops::list_of_creator(view, creator, None, after, limit)?;
-            Ok(found.into_iter().map(|drop| (drop.id, drop)).collect())
+        let fetch = |before: Option<[u8; 16]>, limit| {
+            let filter = Filter { creator: Some(creator), ..Filter::default() };
+            let found = drops::listed(view, filter, before.map(DropId::from_bytes), limit)?;
+            Ok(found.into_iter().map(|drop| (drop.id.bytes(), drop)).collect())
         };
         let listing =
             |drop: &Drop| Ok(if sections::is_archived(view, drop)? { Listing::Public } else { Listing::Omitted });
-        let page = visible_page((paged.request.after, paged.request.limit), fetch, listing)?;
+        let page = visible_page(paged.request.after.map(|id| id.bytes()), paged.request.limit, fetch, listing)?;
         let items = page.items.iter().map(|drop| listed::load(view, drop)).collect::<Result<Vec<_>, _>>()?;
-        Ok(Some((items, page.next, sellers::is_creator_hidden(view, creator)?)))
+        Ok(Some((items, page.next.map(DropId::from_bytes), sellers::is_creator_hidden(view, creator)?)))
     };
     let read = paged.read(&state, get).await?;
     let (items, next, is_hidden) = read.value.ok_or_else(|| Problem::not_found("creator").at(read.index))?;
@@ -154,20 +152,15 @@ async fn find_products(state: &AppState, creator: Option<AccountId>, status: Sta
     found.map(|found| found.keys.iter().map(|key| key.product_id()).collect()).unwrap_or_default()
 }
 
-/// The newest drops that have opened, and those that open next.
-fn of_shop(view: &dyn View, limit: usize) -> Result<Vec<Drop>, FatalError> {
-    let live = Filter { stage: Some(Stage::Live), ..Filter::default() };
-    let mut found = drops::newest_listed(limit, |before, count| drops::list(view, live, before, count))?;
-    found.extend(drops::next_to_open(view, limit)?);
-    Ok(found)
-}
-
-fn of_creator(view: &dyn View, creator: AccountId, limit: usize) -> Result<Vec<Drop>, FatalError> {
-    let mut found = Vec::new();
-    for stage in [Stage::Live, Stage::Upcoming] {
-        let fetch = |before, count| drops::list_of_creator(view, creator, Some(stage), before, count);
-        found.extend(drops::newest_listed(limit, fetch)?);
+/// The newest drops that have opened, and those that open next. If more are upcoming, the newest of those are added, so
+/// that one creator cannot take all places. A drop may then be in the result twice.
+fn newest_and_next(view: &dyn View, creator: Option<AccountId>, limit: usize) -> Result<Vec<Drop>, FatalError> {
+    let in_stage = |stage| Filter { stage: Some(stage), creator, product: None };
+    let mut found = drops::next_to_open(view, in_stage(Stage::Upcoming), limit)?;
+    if found.len() == limit {
+        found.extend(drops::listed(view, in_stage(Stage::Upcoming), None, limit)?);
     }
+    found.extend(drops::listed(view, in_stage(Stage::Live), None, limit)?);
     Ok(found)
 }
 
@@ -175,11 +168,11 @@ fn load(view: &dyn View, ids: &[DropId]) -> Result<Vec<Drop>, FatalError> {
     ids.iter().filter_map(|id| drops::get(view, *id).transpose()).collect()
 }
 
-/// Adds the newest drops of these products. Each drop is in the result once.
+/// Adds the live and the next drops of these products. Each drop is in the result once.
 fn with_drops_of(view: &dyn View, known: Vec<Drop>, products: &[ProductId]) -> Result<Vec<Drop>, FatalError> {
     let mut all: BTreeMap<DropId, Drop> = known.into_iter().map(|drop| (drop.id, drop)).collect();
     for product in products {
-        for id in drops::ids_of_product(view, *product, DROPS_PER_PRODUCT)? {
+        for id in drops::live_and_next_ids(view, *product, DROPS_PER_PRODUCT)? {
             if !all.contains_key(&id) {
                 all.extend(drops::get(view, id)?.map(|drop| (id, drop)));
             }

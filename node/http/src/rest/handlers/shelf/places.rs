@@ -20,7 +20,7 @@ const STEP_PRODUCTS: usize = 100;
 const STEPS_MAX: usize = 50;
 /// A creator with so many live or upcoming drops has all products examined.
 const OPEN_DROPS_MAX: usize = 100;
-/// Further counts to check are listed as these are settled.
+/// So has one with so many products to check.
 const TO_CHECK_MAX: usize = 2_000;
 
 /// Products, and where the next page begins.
@@ -60,7 +60,8 @@ fn candidates(
         return Ok(Some(BTreeSet::new()));
     }
     if place == ShelfPlace::ToCheck {
-        return Ok(Some(shelf::to_check(view, creator, TO_CHECK_MAX)?.into_iter().collect()));
+        let ids = shelf::to_check(view, creator, TO_CHECK_MAX)?;
+        return Ok((ids.len() < TO_CHECK_MAX).then(|| ids.into_iter().collect()));
     }
     if place != ShelfPlace::InDrop {
         return Ok(None);

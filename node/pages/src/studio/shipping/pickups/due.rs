@@ -24,8 +24,6 @@ pub const RECENT: SignedDuration = SignedDuration::from_hours(48);
 const HORIZON: SignedDuration = SignedDuration::from_hours(92 * 24);
 /// Today ends within this time, even on the day on which the clocks go back.
 const DAY_MAX: SignedDuration = SignedDuration::from_hours(25);
-/// The most responses of the API that are read for one list.
-const READS_MAX: usize = 10;
 
 /// A row of the studio's start page, in plain text.
 pub struct PickupTask {
@@ -42,7 +40,7 @@ pub async fn read(context: &RequestContext, query: PickupsQuery) -> Result<Picku
 
 pub async fn read_all(context: &RequestContext, mut query: PickupsQuery) -> Result<Vec<SlotTotals>, PageError> {
     let mut slots = Vec::new();
-    for _ in 0..READS_MAX {
+    loop {
         let found = read(context, query.clone()).await?;
         slots.extend(found.slots);
         if found.next_from.is_none() {

@@ -138,7 +138,7 @@ impl OpenDrops {
             Pending::Drop(id) => Vec::from_iter(drops::get(view, id)?),
             Pending::Stage { stage, before } => {
                 let page =
-                    drops::list(view, Filter { stage: Some(stage), ..Filter::default() }, before, DROPS_PER_READ)?;
+                    drops::listed(view, Filter { stage: Some(stage), ..Filter::default() }, before, DROPS_PER_READ)?;
                 self.pending.extend(page.last().map(|last| Pending::Stage { stage, before: Some(last.id) }));
                 page
             }
