@@ -1,6 +1,6 @@
 //! Discount codes.
 
-use livedrop_proto::rest::discounts::{DiscountCode, NewDiscountCode, TypedDiscountCode};
+use livedrop_proto::rest::discounts::{DiscountCode, DiscountCodeQuote, NewDiscountCode, TypedDiscountCode};
 use livedrop_proto::rest::list::Page;
 use livedrop_proto::rest::models::Order;
 use livedrop_proto::rest::{List, operations as op};
@@ -16,6 +16,11 @@ impl Client {
         key: &IdempotencyKey,
     ) -> Result<DiscountCode, Error> {
         Ok(self.execute(Call::new(op::CreateDiscountCode::new(code.clone())).with_key(key)).await?.body)
+    }
+
+    /// The most that a code could give away in this account's drops that are planned or on sale. Nothing is created.
+    pub async fn quote_discount_code(&self, code: &NewDiscountCode) -> Result<DiscountCodeQuote, Error> {
+        Ok(self.execute(Call::new(op::QuoteDiscountCode::new(code.clone())).idempotent()).await?.body)
     }
 
     /// One page of this account's codes, newest first.

@@ -76,7 +76,7 @@ async fn race(cluster: &mut Cluster, seed: u64) -> Result<()> {
         ensure!(reduced_ids == winners && at_full_price == BUYERS - USES, "at {url}, {reduced_ids:?} have the code");
 
         let codes = shop.api.list(&format!("{url}/v1/me/discount_codes"), Some(&shop.creator)).await?;
-        ensure!(codes[0]["held_uses"] == USES && codes[0]["status"] == "used_up", "{url} has {}", codes[0]);
+        ensure!(codes[0]["held_uses"] == USES && codes[0]["status"] == "in_carts", "{url} has {}", codes[0]);
     }
     Ok(())
 }

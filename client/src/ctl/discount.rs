@@ -2,7 +2,7 @@
 
 use clap::{ArgGroup, Args, Subcommand};
 use livedrop_proto::rest::Money;
-use livedrop_proto::rest::discounts::{Discount, DiscountCode, NewDiscountCode};
+use livedrop_proto::rest::discounts::{Discount, DiscountCode, Giveaway, NewDiscountCode};
 use livedrop_proto::rest::list::Page;
 
 use super::context::Context;
@@ -11,6 +11,8 @@ use super::error::{CommandError, Exit};
 use super::money;
 use super::paging::{PageFlags, print_next_cursor};
 use crate::IdempotencyKey;
+
+const NOT_CREATED: &str = "the code cannot be created";
 
 #[derive(Debug, Subcommand)]
 pub enum Command {
@@ -25,7 +27,7 @@ pub enum Command {
 #[derive(Debug, Args)]
 #[command(group = ArgGroup::new("benefit").required(true))]
 pub struct CreateArgs {
-    /// What buyers type; case and blanks do not matter
+    /// What buyers type; case, blanks, accents and punctuation do not matter
     code: String,
     /// Off the items, such as 10
     #[arg(long, group = "benefit", value_name = "PERCENT")]
@@ -54,11 +56,19 @@ pub struct CreateArgs {
     /// An account, a mailbox and a card can each pay with it only once
     #[arg(long)]
     once_per_customer: bool,
+    /// Create nothing, and print the most that the code could give away in your drops that are planned or on sale
+    #[arg(long)]
+    dry_run: bool,
 }
 
 pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandError> {
     let code = match command {
-        Command::Create(args) => create(context, *args).await?,
+        Command::Create(args) if args.dry_run => return quote(context, &new_code(*args)?).await,
+        Command::Create(args) => {
+            let new = new_code(*args)?;
+            let key = IdempotencyKey::random();
+            context.signed_in(NOT_CREATED, async |client| client.create_discount_code(&new, &key).await).await?
+        }
         Command::List(page) => return list(context, page).await,
         Command::End { id } => {
             let what = format!("{id} cannot be ended");
@@ -69,12 +79,11 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
     Ok(Exit::Ok)
 }
 
-async fn create(context: &Context, args: CreateArgs) -> Result<DiscountCode, CommandError> {
-    let what = "the code cannot be created";
+fn new_code(args: CreateArgs) -> Result<NewDiscountCode, CommandError> {
     let currency = args.currency.unwrap_or_default().to_ascii_uppercase();
     let amount = |typed: Option<String>, flag: &str| -> Result<Option<Money>, CommandError> {
         let read = typed.map(|typed| money::read(&typed, &currency)).transpose();
-        read.map_err(|why| CommandError::new(Exit::Usage, what, why, format!("check {flag} and --currency")))
+        read.map_err(|why| CommandError::new(Exit::Usage, NOT_CREATED, why, format!("check {flag} and --currency")))
     };
 
     let new = NewDiscountCode::builder()
@@ -88,8 +97,22 @@ async fn create(context: &Context, args: CreateArgs) -> Result<DiscountCode, Com
         .maybe_max_uses(args.max_uses)
         .maybe_once_per_customer(args.once_per_customer.then_some(true))
         .build();
-    let key = IdempotencyKey::random();
-    context.signed_in(what, async |client| client.create_discount_code(&new, &key).await).await
+    Ok(new)
+}
+
+async fn quote(context: &Context, new: &NewDiscountCode) -> Result<Exit, CommandError> {
+    let quote = context.signed_in(NOT_CREATED, async |client| client.quote_discount_code(new).await).await?;
+
+    let row = |giveaway: &Giveaway| {
+        let total = giveaway.total.as_ref().map_or_else(|| "no limit".to_owned(), money::show);
+        vec![money::show(&giveaway.per_order), giveaway.units.to_string(), total]
+    };
+    context.output.list(
+        &quote,
+        &["MOST PER ORDER", "UNITS", "MOST IN ALL"],
+        quote.giveaways.iter().map(row).collect(),
+    )?;
+    Ok(Exit::Ok)
 }
 
 async fn list(context: &Context, page: PageFlags) -> Result<Exit, CommandError> {
@@ -135,10 +158,11 @@ fn uses(code: &DiscountCode) -> String {
 
 /// The field of an order, a bill or a receipt that has a code.
 pub fn field(discount: &Discount) -> (&'static str, String) {
-    let effect = match &discount.missing_for_minimum {
-        Some(missing) => format!("nothing until the items cost {} more", money::show(missing)),
-        None if discount.free_shipping => "free shipping".to_owned(),
-        None => format!("{} off", money::show(&discount.amount)),
+    let effect = match (&discount.missing_for_minimum, &discount.reason) {
+        (Some(missing), _) => format!("nothing until the items cost {} more", money::show(missing)),
+        (None, Some(reason)) => format!("nothing off: {reason}"),
+        (None, None) if discount.free_shipping => "free shipping".to_owned(),
+        (None, None) => format!("{} off", money::show(&discount.amount)),
     };
     ("discount", format!("{}, {effect}", discount.code))
 }

@@ -10,6 +10,10 @@ async fn a_creator_makes_lists_and_ends_a_code() {
     let refused = shell.run("discount create five --token ada --amount-off 5").await;
     assert!(refused.code == 2 && refused.stderr.contains("--currency"), "{refused:?}");
 
+    let quoted = shell.run("discount create five --token ada --percent-off 100 --dry-run --output json").await;
+    assert!(quoted.code == 0 && quoted.stdout.contains("giveaways"), "{quoted:?}");
+
+    // The dry run has not taken the word.
     let created = shell.run("discount create five --token ada --amount-off 5 --currency eur --max-uses 3").await;
     assert!(created.stdout.contains("FIVE") && created.stdout.contains("0 of 3"), "{created:?}");
     let id = created.stdout.split_whitespace().find(|word| word.starts_with("dsc_")).expect("it prints the id");

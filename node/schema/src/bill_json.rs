@@ -1,7 +1,7 @@
 //! The JSON of an order's bill.
 
 use livedrop_domain::books::payments::{self, Payment};
-use livedrop_domain::selling::discounts::Benefit;
+use livedrop_domain::selling::discounts::{Benefit, Obstacle};
 use livedrop_domain::selling::orders::{Bill, Charge, Order, RateSum};
 use livedrop_domain::{Currency, Money};
 use livedrop_proto::input::format_percent;
@@ -43,14 +43,32 @@ pub fn bill_shape(order: &Order, bill: &Bill) -> api::Bill {
 pub fn discount_shape(order: &Order) -> Option<Discount> {
     let terms = &order.discount.as_ref()?.terms;
     let money = |amount| format::money(Money { amount, ..order.unit_price });
-    let missing = terms.missing_for_minimum(order.subtotal().amount);
+    let obstacle = order.code_obstacle();
+    let is_below_minimum = obstacle == Some(Obstacle::BelowMinimum);
+    let missing = is_below_minimum.then(|| terms.missing_for_minimum(order.subtotal().amount));
 
     let discount = Discount::builder()
         .code(terms.word.as_str())
         .amount(money(order.discount_amount()))
         .free_shipping(terms.benefit == Benefit::FreeShipping)
-        .maybe_missing_for_minimum((missing > 0).then(|| money(missing)));
+        .maybe_missing_for_minimum(missing.map(money))
+        .maybe_reason(obstacle.map(reason));
     Some(discount.build())
+}
+
+fn reason(obstacle: Obstacle) -> &'static str {
+    match obstacle {
+        Obstacle::Ended => "ended",
+        Obstacle::OtherDrop => "other_drop",
+        Obstacle::OtherCurrency => "other_currency",
+        Obstacle::UsedUp => "used_up",
+        Obstacle::AlreadyUsed => "already_used",
+        Obstacle::NothingToReduce => "nothing_to_reduce",
+        Obstacle::BelowMinimum => "below_minimum",
+        Obstacle::InCarts => "in_carts",
+        Obstacle::InOtherOrder => "in_other_order",
+        Obstacle::NetworkShare => "network_share",
+    }
 }
 
 pub fn taxes_shape(rates: &[RateSum], currency: Currency) -> Vec<api::TaxAtRate> {

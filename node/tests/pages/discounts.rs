@@ -17,6 +17,12 @@ async fn add_code(shop: &Shop, seller: &str, code: Value) -> String {
     text_at(&shop.call(seller, "POST /v1/me/discount_codes", code).await, "id")
 }
 
+/// Sends the form for a new code from the page that has said what it can give away.
+async fn confirm_code(browser: &mut Browser, review: &PageResponse, fields: &[(&str, &str)]) -> PageResponse {
+    let giveaway = review.hidden(STUDIO, "giveaway");
+    browser.submit_form(STUDIO, STUDIO, &[fields, &[("giveaway", giveaway.as_str())]].concat()).await
+}
+
 async fn end_code(shop: &Shop, id: &str) {
     shop.call("mira", &format!("POST /v1/me/discount_codes/{id}/end"), Value::Null).await;
 }
@@ -60,7 +66,9 @@ async fn a_code_goes_from_the_studio_to_the_receipt_and_a_refund_returns_what_wa
     assert!(!ada.get(ORDER).await.text.contains(QUESTION), "the seller has no code yet");
 
     let mut mira = Browser::signed_in(&shop, "mira").await;
-    let made = mira.submit_form(STUDIO, STUDIO, &[("code", "Soap 10"), ("kind", "percent"), ("value", "10 %")]).await;
+    let fields = [("code", "Soap 10"), ("kind", "percent"), ("value", "10 %")];
+    let review = mira.submit_form(STUDIO, STUDIO, &fields).await;
+    let made = confirm_code(&mut mira, &review, &fields).await;
     assert_eq!(made.status, 303, "{}", made.text);
     assert_says(&ada.get(ORDER).await, &[QUESTION]);
 
@@ -105,7 +113,7 @@ async fn a_refused_code_says_why_and_leaves_the_hold_and_the_total() {
         ("x", "has no such discount code"),
         ("THEIRS", "has no such discount code"),
         ("OLD", "has ended"),
-        ("ONCE", "is used up"),
+        ("ONCE", "carts"),
         ("BIG", "needs items for at least €50"),
         ("DOLLARS", "in another currency"),
         ("SOON", "for another drop"),
@@ -169,6 +177,27 @@ async fn a_link_brings_its_code_to_the_checkout_until_it_is_removed() {
     ada.submit_form(ORDER, DISCOUNT, &[("remove_code", "1")]).await;
     assert_says(&ada.get(ORDER).await, &[QUESTION]);
     assert_eq!(state_of_order(&shop).await, json!(["reserved", 4_900]));
+}
+
+#[tokio::test]
+async fn the_studio_shows_the_most_that_a_code_gives_away_before_saving_it_and_when_it_is_used_up() {
+    let (shop, _) = checkout(1).await;
+    let mut mira = Browser::signed_in(&shop, "mira").await;
+    let fields =
+        |value| [("code", "GIFT"), ("kind", "percent"), ("value", value), ("drop_id", "drp_live"), ("max_uses", "1")];
+
+    let review = mira.submit_form(STUDIO, STUDIO, &fields("100")).await;
+    assert_says(&review, &["up to €245", "on 5 items"]);
+    let changed = confirm_code(&mut mira, &review, &fields("10")).await;
+    assert_says(&changed, &["up to €24.50"]);
+    assert_eq!(shop.get("mira", "/v1/me/discount_codes").await["items"], json!([]));
+    assert_eq!(confirm_code(&mut mira, &changed, &fields("10")).await.location(), STUDIO);
+
+    shop.call("ada", "PUT /v1/orders/ord_1/discount_code", json!({"code": "GIFT"})).await;
+    assert_says(&mira.get(STUDIO).await, &["All in carts"]);
+    shop.call("ada", "POST /v1/orders/ord_1/pay", json!({"payment_method": "pm_card_ok"})).await;
+    shop.finish_payments().await;
+    assert_says(&mira.get(STUDIO).await, &["Used up"]);
 }
 
 #[tokio::test]

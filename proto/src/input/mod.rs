@@ -32,7 +32,7 @@ mod time;
 mod variants;
 
 pub use colour::parse_colour;
-pub use discount_code::normalize_discount_code;
+pub use discount_code::{is_same_discount_code, normalize_discount_code};
 pub use email::{display_email, email_variants, normalize_email};
 pub use image_url::{is_displayable, parse_image_url};
 pub use line::{is_control, is_direction_override, single_line};

@@ -47,8 +47,8 @@ pub struct Bill {
     /// The shipping cost that the earlier orders in its parcel get back once this one is paid, because together they reach
     /// the sum for free shipping. Only in `GET /v1/orders/{id}/bill`, before the payment.
     pub free_shipping_refund: Option<Money>,
-    /// `true` if the seller has a discount code that the order could get. Only in `GET /v1/orders/{id}/bill`, while the order
-    /// is reserved.
+    /// `true` if the seller has a discount code for the order's drop, even one that is used up or over. Only in
+    /// `GET /v1/orders/{id}/bill`, while the order is reserved.
     pub takes_discount_code: Option<bool>,
 }
 

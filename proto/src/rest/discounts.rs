@@ -17,7 +17,7 @@ pub const CODE_ALREADY_USED: &str = "discount_code_already_used";
 #[serde(deny_unknown_fields)]
 #[non_exhaustive]
 pub struct NewDiscountCode {
-    /// What buyers type: 2 to 40 characters, whose case and blanks do not matter.
+    /// What buyers type: 2 to 40 characters, in which case, blanks, accents and punctuation do not matter.
     #[schema(example = "SPRING10")]
     pub code: String,
     /// Off the items: above 0 and at most 100, with up to three decimals.
@@ -32,7 +32,8 @@ pub struct NewDiscountCode {
     pub minimum: Option<Money>,
     #[schema(format = DateTime)]
     pub ends_at: Option<String>,
-    /// How many orders can have it. Unpaid ones count for as long as they are held.
+    /// How many orders can have it. Unpaid ones count for as long as it applies to them: one for each customer, and a tenth
+    /// for each network.
     #[schema(minimum = 1)]
     pub max_uses: Option<u32>,
     /// Whether an account, a mailbox and a card can each pay with it only once.
@@ -50,7 +51,7 @@ pub struct DiscountCode {
     /// In capitals, and without blanks.
     #[schema(example = "SPRING10")]
     pub code: String,
-    /// `active`, `used_up` or `ended`. More may be added.
+    /// `active`, `in_carts` if unpaid orders hold all uses that are left, `used_up` or `ended`. More may be added.
     #[schema(example = "active")]
     pub status: String,
     #[schema(example = "10")]
@@ -65,9 +66,9 @@ pub struct DiscountCode {
     pub ends_at: Option<String>,
     pub max_uses: Option<u32>,
     pub once_per_customer: bool,
-    /// The paid orders that have it, also refunded ones.
+    /// The paid orders that have it, except those that were refunded in full before their delivery.
     pub uses: u32,
-    /// The unpaid orders that have it.
+    /// The unpaid orders to which it applies.
     pub held_uses: u32,
     #[schema(format = DateTime)]
     pub created_at: String,
@@ -77,6 +78,26 @@ impl DiscountCode {
     pub fn has_ended(&self) -> bool {
         self.status == "ended"
     }
+}
+
+/// The most that a discount code could take off in the seller's drops that are planned or on sale.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
+#[non_exhaustive]
+pub struct DiscountCodeQuote {
+    /// One for each currency. Empty if no order in those drops could get the code.
+    pub giveaways: Vec<Giveaway>,
+}
+
+/// Upper bounds, by the present stock and limits. They leave out added tax, and a rest that is too little to charge.
+#[skip_serializing_none]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
+#[non_exhaustive]
+pub struct Giveaway {
+    pub per_order: Money,
+    /// The units of the order that gets `per_order`.
+    pub units: u32,
+    /// For all orders together. Absent if neither the uses nor the stock are limited.
+    pub total: Option<Money>,
 }
 
 /// The code that a buyer has typed.

@@ -316,9 +316,9 @@ impl SaleFilter {
 #[non_exhaustive]
 pub struct SalesQuery {
     /// A text with a reference, an order id, an email address or a tracking number, or words of the buyer's name, shipping
-    /// name or email address before the `@`, or of the product, variant and sku of one line. Words also match by their
-    /// first three or more letters, and names by their initials. Case and accents are ignored. An API key
-    /// needs the scope `fulfil` to find anything but references and ids.
+    /// name or email address before the `@`, or of the product, variant and sku of one line, or a discount code. Words
+    /// also match by their first three or more letters, and names by their initials. Case and accents are ignored. An API
+    /// key needs the scope `fulfil` to find anything but references and ids.
     #[param(max_length = 320)]
     pub q: Option<String>,
     /// A drop, with its early access.

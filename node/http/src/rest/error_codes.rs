@@ -311,8 +311,8 @@ pub static DISCOUNT_CODE_UNAVAILABLE: ErrorCode = code(
     409,
     named::DISCOUNT_CODE_UNAVAILABLE,
     "problem-discount_code_unavailable",
-    "The code has ended, is used up, or was used by this customer. If a payment gets this, nothing was charged: remove the code, \
-     show the new total, and pay with a new idempotency key.",
+    "The code has ended, is used up or was used by this customer, or other unpaid orders hold its uses for now. If a payment gets \
+     this, nothing was charged: show the total of the order's bill, and pay that with a new idempotency key.",
 );
 pub static DISCOUNT_CODE_NOT_APPLICABLE: ErrorCode = code(
     409,

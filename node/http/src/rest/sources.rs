@@ -10,7 +10,8 @@ use livedrop_config::{IpNetwork, Limits};
 use livedrop_consensus::backend::read_state;
 use livedrop_domain::people::accounts::{self, Account};
 use livedrop_domain::selling::claims::{self, Sources};
-use livedrop_domain::selling::drops::{self, Phase, ShareRule};
+use livedrop_domain::selling::discounts;
+use livedrop_domain::selling::drops::{self, Drop, Phase, ShareRule};
 use livedrop_domain::{AccountId, DropId, FatalError, Timestamp, View};
 use quick_cache::sync::Cache;
 
@@ -68,6 +69,28 @@ impl AppState {
             Ok(Some(Box::new(sources)))
         };
         Ok(read_state(&*self.backend, read)?.value)
+    }
+
+    /// The network that a use of a discount code counts against; `None` if the drop does not count the account's.
+    pub(super) fn networks_for_code(
+        &self,
+        view: &dyn View,
+        context: &Context,
+        account_id: AccountId,
+        drop: &Drop,
+    ) -> Result<Option<Sources>, FatalError> {
+        // The uses of a code are scarce even where units are not, so guests count unless the seller has turned shares off.
+        let rule = match drop.share_rule() {
+            ShareRule::Nobody if drop.options.shares.is_none() => ShareRule::Guests,
+            rule => rule,
+        };
+        if !self.source_policy.is_enabled || !may_cover(rule, account_id) {
+            return Ok(None);
+        }
+
+        let Some(network) = self.source_policy.network(context.client) else { return Ok(None) };
+        let site = site_of(network).map(|site| site.octets());
+        discounts::networks(view, drop.creator_id, &network.octets(), site.as_ref().map(|site| &site[..])).map(Some)
     }
 }
 

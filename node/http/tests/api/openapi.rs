@@ -93,6 +93,7 @@ async fn creating_operations_accept_an_idempotency_key() {
         "/v1/admin/certificate/revoke",
         "/v1/me/shipments",
         "/v1/me/sales/{id}/address_quote",
+        "/v1/me/discount_codes/quote",
         "/v1/sessions",
         "/v1/sessions/by_passkey",
         "/v1/sessions/by_second_factor",

@@ -5,7 +5,7 @@ use axum::extract::{Path, Query};
 use jiff::ToSpan;
 use jiff::civil::Date;
 use livedrop_proto::input::{parse_amount, parse_count, parse_day};
-use livedrop_proto::rest::discounts::{DiscountCode, NewDiscountCode};
+use livedrop_proto::rest::discounts::{DiscountCode, Giveaway, NewDiscountCode};
 use livedrop_proto::rest::drops::DropStatus;
 use livedrop_proto::rest::operations as op;
 use livedrop_texts::{t, text};
@@ -42,6 +42,8 @@ pub struct CodeForm {
     ends_at: String,
     max_uses: String,
     once_per_customer: Option<String>,
+    /// What the form has said that the code can give away.
+    giveaway: String,
 }
 
 #[derive(Template)]
@@ -60,7 +62,15 @@ struct Row {
     /// What it gives, and its conditions.
     terms: Vec<HtmlText>,
     uses: String,
+    /// Why no further buyer can get it.
+    badge: Option<&'static str>,
     link: String,
+}
+
+impl Row {
+    fn can_be_shared(&self) -> bool {
+        matches!(self.code.status.as_str(), "active" | "in_carts")
+    }
 }
 
 impl DiscountsPage {
@@ -95,7 +105,8 @@ async fn render(
     for code in items {
         let path = discount::link(&account.id, &code.code, code.drop_id.as_deref());
         let link = format!("{}{path}", context.branding().public_url());
-        rows.push(Row { terms: terms(context, &code, &picker).await?, uses: uses(&code), link, code });
+        let terms = terms(context, &code, &picker).await?;
+        rows.push(Row { terms, uses: uses(&code), badge: badge(&code), link, code });
     }
 
     picker.drops.retain(|drop| !matches!(drop.status, DropStatus::Ended | DropStatus::Cancelled));
@@ -134,6 +145,15 @@ async fn terms(context: &RequestContext, code: &DiscountCode, picker: &DropPicke
     Ok(terms)
 }
 
+fn badge(code: &DiscountCode) -> Option<&'static str> {
+    match code.status.as_str() {
+        "in_carts" => Some(t("discounts-all-in-carts")),
+        "used_up" => Some(t("discounts-used-up")),
+        "ended" => Some(t("discounts-ended")),
+        _ => None,
+    }
+}
+
 fn uses(code: &DiscountCode) -> String {
     let paid = match code.max_uses {
         Some(most) => text("discounts-uses-of").with("count", code.uses).with("most", most),
@@ -145,7 +165,8 @@ fn uses(code: &DiscountCode) -> String {
     format!("{paid} · {}", text("discounts-in-carts").with("count", code.held_uses))
 }
 
-pub async fn create(context: RequestContext, Form(form): Form<CodeForm>) -> Result<Page, PageError> {
+/// Creates the code once the seller has seen the most that it can give away, and otherwise shows her that.
+pub async fn create(context: RequestContext, Form(mut form): Form<CodeForm>) -> Result<Page, PageError> {
     context.require_creator()?;
     let currency = if form.drop_id.is_empty() {
         usual_currency(&context).await?
@@ -155,13 +176,51 @@ pub async fn create(context: RequestContext, Form(form): Form<CodeForm>) -> Resu
 
     let mut errors = FieldErrors::default();
     let new = parse(&context, &form, &currency, &mut errors);
+    let seen = std::mem::take(&mut form.giveaway);
     if errors.is_empty() {
-        match context.api().request(op::CreateDiscountCode::new(new)).idempotent().execute().await {
-            Ok(()) => return Ok(Page::redirect(PATH)),
+        match create_if_seen(&context, new, &seen).await {
+            Ok(None) => return Ok(Page::redirect(PATH)),
+            Ok(Some(giveaway)) => form.giveaway = giveaway,
             Err(error) => errors.add_refusal(error, field_of)?,
         }
     }
     render(&context, &PageParams::default(), form, errors).await
+}
+
+/// Returns what the code can give away instead, if that is not what the seller has `seen`.
+async fn create_if_seen(
+    context: &RequestContext,
+    new: NewDiscountCode,
+    seen: &str,
+) -> Result<Option<String>, PageError> {
+    let quote = context.api().request(op::QuoteDiscountCode::new(new.clone())).send().await?;
+    let giveaway = giveaway_in_words(&quote.giveaways, new.drop_id.is_none());
+    if giveaway != seen {
+        return Ok(Some(giveaway));
+    }
+
+    context.api().request(op::CreateDiscountCode::new(new)).idempotent().execute().await?;
+    Ok(None)
+}
+
+fn giveaway_in_words(giveaways: &[Giveaway], is_for_all_drops: bool) -> String {
+    let mut sentences = Vec::new();
+    for giveaway in giveaways {
+        let per_order = text("discounts-most-per-order").with("amount", format::money(&giveaway.per_order));
+        sentences.push(per_order.with("count", giveaway.units).to_string());
+        sentences.push(match &giveaway.total {
+            Some(total) => text("discounts-most-in-all").with("amount", format::money(total)).to_string(),
+            None => t("discounts-most-unlimited").to_owned(),
+        });
+    }
+
+    if giveaways.is_empty() {
+        sentences.push(t("discounts-most-nothing").to_owned());
+    }
+    if is_for_all_drops {
+        sentences.push(t("discounts-most-later").to_owned());
+    }
+    sentences.join(" ")
 }
 
 fn parse(context: &RequestContext, form: &CodeForm, currency: &str, errors: &mut FieldErrors) -> NewDiscountCode {

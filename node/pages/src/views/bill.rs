@@ -24,7 +24,7 @@ pub fn local(mut query: ReadBill) -> ReadBill {
 
 /// The label and the amount of a discount code. They stand before shipping, since a percentage is not taken off that.
 pub fn discount(bill: &Bill, write: fn(&Money) -> String) -> Option<(String, String)> {
-    let discount = bill.discount.as_ref().filter(|discount| discount.missing_for_minimum.is_none())?;
+    let discount = bill.discount.as_ref().filter(|discount| discount.applies())?;
     let label = text("bill-discount").with("code", discount.code.as_str()).to_string();
     if discount.free_shipping {
         return Some((label, t("discount-free-shipping").to_owned()));

@@ -212,7 +212,8 @@ pub fn follow(known: &mut BTreeMap<String, Terms>, before: &View, after: &View, 
             let is_chosen = is_meant && matches!(step, Step::Checkout { action: Checkout::Choose(_), .. });
             let has_new_code = is_meant && matches!(step, Step::Checkout { action: Checkout::TypeCode { .. }, .. });
             let has_lost_code = earlier.discount_code.is_some() && order.discount_code.is_none() && order.is_held();
-            let has_other_lines = earlier.full_lines() != order.full_lines() || has_new_code || has_lost_code;
+            let has_other_code = has_new_code || has_lost_code || earlier.discount_cents() != order.discount_cents();
+            let has_other_lines = earlier.full_lines() != order.full_lines() || has_other_code;
             let is_link_opened = matches!(step, Step::HandOver { way: Handover::OpenLink(_), .. });
             let starts_again = is_link_opened && order.buyer != earlier.buyer;
             if is_chosen || starts_again || !earlier.has_destination() && order.has_destination() {

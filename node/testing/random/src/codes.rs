@@ -30,8 +30,11 @@ pub struct Codes {
     pub all: Vec<Code>,
     /// The id of the code that each order has got last.
     of_orders: BTreeMap<String, String>,
-    /// The orders that were ever confirmed. A charge that comes too late is refunded, and uses no code.
+    /// The orders that were confirmed, and not refunded in full before their delivery. A charge that comes too late is
+    /// refunded, and uses no code.
     confirmed: BTreeSet<String>,
+    /// The orders whose use was ever returned. A reversed refund counts it again, even beyond the code's number.
+    pub returned: BTreeSet<String>,
     /// The orders whose last payment was begun with the card that all buyers have.
     pub with_shared_card: BTreeSet<String>,
 }
@@ -60,9 +63,10 @@ impl Codes {
         self.all.iter().find(|code| code.id == *id)
     }
 
-    /// The orders that have a use of a code, because they are held or were paid.
+    /// The orders that have a use of a code, because it applies, and they are held or were paid.
     pub fn users<'a>(&self, view: &'a View, code: &Code) -> Vec<&'a OrderView> {
-        let has_code = |order: &OrderView| self.of(order).is_some_and(|own| own.id == code.id);
+        let has_code =
+            |order: &OrderView| order.has_applied_code() && self.of(order).is_some_and(|own| own.id == code.id);
         view.orders()
             .filter(|order| (order.is_held() || self.confirmed.contains(&order.id)) && has_code(order))
             .collect()
@@ -71,6 +75,13 @@ impl Codes {
     pub fn follow(&mut self, before: &View, after: &View, step: &Step, act: &Act) {
         let confirmed = after.orders().filter(|order| order.status == OrderStatus::Confirmed);
         self.confirmed.extend(confirmed.map(|order| order.id.clone()));
+        for earlier in before.orders().filter(|order| order.status == OrderStatus::Confirmed) {
+            let is_ended = |order: &OrderView| order.status != OrderStatus::Confirmed && !order.is_delivered();
+            if after.order(&earlier.id).is_some_and(is_ended) {
+                self.confirmed.remove(&earlier.id);
+                self.returned.insert(earlier.id.clone());
+            }
+        }
 
         let Step::Checkout { order: which, action } = step else { return };
         let Some(order_id) = act.order_id.clone() else { return };

@@ -7,7 +7,7 @@ use livedrop_proto::rest::orders::OrderStatus;
 use crate::actors::Act;
 use crate::bill::{self, Line, Terms};
 use crate::steps::{AfterSale, Step};
-use crate::view::{OrderView, View, price_in};
+use crate::view::{OrderView, View};
 
 /// Parcels are named by the id of their first order.
 #[derive(Default)]
@@ -70,8 +70,10 @@ impl Parcels {
 
     fn parcel(&self, billed: &BTreeMap<String, Terms>, view: &View, orders: &[&OrderView]) -> Parcel {
         let lines = orders.iter().flat_map(|order| &order.lines);
-        let kept: Vec<Line> =
-            lines.map(|line| (line.sku.as_str(), line.units_left(), price_in(line, line.units_left()))).collect();
+        // Free shipping counts the prices before a code.
+        let kept: Vec<Line> = lines
+            .map(|line| (line.sku.as_str(), line.units_left(), line.unit_price.amount * u64::from(line.units_left())))
+            .collect();
 
         let rates_of = |order: &OrderView| self.new_rates.get(&order.id).unwrap_or(&billed[&order.id]);
         let rates = rates_of(orders[0]);

@@ -493,10 +493,20 @@ impl OrderView {
         self.lines.iter().filter_map(|line| line.discount.as_ref()).map(|discount| discount.amount).sum()
     }
 
+    /// Whether it has a code that applies.
+    pub fn has_applied_code(&self) -> bool {
+        self.bill.as_ref().and_then(|bill| bill.discount.as_ref()).is_some_and(|discount| discount.applies())
+    }
+
+    /// Whether its client asks it to keep a code that does not apply, and pays the total of its bill, as the pages do.
+    pub fn keeps_codes(&self) -> bool {
+        !self.number.is_multiple_of(3)
+    }
+
     /// Whether it has a code for free shipping, or one that has left too little to charge.
     pub fn has_waived_postage(&self) -> bool {
         let discount = self.bill.as_ref().and_then(|bill| bill.discount.as_ref());
-        discount.is_some_and(|discount| discount.free_shipping || self.amount.amount == 0)
+        self.has_applied_code() && discount.is_some_and(|discount| discount.free_shipping || self.amount.amount == 0)
     }
 
     /// The tax rate of an item on its bill.

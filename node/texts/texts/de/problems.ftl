@@ -196,7 +196,10 @@ detail-password-first = Melde dich zuerst mit deinem Passwort an. Eine Mail alle
 detail-password-mailed = Am { $set } wurde per Mail ein neues Passwort gesetzt. Ab dem { $until } geht das hier.
 detail-no-way-in = Du könntest dich nicht mehr anmelden. Füge zuerst einen Passkey hinzu, oder bestätige deine E-Mail-Adresse.
 detail-too-many-passwords = Zu viele falsche Passwörter. Bitte warte etwas, bevor du es noch einmal versuchst.
-detail-too-many-codes = Zu viele falsche Codes. Bitte warte etwas, bevor du es noch einmal versuchst.
+detail-too-many-codes = { $seconds ->
+        [one] Zu viele falsche Codes. Versuche es in { $seconds } Sekunde noch einmal.
+       *[other] Zu viele falsche Codes. Versuche es in { $seconds } Sekunden noch einmal.
+    }
 detail-too-many-mails = Es wurden zu viele Mails angefordert. Bitte warte etwas, bevor du es noch einmal versuchst.
 detail-rate-limited =
     { $who ->

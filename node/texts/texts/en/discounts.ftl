@@ -15,11 +15,14 @@ discount-prove-address = Enter the sign-in code that we have sent you.
 ## Refusals
 
 problem-discount_code_unknown = Unknown discount code
-problem-discount_code_unavailable = The discount code can no longer be used
+problem-discount_code_unavailable = The discount code cannot be used now
 problem-discount_code_not_applicable = The discount code is not for this order
 detail-discount-unknown = This seller has no such discount code. Check its spelling.
 detail-discount-ended = This discount code has ended.
 detail-discount-used-up = This discount code is used up.
+detail-discount-in-carts = The remaining uses of this discount code are in other people's carts. One comes back if a cart is not paid, so check again in a few minutes.
+detail-discount-in-other-order = You have this discount code in another unpaid order. Pay for that order, cancel it or remove the code there.
+detail-discount-network-share = Other carts on your network have this discount code at the moment. Check again in a few minutes.
 detail-discount-already-used = This discount code is for one order per customer, and was already used with your account or email address.
 detail-discount-other-drop = This discount code is for another drop.
 detail-discount-other-currency = This discount code is for orders in another currency.
@@ -52,6 +55,15 @@ discounts-minimum = Minimum price of the items
 discounts-last-day = Last day
 discounts-max-uses = Number of uses
 discounts-once = Once per customer
+discounts-review = Continue
+discounts-most-per-order = { $count ->
+        [one] One order can get up to { $amount } off, on { $count } item.
+       *[other] One order can get up to { $amount } off, on { $count } items.
+    }
+discounts-most-in-all = In all, this code can give away up to { $amount } of what you have on sale or planned.
+discounts-most-unlimited = Nothing limits what this code can give away in all. To limit it, set a number of uses.
+discounts-most-nothing = Nothing that you have on sale or planned can get this code yet.
+discounts-most-later = It also applies to your later drops.
 discounts-create = Create code
 discounts-percent-off = { $percent }% off
 discounts-amount-off = { $amount } off
@@ -63,6 +75,8 @@ discounts-once-each = once per customer
 discounts-uses = Uses: { $count }
 discounts-uses-of = Uses: { $count } of { $most }
 discounts-in-carts = in carts: { $count }
+discounts-all-in-carts = All in carts
+discounts-used-up = Used up
 discounts-ended = Ended
 discounts-end = End
 discounts-end-question = End { $code }? Buyers who have it in their cart can no longer pay with it.

@@ -181,7 +181,10 @@ detail-password-first = Sign in with your password first. Email alone cannot tur
 detail-password-mailed = The password was reset by email on { $set }. This works from { $until } on.
 detail-no-way-in = You could not sign in any more. Add a passkey or confirm your email address first.
 detail-too-many-passwords = Too many wrong passwords. Please wait before you try again.
-detail-too-many-codes = Too many wrong codes. Please wait before you try again.
+detail-too-many-codes = { $seconds ->
+        [one] Too many wrong codes. Try again in { $seconds } second.
+       *[other] Too many wrong codes. Try again in { $seconds } seconds.
+    }
 detail-too-many-mails = Too many emails were requested. Please wait before you try again.
 detail-rate-limited =
     { $who ->

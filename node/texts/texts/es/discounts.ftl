@@ -15,11 +15,14 @@ discount-prove-address = Introduce el código para iniciar sesión que te hemos 
 ## Refusals
 
 problem-discount_code_unknown = Código de descuento desconocido
-problem-discount_code_unavailable = El código de descuento ya no se puede usar
+problem-discount_code_unavailable = El código de descuento no se puede usar ahora
 problem-discount_code_not_applicable = El código de descuento no vale para este pedido
 detail-discount-unknown = Este vendedor no tiene ese código de descuento. Comprueba cómo está escrito.
 detail-discount-ended = Este código de descuento ha caducado.
 detail-discount-used-up = Este código de descuento está agotado.
+detail-discount-in-carts = Los usos que quedan de este código de descuento están en otros carritos. Si alguno no se paga, se libera un uso. Vuelve a mirar en unos minutos.
+detail-discount-in-other-order = Tienes este código de descuento en otro pedido sin pagar. Paga ese pedido, cancélalo o quita allí el código.
+detail-discount-network-share = Otros carritos de tu red tienen ahora este código de descuento. Vuelve a mirar en unos minutos.
 detail-discount-already-used = Este código de descuento vale para un pedido por cliente y ya se ha usado con tu cuenta o tu dirección de correo.
 detail-discount-other-drop = Este código de descuento es para otro drop.
 detail-discount-other-currency = Este código de descuento es para pedidos en otra moneda.
@@ -52,6 +55,15 @@ discounts-minimum = Importe mínimo de los artículos
 discounts-last-day = Último día
 discounts-max-uses = Número de usos
 discounts-once = Una vez por cliente
+discounts-review = Continuar
+discounts-most-per-order = { $count ->
+        [one] Un pedido puede obtener hasta { $amount } de descuento, en { $count } artículo.
+       *[other] Un pedido puede obtener hasta { $amount } de descuento, en { $count } artículos.
+    }
+discounts-most-in-all = En total, este código puede costarte hasta { $amount } en tus drops en curso y programados.
+discounts-most-unlimited = Nada limita lo que este código puede costarte en total. Para limitarlo, indica un número de usos.
+discounts-most-nothing = Ningún pedido de tus drops en curso o programados puede usar aún este código.
+discounts-most-later = También vale para tus próximos drops.
 discounts-create = Crear código
 discounts-percent-off = { $percent } % de descuento
 discounts-amount-off = { $amount } de descuento
@@ -63,6 +75,8 @@ discounts-once-each = una vez por cliente
 discounts-uses = Usos: { $count }
 discounts-uses-of = Usos: { $count } de { $most }
 discounts-in-carts = en carritos: { $count }
+discounts-all-in-carts = Todos en carritos
+discounts-used-up = Agotado
 discounts-ended = Finalizado
 discounts-end = Finalizar
 discounts-end-question = ¿Finalizar { $code }? Quien lo tenga en el carrito ya no podrá pagar con él.

@@ -196,7 +196,10 @@ detail-password-first = Inicia sesión primero con tu contraseña. Un correo por
 detail-password-mailed = El { $set } se eligió una contraseña nueva por correo. Esto funcionará a partir del { $until }.
 detail-no-way-in = Ya no podrías iniciar sesión. Añade primero una llave de acceso o confirma tu dirección de correo.
 detail-too-many-passwords = Demasiadas contraseñas incorrectas. Espera un poco antes de volver a intentarlo.
-detail-too-many-codes = Demasiados códigos incorrectos. Espera un poco antes de volver a intentarlo.
+detail-too-many-codes = { $seconds ->
+        [one] Demasiados códigos incorrectos. Vuelve a intentarlo en { $seconds } segundo.
+       *[other] Demasiados códigos incorrectos. Vuelve a intentarlo en { $seconds } segundos.
+    }
 detail-too-many-mails = Se han pedido demasiados correos. Espera un poco antes de volver a intentarlo.
 detail-rate-limited =
     { $who ->

@@ -15,11 +15,14 @@ discount-prove-address = Saisissez le code de connexion que nous vous avons envo
 ## Refusals
 
 problem-discount_code_unknown = Code de réduction inconnu
-problem-discount_code_unavailable = Le code de réduction n'est plus utilisable
+problem-discount_code_unavailable = Le code de réduction n'est pas utilisable pour le moment
 problem-discount_code_not_applicable = Le code de réduction ne s'applique pas à cette commande
 detail-discount-unknown = Ce vendeur n'a pas ce code de réduction. Vérifiez son orthographe.
 detail-discount-ended = Ce code de réduction a expiré.
 detail-discount-used-up = Ce code de réduction est épuisé.
+detail-discount-in-carts = Les utilisations restantes de ce code de réduction sont dans d'autres paniers. Si l'un d'eux n'est pas payé, une se libère. Revenez voir dans quelques minutes.
+detail-discount-in-other-order = Vous avez ce code de réduction dans une autre commande non payée. Payez-la, annulez-la ou retirez-en le code.
+detail-discount-network-share = D'autres paniers de votre réseau ont ce code de réduction en ce moment. Revenez voir dans quelques minutes.
 detail-discount-already-used = Ce code de réduction vaut pour une commande par client, et a déjà été utilisé avec votre compte ou votre adresse e-mail.
 detail-discount-other-drop = Ce code de réduction vaut pour un autre drop.
 detail-discount-other-currency = Ce code de réduction vaut pour les commandes dans une autre devise.
@@ -52,6 +55,15 @@ discounts-minimum = Montant minimum des articles
 discounts-last-day = Dernier jour
 discounts-max-uses = Nombre d'utilisations
 discounts-once = Une fois par client
+discounts-review = Continuer
+discounts-most-per-order = { $count ->
+        [one] Une commande peut obtenir jusqu'à { $amount } de réduction, sur { $count } article.
+       *[other] Une commande peut obtenir jusqu'à { $amount } de réduction, sur { $count } articles.
+    }
+discounts-most-in-all = Au total, ce code peut vous coûter jusqu'à { $amount } dans vos drops en cours et prévus.
+discounts-most-unlimited = Rien ne limite ce que ce code peut vous coûter au total. Pour le limiter, indiquez un nombre d'utilisations.
+discounts-most-nothing = Aucune commande de vos drops en cours ou prévus ne peut encore utiliser ce code.
+discounts-most-later = Il vaut aussi pour vos prochains drops.
 discounts-create = Créer le code
 discounts-percent-off = { $percent } % de réduction
 discounts-amount-off = { $amount } de réduction
@@ -63,6 +75,8 @@ discounts-once-each = une fois par client
 discounts-uses = Utilisations : { $count }
 discounts-uses-of = Utilisations : { $count } sur { $most }
 discounts-in-carts = dans des paniers : { $count }
+discounts-all-in-carts = Tout est dans des paniers
+discounts-used-up = Épuisé
 discounts-ended = Terminé
 discounts-end = Terminer
 discounts-end-question = Terminer { $code } ? Les acheteurs qui l'ont dans leur panier ne pourront plus payer avec.

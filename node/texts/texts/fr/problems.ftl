@@ -197,7 +197,10 @@ detail-password-first = Connectez-vous d'abord avec votre mot de passe. Un e-mai
 detail-password-mailed = Un nouveau mot de passe a été choisi par e-mail le { $set }. Ceci sera possible à partir du { $until }.
 detail-no-way-in = Vous ne pourriez plus vous connecter. Ajoutez d'abord une clé d'accès, ou confirmez votre adresse e-mail.
 detail-too-many-passwords = Trop de mots de passe incorrects. Attendez un peu avant de réessayer.
-detail-too-many-codes = Trop de codes incorrects. Attendez un peu avant de réessayer.
+detail-too-many-codes = { $seconds ->
+        [one] Trop de codes incorrects. Réessayez dans { $seconds } seconde.
+       *[other] Trop de codes incorrects. Réessayez dans { $seconds } secondes.
+    }
 detail-too-many-mails = Trop d'e-mails ont été demandés. Attendez un peu avant de réessayer.
 detail-rate-limited =
     { $who ->

@@ -49,7 +49,7 @@ pub struct Order {
     /// The parts of `amount`, with each tax rate. It can be absent before the address or the pickup is set, in a drop without
     /// shipping and tax, and for orders from before 0.6.0. `GET /v1/orders/{id}/bill` has it for every order.
     pub bill: Option<Box<Bill>>,
-    /// Its discount code. An order with one always has `bill`, whose `discount` has the amount.
+    /// Its discount code. An order with one always has `bill`, whose `discount` has the amount, or why it takes nothing off.
     pub discount_code: Option<String>,
     pub status: OrderStatus,
     #[schema(format = DateTime)]

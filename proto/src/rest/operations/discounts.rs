@@ -16,6 +16,17 @@ operations! {
         201: "The code.",
     }
 
+    /// Learn the most that a discount code could give away, before creating it.
+    ///
+    /// Nothing is changed. A code for all drops also applies to later ones, which are not included.
+    QuoteDiscountCode {
+        POST "/v1/me/discount_codes/quote",
+        tag: "orders",
+        body: discounts::NewDiscountCode,
+        response: discounts::DiscountCodeQuote,
+        200: "The most in each currency.",
+    }
+
     /// List the caller's discount codes with their uses, newest first.
     ListDiscountCodes {
         GET "/v1/me/discount_codes",
@@ -37,8 +48,8 @@ operations! {
 
     /// Give a reserved order a discount code.
     ///
-    /// It replaces the code that the order has, and holds one of its uses for as long as the order is held. A refusal changes
-    /// nothing. Wrong codes are throttled like wrong passwords. The request can be repeated.
+    /// It replaces the code that the order has, and holds one of its uses for as long as it applies. A refusal changes nothing.
+    /// After a few unknown codes, `Retry-After` says how long to wait. The request can be repeated.
     SetOrderDiscountCode(id: "`ord_…`") {
         PUT "/v1/orders/{id}/discount_code",
         tag: "orders",

@@ -436,7 +436,8 @@ features! {
     /// that was in no drop frees them, and an operator can approve a creator who has not applied.
     AccountQuotas = 10,
 
-    /// An order keeps the discount code that its buyer wants, also while the code does not apply.
+    /// An order keeps the discount code that its buyer wants, also while the code does not apply. Free shipping counts the
+    /// prices before a code, a customer or a network holds only some of its uses, and a refund before the delivery returns one.
     WantedCodes = 10,
 }
 

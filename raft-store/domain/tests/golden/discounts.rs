@@ -3,8 +3,10 @@
 use livedrop_domain::books::payments::Outcome;
 use livedrop_domain::checking::sample_shop;
 use livedrop_domain::machine::state_machine::testing::Machine;
-use livedrop_domain::selling::claims::{Digest, Key};
-use livedrop_domain::selling::discounts::{self, Benefit, Code, CodeTerms, CreateCode, EndCode};
+use livedrop_domain::selling::claims::{Digest, Key, Sources};
+use livedrop_domain::selling::discounts::{
+    self, AppliedCode, Benefit, Code, CodeTerms, CreateCode, EndCode, Obstacle, Standing,
+};
 use livedrop_domain::selling::orders::SetDiscountCode;
 use livedrop_domain::storage::keys;
 use livedrop_domain::{Command, Currency, DiscountId, Money, OrderId, Rejection, Reply, Timestamp};
@@ -27,11 +29,15 @@ fn terms() -> CodeTerms {
     }
 }
 
+fn set_code() -> SetDiscountCode {
+    SetDiscountCode { order_id: ORDER, buyer_id: BUYER, word: Some("SPRING10".into()), is_kept: None, networks: None }
+}
+
 pub fn commands() -> Vec<Command> {
     vec![
         CreateCode { id: ID, creator_id: BUYER, terms: terms() }.into(),
         EndCode { id: ID, creator_id: BUYER }.into(),
-        SetDiscountCode { order_id: ORDER, buyer_id: BUYER, word: Some("SPRING10".into()) }.into(),
+        set_code().into(),
     ]
 }
 
@@ -67,6 +73,9 @@ pub fn rejections() -> Vec<Rejection> {
         NothingToReduce,
         AlreadyUsed,
         EmailNotVerified,
+        InCarts,
+        InOtherOrder,
+        NetworkShare,
     ];
     all.map(Rejection::from).into()
 }
@@ -79,9 +88,8 @@ pub fn shop() -> Machine {
     machine.run(CreateCode { id: ID, creator_id: drop.creator_id, terms }).expect("the terms are valid");
 
     machine.place(1, 1, 1).expect("there are two");
-    let word = Some("SPRING10".into());
     machine
-        .run(SetDiscountCode { order_id: OrderId::from_u128(1), buyer_id: machine.buyer(1), word })
+        .run(SetDiscountCode { order_id: OrderId::from_u128(1), buyer_id: machine.buyer(1), ..set_code() })
         .expect("it applies");
     machine.pay(1, 1).expect("it is reserved");
     machine.report(1, created()).expect("the attempt is current");
@@ -102,4 +110,38 @@ fn rows_of_discount_codes_keep_their_bytes() {
 fn benefits_and_cards_keep_their_bytes() {
     check("benefits.txt", vec![("amount", Benefit::Amount(TEN_EUROS)), ("free shipping", Benefit::FreeShipping)]);
     check("cards-for-codes.txt", vec![("created", created())]);
+}
+
+#[test]
+fn wanted_codes_keep_their_bytes() {
+    use Obstacle::*;
+
+    let networks = Sources { network: Some(Digest([1; 16])), domain: None, site: Some(Digest([2; 16])) };
+    let command = SetDiscountCode { is_kept: Some(true), networks: Some(Box::new(networks)), ..set_code() };
+    check("commands-for-wanted-codes.txt", vec![("kept", command)]);
+
+    let code = AppliedCode {
+        id: ID,
+        creator_id: BUYER,
+        terms: terms(),
+        waived_postage: 0,
+        customers: Vec::new(),
+        standing: Some(Standing { obstacle: Some(InCarts), networks: Some(networks), holders: vec![Digest([5; 16])] }),
+        is_returned: Some(true),
+    };
+    check("wanted-codes.txt", vec![("with every field", code)]);
+
+    let obstacles = vec![
+        Ended,
+        OtherDrop,
+        OtherCurrency,
+        UsedUp,
+        AlreadyUsed,
+        NothingToReduce,
+        BelowMinimum,
+        InCarts,
+        InOtherOrder,
+        NetworkShare,
+    ];
+    check("obstacles-of-codes.txt", vec![("all", obstacles)]);
 }

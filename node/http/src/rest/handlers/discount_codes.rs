@@ -2,16 +2,18 @@
 
 use axum::extract::{Path, State};
 use http::StatusCode;
+use livedrop_consensus::backend::read_state;
 use livedrop_domain::selling::discounts::{
     self, Benefit, CODE_CHARACTERS, CODES_MAX, Code, CodeStatus, CodeTerms, CreateCode, EndCode, Rejection,
 };
-use livedrop_domain::{DiscountId, Feature, Money, Timestamp, View};
+use livedrop_domain::selling::orders::{self, Giveaway, Order};
+use livedrop_domain::{AccountId, DiscountId, FatalError, Money, Timestamp, View};
 use livedrop_proto::input::{self, format_percent};
 use livedrop_proto::rest::discounts as api;
 use livedrop_proto::rest::money::minor_digits;
 use livedrop_proto::rest::{self, List};
 use livedrop_schema::format;
-use livedrop_texts::text;
+use livedrop_texts::{Text, text};
 
 use crate::rest::body::Json;
 use crate::rest::context::Context;
@@ -32,18 +34,51 @@ pub async fn create(
     Json(body): Json<api::NewDiscountCode>,
 ) -> Result<ApiResponse<api::DiscountCode>, Problem> {
     let terms = checked_terms(&state, &body)?;
-    state.require(Feature::DiscountCodes)?;
 
     let command = CreateCode { id: ids::discount(state.now()), creator_id, terms };
     let proposed = key.propose(&state, &context, creator_id, command).await;
-    let (code, commit) = proposed.map_err(|problem| {
-        // Of a new code, only the currency can be at odds with its drop.
-        if *problem.code() == error_codes::DISCOUNT_CODE_NOT_APPLICABLE {
-            return Problem::field("/drop_id", text("field-discount-currency"));
-        }
-        problem
-    })?;
+    let (code, commit) = proposed.map_err(of_new_code)?;
     Ok(ApiResponse::json(StatusCode::CREATED, &shape(&code, state.now())).at(commit))
+}
+
+/// Learn the most that a discount code could give away, before creating it.
+pub async fn quote(
+    State(state): State<AppState>,
+    Seller(creator_id): Seller,
+    Json(body): Json<api::NewDiscountCode>,
+) -> Result<ApiResponse<api::DiscountCodeQuote>, Problem> {
+    let terms = checked_terms(&state, &body)?;
+    state.backend.linearizable().await?;
+
+    let now = state.now();
+    let read = read_state(&*state.backend, |view| {
+        let refusal = discounts::refusal_of_terms(view, creator_id, &terms, now)?;
+        Ok((refusal, orders::giveaways(view, creator_id, &terms)?))
+    })?;
+    let (refusal, giveaways) = read.value;
+    if let Some(rejection) = refusal {
+        return Err(of_new_code(problem(rejection)));
+    }
+
+    let quote = api::DiscountCodeQuote::builder().giveaways(giveaways.iter().map(giveaway_shape).collect()).build();
+    Ok(ApiResponse::ok(&quote).at(read.index))
+}
+
+fn giveaway_shape(giveaway: &Giveaway) -> api::Giveaway {
+    let money = |amount| format::money(Money { amount, currency: giveaway.currency });
+    api::Giveaway::builder()
+        .per_order(money(giveaway.per_order))
+        .units(giveaway.units)
+        .maybe_total(giveaway.total.map(money))
+        .build()
+}
+
+/// Of a new code, only the currency can be at odds with its drop.
+fn of_new_code(problem: Problem) -> Problem {
+    if *problem.code() == error_codes::DISCOUNT_CODE_NOT_APPLICABLE {
+        return Problem::field("/drop_id", text("field-discount-currency"));
+    }
+    problem
 }
 
 /// List the caller's discount codes with their uses, newest first.
@@ -74,7 +109,6 @@ pub async fn end(
     key: OptionalIdempotencyKey,
 ) -> Result<ApiResponse<api::DiscountCode>, Problem> {
     let id = id.parse().map_err(|_| problem(Rejection::NotFound))?;
-    state.require(Feature::DiscountCodes)?;
 
     let (code, commit) = key.propose(&state, &context, creator_id, EndCode { id, creator_id }).await?;
     Ok(ApiResponse::ok(&shape(&code, state.now())).at(commit))
@@ -132,6 +166,7 @@ fn shape(code: &Code, now: Timestamp) -> api::DiscountCode {
     let terms = &code.terms;
     let status = match code.status(now) {
         CodeStatus::Active => "active",
+        CodeStatus::InCarts => "in_carts",
         CodeStatus::UsedUp => "used_up",
         CodeStatus::Ended => "ended",
     };
@@ -156,28 +191,84 @@ fn shape(code: &Code, now: Timestamp) -> api::DiscountCode {
         .build()
 }
 
-pub fn problem(rejection: Rejection) -> Problem {
-    let unavailable = |id| Problem::new(&error_codes::DISCOUNT_CODE_UNAVAILABLE, text(id));
-    let not_applicable = |detail| Problem::new(&error_codes::DISCOUNT_CODE_NOT_APPLICABLE, detail);
-    match rejection {
-        Rejection::BadField => Problem::field("/code", text("field-discount-refused")),
-        Rejection::NotFound => Problem::new(&error_codes::NOT_FOUND, text("detail-discount-not-found")),
-        Rejection::DropNotFound => Problem::field("/drop_id", text("field-discount-drop")),
-        Rejection::WordTaken => Problem::field("/code", text("field-discount-taken")),
-        Rejection::TooManyCodes => Problem::field("/code", text("field-discount-too-many").with("most", CODES_MAX)),
-        Rejection::EndInThePast => Problem::field("/ends_at", text("field-discount-end")),
-        Rejection::Unknown => Problem::new(&error_codes::DISCOUNT_CODE_UNKNOWN, text("detail-discount-unknown")),
-        Rejection::Ended => unavailable("detail-discount-ended"),
-        Rejection::UsedUp => unavailable("detail-discount-used-up"),
-        Rejection::AlreadyUsed => unavailable("detail-discount-already-used"),
-        Rejection::OtherDrop => not_applicable(text("detail-discount-other-drop")),
-        Rejection::OtherCurrency => not_applicable(text("detail-discount-other-currency")),
-        Rejection::NothingToReduce => not_applicable(text("detail-discount-nothing")),
-        Rejection::BelowMinimum { minimum } => {
-            let currency = minimum.currency.as_str();
-            let amount = livedrop_texts::money(minimum.amount, minor_digits(currency), currency);
-            not_applicable(text("detail-discount-minimum").with("minimum", amount))
-        }
-        Rejection::EmailNotVerified => Problem::new(&error_codes::EMAIL_NOT_VERIFIED, text("detail-discount-confirm")),
+/// The word of the seller's code that somebody means by a normalized one. A code that has not ended goes before one that has,
+/// and then the exact spelling before others.
+pub fn word_meant(
+    view: &dyn View,
+    creator_id: AccountId,
+    typed: &str,
+    now: Timestamp,
+) -> Result<Option<String>, FatalError> {
+    let has_ended = |code: &Code| code.status(now) == CodeStatus::Ended;
+    let exact = discounts::with_word(view, creator_id, typed)?;
+    if exact.as_ref().is_some_and(|code| !has_ended(code)) {
+        return Ok(Some(typed.to_owned()));
     }
+
+    let mut alike = discounts::listed_codes(view, creator_id)?;
+    alike.retain(|code| input::is_same_discount_code(typed, &code.terms.word));
+    let meant = exact.into_iter().chain(alike).min_by_key(has_ended);
+    Ok(meant.map(|code| code.terms.word))
+}
+
+/// Why the code of an order takes nothing off.
+pub fn explanation(order: &Order) -> Option<Text> {
+    let terms = &order.discount.as_ref()?.terms;
+    match order.code_obstacle()?.rejection(terms) {
+        Rejection::BelowMinimum { minimum } => {
+            let missing = Money { amount: terms.missing_for_minimum(order.subtotal().amount), ..minimum };
+            Some(text("discount-missing").with("amount", in_words(missing)))
+        }
+        rejection => Some(detail(&rejection)),
+    }
+}
+
+pub fn problem(rejection: Rejection) -> Problem {
+    let detail = detail(&rejection);
+    match rejection {
+        Rejection::BadField | Rejection::WordTaken | Rejection::TooManyCodes => Problem::field("/code", detail),
+        Rejection::DropNotFound => Problem::field("/drop_id", detail),
+        Rejection::EndInThePast => Problem::field("/ends_at", detail),
+        Rejection::NotFound => Problem::new(&error_codes::NOT_FOUND, detail),
+        Rejection::Unknown => Problem::new(&error_codes::DISCOUNT_CODE_UNKNOWN, detail),
+        Rejection::Ended
+        | Rejection::UsedUp
+        | Rejection::AlreadyUsed
+        | Rejection::InCarts
+        | Rejection::InOtherOrder
+        | Rejection::NetworkShare => Problem::new(&error_codes::DISCOUNT_CODE_UNAVAILABLE, detail),
+        Rejection::OtherDrop
+        | Rejection::OtherCurrency
+        | Rejection::NothingToReduce
+        | Rejection::BelowMinimum { .. } => Problem::new(&error_codes::DISCOUNT_CODE_NOT_APPLICABLE, detail),
+        Rejection::EmailNotVerified => Problem::new(&error_codes::EMAIL_NOT_VERIFIED, detail),
+    }
+}
+
+fn detail(rejection: &Rejection) -> Text {
+    match rejection {
+        Rejection::BadField => text("field-discount-refused"),
+        Rejection::NotFound => text("detail-discount-not-found"),
+        Rejection::DropNotFound => text("field-discount-drop"),
+        Rejection::WordTaken => text("field-discount-taken"),
+        Rejection::TooManyCodes => text("field-discount-too-many").with("most", CODES_MAX),
+        Rejection::EndInThePast => text("field-discount-end"),
+        Rejection::Unknown => text("detail-discount-unknown"),
+        Rejection::Ended => text("detail-discount-ended"),
+        Rejection::UsedUp => text("detail-discount-used-up"),
+        Rejection::AlreadyUsed => text("detail-discount-already-used"),
+        Rejection::InCarts => text("detail-discount-in-carts"),
+        Rejection::InOtherOrder => text("detail-discount-in-other-order"),
+        Rejection::NetworkShare => text("detail-discount-network-share"),
+        Rejection::OtherDrop => text("detail-discount-other-drop"),
+        Rejection::OtherCurrency => text("detail-discount-other-currency"),
+        Rejection::NothingToReduce => text("detail-discount-nothing"),
+        Rejection::BelowMinimum { minimum } => text("detail-discount-minimum").with("minimum", in_words(*minimum)),
+        Rejection::EmailNotVerified => text("detail-discount-confirm"),
+    }
+}
+
+fn in_words(money: Money) -> String {
+    let currency = money.currency.as_str();
+    livedrop_texts::money(money.amount, minor_digits(currency), currency)
 }

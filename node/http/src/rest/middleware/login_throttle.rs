@@ -70,8 +70,7 @@ impl AppState {
         id: AccountId,
         client: IpAddr,
     ) -> Result<LoginAttempt, Problem> {
-        let attempt = self.begin_attempt(digest(&[drop.bytes(), id.bytes()].concat()), client).await;
-        attempt.map_err(|wait_ms| too_many(text("detail-too-many-codes"), wait_ms))
+        self.begin_guess("access code", digest(&[drop.bytes(), id.bytes()].concat()), client).await
     }
 
     /// Starts a check of a discount code.
@@ -82,14 +81,25 @@ impl AppState {
         id: AccountId,
         client: IpAddr,
     ) -> Result<LoginAttempt, Problem> {
-        let attempt = self.begin_attempt(digest(&[&b"discount code"[..], &id.bytes()].concat()), client).await;
-        attempt.map_err(|wait_ms| too_many(text("detail-too-many-codes"), wait_ms))
+        self.begin_guess("discount code", digest(&[&b"discount code"[..], &id.bytes()].concat()), client).await
+    }
+
+    /// An address has a count for each kind of code, so that the typing errors of a crowd keep nobody from signing in.
+    async fn begin_guess(&self, kind: &str, name: u128, client: IpAddr) -> Result<LoginAttempt, Problem> {
+        let address = digest(&[kind.as_bytes(), &address_key(client).to_be_bytes()].concat());
+        self.begin_counted(name, address).await.map_err(|wait_ms| {
+            too_many(text("detail-too-many-codes").with("seconds", wait_ms.div_ceil(1_000)), wait_ms)
+        })
     }
 
     /// Errors: how many milliseconds the account or the address has to wait.
     async fn begin_attempt(&self, name: u128, client: IpAddr) -> Result<LoginAttempt, u64> {
+        self.begin_counted(name, address_key(client)).await
+    }
+
+    async fn begin_counted(&self, name: u128, address: u128) -> Result<LoginAttempt, u64> {
         let account = Subject { policy: Policy::Account, name };
-        let address = Subject { policy: Policy::Address, name: address_key(client) };
+        let address = Subject { policy: Policy::Address, name: address };
         let mut attempt = LoginAttempt { limits: self.limits.clone(), account, address, waits: false };
         let Some(limits) = &attempt.limits else { return Ok(attempt) };
         let mut wait_ms = limits.record_login(Step::Look, address).await;

@@ -229,6 +229,7 @@ fn body(route: &str, world: &Fixture) -> Value {
         "PUT /v1/me/channels" => json!({"mail": ["receipt"], "push": []}),
         "PUT /v1/me/push_subscriptions" => subscription("https://push.example/1"),
         "POST /v1/me/messages" => message(),
+        "POST /v1/me/discount_codes/quote" => json!({"code": "QUOTED", "percent_off": "10"}),
         "POST /v1/me/discount_codes" => json!({"code": "NEW", "percent_off": "10"}),
         "PUT /v1/orders/{id}/discount_code" => json!({"code": "UNKNOWN"}),
         "POST /v1/me/invitations" => json!({"people": ["another@example.com"]}),

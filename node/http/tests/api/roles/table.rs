@@ -143,6 +143,7 @@ pub const TABLE: &[Row] = &[
     row("PUT /v1/orders/{id}/discount_code", "401 422 404 404 404", "401 404 404 404 404"),
     row("DELETE /v1/orders/{id}/discount_code", "401 200 404 404 404", "401 404 404 404 404"),
     row("POST /v1/me/discount_codes", "401 403 201 201 403", ""),
+    row("POST /v1/me/discount_codes/quote", "401 403 200 200 403", ""),
     row("GET /v1/me/discount_codes", "401 403 200 200 403", ""),
     row("POST /v1/me/discount_codes/{id}/end", "401 403 200 404 403", "401 403 404 404 403"),
     row("POST /v1/orders/{id}/pay", "401 202 404 404 404", "401 404 404 404 404"),

@@ -1,5 +1,6 @@
 //! Buyers change, pay and cancel reserved orders.
 
+use livedrop_proto::rest::bills::Bill;
 use livedrop_proto::rest::models::Order;
 use livedrop_proto::rest::seller_details::OwnTerms;
 use serde_json::{Value, json};
@@ -62,6 +63,12 @@ impl Actor<'_> {
                 return Act::answered(sentence, &response);
             }
             total = response.json::<Order>().amount.amount;
+        }
+        if order.keeps_codes() && order.discount_code.is_some() {
+            let response = self.site.call(order.buyer, &format!("GET /v1/orders/{}/bill", order.id), Value::Null);
+            if response.refusal().is_none() {
+                total = response.json::<Bill>().total.amount;
+            }
         }
         let method = match card {
             _ if total == 0 => "free",

@@ -28,7 +28,10 @@ impl Actor<'_> {
             Benefit::FreeShipping => body["free_shipping"] = json!(true),
         }
 
+        let quote = self.site.call(drop.seller, "POST /v1/me/discount_codes/quote", body.clone());
         let response = self.site.call(drop.seller, "POST /v1/me/discount_codes", body);
+        assert_eq!(quote.refusal(), response.refusal(), "a quote is refused like the code");
+
         let act = Act::answered(format!("At {}, {} makes {plan:?}", drop.label, drop.seller), &response);
         if act.is_accepted() {
             let id = response.json::<DiscountCode>().id;
@@ -53,7 +56,8 @@ impl Actor<'_> {
     /// Types it as people do, in small letters and with a blank.
     pub(super) fn type_code(&self, order: &OrderView, word: &str) -> Act {
         let request = format!("PUT /v1/orders/{}/discount_code", order.id);
-        let response = self.site.call(order.buyer, &request, json!({"code": format!("{} ", word.to_lowercase())}));
+        let typed = json!({"code": format!("{} ", word.to_lowercase()), "keep": order.keeps_codes()});
+        let response = self.site.call(order.buyer, &request, typed);
         Act::answered(format!("{} types the code {word} in order {}", order.buyer, order.number), &response)
     }
 

@@ -48,7 +48,7 @@ fn create(scene: &mut Scene) -> Option<Step> {
         is_for_one_drop: rng.chance(25),
         minimum: rng.chance(25).then(|| rng.one_of(&[1_000, 2_500, 4_000])),
         seconds: rng.chance(15).then(|| rng.one_of(&[10, 300])),
-        max_uses: rng.chance(30).then(|| rng.one_of(&[1, 2])),
+        max_uses: rng.chance(40).then(|| rng.one_of(&[1, 2, 3])),
         is_once_per_customer: rng.chance(30),
     };
     Some(Step::Manage { drop: drop.label, action: Manage::CreateCode(plan) })

@@ -5,11 +5,12 @@ use livedrop_proto::rest::bills::Bill;
 use super::{Expectation, Finding, Moment, Rule};
 use crate::bill::{self, Line, Rates, Terms};
 use crate::codes::{self, CHARGE_MIN};
-use crate::steps::{AfterSale, Benefit, Checkout, Manage, Step};
+use crate::steps::{AfterSale, Benefit, Manage, Step};
 use crate::view::{DropView, OrderView};
 
 pub const TOTAL_IS_RIGHT: Expectation = Expectation("An order costs its lines, the drop's shipping rate and added tax");
 pub const LINES_ARE_RIGHT: Expectation = Expectation("Each line costs its price, less its share of the discount");
+const CODE_NEVER_COSTS_MORE: Expectation = Expectation("No order costs more with a code than without");
 pub const TAX_IS_RIGHT: Expectation = Expectation("A payment is entered with the net amount and the tax of each rate");
 pub const BILL_ADDS_UP: Expectation = Expectation("The lines and the rates of a bill each add up to its total");
 pub const PAID_BILL_STAYS: Expectation =
@@ -18,7 +19,8 @@ pub const TERMS_CAN_BE_CORRECTED: Expectation = Expectation("A seller can correc
 pub const RATES_ARE_APPLIED: Expectation =
     Expectation("An order that gets the present rates costs what a new one would, or less");
 
-pub const RULES: &[Rule] = &[bills_are_right, bills_add_up, paid_bills_stay, rates_are_applied, terms_can_be_corrected];
+pub const RULES: &[Rule] =
+    &[bills_are_right, codes_never_cost_more, bills_add_up, paid_bills_stay, rates_are_applied, terms_can_be_corrected];
 
 fn bills_are_right(moment: &Moment, findings: &mut Vec<Finding>) {
     for drop in moment.after.drops.values() {
@@ -34,7 +36,7 @@ fn bills_are_right(moment: &Moment, findings: &mut Vec<Finding>) {
                 let text = format!("{order} has {:?}, not {lines:?}", order.priced_lines());
                 findings.push(LINES_ARE_RIGHT.broken_in(drop, text));
             }
-            if order.amount.amount as i64 != due.values().flatten().sum::<i64>() {
+            if order.amount.amount as i64 != total(&due) {
                 let text = format!("{order} costs {}, not {due:?}", order.amount.amount);
                 findings.push(TOTAL_IS_RIGHT.broken_in(drop, text));
             }
@@ -60,22 +62,42 @@ fn expected_bill<'a>(moment: &Moment, drop: &DropView, order: &'a OrderView, ter
         *cents = u64::from(*units) * drop.price_of(sku);
     }
 
-    // A payment removes a code that takes nothing off, so it is looked for in the order as it was before.
-    let codes = &moment.memory.codes;
-    let is_payment = matches!(moment.step, Step::Checkout { action: Checkout::Pay { .. }, .. });
-    let earlier = if is_payment { moment.before.order(&order.id) } else { None };
-    let code = codes.of(earlier.unwrap_or(order));
+    let code = moment.memory.codes.of(order).filter(|_| order.has_applied_code());
     let benefit = code.and_then(|code| code.benefit_for(&full_lines));
 
     let lines = codes::reduce(&full_lines, benefit);
-    let postage = if benefit == Some(Benefit::FreeShipping) { 0 } else { postage(moment, drop, order, terms, &lines) };
-    let due = bill::rates(terms, &lines, postage);
+    let full_postage = postage(moment, drop, order, terms, &full_lines);
+    let due = bill::rates(terms, &lines, if benefit == Some(Benefit::FreeShipping) { 0 } else { full_postage });
 
     let lacks_address = order.shipping.is_some() && !order.has_destination();
-    if lines != full_lines && due.values().flatten().sum::<i64>() < CHARGE_MIN && !lacks_address {
+    if lines != full_lines && total(&due) < CHARGE_MIN && !lacks_address {
         return (codes::reduce(&full_lines, Some(Benefit::Percent(100))), Rates::new());
     }
+
+    let without_code = bill::rates(terms, &full_lines, full_postage);
+    if total(&without_code) < total(&due) {
+        return (full_lines, without_code);
+    }
     (lines, due)
+}
+
+fn total(rates: &Rates) -> i64 {
+    rates.values().flatten().sum()
+}
+
+/// The rules of parcels count the prices before any code, so they check what joining saves and what is refunded.
+fn codes_never_cost_more(moment: &Moment, findings: &mut Vec<Finding>) {
+    for drop in moment.after.drops.values() {
+        for order in drop.orders.iter().filter(|order| order.is_held() && order.discount_code.is_some()) {
+            let terms = &moment.memory.terms[&order.id];
+            let lines = order.full_lines();
+            let without_code = total(&bill::rates(terms, &lines, postage(moment, drop, order, terms, &lines)));
+            if order.amount.amount as i64 > without_code {
+                let text = format!("{order} costs {}, and {without_code} without its code", order.amount.amount);
+                findings.push(CODE_NEVER_COSTS_MORE.broken_in(drop, text));
+            }
+        }
+    }
 }
 
 fn postage(moment: &Moment, drop: &DropView, order: &OrderView, terms: &Terms, lines: &[Line]) -> u64 {
@@ -162,8 +184,8 @@ fn rates_are_applied(moment: &Moment, findings: &mut Vec<Finding>) {
         && order.bill.as_ref().is_some_and(|bill| bill.tax_added == drop.adds_tax());
     if *refund && is_as_bought {
         let paid_postage = order.shipping.as_ref().map_or(0, |shipping| shipping.postage.amount);
-        let due = bill::rates(&terms, &lines, bill::postage(&terms, &lines).min(paid_postage));
-        let due = due.values().flatten().sum::<i64>().unsigned_abs().min(order.amount.amount);
+        let due = bill::rates(&terms, &lines, bill::postage(&terms, &order.full_lines()).min(paid_postage));
+        let due = total(&due).unsigned_abs().min(order.amount.amount);
         if after.refundable.amount != due {
             let text = format!("{order} is left paying {}, not {due}", after.refundable.amount);
             findings.push(RATES_ARE_APPLIED.broken_in(drop, text));

@@ -8,66 +8,105 @@ use super::{Expectation, Finding, Moment, Rule};
 use crate::codes::Code;
 use crate::people::SELLERS;
 use crate::steps::{Benefit, Checkout, Step};
-use crate::view::{DropView, OrderView};
+use crate::view::{DropView, OrderView, View};
 
 const USES_ARE_COUNTED: Expectation =
     Expectation("A code's uses are its held and paid orders, and no more than it has");
 const CODE_STAYS: Expectation = Expectation("An order has the code that its buyer has typed, until they remove it");
 const TERMS_HOLD: Expectation = Expectation("No order gets a code, or is paid with one, against the code's terms");
-const FIELD_IS_OFFERED: Expectation = Expectation("A checkout asks for a code if one could apply, and only then");
+const REASON_IS_TRUE: Expectation = Expectation("A code applies unless the bill gives a true reason why it does not");
+const FIELD_IS_OFFERED: Expectation = Expectation("A checkout asks for a code if the drop has one, and only then");
 const BOOKS_NAME_IT: Expectation = Expectation("The sale and the journal name an order's code");
 
-pub const RULES: &[Rule] =
-    &[uses_are_counted, code_stays, typed_code_applies, payment_keeps_terms, field_is_offered, books_name_it];
+pub const RULES: &[Rule] = &[
+    uses_are_counted,
+    code_stays,
+    typed_code_applies,
+    bill_gives_the_reason,
+    payment_keeps_terms,
+    field_is_offered,
+    books_name_it,
+];
 
-/// The error code with which typing a code is to be refused, whoever has used it.
-pub fn obstacle(moment: &Moment, drop: &DropView, order: &OrderView, word: &str) -> Option<&'static str> {
-    let codes = &moment.memory.codes;
-    let Some(code) = codes.with_word(drop, word) else { return Some("discount_code_unknown") };
-    if code.has_ended(moment.before.now) {
-        return Some("discount_code_unavailable");
-    }
-    if !is_for(code, drop) {
-        return Some("discount_code_not_applicable");
+/// Why a code does not apply to an order, as a bill names it.
+#[derive(Debug, Default)]
+pub struct Reasons {
+    certain: Vec<&'static str>,
+    /// Those that depend on what the model does not follow, such as networks and the earlier buyers of an order.
+    possible: Vec<&'static str>,
+}
+
+impl Reasons {
+    pub fn of(moment: &Moment, view: &View, drop: &DropView, order: &OrderView, code: &Code) -> Reasons {
+        let lines = order.full_lines();
+        let has_cost = match code.plan.benefit {
+            Benefit::FreeShipping => {
+                let is_physical = |sku: &str| drop.details(sku).is_none_or(|item| !item.no_shipping);
+                !drop.ships_to.is_empty() && order.lines.iter().any(|line| is_physical(&line.sku))
+            }
+            Benefit::Percent(_) | Benefit::Cents(_) => lines.iter().any(|(.., cents)| *cents > 0),
+        };
+
+        let users = moment.memory.codes.users(view, code);
+        let has_use = users.iter().any(|user| user.id == order.id);
+        let others: Vec<&OrderView> = users.into_iter().filter(|user| user.id != order.id).collect();
+        let holders: Vec<&OrderView> = others.iter().copied().filter(|other| other.is_held()).collect();
+        let most = code.plan.max_uses.filter(|_| !has_use).map(|most| most as usize);
+        let paid_uses = others.len() - holders.len();
+
+        let payments = earlier_payments(moment, view, code, order);
+        let is_same_customer = |other: &&OrderView| other.buyer.mailbox_owner() == order.buyer.mailbox_owner();
+
+        let certain = [
+            ("ended", code.has_ended(view.now)),
+            ("other_drop", !has_use && !is_for_family(code, drop)),
+            ("nothing_to_reduce", !has_cost),
+            ("below_minimum", code.benefit_for(&lines).is_none()),
+            ("used_up", most.is_some_and(|most| paid_uses >= most)),
+            ("in_carts", most.is_some_and(|most| paid_uses < most && others.len() >= most)),
+            ("in_other_order", most.is_some() && holders.iter().any(|other| other.buyer == order.buyer)),
+            ("already_used", payments.iter().any(is_same_customer)),
+        ];
+        let possible = [
+            ("in_other_order", most.is_some() && holders.iter().any(is_same_customer)),
+            ("network_share", most.is_some() && holders.len() >= 2),
+            ("already_used", order.buyer.is_guest() && !payments.is_empty()),
+        ];
+        let names = |reasons: &[(&'static str, bool)]| -> Vec<&'static str> {
+            reasons.iter().filter(|(_, holds)| *holds).map(|(name, _)| *name).collect()
+        };
+        Reasons { certain: names(&certain), possible: names(&possible) }
     }
 
-    let other_uses = codes.users(moment.before, code).iter().filter(|other| other.id != order.id).count();
-    if code.plan.max_uses.is_some_and(|most| other_uses >= most as usize) {
-        return Some("discount_code_unavailable");
+    fn all(&self) -> impl Iterator<Item = &'static str> {
+        self.certain.iter().chain(&self.possible).copied()
     }
 
-    let lines = order.full_lines();
-    let has_cost = match code.plan.benefit {
-        Benefit::FreeShipping => {
-            order.lines.iter().any(|line| drop.details(&line.sku).is_none_or(|item| !item.no_shipping))
-        }
-        Benefit::Percent(_) | Benefit::Cents(_) => lines.iter().any(|(.., cents)| *cents > 0),
-    };
-    (!has_cost || code.benefit_for(&lines).is_none()).then_some("discount_code_not_applicable")
+    /// Whether one of them is refused with this error code.
+    pub fn deserve(&self, refusal: &str) -> bool {
+        self.all().any(|reason| match reason {
+            "other_drop" | "nothing_to_reduce" | "below_minimum" => refusal == "discount_code_not_applicable",
+            _ => refusal == "discount_code_unavailable",
+        })
+    }
+}
+
+fn is_for_family(code: &Code, drop: &DropView) -> bool {
+    code.seller == drop.seller && code.family.map_or(!drop.is_unlisted(), |family| family == drop.family)
 }
 
 fn is_for(code: &Code, drop: &DropView) -> bool {
     let has_postage = code.plan.benefit != Benefit::FreeShipping || !drop.ships_to.is_empty();
-    code.seller == drop.seller && code.family.map_or(!drop.is_unlisted(), |family| family == drop.family) && has_postage
+    is_for_family(code, drop) && has_postage
 }
 
 /// The other orders that were paid with a code that is once per customer, or are being paid with it.
-fn earlier_payments<'a>(moment: &'a Moment, code: &Code, order: &OrderView) -> Vec<&'a OrderView> {
-    let mut others = moment.memory.codes.users(moment.before, code);
+fn earlier_payments<'a>(moment: &Moment, view: &'a View, code: &Code, order: &OrderView) -> Vec<&'a OrderView> {
+    let mut others = moment.memory.codes.users(view, code);
     others.retain(|other| {
         code.plan.is_once_per_customer && other.id != order.id && other.status != OrderStatus::Reserved
     });
     others
-}
-
-/// Whether the buyer, or another account at their mailbox, has had their one use.
-pub fn has_had_use(moment: &Moment, code: &Code, order: &OrderView) -> bool {
-    earlier_payments(moment, code, order).iter().any(|other| other.buyer.mailbox_owner() == order.buyer.mailbox_owner())
-}
-
-/// The same, or the guest has, whose purchase may have moved to another account since.
-pub fn may_have_had_use(moment: &Moment, code: &Code, order: &OrderView) -> bool {
-    has_had_use(moment, code, order) || order.buyer.is_guest() && !earlier_payments(moment, code, order).is_empty()
 }
 
 fn uses_are_counted(moment: &Moment, findings: &mut Vec<Finding>) {
@@ -78,9 +117,10 @@ fn uses_are_counted(moment: &Moment, findings: &mut Vec<Finding>) {
             let users = codes.users(moment.after, code);
             let held = users.iter().filter(|order| order.is_held()).count() as u32;
             let paid = users.len() as u32 - held;
+            let counted_again = users.iter().filter(|order| codes.returned.contains(&order.id)).count() as u32;
 
             if [shown.held_uses, shown.uses] != [held, paid]
-                || code.plan.max_uses.is_some_and(|most| held + paid > most)
+                || code.plan.max_uses.is_some_and(|most| held + paid - counted_again > most)
             {
                 findings.push(USES_ARE_COUNTED.broken(format!("{held} held and {paid} paid orders have {shown:?}")));
             }
@@ -98,15 +138,25 @@ fn code_stays(moment: &Moment, findings: &mut Vec<Finding>) {
         let is_right = match moment.step {
             Step::Checkout { action: Checkout::TypeCode { word }, .. } if is_meant => has == Some(word),
             Step::Checkout { action: Checkout::RemoveCode, .. } if is_meant => has.is_none(),
-            // A code that takes nothing off is not used up. The rules of bills check that it took nothing.
-            Step::Checkout { action: Checkout::Pay { .. }, .. } if is_meant => has == had || has.is_none(),
-            Step::HandOver { .. } if order.is_held() => has == had || has.is_none(),
+            _ if has.is_none() && order.was_paid() => earlier.is_none_or(|earlier| may_lose_code(moment, earlier)),
             _ => has == had,
         };
         if !is_right {
             findings.push(CODE_STAYS.broken(format!("{order} had {had:?}, and has {has:?}")));
         }
     }
+}
+
+/// Whether the payment of an order may leave it without a code, because that takes nothing off.
+fn may_lose_code(moment: &Moment, order: &OrderView) -> bool {
+    let Some(code) = moment.memory.codes.of(order) else { return true };
+    let Some(drop) = moment.before.drops.values().find(|drop| drop.id == order.drop_id) else { return false };
+
+    let has_reason = Reasons::of(moment, moment.before, drop, order, code).all().next().is_some();
+    let may_take_nothing = code.plan.benefit == Benefit::FreeShipping || order.discount_cents() == 0;
+    let has_waited = order.status == OrderStatus::Paying && !order.has_applied_code();
+    let is_paid_now = order.status == OrderStatus::Reserved;
+    has_waited || is_paid_now && (has_reason || may_take_nothing && order.has_applied_code())
 }
 
 fn typed_code_applies(moment: &Moment, findings: &mut Vec<Finding>) {
@@ -117,10 +167,33 @@ fn typed_code_applies(moment: &Moment, findings: &mut Vec<Finding>) {
     }
 
     let drop = &moment.before.drops[&which.drop];
+    let Some(code) = moment.memory.codes.with_word(drop, word) else {
+        return findings.push(TERMS_HOLD.broken_in(drop, format!("{order} gets {word}, which does not exist")));
+    };
 
-    let is_second_use = moment.memory.codes.with_word(drop, word).is_some_and(|code| has_had_use(moment, code, order));
-    if is_second_use || obstacle(moment, drop, order, word).is_some() {
-        findings.push(TERMS_HOLD.broken_in(drop, format!("{order} gets {word}")));
+    let reasons = Reasons::of(moment, moment.before, drop, order, code);
+    let applies = moment.after.order(&order.id).is_some_and(OrderView::has_applied_code);
+    if applies && !reasons.certain.is_empty() || !applies && !order.keeps_codes() {
+        findings.push(TERMS_HOLD.broken_in(drop, format!("{order} gets {word} despite {reasons:?}")));
+    }
+}
+
+fn bill_gives_the_reason(moment: &Moment, findings: &mut Vec<Finding>) {
+    for drop in moment.after.drops.values() {
+        for order in drop.orders.iter().filter(|order| order.status == OrderStatus::Reserved) {
+            let Some(code) = moment.memory.codes.of(order) else { continue };
+            let bill: Bill = moment.site.get(drop.seller, &format!("/v1/orders/{}/bill", order.id));
+            let reasons = Reasons::of(moment, moment.after, drop, order, code);
+
+            let is_true = bill.discount.as_ref().is_some_and(|discount| match &discount.reason {
+                Some(reason) => discount.explanation.is_some() && reasons.all().any(|known| known == reason),
+                None => reasons.certain.is_empty(),
+            });
+            if !is_true {
+                findings
+                    .push(REASON_IS_TRUE.broken_in(drop, format!("{order} has {:?} for {reasons:?}", bill.discount)));
+            }
+        }
     }
 }
 
@@ -129,17 +202,18 @@ fn payment_keeps_terms(moment: &Moment, findings: &mut Vec<Finding>) {
     let Some(order) = moment.order_before().and_then(|order| moment.after.order(&order.id)) else { return };
     let codes = &moment.memory.codes;
     let Some(code) = codes.of(order) else { return };
-    if !order.was_paid() {
+    if !order.was_paid() || !order.has_applied_code() {
         return;
     }
 
     let has_shared_card = |order: &OrderView| order.amount.amount > 0 && codes.with_shared_card.contains(&order.id);
-    let has_card_had_use = has_shared_card(order)
-        && earlier_payments(moment, code, order).into_iter().any(|other| other.was_paid() && has_shared_card(other));
+    let payments = earlier_payments(moment, moment.before, code, order);
+    let has_had_use = payments.iter().any(|other| other.buyer.mailbox_owner() == order.buyer.mailbox_owner());
+    let has_card_had_use =
+        has_shared_card(order) && payments.iter().any(|other| other.was_paid() && has_shared_card(other));
     let is_free_for_anybody = order.amount.amount == 0 && !order.buyer.is_confirmed();
 
-    if code.has_ended(moment.before.now) || has_had_use(moment, code, order) || has_card_had_use || is_free_for_anybody
-    {
+    if code.has_ended(moment.before.now) || has_had_use || has_card_had_use || is_free_for_anybody {
         findings.push(TERMS_HOLD.broken(format!("{order} is paid with {:?}", code.plan)));
     }
 }
@@ -153,14 +227,10 @@ fn field_is_offered(moment: &Moment, findings: &mut Vec<Finding>) {
     }
 
     let drop = &moment.after.drops[&which.drop];
-    let codes = &moment.memory.codes;
-    let has_use =
-        |code: &Code| code.plan.max_uses.is_none_or(|most| codes.users(moment.after, code).len() < most as usize);
-    let could_apply =
-        codes.all.iter().any(|code| is_for(code, drop) && !code.has_ended(moment.after.now) && has_use(code));
+    let has_code = moment.memory.codes.all.iter().any(|code| is_for(code, drop));
 
     let bill: Bill = moment.site.get(order.buyer, &format!("/v1/orders/{}/bill", order.id));
-    if bill.takes_discount_code.unwrap_or(false) != could_apply {
+    if bill.takes_discount_code.unwrap_or(false) != has_code {
         findings.push(FIELD_IS_OFFERED.broken_in(drop, format!("{order} has {:?}", bill.takes_discount_code)));
     }
 }

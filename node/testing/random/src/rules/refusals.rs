@@ -86,6 +86,8 @@ impl<'a> Request<'a> {
                 drop.has_head_start() && (memory.ever_disabled.contains(&buyer) || !moment.has_entered(buyer, drop))
             }
             "no_cart" => !drop.has_cart() || self.order.is_some_and(|order| memory.offers.contains(&order.id)),
+            // A use has come free for a client that reads only the order.
+            "amount_changed" if self.has_got_a_use() => true,
             // The parcel that it was to join may be gone, which the response explains.
             "amount_changed" => {
                 let mut own = moment.before.family(drop).flat_map(|part| part.orders_of(buyer));
@@ -154,24 +156,29 @@ impl<'a> Request<'a> {
     fn is_code_refused(&self, order: &OrderView, refusal: &str) -> bool {
         let moment = self.moment;
         let known = &moment.memory.codes;
-        let (code, obstacle) = match moment.step {
-            Step::Checkout { action: Checkout::TypeCode { word }, .. } => {
-                (known.with_word(self.drop, word), codes::obstacle(moment, self.drop, order, word))
-            }
-            _ => {
-                let code = known.of(order);
-                let has_ended = code.is_some_and(|code| code.has_ended(moment.before.now));
-                (code, has_ended.then_some("discount_code_unavailable"))
-            }
+        let code = match moment.step {
+            Step::Checkout { action: Checkout::TypeCode { word }, .. } => known.with_word(self.drop, word),
+            _ => known.of(order),
         };
+        let Some(code) = code else { return refusal == "discount_code_unknown" };
 
-        let is_used = code.is_some_and(|code| codes::may_have_had_use(moment, code, order));
-        obstacle == Some(refusal) || is_used && refusal == "discount_code_unavailable"
+        // A client that keeps codes gets every one that exists, and pays the total that the bill has with or without it.
+        !order.keeps_codes() && codes::Reasons::of(moment, moment.before, self.drop, order, code).deserve(refusal)
+    }
+
+    fn has_got_a_use(&self) -> bool {
+        let Some(order) = self.order.filter(|order| !order.keeps_codes() && !order.has_applied_code()) else {
+            return false;
+        };
+        self.moment.after.order(&order.id).is_some_and(OrderView::has_applied_code)
     }
 
     fn is_free_by_code(&self) -> bool {
         let order = self.order.and_then(|order| self.moment.after.order(&order.id));
-        order.is_some_and(|order| order.discount_code.is_some() && order.amount.amount == 0)
+        // A code that has waited applies within the refused payment, so the order does not show its effect.
+        order.is_some_and(|order| {
+            order.discount_code.is_some() && (order.amount.amount == 0 || !order.has_applied_code())
+        })
     }
 
     /// A list is for one item without a cart, and cannot have an item that is taken down.

@@ -74,7 +74,7 @@ fn record_lost(
     }
     let order = match refundable(&payment) {
         0 if is_fully_refunded(&payment) => complete_refund(tx, entry, order, &payment)?,
-        0 => orders::begin_refund(tx, entry, order),
+        0 => orders::begin_refund(tx, entry, order)?,
         _ => order,
     };
     Ok((order, payment))

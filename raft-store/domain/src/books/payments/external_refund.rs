@@ -40,7 +40,7 @@ pub(super) fn report_external_refunds(
         record_rates(tx, &order, &mut payment, before.refunds.len())?;
         payment = table::put(tx, entry, payment, Some(&before));
         if ends_order(tx, &order, &payment) {
-            order = orders::begin_refund(tx, entry, order);
+            order = orders::begin_refund(tx, entry, order)?;
         }
         let result = payment.refund_outcome(external.refund_id, amount);
         if external.is_done

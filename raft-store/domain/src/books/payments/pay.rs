@@ -19,8 +19,8 @@ use crate::{ApplyError, DropId, Entry, FatalError, Feature};
 ///
 /// Rejects, in this order: `BadMethod`, `NotFound` (also for other buyers), `WrongStatus`, `HoldOver`,
 /// `drops::TakenDown`, `orders::ItemUnavailable`, `AddressRequired`, `SlotRequired`, `orders::ParcelClosed`,
-/// `AmountChanged` (if it does not cost `expected`), as [`orders::claim_code`] does, `TermsNotAccepted`, `WrongGateway`,
-/// `orders::MailboxLimitReached`.
+/// as [`orders::review_code`] does, `AmountChanged` (if it does not cost `expected`), as [`orders::claim_code`] does,
+/// `TermsNotAccepted`, `WrongGateway`, `orders::MailboxLimitReached`.
 /// Emits `Paying`, then `Due`; for a free order `Confirmed`.
 pub(super) fn pay(tx: &mut Tx, entry: &Entry, command: Pay, expected: Option<u64>) -> Result<Reply, ApplyError> {
     let Pay { order_id, buyer_id, terms } = command;
@@ -49,6 +49,7 @@ pub(super) fn pay(tx: &mut Tx, entry: &Entry, command: Pay, expected: Option<u64
     ensure(!order.needs_address(), Rejection::AddressRequired)?;
     ensure(has_open_slot(tx, entry, &order)?, Rejection::SlotRequired)?;
     orders::ensure_parcel_open(tx, &order)?;
+    orders::review_code(tx, entry, &mut order, expected)?;
     ensure(expected.is_none_or(|amount| amount == order.amount().amount), Rejection::AmountChanged)?;
     orders::claim_code(tx, entry, &mut order)?;
     ensure(terms_version(tx, order.drop_id)?.admits(terms.accepted_terms), Rejection::TermsNotAccepted)?;

@@ -197,7 +197,7 @@ impl Move {
 
         // An order that only pays for the parcel of others ends if that costs nothing any more.
         if has_refund && order.units_left() == 0 && refundable(&payment) == 0 {
-            return Ok(orders::begin_refund(tx, entry, order));
+            return orders::begin_refund(tx, entry, order);
         }
         Ok(order)
     }

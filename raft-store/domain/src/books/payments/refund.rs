@@ -133,7 +133,7 @@ pub(super) fn begin_refund(
     if ends_order && is_fully_refunded(&payment) {
         order = complete_refund(tx, entry, order, &payment)?;
     } else if ends_order {
-        order = orders::begin_refund(tx, entry, order);
+        order = orders::begin_refund(tx, entry, order)?;
     } else if amount == 0 {
         orders::report_partial_refund(tx, &order, Money { amount, ..payment.amount }, units);
     }

@@ -207,7 +207,7 @@ fn reverse(
         ..next_refund(former.requested_at, payment, 0)
     };
     if order.status == Status::Refunding {
-        order = orders::confirm_again(tx, entry, order);
+        order = orders::confirm_again(tx, entry, order)?;
     }
     let known = payment.refunds.len();
     record_rates(tx, &order, payment, known)?;

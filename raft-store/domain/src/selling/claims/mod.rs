@@ -40,7 +40,7 @@ pub use paid_shares::{PaidShare, PayingCard, RecentlyPaid};
 pub(crate) use paid_shares::{PaidWith, count_payment, free_paid_share, is_paid_share_due, paid_shares, rewind};
 pub(crate) use retention::{advance, begin_step, delete_places};
 pub(crate) use sources::{
-    HoldChange, PARTS_PER_HOLD, count_hold, delete_sources, exceeded_share, has_lapsed_often, has_sources,
+    HoldChange, PARTS_PER_HOLD, SITE_SHARES, count_hold, delete_sources, exceeded_share, has_lapsed_often, has_sources,
     remaining_share,
 };
 pub use sources::{SHARE_DIVISOR, SourceUsage, Sources, all_sources};

@@ -18,7 +18,7 @@ use crate::{DropId, FatalError, Feature, View};
 /// A source may hold one of this many units unpaid.
 pub const SHARE_DIVISOR: u64 = 10;
 /// The share of a [`Sources::site`] is this many times that of a network.
-pub(super) const SITE_SHARES: u64 = 2;
+pub(crate) const SITE_SHARES: u64 = 2;
 /// After this many unpaid holds, the waiters of a source go behind all others.
 const LAPSES_TOLERATED: u32 = 3;
 /// Each paid hold lets a source have this many more unpaid ones.

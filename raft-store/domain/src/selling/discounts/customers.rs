@@ -55,18 +55,29 @@ impl Customer {
         Ok(false)
     }
 
-    /// Counts the buyer, and returns the digests that a failed payment releases.
-    pub(crate) fn claim(self, tx: &mut Tx, code: &Code) -> Vec<Digest> {
-        for digest in &self.own {
-            tx.put_empty(table::customer_key(code.creator_id, code.id, *digest));
+    /// Counts the buyer, and returns the digests that were not counted before.
+    pub(crate) fn claim(self, tx: &mut Tx, code: &Code) -> Result<Vec<Digest>, FatalError> {
+        let mut claimed = Vec::new();
+        for digest in self.own {
+            let key = table::customer_key(code.creator_id, code.id, digest);
+            if tx.get(&key)?.is_none() {
+                claimed.push(digest);
+            }
+            tx.put_empty(key);
         }
-        self.own
+        Ok(claimed)
+    }
+
+    pub(super) fn release(self, tx: &mut Tx, code: &Code) {
+        for digest in self.own {
+            tx.delete(table::customer_key(code.creator_id, code.id, digest));
+        }
     }
 }
 
 /// The digest of a card's fingerprint for the code of an order. `None` if that does not count customers.
 pub fn card_digest(view: &dyn View, applied: &AppliedCode, fingerprint: &str) -> Result<Option<Digest>, FatalError> {
-    if !applied.terms.is_once_per_customer {
+    if !applied.terms.is_once_per_customer || !applied.has_use() {
         return Ok(None);
     }
 
@@ -90,7 +101,7 @@ pub(crate) fn claim_card(tx: &mut Tx, applied: &mut AppliedCode, card: Digest) -
     Ok(true)
 }
 
-/// Releases the customers of a payment that has failed.
+/// Releases the customers of a payment that has failed or was refunded.
 pub(crate) fn release_customers(tx: &mut Tx, applied: &mut AppliedCode) {
     for digest in std::mem::take(&mut applied.customers) {
         tx.delete(table::customer_key(applied.creator_id, applied.id, digest));

@@ -9,7 +9,7 @@ use crate::machine::transaction::Tx;
 use crate::selling::drops;
 use crate::storage::keys;
 use crate::values::money::amount_step;
-use crate::{AccountId, ApplyError, Entry, FatalError, Feature, Money, PRICE_MAX};
+use crate::{AccountId, ApplyError, Entry, FatalError, Feature, Money, PRICE_MAX, Timestamp, View};
 
 pub(crate) fn apply(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Reply, ApplyError> {
     let code = match command {
@@ -26,24 +26,43 @@ fn create(tx: &mut Tx, entry: &Entry, command: CreateCode) -> Result<Code, Apply
     let CreateCode { id, creator_id, mut terms } = command;
     ensure(tx.has(Feature::DiscountCodes) && are_valid(&terms), Rejection::BadField)?;
     ensure(table::get(tx, creator_id, id)?.is_none(), Rejection::BadField)?;
-    ensure(terms.ends_at.is_none_or(|end| end > entry.now), Rejection::EndInThePast)?;
-
-    if let Some(drop_id) = terms.drop_id {
-        let drop = drops::get(tx, drop_id)?.filter(|drop| drop.creator_id == creator_id);
-        let drop = drop.ok_or(Rejection::DropNotFound)?;
-        let has_same_currency = terms.currency().is_none_or(|currency| currency == drop.unit_price.currency);
-        ensure(has_same_currency, Rejection::OtherCurrency)?;
-        terms.drop_id = Some(drop.limit_drop_id());
+    if let Some(rejection) = refusal_of_terms(tx, creator_id, &terms, entry.now)? {
+        return Err(rejection.into());
     }
 
-    let namesake = table::with_word(tx, creator_id, &terms.word)?;
-    ensure(namesake.is_none_or(|code| code.status(entry.now) == CodeStatus::Ended), Rejection::WordTaken)?;
+    if let Some(drop_id) = terms.drop_id {
+        terms.drop_id = drops::get(tx, drop_id)?.map(|drop| drop.limit_drop_id());
+    }
     make_room(tx, entry, creator_id)?;
 
     let key = customers::new_key(tx, id)?;
     let code = Code { id, creator_id, terms, created_at: entry.now, ended_at: None, held_uses: 0, paid_uses: 0, key };
     table::insert(tx, &code);
     Ok(code)
+}
+
+/// Why a seller cannot create a code with these terms now: `EndInThePast`, `DropNotFound`, `OtherCurrency` or `WordTaken`.
+pub fn refusal_of_terms(
+    view: &dyn View,
+    creator_id: AccountId,
+    terms: &CodeTerms,
+    now: Timestamp,
+) -> Result<Option<Rejection>, FatalError> {
+    if terms.ends_at.is_some_and(|end| end <= now) {
+        return Ok(Some(Rejection::EndInThePast));
+    }
+
+    if let Some(drop_id) = terms.drop_id {
+        let drop = drops::get(view, drop_id)?.filter(|drop| drop.creator_id == creator_id);
+        let Some(drop) = drop else { return Ok(Some(Rejection::DropNotFound)) };
+        if terms.currency().is_some_and(|currency| currency != drop.unit_price.currency) {
+            return Ok(Some(Rejection::OtherCurrency));
+        }
+    }
+
+    let namesake = table::with_word(view, creator_id, &terms.word)?;
+    let is_taken = namesake.is_some_and(|code| code.status(now) != CodeStatus::Ended);
+    Ok(is_taken.then_some(Rejection::WordTaken))
 }
 
 fn are_valid(terms: &CodeTerms) -> bool {

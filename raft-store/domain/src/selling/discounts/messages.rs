@@ -89,4 +89,13 @@ pub enum Rejection {
     /// It makes the order free, and the buyer's address is not confirmed.
     #[n(14)]
     EmailNotVerified,
+    /// The uses that are not paid are in other carts. Since state version 10, like the next ones.
+    #[n(15)]
+    InCarts,
+    /// Its uses are limited, and another unpaid order of the customer has one.
+    #[n(16)]
+    InOtherOrder,
+    /// Unpaid orders from the buyer's network have their share of its uses.
+    #[n(17)]
+    NetworkShare,
 }

@@ -15,6 +15,8 @@ const WORD: u8 = 1;
 const LISTED: u8 = 2;
 /// `code, digest` → nothing, if that customer has used the code.
 const CUSTOMER: u8 = 3;
+/// `code, digest` → the number of unpaid uses that a customer or a network has.
+pub(super) const HOLDER: u8 = 4;
 
 fn key(creator: AccountId, kind: u8, rest: &[u8]) -> Vec<u8> {
     keys::key(keys::DISCOUNT_CODE, &[&creator.bytes(), &[kind], rest])
@@ -24,11 +26,16 @@ pub(super) fn customer_key(creator: AccountId, id: DiscountId, customer: Digest)
     key(creator, CUSTOMER, &[id.bytes(), customer.0].concat())
 }
 
+pub(super) fn holder_key(creator: AccountId, id: DiscountId, holder: Digest) -> Vec<u8> {
+    key(creator, HOLDER, &[id.bytes(), holder.0].concat())
+}
+
 pub fn get(view: &dyn View, creator: AccountId, id: DiscountId) -> Result<Option<Code>, FatalError> {
     rows::read_row(view, &key(creator, CODE, &id.bytes()), "a discount code")
 }
 
-pub(super) fn with_word(view: &dyn View, creator: AccountId, word: &str) -> Result<Option<Code>, FatalError> {
+/// The newest code with exactly this word.
+pub fn with_word(view: &dyn View, creator: AccountId, word: &str) -> Result<Option<Code>, FatalError> {
     match rows::read_row(view, &key(creator, WORD, word.as_bytes()), "the word of a discount code")? {
         Some(id) => get(view, creator, id),
         None => Ok(None),
@@ -53,6 +60,15 @@ pub(super) fn listed(view: &dyn View, creator: AccountId) -> Result<Vec<Discount
     let prefix = key(creator, LISTED, &[]);
     let rows = view.scan(&prefix, &keys::prefix_end(&prefix), ScanOrder::Backward, CODES_MAX)?;
     Ok(rows.iter().filter_map(|(row, _)| keys::id_at(row, prefix.len())).map(DiscountId::from_bytes).collect())
+}
+
+/// All codes of a seller that have not ended, and the latest that have, newest first.
+pub fn listed_codes(view: &dyn View, creator: AccountId) -> Result<Vec<Code>, FatalError> {
+    let mut codes = Vec::new();
+    for id in listed(view, creator)? {
+        codes.extend(get(view, creator, id)?);
+    }
+    Ok(codes)
 }
 
 pub(super) fn put(tx: &mut Tx, code: &Code) {

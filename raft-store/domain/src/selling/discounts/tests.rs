@@ -1,3 +1,5 @@
+mod wanted;
+
 use super::*;
 use crate::books::payments::{self, CODE_ALREADY_USED, Outcome, PaymentTerms, Stage};
 use crate::machine::state_machine::testing::{Machine, account, drop, location, payment_terms};
@@ -32,7 +34,10 @@ fn end(machine: &mut Machine, id: u128) {
 
 /// Buyers 1 and 2 have confirmed addresses of one mailbox, and 3 has only typed one of it. 4 and 5 are other people.
 fn shop_of(schedule: Schedule, code: CodeTerms) -> Machine {
-    let mut machine = testing::shop(Schedule { per_customer_limit: 0, ..schedule });
+    with_buyers_and_code(testing::shop(Schedule { per_customer_limit: 0, ..schedule }), code)
+}
+
+fn with_buyers_and_code(mut machine: Machine, code: CodeTerms) -> Machine {
     for (n, name) in (1..).zip(["kim", "kim+2", "kim+3", "lou", "max"]) {
         let account_id = machine.buyer(n);
         let register =
@@ -101,7 +106,7 @@ fn a_cart_holds_the_last_use_until_it_ends_unpaid() {
     let mut machine = shop(CodeTerms { max_uses: Some(1), ..tenth() });
     let first = order_with_code(&mut machine, 1, 1, &["a"]).expect("there is a use");
     assert_eq!(give_code(&mut machine, 1, Some(testing::WORD)), Ok(first.clone()));
-    assert_eq!(order_with_code(&mut machine, 2, 4, &["a"]), Err(Rejection::UsedUp.into()));
+    assert_eq!(order_with_code(&mut machine, 2, 4, &["a"]), Err(Rejection::InCarts.into()));
 
     machine.cancel(1, 1).expect("it is reserved");
     give_code(&mut machine, 2, Some(testing::WORD)).expect("the use has come back");
@@ -172,11 +177,11 @@ fn a_cart_below_the_minimum_gets_nothing_and_uses_nothing() {
 }
 
 #[test]
-fn the_sum_for_free_shipping_counts_what_is_left_of_the_prices() {
+fn the_sum_for_free_shipping_counts_the_prices_before_the_code() {
     let mut machine = shop_that_ships(tenth());
     fill(&mut machine, 1, 1, &["c"]);
     assert_eq!(machine.set_address(1, 1, "DE").map(|order| order.amount().amount), Ok(3_000));
-    assert_eq!(give_code(&mut machine, 1, Some(testing::WORD)).map(|order| order.amount().amount), Ok(3_300));
+    assert_eq!(give_code(&mut machine, 1, Some(testing::WORD)).map(|order| order.amount().amount), Ok(2_700));
 
     let mut machine = shop_that_ships(terms(Benefit::FreeShipping));
     order_with_code(&mut machine, 1, 1, &["a"]).expect("it is shipped");

@@ -4,7 +4,8 @@ use std::ops::RangeInclusive;
 
 use minicbor::{Decode, Encode};
 
-use crate::selling::claims::{Digest, Key};
+use super::Rejection;
+use crate::selling::claims::{Digest, Key, Sources};
 use crate::{AccountId, Currency, DiscountId, DropId, Money, Timestamp};
 
 /// The length of a code's word.
@@ -62,6 +63,7 @@ pub struct Code {
     /// The unpaid orders that have it.
     #[n(5)]
     pub held_uses: u32,
+    /// The paid orders that have it, unless a refund has returned their use.
     #[n(6)]
     pub paid_uses: u32,
     /// The key of its customers' digests.
@@ -72,12 +74,14 @@ pub struct Code {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum CodeStatus {
     Active,
-    /// All uses are paid or in carts. Those in carts can come back.
+    /// The uses that are not paid are in carts, and can come back.
+    InCarts,
+    /// All uses are paid.
     UsedUp,
     Ended,
 }
 
-/// The code of an order. Its bill has what that takes off each line.
+/// The code that the buyer of an order wants. Its bill has what that takes off each line.
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
 pub struct AppliedCode {
     #[n(0)]
@@ -89,9 +93,96 @@ pub struct AppliedCode {
     /// The postage that the order would have had without free shipping by this code, in minor units.
     #[n(3)]
     pub waived_postage: u64,
-    /// The customers that its running payment counts as. Never sent to clients.
+    /// The customers that its payment counts as. Never sent to clients.
     #[n(4)]
     pub customers: Vec<Digest>,
+    /// Absent if the order was last billed in state version 9, where every code has a use.
+    #[n(5)]
+    pub standing: Option<Standing>,
+    /// `true` once a refund has returned its use, and `false` if that refund was reversed and the use counts again.
+    #[n(6)]
+    pub is_returned: Option<bool>,
+}
+
+/// Whether a code applies to an order, and what its use counts against until the order is paid.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Encode, Decode)]
+pub struct Standing {
+    /// Present while the code takes nothing off. The order has no use of it then.
+    #[n(0)]
+    pub obstacle: Option<Obstacle>,
+    /// Where the code was typed, until the hold ends. Never sent to clients, like the next one.
+    #[n(1)]
+    pub networks: Option<Sources>,
+    /// The customers and networks that its unpaid use counts against.
+    #[n(2)]
+    pub holders: Vec<Digest>,
+}
+
+/// Why a code does not apply to an order. Each is explained at the [`Rejection`] of its name.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode)]
+#[cbor(index_only)]
+pub enum Obstacle {
+    #[n(0)]
+    Ended,
+    #[n(1)]
+    OtherDrop,
+    #[n(2)]
+    OtherCurrency,
+    #[n(3)]
+    UsedUp,
+    #[n(4)]
+    AlreadyUsed,
+    #[n(5)]
+    NothingToReduce,
+    #[n(6)]
+    BelowMinimum,
+    #[n(7)]
+    InCarts,
+    #[n(8)]
+    InOtherOrder,
+    #[n(9)]
+    NetworkShare,
+}
+
+impl Obstacle {
+    pub fn rejection(self, terms: &CodeTerms) -> Rejection {
+        match self {
+            Obstacle::Ended => Rejection::Ended,
+            Obstacle::OtherDrop => Rejection::OtherDrop,
+            Obstacle::OtherCurrency => Rejection::OtherCurrency,
+            Obstacle::UsedUp => Rejection::UsedUp,
+            Obstacle::AlreadyUsed => Rejection::AlreadyUsed,
+            Obstacle::NothingToReduce => Rejection::NothingToReduce,
+            Obstacle::BelowMinimum => {
+                terms.minimum.map_or(Rejection::NothingToReduce, |minimum| Rejection::BelowMinimum { minimum })
+            }
+            Obstacle::InCarts => Rejection::InCarts,
+            Obstacle::InOtherOrder => Rejection::InOtherOrder,
+            Obstacle::NetworkShare => Rejection::NetworkShare,
+        }
+    }
+}
+
+impl AppliedCode {
+    pub fn obstacle(&self) -> Option<Obstacle> {
+        self.standing.as_ref()?.obstacle
+    }
+
+    /// Whether it counts as a use for as long as its order is held or paid.
+    pub fn has_use(&self) -> bool {
+        self.obstacle().is_none() && self.is_returned != Some(true)
+    }
+
+    pub(crate) fn set_obstacle(&mut self, obstacle: Option<Obstacle>) {
+        self.standing.get_or_insert_default().obstacle = obstacle;
+    }
+
+    /// An order that is no longer held needs no trace of its buyer's network.
+    pub(crate) fn forget_networks(&mut self) {
+        if let Some(standing) = &mut self.standing {
+            standing.networks = None;
+        }
+    }
 }
 
 impl CodeTerms {
@@ -114,8 +205,11 @@ impl Code {
         if self.ended_at.is_some() || self.terms.ends_at.is_some_and(|end| end <= now) {
             return CodeStatus::Ended;
         }
-        if self.terms.max_uses.is_some_and(|most| self.uses() >= most) {
+        if self.terms.max_uses.is_some_and(|most| self.paid_uses >= most) {
             return CodeStatus::UsedUp;
+        }
+        if self.terms.max_uses.is_some_and(|most| self.uses() >= most) {
+            return CodeStatus::InCarts;
         }
         CodeStatus::Active
     }

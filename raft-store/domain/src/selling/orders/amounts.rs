@@ -74,7 +74,11 @@ impl Order {
     }
 
     pub(super) fn line_discount(&self, line: &Line) -> LineDiscount {
-        LineDiscount { amount: self.discount_of(line.sku), units: line.quantity }
+        LineDiscount {
+            amount: self.discount_of(line.sku),
+            units: line.quantity,
+            lowers_free_sum: self.code_lowers_free_sum(),
+        }
     }
 
     /// The part of the cost of these units that has one rate.

@@ -102,6 +102,8 @@ pub(crate) struct Goods {
 pub(crate) struct LineDiscount {
     pub amount: u64,
     pub units: u32,
+    /// Whether it counts against the sum for free shipping, as on the bills of state version 9.
+    pub lowers_free_sum: bool,
 }
 
 impl LineDiscount {
@@ -121,6 +123,11 @@ impl Goods {
     /// The price less the discount.
     pub fn value(&self) -> u64 {
         self.price() - self.discount.of_units(self.units)
+    }
+
+    /// What counts towards free shipping. That is the full price, or a code could cost more postage than it saves.
+    pub fn free_sum(&self) -> u64 {
+        if self.discount.lowers_free_sum { self.value() } else { self.price() }
     }
 }
 

@@ -14,7 +14,7 @@ use super::{
 use crate::machine::transaction::Tx;
 use crate::selling::discounts::Benefit;
 use crate::selling::drops::{self, Drop, TaxClass};
-use crate::{FatalError, Feature, Location, min_charge};
+use crate::{Entry, FatalError, Feature, Location, min_charge};
 
 /// The terms at which a reserved order is billed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -99,7 +99,6 @@ impl Order {
             (kept.terms, self.goods_on(&kept))
         };
 
-        // The discount comes first, since the sum for free shipping counts what is left of the prices.
         let benefit = self.benefit();
         discount::spread(benefit, self.subtotal(), &mut goods);
         let mut postage = terms.postage.map_or(0, |rates| rates.in_parcel(&goods, drop, parcel));
@@ -122,6 +121,15 @@ impl Order {
             bill = Bill::new(terms, currency, &goods, 0);
         }
 
+        // A discount can shift postage to a higher rate of added tax, which then outweighs a few cents off.
+        if terms.adds_tax && bill.discount() > 0 && !self.code_lowers_free_sum() {
+            discount::spread(None, self.subtotal(), &mut goods);
+            let without_code = Bill::new(terms, currency, &goods, postage);
+            if without_code.total() < bill.total() {
+                bill = without_code;
+            }
+        }
+
         if let Some(shipping) = &mut self.shipping {
             shipping.postage = bill.postage();
         }
@@ -136,7 +144,7 @@ impl Order {
 
     /// Its lines with the terms that they have on its bill.
     pub(crate) fn goods_on(&self, bill: &Bill) -> Vec<Goods> {
-        self.lines().zip(&bill.lines).map(|(line, billed)| Goods::as_billed(&line, billed)).collect()
+        self.lines().zip(&bill.lines).map(|(line, billed)| Goods::as_billed(self, &line, billed)).collect()
     }
 
     /// Like [`goods_on`](Self::goods_on), without refunded units, and with a parcel of only those that are still to ship.
@@ -165,7 +173,7 @@ impl Order {
         let mut goods = Vec::new();
         for line in self.lines() {
             match before.lines().zip(&bill.lines).find(|(earlier, _)| earlier.sku == line.sku) {
-                Some((_, billed)) => goods.push(Goods::as_billed(&line, billed)),
+                Some((_, billed)) => goods.push(Goods::as_billed(self, &line, billed)),
                 None => goods.push(Goods::in_drop(&line, drop)),
             }
         }
@@ -177,7 +185,11 @@ impl Order {
         let mut grown = None;
         for (index, line) in self.lines().enumerate() {
             let earlier = before.line(line.sku).map(|earlier| before.line_discount(&earlier)).unwrap_or_default();
-            goods[index].discount = LineDiscount { amount: earlier.of_units(line.quantity), units: line.quantity };
+            goods[index].discount = LineDiscount {
+                amount: earlier.of_units(line.quantity),
+                units: line.quantity,
+                lowers_free_sum: self.code_lowers_free_sum(),
+            };
             moved -= goods[index].discount.amount;
             if line.quantity > earlier.units {
                 grown = Some(index);
@@ -225,20 +237,22 @@ impl Goods {
         }
     }
 
-    fn as_billed(line: &Line, billed: &BillLine) -> Goods {
-        let discount = LineDiscount { amount: billed.charge.discount(), units: line.quantity };
+    fn as_billed(order: &Order, line: &Line, billed: &BillLine) -> Goods {
+        let lowers_free_sum = order.code_lowers_free_sum();
+        let discount = LineDiscount { amount: billed.charge.discount(), units: line.quantity, lowers_free_sum };
         Goods { discount, ..Goods::new(line, billed.tax_class, billed.own_postage) }
     }
 }
 
 /// Bills an order whose delivery, lines or parcel have changed, if it is reserved. The caller stores it.
-pub(super) fn update(tx: &mut Tx, order: &mut Order, terms: Terms) -> Result<(), FatalError> {
+pub(super) fn update(tx: &mut Tx, entry: &Entry, order: &mut Order, terms: Terms) -> Result<(), FatalError> {
     let Some(drop) = drops::get_cached(tx, order.drop_id)? else { return Ok(()) };
     if !tx.has(Feature::Bills) {
         return version_6::update(tx, &drop, order);
     }
 
     if order.status == Status::Reserved {
+        discount::follow_cart(tx, entry, &drop, order)?;
         let parcel = parcel_share(tx, order)?;
         order.update_bill(&drop, terms, &parcel);
     }

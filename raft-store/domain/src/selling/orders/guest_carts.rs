@@ -81,7 +81,7 @@ pub(super) fn take_over(tx: &mut Tx, entry: &Entry, command: TakeOver) -> Result
         forget_choices(tx, entry, &mut order)?;
     } else if shares_parcel {
         parcel::leave(tx, entry, &mut order)?;
-        billing::update(tx, &mut order, Terms::Kept)?;
+        billing::update(tx, entry, &mut order, Terms::Kept)?;
     }
 
     let mut released_units = 0;
@@ -98,8 +98,9 @@ pub(super) fn take_over(tx: &mut Tx, entry: &Entry, command: TakeOver) -> Result
         }
     }
 
-    let order = change_buyer(tx, entry, order, account_id);
+    let mut order = change_buyer(tx, entry, order, account_id);
     if order.status == Status::Reserved {
+        discount::follow_buyer(tx, entry, &drop, &mut order)?;
         tx.emit(Event::Changed(summary(&order)));
     }
     Ok(Reply::TakenOver { released_units })
@@ -134,16 +135,18 @@ pub(super) fn change_buyer(tx: &mut Tx, entry: &Entry, order: Order, account_id:
     order
 }
 
-/// Leaves a reserved order as it was before its buyer chose an address, a pickup time or a discount code. The caller stores it.
+/// Leaves a reserved order as it was before its buyer chose an address or a pickup time. The caller stores it.
 fn forget_choices(tx: &mut Tx, entry: &Entry, order: &mut Order) -> Result<(), FatalError> {
     parcel::leave(tx, entry, order)?;
     bookings::leave_slot(tx, order);
-    discount::remove_code(tx, order)?;
+    if !tx.has(Feature::WantedCodes) {
+        discount::remove_code(tx, order)?;
+    }
 
     order.shipping = None;
     order.pickup = None;
     parcel::fit_delivery(tx, entry, order)?;
-    billing::update(tx, order, Terms::Current)
+    billing::update(tx, entry, order, Terms::Current)
 }
 
 /// Counts as many units against the account as it may have, and returns the others.

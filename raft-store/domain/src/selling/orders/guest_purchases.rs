@@ -21,9 +21,9 @@ pub(super) fn take_over(tx: &mut Tx, entry: &Entry, command: TakeOver) -> Result
     }
 
     // A rejection rolls back what has moved so far.
-    for order in orders {
+    for mut order in orders {
         move_units(tx, &order, command.account_id)?;
-        discount::count_new_buyer(tx, &order, command.account_id)?;
+        discount::count_new_buyer(tx, &mut order, command.account_id)?;
         change_buyer(tx, entry, order, command.account_id);
     }
     Ok(Reply::TakenOver { released_units: 0 })

@@ -142,10 +142,16 @@ pub struct SetDiscountCode {
     /// Absent to remove the code.
     #[n(2)]
     pub word: Option<String>,
+    /// Whether the order keeps a code that does not apply. Since state version 10, like the next one.
+    #[n(3)]
+    pub is_kept: Option<bool>,
+    /// From [`networks`](crate::selling::discounts::networks). Absent if the buyer's network is not limited.
+    #[n(4)]
+    pub networks: Option<Box<Sources>>,
 }
 
-/// Gives a reserved order its own parcel, at the full rate, if the one that it joins is closed. It follows a payment
-/// that was rejected with [`Rejection::ParcelClosed`], since a rejection changes nothing.
+/// Gives a reserved order its own parcel, at the full rate, if the one that it joins is closed, and a use of its code if one has
+/// come free. It follows a payment that was rejected for its amount, since a rejection changes nothing.
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
 pub struct LeaveParcel {
     #[n(0)]

@@ -41,7 +41,7 @@ pub(crate) fn set_destination(
         order.shipping = Some(Box::new(Shipping { country: Some(country), region, ships_with, ..Shipping::default() }));
         super::bookings::leave_slot(tx, &order);
         order.pickup = None;
-        billing::update(tx, &mut order, Terms::Current)?;
+        billing::update(tx, entry, &mut order, Terms::Current)?;
     } else {
         order = with_region(tx, order, region)?;
         move_parcel(tx, entry, &mut order)?;
@@ -70,7 +70,7 @@ pub(super) fn update_postage(tx: &mut Tx, entry: &Entry, order: &mut Order) -> R
     if has_closed_parcel(tx, order)? {
         leave(tx, entry, order)?;
     }
-    billing::update(tx, order, Terms::Kept)
+    billing::update(tx, entry, order, Terms::Kept)
 }
 
 /// Gives a reserved order the delivery that its changed lines need. A chosen slot suits any lines. The caller stores the
@@ -298,7 +298,7 @@ fn postage_with(view: &dyn View, order: &Order, share: &ParcelShare) -> Result<u
 pub(super) fn leave_closed(tx: &mut Tx, entry: &Entry, command: LeaveParcel) -> Result<Order, ApplyError> {
     let order = table::get(tx, command.order_id)?.filter(|order| order.buyer_id == command.buyer_id);
     let mut order = order.ok_or(Rejection::NotFound)?;
-    if order.status == Status::Reserved && has_outdated_postage(tx, &order)? {
+    if order.status == Status::Reserved && (order.has_waiting_code() || has_outdated_postage(tx, &order)?) {
         update_postage(tx, entry, &mut order)?;
         order.version = entry.index;
         table::put(tx, &order);

@@ -26,7 +26,7 @@ pub struct PostageRates {
     /// What an item with its own amount costs more there.
     #[n(2)]
     pub surcharge: u64,
-    /// The sum of prices from which shipping is free.
+    /// The sum of prices, before a discount code, from which shipping is free.
     #[n(3)]
     pub free_from: Option<u64>,
 }
@@ -84,13 +84,20 @@ impl PostageRates {
         added.max(0).unsigned_abs().min(self.of_parcel(goods))
     }
 
+    /// An upper bound of the postage of some units, if no item has a higher amount of its own than `own_postage`.
+    pub(super) fn highest(&self, own_postage: Option<u64>, units: u32) -> u64 {
+        let in_full = self.first_unit.max(own_postage.map_or(0, |own| own + self.surcharge));
+        let further = self.further_unit.max(own_postage.unwrap_or(0));
+        in_full + further * u64::from(units.saturating_sub(1))
+    }
+
     pub(crate) fn reaches_free_sum(&self, goods: &[Goods]) -> bool {
         self.missing_for_free_shipping(goods) == Some(0)
     }
 
     /// `None` if shipping is never free.
     pub(super) fn missing_for_free_shipping(&self, goods: &[Goods]) -> Option<u64> {
-        Some(self.free_from?.saturating_sub(goods.iter().map(Goods::value).sum()))
+        Some(self.free_from?.saturating_sub(goods.iter().map(Goods::free_sum).sum()))
     }
 
     fn of_unit(&self, goods: &Goods) -> UnitRate {

@@ -71,10 +71,14 @@ pub fn code_terms(benefit: Benefit) -> CodeTerms {
 
 /// Sets or removes a discount code, as the buyer of the order.
 pub fn give_code(machine: &mut Machine, order: u128, word: Option<&str>) -> Result<Order, Rejection> {
-    let order_id = OrderId::from_u128(order);
-    let buyer_id = machine.order(order).buyer_id;
-    let reply = machine.run(SetDiscountCode { order_id, buyer_id, word: word.map(str::to_owned) })?;
+    let reply = machine.run(SetDiscountCode { word: word.map(str::to_owned), ..code_command(machine, order) })?;
     Ok(SetDiscountCode::typed_reply(reply).expect("it is the reply of the command"))
+}
+
+/// The buyer of an order asks for the code [`WORD`].
+pub fn code_command(machine: &Machine, order: u128) -> SetDiscountCode {
+    let Order { id, buyer_id, .. } = machine.order(order);
+    SetDiscountCode { order_id: id, buyer_id, word: Some(WORD.into()), is_kept: None, networks: None }
 }
 
 pub fn charge(machine: &mut Machine, order: u128, buyer: u128) -> Order {

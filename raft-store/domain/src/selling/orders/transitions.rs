@@ -2,8 +2,8 @@
 
 use super::billing::{self, Terms};
 use super::{
-    Event, LINES_MAX, LineUnits, Order, OrderSummary, Pickup, Status, bookings, conduct, limits, network_share, parcel,
-    stats, summary, table, unpaid,
+    Event, LINES_MAX, LineUnits, Order, OrderSummary, Pickup, Status, bookings, conduct, discount, limits,
+    network_share, parcel, stats, summary, table, unpaid,
 };
 use crate::checking::fault_injection::{self, Bug};
 use crate::machine::transaction::Tx;
@@ -22,7 +22,7 @@ pub(crate) fn set_slot(tx: &mut Tx, entry: &Entry, mut order: Order, slot: drops
     let pickup = Box::new(Pickup { slot: Some(slot), ..Pickup::default() });
     let mut order = Order { shipping: None, pickup: Some(pickup), version: entry.index, ..order };
     bookings::schedule_reminder(tx, entry, &order);
-    billing::update(tx, &mut order, Terms::Current)?;
+    billing::update(tx, entry, &mut order, Terms::Current)?;
     table::put(tx, &order);
 
     if tx.has(Feature::PickupChanges) && order.status != Status::Reserved {
@@ -177,9 +177,7 @@ pub(crate) fn confirm(tx: &mut Tx, entry: &Entry, order: Order) -> Result<Order,
     network_share::count_payment(tx, entry, &order)?;
     unpaid::end(tx, &mut order, HoldChange::Paid)?;
     parcel::count_payment(tx, &order)?;
-    if let Some(applied) = &mut order.discount {
-        discounts::count_payment(tx, applied)?;
-    }
+    discount::count_payment(tx, &mut order)?;
     table::put(tx, &order);
 
     bookings::schedule_reminder(tx, entry, &order);
@@ -216,6 +214,7 @@ pub(crate) fn release_units(tx: &mut Tx, entry: &Entry, mut order: Order, status
     parcel::leave(tx, entry, &mut order)?;
     if let Some(applied) = &mut order.discount {
         discounts::release_use(tx, applied)?;
+        applied.forget_networks();
     }
     table::put(tx, &order);
     stats::record_unsold(tx, &order)?;
@@ -253,10 +252,12 @@ fn lines_at_once(tx: &Tx) -> usize {
 }
 
 /// Marks an order whose full refund was requested.
-pub(crate) fn begin_refund(tx: &mut Tx, entry: &Entry, order: Order) -> Order {
+pub(crate) fn begin_refund(tx: &mut Tx, entry: &Entry, mut order: Order) -> Result<Order, FatalError> {
+    discount::return_use(tx, &mut order)?;
+
     let order = Order { status: Status::Refunding, version: entry.index, ..order };
     table::put(tx, &order);
-    order
+    Ok(order)
 }
 
 /// Counts refunded units of an order that is not refunded in full, and puts them back on sale if `restock`.
@@ -334,15 +335,17 @@ pub(crate) fn revert_refund(
     if was_counted {
         stats::revert_full_refund(tx, &order)?;
     }
-    Ok(begin_refund(tx, entry, order))
+    begin_refund(tx, entry, order)
 }
 
 /// Confirms a refunding order again, because the refund that had ended it is void. Emits `Changed`.
-pub(crate) fn confirm_again(tx: &mut Tx, entry: &Entry, order: Order) -> Order {
+pub(crate) fn confirm_again(tx: &mut Tx, entry: &Entry, mut order: Order) -> Result<Order, FatalError> {
+    discount::count_again(tx, &mut order)?;
+
     let order = Order { status: Status::Confirmed, version: entry.index, ..order };
     table::put(tx, &order);
     tx.emit(Event::Changed(summary(&order)));
-    order
+    Ok(order)
 }
 
 /// What happens to the units of a fully refunded order.
@@ -379,6 +382,7 @@ pub(crate) fn complete_refund(
         claims::release(tx, order.drop_id, &mut order.claims, units_left)?;
     }
 
+    discount::return_use(tx, &mut order)?;
     let order = Order { status: Status::Refunded, version: entry.index, ..order };
     table::put(tx, &order);
 

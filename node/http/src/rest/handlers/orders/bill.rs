@@ -17,6 +17,7 @@ use livedrop_texts::text;
 use super::read::may_see;
 use crate::rest::body::Params;
 use crate::rest::handlers::delivery::address::{decrypt_with_phone, parcel_to_join};
+use crate::rest::handlers::discount_codes;
 use crate::rest::middleware::identity::Caller;
 use crate::rest::problem::Problem;
 use crate::rest::response::ApiResponse;
@@ -31,8 +32,10 @@ pub async fn read(
     headers: HeaderMap,
 ) -> Result<ApiResponse<api::Bill>, Problem> {
     let id: OrderId = id.parse().map_err(|_| Problem::not_found("order"))?;
+    let now = state.now();
     let get = |view: &dyn View| {
         let Some(order) = orders::get(view, id)? else { return Ok(None) };
+        let order = orders::with_code_reviewed(view, &order, now)?;
         let Some(drop) = drops::get(view, order.drop_id)? else { return Ok(None) };
         let is_visible = may_see(&caller.0, &order) || drop.creator_id == caller.account_id();
         Ok(is_visible.then_some((order, drop)))
@@ -66,9 +69,11 @@ pub async fn read(
     }
 
     if order.status == Status::Reserved {
-        let now = state.now();
-        let has_code = read_state(&*state.backend, |view| discounts::has_code_for(view, &drop, now))?.value;
+        let has_code = read_state(&*state.backend, |view| discounts::has_code_for(view, &drop))?.value;
         bill.takes_discount_code = has_code.then_some(true);
+        if let Some(discount) = &mut bill.discount {
+            discount.explanation = discount_codes::explanation(&order).map(|words| words.to_string());
+        }
     }
     Ok(ApiResponse::ok(&bill).at(read.index))
 }

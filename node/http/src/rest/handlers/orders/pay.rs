@@ -123,8 +123,8 @@ pub async fn pay(
     Ok(order_response(StatusCode::ACCEPTED, &order, Some(&payment)).at(commit))
 }
 
-/// Lets an order show its new shipping cost if the parcel that it joins has changed. Returns the log index of that, unless
-/// it joins none.
+/// Lets an order show its new total if the parcel that it joins has changed, or a use of its code has come free. Returns the
+/// log index of that, unless neither can be the case.
 async fn leave_closed_parcel(
     state: &AppState,
     context: &Context,
@@ -132,7 +132,7 @@ async fn leave_closed_parcel(
 ) -> Result<Option<u64>, Problem> {
     state.backend.linearizable().await?;
     let order = read_state(&*state.backend, |view| orders::get(view, command.order_id))?.value;
-    if order.is_none_or(|order| order.ships_with().is_none()) {
+    if order.is_none_or(|order| order.ships_with().is_none() && !order.has_waiting_code()) {
         return Ok(None);
     }
     Ok(Some(state.propose(&context.request_id, command).await?.1))

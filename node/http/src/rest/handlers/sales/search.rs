@@ -1,4 +1,4 @@
-//! Finds a creator's orders by the name or email address of their buyers, by a tracking number, or by an item.
+//! Finds a creator's orders by the name or email address of their buyers, by a tracking number, an item or a discount code.
 //!
 //! Shipping names are encrypted, and nothing about a person may outlast its retention. So nothing is stored for this:
 //! a node builds an [`Index`] of hashes in memory, from the creator's list of changed orders, and brings it up to date
@@ -236,6 +236,7 @@ struct Buyer {
     address: Option<StoredAddress>,
     shipments: Vec<Shipment>,
     lines: Vec<OrderLine>,
+    code: Option<String>,
 }
 
 impl Buyer {
@@ -250,7 +251,8 @@ impl Buyer {
             let address = if has_address { shipping::address(view, &order)? } else { None };
             let shipments = if order.is_shipped() { shipping::shipments(view, order_id)? } else { Vec::new() };
             let lines = drops.named_lines(view, &order)?;
-            Ok(Buyer { order_id, sale, account, address, shipments, lines })
+            let code = order.discount.map(|applied| applied.terms.word);
+            Ok(Buyer { order_id, sale, account, address, shipments, lines, code })
         };
         ids.map(read).collect()
     }
@@ -264,6 +266,7 @@ impl Buyer {
     async fn terms(&mut self, state: &AppState) -> Result<Vec<String>, Problem> {
         let mut terms: Vec<String> =
             self.shipments.iter().filter_map(|sent| sent.number.as_deref()).map(tracking_term).collect();
+        terms.extend(self.code.iter().flat_map(|code| plain_words(code)));
         let Some(account) = &self.account else { return Ok(terms) };
         let recipient = Recipient::decrypt(state, self.order_id, self.address.take()).await?;
         // After a full refund the email address is hidden, so only somebody who knows all of it finds the order by it.

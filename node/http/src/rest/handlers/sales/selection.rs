@@ -10,15 +10,16 @@ use livedrop_domain::selling::sales::{self, Dispatch, Filter, Position, Sale, Sc
 use livedrop_domain::selling::{drops, orders};
 use livedrop_domain::storage::view::ScanOrder;
 use livedrop_domain::{AccountId, DAY_MS, FatalError, OrderId, Timestamp, View};
-use livedrop_proto::input::{parse_day, trim_invisible};
+use livedrop_proto::input::{normalize_discount_code, parse_day, trim_invisible};
 use livedrop_proto::rest::order_reference::find_references;
 use livedrop_proto::rest::sales as api;
 use livedrop_schema::receipt_json::ReceiptHeading;
 use livedrop_texts::text;
-use livedrop_workers::search::people::readings;
+use livedrop_workers::search::people::{plain_words, readings};
 
 use super::drop_cache::DropCache;
 use super::{NO_ORDER, Reader, documents, item_filter, search, shape};
+use crate::rest::handlers::discount_codes;
 use crate::rest::handlers::drops::status::ensure_owner;
 use crate::rest::long_reads::STEP_ORDERS;
 use crate::rest::problem::Problem;
@@ -195,6 +196,18 @@ impl Selection {
     /// The first reading of a query that finds an order on any page, or else its last one.
     async fn best_reading(&self, state: &AppState, query: &str) -> Result<Option<Vec<String>>, Problem> {
         let mut readings = readings(query);
+
+        // A discount code is found in every spelling that a checkout takes.
+        let typed = normalize_discount_code(query);
+        let now = state.now();
+        let meant = |view: &dyn View| discount_codes::word_meant(view, self.reader.creator_id, &typed, now);
+        if let Some(words) = read_state(&*state.backend, meant)?.value.map(|code| plain_words(&code))
+            && !words.is_empty()
+            && !readings.contains(&words)
+        {
+            readings.push(words);
+        }
+
         let last = readings.pop();
         for terms in readings {
             if !search::find(state, self, &terms, self.range.clone(), 1).await?.0.is_empty() {

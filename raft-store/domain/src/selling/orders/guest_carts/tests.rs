@@ -3,11 +3,12 @@ use crate::books::payments::{Pay, PlaceAndPay};
 use crate::machine::state_machine::testing::{Machine, drop, payment_terms};
 use crate::people::accounts::{RegisterGuest, SignIn, guest_id};
 use crate::selling::claims::{Digest, Sources};
+use crate::selling::discounts::{self, Benefit, CodeTerms, CreateCode};
 use crate::selling::drops::{NewTerms, Schedule};
-use crate::selling::orders::testing::{cart, charge, counts, fill, lines, set, shop};
+use crate::selling::orders::testing::{WORD, cart, charge, code_terms, counts, fill, give_code, lines, set, shop};
 use crate::selling::orders::{Unlock, movements};
 use crate::selling::waitlist;
-use crate::{DAY_MS, OrderId, Rejection as AnyRejection, SessionId, TypedCommand};
+use crate::{DAY_MS, DiscountId, OrderId, Rejection as AnyRejection, SessionId, TypedCommand};
 
 fn guest(n: u128) -> AccountId {
     guest_id(AccountId::from_u128(n))
@@ -48,6 +49,23 @@ fn sign_in(machine: &mut Machine, n: u128) -> Result<u32, AnyRejection> {
 
 fn with_limit(stock: u64, per_customer_limit: u32) -> Machine {
     shop(Schedule { per_customer_limit, ..cart(stock) })
+}
+
+#[test]
+fn a_cart_takes_the_last_use_of_its_code_along_to_another_browser() {
+    let mut machine = with_limit(9, 3);
+    let terms = CodeTerms { max_uses: Some(1), ..code_terms(Benefit::Percent(10_000)) };
+    machine.run(CreateCode { id: DiscountId::from_u128(1), creator_id: drop(1).creator_id, terms }).unwrap();
+    tap(&mut machine, 1, 1, "a").unwrap();
+    give_code(&mut machine, 1, Some(WORD)).unwrap();
+
+    let account_id = machine.buyer(1);
+    let kind = Some(TakeOverKind::BareCart);
+    machine.run(TakeOver { order_id: OrderId::from_u128(1), guest_id: guest(1), account_id, kind }).unwrap();
+    assert_eq!((machine.order(1).buyer_id, machine.order(1).amount().amount), (account_id, 900));
+
+    fill(&mut machine, 2, 1, &["a"]);
+    assert_eq!(give_code(&mut machine, 2, Some(WORD)), Err(discounts::Rejection::InOtherOrder.into()));
 }
 
 #[test]
