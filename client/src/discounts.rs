@@ -33,6 +33,11 @@ impl Client {
         Ok(self.execute(Call::new(op::EndDiscountCode::new(id)).idempotent()).await?.body)
     }
 
+    /// Resumes a code that a restore has paused.
+    pub async fn resume_discount_code(&self, id: &str) -> Result<DiscountCode, Error> {
+        Ok(self.execute(Call::new(op::ResumeDiscountCode::new(id)).idempotent()).await?.body)
+    }
+
     /// Gives a reserved order a code, in place of the one that it has.
     ///
     /// Refused with `discount_code_unknown`, `discount_code_unavailable`, `discount_code_not_applicable`, `wrong_status` and

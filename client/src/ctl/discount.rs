@@ -22,6 +22,8 @@ pub enum Command {
     List(PageFlags),
     /// End a code, also for the carts that have it
     End { id: String },
+    /// Let buyers use a code again that a restore has paused
+    Resume { id: String },
 }
 
 #[derive(Debug, Args)]
@@ -73,6 +75,10 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
         Command::End { id } => {
             let what = format!("{id} cannot be ended");
             context.signed_in(&what, async |client| client.end_discount_code(&id).await).await?
+        }
+        Command::Resume { id } => {
+            let what = format!("{id} cannot be resumed");
+            context.signed_in(&what, async |client| client.resume_discount_code(&id).await).await?
         }
     };
     show(context, &code)?;

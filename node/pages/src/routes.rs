@@ -42,6 +42,7 @@ fn orders() -> Routes {
         .route("/creators/{id}/discount", get(orders::discount::open_link))
         .route("/studio/discounts", get(studio::discounts::show).post(studio::discounts::create))
         .route("/studio/discounts/{id}/end", get(studio::discounts::back).post(studio::discounts::end))
+        .route("/studio/discounts/{id}/resume", get(studio::discounts::back).post(studio::discounts::resume))
         .route("/orders/{id}/again", get(orders::actions::back).post(orders::reserve_again::submit))
         .route("/orders/{id}/here", get(orders::actions::back).post(orders::elsewhere::bring_here))
         .route("/orders/{id}/cancel", get(orders::actions::back).post(orders::actions::cancel))

@@ -68,6 +68,7 @@ fn reason(obstacle: Obstacle) -> &'static str {
         Obstacle::InCarts => "in_carts",
         Obstacle::InOtherOrder => "in_other_order",
         Obstacle::NetworkShare => "network_share",
+        Obstacle::Paused => "paused",
     }
 }
 

@@ -225,3 +225,23 @@ async fn the_studio_refuses_bad_codes_and_keeps_what_was_typed() {
     }
     assert_eq!(shop.get("mira", "/v1/me/discount_codes").await["items"].as_array().map(Vec::len), Some(1));
 }
+
+#[tokio::test]
+async fn after_a_recovery_a_code_works_only_once_its_seller_has_resumed_it() {
+    let (shop, mut ada) = checkout(1).await;
+    let id = add_code(&shop, "mira", json!({"code": "TEN", "percent_off": "10"})).await;
+    let recovery = livedrop_domain::operating::members::EvictMembers { node_ids: vec![2, 3], last_kept_index: Some(1) };
+    shop.backend().execute(recovery);
+    assert_says(&type_code_and_look(&mut ada).await, &["paused until the seller has checked it"]);
+
+    let mut mira = Browser::signed_in(&shop, "mira").await;
+    assert_says(&mira.get(STUDIO).await, &["your codes are paused", "Resume"]);
+    assert_eq!(mira.submit_form(STUDIO, &format!("{STUDIO}/{id}/resume"), &[]).await.location(), STUDIO);
+    assert!(!mira.get(STUDIO).await.text.contains("your codes are paused"));
+    assert_says(&type_code_and_look(&mut ada).await, &["€44.10"]);
+}
+
+async fn type_code_and_look(browser: &mut Browser) -> PageResponse {
+    let response = type_code(browser, "ten").await;
+    if response.status == 303 { browser.get(ORDER).await } else { response }
+}

@@ -51,7 +51,8 @@ pub struct DiscountCode {
     /// In capitals, and without blanks.
     #[schema(example = "SPRING10")]
     pub code: String,
-    /// `active`, `in_carts` if unpaid orders hold all uses that are left, `used_up` or `ended`. More may be added.
+    /// `active`, `in_carts` if unpaid orders hold all uses that are left, `used_up`, `paused` after a restore, or `ended`.
+    /// More may be added.
     #[schema(example = "active")]
     pub status: String,
     #[schema(example = "10")]
@@ -77,6 +78,10 @@ pub struct DiscountCode {
 impl DiscountCode {
     pub fn has_ended(&self) -> bool {
         self.status == "ended"
+    }
+
+    pub fn is_paused(&self) -> bool {
+        self.status == "paused"
     }
 }
 
@@ -141,8 +146,8 @@ pub struct Discount {
     /// What the items lack of the code's minimum.
     pub missing_for_minimum: Option<Money>,
     /// Why it takes nothing off at the moment. Absent if it applies. `below_minimum`, `nothing_to_reduce`, `in_carts`,
-    /// `in_other_order` and `network_share` can pass while the order is held. The others are `used_up`, `ended`,
-    /// `already_used`, `other_drop` and `other_currency`. More may be added.
+    /// `in_other_order`, `network_share` and `paused` can pass while the order is held. The others are `used_up`,
+    /// `ended`, `already_used`, `other_drop` and `other_currency`. More may be added.
     #[schema(example = "in_carts")]
     pub reason: Option<String>,
     /// `reason` in words for the buyer. Only in `GET /v1/orders/{id}/bill`, while the order is reserved.

@@ -99,7 +99,8 @@ fn print_next_steps(config: &NodeConfig, status: &RaftStatus, to: &mut impl Writ
     writeln!(to, "   have been sold without this node. Before any drop opens or is resumed, settle what this lists:")?;
     writeln!(to, "     {sudo}livedropctl payments audit")?;
     writeln!(to, "2. Repeat the latest payouts that were recorded, takedowns, and changes of accounts and keys.")?;
-    writeln!(to, "3. Ask creators to check their latest shipments. Then they resume their drops.")?;
+    writeln!(to, "3. Ask creators to check their latest shipments. Then they resume their drops, and resume or end")?;
+    writeln!(to, "   their discount codes, which may have been ended or used up without this node.")?;
     writeln!(to, "4. End the reminder:")?;
     writeln!(to, "     {sudo}livedropctl doctor --dismiss-restore")
 }

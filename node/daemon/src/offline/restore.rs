@@ -273,7 +273,8 @@ fn print_next_steps(
     writeln!(to, "   - `livedropctl cert revoke`, if a machine was stolen. In any case the shop makes a new signing")?;
     writeln!(to, "     key, and with automatic HTTPS it serves the backup's certificates only until it has new ones.")?;
     writeln!(to, "5. Ask creators to record their shipments again, or those orders are shipped twice. Then they")?;
-    writeln!(to, "   resume their drops.")?;
+    writeln!(to, "   resume their drops. Their discount codes are paused too, because they may have been ended or")?;
+    writeln!(to, "   used up after the backup. Creators resume or end each one.")?;
     writeln!(to, "6. End the reminder:")?;
     writeln!(to, "     {sudo}livedropctl doctor --dismiss-restore")
 }

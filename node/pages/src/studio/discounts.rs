@@ -1,4 +1,4 @@
-//! A creator's discount codes: their uses, a form for a new one, and a button that ends one.
+//! A creator's discount codes: their uses, a form for a new one, and buttons that end or resume one.
 
 use askama::Template;
 use axum::extract::{Path, Query};
@@ -74,6 +74,10 @@ impl Row {
 }
 
 impl DiscountsPage {
+    fn has_paused_code(&self) -> bool {
+        self.rows.iter().any(|row| row.code.is_paused())
+    }
+
     fn has_conditions(&self) -> bool {
         let typed = &self.typed;
         let is_typed =
@@ -149,6 +153,7 @@ fn badge(code: &DiscountCode) -> Option<&'static str> {
     match code.status.as_str() {
         "in_carts" => Some(t("discounts-all-in-carts")),
         "used_up" => Some(t("discounts-used-up")),
+        "paused" => Some(t("discounts-paused")),
         "ended" => Some(t("discounts-ended")),
         _ => None,
     }
@@ -275,5 +280,15 @@ pub async fn end(
 ) -> Result<Page, PageError> {
     context.require_creator()?;
     context.api().request(op::EndDiscountCode::new(&id)).execute().await?;
+    Ok(Page::redirect(PATH))
+}
+
+pub async fn resume(
+    context: RequestContext,
+    Path(id): Path<String>,
+    Form(EmptyForm {}): Form<EmptyForm>,
+) -> Result<Page, PageError> {
+    context.require_creator()?;
+    context.api().request(op::ResumeDiscountCode::new(&id)).execute().await?;
     Ok(Page::redirect(PATH))
 }

@@ -24,7 +24,7 @@ pub(super) fn check(doctor: &Doctor) -> Option<Finding> {
         format!("{named} Any changes between {} and then are lost.", format::time(restore.kept_until)),
         format!(
             "Settle what `livedropctl payments audit --since {audit_since}` lists, repeat your own changes, and have \
-             creators resume their drops. Then run `livedropctl doctor --dismiss-restore`."
+             creators resume their drops and discount codes. Then run `livedropctl doctor --dismiss-restore`."
         ),
     ))
 }

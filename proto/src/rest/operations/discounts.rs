@@ -46,6 +46,17 @@ operations! {
         200: "The code.",
     }
 
+    /// Resume a discount code that a restore has paused.
+    ///
+    /// The shop cannot know whether the code was ended or used after its backup, so `uses` may be too low. Any other code
+    /// stays as it is.
+    ResumeDiscountCode(id: "`dsc_…`") {
+        POST "/v1/me/discount_codes/{id}/resume",
+        tag: "orders",
+        response: discounts::DiscountCode,
+        200: "The code.",
+    }
+
     /// Give a reserved order a discount code.
     ///
     /// It replaces the code that the order has, and holds one of its uses for as long as it applies. A refusal changes nothing.

@@ -1,14 +1,15 @@
 //! Restoring a backup as a new cluster: the members of the old cluster are deleted, log indices are moved forward,
-//! drops are paused, and private keys are retired. All other rows stay unchanged: accounts, sessions, idempotency keys,
-//! orders, payments, webhooks.
+//! drops and discount codes are paused, and private keys are retired. All other rows stay unchanged: accounts,
+//! sessions, idempotency keys, orders, payments, webhooks.
 //!
-//! A recovery from one node may have lost writes too, so it writes the same marker and pauses the same drops.
+//! A recovery from one node may have lost writes too, so it writes the same marker and pauses the same drops and codes.
 
 use minicbor::{Decode, Encode};
 
 use crate::machine::event_log;
 use crate::machine::transaction::Tx;
 use crate::operating::{https, members};
+use crate::selling::discounts;
 use crate::selling::drops::{self, PausedDrops};
 use crate::selling::orders::NewestOrderIds;
 use crate::storage::keys::{self, key};
@@ -116,6 +117,7 @@ pub fn retire_keys(view: &dyn View, writes: &mut WriteBuffer) -> Result<(), Fata
 }
 
 /// Pauses the drops that are live or scheduled, because the old cluster may have sold their units after the backup.
+/// Their discount codes are paused with them.
 pub fn pause_drops(
     view: &dyn View,
     writes: &mut WriteBuffer,
@@ -123,6 +125,7 @@ pub fn pause_drops(
 ) -> Result<PausedDrops, FatalError> {
     let newest = event_log::meta(view)?.newest_order;
     let mut tx = Tx::new(view, writes, 0, NewestOrderIds { stored: newest, applied: newest })?;
+    discounts::pause_for_restore(&mut tx)?;
     drops::pause_for_restore(&mut tx, marker.to)
 }
 
@@ -133,6 +136,9 @@ pub(crate) fn follow_recovery(tx: &mut Tx, entry: &Entry, command: &members::Com
         && Feature::RecoveryPauses.is_active(tx)?
     {
         drops::pause_for_restore(tx, entry.index)?;
+        if tx.has(Feature::PausedCodes) {
+            discounts::pause_for_restore(tx)?;
+        }
         tx.put(marker_key(), &RestoreMarker { from: last_kept.min(entry.index), to: entry.index });
     }
     Ok(())
@@ -177,6 +183,46 @@ mod tests {
             machine.activate_latest_version();
             machine.tick();
             machine.place(2, 1, 1).expect("it is live");
+        }
+    }
+
+    #[test]
+    fn a_code_takes_nothing_off_after_a_restore_or_a_recovery_until_its_seller_resumes_it() {
+        for (version, is_recovery) in [(9, false), (state_version::LATEST, false), (state_version::LATEST, true)] {
+            let mut machine = Machine::at_version(version).and_drop(5);
+            let id = crate::DiscountId::from_u128(1);
+            let creator_id = change_status().creator_id;
+            let terms = orders::testing::code_terms(discounts::Benefit::Percent(10_000));
+            let word = terms.word.clone();
+            machine.run(discounts::CreateCode { id, creator_id, terms }).unwrap();
+            let give_code = |machine: &mut Machine, order: u128| {
+                let command = orders::SetDiscountCode {
+                    order_id: OrderId::from_u128(order),
+                    buyer_id: machine.buyer(order),
+                    word: Some(word.clone()),
+                    is_kept: None,
+                    networks: None,
+                };
+                machine.run(command).map(|_| ())
+            };
+            machine.place(1, 1, 1).unwrap();
+            machine.place(2, 2, 1).unwrap();
+            give_code(&mut machine, 1).unwrap();
+
+            if is_recovery {
+                let evict = members::EvictMembers { node_ids: vec![2, 3], last_kept_index: Some(machine.index) };
+                machine.run(Command::EvictMembers(evict)).unwrap();
+            } else {
+                restore(&mut machine);
+            }
+            machine.activate_latest_version();
+            machine.run(drops::Command::Resume(change_status())).unwrap();
+            assert_eq!(machine.pay(1, 1), Err(discounts::Rejection::Paused.into()));
+            assert_eq!(give_code(&mut machine, 2), Err(discounts::Rejection::Paused.into()));
+
+            machine.run(discounts::ResumeCode { id, creator_id }).unwrap();
+            give_code(&mut machine, 2).unwrap();
+            assert!(machine.pay(1, 1).unwrap().0.has_discount());
         }
     }
 

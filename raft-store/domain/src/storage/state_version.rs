@@ -431,6 +431,8 @@ features! {
     BoundedPayments = 10,
     /// A refund that was cancelled at the gateway is not repeated, and a lost dispute can still be won.
     Reversals = 10,
+    /// A restore or a recovery pauses discount codes until their sellers resume them.
+    PausedCodes = 10,
 
     /// The bytes of a seller's catalogue are limited, in place of the number of an applicant's products. Deleting a product
     /// that was in no drop frees them, and an operator can approve a creator who has not applied.

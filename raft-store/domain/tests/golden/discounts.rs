@@ -37,6 +37,7 @@ pub fn commands() -> Vec<Command> {
     vec![
         CreateCode { id: ID, creator_id: BUYER, terms: terms() }.into(),
         EndCode { id: ID, creator_id: BUYER }.into(),
+        discounts::ResumeCode { id: ID, creator_id: BUYER }.into(),
         set_code().into(),
     ]
 }
@@ -51,6 +52,7 @@ pub fn replies() -> Vec<Reply> {
         held_uses: 1,
         paid_uses: 2,
         key: Key([3; 32]),
+        is_paused: false,
     };
     vec![discounts::Reply::Changed(Box::new(code)).into()]
 }
@@ -76,6 +78,7 @@ pub fn rejections() -> Vec<Rejection> {
         InCarts,
         InOtherOrder,
         NetworkShare,
+        Paused,
     ];
     all.map(Rejection::from).into()
 }
@@ -142,6 +145,7 @@ fn wanted_codes_keep_their_bytes() {
         InCarts,
         InOtherOrder,
         NetworkShare,
+        Paused,
     ];
     check("obstacles-of-codes.txt", vec![("all", obstacles)]);
 }

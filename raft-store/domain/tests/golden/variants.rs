@@ -198,6 +198,7 @@ variants! { commands of Command:
     Command::Journal(journal::Command::SetZone(_)) => "journal::SetZone",
     Command::Discounts(discounts::Command::Create(_)) => "discounts::Create",
     Command::Discounts(discounts::Command::End(_)) => "discounts::End",
+    Command::Discounts(discounts::Command::Resume(_)) => "discounts::Resume",
     Command::Orders(orders::Command::SetDiscountCode(_)) => "orders::SetDiscountCode",
     Command::Waitlist(waitlist::Command::TakeOver(_)) => "waitlist::TakeOver",
 }
@@ -584,6 +585,7 @@ variants! { rejections of Rejection:
     Rejection::Discounts(discounts::Rejection::InCarts) => "discounts::InCarts",
     Rejection::Discounts(discounts::Rejection::InOtherOrder) => "discounts::InOtherOrder",
     Rejection::Discounts(discounts::Rejection::NetworkShare) => "discounts::NetworkShare",
+    Rejection::Discounts(discounts::Rejection::Paused) => "discounts::Paused",
     Rejection::Profiles(profiles::Rejection::BannerNotFound) => "profiles::BannerNotFound",
     Rejection::Shelf(shelf::Rejection::NotReady) => "shelf::NotReady",
     Rejection::Shelf(shelf::Rejection::NotFound) => "shelf::NotFound",

@@ -114,6 +114,21 @@ pub async fn end(
     Ok(ApiResponse::ok(&shape(&code, state.now())).at(commit))
 }
 
+/// Resume a discount code that a restore has paused.
+pub async fn resume(
+    State(state): State<AppState>,
+    Seller(creator_id): Seller,
+    Path(id): Path<String>,
+    context: Context,
+    key: OptionalIdempotencyKey,
+) -> Result<ApiResponse<api::DiscountCode>, Problem> {
+    let id = id.parse().map_err(|_| problem(Rejection::NotFound))?;
+    state.require(Feature::PausedCodes)?;
+
+    let (code, commit) = key.propose(&state, &context, creator_id, discounts::ResumeCode { id, creator_id }).await?;
+    Ok(ApiResponse::ok(&shape(&code, state.now())).at(commit))
+}
+
 fn checked_terms(state: &AppState, body: &api::NewDiscountCode) -> Result<CodeTerms, Problem> {
     let mut validator = Validator::default();
     let word = input::normalize_discount_code(&body.code);
@@ -168,6 +183,7 @@ fn shape(code: &Code, now: Timestamp) -> api::DiscountCode {
         CodeStatus::Active => "active",
         CodeStatus::InCarts => "in_carts",
         CodeStatus::UsedUp => "used_up",
+        CodeStatus::Paused => "paused",
         CodeStatus::Ended => "ended",
     };
     let percent_off = if let Benefit::Percent(rate) = terms.benefit { Some(format_percent(rate)) } else { None };
@@ -236,6 +252,7 @@ pub fn problem(rejection: Rejection) -> Problem {
         | Rejection::AlreadyUsed
         | Rejection::InCarts
         | Rejection::InOtherOrder
+        | Rejection::Paused
         | Rejection::NetworkShare => Problem::new(&error_codes::DISCOUNT_CODE_UNAVAILABLE, detail),
         Rejection::OtherDrop
         | Rejection::OtherCurrency
@@ -254,6 +271,7 @@ fn detail(rejection: &Rejection) -> Text {
         Rejection::TooManyCodes => text("field-discount-too-many").with("most", CODES_MAX),
         Rejection::EndInThePast => text("field-discount-end"),
         Rejection::Unknown => text("detail-discount-unknown"),
+        Rejection::Paused => text("detail-discount-paused"),
         Rejection::Ended => text("detail-discount-ended"),
         Rejection::UsedUp => text("detail-discount-used-up"),
         Rejection::AlreadyUsed => text("detail-discount-already-used"),

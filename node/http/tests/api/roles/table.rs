@@ -146,6 +146,7 @@ pub const TABLE: &[Row] = &[
     row("POST /v1/me/discount_codes/quote", "401 403 200 200 403", ""),
     row("GET /v1/me/discount_codes", "401 403 200 200 403", ""),
     row("POST /v1/me/discount_codes/{id}/end", "401 403 200 404 403", "401 403 404 404 403"),
+    row("POST /v1/me/discount_codes/{id}/resume", "401 403 200 404 403", "401 403 404 404 403"),
     row("POST /v1/orders/{id}/pay", "401 202 404 404 404", "401 404 404 404 404"),
     row("POST /v1/orders/{id}/cancel_payment", "401 409 404 404 404", "401 404 404 404 404"),
     // Only the link to a payment opens these three, whatever the role.

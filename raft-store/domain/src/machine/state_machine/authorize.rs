@@ -70,6 +70,7 @@ pub(super) fn actor(command: &Command) -> Option<AccountId> {
         Command::Orders(orders::Command::SetDiscountCode(it)) => Some(it.buyer_id),
         Command::Discounts(discounts::Command::Create(it)) => Some(it.creator_id),
         Command::Discounts(discounts::Command::End(it)) => Some(it.creator_id),
+        Command::Discounts(discounts::Command::Resume(it)) => Some(it.creator_id),
         Command::Payments(command) => payment_actor(command),
         Command::Waitlist(waitlist::Command::Join(it)) => Some(it.account_id),
         Command::Waitlist(waitlist::Command::Leave(it)) => Some(it.account_id),

@@ -15,6 +15,7 @@ pub(crate) fn apply(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Repl
     let code = match command {
         Command::Create(command) => create(tx, entry, command)?,
         Command::End(command) => end(tx, entry, command)?,
+        Command::Resume(command) => super::pause::resume(tx, command)?,
     };
     Ok(Reply::Changed(Box::new(code)))
 }
@@ -36,7 +37,17 @@ fn create(tx: &mut Tx, entry: &Entry, command: CreateCode) -> Result<Code, Apply
     make_room(tx, entry, creator_id)?;
 
     let key = customers::new_key(tx, id)?;
-    let code = Code { id, creator_id, terms, created_at: entry.now, ended_at: None, held_uses: 0, paid_uses: 0, key };
+    let code = Code {
+        id,
+        creator_id,
+        terms,
+        created_at: entry.now,
+        ended_at: None,
+        held_uses: 0,
+        paid_uses: 0,
+        key,
+        is_paused: false,
+    };
     table::insert(tx, &code);
     Ok(code)
 }

@@ -12,6 +12,9 @@ pub enum Command {
     Create(#[n(0)] CreateCode),
     #[n(1)]
     End(#[n(0)] EndCode),
+    /// Since state version 10.
+    #[n(2)]
+    Resume(#[n(0)] ResumeCode),
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
@@ -33,6 +36,15 @@ pub struct EndCode {
     pub creator_id: AccountId,
 }
 
+/// Lets buyers use a code again that a restore has paused.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode)]
+pub struct ResumeCode {
+    #[n(0)]
+    pub id: DiscountId,
+    #[n(1)]
+    pub creator_id: AccountId,
+}
+
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
 pub enum Reply {
     #[n(0)]
@@ -43,6 +55,7 @@ replies! {
     Discounts:
     Create(CreateCode) -> Code { Reply::Changed(code) => *code }
     End(EndCode) -> Code { Reply::Changed(code) => *code }
+    Resume(ResumeCode) -> Code { Reply::Changed(code) => *code }
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
@@ -98,4 +111,7 @@ pub enum Rejection {
     /// Unpaid orders from the buyer's network have their share of its uses.
     #[n(17)]
     NetworkShare,
+    /// A restore has paused it, and its seller has not resumed it.
+    #[n(18)]
+    Paused,
 }

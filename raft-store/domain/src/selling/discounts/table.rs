@@ -5,7 +5,7 @@ use crate::machine::transaction::Tx;
 use crate::selling::claims::Digest;
 use crate::storage::view::ScanOrder;
 use crate::storage::{codec, keys, rows};
-use crate::{AccountId, DiscountId, FatalError, View};
+use crate::{AccountId, DiscountId, FatalError, Feature, View};
 
 /// `code` → the code.
 const CODE: u8 = 0;
@@ -17,6 +17,9 @@ const LISTED: u8 = 2;
 const CUSTOMER: u8 = 3;
 /// `code, digest` → the number of unpaid uses that a customer or a network has.
 pub(super) const HOLDER: u8 = 4;
+/// `code` → nothing, from a restore until its seller resumes it. A restore writes this in any state version, so it is not in
+/// the code's row, which a node of an older release would store without it.
+const PAUSED: u8 = 5;
 
 fn key(creator: AccountId, kind: u8, rest: &[u8]) -> Vec<u8> {
     keys::key(keys::DISCOUNT_CODE, &[&creator.bytes(), &[kind], rest])
@@ -31,7 +34,17 @@ pub(super) fn holder_key(creator: AccountId, id: DiscountId, holder: Digest) -> 
 }
 
 pub fn get(view: &dyn View, creator: AccountId, id: DiscountId) -> Result<Option<Code>, FatalError> {
-    rows::read_row(view, &key(creator, CODE, &id.bytes()), "a discount code")
+    let stored = rows::read_row(view, &key(creator, CODE, &id.bytes()), "a discount code")?;
+    stored.map(|code| with_pause(view, code)).transpose()
+}
+
+pub(super) fn pause_key(code: &Code) -> Vec<u8> {
+    key(code.creator_id, PAUSED, &code.id.bytes())
+}
+
+fn with_pause(view: &dyn View, code: Code) -> Result<Code, FatalError> {
+    let is_paused = view.get(&pause_key(&code))?.is_some() && Feature::PausedCodes.is_active(view)?;
+    Ok(Code { is_paused, ..code })
 }
 
 /// The newest code with exactly this word.
@@ -52,7 +65,7 @@ pub fn of_creator(
     let prefix = key(creator, CODE, &[]);
     let end = before.map_or_else(|| keys::prefix_end(&prefix), |id| key(creator, CODE, &id.bytes()));
     let rows = view.scan(&prefix, &end, ScanOrder::Backward, limit)?;
-    rows.iter().map(|(_, bytes)| codec::decode(bytes, "a discount code")).collect()
+    rows.iter().map(|(_, bytes)| with_pause(view, codec::decode(bytes, "a discount code")?)).collect()
 }
 
 /// The ids of the listed codes, newest first.
@@ -90,12 +103,15 @@ pub(super) fn delete(tx: &mut Tx, code: &Code) -> Result<(), FatalError> {
     if with_word(tx, code.creator_id, &code.terms.word)?.is_some_and(|newest| newest.id == code.id) {
         tx.delete(key(code.creator_id, WORD, code.terms.word.as_bytes()));
     }
+    if code.is_paused {
+        tx.delete(pause_key(code));
+    }
     unlist(tx, code);
     tx.delete(key(code.creator_id, CODE, &code.id.bytes()));
     Ok(())
 }
 
-/// Every code, for invariant checks.
+/// Every code as it is stored, for restores and invariant checks.
 pub(crate) fn all(view: &dyn View) -> Result<Vec<Code>, FatalError> {
     let rows = view.scan(&[keys::DISCOUNT_CODE], &[keys::DISCOUNT_CODE + 1], ScanOrder::Forward, usize::MAX)?;
     let codes = rows.iter().filter(|(row, _)| row.get(keys::SCAN_PREFIX_BYTES) == Some(&CODE));

@@ -69,6 +69,9 @@ pub struct Code {
     /// The key of its customers' digests.
     #[n(7)]
     pub key: Key,
+    /// Whether a restore has paused it. That has a row of its own.
+    #[cbor(skip)]
+    pub is_paused: bool,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -78,6 +81,8 @@ pub enum CodeStatus {
     InCarts,
     /// All uses are paid.
     UsedUp,
+    /// It may have been ended or used up in what a restore has lost.
+    Paused,
     Ended,
 }
 
@@ -142,6 +147,8 @@ pub enum Obstacle {
     InOtherOrder,
     #[n(9)]
     NetworkShare,
+    #[n(10)]
+    Paused,
 }
 
 impl Obstacle {
@@ -159,6 +166,7 @@ impl Obstacle {
             Obstacle::InCarts => Rejection::InCarts,
             Obstacle::InOtherOrder => Rejection::InOtherOrder,
             Obstacle::NetworkShare => Rejection::NetworkShare,
+            Obstacle::Paused => Rejection::Paused,
         }
     }
 }
@@ -204,6 +212,9 @@ impl Code {
     pub fn status(&self, now: Timestamp) -> CodeStatus {
         if self.ended_at.is_some() || self.terms.ends_at.is_some_and(|end| end <= now) {
             return CodeStatus::Ended;
+        }
+        if self.is_paused {
+            return CodeStatus::Paused;
         }
         if self.terms.max_uses.is_some_and(|most| self.paid_uses >= most) {
             return CodeStatus::UsedUp;

@@ -99,6 +99,9 @@ fn find_obstacle(
     let Some(code) = code.filter(|code| code.status(now) != CodeStatus::Ended) else {
         return Ok(Some(Obstacle::Ended));
     };
+    if code.is_paused {
+        return Ok(Some(Obstacle::Paused));
+    }
 
     if !has_use {
         if let Some(obstacle) = discounts::obstacle_in_drop(&code.terms, drop) {

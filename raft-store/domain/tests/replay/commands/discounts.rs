@@ -1,7 +1,7 @@
 //! Random commands of discount codes. Few words and ids make orders meet the same code.
 
 use livedrop_domain::selling::claims::{Digest, Sources};
-use livedrop_domain::selling::discounts::{Benefit, CodeTerms, CreateCode, EndCode};
+use livedrop_domain::selling::discounts::{Benefit, CodeTerms, CreateCode, EndCode, ResumeCode};
 use livedrop_domain::selling::orders::SetDiscountCode;
 use livedrop_domain::{AccountId, Command, Currency, DiscountId, Money, OrderId};
 use proptest::option;
@@ -13,6 +13,7 @@ pub fn discount_commands() -> BoxedStrategy<Command> {
     prop_oneof![
         4 => (id(), super::creator(), terms()).prop_map(|(id, creator_id, terms)| CreateCode { id, creator_id, terms }.into()),
         1 => (id(), super::creator()).prop_map(|(id, creator_id)| EndCode { id, creator_id }.into()),
+        1 => (id(), super::creator()).prop_map(|(id, creator_id)| ResumeCode { id, creator_id }.into()),
         8 => (super::shipping::order_id(), super::buyer(), option::weighted(0.9, word()))
             .prop_map(|(order_id, buyer_id, word)| set_code(order_id, buyer_id, word)),
     ]

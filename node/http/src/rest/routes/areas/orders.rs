@@ -70,6 +70,11 @@ pub fn register(registry: &mut Registry) {
     routes.add::<op::QuoteDiscountCode, _>(discount_codes::quote).scope(Right::Sell).rejects(&[&INVALID_REQUEST]);
     routes.add::<op::ListDiscountCodes, _>(discount_codes::list).scope(Right::Sell);
     routes.add::<op::EndDiscountCode, _>(discount_codes::end).scope(Right::Sell).rejects(&[&NOT_FOUND]);
+    routes
+        .add::<op::ResumeDiscountCode, _>(discount_codes::resume)
+        .scope(Right::Sell)
+        .rejects(&[&NOT_FOUND])
+        .rejects_if(&WRONG_STATUS, "not all nodes are upgraded.");
     routes.add::<op::SetOrderLine, _>(orders::lines::set).scope(Right::Buy).site_keys().rejects(&[
         &NOT_FOUND,
         &NO_CART,

@@ -6,6 +6,7 @@ use crate::books::payments::{
     Settle, Verdict,
 };
 use crate::machine::state_machine::testing::{Machine, change_status, drop};
+use crate::selling::discounts;
 use crate::selling::sales::{self, Filter, Scope};
 
 const ORDER: OrderId = OrderId::from_u128(1);
@@ -257,4 +258,27 @@ fn an_operator_can_take_back_a_loss_that_state_version_9_has_kept() {
     machine.run(settle.clone()).unwrap();
     assert_eq!((machine.order(1).status, machine.payment(1).lost()), (Status::Confirmed, 0));
     assert!(machine.run(settle).is_err());
+}
+
+#[test]
+fn an_order_that_is_confirmed_again_uses_its_discount_code_again() {
+    let mut machine = Machine::with_drop(3);
+    let id = crate::DiscountId::from_u128(1);
+    let creator_id = drop(1).creator_id;
+    let terms = orders::testing::code_terms(discounts::Benefit::Percent(10_000));
+    let word = Some(terms.word.clone());
+    machine.run(discounts::CreateCode { id, creator_id, terms }).unwrap();
+    let buyer_id = machine.place(1, 1, 1).unwrap().buyer_id;
+    machine.run(orders::SetDiscountCode { order_id: ORDER, buyer_id, word, is_kept: None, networks: None }).unwrap();
+    machine.pay(1, 1).unwrap();
+    machine.report(1, Outcome::Created { intent_id: "pi_1".into() }).unwrap();
+    machine.report(1, Outcome::Succeeded).unwrap();
+    let uses = |machine: &Machine| discounts::get(&machine.view, creator_id, id).unwrap().unwrap().paid_uses;
+
+    for number in [1, 2] {
+        machine.run(whole()).unwrap();
+        assert_eq!(uses(&machine), 0);
+        cancel(&mut machine, number);
+        assert_eq!(uses(&machine), 1);
+    }
 }
