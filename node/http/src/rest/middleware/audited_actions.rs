@@ -91,11 +91,27 @@ fn changes(command: &Command) -> Option<AccountId> {
         Command::Sellers(sellers::Command::Apply(it)) => Some(it.account_id),
         Command::Sellers(sellers::Command::Rename(it)) => Some(it.edit.account_id),
         Command::Products(products::Command::Edit(it)) => Some(it.creator_id),
-        Command::Drops(drops::Command::Edit(it)) => Some(it.creator_id),
-        Command::Drops(drops::Command::Resume(it)) => Some(it.creator_id),
+        Command::Drops(command) => changes_drop(command),
         Command::Webhooks(webhooks::Command::Create(it)) => Some(it.creator_id),
         Command::Webhooks(webhooks::Command::Edit(it)) => Some(it.creator_id),
         Command::Webhooks(webhooks::Command::Rotate(it)) => Some(it.creator_id),
         _ => None,
+    }
+}
+
+/// The creator who changes a drop in a way that can be repeated. New drops are limited by the storage quota.
+fn changes_drop(command: &drops::Command) -> Option<AccountId> {
+    match command {
+        drops::Command::Edit(it) => Some(it.creator_id),
+        drops::Command::Restock(it) => Some(it.creator_id),
+        drops::Command::Withdraw(it) => Some(it.creator_id),
+        drops::Command::AddItems(it) => Some(it.creator_id),
+        drops::Command::Delay(it) => Some(it.creator_id),
+        drops::Command::SetFresh(it) => Some(it.creator_id),
+        drops::Command::Resume(it) => Some(it.creator_id),
+        drops::Command::Save(it) => it.steps.iter().find_map(changes_drop),
+        drops::Command::Schedule(_) | drops::Command::Pause(_) | drops::Command::End(_) | drops::Command::Cancel(_) => {
+            None
+        }
     }
 }
