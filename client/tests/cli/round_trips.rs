@@ -26,7 +26,8 @@ async fn what_is_shown_or_exported_and_sent_back_changes_nothing() {
     let before = read().await;
 
     run("defaults set", &places).await;
-    run("drop edit drp_1 --item-stock A1=1 --item-price A1=145 --hold-seconds 600", &places).await;
+    run("drop edit drp_1 --item-stock A1=1 --item-price A1=145", &[]).await;
+    run("drop edit drp_1 --hold-seconds 600", &places).await;
     for (format, name) in [("table", "products.csv"), ("json", "products.json")] {
         let file = shell.file(name, &run(&format!("product export -o {format}"), &[]).await);
         run("product import --update", &[file.to_str().expect("the path is UTF-8")]).await;

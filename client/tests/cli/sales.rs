@@ -15,7 +15,7 @@ async fn a_creator_finds_ships_corrects_and_refunds_an_order() {
         ("list --search BEN --status to_ship".to_owned(), "confirmed, to ship"),
         (format!("correct-address {reference} {} --phone 0351123456", address.replace("Weg1", "Weg2")), "Weg2"),
         (format!("correct-address {reference} {address}"), "01069 Dresden"),
-        ("to-ship -".to_owned(), "0351123456"),
+        ("to-ship -".to_owned(), "035 1123456"),
         ("to-ship -".to_owned(), "\"Benedikt\""),
         (format!("ship {}", table.display()), "sent          1"),
         (

@@ -118,6 +118,8 @@ fn stored_drop(shop: &Shop, id: &str) -> (drops::Drop, drops::Stock) {
     let read = read_state(&*shop.node.backend, |view| Ok((drops::get(view, id)?.unwrap(), drops::stock(view, id)?)));
     let (mut drop, stock) = read.unwrap().value;
     drop.version = 0;
+    // This only balances the ledger, which begins anew whenever `items` are sent.
+    drop.moved_units = None;
     (drop, stock)
 }
 
@@ -273,7 +275,8 @@ async fn an_address_is_sent_back_with_its_phone_and_its_note() {
 async fn a_pickup_metadata_and_picks_are_sent_back() {
     let slot = json!({"starts_at": "2030-07-01T09:00:00Z", "ends_at": "2030-07-01T12:00:00Z"});
     let items = json!([{"sku": "a", "stock": 1}, {"sku": "b", "stock": 1}]);
-    let shop = Shop::new().await.with_drop(json!({"stock": 9, "pickup": {"place": "Market", "slots": [slot]}})).await;
+    let pickup = json!({"place": "Market", "slots": [slot]});
+    let shop = Shop::with_mail().await.with_drop(json!({"stock": 9, "pickup": pickup})).await;
     let id = shop.buy("a", None).await.expect(201).text_at("id");
     let draw = json!({"items": items, "cart": true, "per_customer_limit": 2, "mode": "draw", "draw_at": FUTURE});
     let draw = shop.node.drop(&shop.creator, draw).await;
@@ -289,7 +292,8 @@ async fn a_pickup_metadata_and_picks_are_sent_back() {
         ("PUT", format!("/v1/drops/{draw}/entry"), picks),
     ] {
         let resource = Resource::new(&shop, &shop.buyer, method, &path);
-        assert!(resource.write(body.clone()).await < 300, "{path}");
+        let status = resource.write(body.clone()).await;
+        assert!(status < 300, "{path} got {status}");
         resource.assert_round_trip(&names(&body)).await;
     }
 }

@@ -35,7 +35,7 @@ async fn with_drops_that_ship(shop: Shop) -> (Shop, Browser) {
 }
 
 fn shipping_terms() -> Value {
-    let ships_to = ["DE", "PR"].map(|country| json!({"country": country, "postage": euros(490)}));
+    let ships_to = ["DE", "PR"].map(|country| json!({"country": country, "postage": euros(490), "tax_percent": "19"}));
     json!({"ships_to": ships_to, "per_customer_limit": 0, "tax_percent": "19"})
 }
 
