@@ -92,8 +92,8 @@ pub const TABLE: &[Row] = &[
     row("GET /v1/me/takedowns", "401 200 200 200 200", ""),
     row("GET /v1/admin/seller_applications", "401 403 403 403 200", ""),
     row("GET /v1/admin/seller_applications/{id}", "401 403 403 403 200", "401 403 403 403 404"),
-    // The creator needed no approval, and has no takedown.
-    row("PUT /v1/admin/seller_applications/{id}/decision", "401 403 403 403 404", "401 403 403 403 404"),
+    row("PUT /v1/admin/seller_applications/{id}/decision", "401 403 403 403 200", "401 403 403 403 404"),
+    // The creator has no takedown.
     row("GET /v1/admin/takedowns/{id}", "401 403 403 403 404", "401 403 403 403 404"),
     row("GET /v1/admin/takedowns", "401 403 403 403 200", ""),
     row("PUT /v1/admin/takedowns/{id}", "401 403 403 403 200", "401 403 403 403 404"),
