@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use std::sync::atomic::{AtomicBool, Ordering};
 
 use anyhow::{Context, Result, ensure};
+use futures_util::{StreamExt, TryStreamExt, stream};
 use livedrop_harness::cluster::{Cluster, STATE_TIMEOUT};
 use livedrop_harness::rng::SeededRng;
 use livedrop_harness::wait;
@@ -56,19 +57,18 @@ pub async fn check(cluster: &mut Cluster, seed: &mut SeededRng) -> Result<()> {
 /// A drop with one cheap unit of each product. Every other product also has a dear one, so that selling the cheap one changes
 /// its price instead of its status.
 async fn open_drop(shop: &Shop) -> Result<(String, Vec<String>)> {
-    let (mut products, mut items) = (Vec::new(), Vec::new());
-    for number in 0..PRODUCTS {
-        let price = json!({ "amount": 1_000 + number * 37 % 500, "currency": "EUR" });
-        let new = json!({ "name": format!("Beaker {number}"), "price": price });
-        let made = shop.api.post(&format!("{}/v1/products", shop.urls[0]), Some(&shop.creator), new).await?;
-        let id = text(&made.expect_status(201, "making a product")?.body["id"])?;
+    let price_of = |number: usize| json!({ "amount": 1_000 + number * 37 % 500, "currency": "EUR" });
+    let making = stream::iter(0..PRODUCTS).map(|number| make_product(shop, number, price_of(number)));
+    let products: Vec<String> = making.buffered(16).try_collect().await?;
 
+    let mut items = Vec::new();
+    for (number, id) in products.iter().enumerate() {
+        let price = price_of(number);
         items.push(json!({ "sku": format!("cheap-{number}"), "product_id": id, "stock": 1, "price": price }));
         if number % 2 == 0 {
             let price = json!({ "amount": 9_000, "currency": "EUR" });
             items.push(json!({ "sku": format!("dear-{number}"), "product_id": id, "stock": 1, "price": price }));
         }
-        products.push(id);
     }
 
     let new = json!({
@@ -76,6 +76,12 @@ async fn open_drop(shop: &Shop) -> Result<(String, Vec<String>)> {
     });
     let opened = shop.api.post(&format!("{}/v1/drops", shop.urls[0]), Some(&shop.creator), new).await?;
     Ok((text(&opened.expect_status(201, "opening a drop")?.body["id"])?, products))
+}
+
+async fn make_product(shop: &Shop, number: usize, price: Value) -> Result<String> {
+    let new = json!({ "name": format!("Beaker {number}"), "price": price });
+    let made = shop.api.post(&format!("{}/v1/products", shop.urls[0]), Some(&shop.creator), new).await?;
+    text(&made.expect_status(201, "making a product")?.body["id"])
 }
 
 async fn lose_index(cluster: &mut Cluster, node: usize) -> Result<()> {
@@ -117,7 +123,8 @@ impl<'a> Buyer<'a> {
             return Ok(());
         }
 
-        let order = json!({ "drop_id": self.drop_id, "sku": format!("cheap-{}", self.seed.below(PRODUCTS as u64)) });
+        let sku = format!("cheap-{}", self.seed.below(PRODUCTS as u64));
+        let order = json!({ "drop_id": self.drop_id, "sku": sku, "quantity": 1 });
         let placed = api.post_keyed(&format!("{url}/v1/orders"), account, &key, order).await?;
         if placed.code() != "sold_out" {
             self.orders.push(text(&placed.expect_status(201, "placing an order")?.body["id"])?);
