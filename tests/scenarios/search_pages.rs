@@ -72,7 +72,8 @@ async fn open_drop(shop: &Shop) -> Result<(String, Vec<String>)> {
     }
 
     let new = json!({
-        "product_id": products[0], "items": items, "hold_seconds": 3_600, "per_customer_limit": 0, "share_per_source": false,
+        "product_id": products[0], "items": items, "cart": false, "hold_seconds": 3_600,
+        "per_customer_limit": 0, "limit_per_card": false, "share_per_source": false,
     });
     let opened = shop.api.post(&format!("{}/v1/drops", shop.urls[0]), Some(&shop.creator), new).await?;
     Ok((text(&opened.expect_status(201, "opening a drop")?.body["id"])?, products))
