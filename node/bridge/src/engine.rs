@@ -94,6 +94,9 @@ pub trait Engine: Send + Sync + 'static {
     /// What anybody may know who has the link of an order.
     fn find_order<'a>(&'a self, order_id: &'a str) -> Pending<'a, LinkedOrder>;
 
+    /// The id of a drop's newest order, if that is unpaid and holds this many units.
+    fn find_holder<'a>(&'a self, drop_id: &'a str, units: u64) -> Pending<'a, Option<String>>;
+
     /// Places an order, as `POST /v1/orders` does, and returns its id.
     fn place_order<'a>(&'a self, call: Call<'a>, idempotency_key: &'a str, order: PlaceOrder) -> Pending<'a, String>;
 }
@@ -242,6 +245,8 @@ pub struct UnpaidOrder {
     pub is_early: bool,
     pub hold_expires_at: String,
     pub free_shipping: Option<FreeShipping>,
+    /// Its bill says what the code does.
+    pub has_discount_code: bool,
 }
 
 /// How far a cart is from free shipping.

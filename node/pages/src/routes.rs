@@ -36,10 +36,10 @@ fn orders() -> Routes {
         .route("/drops/{id}/line", get(shop::ledger::show_late_purchase))
         .route("/orders", get(orders::list::show))
         .route("/orders/{id}", get(orders::show::show))
-        .route("/orders/{id}/address", get(orders::actions::back).post(orders::actions::set_address))
+        .route("/orders/{id}/address", get(orders::actions::back).post(orders::actions::submit))
         .route("/orders/{id}/lines", get(orders::actions::back).post(orders::actions::set_line))
-        .route("/orders/{id}/discount", get(orders::actions::back).post(orders::discount::submit))
-        .route("/creators/{id}/discount", get(orders::discount::open_link))
+        .route("/orders/{id}/discount", get(orders::actions::back).post(orders::actions::change_code))
+        .route("/creators/{id}/discount", get(shop::linked_code::open))
         .route("/studio/discounts", get(studio::discounts::show).post(studio::discounts::create))
         .route("/studio/discounts/{id}/end", get(studio::discounts::back).post(studio::discounts::end))
         .route("/studio/discounts/{id}/resume", get(studio::discounts::back).post(studio::discounts::resume))
@@ -212,7 +212,7 @@ fn notifications() -> Routes {
 
 fn payments() -> Routes {
     Routes::of(Component::Payments)
-        .route("/orders/{id}/pay", get(orders::actions::back).post(orders::actions::pay))
+        .route("/orders/{id}/pay", get(orders::actions::back).post(orders::paying::pay))
         .route("/orders/{id}/another-way", get(orders::actions::back).post(orders::actions::pay_another_way))
         .route("/orders/{id}/return/{token}", get(orders::payment_return::show))
         .route("/sandbox/bank/{id}", get(orders::sandbox_bank::show).post(orders::sandbox_bank::decide))

@@ -1,41 +1,21 @@
-// The checkout: fields and total follow the address and the cart, and Stripe's fields and wallets turn a way to pay into
-// a token. Card numbers go to Stripe only. The server checks the address, and charges only what the form has shown.
+// Stripe's fields and wallets turn a way to pay into a token, which checkout.js sends. Card numbers go to Stripe only.
 (() => {
   /** Stripe.js has no types here. @typedef {any} StripeObject */
+  /** @typedef {Record<string, string>} Fields */
+  const { form, field, shownBy } = checkout;
+  const orderUrl = location.origin + checkout.orderPath;
   /** @type {StripeObject} */
   let stripe;
   /** Tells Stripe's elements about a new total. */
   let onNewTotal = () => {};
-  /** Creates a token for the card field. @type {(() => Promise<StripeObject>) | undefined} */
-  let createCardToken;
   const CARDS = ["card"];
   /** The ways to pay that the card field was given. */
   let cardTypes = CARDS;
   /** The payments for which the bank has asked. @type {Set<string>} */
   const asked = new Set();
-  /** Whether a line is being changed, or a token created. Neither may begin during the other. */
-  let isBusy = false;
-  /** When the page last showed lines or rates that the buyer had not asked for. */
-  let surprisedAt = 0;
-  /** A press that comes sooner after that was meant for the former total. */
-  const READING_MS = 2_000;
-  const DOUBLE_TAP_MS = 600;
 
-  /** @param {string} id @param {Document} page */
-  const part = (id, page = document) => /** @type {HTMLElement} */ (page.getElementById(id));
-  const form = () => /** @type {HTMLFormElement} */ (part("checkout"));
-  /** @param {string} name */
-  const field = (name) => /** @type {HTMLInputElement | null} */ (form().elements.namedItem(name));
-  /** @param {Document} page */
-  const codeField = (page = document) => /** @type {HTMLInputElement | null} */ (part("field-discount_code", page));
   /** The total of a page, in Stripe's unit. @param {Document} page */
   const amountOf = (page = document) => Number(part("totals", page).dataset.amount);
-  /** Identifies the lines of a page, if they are those of a cart. @param {Document} page */
-  const cartOf = (page = document) => page.querySelector("#totals [name=cart]")?.getAttribute("value");
-  /** @param {Document} page */
-  const isExpired = (page = document) => Boolean(part("again", page));
-  const orderUrl = () => form().action.replace(/\/\w+$/, "");
-  const formBody = () => new URLSearchParams(/** @type {any} */ (new FormData(form())));
 
   /** @param {string} text */
   const say = (text) => {
@@ -43,337 +23,30 @@
     if (message) message.textContent = text;
   };
 
-  /** @param {Response} response */
-  const readPage = async (response) => {
-    const page = new DOMParser().parseFromString(await response.text(), "text/html");
-    if (!part("totals", page)) throw new Error(part("card-message")?.dataset.offline);
-    return page;
-  };
-
-  /** The checkout as it is for a country. @param {string} country */
-  const loadCountry = async (country) => readPage(await fetch(`${orderUrl()}?${new URLSearchParams({ country })}`));
-
-  /** The checkout as it is with these fields, whose postal code may change the country. @param {object} fields */
-  const loadAddress = async (fields) => {
-    const body = formBody();
-    for (const [name, value] of Object.entries({ ...fields, update: "" })) body.set(name, value ?? "");
-    return readPage(await fetch(`${orderUrl()}/address`, { method: "POST", body }));
-  };
-
-  /** @param {StripeObject} address */
-  const loadWalletAddress = ({ country, postal_code, state }) => loadAddress({ country, postal_code, region: state });
-
   /** Why the order cannot be shipped to the country, the postal code or the state of a page. @param {Document} page */
   const refusalOf = (page) =>
     ["lost-country", "field-postal_code-error", "field-region-error"].map((id) => part(id, page)).find(Boolean)
       ?.textContent;
 
-  /** The lists of the address have what the server has selected. @returns {NodeListOf<HTMLInputElement>} */
-  const textFields = () => part("address").querySelectorAll("input:not([type=hidden])");
-
-  // The pay button slides into the place of the dock's button. A tap that is meant for the one must never hit the other.
-  const payWatcher = new IntersectionObserver(
-    (entries) => {
-      for (const { isIntersecting } of entries) part("onward")?.toggleAttribute("hidden", isIntersecting);
-    },
-    { rootMargin: "24px" },
-  );
-  const watchPayButton = () => {
-    payWatcher.disconnect();
-    if (part("pay")) payWatcher.observe(part("pay"));
-  };
-
-  /** Exchanges the payment for the button that reserves again. The other fields stay as they are. @param {Document} page */
-  const showExpiry = (page) => {
-    const isNews = !isExpired();
-    document.title = page.title;
-    for (const id of ["cart-news", "heading", "hold", "item", "totals"]) part(id).replaceWith(part(id, page));
-    for (const gone of document.querySelectorAll("#decline, #wallets, #payment, .cancel-order")) gone.remove();
-    if (isNews) part("announcements").textContent = part("heading").textContent;
-  };
-
-  /** Leaves the page for one that has what was typed. @param {"update" | "identify"} name */
-  const reloadWith = (name) => {
-    form().action = `${orderUrl()}/address`;
-    form().append(Object.assign(document.createElement("input"), { type: "hidden", name }));
-    form().submit();
-  };
-
-  /** Returns a function that puts the focus and the caret back, once their field has been replaced. */
-  const rememberCaret = () => {
-    const { id, selectionStart, selectionEnd } = /** @type {HTMLInputElement} */ (document.activeElement);
-    return () => {
-      const successor = /** @type {HTMLInputElement | null} */ (part(id));
-      if (!successor || successor === document.activeElement) return;
-      successor.focus({ preventScroll: true });
-      if (typeof selectionStart === "number") successor.setSelectionRange(selectionStart, selectionEnd);
-    };
-  };
-
-  /** Gives a page the code that was typed but not applied, or the buyer would pay in full. @param {Document} page */
-  const passOnCode = (page) => {
-    const successor = codeField(page);
-    if (!hasUnsentCode() || !successor || successor.value) return;
-    successor.value = codeField()?.value ?? "";
-    successor.closest("details")?.setAttribute("open", "");
-  };
-
-  /** Shows the lines and the total of another version of the page. @param {Document} page */
-  const showTotals = (page) => {
-    if (isExpired(page)) return showExpiry(page);
-    // A response from before the expiry has come late.
-    if (isExpired()) return;
-    // The order begins or ceases to cost something, or to need an address.
-    if (["method", "delivery"].some((name) => part("totals", page).dataset[name] !== part("totals").dataset[name])) {
-      return reloadWith("update");
-    }
-    const canPay = part("pay") && !part("pay").hidden;
-    const restoreCaret = rememberCaret();
-    passOnCode(page);
-    for (const id of ["heading", "item", "totals"]) part(id).replaceWith(part(id, page));
-    if (canPay) part("pay").hidden = false;
-    restoreCaret();
-    watchPayButton();
-    part("cart-news").textContent = part("cart-news", page).textContent;
-    if (part("cart-news").textContent) surprisedAt = Date.now();
-    onNewTotal();
-  };
-
-  /** Shows its address or pickup fields as well. What was typed stays. @param {Document} page */
-  const show = (page) => {
-    const typed = new FormData(form());
-    const restoreCaret = rememberCaret();
-    // A parsed page shows the content of <noscript>.
-    for (const fallback of page.querySelectorAll("noscript")) fallback.remove();
-    if (part("address") && part("address", page)) {
-      part("address").replaceWith(part("address", page));
-      for (const input of textFields()) input.value = String(typed.get(input.name) ?? "");
-      part("address").closest("details")?.setAttribute("open", "");
-    }
-    if (part("pickup") && part("pickup", page)) part("pickup").replaceWith(part("pickup", page));
-    restoreCaret();
-    showTotals(page);
-  };
-
-  /** @param {string} country */
-  const changeCountry = async (country) => {
-    const page = await loadCountry(country);
-    if (field("country")?.value === country) show(page);
-  };
-
-  /** Follows a new postal code or state, which can change country, shipping and tax. @returns {Promise<void>} */
-  const changePlace = async () => {
-    const place = () => ["country", "region", "postal_code"].map((name) => field(name)?.value).join();
-    const before = place();
-    const page = await loadAddress({});
-    if (isBusy) return;
-    if (place() !== before) return changePlace();
-    const isMoved = /** @type {HTMLSelectElement} */ (part("field-country", page)).value !== field("country")?.value;
-    if (isMoved || refusalOf(page) || refusalOf(document)) show(page);
-    else if (part("totals", page).textContent !== part("totals").textContent) showTotals(page);
-  };
-
-  /** Changes a line without a new page, which would empty the card field. @param {HTMLButtonElement} button */
-  const changeLine = async (button) => {
-    const body = formBody();
-    body.set("quantity", button.value);
-    const response = await fetch(button.formAction, { method: "POST", body });
-    if (response.redirected) return location.assign(response.url);
-    showTotals(await readPage(response));
-    const isRefused = part("item").querySelector("[role=alert]");
-    ((!isRefused && button.id && part(button.id)) || part("item")).focus();
-  };
-
-  /** Applies or removes a discount code without a new page, which would empty the card field. */
-  const changeCode = async () => {
-    const codeForm = /** @type {HTMLFormElement} */ (part("discount"));
-    const body = formBody();
-    const input = codeField();
-    if (input) body.set("discount_code", input.value);
-    else body.set("remove_code", "1");
-
-    isBusy = true;
-    try {
-      const response = await fetch(codeForm.action, { method: "POST", body });
-      if (response.redirected) return location.assign(response.url);
-      showTotals(await readPage(response));
-      (part("discount-error") ? part("field-discount_code") : part("item")).focus();
-    } catch {
-      // A new page says what went wrong. Sending a code twice does no harm.
-      if (!input)
-        codeForm.append(Object.assign(document.createElement("input"), { type: "hidden", name: "remove_code" }));
-      codeForm.submit();
-    } finally {
-      isBusy = false;
-    }
-  };
-
-  /** Whether the buyer has typed a code that the shop has not seen. */
-  const hasUnsentCode = () => {
-    const input = codeField();
-    return Boolean(input?.value.trim()) && input?.value !== input?.defaultValue;
-  };
-
-  /** Shows that a line was added elsewhere, as by the waitlist, or that the hold has ended. @returns {Promise<void>} */
-  const followOrder = async () => {
-    while (isBusy) await new Promise((resolve) => setTimeout(resolve, 100));
-    if (!form()) return location.assign(location.pathname);
-    const state = () => [cartOf(), field("country")?.value].join();
-    const before = state();
-    const body = formBody();
-    body.set("update", "");
-    const response = await fetch(`${orderUrl()}/address`, { method: "POST", body });
-    if (!response.ok) return;
-    // The order has no checkout any more, as when its drop has ended.
-    const page = await readPage(response).catch(() => location.assign(orderUrl()));
-    if (!page) return;
-    if (isBusy || state() !== before) return followOrder();
-    // An outage extends the hold.
-    const timeLeft = page.querySelector("#hold .dock-label");
-    if (timeLeft && !isExpired()) document.querySelector("#hold .dock-label")?.replaceWith(timeLeft.cloneNode(true));
-    if (cartOf(page) === cartOf() && isExpired(page) === isExpired()) return;
-    showTotals(page);
-  };
-
-  /** Shows what is wrong with address or pickup, or that the cart or its total has changed. The card field stays. */
-  const checkForm = async () => {
-    if (!field("country") && !field("slot") && !cartOf()) return true;
-    const body = formBody();
-    body.set("check", "");
-    const { response, html } = await postWithRetries(`${orderUrl()}/address`, body).catch(() => {
-      throw new Error(part("card-message").dataset.offline);
-    });
-    if (![409, 422].includes(response.status)) return true;
-    show(await readPage(new Response(html)));
-    /** @type {HTMLElement} */ (form().querySelector("[aria-invalid]") ?? part("item")).focus();
-    return false;
-  };
-
-  /** @param {string} button The name of the button about the buyer that the form is sent with. */
-  const sendBuyer = (button) => {
-    const body = formBody();
-    body.set(button, "1");
-    return postWithRetries(`${orderUrl()}/address`, body).catch(() => {
-      throw new Error(part("card-message")?.dataset.offline);
-    });
-  };
-
-  /** Takes over what a page asks about the buyer, with its words on the pay button. @param {Document} page */
-  const showQuestion = (page) => {
-    part("buyer").replaceWith(part("buyer", page));
-    part("pay")?.replaceChildren(part("pay", page)?.textContent ?? "");
-    saveDraft();
-  };
-
-  /** The question about the buyer that was sent without a press. A press waits for its answer. */
-  let asking = Promise.resolve();
-
-  /** Asks for the code as soon as the address is typed, so that it arrives while the buyer fills in the rest. */
-  const askEarly = async () => {
-    const email = field("email")?.value;
-    const { response, html } = await sendBuyer("identify");
-    if (response.headers.get("location") || field("email")?.value !== email) return;
-
-    // A new address needs nothing more. Its field stays, since the form would move under the buyer's finger without it.
-    const page = await readPage(new Response(html));
-    if (!part("buyer", page) || !part("buyer")) return;
-    showQuestion(page);
-    part("announcements").textContent = part("buyer").querySelector("p, .error")?.textContent ?? "";
-  };
-
-  /** Sends a guest's email address or code, and shows what is asked next. Returns whether the buyer is known now. */
-  const identify = async (button = "identify") => {
-    await asking;
-    if (!part("buyer")) return true;
-    if (button === "identify" && field("email_code")?.value === "") {
-      field("email_code")?.focus();
-      return false;
-    }
-
-    const { response, html } = await sendBuyer(button);
-    const next = response.headers.get("location");
-    if (next) {
-      location.assign(next);
-      return false;
-    }
-
-    const page = await readPage(new Response(html));
-    if (part("buyer", page)) {
-      showQuestion(page);
-      (field("email_code") ?? field("email"))?.focus();
-      // The second half of a double tap would land on these, and ask for another code or another address.
-      for (const other of part("buyer").querySelectorAll("button.plain")) {
-        other.setAttribute("aria-disabled", "true");
-        setTimeout(() => other.removeAttribute("aria-disabled"), DOUBLE_TAP_MS);
-      }
-      return false;
-    }
-
-    part("buyer").remove();
-    form().before(page.querySelector(".order-email") ?? "");
-    if (part("card-field")) part("card-field").dataset.email = part("card-field", page)?.dataset.email;
-    // An account may have a parcel that this order joins. The buyer sees a new total before she pays it.
-    const shown = () => [field("total")?.value, cartOf()].join();
-    const before = shown();
-    showTotals(page);
-    if (shown() === before && !isExpired()) return true;
-    part("item").focus();
-    return false;
-  };
-
-  /** The fields of the address or the pickup, and the note. @returns {NodeListOf<HTMLInputElement>} */
-  const deliveryFields = () =>
-    form().querySelectorAll(":is(#address, #pickup) :is(input, select), #field-note, #field-email");
-  const DRAFT = "checkout-draft";
-
-  /** Whether the buyer may leave the page and return: for more items, or to fetch a code. */
-  const needsDraft = () => Boolean(cartOf() || part("buyer"));
-
-  /** Keeps what was typed in this tab. */
-  const saveDraft = () => {
-    const values = Object.fromEntries([...deliveryFields()].map(({ name, value }) => [name, value]));
-    // A phone may load the page again while the buyer fetches the code, and asking anew would make that code useless.
-    const codeStep = field("email_code") ? part("buyer").outerHTML + (part("pay")?.outerHTML ?? "") : null;
-    ifStorageWorks(() => sessionStorage.setItem(DRAFT, JSON.stringify({ order: orderUrl(), values, codeStep })));
-  };
-
-  const restoreDraft = async () => {
-    const { order, values, codeStep } = JSON.parse(sessionStorage.getItem(DRAFT) ?? "{}");
-    if (!needsDraft() || order !== orderUrl()) return sessionStorage.removeItem(DRAFT);
-
-    const country = field("country");
-    if (country && values.country && country.value !== values.country) {
-      country.value = values.country;
-      await changeCountry(values.country);
-    }
-    for (const input of deliveryFields()) {
-      if ((values[input.name] ?? input.value) === input.value) continue;
-      input.value = values[input.name];
-      input.closest("details")?.setAttribute("open", "");
-    }
-    if (codeStep && part("buyer") && !field("email_code")) {
-      showQuestion(new DOMParser().parseFromString(codeStep, "text/html"));
-    }
-    if (field("by_region")) await changePlace();
-  };
-
   /** @param {StripeObject} elements @param {object} params */
   const createToken = async (elements, params) => {
     // A card's bank sends the buyer back to the order. For other methods the server names a page that needs no session.
-    const return_url = orderUrl();
     const { error, confirmationToken } = await stripe.createConfirmationToken({
       elements,
-      params: { ...params, return_url },
+      params: { ...params, return_url: orderUrl },
     });
     if (error) throw error;
     return confirmationToken.id;
   };
 
-  /** Stripe takes a token only with the types that its elements had. @param {string} token @param {string[]} types */
-  const pay = (token, types) => {
-    /** @type {HTMLInputElement} */ (field("allowed") ?? field("listed")).value = types.join(" ");
-    /** @type {HTMLInputElement} */ (field("payment_method")).value = token;
-    form().requestSubmit(part("pay"));
+  /**
+   * The token goes into this one request and never into the form, so no later payment can use it. Stripe takes it only
+   * with the types that its elements had.
+   * @param {Fields} shown @param {string} token @param {string[]} types
+   */
+  const pay = (shown, token, types) => {
+    const list = part("card-field")?.dataset.list ?? "listed";
+    return checkout.pay({ ...shown, payment_method: token, [list]: types.join(" ") });
   };
 
   /** The value of a CSS expression on this page. @param {"color" | "borderRadius"} property @param {string} value */
@@ -425,9 +98,9 @@
   };
 
   /** @param {DOMStringMap} data @param {string} cornerToken @param {string[]} types */
-  const createElements = ({ currency }, cornerToken, types) => {
+  const createElements = ({ currency, list: listName }, cornerToken, types) => {
     // Stripe leaves out the allowed types that do not fit. The server names its list in the same way.
-    const isFiltered = types.length > 1 && field("allowed");
+    const isFiltered = types.length > 1 && listName === "allowed";
     const list = isFiltered ? { allowedPaymentMethodTypes: types } : { paymentMethodTypes: types };
     const options = { mode: "payment", amount: amountOf(), currency, ...list };
     const elements = stripe.elements({ ...options, appearance: appearance(cornerToken) });
@@ -501,29 +174,36 @@
     });
     card.mount("#card-field");
     part("pay").hidden = false;
-    createCardToken = async () => {
-      try {
-        const { error } = await elements.submit();
-        if (error) throw error;
-        const canPay = (await identify()) && (await checkForm());
-        return canPay ? await createToken(elements, buyerParams(data)) : undefined;
-      } catch (error) {
-        fallBackToCards(error);
-        throw error;
-      }
+    /** @param {Error} error */
+    const explain = (error) => {
+      fallBackToCards(error);
+      say(error.message);
+    };
+    checkout.hooks.pay = async (shown) => {
+      say("");
+      const { error } = await elements.submit().catch((/** @type {Error} */ error) => ({ error }));
+      if (error) return explain(error);
+      if (!(await checkout.check(shown))) return;
+      const token = await createToken(elements, buyerParams(data)).catch(explain);
+      if (token) await pay(shown, token, types);
     };
     onNewTotal = () => {
+      if (!part("card-field")) return;
       updateAmount(amountOf());
       setWalletTotal();
     };
   };
 
-  /** Copies a wallet's address into the form. @param {StripeObject} event */
-  const fillAddress = ({ shippingAddress: { name, address }, billingDetails }) => {
+  /**
+   * A wallet's address as the fields of the form.
+   * @param {StripeObject} event @param {Document} page The checkout for its country. @returns {Fields}
+   */
+  const addressOf = ({ shippingAddress: { name, address }, billingDetails }, page) => {
+    const { country, line1, line2, postal_code, city, state } = address;
     // Where addresses have no city, as in the Emirates, wallets put the region there.
-    const region = address.state || (field("city") ? "" : address.city);
-    const values = { name, region, phone: billingDetails?.phone, line2: "", ...address };
-    for (const input of textFields()) input.value = values[input.name] ?? "";
+    const region = state || (part("field-city", page) ? "" : city);
+    const values = { country, name, line1, line2, postal_code, city, region, phone: billingDetails?.phone };
+    return Object.fromEntries(Object.entries(values).map(([key, value]) => [key, value ?? ""]));
   };
 
   /**
@@ -535,20 +215,19 @@
     const updateAmount = amountUpdater(elements);
     const countries = [...(part("field-country")?.querySelectorAll("option") ?? [])].map(({ value }) => value);
     const ships = countries.length > 0;
-    /** The total that the wallet shows. */
-    let shown = amountOf();
-    /** The lines that the page showed when the wallet was opened. */
-    let cart = cartOf();
-    /** The amounts that the wallet gets when it asks next. */
-    let bill = part("totals").dataset;
+    /** The lines and the total that the wallet shows. Only those are charged. */
+    let shown = shownBy();
+    /** The checkout whose amounts the wallet gets when it asks next. */
+    let quoted = document;
     /** @param {Document} page */
     const setTotal = (page = document) => {
-      bill = part("totals", page).dataset;
+      quoted = page;
       return updateAmount(amountOf(page));
     };
     /** Answers the wallet. An open one learns of a new total in no other way. */
     const prices = () => {
-      shown = Number(bill.amount);
+      const bill = part("totals", quoted).dataset;
+      shown = shownBy(quoted);
       const item = { name: data.item, amount: Number(bill.subtotal) };
       const taxes = Number(bill.tax) > 0 ? [{ name: data.tax, amount: Number(bill.tax) }] : [];
       if (!ships) return { lineItems: [item, ...taxes] };
@@ -562,7 +241,7 @@
       buttonType: { applePay: "buy", googlePay: "buy" },
       buttonHeight: 52,
       billingAddressRequired: true,
-      ...(part("buyer") && { emailRequired: true }),
+      ...(field("email") && { emailRequired: true }),
       ...(ships && { shippingAddressRequired: true, allowedShippingCountries: countries }),
       ...prices(),
     });
@@ -570,7 +249,14 @@
       part("wallets").classList.toggle("ready", Boolean(event.availablePaymentMethods));
     });
     wallets.on("click", (/** @type {StripeObject} */ event) => {
-      cart = cartOf();
+      say("");
+      // A wallet cannot wait for a new total, so a code that was only typed is applied instead of opening it.
+      if (checkout.isBusy() || field("discount_code")?.value.trim()) {
+        event.reject();
+        part("apply")?.click();
+        return say(data.again ?? "");
+      }
+      setTotal();
       // A wallet supplies both addresses, but no mailed code, no tick, and neither the name nor the slot of a pickup.
       const ownParts = field("slot") ? [form()] : [field("email_code"), field("terms")];
       const isReady = ownParts.every((own) => own?.reportValidity() ?? true);
@@ -579,49 +265,45 @@
     });
     wallets.on("cancel", () => setTotal());
     wallets.on("shippingaddresschange", async (/** @type {StripeObject} */ event) => {
-      const { country } = event.address;
-      const page = countries.includes(country) && (await loadWalletAddress(event.address).catch(() => undefined));
+      const { country, postal_code, state } = event.address;
+      const place = { country, postal_code: postal_code ?? "", region: state ?? "" };
+      const page = countries.includes(country) && (await checkout.preview(place).catch(() => undefined));
       if (!page || !amountOf(page)) return event.reject();
       say(refusalOf(page) ?? "");
       if (refusalOf(page)) return event.reject();
-      if (cartOf(page) !== cart) {
+      if (shownBy(page).cart !== shown.cart) {
         say(data.changed ?? "");
-        show(page);
+        checkout.followOrder().catch(() => {});
         return event.reject();
       }
       await setTotal(page);
       event.resolve(prices());
     });
     wallets.on("shippingratechange", (/** @type {StripeObject} */ event) => event.resolve(prices()));
-    wallets.on("confirm", async (/** @type {StripeObject} */ event) => {
+    wallets.on("confirm", (/** @type {StripeObject} */ event) => {
+      if (checkout.isBusy()) return event.paymentFailed({ reason: "fail" });
       const confirmed = shown;
-      // Asking for a token closes the wallet, and `paymentFailed` throws from then on.
-      let isWalletOpen = true;
-      try {
-        const { error } = await elements.submit();
-        if (error) throw error;
-        if (ships) {
-          show(await loadWalletAddress(event.shippingAddress.address));
-          fillAddress(event);
+      const address = ships ? addressOf(event, quoted) : {};
+      const email = field("email")?.value === "" ? { email: event.billingDetails?.email ?? "" } : undefined;
+
+      checkout.press(null, async () => {
+        // Asking for a token closes the wallet, and `paymentFailed` throws from then on.
+        let isWalletOpen = true;
+        try {
+          const { error } = await elements.submit();
+          if (error) throw error;
+          if (!(await checkout.check({ ...confirmed, ...address, ...email }))) {
+            const isOfAddress = document.querySelector("#address [aria-invalid], #lost-country");
+            return event.paymentFailed({ reason: isOfAddress ? "invalid_shipping_address" : "fail" });
+          }
+          isWalletOpen = false;
+          const billing_details = { email: data.email };
+          await pay(confirmed, await createToken(elements, { payment_method_data: { billing_details } }), CARDS);
+        } catch (error) {
+          say(/** @type {Error} */ (error).message);
+          if (isWalletOpen) event.paymentFailed({ reason: "fail" });
         }
-        if (cartOf() !== cart) throw new Error(data.changed);
-        const email = field("email");
-        if (email) email.value ||= event.billingDetails?.email ?? "";
-        if (!(await identify())) return event.paymentFailed({ reason: "fail" });
-        const isServed = !ships || (countries.includes(event.shippingAddress.address.country) && !part("lost-country"));
-        if (!isServed || amountOf() !== confirmed || !(await checkForm())) {
-          return event.paymentFailed({ reason: ships ? "invalid_shipping_address" : "fail" });
-        }
-        isWalletOpen = false;
-        const token = await createToken(elements, { payment_method_data: { billing_details: { email: data.email } } });
-        if (isBusy || cartOf() !== cart || amountOf() !== confirmed) throw new Error(data.changed);
-        // The buyer has seen this total in the wallet, even if it is new to the page.
-        surprisedAt = 0;
-        pay(token, CARDS);
-      } catch (error) {
-        say(/** @type {Error} */ (error).message);
-        if (isWalletOpen) event.paymentFailed({ reason: "fail" });
-      }
+      });
     });
     wallets.mount("#wallet-buttons");
     return setTotal;
@@ -644,13 +326,18 @@
     isLeaving = true;
     // Whoever comes back from the bank needs the top of the page, and not the place of the pay button.
     history.scrollRestoration = "manual";
-    sessionStorage.setItem(PRESSED, orderUrl());
+    sessionStorage.setItem(PRESSED, orderUrl);
+  };
+
+  const forgetPress = () => {
+    isLeaving = false;
+    sessionStorage.removeItem(PRESSED);
   };
 
   /** Leads on to the bank once for each press. A buyer who comes back from there must be able to stay. */
   const goToBank = () => {
     if (isLeaving || !part("to-bank")) return;
-    if (sessionStorage.getItem(PRESSED) !== location.origin + location.pathname) return;
+    if (sessionStorage.getItem(PRESSED) !== orderUrl) return;
     sessionStorage.removeItem(PRESSED);
     part("to-bank").click();
   };
@@ -688,157 +375,19 @@
   };
 
   const start = () => {
-    watchPayButton();
     startStripe();
     ifStorageWorks(goToBank);
   };
 
-  document.addEventListener("change", ({ target }) => {
-    // If this fails, the server asks again with the right fields and total.
-    if (target instanceof HTMLSelectElement && target.matches("#checkout [name=country]")) {
-      changeCountry(target.value).catch(() => {});
-    }
-    if (target instanceof HTMLInputElement && target.matches("#checkout [data-decides-country]")) {
-      changePlace().catch(() => {});
-    }
-    if (target instanceof HTMLSelectElement && target.matches("#checkout [name=region]") && field("by_region")) {
-      changePlace().catch(() => {});
-    }
-  });
-
-  /** Leads to what the buyer has to do next: an empty field, the card, or the summary with the pay button. */
-  const goOnward = () => {
-    /** @type {HTMLElement | null} */
-    const missing = form().querySelector("input:invalid, select:invalid");
-    const card = part("card-field");
-    const next = missing ?? (card && !card.dataset.complete ? card : part("pay"));
-    // The page's scroll padding keeps the pay button above the place of this tap.
-    next.scrollIntoView({ block: next === part("pay") ? "end" : "center" });
-    missing?.focus({ preventScroll: true });
-  };
-
   document.addEventListener("click", ({ target }) => {
-    if (target === part("onward")) goOnward();
-
     // Swish and Cash App have no URL to follow: Stripe's script shows their QR code, or opens their app.
     const clientSecret = part("to-bank")?.parentElement?.dataset.clientSecret;
     if (target === part("to-bank") && clientSecret && stripe) askBank(clientSecret);
   });
 
-  document.addEventListener("focusout", ({ target, relatedTarget }) => {
-    if (!(target instanceof HTMLInputElement) || !target.matches("#buyer [type=email]:valid") || isBusy) return;
-    // She has left for a button or another app, and not for the next field.
-    if (!(relatedTarget instanceof HTMLInputElement || relatedTarget instanceof HTMLSelectElement)) return;
-    if (target.value === target.dataset.sent) return;
-
-    target.dataset.sent = target.value;
-    // If this fails, the pay button asks again.
-    asking = asking.then(askEarly).catch(() => {});
-  });
-
-  /** A complete code is checked at once, since the account may know the address to ship to. */
-  const confirmCode = async () => {
-    isBusy = true;
-    const isKnown = await identify().catch(() => false);
-    isBusy = false;
-    if (isKnown) goOnward();
-  };
-
-  document.addEventListener("input", ({ target }) => {
-    if (needsDraft() && target instanceof Element && target.closest("#checkout")) saveDraft();
-
-    // With everything else filled in, the pay button sends the code.
-    const isCode = target instanceof HTMLInputElement && target.matches("#buyer [name=email_code]");
-    if (isCode && /^\s*\d{3}\s?\d{3}\s*$/.test(target.value) && !isBusy && !form().checkValidity()) confirmCode();
-  });
-
-  // Before the listener of shop.js, which ignores a second submission.
-  document.addEventListener(
-    "submit",
-    async (event) => {
-      if (event.target === part("discount")) {
-        event.preventDefault();
-        if (!isBusy) await changeCode();
-        return;
-      }
-      if (event.target !== form()) return;
-      const button = /** @type {HTMLButtonElement | null} */ (event.submitter);
-      if (isBusy) return event.preventDefault();
-      if (button?.name === "more" || button?.id === "again") return;
-      if (button?.name === "quantity") {
-        event.preventDefault();
-        isBusy = true;
-        // A new page says what went wrong. Setting a line twice does no harm.
-        await changeLine(button).catch(() => {
-          form().action = button.formAction;
-          form().append(
-            Object.assign(document.createElement("input"), { type: "hidden", name: "quantity", value: button.value }),
-          );
-          form().submit();
-        });
-        isBusy = false;
-        return;
-      }
-      // Whoever types a code and presses the pay button does not mean to pay the full price.
-      if (button === part("pay") && hasUnsentCode()) {
-        event.preventDefault();
-        return changeCode();
-      }
-      // Stripe's field asks for the buyer when it makes its token.
-      const isAboutBuyer = Boolean(button?.name && button.closest("#buyer"));
-      if (isAboutBuyer || (part("buyer") && !part("card-field"))) {
-        event.preventDefault();
-        isBusy = true;
-        // A new page says what went wrong.
-        const isKnown = await identify(isAboutBuyer ? button?.name : undefined).catch(() => reloadWith("identify"));
-        isBusy = false;
-        if (isKnown && isAboutBuyer) goOnward();
-        else if (isKnown) form().requestSubmit(part("pay"));
-        return;
-      }
-      if (Date.now() - surprisedAt < READING_MS) {
-        event.preventDefault();
-        return part("item").focus();
-      }
-      if (!part("card-field") || field("payment_method")?.value) {
-        ifStorageWorks(notePress);
-        // The order has the address from now on.
-        ifStorageWorks(() => sessionStorage.removeItem(DRAFT));
-        return;
-      }
-      event.preventDefault();
-      const [total, cart] = [field("total")?.value, cartOf()];
-      part("pay").toggleAttribute("disabled", true);
-      say("");
-      isBusy = true;
-      const token = await createCardToken?.().catch((error) => say(error.message));
-      isBusy = false;
-      part("pay")?.toggleAttribute("disabled", false);
-      // The total may have changed after the press, if the country was changed just before.
-      if (token && field("total")?.value === total && cartOf() === cart) pay(token, cardTypes);
-    },
-    true,
-  );
-
-  // If this fails, the server shows the change at the next press instead of charging.
-  document.addEventListener("checkout-changed", () => followOrder().catch(() => {}), true);
-
-  // A phone's keyboard moves the visible part of the page away from the edge that the timer sticks to.
-  const keepTimerInView = () => {
-    const covered = visualViewport?.scale === 1 ? innerHeight - visualViewport.offsetTop - visualViewport.height : 0;
-    document.documentElement.style.setProperty("--keyboard-height", `${Math.max(0, covered)}px`);
-  };
-  for (const type of ["scroll", "resize"]) visualViewport?.addEventListener(type, keepTimerInView);
-
-  // The response to "Reserve again" has the URL of the expired order.
-  if (form() && location.pathname.endsWith("/again")) history.replaceState(null, "", orderUrl());
-
-  // A page from the back/forward cache has a token that was used, and its order may be paid.
-  window.addEventListener("pageshow", ({ persisted }) => {
-    if (persisted) location.reload();
-  });
+  document.addEventListener("checkout-shown", () => onNewTotal());
+  document.addEventListener("checkout-paying", () => ifStorageWorks(notePress));
+  document.addEventListener("checkout-refused", () => ifStorageWorks(forgetPress));
   document.addEventListener("htmx:after:swap", start);
   start();
-  // Browsers can refuse storage, and the form works without it.
-  restoreDraft().catch(() => {});
 })();

@@ -71,8 +71,7 @@ async function postWithRetries(url, body, moreHeaders = {}) {
     if (next) return location.assign(next);
     if (reportIfLate(html)) return;
 
-    // Stripe's script cannot start twice in one window. A payment that was refused is refused again.
-    if (action.endsWith("/pay") || !html.startsWith("<!")) return submitPlainly(action, fields);
+    if (!html.startsWith("<!")) return submitPlainly(action, fields);
     // Asking for this page again would mail a second code.
     document.open();
     document.write(html);
@@ -87,7 +86,7 @@ async function postWithRetries(url, body, moreHeaders = {}) {
     const form = /** @type {HTMLFormElement} */ (event.target);
     const button = /** @type {HTMLButtonElement | null} */ (event.submitter);
     const action = button?.getAttribute("formaction") ?? form.getAttribute("action") ?? "";
-    const isPurchase = /^\/(drops|orders)\/\w+\/(buy|enter|wait|pay)\b/.test(action);
+    const isPurchase = /^\/drops\/\w+\/(buy|enter|wait)\b/.test(action);
     // Old browsers do not name the button, which decides what a form does.
     if (event.defaultPrevented || !button || !isPurchase || form.id === "resend") return;
 

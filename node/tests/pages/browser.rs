@@ -222,10 +222,8 @@ impl PageResponse {
         // The buttons of a drop's items stand outside of their form.
         let is_outside = self.text[..begin].ends_with("form=\"picks\" form");
         let begin = if is_outside { self.text.find("id=\"picks\"").unwrap() } else { begin };
-        // So does the first button of a cart's checkout.
-        let tag = self.text[..begin].rsplit('<').next().unwrap();
-        let is_of_checkout = tag.contains("form=\"checkout\"");
-        let begin = if is_of_checkout { self.text.find("id=\"checkout\"").unwrap() } else { begin };
+        // Any other button with an action of its own is inside its form.
+        let begin = self.text[..begin].rfind("<form").unwrap();
         let form = self.text[begin..].split("</form>").next().unwrap();
         let inputs = form.split("<input ").skip(1).filter(|input| input.contains("type=\"hidden\""));
         let attribute =

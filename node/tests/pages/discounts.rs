@@ -170,7 +170,7 @@ async fn a_link_brings_its_code_to_the_checkout_until_it_is_removed() {
     let mut ada = Browser::signed_in(&shop, "ada").await;
 
     let opened = ada.get("/creators/usr_mira/discount?code=ten&drop=drp_live").await;
-    assert_eq!(opened.location(), "/drops/drp_live");
+    assert_eq!(opened.location(), "/drops/drp_live?discount=TEN");
     shop.reserve("ada", "ord_1", "drp_live", 1).await;
     assert_says(&ada.get(ORDER).await, &["Discount code TEN", "€44.10"]);
 

@@ -207,7 +207,7 @@ async fn a_second_buyer_on_a_tablet_takes_only_her_cart() {
         let bowl = press(&mut tablet, BUY, &[("quantity", "1"), ("key", "the second purchase")]).await;
         let bowl = bowl.location().to_owned();
         if presses_not_you {
-            tablet.submit_form(&bowl, &format!("{bowl}/email"), &[("not_you", "1")]).await;
+            tablet.submit_form(&bowl, &format!("{bowl}/address"), &[("not_you", "1")]).await;
             assert_lacks(&tablet.get(&bowl).await, &["mother@"]);
         }
         pay(&shop, &mut tablet, &bowl, "daughter").await;

@@ -70,7 +70,16 @@ async fn a_stranger_reaches_the_checkout_of_a_commission_with_one_button() {
     assert!(checkout.location().starts_with("/orders/"), "{}", checkout.location());
     assert_eq!(submit(&mut second_tap, &page, link, &[]).await.location(), checkout.location());
     assert_eq!(stranger.get(link).await.location(), checkout.location());
-    assert_eq!(Browser::new(&shop).get(link).await.location(), "/drops/drp_link");
+
+    // In another browser, the link leads to her own reservation.
+    let mut other = Browser::new(&shop);
+    other.offers_guests = true;
+    assert_eq!(other.get(link).await.location(), "/drops/drp_link");
+    let offer = other.get("/drops/drp_link").await;
+    assert_page(&offer, 200, &["open in another browser", "Teapot for Ada", "noindex"]);
+    let here = format!("{}/here", checkout.location());
+    assert_eq!(submit(&mut other, &offer, &here, &[]).await.location(), checkout.location());
+    assert_page(&other.get(checkout.location()).await, 200, &["id=\"checkout\""]);
 }
 
 #[tokio::test]

@@ -35,6 +35,7 @@ mod many_links;
 mod messages;
 mod now_and_errors;
 mod on_a_node;
+mod one_form;
 mod ops;
 mod order_lines;
 mod overview;

@@ -134,6 +134,7 @@ async fn changing_a_line_keeps_what_was_typed() {
     let (shop, mut ada) = cart().await;
     let (shown, half) = (ada.get(PAGE).await, &LEIPZIG[..3]);
     let more = press(&mut ada, &shown, FORM, BOWL, &[half, &[("quantity", "2")]].concat()).await;
+    let more = ada.get(more.location()).await;
     assert_page(&more, 200, &["2 × Deep Bowl", "Pay €108", "value=\"Lindenweg 4\""]);
     assert!(!more.text.contains("aria-invalid=\""), "{}", more.text);
     let refused = press(&mut ada, &more, FORM, BOWL, &[half, &[("quantity", "4")]].concat()).await;
@@ -144,6 +145,7 @@ async fn changing_a_line_keeps_what_was_typed() {
     assert_page(&ada.get(PAGE).await, 200, &["04109 Leipzig"]);
 
     let removed = press(&mut ada, &more, FORM, "/orders/ord_1/lines", &[("sku", "mug"), ("quantity", "0")]).await;
+    let removed = ada.get(removed.location()).await;
     assert_page(&removed, 200, &["Pay €66"]);
     assert_eq!(press(&mut ada, &removed, FORM, BOWL, &[("quantity", "0")]).await.location(), "/drops/drp_kiln");
     assert_eq!(order(&shop, "ord_1").await["status"], "cancelled");
@@ -184,6 +186,7 @@ async fn an_item_that_was_taken_down_is_removed_before_the_rest_is_paid() {
     assert_page(&blocked, 409, &["No longer for sale", "Remove it to continue."]);
     assert!(!blocked.text.contains("id=\"pay\""), "{}", blocked.text);
     let rest = press(&mut ada, &blocked, FORM, BOWL, &[("quantity", "0")]).await;
+    let rest = ada.get(rest.location()).await;
     assert_eq!(pay(&mut ada, &rest, "ord_1").await.location(), PAGE);
     assert_eq!(order(&shop, "ord_1").await["amount"], euros(4_600));
 }

@@ -127,17 +127,20 @@ async fn a_postal_code_overseas_shows_its_own_total_before_anything_is_charged()
 }
 
 #[tokio::test]
-async fn another_country_updates_fields_and_total_without_saving_anything() {
+async fn another_country_updates_fields_and_total_and_keeps_half_an_address() {
     let (shop, mut ada) = reserved().await;
     let shown = ada.get(PAGE).await;
     let updated = submit(&mut ada, &shown, "address", &[("country", "JP"), ("line1", "1-1"), ("update", "")]).await;
+    let updated = ada.get(updated.location()).await;
     for text in [">Prefecture<", "value=\"1-1\"", "Pay €63.90"] {
         assert!(updated.text.contains(text), "{text} in {}", updated.text);
     }
     assert!(!updated.text.contains("aria-invalid=\""), "{}", updated.text);
-    let checked = submit(&mut ada, &shown, "address", &[&AUSTIN[..], &[("check", "")]].concat()).await;
-    assert_eq!(checked.location(), PAGE);
     assert_eq!(shop.count_requests("PUT /v1/orders/ord_1/address"), 0);
+
+    let checked = submit(&mut ada, &updated, "address", &[&AUSTIN[..], &[("check", "")]].concat()).await;
+    assert_eq!(checked.location(), PAGE);
+    assert_eq!(order(&shop).await["shipping"]["country"], "US");
 }
 
 #[tokio::test]

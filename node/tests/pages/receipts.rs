@@ -155,7 +155,7 @@ async fn postage_that_changes_under_a_checkout_is_shown_before_it_is_charged() {
     shop.call("mira", "PATCH /v1/drops/drp_hive", json!({"ships_to": rates(652)})).await;
 
     let message = ["The seller has changed shipping or tax, and your total is now €29.12."];
-    for question in ["update", "check"] {
+    for question in ["preview", "check"] {
         assert_has(&send(&mut ada, &shown, "address", (question, "")).await, &message);
     }
     let refused = pay(&mut ada, &shown).await;

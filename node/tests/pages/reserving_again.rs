@@ -193,7 +193,7 @@ async fn a_new_line_and_the_expiry_reach_the_page_without_replacing_its_form() {
     let (shop, mut ada) = checkout_with(json!({})).await;
     let shown = ada.get(PAGE).await;
     let mut updates = watch(&ada, &shown).await;
-    let update = [&TYPED[..], &[("update", "")]].concat();
+    let update = [&TYPED[..], &[("preview", "")]].concat();
     add_bowl(&shop).await;
     assert!(!updates.read_until("event: checkout-changed").await.contains("#order"));
     let grown = go_on(&mut ada, &shown, FORM, &update).await;

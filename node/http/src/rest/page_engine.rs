@@ -343,6 +343,13 @@ impl Engine for PageEngine {
         })
     }
 
+    fn find_holder<'a>(&'a self, drop_id: &'a str, units: u64) -> Pending<'a, Option<String>> {
+        Box::pin(async move {
+            let call = Call { token: "", min_index: None, extensions: &Extensions::new() };
+            self.reply(call, take_over::find_holder(&self.state, drop_id, units))
+        })
+    }
+
     fn place_order<'a>(&'a self, call: Call<'a>, idempotency_key: &'a str, order: PlaceOrder) -> Pending<'a, String> {
         Box::pin(async move { self.reply(call, self.order(call, idempotency_key, order).await) })
     }
@@ -401,6 +408,7 @@ fn unpaid_shape(view: &dyn View, order: &orders::Order, drop: &Drop) -> Result<U
         is_early: order.drop_id != drop.id,
         hold_expires_at: format::time(order.held_until()),
         free_shipping: free_shipping(view, order, drop)?,
+        has_discount_code: order.discount.is_some(),
     })
 }
 

@@ -241,6 +241,11 @@ impl ApiClient {
         self.result_of(false, self.api.engine.find_order(order_id).await)
     }
 
+    /// See [`Engine::find_holder`].
+    pub async fn find_holder(&self, drop_id: &str, units: u64) -> Result<Option<String>, PageError> {
+        self.result_of(false, self.api.engine.find_holder(drop_id, units).await)
+    }
+
     /// See [`Engine::place_order`].
     pub async fn place_order(&self, idempotency_key: &str, order: PlaceOrder) -> Result<String, PageError> {
         self.result_of(true, self.api.engine.place_order(self.call(), idempotency_key, order).await)

@@ -19,6 +19,7 @@ use crate::render::html::HtmlText;
 use crate::serving::request_context::RequestContext;
 use crate::shop::actions::needs_confirmed_email;
 use crate::shop::feedback::{Action, CartFeedback, Choice, Feedback};
+use crate::shop::linked_code;
 use crate::text;
 use crate::views::bill;
 use crate::views::drop_view::{awaits_room, render};
@@ -77,7 +78,10 @@ struct Held {
     order_id: String,
     other_order_ids: Vec<String>,
     units: u32,
+    /// The price of the items, less their discounts.
     subtotal: String,
+    /// Names each discount code, and what it does.
+    discounts: Vec<String>,
     /// What is missing for free shipping, or that nothing is.
     free_shipping: Option<String>,
     deadline: HtmlText,
@@ -274,12 +278,22 @@ impl Held {
             };
             format!("{words} ({})", bill::place_name(&offer.country, offer.region.as_deref()))
         });
+        let price: u64 = orders.iter().flat_map(|order| &order.lines).map(|line| line.amount).sum();
+        let reduction: u64 = visitor.discounts.iter().map(|discount| discount.amount).sum();
+        let mut discounts: Vec<String> = visitor.discounts.iter().map(|discount| discount.words.clone()).collect();
+        if discounts.is_empty()
+            && !urgent.is_paying
+            && let Some(code) = linked_code::of_seller(context, &drop.creator_id)
+        {
+            discounts.push(text("discount-linked").with("code", code).to_string());
+        }
         Some(Held {
+            discounts,
             free_shipping,
             order_id: urgent.id.clone(),
             other_order_ids: others.map(|order| order.id.clone()).collect(),
             units: orders.iter().map(|order| order.quantity).sum(),
-            subtotal: money(orders.iter().flat_map(|order| &order.lines).map(|line| line.amount).sum()),
+            subtotal: money(price.saturating_sub(reduction)),
             deadline: deadline(context.now(), &urgent.hold_expires_at),
             expires_at: urgent.hold_expires_at.clone(),
             is_paying: urgent.is_paying,

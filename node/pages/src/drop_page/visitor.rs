@@ -10,6 +10,8 @@ use super::{Standing, open_picks};
 use crate::engine::{Allowance, OfferState, Participation, PickState, Picks, UnpaidOrder};
 use crate::render::format;
 use crate::serving::request_context::RequestContext;
+use crate::text;
+use crate::views::bill;
 
 /// A waiter's page asks for news after this many seconds for each place in line, so a long waitlist causes few requests.
 const REFRESH_PER_PLACE_S: i64 = 3;
@@ -21,6 +23,8 @@ pub struct Visitor {
     pub is_creator: bool,
     /// Newest first.
     pub unpaid_orders: Vec<UnpaidOrder>,
+    /// The discount codes of those orders.
+    pub discounts: Vec<CartDiscount>,
     pub picks: Option<Picks>,
     is_room_settled: bool,
     /// Whether the live stream tells of their place, as it does for an entrant of a waiting room.
@@ -28,6 +32,28 @@ pub struct Visitor {
     /// For a follower before the opening: the id of the text that says how they will be notified.
     pub notified_by: Option<&'static str>,
     pub allowance: Allowance,
+}
+
+/// What the discount code of an unpaid order does.
+#[derive(Hash)]
+pub struct CartDiscount {
+    /// What it takes off the items, in minor units.
+    pub amount: u64,
+    /// The code, and what it gives or why it gives nothing.
+    pub words: String,
+}
+
+impl CartDiscount {
+    async fn load(context: &RequestContext, order_id: &str) -> Option<Self> {
+        let bill = bill::read(context, order_id).await.ok()?;
+        let discount = bill.discount.as_ref()?;
+        let effect = match bill::discount(&bill, format::money) {
+            Some((_, amount)) => amount,
+            None => discount.explanation.clone()?,
+        };
+        let words = text("discount-in-cart").with("code", discount.code.as_str()).with("effect", effect).to_string();
+        Some(CartDiscount { amount: discount.amount.amount, words })
+    }
 }
 
 impl Visitor {
@@ -41,8 +67,13 @@ impl Visitor {
         let Participation { unpaid_orders, picks, is_room_settled, channels, allowance } = participation;
         let gets_mail = context.sends_mail() && account.email_verified_at.is_some();
         let notified_by = channels.map(|channels| notified_by(&channels, gets_mail));
+        let mut discounts = Vec::new();
+        for order in unpaid_orders.iter().filter(|order| order.has_discount_code) {
+            discounts.extend(Box::pin(CartDiscount::load(context, &order.id)).await);
+        }
         Visitor {
             is_creator: false,
+            discounts,
             unpaid_orders,
             has_live_place: drop.waiting_room.is_some() && picks.as_ref().is_some_and(|picks| picks.is_entrant),
             picks,
@@ -62,6 +93,7 @@ impl Visitor {
         }
         Some(Visitor {
             unpaid_orders: Vec::new(),
+            discounts: Vec::new(),
             picks: self.picks.clone().map(|picks| Picks { version: 0, ..picks }),
             allowance: self.allowance.clone(),
             ..*self

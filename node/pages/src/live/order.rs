@@ -13,7 +13,7 @@ use livedrop_proto::rest::problem::code;
 
 use super::drops::sse_message;
 use crate::orders::cart;
-use crate::orders::checkout::Input;
+use crate::orders::input::Input;
 use crate::orders::show::{OrderFragment, is_partly_sent, was_sent};
 use crate::orders::timeline::{may_be_charged, was_declined};
 use crate::serving::request_context::RequestContext;
@@ -23,6 +23,8 @@ use crate::t;
 const CHECKOUT_CHANGED: Bytes = Bytes::from_static(b"event: checkout-changed\ndata:\n\n");
 /// In the version of a reserved order, it separates the part for the payment from the part for deadline and lines.
 const SEPARATOR: char = '-';
+/// Stands for the version of an order that the visitor cannot read any more.
+const GONE: &str = "gone";
 /// How long to wait after the cluster could not answer.
 const RETRY_DELAY: Duration = Duration::from_secs(2);
 
@@ -98,6 +100,12 @@ impl OrderPoller {
             if polled.as_ref().is_err_and(|error| matches!(error.code(), Some(code::NO_QUORUM | code::OVERLOADED))) {
                 tokio::time::sleep(RETRY_DELAY).await;
                 continue;
+            }
+
+            // Another browser or account has taken the cart over. The page asks for itself again, and so learns where it is.
+            if polled.as_ref().is_err_and(|error| error.code() == Some(code::NOT_FOUND)) && self.shown != GONE {
+                GONE.clone_into(&mut self.shown);
+                return Some(CHECKOUT_CHANGED);
             }
 
             let Some((etag, order)) = polled.ok()? else { continue };

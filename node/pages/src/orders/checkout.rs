@@ -10,8 +10,8 @@ use livedrop_proto::rest::seller_details::OwnTerms;
 use livedrop_texts::{Language, Value};
 
 use super::cart::Cart;
-use super::countries;
-use super::discount::{CodeField, RefusedCode};
+use super::discount::{CodeField, CodeInput};
+use super::input::{Input, SHOWN_TERMS, TERMS};
 use super::lines::LineView;
 use super::names::NameLookup;
 use super::offered_methods::OfferedMethods;
@@ -19,7 +19,8 @@ use super::payment_method::PaymentMethod;
 use super::pickup::{self, PickupForm};
 use super::quote::{Quote, rates_version};
 use super::sums::Sums;
-use crate::forms::address::{self, AddressForm, TypedAddress};
+use super::{buyer, countries};
+use crate::forms::address::{self, AddressForm};
 use crate::forms::note::NoteField;
 use crate::render::format;
 use crate::serving::error_page::PageError;
@@ -29,37 +30,6 @@ use crate::views::seller::SellerView;
 use crate::views::{bill, sale_terms};
 use crate::{t, text};
 
-/// What the request says about the form, beyond the stored order.
-#[derive(Default)]
-pub struct Input {
-    /// A submitted form that is shown again, and the names of its wrong fields.
-    pub typed: Option<(TypedAddress, Vec<String>)>,
-    /// The country that the buyer has just selected.
-    pub country: Option<String>,
-    /// Whether the buyer has just chosen pickup, or shipping.
-    pub wants_pickup: Option<bool>,
-    /// The countries of the browser's languages, the preferred one first.
-    pub likely_countries: Vec<String>,
-    /// Why the request has not done what it asked for.
-    pub refusal: Option<Refusal>,
-    /// The [version](super::cart::version) of the lines that the submitted form has shown.
-    pub shown_lines: Option<String>,
-    /// The [units](Cart::contents) of those lines.
-    pub shown_contents: Option<String>,
-    /// The [version](rates_version) of its rates, and its total.
-    pub shown_rates: Option<(String, u64)>,
-    /// What a guest is asked about herself.
-    pub prompt: Option<Prompt>,
-    /// Whether the buyer has just said who she is.
-    pub names_buyer: bool,
-    /// The version of the seller's own terms that the submitted form has shown, and the one that it has accepted.
-    pub shown_terms: Option<u64>,
-    pub accepted_terms: Option<u64>,
-    /// Whether a payment was refused because of them.
-    pub lacks_consent: bool,
-    pub refused_code: Option<RefusedCode>,
-}
-
 #[derive(Clone)]
 pub enum Refusal {
     /// With the address, which is now saved, the total is not the one shown.
@@ -68,7 +38,11 @@ pub enum Refusal {
     NewLines,
     /// The seller has corrected postage or tax since the total was shown.
     NewRates,
-    /// The discount code was removed for this reason, when the order was to be paid.
+    /// The order has a discount code that the total has not included.
+    NewDiscount,
+    /// The field has a code that the order has not taken.
+    WrongCode,
+    /// The discount code has stopped applying for this reason.
     LostCode(String),
     /// In the words of the API.
     Other(String),
@@ -81,6 +55,8 @@ impl Refusal {
             Refusal::NewTotal => text("checkout-new-total").with("total", total).to_string(),
             Refusal::NewLines => text("checkout-new-lines").with("changes", changes).with("total", total).to_string(),
             Refusal::NewRates => text("checkout-new-rates").with("total", total).to_string(),
+            Refusal::NewDiscount => text("discount-new-total").with("total", total).to_string(),
+            Refusal::WrongCode => t("discount-not-paid").to_owned(),
             Refusal::LostCode(reason) => format!("{reason} {}", text("discount-removed").with("total", total)),
             Refusal::Other(detail) => detail.clone(),
         }
@@ -88,10 +64,8 @@ impl Refusal {
 }
 
 pub struct Checkout {
-    /// Present until the buyer has an email address.
+    /// Present until the buyer's email address is confirmed.
     pub prompt: Option<Prompt>,
-    /// Whether it says where the receipt goes, although that address is confirmed.
-    pub names_buyer: bool,
     /// Whether somebody else at this browser can take the cart from its guest.
     pub can_start_afresh: bool,
     /// Whether the buyer has another reserved order in the drop, as from another browser.
@@ -144,21 +118,21 @@ impl Checkout {
         lines: &[LineView],
         mut input: Input,
     ) -> Result<Self, PageError> {
-        let prompt = input.prompt.take().or_else(|| context.lacks_address().then(Prompt::default));
-        let names_buyer = input.names_buyer;
-        let refused_code = input.refused_code.take();
+        let prompt = input.prompt.take().or_else(|| buyer::open_prompt(context, &input.form));
+        let code_input = CodeInput::of(&input);
         let unpaid = context.api().read_participation(&drop.id).await.unwrap_or_default().unpaid_orders;
         let has_other_order = unpaid.iter().any(|other| other.id != order.id && !other.is_paying);
 
         let own_terms = context.api().get_optional(op::ReadOwnTerms::new(&drop.creator_id)).await?.unwrap_or_default();
         // After a declined payment the page is loaded anew, and only the order knows of the tick.
-        let accepted_terms = if input.shown_terms.is_some() { input.accepted_terms } else { order.accepted_terms };
+        let accepted_terms =
+            input.number(TERMS).or(order.accepted_terms.filter(|_| input.field(SHOWN_TERMS).is_none()));
         let has_ticked_terms = accepted_terms == Some(own_terms.version);
         let terms_notice = terms_notice(&own_terms, &input);
 
-        let chosen_method = input.typed.as_ref().and_then(|(typed, _)| typed.get("payment_method").cloned());
+        let chosen_method = input.field("payment_method").map(str::to_owned);
         let submitted = input.typed.as_ref().map(|(typed, _)| typed);
-        let note = NoteField::new(submitted, pickup::stored_note(context, order).await?);
+        let note = NoteField::new(Some(&input.form), pickup::stored_note(context, order).await?);
         let saved_country = order.shipping.as_ref().and_then(|shipping| shipping.country.as_ref());
         let typed_country = submitted.and_then(|typed| typed.get("country"));
         let chosen_country = input.country.as_ref().or(typed_country).or(saved_country).cloned();
@@ -219,12 +193,11 @@ impl Checkout {
         let legal_pages = context.branding().contract_pages(Language::current());
         Ok(Checkout {
             prompt,
-            names_buyer,
             can_start_afresh: can_start_afresh(context, order, drop),
             has_other_order,
             known_address: known.map(|known| address::lines(&known.postal())).unwrap_or_default(),
             sums,
-            code_field: CodeField::new(order, &bill, refused_code),
+            code_field: CodeField::new(context, order, drop, &bill, &code_input),
             note: if address.is_some() || pickup.is_some() { Some(note) } else { None },
             can_switch: !pickup::is_required(order, drop) && (has_slots || pickup.is_some()),
             pickup,
@@ -253,10 +226,6 @@ impl Checkout {
         self.address.is_some() || self.pickup.is_some()
     }
 
-    pub fn refused_code(&self) -> Option<&RefusedCode> {
-        if let CodeField::Refused(refused) = &self.code_field { Some(refused) } else { None }
-    }
-
     pub fn awaits_code(&self) -> bool {
         self.prompt.as_ref().is_some_and(|prompt| prompt.awaits_code)
     }
@@ -279,7 +248,7 @@ fn can_start_afresh(context: &RequestContext, order: &Order, drop: &Drop) -> boo
 }
 
 fn terms_notice(terms: &OwnTerms, input: &Input) -> Option<&'static str> {
-    if input.shown_terms.is_some_and(|shown| shown != terms.version) {
+    if input.number(SHOWN_TERMS).is_some_and(|shown| shown != terms.version) {
         return Some(t("checkout-new-terms"));
     }
     if input.lacks_consent { Some(t("checkout-tick-terms")) } else { None }
@@ -300,7 +269,7 @@ async fn address_form(
         false => api.get_optional(op::ReadLatestAddress::new()).await?,
     };
     let known_postal = known.as_ref().map(|known| known.postal());
-    let is_just_saved = matches!(input.refusal, Some(Refusal::NewTotal));
+    let is_just_saved = input.is_delivery_saved;
     let mut served = countries::all();
     let rates = drop.shipping_rates();
     served.retain(|(code, _)| !sale_terms::possible_rates(&rates, code, None).is_empty());

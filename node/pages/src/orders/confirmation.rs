@@ -7,7 +7,7 @@ use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::orders::OrderStatus;
 use livedrop_proto::rest::seller_details::OwnTerms;
 
-use super::checkout::Input;
+use super::input::Input;
 use super::pickup::{self, PickupChange};
 use super::show::{awaits_parcel, is_withdrawn, was_sent};
 use crate::forms::address::{self, AddressForm};

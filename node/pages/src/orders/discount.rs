@@ -1,216 +1,229 @@
-//! The discount code of a checkout: typed there, or brought along from a link.
+//! The discount code of a checkout: typed there, or brought along from a [link](linked_code).
 //!
-//! A link leaves its code in a cookie and leads on to the shared page of a drop or a creator. Only the checkout reads that
-//! cookie, so the hold comes first.
+//! The order keeps every code that exists, and its bill says whether that applies. Any other stays in the field, and
+//! nothing is paid while it does.
 
-use axum::extract::{Path, Query};
-use http::{HeaderMap, StatusCode};
+use http::HeaderValue;
+use livedrop_proto::input::normalize_discount_code;
 use livedrop_proto::rest::bills::Bill;
-use livedrop_proto::rest::discounts::TypedDiscountCode;
-use livedrop_proto::rest::models::Order;
+use livedrop_proto::rest::discounts::{Discount, TypedDiscountCode};
+use livedrop_proto::rest::models::{Drop, Order};
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::orders::OrderStatus;
-use livedrop_proto::rest::problem::{Problem, code};
-use serde::{Deserialize, Serialize};
+use livedrop_proto::rest::problem::code;
 
-use super::actions::{CART, RATES, back_to_checkout, input_of, show_again, to_order};
-use super::checkout::{Input, Refusal};
-use super::show::render_page;
+use super::input::Input;
+use super::saving::{Stage, is_too_late};
 use crate::forms::address::TypedAddress;
-use crate::forms::form::Form;
-use crate::render::format;
-use crate::render::layout::Page;
-use crate::serving::cookies::{CookieJar, DISCOUNT_COOKIE, DISCOUNT_TTL_S};
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
-use crate::views::links;
+use crate::shop::linked_code;
 use crate::{t, text};
 
-const CODE_FIELD: &str = "discount_code";
+pub(super) const CODE_FIELD: &str = "discount_code";
+/// The field with a text that has turned out to be no code. Each attempt counts as a guess, so only a press repeats it.
+pub(super) const UNKNOWN_CODE: &str = "unknown_code";
+/// The field with the code of the link that the form has known about.
+const LINKED_CODE: &str = "linked_code";
+/// The button that gives the order the code of a link instead of its own.
+const USE_BUTTON: &str = "use_code";
 const REMOVE_BUTTON: &str = "remove_code";
-/// Browsers drop a cookie of more than 4 KiB, and no code comes near this.
-const COOKIE_BYTES_MAX: usize = 1_024;
-
-/// A code that the order has not got.
-#[derive(Clone)]
-pub struct RefusedCode {
-    pub typed: String,
-    pub reason: String,
-}
 
 /// What the checkout shows of codes.
-pub enum CodeField {
-    /// The seller has no code that the order could get.
-    Hidden,
-    Empty,
-    Refused(RefusedCode),
-    Applied {
-        code: String,
-        /// Why it takes nothing off at the moment.
-        notice: Option<String>,
-    },
+pub struct CodeField {
+    /// The one that the order has.
+    pub own: Option<Discount>,
+    /// Whether a code can be typed.
+    pub is_offered: bool,
+    pub typed: String,
+    pub is_unknown: bool,
+    pub error: Option<String>,
+    /// The code of a link, or nothing.
+    pub linked: String,
 }
 
 impl CodeField {
-    pub fn new(order: &Order, bill: &Bill, refused: Option<RefusedCode>) -> Self {
-        if order.status != OrderStatus::Reserved {
-            return CodeField::Hidden;
-        }
-        if let Some(discount) = &bill.discount {
-            let missing = discount.missing_for_minimum.as_ref();
-            let notice =
-                missing.map(|missing| text("discount-missing").with("amount", format::money(missing)).to_string());
-            return CodeField::Applied { code: discount.code.clone(), notice };
-        }
+    pub fn new(context: &RequestContext, order: &Order, drop: &Drop, bill: &Bill, input: &CodeInput) -> Self {
+        let own = bill.discount.clone().filter(|_| order.status == OrderStatus::Reserved);
+        let is_own = own.as_ref().is_some_and(|own| own.code == normalize_discount_code(&input.typed));
+        let typed = if is_own { String::new() } else { input.typed.clone() };
+        let error = input.error.clone().or_else(|| input.is_unknown.then(|| t("detail-discount-unknown").to_owned()));
 
-        match refused {
-            Some(refused) => CodeField::Refused(refused),
-            None if bill.takes_discount_code == Some(true) => CodeField::Empty,
-            None => CodeField::Hidden,
+        let takes_code = own.as_ref().map_or(bill.takes_discount_code == Some(true), |own| !own.applies());
+        CodeField {
+            is_offered: order.status == OrderStatus::Reserved && (takes_code || !typed.is_empty() || error.is_some()),
+            own,
+            typed,
+            is_unknown: input.is_unknown,
+            error,
+            linked: linked_code::of_seller(context, &drop.creator_id).unwrap_or_default(),
         }
+    }
+
+    /// The code that is part of the total, or nothing.
+    pub fn applied(&self) -> &str {
+        self.own.as_ref().filter(|own| own.applies()).map_or("", |own| &own.code)
+    }
+
+    /// Why the order's code takes nothing off.
+    pub fn explanation(&self) -> Option<&str> {
+        self.own.as_ref()?.explanation.as_deref()
+    }
+
+    /// A link never replaces the order's code by itself, since the buyer may have chosen that.
+    pub fn offers_linked(&self) -> bool {
+        !self.linked.is_empty() && self.own.as_ref().is_some_and(|own| own.code != self.linked)
     }
 }
 
-/// The code of a link, as its cookie has it.
-#[derive(Serialize, Deserialize)]
-struct LinkedCode {
-    creator_id: String,
-    code: String,
+/// What a request says about the field.
+pub struct CodeInput {
+    typed: String,
+    is_unknown: bool,
+    error: Option<String>,
 }
 
-#[derive(Deserialize)]
-pub struct LinkParams {
-    #[serde(default)]
-    code: String,
-    drop: Option<String>,
-}
-
-/// The path of the link that brings a code along.
-pub fn link(creator_id: &str, code: &str, drop_id: Option<&str>) -> String {
-    let drop = drop_id.map(|id| format!("&drop={id}")).unwrap_or_default();
-    format!("/creators/{creator_id}/discount?code={}{drop}", format::percent_encode(code))
-}
-
-/// The code is not checked here, since that would let anybody guess without a limit.
-pub async fn open_link(
-    context: RequestContext,
-    Path(creator_id): Path<String>,
-    Query(LinkParams { code, drop }): Query<LinkParams>,
-    headers: HeaderMap,
-) -> Page {
-    let page = match drop {
-        Some(id) => Page::redirect(&format!("/drops/{}", format::percent_encode(&id))),
-        None => Page::redirect(&links::path(&context, &format::percent_encode(&creator_id)).await),
-    };
-
-    let is_empty = code.trim().is_empty();
-    let value = serde_urlencoded::to_string(LinkedCode { creator_id, code }).expect("both fields are texts");
-    if is_empty || value.len() > COOKIE_BYTES_MAX {
-        return page;
+impl CodeInput {
+    pub fn of(input: &Input) -> Self {
+        let typed = typed_code(&input.form).to_owned();
+        CodeInput { typed, is_unknown: is_unknown(&input.form), error: input.code_error.clone() }
     }
-    page.with_cookie(CookieJar::for_request(&headers).set(DISCOUNT_COOKIE, &value, Some(DISCOUNT_TTL_S)))
 }
 
-/// Shows an order, after giving it the code of a link if it can get one.
-pub(super) async fn show_with_linked_code(
+fn typed_code(form: &TypedAddress) -> &str {
+    form.get(CODE_FIELD).map_or("", |code| code.trim())
+}
+
+fn is_unknown(form: &TypedAddress) -> bool {
+    !typed_code(form).is_empty() && form.get(UNKNOWN_CODE).is_some_and(|unknown| unknown == typed_code(form))
+}
+
+/// What has become of the code of a form.
+#[derive(Default)]
+pub struct Outcome {
+    /// Whether the order has taken a code that the form's total has not included.
+    pub is_new: bool,
+    pub error: Option<String>,
+    /// Forgets the code of a link.
+    pub cookie: Option<HeaderValue>,
+}
+
+/// Gives a reserved order the code of a form, or else that of a link which the form has not known about.
+pub(super) async fn save(
+    context: &RequestContext,
+    order: &Order,
+    form: &mut TypedAddress,
+    stage: Stage,
+) -> Result<Outcome, PageError> {
+    let mut outcome = Outcome::default();
+    let link = linked_code::for_drop(context, &order.drop_id).await?;
+    let removes = form.contains_key(REMOVE_BUTTON);
+    if removes {
+        remove(context, &order.id).await?;
+        // The code of a link would otherwise come back with the next page.
+        outcome.cookie = link.as_ref().map(|link| link.removal(context));
+    }
+
+    let uses_link = form.contains_key(USE_BUTTON);
+    if !typed_code(form).is_empty() && !uses_link {
+        if is_unknown(form) && stage == Stage::Filling {
+            return Ok(outcome);
+        }
+        let typed = typed_code(form).to_owned();
+        match apply(context, &order.id, &typed).await? {
+            None => {
+                outcome.is_new = true;
+                form.retain(|name, _| name != CODE_FIELD && name != UNKNOWN_CODE);
+            }
+            Some(Refused::Unknown) => {
+                outcome.error = Some(t("detail-discount-unknown").to_owned());
+                form.insert(UNKNOWN_CODE.to_owned(), typed);
+            }
+            Some(Refused::Throttled(reason) | Refused::Other(reason)) => {
+                outcome.error = Some(reason);
+                form.remove(UNKNOWN_CODE);
+            }
+        }
+        return Ok(outcome);
+    }
+
+    let Some(link) = link else { return Ok(outcome) };
+    let is_news = order.discount_code.is_none() && !removes && form.get(LINKED_CODE) != Some(&link.code);
+    if !is_news && !uses_link {
+        return Ok(outcome);
+    }
+    let named = |reason: &str| format!("{} {reason}", text("discount-of-link").with("code", link.code.as_str()));
+    match apply(context, &order.id, &link.code).await? {
+        None => outcome.is_new = true,
+        // The buyer has not typed it, so it does not keep her from paying.
+        Some(Refused::Unknown) => {
+            outcome.error = Some(named(t("detail-discount-unknown")));
+            outcome.cookie = Some(link.removal(context));
+        }
+        Some(Refused::Other(reason)) => outcome.error = Some(named(&reason)),
+        Some(Refused::Throttled(reason)) => {
+            outcome.error = Some(reason);
+            form.insert(CODE_FIELD.to_owned(), link.code.clone());
+        }
+    }
+    Ok(outcome)
+}
+
+/// Gives the order that a page is about to show the code of a link, unless the buyer has typed or chosen another.
+pub(super) async fn bring_along(
     context: &RequestContext,
     id: &str,
-    headers: &HeaderMap,
-    input: Input,
-) -> Result<Page, PageError> {
-    let jar = CookieJar::for_request(headers);
-    let linked =
-        jar.read(headers, DISCOUNT_COOKIE).and_then(|value| serde_urlencoded::from_str::<LinkedCode>(value).ok());
-    let Some(linked) = linked else { return render_page(context, id, StatusCode::OK, input).await };
-    if !can_get_code(context, id, &linked.creator_id).await? {
-        return render_page(context, id, StatusCode::OK, input).await;
+    input: &mut Input,
+) -> Result<Option<HeaderValue>, PageError> {
+    if context.linked_codes().is_empty() || !typed_code(&input.form).is_empty() {
+        return Ok(None);
     }
-
-    let problem = match apply(context, id, &linked.code).await {
-        Ok(()) => return render_page(context, id, StatusCode::OK, input).await,
-        Err(PageError::Refused(problem)) if problem.status < 500 => problem,
-        Err(error) => return Err(error),
-    };
-    let refused_code = Some(RefusedCode { typed: linked.code, reason: reason(&problem) });
-    let page = render_page(context, id, StatusCode::OK, Input { refused_code, ..input }).await?;
-
-    // A larger cart or another drop may still take it, and a wait ends.
-    let may_apply_later =
-        [code::DISCOUNT_CODE_NOT_APPLICABLE, code::TOO_MANY_REQUESTS].contains(&problem.code.as_str());
-    Ok(if may_apply_later { page } else { page.with_cookie(jar.remove(DISCOUNT_COOKIE)) })
-}
-
-/// Whether it is the visitor's reserved order from this creator, and has no code.
-async fn can_get_code(context: &RequestContext, id: &str, creator_id: &str) -> Result<bool, PageError> {
     let account = context.require_account()?;
     let order = context.api().get(op::ReadOrder::new(id)).await?;
-    if order.status != OrderStatus::Reserved || order.discount_code.is_some() || order.buyer_id != account.id {
-        return Ok(false);
+    if order.status != OrderStatus::Reserved || order.buyer_id != account.id {
+        return Ok(None);
     }
 
-    let drop = context.api().get_optional(op::ReadDrop::new(&order.drop_id)).await?;
-    Ok(drop.is_some_and(|drop| drop.creator_id == creator_id))
-}
-
-pub(super) async fn apply(context: &RequestContext, id: &str, code: &str) -> Result<(), PageError> {
-    context.api().request(op::SetOrderDiscountCode::new(id, TypedDiscountCode::new(code))).execute().await
-}
-
-/// To a buyer, a text that no code can be is just another wrong code.
-fn reason(problem: &Problem) -> String {
-    if problem.code == code::INVALID_REQUEST {
-        return t("detail-discount-unknown").to_owned();
-    }
-    problem.detail.clone()
-}
-
-/// Applies or removes a code. The script sends the whole checkout with it, so that the new total is for what was typed there.
-pub async fn submit(
-    context: RequestContext,
-    Path(id): Path<String>,
-    headers: HeaderMap,
-    Form(mut typed): Form<TypedAddress>,
-) -> Result<Page, PageError> {
-    context.require_account()?;
-    let removes = typed.remove(REMOVE_BUTTON).is_some();
-    let typed_code = typed.remove(CODE_FIELD).unwrap_or_default();
-    let has_checkout = typed.contains_key("total");
-    // A change that the buyer has asked for is no news to them.
-    typed.remove(CART);
-    typed.remove(RATES);
-
-    let changed = if removes { remove(&context, &id).await } else { apply(&context, &id, &typed_code).await };
-    let page = match changed {
-        Ok(()) if has_checkout => show_again(&context, &id, typed, None).await?,
-        Ok(()) => to_order(&id),
-        Err(error) if matches!(error.code(), Some(code::HOLD_ENDED | code::WRONG_STATUS)) => {
-            return back_to_checkout(&context, &id, typed, Err(error)).await;
-        }
-        Err(PageError::Refused(problem)) if matches!(problem.status, 409 | 422 | 429) => {
-            let refused_code = Some(RefusedCode { typed: typed_code, reason: reason(&problem) });
-            let input = Input { refused_code, ..input_of(&context, typed) };
-            return render_page(&context, &id, StatusCode::UNPROCESSABLE_ENTITY, input).await;
-        }
-        Err(error) => return Err(error),
+    let mut form = TypedAddress::new();
+    let outcome = match save(context, &order, &mut form, Stage::Filling).await {
+        Err(error) if is_too_late(&error) => return Ok(None),
+        result => result?,
     };
-
-    // The code of a link would otherwise come back with the next page.
-    Ok(if removes { page.with_cookie(CookieJar::for_request(&headers).remove(DISCOUNT_COOKIE)) } else { page })
+    input.form.extend(form);
+    input.code_error = outcome.error;
+    Ok(outcome.cookie)
 }
 
-async fn remove(context: &RequestContext, id: &str) -> Result<(), PageError> {
+/// Why an order has not taken a code.
+pub enum Refused {
+    Unknown,
+    Throttled(String),
+    Other(String),
+}
+
+pub async fn apply(context: &RequestContext, id: &str, code: &str) -> Result<Option<Refused>, PageError> {
+    match context.api().request(op::SetOrderDiscountCode::new(id, TypedDiscountCode::kept(code))).execute().await {
+        Ok(()) => Ok(None),
+        Err(error) if is_too_late(&error) => Err(error),
+        // To a buyer, a text that no code can be is just another wrong code.
+        Err(error) if matches!(error.code(), Some(code::DISCOUNT_CODE_UNKNOWN | code::INVALID_REQUEST)) => {
+            Ok(Some(Refused::Unknown))
+        }
+        Err(PageError::Refused(problem)) if problem.status == 429 => Ok(Some(Refused::Throttled(problem.detail))),
+        Err(PageError::Refused(problem)) if matches!(problem.status, 409 | 422) => {
+            Ok(Some(Refused::Other(problem.detail)))
+        }
+        Err(error) => Err(error),
+    }
+}
+
+pub(super) async fn remove(context: &RequestContext, id: &str) -> Result<(), PageError> {
     context.api().request(op::RemoveOrderDiscountCode::new(id)).execute().await
 }
 
-/// Removes a code that has stopped a payment, and shows the checkout with its new total.
-pub(super) async fn give_up(
-    context: &RequestContext,
-    id: &str,
-    typed: TypedAddress,
-    reason: String,
-) -> Result<Page, PageError> {
-    match remove(context, id).await {
-        Ok(()) => show_again(context, id, typed, Some(Refusal::LostCode(reason))).await,
-        Err(error) => back_to_checkout(context, id, typed, Err(error)).await,
+/// Has a form ask for a code, unless another one is typed there.
+pub(super) fn suggest(form: &mut TypedAddress, code: &str) {
+    if typed_code(form).is_empty() {
+        form.insert(CODE_FIELD.to_owned(), code.to_owned());
     }
 }

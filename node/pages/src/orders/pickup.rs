@@ -5,7 +5,7 @@ use livedrop_proto::rest::models::{Drop, Order};
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::pickup::PickupChoice;
 
-use super::checkout::Input;
+use super::input::Input;
 use crate::forms::pickup::{PickupFields, slots};
 pub use crate::forms::pickup::{is_submitted, save};
 use crate::render::format;

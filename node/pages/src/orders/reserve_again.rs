@@ -1,6 +1,9 @@
 //! Reserves again what is still free of an expired order, and shows the new checkout with what was typed.
 
+use std::ops::ControlFlow::{Break, Continue};
+
 use axum::extract::Path;
+use http::HeaderMap;
 use jiff::Timestamp;
 use livedrop_proto::rest::drops::DropStatus;
 use livedrop_proto::rest::lines::{LineQuantity, OrderLine};
@@ -9,11 +12,13 @@ use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::orders::{FindOrder, OrderStatus, PlaceOrder};
 use livedrop_proto::rest::problem::code;
 
-use super::actions::{CART, is_unpaid, show_again, to_order};
+use super::actions::to_order;
 use super::checkout::Refusal;
 use super::discount;
+use super::input::CART;
 use super::lines::{LineView, Pictures};
 use super::names::NameLookup;
+use super::saving::{Stage, is_unpaid, save};
 use super::timeline::may_be_charged;
 use crate::engine::UnpaidOrder;
 use crate::forms::address::TypedAddress;
@@ -33,6 +38,7 @@ pub fn is_offered(order: &Order, drop: &Drop) -> bool {
 pub async fn submit(
     context: RequestContext,
     Path(id): Path<String>,
+    headers: HeaderMap,
     Form(mut typed): Form<TypedAddress>,
 ) -> Result<Page, PageError> {
     let account = context.require_account()?;
@@ -65,7 +71,7 @@ pub async fn submit(
 
     let Some(new_id) = reservation.order_id else {
         let message = format!("{} {}", t("again-nothing"), reasons.join(" "));
-        return show_again(&context, &id, typed, Some(Refusal::Other(message))).await;
+        return show(&context, &id, &headers, typed, Some(Refusal::Other(message))).await;
     };
     let order = context.api().get(op::ReadOrder::new(&new_id)).await?;
     // The form was sent once more after the new order was paid or cancelled.
@@ -78,12 +84,27 @@ pub async fn submit(
     missing.extend(wanted.iter().filter_map(|view| new_price(view, &order)));
     if order.discount_code.is_none()
         && let Some(code) = &expired.discount_code
-        && let Err(error) = discount::apply(&context, &new_id, code).await
     {
-        missing.push(reason_for(error)?);
+        discount::suggest(&mut typed, code);
     }
     let refusal = (!missing.is_empty()).then(|| Refusal::Other([missing, reasons].concat().join(" ")));
-    show_again(&context, &new_id, typed, refusal).await
+    show(&context, &new_id, &headers, typed, refusal).await
+}
+
+async fn show(
+    context: &RequestContext,
+    id: &str,
+    headers: &HeaderMap,
+    form: TypedAddress,
+    refusal: Option<Refusal>,
+) -> Result<Page, PageError> {
+    match save(context, id, headers, form, Stage::Filling).await? {
+        Continue(mut saved) => {
+            saved.refusal = refusal.or(saved.refusal);
+            saved.show_here().await
+        }
+        Break(page) => Ok(page),
+    }
 }
 
 /// Whether the buyer's open order takes the place of a new one: an earlier press has placed it, or it is a cart that can

@@ -15,9 +15,11 @@ use livedrop_texts::Value;
 use serde::Deserialize;
 
 use super::cart::{self, Cart};
-use super::checkout::{Checkout, Input, Refusal, likely_countries};
+use super::checkout::{Checkout, Refusal, likely_countries};
 use super::confirmation::Confirmation;
 use super::discount::{self, CodeField};
+use super::draft::Draft;
+use super::input::{CART, CONTENTS, DISCOUNT, Input, RATES, TOTAL};
 use super::lines::{LineView, Pictures, is_partly_withdrawn, photo_shape};
 use super::names::NameLookup;
 use super::payment_method::PaymentMethod;
@@ -114,18 +116,22 @@ impl OrderFragment {
             tokio::join!(NameLookup::load(context, &ids), api.get_optional(op::ReadDrop::new(&order.drop_id)));
         let (names, drop) = (names?, drop?);
         let lines = Pictures::of(&drop).views(&order.drop_id, &names.lines(&order));
-        let has_new_lines = input.shown_lines.as_ref().is_some_and(|shown| *shown != cart::version(&order));
-        let line_changes = match (&input.shown_contents, &drop) {
+        let has_new_lines = input.field(CART).is_some_and(|shown| shown != cart::version(&order));
+        let line_changes = match (input.field(CONTENTS), &drop) {
             (Some(shown), Some(drop)) if has_new_lines => cart::describe_changes(shown, &order, drop),
             _ => String::new(),
         };
-        let shown_rates = input.shown_rates.clone();
+        let shown_rates = input.field(RATES).map(str::to_owned).zip(input.number(TOTAL));
+        let shown_discount = input.field(DISCOUNT).map(str::to_owned);
         let refusal = input.refusal.clone();
         let (checkout, confirmation) = match (order.status, &drop) {
             (status, Some(drop)) if status == OrderStatus::Reserved || reserve_again::is_offered(&order, drop) => {
                 (Some(Checkout::load(context, &order, drop, &names, &lines, input).await?), None)
             }
             (OrderStatus::Confirmed, _) => {
+                // Only its own form may fill in a paid order's address, and not what is left of a checkout.
+                let is_own_form = context.is_form() && input.field(TOTAL).is_none();
+                let input = if is_own_form { input } else { Input::default() };
                 (None, Some(Confirmation::load(context, &order, drop.as_ref(), input).await?))
             }
             _ => (None, None),
@@ -137,10 +143,14 @@ impl OrderFragment {
             }
             _ => false,
         };
+        let code_field = checkout.as_ref().map(|checkout| &checkout.code_field);
+        let has_new_discount = code_field.zip(shown_discount).is_some_and(|(now, shown)| now.applied() != shown);
         let refusal = match refusal {
             // A pick from the waitlist has joined the order between the check of its lines and the payment.
             Some(Refusal::NewTotal) if has_new_lines => Some(Refusal::NewLines),
             Some(Refusal::NewTotal) if has_new_rates => Some(Refusal::NewRates),
+            Some(Refusal::NewTotal) if has_new_discount => Some(discount_refusal(code_field)),
+            Some(Refusal::NewDiscount) => Some(discount_refusal(code_field)),
             other => other,
         };
         let sums = match &checkout {
@@ -261,6 +271,16 @@ impl OrderFragment {
     }
 }
 
+/// Says what the discount code does to a total that the buyer has not seen.
+fn discount_refusal(field: Option<&CodeField>) -> Refusal {
+    match field {
+        Some(field) if field.applied().is_empty() => {
+            Refusal::LostCode(field.explanation().unwrap_or(crate::t("discount-gone")).to_owned())
+        }
+        _ => Refusal::NewDiscount,
+    }
+}
+
 pub(super) fn title(order: &Order, checkout: Option<&Checkout>, offer: Option<&OfferNote>) -> HtmlText {
     let declined = if is_by_card(order) { t("order-your-card-declined") } else { t("method-not-completed") };
 
@@ -349,12 +369,14 @@ pub async fn show(
 ) -> Result<Page, PageError> {
     let languages = headers.get(ACCEPT_LANGUAGE).and_then(|value| value.to_str().ok()).unwrap_or_default();
     let wants_pickup = delivery.map(|delivery| delivery == "pickup");
+    let draft = Draft::read(&headers, &id);
     let prompt = match prompt {
-        Some(sealed) if context.lacks_address() => Prompt::open(&context, &sealed),
+        // The draft has a later answer.
+        Some(sealed) if context.lacks_address() && !draft.has_email() => Prompt::open(&context, &sealed),
         _ => None,
     };
     let refusal = reduced.map(|_| Refusal::Other(crate::t("checkout-reduced").to_owned()));
-    let input = Input {
+    let mut input = Input {
         country,
         wants_pickup,
         prompt,
@@ -362,7 +384,9 @@ pub async fn show(
         likely_countries: likely_countries(languages),
         ..Input::default()
     };
-    match discount::show_with_linked_code(&context, &id, &headers, input).await {
+    input.add_draft(&context, &draft);
+
+    match open(&context, &id, input).await {
         Err(error) if error.code() == Some(code::NOT_FOUND) => match site.address() {
             Some(address) => Ok(Page::redirect(&address)),
             None => super::elsewhere::explain(&context, &id).await,
@@ -370,6 +394,12 @@ pub async fn show(
         Err(PageError::SignInRequired) if site.address().is_none() => super::elsewhere::explain(&context, &id).await,
         page => page,
     }
+}
+
+async fn open(context: &RequestContext, id: &str, mut input: Input) -> Result<Page, PageError> {
+    let cookie = discount::bring_along(context, id, &mut input).await?;
+    let page = render_page(context, id, StatusCode::OK, input).await?;
+    Ok(cookie.into_iter().fold(page, Page::with_cookie))
 }
 
 pub(super) async fn render_page(

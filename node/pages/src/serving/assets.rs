@@ -57,10 +57,11 @@ struct Asset {
 
 /// Files that are served as one, so that a page needs fewer requests: the name, and the parts in their order. Their
 /// scripts get no `TEXTS`.
-const BUNDLES: [(&str, &[&str]); 4] = [
+const BUNDLES: [(&str, &[&str]); 5] = [
     ("live.js", &["vendor/htmx-4.0.2.min.js", "stream.js"]),
     ("shop.css", &["tokens.css", "layout.css", "components.css"]),
     ("admin.css", &["tables.css", "admin.css"]),
+    ("pay.js", &["checkout.js", "pay.js"]),
     ("shop.js", &["components.js", "retry.js", "shop.js"]),
 ];
 

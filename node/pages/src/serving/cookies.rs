@@ -19,9 +19,12 @@ pub const AFTER_RESET_TTL_S: u64 = 3_600;
 /// The carrier that a creator has last shipped with on this browser, and how long it is kept, in seconds.
 pub const CARRIER_COOKIE: &str = "livedrop_carrier";
 pub const CARRIER_TTL_S: u64 = 180 * 86_400;
-/// The discount code of the last link with one that was opened in this browser, and how long it is kept, in seconds.
+/// The discount codes of the links that were opened in this browser, and how long they are kept, in seconds.
 pub const DISCOUNT_COOKIE: &str = "livedrop_discount";
 pub const DISCOUNT_TTL_S: u64 = 30 * 86_400;
+/// What is unfinished in a checkout, and how long it is kept, in seconds. The order's id follows the name.
+pub const DRAFT_COOKIE: &str = "livedrop_draft";
+pub const DRAFT_TTL_S: u64 = 86_400;
 /// The browser's time zone, which the studio's script sets.
 pub const ZONE_COOKIE: &str = "livedrop_zone";
 /// The log index of the browser's last write, so that the next page includes it even when another node serves it.
@@ -50,10 +53,19 @@ impl CookieJar {
     }
 
     pub fn read<'a>(self, headers: &'a HeaderMap, name: &str) -> Option<&'a str> {
+        CookieJar::find(headers, self.prefix(), name)
+    }
+
+    /// A cookie of [`CookieJar::set_for_path`].
+    pub fn read_for_path<'a>(headers: &'a HeaderMap, name: &str) -> Option<&'a str> {
+        CookieJar::find(headers, "", name)
+    }
+
+    fn find<'a>(headers: &'a HeaderMap, prefix: &str, name: &str) -> Option<&'a str> {
         // Other software on the same domain may set cookies that are not ASCII.
         let lines = headers.get_all(COOKIE).iter().filter_map(|line| std::str::from_utf8(line.as_bytes()).ok());
         let mut pairs = lines.flat_map(|line| line.split(';')).filter_map(|pair| pair.trim().split_once('='));
-        let found = pairs.find(|(key, _)| key.strip_prefix(self.prefix()) == Some(name));
+        let found = pairs.find(|(key, _)| key.strip_prefix(prefix) == Some(name));
         found.map(|(_, value)| value).filter(|value| !value.is_empty() && value.is_ascii())
     }
 
@@ -68,6 +80,14 @@ impl CookieJar {
         let age = max_age_s.map(|seconds| format!("; Max-Age={seconds}")).unwrap_or_default();
         let text = format!("{}{name}={value}; Path=/; HttpOnly; SameSite=Lax{secure}{age}", self.prefix());
         HeaderValue::try_from(text).expect("tokens are visible ASCII")
+    }
+
+    /// A cookie that only the pages below `path` get, and that their scripts can write. Browsers allow the prefix only for
+    /// the whole site, so the name must be one that other hosts of the domain cannot guess.
+    pub fn set_for_path(self, name: &str, value: &str, path: &str, max_age_s: u64) -> HeaderValue {
+        let secure = if self.secure { "; Secure" } else { "" };
+        let text = format!("{name}={value}; Path={path}; SameSite=Lax{secure}; Max-Age={max_age_s}");
+        HeaderValue::try_from(text).expect("ids and encoded fields are visible ASCII")
     }
 
     pub fn remove(self, name: &str) -> HeaderValue {

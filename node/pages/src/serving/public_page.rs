@@ -16,11 +16,12 @@ use http::{HeaderMap, HeaderValue, Method, StatusCode, Uri};
 use crate::Pages;
 use crate::drop_page::GridFilter;
 use crate::serving::assets;
-use crate::serving::cookies::{CookieJar, SESSION_COOKIE};
+use crate::serving::cookies::{CookieJar, DISCOUNT_COOKIE, SESSION_COOKIE};
 use crate::serving::dispatch::Handler;
 use crate::serving::page_cache::{Cacheable, Key, Lookup, Subject};
 use crate::serving::request_context::{has_cached_assets, provide_context, requested_language};
 use crate::shop::feedback::Choice;
+use crate::shop::linked_code;
 
 /// Estimated size of the headers.
 const HEADER_BYTES: usize = 3_072;
@@ -61,7 +62,12 @@ impl Pages {
         }
         let lookup = self.lookup(jar.min_index(headers));
         let (links_styles, gzip) = (has_cached_assets(headers), assets::accepts_gzip(headers));
-        let subject = Subject::Page { url: without_tracking(uri), links_styles, gzip };
+        let mut url = without_tracking(uri);
+        // Those who have followed the same discount link share their pages.
+        if let Some(codes) = jar.read(headers, DISCOUNT_COOKIE) {
+            url.extend(["#", codes]);
+        }
+        let subject = Subject::Page { url, links_styles, gzip };
         (!lookup.is_ahead()).then(|| ((requested_language(jar, headers), subject), lookup))
     }
 
@@ -75,9 +81,16 @@ impl Pages {
         if head.uri.query().is_some() {
             head.uri = without_tracking(&head.uri).parse().expect("the path was valid, and the query is encoded");
         }
+        let has_code = head.uri.query().is_some_and(|query| linked_code::in_query(query).is_some());
         let render = async {
             let response = provide_context(self, Request::from_parts(head, body), handler).await;
-            PublicPage::from_response(response, gzip).await
+            let mut page = PublicPage::from_response(response, gzip).await?;
+            // A CDN that ignores cookies would serve it to a browser that has yet to get the cookie with its code.
+            if has_code {
+                page.headers.remove("cdn-cache-control");
+                page.headers.insert(CACHE_CONTROL, HeaderValue::from_static("private, no-cache"));
+            }
+            Ok(page)
         };
         self.0.cache.get_or_render(key, lookup, Box::pin(render)).await.map_or_else(|own| own, PublicPage::respond)
     }
@@ -94,7 +107,11 @@ fn is_shop_page(path: &str) -> bool {
 /// The URL with only the parameters that these pages read. Apps and newsletters add others that differ for each visitor.
 fn without_tracking(uri: &Uri) -> String {
     let choice = uri.query().map(|query| Choice::from_query(query).query()).unwrap_or_default();
-    [uri.path(), &choice].concat()
+    let url = [uri.path(), &choice].concat();
+    match uri.query().and_then(linked_code::in_query) {
+        Some(code) => linked_code::add_to_url(&url, &code),
+        None => url,
+    }
 }
 
 impl PublicPage {
@@ -131,9 +148,10 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_the_choice_remains_of_a_query() {
+    fn only_the_choice_and_a_discount_code_remain_of_a_query() {
         let cleaned = |url: &'static str| without_tracking(&Uri::from_static(url));
         assert_eq!(cleaned("/@nora/tee?fbclid=1&quantity=2&sku=X%20L&utm_source=a"), "/@nora/tee?sku=X+L&quantity=2");
         assert_eq!(cleaned("/?fbclid=1"), "/");
+        assert_eq!(cleaned("/@nora?fbclid=1&discount=ten"), "/@nora?discount=TEN");
     }
 }

@@ -52,6 +52,8 @@ struct Inner {
     now: Timestamp,
     /// The time zone of a browser that is in the studio.
     reader_zone: Option<TimeZone>,
+    /// The cookie with the discount codes of links, or nothing.
+    linked_codes: String,
     /// Path and query of the requested page.
     address: String,
     /// Whether the request sends a form.
@@ -182,6 +184,7 @@ impl RequestContext {
         RequestContext(Arc::new(Inner {
             api,
             account: Some(Account { email: display_email(&account.email), ..account.clone() }),
+            linked_codes: self.0.linked_codes.clone(),
             address: self.0.address.clone(),
             csrf_cookie: self.0.csrf_cookie.clone().or_else(|| self.0.new_csrf_secret.get().cloned()),
             new_session: self.0.new_session.clone(),
@@ -199,6 +202,7 @@ impl RequestContext {
             obstacle: None,
             unrenewed_token: None,
             reader_zone: None,
+            linked_codes: String::new(),
             address: String::new(),
             csrf_cookie: None,
             new_csrf_secret: OnceLock::new(),
@@ -314,6 +318,14 @@ impl RequestContext {
 
     pub fn address(&self) -> &str {
         &self.0.address
+    }
+
+    pub fn linked_codes(&self) -> &str {
+        &self.0.linked_codes
+    }
+
+    pub fn cookie_jar(&self) -> CookieJar {
+        self.0.jar
     }
 
     /// Whether the request sends a form, which a reload sends again as it was.

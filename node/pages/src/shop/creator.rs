@@ -9,9 +9,9 @@ use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::products::ListProducts;
 use livedrop_proto::rest::storefront::{ListedDrop, StorefrontQuery};
 
-use super::archive;
 use super::card::{self, ProductCard};
 use super::follow_button::FollowButton;
+use super::{archive, linked_code};
 use crate::render::format;
 use crate::render::layout::{Frame, Page};
 use crate::render::pagination::read_some;
@@ -162,10 +162,15 @@ pub async fn show(context: RequestContext, Path(id): Path<String>) -> Result<Pag
 }
 
 pub async fn view(context: &RequestContext, id: &str) -> Result<Page, PageError> {
+    if let Some(redirect) = linked_code::redirect(context, id) {
+        return Ok(redirect);
+    }
+
     let load = |context| CreatorShop::load(context, id);
     let shop = context.shared(Subject::Creator(id.to_owned()), context.min_index_before(), load).await?;
     let follow = FollowButton::load(context, id).await;
-    Page::render(&CreatorPage { frame: context.frame().with_creator(&shop.creator, &shop.path), shop: &shop, follow })
+    let page = CreatorPage { frame: context.frame().with_creator(&shop.creator, &shop.path), shop: &shop, follow };
+    Ok(linked_code::remember(context, id, Page::render(&page)?))
 }
 
 /// A link as people read it: without its `https://`.

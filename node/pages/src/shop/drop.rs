@@ -7,10 +7,12 @@ use axum::extract::Path;
 use http::StatusCode;
 
 use super::feedback::{Choice, Feedback};
+use super::linked_code;
 use crate::drop_page::{
     CartBar, Grid, GridFilter, ItemView, Listing, Panel, PersonalHtml, PublicPart, RELOAD_MIN_S, SharedDrop,
     SharedItem, Visitor,
 };
+use crate::orders::elsewhere;
 use crate::render::layout::{Frame, Page};
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
@@ -76,10 +78,11 @@ impl<'a> Shown<'a> {
         Some(Grid::render(&self.drop.listing, Some(&filter)))
     }
 
-    /// The dock has the orders of this drop and of its early access.
+    /// The dock has the orders of this drop and of its early access. The code of a link is named in the same place.
     fn running_cart(self, context: &RequestContext) -> String {
         let drop = &self.drop.listing.drop;
-        running_cart::band(context, &[drop.id.as_str(), drop.early_drop_id.as_deref().unwrap_or_default()])
+        let shown = [drop.id.as_str(), drop.early_drop_id.as_deref().unwrap_or_default()];
+        running_cart::band(context, &shown) + &linked_code::band(context, &drop.creator_id)
     }
 
     fn cart_bar<'f>(self, context: &RequestContext, visitor: &Visitor, feedback: &'f Feedback) -> CartBar<'f> {
@@ -135,6 +138,14 @@ pub async fn show(context: RequestContext, Path(id): Path<String>) -> Result<Pag
 /// The link of a product leads to that product's view. That of the drop's own product is the link of the whole drop.
 pub async fn view(context: &RequestContext, id: &str, product_id: Option<&str>) -> Result<Page, PageError> {
     let shared = SharedDrop::get(context, id).await?;
+    let creator_id = &shared.listing.drop.creator_id;
+    if let Some(redirect) = linked_code::redirect(context, creator_id) {
+        return Ok(redirect);
+    }
+    Ok(linked_code::remember(context, creator_id, open(context, &shared, product_id).await?))
+}
+
+async fn open(context: &RequestContext, shared: &SharedDrop, product_id: Option<&str>) -> Result<Page, PageError> {
     let (listing, mut choice) = (&shared.listing, Choice::from_url(context.address()));
     if let Some(main_id) = &shared.opened_main_id {
         let choice = if listing.has_items() { choice } else { Choice::default() };
@@ -143,8 +154,17 @@ pub async fn view(context: &RequestContext, id: &str, product_id: Option<&str>) 
     let is_missing = listing.has_items() && choice.sku.as_deref().is_some_and(|sku| listing.shown_item(sku).is_none());
     choice.sku = choice.sku.or_else(|| first_sku(listing, product_id?));
     let visitor = Visitor::load(context, &listing.drop).await;
+    if listing.drop.is_unlisted()
+        && !visitor.is_creator
+        && visitor.unpaid_orders.is_empty()
+        && !visitor.is_in_line()
+        && let Some(page) = Box::pin(elsewhere::explain_sale(context, &listing.drop)).await?
+    {
+        return Ok(page);
+    }
+
     let notice = is_missing.then(|| t("item-not-found").to_owned());
-    render(context, &shared, &visitor, StatusCode::OK, &Feedback { choice, notice, ..Feedback::default() }).await
+    render(context, shared, &visitor, StatusCode::OK, &Feedback { choice, notice, ..Feedback::default() }).await
 }
 
 fn first_sku(listing: &Listing, product_id: &str) -> Option<String> {

@@ -12,6 +12,7 @@ pub mod feedback;
 pub mod follow_button;
 pub mod home;
 pub mod ledger;
+pub mod linked_code;
 pub mod posters;
 pub mod product;
 pub mod readable;

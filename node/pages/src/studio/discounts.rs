@@ -16,13 +16,13 @@ use super::orders::drop_picker::{DropOption, DropPicker};
 use super::product::usual_currency;
 use super::wording::drop_name;
 use crate::forms::form::{EmptyForm, Form};
-use crate::orders::discount;
 use crate::render::format;
 use crate::render::html::{self, HtmlText};
 use crate::render::layout::{Frame, Page};
 use crate::render::pagination::{ListPage, PageParams};
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
+use crate::shop::linked_code;
 
 const PATH: &str = "/studio/discounts";
 const CODES_PER_PAGE: usize = 25;
@@ -107,7 +107,7 @@ async fn render(
 
     let mut rows = Vec::new();
     for code in items {
-        let path = discount::link(&account.id, &code.code, code.drop_id.as_deref());
+        let path = linked_code::link(&account.id, &code.code, code.drop_id.as_deref());
         let link = format!("{}{path}", context.branding().public_url());
         let terms = terms(context, &code, &picker).await?;
         rows.push(Row { terms, uses: uses(&code), badge: badge(&code), link, code });

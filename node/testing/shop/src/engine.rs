@@ -135,6 +135,10 @@ impl Engine for FaultyEngine {
         self.engine.find_order(order_id)
     }
 
+    fn find_holder<'a>(&'a self, drop_id: &'a str, units: u64) -> Pending<'a, Option<String>> {
+        self.engine.find_holder(drop_id, units)
+    }
+
     fn place_order<'a>(&'a self, call: Call<'a>, idempotency_key: &'a str, order: PlaceOrder) -> Pending<'a, String> {
         let body = serde_json::to_string(&order).expect("API types serialize to JSON");
         self.call("POST /v1/orders".into(), body, self.engine.place_order(call, idempotency_key, order))

@@ -56,6 +56,7 @@ cart-new = Dieser Artikel ließ sich deiner anderen Bestellung nicht hinzufügen
 cart-expired = Deine Reservierung ist abgelaufen. Du kannst die Artikel wieder reservieren, solange sie verfügbar sind.
 cart-ordered = Deine Bestellung ist bestätigt. Du findest sie bei deinen Bestellungen.
 cart-changed = Dein Warenkorb hat sich geändert, seit diese Seite geladen wurde. Jetzt ist er aktuell.
+cart-moved = Dein Warenkorb ist jetzt in einem anderen Browser geöffnet.
 cart-emptied = Dein Warenkorb hat sich geändert, seit diese Seite geladen wurde. Nicht mehr reserviert: { $items }.
 cart-added-items = Hinzugekommen: { $items }.
 cart-removed-items = Entfernt: { $items }.

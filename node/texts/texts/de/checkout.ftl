@@ -56,7 +56,9 @@ checkout-ships-by = Versand bis
 checkout-or-card = oder mit Karte bezahlen
 checkout-new-total = Mit dem Versand an diese Adresse beträgt der Gesamtbetrag { $total }. Es wurde noch nichts abgebucht. Prüfe den Betrag und bezahle dann.
 checkout-card-unloaded = Das Zahlungsformular wurde nicht geladen. Prüfe deine Verbindung oder deinen Werbeblocker und lade die Seite dann neu.
-checkout-offline = Die Zahlung wurde nicht gestartet. Prüfe deine Verbindung und versuche es erneut.
+checkout-offline = Wir konnten den Shop nicht erreichen. Deine Eingaben sind noch da, und deine Reservierung läuft weiter. Prüfe deine Verbindung und versuche es erneut.
+checkout-unconfirmed = Wir konnten den Shop nicht erreichen und wissen deshalb noch nicht, ob deine Zahlung gestartet wurde. Prüfe deine Verbindung und versuche es erneut. Es wird nichts doppelt abgebucht.
+checkout-wallet-again = Prüfe deinen Rabattcode und den Gesamtbetrag, und wähle dann noch einmal das Wallet.
 
 ## Confirmation
 

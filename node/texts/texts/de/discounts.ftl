@@ -9,6 +9,14 @@ bill-discount = Rabattcode { $code }
 discount-free-shipping = Kostenloser Versand
 discount-missing = Dieser Code gilt erst, wenn du Artikel für weitere { $amount } hinzufügst.
 discount-removed = Ohne ihn beträgt der Gesamtbetrag { $total }. Es wurde noch nichts abgebucht. Prüfe den Betrag und bezahle dann.
+discount-new-total = Mit deinem Rabattcode beträgt der Gesamtbetrag { $total }. Es wurde noch nichts abgebucht. Prüfe den Betrag und bezahle dann.
+discount-not-paid = Es wurde noch nichts abgebucht. Prüfe den Rabattcode, oder leere sein Feld, um ohne ihn zu bezahlen.
+discount-gone = Diese Bestellung hat keinen Rabattcode mehr.
+discount-other = Anderen Code verwenden
+discount-linked = Der Rabattcode { $code } wird an der Kasse hinzugefügt.
+discount-of-link = Dein Link enthält den Code { $code }.
+discount-use-instead = Stattdessen einlösen
+discount-in-cart = Rabattcode { $code }: { $effect }
 discount-card-has-used = Mit dieser Karte wurde der Rabattcode schon eingelöst. Es wurde nichts abgebucht. Entferne den Code, um den vollen Preis zu zahlen
 discount-prove-address = Gib den Anmeldecode ein, den wir dir geschickt haben.
 

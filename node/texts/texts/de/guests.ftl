@@ -52,7 +52,7 @@ order-confirm-and-pay = Bestätigen und { $amount } bezahlen
 checkout-prove-address = Vielleicht hat jemand anderes deine Adresse eingegeben. Gib den Code ein, den wir dir geschickt haben, dann zählen nur deine eigenen Bestellungen.
 sign-in-for-order = Diese Bestellung gehört zu einem Konto. Melde dich an, um sie zu öffnen.
 elsewhere-cart = Dieser Warenkorb ist in einem anderen Browser geöffnet
-elsewhere-cart-text = Wenn er dir gehört, kannst du stattdessen hier bezahlen. Deine Artikel bleiben bis zur selben Zeit reserviert, und du gibst deine Daten noch einmal ein.
+elsewhere-cart-text = Wenn er dir gehört, kannst du stattdessen hier bezahlen. Deine Artikel bleiben bis zur selben Zeit reserviert, und ein Rabattcode kommt mit. Deine Daten gibst du noch einmal ein.
 elsewhere-go-back = Wenn du bestellt hast, geh zurück zu dem Browser oder der App, wo du angefangen hast.
 elsewhere-paying = Diese Bestellung wird gerade in einem anderen Browser bezahlt
 elsewhere-paid = Diese Bestellung ist schon abgeschlossen
@@ -63,6 +63,7 @@ elsewhere-account = Diese Bestellung gehört zu einem anderen Konto
 elsewhere-account-text = Wenn sie dir gehört, melde dich mit der E-Mail-Adresse an, die du dafür benutzt hast.
 elsewhere-unknown = Dieser Link führt zu keiner Bestellung
 elsewhere-unknown-text = Prüfe, ob der Link vollständig ist, oder öffne die Bestellung über ihren Beleg.
+elsewhere-sale = Wenn jemand anderes „{ $name }“ reserviert hat und nicht rechtzeitig bezahlt, kannst du es über diesen Link wieder kaufen.
 elsewhere-bring-here = Hier weitermachen
 order-email-of-other = Diese E-Mail-Adresse gehört zu einem anderen Konto. Nimm eine andere.
 

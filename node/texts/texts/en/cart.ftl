@@ -60,6 +60,7 @@ cart-new = This item couldn't be added to your other order, so it is in a new ca
 cart-expired = Your reservation has expired. You can reserve the items again while they are available.
 cart-ordered = Your order is confirmed. You'll find it among your orders.
 cart-changed = Your cart has changed since this page was loaded. It is now up to date.
+cart-moved = Your cart is now open in another browser.
 cart-emptied = Your cart has changed since this page was loaded. No longer reserved: { $items }.
 cart-added-items = Added: { $items }.
 cart-removed-items = Removed: { $items }.

@@ -56,7 +56,9 @@ checkout-ships-by = Ships by
 checkout-or-card = or pay by card
 checkout-new-total = With shipping to this address, your total is { $total }. You have not been charged. Check the total, then pay.
 checkout-card-unloaded = The payment form did not load. Check your connection or your ad blocker, then reload this page.
-checkout-offline = The payment was not started. Check your connection and try again.
+checkout-offline = We could not reach the shop. What you typed is still here, and your reservation keeps its time. Check your connection and try again.
+checkout-unconfirmed = We could not reach the shop, so we do not know yet whether your payment has started. Check your connection and try again. You will not be charged twice.
+checkout-wallet-again = Check your discount code and the total, then choose the wallet again.
 
 ## Confirmation
 

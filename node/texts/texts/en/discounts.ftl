@@ -9,6 +9,14 @@ bill-discount = Discount code { $code }
 discount-free-shipping = Free shipping
 discount-missing = This code takes nothing off until you add items for { $amount } more.
 discount-removed = Without it, your total is { $total }. You have not been charged. Check the total, then pay.
+discount-new-total = With your discount code, your total is { $total }. You have not been charged. Check the total, then pay.
+discount-not-paid = You have not been charged. Check the discount code, or clear its field to pay without it.
+discount-gone = This order has no discount code any more.
+discount-other = Use another code
+discount-linked = Discount code { $code } will be added at checkout.
+discount-of-link = Your link has the code { $code }.
+discount-use-instead = Use it instead
+discount-in-cart = Code { $code }: { $effect }
 discount-card-has-used = This card has already paid with this discount code. You were not charged. Remove the code to pay the full price
 discount-prove-address = Enter the sign-in code that we have sent you.
 

@@ -52,7 +52,7 @@ order-confirm-and-pay = Confirm and pay { $amount }
 checkout-prove-address = Somebody else may have typed your address. Enter the code that we have sent you, and only your own orders count.
 sign-in-for-order = This order belongs to an account. Sign in to open it.
 elsewhere-cart = This cart is open in another browser
-elsewhere-cart-text = If it's yours, you can check out here instead. Your items stay reserved until the same time, and you enter your details again.
+elsewhere-cart-text = If it's yours, you can check out here instead. Your items stay reserved until the same time, and a discount code comes along. You enter your details again.
 elsewhere-go-back = If it's yours, go back to the browser or app where you started.
 elsewhere-paying = This order is being paid in another browser
 elsewhere-paid = This order is already placed
@@ -63,6 +63,7 @@ elsewhere-account = This order belongs to another account
 elsewhere-account-text = If it's yours, sign in with the email address that you used for it.
 elsewhere-unknown = This link leads to no order
 elsewhere-unknown-text = Check that the link is complete, or open the order from its receipt.
+elsewhere-sale = If somebody else has reserved “{ $name }” and does not pay in time, this link will offer it again.
 elsewhere-bring-here = Continue here
 order-email-of-other = This email address belongs to another account. Use a different one.
 

@@ -68,6 +68,7 @@ cart-new = Este artículo no se pudo añadir a tu otro pedido y está en un carr
 cart-expired = Tu reserva ha caducado. Puedes volver a reservar los artículos mientras estén disponibles.
 cart-ordered = Tu pedido está confirmado. Lo encontrarás en tus pedidos.
 cart-changed = Tu carrito ha cambiado desde que se cargó esta página. Ya está actualizado.
+cart-moved = Tu carrito está ahora abierto en otro navegador.
 cart-emptied = Tu carrito ha cambiado desde que se cargó esta página. Ya no tienes reservado: { $items }.
 cart-added-items = Se ha añadido: { $items }.
 cart-removed-items = Se ha quitado: { $items }.

@@ -56,7 +56,9 @@ checkout-ships-by = Se envía antes del
 checkout-or-card = o paga con tarjeta
 checkout-new-total = Con el envío a esta dirección, el total es { $total }. Aún no se te ha cobrado nada. Revisa el total y paga.
 checkout-card-unloaded = El formulario de pago no se ha cargado. Revisa tu conexión o tu bloqueador de anuncios y recarga la página.
-checkout-offline = El pago no se ha iniciado. Revisa tu conexión e inténtalo de nuevo.
+checkout-offline = No hemos podido conectar con la tienda. Lo que has escrito sigue aquí, y tu reserva sigue su curso. Revisa tu conexión e inténtalo de nuevo.
+checkout-unconfirmed = No hemos podido conectar con la tienda, así que aún no sabemos si tu pago se ha iniciado. Revisa tu conexión e inténtalo de nuevo. No se te cobrará dos veces.
+checkout-wallet-again = Revisa tu código de descuento y el total, y vuelve a elegir el monedero.
 
 ## Confirmation
 

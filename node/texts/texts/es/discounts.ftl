@@ -9,6 +9,14 @@ bill-discount = Código de descuento { $code }
 discount-free-shipping = Envío gratis
 discount-missing = Este código no descuenta nada hasta que añadas artículos por { $amount } más.
 discount-removed = Sin él, el total es { $total }. Aún no se te ha cobrado nada. Revisa el total y paga.
+discount-new-total = Con tu código de descuento, el total es { $total }. Aún no se te ha cobrado nada. Revisa el total y paga.
+discount-not-paid = Aún no se te ha cobrado nada. Revisa el código de descuento, o vacía su campo para pagar sin él.
+discount-gone = Este pedido ya no tiene código de descuento.
+discount-other = Usar otro código
+discount-linked = El código de descuento { $code } se añadirá al pagar.
+discount-of-link = Tu enlace incluye el código { $code }.
+discount-use-instead = Usarlo en su lugar
+discount-in-cart = Código { $code }: { $effect }
 discount-card-has-used = Con esta tarjeta ya se ha usado este código de descuento. No se te ha cobrado nada. Quita el código para pagar el precio completo
 discount-prove-address = Introduce el código para iniciar sesión que te hemos enviado.
 

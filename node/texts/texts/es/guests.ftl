@@ -52,7 +52,7 @@ order-confirm-and-pay = Confirmar y pagar { $amount }
 checkout-prove-address = Puede que otra persona haya escrito tu correo. Introduce el código que te hemos enviado y solo contarán tus propios pedidos.
 sign-in-for-order = Este pedido pertenece a una cuenta. Inicia sesión para abrirlo.
 elsewhere-cart = Este carrito está abierto en otro navegador
-elsewhere-cart-text = Si es tuyo, puedes pagar aquí. Tus artículos siguen reservados hasta la misma hora, y vuelves a introducir tus datos.
+elsewhere-cart-text = Si es tuyo, puedes pagar aquí. Tus artículos siguen reservados hasta la misma hora, y se conserva el código de descuento, si lo hay. Vuelves a introducir tus datos.
 elsewhere-go-back = Si es tuyo, vuelve al navegador o a la aplicación donde empezaste.
 elsewhere-paying = Este pedido se está pagando en otro navegador
 elsewhere-paid = Este pedido ya está hecho
@@ -63,6 +63,7 @@ elsewhere-account = Este pedido pertenece a otra cuenta
 elsewhere-account-text = Si es tuyo, inicia sesión con el correo que usaste para hacerlo.
 elsewhere-unknown = Este enlace no lleva a ningún pedido
 elsewhere-unknown-text = Comprueba que el enlace está completo o abre el pedido desde su recibo.
+elsewhere-sale = Si otra persona ha reservado «{ $name }» y no paga a tiempo, este enlace volverá a ofrecerlo.
 elsewhere-bring-here = Continuar aquí
 order-email-of-other = Este correo pertenece a otra cuenta. Usa otro.
 

@@ -64,6 +64,7 @@ cart-new = Cet article n'a pas pu être ajouté à votre autre commande : il es
 cart-expired = Votre réservation a expiré. Vous pouvez réserver à nouveau les articles tant qu'ils sont disponibles.
 cart-ordered = Votre commande est confirmée. Elle figure dans vos commandes.
 cart-changed = Votre panier a changé depuis le chargement de cette page. Il est maintenant à jour.
+cart-moved = Votre panier est maintenant ouvert dans un autre navigateur.
 cart-emptied = Votre panier a changé depuis le chargement de cette page. Réservation terminée : { $items }.
 cart-added-items = En plus : { $items }.
 cart-removed-items = En moins : { $items }.

@@ -56,7 +56,9 @@ checkout-ships-by = Expédition d'ici au
 checkout-or-card = ou payez par carte
 checkout-new-total = Avec la livraison à cette adresse, le total est de { $total }. Rien n'a encore été débité. Vérifiez le total, puis payez.
 checkout-card-unloaded = Le formulaire de paiement ne s'est pas chargé. Vérifiez votre connexion ou votre bloqueur de publicité, puis rechargez la page.
-checkout-offline = Le paiement n'a pas été lancé. Vérifiez votre connexion et réessayez.
+checkout-offline = Nous n'avons pas pu joindre la boutique. Ce que vous avez saisi est toujours là, et votre réservation suit son cours. Vérifiez votre connexion et réessayez.
+checkout-unconfirmed = Nous n'avons pas pu joindre la boutique, et ne savons donc pas encore si votre paiement a été lancé. Vérifiez votre connexion et réessayez. Rien ne sera débité deux fois.
+checkout-wallet-again = Vérifiez votre code de réduction et le total, puis choisissez à nouveau le portefeuille.
 
 ## Confirmation
 

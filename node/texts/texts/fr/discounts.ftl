@@ -9,6 +9,14 @@ bill-discount = Code de réduction { $code }
 discount-free-shipping = Livraison offerte
 discount-missing = Ce code ne s'applique que si vous ajoutez encore { $amount } d'articles.
 discount-removed = Sans ce code, le total est de { $total }. Rien n'a encore été débité. Vérifiez le total, puis payez.
+discount-new-total = Avec votre code de réduction, le total est de { $total }. Rien n'a encore été débité. Vérifiez le total, puis payez.
+discount-not-paid = Rien n'a encore été débité. Vérifiez le code de réduction, ou videz son champ pour payer sans ce code.
+discount-gone = Cette commande n'a plus de code de réduction.
+discount-other = Utiliser un autre code
+discount-linked = Le code de réduction { $code } sera ajouté au moment du paiement.
+discount-of-link = Votre lien contient le code { $code }.
+discount-use-instead = L'utiliser à la place
+discount-in-cart = Code { $code } : { $effect }
 discount-card-has-used = Ce code de réduction a déjà été utilisé avec cette carte. Rien n'a été débité. Retirez le code pour payer le prix normal
 discount-prove-address = Saisissez le code de connexion que nous vous avons envoyé.
 

@@ -52,7 +52,7 @@ order-confirm-and-pay = Confirmer et payer { $amount }
 checkout-prove-address = Quelqu'un d'autre a peut-être saisi votre adresse. Saisissez le code que nous vous avons envoyé, et seules vos propres commandes compteront.
 sign-in-for-order = Cette commande appartient à un compte. Connectez-vous pour l'ouvrir.
 elsewhere-cart = Ce panier est ouvert dans un autre navigateur
-elsewhere-cart-text = Si c'est le vôtre, vous pouvez payer ici. Vos articles restent réservés jusqu'à la même heure, et vous saisissez à nouveau vos coordonnées.
+elsewhere-cart-text = Si c'est le vôtre, vous pouvez payer ici. Vos articles restent réservés jusqu'à la même heure, et un code de réduction est conservé. Vous saisissez à nouveau vos coordonnées.
 elsewhere-go-back = Si c'est vous qui commandez, retournez dans le navigateur ou l'application où vous avez commencé.
 elsewhere-paying = Cette commande est en cours de paiement dans un autre navigateur
 elsewhere-paid = Cette commande est déjà passée
@@ -63,6 +63,7 @@ elsewhere-account = Cette commande appartient à un autre compte
 elsewhere-account-text = Si c'est la vôtre, connectez-vous avec l'adresse e-mail utilisée pour la passer.
 elsewhere-unknown = Ce lien ne mène à aucune commande
 elsewhere-unknown-text = Vérifiez que le lien est complet, ou ouvrez la commande depuis son reçu.
+elsewhere-sale = Si une autre personne a réservé « { $name } » et ne paie pas à temps, ce lien le proposera de nouveau.
 elsewhere-bring-here = Continuer ici
 order-email-of-other = Cette adresse e-mail appartient à un autre compte. Utilisez-en une autre.
 

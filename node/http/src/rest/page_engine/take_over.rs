@@ -116,6 +116,17 @@ pub async fn find_order(state: &AppState, order_id: &str) -> Result<Versioned<Li
     Ok(Versioned { value, index })
 }
 
+pub fn find_holder(state: &AppState, drop_id: &str, units: u64) -> Result<Versioned<Option<String>>, Problem> {
+    let drop_id = drop_id.parse().map_err(|_| Problem::not_found("drop"))?;
+    let Versioned { value: newest, index } =
+        read_state(&*state.backend, |view| orders::of_drop(view, drop_id, None, 1))?;
+
+    let holds_units =
+        |order: &Order| matches!(order.status, Status::Reserved | Status::Paying) && u64::from(order.units()) == units;
+    let holder = newest.into_iter().map(|(_, order)| order).find(holds_units);
+    Ok(Versioned { value: holder.map(|order| order.id.to_string()), index })
+}
+
 fn stage(status: Status) -> GuestOrderStage {
     match status {
         Status::Reserved => GuestOrderStage::Reserved,

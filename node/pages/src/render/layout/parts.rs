@@ -5,6 +5,7 @@ use askama::Template;
 use askama::filters::Safe;
 
 use super::Frame;
+use crate::shop::linked_code;
 use crate::views::running_cart;
 
 #[derive(Template)]
@@ -85,6 +86,11 @@ impl Frame {
         }
         let order_id = self.address().strip_prefix("/orders/").and_then(|rest| rest.split(['/', '?']).next());
         Safe(running_cart::band(self, order_id.as_slice()))
+    }
+
+    /// Names the discount code that a link has brought along for this seller.
+    pub fn linked_code(&self, creator_id: &str) -> Safe<String> {
+        Safe(linked_code::band(self, creator_id))
     }
 
     pub fn footer(&self) -> Safe<Footer<'_>> {

@@ -11,7 +11,7 @@ use livedrop_texts::Language;
 
 use super::OffersGuests;
 use crate::forms::resend;
-use crate::serving::cookies::{CSRF_COOKIE, CookieJar, LANGUAGE_COOKIE, ZONE_COOKIE};
+use crate::serving::cookies::{CSRF_COOKIE, CookieJar, DISCOUNT_COOKIE, LANGUAGE_COOKIE, ZONE_COOKIE};
 
 /// The fields that the context takes over are described there.
 pub(super) struct RequestFacts {
@@ -20,6 +20,7 @@ pub(super) struct RequestFacts {
     pub jar: CookieJar,
     pub min_index: Option<u64>,
     pub csrf_cookie: Option<String>,
+    pub linked_codes: String,
     pub address: String,
     pub is_form: bool,
     pub is_from_script: bool,
@@ -43,6 +44,7 @@ impl RequestFacts {
             jar,
             min_index: jar.min_index(headers),
             csrf_cookie: jar.read(headers, CSRF_COOKIE).map(str::to_owned),
+            linked_codes: jar.read(headers, DISCOUNT_COOKIE).unwrap_or_default().to_owned(),
             address: request.uri().path_and_query().map_or("/", |address| address.as_str()).to_owned(),
             is_form: !request.method().is_safe(),
             is_from_script: resend::is_from_script(headers),

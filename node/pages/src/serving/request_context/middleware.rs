@@ -70,6 +70,7 @@ fn new_context(pages: &Pages, facts: RequestFacts, visitor: Visitor) -> RequestC
         jar: facts.jar,
         min_index_before: facts.min_index,
         csrf_cookie: facts.csrf_cookie,
+        linked_codes: facts.linked_codes,
         address: facts.address,
         is_form: facts.is_form,
         is_from_script: facts.is_from_script,

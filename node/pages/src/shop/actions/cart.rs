@@ -27,6 +27,7 @@ use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
 use crate::shop::drop::render;
 use crate::shop::feedback::{Action, CartFeedback, Choice, CodeStep, Feedback, PendingField};
+use crate::shop::linked_code;
 use crate::views::drop_view::{DropView, awaits_room};
 use crate::{t, text};
 
@@ -110,7 +111,8 @@ async fn change(context: &RequestContext, press: &Press) -> Result<Option<String
     let click = press.click.clone().unwrap_or_else(|| default_click(context));
     let moment = format!("{quantity} {click}");
     let key = browser_key(context, &["cart", &press.drop_id, sku, &moment]);
-    context.api().place_order(&key, press.order()).await?;
+    let order_id = context.api().place_order(&key, press.order()).await?;
+    linked_code::give_to_cart(context, &press.drop_id, &order_id).await;
     Ok(notice.map(str::to_owned))
 }
 
@@ -136,7 +138,11 @@ async fn next_step(context: &RequestContext, drop_id: &str) -> Result<Option<Str
 
 /// Why an order that a page shows is not the cart any more.
 async fn what_became_of(context: &RequestContext, order_id: &str) -> String {
-    let Ok(order) = context.api().get(op::ReadOrder::new(order_id)).await else { return t("cart-changed").to_owned() };
+    let order = match context.api().get_optional(op::ReadOrder::new(order_id)).await {
+        Ok(Some(order)) => order,
+        Ok(None) => return t("cart-moved").to_owned(),
+        Err(_) => return t("cart-changed").to_owned(),
+    };
     match order.status {
         OrderStatus::Expired => t("cart-expired").to_owned(),
         OrderStatus::Confirmed => t("cart-ordered").to_owned(),

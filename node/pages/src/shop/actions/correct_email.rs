@@ -6,7 +6,7 @@ use livedrop_proto::rest::orders::OrderStatus;
 use serde::Deserialize;
 
 use super::identify::{Credentials, Identity, Prompt, for_cart, give_address};
-use super::{guest, purchases};
+use super::purchases;
 use crate::account::NoticePage;
 use crate::forms::form::Form;
 use crate::orders::frame;
@@ -56,8 +56,6 @@ pub struct EmailForm {
     credentials: Credentials,
     next: Option<String>,
     creator: Option<String>,
-    /// Present if somebody else than the browser's guest checks out.
-    not_you: Option<String>,
 }
 
 #[derive(Deserialize)]
@@ -111,11 +109,6 @@ pub async fn submit_for_order(
 ) -> Result<Page, PageError> {
     context.require_account()?;
     let mut next = format!("/orders/{}", percent_encode(&id));
-    if form.not_you.is_some() {
-        guest::start_afresh(&context, &id).await?;
-        return Ok(Page::redirect(&next));
-    }
-
     let context = for_cart(&context, &id, &form.credentials).await?;
     if context.is_unconfirmed_guest() && context.api().moves_guest_places() {
         let purchases = purchases::list(&context).await?;

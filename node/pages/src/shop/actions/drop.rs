@@ -26,6 +26,7 @@ use crate::render::layout::Page;
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
 use crate::shop::feedback::{ASKS_GUEST, Action, Choice};
+use crate::shop::linked_code;
 use crate::views::drop_view::awaits_room;
 
 /// A button that was pressed, with what was chosen.
@@ -262,7 +263,10 @@ async fn hold_for_stranger(
     let has_cart = press.action == Action::Cart;
     let page = match guest::hold(context, press.order(), email).await {
         Ok(Tap::NeedsAddress) => return Ok(None),
-        Ok(Tap::Held(held)) if has_cart => cart::accept(&held.context, press, None).await?,
+        Ok(Tap::Held(held)) if has_cart => {
+            linked_code::give_to_cart(&held.context, &press.drop_id, &held.order_id).await;
+            cart::accept(&held.context, press, None).await?
+        }
         Ok(Tap::Held(held)) => Page::redirect(&held.checkout_url().await),
         Ok(Tap::Resumed(context)) => carry_out(&context, press).await?,
         Err(error) if has_cart => cart::refuse(context, press, error).await?,

@@ -25,6 +25,7 @@ use crate::render::format::{self, percent_encode};
 use crate::render::layout::{Frame, Page};
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
+use crate::shop::linked_code;
 use crate::views::link_sale;
 
 #[derive(Template)]
@@ -58,8 +59,9 @@ struct Line {
 
 pub async fn show(context: RequestContext, Path(id): Path<String>) -> Result<Page, PageError> {
     let shared = SharedDrop::get(&context, &id).await?;
+    let creator_id = &shared.listing.drop.creator_id;
     if let Some(order) = unpaid_order(&context, &id).await? {
-        return Ok(Page::redirect(&order_url(&order.id)));
+        return Ok(linked_code::remember(&context, creator_id, Page::redirect(&order_url(&order.id))));
     }
 
     // To the buyer, "Sold out" would read as if somebody else had got it.
@@ -69,7 +71,7 @@ pub async fn show(context: RequestContext, Path(id): Path<String>) -> Result<Pag
             return Ok(Page::redirect(&order_url(&order.id)));
         }
     }
-    render(&context, &shared, None)
+    Ok(linked_code::remember(&context, creator_id, render(&context, &shared, None)?))
 }
 
 fn render(context: &RequestContext, shared: &SharedDrop, refusal: Option<String>) -> Result<Page, PageError> {

@@ -25,7 +25,7 @@ mod reserve;
 
 pub use cart::show_cart;
 pub use drop::{buy, change_cart, enter, leave, needs_confirmed_email, quit, unlock, verify, wait};
-pub use guest::ensure_guest;
+pub use guest::{ensure_guest, start_afresh};
 pub use identify::{Credentials, Identity, Prompt, for_cart, give_address, identify, send_code, sign_in_by_code};
 pub use intent::{Intent, resume};
 pub use public_form::ClickForm;
