@@ -1,5 +1,5 @@
 //! A whole sale in a real browser: three real nodes, and the double of Stripe with its script. The tests are in
-//! `tests/browser/cluster/sale.spec.js` and `banks.spec.js`.
+//! `tests/browser/cluster/sale.spec.js`, `banks.spec.js` and `checkout-walk.spec.js`.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -21,6 +21,7 @@ use super::{browser, seed};
 const TEST: &str = "a_stranger_pays_by_card_and_gets_a_parcel_while_the_leader_is_killed";
 const BANK_TEST: &str = "a_stranger_pays_at_a_bank";
 const GUEST_TEST: &str = "guests_say_who_they_are_beside_a_card_or_in_a_wallet";
+const WALK_TEST: &str = "a_random_walk_through_the_checkout_with_a_wallet";
 /// How long a browser may take to its second card.
 const TEST_TIMEOUT: Duration = Duration::from_secs(180);
 
@@ -29,11 +30,20 @@ pub fn tests() -> Vec<Trial> {
         external_test(TEST, browser::missing_requirement(), a_stranger_gets_a_parcel),
         external_test(BANK_TEST, browser::missing_requirement(), a_stranger_pays_at_a_bank),
         external_test(GUEST_TEST, browser::missing_requirement(), guests_say_who_they_are),
+        external_test(WALK_TEST, browser::missing_requirement(), a_random_walk),
     ]
 }
 
 async fn guests_say_who_they_are() {
-    let seed = seed(GUEST_TEST);
+    run_with_guests(GUEST_TEST, "the checkout asks a guest who she is").await;
+}
+
+async fn a_random_walk() {
+    run_with_guests(WALK_TEST, "a checkout with a card field and a wallet keeps its promises").await;
+}
+
+async fn run_with_guests(test: &str, title: &str) {
+    let seed = seed(test);
     let gateway = Gateway::start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     let options = gateway::options(&gateway.url(), folder.path()).unwrap().set("payments", "hold_seconds", 300);
@@ -43,7 +53,7 @@ async fn guests_say_who_they_are() {
     let run = async |cluster: &mut Cluster| {
         let shop = Shop::open(cluster, seed.seed(), 0).await?;
         let urls = cluster.urls().to_vec();
-        browser::run("the checkout asks a guest who she is", &urls, |command| {
+        browser::run(title, &urls, |command| {
             command.env("CREATOR", format!("{}@example.com", shop.creator.name));
         })
         .await

@@ -90,7 +90,11 @@ test("a discount code is mistyped and then applied, and the address stays", asyn
   await payTotal(page, "€26.50");
 });
 
-test("a late response for another country keeps the caret and a typed code", async ({ newVisitor, nora, ada }) => {
+test("a late response for another country keeps the caret, and applies a typed code", async ({
+  newVisitor,
+  nora,
+  ada,
+}) => {
   const page = await newVisitor(PHONE);
   await signInAs(page, "buyer");
   const austria = { country: "AT", postage: { amount: 990, currency: "EUR" } };
@@ -104,16 +108,15 @@ test("a late response for another country keeps the caret and a typed code", asy
   const codeField = page.getByRole("textbox", { name: "Discount code" });
   await codeField.fill(code);
 
-  const heldRequest = new Promise((resolve) => page.route("**/orders/*?country=AT", resolve));
+  const heldRequest = new Promise((resolve) => page.route("**/orders/*/address", resolve));
   await page.locator("#checkout [name=country]").selectOption("AT");
   const name = page.locator("#checkout [name=name]");
   await name.fill("Mar Lind");
   await name.evaluate((field) => field.setSelectionRange(3, 3));
   await (await heldRequest).continue();
-  await expect(payButton(page)).toHaveText("Pay €33.90");
+  await expect(payButton(page)).toHaveText("Pay €31.50");
   await page.keyboard.type("a");
 
   expect.soft(await name.inputValue()).toBe("Mara Lind");
-  expect.soft(await page.locator("#field-discount_code").inputValue()).toBe(code);
-  expect(await codeField.isVisible()).toBe(true);
+  await expect(page.locator("#item")).toContainText(`Discount code ${code}`);
 });
