@@ -74,14 +74,6 @@ pub trait Engine: Send + Sync + 'static {
     /// Creates a guest, and its order with the same command.
     fn hold_as_guest<'a>(&'a self, call: Call<'a>, tap: GuestTap<'a>) -> Pending<'a, GuestHold>;
 
-    /// Whether a guest can wait without an address, and can give away more than its carts at a sign-in. Both need state
-    /// version 9.
-    fn moves_guest_places(&self) -> bool;
-
-    /// Whether a planned drop can await units, a sale elsewhere can name its drop, and a refund can restock a return. All
-    /// need state version 9.
-    fn has_stated_counts(&self) -> bool;
-
     /// Moves something from a guest to the account with this access token. Returns the ids of the orders that have lost
     /// units to the account's limits.
     fn take_over<'a>(

@@ -22,7 +22,7 @@ use livedrop_domain::notifying::messaging;
 use livedrop_domain::people::{accounts, follows};
 use livedrop_domain::selling::drops::{self, Drop, Phase};
 use livedrop_domain::selling::orders;
-use livedrop_domain::{AccountId, DropId, FatalError, Feature, View};
+use livedrop_domain::{AccountId, DropId, FatalError, View};
 use livedrop_proto::rest::models;
 use livedrop_proto::rest::orders::PlaceOrder;
 use livedrop_schema::format;
@@ -312,14 +312,6 @@ impl Engine for PageEngine {
 
     fn hold_as_guest<'a>(&'a self, call: Call<'a>, tap: GuestTap<'a>) -> Pending<'a, GuestHold> {
         Box::pin(async move { self.reply(call, self.guest_hold(call, tap).await) })
-    }
-
-    fn moves_guest_places(&self) -> bool {
-        self.state.is_active(Feature::GuestPlaces)
-    }
-
-    fn has_stated_counts(&self) -> bool {
-        self.state.is_active(Feature::StatedCounts)
     }
 
     fn take_over<'a>(&'a self, call: Call<'a>, token: &'a str, what: Belongings<'a>) -> Pending<'a, Vec<String>> {

@@ -216,16 +216,6 @@ impl ApiClient {
         self.result_of(true, self.api.engine.hold_as_guest(self.call(), tap).await)
     }
 
-    /// See [`Engine::moves_guest_places`].
-    pub fn moves_guest_places(&self) -> bool {
-        self.api.engine.moves_guest_places()
-    }
-
-    /// See [`Engine::has_stated_counts`].
-    pub fn has_stated_counts(&self) -> bool {
-        self.api.engine.has_stated_counts()
-    }
-
     /// See [`Engine::take_over`].
     pub async fn take_over(&self, account_token: &str, what: Belongings<'_>) -> Result<Vec<String>, PageError> {
         self.result_of(true, self.api.engine.take_over(self.call(), account_token, what).await)

@@ -126,7 +126,7 @@ pub async fn explain(saved: &mut SavedForm, problem: &Problem) -> Result<Refusal
         _ => return Ok(Refusal::Other(problem.detail.clone())),
     };
     let account = context.require_account()?;
-    if account.email_verified_at.is_some() || !context.offers_guests() || !context.api().moves_guest_places() {
+    if account.email_verified_at.is_some() || !context.offers_guests() {
         return Ok(Refusal::Other(problem.detail.clone()));
     }
 

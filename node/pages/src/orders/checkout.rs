@@ -244,7 +244,7 @@ impl Checkout {
 fn can_start_afresh(context: &RequestContext, order: &Order, drop: &Drop) -> bool {
     let is_guest = context.account().is_some_and(|account| account.is_guest()) && !context.lacks_address();
     let can_move = order.status == OrderStatus::Reserved && drop.verified_email != Some(true);
-    is_guest && can_move && context.api().moves_guest_places()
+    is_guest && can_move
 }
 
 fn terms_notice(terms: &OwnTerms, input: &Input) -> Option<&'static str> {

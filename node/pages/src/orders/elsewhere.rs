@@ -73,7 +73,7 @@ pub async fn explain(context: &RequestContext, id: &str) -> Result<Page, PageErr
 
 /// The ids of the title and the text, and the button.
 fn words_for_guest(context: &RequestContext, stage: GuestOrderStage) -> (&'static str, &'static str, WayOn) {
-    let can_move = context.api().moves_guest_places() && context.offers_guests();
+    let can_move = context.offers_guests();
     match stage {
         GuestOrderStage::Reserved if can_move => ("elsewhere-cart", "elsewhere-cart-text", WayOn::BringHere),
         GuestOrderStage::Reserved => ("elsewhere-cart", "elsewhere-go-back", WayOn::Nothing),

@@ -119,14 +119,6 @@ impl Engine for FaultyEngine {
         self.call("POST /v1/guests".into(), String::new(), self.engine.hold_as_guest(call, tap))
     }
 
-    fn moves_guest_places(&self) -> bool {
-        self.engine.moves_guest_places()
-    }
-
-    fn has_stated_counts(&self) -> bool {
-        self.engine.has_stated_counts()
-    }
-
     fn take_over<'a>(&'a self, call: Call<'a>, token: &'a str, what: Belongings<'a>) -> Pending<'a, Vec<String>> {
         self.call("POST /take-over".into(), String::new(), self.engine.take_over(call, token, what))
     }

@@ -392,7 +392,7 @@ pub async fn propose_mail(
     email: Option<String>,
 ) -> Result<ApiResponse<()>, Problem> {
     let (mail_id, secret) = (ids::mail(state.now()), ids::mail_secret());
-    let sender = if kind == Kind::SignInCode { sender_of(state, context, account_id)? } else { None };
+    let sender = if kind == Kind::SignInCode { Some(sender_of(state, context, account_id)?) } else { None };
     let command = RequestMail { mail_id, account_id, kind, secret, email, sender };
     let (_, index) = state.propose(&context.request_id, command).await?;
     let request_id = &context.request_id;
@@ -400,14 +400,10 @@ pub async fn propose_mail(
     Ok(ApiResponse::accepted().at(index))
 }
 
-/// The network that asks for an account's sign-in code or sends one, once the state machine tells networks apart.
-fn sender_of(state: &AppState, context: &Context, account: AccountId) -> Result<Option<messaging::SenderId>, Problem> {
-    if !state.is_active(livedrop_domain::Feature::UnprovedAddresses) {
-        return Ok(None);
-    }
-
+/// The network that asks for an account's sign-in code or sends one.
+fn sender_of(state: &AppState, context: &Context, account: AccountId) -> Result<messaging::SenderId, Problem> {
     let network = crate::rest::sources::network_of(context.client).octets();
-    Ok(Some(read_state(&*state.backend, |view| messaging::SenderId::of(view, account, &network))?.value))
+    Ok(read_state(&*state.backend, |view| messaging::SenderId::of(view, account, &network))?.value)
 }
 
 /// The account that the link in a mail belongs to.
@@ -463,7 +459,7 @@ async fn create_session(
         session_epoch: account.as_ref().and_then(|account| account.session_epoch),
         device: Some(device_name(headers)),
     };
-    let sender = sender_of(state, context, sign_in.account_id)?;
+    let sender = Some(sender_of(state, context, sign_in.account_id)?);
     let session = caller.map(|caller| caller.session_id);
     let command = messaging::SignInByCode { sign_in, code, session, is_repeatable, sender };
     let (session, index) = match state.propose(&context.request_id, command).await {

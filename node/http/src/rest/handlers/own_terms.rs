@@ -3,9 +3,9 @@
 use axum::extract::{Path, State};
 use http::HeaderMap;
 use livedrop_domain::people::accounts::{self, Role};
-use livedrop_domain::people::seller_details::{self, OwnTerms, STATEMENT_MAX, SetTerms};
+use livedrop_domain::people::seller_details::{self, OwnTerms, STATEMENT_MAX, SetTerms, TERMS_MAX};
 use livedrop_domain::people::sellers;
-use livedrop_domain::{AccountId, Feature, View};
+use livedrop_domain::{AccountId, View};
 use livedrop_proto::input;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::seller_details as api;
@@ -47,18 +47,18 @@ pub async fn set(
     context: Context,
     Json(body): Json<api::NewOwnTerms>,
 ) -> Result<ApiResponse<api::OwnTerms>, Problem> {
-    let terms = validate(&body, seller_details::terms_max(state.is_active(Feature::LongTerms)))?;
+    let terms = validate(&body)?;
     let (version, index) = state.propose(&context.request_id, SetTerms { creator_id, terms: terms.clone() }).await?;
     Ok(ApiResponse::ok(&own_terms_shape(version.number, terms)).at(index))
 }
 
-fn validate(body: &api::NewOwnTerms, text_max: usize) -> Result<OwnTerms, Problem> {
+fn validate(body: &api::NewOwnTerms) -> Result<OwnTerms, Problem> {
     let typed = body.text.as_deref().unwrap_or_default().replace("\r\n", "\n").replace('\t', " ");
     let policy = input::trim_invisible(&typed);
     let statement = input::trim_invisible(body.statement.as_deref().unwrap_or_default());
 
     let mut validator = Validator::default();
-    validator.length(policy, 0..=text_max, "/text");
+    validator.length(policy, 0..=TERMS_MAX, "/text");
     validator.ensure(!policy.lines().any(|line| line.contains(input::is_control)), "/text", text("field-control"));
     validator.line(statement, 0..=STATEMENT_MAX, "/statement");
     validator.finish()?;

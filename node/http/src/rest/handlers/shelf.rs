@@ -12,7 +12,7 @@ use http::HeaderMap;
 use livedrop_domain::catalogue::products;
 use livedrop_domain::catalogue::shelf::{self, Adjust, Change, Good, Rejection};
 use livedrop_domain::selling::drops::{self, SKU_MAX, STOCK_MAX};
-use livedrop_domain::{Feature, OrderId, ProductId, View};
+use livedrop_domain::{OrderId, ProductId, View};
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::order_reference::order_reference;
 use livedrop_proto::rest::shelf::{PRODUCTS_MAX, Shelf, ShelfChange, ShelfChangeKind, ShelfQuery, Shelves};
@@ -99,9 +99,6 @@ pub async fn change(
 ) -> Result<ApiResponse<Shelf>, Problem> {
     let product_id: ProductId = id.parse().map_err(|_| Problem::not_found("product"))?;
     let change = checked_change(&body)?;
-    if matches!(change, Change::SoldFromDrop { .. }) {
-        state.require(Feature::StatedCounts)?;
-    }
     let found = consistency::read_existing(&state, |view| products::get(view, product_id)).await?;
     let Some(product) = found.filter(|product| product.creator_id == creator_id) else {
         return Err(Problem::not_found("product"));

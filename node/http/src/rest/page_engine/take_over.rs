@@ -5,7 +5,7 @@ use livedrop_consensus::backend::{Versioned, read_state};
 use livedrop_domain::people::accounts;
 use livedrop_domain::selling::orders::{self, Order, Status, TakeOver, TakeOverKind};
 use livedrop_domain::selling::waitlist::{self, TakeOverPlace};
-use livedrop_domain::{AccountId, FatalError, Feature, OrderId, View};
+use livedrop_domain::{AccountId, FatalError, OrderId, View};
 
 use crate::rest::context::Context;
 use crate::rest::problem::Problem;
@@ -32,7 +32,6 @@ impl Move<'_> {
                 (id, TakeOverKind::Purchase { mail_id: ids::mail(self.state.now()) })
             }
         };
-        self.state.require(Feature::GuestPlaces)?;
 
         let order_id = id.parse().map_err(|_| Problem::not_found("order"))?;
         let mut reduced = Versioned { value: Vec::new(), index: 0 };

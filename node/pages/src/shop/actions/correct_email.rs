@@ -110,7 +110,7 @@ pub async fn submit_for_order(
     context.require_account()?;
     let mut next = format!("/orders/{}", percent_encode(&id));
     let context = for_cart(&context, &id, &form.credentials).await?;
-    if context.is_unconfirmed_guest() && context.api().moves_guest_places() {
+    if context.is_unconfirmed_guest() {
         let purchases = purchases::list(&context).await?;
         if purchases.iter().any(|order| order.id == id && order.status == OrderStatus::Confirmed) {
             next = purchases::claim_url(&context, &id);

@@ -238,10 +238,6 @@ async fn submit(context: &RequestContext, drop_id: String, action: Action, form:
 /// Joins the waitlist for a visitor who has yet to say who they are, so that their place counts from the tap. A refusal is
 /// not shown yet, since the press is carried out again once they are known.
 async fn join_first(context: &RequestContext, press: &Press) -> Result<RequestContext, PageError> {
-    if !context.api().moves_guest_places() {
-        return Ok(context.clone());
-    }
-
     let guest = match guest::ensure_guest(context).await {
         Ok(guest) => guest,
         // A network that has made too many guests can still sign in.

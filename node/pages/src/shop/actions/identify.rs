@@ -174,7 +174,7 @@ pub async fn for_cart(
 ) -> Result<RequestContext, PageError> {
     let account = context.require_account()?;
     let has_other_address = credentials.email.as_ref().is_some_and(|email| email.trim() != account.email);
-    if !has_other_address || !context.is_unconfirmed_guest() || !context.api().moves_guest_places() {
+    if !has_other_address || !context.is_unconfirmed_guest() {
         return Ok(context.clone());
     }
 
@@ -217,8 +217,7 @@ pub async fn give_address(
             if is_guest && (claimed_id.is_some() || purchases::list(context).await?.is_empty()) {
                 return send_code(context, email).await.map(Identity::Incomplete);
             }
-            let can_move_purchases = is_guest && context.api().moves_guest_places();
-            t(if can_move_purchases { "order-email-taken" } else { "order-email-of-other" }).to_owned()
+            t(if is_guest { "order-email-taken" } else { "order-email-of-other" }).to_owned()
         }
         Err(PageError::Refused(problem)) if problem.code == code::WRONG_STATUS => problem.detail,
         Err(error) => email_error(error)?,

@@ -98,7 +98,7 @@ pub async fn save(
     let mut added = AddedUnits::default();
     let Changes { own: mut changes, early } = edits.check(&listed, &mut added, &mut errors);
     for change in &mut changes {
-        change.take_over_at_opening = change.take_over && context.api().has_stated_counts() && !edits.move_now;
+        change.take_over_at_opening = change.take_over && !edits.move_now;
     }
     if new_rows.update(&context, &fields, files, &mut errors).await? {
         return render(&context, &listed, &params, &edits, &new_rows, &errors).await;
@@ -152,7 +152,7 @@ async fn render(
     let drop = listed.drop;
     let table = ItemTable::for_creator(listed, params, edits, errors);
     let mut added = edits.added_units(listed, params.chosen_item(listed));
-    let may_wait = !listed.has_opened && context.api().has_stated_counts();
+    let may_wait = !listed.has_opened;
     let shown = |added: AddedUnits| added.shown(&edits.made_more, errors).with_timing(may_wait, edits.move_now, errors);
     if let Some(item) = params.chosen_item(listed) {
         return single::render(context, drop, item, table, shown(added), errors);

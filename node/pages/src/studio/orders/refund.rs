@@ -254,7 +254,7 @@ pub async fn review(
         None if quote.units > 0 => items_left(&order.sale.lines),
         None => Vec::new(),
     };
-    let may_be_returned = !quote.can_restock && quote.units > 0 && context.api().has_stated_counts();
+    let may_be_returned = !quote.can_restock && quote.units > 0;
     let pictures = Pictures::load(&context, [order.sale.drop_id.as_str()].into()).await;
     Page::render(&ReviewPage {
         pictures,

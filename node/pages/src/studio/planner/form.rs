@@ -21,8 +21,6 @@ pub struct PlanForm {
     values: [String; Field::ALL.len()],
     /// Without email, nobody can confirm an address. An answer then sets the rest of what it stands for.
     pub lacks_mail: bool,
-    /// Whether units can keep selling in other drops until this one opens. It is known once the counts are loaded.
-    pub may_await_units: bool,
     pub items: Vec<ItemRow>,
     /// The main drop that gets the items. Empty for a new one.
     pub drop_id: String,
@@ -40,7 +38,6 @@ impl PlanForm {
         PlanForm {
             values: std::array::from_fn(|_| String::new()),
             lacks_mail: false,
-            may_await_units: false,
             items: Vec::new(),
             drop_id: String::new(),
             made_fresh: BTreeSet::new(),

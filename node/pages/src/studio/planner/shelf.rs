@@ -100,7 +100,6 @@ impl Counts {
         let ids: BTreeSet<String> = rows.map(|row| row.product.clone()).collect();
         let counts = Counts(crate::studio::shelf::load(context, &Vec::from_iter(ids)).await?);
         counts.note_names(&mut form.items);
-        form.may_await_units = context.api().has_stated_counts();
         Ok(counts)
     }
 
@@ -233,7 +232,7 @@ impl PlanForm {
     /// What the page says and asks about the units.
     pub fn shown_units(&self, errors: &FieldErrors) -> AddedUnits {
         let added = self.added_units().shown(self.get(Field::MadeMore), errors);
-        added.with_timing(self.may_await_units, self.has(Field::MoveNow), errors)
+        added.with_timing(true, self.has(Field::MoveNow), errors)
     }
 }
 

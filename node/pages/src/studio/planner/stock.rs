@@ -74,7 +74,7 @@ impl Checker<'_> {
                 item.from_shelf = Some(at_hand);
             }
             item.take_over = supply.takes_over(added);
-            item.take_over_at_opening = item.take_over && form.may_await_units && !form.has(Field::MoveNow);
+            item.take_over_at_opening = item.take_over && !form.has(Field::MoveNow);
         }
         stock.main.push(item);
     }

@@ -89,7 +89,7 @@ async fn send(context: &RequestContext, product_id: &str, form: &ShelfForm) -> R
     };
     let drop_id = match form.kind {
         ShelfChangeKind::CameBack => form.drop.as_deref().or(Some(ShelfChange::LAST_DROP)),
-        ShelfChangeKind::SoldElsewhere if context.api().has_stated_counts() => form.drop.as_deref(),
+        ShelfChangeKind::SoldElsewhere => form.drop.as_deref(),
         _ => None,
     };
     let change = ShelfChange::builder()

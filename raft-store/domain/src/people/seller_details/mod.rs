@@ -9,7 +9,7 @@ mod tests;
 mod types;
 
 pub use messages::{Command, Rejection, Reply, Set, SetTerms};
-pub use own_terms::{OwnTerms, STATEMENT_MAX, TERMS_MAX, TermsVersion, own_terms, terms_max, terms_version};
+pub use own_terms::{OwnTerms, STATEMENT_MAX, TERMS_MAX, TermsVersion, own_terms, terms_version};
 pub(crate) use own_terms::{has_terms, keep_terms};
 pub use types::{ADDRESS_MAX, NAME_MAX, PHONE_MAX, REGISTRATION_MAX, SellerDetails};
 

@@ -53,7 +53,7 @@ impl TermsVersion {
 }
 
 /// The longest text that can be set, given whether [`Feature::LongTerms`] is active.
-pub fn terms_max(has_long_terms: bool) -> usize {
+fn terms_max(has_long_terms: bool) -> usize {
     if has_long_terms { TERMS_MAX } else { TERMS_MAX_OF_VERSION_8 }
 }
 

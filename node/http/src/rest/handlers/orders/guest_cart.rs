@@ -5,7 +5,7 @@ use livedrop_bridge::engine::{GuestHold, GuestTap};
 use livedrop_consensus::backend::Versioned;
 use livedrop_domain::people::accounts::{self, RegisterGuest, SignIn};
 use livedrop_domain::selling::orders::{PlaceAsGuest, PlaceOrder};
-use livedrop_domain::{AccountId, DropId, FatalError, Feature, SessionId, View};
+use livedrop_domain::{AccountId, DropId, FatalError, SessionId, View};
 
 use crate::auth::RefreshToken;
 use crate::rest::context::Context;
@@ -39,7 +39,6 @@ pub async fn hold(state: &AppState, context: &Context, tap: GuestTap<'_>) -> Res
     let (held, index) = match &tap.order {
         Some(order) => place(state, context, guest, order).await?,
         None => {
-            state.require(Feature::GuestPlaces)?;
             let guest = RegisterGuest { email: String::new(), ..guest };
             let (session, index) = state.propose(&context.request_id, guest).await?;
             (livedrop_domain::selling::orders::GuestHold { session, order_id: None }, index)

@@ -107,7 +107,6 @@ pub async fn create(
     };
     let mut items = checked_items(named, lines.as_deref())?;
     if body.returned == Some(true) {
-        state.require(livedrop_domain::Feature::StatedCounts)?;
         items.are_returned = Some(true);
     }
     // Everything else is left to the state machine, so that a repeated request gets its first response.
