@@ -163,7 +163,7 @@ async fn an_order_with_a_late_charge_never_says_that_nothing_was_charged() {
 #[tokio::test]
 async fn a_method_that_does_not_fit_is_explained_and_the_hold_stays() {
     for (terms, reason) in [
-        (json!({}), "does not offer that way to pay"),
+        (json!({"payment_methods": ["card"]}), "does not offer that way to pay"),
         (json!({"payment_methods": ["ideal"]}), "does not offer that way to pay"),
         (json!({"payment_methods": ["all"], "price": euros(9_000_000)}), "too low or too high"),
         (json!({"payment_methods": ["all"], "per_customer_limit": 1, "limit_per_card": true}), "only be paid by card"),

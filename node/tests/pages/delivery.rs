@@ -11,7 +11,10 @@ use super::sample_shop::{add_drop_of, sample_shop, shop_with_terms};
 
 /// The terms of a drop that is sent to two countries.
 fn parcel_terms() -> Value {
-    let ships_to = json!([{"country": "AT", "postage": euros(990)}, {"country": "DE", "postage": euros(490)}]);
+    let ships_to = json!([
+        {"country": "AT", "postage": euros(990), "tax_percent": "19"},
+        {"country": "DE", "postage": euros(490), "tax_percent": "19"},
+    ]);
     json!({"ships_to": ships_to, "ships_by": "2026-12-14", "tax_percent": "19"})
 }
 

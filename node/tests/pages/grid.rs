@@ -255,7 +255,8 @@ async fn a_timed_edition_with_prices_by_size_is_one_press_from_the_checkout() {
 
 #[tokio::test]
 async fn a_draw_takes_picks_from_the_grid_and_from_the_view_of_an_item() {
-    let shop = kiln(json!({"mode": "draw", "draw_at": "2026-11-23T13:30:00Z", "per_customer_limit": 1})).await;
+    let terms = json!({"mode": "draw", "draw_at": "2026-11-23T13:30:00Z", "ends_at": null, "per_customer_limit": 1});
+    let shop = kiln(terms).await;
     let mut ada = Browser::signed_in(&shop, "ada").await;
     assert_has(pick(&ada.get(PAGE).await, 2), &["class=\"enter heart\"", "3 available"]);
     send(&mut ada, "/drops/drp_kiln/enter", &[("sku", "tee-m")], false).await;

@@ -119,7 +119,7 @@ async fn other_sites_create_nothing() {
 #[tokio::test]
 async fn protected_drops_and_draws_need_the_code_first() {
     let shop = shop_with_terms(json!({"protected": true})).await;
-    add_drop(&shop, "draw", "Vase", json!({"mode": "draw", "draw_at": "2026-11-23T13:30:00Z"})).await;
+    add_drop(&shop, "draw", "Vase", json!({"mode": "draw", "draw_at": "2026-11-23T13:30:00Z", "ends_at": null})).await;
     for (name, url, target) in [("kim", BUY, "/orders/"), ("lou", "/drops/drp_draw/enter", "/drops/drp_draw")] {
         let mut visitor = stranger(&shop);
         let asked = press(&mut visitor, url, &[("email", &email(name))]).await;
