@@ -223,7 +223,8 @@ impl PageResponse {
         let is_outside = self.text[..begin].ends_with("form=\"picks\" form");
         let begin = if is_outside { self.text.find("id=\"picks\"").unwrap() } else { begin };
         // Any other button with an action of its own is inside its form.
-        let begin = self.text[..begin].rfind("<form").unwrap();
+        let is_button = self.text[..begin].ends_with("form");
+        let begin = if is_button { self.text[..begin].rfind("<form").unwrap() } else { begin };
         let form = self.text[begin..].split("</form>").next().unwrap();
         let inputs = form.split("<input ").skip(1).filter(|input| input.contains("type=\"hidden\""));
         let attribute =
