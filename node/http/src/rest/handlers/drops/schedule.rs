@@ -190,7 +190,7 @@ pub(super) async fn schedule(
         let plan = Plan::of_new_drop(&command, unit_price.currency);
         plan.check_dates(&mut validator, None, sent_pickup.as_ref(), state.now());
         if let Some(early) = &body.early_access {
-            steps::check_early_start(&mut validator, &command, early, state.now());
+            steps::check_early_access(&mut validator, &command, early, state.now());
         }
         let taxes_parcels = missing_tax::is_any_taxed(&saved.ships_to);
         missing_tax::check(&mut validator, &plan, origin.map(Plan::of_stored).as_ref(), taxes_parcels);

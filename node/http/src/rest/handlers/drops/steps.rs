@@ -33,8 +33,6 @@ pub fn of_new_drop(
 
     let mut validator = Validator::default();
     let starts_at = validator.time(starts_at.as_deref(), "/early_access/starts_at");
-    let has_access = access_code.is_some() || followers_since.is_some();
-    validator.ensure(has_access, "/early_access", text("planner-error-no-access"));
     let access = DropOptions { access_code, followers_since, ..DropOptions::default() };
     let requested = options::from_api(state, &mut validator, access)?;
     validator.finish()?;
@@ -46,9 +44,12 @@ pub fn of_new_drop(
     Ok(Proposal::Several(save(drop_id, creator_id, steps, &[])))
 }
 
-/// Records what is wrong with the start of a new drop's early access.
-pub fn check_early_start(validator: &mut Validator, main: &Schedule, early: &NewEarlyAccess, now: Timestamp) {
+/// Records what is wrong with a new drop's early access.
+pub fn check_early_access(validator: &mut Validator, main: &Schedule, early: &NewEarlyAccess, now: Timestamp) {
     const POINTER: &str = "/early_access/starts_at";
+    let has_access = early.access_code.is_some() || early.followers_since.is_some();
+    validator.ensure(has_access, "/early_access", text("planner-error-no-access"));
+
     let opens_later = main.starts_at > Some(now);
     validator.ensure(opens_later, "/starts_at", text("planner-error-early-needs-later"));
 
