@@ -237,7 +237,8 @@ async fn followers_are_counted_by_day_and_listed_newest_first() {
     assert_eq!(seen, json!(["Cleo", "Ada", false]));
 
     let page = Browser::signed_in(&shop, "mira").await.get("/studio/followers").await.text;
-    assert_has(&page, &["from 0 to 2", ">Cleo</bdi>", ">Ada</bdi>", "These names are public"]);
+    assert_has(&page, &["from 0 to 2", ">Cleo</bdi>", ">Ada</bdi>"]);
+    assert!(!page.contains("These names are public"), "{page}");
     assert!(!page.contains("ada@") && !page.contains(">Ben</bdi>"), "{page}");
 }
 

@@ -6,7 +6,7 @@ use serde_json::json;
 
 use super::browser::{Browser, PageResponse};
 use super::guests::{press, stranger};
-use super::sample_shop::sample_shop;
+use super::sample_shop::{sample_shop, shop_with_terms};
 
 const CONNECT: &str = "/connect?drop=drp_live&origin=https://mira.example";
 
@@ -55,7 +55,7 @@ async fn allow(browser: &mut Browser, page: &PageResponse, field: (&str, &str)) 
 
 #[tokio::test]
 async fn an_email_address_and_its_code_are_enough_to_allow_a_site() {
-    let shop = sample_shop().await;
+    let shop = shop_with_terms(json!({"share_per_source": false})).await;
     for name in ["newcomer", "ada", "guest", "confirmed"] {
         let email = livedrop_test_shop::email(name);
         let mut browser = stranger(&shop);

@@ -128,7 +128,8 @@ async fn early_access_and_a_draw_are_scheduled_and_duplicated_together() {
     assert_error(&refused, "ends", "Winners have 2 hours to pay");
     let at_once = [&stock[..], &access, &[("demand", "draw"), ("draws", "2026-11-27T18:00")]].concat();
     assert_error(&submit(&mut mira, NEW_DROP, &at_once).await, "starts", "Subscribers buy first");
-    assert!(!shop.requests().iter().any(|request| request.contains("LANTERN")), "no early access is left alone");
+    let drops = shop.get("mira", "/v1/drops?product_id=prd_live").await;
+    assert_eq!(drops["items"].as_array().map(Vec::len), Some(1), "no early access is left alone");
 
     let main = created_drop(&shop, &submit(&mut mira, NEW_DROP, &typed).await).await;
     let early_id = main["early_drop_id"].as_str().expect("it has early access");

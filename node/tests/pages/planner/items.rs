@@ -299,7 +299,8 @@ async fn items_and_countries_are_added_while_it_sells() {
     let drop = shop.get("", "/v1/drops/drp_kiln").await;
     assert_eq!(items_of(&drop), json!([["Cup", null, 2_400, 1], ["Bowl", null, 6_400, 2], ["Vase", null, 9_000, 1]]));
     let ships_to = drop["ships_to"].as_array().unwrap();
-    assert!(ships_to.len() == 27 && ships_to.contains(&json!({"country": "DE", "postage": euros(500)})));
+    let germany = json!({"country": "DE", "postage": euros(500), "additional_postage": euros(150)});
+    assert!(ships_to.len() == 27 && ships_to.contains(&germany), "{ships_to:?}");
     assert_eq!(drop["additional_postage"], json!([{"country": "DE", "postage": euros(150)}]));
 }
 
