@@ -341,7 +341,8 @@ class Node:
         return [response.json()["id"] for response in self.send(requests)]
 
     def create_drop(self, creator: "Account", fields: Json) -> str:
-        return str(self.call(api("POST", "/v1/drops", creator.token, {"hold_seconds": 86_400, "per_customer_limit": 0, **fields})).json()["id"])
+        body = {"hold_seconds": 86_400, "per_customer_limit": 0, **fields}
+        return str(self.call(api("POST", "/v1/drops", creator.token, body)).json()["id"])
 
     def create_single_drop(self, creator: "Account", stock: int) -> str:
         return self.create_drop(creator, {"product_id": self.create_products(creator, ["Lantern"])[0], "stock": stock})

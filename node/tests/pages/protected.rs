@@ -30,7 +30,7 @@ async fn a_refused_buyer_learns_why_and_what_to_do() {
 #[tokio::test]
 async fn public_pages_name_the_checks() {
     let shop = sample_shop().await;
-    let terms = json!({"protected": true, "mode": "draw", "draw_at": "2026-11-23T13:30:00Z"});
+    let terms = json!({"protected": true, "mode": "draw", "draw_at": "2026-11-23T13:30:00Z", "ends_at": null});
     add_drop(&shop, "safe", "Safe", terms).await;
     let mut visitor = Browser::new(&shop);
     for (path, sentences) in [

@@ -42,7 +42,7 @@ fn fields_of(page: &PageResponse, action: &str) -> Vec<(String, String)> {
     for (tag, text) in form.split('<').filter_map(|part| part.split_once('>')) {
         let attribute = |name: &str| Some(unescape(tag.split_once(&format!(" {name}=\""))?.1.split_once('"')?.0));
         let name = attribute("name").unwrap_or_default();
-        let is_choice = matches!(attribute("type").as_deref(), Some("radio" | "checkbox"));
+        let is_choice = tag.contains("type=\"radio\"") || tag.contains("type=\"checkbox\"");
         match tag.split_whitespace().next() {
             Some("input") if !is_choice || tag.ends_with(" checked") => {
                 fields.extend(attribute("value").map(|value| (name, value)));
