@@ -123,7 +123,7 @@ pub async fn resume(
     key: OptionalIdempotencyKey,
 ) -> Result<ApiResponse<api::DiscountCode>, Problem> {
     let id = id.parse().map_err(|_| problem(Rejection::NotFound))?;
-    state.require(Feature::PausedCodes)?;
+    state.require(livedrop_domain::Feature::PausedCodes)?;
 
     let (code, commit) = key.propose(&state, &context, creator_id, discounts::ResumeCode { id, creator_id }).await?;
     Ok(ApiResponse::ok(&shape(&code, state.now())).at(commit))
