@@ -80,6 +80,8 @@ pub fn rows(view: &MemView) -> BTreeMap<Vec<u8>, Vec<u8>> {
             keys::EVENT_LOG | keys::SALE_CHANGE => continue,
             // An entry stores one former name, however often it renames.
             keys::FORMER_CREATOR_NAME | keys::FORMER_SELLER => continue,
+            // It sums the sizes of rows that have log indices, or that an entry stores once.
+            keys::STORED_BYTES => continue,
             keys::HOLD_DUE | keys::IDEMPOTENCY_EXPIRY | keys::WEBHOOK_EXPIRY => &key[..9],
             keys::SESSION_EXPIRY | keys::NOTIFICATION_EXPIRY | keys::MAIL_EXPIRY => &key[..9],
             keys::SANDBOX_LEDGER => &key[..1],
