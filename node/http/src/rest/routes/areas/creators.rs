@@ -48,8 +48,7 @@ pub fn register(registry: &mut Registry) {
     routes
         .add::<op::SetOwnTerms, _>(own_terms::set)
         .body_limit(BodyLimit::Terms)
-        .rejects(&[&INVALID_REQUEST])
-        .rejects_if(&WRONG_STATUS, "not all nodes are upgraded.");
+        .rejects(&[&INVALID_REQUEST, &QUOTA_REACHED]);
 
     let mut routes = registry.of(Component::Follows);
     routes.add::<op::ListFollowers, _>(follows::followers).cors_any_origin().rejects(&[&NOT_FOUND]);

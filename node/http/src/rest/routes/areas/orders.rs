@@ -66,7 +66,10 @@ pub fn register(registry: &mut Registry) {
         .scope(Right::Buy)
         .site_keys()
         .rejects(&[&NOT_FOUND, &WRONG_STATUS, &HOLD_ENDED]);
-    routes.add::<op::CreateDiscountCode, _>(discount_codes::create).scope(Right::Sell).rejects(&[&INVALID_REQUEST]);
+    routes
+        .add::<op::CreateDiscountCode, _>(discount_codes::create)
+        .scope(Right::Sell)
+        .rejects(&[&INVALID_REQUEST, &QUOTA_REACHED]);
     routes.add::<op::QuoteDiscountCode, _>(discount_codes::quote).scope(Right::Sell).rejects(&[&INVALID_REQUEST]);
     routes.add::<op::ListDiscountCodes, _>(discount_codes::list).scope(Right::Sell);
     routes.add::<op::EndDiscountCode, _>(discount_codes::end).scope(Right::Sell).rejects(&[&NOT_FOUND]);
