@@ -98,7 +98,7 @@ async fn the_page_of_an_order_has_the_card_field_and_its_policy() {
         let field = "data-key=\"pk_test_1\" data-currency=\"eur\"";
         assert!(page.text.contains("data-amount=\"4900\""), "{}", page.text);
         assert!(page.text.contains(field) && page.text.contains(&format!("src=\"{script}\"")), "{}", page.text);
-        assert!(page.text.contains("<noscript>\n<p class=\"notice\">Paying by card needs JavaScript"), "{}", page.text);
+        assert!(page.text.contains("<noscript>\n<p class=\"notice\">Paying needs JavaScript"), "{}", page.text);
         let policy = page.header(header::CONTENT_SECURITY_POLICY);
         assert!(policy.contains(sources) && !policy.contains("unsafe"), "{policy}");
         let link = if stripe_url == double { "" } else { " https://link.com https://*.link.com" };

@@ -1,6 +1,6 @@
 //! The checkout forgets nothing: each of its buttons saves all fields, and the code of a link travels with its buyer.
 
-use livedrop_test_shop::{PASSWORD, Shop, email, euros};
+use livedrop_test_shop::{Fault, PASSWORD, Shop, email, euros};
 use serde_json::{Value, json};
 
 use super::browser::{Browser, PageResponse};
@@ -122,7 +122,8 @@ async fn what_she_has_typed_as_a_guest_does_not_change_the_address_of_her_accoun
 
     assert_has(&otto.page().await.text, &[&format!("value=\"{address}\"")]);
     otto.press_on(&shown, "lines", &[("email", "other@demo.example"), ("more", "")]).await;
-    assert_eq!(shop.get("otto", "/v1/me").await["email"], address);
+    let account = otto.browser.get("/account").await.text;
+    assert!(account.contains(&address) && !account.contains("other@demo.example"), "{account}");
 }
 
 #[tokio::test]
@@ -155,15 +156,13 @@ async fn pay_shows_the_total_of_a_typed_code_and_charges_nothing_beside_a_wrong_
 }
 
 #[tokio::test]
-async fn a_throttled_code_says_how_long_to_wait_and_is_not_paid_in_full() {
+async fn a_throttled_code_stays_in_its_field_and_is_not_paid_in_full() {
     let shop = shop().await;
     let mut kim = Buyer::new(stranger(&shop)).await;
-    for guess in 0..20 {
-        kim.press("discount", &[("discount_code", &format!("WRONG{guess}"))]).await;
-    }
+    shop.inject(Fault::Refuse(429, "too_many_requests").on(&format!("PUT /v1{}/discount_code", kim.url)));
 
     let refused = kim.press("pay", &[&WHOLE[..], &[("discount_code", "TEN")]].concat()).await;
-    assert_has(&refused.text, &["Try again in", "value=\"TEN\"", "You have not been charged"]);
+    assert_has(&refused.text, &["value=\"TEN\"", "You have not been charged"]);
     assert_eq!(kim.state(&shop).await, json!(["reserved", 5_400]));
 }
 

@@ -45,6 +45,11 @@ fn from_shelf(items: Vec<NewItem>) -> Option<Box<ShelfUse>> {
     Some(Box::new(ShelfUse { from_shelf: items, ..ShelfUse::default() }))
 }
 
+/// Its units are new, whatever is on the shelf.
+fn newly_made(n: u128, stock: u64) -> Schedule {
+    Schedule { shelf: from_shelf(units(0)), ..plain(n, stock) }
+}
+
 fn rerun(n: u128, stock: u64) -> Schedule {
     Schedule { units_from: Some(Box::new(UnitsFrom { drop_id: FIRST, items: units(stock) })), ..plain(n, stock) }
 }
@@ -152,10 +157,10 @@ fn second_device_cannot_take_the_same_units() {
 }
 
 #[test]
-fn plain_stock_is_new_and_moved_units_are_not() {
+fn stock_that_takes_nothing_from_the_shelf_is_new_and_moved_units_are_not() {
     let mut machine = shop(plain(1, 6));
     end(&mut machine, 1);
-    machine.run(plain(2, 10)).unwrap();
+    machine.run(newly_made(2, 10)).unwrap();
     machine.run(rerun(3, 4)).unwrap();
     assert_eq!(counts(&machine), "2 on the shelf, 14 available");
 }
@@ -388,7 +393,8 @@ fn swap_takes_its_unit_from_a_later_drop() {
     machine.place_sku(1, 1, Some("M"), 1).unwrap();
     charge(&mut machine, 1, 1);
     end(&mut machine, 1);
-    machine.run(Schedule { items: sizes(4), shelf: from_shelf(sizes(4).split_off(1)), ..drop(2) }).unwrap();
+    let only_large = vec![NewItem { sku: "M".into(), stock: 0 }, NewItem { sku: "L".into(), stock: 4 }];
+    machine.run(Schedule { items: sizes(4), shelf: from_shelf(only_large), ..drop(2) }).unwrap();
     let first = drops::get(&machine.view, FIRST).unwrap().unwrap();
     assert_eq!(leftovers(&machine.view, &first).unwrap(), [3, 0]);
     assert_eq!(units_elsewhere(&machine.view, &first).unwrap(), [4, 4]);
@@ -412,7 +418,7 @@ fn leftovers_of_more_drops_than_one_entry_changes_are_taken_once() {
     end(&mut machine, 1);
     let runs = DROPS_MAX as u64 + 1;
     for n in 2..=u128::from(runs) {
-        machine.run(plain(n, 2)).unwrap();
+        machine.run(newly_made(n, 2)).unwrap();
         end(&mut machine, n);
     }
 

@@ -90,10 +90,13 @@ fn the_full_price_is_charged_after_an_end_only_if_it_is_expected() {
 }
 
 #[test]
-fn a_waiting_code_outlasts_a_failed_payment_and_counts_no_card() {
+fn a_waiting_code_outlasts_a_failed_payment_and_counts_no_customer() {
     let mut machine = shop(CodeTerms { minimum: Some(euros(3_000)), is_once_per_customer: true, ..tenth() });
     want(&mut machine, 1, 1, &["a"]);
-    assert_eq!(pay_with(&mut machine, 1, "visa"), None);
+    assert_eq!(pay_amount(&mut machine, 1, 1_000), Ok(()));
+    machine.report(1, Outcome::Created { intent_id: "pi_1".into() }).expect("the attempt is current");
+    assert!(machine.order(1).discount.expect("it has a code").customers.is_empty());
+
     want(&mut machine, 2, 4, &["c"]);
     assert_eq!(pay_with(&mut machine, 2, "visa"), None);
 

@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::operating::restore_marker::{self, RestoreMarker};
-use crate::selling::drops::{Status, UnitsFrom};
+use crate::selling::drops::{ShelfUse, Status, UnitsFrom};
 
 const RERUN: DropId = DropId::from_u128(3);
 
@@ -60,7 +60,8 @@ fn a_rerun_takes_what_is_left_once() {
     for wrong in [taking(EARLY, 1), taking(MAIN, 0), taking(MAIN, 4), taking(DropId::from_u128(9), 1)] {
         assert_eq!(machine.run(rerun(3, 3, wrong)), Err(Rejection::BadSource.into()));
     }
-    machine.run(rerun(3, 10, taking(MAIN, 3))).unwrap();
+    let rest_is_new = Some(Box::new(ShelfUse { from_shelf: items(&[("s", 0)]), ..ShelfUse::default() }));
+    machine.run(Schedule { shelf: rest_is_new, ..rerun(3, 10, taking(MAIN, 3)) }).unwrap();
     assert_eq!([EARLY, MAIN, RERUN].map(|id| counts(&machine, id)[0]), [(0, 0), (1, 1), (10, 10)]);
     let gone = Rejection::UnitsGone { sku: "s".into(), left: 1, moved_to: Some(RERUN) };
     assert_eq!(machine.run(rerun(4, 3, taking(MAIN, 3))), Err(gone.into()));
