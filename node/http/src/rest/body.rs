@@ -357,7 +357,7 @@ mod tests {
 
     #[test]
     fn a_list_is_rejected_where_an_object_is_expected() {
-        let whole = wrong(r#"["prd_1",null,null,null,null,null,null,null,null,null,5]"#);
+        let whole = wrong(r#"["prd_1",null,null,null,null,null,null,null,null,null,null,5]"#);
         assert_eq!((whole.0, &whole.1[..]), (422, ""));
         let deep = wrong(
             r#"{"product_id":"p","items":[{"sku":"a","stock":1},["b",1,null,false,false,false,null,null,null,false,null,null,null,null,false,false,null]]}"#,

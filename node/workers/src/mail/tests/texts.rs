@@ -312,12 +312,9 @@ fn seller_and_buyer_are_told_of_a_cancelled_refund() {
     let id = MailId::of_event(backend.now(), (1, 0));
     let written = |kind, account_id| text(&backend, &Mail { id, ..mail(kind, account_id, Some(order_id)) }).unwrap();
     let to_seller = written(Kind::PaymentAccount, CREATOR);
-    assert!(
-        to_seller.contains("€10.00 was cancelled at Stripe") && to_seller.contains("refund it again"),
-        "{to_seller}"
-    );
+    assert!(to_seller.contains("€10 was cancelled at Stripe") && to_seller.contains("refund it again"), "{to_seller}");
     let to_buyer = written(Kind::Refunded, buyer(1));
-    assert!(to_buyer.contains("€10.00 for this order was cancelled"), "{to_buyer}");
+    assert!(to_buyer.contains("€10 for this order was cancelled"), "{to_buyer}");
 }
 
 #[test]
