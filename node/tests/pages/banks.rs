@@ -166,7 +166,10 @@ async fn a_method_that_does_not_fit_is_explained_and_the_hold_stays() {
         (json!({"payment_methods": ["card"]}), "does not offer that way to pay"),
         (json!({"payment_methods": ["ideal"]}), "does not offer that way to pay"),
         (json!({"payment_methods": ["all"], "price": euros(9_000_000)}), "too low or too high"),
-        (json!({"payment_methods": ["all"], "methods_despite_card_limit": false}), "only be paid by card"),
+        (
+            json!({"payment_methods": ["all"], "limit_per_card": true, "methods_despite_card_limit": false}),
+            "only be paid by card",
+        ),
     ] {
         let (_, mut ada) = reserved_with(terms).await;
         assert!(!ada.get(PAGE).await.text.contains("pm_bank_klarna"), "{reason}");

@@ -122,8 +122,8 @@ async fn what_she_has_typed_as_a_guest_does_not_change_the_address_of_her_accoun
 
     assert_has(&otto.page().await.text, &[&format!("value=\"{address}\"")]);
     otto.press_on(&shown, "lines", &[("email", "other@demo.example"), ("more", "")]).await;
-    let account = otto.browser.get("/account").await.text;
-    assert!(account.contains(&address) && !account.contains("other@demo.example"), "{account}");
+    shop.sign_in("otto").await;
+    assert_eq!(shop.get("otto", "/v1/me").await["email"], address);
 }
 
 #[tokio::test]

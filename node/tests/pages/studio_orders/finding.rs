@@ -81,7 +81,7 @@ async fn an_order_is_found_by_what_people_paste() {
 async fn filters_and_exports_have_the_date_of_the_receipt() {
     let (shop, _) = shop_that_ships().await;
     for (drop, zone) in [("east", "Pacific/Auckland"), ("west", "Pacific/Honolulu")] {
-        let terms = json!({"starts_at": format!("2026-11-01T00:00[{zone}]"), "ends_at": null, "per_customer_limit": 2});
+        let terms = json!({"time_zone": zone, "ends_at": null, "per_customer_limit": 2});
         add_drop(&shop, drop, "Print", terms).await;
     }
     // This puts her books on the clocks of Honolulu. Otherwise her December would be closed by the next sale.
