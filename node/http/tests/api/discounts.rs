@@ -1,8 +1,9 @@
 //! Tests of discount codes. The random test checks their amounts.
 
+use livedrop_http::limits::{Options as CallerOptions, Rate};
 use serde_json::{Value, json};
 
-use crate::fixture::{Shop, TestResponse, euros, items};
+use crate::fixture::{Shop, TestResponse, caller_limits, euros, items, with_mail};
 
 /// The address of many people.
 const CROWD: &str = "192.0.2.7";
@@ -104,13 +105,15 @@ async fn guesses_are_limited_and_a_right_code_does_not_reset_them() {
 
 #[tokio::test]
 async fn wrong_codes_keep_nobody_on_their_network_from_signing_in() {
-    let shop = Shop::with_mail().await.with_drop(json!({"stock": 999})).await;
+    let failures_per_address = Rate { per_minute: 1, burst: 5 };
+    let (node, _outbox) = with_mail(CallerOptions { failures_per_address, ..caller_limits() });
+    let shop = Shop::selling(node, json!({"stock": 999})).await;
     let sign_in = async || {
         let wrong = json!({"email": "nobody@example.com", "password": "not the password"});
         shop.node.post("/v1/sessions", wrong).with_peer(CROWD).send().await
     };
 
-    for guesser in 0..500 {
+    for guesser in 0..10 {
         let name = format!("guesser{guesser}");
         let buyer = shop.node.account(&name, "buyer").await;
         let order_id = shop.node.buy(&buyer, &shop.drop, 1, &name).send().await.expect(201).text_at("id");

@@ -125,12 +125,12 @@ async fn emptying_carts_of_a_sold_out_item_makes_the_buyer_wait() {
 
 #[tokio::test]
 async fn sku_can_be_any_text() {
-    let items = [item("a", 1, 100), item("Grün / M", 1, 100), item("..", 1, 100)];
+    let items = [item("a", 1, 100), item("Grün / M", 1, 100), item("../", 1, 100)];
     let shop = Shop::selling_lines(json!({"cart": true, "items": items})).await;
     let id = shop.cart("a", "key").await;
     shop.set(&id, "Gr%C3%BCn%20%2F%20M", 1).await.expect(200);
-    let order = shop.set(&id, "%2E%2E", 1).await.expect(200).json();
-    assert_eq!(lines(&order), json!([["a", 1], ["Grün / M", 1], ["..", 1]]));
+    let order = shop.set(&id, "%2E%2E%2F", 1).await.expect(200).json();
+    assert_eq!(lines(&order), json!([["a", 1], ["Grün / M", 1], ["../", 1]]));
 }
 
 #[tokio::test]

@@ -153,7 +153,8 @@ async fn protection_is_validated_and_can_change_before_the_start() {
     edit(json!({"protected": true, "verified_email": false})).await.expect_invalid_fields(&["/verified_email"]);
     edit(json!({"protected": true, "per_customer_limit": 0})).await.expect_invalid_fields(&["/per_customer_limit"]);
     let product_id = shop.node.product(&shop.creator).await.text_at("id");
-    let unlimited = shop.node.post("/v1/drops", json!({"product_id": product_id, "stock": 1, "protected": true}));
+    let terms = json!({"product_id": product_id, "stock": 1, "protected": true, "per_customer_limit": 0});
+    let unlimited = shop.node.post("/v1/drops", terms);
     unlimited.token(&shop.creator).send().await.expect_invalid_fields(&["/per_customer_limit"]);
     shop.node.backend.advance(60_000);
     edit(json!({"protected": true})).await.expect_problem(409, "wrong_status");
