@@ -11,7 +11,7 @@
 //!
 //! Removed items, new required inputs and new values of response enums fail the tests; other additions pass. At a release,
 //! delete the folder, and `UPDATE_RELEASED=VERSION cargo nextest run released` writes the new one. Its files never change,
-//! except to remove something on purpose, for which the changelog must have an upgrade step.
+//! except to break something on purpose, for which the changelog must have an upgrade step.
 
 mod commands;
 mod configuration;
