@@ -88,6 +88,6 @@ discounts-all-in-carts = Tout est dans des paniers
 discounts-used-up = Épuisé
 discounts-ended = Terminé
 discounts-paused = En pause
-discounts-paused-by-restore = La boutique a été restaurée à partir d'une sauvegarde ou d'une ancienne copie de ses données : vos codes sont en pause, et leurs dernières utilisations peuvent manquer. Reprenez ceux qui doivent rester valables, et terminez ceux que vous aviez terminés ou qui étaient épuisés.
+discounts-paused-by-restore = La boutique a été restaurée à partir d'une sauvegarde ou d'une ancienne copie de ses données : vos codes sont en pause, et leurs dernières utilisations peuvent manquer. Reprenez ceux qui doivent rester valables, et terminez ceux que vous aviez terminés ou qui étaient épuisés.
 discounts-end = Terminer
 discounts-end-question = Terminer { $code } ? Les acheteurs qui l'ont dans leur panier ne pourront plus payer avec.
