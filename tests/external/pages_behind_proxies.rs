@@ -32,7 +32,7 @@ struct Visitor {
 }
 
 const VISITORS: [Visitor; 4] = [
-    Visitor { account: None, reaches: "/sign-up" },
+    Visitor { account: None, reaches: "/sign-up?nextID" },
     Visitor { account: Some(("ada@demo.example", "demo-willow-teapot-7")), reaches: "/settings/sessions" },
     Visitor { account: Some(("nora@demo.example", "demo-harbor-atelier-7")), reaches: "/studio/orders/ID" },
     Visitor { account: Some(("operator@demo.example", "demo-lantern-keeper-7")), reaches: "/ops/cluster" },
