@@ -104,7 +104,8 @@ impl Visit<'_> {
             paths.extend(location.filter(|location| location.starts_with('/')).map(str::to_owned));
             let is_page =
                 response.headers().get(CONTENT_TYPE).is_some_and(|it| it.as_bytes().starts_with(b"text/html"));
-            if !is_page || path.starts_with("/v1/") {
+            // The API and its documentation know nothing of a browser's session.
+            if !is_page || path.starts_with("/v1/") || path.starts_with("/docs/") {
                 continue;
             }
             let html = response.text().await?;
