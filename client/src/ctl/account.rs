@@ -104,8 +104,8 @@ pub struct CreateAccountArgs {
     /// The email address
     #[arg(long)]
     email: String,
-    /// The name that others see [default: the part of the email address before the @]
-    #[arg(long)]
+    /// The name that others see; required for a creator, whose name is public [default: the part of the email address before the @]
+    #[arg(long, required_if_eq("role", "creator"))]
     display_name: Option<String>,
     /// The role
     #[arg(long, default_value = "buyer")]
@@ -372,6 +372,7 @@ fn show_admin_account(context: &Context, account: &AdminAccount) -> Result<(), C
         ("disabled at", account.disabled_at.clone().unwrap_or_else(|| "-".to_owned())),
     ];
     fields.extend(account.closed_at.iter().map(|at| ("closed at", at.clone())));
+    fields.extend(account.email_blocked_at.iter().map(|at| ("email blocked at", at.clone())));
     Ok(context.output.record(account, fields)?)
 }
 
