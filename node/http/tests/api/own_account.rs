@@ -293,6 +293,7 @@ async fn the_data_of_an_account_is_one_document_without_that_of_others() {
         "email_shares",
         "notifications",
         "orders",
+        "places",
     ];
     of_all.sort();
     assert_eq!(names(&data), of_all);

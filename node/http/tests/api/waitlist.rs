@@ -63,6 +63,15 @@ async fn a_waiting_account_sees_its_position_and_offer() {
 }
 
 #[tokio::test]
+async fn the_data_of_an_account_has_its_places() {
+    let (node, drop, _) = sold_out().await;
+    let bob = node.account("bob", "buyer").await;
+    let place = join(&node, &drop, &bob).await;
+    let data = node.get("/v1/me/data").token(&bob).send().await.expect(200).json();
+    assert_eq!(data["places"], json!([{"drop_id": drop, "waitlist": place}]));
+}
+
+#[tokio::test]
 async fn leaving_the_waitlist_is_idempotent() {
     let (node, drop, _) = sold_out().await;
     let bob = node.account("bob", "buyer").await;

@@ -219,10 +219,10 @@ operations! {
     /// Download the caller's data.
     ///
     /// One object: `account`, `sessions`, `api_keys`, `sign_in_methods`, `channels`, `push_subscriptions`,
-    /// `notification_preferences`, `following`, `notifications` and `orders`, each with its address and its shipments; for
-    /// creators also `sites`, `profile`, `seller_details`, `drop_defaults`, `payments`, `products`, `drops`, `payouts`,
+    /// `notification_preferences`, `following`, `notifications`, `orders` (each with its address and its shipments) and
+    /// `places` (each with a `drop_id`, and the caller's `waitlist` place or `entry` there); for creators also
+    /// `sites`, `profile`, `seller_details`, `drop_defaults`, `payments`, `products`, `drops`, `payouts`,
     /// `seller_application`, `takedowns` and `webhook_endpoints`. All have the fields that they have elsewhere in this API.
-    /// Waitlist and draw entries are not included: `GET /v1/drops/{id}/waitlist` and `GET /v1/drops/{id}/entry` have them.
     ReadOwnData {
         GET "/v1/me/data",
         tag: "accounts",

@@ -4,7 +4,7 @@
 //! account may have any number of orders.
 
 use axum::body::to_bytes;
-use axum::extract::{FromRequestParts, State};
+use axum::extract::{FromRequestParts, Path, State};
 use axum::response::{IntoResponse, Response};
 use futures_util::FutureExt;
 use futures_util::future::BoxFuture;
@@ -12,19 +12,20 @@ use http::{HeaderMap, Request, Uri};
 use livedrop_domain::books::payments;
 use livedrop_domain::people::accounts::Role;
 use livedrop_domain::selling::orders::{self, Order};
-use livedrop_domain::selling::{shipping, withdrawals};
-use livedrop_domain::{FatalError, OrderId, View};
+use livedrop_domain::selling::{self, shipping, withdrawals};
+use livedrop_domain::{DropId, FatalError, OrderId, View};
 use livedrop_proto::rest;
 use livedrop_proto::rest::List;
 use livedrop_proto::rest::delivery as api;
 use livedrop_proto::rest::list::LIMIT_MAX;
 use serde::Serialize;
+use serde_json::Value;
 use serde_json::value::RawValue;
 
 use super::delivery::recipient::Recipient;
 use super::{
-    accounts, api_keys, drops, follows, inbox, messaging, own_account, products, profiles, second_factor,
-    seller_details, webhooks,
+    accounts, api_keys, draws, drops, follows, inbox, messaging, own_account, products, profiles, second_factor,
+    seller_details, waitlist, webhooks,
 };
 use crate::auth::Identity;
 use crate::rest::AppState;
@@ -46,7 +47,7 @@ fn untyped<T>(
 }
 
 /// The parts of the document by their names.
-static PARTS: [(&str, Read); 25] = [
+static PARTS: [(&str, Read); 26] = [
     ("account", |call| untyped(accounts::me(call.state(), call.caller(), HeaderMap::new()))),
     ("sessions", |call| {
         untyped(async move { own_account::sessions(call.state(), call.caller(), call.page().await?).await })
@@ -66,6 +67,7 @@ static PARTS: [(&str, Read); 25] = [
         untyped(async move { inbox::list(call.state(), call.caller(), call.page().await?).await })
     }),
     ("orders", |call| untyped(own_orders(call))),
+    ("places", |call| untyped(own_places(call))),
     ("sites", |call| untyped(api_keys::sites(call.state(), call.seller(), HeaderMap::new()))),
     ("profile", |call| untyped(profiles::read(call.state(), call.seller(), HeaderMap::new()))),
     ("look", |call| untyped(super::look::read(call.state(), call.seller(), HeaderMap::new()))),
@@ -97,7 +99,7 @@ static PARTS: [(&str, Read); 25] = [
     ("webhook_endpoints", |call| untyped(webhooks::list(call.state(), call.seller(), call.caller(), HeaderMap::new()))),
 ];
 /// The number of parts that every account has. The others are those of creators.
-const PARTS_OF_ALL: usize = 11;
+const PARTS_OF_ALL: usize = 12;
 
 /// Download the caller's data.
 pub async fn read(State(state): State<AppState>, caller: Caller) -> Result<ApiResponse<serde_json::Value>, Problem> {
@@ -252,4 +254,62 @@ async fn own_orders(call: InternalCall) -> Result<ApiResponse<List<OwnOrder>>, P
         found.push((order.id, own));
     }
     Ok(paged.respond(found).at(read.index))
+}
+
+/// What the caller waits for in one drop.
+#[derive(Serialize)]
+struct OwnPlace {
+    drop_id: String,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    waitlist: Option<Value>,
+    /// In its waiting room or its draw.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    entry: Option<Value>,
+}
+
+/// The caller's places in a page of all drops. They are stored by drop, so that a rush writes no index by account.
+async fn own_places(call: InternalCall) -> Result<ApiResponse<List<OwnPlace>>, Problem> {
+    let account = call.identity.account_id;
+    let paged = call.page::<DropId>().await?;
+    // A shop without this key has had no entry.
+    let key = call.state.statement_key().ok();
+    let get = |view: &dyn View| {
+        let all = selling::drops::list_after(view, paged.request.after, paged.request.limit)?;
+        let mut found = Vec::new();
+        for drop in &all {
+            let alias = key.as_ref().map(|key| key.alias(drop.id, account));
+            let entrant = alias.map(|alias| selling::draws::entrant(view, drop.id, alias)).transpose()?.flatten();
+            if entrant.is_some() || selling::waitlist::list_of(view, drop.id, account)?.is_some() {
+                found.push((drop.id.to_string(), entrant.is_some()));
+            }
+        }
+        Ok((found, all.last().map(|drop| drop.id)))
+    };
+    let (found, last) = paged.read(&call.state, get).await?.value;
+
+    let mut places = Vec::new();
+    for (drop_id, has_entered) in found {
+        let path = || Path(drop_id.clone());
+        let waiting = waitlist::read(call.state(), call.caller(), path(), Uri::default(), HeaderMap::new());
+        let waitlist = json_if_found(waiting.await).await?;
+        let mut entry = None;
+        if has_entered {
+            let entered = draws::read(call.state(), call.caller(), path(), Uri::default(), HeaderMap::new());
+            entry = json_if_found(entered.await).await?;
+        }
+        if waitlist.is_some() || entry.is_some() {
+            places.push(OwnPlace { drop_id, waitlist, entry });
+        }
+    }
+    Ok(paged.respond_until(places, last))
+}
+
+async fn json_if_found<T>(response: Result<ApiResponse<T>, Problem>) -> Result<Option<Value>, Problem> {
+    let body = match response {
+        Ok(response) => response.into_response().into_body(),
+        Err(problem) if problem.code().name == rest::problem::code::NOT_FOUND => return Ok(None),
+        Err(problem) => return Err(problem),
+    };
+    let bytes = to_bytes(body, usize::MAX).await.expect("the body is in memory");
+    Ok(Some(serde_json::from_slice(&bytes).expect("the body is JSON")))
 }
