@@ -10,6 +10,7 @@ mod connections;
 mod encryption;
 mod message;
 mod offers;
+mod retries;
 mod sender;
 #[cfg(test)]
 pub(crate) mod testing;

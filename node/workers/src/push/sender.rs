@@ -19,7 +19,7 @@ use livedrop_telemetry::{FREQUENT, Meter};
 use quick_cache::sync::Cache;
 use reqwest::Url;
 use tokio::runtime::{Builder, Handle, Runtime};
-use tokio::sync::{Semaphore, oneshot};
+use tokio::sync::{Semaphore, SemaphorePermit, oneshot};
 use tokio::task::JoinSet;
 use tokio::time::{Instant, sleep, sleep_until, timeout};
 use tokio_util::task::AbortOnDropHandle;
@@ -49,8 +49,10 @@ const PAUSE_MAX: Duration = Duration::from_secs(30);
 const REFUSALS_MAX: u32 = 10;
 /// A range waits no longer than this for services that pause, so that each of its devices is tried.
 const PATIENCE: Duration = Duration::from_secs(30);
-/// How often a push is sent while its service asks for a pause, has a fault or cannot be reached.
+/// How often a push is sent in a row while its service asks for a pause, has a fault or cannot be reached.
 const TRIES: usize = 2;
+/// So many pushes may wait for a later try, in some 30 MB.
+const DEFERRED_MAX: usize = 100_000;
 /// How long a token is used. It is valid for twice as long.
 const TOKEN_USE: Duration = Duration::from_secs(6 * 60 * 60);
 /// Browsers use a handful of push services, but anybody can name another host.
@@ -70,6 +72,8 @@ struct Inner {
     prepared: PreparedKeys,
     requests: Semaphore,
     slow_requests: Semaphore,
+    /// A permit for each push that waits for a later try.
+    deferred: Semaphore,
     /// By origin.
     services: Cache<String, Arc<PushService>>,
 }
@@ -96,6 +100,8 @@ pub struct Report {
     /// With those that are gone.
     pub failed: u32,
     pub gone: Vec<GoneDevice>,
+    /// Those whose service was busy, had a fault or did not respond. They are worth another try.
+    pub deferred: Vec<(AccountId, Device)>,
 }
 
 /// The results of a range, once there are all.
@@ -106,6 +112,7 @@ enum Outcome {
     Sent,
     /// The device will never get a push again.
     Gone,
+    Deferred,
     Failed,
 }
 
@@ -120,6 +127,7 @@ impl PushSender {
             prepared: PreparedKeys::default(),
             requests: Semaphore::new(REQUESTS_MAX),
             slow_requests: Semaphore::new(REQUESTS_MAX),
+            deferred: Semaphore::new(DEFERRED_MAX),
             services: Cache::new(SERVICES_KEPT),
         };
         Ok(PushSender { inner: Arc::new(inner), thread: Arc::new(PushThread::start()?) })
@@ -147,6 +155,11 @@ impl PushSender {
         // It says so by dropping its half.
         is_nearly_done.await.ok();
         sending
+    }
+
+    /// Room for so many pushes that wait for a later try, if there is any.
+    pub(super) fn room_for_deferred(&self, pushes: usize) -> Option<SemaphorePermit<'_>> {
+        self.inner.deferred.try_acquire_many(u32::try_from(pushes).ok()?).ok()
     }
 
     /// Does most of the work of the next pushes to these devices.
@@ -179,36 +192,47 @@ fn log_failure(service: &PushService, answer: &Result<Answer, NoAnswer>) {
 
 impl Inner {
     async fn send_all(self: Arc<Self>, keys: Arc<Keys>, pushes: Vec<Push>, nearly_done: oneshot::Sender<()>) -> Report {
-        let (recipients, mut report, mut sending) = (pushes.len() as u32, Report::default(), JoinSet::new());
-        let (latest, mut nearly_done) = (Instant::now() + PATIENCE, Some(nearly_done));
-        for (account_id, device, message) in pushes {
-            let (inner, keys) = (self.clone(), keys.clone());
-            sending.spawn(
-                async move { (inner.send(&keys, &device, &message, latest).await, account_id, device) }
-                    .metered_as_caller(),
-            );
+        let pushes = Arc::new(pushes);
+        let latest = Instant::now() + PATIENCE;
+        let mut sending = JoinSet::new();
+        for number in 0..pushes.len() {
+            let (inner, keys, pushes) = (self.clone(), keys.clone(), pushes.clone());
+            let send = async move {
+                let (_, device, message) = &pushes[number];
+                (number, inner.send(&keys, device, message, latest).await)
+            };
+            sending.spawn(send.metered_as_caller());
         }
+
+        // A push without a result in time is worth another try.
+        let mut outcomes = vec![Outcome::Deferred; pushes.len()];
+        let mut nearly_done = Some(nearly_done);
         let results = async {
             loop {
                 if sending.len() <= LAST_DEVICES {
                     drop(nearly_done.take());
                 }
-                let Some(ended) = sending.join_next().await else { break };
-                match ended {
-                    Ok((Outcome::Sent, ..)) => report.sent += 1,
-                    Ok((Outcome::Gone, account_id, device)) => {
-                        report.gone.push(GoneDevice { account_id, device: device.id() });
-                    }
-                    Ok((Outcome::Failed, ..)) | Err(_) => {}
-                }
+                let Some(Ok((number, outcome))) = sending.join_next().await else { break };
+                outcomes[number] = outcome;
             }
         };
         timeout(RANGE_TIMEOUT, results).await.ok();
-        report.failed = recipients - report.sent;
+
+        let mut report = Report::default();
+        for ((account_id, device, _), outcome) in pushes.iter().zip(outcomes) {
+            match outcome {
+                Outcome::Sent => report.sent += 1,
+                Outcome::Gone => report.gone.push(GoneDevice { account_id: *account_id, device: device.id() }),
+                Outcome::Deferred => report.deferred.push((*account_id, device.clone())),
+                Outcome::Failed => report.failed += 1,
+            }
+        }
         let gone = report.gone.len() as u32;
-        for (result, count) in [("sent", report.sent), ("gone", gone), ("failed", report.failed - gone)] {
+        let later = report.deferred.len() as u32;
+        for (result, count) in [("sent", report.sent), ("gone", gone), ("later", later), ("failed", report.failed)] {
             metrics::counter!("livedrop_push_total", "result" => result).increment(count.into());
         }
+        report.failed += gone;
         report
     }
 
@@ -231,7 +255,9 @@ impl Inner {
                 // Microsoft throttles with 406.
                 Ok(Answer { status: 406 | 429 | 500..=599, retry_after, .. }) => service.refuse(retry_after),
                 Err(NoAnswer { is_unsent: true, .. }) => service.refuse(None),
-                _ => return Outcome::Failed,
+                // It may have arrived, but a device shows a second one with the same tag in place of the first.
+                Err(_) => return Outcome::Deferred,
+                Ok(_) => return Outcome::Failed,
             };
             if tries_left > 0 {
                 // Others take its place meanwhile.
@@ -240,7 +266,7 @@ impl Inner {
                 place = service.requests.acquire().await;
             }
         }
-        Outcome::Failed
+        Outcome::Deferred
     }
 
     async fn test(&self, keys: &Keys, device: &Device, message: &Message) -> PushTest {

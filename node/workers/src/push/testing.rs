@@ -33,7 +33,8 @@ impl PushService {
         let received = pushes.clone();
         let answer = async move |uri: Uri, headers: HeaderMap, body: Bytes| {
             let mut received = received.lock().unwrap();
-            let is_first = received.iter().all(|(path, _, _)| path != uri.path());
+            let earlier = received.iter().filter(|(path, _, _)| path == uri.path()).count();
+            let is_first = earlier == 0;
             received.push((uri.path().to_owned(), headers, body));
             match uri.path() {
                 "/busy" if is_first => (StatusCode::TOO_MANY_REQUESTS, [("retry-after", "0")]).into_response(),
@@ -41,6 +42,7 @@ impl PushService {
                 path if path.starts_with("/later") => {
                     (StatusCode::TOO_MANY_REQUESTS, [("retry-after", "30")]).into_response()
                 }
+                "/outage" if earlier < 2 => (StatusCode::SERVICE_UNAVAILABLE, [("retry-after", "0")]).into_response(),
                 "/gone" => StatusCode::GONE.into_response(),
                 "/missing" => StatusCode::NOT_FOUND.into_response(),
                 "/broken" => StatusCode::INTERNAL_SERVER_ERROR.into_response(),

@@ -17,12 +17,11 @@ use livedrop_consensus::backend::{Backend, read_state};
 use livedrop_consensus::clock;
 use livedrop_consensus::raft::Leadership;
 use livedrop_domain::notifying::messaging::{
-    self, Advance, BATCH_MAX, Broadcast, Channel, Device, FinishedRange, Keys, Kind, MarkUnreachable, NextRange,
-    Progress, RANGES_MAX, TakenRange,
+    self, Advance, Broadcast, Channel, Device, FinishedRange, Keys, Kind, NextRange, Progress, RANGES_MAX, TakenRange,
 };
 use livedrop_domain::people::follows;
 use livedrop_domain::selling::drops::{self, Drop};
-use livedrop_domain::{AccountId, DropId, FatalError, View};
+use livedrop_domain::{AccountId, DropId, FatalError, Timestamp, View};
 use livedrop_proto::rest::cluster::NodeRole;
 use livedrop_telemetry::Meter;
 use livedrop_texts::Language;
@@ -32,6 +31,7 @@ use tokio::time::{Instant, sleep};
 use tokio_util::sync::CancellationToken;
 
 use super::message::{Message, Relevance, read_relevance};
+use super::retries::{self, Current};
 use super::sender::{PushSender, Report, Sending};
 use crate::agenda::{self, Agenda, BroadcastKey, Seen, key};
 use crate::announcements::{Subject, is_told_as_entrant};
@@ -404,15 +404,17 @@ impl PushWorker {
 
     /// Waits for the last devices of a range. Without `sending` its broadcast was outdated.
     async fn finish(self: Arc<Self>, broadcast: BroadcastKey, next: NextRange, sending: Option<Sending>) -> SentRange {
-        let Report { sent, failed, gone } = match sending {
+        let Report { sent, failed, gone, deferred } = match sending {
             Some(sending) => sending.await.unwrap_or_default(),
             None => Report::default(),
         };
-        for devices in gone.chunks(BATCH_MAX) {
-            let gone = MarkUnreachable { devices: devices.to_vec(), emails: Vec::new() };
-            // If this fails, the next push to them finds out again.
-            self.backend.propose_typed("push", gone).await.ok();
+        retries::remove_gone(&*self.backend, &gone).await;
+        if !deferred.is_empty() {
+            let write = move |view: &dyn View, account, now| write_again(view, broadcast, account, now);
+            let retrying = retries::retry(self.backend.clone(), self.sender.clone(), deferred, write);
+            tokio::spawn(retrying.metered_as_caller());
         }
+
         let unknown = next.recipients - sent - failed;
         let NextRange { node, after, .. } = next;
         SentRange { broadcast, result: FinishedRange { node, after, sent, failed, unknown, given_back: None } }
@@ -475,6 +477,21 @@ impl PushWorker {
         }
         Ok(())
     }
+}
+
+/// The push of a broadcast for one follower, at a later try.
+fn write_again(
+    view: &dyn View,
+    (drop, kind): BroadcastKey,
+    account: AccountId,
+    now: Timestamp,
+) -> Result<Current, FatalError> {
+    let Some(broadcast) = messaging::broadcast(view, drop, kind)? else { return Ok(Current::Over) };
+    let Some((account, _)) = messaging::push_recipient(view, account, &broadcast)? else { return Ok(Current::Over) };
+    if read_relevance(view, &broadcast, now)? == Relevance::NotNow {
+        return Ok(Current::NotNow);
+    }
+    Ok(Message::of_broadcast(view, &broadcast, now, language_of(&account))?.map_or(Current::Over, Current::Message))
 }
 
 impl Observed {

@@ -18,7 +18,7 @@ async fn each_answer_of_a_push_service_has_its_result() {
     without_key.p256dh = [4; 65];
     pushes.push((AccountId::from_u128(7), without_key, message.clone()));
     let report = sender().send(&Arc::new(generate_keys()), pushes).await.await.unwrap();
-    assert_eq!((report.sent, report.failed), (3, 4));
+    assert_eq!((report.sent, report.failed, report.deferred.len()), (3, 3, 1));
     let mut gone: Vec<AccountId> = report.gone.iter().map(|device| device.account_id).collect();
     gone.sort();
     assert_eq!(gone, [3, 4, 7].map(AccountId::from_u128));

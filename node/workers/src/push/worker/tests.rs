@@ -247,6 +247,18 @@ async fn a_range_does_not_wait_for_a_few_devices_of_an_earlier_one() {
 }
 
 #[tokio::test]
+async fn a_push_outlasts_an_outage_of_its_service() {
+    let service = PushService::start().await;
+    let backend = shop(&service, 1);
+    let Device { endpoint, p256dh, auth, .. } = service.device("outage");
+    backend.execute(Command::AddDevice(AddDevice { account_id: AccountId::from_u128(100), endpoint, p256dh, auth }));
+
+    let tries = |path: &str| service.pushes().iter().filter(|(own, ..)| own == path).count();
+    run_until(&backend, || (tries("/outage") == 3).then_some(())).await;
+    assert_eq!(tries("/0"), 1, "the other device has its push already");
+}
+
+#[tokio::test]
 async fn a_device_that_is_gone_is_removed() {
     let service = PushService::start().await;
     let backend = shop(&service, 1);
