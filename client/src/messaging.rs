@@ -6,8 +6,8 @@ use livedrop_proto::rest::List;
 use livedrop_proto::rest::accounts::Session;
 use livedrop_proto::rest::bounces::{BouncesReported, InvitationDelivery, ReportBounces};
 use livedrop_proto::rest::messaging::{
-    AdminMail, AlertCounts, Channels, InvitationCounts, InvitePeople, ListMail, MailRequest, MailTested, NewPassword,
-    PeopleInvited, PushDevice, PushTest, SignInByCode, TestMail,
+    AdminMail, AlertCounts, Channels, InvitationCounts, InvitePeople, ListMail, MailRequest, MailResent, MailTested,
+    NewPassword, PeopleInvited, PushDevice, PushTest, SignInByCode, TestMail, UndeliveredMail,
 };
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::webhooks::{NewWebhookEndpoint, WebhookEndpoint};
@@ -105,9 +105,19 @@ impl Client {
         Ok(self.execute(Call::new(op::ListMail::new().with_query(query.clone()))).await?.body)
     }
 
-    /// Sends a mail again. Refused with `wrong_status` while it waits or is sent.
+    /// Sends a mail again. Refused with `wrong_status` if it was sent or is being sent.
     pub async fn resend_mail(&self, id: &str) -> Result<AdminMail, Error> {
         Ok(self.execute(Call::new(op::ResendMail::new(id))).await?.body)
+    }
+
+    /// The mails that have not arrived, by cause.
+    pub async fn undelivered_mail(&self) -> Result<UndeliveredMail, Error> {
+        Ok(self.execute(Call::new(op::ReadUndeliveredMail::new())).await?.body)
+    }
+
+    /// Sends those of one cause again.
+    pub async fn resend_undelivered_mail(&self, cause: &str) -> Result<MailResent, Error> {
+        Ok(self.execute(Call::new(op::ResendUndeliveredMail::new(cause))).await?.body)
     }
 
     /// Reports email addresses that bounced, or whose owners complained.

@@ -2,7 +2,7 @@
 
 use clap::{Args, Subcommand, ValueEnum};
 use livedrop_proto::rest::bounces::{BOUNCES_MAX, BouncesReported, ReportBounces};
-use livedrop_proto::rest::messaging::{AdminMail, ListMail, MailState};
+use livedrop_proto::rest::messaging::{AdminMail, ListMail, MailCause, MailState};
 
 use super::context::Context;
 use super::error::{CommandError, Exit};
@@ -12,7 +12,13 @@ use super::paging::{PageFlags, print_next_cursor};
 pub enum Command {
     /// List emails, newest first (operators)
     List(ListMailArgs),
-    /// Resend an email that failed or whose outcome is unknown (operators)
+    /// Count the emails that have not arrived, by cause (operators)
+    Undelivered {
+        /// Send all emails of this cause again, and lift the blocks of their addresses
+        #[arg(long, value_name = "CAUSE")]
+        resend: Option<String>,
+    },
+    /// Resend an email that has not arrived, and lift the block of its address (operators)
     // The aliases are abbreviations that were unique in the release.
     #[command(aliases = ["r", "re", "res"])]
     Resend { id: String },
@@ -38,7 +44,7 @@ pub enum Command {
 
 #[derive(Debug, Args)]
 pub struct ListMailArgs {
-    /// Only emails in this state; `unknown` ones may have arrived
+    /// Only emails in this state
     #[arg(long)]
     state: Option<State>,
     #[command(flatten)]
@@ -51,7 +57,6 @@ enum State {
     Sending,
     Sent,
     Failed,
-    Unknown,
     Dropped,
 }
 
@@ -62,7 +67,6 @@ impl From<State> for MailState {
             State::Sending => MailState::Sending,
             State::Sent => MailState::Sent,
             State::Failed => MailState::Failed,
-            State::Unknown => MailState::Unknown,
             State::Dropped => MailState::Dropped,
         }
     }
@@ -71,6 +75,13 @@ impl From<State> for MailState {
 pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandError> {
     match command {
         Command::List(args) => list(context, args).await,
+        Command::Undelivered { resend: None } => list_causes(context).await,
+        Command::Undelivered { resend: Some(cause) } => {
+            let what = "the emails cannot be resent";
+            let resent = context.signed_in(what, async |client| client.resend_undelivered_mail(&cause).await).await?;
+            context.output.record(&resent, vec![("resent", resent.count.to_string())])?;
+            Ok(Exit::Ok)
+        }
         Command::Resend { id } => {
             let what = format!("the email {id} cannot be resent");
             let mail = context.signed_in(&what, async |client| client.resend_mail(&id).await).await?;
@@ -138,6 +149,20 @@ async fn list(context: &Context, ListMailArgs { state, page }: ListMailArgs) -> 
     Ok(Exit::Ok)
 }
 
+async fn list_causes(context: &Context) -> Result<Exit, CommandError> {
+    let what = "the emails cannot be counted";
+    let undelivered = context.signed_in(what, async |client| client.undelivered_mail().await).await?;
+
+    let more = if undelivered.complete { "" } else { "+" };
+    let row = |cause: &MailCause| {
+        let answer = cause.emails.first().and_then(|mail| mail.answer.clone()).unwrap_or_else(|| "-".to_owned());
+        vec![cause.id.clone(), format!("{}{more}", cause.count), cause.failed.to_string(), cause.title.clone(), answer]
+    };
+    let rows = undelivered.causes.iter().map(row).collect();
+    context.output.list(&undelivered, &["CAUSE", "EMAILS", "FAILED", "MEANING", "ANSWER"], rows)?;
+    Ok(Exit::Ok)
+}
+
 fn show(context: &Context, mail: &AdminMail) -> Result<Exit, CommandError> {
     let mut fields = vec![
         ("id", mail.id.clone()),
@@ -147,6 +172,7 @@ fn show(context: &Context, mail: &AdminMail) -> Result<Exit, CommandError> {
         ("tries", mail.tries.to_string()),
         ("created at", mail.created_at.clone()),
     ];
+    fields.extend(mail.to.iter().map(|to| ("to", to.clone())));
     fields.extend(mail.order_id.iter().map(|order| ("order", order.clone())));
     fields.extend(mail.next_try_at.iter().map(|at| ("next try at", at.clone())));
     fields.extend(mail.answer.iter().map(|answer| ("answer", answer.clone())));

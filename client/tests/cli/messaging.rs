@@ -59,8 +59,16 @@ async fn mails_are_listed_resent_and_tested() {
     let all: Value = serde_json::from_str(&all.stdout).unwrap();
     assert_eq!((all["items"].as_array().unwrap().len(), &all["next_cursor"]), (3, &Value::Null));
 
-    let resent = shell.run("mail resend msg_1 --token operator").await;
+    let twice = shell.run("mail resend msg_1 --token operator").await;
+    assert!(twice.code != 0 && twice.stderr.contains("already sent"), "{twice:?}");
+    cluster.call("", "POST /v1/sign_in_codes", json!({"email": email("ada")})).await;
+    let resent = shell.run("mail resend msg_4 --token operator").await;
     assert!(resent.code == 0 && resent.stdout.contains("pending"), "{resent:?}");
+    let causes = shell.run("mail undelivered --token operator").await;
+    assert!(causes.code == 0 && causes.stdout.contains("queued"), "{causes:?}");
+    let none = shell.run("mail undelivered --resend 451-4.3.0 --token operator -o json").await;
+    assert_eq!(serde_json::from_str::<Value>(&none.stdout).unwrap(), json!({"count": 0}), "{none:?}");
+
     let line = "mail test ada@demo.example --token operator";
     let accepted = shell.run(line).await;
     assert!(accepted.code == 0 && accepted.stdout.contains("in the outbox"), "{accepted:?}");

@@ -206,8 +206,9 @@ fn notifications() -> Routes {
         .route("/studio/webhooks/{id}", get(studio::webhooks::show_endpoint))
         .route("/studio/webhooks/{id}/{what}", post(studio::webhooks::change))
         .route("/studio/webhooks/{id}/resend/{delivery}", post(studio::webhooks::resend))
-        .route("/ops/mail", get(ops::queues::mail))
-        .route("/ops/mail/{id}/resend", post(ops::queues::resend))
+        .route("/ops/mail", get(ops::mail::show))
+        .route("/ops/mail/{id}/resend", post(ops::mail::resend))
+        .route("/ops/mail/causes/{cause}/resend", post(ops::mail::resend_all))
 }
 
 fn payments() -> Routes {
@@ -230,7 +231,7 @@ fn payments() -> Routes {
         .route("/ops/earnings/{id}/payouts/{number}/void", get(ops::earnings::back).post(ops::earnings::void_payout))
         .route("/ops/orders/{id}/refund", post(ops::orders::refund))
         .route("/ops/orders/{id}/outside-refund", post(ops::orders::record_outside_refund))
-        .route("/ops/payments", get(ops::queues::payments))
+        .route("/ops/payments", get(ops::payments::payments))
 }
 
 fn cluster() -> Routes {

@@ -196,6 +196,11 @@ pub struct AdminAccount {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(format = DateTime)]
     pub closed_at: Option<String>,
+    /// Since when its email address is blocked, because the relay has rejected it or reported a bounce. It then gets only
+    /// the links and codes that it asks for. Absent if it is not blocked.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(format = DateTime)]
+    pub email_blocked_at: Option<String>,
 }
 
 /// `PUT /v1/admin/accounts/{id}/role`.

@@ -233,7 +233,7 @@ pub struct AlertCounts {
     pub channel: String,
     pub sent: u64,
     pub failed: u64,
-    /// The connection broke before the response, so it may have arrived.
+    /// The result is not known, as for a push notification that is still being retried.
     pub unknown: u64,
     /// Whether all followers have been processed.
     pub done: bool,
@@ -251,6 +251,8 @@ pub struct AdminMail {
     pub state: MailState,
     /// `usr_…`: the recipient; for an invitation, the inviting creator.
     pub account_id: String,
+    /// That account's current email address. Absent if the email goes to another one, as an invitation does.
+    pub to: Option<String>,
     /// `ord_…`, if it is about an order.
     pub order_id: Option<String>,
     /// How many times it was tried.
@@ -274,12 +276,43 @@ pub enum MailState {
     Sending,
     /// The relay accepted it.
     Sent,
-    /// It was rejected, or all attempts failed.
+    /// It was rejected, its address is blocked, or two days of attempts have failed.
     Failed,
-    /// The connection broke after the message was sent, so it may have arrived.
-    Unknown,
     /// It was no longer needed, for example because the offer was accepted.
     Dropped,
+}
+
+/// `GET /v1/admin/mail/undelivered`: the emails that wait or have failed.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct UndeliveredMail {
+    /// Those that an operator can mend come first.
+    pub causes: Vec<MailCause>,
+    /// `false` if there are thousands, of which only some were counted.
+    pub complete: bool,
+}
+
+/// The emails that have not arrived for one reason.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct MailCause {
+    /// The relay's status codes, or `no_response`, `not_composed`, `wrong_address`, `full_mailbox` or `queued`.
+    #[schema(example = "451-4.3.0")]
+    pub id: String,
+    /// In English.
+    pub title: String,
+    pub count: u64,
+    /// How many of them are not tried again unless they are resent.
+    pub failed: u64,
+    /// Whether resending them has an effect. Those that are queued are sent as soon as possible anyway.
+    pub can_resend: bool,
+    /// The newest ten.
+    pub emails: Vec<AdminMail>,
+}
+
+/// `POST /v1/admin/mail/undelivered/{cause}/resend`.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct MailResent {
+    /// How many emails are sent again; 0 if none has this cause any more.
+    pub count: u64,
 }
 
 /// Which mails are listed.

@@ -362,19 +362,59 @@ async fn operators_see_mails_without_their_texts() {
     };
     let all = list("").await;
     assert_eq!(items(&all, "type"), ["sign_in_code", "reset_password"]);
-    assert!(!all.to_string().contains('@'), "{all}");
+    assert_eq!(items(&all, "to"), ["ada@example.com"; 2]);
     assert_eq!(items(&list("?state=pending").await, "id"), items(&all, "id"));
     assert!(items(&list("?state=sent").await, "id").is_empty());
     let first = list("?limit=1").await;
     let next = format!("?limit=1&cursor={}", first["next_cursor"].as_str().expect("there is a next page"));
     assert_eq!(items(&list(&next).await, "type"), ["reset_password"]);
     let resend = format!("/v1/admin/mail/{}/resend", items(&all, "id")[0]);
-    node.call("POST", &resend).token(OPERATOR_TOKEN).send().await.expect_problem(409, "wrong_status");
+    node.call("POST", &resend).token(OPERATOR_TOKEN).send().await.expect(202);
     let test = |to: &str| node.post("/v1/admin/mail/test", json!({"to": to})).token(OPERATOR_TOKEN).send();
     test("nowhere").await.expect_invalid_fields(&["/to"]);
     assert_eq!(test("ada@example.com").await.expect(200).json()["accepted"], json!(true));
     let outbox = node.get("/v1/outbox").send().await.expect(200).json();
     assert_eq!(items(&outbox, "to"), ["ada@example.com"]);
+}
+
+#[tokio::test]
+async fn undelivered_emails_are_counted_and_resent_by_cause() {
+    use livedrop_domain::notifying::messaging::{MailResult, MailState, RecordMail};
+
+    let (node, _outbox) = with_mail(caller_limits());
+    for name in ["ada", "ben", "cem", "dora"] {
+        node.account(name, "buyer").await;
+        node.ask("/v1/password_resets", name).await.expect(202);
+    }
+    let all = node.get("/v1/admin/mail").token(OPERATOR_TOKEN).send().await.expect(200).json();
+    let results = [
+        (MailState::Pending, "451 4.3.0 Lookup 17 has failed"),
+        (MailState::Failed, "451 4.3.0 Lookup 18 has failed"),
+        (MailState::Failed, "550 5.1.1 … unknown"),
+        (MailState::Sent, "250 2.0.0 Done"),
+    ];
+    for (id, (state, answer)) in items(&all, "id").iter().zip(results) {
+        let id = id.parse().expect("it is an id");
+        let result = MailResult { id, try_number: 1, state, retry_in_ms: 60_000, answer: Some(answer.to_owned()) };
+        node.backend.execute(RecordMail { results: vec![], begin: vec![id] });
+        node.backend.execute(RecordMail { results: vec![result], begin: vec![] });
+    }
+
+    let causes = async || {
+        let read = node.get("/v1/admin/mail/undelivered").token(OPERATOR_TOKEN).send().await.expect(200).json();
+        let summary = |cause: &serde_json::Value| json!([cause["id"], cause["count"], cause["failed"]]);
+        json!(read["causes"].as_array().expect("it is a list").iter().map(summary).collect::<Vec<_>>())
+    };
+    assert_eq!(causes().await, json!([["451-4.3.0", 2, 1], ["wrong_address", 1, 1]]));
+
+    for count in [2, 0] {
+        let resent = node.call("POST", "/v1/admin/mail/undelivered/451-4.3.0/resend").token(OPERATOR_TOKEN);
+        assert_eq!(resent.send().await.expect(202).json(), json!({ "count": count }));
+    }
+    assert_eq!(causes().await, json!([["wrong_address", 1, 1], ["queued", 2, 0]]));
+
+    let sent = format!("/v1/admin/mail/{}/resend", items(&all, "id")[3]);
+    node.call("POST", &sent).token(OPERATOR_TOKEN).send().await.expect_problem(409, "wrong_status");
 }
 
 #[tokio::test]

@@ -115,6 +115,7 @@ async fn creating_operations_accept_an_idempotency_key() {
         "/v1/picture_uploads",
         "/v1/unsubscribe/{token}",
         "/v1/admin/mail/{id}/resend",
+        "/v1/admin/mail/undelivered/{cause}/resend",
         "/v1/admin/mail/test",
         "/v1/admin/payments/self_test",
         "/v1/me/notifications/read",

@@ -26,6 +26,8 @@ struct SettingsPage {
     name: String,
     wrong_name: Option<String>,
     email: String,
+    /// Whether the relay has rejected that address.
+    is_undeliverable: bool,
     /// What was typed. Unless it was refused, a link was sent there.
     new_email: String,
     wrong_email: Option<String>,
@@ -84,6 +86,7 @@ impl SettingsPage {
             name: account.display_name.clone(),
             wrong_name: None,
             email: account.email.clone(),
+            is_undeliverable: context.api().get(op::ReadEmailStatus::new()).await?.undeliverable,
             new_email: String::new(),
             wrong_email: None,
             is_saved: false,

@@ -30,7 +30,8 @@ pub async fn load(context: &RequestContext) -> Vec<Item> {
     let problems = report.findings.into_iter().map(|finding| {
         let (label, tone) =
             if finding.status == FindingStatus::Error { ("Error", "bad") } else { ("Warning", "warning") };
-        Item { title: finding.title, label, tone, message: finding.message, path: "/ops/checklist".to_owned() }
+        let path = if finding.check == "late_mail" { "/ops/mail" } else { "/ops/checklist" };
+        Item { title: finding.title, label, tone, message: finding.message, path: path.to_owned() }
     });
     let mut items: Vec<Item> = problems.collect();
     let work = report.waiting.into_iter().flat_map(|waiting| {

@@ -36,6 +36,7 @@ settings-new-email = Neue E-Mail-Adresse
 settings-change-address = Neue Adresse verwenden
 settings-email-taken = Ein anderes Konto verwendet diese E-Mail-Adresse.
 settings-unconfirmed = Nicht bestätigt
+settings-undeliverable = E-Mails an diese Adresse konnten nicht zugestellt werden. Deshalb bekommst du keine Belege und Neuigkeiten. Bestätige oder ändere sie.
 settings-confirm = Bestätigungslink senden
 # As in English
 settings-name = Name

@@ -352,7 +352,7 @@ detail-endpoint-unknown = Vielleicht wurde der Endpunkt angelegt. Sieh in der Li
 detail-endpoints-full = Ein Creator hat höchstens { $most } Endpunkte.
 detail-endpoint-disabled = Der Endpunkt ist ausgeschaltet. Schalte ihn zuerst ein.
 detail-following-full = Ein Konto folgt höchstens { $most } Creators.
-detail-mail-state = Die Mail wird schon verschickt, oder die Einladung wurde anders beantwortet.
+detail-mail-state = Die Mail wurde oder wird schon verschickt, oder die Einladung wurde anders beantwortet.
 detail-streams-full =
     { $who ->
         [address] Für diese Adresse sind zu viele Streams offen.

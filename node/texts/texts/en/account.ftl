@@ -36,6 +36,7 @@ settings-new-email = New email address
 settings-change-address = Update email address
 settings-email-taken = Another account uses this email address.
 settings-unconfirmed = Not confirmed
+settings-undeliverable = We could not deliver email to this address, so you get no receipts or news. Confirm it, or change it.
 settings-confirm = Send confirmation link
 settings-name = Name
 settings-by-mail = Email notifications

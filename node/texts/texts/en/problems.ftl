@@ -319,7 +319,7 @@ detail-endpoint-unknown = The endpoint may have been created. List the endpoints
 detail-endpoints-full = A creator has at most { $most } endpoints.
 detail-endpoint-disabled = The endpoint is disabled. Enable it first.
 detail-following-full = An account follows at most { NUMBER($most, useGrouping: "false") } creators.
-detail-mail-state = The email is already being sent, or the invitation already has the opposite response.
+detail-mail-state = The email was already sent or is being sent, or the invitation already has the opposite response.
 detail-streams-full =
     { $who ->
         [address] Too many open streams for this IP address.

@@ -36,6 +36,7 @@ settings-new-email = Nuevo correo electrónico
 settings-change-address = Actualizar el correo
 settings-email-taken = Otra cuenta ya usa este correo electrónico.
 settings-unconfirmed = Sin confirmar
+settings-undeliverable = No hemos podido entregar correos a esta dirección, así que no recibes recibos ni novedades. Confírmala o cámbiala.
 settings-confirm = Enviar enlace de confirmación
 settings-name = Nombre
 settings-by-mail = Por correo electrónico

@@ -352,7 +352,7 @@ detail-endpoint-unknown = Puede que la dirección se haya creado. Consulta la li
 detail-endpoints-full = Un creador tiene como máximo { $most } direcciones de webhook.
 detail-endpoint-disabled = La dirección está desactivada. Actívala primero.
 detail-following-full = Una cuenta sigue como máximo a { $most } creadores.
-detail-mail-state = El correo ya se está enviando, o la invitación se respondió de otra forma.
+detail-mail-state = El correo ya se envió o se está enviando, o la invitación se respondió de otra forma.
 detail-streams-full =
     { $who ->
         [address] Hay demasiadas conexiones abiertas desde esta dirección.

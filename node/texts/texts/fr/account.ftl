@@ -36,6 +36,7 @@ settings-new-email = Nouvelle adresse e-mail
 settings-change-address = Mettre à jour l'adresse
 settings-email-taken = Un autre compte utilise cette adresse e-mail.
 settings-unconfirmed = Non confirmée
+settings-undeliverable = Nous n'avons pas pu remettre d'e-mail à cette adresse. Vous ne recevez donc ni reçus ni nouvelles. Confirmez-la ou changez-la.
 settings-confirm = Envoyer le lien de confirmation
 settings-name = Nom
 settings-by-mail = Par e-mail

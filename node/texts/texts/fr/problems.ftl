@@ -353,7 +353,7 @@ detail-endpoint-unknown = L'adresse de webhook a peut-être été ajoutée. Cons
 detail-endpoints-full = Un créateur a au plus { $most } adresses de webhook.
 detail-endpoint-disabled = L'adresse de webhook est désactivée. Activez-la d'abord.
 detail-following-full = Un compte suit au plus { $most } créateurs.
-detail-mail-state = L'e-mail est déjà en cours d'envoi, ou l'invitation a reçu une autre réponse.
+detail-mail-state = L'e-mail est déjà envoyé ou en cours d'envoi, ou l'invitation a reçu une autre réponse.
 detail-streams-full =
     { $who ->
         [address] Trop de flux sont ouverts pour cette adresse.

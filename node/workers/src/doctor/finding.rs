@@ -14,6 +14,7 @@ pub(super) enum Check {
     PaymentMethods,
     Sellers,
     Relay,
+    LateMail,
     News,
     Bucket,
     Cdn,
@@ -35,7 +36,7 @@ pub(super) enum Check {
 }
 
 /// Name and title of each check, in the order of the report.
-const NAMES: [(Check, &str, &str); 28] = [
+const NAMES: [(Check, &str, &str); 29] = [
     (Check::Restore, "restore", "Restore"),
     (Check::LostSales, "lost_sales", "Lost sales"),
     (Check::Payments, "payments", "Payments"),
@@ -46,6 +47,7 @@ const NAMES: [(Check, &str, &str); 28] = [
     (Check::PaymentMethods, "payment_methods", "Ways to pay"),
     (Check::Sellers, "sellers", "Sellers"),
     (Check::Relay, "relay", "Mail relay"),
+    (Check::LateMail, "late_mail", "Late emails"),
     (Check::News, "news", "Emails to followers"),
     (Check::Bucket, "bucket", "Bucket of pictures"),
     (Check::Cdn, "cdn", "CDN"),
@@ -101,6 +103,7 @@ impl Check {
             }
             Check::Payments
             | Check::Sellers
+            | Check::LateMail
             | Check::News
             | Check::Renewal
             | Check::Restore

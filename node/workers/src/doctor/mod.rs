@@ -9,6 +9,7 @@ mod certificates;
 mod copies;
 mod finding;
 mod keys;
+mod late_mail;
 mod legal_pages;
 mod lost_sales;
 mod news;
@@ -122,7 +123,7 @@ struct Group {
 }
 
 /// The periods keep a node below a thousand reads a month, of the 10,000 that Stripe allows a quiet account.
-const GROUPS: [Group; 10] = [
+const GROUPS: [Group; 11] = [
     Group { checks: &[Check::Gateway, Check::Clock], period: minutes(60), run: |doctor| stripe::check(doctor).boxed() },
     Group {
         checks: &[Check::Keys, Check::Wallets],
@@ -131,6 +132,8 @@ const GROUPS: [Group; 10] = [
     },
     Group { checks: &[Check::Webhook], period: minutes(12 * 60), run: |doctor| webhook::check(doctor).boxed() },
     Group { checks: &[Check::News], period: QUEUES_PERIOD, run: |doctor| queues::check(doctor).boxed() },
+    // It has a finding only while emails are late.
+    Group { checks: &[], period: QUEUES_PERIOD, run: |doctor| late_mail::check(doctor).boxed() },
     Group { checks: &[Check::Relay], period: minutes(60), run: |doctor| node::relay(doctor).boxed() },
     Group {
         checks: &[Check::PublicUrl, Check::Proxy, Check::PublicCertificate],
@@ -159,6 +162,7 @@ impl Doctor {
         let public_url = PublicUrl::new(&parts.public_url, roots).context("preparing the check of the public URL")?;
         let stripe = StripeSetup::new(&config.payments).context("preparing the check of Stripe")?;
         queues::describe_metrics();
+        late_mail::describe_metrics();
         Ok(Arc::new(Doctor {
             config: config.clone(),
             parts,
@@ -207,6 +211,12 @@ impl Doctor {
     /// The queues that were not empty at the latest check.
     pub fn queue_totals(&self) -> Vec<ServiceQueue> {
         self.queue_totals.lock().unwrap_or_else(PoisonError::into_inner).clone()
+    }
+
+    /// Whether emails were late at the latest check.
+    pub fn has_late_mail(&self) -> bool {
+        let known = self.known.lock().unwrap_or_else(PoisonError::into_inner);
+        known.values().flat_map(|(findings, _)| findings).any(|finding| finding.check == Check::LateMail.name())
     }
 
     /// How many nodes the next hour needs.

@@ -44,24 +44,8 @@ pub(super) async fn relay(doctor: &Doctor) -> Vec<Finding> {
             "Check its host and port, the login and the sender in [mail], and that outbound SMTP is allowed.",
         )
     };
-    let mut problems: Vec<Finding> = mailer.probe(REQUEST_TIMEOUT).await.into_iter().map(problem).collect();
-    problems.extend(overdue_mails(doctor));
+    let problems: Vec<Finding> = mailer.probe(REQUEST_TIMEOUT).await.into_iter().map(problem).collect();
     problems_or(problems, check.ok("The relay accepts this node and the sender. No email was sent."))
-}
-
-fn overdue_mails(doctor: &Doctor) -> Option<Finding> {
-    let backend = &*doctor.parts.backend;
-    let now = backend.now();
-    let responses = read_state(backend, |view| crate::mail::overdue::responses(view, now)).ok()?.value;
-    let example = responses.first()?;
-    Some(Check::Relay.warning(
-        format!(
-            "Emails about orders that the relay has put off for over an hour: {}. It says: {example}",
-            responses.len()
-        ),
-        "`livedropctl mail list --state pending` lists them. They are retried hourly for at least two days, and \
-         `livedropctl mail resend ID` sends one that has failed.",
-    ))
 }
 
 fn disk(doctor: &Doctor) -> Vec<Finding> {

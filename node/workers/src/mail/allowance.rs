@@ -2,7 +2,8 @@
 //! refuses the shop's account, a single mail asks it again now and then, and the others wait.
 //!
 //! Exim, IONOS and Amazon SES refuse a mistyped domain with the same codes as a blocked account. So each recipient counts
-//! once, and the senders probe with mails that were never refused.
+//! once, and the senders probe with mails that were never refused. A relay with a wrong table of recipients says that no
+//! address exists, so that response counts too.
 
 use std::collections::HashSet;
 use std::time::Duration;
@@ -42,6 +43,8 @@ struct Breaker {
     pauses: u32,
     /// While the relay is down: when it is asked again.
     ask_at: Option<Instant>,
+    /// Whether its latest try has succeeded, and nobody has taken note of that yet.
+    has_succeeded: bool,
 }
 
 impl Breaker {
@@ -95,7 +98,7 @@ impl Allowance {
                 breaker.refused.remove(&recipient);
                 *breaker = Breaker { refused: std::mem::take(&mut breaker.refused), ..Breaker::default() };
             }
-            Delivery::Blocked(answer) => {
+            Delivery::Blocked(answer) | Delivery::Refused { answer, address: true } => {
                 let is_new = breaker.remember(recipient);
                 breaker.refusals = breaker.refusals.saturating_add(is_new.into());
                 if is_new && breaker.refusals == REFUSALS_MAX {
@@ -105,6 +108,12 @@ impl Allowance {
             }
             _ => {}
         }
+        breaker.has_succeeded = matches!(delivery, Delivery::Accepted(_));
+    }
+
+    /// Whether the relay has accepted the latest mail of this priority, and has done so since the last call.
+    pub fn take_success(&mut self, priority: Priority) -> bool {
+        std::mem::take(&mut self.breaker(priority).has_succeeded)
     }
 
     /// Whether the relay refuses the mails of this priority.

@@ -9,7 +9,7 @@
 //!
 //! The log has a cursor for each broadcast and the ranges of people that are being written to, whatever their number. It
 //! is unknown who in the ranges of a dead leader got their mail. One range may be all that a small creator has, so they are
-//! sent again with the same `Message-ID`. Recipients of a creator's message whom the relay puts off move to the mail queue.
+//! sent again with the same `Message-ID`. Recipients whose mail the relay does not accept move to the mail queue.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -19,7 +19,7 @@ use futures_util::FutureExt;
 use livedrop_domain::notifying::messaging::{
     Advance, Broadcast, FinishedRange, Kind, NextRange, RANGES_MAX, TakenRange,
 };
-use livedrop_domain::{AccountId, MessageId, Timestamp, View};
+use livedrop_domain::{AccountId, Feature, MessageId, Timestamp, View};
 use livedrop_telemetry::Meter;
 use tokio::sync::Notify;
 use tokio::task::{JoinError, JoinSet};
@@ -32,8 +32,9 @@ use super::pace::{Pace, Priority};
 use super::quota::Unreported;
 use super::ranges::{self, OpenRange, Outcome, Range};
 use super::relay::Delivery;
-use super::worker::{BLOCKED_RETRY_MS, MailWorker, retry_in_ms};
-use super::{Mailer, OutgoingMail, content, message_mails, metrics};
+use super::retries::FIRST_PAUSE_MS;
+use super::worker::MailWorker;
+use super::{Mailer, OutgoingMail, content, failure_log, message_mails, metrics, news_mails};
 use crate::agenda::{self, Agenda, BroadcastKey, Seen, key};
 use crate::push::{Relevance, read_relevance};
 use livedrop_consensus::backend::read_state;
@@ -44,8 +45,6 @@ const POLL_INTERVAL: Duration = Duration::from_millis(100);
 const LOOK_INTERVAL: Duration = Duration::from_secs(1);
 /// So many creators have a range at a time, and alternate with each mail. Further ones wait for the end of a range.
 const CREATORS_MAX: usize = 8;
-/// Tries for each follower.
-const TRIES_MAX: u32 = 3;
 /// After so many recipients in a row whom the relay has put off, it gets a pause: this is not about them.
 const REFUSALS_MAX: u32 = 5;
 /// That pause, and the longest one after a command that was not accepted.
@@ -85,8 +84,6 @@ pub struct NewsSender {
     /// Recipients in a row whom the relay has put off, and the end of its pause.
     refusals: u32,
     send_at: Instant,
-    /// Accounts whose address was refused for good.
-    refused: Vec<AccountId>,
     /// Since when this node sees ranges that it does not send to.
     silent: BTreeMap<(BroadcastKey, u64, Option<AccountId>), Instant>,
 }
@@ -139,7 +136,6 @@ impl NewsSender {
             tasks: JoinSet::new(),
             refusals: 0,
             send_at: now,
-            refused: Vec::new(),
             silent: BTreeMap::new(),
         }
     }
@@ -177,11 +173,9 @@ impl NewsSender {
         }
     }
 
-    /// Leaves those without a try to the next leader, who waits for that. Those who were put off get their last try now.
+    /// Leaves those without a try to the next leader, who waits for that.
     async fn prepare_to_stop(&mut self) {
-        let now = self.worker.backend.now();
         for range in &mut self.ranges {
-            range.hurry(now);
             if !range.is_inherited {
                 range.give_back();
             }
@@ -209,7 +203,7 @@ impl NewsSender {
         self.connect(0);
         let now = self.worker.backend.now();
         self.ranges.iter_mut().for_each(|range| range.put_off_rest(now));
-        while !self.record_messages().await {
+        while !self.record_recipients().await {
             self.backoff.wait().await;
         }
 
@@ -218,7 +212,6 @@ impl NewsSender {
             self.ranges.retain(|range| range.is_over() || range.may_have_reached_somebody());
         }
         self.ranges.iter_mut().for_each(OpenRange::give_up);
-        self.worker.mark_refused(&mut self.refused).await;
         while !self.report().await {
             self.backoff.wait().await;
         }
@@ -260,7 +253,6 @@ impl NewsSender {
     /// Looks at the open broadcasts: ends those that are over, takes silent ranges over, and renews the agenda.
     async fn look(&mut self) {
         self.look_at = Instant::now() + LOOK_INTERVAL;
-        self.worker.mark_refused(&mut self.refused).await;
         let open = match agenda::read_open(&*self.worker.backend).await {
             Ok(open) => open,
             Err(fault) => {
@@ -274,8 +266,7 @@ impl NewsSender {
         self.update_ranges(&open);
         let mut advances = Vec::new();
         for Abandoned { seen, range } in self.abandoned_ranges(&open) {
-            // Entrants are listed by their aliases, so their range cannot be found again.
-            if seen.broadcast.kind != Kind::Draw && seen.relevance != Relevance::Over {
+            if seen.relevance != Relevance::Over {
                 if seen.relevance != Relevance::NotNow {
                     self.take_again(&seen.broadcast, range).await;
                 }
@@ -388,15 +379,25 @@ impl NewsSender {
         read_state(&*self.worker.backend, room).map_or(0, |read| read.value)
     }
 
-    /// Proposes who got a creator's message, and queues it for those who were put off. Returns `false` if something was
-    /// not accepted.
-    async fn record_messages(&mut self) -> bool {
+    /// Proposes who got a creator's message, and queues the mails of those who were put off. Returns `false` if something
+    /// was not accepted.
+    async fn record_recipients(&mut self) -> bool {
         for range in &mut self.ranges {
             while let Some(record) = range.message_record() {
                 if self.worker.propose(record.clone()).await.is_none() {
                     return false;
                 }
-                range.confirm_record(&record);
+                range.confirm_record(&record.sent, &record.queue);
+            }
+
+            // Until the upgrade is complete, they stay in their range and are retried from there.
+            while let Some(queue) = range.news_to_queue()
+                && self.worker.is_active(Feature::MailAtLeastOnce)
+            {
+                if self.worker.propose(queue.clone()).await.is_none() {
+                    return false;
+                }
+                range.confirm_record(&[], &queue.accounts);
             }
         }
         true
@@ -404,7 +405,7 @@ impl NewsSender {
 
     /// Proposes the results of ranges that the log does not have yet. Returns `false` if something was not accepted.
     async fn report(&mut self) -> bool {
-        if !self.record_messages().await {
+        if !self.record_recipients().await {
             return false;
         }
         for range in &mut self.ranges {
@@ -459,11 +460,6 @@ impl NewsSender {
     /// Begins with a range that was taken.
     fn open(&mut self, range: Range) -> &mut OpenRange {
         self.count += 1;
-        // Recipients who are put off keep the first range open for minutes, and not each its own.
-        let mut earlier = self.ranges.iter_mut().filter(|open| open.key() == range.key());
-        if let Some(first) = earlier.next() {
-            earlier.for_each(|other| first.take_over(other));
-        }
         self.ranges.push_mut(OpenRange::new(self.count, range))
     }
 
@@ -589,8 +585,9 @@ impl NewsSender {
             },
             Ok(Done::Tried { range, account, tries, delivery, connection }) => {
                 self.connections.put_back(connection);
-                let outcome = self.judge(account, tries, &delivery);
+                let outcome = self.judge(tries, &delivery);
                 if let Some(range) = self.ranges.iter_mut().find(|open| open.id == range) {
+                    failure_log::log_news(&range.broadcast, &delivery);
                     range.record(account, tries, outcome);
                 }
             }
@@ -599,38 +596,31 @@ impl NewsSender {
         }
     }
 
-    /// What follows from a try for its recipient, who had so many before, and for the relay.
-    fn judge(&mut self, account: AccountId, tries: u32, delivery: &Delivery) -> Outcome {
+    /// What follows from a try for its recipient, who had so many before, and for the relay. Even a permanent refusal gets
+    /// a second try, in the mail queue: that alone blocks addresses, and an operator can send its mails again.
+    fn judge(&mut self, tries: u32, delivery: &Delivery) -> Outcome {
         match delivery {
             Delivery::Accepted(_) => {
                 self.refusals = 0;
-                Outcome::Sent
+                return Outcome::Sent;
             }
-            Delivery::Refused { address, .. } => {
-                self.refused.extend(address.then_some(account));
-                Outcome::Failed
-            }
-            Delivery::Unknown(_) => Outcome::Unknown,
-            Delivery::Blocked(_) if self.worker.allowance().is_down(Priority::News) => {
-                Outcome::Later(self.worker.backend.now().after_ms(BLOCKED_RETRY_MS))
-            }
-            Delivery::Blocked(_) => put_off(self.worker.backend.now(), tries),
-            Delivery::Later(_) => {
-                // Those who were put off before say nothing new about the relay.
-                self.refusals += u32::from(tries == 0);
-                if tries == 0 && self.refusals >= REFUSALS_MAX {
+            Delivery::Refused { .. } if tries > 0 => return Outcome::Failed,
+            // Those who were put off before say nothing new about the relay.
+            Delivery::Later(_) | Delivery::Unknown(_) if tries == 0 => {
+                self.refusals += 1;
+                if self.refusals >= REFUSALS_MAX {
                     self.send_at = Instant::now() + PAUSE;
                 }
-                put_off(self.worker.backend.now(), tries)
             }
+            _ => {}
         }
+        put_off(self.worker.backend.now(), tries)
     }
 }
 
 /// What becomes of a recipient who had so many tries before, after one that must be repeated.
 fn put_off(now: Timestamp, tries: u32) -> Outcome {
-    let tries = tries + 1;
-    if tries < TRIES_MAX { Outcome::Later(now.after_ms(retry_in_ms(tries))) } else { Outcome::Failed }
+    Outcome::Later(now.after_ms(FIRST_PAUSE_MS * u64::from(tries + 1)))
 }
 
 /// Writes a mail from the current state, or returns what becomes of the recipient, who had so many tries before.
@@ -655,16 +645,14 @@ fn write(
     };
     if !matches!(relevance, Relevance::Until(_)) {
         // Who was put off gets another try when it can be bought.
-        return Err(if tries == 0 { Outcome::GivenBack } else { Outcome::Later(now.after_ms(retry_in_ms(1))) });
+        return Err(if tries == 0 { Outcome::GivenBack } else { put_off(now, tries) });
     }
     let (to, content) = news.ok_or(Outcome::Skipped)?;
     // The limit is for news that people have not asked for.
     if tries == 0 && broadcast.kind != Kind::Draw && !worker.count_news(account, broadcast) {
         return Err(Outcome::Skipped);
     }
-    // A draw can have two: when it is closed, and when it fails.
-    let (drop, kind, began) = (broadcast.drop_id, broadcast.kind.name(), broadcast.created_at.0);
-    Ok(OutgoingMail { id: format!("{drop}.{kind}.{began}.{account}"), to, content, written_at: now })
+    Ok(OutgoingMail { id: news_mails::header_id(broadcast, account), to, content, written_at: now })
 }
 
 /// [`write`] for the message of a creator.

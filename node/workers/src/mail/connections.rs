@@ -13,9 +13,10 @@ use super::relay::{Delivery, RelayError};
 use super::{Connection, Mailer, OutgoingMail, Sender, replies};
 use livedrop_consensus::backoff::Backoff;
 
-/// The pauses between two attempts to connect, while there is no connection.
+/// The pauses between two attempts to connect, while there is no connection. They are short, because nothing else
+/// shows that the relay works again.
 const CONNECT_PAUSE_MIN: Duration = Duration::from_secs(1);
-const CONNECT_PAUSE_MAX: Duration = Duration::from_secs(60);
+const CONNECT_PAUSE_MAX: Duration = Duration::from_secs(15);
 /// An unused connection is closed after this time.
 const IDLE_MAX: Duration = Duration::from_secs(3);
 /// Once the relay has accepted a connection, at least so many more may be opened at once.

@@ -1,5 +1,7 @@
 //! Metrics of mail, recorded by the leader.
 
+use livedrop_domain::notifying::messaging::MailState;
+
 use super::relay::Delivery;
 
 /// Describes every metric of this module, once.
@@ -17,20 +19,25 @@ pub fn describe() {
         "livedrop_mail_quota_used_ratio",
         "On the leader: the emails of the last 24 hours, as a fraction of `mail.per_day`. 0 without a quota."
     );
-    metrics::describe_gauge!(
-        "livedrop_mail_oldest_due_seconds",
-        "On the leader: age of the oldest email that is due, without invitations."
-    );
 }
 
 /// Counts a try.
-pub fn count(delivery: Option<&Delivery>) {
+pub fn count(delivery: &Delivery) {
     let result = match delivery {
-        Some(Delivery::Accepted(_)) => "sent",
-        Some(Delivery::Refused { .. }) => "failed",
-        Some(Delivery::Later(_) | Delivery::Blocked(_)) => "later",
-        Some(Delivery::Unknown(_)) => "unknown",
-        None => "dropped",
+        Delivery::Accepted(_) => "sent",
+        Delivery::Refused { .. } => "failed",
+        Delivery::Later(_) | Delivery::Blocked(_) => "later",
+        Delivery::Unknown(_) => "unknown",
+    };
+    metrics::counter!("livedrop_mail_total", "result" => result).increment(1);
+}
+
+/// Counts a try that has ended in this state without the relay.
+pub fn count_unsent(state: MailState) {
+    let result = match state {
+        MailState::Failed => "failed",
+        MailState::Pending => "later",
+        _ => "dropped",
     };
     metrics::counter!("livedrop_mail_total", "result" => result).increment(1);
 }
@@ -51,8 +58,4 @@ pub fn set_relay_up(is_up: bool) {
 
 pub fn set_quota_used(ratio: f64) {
     metrics::gauge!("livedrop_mail_quota_used_ratio").set(ratio);
-}
-
-pub fn set_oldest_due(ms: u64) {
-    metrics::gauge!("livedrop_mail_oldest_due_seconds").set(ms as f64 / 1e3);
 }

@@ -6,8 +6,8 @@
 //!  relay is ready ─► log: `Sending` ─► text from the current state ─► relay ─► log: result
 //! ```
 //!
-//! A try is in the log before the relay hears of its recipient, and its result afterwards. So a mail is sent twice only
-//! if that is harmless, as for a code: otherwise a mail whose result is lost becomes `Unknown`, and operators see it.
+//! A try is in the log before the relay hears of its recipient, and its result afterwards. A mail whose result is lost is
+//! sent again with the same `Message-ID`.
 
 mod allowance;
 mod bodies;
@@ -26,10 +26,10 @@ pub mod links;
 mod message_mails;
 mod meter;
 mod metrics;
+mod news_mails;
 mod notices;
 mod operator_alerts;
 mod outbox;
-pub(crate) mod overdue;
 mod pace;
 pub(crate) mod quota;
 mod ranges;
@@ -37,9 +37,12 @@ mod receipt_address;
 mod relay;
 mod replies;
 mod reruns;
+mod retries;
 mod theme;
+pub mod undelivered;
 mod unproven;
 mod worker;
+mod writing;
 
 use std::io;
 use std::path::PathBuf;
@@ -74,6 +77,9 @@ use livedrop_schema::format;
 
 /// The time limit for a test mail.
 const TEST_TIMEOUT: Duration = Duration::from_secs(20);
+
+/// What stands for the relay's response if the address cannot even be given to it.
+const INVALID_ADDRESS: &str = "no relay takes such an address";
 
 /// The shortest password of the relay's webhook, in characters. Wrong ones are not throttled.
 const BOUNCE_SECRET_MIN: usize = 20;
@@ -253,12 +259,7 @@ impl Mailer {
         };
         match tokio::time::timeout(TEST_TIMEOUT, sending).await {
             Ok(Delivery::Accepted(answer)) => MailTested { accepted: true, answer },
-            Ok(
-                Delivery::Refused { answer, .. }
-                | Delivery::Later(answer)
-                | Delivery::Blocked(answer)
-                | Delivery::Unknown(answer),
-            ) => MailTested { accepted: false, answer },
+            Ok(other) => MailTested { accepted: false, answer: other.answer().to_owned() },
             Err(_) => MailTested { accepted: false, answer: "the relay did not respond within 20 seconds".to_owned() },
         }
     }
@@ -339,7 +340,7 @@ impl Mailer {
                     relay::recipient(&mail.to).and_then(|to| Some((self.message(&connection, mail, &to)?, to)));
                 // Accounts from before addresses were checked may have one that is none.
                 let Some((message, to)) = written else {
-                    let answer = "no relay takes such an address".to_owned();
+                    let answer = INVALID_ADDRESS.to_owned();
                     return (Delivery::Refused { answer, address: true }, Some(Connection::Relay(connection)));
                 };
                 let (delivery, connection) = connection.send(&to, &message).await;

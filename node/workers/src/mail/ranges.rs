@@ -3,7 +3,8 @@
 use std::collections::BTreeSet;
 
 use livedrop_domain::notifying::messaging::{
-    self, Advance, BATCH_MAX, Broadcast, Channel, FinishedRange, GivenBack, Kind, NextRange, RecordMessage, TakenRange,
+    self, Advance, BATCH_MAX, Broadcast, Channel, FinishedRange, GivenBack, Kind, NextRange, QueueNews, RecordMessage,
+    TakenRange,
 };
 use livedrop_domain::selling::draws::{self, EntrantStatus};
 use livedrop_domain::{AccountId, DropId, FatalError, Timestamp, View};
@@ -11,6 +12,7 @@ use tokio::task::yield_now;
 
 use super::content::NewsWriter;
 use super::links;
+use super::retries::FIRST_PAUSE_MS;
 use crate::agenda::{BroadcastKey, key};
 use livedrop_consensus::backend::{Backend, read_state};
 
@@ -59,9 +61,16 @@ impl Range {
         Some(Range { broadcast, after, through, recipients })
     }
 
-    /// Finds the recipients of a range that another node has not reported. Not for entrants, who have another order.
+    /// Finds the recipients of a range that another node has not reported.
     pub async fn find_again(backend: &dyn Backend, broadcast: Broadcast, taken: &TakenRange) -> Option<Range> {
-        let is_within = |account: &AccountId| broadcast.is_up_to(*account, taken.through);
+        let keys = read_state(backend, messaging::keys).ok()?.value;
+        let is_within = |account: &AccountId| match (&keys, taken.through) {
+            // Entrants are listed by their aliases.
+            (Some(keys), Some(last)) if broadcast.kind == Kind::Draw => {
+                links::alias(keys, broadcast.drop_id, *account) <= links::alias(keys, broadcast.drop_id, last)
+            }
+            _ => broadcast.is_up_to(*account, taken.through),
+        };
         let mut recipients = Vec::new();
         let mut after = taken.after;
         loop {
@@ -102,14 +111,13 @@ pub struct OpenRange {
     next: usize,
     /// Those whom the relay has put off: until when, and how many tries they have had.
     later: BTreeSet<(Timestamp, AccountId, u32)>,
-    in_flight: usize,
+    in_flight: BTreeSet<AccountId>,
     /// Those who got it, until the log has them.
     reached: Vec<AccountId>,
     /// Recipients were given back, and the log does not know it yet.
     gives_back: bool,
     sent: u32,
     failed: u32,
-    unknown: u32,
 }
 
 /// What became of a recipient.
@@ -117,8 +125,6 @@ pub struct OpenRange {
 pub enum Outcome {
     Sent,
     Failed,
-    /// The relay did not say.
-    Unknown,
     /// Does not want it any more.
     Skipped,
     /// Is tried again then.
@@ -139,12 +145,11 @@ impl OpenRange {
             is_inherited: false,
             next: 0,
             later: BTreeSet::new(),
-            in_flight: 0,
+            in_flight: BTreeSet::new(),
             reached: Vec::new(),
             gives_back: false,
             sent: 0,
             failed: 0,
-            unknown: 0,
         }
     }
 
@@ -168,21 +173,21 @@ impl OpenRange {
     }
 
     pub fn in_flight(&self) -> usize {
-        self.in_flight
+        self.in_flight.len()
     }
 
     /// The mails that it has sent or may still send. The log counts them when it ends.
     pub fn unreported(&self) -> u64 {
-        u64::from(self.sent + self.unknown) + (self.fresh() + self.later.len() + self.in_flight) as u64
+        u64::from(self.sent) + (self.fresh() + self.later.len() + self.in_flight.len()) as u64
     }
 
     /// Whether no recipient is left.
     pub fn is_over(&self) -> bool {
-        self.fresh() == 0 && self.later.is_empty() && self.in_flight == 0
+        self.fresh() == 0 && self.later.is_empty() && self.in_flight.is_empty()
     }
 
     pub fn may_have_reached_somebody(&self) -> bool {
-        self.sent > 0 || self.unknown > 0 || self.in_flight > 0
+        self.sent > 0
     }
 
     /// Whether a recipient is due now.
@@ -203,20 +208,19 @@ impl OpenRange {
             self.next += usize::from(fresh.is_some());
             fresh
         };
-        self.in_flight += usize::from(next.is_some());
+        self.in_flight.extend(next.map(|(account, _)| account));
         next
     }
 
     /// Records what became of a recipient who had so many tries before.
     pub fn record(&mut self, account: AccountId, tries: u32, outcome: Outcome) {
-        self.in_flight -= 1;
+        self.in_flight.remove(&account);
         match outcome {
             Outcome::Sent => {
                 self.sent += 1;
                 self.reached.push(account);
             }
             Outcome::Failed => self.failed += 1,
-            Outcome::Unknown => self.unknown += 1,
             Outcome::Skipped => {}
             Outcome::Later(at) => {
                 self.later.insert((at, account, tries + 1));
@@ -234,11 +238,6 @@ impl OpenRange {
         self.recipients.truncate(self.next);
     }
 
-    /// Takes over those whom the relay has put off in another range of the broadcast, which then ends without them.
-    pub fn take_over(&mut self, other: &mut OpenRange) {
-        self.later.append(&mut other.later);
-    }
-
     /// Ends it, since the news is over. Those without a try are given back, so the log learns that some were missed.
     pub fn cut_off(&mut self) {
         if self.broadcast.kind != Kind::Message {
@@ -253,32 +252,26 @@ impl OpenRange {
         self.later.clear();
     }
 
-    /// Makes the next try of those who were put off due at once.
-    pub fn hurry(&mut self, now: Timestamp) {
-        self.later = self.later.iter().map(|(_, account, tries)| (now, *account, *tries)).collect();
-    }
-
-    /// Treats those without a try as put off until now.
+    /// Treats those without a result as put off until now.
     pub fn put_off_rest(&mut self, now: Timestamp) {
         let rest = self.recipients.split_off(self.next);
-        self.later.extend(rest.into_iter().map(|account| (now, account, 0)));
+        let unreported = std::mem::take(&mut self.in_flight);
+        self.later.extend(rest.into_iter().chain(unreported).map(|account| (now, account, 0)));
     }
 
-    /// Ends it for good: what became of mails that are being sent is unknown.
+    /// Ends it, although some could not be moved to the mail queue.
     pub fn give_up(&mut self) {
-        self.failed += (self.fresh() + self.later.len()) as u32;
-        self.unknown += self.in_flight as u32;
-        self.in_flight = 0;
+        self.failed += self.later.len() as u32;
         self.skip_rest();
     }
 
     /// What the log does not know yet: whom it gives back, and at its end the results.
     pub fn report(&self, node: u64) -> Option<Advance> {
         let OpenRange { after, gives_back, .. } = *self;
-        let (is_over, left) = (self.is_over(), (self.in_flight + self.later.len()) as u32);
-        let (sent, failed, unknown) = if is_over { (self.sent, self.failed, self.unknown) } else { (0, 0, 0) };
+        let (is_over, left) = (self.is_over(), (self.in_flight.len() + self.later.len()) as u32);
+        let (sent, failed) = if is_over { (self.sent, self.failed) } else { (0, 0) };
         let given_back = gives_back.then(|| GivenBack { after: self.recipients.last().copied().or(after), left });
-        let finished = Some(FinishedRange { node, after, sent, failed, unknown, given_back });
+        let finished = Some(FinishedRange { node, after, sent, failed, unknown: 0, given_back });
         (is_over || gives_back).then(|| Advance { finished, ..advance(self.key()) })
     }
 
@@ -293,10 +286,21 @@ impl OpenRange {
         })
     }
 
-    /// The log has this record, so the mail queue goes on with those who were put off.
-    pub fn confirm_record(&mut self, record: &RecordMessage) {
-        self.reached.drain(..record.sent.len());
-        self.later.retain(|(_, account, _)| !record.queue.contains(account));
+    /// The same for other news, of which the log only learns whom the relay has put off.
+    pub fn news_to_queue(&self) -> Option<QueueNews> {
+        if self.later.is_empty() || self.broadcast.kind == Kind::Message {
+            return None;
+        }
+
+        let (drop_id, kind) = self.key();
+        let accounts = self.later.iter().take(BATCH_MAX).map(|(_, account, _)| *account).collect();
+        Some(QueueNews { drop_id, kind, accounts, retry_in_ms: FIRST_PAUSE_MS })
+    }
+
+    /// The log has these, so the mail queue goes on with those who were put off.
+    pub fn confirm_record(&mut self, sent: &[AccountId], queued: &[AccountId]) {
+        self.reached.drain(..sent.len());
+        self.later.retain(|(_, account, _)| !queued.contains(account));
     }
 
     /// The log has the last report.

@@ -83,6 +83,19 @@ pub enum Delivery {
     Unknown(String),
 }
 
+impl Delivery {
+    /// The relay's response, or why there was none.
+    pub fn answer(&self) -> &str {
+        match self {
+            Delivery::Accepted(answer)
+            | Delivery::Refused { answer, .. }
+            | Delivery::Later(answer)
+            | Delivery::Blocked(answer)
+            | Delivery::Unknown(answer) => answer,
+        }
+    }
+}
+
 /// Why a command had no success.
 enum Failure {
     Refused(String),

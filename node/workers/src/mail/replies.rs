@@ -41,12 +41,12 @@ pub fn is_about_account(reply: &str) -> bool {
     reply.starts_with('5') && !reply.starts_with("554")
 }
 
-fn status(reply: &str) -> &str {
+pub fn status(reply: &str) -> &str {
     reply.split_whitespace().nth(1).unwrap_or_default()
 }
 
 /// Relays that refuse the sender reply with 5.1.0, 5.1.7 or 5.1.8, often only at the recipient.
-fn is_wrong_address(reply: &str) -> bool {
+pub fn is_wrong_address(reply: &str) -> bool {
     matches!(status(reply), "5.1.1" | "5.1.2" | "5.1.3" | "5.1.6" | "5.1.10" | "5.2.1")
 }
 
@@ -55,7 +55,7 @@ pub fn is_about_mailbox(reply: &str) -> bool {
     matches!(status(reply), "4.2.0" | "4.2.1" | "4.2.2" | "5.2.2")
 }
 
-fn is_about_content(reply: &str) -> bool {
+pub fn is_about_content(reply: &str) -> bool {
     let is_too_long = reply.starts_with("554 Message too long");
     is_too_long || status(reply).starts_with("5.6.") || matches!(status(reply), "5.2.3" | "5.3.4")
 }

@@ -5,6 +5,7 @@ mod distant_relay;
 mod outage;
 mod publication;
 mod reruns;
+mod retries;
 mod rooms;
 mod strangers;
 mod texts;
@@ -203,6 +204,11 @@ impl Shop {
         self.wait_for("a try", |shop| shop.mail(order).filter(is_tried)).await
     }
 
+    /// The same, once the relay has accepted it.
+    async fn sent_mail(&self, order: u128) -> Mail {
+        self.wait_for("the mail to be sent", |shop| shop.mail(order).filter(|mail| mail.state == MailState::Sent)).await
+    }
+
     /// Order `n` of buyer `n`, which is paid.
     fn buy(&self, n: u128) {
         place(&self.backend, n, 1);
@@ -245,7 +251,6 @@ async fn each_answer_of_the_relay_has_its_result() {
         (Step::Data, reply("554 5.6.0 No"), Failed, "554 5.6.0 No"),
         (Step::Text, reply("552 5.3.4 Too big"), Failed, "552 5.3.4 Too big"),
         (Step::Text, reply("452 4.3.1 Full"), Pending, "452 4.3.1 Full"),
-        (Step::Answer, Some(Fault::HangUp), Unknown, ""),
     ];
     let buyers = cases.len() as u128;
     let shop = Shop::start(backend(buyers)).await;
@@ -331,47 +336,39 @@ async fn a_relay_that_refuses_the_sender_costs_no_tries_and_no_log_entries() {
 }
 
 #[tokio::test]
-async fn a_mail_in_doubt_is_sent_again_only_if_an_operator_asks_for_it() {
+async fn a_mail_whose_response_is_lost_is_sent_again_with_the_same_id() {
     let shop = Shop::start(backend(1)).await;
     shop.relay.plan(|plan| plan.next(Step::Answer, Fault::HangUp));
     shop.buy(1);
-    let mail = shop.tried_mail(1).await;
-    assert_eq!(mail.state, MailState::Unknown);
-    shop.backend.execute(Command::Resend(Resend { id: mail.id }));
-    shop.wait_for("the second mail", |shop| (shop.relay.message_count() == 2).then_some(())).await;
+    let mail = shop.sent_mail(1).await;
     let ids: Vec<String> = shop.relay.messages().into_iter().map(|message| message.id).collect();
     assert_eq!(ids, vec![format!("{}@shop.example", mail.id); 2], "mail programs recognize it");
 }
 
 #[tokio::test]
-async fn what_a_leader_has_begun_is_in_doubt_after_its_death_and_reported_after_its_term() {
-    let log = CapturedLog::start();
+async fn what_a_leader_has_begun_is_sent_again_after_its_death_and_reported_after_its_term() {
     let shop = Shop::start(backend(2)).await;
     // Another leader has begun it, and died.
     shop.relay.plan(|plan| plan.always(Step::Connect, Fault::HangUp));
     shop.buy(1);
     let mail = shop.wait_for("the receipt", |shop| shop.mail(1)).await;
     shop.backend.execute(Command::RecordMail(RecordMail { results: vec![], begin: vec![mail.id] }));
+    shop.relay.plan(|plan| plan.clear());
     shop.backend.advance(messaging::SENDING_MS);
-    assert_eq!(shop.tried_mail(1).await.state, MailState::Unknown);
-    let warning = format!("it is unknown whether the mail relay took an email mail={}", mail.id);
-    assert!(log.text().contains(&warning), "the operator finds it among the errors: {}", log.text());
+    assert_eq!(shop.sent_mail(1).await.tries, 2);
 
     let answer = Barrier::default();
-    shop.relay.plan(|plan| {
-        plan.clear();
-        plan.next(Step::Answer, Fault::Barrier(answer.clone()));
-    });
+    shop.relay.plan(|plan| plan.next(Step::Answer, Fault::Barrier(answer.clone())));
     shop.buy(2);
     answer.wait_arrival(TIMEOUT).await.unwrap();
     shop.leadership.send_replace(Leadership::default());
     answer.release();
     assert_eq!(shop.tried_mail(2).await.state, MailState::Sent);
-    assert_eq!(shop.relay.message_count(), 1);
+    assert_eq!(shop.relay.message_count(), 2);
 }
 
 #[tokio::test]
-async fn each_follower_hears_once_of_an_opening() {
+async fn each_follower_hears_of_an_opening_although_first_tries_fail() {
     let backend = backend(30);
     follow(&backend, 30);
     let shop = Shop::start(backend).await;
@@ -382,11 +379,13 @@ async fn each_follower_hears_once_of_an_opening() {
     });
     let drop = DropId::from_u128(2);
     shop.backend.add_drop(drop, 5);
-    let broadcast = shop.finished(drop, Kind::Opening).await;
-    assert_eq!((broadcast.mail.sent, broadcast.mail.failed, broadcast.mail.unknown), (28, 1, 1));
+    assert_eq!(shop.finished(drop, Kind::Opening).await.mail.sent, 28);
+    shop.backend.advance(60_000);
+    shop.wait_for("the others", |shop| shop.broadcast(drop, Kind::Opening).filter(|news| news.mail.sent == 30)).await;
     let messages = shop.relay.messages();
     let recipients: std::collections::BTreeSet<&str> = messages.iter().map(|message| message.to.as_str()).collect();
-    assert_eq!((messages.len(), recipients.len()), (29, 29));
+    let ids: std::collections::BTreeSet<&str> = messages.iter().map(|message| message.id.as_str()).collect();
+    assert_eq!((messages.len(), recipients.len(), ids.len()), (31, 30, 30));
     let header = |name| messages[0].header(name).unwrap();
     assert_eq!(header("List-Unsubscribe-Post"), "List-Unsubscribe=One-Click");
     assert!(header("List-Unsubscribe").starts_with("<https://shop.example/leave/"));
@@ -615,14 +614,14 @@ async fn a_recipient_whom_the_relay_puts_off_delays_no_other() {
     shop.backend.add_drop(drop, 5);
     shop.wait_for("the others", |shop| (shop.relay.message_count() == 19).then_some(())).await;
     shop.relay.plan(|plan| plan.always(Step::Recipient, later));
-    // The next tries come after a minute and after five, by a clock that stands still until now.
     let move_clock = |shop: &Shop| {
-        shop.backend.advance(10_000);
-        shop.finished_by_now(drop, Kind::Opening)
+        shop.backend.advance(600_000);
+        shop.broadcast(drop, Kind::Opening).filter(|opening| opening.mail.failed > 0)
     };
     let opening = shop.wait_for("the last try", move_clock).await;
     assert_eq!((opening.mail.sent, opening.mail.failed), (19, 1));
-    assert!(shop.backend.now().since_ms(NOW) >= 6 * 60_000, "{:?}", shop.backend.now());
+    let relevance = read_state(&*shop.backend, |view| crate::push::read_relevance(view, &opening, shop.backend.now()));
+    assert_eq!(relevance.unwrap().value, crate::push::Relevance::Over, "it was tried until it was outdated");
 }
 
 #[tokio::test]

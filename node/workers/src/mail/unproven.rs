@@ -151,6 +151,7 @@ mod tests {
                 subject: None,
                 reason: None,
                 goes_first: None,
+                wakes: None,
                 message_id: None,
                 report_id: None,
             };

@@ -1,7 +1,7 @@
 //! The leader's part: sends the mails that are due.
 //!
 //! It connects first, then writes into the log which mails it sends, and only then names their recipients. So a relay
-//! that is down costs no tries and no log entries, and a leader that dies leaves few mails in doubt.
+//! that is down costs no tries and no log entries, and a leader that dies causes few duplicates.
 
 use std::collections::BTreeSet;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -11,9 +11,9 @@ use std::time::Duration;
 use futures_util::FutureExt;
 use futures_util::future::BoxFuture;
 use livedrop_domain::notifying::messaging::{
-    self, BATCH_MAX, Kind, Mail, MailResult, MailState, MarkUnreachable, RecordMail,
+    self, BATCH_MAX, Kind, Mail, MailResult, MailState, MarkUnreachable, RecordMail, WAKE_ACCOUNTS_MAX, Wake,
 };
-use livedrop_domain::{AccountId, FatalError, HOUR_MS, MailId, Timestamp, TypedCommand, View};
+use livedrop_domain::{AccountId, FatalError, Feature, MailId, Timestamp, TypedCommand, View};
 use livedrop_telemetry::Meter;
 use quick_cache::sync::Cache;
 use tokio::sync::{Mutex, Notify, watch};
@@ -24,13 +24,13 @@ use tokio_util::sync::CancellationToken;
 use super::allowance::Allowance;
 use super::broadcasts::NewsSender;
 use super::connections::{Attempt, Connections, Line};
-use super::content::{self, Recipient};
 use super::due::{Creator, DueMails};
 use super::pace::{Pace, Priority};
 use super::quota::{Share, Unreported};
 use super::relay::Delivery;
 use super::unproven::UnprovenMailboxes;
-use super::{Mailer, OutgoingMail, ShopIdentity, metrics, notices, receipt_address};
+use super::writing::Written;
+use super::{Mailer, failure_log, metrics, retries, undelivered};
 use crate::announcements::Leads;
 use crate::orderly_stop::OrderlyStop;
 use livedrop_consensus::backend::{Backend, read_state};
@@ -48,13 +48,6 @@ const PROBE_SEARCH_MAX: usize = 4_096;
 const PROBE_SEARCH_INTERVAL: Duration = Duration::from_secs(1);
 /// How long a former leader reports what it has begun: longer than a try.
 const FINISH_TIMEOUT: Duration = Duration::from_secs(110);
-/// Minutes before the second try, the third, and so on.
-const RETRY_MINUTES: [u64; 9] = [1, 5, 15, 60, 120, 240, 480, 960, 1_440];
-/// The pause of a mail that the relay has refused along with all others, and of one that a person waits for.
-pub(super) const BLOCKED_RETRY_MS: u64 = 60_000;
-const BLOCKED_URGENT_RETRY_MS: u64 = 10_000;
-/// The number of such short pauses while the relay takes other mails. Wrong addresses must not use up its rate.
-const URGENT_RETRIES: u32 = 2;
 /// Accounts whose mails are counted.
 const COUNTED_ACCOUNTS: usize = 100_000;
 /// Mails about openings that an account gets on a day, and reminders: neither takes the place of the other.
@@ -70,7 +63,7 @@ const CHANGES_PER_DAY: u32 = 10;
 pub struct MailWorker {
     pub(super) backend: Arc<dyn Backend>,
     pub(super) mailer: Option<Arc<Mailer>>,
-    address_keys: AddressKeys,
+    pub(super) address_keys: AddressKeys,
     pub(super) node_id: u64,
     /// Whether the relay refuses connections for mails of each priority.
     is_down: [AtomicBool; 3],
@@ -151,6 +144,8 @@ impl MailWorker {
                 let sender = MailSender::new(self.clone(), mailer.clone(), pace.clone(), priority, ended.clone());
                 tokio::spawn(sender.run().metered_as_caller());
             }
+            let waking = ended.clone().run_until_cancelled_owned(retries::wake(self.clone(), mailer.clone()));
+            tokio::spawn(waking.metered_as_caller());
             let sender = NewsSender::new(self.clone(), mailer.clone(), pace, news.clone(), ended);
             let turn = self.news_sender.clone();
             tokio::spawn(
@@ -182,8 +177,24 @@ impl MailWorker {
 
     /// Counts a try in the metrics, the quota and the circuit breaker.
     pub(super) fn record_delivery(&self, priority: Priority, to: &str, delivery: &Delivery) {
-        metrics::count(Some(delivery));
+        metrics::count(delivery);
         self.allowance().record(priority, to, delivery, self.backend.now());
+    }
+
+    /// Records the try of a queued mail. A relay that refuses everybody is not believed that an address does not exist.
+    fn judge(&self, priority: Priority, mail: &Mail, to: &str, delivery: Delivery) -> Delivery {
+        let is_wrong_address = matches!(delivery, Delivery::Refused { address: true, .. });
+        if is_wrong_address && mail.kind == Kind::Invitation {
+            // An old list has many wrong addresses in a row, and they must count as its bounces.
+            metrics::count(&delivery);
+        } else {
+            self.record_delivery(priority, to, &delivery);
+        }
+
+        if is_wrong_address && self.allowance().is_down(priority) {
+            return Delivery::Blocked(delivery.answer().to_owned());
+        }
+        delivery
     }
 
     /// Only the leader reports problems.
@@ -191,9 +202,12 @@ impl MailWorker {
         self.is_down.iter().for_each(|is_down| is_down.store(false, Ordering::Relaxed));
         if self.mailer.is_some() {
             metrics::set_relay_up(true);
-            metrics::set_oldest_due(0);
             metrics::set_quota_used(0.0);
         }
+    }
+
+    pub(super) fn is_active(&self, feature: Feature) -> bool {
+        read_state(&*self.backend, |view| feature.is_active(view)).is_ok_and(|seen| seen.value)
     }
 
     /// Proposes a command. `None` if it was rejected, or has no outcome yet.
@@ -211,8 +225,8 @@ impl MailWorker {
         }
     }
 
-    /// Marks accounts whose address the relay has refused for good. Those that could not be marked stay in the list.
-    pub(super) async fn mark_refused(&self, accounts: &mut Vec<AccountId>) {
+    /// Blocks the addresses that the relay has refused permanently. Accounts that could not be marked stay in the list.
+    async fn mark_refused(&self, accounts: &mut Vec<AccountId>) {
         let emails: Vec<AccountId> = accounts.iter().take(BATCH_MAX).copied().collect();
         let count = emails.len();
         let command = MarkUnreachable { devices: vec![], emails };
@@ -264,43 +278,6 @@ impl MailWorker {
         let counted = self.counts.get(&(account, Kind::SignInChanged)).filter(|(day, _)| *day == today);
         CHANGES_PER_DAY.saturating_sub(counted.map_or(0, |(_, count)| count)) as usize
     }
-
-    /// Writes a mail from the current state. `None` if there is nothing to say any more.
-    async fn write(&self, shop: &ShopIdentity, mail: &Mail) -> anyhow::Result<Option<OutgoingMail>> {
-        if let Some(id) = mail.message_id {
-            return Ok(self.write_queued_message(shop, mail, id)?);
-        }
-
-        let now = self.backend.now();
-        // A creator can move the day again and again, and anybody can send a notice with a buyer's address.
-        let is_limited = mail.kind == Kind::Delayed || notices::is_unmatched_withdrawal(mail);
-        if is_limited && mail.tries == 1 && !self.count_mail(mail.account_id, mail.kind) {
-            return Ok(None);
-        }
-        let written = if notices::is_notice(mail.kind) {
-            let written = notices::write(&*self.backend, &self.address_keys, mail).await?;
-            written.map(|(to, content)| (Recipient::Known(to), content))
-        } else {
-            read_state(&*self.backend, |view| content::content(view, mail, now))?.value
-        };
-        let Some((recipient, mut content)) = written else { return Ok(None) };
-        if let Some(order_id) = mail.order_id.filter(|_| mail.kind == Kind::Receipt) {
-            receipt_address::add(&*self.backend, &self.address_keys, order_id, &mut content).await?;
-        }
-        let to = match recipient {
-            Recipient::Known(address) => address,
-            Recipient::Invited(id, address) => match self.address_keys.unseal(id.bytes(), &address).await? {
-                Some(plain) => String::from_utf8(plain)?,
-                // It has ended with its key.
-                None => return Ok(None),
-            },
-        };
-        if !read_state(&*self.backend, |view| self.unproven.admit(view, mail, &to, now))?.value {
-            tracing::info!(mail = %mail.id, "dropped an email: its mailbox got too many without confirming its address");
-            return Ok(None);
-        }
-        Ok(Some(OutgoingMail { id: mail.id.to_string(), to, content, written_at: now }))
-    }
 }
 
 /// Sends the due mails of one priority.
@@ -318,8 +295,10 @@ struct MailSender {
     /// Mails whose result is not in the log yet.
     open: BTreeSet<MailId>,
     results: Vec<MailResult>,
-    /// Accounts whose address was refused for good.
+    /// Accounts whose address was refused permanently, until the log has them.
     refused: Vec<AccountId>,
+    /// The same since the relay last accepted a mail. It may turn out to refuse everybody.
+    recently_refused: Vec<AccountId>,
 }
 
 /// What a task has done.
@@ -349,6 +328,7 @@ impl MailSender {
             open: BTreeSet::new(),
             results: Vec::new(),
             refused: Vec::new(),
+            recently_refused: Vec::new(),
         }
     }
 
@@ -390,6 +370,7 @@ impl MailSender {
     async fn step(&mut self) -> Result<(), FatalError> {
         let begin = if self.ended.is_cancelled() { Vec::new() } else { self.choose_mails()? };
         self.worker.mark_refused(&mut self.refused).await;
+        self.lift_wrong_blocks().await;
         if begin.is_empty() && self.results.is_empty() {
             return Ok(());
         }
@@ -398,7 +379,7 @@ impl MailSender {
         let command = RecordMail { results, begin };
         let reply = self.worker.propose(command).await;
         self.next_entry_at = Instant::now() + ENTRY_INTERVAL;
-        // Without a reply the results are reported again. Mails that were begun nevertheless are in doubt later.
+        // Without a reply the results are reported again. Mails that were begun nevertheless are sent again later.
         let Some(begun) = reply else { return Ok(()) };
         for result in self.results.drain(..reported) {
             self.open.remove(&result.id);
@@ -412,6 +393,19 @@ impl MailSender {
         Ok(())
     }
 
+    /// Lifts the blocks that an outage has caused before it was noticed, once they and their mails are in the log.
+    async fn lift_wrong_blocks(&mut self) {
+        let is_recorded = self.refused.is_empty() && self.results.is_empty();
+        if self.recently_refused.is_empty() || !is_recorded || !self.worker.allowance().is_down(self.priority) {
+            return;
+        }
+
+        let wake = Wake { ids: Vec::new(), unblocked: self.recently_refused.clone() };
+        if !self.worker.is_active(Feature::MailAtLeastOnce) || self.worker.propose(wake).await.is_some() {
+            self.recently_refused.clear();
+        }
+    }
+
     /// The due mails to begin now: one for each connection, if the relay's rate allows it.
     fn choose_mails(&mut self) -> Result<Vec<MailId>, FatalError> {
         self.connections.close_spare();
@@ -422,7 +416,8 @@ impl MailSender {
             self.next_probe_search_at = Instant::now() + PROBE_SEARCH_INTERVAL;
         }
 
-        let limit = if needs_probe { PROBE_SEARCH_MAX } else { DUE_MAX };
+        // The mails that a slow relay holds are due again, and must not hide the others.
+        let limit = self.open.len() + if needs_probe { PROBE_SEARCH_MAX } else { DUE_MAX };
         let mut due = read_state(&*self.worker.backend, |view| self.read_due(view, limit, now))?.value;
         due.retain(|(_, mail)| !self.open.contains(&mail.id));
         if is_down {
@@ -430,9 +425,6 @@ impl MailSender {
         }
         if self.priority == Priority::Orders {
             self.worker.report_relay();
-            metrics::set_oldest_due(
-                due.iter().filter_map(|(_, mail)| mail.due_at).min().map_or(0, |at| now.since_ms(at)),
-            );
         }
         if due.is_empty() {
             self.worker.set_relay_up(self.priority, true);
@@ -447,7 +439,7 @@ impl MailSender {
                 self.open.insert(mail.id);
                 let (id, try_number, state) = (mail.id, mail.tries, MailState::Unknown);
                 let answer = "the node that sent it did not report what the relay said".to_owned();
-                super::failure_log::log(&mail, &Delivery::Unknown(answer.clone()));
+                failure_log::log(&mail, &Delivery::Unknown(answer.clone()));
                 self.results.push(MailResult { id, try_number, state, retry_in_ms: 0, answer: Some(answer) });
             } else if is_waiting || !self.is_permitted(&mail, now) {
                 continue;
@@ -508,6 +500,11 @@ impl MailSender {
                 }
             },
             Ok(Done::Tried { result, refused, connection }) => {
+                if result.state == MailState::Sent {
+                    self.recently_refused.clear();
+                } else if self.recently_refused.len() < WAKE_ACCOUNTS_MAX {
+                    self.recently_refused.extend(refused);
+                }
                 self.results.push(result);
                 self.refused.extend(refused);
                 self.connections.put_back(connection);
@@ -521,59 +518,37 @@ impl MailSender {
 /// Sends a mail that was begun.
 async fn try_mail(worker: Arc<MailWorker>, mailer: Arc<Mailer>, connection: Line, mail: Mail) -> Done {
     let priority = if mail.is_bulk() { Priority::Invitations } else { Priority::Orders };
-    let (delivery, connection) = match worker.write(&mailer.shop, &mail).await {
-        Ok(Some(outgoing)) => {
+    let result = |state, answer: Option<&str>| {
+        let retry_in_ms = retries::pause_ms(&mail, worker.allowance().is_down(priority), worker.backend.now());
+        MailResult { id: mail.id, try_number: mail.tries, state, retry_in_ms, answer: answer.map(str::to_owned) }
+    };
+
+    let unsent = match worker.write(&mailer.shop, &mail).await {
+        Ok(Written::Mail(outgoing)) => {
             let (delivery, connection) = connection.send(&mailer, &outgoing).await;
-            worker.record_delivery(priority, &outgoing.to, &delivery);
-            (Some(delivery), connection)
+            let delivery = worker.judge(priority, &mail, &outgoing.to, delivery);
+            failure_log::log(&mail, &delivery);
+
+            let state = match delivery {
+                Delivery::Accepted(_) => MailState::Sent,
+                Delivery::Refused { .. } => MailState::Failed,
+                Delivery::Later(_) | Delivery::Blocked(_) => MailState::Pending,
+                Delivery::Unknown(_) => MailState::Unknown,
+            };
+            let blocks = matches!(delivery, Delivery::Refused { address: true, .. }) && mail.goes_to_own_address();
+            let refused = blocks.then_some(mail.account_id);
+            return Done::Tried { result: result(state, Some(delivery.answer())), refused, connection };
         }
-        Ok(None) => {
-            metrics::count(None);
-            (None, Some(connection))
-        }
+        Ok(Written::Needless) => result(MailState::Dropped, None),
+        Ok(Written::NotNow) => result(MailState::Pending, None),
+        Ok(Written::Blocked) => result(MailState::Failed, Some(undelivered::BLOCKED)),
         Err(error) => {
             tracing::warn!(mail = %mail.id, error = format!("{error:#}"), "an email could not be composed");
-            let delivery = Delivery::Later("the shop could not write it".to_owned());
-            metrics::count(Some(&delivery));
-            (Some(delivery), Some(connection))
+            result(MailState::Pending, Some(undelivered::NOT_COMPOSED))
         }
     };
-    let is_down = worker.allowance().is_down(priority);
-    let retry_in_ms = match &delivery {
-        Some(Delivery::Blocked(_)) if mail.kind.urgency() == 0 => match is_down || mail.tries <= URGENT_RETRIES {
-            true => BLOCKED_URGENT_RETRY_MS,
-            false => retry_in_ms(mail.tries - URGENT_RETRIES),
-        },
-        Some(Delivery::Blocked(_)) if is_down => BLOCKED_RETRY_MS,
-        // It may be about today's pickup, so it must follow the end of an outage closely.
-        _ if mail.order_id.is_some() && !mail.is_bulk() => retry_in_ms(mail.tries).min(HOUR_MS),
-        _ => retry_in_ms(mail.tries),
-    };
-    if let Some(delivery) = &delivery {
-        super::failure_log::log(&mail, delivery);
-    }
-    let is_refused = matches!(delivery, Some(Delivery::Refused { address: true, .. }));
-    let (state, answer) = match delivery {
-        None => (MailState::Dropped, None),
-        Some(Delivery::Accepted(answer)) => (MailState::Sent, Some(answer)),
-        Some(Delivery::Refused { answer, .. }) => (MailState::Failed, Some(answer)),
-        Some(Delivery::Later(answer) | Delivery::Blocked(answer)) => (MailState::Pending, Some(answer)),
-        Some(Delivery::Unknown(answer)) => (MailState::Unknown, Some(answer)),
-    };
-    // The account of an invitation is that of the creator, and the others go to its next or its former address.
-    let is_own_address = !matches!(mail.kind, Kind::Invitation | Kind::NewEmail | Kind::EmailChanged);
-    let refused = (is_refused && is_own_address && mail.report_id.is_none()).then_some(mail.account_id);
-    Done::Tried {
-        result: MailResult { id: mail.id, try_number: mail.tries, state, retry_in_ms, answer },
-        refused,
-        connection,
-    }
-}
-
-/// The pause after a try. They are counted from 1.
-pub(super) fn retry_in_ms(try_number: u32) -> u64 {
-    let index = usize::try_from(try_number.saturating_sub(1)).unwrap_or(usize::MAX).min(RETRY_MINUTES.len() - 1);
-    RETRY_MINUTES[index] * 60_000
+    metrics::count_unsent(unsent.state);
+    Done::Tried { result: unsent, refused: None, connection: Some(connection) }
 }
 
 #[cfg(test)]

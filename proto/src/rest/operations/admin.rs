@@ -272,12 +272,31 @@ operations! {
 
     /// Resend an email.
     ///
-    /// It keeps its id, so that an email client can recognize a duplicate.
+    /// For one that has not arrived. It keeps its id, so that an email client can recognize a duplicate. A block of its
+    /// recipient's address is lifted.
     ResendMail(id: "`msg_…`") {
         POST "/v1/admin/mail/{id}/resend",
         tag: "operations",
         response: messaging::AdminMail,
         202: "The email, which will be sent in a moment.",
+    }
+
+    /// List the emails that have not arrived, by cause.
+    ReadUndeliveredMail {
+        GET "/v1/admin/mail/undelivered",
+        tag: "operations",
+        response: messaging::UndeliveredMail,
+        200: "Each cause, with its newest emails.",
+    }
+
+    /// Resend all emails that have not arrived for one cause.
+    ///
+    /// Blocks of their recipients' addresses are lifted. Of many thousands, repeat it until `count` is 0.
+    ResendUndeliveredMail(cause: "The `id` of a cause.") {
+        POST "/v1/admin/mail/undelivered/{cause}/resend",
+        tag: "operations",
+        response: messaging::MailResent,
+        202: "They will be sent in a moment.",
     }
 
     /// Report bounces and spam complaints.

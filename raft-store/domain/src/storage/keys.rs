@@ -223,6 +223,10 @@ pub const MESSAGING_KEYS: u8 = 0x84;
 pub const MAIL_REQUESTS: u8 = 0x85;
 /// `account` → how it is reached.
 pub const CHANNELS: u8 = 0x86;
+/// `mail` that has failed → its account. Since state version 10, like the next one.
+pub const FAILED_MAIL: [u8; 2] = [0x87, 0];
+/// The progress of that index's backfill.
+pub const FAILED_MAIL_BACKFILL: [u8; 2] = [0x87, 1];
 /// `drop, kind (1 byte)` → a message for all followers of its creator.
 pub const BROADCAST: u8 = 0x88;
 /// `kind (1 byte), drop`: the broadcasts that are not complete.

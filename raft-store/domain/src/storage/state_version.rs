@@ -441,6 +441,10 @@ features! {
     /// An order keeps the discount code that its buyer wants, also while the code does not apply. Free shipping counts the
     /// prices before a code, a customer or a network holds only some of its uses, and a refund before the delivery returns one.
     WantedCodes = 10,
+
+    /// An email whose result is lost is sent again, and news that the relay defers moves to the mail queue. Failed emails
+    /// have an index, and a deferred or failed one can be made due.
+    MailAtLeastOnce = 10,
 }
 
 impl Feature {

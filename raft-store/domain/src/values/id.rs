@@ -200,6 +200,14 @@ impl MailId {
         MailId::from_bytes(bytes)
     }
 
+    /// The mail with a broadcast to one recipient: 48 bits of the time when the broadcast began, and 80 of a hash.
+    pub fn of_news(began_at: Timestamp, drop: DropId, kind: u8, recipient: AccountId) -> MailId {
+        let mut bytes = MailId::of_event(began_at, (0, kind.into())).bytes();
+        let hash = blake3::hash(&[bytes, drop.bytes(), recipient.bytes()].concat());
+        bytes[6..].copy_from_slice(&hash.as_bytes()[..10]);
+        MailId::from_bytes(bytes)
+    }
+
     /// The id of a mail to a waiter of a drop. It is the same all day, so that a waiter gets one such mail a day at most.
     pub fn of_day_and_waiter(at: Timestamp, drop: DropId, waiter: AccountId) -> MailId {
         let mut bytes = MailId::of_event(Timestamp(at.0 - at.0 % crate::DAY_MS), (0, 0)).bytes();

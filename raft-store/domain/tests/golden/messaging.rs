@@ -5,7 +5,8 @@ use livedrop_domain::notifying::messaging::{
     AddDevice, Advance, AnswerInvitation, Broadcast, Channel, Channels, Command, CreatorUsage, Cutoff, Device, Enqueue,
     FinishedRange, GivenBack, GoneDevice, Invitation, InvitationCounts, InvitationStatus, Invite, Keys, Kind, Mail,
     MailResult, MailState, MarkUnreachable, NewBroadcast, NewFollower, NewInvitation, NewMail, NextRange, Progress,
-    RecordMail, Rejection, RemoveDevices, Reply, RequestMail, Requests, Resend, SetChannels, SignInByCode, TakenRange,
+    QueueNews, RecordMail, Rejection, RemoveDevices, Reply, RequestMail, Requests, Resend, ResendAll, SetChannels,
+    SignInByCode, TakenRange, Wake,
 };
 use livedrop_domain::people::accounts::{self, VerifyEmail};
 use livedrop_domain::selling::shipping::SealedAddress;
@@ -41,6 +42,15 @@ pub fn commands() -> Vec<domain::Command> {
         Command::AnswerInvitation(AnswerInvitation { id: INVITATION, accept: Some(new_follower()) }),
     ];
     all.into_iter().map(domain::Command::from).collect()
+}
+
+/// Those of state version 10.
+pub fn retries() -> Vec<domain::Command> {
+    vec![
+        ResendAll { ids: vec![MAIL] }.into(),
+        Wake { ids: vec![MAIL], unblocked: vec![BUYER] }.into(),
+        QueueNews { drop_id: DROP, kind: Kind::Opening, accounts: vec![BUYER], retry_in_ms: 60_000 }.into(),
+    ]
 }
 
 pub fn replies() -> Vec<domain::Reply> {
@@ -167,6 +177,7 @@ pub fn mail() -> Mail {
         subject: None,
         reason: None,
         goes_first: None,
+        wakes: None,
         message_id: None,
         state: MailState::Sending,
         tries: 2,

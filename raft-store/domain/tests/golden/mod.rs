@@ -96,6 +96,7 @@ fn commands_keep_their_bytes() {
         journal::commands(),
         discounts::commands(),
         one_client::commands(),
+        messaging::retries(),
     ];
     let all = [values::commands(), modules.concat()].concat();
     check("commands.txt", variants::commands(all));

@@ -26,6 +26,7 @@ pub mod nodes;
 pub mod now;
 pub mod restore_notice;
 pub mod trace;
+pub mod undelivered_mail;
 
 /// Read the status of this node.
 pub async fn status(State(state): State<AppState>, _: Operator) -> ApiResponse<api::NodeStatus> {

@@ -113,7 +113,7 @@ fn request(route: &str, thing: &str, world: &Fixture) -> Request {
         ["{id}", "{creator_id}", "{token}"].into_iter().fold(path.to_owned(), |path, name| path.replace(name, thing));
     let path =
         path.replace("{delivery}", "7-0").replace("{size}", "160").replace("{number}", "1").replace("{shipment}", "1");
-    let path = path.replace("{sku}", "default");
+    let path = path.replace("{sku}", "default").replace("{cause}", "no_response");
     let path = match route {
         "GET /v1/orders" => format!("{path}?idempotency_key=first-order"),
         "GET /v1/order_names" => format!("{path}?ids={}", world.order),

@@ -340,8 +340,9 @@ pub const TABLE: &[Row] = &[
     row("PUT /v1/invitations/{id}", "204 204 204 204 204", "404 404 404 404 404"),
     row("GET /v1/drops/{id}/alerts", "401 403 200 404 403", "401 403 404 404 403"),
     row("GET /v1/admin/mail", "401 403 403 403 200", ""),
-    // It is sent soon anyway.
-    row("POST /v1/admin/mail/{id}/resend", "401 403 403 403 409", "401 403 403 403 404"),
+    row("POST /v1/admin/mail/{id}/resend", "401 403 403 403 202", "401 403 403 403 404"),
+    row("GET /v1/admin/mail/undelivered", "401 403 403 403 200", ""),
+    row("POST /v1/admin/mail/undelivered/{cause}/resend", "401 403 403 403 202", ""),
     row("POST /v1/admin/mail/bounces", "401 403 403 403 200", ""),
     row("DELETE /v1/admin/creators/{id}/invitation_stop", "401 403 403 403 404", "401 403 403 403 404"),
     row("POST /v1/admin/mail/test", "401 403 403 403 200", ""),

@@ -2,7 +2,7 @@ use livedrop_domain::notifying::messaging::{self, Command, NextRange};
 use livedrop_testing::{CREATOR, FakeBackend};
 
 use super::*;
-use crate::mail::tests::{DROP, announce, backend, buyer, follow};
+use crate::mail::tests::{DROP, announce, backend, follow};
 use livedrop_consensus::backend::Backend;
 use livedrop_consensus::propose::ProposeError;
 use livedrop_files::address_keys::AddressKeys;
@@ -33,7 +33,7 @@ async fn a_range_is_sent_to_though_the_answer_of_the_log_was_lost() {
 }
 
 #[tokio::test]
-async fn recipients_who_are_put_off_keep_one_range_open() {
+async fn recipients_who_are_put_off_move_to_the_mail_queue() {
     let (backend, mut sender) = opening(50);
     let now = backend.now();
     for _ in 0..5 {
@@ -47,7 +47,9 @@ async fn recipients_who_are_put_off_keep_one_range_open() {
     assert!(sender.use_log().await);
     let seen = read_state(&*backend, |view| messaging::broadcast(view, DROP, Kind::Opening));
     let mail = seen.unwrap().value.unwrap().mail;
-    assert_eq!((mail.is_complete, mail.ranges.len(), sender.ranges.len()), (true, 1, 1));
+    assert_eq!((mail.is_complete, mail.ranges.len(), sender.ranges.len()), (true, 0, 0));
+    let queued = read_state(&*backend, |view| messaging::mails(view, None, 99)).unwrap().value;
+    assert_eq!(queued.iter().filter(|mail| mail.kind == Kind::Opening).count(), 5);
 }
 
 #[tokio::test]
@@ -67,7 +69,7 @@ async fn only_recipients_without_an_earlier_try_tell_that_the_relay_needs_a_paus
     let (begun_at, refusal) = (sender.send_at, Delivery::Later(String::new()));
     for (tries, needs_pause) in [(1, false), (0, true)] {
         for _ in 0..REFUSALS_MAX {
-            sender.judge(buyer(1), tries, &refusal);
+            sender.judge(tries, &refusal);
         }
         assert_eq!(sender.send_at > begun_at, needs_pause);
     }

@@ -66,10 +66,7 @@ impl Occasion<'_> {
 
     fn for_account(&self, write: impl FnOnce() -> Written) -> Addressed {
         let Occasion { view, mail, account, .. } = *self;
-        // The relay may have refused the address by mistake, so its owner can ask for more.
-        let is_refused = account.email_refused_at.is_some() && !mail.kind.may_come_twice();
-        if !self.is_reachable() || is_refused || !messaging::channels(view, account.id)?.wants(Channel::Mail, mail.kind)
-        {
+        if !self.is_reachable() || !messaging::channels(view, account.id)?.wants(Channel::Mail, mail.kind) {
             return Ok(None);
         }
 
@@ -91,7 +88,7 @@ impl Occasion<'_> {
 
     fn about_standing(&self, write: fn(&Occasion) -> Written) -> Addressed {
         let account = self.account;
-        if account.closed_at.is_some() || account.email_refused_at.is_some() {
+        if account.closed_at.is_some() {
             return Ok(None);
         }
         let Some(content) = write(self)? else { return Ok(None) };

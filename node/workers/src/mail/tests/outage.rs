@@ -55,9 +55,11 @@ impl Shop {
         read_state(&*self.backend, |view| creator_messages::get(view, MESSAGE)).unwrap().value.unwrap()
     }
 
-    fn overdue_count(&self) -> usize {
+    async fn late_count(&self) -> usize {
         let now = self.backend.now();
-        read_state(&*self.backend, |view| overdue::responses(view, now)).unwrap().value.len()
+        let mut count = 0;
+        undelivered::visit(&*self.backend, |mail| count += usize::from(undelivered::is_late(mail, now))).await.unwrap();
+        count
     }
 }
 
@@ -76,7 +78,7 @@ async fn every_email_about_an_order_arrives_after_the_relay_has_deferred_for_six
     }
     assert_eq!(shop.relay.message_count(), 0);
     assert_eq!(shop.stored_message().queued, Some(QueuedMails { pending: 2, ..QueuedMails::default() }));
-    assert_eq!(shop.overdue_count(), 5);
+    assert_eq!(shop.late_count().await, 6);
 
     // Each email to a buyer: whether it is the creator's message, and whether it came as news.
     let received = |to: &str| {
@@ -94,7 +96,6 @@ async fn every_email_about_an_order_arrives_after_the_relay_has_deferred_for_six
         [(false, false), (false, false), (true, false)],
         "receipt, delay, message"
     );
-    assert_eq!(shop.overdue_count(), 0);
 
     shop.pass_time(HOUR_MS).await;
     assert_eq!(
@@ -103,6 +104,7 @@ async fn every_email_about_an_order_arrives_after_the_relay_has_deferred_for_six
         "receipt, parcel, message"
     );
     assert_eq!(shop.stored_message().queued, Some(QueuedMails { sent: 2, ..QueuedMails::default() }));
+    assert_eq!(shop.late_count().await, 0);
 }
 
 #[tokio::test]

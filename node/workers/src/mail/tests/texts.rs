@@ -88,6 +88,7 @@ pub(super) fn mail(kind: Kind, account_id: AccountId, order_id: Option<OrderId>)
         subject: None,
         reason: None,
         goes_first: None,
+        wakes: None,
         message_id: None,
         state: MailState::Sending,
         tries: 1,

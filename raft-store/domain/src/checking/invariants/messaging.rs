@@ -25,6 +25,9 @@ pub(super) fn check(view: &dyn View) -> Result<(), Violation> {
     if let Some((_, mail)) = expiries.pop_first() {
         return Err(Violation::Mail { mail, what: "expires but does not exist" });
     }
+    if let Some(mail) = messaging::wrongly_indexed(view)? {
+        return Err(Violation::Mail { mail, what: "does not match the index of failed mails" });
+    }
     check_broadcasts(view)
 }
 

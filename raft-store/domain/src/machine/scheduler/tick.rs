@@ -558,6 +558,10 @@ impl Sweep<'_, '_> {
             drops::backfill(self.tx)?;
             self.spend(1);
         }
+        while self.budget > 0 && messaging::needs_backfill(self.tx)? {
+            let done = messaging::backfill(self.tx, self.entry, self.budget)?;
+            self.spend(done);
+        }
         while self.budget > 0 && shelf::needs_backfill(self.tx)? {
             let done = shelf::backfill(self.tx, self.entry)?;
             self.spend(done);

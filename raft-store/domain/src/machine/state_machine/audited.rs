@@ -549,13 +549,16 @@ fn messaging_event(
         }
         ReplaceSecret(_) => Some(event(operator_actor(operator), Action::SigningKeyRevoked, "statements", "")),
         Resend(it) => Some(event(operator_actor(operator), Action::MailResent, it.id, "")),
+        ResendAll(it) => {
+            Some(event(operator_actor(operator), Action::MailResent, "", format!("emails={}", it.ids.len())))
+        }
         ReportBounces(it) => {
             let count = format!("{}={}", if it.are_complaints { "complaints" } else { "bounces" }, it.addresses.len());
             Some(event(operator_actor(operator), Action::BouncesReported, "", count))
         }
         ResumeInvitations(it) => Some(event(operator_actor(operator), Action::InvitationsResumed, it.creator_id, "")),
         AddKeys(_) | RequestMail(_) | Enqueue(_) | RecordMail(_) | Advance(_) | MarkUnreachable(_) => None,
-        RecordMessage(_) | ChangeNews(_) => None,
+        RecordMessage(_) | ChangeNews(_) | Wake(_) | QueueNews(_) => None,
         SetChannels(_) | SetCreatorChannels(_) | AddDevice(_) | RemoveDevices(_) => None,
         AnswerInvitation(it) => match &it.accept {
             // It opens an account.

@@ -1,6 +1,6 @@
 //! What follows for mails and subscriptions when an account's address is corrected, or the account is handed over.
 
-use super::{Kind, Mail, table};
+use super::{Kind, Mail, resend, table};
 use crate::machine::transaction::Tx;
 use crate::people::accounts::{self, Account, GUEST_FOLLOWING_MAX};
 use crate::people::{follows, sellers};
@@ -21,8 +21,17 @@ pub(crate) fn apply_to_account(
         accounts::Command::ChangePassword(it) => (accounts::get(tx, it.account_id)?, None),
         _ => (None, None),
     };
+    let blocked = match &command {
+        accounts::Command::VerifyEmail(it) => resend::blocked(tx, it.account_id)?,
+        accounts::Command::ChangeEmail(it) => resend::blocked(tx, it.account_id)?,
+        accounts::Command::ChangePassword(it) => resend::blocked(tx, it.account_id)?,
+        _ => None,
+    };
     let is_reset = matches!(&command, accounts::Command::ChangePassword(it) if it.by_mail == Some(true));
     let reply = sellers::apply_to_account(tx, entry, command)?;
+    if let Some(account) = blocked {
+        resend::resend_if_unblocked(tx, entry, account)?;
+    }
     if let (Some(before), accounts::Reply::Changed(after)) = (before, &reply) {
         match mail_id {
             Some(mail_id) if after.email != before.email => mail_again(tx, entry, after, mail_id)?,
@@ -63,6 +72,8 @@ pub(super) fn hand_over(tx: &mut Tx, entry: &Entry, before: &Account) -> Result<
 
 /// Queues the mails that went to the wrong address, with the ids from `first` on.
 fn mail_again(tx: &mut Tx, entry: &Entry, account: &Account, first: MailId) -> Result<(), FatalError> {
+    resend::drop_failed(tx, entry, account.id)?;
+
     let orders = orders::of_buyer(tx, account.id, None, RECEIPTS_MAX)?;
     let paid = orders.iter().filter(|order| order.status == Status::Confirmed);
     let mut mails: Vec<_> = paid.map(|order| (Kind::Receipt, Some(order.id))).collect();

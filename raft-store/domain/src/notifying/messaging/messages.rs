@@ -57,6 +57,13 @@ pub enum Command {
     RecordMessage(#[n(0)] RecordMessage),
     #[n(54)]
     ChangeNews(#[n(0)] ChangeNews),
+    /// Since state version 10, like the next two.
+    #[n(55)]
+    ResendAll(#[n(0)] ResendAll),
+    #[n(56)]
+    Wake(#[n(0)] Wake),
+    #[n(57)]
+    QueueNews(#[n(0)] QueueNews),
 }
 
 /// Replaces [`Keys::signing_secret`] after a theft.
@@ -260,11 +267,42 @@ pub struct ResumeInvitations {
     pub creator_id: AccountId,
 }
 
-/// Sends a mail again, at once.
+/// An operator sends a mail again, at once.
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
 pub struct Resend {
     #[n(0)]
     pub id: MailId,
+}
+
+/// [`Resend`] for several mails.
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+pub struct ResendAll {
+    #[n(0)]
+    pub ids: Vec<MailId>,
+}
+
+/// Proposed by the leader, once it knows that the relay was at fault.
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+pub struct Wake {
+    /// Mails that need not wait for their next try, since the relay has accepted another one.
+    #[n(0)]
+    pub ids: Vec<MailId>,
+    /// Accounts whose address was blocked just before the relay turned out to refuse everybody.
+    #[n(1)]
+    pub unblocked: Vec<AccountId>,
+}
+
+/// Proposed by the leader: these people did not get their mail from a broadcast, and are to get it from the mail queue.
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+pub struct QueueNews {
+    #[n(0)]
+    pub drop_id: DropId,
+    #[n(1)]
+    pub kind: Kind,
+    #[n(2)]
+    pub accounts: Vec<AccountId>,
+    #[n(3)]
+    pub retry_in_ms: u64,
 }
 
 /// Proposed by any node: reports a range of a broadcast, takes the next one, or both.
@@ -501,6 +539,9 @@ replies! {
     RecordMessage(RecordMessage) -> () { Reply::Accepted => () }
     ChangeNews(ChangeNews) -> () { Reply::Accepted => () }
     Resend(Resend) -> Mail { Reply::Resent(mail) => mail }
+    ResendAll(ResendAll) -> () { Reply::Accepted => () }
+    Wake(Wake) -> () { Reply::Accepted => () }
+    QueueNews(QueueNews) -> () { Reply::Accepted => () }
     Advance(Advance) -> bool { Reply::Advanced { is_taken } => is_taken }
     MarkUnreachable(MarkUnreachable) -> () { Reply::Accepted => () }
     SetChannels(SetChannels) -> Channels { Reply::Changed(channels) => channels }

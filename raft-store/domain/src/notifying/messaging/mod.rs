@@ -5,19 +5,18 @@
 //! nothing for them.
 //!
 //! ```text
-//!                                                      ┌──► sent, failed, dropped
-//!  enqueue, request ──► pending ──begin──► sending ────┤
-//!                          ▲  ▲               │        └──► unknown: the relay did not say
-//!                          │  └──────later────┘                 │
-//!                          └────────────────resend──────────────┘
+//!  enqueue, request ──► pending ──begin──► sending ──► sent, failed, dropped
+//!                          ▲  ▲               │                  │
+//!                          │  └─later, lost───┘                  │
+//!                          └────────────resend, wake─────────────┘
 //!
 //!  followers of a broadcast, for each channel: ──take──► range of a node ──finish──► counted
 //!                                               ▲               │
 //!                                               └───give back───┘
 //! ```
 //!
-//! The state has the intent before a recipient is named to the relay, and the outcome after it. So a new leader knows
-//! which mails may have been sent: those are not sent again, except for the ones that a person waits for.
+//! The state has the intent before a recipient is named to the relay, and the outcome after it. A mail whose outcome is
+//! lost is sent again with the same id, because a duplicate does less harm than a loss.
 //!
 //! A mail row has neither an address nor a text: both are looked up when it is sent. The addresses of invited people are
 //! sealed with keys that end, like those of parcels.
@@ -26,13 +25,16 @@ mod advance;
 mod bounces;
 mod creator_alerts;
 mod devices;
+mod failed;
 mod guests;
 mod invite;
 mod message_mails;
 mod messages;
+mod news_mails;
 mod notices;
 mod recipients;
 mod request_mail;
+mod resend;
 mod rewind;
 mod send;
 mod senders;
@@ -43,13 +45,17 @@ mod usage;
 
 pub use bounces::{InvitationDelivery, invitation_delivery};
 pub use creator_alerts::may_alert_creator;
+pub use failed::failed_mails;
+pub(crate) use failed::{backfill, needs_backfill, skip_backfill_if_empty, wrongly_indexed};
 pub(crate) use guests::apply_to_account;
 pub use messages::{
     AddDevice, AddKeys, Advance, AnswerInvitation, Bounce, ChangeNews, Command, Enqueue, FinishedRange, GivenBack,
     GoneDevice, Invite, InviteCounts, MailResult, MarkUnreachable, NewBroadcast, NewFollower, NewInvitation, NewMail,
-    NewsChange, NextRange, RecordMail, RecordMessage, Rejection, RemoveDevices, ReplaceSecret, Reply, ReportBounces,
-    RequestMail, Resend, ResumeInvitations, SetChannels, SetCreatorChannels, SignInByCode,
+    NewsChange, NextRange, QueueNews, RecordMail, RecordMessage, Rejection, RemoveDevices, ReplaceSecret, Reply,
+    ReportBounces, RequestMail, Resend, ResendAll, ResumeInvitations, SetChannels, SetCreatorChannels, SignInByCode,
+    Wake,
 };
+pub use news_mails::broadcast_of;
 pub(crate) use notices::{mail_about_order, mail_about_unmatched_withdrawal, mail_reporter};
 pub use recipients::{audience, creator_of, mail_recipient, message_recipient, push_recipient};
 pub(crate) use request_mail::forget;
@@ -59,13 +65,13 @@ pub(crate) use subscriptions::apply_to_follows;
 pub use subscriptions::{Subscriptions, channels_for, subscriptions};
 pub(crate) use table::{all_broadcasts, all_due, all_expiries, expire_mail, first_expired};
 pub use table::{
-    broadcast, channels, cursor, due_from, due_mails, invitation, invitation_counts, keys, mail, mails, may_invite,
-    open_broadcasts, requests,
+    broadcast, channels, cursor, deferred_mails, due_from, due_mails, invitation, invitation_counts, keys, mail, mails,
+    may_invite, open_broadcasts, requests,
 };
 pub use types::{
     ANSWER_MAX, BATCH_MAX, Broadcast, CODE_GUESSES, Channel, Channels, Cutoff, DEVICES_MAX, Device, ENDPOINT_MAX,
     INVITATIONS_MAX, Invitation, InvitationCounts, InvitationStatus, Keys, Kind, Mail, MailState, Progress, RANGES_MAX,
-    RETENTION_MS, Requests, SENDING_MS, TRIES_MAX, TRIES_MS, TakenRange,
+    RETENTION_MS, Requests, SENDING_MS, TRIES_MAX, TRIES_MS, TakenRange, WAKE_ACCOUNTS_MAX, WAKES_MAX,
 };
 pub use usage::{CreatorUsage, Usage, creator_usage, usage};
 
@@ -79,7 +85,10 @@ pub(crate) fn apply(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Repl
         Command::RequestMail(command) => request_mail::request_mail(tx, entry, command),
         Command::Enqueue(command) => send::enqueue(tx, entry, command),
         Command::RecordMail(command) => send::record_mail(tx, entry, command),
-        Command::Resend(command) => send::resend(tx, entry, command),
+        Command::Resend(command) => resend::resend(tx, entry, &command),
+        Command::ResendAll(command) => resend::resend_all(tx, entry, &command),
+        Command::Wake(command) => resend::wake(tx, entry, &command),
+        Command::QueueNews(command) => news_mails::queue(tx, entry, command),
         Command::Advance(command) => advance::advance(tx, entry, command),
         Command::ReportBounces(command) => bounces::report(tx, entry, command),
         Command::ResumeInvitations(command) => bounces::resume(tx, command),

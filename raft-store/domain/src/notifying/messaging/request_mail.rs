@@ -136,6 +136,9 @@ pub(super) fn sign_in_by_code(tx: &mut Tx, entry: &Entry, command: SignInByCode)
     if !is_own_session {
         super::guests::hand_over(tx, entry, &account)?;
     }
+    if account.email_refused_at.is_some() {
+        super::resend::resend_if_unblocked(tx, entry, account.id)?;
+    }
     match reply {
         accounts::Reply::SignedIn(session) => Ok(Reply::SignedIn(session)),
         other => unreachable!("signing in opens a session: {other:?}"),

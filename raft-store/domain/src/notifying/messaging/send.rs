@@ -2,7 +2,7 @@
 
 use super::{
     ANSWER_MAX, BATCH_MAX, Broadcast, Enqueue, Kind, Mail, MailResult, MailState, NewBroadcast, NewMail, Progress,
-    RecordMail, Rejection, Reply, Resend, SENDING_MS, TRIES_MAX, TRIES_MS, bounces, creator_alerts, message_mails,
+    RecordMail, Rejection, Reply, SENDING_MS, TRIES_MAX, TRIES_MS, bounces, creator_alerts, message_mails, news_mails,
     table, usage,
 };
 use crate::machine::error::ensure;
@@ -11,10 +11,10 @@ use crate::people::accounts;
 use crate::selling::{draws, drops};
 use crate::{ApplyError, Entry, FatalError, Feature, HOUR_MS};
 
-/// Like [`SENDING_MS`], for mails that may come twice.
-const URGENT_SENDING_MS: u64 = 15_000;
-/// The number of tries of such a mail while the relay does not say what became of them.
-const URGENT_TRIES: u32 = 3;
+/// Like [`SENDING_MS`], for the mails that state versions before 10 do not send twice. It is longer than any try.
+const SINGLE_SENDING_MS: u64 = 120_000;
+/// Among so many first tries, one whose result is lost is repeated at once.
+const PROMPT_TRIES: u32 = 3;
 /// The least time between two corrections of one drop. Further moves within it share the second one.
 const CORRECTION_GAP_MS: u64 = HOUR_MS;
 
@@ -127,7 +127,8 @@ pub(super) fn record_mail(tx: &mut Tx, entry: &Entry, command: RecordMail) -> Re
     for id in begin {
         let is_due = |mail: &Mail| mail.state == MailState::Pending && mail.due_at.is_some_and(|at| at <= entry.now);
         let Some(before) = table::mail(tx, id)?.filter(is_due) else { continue };
-        let sending_ms = if before.kind.may_come_twice() { URGENT_SENDING_MS } else { SENDING_MS };
+        let may_come_twice = before.kind.is_about_access() || tx.has(Feature::MailAtLeastOnce);
+        let sending_ms = if may_come_twice { SENDING_MS } else { SINGLE_SENDING_MS };
         let (state, due_at) = (MailState::Sending, Some(entry.now.after_ms(sending_ms)));
         let mail = Mail { state, due_at, tries: before.tries + 1, ..before.clone() };
         table::put(tx, &mail, Some(&before));
@@ -145,37 +146,34 @@ fn record_result(tx: &mut Tx, entry: &Entry, result: MailResult) -> Result<(), F
     if before.state != MailState::Sending && !is_late {
         return Ok(());
     }
+    let is_lost = state == MailState::Unknown;
+    let state = if is_lost && tx.has(Feature::MailAtLeastOnce) { MailState::Pending } else { state };
     if !is_late {
         let creator = if before.is_bulk() { super::creator_of(tx, &before)? } else { None };
-        usage::count(tx, entry.now, creator, matches!(state, MailState::Sent | MailState::Unknown).into())?;
+        usage::count(tx, entry.now, creator, (is_lost || state == MailState::Sent).into())?;
         bounces::count_result(tx, &before, state)?;
     }
+
     // Nothing makes up for a lost message of a creator, so it is tried until the message itself is outdated.
     let is_message = before.message_id.is_some();
-    let may_come_twice = before.kind.may_come_twice() || is_message;
+    let may_come_twice = before.kind.is_about_access() || is_message || tx.has(Feature::MailAtLeastOnce);
     let is_young = entry.now.since_ms(before.created_at) < TRIES_MS && Feature::MailQuota.is_active(tx)?;
     let (state, due_at) = match state {
+        _ if is_lost && may_come_twice && try_number < PROMPT_TRIES => (MailState::Pending, Some(entry.now)),
         MailState::Pending if try_number < TRIES_MAX || is_young || is_message => {
             (state, Some(entry.now.after_ms(retry_in_ms)))
         }
         MailState::Pending => (MailState::Failed, None),
-        MailState::Unknown if may_come_twice && try_number < URGENT_TRIES => (MailState::Pending, Some(entry.now)),
         _ => (state, None),
     };
-    table::put(tx, &Mail { state, due_at, answer, ..before.clone() }, Some(&before));
-    message_mails::count_change(tx, entry, &before, state)
+    change_state(tx, entry, &before, &Mail { state, due_at, answer, ..before.clone() })
 }
 
-/// Sends a mail again, at once and with the same id.
-///
-/// Rejects, in this order: `NotFound`, `WrongState` (it is pending or being sent).
-pub(super) fn resend(tx: &mut Tx, entry: &Entry, command: Resend) -> Result<Reply, ApplyError> {
-    let before = table::mail(tx, command.id)?.ok_or(Rejection::NotFound)?;
-    ensure(!matches!(before.state, MailState::Pending | MailState::Sending), Rejection::WrongState)?;
-    let mail = Mail { state: MailState::Pending, due_at: Some(entry.now), ..before.clone() };
-    table::put(tx, &mail, Some(&before));
-    message_mails::count_change(tx, entry, &before, mail.state)?;
-    Ok(Reply::Resent(mail))
+/// Stores a mail with another state, and updates the counts of the message or the broadcast that it belongs to.
+pub(super) fn change_state(tx: &mut Tx, entry: &Entry, before: &Mail, after: &Mail) -> Result<(), FatalError> {
+    table::put(tx, after, Some(before));
+    news_mails::count_change(tx, before, after.state)?;
+    message_mails::count_change(tx, entry, before, after.state)
 }
 
 #[cfg(test)]
@@ -365,7 +363,7 @@ mod tests {
 
     #[test]
     fn result_of_an_earlier_try_is_ignored_and_a_late_one_settles_a_doubt() {
-        let mut machine = Machine::with_followers(1);
+        let mut machine = Machine::at_version(9).and_followers(1);
         machine.create_messages(vec![receipt(1)], vec![]);
         machine.begin_mail(1);
         machine.report_mail(1, 1, MailState::Pending);
@@ -385,17 +383,30 @@ mod tests {
     }
 
     #[test]
-    fn only_mails_that_a_person_waits_for_are_repeated_when_in_doubt() {
+    fn mail_whose_result_is_lost_is_sent_again() {
         let mut machine = Machine::with_followers(1);
+        machine.create_messages(vec![receipt(1)], vec![]);
+        for (number, pause_ms) in (1..).zip([0, 0, RETRY_MS, RETRY_MS]) {
+            assert_eq!(machine.begin_mail(1), Some(number));
+            machine.now.0 += SENDING_MS;
+            assert_eq!(due(&machine), [MailId::from_u128(1)], "the next leader finds it");
+
+            assert_eq!(machine.report_mail(1, number, MailState::Unknown), MailState::Pending);
+            machine.now.0 += pause_ms;
+            assert_eq!(machine.mail(1).due_at, Some(machine.now), "try {number}");
+        }
+    }
+
+    #[test]
+    fn state_version_9_repeats_only_mails_that_a_person_waits_for() {
+        let mut machine = Machine::at_version(9).and_followers(1);
         machine.create_messages(vec![receipt(1)], vec![]);
         machine.request_mail(2, 2, Kind::SignInCode);
         machine.request_mail(3, 1, Kind::VerifyEmail);
         let repeated = || vec![MailState::Pending, MailState::Pending, MailState::Unknown];
-        for (id, sending_ms, states) in [
-            (1, SENDING_MS, vec![MailState::Unknown]),
-            (2, URGENT_SENDING_MS, repeated()),
-            (3, URGENT_SENDING_MS, repeated()),
-        ] {
+        for (id, sending_ms, states) in
+            [(1, SINGLE_SENDING_MS, vec![MailState::Unknown]), (2, SENDING_MS, repeated()), (3, SENDING_MS, repeated())]
+        {
             for (number, state) in (1..).zip(states) {
                 assert_eq!(machine.begin_mail(id), Some(number));
                 machine.now.0 += sending_ms - 1;
@@ -405,20 +416,6 @@ mod tests {
                 assert_eq!(machine.report_mail(id, number, MailState::Unknown), state);
             }
         }
-    }
-
-    #[test]
-    fn mail_can_be_sent_again_once_it_has_an_outcome() {
-        let mut machine = Machine::with_followers(1);
-        let resend = || Command::Resend(Resend { id: MailId::from_u128(1) });
-        assert_eq!(machine.messaging(resend()), Err(Rejection::NotFound.into()));
-        machine.create_messages(vec![receipt(1)], vec![]);
-        assert_eq!(machine.messaging(resend()), Err(Rejection::WrongState.into()));
-        machine.begin_mail(1);
-        assert_eq!(machine.messaging(resend()), Err(Rejection::WrongState.into()));
-        machine.report_mail(1, 1, MailState::Sent);
-        machine.messaging(resend()).expect("it was sent");
-        assert_eq!((due(&machine), machine.begin_mail(1)), (vec![MailId::from_u128(1)], Some(2)));
     }
 
     #[test]

@@ -1,7 +1,7 @@
 //! Row keys and typed reads.
 
 use super::types::Cursor;
-use super::{Broadcast, Channels, Invitation, InvitationCounts, Keys, Kind, Mail, RETENTION_MS, Requests};
+use super::{Broadcast, Channels, Invitation, InvitationCounts, Keys, Kind, Mail, RETENTION_MS, Requests, failed};
 use crate::machine::transaction::{DueRow, Tx};
 use crate::storage::keys::{self, key};
 use crate::storage::view::ScanOrder;
@@ -68,7 +68,7 @@ pub(super) fn insert(tx: &mut Tx, entry: &Entry, new: &Mail) -> Result<bool, Fat
     Ok(true)
 }
 
-/// Stores a mail and updates the due index; `before` is the stored version.
+/// Stores a mail and updates its indexes; `before` is the stored version.
 pub(super) fn put(tx: &mut Tx, mail: &Mail, before: Option<&Mail>) {
     let (old, new) = (before.and_then(due_key), due_key(mail));
     if old != new {
@@ -79,6 +79,7 @@ pub(super) fn put(tx: &mut Tx, mail: &Mail, before: Option<&Mail>) {
             tx.put_empty(key);
         }
     }
+    failed::update_index(tx, before, Some(mail));
     tx.put(mail_key(mail.id), mail);
 }
 
@@ -88,6 +89,7 @@ pub(crate) fn expire_mail(tx: &mut Tx, id: MailId) -> Result<(), FatalError> {
         if let Some(key) = due_key(&mail) {
             tx.delete(key);
         }
+        failed::update_index(tx, Some(&mail), None);
         tx.delete(mail_key(id));
     }
     Ok(())
@@ -158,8 +160,8 @@ pub fn mails(view: &dyn View, before: Option<MailId>, limit: usize) -> Result<Ve
     rows.iter().map(|(_, bytes)| codec::decode(bytes, "a mail")).collect()
 }
 
-/// At most `limit` mails that are due by `now`, the most urgent first, then the oldest. `Sending` ones among them are
-/// in doubt.
+/// At most `limit` mails that are due by `now`, the most urgent first, then the oldest. The result of a `Sending`
+/// one among them may be lost.
 pub fn due_mails(view: &dyn View, now: Timestamp, limit: usize) -> Result<Vec<Mail>, FatalError> {
     let mut due = Vec::new();
     // Mostly no mail waits, and this is asked ten times a second.
@@ -195,6 +197,13 @@ pub fn due_from(
     let to = key(keys::MAIL_DUE, &[&[urgency], &now.after_ms(1).0.to_be_bytes()]);
     let rows = view.scan(&from, &to, ScanOrder::Forward, limit)?;
     rows.iter().map(|(row, _)| parse_due(row).map(|(_, at, id)| (at, id))).collect()
+}
+
+/// The ids of at most `limit` mails of one urgency that are due after `now`, the latest first.
+pub fn deferred_mails(view: &dyn View, urgency: u8, now: Timestamp, limit: usize) -> Result<Vec<MailId>, FatalError> {
+    let from = key(keys::MAIL_DUE, &[&[urgency], &now.after_ms(1).0.to_be_bytes()]);
+    let rows = view.scan(&from, &[keys::MAIL_DUE, urgency + 1], ScanOrder::Backward, limit)?;
+    rows.iter().map(|(row, _)| parse_due(row).map(|(_, _, id)| id)).collect()
 }
 
 /// The urgency, the time and the mail of a row of the due index.

@@ -24,16 +24,24 @@ pub(super) fn receipt(n: u128) -> NewMail {
 impl Machine {
     /// Drop 1 and this many followers of its creator, from account 2 on, who have confirmed their addresses.
     pub fn with_followers(followers: u128) -> Self {
-        let mut machine = Machine::with_drop(5);
+        Machine::with_drop(5).add_followers(followers)
+    }
+
+    /// The same in an empty machine.
+    pub(super) fn and_followers(self, followers: u128) -> Self {
+        self.and_drop(5).add_followers(followers)
+    }
+
+    fn add_followers(mut self, followers: u128) -> Self {
         for n in 2..2 + followers {
             let (register, follower_id) = (account(n, Role::Buyer), AccountId::from_u128(n));
-            machine.run(accounts::Command::Register(register)).expect("the address is free");
+            self.run(accounts::Command::Register(register)).expect("the address is free");
             let verify = VerifyEmail { account_id: follower_id };
-            machine.run(accounts::Command::VerifyEmail(verify)).expect("it exists");
+            self.run(accounts::Command::VerifyEmail(verify)).expect("it exists");
             let follow = Follow { follower_id, creator_id: CREATOR };
-            machine.run(follows::Command::Follow(follow)).expect("the creator exists");
+            self.run(follows::Command::Follow(follow)).expect("the creator exists");
         }
-        machine
+        self
     }
 
     pub(super) fn messaging(&mut self, command: Command) -> Result<Reply, Rejection> {

@@ -27,8 +27,12 @@ pub const CODE_GUESSES: u32 = 5;
 pub const TRIES_MAX: u32 = 10;
 /// A relay that refuses the shop's account is asked often, and that must not use up the tries of a mail.
 pub const TRIES_MS: u64 = 2 * DAY_MS;
-/// A mail that is `Sending` for this long is in doubt. It is longer than any try; 15 s for one that may come twice.
-pub const SENDING_MS: u64 = 120_000;
+/// A mail that is `Sending` for this long is sent again, unless the leader itself is still sending it.
+pub const SENDING_MS: u64 = 15_000;
+/// A mail that has failed again after so many wakes fails for a reason of its own, such as a mistyped domain.
+pub const WAKES_MAX: u32 = 3;
+/// The maximum number of accounts that one wake unblocks.
+pub const WAKE_ACCOUNTS_MAX: usize = 4;
 /// The maximum number of ranges of one channel of a broadcast that are taken at a time.
 pub const RANGES_MAX: usize = 64;
 /// The maximum number of people that a creator may invite, ever.
@@ -283,9 +287,8 @@ impl Kind {
         }
     }
 
-    /// Whether it is sent again when the relay does not say what became of it. A second link or code does no harm, and
-    /// without one its owner cannot go on.
-    pub const fn may_come_twice(self) -> bool {
+    /// Whether it is about the access to an account. Its owner cannot go on without it, so it also goes to a blocked address.
+    pub const fn is_about_access(self) -> bool {
         self.is_on_request() || matches!(self, Kind::EmailChanged | Kind::SignInChanged)
     }
 
@@ -348,7 +351,7 @@ pub enum MailState {
     /// Refused, or tried often enough.
     #[n(3)]
     Failed,
-    /// The connection broke after the text.
+    /// The result of a try whose response was lost. Only state versions before 10 store it.
     #[n(4)]
     Unknown,
     /// There was nothing left to say, as for an offer that was taken.
@@ -375,7 +378,7 @@ pub struct Mail {
     /// The number of tries that were begun.
     #[n(6)]
     pub tries: u32,
-    /// Pending: the next try. Sending: when it is in doubt. Absent otherwise.
+    /// Pending: the next try. Sending: when its result counts as lost. Absent otherwise.
     #[n(7)]
     pub due_at: Option<Timestamp>,
     #[n(8)]
@@ -383,7 +386,7 @@ pub struct Mail {
     /// What the relay said last.
     #[n(9)]
     pub answer: Option<String>,
-    /// What a mail about a takedown is about. Since state version 4.
+    /// What a mail about a takedown is about, or the drop of deferred news. Since state version 4.
     #[n(10)]
     pub subject: Option<crate::people::sellers::Subject>,
     /// The abuse report that has the recipient's address. `account_id` is zero then. Since state version 4.
@@ -398,6 +401,9 @@ pub struct Mail {
     /// What a [`Kind::Message`] delivers. It has an order only if its recipient waits for goods. Since state version 7.
     #[n(14)]
     pub message_id: Option<MessageId>,
+    /// How often it was made due because the relay had accepted another mail. Since state version 10.
+    #[n(15)]
+    pub wakes: Option<u32>,
 }
 
 impl Mail {
@@ -417,7 +423,19 @@ impl Mail {
             return self.order_id.is_none();
         }
         let is_about_order = |reason: Reason| reason == Reason::HoldCancelled || reason.is_about_pickup();
-        self.kind == Kind::Invitation || self.reason.is_some_and(|reason| !is_about_order(reason))
+        let is_update = self.reason.is_some_and(|reason| !is_about_order(reason));
+        self.kind == Kind::Invitation || self.kind.is_broadcast() || is_update
+    }
+
+    /// Whether it goes to the current address of its account. The account of an invitation is the creator's, an abuse
+    /// report has an address of its own, and the others go to the account's next or former address.
+    pub fn goes_to_own_address(&self) -> bool {
+        !matches!(self.kind, Kind::Invitation | Kind::NewEmail | Kind::EmailChanged) && self.report_id.is_none()
+    }
+
+    /// Whether it has kept failing while the relay accepted others.
+    pub fn fails_alone(&self) -> bool {
+        self.wakes.unwrap_or(0) >= WAKES_MAX
     }
 
     /// A mail that is due at once.
@@ -433,6 +451,7 @@ impl Mail {
             reason: None,
             goes_first: None,
             message_id: None,
+            wakes: None,
             state: MailState::Pending,
             tries: 0,
             due_at: Some(entry.now),
@@ -627,6 +646,11 @@ impl Broadcast {
     /// The message of a creator that it delivers, if it is not about a drop.
     pub fn message_id(&self) -> Option<MessageId> {
         (self.kind == Kind::Message).then(|| MessageId::from_bytes(self.drop_id.bytes()))
+    }
+
+    /// The id of its mail to one person in the mail queue. A broadcast that begins anew has other ones.
+    pub fn mail_id(&self, recipient: AccountId) -> MailId {
+        MailId::of_news(self.created_at, self.drop_id, self.kind as u8, recipient)
     }
 
     pub fn progress(&self, channel: Channel) -> &Progress {

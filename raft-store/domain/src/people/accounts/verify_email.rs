@@ -50,6 +50,16 @@ pub(crate) fn mark_email_refused(tx: &mut Tx, entry: &Entry, id: AccountId) -> R
     Ok(())
 }
 
+/// Lets mail go to the address again. Writes nothing unless it is marked as refused.
+pub(crate) fn clear_email_refused(tx: &mut Tx, entry: &Entry, id: AccountId) -> Result<(), FatalError> {
+    if let Some(account) = table::get(tx, id)?
+        && account.email_refused_at.is_some()
+    {
+        tx.put(table::account_key(id), &Account { email_refused_at: None, version: entry.index, ..account });
+    }
+    Ok(())
+}
+
 /// The email address of an account, if it is confirmed. Purchases call this, so it decodes no other field.
 pub(crate) fn confirmed_email(view: &dyn View, id: AccountId) -> Result<Option<String>, FatalError> {
     #[derive(Decode)]

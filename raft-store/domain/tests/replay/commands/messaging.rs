@@ -4,8 +4,8 @@
 use livedrop_domain::notifying::messaging::{
     AddDevice, Advance, AnswerInvitation, Bounce, Channel, Command, Enqueue, FinishedRange, GivenBack, GoneDevice,
     Invite, Keys, Kind, MailResult, MailState, MarkUnreachable, NewBroadcast, NewFollower, NewInvitation, NewMail,
-    NextRange, RecordMail, RemoveDevices, ReplaceSecret, ReportBounces, RequestMail, Resend, ResumeInvitations,
-    SetChannels, SetCreatorChannels, SignInByCode,
+    NextRange, QueueNews, RecordMail, RemoveDevices, ReplaceSecret, ReportBounces, RequestMail, Resend, ResendAll,
+    ResumeInvitations, SetChannels, SetCreatorChannels, SignInByCode, Wake,
 };
 use livedrop_domain::notifying::notifications::Reason;
 use livedrop_domain::people::accounts::SignIn;
@@ -44,6 +44,11 @@ fn mail_commands() -> BoxedStrategy<Command> {
         10 => (vec(mail_result(), 0..3), vec(mail_id(), 0..4))
             .prop_map(|(results, begin)| Command::RecordMail(RecordMail { results, begin })),
         4 => mail_id().prop_map(|id| Command::Resend(Resend { id })),
+        2 => vec(mail_id(), 0..4).prop_map(|ids| Command::ResendAll(ResendAll { ids })),
+        2 => (vec(mail_id(), 0..4), vec(account(), 0..2)).prop_map(|(ids, unblocked)| Command::Wake(Wake { ids, unblocked })),
+        2 => (drop_id(), news(), vec(account(), 0..3)).prop_map(|(drop_id, kind, accounts)| {
+            Command::QueueNews(QueueNews { drop_id, kind, accounts, retry_in_ms: 1_000 })
+        }),
     ]
     .boxed()
 }

@@ -239,6 +239,7 @@ fn account_shape(account: &Account) -> api::AdminAccount {
         created_at: format::time(account.created_at),
         disabled_at: account.disabled_at.map(format::time),
         closed_at: account.closed_at.map(format::time),
+        email_blocked_at: account.email_refused_at.map(format::time),
     }
 }
 

@@ -3,7 +3,8 @@
 use axum::extract::{OriginalUri, Path, State};
 use http::{HeaderMap, StatusCode};
 use livedrop_domain::notifying::messaging::{self, Mail, Resend};
-use livedrop_domain::{MailId, View};
+use livedrop_domain::people::accounts;
+use livedrop_domain::{FatalError, MailId, View};
 use livedrop_proto::input;
 use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
@@ -32,9 +33,13 @@ pub async fn list(
 ) -> Result<ApiResponse<rest::List<api::AdminMail>>, Problem> {
     let page_request = PageRequest::<MailId>::new(query.limit, query.cursor.as_deref())?;
     let scanned = if query.state.is_none() { page_request.fetch_limit() } else { SCAN_MAX };
-    let get = |view: &dyn View| messaging::mails(view, page_request.after, scanned);
+    let get = |view: &dyn View| {
+        let mails = messaging::mails(view, page_request.after, scanned)?;
+        let (found, next) = page(&mails, query.state, page_request.limit, scanned);
+        Ok((found.into_iter().map(|mail| mail_shape(view, mail)).collect::<Result<Vec<_>, _>>()?, next))
+    };
     let read = consistency::read(&state, &headers, None, Consistency::Linearizable, get).await?;
-    let (items, next) = page(&read.value, query.state, page_request.limit, scanned);
+    let (items, next) = read.value;
     Ok(page_request.respond_until(&uri, items, next).at(read.index))
 }
 
@@ -47,7 +52,8 @@ pub async fn resend(
 ) -> Result<ApiResponse<api::AdminMail>, Problem> {
     let id = id.parse().map_err(|_| Problem::not_found("mail or invitation"))?;
     let (mail, index) = state.propose_as(&context.request_id, Some(by), Resend { id }).await?;
-    Ok(ApiResponse::json(StatusCode::ACCEPTED, &mail_shape(&mail)).at(index))
+    let read = consistency::read_own_change(&state, index, |view| mail_shape(view, &mail)).await?;
+    Ok(ApiResponse::json(StatusCode::ACCEPTED, &read.value).at(index))
 }
 
 /// Send a test email.
@@ -62,12 +68,7 @@ pub async fn test(
 }
 
 /// The matching mails of a page, and the last one that was looked at if there may be more.
-fn page(
-    mails: &[Mail],
-    state: Option<api::MailState>,
-    limit: usize,
-    scanned: usize,
-) -> (Vec<api::AdminMail>, Option<MailId>) {
+fn page(mails: &[Mail], state: Option<api::MailState>, limit: usize, scanned: usize) -> (Vec<&Mail>, Option<MailId>) {
     let (mut items, mut last) = (Vec::new(), None);
     for mail in mails {
         if items.len() == limit {
@@ -75,26 +76,28 @@ fn page(
         }
         last = Some(mail.id);
         if state.is_none_or(|state| state == state_shape(mail.state)) {
-            items.push(mail_shape(mail));
+            items.push(mail);
         }
     }
     (items, last.filter(|_| mails.len() == scanned))
 }
 
-fn mail_shape(mail: &Mail) -> api::AdminMail {
+pub(super) fn mail_shape(view: &dyn View, mail: &Mail) -> Result<api::AdminMail, FatalError> {
+    let recipient = if mail.goes_to_own_address() { accounts::get(view, mail.account_id)? } else { None };
     // While it is sent, the time is that of the end of the try.
     let next_try_at = mail.due_at.filter(|_| mail.state == messaging::MailState::Pending);
-    api::AdminMail {
+    Ok(api::AdminMail {
         id: mail.id.to_string(),
         kind: mail.kind.name().to_owned(),
         state: state_shape(mail.state),
         account_id: mail.account_id.to_string(),
+        to: recipient.map(|account| account.email).filter(|email| !email.is_empty()),
         order_id: mail.order_id.map(|id| id.to_string()),
         tries: mail.tries,
         created_at: format::time(mail.created_at),
         next_try_at: next_try_at.map(format::time),
         answer: mail.answer.clone(),
-    }
+    })
 }
 
 fn state_shape(state: messaging::MailState) -> api::MailState {
@@ -102,8 +105,7 @@ fn state_shape(state: messaging::MailState) -> api::MailState {
         messaging::MailState::Pending => api::MailState::Pending,
         messaging::MailState::Sending => api::MailState::Sending,
         messaging::MailState::Sent => api::MailState::Sent,
-        messaging::MailState::Failed => api::MailState::Failed,
-        messaging::MailState::Unknown => api::MailState::Unknown,
+        messaging::MailState::Failed | messaging::MailState::Unknown => api::MailState::Failed,
         messaging::MailState::Dropped => api::MailState::Dropped,
     }
 }

@@ -89,7 +89,11 @@ pub fn register(registry: &mut Registry) {
     routes
         .add::<op::ResendMail, _>(admin::mail::resend)
         .rejects(&[&NOT_FOUND])
-        .rejects_if(&WRONG_STATUS, "it is being sent already.");
+        .rejects_if(&WRONG_STATUS, "it was sent already, or is being sent.");
+    routes.add::<op::ReadUndeliveredMail, _>(admin::undelivered_mail::read);
+    routes
+        .add::<op::ResendUndeliveredMail, _>(admin::undelivered_mail::resend)
+        .rejects_if(&WRONG_STATUS, "not all nodes are upgraded yet.");
     routes
         .add::<op::TestMail, _>(admin::mail::test)
         .rejects(&[&INVALID_REQUEST])

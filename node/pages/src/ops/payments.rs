@@ -1,15 +1,11 @@
-//! What needs attention: payments that wait for the gateway, and mail that was not delivered.
+//! The payments that wait for the gateway.
 
 use askama::Template;
-use axum::extract::{Path, Query};
-use livedrop_proto::rest::list::Page as ApiPage;
-use livedrop_proto::rest::messaging::{AdminMail, ListMail, MailState};
+use axum::extract::Query;
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::payments::{PaymentLine, PaymentStage};
-use serde::Deserialize;
 
 use super::navigation::require_operator;
-use crate::forms::form::{EmptyForm, Form};
 use crate::render::format;
 use crate::render::layout::{Frame, Page};
 use crate::render::pagination::{ListPage, PageParams};
@@ -52,42 +48,4 @@ pub async fn payments(context: RequestContext, Query(from): Query<PageParams>) -
     let (section, list) = ("/ops/payments", |page| op::ListOpenPayments::new().with_query(page));
     let ListPage { items: payments, more } = from.fetch(&context, list, 25, section).await?;
     Page::render(&PaymentsPage { frame: context.frame(), section, payments, more })
-}
-
-#[derive(Template)]
-#[template(path = "ops/mail.html")]
-struct MailPage {
-    frame: Frame,
-    section: &'static str,
-    state: MailState,
-    mails: Vec<AdminMail>,
-    more: Option<String>,
-}
-
-#[derive(Deserialize)]
-pub struct MailParams {
-    state: Option<MailState>,
-    #[serde(default)]
-    cursor: String,
-}
-
-pub async fn mail(context: RequestContext, Query(params): Query<MailParams>) -> Result<Page, PageError> {
-    require_operator(&context)?;
-    let state = params.state.unwrap_or(MailState::Failed);
-    let list =
-        |ApiPage { limit, cursor, .. }| op::ListMail::new().with_query(ListMail { state: Some(state), limit, cursor });
-    let (from, address) =
-        (PageParams { cursor: params.cursor }, format!("/ops/mail?state={}", super::navigation::word(state)));
-    let ListPage { items: mails, more } = from.fetch_filtered(&context, list, 50, &address).await?;
-    Page::render(&MailPage { frame: context.frame(), section: "/ops/mail", state, mails, more })
-}
-
-pub async fn resend(
-    context: RequestContext,
-    Path(id): Path<String>,
-    Form(EmptyForm {}): Form<EmptyForm>,
-) -> Result<Page, PageError> {
-    require_operator(&context)?;
-    context.api().request(op::ResendMail::new(&id)).execute().await?;
-    Ok(Page::redirect("/ops/mail"))
 }
