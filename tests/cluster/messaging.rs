@@ -7,11 +7,11 @@ use livedrop_scenarios::{mail, mail_quota, message};
 use crate::seed;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn each_order_has_one_receipt_though_leaders_die_at_each_step() {
-    let seed = seed("each_order_has_one_receipt_though_leaders_die_at_each_step");
+async fn every_receipt_and_offer_arrives_though_leaders_die_and_the_relay_fails() {
+    let seed = seed("every_receipt_and_offer_arrives_though_leaders_die_and_the_relay_fails");
     let relay = Relay::start(Upstream::Store).unwrap();
-    let options = mail::options(Options::three().with_own_clocks(), &relay);
-    let size = mail::Parameters { receipts: 240, kills: 6 };
+    let options = mail::options(Options::three(), &relay);
+    let size = mail::Parameters { receipts: 300, kills: 5 };
     let run = async |cluster: &mut Cluster| mail::run(cluster, &relay, || Ok(relay.messages()), &seed, size).await;
     Cluster::with(options, run).await.unwrap();
 }

@@ -1,15 +1,13 @@
-//! Receipts by mail: the leader is killed at each step of a transfer, and afterwards each order has one receipt, or the
-//! cluster says that it does not know. Then a relay that is down for a day, one that refuses the sender, and one that
-//! breaks off after the text.
+//! Receipts and offers by mail: a sale with a waitlist, while the leader is killed and the relay fails at each step of a
+//! transfer. Then a relay that is down for a day, one that refuses the sender, and one that breaks off after the text.
 
-use std::collections::BTreeMap;
 use std::time::Duration;
 
 use anyhow::{Context, Result, ensure};
 use futures_util::future::try_join_all;
 use livedrop_harness::api::{Account, Api};
 use livedrop_harness::cluster::{Cluster, Options, STATE_TIMEOUT};
-use livedrop_harness::relay::{Barrier, Fault, Relay, Step, StoredMessage};
+use livedrop_harness::relay::{Barrier, Expected, Fault, Relay, Step, StoredMessage};
 use livedrop_harness::rng::SeededRng;
 use livedrop_harness::wait;
 use livedrop_harness::workload::shop::Shop;
@@ -19,10 +17,12 @@ use super::Report;
 use super::many_followers::wait_quiescent;
 
 const BUYERS: usize = 16;
-/// How long the cluster waits for the result of a try, with a little more.
-const DOUBT: Duration = Duration::from_secs(130);
-/// The connections that the relay allows. A crash leaves at most one mail in doubt for each.
+/// The maximum number of people on the waitlist.
+const WAITING_MAX: usize = 50;
+/// The connections that the relay allows. A crash causes at most one duplicate for each.
 const CONNECTIONS: usize = 8;
+/// Longer than a try at a relay that hangs, and the pause after it.
+const DELIVERY_TIMEOUT: Duration = Duration::from_secs(300);
 /// The longest pause between two connections to a relay that does not answer, and the time to send.
 const RELAY_TIMEOUT: Duration = Duration::from_secs(120);
 const DAY_SECONDS: i64 = 86_400;
@@ -30,6 +30,7 @@ const DAY_SECONDS: i64 = 86_400;
 /// The parameters.
 #[derive(Debug, Clone, Copy)]
 pub struct Parameters {
+    /// The units of the drop. A tenth of them go to the waitlist.
     pub receipts: usize,
     /// How often the leader is killed, in turns at each step; at least once.
     pub kills: usize,
@@ -41,8 +42,7 @@ pub fn options(options: Options, relay: &Relay) -> Options {
     options.set_text("mail", "from", "Live Drops <orders@shop.example>")
 }
 
-/// Needs a cluster with these [`options`]; it takes two minutes less with clocks that can be moved. `mailbox` reads
-/// what was delivered.
+/// Needs a cluster with these [`options`]. `mailbox` reads what was delivered. No operator does anything.
 pub async fn run(
     cluster: &mut Cluster,
     relay: &Relay,
@@ -51,52 +51,110 @@ pub async fn run(
     size: Parameters,
 ) -> Result<Report> {
     let Parameters { receipts, kills } = size;
-    let mut report = Report::new(&format!("{receipts} receipts by mail, the leader killed {kills} times"));
+    let mut report = Report::new(&format!("a sale of {receipts} units by mail, the leader killed {kills} times"));
     relay.limit_connections(CONNECTIONS);
     wait_first_mail(cluster, relay).await?;
-    let shop = Shop::open(cluster, seed.seed(), BUYERS).await?;
-    let drop_id = shop.open_drop(u64::try_from(receipts)?, 0).await?;
-    let mut orders = Vec::new();
+
+    let waiting = (receipts / 10).min(WAITING_MAX);
+    let shop = Shop::open(cluster, seed.seed(), BUYERS + waiting).await?;
+    let drop_id = shop.open_drop_with_long_offers(receipts).await?;
+    let held = hold_all(&shop, &drop_id, receipts).await?;
+    for buyer in BUYERS..BUYERS + waiting {
+        shop.join_waitlist(&drop_id, buyer).await?;
+    }
+    let (cancelled, paid) = held.split_at(waiting);
+
+    let faults = relay_faults();
     for round in 0..kills {
-        let step = Step::ALL[round % Step::ALL.len()];
-        // Only a mail that needs a new connection comes to the first step.
-        if step == Step::Connect {
-            wait_idle(relay).await?;
-        }
+        let step = Step::ALL[(round + 1) % Step::ALL.len()];
         let barrier = Barrier::default();
-        relay.plan(|plan| plan.next(step, Fault::Barrier(barrier.clone())));
-        let numbers = receipts * round / kills..receipts * (round + 1) / kills;
-        let crash = kill_leader_at(cluster, &barrier);
-        let (placed, killed) = tokio::join!(place_orders(&shop, &drop_id, numbers), crash);
+        relay.plan(|plan| {
+            plan.next(step, Fault::Barrier(barrier.clone()));
+            for (step, fault) in part(&faults, round, kills) {
+                plan.next(*step, fault.clone());
+            }
+        });
+        let selling = pay_and_cancel(&shop, part(paid, round, kills), part(cancelled, round, kills));
+        let (sold, killed) = tokio::join!(selling, kill_leader_at(cluster, &barrier));
         killed.with_context(|| format!("round {round}, killed at {step:?}"))?;
-        orders.extend(placed?);
+        sold?;
     }
 
-    if cluster.has_own_clocks() {
-        for id in cluster.running() {
-            cluster.move_clock(id, i64::try_from(DOUBT.as_secs())?)?;
-        }
+    // An offer that is paid needs no email any more, so these must arrive first.
+    let mut expected = Expected { receipts: paid.iter().map(|hold| hold.order.clone()).collect(), offers: Vec::new() };
+    for buyer in BUYERS..BUYERS + waiting {
+        expected.offers.push(shop.wait_offer(&drop_id, buyer).await?);
     }
-    let states = wait_settled(cluster, &shop.api, &orders).await?;
-    let unknown = states.values().filter(|state| *state == "unknown").count();
-    ensure!(unknown <= kills * CONNECTIONS, "{unknown} receipts are unknown after {kills} crashes");
-    let delivered = wait::until("the mailbox to have all that was sent", RELAY_TIMEOUT, async || {
-        let mut delivered = BTreeMap::<String, usize>::new();
-        mailbox()?.iter().filter_map(order_of).for_each(|order| *delivered.entry(order).or_default() += 1);
-        let missing = states.iter().filter(|(order, state)| *state == "sent" && !delivered.contains_key(*order));
-        let missing: Vec<_> = missing.map(|(order, _)| order).collect();
-        ensure!(missing.is_empty(), "{} are missing, as that of {}", missing.len(), missing[0]);
-        Ok(delivered)
-    })
-    .await?;
-    let twice: Vec<_> = delivered.iter().filter(|(_, count)| **count > 1).collect();
-    ensure!(twice.is_empty(), "{} orders have more than one receipt: {:?}", twice.len(), twice[0]);
+    wait_told(&expected, &mailbox).await?;
+    for (buyer, order) in (BUYERS..).zip(&expected.offers) {
+        ensure!(shop.pay(order, buyer, order, "pm_card_ok").await?, "the offer {order} cannot be paid");
+    }
+    expected.receipts.extend(expected.offers.clone());
+    let duplicates = wait_told(&expected, &mailbox).await?;
+
+    let left = relay.planned_faults();
+    ensure!(left == 0, "{left} faults of the relay have not happened");
     report.add_line(format!(
-        "{} receipts delivered, none twice; {unknown} are listed as unknown, of which {} have arrived",
-        delivered.len(),
-        states.iter().filter(|(order, state)| *state == "unknown" && delivered.contains_key(*order)).count()
+        "{} receipts and {waiting} offers have arrived after {} faults of the relay, with {duplicates} duplicates",
+        expected.receipts.len(),
+        faults.len()
     ));
     Ok(report)
+}
+
+/// A reserved order.
+struct Hold {
+    order: String,
+    buyer: usize,
+}
+
+/// At each step of a transfer the relay refuses, defers, hangs and hangs up.
+fn relay_faults() -> Vec<(Step, Fault)> {
+    let faults = [
+        Fault::Reply("554 5.7.1 Not now"),
+        Fault::Reply("451 4.3.0 Try again later"),
+        Fault::Slow(Duration::from_secs(100)),
+        Fault::HangUp,
+    ];
+    faults.iter().flat_map(|fault| Step::ALL.map(|step| (step, fault.clone()))).collect()
+}
+
+/// One of so many equal parts.
+fn part<T>(all: &[T], number: usize, parts: usize) -> &[T] {
+    &all[all.len() * number / parts..all.len() * (number + 1) / parts]
+}
+
+async fn hold_all(shop: &Shop, drop_id: &str, units: usize) -> Result<Vec<Hold>> {
+    let buyers = (0..BUYERS).map(async |buyer| {
+        let mut holds = Vec::new();
+        for number in (buyer..units).step_by(BUYERS) {
+            let order = shop.order(drop_id, buyer, &format!("order-{number}"), None).await?;
+            holds.push(Hold { order: order.context("there are units")?, buyer });
+        }
+        anyhow::Ok(holds)
+    });
+    Ok(try_join_all(buyers).await?.into_iter().flatten().collect())
+}
+
+async fn pay_and_cancel(shop: &Shop, paid: &[Hold], cancelled: &[Hold]) -> Result<()> {
+    for hold in cancelled {
+        shop.cancel(&hold.order, hold.buyer).await?;
+    }
+    for holds in paid.chunks(BUYERS) {
+        let payments = holds.iter().map(|hold| shop.pay(&hold.order, hold.buyer, &hold.order, "pm_card_ok"));
+        ensure!(try_join_all(payments).await?.into_iter().all(|is_begun| is_begun), "an order cannot be paid");
+    }
+    Ok(())
+}
+
+/// Waits until all of these emails have arrived, and returns the number of duplicates.
+async fn wait_told(expected: &Expected, mailbox: &impl Fn() -> Result<Vec<StoredMessage>>) -> Result<usize> {
+    wait::until_every(Duration::from_secs(1), "all receipts and offers", DELIVERY_TIMEOUT, async || {
+        let told = expected.compare(&mailbox()?);
+        ensure!(told.violations.is_empty(), "{} are wrong: {}", told.violations.len(), told.violations[0]);
+        Ok(told.duplicates)
+    })
+    .await
 }
 
 /// Waits until the cluster writes to people who sign up. Those who did before it could do so get no mail.
@@ -135,7 +193,7 @@ async fn wait_idle(relay: &Relay) -> Result<()> {
 
 /// Kills the leader when a connection has arrived at the barrier, and starts it again.
 async fn kill_leader_at(cluster: &mut Cluster, barrier: &Barrier) -> Result<()> {
-    barrier.wait_arrival(STATE_TIMEOUT).await?;
+    barrier.wait_arrival(DELIVERY_TIMEOUT).await?;
     let leader = cluster.wait_leader(STATE_TIMEOUT).await?;
     cluster.kill(leader)?;
     // What the dead leader has sent still reaches the relay.
@@ -144,56 +202,10 @@ async fn kill_leader_at(cluster: &mut Cluster, barrier: &Barrier) -> Result<()> 
     cluster.wait_ready(STATE_TIMEOUT).await
 }
 
-/// Places and pays an order for each number, some at the same time.
-async fn place_orders(shop: &Shop, drop_id: &str, numbers: std::ops::Range<usize>) -> Result<Vec<String>> {
-    let buyers = (0..BUYERS).map(|buyer| {
-        let numbers = numbers.clone().skip(buyer).step_by(BUYERS);
-        async move {
-            let mut orders = Vec::new();
-            for number in numbers {
-                let order = shop.order(drop_id, buyer, &format!("order-{number}"), Some("pm_card_ok")).await?;
-                orders.push(order.context("there are units")?);
-            }
-            anyhow::Ok(orders)
-        }
-    });
-    Ok(try_join_all(buyers).await?.concat())
-}
-
-/// Waits until the result of each mail is known, and returns the state of each order's receipt.
-async fn wait_settled(cluster: &Cluster, api: &Api, orders: &[String]) -> Result<BTreeMap<String, String>> {
-    wait::until("all receipts to be settled", DOUBT + RELAY_TIMEOUT, async || {
-        // The list is long.
-        wait::delay(Duration::from_secs(1)).await;
-        let mut states = BTreeMap::new();
-        for mail in list_mails(cluster, api).await? {
-            let state = mail["state"].as_str().context("a mail has a state")?;
-            ensure!(!matches!(state, "pending" | "sending"), "{mail} is still being sent");
-            if mail["type"] == "receipt" {
-                let order = mail["order_id"].as_str().context("a receipt is for an order")?;
-                ensure!(matches!(state, "sent" | "unknown"), "the receipt of {order} is {state}: {}", mail["answer"]);
-                let other = states.insert(order.to_owned(), state.to_owned());
-                ensure!(other.is_none(), "{order} has two receipts");
-            }
-        }
-        let missing = orders.iter().filter(|order| !states.contains_key(*order)).count();
-        ensure!(missing == 0 && states.len() == orders.len(), "{missing} of {} orders have none", orders.len());
-        Ok(states)
-    })
-    .await
-}
-
 /// All mails, as operators see them, newest first.
 async fn list_mails(cluster: &Cluster, api: &Api) -> Result<Vec<Value>> {
     let node = *cluster.running().first().context("no node runs")?;
     api.list(&format!("{}/v1/admin/mail", cluster.url(node)), Some(&cluster.operator(node)?)).await
-}
-
-/// The order whose page a message links to.
-pub(super) fn order_of(message: &StoredMessage) -> Option<String> {
-    let (_, link) = message.text.split_once("/orders/")?;
-    let id = link.split(|letter: char| !letter.is_ascii_alphanumeric() && letter != '_').next()?;
-    Some(id.to_owned())
 }
 
 /// The ways in which a relay fails without dying. Needs a cluster with these [`options`], and clocks that can be moved.
@@ -239,15 +251,10 @@ pub async fn run_with_failing_relay(cluster: &mut Cluster, relay: &Relay, seed: 
 
     relay.plan(|plan| plan.next(Step::Answer, Fault::HangUp));
     let doubtful = buy(&shop, &drop_id, "doubtful").await?;
-    let mail = wait_mail(cluster, &shop.api, "receipt", "unknown").await?;
-    ensure!(mail["order_id"] == doubtful, "{mail} is not that of {doubtful}");
-    let id = mail["id"].as_str().context("a mail has an id")?;
-    tokio::task::block_in_place(|| cluster.operate(&["mail", "resend", id]))?;
     let both = wait_receipts(relay, &doubtful, 2).await?;
-    ensure!(both[0].id == both[1].id && both[0].id.starts_with(id), "{} and {}", both[0].id, both[1].id);
-    report.add_line("a receipt without an answer was unknown, and came again with the same id when it was sent again");
+    ensure!(both[0].id == both[1].id, "{} and {}", both[0].id, both[1].id);
+    report.add_line("a receipt without a response came again with the same id");
 
-    // People wait for codes, so these are sent again without being asked.
     relay.plan(|plan| plan.next(Step::Answer, Fault::HangUp));
     let before = to_buyer().len();
     request_code(&shop).await?;
@@ -302,7 +309,7 @@ async fn receipt_of(cluster: &Cluster, api: &Api, order: &str) -> Result<Value> 
 async fn wait_receipts(relay: &Relay, order: &str, count: usize) -> Result<Vec<StoredMessage>> {
     wait::until(&format!("{count} receipts of {order}"), RELAY_TIMEOUT, async || {
         let mut sent = relay.messages();
-        sent.retain(|message| order_of(message).as_deref() == Some(order));
+        sent.retain(|message| message.order().as_deref() == Some(order));
         ensure!(sent.len() == count, "there are {}", sent.len());
         Ok(sent)
     })
@@ -311,7 +318,7 @@ async fn wait_receipts(relay: &Relay, order: &str, count: usize) -> Result<Vec<S
 
 /// Waits until a mail of this type is in this state, and returns it.
 async fn wait_mail(cluster: &Cluster, api: &Api, kind: &str, state: &str) -> Result<Value> {
-    wait::until(&format!("a mail of the type {kind} to be {state}"), DOUBT + RELAY_TIMEOUT, async || {
+    wait::until(&format!("a mail of the type {kind} to be {state}"), DELIVERY_TIMEOUT, async || {
         let mails = list_mails(cluster, api).await?;
         let found = mails.into_iter().find(|mail| mail["type"] == kind && mail["state"] == state);
         found.context("there is none")

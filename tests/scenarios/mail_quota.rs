@@ -151,7 +151,7 @@ async fn wait_alert(prometheus: &Prometheus, is_firing: bool) -> Result<()> {
 async fn wait_delivered(mailbox: Mailbox<'_>, orders: &[String]) -> Result<()> {
     wait::until("all receipts and codes", DELIVERY_TIMEOUT, async || {
         let messages = mailbox()?;
-        let receipts: Vec<String> = messages.iter().filter_map(mail::order_of).collect();
+        let receipts: Vec<String> = messages.iter().filter_map(StoredMessage::order).collect();
         let missing = orders.iter().filter(|order| !receipts.contains(order)).count();
         let codes = messages.iter().filter(|message| message.text.contains("Enter this code")).count();
         ensure!(missing == 0 && codes >= BUYERS, "{missing} receipts are missing, and {codes} codes have arrived");

@@ -35,6 +35,8 @@ const CHANGE_INTERVAL: Duration = Duration::from_millis(80);
 /// The feed is kept for longer than any round, so a reset would be an error.
 const KEEP_ENTRIES: u64 = u64::MAX / 2;
 
+type Verdicts = Vec<(&'static str, Verdict)>;
+
 pub struct BackgroundLoad {
     shop: Shop,
     event_recorder: EventRecorder,
@@ -81,8 +83,8 @@ impl BackgroundLoad {
         })
     }
 
-    /// Lets everything finish after the last fault, and checks the results.
-    pub async fn finish(self, cluster: &mut Cluster, gateway: &Gateway) -> Result<Vec<(&'static str, Verdict)>> {
+    /// Lets everything finish after the last fault, and checks the results. Also returns the orders that are paid.
+    pub async fn finish(self, cluster: &mut Cluster, gateway: &Gateway) -> Result<(Verdicts, Vec<String>)> {
         let BackgroundLoad {
             shop,
             event_recorder,
@@ -113,7 +115,14 @@ impl BackgroundLoad {
         let whole = event_recorder.until(cluster.applied_index(leader).await?, spans).await?;
         let chains: Vec<_> = logs.into_iter().map(|logs| whole.history_of(logs, &feed)).collect();
         let streams = event_order::check(&chains, KEEP_ENTRIES);
-        Ok(vec![("charged once, to the cent", charged), ("carts", lines), ("streams", streams), ("followers", counted)])
+        let verdicts = vec![
+            ("charged once, to the cent", charged),
+            ("carts", lines),
+            ("streams", streams),
+            ("followers", counted),
+        ];
+        let paid = orders.into_iter().filter(|order| order.status == "confirmed").map(|order| order.order_id);
+        Ok((verdicts, paid.collect()))
     }
 }
 

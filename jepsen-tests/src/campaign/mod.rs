@@ -2,6 +2,7 @@
 
 mod background_load;
 mod files;
+mod mail;
 mod probes;
 mod round;
 

@@ -9,6 +9,7 @@ use livedrop_harness::api::Api;
 use livedrop_harness::cluster::{Cluster, Options, STATE_TIMEOUT};
 use livedrop_harness::gateway::{self, Gateway};
 use livedrop_harness::history::{History, Record, Recovery};
+use livedrop_harness::relay::Expected;
 use livedrop_harness::rng::SeededRng;
 use livedrop_harness::wait;
 use livedrop_harness::workload::buyer::Purchase;
@@ -19,6 +20,7 @@ use tokio::task::JoinSet;
 
 use super::background_load::BackgroundLoad;
 use super::files::FileLoad;
+use super::mail::{Mailbox, Offers};
 use super::probes::Probes;
 use super::{Environment, Round, RoundResult};
 use crate::checker::{UNDER_FAULTS, Verdict, progress};
@@ -56,8 +58,10 @@ pub async fn run(round: &Round, environment: &Environment, folder: &Path) -> Res
     }
     let (gateway, secrets) = (Gateway::start_at(environment.network.host_address()).await?, tempfile::tempdir()?);
     options = gateway::with_gateway(options, &gateway.url(), secrets.path())?;
+    let mailbox = Mailbox::start(environment.network.host_address()).await?;
+    options = mailbox.configure(options);
     Cluster::with(options, async |cluster: &mut Cluster| {
-        let sold = sell_under_faults(cluster, &hardware, &gateway, round).await;
+        let sold = sell_under_faults(cluster, &hardware, &gateway, &mailbox, round).await;
         for id in cluster.ids() {
             std::fs::copy(cluster.log_file(id), folder.join(format!("node-{id}.log")))?;
         }
@@ -78,11 +82,13 @@ async fn sell_under_faults(
     cluster: &mut Cluster,
     hardware: &Hardware,
     gateway: &Gateway,
+    mailbox: &Mailbox,
     round: &Round,
 ) -> Result<RoundHistory> {
     let mut rng = SeededRng::new(round.seed);
     let mut shop = Shop::open(cluster, round.seed, BUYERS).await?;
     shop.api = Api::with_timeout(REQUEST_TIMEOUT)?;
+    let offers = Offers::prepare(&shop).await?;
     let background = BackgroundLoad::start(cluster, &shop, gateway, &mut rng).await?;
     let last_drop = shop.open_drop(10_000, 0).await?;
     let probes = Probes::start(&shop).await?;
@@ -92,7 +98,11 @@ async fn sell_under_faults(
     let small = SmallDropLoad::start(&shop, SMALL_DROPS, STEP_INTERVAL, "small", SeededRng::new(rng.next_u64()));
     shop.recorder.wait_acknowledged(WARM_UP_PURCHASES, STATE_TIMEOUT).await?;
     let mut supervisor = Supervisor::default();
-    schedule::run(cluster, hardware, &shop.recorder, &mut supervisor, round.nemesis, round.duration, &mut rng).await?;
+    mailbox.add_faults();
+    let faults =
+        schedule::run(cluster, hardware, &shop.recorder, &mut supervisor, round.nemesis, round.duration, &mut rng);
+    let (scheduled, ()) = tokio::join!(faults, offers.release_during(round.duration));
+    scheduled?;
     // One of them may have been replaced by a new one.
     shop.urls = Arc::new(cluster.urls().to_vec());
     recover(cluster, &shop, &mut supervisor, &last_drop).await?;
@@ -100,7 +110,9 @@ async fn sell_under_faults(
     small.finish().await;
     probes.finish().await?;
     let mut files = files.finish().await?;
-    let mut of_others = background.finish(cluster, gateway).await?;
+    let offers = offers.finish(&shop).await?;
+    let (mut of_others, receipts) = background.finish(cluster, gateway).await?;
+    of_others.push(("every email arrives", mailbox.check(&Expected { receipts, offers }).await));
     shop.read_everything(cluster).await?;
 
     // While one of the first nodes remains, it would make up for whatever the others lack.

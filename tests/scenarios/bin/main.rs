@@ -259,7 +259,8 @@ enum Scenario {
         #[arg(long, default_value_t = 200, value_parser = clap::value_parser!(u32).range(2..))]
         buyers: u32,
     },
-    /// Receipts by OpenSMTPD with the leader killed at each step of a transfer; then a relay that fails in other ways.
+    /// Receipts and offers by OpenSMTPD, while it fails and the leader is killed at each step of a transfer; then longer
+    /// outages of a relay.
     Mail {
         #[arg(long, default_value_t = 10_000)]
         receipts: usize,

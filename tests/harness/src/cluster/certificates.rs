@@ -26,7 +26,7 @@ impl Certificates {
     }
 
     /// The same, valid also by clocks that are years off.
-    pub(super) fn create_for_wrong_clocks(folder: PathBuf, peer_ips: &[IpAddr]) -> Result<Self> {
+    pub(crate) fn create_for_wrong_clocks(folder: PathBuf, peer_ips: &[IpAddr]) -> Result<Self> {
         let period = Validity::from_days(now_s() - u64::from(MOVED_DAYS) * 86_400, 2 * MOVED_DAYS);
         Self::issue(CLUSTER, folder, peer_ips, period)
     }

@@ -24,7 +24,7 @@ use anyhow::{Context, Result, bail};
 
 use crate::api::Api;
 use crate::wait::GiveUp;
-use certificates::Certificates;
+pub(crate) use certificates::Certificates;
 use placement::Placement;
 use process::Process;
 use slow_sync::SlowSync;

@@ -8,6 +8,8 @@
 mod message;
 mod opensmtpd;
 mod session;
+mod tls;
+mod told;
 
 use std::collections::{HashMap, VecDeque};
 use std::net::{Ipv4Addr, SocketAddr};
@@ -22,6 +24,8 @@ use tokio::task::{JoinHandle, JoinSet};
 pub use crate::gateway::fault_plan::Barrier;
 pub use message::StoredMessage;
 pub use opensmtpd::OpenSmtpd;
+pub use tls::TlsFront;
+pub use told::{Expected, Told};
 
 /// What is behind the proxy.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -172,6 +176,11 @@ impl Relay {
     /// Changes the planned faults.
     pub fn plan(&self, change: impl FnOnce(&mut FaultPlan)) {
         change(&mut self.inner.state().plan);
+    }
+
+    /// The number of faults for one time that have not happened yet.
+    pub fn planned_faults(&self) -> usize {
+        self.inner.state().plan.once.len()
     }
 
     /// Takes only so many messages in all, and then replies as Gmail does at its daily limit.

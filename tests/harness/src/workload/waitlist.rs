@@ -8,6 +8,26 @@ use crate::wait;
 use crate::workload::shop::Shop;
 
 impl Shop {
+    /// Opens a drop whose holds and offers outlast any run.
+    pub async fn open_drop_with_long_offers(&self, stock: usize) -> Result<String> {
+        let new = json!({
+            "product_id": self.product(), "stock": stock, "hold_seconds": 86_400, "offer_seconds": 86_400,
+            "per_customer_limit": 0, "limit_per_card": false, "share_per_source": false,
+        });
+        let opened = self.api.post(&format!("{}/v1/drops", self.urls[0]), Some(&self.creator), new).await?;
+        let opened = opened.expect_status(201, "opening a drop")?;
+        opened.body["id"].as_str().map(str::to_owned).context("a drop has an id")
+    }
+
+    /// Waits until a buyer on the waitlist has an offer, and returns its order.
+    pub async fn wait_offer(&self, drop_id: &str, buyer: usize) -> Result<String> {
+        wait::until("an offer", STATE_TIMEOUT, async || {
+            let place = self.waitlist_position(drop_id, buyer).await?;
+            place["order_id"].as_str().map(str::to_owned).with_context(|| format!("the place is {place}"))
+        })
+        .await
+    }
+
     /// Adds a buyer to the waitlist, retrying on other nodes; it is idempotent.
     pub async fn join_waitlist(&self, drop_id: &str, buyer: usize) -> Result<Value> {
         let mut node = buyer % self.urls.len();
