@@ -1,11 +1,12 @@
 //! `livedropd demo` with real processes: it starts, restarts killed nodes, cleans up, and keeps its data.
 
-use std::net::TcpListener;
+use std::io::Write;
+use std::net::{TcpListener, TcpStream};
 use std::path::Path;
 use std::process::Command;
 use std::time::{Duration, Instant};
 
-use anyhow::Context;
+use anyhow::{Context, ensure};
 use livedrop_harness::api::{Account, Api, PASSWORD};
 use livedrop_harness::cluster::{Demo, Ports};
 use livedrop_harness::wait;
@@ -64,6 +65,53 @@ async fn change_password(node: &str) -> anyhow::Result<()> {
     let nora = Account { name: String::new(), id: String::new(), token };
     let change = json!({ "current_password": PASSWORD, "new_password": "marble-heron-4-compass" });
     api.put(&format!("{node}/v1/me/password"), &nora, change).await?.expect_status(204, "changing it").map(drop)
+}
+
+/// Signs in as the demo's operator.
+pub async fn operator_of(node: &str) -> anyhow::Result<Account> {
+    let who = json!({ "email": "operator@demo.example", "password": "demo-lantern-keeper-7" });
+    let session =
+        Api::new()?.post(&format!("{node}/v1/sessions"), None, who).await?.expect_status(201, "signing in")?;
+    let token = session.body["access_token"].as_str().context("the session has no token")?.to_owned();
+    Ok(Account { name: String::new(), id: String::new(), token })
+}
+
+#[tokio::test]
+async fn a_new_demo_shows_no_error_also_after_a_buyer_has_opened_every_page_of_operators() -> anyhow::Result<()> {
+    const ROUTES: &str = include_str!("../../node/pages/src/routes.rs");
+
+    let directory = tempfile::tempdir()?;
+    let ports = Ports::reserve(Demo::PORTS)?;
+    let mut demo = Demo::start(directory.path(), Some(&ports))?;
+    demo.wait_line("ready")?;
+    let nodes = [0, 1, 2].map(|offset| format!("http://127.0.0.1:{}", ports.port(offset)));
+
+    let mut hanging_up = TcpStream::connect(("127.0.0.1", ports.port(0)))?;
+    hanging_up.write_all(b"POST /sign-in HTTP/1.1\r\nHost: localhost\r\nContent-Length: 100\r\n\r\nemail=")?;
+    drop(hanging_up);
+
+    let mut buyer = Browser::signed_in(&nodes[0], "ada@demo.example", "demo-willow-teapot-7").await?;
+    let routes: Vec<&str> = ROUTES.split('"').filter(|text| text.starts_with("/ops")).collect();
+    assert!(routes.contains(&"/ops/earnings"), "{routes:?}");
+    for route in routes {
+        let path = format!("{}?id=req_1&q=req_1", route.replace(['{', '}'], ""));
+        let (status, _) = buyer.get(&path).await?;
+        assert!((300..500).contains(&status), "{path}: {status}");
+    }
+
+    let api = Api::new()?;
+    let operator = operator_of(&nodes[0]).await?;
+    for node in &nodes {
+        wait::until("the shop to sell without a warning", TIMEOUT, async || {
+            let now = api.get(&format!("{node}/v1/admin/now"), Some(&operator)).await?.body;
+            ensure!(now["status"]["headline"] == "Selling" && now["totals"]["errors"] == 0, "{now}");
+            Ok(())
+        })
+        .await?;
+        let errors = api.get(&format!("{node}/v1/admin/errors"), Some(&operator)).await?.body;
+        assert_eq!(errors["causes"], json!([]), "{node}");
+    }
+    Ok(())
 }
 
 #[test]

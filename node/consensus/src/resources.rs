@@ -13,7 +13,9 @@ pub fn set_process_limits() {
     let files = getrlimit(Resource::Nofile);
     let all = Rlimit { current: files.maximum, maximum: files.maximum };
     if let Err(error) = setrlimit(Resource::Nofile, all) {
-        tracing::warn!(%error, allowed = files.current, "cannot raise the number of open files");
+        // Nothing has failed yet. A node that reaches the limit reports that it is full.
+        let allowed = files.current;
+        tracing::warn!(name: livedrop_telemetry::UNLISTED, %error, allowed, "cannot raise the number of open files");
     }
     let maximum = getrlimit(Resource::Core).maximum;
     if let Err(error) = setrlimit(Resource::Core, Rlimit { current: Some(0), maximum }) {

@@ -24,7 +24,7 @@ use livedrop_domain::checking::fault_injection::{self, Bug};
 
 use super::gateway::{self, Charge, Gateway, GatewayError, Goods, Intent, IntentState, RefundRequest, RefundState};
 use livedrop_consensus::backoff::random_u32;
-use livedrop_telemetry::FREQUENT;
+use livedrop_telemetry::{FREQUENT, UNLISTED};
 
 /// The longest delay between attempts of a refund that the gateway refuses.
 const REFUND_RETRY_MAX: Duration = Duration::from_secs(3_600);
@@ -141,7 +141,15 @@ pub(super) fn refusal_code(payment: &Payment, code: String) -> String {
     if is_for_buyer || payment.gateway == payments::Gateway::Sandbox {
         return code;
     }
-    tracing::warn!(order_id = %payment.order_id, code, "the gateway refused a payment, but did not decline its card");
+
+    let order_id = payment.order_id;
+    let message = "the gateway refused a payment, but did not decline its card";
+    if code == "resource_missing" {
+        // Only Stripe's response says what is missing, and it was listed unless the buyer had made that up.
+        tracing::warn!(name: UNLISTED, %order_id, code, "{message}");
+    } else {
+        tracing::warn!(%order_id, code, "{message}");
+    }
     GATEWAY_ERROR.to_owned()
 }
 

@@ -12,7 +12,7 @@
 use std::time::Duration;
 
 use livedrop_domain::{Outcome, request_id_of};
-use livedrop_telemetry::{InlineRequestId, Kind, Span, Telemetry, TraceContext};
+use livedrop_telemetry::{InlineRequestId, Kind, Span, Telemetry, TraceContext, UNLISTED};
 use metrics::{Counter, Histogram};
 use tokio::time::Instant;
 
@@ -150,7 +150,8 @@ impl BatchTracer {
                 && trace.may_log()
             {
                 let (request_id, trace_id) = (span.request_id.as_str(), trace_id(context));
-                tracing::warn!(request_id, trace_id, from, why, "a forwarded command was not applied");
+                // The node that has forwarded it tries again, and lists an error if the request fails in the end.
+                tracing::warn!(name: UNLISTED, request_id, trace_id, from, why, "a forwarded command was not applied");
             }
             self.telemetry.record(span);
         }
@@ -222,7 +223,7 @@ impl BatchTracer {
             Responder::Peer(from, _) => Some(from),
         };
         tracing::warn!(
-                name: livedrop_telemetry::UNLISTED,
+            name: UNLISTED,
             request_id,
             trace_id = trace_id(context),
             from,

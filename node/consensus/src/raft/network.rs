@@ -75,6 +75,7 @@ impl RaftNetworkFactory<TypeConfig> for Network {
             heartbeats_only: false,
             heartbeats: None,
             missed_heartbeats: 0,
+            has_responded: false,
             acknowledged: Acknowledged::default(),
         }
     }
@@ -97,6 +98,8 @@ pub(super) struct PeerNetwork {
     /// The open heartbeat stream.
     heartbeats: Option<HeartbeatStream>,
     missed_heartbeats: u32,
+    /// Whether the peer has responded to any heartbeat of this client.
+    has_responded: bool,
     acknowledged: Acknowledged,
 }
 
@@ -112,7 +115,12 @@ impl PeerNetwork {
     /// Sends one heartbeat. Dropping the future closes the heartbeat stream, and the next call opens another.
     async fn send_heartbeat(&mut self, request: AppendEntriesRequest<TypeConfig>) -> AppendResponse {
         if self.missed_heartbeats == SILENT_HEARTBEATS {
-            tracing::warn!(node = self.target, "a member does not respond");
+            if self.has_responded {
+                tracing::warn!(node = self.target, "a member does not respond");
+            } else {
+                // It may still be starting or joining. If it is down, it has an alarm.
+                tracing::warn!(name: livedrop_telemetry::UNLISTED, node = self.target, "a member does not respond");
+            }
         }
         // The heartbeat counts as missed until its response arrives, because a timeout drops this future.
         self.missed_heartbeats = self.missed_heartbeats.saturating_add(1);
@@ -134,6 +142,7 @@ impl PeerNetwork {
             tracing::info!(node = self.target, "a member responds again");
         }
         self.missed_heartbeats = 0;
+        self.has_responded = true;
 
         // The stream is only kept after a success, because the peer ends it after a conflict or a higher vote.
         if response.is_ok() {

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::{Mutex, PoisonError};
 use std::time::Duration;
 
+use livedrop_telemetry::UNLISTED;
 use tokio::time::Instant;
 
 /// Each reason is logged at most this often per endpoint; the next message includes the number of suppressed ones.
@@ -108,6 +109,10 @@ pub fn report(endpoint: TlsEndpoint, reason: RejectReason, peer: &dyn std::fmt::
         // Both are normal in a healthy cluster: port checks and restarts of nodes.
         RejectReason::ConnectionClosed | RejectReason::TimedOut => {
             tracing::info!(at, reason = why, %peer, detail, suppressed, "a connection was rejected");
+        }
+        // Any visitor can fail a handshake, for example with an old browser or with plain HTTP.
+        _ if endpoint == TlsEndpoint::HttpListener => {
+            tracing::warn!(name: UNLISTED, at, reason = why, %peer, detail, suppressed, "a connection was rejected");
         }
         _ => tracing::warn!(at, reason = why, %peer, detail, suppressed, "a connection was rejected"),
     }

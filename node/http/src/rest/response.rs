@@ -106,7 +106,11 @@ impl ApiResponse<Raw> {
                 // The response has started, so an error can only close the connection.
                 let (text, state) = next.await.map_err(|problem| {
                     let code = problem.code().name;
-                    tracing::error!(code, "an export failed");
+                    if problem.failure().is_some() {
+                        tracing::error!(code, "an export failed");
+                    } else {
+                        tracing::info!(code, "the rest of an export was refused");
+                    }
                     io::Error::other(code)
                 })?;
                 Ok::<_, io::Error>(Some((Bytes::from(text), state)))

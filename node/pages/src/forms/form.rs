@@ -74,8 +74,8 @@ impl UploadForm {
             let parts = parts.map_err(|error| PageError::InvalidForm(error.body_text()))?;
             read_parts(parts).await?
         } else {
-            let body = request.into_body().collect().await.map_err(|error| PageError::Internal(error.to_string()))?;
-            let body = body.to_bytes();
+            let body = request.into_body().collect().await;
+            let body = body.map_err(|error| PageError::InvalidForm(error.to_string()))?.to_bytes();
             if body.iter().filter(|byte| **byte == b'&').count() >= FIELDS_MAX {
                 return Err(too_large());
             }

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 
 use livedrop_domain::books::payments::{Dispute, GATEWAY_ERROR, METHOD_NOT_OFFERED, NOT_APPROVED, REFUND_CANCELLED};
 use livedrop_domain::{Money, OrderId, Timestamp};
+use livedrop_telemetry::UNLISTED;
 use reqwest::Url;
 
 use super::amounts::Scale;
@@ -250,11 +251,29 @@ pub(super) fn decline_code(reason: &DeclineReason) -> String {
 
 /// Converts an error response, and logs what is lost by that.
 pub(super) fn to_gateway_error(error: &ErrorBody) -> GatewayError {
-    let ErrorBody { status, kind, code, message, request_id, .. } = error;
-    tracing::warn!(status, kind, code, reason = message, stripe_request_id = request_id, "Stripe refused a request");
+    let ErrorBody { status, kind, code, message: reason, request_id: stripe_request_id, .. } = error;
+    if is_caused_by_buyer(error) {
+        tracing::warn!(name: UNLISTED, status, kind, code, reason, stripe_request_id, "Stripe refused a request");
+    } else {
+        tracing::warn!(status, kind, code, reason, stripe_request_id, "Stripe refused a request");
+    }
+
     let code =
         error.code.as_ref().or(error.kind.as_ref()).map(|code| normalize_code(code)).filter(|code| !code.is_empty());
     GatewayError::Refused { code: code.unwrap_or_else(|| "refused".to_owned()) }
+}
+
+/// A buyer chooses the amount and the card, and can send any text as a payment method. A publishable key of another
+/// account makes payment methods unknown too, but the setup checks report that.
+fn is_caused_by_buyer(error: &ErrorBody) -> bool {
+    let message = error.message.as_deref().unwrap_or_default().to_ascii_lowercase();
+    match error.code.as_deref() {
+        Some("amount_too_large" | "card_declined") => true,
+        Some("resource_missing") => {
+            message.contains("no such paymentmethod") || message.contains("no such confirmation")
+        }
+        _ => false,
+    }
 }
 
 /// Converts the error response to a request that creates an account, or creates or confirms a payment. If a node with
@@ -333,4 +352,21 @@ pub(super) fn metadata_text<'a>(metadata: Option<&'a Metadata>, name: &str) -> O
 fn normalize_code(word: &str) -> String {
     let letter = |letter: char| if letter.is_ascii_alphanumeric() { letter.to_ascii_lowercase() } else { '_' };
     word.chars().take(CODE_MAX).map(letter).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_made_up_payment_method_is_the_buyers_doing_and_a_missing_account_is_not() {
+        let missing = |message: &str| ErrorBody {
+            code: Some("resource_missing".to_owned()),
+            message: Some(message.to_owned()),
+            ..ErrorBody::default()
+        };
+        assert!(is_caused_by_buyer(&missing("No such PaymentMethod: 'pm_made_up'")));
+        assert!(!is_caused_by_buyer(&missing("No such destination: 'acct_1'")));
+        assert!(!is_caused_by_buyer(&ErrorBody::default()));
+    }
 }

@@ -20,7 +20,8 @@ use crate::{EVENT_FIELD, ErrorReport, InlineRequestId, MAIL_FIELD, ORDER_FIELD, 
 /// The name of a message that an outage of another service repeats for every payment, email or delivery. Each is listed
 /// as an error, whatever its level, but only a few of one cause are logged in a second.
 pub const FREQUENT: &str = "frequent error";
-/// The name of a warning that is no error of its own, since it repeats one or only reports a duration or a limit.
+/// The name of a warning that is no error of the shop: it repeats one, only reports a duration or a limit, or is about
+/// something that any visitor can cause and no operator can repair.
 pub const UNLISTED: &str = "unlisted warning";
 
 const FREQUENT_LINES_PER_CAUSE: usize = 10;

@@ -12,7 +12,7 @@ use bytes::Bytes;
 use livedrop_files::pictures::{CONTENT_MAX, JPEGS_MAX, join_sizes};
 use livedrop_pictures::{Converted, Unusable};
 use livedrop_proto::rest::pictures::UPLOAD_MAX;
-use livedrop_telemetry::spawn_blocking;
+use livedrop_telemetry::{UNLISTED, spawn_blocking};
 use livedrop_texts::text;
 use rustix::process::{Resource, Rlimit, getrlimit, nice, setrlimit};
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
@@ -146,7 +146,8 @@ async fn exchange(program: &Path, upload: &[u8]) -> io::Result<(Option<i32>, Vec
     }
     let status = process.wait().await?;
     if status.code().is_none_or(|code| code != 0 && code != i32::from(EXIT_REFUSED)) {
-        tracing::warn!(%status, bytes = upload.len(), "a picture could not be converted");
+        // A damaged file can crash the decoder, and whoever has uploaded it is told that it cannot be read.
+        tracing::warn!(name: UNLISTED, %status, bytes = upload.len(), "a picture could not be converted");
     }
     Ok((status.code(), answer))
 }

@@ -6,6 +6,7 @@ use livedrop_domain::books::connect;
 use livedrop_domain::books::payments::{self, Command, Payment, Rejection as PaymentRejection, Stage};
 use livedrop_domain::{OrderId, Rejection, Request};
 use livedrop_proto::rest::payments as api;
+use livedrop_telemetry::UNLISTED;
 use livedrop_texts::text;
 
 use crate::rest::context::Context;
@@ -81,7 +82,8 @@ fn record_signature<T>(state: &AppState, kind: WebhookKind, event: Result<T, Sig
 }
 
 fn bad_signature(why: SignatureError) -> Problem {
-    tracing::warn!(%why, "rejected a Stripe webhook");
+    // Anybody can send such a request. The setup checks report a secret that keeps failing.
+    tracing::warn!(name: UNLISTED, %why, "rejected a Stripe webhook");
     Problem::new(&error_codes::BAD_SIGNATURE, text("detail-event-rejected").with("why", why.to_string()))
 }
 
@@ -104,7 +106,13 @@ async fn refresh_payment(
         let Some(payment) = payment.filter(is_at_stripe) else { return Ok(false) };
         // Creators can write any order id into the metadata of their own payments.
         if payment.account() != account {
-            tracing::warn!(event = event.id, account, %order_id, "ignored an event about an order of another account");
+            tracing::warn!(
+                name: UNLISTED,
+                event = event.id,
+                account,
+                %order_id,
+                "ignored an event about an order of another account"
+            );
             return Ok(false);
         }
         let updates = missing_updates(gateway, &payment, event).await;

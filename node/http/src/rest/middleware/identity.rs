@@ -6,6 +6,7 @@ use http::header::AUTHORIZATION;
 use http::request::Parts;
 use livedrop_domain::people::accounts::{self, Role, UseApiKey};
 use livedrop_domain::{AccountId, ApiKeyId, OperatorIdentity, Request, Timestamp};
+use livedrop_telemetry::UNLISTED;
 use livedrop_texts::text;
 use subtle::ConstantTimeEq;
 use tonic::Status;
@@ -138,7 +139,8 @@ impl FromRequestParts<AppState> for Operator {
             Role::Operator => Ok(Operator(OperatorIdentity::account(account_id))),
             Role::Buyer | Role::Creator => {
                 // Rejected requests write nothing, so they are not in the audit trail.
-                tracing::warn!(account = %account_id, ?role, method = %parts.method, path = parts.uri.path(), "denied");
+                let path = parts.uri.path();
+                tracing::warn!(name: UNLISTED, account = %account_id, ?role, method = %parts.method, path, "denied");
                 Err(Problem::new(&error_codes::FORBIDDEN, text("detail-operators-only")))
             }
         }

@@ -128,6 +128,8 @@ pub fn serve(
                     let task = connections.spawn(serve_connection(stream, accepted).metered_as_connection());
                     server.timeouts.connections.set_task(number, task);
                 }
+                // The client has hung up while it waited in the backlog.
+                Err(error) if error.kind() == io::ErrorKind::ConnectionAborted => {}
                 Err(error) => {
                     tracing::warn!(%error, "could not accept a connection");
                     tokio::time::sleep(ACCEPT_RETRY_DELAY).await;
@@ -138,7 +140,8 @@ pub fn serve(
         drop(listener);
         let drained = async { while connections.join_next().await.is_some() {} };
         if tokio::time::timeout(server.timeouts.drain, drained).await.is_err() {
-            tracing::warn!(open = connections.len(), "closed connections with unfinished requests");
+            let open = connections.len();
+            tracing::warn!(name: livedrop_telemetry::UNLISTED, open, "closed connections with unfinished requests");
         }
         connections.shutdown().await;
         server.service.large_bodies.wait_until_idle().await;

@@ -306,6 +306,6 @@ async fn save_defaults(context: &RequestContext, drop: NewDrop, rates: Rates) {
     if defaults != NewDropDefaults::default()
         && let Err(error) = context.api().request(op::SetDropDefaults::new(defaults)).execute().await
     {
-        tracing::warn!(%error, "the terms of a drop were not saved as defaults");
+        tracing::warn!(name: livedrop_telemetry::UNLISTED, %error, "the terms of a drop were not saved as defaults");
     }
 }

@@ -134,7 +134,7 @@ pub async fn save(
             if submitted(&fields, Field::CorrectsDefaults.name()) == Some("on")
                 && let Err(error) = defaults::follow_edit(&context, &drop, &edited).await
             {
-                tracing::warn!(%error, "corrected rates were not saved as defaults");
+                tracing::warn!(name: livedrop_telemetry::UNLISTED, %error, "corrected rates were not saved as defaults");
             }
             return Ok(Page::redirect(&descriptions::save(&context, &form.items, saved_url).await));
         }
