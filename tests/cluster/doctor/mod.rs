@@ -73,6 +73,30 @@ async fn a_correct_shop_has_no_findings_until_ten_mistakes_are_planted() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_repaired_problem_leaves_the_dashboard_by_itself() {
+    let services = Services::start().await.unwrap();
+    let test = async |cluster: &mut Cluster| {
+        services.connect(cluster);
+        record_backup(cluster, 3_600)?;
+        services.gateway.set_webhook_endpoint(&services.webhook_url(), &["*"], false);
+        expect(cluster, 1, &[(1, "webhook", "error", "is disabled")]).await?;
+
+        // The dashboard reads the cached report, and the next periodic check is ten minutes away.
+        services.gateway.set_webhook_endpoint(&services.webhook_url(), &["*"], true);
+        let url = format!("{}/v1/admin/doctor?cached=true", cluster.url(1));
+        let operator = cluster.operator(1)?;
+        wait::until("the webhook to be checked again", 2 * STATE_TIMEOUT, async || {
+            let report = cluster.api().get(&url, Some(&operator)).await?.body;
+            let mut findings = report["findings"].as_array().into_iter().flatten();
+            ensure!(findings.any(|finding| finding["check"] == "webhook" && finding["status"] == "ok"), "{report}");
+            Ok(())
+        })
+        .await
+    };
+    Cluster::with(services.options(1).unwrap(), test).await.unwrap();
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn mistakes_in_the_configuration_are_named() {
     let services = Services::start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();

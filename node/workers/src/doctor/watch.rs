@@ -18,13 +18,15 @@ use super::alerts::{Alerts, News, PATIENCE, identity};
 use super::finding::Check;
 use super::stripe::is_key_rejected;
 use super::waiting::Waiting;
-use super::{Doctor, GROUPS, LOCAL_PERIOD, note_file};
+use super::{Doctor, GROUPS, Group, LOCAL_PERIOD, note_file};
 use crate::mail::Mailer;
 
 const FILE: &str = "alerts.json";
 /// Other services are first asked this long after the start: the proxy may start later, and a node that keeps restarting
 /// must not keep calling them.
 const FIRST_REQUESTS_AFTER: Duration = Duration::from_secs(600);
+/// A check that has found a problem is repeated after this, so that a repair shows soon.
+const RECHECK_AFTER: Duration = Duration::from_secs(20);
 /// The pause after an email that has reached nobody.
 const RETRY_AFTER: Duration = Duration::from_secs(600);
 const HOUR: Duration = Duration::from_secs(3_600);
@@ -37,7 +39,10 @@ impl Doctor {
     /// Runs on every node, until stopped.
     pub async fn watch(self: Arc<Self>, stop: CancellationToken) {
         let checks = join_all((0..GROUPS.len()).map(|index| self.repeat_group(index)));
-        stop.run_until_cancelled(async { tokio::join!(checks, self.check_after_refusals(), self.send_alerts()) }).await;
+        let slow_groups = (0..GROUPS.len()).filter(|index| GROUPS[*index].period > RECHECK_AFTER);
+        let rechecks = join_all(slow_groups.map(|index| self.recheck_problems(index)));
+        let watching = async { tokio::join!(checks, rechecks, self.check_after_refusals(), self.send_alerts()) };
+        stop.run_until_cancelled(watching).await;
     }
 
     async fn repeat_group(&self, index: usize) {
@@ -50,6 +55,25 @@ impl Doctor {
             // A change is confirmed soon, because only one that lasts is reported.
             sleep(if problems == before { period } else { period.min(PATIENCE) }).await;
             before = problems;
+        }
+    }
+
+    /// Repeats a group while it has a problem, whether a periodic run or an operator's has found it.
+    async fn recheck_problems(&self, index: usize) {
+        let mut first_found_at = None;
+        loop {
+            sleep(LOCAL_PERIOD).await;
+            let known = self.known.lock().unwrap_or_else(PoisonError::into_inner).get(&index).cloned();
+            let Some((findings, checked_at)) = known else { continue };
+            if findings.iter().all(|finding| identity(finding).is_none()) {
+                first_found_at = None;
+                continue;
+            }
+
+            let lasted = checked_at - *first_found_at.get_or_insert(checked_at);
+            if checked_at.elapsed() >= recheck_pause(&GROUPS[index], lasted) {
+                self.run_group(index).await;
+            }
         }
     }
 
@@ -107,6 +131,12 @@ impl Doctor {
     }
 }
 
+/// Stripe limits the reads of a month, so it is asked less often the longer a problem has lasted.
+fn recheck_pause(group: &Group, lasted: Duration) -> Duration {
+    let asks_stripe = group.checks.iter().any(|check| matches!(check, Check::Gateway | Check::Keys | Check::Webhook));
+    if asks_stripe { RECHECK_AFTER.max(lasted / 4) } else { RECHECK_AFTER }
+}
+
 /// The node that reports for the cluster: the leader, or without one the first that responds.
 fn speaker(health: &ClusterHealth) -> Option<&str> {
     let responds = |node: &&NodeHealth| !node.alarms.iter().any(|alarm| alarm.starts_with("unreachable"));
@@ -123,5 +153,29 @@ async fn operators(backend: &dyn Backend) -> Result<Vec<Account>, FatalError> {
         let is_active = |account: &Account| account.role == Role::Operator && account.disabled_at.is_none();
         operators.extend(page.into_iter().filter(is_active));
         tokio::task::yield_now().await;
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn group_of(check: Check) -> &'static Group {
+        GROUPS.iter().find(|group| group.checks.contains(&check)).expect("a group has the check")
+    }
+
+    #[test]
+    fn a_lasting_problem_is_checked_again_without_using_up_the_reads_at_stripe() {
+        let month = 30 * 24 * HOUR;
+        assert_eq!(recheck_pause(group_of(Check::PublicUrl), month), RECHECK_AFTER);
+        assert_eq!(recheck_pause(group_of(Check::Webhook), Duration::ZERO), RECHECK_AFTER);
+
+        let mut lasted = Duration::ZERO;
+        let mut rechecks = 0;
+        while lasted < month {
+            lasted += recheck_pause(group_of(Check::Webhook), lasted);
+            rechecks += 1;
+        }
+        assert!(rechecks < 60, "{rechecks}");
     }
 }
