@@ -73,6 +73,9 @@ fn format_lines(text: &str, tags: &str, previous: &mut HashMap<String, f64>) -> 
     let (mut kind, mut lines) = ("", Vec::new());
     // The upper bound of the previous bucket, and its cumulative increase.
     let mut below = (0.0, 0.0);
+    // These are sent only if a higher bucket has grown. A monitor of the share of slow values needs their zeros, or it
+    // would have no data just when all values are slow.
+    let mut empty_buckets = Vec::new();
     for line in text.lines() {
         if let Some(type_line) = line.strip_prefix("# TYPE ") {
             kind = type_line.rsplit(' ').next().unwrap_or_default();
@@ -95,6 +98,12 @@ fn format_lines(text: &str, tags: &str, previous: &mut HashMap<String, f64>) -> 
             let Some(bound) = bound else { continue };
             if bound <= below.0 {
                 below = (0.0, 0.0);
+                empty_buckets.clear();
+            }
+            if value > 0.0 {
+                lines.append(&mut empty_buckets);
+            } else {
+                empty_buckets.push(format!("{name}:0|c|#{}", format_tags(tags, &labels)));
             }
             if let Some(class) = distribution_sample((below.0, bound), value - below.1) {
                 let own = labels.iter().filter(|(label, _)| *label != "le");
@@ -221,6 +230,16 @@ mod tests {
         let then = format_lines(&both([10, 117, 117, 118], [5, 5, 6, 6]), "node:1", &mut previous);
         let values: Vec<_> = then.iter().filter(|line| line.contains("|d")).map(|line| parse_sample(line)).collect();
         assert_eq!(values, [("/a", 0.35, 97), ("/a", 1.0, 1), ("/b", 0.75, 1)]);
+    }
+
+    #[test]
+    fn an_empty_bucket_is_sent_only_with_slower_values() {
+        let text = "# TYPE d_seconds histogram\n\
+            d_seconds_bucket{route=\"/idle\",le=\"0.5\"} 0\nd_seconds_bucket{route=\"/idle\",le=\"+Inf\"} 0\n\
+            d_seconds_bucket{route=\"/slow\",le=\"0.5\"} 0\nd_seconds_bucket{route=\"/slow\",le=\"+Inf\"} 4\n";
+        let mut lines = format_lines(text, "node:1", &mut HashMap::new());
+        lines.retain(|line| line.contains("|c|"));
+        assert_eq!(lines, ["d_seconds_bucket:0|c|#node:1,route:/slow,le:0.5"]);
     }
 
     /// The route, the value, and how often an agent counts it.
