@@ -9,6 +9,8 @@ use livedrop_harness::cluster::{Demo, Ports, STATE_TIMEOUT, binary};
 use livedrop_harness::wait;
 use rustix::process::Signal;
 
+use crate::demo::operator_of;
+
 fn command(directory: &Path) -> Result<Command> {
     let mut command = Command::new(binary::find("livedropd")?);
     command.args(["demo", "rush", "--dir"]).arg(directory).stdin(Stdio::null());
@@ -123,5 +125,25 @@ async fn a_whole_rush_passes_after_two_that_were_cut_short() -> Result<()> {
 
     wait_for_three_nodes(&node).await?;
     assert!(!directory.join("rush-learner").exists());
+
+    // After a restart of all nodes, each has the audit's numbers as soon as it no longer marks its own.
+    let drop_id = read_drop(&node, &lines).await?["id"].clone();
+    drop(demo);
+    let mut demo = Demo::start(directory, None)?;
+    demo.wait_line("ready")?;
+    let api = Api::new()?;
+    let operator = operator_of(&node).await?;
+    for offset in 0..3 {
+        let url = format!("http://127.0.0.1:{}/v1/admin/now?range=1h", ports.port(offset));
+        let now = wait::until("orders that are not marked as incomplete", STATE_TIMEOUT, async || {
+            let now = api.get(&url, Some(&operator)).await?.body;
+            ensure!(now["incomplete"]["orders_by_drop"] == false, "{now}");
+            Ok(now)
+        })
+        .await?;
+        let rushed = now["drops"].as_array().into_iter().flatten().find(|busy| busy["id"] == drop_id);
+        let rushed = rushed.with_context(|| format!("{url} lacks the drop: {}", now["drops"]))?;
+        assert_eq!([rushed["reserved"].as_u64(), rushed["paid"].as_u64()], [Some(units + declined), Some(units)]);
+    }
     Ok(())
 }

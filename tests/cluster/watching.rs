@@ -1,6 +1,7 @@
 //! The pages *Now* and *Errors* on real nodes, while nodes and other services fail.
 
 use anyhow::{Context, Result, ensure};
+use futures_util::future::try_join_all;
 use livedrop_harness::api::{PASSWORD, email_of};
 use livedrop_harness::cluster::{Cluster, Options, Ports, STATE_TIMEOUT};
 use livedrop_harness::gateway::fault_plan::{Fault, Operation};
@@ -60,8 +61,9 @@ async fn now_keeps_the_sales_of_a_dead_leader_and_opens_without_a_majority() {
         })
         .await?;
 
+        let mut orders = Vec::new();
         for buyer in 0..3 {
-            buy(&shop, cluster.url(leader), buyer, &drop_id, "pm_card_ok").await?;
+            orders.push(buy(&shop, cluster.url(leader), buyer, &drop_id, "pm_card_ok").await?);
         }
         cluster.kill(leader)?;
         let successor = cluster.wait_leader(STATE_TIMEOUT).await?;
@@ -97,7 +99,51 @@ async fn now_keeps_the_sales_of_a_dead_leader_and_opens_without_a_majority() {
         for path in ["/ops/errors", "/ops/cluster"] {
             ensure!(browser.get(path).await?.0 == 200, "{path} does not open");
         }
+        let (status, page) = browser.get(&format!("/ops/find?q={}", orders[0])).await?;
+        ensure!(status == 303, "the search does not lead to the trace: {status} {page}");
         cluster.kill(other)
+    };
+    Cluster::with(Options::three(), test).await.unwrap();
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn after_a_rush_and_a_restart_of_all_nodes_totals_are_exact_or_marked() {
+    const BUYERS: usize = 60;
+
+    let test = async |cluster: &mut Cluster| {
+        let shop = Shop::open(cluster, 1, BUYERS).await?;
+        let drop_id = shop.open_short_drop(BUYERS as u64, 600).await?;
+        let rush = (0..BUYERS).map(|buyer| buy(&shop, &shop.urls[buyer % 3], buyer, &drop_id, "pm_card_ok"));
+        try_join_all(rush).await?;
+        wait_for_now(cluster, 1, "all payments", |now| now["totals"]["paid"] == BUYERS).await?;
+
+        let orders =
+            shop.api.list(&format!("{}/v1/drops/{drop_id}/orders", cluster.url(1)), Some(&shop.creator)).await?;
+        let paid = orders.iter().filter(|order| order["status"] == "confirmed").count();
+        let audited = json!([orders.len(), paid]);
+
+        for node in cluster.ids() {
+            cluster.kill(node)?;
+        }
+        for node in cluster.ids() {
+            cluster.start(node)?;
+        }
+
+        // The first totals that a node does not mark must already be right.
+        let nodes = &*cluster;
+        let first_unmarked = async |node: usize| {
+            wait::until("totals that are not marked", STATE_TIMEOUT, async || {
+                let now = read(nodes, node, "/v1/admin/now?range=1h").await?;
+                ensure!(now["incomplete"]["orders"] == false, "{}", now["incomplete"]);
+                Ok(now)
+            })
+            .await
+        };
+        for now in try_join_all(nodes.ids().into_iter().map(&first_unmarked)).await? {
+            let totals = &now["totals"];
+            ensure!(json!([totals["reserved"], totals["paid"]]) == audited, "node {}: {totals}", now["node_id"]);
+        }
+        Ok(())
     };
     Cluster::with(Options::three(), test).await.unwrap();
 }

@@ -30,7 +30,7 @@ pub async fn run(context: &Context, args: NowArgs) -> Result<Exit, CommandError>
 }
 
 fn print_tables(output: Output, now: &Now, range: &str) -> std::io::Result<()> {
-    let Now { status, totals, .. } = now;
+    let Now { status, totals, incomplete, .. } = now;
     output.text(&format!("{}\n{}. {}", status.headline, status.summary, status.advice))?;
 
     let table = |header: &[&str], rows: Vec<Vec<String>>| {
@@ -42,22 +42,28 @@ fn print_tables(output: Output, now: &Now, range: &str) -> std::io::Result<()> {
     };
     let totals_row = vec![
         range.to_owned(),
-        known(totals.reserved),
-        known(totals.paid),
-        known(totals.errors),
-        known(totals.visitors),
+        count(totals.reserved, incomplete.orders),
+        count(totals.paid, incomplete.orders),
+        count(totals.errors, incomplete.errors),
+        count(totals.visitors, incomplete.visitors),
         known(totals.purchase_p99_micros.map(format_duration)),
     ];
-    table(&["LAST", "RESERVED", "PAID", "ERRORS", "VISITORS NOW", "PURCHASES P99"], vec![totals_row])?;
+    let mark = if incomplete.last_minute { " (INCOMPLETE)" } else { "" };
+    table(&["LAST", "RESERVED", "PAID", "ERRORS", "VISITORS NOW", &format!("PURCHASES P99{mark}")], vec![totals_row])?;
     table(&["NODE", "ROLE", "STATE", "VISITORS", "CPU", "ALARMS"], now.nodes.iter().map(node_row).collect())?;
 
     let services = now.services.iter().chain([&now.rest]).map(service_row).collect();
-    table(&["SERVICE, LAST MINUTE", "SHARE OF CPU", "PER SECOND", "P99", "ERRORS", "WAITING"], services)?;
+    table(
+        &[&format!("SERVICE, LAST MINUTE{mark}"), "SHARE OF CPU", "PER SECOND", "P99", "ERRORS", "WAITING"],
+        services,
+    )?;
 
     let mut drops = Vec::new();
     for drop in &now.drops {
-        let counts = [drop.sold, drop.held, drop.available, drop.visitors].map(|count| count.to_string());
-        drops.push([drop.id.clone(), drop.name.clone()].into_iter().chain(counts).collect());
+        let mut row = vec![drop.id.clone(), drop.name.clone()];
+        row.extend([drop.sold, drop.held, drop.available].map(|units| units.to_string()));
+        row.push(count(Some(drop.visitors), incomplete.visitors_by_drop));
+        drops.push(row);
     }
     table(&["DROP", "NAME", "SOLD", "HELD", "LEFT", "VISITORS"], drops)?;
     table(&["AT", "EVENT"], now.events.iter().map(|event| vec![event.at.clone(), event.text.clone()]).collect())
@@ -79,7 +85,10 @@ fn node_row(node: &NodeNow) -> Vec<String> {
 }
 
 fn service_row(service: &ServiceLoad) -> Vec<String> {
-    let queues = service.waiting.iter().map(|it| format!("{}: {} for {} s", it.queue, it.count, it.oldest_seconds));
+    let queues = service
+        .waiting
+        .iter()
+        .map(|it| format!("{}: {}{} for {} s", it.queue, it.qualifier(), it.count, it.oldest_seconds));
     vec![
         service.component.clone(),
         format!("{:.0} %", service.cpu_share_percent),
@@ -90,6 +99,23 @@ fn service_row(service: &ServiceLoad) -> Vec<String> {
     ]
 }
 
+fn count(figure: Option<u64>, is_incomplete: bool) -> String {
+    match figure {
+        Some(count) if is_incomplete => format!("at least {count}"),
+        _ => known(figure),
+    }
+}
+
 fn known(figure: Option<impl ToString>) -> String {
     figure.map_or(UNKNOWN.to_owned(), |figure| figure.to_string())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_count_is_exact_marked_or_unknown() {
+        assert_eq!([count(Some(77), false), count(Some(77), true), count(None, true)], ["77", "at least 77", "-"]);
+    }
 }

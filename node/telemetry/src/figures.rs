@@ -27,9 +27,10 @@ use process::{CpuMeter, Process};
 use tally::{SharedTally, Tally};
 use totals::Totals;
 
-/// How many routes and drops a period names.
+/// How many routes a period names.
 const ROUTES_MAX: usize = 12;
-const DROPS_MAX: usize = 8;
+/// How many drops a period names.
+pub const DROPS_MAX: usize = 8;
 
 /// The figures of this node.
 #[derive(Default)]

@@ -87,6 +87,57 @@ async fn a_purchase_counts_the_same_by_button_and_by_api() {
 }
 
 #[tokio::test]
+async fn a_node_that_starts_counts_the_last_hour_however_many_entries_it_has() {
+    let mut shop = Watched::new().await;
+    let ada = shop.node.account("ada", "buyer").await;
+    shop.node.buy(&ada, &shop.drop, 1, "long-ago").send().await.expect(201);
+    shop.node.backend.advance(2 * 3_600_000);
+    let eve = shop.node.account("eve", "buyer").await;
+    shop.node.buy(&eve, &shop.drop, 1, "lately").send().await.expect(201);
+    for _ in 0..2_500 {
+        shop.node.backend.advance(10);
+    }
+
+    shop.operator = shop.node.account("otto", "operator").await;
+    shop.sampler = Sampler::new(shop.node.state.clone());
+    shop.now().await;
+    let hour = shop.read("/v1/admin/now?range=1h").await;
+    assert_eq!((&hour["totals"]["reserved"], &hour["drops"][0]["reserved"]), (&json!(1), &json!(1)), "{hour}");
+
+    // Only the log outlasts a restart.
+    let marks = ["orders", "orders_by_drop", "errors", "last_minute"].map(|name| hour["incomplete"][name].as_bool());
+    assert_eq!(marks, [false, false, true, true].map(Some));
+}
+
+#[tokio::test]
+async fn totals_are_marked_if_their_events_were_trimmed() {
+    let mut shop = Watched::new().await;
+    let cookies = shop.node.sign_in_by_form("olga").await;
+    let ada = shop.node.account("ada", "buyer").await;
+    shop.node.buy(&ada, &shop.drop, 1, "trimmed").send().await.expect(201);
+    shop.node.backend.truncate_event_log();
+    shop.node.backend.advance(5_000);
+
+    let now = shop.now().await;
+    assert_eq!((&now["totals"]["reserved"], &now["incomplete"]["orders"]), (&json!(0), &json!(true)), "{now}");
+    let page = shop.page("/ops", &cookies).await.expect(200).text;
+    let (_, from_label) = page.split_once("<dt>Reserved</dt>").unwrap();
+    assert!(from_label.split_once("</dd>").unwrap().0.contains("at least"), "{page}");
+}
+
+#[tokio::test]
+async fn a_new_shop_has_exact_figures_and_a_chart_that_begins_with_them() {
+    let mut shop = Watched::new().await;
+    let cookies = shop.node.sign_in_by_form("olga").await;
+    let now = shop.now().await;
+    assert!(now["incomplete"].as_object().unwrap().values().all(|mark| *mark == false), "{now}");
+
+    let page = shop.page("/ops", &cookies).await.expect(200).text;
+    assert!(page.contains(r#"viewBox="0 0 300 1000""#), "the chart has thirty of the 120 seconds: {page}");
+    assert!(!page.contains(r#"class="unknown""#) && !page.contains("<small>at least"), "{page}");
+}
+
+#[tokio::test]
 async fn a_failed_click_is_listed_with_its_cause_and_a_failed_probe_is_not() {
     let mut shop = Watched::new().await;
     let ben = shop.visit("ben").await;

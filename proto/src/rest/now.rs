@@ -1,6 +1,6 @@
 //! What the whole cluster is doing now, and its recent errors. Any node responds from its memory, also without a leader.
 //!
-//! A figure that the responding node does not know is null, never zero.
+//! A figure that the responding node does not know is null, never zero. One that it knows in part is marked as incomplete.
 
 use bon::Builder;
 use serde::{Deserialize, Serialize};
@@ -33,6 +33,8 @@ pub struct Now {
     /// The length of a point.
     pub step_seconds: u64,
     pub totals: NowTotals,
+    #[serde(default)]
+    pub incomplete: IncompleteFigures,
     /// Oldest first. The last one ends a second or two ago, when all nodes have reported it.
     pub points: Vec<NowPoint>,
     /// Oldest first.
@@ -83,6 +85,24 @@ pub struct NowTotals {
     pub purchase_p99_micros: Option<u64>,
 }
 
+/// Which figures the responding node knows only in part. Such a count may be too low.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
+#[non_exhaustive]
+pub struct IncompleteFigures {
+    /// `reserved` and `paid` of the totals. The node is still reading the log, lacks entries, or no longer has their events.
+    pub orders: bool,
+    /// `reserved` and `paid` of the drops.
+    pub orders_by_drop: bool,
+    /// `visitors` of the totals. A member has no current figures.
+    pub visitors: bool,
+    /// `visitors` of the drops.
+    pub visitors_by_drop: bool,
+    /// `errors` of the totals. A part of the range is not known from every node, for example after a restart.
+    pub errors: bool,
+    /// `purchase_p99_micros`, and the load of services and routes. A part of the last minute is not known from every node.
+    pub last_minute: bool,
+}
+
 /// The purchases of one step of time, by page or API.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema, Builder)]
 #[builder(on(String, into))]
@@ -99,7 +119,7 @@ pub struct NowPoint {
     pub refused: Option<u64>,
     /// The buyer had to try again.
     pub failed: Option<u64>,
-    /// Whether all nodes have reported it. Otherwise the last three counts may be too low.
+    /// Whether all nodes have reported it, and the responding one has counted its orders. Otherwise its counts may be too low.
     pub is_complete: bool,
 }
 
@@ -125,7 +145,8 @@ pub struct NodeNow {
     pub id: String,
     /// Null if it has left.
     pub role: Option<NodeRole>,
-    /// One of `responding`, `silent`, `older_release` and `left`. Only the first has current figures. More may be added.
+    /// One of `responding`, `joining`, `silent`, `older_release` and `left`. Only the first is sure to have current figures.
+    /// More may be added.
     pub state: String,
     /// Null unless it is silent and has responded before.
     pub silent_seconds: Option<u64>,
@@ -171,6 +192,21 @@ pub struct ServiceQueue {
     /// Emails, payments and webhooks are counted up to 1,000.
     pub count: u64,
     pub oldest_seconds: u64,
+}
+
+impl ServiceQueue {
+    /// Emails, payments and webhooks are each counted up to this number.
+    pub const COUNTED_MAX: usize = 1_000;
+
+    /// What `count` needs before it, unless it is exact.
+    pub fn qualifier(&self) -> &'static str {
+        match self.queue.as_str() {
+            "news" => "up to ",
+            "push" => "",
+            _ if self.count >= Self::COUNTED_MAX as u64 => "at least ",
+            _ => "",
+        }
+    }
 }
 
 /// The requests of one route on all nodes, in the last minute.

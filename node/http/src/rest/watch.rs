@@ -1,9 +1,9 @@
 //! Watches the sale for the page *Now*: what this node has seen, joined with what the others have reported.
 //!
 //! ```text
-//!  committed events ──► sales ───┐
-//!  open pages ────────► visits ──┼──► sampler ──► telemetry: this node's history, and those of the others
-//!  members ───────────► events ──┘                    └──► timeline, load, nodes, status, drops ──► the report
+//!  event log ──► sales_reader ──► sales ───┐
+//!  open pages ──────────────────► visits ──┼──► sampler ──► telemetry: this node's history, and those of the others
+//!  members ─────────────────────► events ──┘                    └──► timeline, load, nodes, status, drops ──► the report
 //! ```
 
 mod drops;
@@ -11,6 +11,7 @@ mod events;
 mod load;
 mod nodes;
 mod sales;
+mod sales_reader;
 mod sampler;
 mod status;
 mod timeline;
@@ -19,7 +20,7 @@ mod visits;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
 use livedrop_domain::{FatalError, Timestamp};
-use livedrop_proto::rest::now::{NodeCapacity, Now, NowEvent, NowTotals};
+use livedrop_proto::rest::now::{IncompleteFigures, NodeCapacity, Now, NowEvent, NowTotals};
 use livedrop_schema::format;
 
 pub use sampler::Sampler;
@@ -52,7 +53,11 @@ pub(super) fn report(state: &AppState, range: Range) -> Result<Now, FatalError> 
     let timeline = Timeline::new(range, now);
     let nodes = nodes::read(state, &timeline);
 
-    let points = timeline.points(&nodes, &watch.sales());
+    let (points, has_all_orders, has_all_orders_by_drop) = {
+        let sales = watch.sales();
+        let seconds = timeline.seconds();
+        (timeline.points(&nodes, &sales), sales.covers(&seconds), sales.covers_by_drop(&seconds))
+    };
     let last_minute = load::LastMinute::new(&nodes, now);
     let totals = NowTotals::builder()
         .maybe_visitors(sum(nodes.iter().map(|node| Some(node.latest(now)?.visitors))))
@@ -66,6 +71,16 @@ pub(super) fn report(state: &AppState, range: Range) -> Result<Now, FatalError> 
     events.extend(drops::openings(state, &busiest, timeline.start())?);
     events.sort_by(|one, other| one.at.cmp(&other.at));
 
+    let has_gap = |seconds| nodes.iter().any(|node| nodes::overlaps(&node.gaps(), &seconds));
+    let lacks_visitors = nodes.iter().any(|node| node.role.is_some() && !node.is_joining && node.latest(now).is_none());
+    let incomplete = IncompleteFigures::builder()
+        .orders(!has_all_orders)
+        .orders_by_drop(!has_all_orders_by_drop)
+        .visitors(lacks_visitors)
+        .visitors_by_drop(lacks_visitors || drops::may_have_more_visitors(&busiest, &nodes, now))
+        .errors(has_gap(timeline.seconds()))
+        .last_minute(has_gap(load::window_start(now)..timeline.seconds().end));
+
     let queues = state.doctor.as_ref().map(|doctor| doctor.queue_totals()).unwrap_or_default();
     let (services, rest) = last_minute.services(&queues);
     Ok(Now::builder()
@@ -75,6 +90,7 @@ pub(super) fn report(state: &AppState, range: Range) -> Result<Now, FatalError> 
         .range_seconds(range.seconds)
         .step_seconds(range.step_seconds)
         .totals(totals.build())
+        .incomplete(incomplete.build())
         .points(points)
         .events(events)
         .nodes(nodes.iter().map(|node| node.shape(&timeline, now)).collect())

@@ -54,6 +54,7 @@ impl HtmlSafe for Board {}
 struct NodeCard {
     node: Member,
     role: &'static str,
+    is_joining: bool,
     host: String,
     /// Empty for a node that does not respond.
     details: Vec<(&'static str, String)>,
@@ -103,10 +104,15 @@ impl Board {
 }
 
 impl NodeCard {
+    fn is_down(&self) -> bool {
+        self.details.is_empty() && !self.is_joining
+    }
+
     /// The tone of the badge with its role.
     fn tone(&self) -> &'static str {
         match self.node.role {
-            _ if self.details.is_empty() => "bad",
+            _ if self.is_joining => "",
+            _ if self.is_down() => "bad",
             _ if !self.alarms.is_empty() => "warning",
             NodeRole::Leader => "good",
             NodeRole::Follower | NodeRole::Learner => "",
@@ -118,7 +124,10 @@ impl NodeCard {
         let alarms = seen.node(id).map(|seen| seen.alarms.clone()).unwrap_or_default();
         // A member that has only just joined is not in `seen` yet.
         let is_healthy = seen.node(id).is_none_or(|seen| seen.healthy);
+        let figures = now.nodes.iter().find(|figures| figures.id == *id);
+        let is_joining = figures.is_some_and(|figures| figures.state == "joining");
         let (role, action) = match node.role {
+            _ if is_joining => ("Joining", None),
             _ if node.said.is_none() => ("Unreachable", None),
             NodeRole::Leader => ("Leader", None),
             NodeRole::Follower if !is_healthy => ("Follower", None),
@@ -132,9 +141,9 @@ impl NodeCard {
             }
         };
         let host = node.http.split("://").last().unwrap_or_default().to_owned();
-        let memory_bytes = now.nodes.iter().find(|figures| figures.id == *id).and_then(|figures| figures.memory_bytes);
+        let memory_bytes = figures.and_then(|figures| figures.memory_bytes);
         let details = node.said.as_ref().map(|state| node_details(state, memory_bytes)).unwrap_or_default();
-        NodeCard { role, host, details, alarms, action, node }
+        NodeCard { role, is_joining, host, details, alarms, action, node }
     }
 }
 

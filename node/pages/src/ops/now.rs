@@ -1,6 +1,7 @@
 //! The page *Now*: whether the shop sells, and what all nodes and services are doing.
 
 mod chart;
+mod marks;
 
 use askama::Template;
 use askama::filters::HtmlSafe;
@@ -102,6 +103,7 @@ fn badge_of(node: &NodeNow) -> (&'static str, &'static str) {
     let tone = if node.alarms.is_empty() && node.is_full != Some(true) { "" } else { "warning" };
     match node.role {
         None => ("Left", ""),
+        Some(_) if node.state == "joining" => ("Joining", ""),
         Some(_) if node.state == "silent" => ("Down", "bad"),
         Some(NodeRole::Leader) if tone.is_empty() => ("Leader", "good"),
         Some(NodeRole::Leader) => ("Leader", tone),
@@ -114,6 +116,7 @@ fn badge_of(node: &NodeNow) -> (&'static str, &'static str) {
 fn note_of(node: &NodeNow) -> String {
     match (node.state.as_str(), node.silent_seconds) {
         ("left", _) => "No longer a member".to_owned(),
+        ("joining", _) => "Starting and catching up".to_owned(),
         ("silent", Some(seconds)) => format!("No response for {}", words::span(seconds)),
         ("silent", None) => "No response".to_owned(),
         _ if !node.alarms.is_empty() => words::capitalized(&node.alarms.join("; ")),
@@ -143,7 +146,8 @@ fn waiting_of(service: &ServiceLoad) -> String {
             "payments" => "payment",
             _ => "webhook",
         };
-        parts.push(format!("{}, {}", format::count(queue.count, noun), words::span(queue.oldest_seconds)));
+        let count = format::count(queue.count, noun);
+        parts.push(format!("{}{count}, {}", queue.qualifier(), words::span(queue.oldest_seconds)));
     }
     parts.join(" · ")
 }

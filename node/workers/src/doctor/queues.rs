@@ -24,8 +24,7 @@ use crate::push::Relevance;
 use crate::reach::tried;
 
 const QUEUES: [&str; 5] = ["news", "push", "mail", "payments", "webhooks"];
-/// Mails, payments and webhooks are each counted up to this number.
-const COUNTED_MAX: usize = 1_000;
+const COUNTED_MAX: usize = ServiceQueue::COUNTED_MAX;
 /// Applying waits for a read.
 const ITEMS_PER_READ: usize = 50;
 /// The report names so many queues of creators, of those that have waited for so long.

@@ -9,6 +9,7 @@ use livedrop_domain::people::accounts;
 use livedrop_domain::selling::drops;
 use livedrop_domain::{DropId, FatalError, Timestamp, View};
 use livedrop_proto::rest::now::{BusyDrop, NowEvent};
+use livedrop_telemetry::figures::DROPS_MAX;
 use livedrop_workers::wording::drop_name;
 
 use super::nodes::Node;
@@ -49,6 +50,15 @@ pub(super) fn busiest(state: &AppState, nodes: &[Node], timeline: &Timeline) -> 
         busiest.extend(read_state(&*state.backend, |view| read(view, id, counts, visitors))?.value);
     }
     Ok(busiest)
+}
+
+/// Whether a node has left out one of these drops, since it names only those with the most visitors.
+pub(super) fn may_have_more_visitors(busiest: &[BusyDrop], nodes: &[Node], now: Timestamp) -> bool {
+    let mut details = nodes.iter().filter_map(|node| node.latest(now)?.detail.as_ref());
+    details.any(|detail| {
+        let is_named = |busy: &BusyDrop| detail.drops.iter().any(|counted| counted.drop_id == busy.id);
+        detail.drops.len() >= DROPS_MAX && !busiest.iter().all(is_named)
+    })
 }
 
 /// `None` for an id that a visitor has made up.

@@ -7,6 +7,8 @@ use livedrop_proto::rest::now::NowEvent;
 use livedrop_telemetry::peers::Contact;
 
 const EVENTS_MAX: usize = 200;
+/// A new learner that has not caught up within this time needs an operator.
+const JOINING_MS: u64 = 300_000;
 
 /// The cluster at one moment.
 #[derive(Clone, Default)]
@@ -19,6 +21,7 @@ pub(super) struct Observation {
 #[derive(Clone, Copy)]
 pub(super) struct SeenMember {
     pub is_voter: bool,
+    pub is_healthy: bool,
     pub contact: Option<Contact>,
 }
 
@@ -27,6 +30,8 @@ pub(super) struct ClusterEvents {
     before: Option<Observation>,
     /// The members that were seen to join. What they did before that is not unknown, but nothing.
     joined: BTreeSet<u64>,
+    /// The learners among them that have not caught up yet, and when they joined.
+    joining: BTreeMap<u64, Timestamp>,
     /// Oldest first.
     events: VecDeque<(Timestamp, &'static str, String)>,
 }
@@ -42,6 +47,7 @@ impl ClusterEvents {
                 Some(was) => self.compare(now, *id, *was, *member),
                 None => {
                     self.joined.insert(*id);
+                    self.joining.insert(*id, now);
                     self.add(now, "joined", format!("Node {id} joined"));
                 }
             }
@@ -49,6 +55,13 @@ impl ClusterEvents {
         for id in before.members.keys().filter(|id| !seen.members.contains_key(id)) {
             self.add(now, "left", format!("Node {id} left"));
         }
+
+        self.joining.retain(|id, joined_at| {
+            let Some(member) = seen.members.get(id) else { return false };
+            let responds = matches!(member.contact, Some(Contact::Responding | Contact::OlderRelease));
+            let has_caught_up = member.is_voter || (responds && member.is_healthy);
+            !has_caught_up && now.since_ms(*joined_at) < JOINING_MS
+        });
 
         match seen.leader {
             Some((leader, _)) if seen.leader != before.leader => {
@@ -87,6 +100,10 @@ impl ClusterEvents {
         self.joined.contains(&id)
     }
 
+    pub fn is_joining(&self, id: u64) -> bool {
+        self.joining.contains_key(&id)
+    }
+
     pub fn since(&self, start: Timestamp) -> Vec<NowEvent> {
         let events = self.events.iter().filter(|(at, ..)| *at >= start);
         events.map(|(at, kind, text)| super::event(*at, kind, text.clone())).collect()
@@ -99,9 +116,33 @@ mod tests {
 
     use super::*;
 
-    const UP: SeenMember = SeenMember { is_voter: true, contact: Some(Contact::Responding) };
+    const UP: SeenMember = SeenMember { is_voter: true, is_healthy: true, contact: Some(Contact::Responding) };
     const DOWN: SeenMember = SeenMember { contact: Some(Contact::Silent(Some(Duration::from_secs(1)))), ..UP };
-    const STARTING: SeenMember = SeenMember { is_voter: false, contact: Some(Contact::Silent(None)) };
+    const STARTING: SeenMember =
+        SeenMember { is_voter: false, is_healthy: false, contact: Some(Contact::Silent(None)) };
+
+    #[test]
+    fn a_learner_is_joining_until_it_has_caught_up_or_has_had_its_time() {
+        let joining_at_each = |steps: &[(u64, SeenMember)]| {
+            let mut events = ClusterEvents::default();
+            events.observe(Timestamp(0), Observation { leader: None, members: [(1, UP)].into() });
+
+            let mut is_joining = Vec::new();
+            for (ms, learner) in steps {
+                events.observe(Timestamp(*ms), Observation { leader: None, members: [(1, UP), (4, *learner)].into() });
+                is_joining.push(events.is_joining(4));
+            }
+            is_joining
+        };
+
+        let behind = SeenMember { contact: UP.contact, ..STARTING };
+        let ready = SeenMember { is_healthy: true, ..behind };
+        assert_eq!(
+            joining_at_each(&[(1, STARTING), (2, behind), (3, ready), (4, STARTING)]),
+            [true, true, false, false]
+        );
+        assert_eq!(joining_at_each(&[(1, STARTING), (1 + JOINING_MS, STARTING)]), [true, false]);
+    }
 
     #[test]
     fn each_change_is_reported_once() {

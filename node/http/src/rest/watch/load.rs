@@ -33,7 +33,7 @@ struct ComponentSum {
 
 impl<'a> LastMinute<'a> {
     pub fn new(nodes: &'a [Node], now: Timestamp) -> Self {
-        let since = (now.0 / 1_000).saturating_sub(WINDOW_SECONDS);
+        let since = window_start(now);
         let mut minute = LastMinute::default();
         for period in nodes.iter().flat_map(|node| node.history.periods()).filter(|period| period.start >= since) {
             let Some(detail) = &period.detail else { continue };
@@ -95,6 +95,11 @@ impl<'a> LastMinute<'a> {
         routes.truncate(ROUTES_MAX);
         routes
     }
+}
+
+/// The first second of the last minute.
+pub(super) fn window_start(now: Timestamp) -> u64 {
+    (now.0 / 1_000).saturating_sub(WINDOW_SECONDS)
 }
 
 fn component_of(queue: &ServiceQueue) -> Component {

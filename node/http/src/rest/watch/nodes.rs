@@ -1,5 +1,6 @@
 //! Each node with its history, and with what this one knows of its state.
 
+use std::ops::Range;
 use std::time::Duration;
 
 use livedrop_domain::Timestamp;
@@ -15,6 +16,8 @@ use crate::rest::AppState;
 
 /// A node's last period counts as current for so many seconds after it began.
 const CURRENT_SECONDS: u64 = 5;
+/// The nodes of a new shop begin to serve, and to keep their history, within so many seconds of its first entry.
+const FIRST_START_SECONDS: u64 = 10;
 
 #[derive(Debug, Clone)]
 pub(super) struct Node {
@@ -27,6 +30,10 @@ pub(super) struct Node {
     pub alarms: Vec<String>,
     /// Whether this node saw it join.
     pub has_joined: bool,
+    /// Whether it is a new learner that is still starting or catching up.
+    pub is_joining: bool,
+    /// Before this second there was no shop, so a history that begins later lacks nothing.
+    pub expected_from: u64,
     pub history: History,
 }
 
@@ -40,6 +47,7 @@ pub(super) fn read(state: &AppState, timeline: &Timeline) -> Vec<Node> {
         members.push(Member { id: own_id, role: NodeRole::Learner, http: String::new(), said: None });
     }
 
+    let expected_from = state.0.watch.sales().shop_began.map_or(0, |second| second + FIRST_START_SECONDS);
     let peers = state.telemetry.peers();
     let events = state.0.watch.events();
 
@@ -56,7 +64,9 @@ pub(super) fn read(state: &AppState, timeline: &Timeline) -> Vec<Node> {
         // Until the first call for its report has ended, the poll of its status has to do.
         let by_status =
             if member.said.is_some() || id == state.node_id { Contact::Responding } else { Contact::Silent(None) };
-        let verdict = health.node(&member.id);
+        let is_joining = events.is_joining(id);
+        // Until it has caught up, its alarms only say that it has not.
+        let verdict = if is_joining { None } else { health.node(&member.id) };
         nodes.push(Node {
             id,
             role: Some(member.role),
@@ -65,6 +75,8 @@ pub(super) fn read(state: &AppState, timeline: &Timeline) -> Vec<Node> {
             is_disk_full: member.said.is_some_and(|said| said.disk_full),
             alarms: verdict.map(|verdict| verdict.alarms.clone()).unwrap_or_default(),
             has_joined: events.has_joined(id),
+            is_joining,
+            expected_from,
             history,
         });
     }
@@ -73,7 +85,7 @@ pub(super) fn read(state: &AppState, timeline: &Timeline) -> Vec<Node> {
         let is_in_range = peer.history.periods().next_back().is_some_and(|last| timeline.index_of(last).is_some());
         if is_in_range && nodes.iter().all(|node| node.id != id) {
             let history = peer.history.clone();
-            nodes.push(Node { has_joined: events.has_joined(id), history, ..Node::departed(id) });
+            nodes.push(Node { has_joined: events.has_joined(id), expected_from, history, ..Node::departed(id) });
         }
     }
     nodes.sort_by_key(|node| node.id);
@@ -90,6 +102,8 @@ impl Node {
             is_disk_full: false,
             alarms: Vec::new(),
             has_joined: false,
+            is_joining: false,
+            expected_from: 0,
             history: History::default(),
         }
     }
@@ -108,17 +122,34 @@ impl Node {
         (last.start + CURRENT_SECONDS >= now.0 / 1_000).then_some(last)
     }
 
-    /// Whether it was a part of the shop in that second, so that a gap in its history is a gap in the shop's.
-    pub fn is_expected_at(&self, second: u64) -> bool {
-        let had_begun = self.history.periods().next().is_some_and(|first| first.start <= second);
-        let had_not_ended = self.history.periods().next_back().is_some_and(|last| last.start >= second);
+    /// The seconds in which it was a part of the shop, but of which this node has no figures.
+    pub fn gaps(&self) -> Vec<Range<u64>> {
+        let mut gaps = Vec::new();
         let is_new = self.has_joined && self.contact != Contact::OlderRelease;
-        (had_begun || !is_new) && (had_not_ended || self.role.is_some())
+        if !is_new {
+            let first_start = self.history.periods().next().map_or(u64::MAX, |first| first.start);
+            gaps.push(self.expected_from..first_start);
+        }
+
+        // A busy node may skip a second, whose work is then in another. So only the numbers show that a period is missing.
+        for (period, next) in self.history.periods().zip(self.history.periods().skip(1)) {
+            if period.number + u64::from(period.seconds) != next.number {
+                gaps.push(end_of(period).min(next.start.saturating_sub(1))..next.start);
+            }
+        }
+
+        if let Some(last) = self.history.periods().next_back()
+            && self.role.is_some()
+        {
+            gaps.push(end_of(last)..u64::MAX);
+        }
+        gaps
     }
 
     pub fn shape(&self, timeline: &Timeline, now: Timestamp) -> NodeNow {
         let (state, silence) = match self.contact {
             _ if self.role.is_none() => ("left", None),
+            _ if self.is_joining => ("joining", None),
             Contact::Responding => ("responding", None),
             Contact::OlderRelease => ("older_release", None),
             Contact::Silent(silence) => ("silent", silence),
@@ -144,6 +175,15 @@ impl Node {
             .cpu_history(sums.into_iter().map(|(busy_micros, seconds)| cpu_percent(busy_micros, seconds)).collect())
             .build()
     }
+}
+
+fn end_of(period: &Period) -> u64 {
+    period.start + u64::from(period.seconds)
+}
+
+/// Whether any of these seconds is in a gap.
+pub(super) fn overlaps(gaps: &[Range<u64>], seconds: &Range<u64>) -> bool {
+    gaps.iter().any(|gap| gap.start.max(seconds.start) < gap.end.min(seconds.end))
 }
 
 /// To a tenth. A second that ended late holds more than a second's work.

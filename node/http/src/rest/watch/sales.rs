@@ -9,7 +9,7 @@ use std::ops::Range;
 use livedrop_domain::selling::{drops, orders};
 use livedrop_domain::{DropId, Event, Timestamp};
 
-const KEPT_SECONDS: u64 = 3_660;
+pub(super) const KEPT_SECONDS: u64 = 3_660;
 /// Beyond so many pairs of a second and a drop, the oldest are forgotten.
 const DROP_SECONDS_MAX: usize = 20_000;
 const OPENINGS_MAX: usize = 200;
@@ -33,6 +33,10 @@ pub(super) struct Sales {
     pub counted_through: u64,
     /// The seconds whose entries were all counted. Before them the log was not read, and after them this node may lack some.
     pub known: Range<u64>,
+    /// The second of the shop's first entry, if that was counted.
+    pub shop_began: Option<u64>,
+    /// Before this second, the counts of some drops were forgotten.
+    drops_known_from: u64,
     by_second: BTreeMap<u64, Counts>,
     by_second_and_drop: BTreeMap<(u64, DropId), Counts>,
     openings: VecDeque<(Timestamp, DropId)>,
@@ -44,9 +48,13 @@ impl Sales {
         if index <= self.counted_through {
             return;
         }
-        self.counted_through = index;
 
         let second = at.0 / 1_000;
+        if self.counted_through == 0 {
+            self.shop_began = Some(second);
+        }
+        self.counted_through = index;
+
         for event in events {
             let (order, counts) = match event {
                 Event::Orders(orders::Event::Reserved(order)) => (order, Counts { reserved: 1, paid: 0 }),
@@ -61,8 +69,10 @@ impl Sales {
             self.by_second_and_drop.entry((second, order.drop_id)).or_default().add(counts);
         }
 
-        while self.by_second_and_drop.len() > DROP_SECONDS_MAX {
-            self.by_second_and_drop.pop_first();
+        while self.by_second_and_drop.len() > DROP_SECONDS_MAX
+            && let Some(((forgotten, _), _)) = self.by_second_and_drop.pop_first()
+        {
+            self.drops_known_from = forgotten + 1;
         }
         self.openings.drain(..self.openings.len().saturating_sub(OPENINGS_MAX));
     }
@@ -72,6 +82,16 @@ impl Sales {
         let kept = now.saturating_sub(KEPT_SECONDS)..now + 60;
         self.by_second.retain(|second, _| kept.contains(second));
         self.by_second_and_drop.retain(|(second, _), _| kept.contains(second));
+    }
+
+    /// Whether the orders of these seconds were all counted.
+    pub fn covers(&self, seconds: &Range<u64>) -> bool {
+        self.known.start <= seconds.start && seconds.end <= self.known.end
+    }
+
+    /// Whether [`Sales::by_drop`] has all orders of these seconds.
+    pub fn covers_by_drop(&self, seconds: &Range<u64>) -> bool {
+        self.covers(seconds) && self.drops_known_from <= seconds.start
     }
 
     /// `None` if none of these seconds is known.

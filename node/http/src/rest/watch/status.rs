@@ -18,7 +18,7 @@ struct Obstacle {
 }
 
 pub(super) fn assess(nodes: &[Node], writes_blocked: bool, services: &[ServiceLoad]) -> SalesStatus {
-    let members: Vec<&Node> = nodes.iter().filter(|node| node.role.is_some()).collect();
+    let members: Vec<&Node> = nodes.iter().filter(|node| node.role.is_some() && !node.is_joining).collect();
     let voters: Vec<&Node> = members.iter().copied().filter(|node| node.role != Some(NodeRole::Learner)).collect();
     let healthy = voters.iter().filter(|node| node.responds() && node.is_healthy).count();
     let counted = format!("{healthy} of {} healthy", count(voters.len(), "voter"));
@@ -159,6 +159,13 @@ mod tests {
 
         let alone = [node(Leader, true), node(Learner, true), Node::departed(5)];
         assert_eq!(words(&alone, false), "ok: Selling. 1 of 1 voter healthy; survives no failure");
+    }
+
+    #[test]
+    fn a_learner_that_is_joining_is_not_down() {
+        let headline = |learner| assess(&[node(Leader, true), learner], false, &[]).headline;
+        assert_eq!(headline(Node { is_joining: true, ..node(Learner, false) }), "Selling");
+        assert_eq!(headline(node(Learner, false)), "Selling, with one node down");
     }
 
     #[test]

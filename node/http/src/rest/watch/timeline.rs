@@ -5,7 +5,7 @@ use livedrop_proto::rest::now::NowPoint;
 use livedrop_proto::watch::Period;
 use livedrop_schema::format;
 
-use super::nodes::Node;
+use super::nodes::{Node, overlaps};
 use super::sales::Sales;
 
 /// The second that has just ended has not arrived from all nodes yet.
@@ -66,29 +66,31 @@ impl Timeline {
     }
 
     pub fn points(&self, nodes: &[Node], sales: &Sales) -> Vec<NowPoint> {
-        let start_of = |index: usize| self.start + index as u64 * self.range.step_seconds;
+        let gaps: Vec<_> = nodes.iter().flat_map(Node::gaps).collect();
         let mut points = Vec::new();
-        for start in (0..self.len()).map(start_of) {
-            let counts = sales.within(start..(start + self.range.step_seconds).min(self.end).max(start));
+        for index in 0..self.len() as u64 {
+            let start = self.start + index * self.range.step_seconds;
+            let seconds = start..(start + self.range.step_seconds).min(self.end).max(start);
+            let is_reported_by_all = !overlaps(&gaps, &seconds);
+            let attempts = if is_reported_by_all { Some(0) } else { None };
+            let orders = sales.within(seconds.clone());
+
             let point = NowPoint::builder()
                 .at(format::time(Timestamp(start * 1_000)))
-                .maybe_reserved(counts.map(|counts| counts.reserved))
-                .maybe_paid(counts.map(|counts| counts.paid));
-            points.push(point.is_complete(true).build());
+                .maybe_reserved(orders.map(|orders| orders.reserved))
+                .maybe_paid(orders.map(|orders| orders.paid))
+                .maybe_too_late(attempts)
+                .maybe_refused(attempts)
+                .maybe_failed(attempts)
+                .is_complete(is_reported_by_all && sales.covers(&seconds));
+            points.push(point.build());
         }
 
-        for node in nodes {
-            let mut has_reported = vec![false; points.len()];
-            for (index, period) in self.periods(node) {
-                let point = &mut points[index];
-                *point.too_late.get_or_insert(0) += period.purchases_too_late;
-                *point.refused.get_or_insert(0) += period.purchases_refused;
-                *point.failed.get_or_insert(0) += period.purchases_failed;
-                has_reported[index] = true;
-            }
-            for (index, point) in points.iter_mut().enumerate() {
-                point.is_complete &= has_reported[index] || !node.is_expected_at(start_of(index));
-            }
+        for (index, period) in nodes.iter().flat_map(|node| self.periods(node)) {
+            let point = &mut points[index];
+            *point.too_late.get_or_insert(0) += period.purchases_too_late;
+            *point.refused.get_or_insert(0) += period.purchases_refused;
+            *point.failed.get_or_insert(0) += period.purchases_failed;
         }
         points
     }
@@ -103,9 +105,30 @@ mod tests {
     fn node(id: u64, seconds: std::ops::Range<u64>) -> Node {
         let mut node = Node { role: Some(NodeRole::Follower), ..Node::departed(id) };
         for start in seconds {
-            node.history.add(Period { start, seconds: 1, purchases_too_late: 10, ..Period::default() });
+            node.history.add(Period { number: start, start, seconds: 1, purchases_too_late: 10, ..Period::default() });
         }
         node
+    }
+
+    fn counted_sales() -> Sales {
+        let mut sales = Sales::default();
+        sales.known = 0..1_000;
+        sales
+    }
+
+    #[test]
+    fn a_restart_within_a_step_leaves_it_incomplete_and_a_skipped_second_does_not() {
+        let timeline = Timeline::new(Range::parse("15m").unwrap(), Timestamp(1_001_500));
+        let last_steps_after = |first_number: u64| {
+            let mut node = node(1, 970..984);
+            for (number, start) in (first_number..).zip(986..1_000) {
+                node.history.add(Period { number, start, seconds: 1, ..Period::default() });
+            }
+            let points = timeline.points(&[node], &counted_sales());
+            points[87..].iter().map(|point| point.is_complete).collect::<Vec<_>>()
+        };
+        assert_eq!(last_steps_after(1), [true, false, true]);
+        assert_eq!(last_steps_after(984), [true, true, true]);
     }
 
     #[test]
@@ -114,11 +137,13 @@ mod tests {
         let learner = Node { role: None, has_joined: true, ..node(4, 996..998) };
         let nodes = [node(1, 995..1_001), node(2, 995..999), learner];
 
-        let points = timeline.points(&nodes, &Sales::default());
+        let points = timeline.points(&nodes, &counted_sales());
         let last: Vec<_> = points[114..].iter().map(|point| (point.too_late, point.is_complete)).collect();
         let expected =
             [(None, false), (Some(20), true), (Some(30), true), (Some(30), true), (Some(20), true), (Some(10), false)];
         assert_eq!(last, expected);
-        assert!(points.iter().all(|point| point.reserved.is_none()), "the log was not read");
+
+        let points = timeline.points(&nodes, &Sales::default());
+        assert!(points.iter().all(|point| point.reserved.is_none() && !point.is_complete), "the log was not read");
     }
 }

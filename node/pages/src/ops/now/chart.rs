@@ -6,6 +6,7 @@ use askama::Template;
 use askama::filters::HtmlSafe;
 use livedrop_proto::rest::now::{NodeNow, Now, NowPoint};
 
+use super::marks::{self, Mark};
 use crate::ops::words;
 use crate::render::format;
 
@@ -13,10 +14,8 @@ use crate::render::format;
 const HEIGHT: u64 = 1_000;
 /// A single purchase stays visible beside thousands.
 const BAR_HEIGHT_MIN: u64 = 12;
-/// The labels of events are stacked in so many rows, and take this share of the width for each letter, in percent.
-const LABEL_ROWS: usize = 4;
-const LETTER_PERCENT: f64 = 0.8;
-const LABEL_LETTERS_MAX: usize = 32;
+/// With fewer points, the bars of a shop that has just started would be too wide.
+const POINTS_MIN: usize = 30;
 
 #[derive(Template)]
 #[template(path = "ops/now_chart.html")]
@@ -32,6 +31,8 @@ pub struct Chart {
     marks: Vec<Mark>,
     /// The most attempts in a second.
     pub peak: f64,
+    /// The time of day at which it begins, if that is later than the range does.
+    pub since: Option<String>,
     description: String,
 }
 
@@ -43,16 +44,6 @@ struct Stretch {
     length: f64,
 }
 
-struct Mark {
-    /// In percent of the width.
-    x: f64,
-    /// In pixels from the top.
-    y: usize,
-    /// Absent if there is no room for it.
-    label: Option<String>,
-    is_label_left: bool,
-}
-
 /// The reserved, the late or refused, and the failed.
 fn layers(point: &NowPoint) -> [u64; 3] {
     let late = point.too_late.unwrap_or(0) + point.refused.unwrap_or(0);
@@ -61,10 +52,14 @@ fn layers(point: &NowPoint) -> [u64; 3] {
 
 impl Chart {
     pub fn new(now: &Now) -> Self {
-        let most = now.points.iter().map(|point| layers(point).iter().sum::<u64>()).max().unwrap_or(0);
+        let first = first_shown(now);
+        let points = &now.points[first..];
+        let seconds = points.len() as u64 * now.step_seconds;
+
+        let most = points.iter().map(|point| layers(point).iter().sum::<u64>()).max().unwrap_or(0);
         let mut paths: [String; 3] = Default::default();
         let mut sums = [0; 3];
-        for (index, point) in now.points.iter().enumerate() {
+        for (index, point) in points.iter().enumerate() {
             let mut base = HEIGHT;
             for (layer, count) in layers(point).into_iter().enumerate().filter(|(_, count)| *count > 0) {
                 let height = (count * HEIGHT / most).max(BAR_HEIGHT_MIN).min(base);
@@ -78,22 +73,37 @@ impl Chart {
         let [reserved, late, failed] = paths;
         let [all_reserved, all_late, all_failed] = sums.map(format::number);
         Chart {
-            width: now.points.len() * 10,
+            width: points.len() * 10,
             reserved,
             late,
             failed,
-            unknown: stretches(&now.points, |point| point.too_late.is_none()),
-            incomplete: stretches(&now.points, |point| !point.is_complete || point.reserved.is_none()),
-            marks: marks(now),
+            unknown: stretches(points, |point| point.too_late.is_none()),
+            incomplete: stretches(points, |point| !point.is_complete),
+            marks: points.first().map(|point| marks::place(&now.events, &point.at, seconds)).unwrap_or_default(),
             peak,
+            since: if first > 0 { Some(words::time_of_day(&points[0].at).to_owned()) } else { None },
             description: format!(
                 "Attempts to buy in the last {}, as far as known: {all_reserved} reserved, {all_late} too late or refused, \
                  {all_failed} had to retry. The peak was {} a second.",
-                words::span(now.range_seconds),
+                words::span(seconds),
                 words::brief(peak)
             ),
         }
     }
+
+    pub fn has_gaps(&self) -> bool {
+        !self.incomplete.is_empty()
+    }
+}
+
+/// Leaves out the time before the first figures, so that those of a new shop fill the chart.
+fn first_shown(now: &Now) -> usize {
+    let has_figures = |index: &usize| {
+        let is_measured = |node: &NodeNow| node.cpu_history.get(*index).is_some_and(Option::is_some);
+        now.points[*index].reserved > Some(0) || now.nodes.iter().any(is_measured)
+    };
+    let latest = now.points.len().saturating_sub(POINTS_MIN);
+    (0..latest).find(has_figures).unwrap_or(latest)
 }
 
 fn stretches(points: &[NowPoint], applies: impl Fn(&NowPoint) -> bool) -> Vec<Stretch> {
@@ -108,40 +118,6 @@ fn stretches(points: &[NowPoint], applies: impl Fn(&NowPoint) -> bool) -> Vec<St
         from += length;
     }
     stretches
-}
-
-/// The newest events get their labels first.
-fn marks(now: &Now) -> Vec<Mark> {
-    let Some(start) = now.points.first().and_then(|point| format::parse_time(&point.at)) else { return Vec::new() };
-    let mut taken: [Vec<(f64, f64)>; LABEL_ROWS] = Default::default();
-    let mut marks = Vec::new();
-    for event in now.events.iter().rev() {
-        let Some(at) = format::parse_time(&event.at) else { continue };
-        let x = (at.duration_since(start).as_secs_f64() * 100.0 / now.range_seconds as f64).clamp(0.0, 99.9);
-
-        let label = shortened(&event.text);
-        let length = (label.chars().count() + 2) as f64 * LETTER_PERCENT;
-        let is_label_left = x + length > 100.0;
-        let (from, to) = if is_label_left { (x - length, x) } else { (x, x + length) };
-        let row = taken.iter().position(|row| row.iter().all(|(begins, ends)| to <= *begins || from >= *ends));
-        if let Some(row) = row {
-            taken[row].push((from, to));
-        }
-        marks.push(Mark { x, y: row.unwrap_or(LABEL_ROWS) * 17, label: row.map(|_| label), is_label_left });
-    }
-    marks
-}
-
-/// The name of a drop may be long, and the end of the text says what happened.
-fn shortened(text: &str) -> String {
-    if text.chars().count() <= LABEL_LETTERS_MAX {
-        return text.to_owned();
-    }
-
-    let Some((name, verb)) = text.rsplit_once(' ') else {
-        return text.to_owned();
-    };
-    format!("{}… {verb}", name.chars().take(LABEL_LETTERS_MAX - 8).collect::<String>())
 }
 
 /// The path of the area below a node's CPU use, in a box as wide as its history and 100 high. It has a gap where the
