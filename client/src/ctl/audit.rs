@@ -2,7 +2,7 @@
 
 use clap::Args;
 use livedrop_proto::rest::Wide;
-use livedrop_proto::rest::audit::{AuditRecord, ReadAudit};
+use livedrop_proto::rest::audit::{AuditRecord, AuditSort, ReadAudit};
 use livedrop_proto::rest::list::LIMIT_MAX;
 use serde::Serialize;
 
@@ -19,7 +19,10 @@ pub struct AuditArgs {
     /// Only actions on the object with this id
     #[arg(long)]
     subject: Option<String>,
-    /// Only records after this record number
+    /// Only records that name this id as their actor, as their subject or in their detail
+    #[arg(long, value_name = "ID")]
+    involving: Option<String>,
+    /// Only records after this record number, and the oldest of them first
     #[arg(long)]
     after: Option<u64>,
     /// The maximum number of records to show
@@ -29,7 +32,7 @@ pub struct AuditArgs {
     #[arg(long)]
     cursor: Option<String>,
     /// Read all retained records, verify their hash chain, and name the first record that does not match
-    #[arg(long, conflicts_with_all = ["actor", "subject", "after", "cursor", "limit"])]
+    #[arg(long, conflicts_with_all = ["actor", "subject", "involving", "after", "cursor", "limit"])]
     verify: bool,
 }
 
@@ -37,10 +40,11 @@ pub async fn run(context: &Context, args: AuditArgs) -> Result<Exit, CommandErro
     if args.verify {
         return verify(context).await;
     }
-    let AuditArgs { actor, subject, after, limit, cursor, verify: _ } = args;
+    let AuditArgs { actor, subject, involving, after, limit, cursor, verify: _ } = args;
+    let sort = if after.is_some() { None } else { Some(AuditSort::Newest) };
+    let filter = ReadAudit { after, actor, subject, involving, sort, ..ReadAudit::default() };
     let read = async |PageFlags { limit, cursor }| {
-        let (actor, subject) = (actor.clone(), subject.clone());
-        let query = ReadAudit { limit: Some(limit), cursor, after, actor, subject, consistency: None };
+        let query = ReadAudit { limit: Some(limit), cursor, ..filter.clone() };
         context.signed_in("the audit trail cannot be read", async |client| client.audit(&query).await).await
     };
     let list = PageFlags { limit, cursor }.fill(read).await?;

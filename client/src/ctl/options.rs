@@ -235,7 +235,7 @@ pub enum Command {
     Backup(backup::BackupArgs),
     /// Make a node take a snapshot of its state, and wait for it (operators)
     Snapshot(snapshot::SnapshotArgs),
-    /// List the audit log or verify its integrity (operators)
+    /// List the audit log, newest first, or verify its integrity (operators)
     Audit(audit::AuditArgs),
     /// Create and show the certificates of nodes and operators, or renew the public one
     #[command(subcommand)]

@@ -24,6 +24,10 @@ async fn filters_find_what_is_behind_a_thousand_other_entries() {
     let audit = shell.run("audit --subject drp_last --token operator").await;
     assert_eq!(audit.stdout.matches("drp_last").count(), 2, "{audit:?}");
     assert!(!audit.stderr.contains("--cursor"), "{audit:?}");
+    let newest = shell.run("audit --limit 1 --token operator").await;
+    assert!(newest.stdout.contains("drop.ended"), "{newest:?}");
+    let oldest = shell.run("audit --after 0 --limit 1 --token operator").await;
+    assert!(oldest.stdout.lines().any(|row| row.trim_start().starts_with("1 ")), "{oldest:?}");
     let products = shell.run("product list --creator usr_ada --tag bird").await;
     assert!(products.stdout.contains("Heron"), "{products:?}");
 }

@@ -242,6 +242,7 @@ fn cluster() -> Routes {
         .route("/ops/errors", get(ops::errors::show))
         .route("/ops/cluster", get(ops::cluster::show))
         .route("/ops/checklist", get(ops::checklist::show))
+        .route("/ops/audit", get(ops::audit::show))
         .route("/ops/find", get(ops::find::show))
         .route("/ops/requests", get(ops::trace::show))
         .route("/ops/nodes/{id}/{what}", post(ops::cluster::change))

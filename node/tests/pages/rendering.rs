@@ -122,8 +122,8 @@ pub(super) const CREATOR_PAGES: [&str; 55] = [
 /// How an element begins that has data.
 const DATA: &str = "script type=\"application/ld+json\"";
 
-pub(super) const OPERATOR_PAGES: [&str; 5] =
-    ["/ops", "/ops/errors", "/ops/cluster", "/ops/reports", "/ops/requests?id=req_1"];
+pub(super) const OPERATOR_PAGES: [&str; 6] =
+    ["/ops", "/ops/audit", "/ops/errors", "/ops/cluster", "/ops/reports", "/ops/requests?id=req_1"];
 
 /// A shop in which each of those pages has something to show.
 pub(super) async fn busy_shop() -> Shop {

@@ -24,9 +24,23 @@ pub struct ReadAudit {
     pub actor: Option<String>,
     /// Only actions on the object with this id.
     pub subject: Option<String>,
+    /// Only records that have this id as their actor, as their subject or in their detail.
+    pub involving: Option<String>,
+    /// `oldest` when absent. Send the same value with a cursor.
+    #[param(inline)]
+    pub sort: Option<AuditSort>,
     /// `linearizable` when absent.
     #[param(inline)]
     pub consistency: Option<Consistency>,
+}
+
+/// Which records come first.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum AuditSort {
+    #[default]
+    Oldest,
+    Newest,
 }
 
 /// One recorded action. Each record has the hash of the one before, so that a changed, added or removed record is

@@ -146,6 +146,7 @@ export async function pagesByRole({ nora, ada }) {
       "/ops/errors",
       "/ops/cluster",
       "/ops/checklist",
+      "/ops/audit",
       "/ops/requests?id=req_unknown",
       "/ops/sellers",
       "/ops/reports",

@@ -94,3 +94,42 @@ async fn audit_pages_have_the_requested_length_and_continue() {
     let later = records(&read(&node, "?after=8").await);
     assert_eq!(later.iter().map(|record| record.number.0).collect::<Vec<_>>(), [9, 10]);
 }
+
+#[tokio::test]
+async fn the_newest_records_come_first_on_request() {
+    let node = Node::new();
+    let creator = node.account("ada", "creator").await;
+    for _ in 0..7 {
+        node.product(&creator).await;
+    }
+
+    for (filter, expected) in
+        [("", vec![10, 9, 8, 7, 6, 5, 4, 3, 2, 1]), ("&after=4", vec![10, 9, 8, 7, 6, 5]), ("&actor=operator", vec![1])]
+    {
+        let mut numbers = Vec::new();
+        let mut cursor = String::new();
+        loop {
+            let page = read(&node, &format!("?sort=newest&limit=3{filter}{cursor}")).await;
+            numbers.extend(records(&page).iter().map(|record| record.number.0));
+            match page.json()["next_cursor"].as_str() {
+                Some(next) => cursor = format!("&cursor={next}"),
+                None => break,
+            }
+        }
+        assert_eq!(numbers, expected, "{filter}");
+    }
+}
+
+#[tokio::test]
+async fn an_account_is_involved_in_what_it_did_and_in_what_was_done_to_it() {
+    let node = Node::new();
+    let creator = node.account("ada", "creator").await;
+    node.account("bob", "creator").await;
+    node.product(&creator).await;
+    let ada = node.get("/v1/me").token(&creator).send().await.expect(200).text_at("id");
+    node.call("POST", &format!("/v1/admin/accounts/{ada}/disable")).token(OPERATOR_TOKEN).send().await.expect(200);
+
+    let found = records(&read(&node, &format!("?sort=newest&involving={ada}")).await);
+    let actions: Vec<_> = found.iter().map(|record| &record.action[..]).collect();
+    assert_eq!(actions, ["account.disabled", "product.created", "session.opened", "account.registered"]);
+}

@@ -1,4 +1,4 @@
-//! An account with its orders.
+//! An account with its orders and its audit records.
 
 use askama::Template;
 use axum::extract::{Path, Query};
@@ -9,6 +9,7 @@ use livedrop_proto::rest::models::Order;
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::sellers::{Application, ApplicationStatus};
 
+use super::audit::AuditRecords;
 use super::navigation::require_operator;
 use crate::forms::form::{EmptyForm, Form};
 use crate::render::layout::{Frame, Page};
@@ -25,6 +26,7 @@ struct AccountPage {
     application: Application,
     orders: Vec<Order>,
     more: Option<String>,
+    audit: AuditRecords,
     email_error: Option<String>,
 }
 
@@ -49,8 +51,9 @@ async fn load(context: &RequestContext, id: &str, from: PageParams) -> Result<Ac
     let application = context.api().get(op::ReadApplication::new(id)).await?;
     let list = |page| op::ListAccountOrders::new(id).with_query(page);
     let ListPage { items: orders, more } = from.fetch(context, list, 30, &format!("/ops/accounts/{id}")).await?;
+    let audit = AuditRecords::newest_of(context, &account.id).await?;
     let frame = context.frame();
-    Ok(AccountPage { frame, section: "/ops/find", account, application, orders, more, email_error: None })
+    Ok(AccountPage { frame, section: "/ops/find", account, application, orders, more, audit, email_error: None })
 }
 
 #[derive(serde::Deserialize)]

@@ -5,6 +5,7 @@
 pub mod accounts;
 pub mod applications;
 mod attention;
+pub mod audit;
 pub mod checklist;
 pub mod cluster;
 pub mod drops;

@@ -21,6 +21,7 @@ pub const SECTIONS: &[(&str, &str)] = &[
     ("/ops/payments", "Payments"),
     ("/ops/earnings", "Earnings"),
     ("/ops/mail", "Mail"),
+    ("/ops/audit", "Audit"),
 ];
 
 pub fn is_current(section: &str, path: &str) -> bool {

@@ -10,6 +10,7 @@ use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::sellers::{Ground, NewTakedown, SubjectKind, Takedown};
 use serde::Deserialize;
 
+use super::audit::AuditRecords;
 use super::drops::DropRow;
 use super::navigation::require_operator;
 use crate::forms::form::{self, EmptyForm, Form};
@@ -49,6 +50,7 @@ struct SubjectPage {
     takedown: Option<Takedown>,
     drops: Vec<DropRow>,
     more: Option<String>,
+    audit: AuditRecords,
     /// What the form shows.
     typed: TakedownForm,
     refusal: Option<String>,
@@ -99,6 +101,7 @@ async fn load(context: &RequestContext, id: &str, from: &PageParams) -> Result<S
         takedown,
         drops: try_join_all(drops.items.into_iter().map(|drop| DropRow::load(context, drop))).await?,
         more: drops.more,
+        audit: AuditRecords::newest_of(context, id).await?,
         typed,
         refusal: None,
     })

@@ -1,9 +1,12 @@
 //! The trace of a request, collected from all nodes by its id.
 
+use std::collections::BTreeSet;
+
 use askama::Template;
 use axum::extract::Query;
 use livedrop_proto::rest::admin::{Happened, Moment};
 use livedrop_proto::rest::operations as op;
+use livedrop_telemetry::ORDER_FIELD;
 use serde::Deserialize;
 
 use super::words;
@@ -35,6 +38,11 @@ pub async fn show(context: RequestContext, Query(TraceParams { id }): Query<Trac
     }
     let happened = context.watch(async |api| api.get_optional(op::TraceRequest::new(&id)).await).await?;
     Page::render(&RequestTracePage { frame: context.frame(), section: "/ops/errors", id, happened })
+}
+
+/// The orders that a trace is about.
+fn order_ids(happened: &Happened) -> BTreeSet<&str> {
+    happened.moments.iter().filter_map(|moment| moment.details.get(ORDER_FIELD)).map(String::as_str).collect()
 }
 
 /// How long after the first entry of a trace another one began.

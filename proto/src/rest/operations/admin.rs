@@ -190,7 +190,7 @@ operations! {
         204: "The account is closed.",
     }
 
-    /// List the audit trail, oldest record first.
+    /// List the audit trail.
     ///
     /// Orders are not included; each order has its buyer and time.
     ListAuditRecords {

@@ -20,6 +20,6 @@ mod types;
 
 pub(crate) use chain::record;
 pub use chain::{ChainError, hash_of, verify};
-pub use table::{after, head};
+pub use table::{after, before, head};
 pub(crate) use trim::{chain_start, needs_trim, trim};
 pub use types::{Action, Actor, AuditEvent, DETAIL_MAX, Head, Record};

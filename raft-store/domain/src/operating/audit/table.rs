@@ -33,8 +33,15 @@ pub fn head(view: &dyn View) -> Result<Head, FatalError> {
 
 /// At most `limit` records with numbers after `number`, oldest first.
 pub fn after(view: &dyn View, number: u64, limit: usize) -> Result<Vec<Record>, FatalError> {
-    view.scan(&record_key(number.saturating_add(1)), &[keys::AUDIT + 1], ScanOrder::Forward, limit)?
-        .iter()
-        .map(|(_, bytes)| codec::decode(bytes, "a record of the audit trail"))
-        .collect()
+    scan(view, &record_key(number.saturating_add(1)), &[keys::AUDIT + 1], ScanOrder::Forward, limit)
+}
+
+/// At most `limit` records with numbers before `number`, newest first.
+pub fn before(view: &dyn View, number: u64, limit: usize) -> Result<Vec<Record>, FatalError> {
+    scan(view, &[keys::AUDIT], &record_key(number), ScanOrder::Backward, limit)
+}
+
+fn scan(view: &dyn View, from: &[u8], to: &[u8], order: ScanOrder, limit: usize) -> Result<Vec<Record>, FatalError> {
+    let rows = view.scan(from, to, order, limit)?;
+    rows.iter().map(|(_, bytes)| codec::decode(bytes, "a record of the audit trail")).collect()
 }

@@ -20,7 +20,7 @@ use livedrop_schema::format;
 /// Records scanned per page when a filter is set.
 const SCAN_MAX: usize = 1_000;
 
-/// List the audit trail, oldest record first.
+/// List the audit trail.
 pub async fn list(
     State(state): State<AppState>,
     _: Operator,
@@ -29,10 +29,19 @@ pub async fn list(
     headers: HeaderMap,
 ) -> Result<ApiResponse<rest::List<api::AuditRecord>>, Problem> {
     let page_request = PageRequest::<AuditCursor>::new(query.limit, query.cursor.as_deref())?;
-    let from = page_request.after.map_or(0, |AuditCursor(number)| number).max(query.after.unwrap_or(0));
-    let all = query.actor.is_none() && query.subject.is_none();
-    let look_at = if all { page_request.fetch_limit() } else { SCAN_MAX };
-    let get = |view: &dyn View| audit::after(view, from, look_at);
+    let cursor = page_request.after.map(|AuditCursor(number)| number);
+    let after = query.after.unwrap_or(0);
+    let is_filtered = query.actor.is_some() || query.subject.is_some() || query.involving.is_some();
+    let look_at = if is_filtered { SCAN_MAX } else { page_request.fetch_limit() };
+
+    let get = |view: &dyn View| match query.sort.unwrap_or_default() {
+        api::AuditSort::Oldest => audit::after(view, cursor.unwrap_or(0).max(after), look_at),
+        api::AuditSort::Newest => {
+            let mut records = audit::before(view, cursor.unwrap_or(u64::MAX), look_at)?;
+            records.retain(|record| record.number > after);
+            Ok(records)
+        }
+    };
     let read = consistency::read(&state, &headers, query.consistency, Consistency::Linearizable, get).await?;
     let (items, next) = page(&read.value, &query, page_request.limit, look_at);
     Ok(page_request.respond_until(&uri, items, next).at(read.index))
@@ -51,12 +60,23 @@ fn page(
             return (items, last);
         }
         last = Some(AuditCursor(record.number));
-        let by = query.actor.as_ref().is_none_or(|actor| *actor == record.actor.to_string());
-        if by && query.subject.as_ref().is_none_or(|subject| *subject == record.subject) {
+        if is_selected(record, query) {
             items.push(record_shape(record));
         }
     }
     (items, last.filter(|_| records.len() == looked_for))
+}
+
+fn is_selected(record: &Record, query: &api::ReadAudit) -> bool {
+    query.actor.as_ref().is_none_or(|actor| *actor == record.actor.to_string())
+        && query.subject.as_ref().is_none_or(|subject| *subject == record.subject)
+        && query.involving.as_ref().is_none_or(|id| involves(record, id))
+}
+
+/// A detail consists of pairs such as `account=usr_…`.
+fn involves(record: &Record, id: &str) -> bool {
+    let mut values = record.detail.split(' ').filter_map(|pair| Some(pair.split_once('=')?.1));
+    record.subject == id || values.any(|value| value == id) || record.actor.to_string() == id
 }
 
 fn record_shape(record: &Record) -> api::AuditRecord {
