@@ -299,7 +299,7 @@ impl Joining<'_> {
             lines.push("It gets visitors once your load balancer or the shop's DNS records lead to it.".into());
         } else if own.public.is_some() {
             lines.push(
-                "Add this machine's public address to the shop's DNS records, and remove those of lost machines."
+                "Add this machine to the shop's load balancer or its checked DNS records, and remove lost machines."
                     .into(),
             );
         } else if shop.files.has_caddy() {
