@@ -17,7 +17,12 @@ struct Obstacle {
     advice: &'static str,
 }
 
-pub(super) fn assess(nodes: &[Node], writes_blocked: bool, services: &[ServiceLoad]) -> SalesStatus {
+pub(super) fn assess(
+    nodes: &[Node],
+    writes_blocked: bool,
+    services: &[ServiceLoad],
+    has_late_mail: bool,
+) -> SalesStatus {
     let members: Vec<&Node> = nodes.iter().filter(|node| node.role.is_some() && !node.is_joining).collect();
     let voters: Vec<&Node> = members.iter().copied().filter(|node| node.role != Some(NodeRole::Learner)).collect();
     let healthy = voters.iter().filter(|node| node.responds() && node.is_healthy).count();
@@ -38,6 +43,7 @@ pub(super) fn assess(nodes: &[Node], writes_blocked: bool, services: &[ServiceLo
     let failing: Vec<&str> = services.iter().filter(|it| it.errors > 0).map(|it| it.component.as_str()).collect();
     let headline = match down {
         0 if has_alarm => "Selling, but a node needs attention".to_owned(),
+        0 if has_late_mail => "Selling, but emails are late".to_owned(),
         0 if !failing.is_empty() => format!("Selling, with errors in {}", failing.join(", ")),
         0 => "Selling".to_owned(),
         1 => "Selling, with one node down".to_owned(),
@@ -52,6 +58,8 @@ pub(super) fn assess(nodes: &[Node], writes_blocked: bool, services: &[ServiceLo
         "Bring back the nodes that do not respond, or remove them."
     } else if has_alarm {
         "See the alarm of the node."
+    } else if has_late_mail {
+        "The page Mail lists them with their causes."
     } else if !failing.is_empty() {
         "The errors of the last minute are listed with their causes."
     } else if voters.len() == 1 {
@@ -61,7 +69,7 @@ pub(super) fn assess(nodes: &[Node], writes_blocked: bool, services: &[ServiceLo
     };
     SalesStatus::builder()
         .is_selling(true)
-        .severity(if down > 0 || has_alarm || !failing.is_empty() { "warning" } else { "ok" })
+        .severity(if down > 0 || has_alarm || has_late_mail || !failing.is_empty() { "warning" } else { "ok" })
         .headline(headline)
         .summary(format!("{counted}; survives {survived}"))
         .advice(advice)
@@ -138,7 +146,7 @@ mod tests {
     }
 
     fn words(nodes: &[Node], writes_blocked: bool) -> String {
-        let status = assess(nodes, writes_blocked, &[]);
+        let status = assess(nodes, writes_blocked, &[], false);
         format!("{}: {}. {}", status.severity, status.headline, status.summary)
     }
 
@@ -162,8 +170,14 @@ mod tests {
     }
 
     #[test]
+    fn healthy_nodes_do_not_hide_late_emails() {
+        let status = assess(&[node(Leader, true)], false, &[], true);
+        assert_eq!((status.headline.as_str(), status.severity.as_str()), ("Selling, but emails are late", "warning"));
+    }
+
+    #[test]
     fn a_learner_that_is_joining_is_not_down() {
-        let headline = |learner| assess(&[node(Leader, true), learner], false, &[]).headline;
+        let headline = |learner| assess(&[node(Leader, true), learner], false, &[], false).headline;
         assert_eq!(headline(Node { is_joining: true, ..node(Learner, false) }), "Selling");
         assert_eq!(headline(node(Learner, false)), "Selling, with one node down");
     }
@@ -174,7 +188,7 @@ mod tests {
             let queue = ServiceQueue::builder().queue("payments").count(3).oldest_seconds(oldest_seconds).build();
             let payments = ServiceLoad::builder().component("payments").errors(errors).waiting(vec![queue]);
             let payments = payments.cpu_seconds(0.0).cpu_share_percent(0.0).requests_per_second(0.0).build();
-            assess(&[node(Leader, true)], false, &[payments]).headline
+            assess(&[node(Leader, true)], false, &[payments], false).headline
         };
         assert_eq!(headline(0, 30), "Selling");
         assert_eq!(headline(2, 1), "Selling, with errors in payments");
@@ -187,6 +201,6 @@ mod tests {
         let nodes = [node(Leader, true), node(Follower, true), stalled];
         let expected = "warning: Selling, but a node needs attention. 2 of 3 voters healthy; survives no failure";
         assert_eq!(words(&nodes, false), expected);
-        assert!(!assess(&nodes, true, &[]).is_selling);
+        assert!(!assess(&nodes, true, &[], false).is_selling);
     }
 }
