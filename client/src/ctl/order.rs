@@ -125,6 +125,9 @@ pub struct RefundOrderArgs {
     /// As --restock, for units that were shipped or collected and are back with you
     #[arg(long, conflicts_with = "outside")]
     returned: bool,
+    /// With --restock or --returned: whether `shelf came-back` has counted these units already
+    #[arg(long, value_name = "BOOL", conflicts_with = "outside")]
+    came_back: Option<bool>,
     /// Send no money, but record that an undeliverable refund of --amount was paid in another way
     #[arg(long, requires = "amount", conflicts_with_all = ["restock", "key"])]
     outside: bool,
@@ -303,6 +306,9 @@ pub fn payment_result(order: &Order) -> Result<Exit, CommandError> {
 }
 
 async fn refund(context: &Context, args: RefundOrderArgs) -> Result<Order, CommandError> {
+    if (args.restock || args.returned) && args.came_back.is_none() {
+        ensure_no_earlier_return(context, &args).await?;
+    }
     if !context.yes {
         confirm_refund(context, &args).await?;
     }
@@ -315,6 +321,25 @@ async fn refund(context: &Context, args: RefundOrderArgs) -> Result<Order, Comma
     let key = args.key.clone().unwrap_or_else(IdempotencyKey::random);
     let what = format!("the order {} cannot be refunded (key {key})", args.id);
     Ok(context.signed_in(&what, async |client| send_refund(&client, &args, &key).await).await?.body)
+}
+
+/// Only the seller knows whether the units are those that she has recorded as returned.
+async fn ensure_no_earlier_return(context: &Context, args: &RefundOrderArgs) -> Result<(), CommandError> {
+    let what = format!("the order {} cannot be refunded", args.id);
+    let query = QuoteRefund::builder().maybe_units(args.units).maybe_amount(args.amount).build();
+    let is_in_doubt = async |client: Client| match client.quote_refund(&args.id, &query).await {
+        Ok(quote) => Ok(quote.may_have_come_back),
+        // The refund reports why the order has no quote, or gets its first response again.
+        Err(error) if matches!(error.status(), Some(409 | 422)) => Ok(false),
+        Err(error) => Err(error),
+    };
+    if !context.signed_in(&what, is_in_doubt).await? {
+        return Ok(());
+    }
+
+    let why = "an earlier return on your shelf may be of these units";
+    let advice = "add `--came-back true` if it is, so that they count once, or else `--came-back false`";
+    Err(CommandError::new(Exit::Usage, what, why, advice))
 }
 
 async fn confirm_refund(context: &Context, args: &RefundOrderArgs) -> Result<(), CommandError> {
@@ -346,7 +371,8 @@ async fn refund_sum(client: &Client, args: &RefundOrderArgs) -> Result<Money, Er
 /// In this command the last units include the shipping cost even of a shipped order, so they are sent as all that is left.
 async fn send_refund(client: &Client, args: &RefundOrderArgs, key: &IdempotencyKey) -> Result<Answer<Order>, Error> {
     let id = &args.id;
-    let refund = || NewRefund::builder().restock(args.restock).maybe_returned(args.returned.then_some(true));
+    let returned = args.returned.then_some(true);
+    let refund = || NewRefund::builder().restock(args.restock).maybe_returned(returned).maybe_came_back(args.came_back);
     let as_typed = refund().maybe_units(args.units).maybe_amount(args.amount).build();
     let Some(units @ 1..) = args.units else { return client.create_refund(id, &as_typed, key).await };
 

@@ -32,7 +32,7 @@ pub enum Command {
     CameBack {
         #[command(flatten)]
         units: UnitsArgs,
-        /// The drop that has sold them; while it is open, they go on sale there
+        /// The drop that has sold them, or `last` for where they were last; while it is open, they go on sale there
         #[arg(long, value_name = "ID")]
         drop: Option<String>,
     },

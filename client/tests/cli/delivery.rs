@@ -184,6 +184,26 @@ async fn the_confirmation_of_a_refund_names_its_sum() {
 }
 
 #[tokio::test]
+async fn a_refund_must_say_whether_its_unit_came_back_before() {
+    let (cluster, shell) = shipping_shop().await;
+    buy_parcel(&cluster, "ord_1", 2).await;
+    cluster.call("ada", "POST /v1/orders/ord_1/shipments", json!({"carrier": "DHL"})).await;
+    let sale = cluster.get("ada", "/v1/me/sales/ord_1").await;
+    let product = sale["lines"][0]["product_id"].as_str().unwrap();
+    cluster.call("ada", &format!("POST /v1/products/{product}/shelf"), json!({"kind": "came_back"})).await;
+
+    let refund = "order refund ord_1 --units 1 --returned --yes --token ada";
+    let asked = shell.run(refund).await;
+    assert!(asked.code == 2 && asked.stderr.contains("--came-back true"), "{asked:?}");
+    let done = shell.run(&format!("{refund} --came-back false")).await;
+    assert_eq!(done.code, 0, "{done:?}");
+
+    let shelves = cluster.get("ada", &format!("/v1/me/shelves?product_ids={product}")).await;
+    let count = &shelves["items"][0]["counts"][0];
+    assert_eq!((&count["sold"], &count["needs_check"]), (&json!(0), &json!(false)));
+}
+
+#[tokio::test]
 async fn a_refund_restocks_only_what_was_not_shipped() {
     let (cluster, shell) = shipping_shop().await;
     buy_parcel(&cluster, "ord_1", 3).await;

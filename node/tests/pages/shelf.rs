@@ -123,3 +123,18 @@ async fn a_doubtful_count_is_shown_until_the_seller_has_checked_it() {
     press(&mut mira, &list, &[("units", "0")]).await;
     assert!(!mira.get(SHELF).await.text.contains("place=check"));
 }
+
+#[tokio::test]
+async fn came_back_starts_at_the_only_variant_that_is_away_and_otherwise_asks() {
+    let shop = sample_shop().await;
+    let variants = json!([{"name": "Small", "on_shelf": 4}, {"name": "Large", "on_shelf": 2}]);
+    shop.add_product("mira", "prd_jug", json!({"name": "Jug", "price": euros(9_600), "variants": variants})).await;
+    let mut mira = Browser::signed_in(&shop, "mira").await;
+
+    for (variant, first_choice) in [("Large", "<option value=\"Large\" selected>"), ("Small", "<option value=\"\">")] {
+        let sale = json!({"kind": "sold_elsewhere", "variant": variant});
+        shop.call("mira", "POST /v1/products/prd_jug/shelf", sale).await;
+        let page = mira.get(SHELF).await.text;
+        assert!(page.contains(first_choice), "{page}");
+    }
+}

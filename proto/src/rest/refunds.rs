@@ -59,9 +59,13 @@ pub struct NewRefund {
     pub keep_units: Option<bool>,
     /// Whether the refunded units can be bought again. Refused if any of them was shipped or collected.
     pub restock: Option<bool>,
-    /// `true`: as `restock`, and those of the units that were shipped or collected are back with the seller. They count
-    /// once, also if a `came_back` has recorded them already, and no longer count against the buyer's limits.
+    /// `true`: as `restock`, and those of the units that were shipped or collected are back with the seller. They no
+    /// longer count against the buyer's limits.
     pub returned: Option<bool>,
+    /// With `restock` or `returned`: whether a `came_back` on the shelf has recorded these units already, so that they are
+    /// not counted again. Send it if the quote has `may_have_come_back`. Without it, the shelf then keeps the lower count
+    /// and gets `needs_check`.
+    pub came_back: Option<bool>,
     /// The `refundable` of the quote, in minor units. If it has changed, nothing is refunded.
     pub expected_refundable: Option<u64>,
     /// The `amount` of the quote, in minor units. If it has changed, nothing is refunded.
@@ -100,6 +104,10 @@ pub struct RefundQuote {
     pub is_full: bool,
     /// Whether `restock` would be accepted.
     pub can_restock: bool,
+    /// Whether an earlier `came_back` on the shelf may have been for these units.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[builder(default)]
+    pub may_have_come_back: bool,
     /// What would go back at each tax rate. Absent unless the order has several.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[builder(default)]

@@ -214,13 +214,14 @@ pub struct ShelfChange {
     /// For `counted`: the `on_shelf` that the seller saw. If it has changed since, the response is `item_changed`.
     pub expected: Option<u64>,
     /// For `came_back`: the drop that has sold the units. While it is open they go on sale there, and first to its waitlist.
-    /// `last` stands for the drop that sold last, and leaves units that were gone on the shelf, unless they are fresh.
+    /// With `last`, gone units return to the drop or the shelf that they left, the latest first. Sold ones go to the newest
+    /// open drop that has sold any.
     ///
     /// For `sold_elsewhere`: the drop that the units leave first. Fresh goods leave no other.
     pub drop_id: Option<String>,
 }
 
 impl ShelfChange {
-    /// The `drop_id` of the drop that sold last.
+    /// The `drop_id` that stands for the place where the units were last.
     pub const LAST_DROP: &str = "last";
 }

@@ -313,3 +313,30 @@ async fn shipped_units_that_can_be_sold_again_go_back_on_sale_once() {
     }
     assert_eq!(available().await, before + 2);
 }
+
+#[tokio::test]
+async fn a_refund_asks_whether_its_unit_is_the_one_that_came_back() {
+    for (answer, gained) in [("same", 0), ("other", 1), ("", 0)] {
+        let (shop, mut mira) = shop_that_ships().await;
+        buy(&shop, "ada", "ord_1", "drp_mug", 1, address("Kim Vogel")).await;
+        ship(&shop, "ord_1", "001").await;
+        for kind in ["sold_elsewhere", "came_back"] {
+            shop.call("mira", "POST /v1/products/prd_mug/shelf", json!({"kind": kind})).await;
+        }
+        let count =
+            async || shop.get("mira", "/v1/me/shelves?product_ids=prd_mug").await["items"][0]["counts"][0].clone();
+        let before = count().await["available"].as_u64().unwrap();
+
+        let review = mira.get("/studio/orders/ord_1/refund/review?what=all").await;
+        assert_page(&review, 200, &["Yes, it is counted already"]);
+        assert_eq!(
+            submit(&mut mira, &review, "/studio/orders/ord_1/refund", &[("returned", answer)]).await.status,
+            303
+        );
+        shop.finish_payments().await;
+
+        let after = count().await;
+        assert_eq!(after["available"], before + gained, "{answer}");
+        assert_eq!(after["needs_check"], false, "{answer}");
+    }
+}

@@ -112,6 +112,7 @@ field-from-shelf = braucht eine mindestens so große Menge
 field-shelf-variant = muss eine Variante des Produkts sein
 field-shelf-per-variant = muss stattdessen je Variante angegeben werden
 field-shelf-kind = passt nicht zu dieser Art von Änderung
+field-came-back-needs-restock = braucht restock oder returned
 detail-variant-name-taken = Eine andere Variante dieses Produkts heißt oder hieß „{ $name }“. Es wurde nichts gespeichert.
 field-shelf-query = oder drop_id ist nötig, aber nicht beide
 problem-unit_held = Das Stück ist reserviert

@@ -109,6 +109,7 @@ field-from-shelf = needs a quantity that is at least as large
 field-shelf-variant = must be one of the product's variants
 field-shelf-per-variant = must be given for each variant instead
 field-shelf-kind = is not for this kind of change
+field-came-back-needs-restock = needs restock or returned
 detail-variant-name-taken = Another variant of this product is called “{ $name }”, or was. Nothing was saved.
 field-shelf-query = or drop_id is needed, but not both
 problem-unit_held = A buyer holds the unit

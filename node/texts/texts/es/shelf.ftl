@@ -113,6 +113,7 @@ field-from-shelf = necesita una cantidad al menos igual
 field-shelf-variant = debe ser una de las variantes del producto
 field-shelf-per-variant = debe indicarse para cada variante
 field-shelf-kind = no sirve para este tipo de cambio
+field-came-back-needs-restock = necesita restock o returned
 detail-variant-name-taken = Otra variante de este producto se llama o se llamaba «{ $name }». No se guardó nada.
 field-shelf-query = o drop_id es necesario, pero no ambos
 problem-unit_held = La unidad está reservada

@@ -116,6 +116,7 @@ field-from-shelf = demande une quantité au moins aussi grande
 field-shelf-variant = doit être une variante du produit
 field-shelf-per-variant = doit plutôt être indiqué pour chaque variante
 field-shelf-kind = ne convient pas à ce type de modification
+field-came-back-needs-restock = nécessite restock ou returned
 detail-variant-name-taken = Une autre variante de ce produit s'appelle ou s'appelait « { $name } ». Rien n'a été enregistré.
 field-shelf-query = ou drop_id est nécessaire, mais pas les deux
 problem-unit_held = L'exemplaire est réservé

@@ -83,6 +83,8 @@ pub(crate) struct UndoneSale {
     pub units: u64,
     /// Whether they had left the seller, who may then have counted their return already.
     pub was_delivered: bool,
+    /// Whether she has done that, if the refund says so.
+    pub came_back: Option<bool>,
 }
 
 struct PendingWrite {
@@ -332,9 +334,19 @@ impl<'a> Tx<'a> {
     /// Notes that a refund or a swap has undone the sale of these units.
     pub(crate) fn sale_undone(&mut self, main_id: DropId, sku: &str, units: u64, was_delivered: bool) {
         if self.has(Feature::Shelf) {
-            self.undone_sales.push(UndoneSale { main_id, sku: sku.to_owned(), units, was_delivered });
+            self.undone_sales.push(UndoneSale { main_id, sku: sku.to_owned(), units, was_delivered, came_back: None });
             self.count_again(main_id);
         }
+    }
+
+    /// Notes for the sales that `undo` undoes whether the seller has recorded their return before.
+    pub(crate) fn undo_sales<T>(&mut self, came_back: Option<bool>, undo: impl FnOnce(&mut Self) -> T) -> T {
+        let earlier = self.undone_sales.len();
+        let result = undo(self);
+        for sale in self.undone_sales.iter_mut().skip(earlier) {
+            sale.came_back = came_back;
+        }
+        result
     }
 
     pub(crate) fn take_sale_changes(&mut self) -> Vec<Changed> {

@@ -441,6 +441,10 @@ features! {
     /// An order keeps the discount code that its buyer wants, also while the code does not apply. Free shipping counts the
     /// prices before a code, a customer or a network holds only some of its uses, and a refund before the delivery returns one.
     WantedCodes = 10,
+
+    /// A unit that comes back returns to the drop that it left, and a refund says whether its return was recorded before.
+    /// The fresh goods of a planned drop cannot be taken over.
+    StatedReturns = 10,
 }
 
 impl Feature {

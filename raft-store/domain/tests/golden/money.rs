@@ -245,6 +245,7 @@ pub fn refunded_payment() -> Payment {
         keeps_shipping: None,
         pending_since: None,
         reversal: None,
+        came_back: None,
         lines: None,
     };
     let left = Refund {
@@ -269,6 +270,7 @@ pub fn refunded_payment() -> Payment {
         keeps_shipping: None,
         pending_since: None,
         reversal: None,
+        came_back: None,
         lines: None,
     };
     let (intent_id, refunds) = (Some("pi_1".into()), vec![first, left]);

@@ -252,6 +252,7 @@ fn given_up_units_and_sales_by_item_keep_their_bytes() {
             shipping_amount: None,
             keeps_units: None,
             are_returned: None,
+            came_back: None,
         },
         restock: false,
         expected_refundable: None,

@@ -152,6 +152,10 @@ impl ReviewPage {
         self.words("refund-confirm-title", "refund-remove-title")
     }
 
+    fn restock_field(&self) -> &'static str {
+        if self.quote.can_restock { "restock" } else { "returned" }
+    }
+
     fn button_label(&self) -> String {
         self.words("refund-confirm", "refund-remove")
     }

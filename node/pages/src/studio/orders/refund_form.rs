@@ -28,6 +28,8 @@ pub struct RefundForm {
     pub keeps_units: bool,
     /// In place of `restock` if some units have left the seller.
     pub are_returned: bool,
+    /// Whether she has recorded their return on her shelf before, if she was asked.
+    pub came_back: Option<bool>,
     /// What was left of the order when the form was shown, in minor units.
     pub seen: Option<u64>,
     /// The units that were left then, which a refund without money changes too.
@@ -106,6 +108,11 @@ impl RefundForm {
             removes: value("deliver") == "no",
             keeps_units: value("deliver") == "yes",
             are_returned: !value("returned").is_empty(),
+            came_back: match values("returned").chain(values("restock")).next().map(String::as_str) {
+                Some("same") => Some(true),
+                Some("other") => Some(false),
+                _ => None,
+            },
             seen: number("seen")?,
             seen_units: number("seen_units")?,
             total: number("total")?,
@@ -271,6 +278,7 @@ impl Choice {
             .maybe_keep_units(keep_units)
             .restock(!form.restock.is_empty())
             .maybe_returned(form.are_returned.then_some(true))
+            .maybe_came_back(form.came_back)
             .maybe_expected_refundable(form.seen)
             .maybe_expected_amount(form.total)
             .build()

@@ -54,6 +54,12 @@ impl ProductRow {
         (2..=VARIANT_LINES_MAX).contains(&self.counts.len())
     }
 
+    /// The variant to preselect, if no other can come back. Among several the seller has to choose.
+    pub fn only_variant_away(&self) -> Option<&str> {
+        let away: Vec<&VariantRow> = self.counts.iter().filter(|count| count.units.can_come_back()).collect();
+        if let [only] = away[..] { Some(&only.name) } else { None }
+    }
+
     pub fn needs_check(&self) -> bool {
         self.counts.iter().any(|count| count.needs_check)
     }

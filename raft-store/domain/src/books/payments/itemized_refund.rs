@@ -24,7 +24,7 @@ pub(super) fn refund(tx: &mut Tx, entry: &Entry, command: ItemizedRefund) -> Res
     let lines = lines.unwrap_or_default();
     let refundable = Refundable::read(tx, order, payment)?;
     let items = if restock { refundable.with_restock(items, &lines) } else { items };
-    let quote = refundable.quote(items, &lines)?;
+    let mut quote = refundable.quote(items, &lines)?;
     ensure(expected_refundable.is_none_or(|expected| expected == quote.refundable), Rejection::RefundableChanged)?;
     ensure(expected_amount.is_none_or(|expected| expected == quote.amount), Rejection::RefundableChanged)?;
 
@@ -35,5 +35,8 @@ pub(super) fn refund(tx: &mut Tx, entry: &Entry, command: ItemizedRefund) -> Res
         return Err(Rejection::RestockNeedsAll.into());
     }
     // No rejections from here on.
+    if restock && tx.has(Feature::StatedReturns) {
+        quote.came_back = items.came_back;
+    }
     Ok(request_refund(tx, entry, refundable.order, refundable.payment, quote, restock)?)
 }

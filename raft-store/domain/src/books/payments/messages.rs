@@ -325,6 +325,9 @@ pub struct RefundItems {
     /// Whether units that were shipped or collected are back, so that they can be restocked too. Since state version 9.
     #[n(6)]
     pub are_returned: Option<bool>,
+    /// Whether the seller has recorded the return of the restocked units on her shelf before. Since state version 10.
+    #[n(7)]
+    pub came_back: Option<bool>,
 }
 
 /// Reports a result of the gateway for the current attempt of a refund.

@@ -35,6 +35,8 @@ pub struct RefundQuote {
     pub ends_order: bool,
     /// Units that have left the seller are not restocked.
     pub can_restock: bool,
+    /// Whether the seller has recorded the return of the units before, if the request says so.
+    pub came_back: Option<bool>,
 }
 
 /// The part of an order's shipping cost that can still be refunded.

@@ -71,7 +71,7 @@ pub(super) fn request_refund(
     restock: bool,
 ) -> Result<Reply, FatalError> {
     if !quote.lines.is_empty() {
-        order = orders::refund_units(tx, entry, order, &quote.lines, restock)?;
+        order = tx.undo_sales(quote.came_back, |tx| orders::refund_units(tx, entry, order, &quote.lines, restock))?;
     }
     let restock = restock && quote.lines.is_empty();
     let (order, payment) = begin_refund(tx, entry, order, before.clone(), quote, restock)?;
@@ -109,7 +109,7 @@ pub(super) fn begin_refund(
     restock: bool,
 ) -> Result<(Order, Payment), FatalError> {
     let keeps_shipping = (quote.kept_shipping > 0 && tx.has(Feature::Bills)).then_some(true);
-    let RefundQuote { amount, lines, reduced_lines, shipping, ends_order, .. } = quote;
+    let RefundQuote { amount, lines, reduced_lines, shipping, ends_order, came_back, .. } = quote;
     // The gateway is not asked for a refund without money.
     let done_at = (amount == 0).then_some(entry.now);
     let units = Some(lines.iter().map(|named| named.units).sum::<u32>()).filter(|units| *units > 0);
@@ -123,6 +123,7 @@ pub(super) fn begin_refund(
         reduced_lines,
         shipping,
         keeps_shipping,
+        came_back,
         done_at,
         ..next_refund(entry.now, &payment, amount)
     };
@@ -167,6 +168,7 @@ pub(super) fn next_refund(requested_at: Timestamp, payment: &Payment, amount: u6
         keeps_shipping: None,
         pending_since: None,
         reversal: None,
+        came_back: None,
         lines: None,
     }
 }
@@ -185,7 +187,8 @@ pub(super) fn complete_refund(
         None if payment.refunds.iter().any(|refund| refund.restock) => UnitsAfterRefund::Restocked,
         None => UnitsAfterRefund::NotRestocked,
     };
-    orders::complete_refund(tx, entry, order, units)
+    let came_back = payment.refunds.iter().rfind(|refund| refund.restock).and_then(|refund| refund.came_back);
+    tx.undo_sales(came_back, |tx| orders::complete_refund(tx, entry, order, units))
 }
 
 /// Records a result of the gateway for a refund. An order that has ended is refunded once the whole charge is. A

@@ -305,6 +305,9 @@ pub struct Refund {
     /// Present if it was cancelled at the gateway, or the bank has reversed it. Since state version 10.
     #[n(21)]
     pub reversal: Option<Box<super::Reversal>>,
+    /// Whether the seller has recorded the return of the restocked units before, if she has said so. Since state version 10.
+    #[n(22)]
+    pub came_back: Option<bool>,
 }
 
 impl Refund {

@@ -7,7 +7,9 @@ use super::recount::{self, Removed};
 use super::table::{self, DropList};
 use super::take::{self, Purpose, Wanted};
 use super::types::Tally;
-use super::{Adjust, Change, Command, Good, Reader, Rejection, Reply, elsewhere, fresh, is_ready, renames, returns};
+use super::{
+    Adjust, Change, Command, Good, Reader, Rejection, Reply, elsewhere, fresh, is_ready, origins, renames, returns,
+};
 use crate::catalogue::products::{self, Product};
 use crate::machine::error::ensure;
 use crate::machine::transaction::Tx;
@@ -47,17 +49,27 @@ pub(crate) fn apply(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Repl
             ensure(units > 0, Rejection::BadUnits)?;
             ensure(units <= away, Rejection::NoneAway { away })?;
             let from_buyers = take_back(tx, creator_id, &good, &tally, units)?;
-            note_possible_returns(tx, creator_id, &good, units - from_buyers)?;
+            let mut were_gone = units - from_buyers;
+            let origins = origins::take_latest(tx, creator_id, &good, were_gone)?;
+
+            // A unit that was taken for a refunded one can be another buyer's too.
+            let unrefunded = table::tally(tx, &good)?.unrefunded - tally.unrefunded;
+            let possible = if tx.has(Feature::StatedReturns) { units - unrefunded } else { were_gone };
+            note_possible_returns(tx, creator_id, &good, possible)?;
 
             if let Change::Returned { drop_id, .. } = change {
                 ensure(tx.has(Feature::KeptStock), Rejection::NotReady)?;
-                let for_sale = if drop_id.is_some() { units } else { from_buyers };
-                if let Some(drop_id) = drop_id.or(tally.last_sold_in)
-                    && for_sale > 0
-                {
-                    returns::put_on_sale(tx, entry, creator_id, drop_id, &good, for_sale)?;
+                if let Some(drop_id) = drop_id {
+                    returns::put_on_sale(tx, entry, creator_id, drop_id, &good, units)?;
+                } else {
+                    were_gone -= returns::put_back(tx, entry, &good, &origins)?;
+                    if from_buyers > 0
+                        && let Some(drop_id) = returns::selling_drop(tx, creator_id, &good, &tally)?
+                    {
+                        returns::put_on_sale(tx, entry, creator_id, drop_id, &good, from_buyers)?;
+                    }
                 }
-                returns::put_into_batch(tx, entry, &product, &good, units - from_buyers)?;
+                returns::put_into_batch(tx, entry, &product, &good, were_gone)?;
             }
         }
         Change::MadeMore { units } => {
@@ -135,7 +147,7 @@ fn take_back(tx: &mut Tx, creator: AccountId, good: &Good, before: &Tally, units
     Ok(units - before.gone.min(units - refunded))
 }
 
-/// Remembers that units which were taken for gone ones may be a buyer's, so that a refund cannot restock them again.
+/// Remembers that units which were taken for other ones may be a buyer's, so that a refund cannot restock them again.
 fn note_possible_returns(tx: &mut Tx, creator: AccountId, good: &Good, units: u64) -> Result<(), FatalError> {
     if !tx.has(Feature::StatedCounts) {
         return Ok(());

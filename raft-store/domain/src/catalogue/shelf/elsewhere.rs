@@ -4,7 +4,8 @@ use std::collections::BTreeSet;
 
 use super::table::{self, DropList};
 use super::take::{self, Purpose, Wanted};
-use super::{Change, DROPS_MAX, Good, Reader, Rejection, read, recount};
+use super::types::Origin;
+use super::{Change, DROPS_MAX, Good, Reader, Rejection, origins, read, recount};
 use crate::books::payments;
 use crate::catalogue::products::Product;
 use crate::machine::error::ensure;
@@ -150,24 +151,33 @@ impl Sale<'_> {
         let good = self.good;
         let mut wanted = Wanted::from([(good.clone(), self.units)]);
         if let Some(source) = &self.source {
-            take::from_drop(tx, entry, source.drop_id, &mut wanted, None)?;
+            self.take_from_drop(tx, entry, source.drop_id, &mut wanted)?;
         }
 
         let shelved = self.shelved_good(tx)?;
         let from_shelf = table::tally(tx, &shelved)?.on_shelf().min(wanted[good]);
         let wanted_from_shelf = Wanted::from([(shelved.clone(), from_shelf)]);
         take::from_shelf(tx, entry, self.creator_id, wanted_from_shelf, Purpose::Removal)?;
+        origins::note(tx, self.creator_id, &shelved, Origin { drop_id: None, units: from_shelf })?;
 
         let mut wanted = Wanted::from([(good.clone(), wanted[good] - from_shelf)]);
         for id in self.drop_ids(tx)? {
             if !table::record(tx, id)?.is_unsettled {
-                take::from_drop(tx, entry, id, &mut wanted, None)?;
+                self.take_from_drop(tx, entry, id, &mut wanted)?;
             }
         }
 
         // Released units that are fresh or off sale are counted as gone already.
         let taken = self.units - wanted[good];
         table::change_tally(tx, self.creator_id, &shelved, |tally| tally.gone += taken)
+    }
+
+    fn take_from_drop(&self, tx: &mut Tx, entry: &Entry, id: DropId, wanted: &mut Wanted) -> Result<(), FatalError> {
+        let before = wanted[self.good];
+        take::from_drop(tx, entry, id, wanted, None)?;
+
+        let shelved = self.shelved_good(tx)?;
+        origins::note(tx, self.creator_id, &shelved, Origin { drop_id: Some(id), units: before - wanted[self.good] })
     }
 
     /// The newest unpaid order with at least `units` of the good, if possible one without a payment in progress. Only the

@@ -114,7 +114,7 @@ fn take_out(
 }
 
 /// Adds units to the item that has lent them. Returns `false` if it is no longer on sale.
-fn restock(tx: &mut Tx, entry: &Entry, loan: &Loan, units: u64) -> Result<bool, FatalError> {
+pub(super) fn restock(tx: &mut Tx, entry: &Entry, loan: &Loan, units: u64) -> Result<bool, FatalError> {
     let lender = table::main_drop(tx, loan.lender_id)?;
     let names = table::spellings(tx, &loan.good)?;
     let lots = table::record(tx, lender.id)?.lots;

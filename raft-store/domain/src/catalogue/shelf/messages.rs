@@ -60,7 +60,8 @@ pub enum Change {
     Returned {
         #[n(0)]
         units: u64,
-        /// Absent for the drop that sold last. Units that were gone then stay on the shelf.
+        /// Without it, gone units return to where they were, and sold ones to the newest open drop that has sold any.
+        /// Before state version 10, the former stayed on the shelf, and the latter went to the drop that sold last.
         #[n(1)]
         drop_id: Option<DropId>,
     },

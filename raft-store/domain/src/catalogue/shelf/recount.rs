@@ -96,7 +96,7 @@ pub(super) fn store(
         table::set_listed(tx, table::list_key(good, DropList::Leftovers, drop.id), old.left > 0, new.left > 0);
 
         let mut refunded = 0;
-        if undone.units > 0 {
+        if undone.units > 0 && undone.came_back != Some(true) {
             refunded = refunded_since_return(tx, &mut refunds, drop, good, new.sold)?;
         }
         let spoilage = Spoilage::between(tx, good, &old, &new)?;
@@ -144,6 +144,8 @@ struct Undone {
     units: u64,
     /// Those of them that had left the seller.
     delivered: u64,
+    /// Whether the seller has recorded their return before, if she has said so.
+    came_back: Option<bool>,
 }
 
 fn take_undone_sales(tx: &mut Tx, id: DropId, record: &Record) -> BTreeMap<Good, Undone> {
@@ -152,6 +154,7 @@ fn take_undone_sales(tx: &mut Tx, id: DropId, record: &Record) -> BTreeMap<Good,
         let Some(lot) = record.lots.iter().find(|lot| lot.sku == sale.sku) else { continue };
         let undone = by_good.entry(lot.good.clone()).or_default();
         undone.units += sale.units;
+        undone.came_back = undone.came_back.or(sale.came_back);
         if sale.was_delivered {
             undone.delivered += sale.units;
         }
@@ -170,11 +173,11 @@ fn follow(tally: &mut Tally, drop: &Drop, old: &Units, new: &Units, undone: Undo
         tally.last_sold_in = Some(drop.id);
     }
 
-    let mut back_twice = settle_returns(tally, drop.id, new, undone.units);
+    let mut back_twice = settle_returns(tally, drop.id, new, undone);
     if drop.is_timed_edition() {
         return 0;
     }
-    back_twice += settle_possible_returns(tally, undone.delivered.saturating_sub(back_twice));
+    back_twice += settle_possible_returns(tally, undone.delivered.saturating_sub(back_twice), undone.came_back);
 
     let lost = if removed == Removed::Gone { old.total().saturating_sub(new.total()) } else { 0 };
     tally.gone += lost.saturating_sub(back_twice);
@@ -188,14 +191,14 @@ fn follow(tally: &mut Tally, drop: &Drop, old: &Units, new: &Units, undone: Undo
     back_twice.saturating_sub(lost)
 }
 
-/// Returns how many of a drop's undone sales are of units that had come back before. If they could also be another buyer's,
-/// it takes the lower count and asks the seller.
-fn settle_returns(tally: &mut Tally, id: DropId, in_drop: &Units, undone: u64) -> u64 {
+/// Returns how many of a drop's undone sales are of units that had come back before. If they could also be another buyer's
+/// and the seller has not said, it takes the lower count and asks her to check it.
+fn settle_returns(tally: &mut Tally, id: DropId, in_drop: &Units, undone: Undone) -> u64 {
     let mut units = tally.returned.saturating_sub(tally.in_drops.sold);
-    let possible = undone.min(tally.unrefunded);
-    if possible > units && tally.unrefunded_in.is_none_or(|sold_in| sold_in == id) {
+    let possible = undone.units.min(tally.unrefunded_of(id));
+    if possible > units && undone.came_back != Some(false) {
         units = possible;
-        tally.needs_check |= tally.unrefunded_in.is_none() || in_drop.sold > 0;
+        tally.needs_check |= undone.came_back.is_none() && (tally.unrefunded_in.is_none() || in_drop.sold > 0);
     }
 
     tally.returned -= units;
@@ -204,12 +207,13 @@ fn settle_returns(tally: &mut Tally, id: DropId, in_drop: &Units, undone: u64) -
 }
 
 /// Returns how many of the `delivered` units that a buyer has returned may be those that were taken for gone ones when
-/// they came back. Then the gone ones are still gone, which is the lower count, and the seller is asked.
-fn settle_possible_returns(tally: &mut Tally, delivered: u64) -> u64 {
+/// they came back. Then the gone ones are still gone, which is the lower count. The seller is asked to check it
+/// unless she has said whether they `came_back`.
+fn settle_possible_returns(tally: &mut Tally, delivered: u64, came_back: Option<bool>) -> u64 {
     let possible = tally.maybe_returned.unwrap_or_default();
-    let units = delivered.min(possible);
+    let units = if came_back == Some(false) { 0 } else { delivered.min(possible) };
     tally.set_maybe_returned(possible - units);
     tally.gone += units;
-    tally.needs_check |= units > 0;
+    tally.needs_check |= units > 0 && came_back.is_none();
     units
 }

@@ -9,8 +9,8 @@ use super::recount::{self, Removed};
 use super::table::{self, DropList};
 use super::take::{self, Purpose, Wanted};
 use super::takeover::OpenDrops;
-use super::types::{Lot, Record};
-use super::{Reader, Rejection, fresh, is_ready, marks, pieces, prices, read, renames};
+use super::types::{Lot, Origin, Record};
+use super::{Reader, Rejection, fresh, is_ready, marks, origins, pieces, prices, read, renames};
 use crate::machine::error::ensure;
 use crate::machine::transaction::Tx;
 use crate::selling::drops::{self, Command, Drop, NewItem, Phase, Reply, ShelfUse, Stage, UnitsFrom, Withdraw};
@@ -262,8 +262,13 @@ impl Stocking<'_> {
             return Ok(());
         }
 
+        let is_shelved = self.shelf_use.shelves_removed_units && !self.main.is_fresh(old.good.product_id);
+        if self.has_opened && !is_shelved {
+            origins::note(tx, self.main.creator_id, &old.good, Origin { drop_id: Some(self.main.id), units: removed })?;
+        }
+
         table::change_tally(tx, self.main.creator_id, &old.good, |tally| {
-            if self.shelf_use.shelves_removed_units && !self.main.is_fresh(old.good.product_id) {
+            if is_shelved {
                 tally.loose += removed as i64;
             } else if self.has_opened {
                 tally.gone += removed;

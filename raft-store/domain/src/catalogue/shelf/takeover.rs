@@ -9,8 +9,8 @@ use super::take::{self, Wanted};
 use super::types::Record;
 use super::{DROPS_MAX, Good, swap};
 use crate::machine::transaction::Tx;
-use crate::selling::drops::{self, ITEMS_MAX};
-use crate::{DropId, Entry, FatalError, View};
+use crate::selling::drops::{self, ITEMS_MAX, Stage};
+use crate::{DropId, Entry, FatalError, Feature, View};
 
 /// No further drop is read after so many items, which bounds the work of a command.
 const ITEMS_READ_MAX: usize = DROPS_MAX * ITEMS_MAX;
@@ -113,10 +113,19 @@ impl OpenDrops {
     }
 }
 
-/// Those who have joined a waiting room would otherwise wait for nothing.
 fn free_units(view: &dyn View, id: DropId) -> Result<BTreeMap<Good, u64>, FatalError> {
-    if drops::has_room_entrants(view, &table::main_drop(view, id)?)? {
+    // Those who have joined a waiting room would otherwise wait for nothing.
+    let main = table::main_drop(view, id)?;
+    if drops::has_room_entrants(view, &main)? {
         return Ok(BTreeMap::new());
     }
-    swap::spare_units(view, id)
+
+    // The fresh goods of a planned drop are not made yet.
+    let mut free = swap::spare_units(view, id)?;
+    if main.stage() == Stage::Upcoming && Feature::StatedReturns.is_active(view)? {
+        for (_, units) in free.iter_mut().filter(|(good, _)| main.is_fresh(good.product_id)) {
+            *units = 0;
+        }
+    }
+    Ok(free)
 }

@@ -144,14 +144,27 @@ pub(super) struct Tally {
     /// The names whose `renamed_to` is this one.
     #[n(11)]
     pub former_names: Option<Vec<String>>,
-    /// Units that have come back and were taken for gone ones, although they may be a buyer's whose order can still be
-    /// refunded. Since state version 9.
+    /// Units that have come back and were taken for gone or refunded ones, although they may be a buyer's whose order can
+    /// still be refunded. Since state version 9.
     #[n(12)]
     pub maybe_returned: Option<u64>,
     /// Leftovers that had left the shelf when they turned out to be fresh. Their drops list them as perished, but they
     /// count where they have gone. Since state version 9.
     #[n(13)]
     pub taken_leftovers: Option<u64>,
+    /// Where the latest gone units were, the oldest first. Since state version 10.
+    #[n(14)]
+    pub origins: Option<Vec<Origin>>,
+}
+
+/// The place that gone units have left.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode)]
+pub(super) struct Origin {
+    /// A main drop. Absent for the shelf.
+    #[n(0)]
+    pub drop_id: Option<DropId>,
+    #[n(1)]
+    pub units: u64,
 }
 
 impl Tally {
@@ -182,6 +195,11 @@ impl Tally {
 
     pub(super) fn set_maybe_returned(&mut self, units: u64) {
         self.maybe_returned = if units == 0 { None } else { Some(units) };
+    }
+
+    /// How many units that came back before their refund can be those of this drop's orders.
+    pub(super) fn unrefunded_of(&self, id: DropId) -> u64 {
+        if self.unrefunded_in.is_none_or(|sold_in| sold_in == id) { self.unrefunded } else { 0 }
     }
 
     /// Stops counting units on the shelf that may be counted in another drop too, and asks the seller.

@@ -265,6 +265,7 @@ mod tests {
             keeps_shipping: None,
             pending_since: None,
             reversal: None,
+            came_back: None,
             lines: None,
         };
         assert!(matches!(check_with_payment(|payment| payment.refunds.push(refund)), Err(Violation::Payment { .. })));

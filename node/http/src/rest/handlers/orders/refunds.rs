@@ -4,9 +4,10 @@ use axum::extract::{Path, State};
 use http::{HeaderMap, StatusCode};
 use livedrop_consensus::backend::read_state;
 use livedrop_domain::books::payments::{self, Gateway, ItemizedRefund, Payment, RefundItems, Refundable};
+use livedrop_domain::catalogue::shelf;
 use livedrop_domain::selling::drops;
 use livedrop_domain::selling::orders::{self, LineUnits, Order};
-use livedrop_domain::{AccountId, FatalError, Money, OrderId, Rejection, View};
+use livedrop_domain::{AccountId, FatalError, Feature, Money, OrderId, Rejection, View};
 use livedrop_payments::stripe::amounts;
 use livedrop_proto::rest::refunds as api;
 use livedrop_proto::rest::{Consistency, models};
@@ -63,6 +64,8 @@ pub async fn quote(
 
     let postage = read_state(&*state.backend, |view| payments::postage_after_free_shipping(view, order, &quote))?.value;
 
+    let may_have_come_back = read_state(&*state.backend, |view| may_have_come_back(view, order, &quote))?.value;
+
     let money = |amount| format::money(Money { amount, ..payment.amount });
     let if_any = |amount: u64| (amount > 0).then(|| money(amount));
     let quote = api::RefundQuote::builder()
@@ -75,8 +78,18 @@ pub async fn quote(
         .maybe_ended_free_shipping(if_any(postage))
         .taxes(taxes_shape(&rates, payment.amount.currency))
         .is_full(quote.ends_order)
+        .may_have_come_back(may_have_come_back)
         .can_restock(quote.can_restock);
     Ok(ApiResponse::ok(&quote.build()).at(read.index))
+}
+
+fn may_have_come_back(view: &dyn View, order: &Order, quote: &payments::RefundQuote) -> Result<bool, FatalError> {
+    let skus = if quote.ends_order {
+        order.lines().filter(|line| line.units_left() > 0).map(|line| line.sku).collect()
+    } else {
+        quote.lines.iter().map(|line| line.sku.as_str()).collect()
+    };
+    shelf::may_have_come_back(view, order.drop_id, &skus, !quote.can_restock)
 }
 
 /// Refund units, the shipping cost or any amount.
@@ -109,6 +122,14 @@ pub async fn create(
     if body.returned == Some(true) {
         items.are_returned = Some(true);
     }
+    let restock = body.restock == Some(true) || body.returned == Some(true);
+    if body.came_back.is_some() {
+        state.require(Feature::StatedReturns)?;
+        if !restock {
+            return Err(Problem::field("/came_back", text("field-came-back-needs-restock")));
+        }
+        items.came_back = body.came_back;
+    }
     // Everything else is left to the state machine, so that a repeated request gets its first response.
     if let Some((_, Some(payment))) = read_state(&*state.backend, |view| managed_order(view, &manager, order_id))?.value
     {
@@ -117,7 +138,6 @@ pub async fn create(
     if body.returned == Some(true) {
         ensure_return_fits(&state, &manager, order_id, items, lines.as_deref().unwrap_or_default()).await?;
     }
-    let restock = body.restock == Some(true) || body.returned == Some(true);
     let expected_refundable = body.expected_refundable;
     let expected_amount = body.expected_amount;
     let refund = ItemizedRefund { order_id, creator_id, items, restock, expected_refundable, lines, expected_amount };
@@ -175,6 +195,7 @@ fn checked_items(named: Named, lines: Option<&[LineUnits]>) -> Result<RefundItem
         shipping_amount: named.shipping_amount,
         keeps_units: named.keep_units.filter(|is_wanted| *is_wanted),
         are_returned: None,
+        came_back: None,
     };
     let has_lines = lines.is_some_and(|lines| !lines.is_empty());
     let has_units = has_lines || items.units.is_some();

@@ -59,12 +59,12 @@ impl<'a> ShelfReader<'a> {
             let good = Good { product_id, variant: count.variant.clone().unwrap_or_default() };
             if shape.fresh {
                 count.last_batch = Some(self.shelves.last_batch(&good)?);
-                continue;
+            } else {
+                for (id, units) in self.shelves.awaited_in_drops(&good)? {
+                    count.awaited_in_drops.extend(self.drops.units_in(self.view, id, units)?);
+                }
             }
 
-            for (id, units) in self.shelves.awaited_in_drops(&good)? {
-                count.awaited_in_drops.extend(self.drops.units_in(self.view, id, units)?);
-            }
             if count.available > 0 {
                 for (id, units) in self.shelves.free_in_drops(&good)? {
                     count.free_in_drops.extend(self.drops.units_in(self.view, id, units)?);

@@ -157,16 +157,16 @@ fn returned_unit_goes_on_sale_while_its_drop_is_open() {
 }
 
 #[test]
-fn return_without_a_drop_goes_to_the_one_that_sold_last_unless_it_was_gone() {
+fn return_without_a_drop_goes_to_the_one_that_it_has_left() {
     let mut machine = shop(plain(1, 2));
     machine.paid(1, 1, 1);
     adjust(&mut machine, Change::SoldElsewhere { units: 1, cancels_holds: false }).unwrap();
     let returned = Change::Returned { units: 1, drop_id: None };
 
     adjust(&mut machine, returned).unwrap();
-    assert_eq!(counts(&machine), "1 on the shelf, 1 sold");
+    assert_eq!(counts(&machine), "1 available, 1 sold");
     adjust(&mut machine, returned).unwrap();
-    assert_eq!(counts(&machine), "1 on the shelf, 1 available");
+    assert_eq!(counts(&machine), "2 available");
 }
 
 #[test]

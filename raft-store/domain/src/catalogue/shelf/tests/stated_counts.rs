@@ -6,6 +6,7 @@ use crate::selling::drops::{DropOptions, ItemTerms, Repeat, STOCK_MAX};
 use crate::{DAY_MS, TaxClass, Unshipped};
 
 const SECOND: DropId = DropId::from_u128(2);
+const UNDO_ONE: Change = Change::Returned { units: 1, drop_id: None };
 
 fn menu(n: u128, items: Vec<NewItem>) -> Schedule {
     let shelf = ShelfUse { fresh_products: Some(vec![PRODUCT]), ..ShelfUse::default() };
@@ -86,11 +87,19 @@ fn with_shipped_order() -> Machine {
     machine
 }
 
+fn is_in_doubt(machine: &Machine) -> bool {
+    may_have_come_back(&machine.view, FIRST, &["default"].into(), true).unwrap()
+}
+
 fn refund_return(machine: &mut Machine) {
+    refund_stated_return(machine, None);
+}
+
+fn refund_stated_return(machine: &mut Machine, came_back: Option<bool>) {
     let refund = ItemizedRefund {
         order_id: ORDER,
         creator_id: Some(CREATOR),
-        items: RefundItems { are_returned: Some(true), ..RefundItems::default() },
+        items: RefundItems { are_returned: Some(true), came_back, ..RefundItems::default() },
         restock: true,
         expected_refundable: None,
         lines: None,
@@ -125,7 +134,58 @@ fn return_counts_once_although_it_was_taken_for_a_gone_unit() {
     adjust(&mut machine, SELL_ONE).unwrap();
     adjust(&mut machine, Change::Returned { units: 1, drop_id: None }).unwrap();
     refund_return(&mut machine);
-    assert_eq!(counts(&machine), "1 on the shelf, 3 available, 1 gone, to check");
+    assert_eq!(counts(&machine), "4 available, 1 gone, to check");
+}
+
+#[test]
+fn refund_says_whether_its_unit_is_the_one_that_came_back() {
+    for (came_back, expected) in [(true, "3 available, 2 gone"), (false, "4 available, 1 gone")] {
+        let mut machine = with_shipped_order();
+        sell_from(&mut machine, FIRST, 2).unwrap();
+        assert!(!is_in_doubt(&machine));
+        adjust(&mut machine, UNDO_ONE).unwrap();
+        assert!(is_in_doubt(&machine));
+
+        refund_stated_return(&mut machine, Some(came_back));
+        assert_eq!(counts(&machine), expected);
+    }
+}
+
+#[test]
+fn returns_of_two_buyers_are_not_merged() {
+    for (came_back, expected) in [(true, "4 available, 1 sold"), (false, "5 available")] {
+        let mut machine = with_shipped_order();
+        machine.paid_parcel(2, 2, 1);
+        adjust(&mut machine, UNDO_ONE).unwrap();
+        assert!(is_in_doubt(&machine));
+
+        refund_stated_return(&mut machine, Some(came_back));
+        assert_eq!(counts(&machine), expected);
+    }
+}
+
+#[test]
+fn gone_units_return_to_their_places_the_latest_first() {
+    let mut machine = shop(plain(1, 3));
+    machine.run(plain(2, 3)).unwrap();
+    machine.run(set_stock(2)).unwrap();
+    adjust(&mut machine, Change::MadeMore { units: 1 }).unwrap();
+    adjust(&mut machine, SELL_ONE).unwrap();
+    sell_from(&mut machine, SECOND, 2).unwrap();
+
+    for expected in [[2, 2], [2, 3], [2, 3], [3, 3]] {
+        adjust(&mut machine, UNDO_ONE).unwrap();
+        assert_eq!(available(&machine), expected);
+    }
+    assert_eq!(counts(&machine), "1 on the shelf, 6 available");
+}
+
+#[test]
+fn fresh_goods_of_a_planned_drop_are_not_free() {
+    let mut machine = shop(menu(1, units(3)));
+    machine.run(Schedule { starts_at: LATER, ..menu(2, units(10)) }).unwrap();
+    let free = Reader::new(&machine.view).free_in_drops(&good("")).unwrap();
+    assert_eq!(Vec::from_iter(free), [(FIRST, 3)]);
 }
 
 #[test]
