@@ -249,3 +249,19 @@ async fn a_selection_survives_printing() {
     let list = mira.get(&back.replace("&#38;", "&")).await;
     assert_page(&list, 200, &["value=\"ord_1\" checked", "value=\"ord_2\">", "value=\"ord_3\" checked"]);
 }
+
+#[tokio::test]
+async fn one_tracking_number_is_refused_for_two_addresses() {
+    let (shop, mut mira) = shop_that_ships().await;
+    buy(&shop, "ada", "ord_1", "drp_mug", 1, address("Kim Vogel")).await;
+    buy(&shop, "ada", "ord_2", "drp_tee", 1, address("Lea Brandt")).await;
+    let form = mira.get(&format!("{BULK}?order=ord_1&order=ord_2")).await;
+    let typed = |second| [("carrier", "DHL"), ("ord_1", "001"), ("ord_2", second)];
+
+    let refused = submit(&mut mira, &form, BULK, &typed("001")).await;
+    assert_page(&refused, 422, &[&format!("Order {} has this tracking number too", reference(&shop, "ord_1"))]);
+    assert!(tracking(&shop, "ord_1").await.is_empty());
+
+    assert_eq!(submit(&mut mira, &refused, BULK, &typed("002")).await.status, 303);
+    assert_eq!(tracking(&shop, "ord_2").await, ["DHL 002"]);
+}

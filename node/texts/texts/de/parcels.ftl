@@ -13,6 +13,7 @@ shipping-units = In diesem Paket
 shipping-units-open = { $count } zu versenden
 shipping-wrong-units = Gib an, wie viele Stück jedes Artikels in diesem Paket sind: insgesamt mindestens eines, und nicht mehr, als noch zu versenden sind.
 shipping-number-used = Ein früheres Paket dieser Bestellung hat diese Sendungsnummer.
+shipping-number-twice = Die Bestellung { $reference } hat dieselbe Sendungsnummer und geht an eine andere Adresse.
 shipping-rest = Noch zu versenden:
 shipping-rest-of-order = Der Rest einer teilweise verschickten Bestellung
 shipping-slip-rest = Andere Artikel dieser Bestellung wurden schon verschickt.

@@ -13,6 +13,7 @@ shipping-units = In this parcel
 shipping-units-open = { $count } to ship
 shipping-wrong-units = Enter how many of each item are in this parcel: at least one in all, and no more than are still to ship.
 shipping-number-used = An earlier parcel of this order has this tracking number.
+shipping-number-twice = Order { $reference } has this tracking number too, and goes to another address.
 shipping-rest = Still to ship:
 shipping-rest-of-order = The rest of a partly shipped order
 shipping-slip-rest = Other items of this order were shipped earlier.

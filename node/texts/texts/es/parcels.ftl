@@ -13,6 +13,7 @@ shipping-units = En este paquete
 shipping-units-open = { $count } por enviar
 shipping-wrong-units = Indica cuántas unidades de cada artículo van en este paquete: al menos una en total, y no más de las que quedan por enviar.
 shipping-number-used = Un paquete anterior de este pedido ya tiene este número de seguimiento.
+shipping-number-twice = El pedido { $reference } tiene el mismo número de seguimiento y va a otra dirección.
 shipping-rest = Queda por enviar:
 shipping-rest-of-order = El resto de un pedido enviado en parte
 shipping-slip-rest = Otros artículos de este pedido ya se enviaron antes.

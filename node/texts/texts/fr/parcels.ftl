@@ -13,6 +13,7 @@ shipping-units = Dans ce colis
 shipping-units-open = { $count } à expédier
 shipping-wrong-units = Indiquez la quantité de chaque article dans ce colis : au moins une unité en tout, et pas plus qu'il n'en reste à expédier.
 shipping-number-used = Un colis précédent de cette commande a déjà ce numéro de suivi.
+shipping-number-twice = La commande { $reference } a le même numéro de suivi, et part à une autre adresse.
 shipping-rest = Reste à expédier :
 shipping-rest-of-order = Le reste d'une commande expédiée en partie
 shipping-slip-rest = D'autres articles de cette commande ont déjà été expédiés.

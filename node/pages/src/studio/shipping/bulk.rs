@@ -8,6 +8,7 @@ use http::StatusCode;
 use livedrop_proto::input::trim_invisible;
 use livedrop_proto::rest::models::{NewParcel, ShipParcels};
 use livedrop_proto::rest::operations as op;
+use livedrop_proto::rest::order_reference::order_reference;
 use livedrop_proto::rest::sales::Sale;
 
 use super::carrier::{LastCarrier, is_one_line};
@@ -19,6 +20,7 @@ use crate::forms::form_errors::FormErrors;
 use crate::render::layout::{Frame, Page};
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
+use crate::studio::orders::order::is_same_address;
 use crate::studio::orders::row::{OrderRow, add_pictures};
 use crate::studio::orders::scope::Scope;
 use crate::{t, text};
@@ -208,11 +210,22 @@ fn check(typed: &Typed, orders: &[OrderToShip]) -> Option<Refused> {
     let carrier = (typed.carrier.is_empty() || !is_one_line(&typed.carrier)).then(|| t("shipping-wrong-carrier"));
     let wrong = typed.numbers.iter().filter(|(_, number)| !is_one_line(number));
     let mut rows: BTreeMap<_, _> = wrong.map(|(id, _)| (id.clone(), t("shipping-wrong-number").to_owned())).collect();
-    // The API would take it for the earlier parcel, and leave the rest to ship.
+    let mut first_with_number: BTreeMap<&str, &OrderToShip> = BTreeMap::new();
     for order in orders {
-        let number = typed.number_in_parcel(&order.id, &order.same_parcel);
-        if order.used_numbers.iter().any(|used| Some(used.as_str()) == number) {
+        let Some(number) = typed.number_in_parcel(&order.id, &order.same_parcel) else { continue };
+
+        // The API would take it for the earlier parcel, and leave the rest to ship.
+        if order.used_numbers.iter().any(|used| used == number) {
             rows.insert(order.id.clone(), t("shipping-number-used").to_owned());
+        }
+
+        // One parcel cannot go to two addresses, so a label was probably scanned twice.
+        let first = *first_with_number.entry(number).or_insert(order);
+        if !is_same_address(first.address.as_ref(), order.address.as_ref()) {
+            for (own, other) in [(first, order), (order, first)] {
+                let why = text("shipping-number-twice").with("reference", order_reference(&other.id));
+                rows.insert(own.id.clone(), why.to_string());
+            }
         }
     }
     let summary = Some(t("notice-check-fields").to_owned());
