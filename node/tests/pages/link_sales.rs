@@ -110,7 +110,8 @@ async fn a_refused_form_says_why_and_leaves_nothing_behind() {
     let mut mira = Browser::signed_in(&shop, "mira").await;
     let products = own_products(&shop).await;
 
-    let too_many = [("name", "Lid"), ("price", "9"), ("units:prd_low:", "4"), ("price:prd_low:", "10")];
+    let too_many =
+        [("name", "Lid"), ("price", "9"), ("units:prd_low:", "4"), ("price:prd_low:", "10"), ("seen", "5 4900")];
     for (typed, message) in [
         (&[][..], "Enter a name and a price"),
         (&[("name", "Lid")], "Enter a price."),
@@ -181,4 +182,32 @@ async fn a_seller_who_taxes_her_parcels_says_what_an_order_without_one_carries()
     sell(&shop, &mut mira, &[&typed[..], &[("tax", "0")]].concat()).await;
     sell(&shop, &mut mira, &[&typed[..], &[("tax", "7,5 %")]].concat()).await;
     assert_eq!(shop.get("", "/v1/drops/drp_link").await["tax_percent"], "7.5");
+}
+
+#[tokio::test]
+async fn a_name_and_a_price_beside_chosen_goods_show_the_sum_before_the_link_exists() {
+    let shop = sample_shop().await;
+    let mut mira = Browser::signed_in(&shop, "mira").await;
+    let typed = |price| [("name", "Two lamps"), ("price", price), ("units:prd_live:", "2"), ("price:prd_live:", "38")];
+
+    let page = mira.get(FORM).await;
+    let asked = submit(&mut mira, &page, FORM, &typed("70")).await;
+    assert_page(&asked, 422, &["3 items for €146"]);
+    let asked = submit(&mut mira, &asked, FORM, &typed("7")).await;
+    assert_page(&asked, 422, &["3 items for €83"]);
+    assert_eq!(available(&shop, "drp_live").await, 37);
+
+    assert_page(&submit(&mut mira, &asked, FORM, &typed("7")).await, 303, &[]);
+    assert_eq!(available(&shop, "drp_live").await, 35);
+}
+
+#[tokio::test]
+async fn fresh_goods_of_an_open_drop_are_offered_and_leave_it() {
+    let shop = sample_shop().await;
+    shop.call("mira", "PATCH /v1/products/prd_live", json!({"fresh": true})).await;
+    let mut mira = Browser::signed_in(&shop, "mira").await;
+    assert_page(&mira.get(FORM).await, 200, &["name=\"units:prd_live:\"", "37 in"]);
+
+    sell(&shop, &mut mira, &[("units:prd_live:", "2"), ("price:prd_live:", "40")]).await;
+    assert_eq!(available(&shop, "drp_live").await, 35);
 }

@@ -32,6 +32,8 @@ use goods::{Chosen, Goods};
 pub const PATH: &str = "/studio/sell";
 /// How long a link works unless the seller chooses a day.
 const DEFAULT_DAYS: i32 = 7;
+/// The field with the units and the sum that the seller was asked about.
+const SEEN: &str = "seen";
 
 /// The fields of the form. A link can fill them in.
 struct Typed(Vec<(String, String)>);
@@ -43,9 +45,13 @@ impl Typed {
 
     fn set_default(&mut self, name: &str, value: &str) {
         if self.get(name).is_empty() {
-            self.0.retain(|(field, _)| field != name);
-            self.0.push((name.to_owned(), value.to_owned()));
+            self.set(name, value);
         }
+    }
+
+    fn set(&mut self, name: &str, value: &str) {
+        self.0.retain(|(field, _)| field != name);
+        self.0.push((name.to_owned(), value.to_owned()));
     }
 
     /// A name without a price says whom the chosen goods are for. It is no further item.
@@ -133,7 +139,7 @@ async fn zone(context: &RequestContext) -> Result<String, PageError> {
 
 pub async fn create(context: RequestContext, UploadForm { fields, .. }: UploadForm) -> Result<Page, PageError> {
     context.require_creator()?;
-    let typed = Typed(fields);
+    let mut typed = Typed(fields);
     let mut errors = FieldErrors::default();
 
     let chosen = goods::chosen(&context, &typed, &mut errors).await?;
@@ -148,6 +154,13 @@ pub async fn create(context: RequestContext, UploadForm { fields, .. }: UploadFo
         errors.add_general(text("link-sale-error-too-many").with("count", LINES_MAX));
     }
 
+    if errors.is_empty()
+        && !chosen.is_empty()
+        && let Some(product) = &new_product
+    {
+        ask_about_sum(&mut typed, product, &chosen, &mut errors);
+    }
+
     if errors.is_empty() {
         match publish(&context, &typed, &chosen, new_product, ends_at).await {
             Ok(id) => return Ok(Page::redirect(&format!("/studio/drops/{id}/share"))),
@@ -155,6 +168,27 @@ pub async fn create(context: RequestContext, UploadForm { fields, .. }: UploadFo
         }
     }
     render(&context, typed, errors).await
+}
+
+/// A name and a price beside chosen goods can mean a further item, or a label and a total for those goods. So this records
+/// a question, unless the seller has seen what the link then costs.
+fn ask_about_sum(typed: &mut Typed, product: &NewProduct, chosen: &[Chosen], errors: &mut FieldErrors) {
+    let mut units: u64 = 1;
+    let mut sum = product.price.clone();
+    for Chosen { item, .. } in chosen {
+        // The API refuses a drop with several currencies, and says so.
+        let Some(price) = item.price.as_ref().filter(|price| price.currency == sum.currency) else { return };
+        let quantity = item.stock.unwrap_or_default();
+        units += quantity;
+        sum.amount = sum.amount.saturating_add(price.amount.saturating_mul(quantity));
+    }
+
+    let seen = format!("{units} {}", sum.amount);
+    if typed.get(SEEN) != seen {
+        typed.set(SEEN, &seen);
+        let question = text("link-sale-further-item").with("name", product.name.as_str()).with("count", units);
+        errors.add_general(question.with("sum", format::money(&sum)));
+    }
 }
 
 /// Whether the seller taxes her parcels, and has said nothing about other orders. The API then asks for their rate.

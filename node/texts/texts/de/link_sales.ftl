@@ -26,6 +26,7 @@ link-sale-dearer-by = Link für { $amount } Aufpreis senden
 link-sale-difference = Der Käufer zahlt den Aufpreis und bekommt diesen Artikel. Die erste Bestellung bleibt, wie sie ist. Trag deshalb im Regal ein, dass ihr Artikel zurückkam.
 link-sale-difference-name = Aufpreis für { $item }
 link-sale-error-nothing = Gib einen Namen und einen Preis ein, oder wähle etwas von deinen Waren.
+link-sale-further-item = Mit „{ $name }“ als weiterem Artikel hat dieser Link { $count } Artikel für { $sum }. Wenn das stimmt, wähle noch einmal „Link erstellen“. Wenn der Name nur die gewählte Ware benennt, leere den Preis darunter.
 link-sale-error-name = Gib an, was diesen Preis kostet.
 link-sale-error-price = Gib einen Preis ein.
 link-sale-error-units = Ein Link kann höchstens { $count } Stück eines Artikels haben.

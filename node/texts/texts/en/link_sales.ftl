@@ -26,6 +26,7 @@ link-sale-dearer-by = Send a link to pay { $amount } more
 link-sale-difference = The buyer pays the difference and gets this item. The first order stays as it is, so record on your shelf that its item came back.
 link-sale-difference-name = Difference for { $item }
 link-sale-error-nothing = Enter a name and a price, or choose some of your goods.
+link-sale-further-item = With “{ $name }” as a further item, this link has { $count } items for { $sum }. If that is right, choose “Create link” again. If the name only labels the goods that you chose, empty the price below it.
 link-sale-error-name = Enter a name for what costs this price.
 link-sale-error-price = Enter a price.
 link-sale-error-units = One link can have at most { $count } of an item.

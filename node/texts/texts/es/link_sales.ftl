@@ -26,6 +26,7 @@ link-sale-dearer-by = Enviar un enlace para pagar { $amount } más
 link-sale-difference = El comprador paga la diferencia y recibe este artículo. El primer pedido no cambia, así que anota en tu estante que su artículo ha vuelto.
 link-sale-difference-name = Diferencia por { $item }
 link-sale-error-nothing = Escribe un nombre y un precio, o elige alguno de tus artículos.
+link-sale-further-item = Con «{ $name }» como artículo adicional, este enlace tiene { $count } artículos por { $sum }. Si es correcto, elige de nuevo «Crear enlace». Si el nombre solo describe lo que has elegido, vacía el precio de debajo.
 link-sale-error-name = Escribe el nombre de lo que tiene este precio.
 link-sale-error-price = Escribe un precio.
 link-sale-error-units = Un enlace admite como máximo { $count } unidades de un artículo.

@@ -26,6 +26,7 @@ link-sale-dearer-by = Envoyer un lien pour payer { $amount } de plus
 link-sale-difference = L'acheteur paie la différence et reçoit cet article. La première commande ne change pas : notez donc sur votre étagère que son article est revenu.
 link-sale-difference-name = Supplément pour { $item }
 link-sale-error-nothing = Saisissez un nom et un prix, ou choisissez parmi vos articles.
+link-sale-further-item = Avec « { $name } » comme article supplémentaire, ce lien compte { $count } articles pour { $sum }. Si c’est exact, choisissez à nouveau « Créer le lien ». Si le nom désigne seulement les articles choisis, videz le prix en dessous.
 link-sale-error-name = Saisissez le nom de ce qui coûte ce prix.
 link-sale-error-price = Saisissez un prix.
 link-sale-error-units = Un lien peut avoir au plus { $count } exemplaires d'un article.
