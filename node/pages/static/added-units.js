@@ -93,23 +93,6 @@
     });
   }
 
-  // This number belongs to another form, so *Save* would lose it and still report success.
-  for (const sold of all(".sold-elsewhere input")) {
-    sold.addEventListener("input", () => sold.setCustomValidity(""));
-    sold.nextElementSibling?.addEventListener("click", () => sold.setCustomValidity(""));
-    document.addEventListener(
-      "submit",
-      (event) => {
-        if (event.target === sold.form || sold.value === sold.defaultValue) return;
-        event.preventDefault();
-        event.stopImmediatePropagation();
-        sold.setCustomValidity(t("script-units-not-recorded"));
-        sold.reportValidity();
-      },
-      true,
-    );
-  }
-
   // The events that `items.js` makes do not bubble.
   document.addEventListener("input", update, true);
   update();

@@ -58,10 +58,6 @@ test("Save does not lose a number of sales elsewhere", async ({ page, nora }) =>
   await sold.fill("2");
 
   await page.getByRole("button", { name: "Save" }).click();
-  await expect(sold).toBeFocused();
-  await expect(sold).toHaveJSProperty("validationMessage", "To record these, choose “Sold elsewhere”.");
-
-  await page.getByRole("button", { name: "Sold elsewhere" }).click();
   await expect(page.getByText("Changes saved")).toBeVisible();
   expect((await nora("GET", `/v1/drops/${drop.id}`)).items[0].available).toBe(7);
 });

@@ -84,8 +84,11 @@ async function sellAndRerun(newVisitor, device) {
   await press(page.getByRole("link", { name: "Run again" }));
   await page.waitForURL(/drops\/new\?from=/);
   await press(button("Publish"));
+  // The first drop is still open, and loses its units.
+  await press(page.getByLabel("Yes, move them now"));
+  await press(button("Publish"));
   await page.waitForURL(CREATED);
-  expect({ presses: counts.presses, fields: counts.fields }).toEqual({ presses: 3, fields: 14 });
+  expect({ presses: counts.presses, fields: counts.fields }).toEqual({ presses: 5, fields: 14 });
   expect(idInUrl(page)).not.toBe(firstId);
   const [first, rerun] = [await readDrop(page, firstId), await readDrop(page, idInUrl(page))];
   const units = (drop) => drop.items.map(({ sku, stock }) => `${sku} ${stock}`);

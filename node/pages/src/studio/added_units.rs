@@ -17,7 +17,7 @@ use crate::serving::assets;
 
 /// The checkbox by which the seller says that she has made what she did not have.
 pub const MADE_MORE: &str = "made_more";
-/// The checkbox by which she lets units stop selling in their drops now, for entries or early access.
+/// The checkbox by which she lets units stop selling in their drops now, because the drop that gets them begins at once.
 pub const MOVE_NOW: &str = "move_now";
 
 /// What the seller has of an item, outside the drop that gets it.
@@ -177,6 +177,13 @@ impl AddedUnits {
         }
     }
 
+    /// Records an error if a drop that sells at once takes units out of others, unless the seller has allowed that.
+    pub fn check_move(&self, is_move_allowed: bool, errors: &mut FieldErrors) {
+        if self.takes_over && !is_move_allowed {
+            errors.add(MOVE_NOW, t("items-error-opens-now"));
+        }
+    }
+
     /// The question appears once the form was sent with more than she has.
     pub fn shown(mut self, answer: &str, errors: &FieldErrors) -> Self {
         self.is_answered = answer == self.yes();
@@ -184,7 +191,7 @@ impl AddedUnits {
         self
     }
 
-    /// The question about moving units now appears once the API has refused to let them wait.
+    /// The question about moving units now appears once the form was refused because they cannot wait.
     pub fn with_timing(mut self, may_wait: bool, is_move_allowed: bool, errors: &FieldErrors) -> Self {
         self.may_wait = may_wait;
         self.is_move_allowed = is_move_allowed;

@@ -30,7 +30,7 @@ async fn a_planned_drop_gets_what_is_left_when_it_opens() {
         assert!(!mira.get(&format!("/drops/{id}")).await.text.contains("17 available"));
 
         let typed = [("kind", "sold_elsewhere"), ("units", &sold.to_string())];
-        assert_eq!(mira.submit_form(ITEM, "/studio/products/prd_vase/shelf", &typed).await.location(), SAVED);
+        assert_eq!(mira.submit_form(ITEM, ITEM, &typed).await.location(), SAVED);
         shop.advance_to(&text_at(&next, "starts_at"));
 
         assert_eq!([available(&shop, "drp_kiln").await, available(&shop, &id).await], [0, left]);
@@ -70,6 +70,38 @@ async fn the_planner_asks_before_early_access_takes_units_at_once() {
     created_drop(&shop, &send(&mut mira, &asked, PLANNER, &[("move_now", "on")]).await).await;
     assert_eq!(available(&shop, "drp_kiln").await, 0);
     assert_eq!(made_and_on_shelf(&shop).await, json!([17, 0]));
+}
+
+#[tokio::test]
+async fn running_an_open_drop_again_at_once_asks_before_it_takes_the_units() {
+    let (shop, mut mira) = shop_with_vases(0).await;
+    add_kiln(&shop, 17, None).await;
+    let page = mira.get(&format!("{PLANNER}?from=drp_kiln")).await;
+    assert_has(&page.text, &["stop selling in <bdi>Kiln</bdi>"]);
+
+    let asked = send(&mut mira, &page, PLANNER, &[]).await;
+    assert_has(&asked.text, &["This drop opens at once", "Yes, move them now"]);
+    assert_eq!(available(&shop, "drp_kiln").await, 17);
+
+    created_drop(&shop, &send(&mut mira, &asked, PLANNER, &[("move_now", "on")]).await).await;
+    assert_eq!(available(&shop, "drp_kiln").await, 0);
+}
+
+#[tokio::test]
+async fn save_records_a_typed_sale_elsewhere_and_no_button_loses_what_was_typed() {
+    let (shop, mut mira) = shop_with_vases(0).await;
+    add_kiln(&shop, 9, None).await;
+    for (typed, left) in [(&[][..], 9), (&[("units", "2")], 7), (&[("kind", "sold_elsewhere")], 6)] {
+        let page = mira.get(ITEM).await;
+        assert_eq!(send(&mut mira, &page, ITEM, typed).await.location(), SAVED);
+        assert_eq!(available(&shop, "drp_kiln").await, left);
+    }
+
+    let page = mira.get(ITEM).await;
+    let refused = send(&mut mira, &page, ITEM, &[("units", "2"), ("row_units0", "4")]).await;
+    assert_has(&refused.text, &["Nothing was saved."]);
+    assert_eq!(value_of(&refused, ITEM, "units"), "2");
+    assert_eq!(available(&shop, "drp_kiln").await, 6);
 }
 
 #[tokio::test]

@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 
 use super::super::browser::Browser;
 use super::super::sample_shop::{add_drop, change_status, sample_shop};
-use super::{PLANNER, created_drop, send, stock_of, submit, value_of};
+use super::{PLANNER, created_drop, fill, send, stock_of, submit, value_of};
 
 const LEFT: &str = "/studio/drops/new?from=drp_kiln";
 const ROAST: &str = "/studio/drops/new?from=drp_roast";
@@ -58,7 +58,7 @@ async fn a_piece_that_was_put_into_another_drop_meanwhile_is_taken_over_only_aft
     let refused = send(&mut mira, &stale, PLANNER, &[]).await;
     assert_eq!(refused.status, StatusCode::UNPROCESSABLE_ENTITY);
     assert!(refused.text.contains("1 from another drop"), "{}", refused.text);
-    let rerun = created_drop(&shop, &send(&mut mira, &refused, PLANNER, &[]).await).await;
+    let rerun = created_drop(&shop, &fill(&mut mira, &refused, PLANNER, &[]).await).await;
     assert_eq!(stock_of(&rerun), json!([["Birch", 1], ["Cedar", 1]]));
     assert_eq!(shop.get("mira", "/v1/drops/drp_other").await["items"][0]["available"], 0);
 }

@@ -110,7 +110,7 @@ async fn a_new_drop_takes_over_what_is_free_in_an_open_one_even_if_that_sells_me
 
     let page = send(&mut mira, &stale, PLANNER, &[]).await;
     assert_has(&page.text, &["the quantity was lowered to 16"]);
-    let next = created_drop(&shop, &send(&mut mira, &page, PLANNER, &[]).await).await;
+    let next = created_drop(&shop, &fill(&mut mira, &page, PLANNER, &[]).await).await;
     assert_eq!(stock_of(&next), json!([["default", 16]]));
     assert_eq!(shop.get("mira", "/v1/drops/drp_kiln").await["items"][0]["available"], 0);
     assert_eq!(made_and_on_shelf(&shop).await, json!([17, 0]));
@@ -245,7 +245,7 @@ async fn an_item_on_the_board_is_sold_elsewhere_and_leads_to_its_orders() {
     assert_has(&mira.get("/studio/drops/drp_kiln?show=available").await.text, &[ITEM, "1 left"]);
     assert_has(&mira.get(ITEM).await.text, &["/studio/orders?drop=drp_kiln&#38;sku=default", "Refund for all"]);
 
-    let sold = mira.submit_form(ITEM, "/studio/products/prd_vase/shelf", &[("kind", "sold_elsewhere")]).await;
+    let sold = mira.submit_form(ITEM, ITEM, &[("kind", "sold_elsewhere")]).await;
     assert_eq!(sold.location(), SAVED, "{}", sold.text);
     assert!(!mira.get("/studio/drops/drp_kiln?show=available").await.text.contains(ITEM));
     assert!(!mira.get(ITEM).await.text.contains("Sold elsewhere"));

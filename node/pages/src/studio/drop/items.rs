@@ -27,6 +27,7 @@ use crate::studio::added_units::AddedUnits;
 use crate::studio::early_quantities;
 use crate::studio::field_errors::FieldErrors;
 use crate::studio::planner::add::{NewRows, NewRowsView};
+use crate::studio::shelf::change::{self as shelf_change, ShelfForm};
 use edits::{Changes, Edits};
 use table::{ItemParams, ItemTable, Listed};
 
@@ -90,6 +91,18 @@ pub async fn save(
     let mut edits = Edits::receive(&fields, &drop);
     let mut new_rows = NewRows::receive(&drop, &fields);
     let mut errors = FieldErrors::default();
+    if let Some(units) = &edits.sold_elsewhere
+        && let Some(item) = params.chosen_item(&listed)
+    {
+        // A lower quantity beside a sale could mean the same units, and one of two requests could fail alone.
+        if edits.has_changed_rows() {
+            errors.add_general(t("table-sale-alone"));
+            return render(&context, &listed, &params, &edits, &new_rows, &errors).await;
+        }
+        let variant = item.shelf_count.as_ref().and_then(|count| count.variant.as_deref());
+        let sale = ShelfForm::sale_from_drop(&drop.id, variant.unwrap_or_default(), units);
+        return shelf_change::record(&context, &item.details.product_id, &sale).await;
+    }
     if !is_open(&drop) {
         errors.add_general(t("table-closed"));
         return render(&context, &listed, &params, &edits, &new_rows, &errors).await;
@@ -155,7 +168,7 @@ async fn render(
     let may_wait = !listed.has_opened;
     let shown = |added: AddedUnits| added.shown(&edits.made_more, errors).with_timing(may_wait, edits.move_now, errors);
     if let Some(item) = params.chosen_item(listed) {
-        return single::render(context, drop, item, table, shown(added), errors);
+        return single::render(context, drop, item, table, shown(added), edits, errors);
     }
 
     let new_rows = if is_open(drop) { Some(new_rows.view(context, &mut added, errors).await?) } else { None };

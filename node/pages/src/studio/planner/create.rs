@@ -261,7 +261,11 @@ async fn publish(
             None => None,
         };
     let mut plan = plan(checker, product.as_ref());
-    checker.form.added_units().check(checker.form.get(Field::MadeMore), &mut checker.errors);
+    let added = checker.form.added_units();
+    added.check(checker.form.get(Field::MadeMore), &mut checker.errors);
+    if checker.errors.is_empty() && checker.form.sells_now() {
+        added.check_move(checker.form.has(Field::MoveNow), &mut checker.errors);
+    }
     if checker.errors.is_empty() {
         if let Some(original) = original {
             original.link(&mut plan.main);

@@ -184,6 +184,11 @@ impl PlanForm {
         self.is(Field::Start, "now") || !self.has(Field::Start) && !self.has(Field::Starts)
     }
 
+    /// Whether anybody can buy as soon as the form is saved.
+    pub fn sells_now(&self) -> bool {
+        self.opens_now() && !self.is(Field::Mode, "draw")
+    }
+
     /// Whether the drop has a cart, if that is not left to the number of its items.
     pub fn chosen_cart(&self) -> Option<bool> {
         self.has(Field::Cart).then(|| !self.is(Field::Cart, "off"))

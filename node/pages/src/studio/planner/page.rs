@@ -105,7 +105,7 @@ pub async fn render(
         currency,
         currencies: if has_currency { Vec::new() } else { currencies(currency) },
         items: items.with_cover(form.get(Field::Cover)),
-        added_units: form.shown_units(errors),
+        added_units: form.shown_units(true, errors),
         finder,
         preview,
         rerun: RerunNotice::load(context, form).await?,

@@ -123,7 +123,7 @@ pub async fn render(
         rows,
         carried: carried(&shown),
         asks_for_code,
-        added_units: shown.shown_units(errors),
+        added_units: shown.shown_units(!shown.opens_now(), errors),
         offers_cart: original.drop.items.len() > 1 && !original.drop.has_cart(),
         units,
         followers,

@@ -229,10 +229,10 @@ impl PlanForm {
         added
     }
 
-    /// What the page says and asks about the units.
-    pub fn shown_units(&self, errors: &FieldErrors) -> AddedUnits {
+    /// What the page says and asks about the units. They `may_wait` in their drops if the page allows a later opening.
+    pub fn shown_units(&self, may_wait: bool, errors: &FieldErrors) -> AddedUnits {
         let added = self.added_units().shown(self.get(Field::MadeMore), errors);
-        added.with_timing(true, self.has(Field::MoveNow), errors)
+        added.with_timing(may_wait, self.has(Field::MoveNow), errors)
     }
 }
 

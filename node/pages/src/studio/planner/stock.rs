@@ -74,7 +74,8 @@ impl Checker<'_> {
                 item.from_shelf = Some(at_hand);
             }
             item.take_over = supply.takes_over(added);
-            item.take_over_at_opening = item.take_over && !form.has(Field::MoveNow);
+            // Units that move at an opening leave the quantities of other planned drops as they are.
+            item.take_over_at_opening = item.take_over && (form.sells_now() || !form.has(Field::MoveNow));
         }
         stock.main.push(item);
     }

@@ -33,14 +33,30 @@ pub struct ShelfForm {
 }
 
 impl ShelfForm {
+    /// The sale that the page of a drop's item asks for.
+    pub fn sale_from_drop(drop_id: &str, variant: &str, units: &str) -> Self {
+        ShelfForm {
+            kind: ShelfChangeKind::SoldElsewhere,
+            variant: variant.to_owned(),
+            units: Some(units.to_owned()),
+            expected: None,
+            cancel_hold: None,
+            drop: Some(drop_id.to_owned()),
+            back: Some(format!("/studio/drops/{drop_id}")),
+        }
+    }
+
     fn return_url(&self) -> &str {
         let url = local_redirect(self.back.as_deref());
         if url.starts_with("/studio") { url } else { PATH }
     }
 
-    /// The shelf and a product's page confirm the change where it was made.
+    /// The change is confirmed where it was made.
     fn url_after_change(&self, product_id: &str) -> String {
         let url = self.return_url();
+        if self.drop.is_some() {
+            return format!("{url}?saved=1");
+        }
         if !url.starts_with(PATH) {
             return url.to_owned();
         }
@@ -70,15 +86,20 @@ pub async fn submit(
     Form(form): Form<ShelfForm>,
 ) -> Result<Page, PageError> {
     context.require_creator()?;
-    let Some(reason) = send(&context, &id, &form).await? else {
-        return Ok(Page::redirect(&form.url_after_change(&id)));
+    record(&context, &id, &form).await
+}
+
+/// Makes the change, or shows why it is refused.
+pub async fn record(context: &RequestContext, id: &str, form: &ShelfForm) -> Result<Page, PageError> {
+    let Some(reason) = send(context, id, form).await? else {
+        return Ok(Page::redirect(&form.url_after_change(id)));
     };
 
-    let product = context.api().get(op::ReadProduct::new(&id)).await?;
+    let product = context.api().get(op::ReadProduct::new(id)).await?;
     context.require_owner(&product.creator_id)?;
-    let shelves = super::load(&context, std::slice::from_ref(&product.id)).await?;
+    let shelves = super::load(context, std::slice::from_ref(&product.id)).await?;
     let row = ProductRow::new(&product, shelves.get(&product.id));
-    let page = RefusalPage { frame: context.frame(), row, sent: &form, reason };
+    let page = RefusalPage { frame: context.frame(), row, sent: form, reason };
     Page::render_with_status(StatusCode::UNPROCESSABLE_ENTITY, &page)
 }
 
@@ -88,7 +109,7 @@ async fn send(context: &RequestContext, product_id: &str, form: &ShelfForm) -> R
         return Ok(Some(Refusal { message: t("shelf-error-number").to_owned(), is_held: false }));
     };
     let drop_id = match form.kind {
-        ShelfChangeKind::CameBack => form.drop.as_deref().or(Some(ShelfChange::LAST_DROP)),
+        ShelfChangeKind::CameBack => Some(ShelfChange::LAST_DROP),
         ShelfChangeKind::SoldElsewhere => form.drop.as_deref(),
         _ => None,
     };

@@ -38,6 +38,8 @@ pub struct Edits {
     pub move_now: bool,
     /// Whether the seller still has the units that she takes off. Otherwise they are gone.
     pub to_shelf: bool,
+    /// How many units were sold elsewhere, as typed on the page of one item.
+    pub sold_elsewhere: Option<String>,
 }
 
 /// What the drop and its early access do not have yet.
@@ -93,7 +95,12 @@ impl Edits {
             made_more: values.get(MADE_MORE).copied().unwrap_or_default().to_owned(),
             move_now: values.contains_key(MOVE_NOW),
             to_shelf: values.contains_key("to_shelf"),
+            sold_elsewhere: sold_elsewhere(&values),
         }
+    }
+
+    pub fn has_changed_rows(&self) -> bool {
+        !self.by_sku.is_empty()
     }
 
     pub fn of(&self, sku: &str) -> Option<&Edit> {
@@ -147,6 +154,16 @@ impl Edits {
             errors.add_general(t("table-item-removed"));
         }
         changes
+    }
+}
+
+/// A typed number counts whichever button is pressed. Without one, *Sold elsewhere* stands for one unit.
+fn sold_elsewhere(values: &HashMap<&str, &str>) -> Option<String> {
+    let is_pressed = values.get("kind") == Some(&"sold_elsewhere");
+    match values.get("units").map_or("", |typed| typed.trim()) {
+        "" if is_pressed => Some("1".to_owned()),
+        "" | "0" if !is_pressed => None,
+        typed => Some(typed.to_owned()),
     }
 }
 

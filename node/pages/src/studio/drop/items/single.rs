@@ -3,6 +3,7 @@
 use askama::Template;
 use livedrop_proto::rest::models::Drop;
 
+use super::edits::Edits;
 use super::table::{ItemTable, ListedItem};
 use super::{BackLink, is_open, item_url};
 use crate::drop_page::TileShape;
@@ -22,14 +23,13 @@ struct ItemPage<'a> {
     image: String,
     photo_shape: TileShape,
     product_url: String,
-    shelf_variant: &'a str,
     can_be_sold_elsewhere: bool,
-    /// Where its row is sent. Absent once that cannot change.
-    action: Option<String>,
+    sold_elsewhere: &'a str,
+    action: String,
+    is_editable: bool,
     errors: &'a FieldErrors,
     table: ItemTable,
     added_units: AddedUnits,
-    drop_id: &'a str,
     has_sales: bool,
     orders_url: String,
     message_url: String,
@@ -42,6 +42,7 @@ pub fn render(
     item: &ListedItem,
     table: ItemTable,
     added_units: AddedUnits,
+    edits: &Edits,
     errors: &FieldErrors,
 ) -> Result<Page, PageError> {
     let sku = item.details.sku.as_str();
@@ -60,13 +61,13 @@ pub fn render(
         image: item.image_url(480),
         photo_shape: TileShape::of_pictures(context, item.details.picture_id.as_deref().into_iter()),
         product_url: format!("/studio/products/{}", item.details.product_id),
-        shelf_variant: count.and_then(|count| count.variant.as_deref()).unwrap_or_default(),
         can_be_sold_elsewhere: has_units,
-        action: is_editable.then(|| item_url(&drop.id, sku)),
+        sold_elsewhere: edits.sold_elsewhere.as_deref().unwrap_or_default(),
+        action: item_url(&drop.id, sku),
+        is_editable,
         errors,
         table,
         added_units,
-        drop_id: &drop.id,
         has_sales: item.counts.sold > 0,
         orders_url: about_item("/studio/orders"),
         message_url: about_item("/studio/messages"),
