@@ -243,7 +243,13 @@ impl Workshop {
     fn follow_shelf(&mut self, before: &View, drop: &DropView, good: &Good, action: ShelfAction) {
         match action {
             ShelfAction::SellElsewhere { .. } => self.count(good).gone += 1,
-            ShelfAction::TakeBack { .. } => self.take_back(before, good),
+            ShelfAction::TakeBack { in_studio } => {
+                self.take_back(before, good);
+                // The studio returns a unit to the drop that it has left, also to a planned one.
+                if in_studio {
+                    self.supplied.extend(before.items_of(good).iter().map(|(drop, _)| drop.family));
+                }
+            }
             ShelfAction::MakeMore { .. } => self.count(good).made += 1,
             ShelfAction::Count { units } => {
                 let found = i64::from(units) - self.on_shelf(before, good);

@@ -248,7 +248,11 @@ impl Actor<'_> {
         form.set("zone", "UTC");
         form.set("start", "now");
         form.set("starts", "");
-        let page = self.site.submit(seller, &form);
+        let mut page = self.site.submit(seller, &form);
+        if page.asks_to_move_units() {
+            form.set("move_now", "on");
+            page = self.site.submit(seller, &form);
+        }
         if page.refusal().is_some() {
             return Some(page);
         }

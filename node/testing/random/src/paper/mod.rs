@@ -21,12 +21,15 @@ use steps::Story;
 
 const SEEDS: Range<u64> = 1..7;
 const STORY_STEPS: usize = 50;
+/// The first state version with sales by link.
+const LINKS_VERSION: u32 = 9;
 
 /// Returns the first mismatch, with the story that leads to it.
 fn play(seed: u64, options: Options) -> Option<(Mismatch, String)> {
     let play = move || {
+        let has_links = options.state_version >= LINKS_VERSION;
         let site = Site::open_with(seed, options);
-        let mut story = Story::begin(&site, Rng::new(seed));
+        let mut story = Story::begin(&site, Rng::new(seed), has_links);
         for _ in 0..STORY_STEPS {
             if let Err(mismatch) = story.take_step() {
                 return Some((mismatch, search::numbered(&story.sentences)));

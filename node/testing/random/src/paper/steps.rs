@@ -1,7 +1,7 @@
 //! What happens in a story. Each step acts in the studio, and notes on paper what the seller expects of it.
 
 use super::ledger::{Good, Mismatch, Paper, PaperDrop, Parcel, Series, State, Units, compare};
-use super::studio::Studio;
+use super::studio::{Published, Studio};
 use crate::rng::Rng;
 use crate::site::Site;
 
@@ -11,11 +11,12 @@ pub struct Story<'a> {
     studio: Studio<'a>,
     rng: Rng,
     paper: Paper,
+    has_links: bool,
     pub sentences: Vec<String>,
 }
 
 impl<'a> Story<'a> {
-    pub fn begin(site: &'a Site, mut rng: Rng) -> Self {
+    pub fn begin(site: &'a Site, mut rng: Rng, has_links: bool) -> Self {
         let mut studio = Studio::new(site);
         let mut paper = Paper::default();
         let mut sentences = Vec::new();
@@ -26,13 +27,20 @@ impl<'a> Story<'a> {
 
             sentences.push(format!("She opens drop {} with {units:?}.", paper.drops.len()));
             let id = studio.begin_series(series, &units);
-            paper.drops.push(PaperDrop { id, series, state: State::Open, units });
+            paper.drops.push(PaperDrop {
+                id,
+                series,
+                state: State::Open,
+                opens_at: site.now(),
+                planned: units.clone(),
+                units,
+            });
         }
-        Story { studio, rng, paper, sentences }
+        Story { studio, rng, paper, has_links, sentences }
     }
 
     pub fn take_step(&mut self) -> Result<(), Mismatch> {
-        match self.rng.below(20) {
+        match self.rng.below(24) {
             0..=3 => self.run_again(Series::Wares)?,
             4..=5 => self.run_again(Series::Menu)?,
             6..=8 => self.sell(),
@@ -41,7 +49,9 @@ impl<'a> Story<'a> {
             13..=14 => self.take_return()?,
             15 => self.make_more(),
             16 => self.close(),
-            _ => self.wait_for_opening()?,
+            17..=18 => self.take_back_gone_unit(),
+            19..=20 => self.sell_by_link()?,
+            _ => self.wait_for_opening(),
         }
         self.compare_counts()
     }
@@ -90,17 +100,37 @@ impl<'a> Story<'a> {
             self.paper.batches.extend(units.iter().filter(|(_, quantity)| **quantity > 0));
         }
 
+        // The drops are then ordered by their age, without ties.
+        self.studio.site.advance(1);
         let opens_at = self.rng.chance(70).then(|| self.free_minute());
         let index = self.paper.drops.len();
         let when = opens_at.map_or("now".to_owned(), |at| format!("in {} s", at - self.studio.site.now()));
         self.sentences.push(format!("She publishes drop {index} with {units:?}, to open {when}."));
 
-        let id = self.studio.publish(form, series, &units, opens_at);
-        let state = State::Planned { opens_at: opens_at.unwrap_or_default() };
-        self.paper.drops.push(PaperDrop { id, series, state, units });
-        if opens_at.is_none() {
-            self.open(index)?;
+        let Published { id, was_asked } = self.studio.publish(form, series, &units, opens_at);
+        let mut put_aside = units.clone();
+        if series == Series::Wares {
+            for (good, units) in &mut put_aside {
+                *units = self.paper.on_shelf(good).min(*units);
+            }
         }
+        self.paper.drops.push(PaperDrop {
+            id,
+            series,
+            state: State::Planned,
+            opens_at: opens_at.unwrap_or(self.studio.site.now()),
+            planned: units,
+            units: put_aside,
+        });
+        if opens_at.is_some() {
+            return Ok(());
+        }
+
+        // Unless she was asked, she expects her open drops to keep all that they have.
+        if !was_asked {
+            self.compare_counts()?;
+        }
+        self.open(index);
         Ok(())
     }
 
@@ -113,37 +143,57 @@ impl<'a> Story<'a> {
         time
     }
 
-    fn wait_for_opening(&mut self) -> Result<(), Mismatch> {
-        let Some((opens_at, index)) = self.paper.planned_drops().first().copied() else { return Ok(()) };
+    fn wait_for_opening(&mut self) {
+        let Some((opens_at, index)) = self.paper.planned_drops().first().copied() else { return };
         self.sentences.push(format!("Drop {index} opens."));
         self.studio.wait_until(opens_at);
-        self.open(index)
+        self.open(index);
     }
 
-    /// A drop opens with what she has planned, as far as she still has it. Other drops give up no more than it gets.
-    fn open(&mut self, index: usize) -> Result<(), Mismatch> {
-        for (good, has) in self.paper.has.clone() {
-            let Some(planned) = self.paper.drops[index].units.get_mut(good) else { continue };
-            *planned = has.min(*planned);
-            let most_given_up = *planned;
-
-            let before = self.paper.on_sale(good);
-            self.copy_counts(good);
-            let after = self.paper.on_sale(good);
-            compare("The older drops", good, after, after.clamp(before.saturating_sub(most_given_up), before))?;
+    /// A drop opens with what she has planned, as far as her shelf and then her other drops still have it.
+    fn open(&mut self, index: usize) {
+        for (good, planned) in self.paper.drops[index].planned.clone() {
+            let missing = planned - self.paper.drops[index].units[good];
+            let from_shelf = self.paper.on_shelf(good).min(missing);
+            let given = self.paper.take_from_drops(good, missing - from_shelf, Some(index));
+            let from_drops: u64 = given.iter().map(|(_, units)| units).sum();
+            self.paper.change_on_sale(index, good, (from_shelf + from_drops) as i64);
         }
         self.paper.drops[index].state = State::Open;
-        Ok(())
     }
 
-    /// Where the shop may choose among her open drops, she copies its numbers. Their sum is still checked.
-    fn copy_counts(&mut self, good: Good) {
-        for index in self.paper.open_drops() {
+    fn sell_by_link(&mut self) -> Result<(), Mismatch> {
+        if !self.has_links {
+            return Ok(());
+        }
+
+        let series = self.rng.one_of(&[Series::Wares, Series::Menu]);
+        let good = self.rng.one_of(&series.goods());
+        let free = self.paper.has.get(good).copied().unwrap_or(self.paper.on_sale(good));
+        compare("Sell by link", good, self.studio.offered_by_link(good), free)?;
+        if free == 0 {
+            return Ok(());
+        }
+
+        let units = 1 + self.rng.below(free.min(3) as usize) as u64;
+        let id = self.studio.create_link(good, units);
+        if self.rng.chance(30) {
+            self.sentences.push(format!("She offers {units} {good} by link, and ends it unpaid."));
+            self.studio.close(&id, "end");
+            return Ok(());
+        }
+
+        self.sentences.push(format!("She sells {units} {good} by link."));
+        self.studio.buy_by_link(&id, units);
+        let from_drops = units.saturating_sub(self.paper.on_shelf(good));
+        for (index, given) in self.paper.take_from_drops(good, from_drops, None) {
             let drop = &mut self.paper.drops[index];
-            if let Some(units) = drop.units.get_mut(good) {
-                *units = self.studio.on_sale(&drop.id, good);
+            if drop.state == State::Planned {
+                *drop.planned.entry(good).or_default() -= given;
             }
         }
+        self.paper.change_owned(good, -(units as i64));
+        Ok(())
     }
 
     fn sell(&mut self) {
@@ -163,9 +213,7 @@ impl<'a> Story<'a> {
         let units = 1 + self.rng.below(on_sale.min(4) as usize) as u64;
         self.sentences.push(format!("She sells {units} {good} of drop {drop} elsewhere."));
         self.studio.sell_elsewhere(&self.paper.drops[drop].id, good, units);
-
-        self.paper.change_on_sale(drop, good, -(units as i64));
-        self.paper.change_owned(good, -(units as i64));
+        self.paper.lose(drop, good, units);
     }
 
     fn correct_count(&mut self) {
@@ -177,29 +225,52 @@ impl<'a> Story<'a> {
         let PaperDrop { id, series, .. } = &self.paper.drops[drop];
         self.studio.type_left(id, *series, good, on_sale - fewer, keeps_them);
 
-        self.paper.change_on_sale(drop, good, -(fewer as i64));
-        if !keeps_them {
-            self.paper.change_owned(good, -(fewer as i64));
+        if keeps_them {
+            self.paper.change_on_sale(drop, good, -(fewer as i64));
+        } else {
+            self.paper.lose(drop, good, fewer);
+        }
+    }
+
+    fn take_back_gone_unit(&mut self) {
+        let good = self.rng.one_of(&Series::Wares.goods());
+        let Some(origin) = self.paper.gone.entry(good).or_default().pop() else { return };
+        self.sentences.push(format!("1 {good} that was gone comes back."));
+        self.press_came_back(good, origin);
+    }
+
+    /// She expects the unit in this drop, or else on her shelf. What a drop that is over has is on the shelf too.
+    fn press_came_back(&mut self, good: Good, drop: Option<usize>) {
+        self.studio.tell_shelf(good, "came_back");
+        self.paper.change_owned(good, 1);
+        if let Some(drop) = drop {
+            self.paper.change_on_sale(drop, good, 1);
         }
     }
 
     fn take_return(&mut self) -> Result<(), Mismatch> {
         let Some(position) = self.rng.any(0..self.paper.parcels.len()) else { return Ok(()) };
+        let selling_drop = self.paper.newest_selling_drop(self.paper.parcels[position].good);
         let Parcel { order_id, drop, good } = self.paper.parcels.remove(position);
-        self.paper.change_owned(good, 1);
 
         if self.rng.chance(50) {
             self.sentences.push(format!("1 {good} of drop {drop} is returned, and she refunds it."));
-            self.studio.refund_return(&order_id);
+            self.studio.refund_return(&order_id, false);
+            self.paper.change_owned(good, 1);
             self.paper.change_on_sale(drop, good, 1);
             return Ok(());
         }
 
+        // The button undoes her last sale elsewhere, if there is one. That unit is still away, but its place is taken.
         self.sentences.push(format!("1 {good} of drop {drop} is returned. She presses Came back, and refunds it."));
-        self.studio.tell_shelf(good, "came_back");
-        compare("After Came back, the shop", good, self.studio.counted(good), self.paper.has[good])?;
-        self.copy_counts(good);
-        self.studio.refund_return(&order_id);
+        let gone = self.paper.gone.entry(good).or_default();
+        let origin = gone.pop();
+        if origin.is_some() {
+            gone.insert(0, None);
+        }
+        self.press_came_back(good, origin.unwrap_or(selling_drop));
+        self.compare_counts()?;
+        self.studio.refund_return(&order_id, true);
         Ok(())
     }
 

@@ -9,12 +9,19 @@ use serde_json::{Value, json};
 
 use super::ledger::{Good, Series, Units};
 use crate::people::Person;
-use crate::site::html::Form;
+use crate::site::html::{Form, attribute, elements};
 use crate::site::{Response, Site, fail, time_text};
 
 const SELLER: Person = Person::Sam;
 const BUYER: Person = Person::Dee;
 const PLANNER: &str = "/studio/drops/new";
+const LINK_FORM: &str = "/studio/sell";
+
+pub struct Published {
+    pub id: String,
+    /// Whether she had to allow that units leave her other drops.
+    pub was_asked: bool,
+}
 
 pub struct Studio<'a> {
     pub site: &'a Site,
@@ -60,8 +67,7 @@ impl<'a> Studio<'a> {
         (form, units)
     }
 
-    /// Returns the id of the new drop.
-    pub fn publish(&self, mut form: Form, series: Series, units: &Units, opens_at: Option<i64>) -> String {
+    pub fn publish(&self, mut form: Form, series: Series, units: &Units, opens_at: Option<i64>) -> Published {
         for (row, good) in series.goods().into_iter().enumerate() {
             form.set(&format!("item_units{row}"), &units[good].to_string());
         }
@@ -70,9 +76,43 @@ impl<'a> Studio<'a> {
         form.set("start", if opens_at.is_some() { "later" } else { "now" });
         form.set("starts", opening.get(.."2026-11-17T18:00".len()).unwrap_or_default());
 
-        let page = self.site.submit(SELLER, &form);
-        let id = page.path.split(['/', '?']).find(|part| part.starts_with("drp_"));
-        id.unwrap_or_else(|| fail(format!("The planner refuses: {}", words_of(&page)))).to_owned()
+        let mut page = self.site.submit(SELLER, &form);
+        let was_asked = page.asks_to_move_units();
+        if was_asked {
+            form.set("move_now", "on");
+            page = self.site.submit(SELLER, &form);
+        }
+        Published { id: created_id(&page), was_asked }
+    }
+
+    /// The most units that "Sell by link" takes. A single one has a checkbox.
+    pub fn offered_by_link(&self, good: Good) -> u64 {
+        let page = self.site.open_page(SELLER, LINK_FORM);
+        let name = Some(self.link_field(good));
+        let input = elements(&page.text, "<input", ">").find(|input| attribute(input, "name") == name);
+        input.map_or(0, |input| attribute(input, "max").and_then(|most| most.parse().ok()).unwrap_or(1))
+    }
+
+    /// Returns the id of the link's drop.
+    pub fn create_link(&self, good: Good, units: u64) -> String {
+        let mut form = self.form(LINK_FORM, LINK_FORM);
+        form.set(&self.link_field(good), &units.to_string());
+        created_id(&self.site.submit(SELLER, &form))
+    }
+
+    fn link_field(&self, good: Good) -> String {
+        format!("units:{}:", self.product_ids[good])
+    }
+
+    pub fn buy_by_link(&self, drop_id: &str, units: u64) {
+        let order = json!({"drop_id": drop_id, "quantity": units});
+        self.pay(&self.site.call(BUYER, "POST /v1/orders", order).json());
+    }
+
+    fn pay(&self, order: &Order) {
+        let pay = format!("POST /v1/orders/{}/pay?expected_amount={}", order.id, order.amount.amount);
+        self.site.call(BUYER, &pay, json!({"payment_method": "pm_card_ok"})).expect_success();
+        self.site.finish_payments();
     }
 
     /// Presses "End drop" or "Cancel drop".
@@ -82,7 +122,8 @@ impl<'a> Studio<'a> {
     }
 
     pub fn sell_elsewhere(&self, drop_id: &str, good: Good, units: u64) {
-        let mut form = self.form(&item_page(drop_id, good), &self.shelf_action(good));
+        let path = item_page(drop_id, good);
+        let mut form = self.form(&path, &path);
         form.set("kind", "sold_elsewhere");
         form.set("units", &units.to_string());
         self.site.submit(SELLER, &form);
@@ -99,20 +140,12 @@ impl<'a> Studio<'a> {
         self.site.submit(SELLER, &form);
     }
 
-    /// Presses a button of a product on the page "Shelf". If the page asks her to check the count, she confirms it first.
+    /// Presses a button of a product on the page "Shelf".
     pub fn tell_shelf(&self, good: Good, kind: &str) {
-        let action = self.shelf_action(good);
+        let action = format!("/studio/products/{}/shelf", self.product_ids[good]);
         let mut form = self.form("/studio/products", &action);
-        if value_of(&form, "kind") == "counted" {
-            self.site.submit(SELLER, &form);
-            form = self.form("/studio/products", &action);
-        }
         form.set("kind", kind);
         self.site.submit(SELLER, &form);
-    }
-
-    fn shelf_action(&self, good: Good) -> String {
-        format!("/studio/products/{}/shelf", self.product_ids[good])
     }
 
     /// The buyer orders one unit, and the seller ships it. Returns the id of the order.
@@ -123,20 +156,21 @@ impl<'a> Studio<'a> {
 
         let address =
             json!({"name": "Dee", "line1": "Am Markt 1", "postal_code": "10115", "city": "Berlin", "country": "DE"});
-        let total = site.call(BUYER, &format!("PUT /v1/orders/{id}/address"), address).json::<Order>().amount.amount;
-        let pay = format!("POST /v1/orders/{id}/pay?expected_amount={total}");
-        site.call(BUYER, &pay, json!({"payment_method": "pm_card_ok"})).expect_success();
-        site.finish_payments();
+        self.pay(&site.call(BUYER, &format!("PUT /v1/orders/{id}/address"), address).json());
 
         site.call(SELLER, &format!("POST /v1/orders/{id}/shipments"), json!({"carrier": "DHL"})).expect_success();
         id
     }
 
-    /// Refunds everything, and ticks "Can be sold again".
-    pub fn refund_return(&self, order_id: &str) {
+    /// Refunds everything, to be sold again. If the page asks, she says whether she has pressed "Came back" for it.
+    pub fn refund_return(&self, order_id: &str, came_back: bool) {
         let action = format!("/studio/orders/{order_id}/refund");
-        let mut form = self.form(&format!("{action}/review?what=all"), &action);
-        form.set("returned", "on");
+        let review = format!("{action}/review?what=all");
+        let is_asked = self.site.open_page(SELLER, &review).text.contains("value=\"same\"");
+        let answer = if came_back { "same" } else { "other" };
+
+        let mut form = self.form(&review, &action);
+        form.set("returned", if is_asked { answer } else { "on" });
         self.site.submit(SELLER, &form);
         self.site.finish_payments();
     }
@@ -159,6 +193,11 @@ impl<'a> Studio<'a> {
         let shelves: Shelves = self.site.call(SELLER, &path, Value::Null).json();
         shelves.items.iter().map(|shelf| shelf.total(|count| count.on_shelf + count.in_drops())).sum()
     }
+}
+
+fn created_id(page: &Response) -> String {
+    let id = page.path.split(['/', '?']).find(|part| part.starts_with("drp_"));
+    id.unwrap_or_else(|| fail(format!("The studio refuses: {}", words_of(page)))).to_owned()
 }
 
 fn item_page(drop_id: &str, good: Good) -> String {

@@ -101,7 +101,8 @@ fn return_goes_on_sale(moment: &Moment, findings: &mut Vec<Finding>) {
         return;
     };
     let items = moment.before.items_of(&good);
-    let is_open = items.iter().all(|(drop, item)| item.sold == 0 || !drop.is_over());
+    // A link was made for one sale, so its buyer must not be offered what she has returned.
+    let is_open = items.iter().all(|(drop, item)| item.sold == 0 || !(drop.is_over() || drop.is_unlisted()));
     let may_sell = moment.memory.taken_down.is_empty()
         && moment.memory.restricted.is_empty()
         && !moment.memory.workshop.is_fresh(moment.before, &good);

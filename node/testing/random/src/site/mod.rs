@@ -223,6 +223,11 @@ impl Site {
 }
 
 impl Response {
+    /// Whether the planner asks before a drop that sells at once takes units out of others.
+    pub fn asks_to_move_units(&self) -> bool {
+        self.text.contains("This drop opens at once")
+    }
+
     /// The code of the problem, if the API has refused the request.
     pub fn refusal(&self) -> Option<String> {
         if self.status.is_success() {
