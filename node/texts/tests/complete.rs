@@ -1,7 +1,9 @@
-//! Each language says all that English says, with the same variables and the same markup.
+//! Each language says all that English says, with the same variables and the same markup, and has the labels
+//! that the guides name.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
+use std::path::Path;
 
 use fluent_syntax::ast::{CallArguments, Entry, Expression, InlineExpression, Pattern, PatternElement};
 use fluent_syntax::parser::parse;
@@ -123,4 +125,42 @@ fn every_language_says_everything() {
         }
     }
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
+
+/// The content of all files under a folder.
+fn content_of(folder: &Path) -> String {
+    let mut content = String::new();
+    for entry in fs::read_dir(folder).expect("the folder exists") {
+        let path = entry.expect("the folder can be read").path();
+        content += &if path.is_dir() { content_of(&path) } else { fs::read_to_string(path).unwrap_or_default() };
+    }
+    content
+}
+
+/// The guides write what is on the screen in italics. They leave out a label's colon, or its addition in brackets.
+#[test]
+fn every_button_that_a_guide_names_exists_in_every_language() {
+    let guides = content_of(Path::new("../../docs/help")).replace("**", "").replace("*italics*", "");
+    let guides = guides.split_whitespace().collect::<Vec<_>>().join(" ");
+    let names: BTreeSet<&str> = guides.split('*').skip(1).step_by(2).collect();
+    assert!(names.contains("Came back"), "{names:?}");
+
+    let code = ["../pages/src", "../pages/templates", "../pages/static"].map(Path::new).map(content_of).concat();
+    let english = read("en");
+    let translations = ["de", "fr", "es"].map(read);
+
+    let mut missing = Vec::new();
+    for name in names {
+        let exists = english.iter().any(|(key, text)| {
+            let Some(rest) = text.words.strip_prefix(name) else { return false };
+            let (_, id) = key;
+            (matches!(rest, "" | ":") || rest.starts_with(" ("))
+                && code.contains(&format!("\"{id}\""))
+                && translations.iter().all(|texts| texts.contains_key(key))
+        });
+        if !exists {
+            missing.push(name);
+        }
+    }
+    assert!(missing.is_empty(), "no page has these labels of docs/help: {missing:?}");
 }
