@@ -445,6 +445,10 @@ features! {
     /// An email whose result is lost is sent again, and news that the relay defers moves to the mail queue. Failed emails
     /// have an index, and a deferred or failed one can be made due.
     MailAtLeastOnce = 10,
+
+    /// A unit that comes back returns to the drop that it left, and a refund says whether its return was recorded before.
+    /// The fresh goods of a planned drop cannot be taken over.
+    StatedReturns = 10,
 }
 
 impl Feature {
