@@ -64,6 +64,7 @@ mod studio;
 mod studio_orders;
 mod styles;
 mod takedowns;
+mod undelivered_mail;
 mod unlisted;
 mod variants_and_free_items;
 mod waiting_room;
