@@ -128,6 +128,7 @@ fn payment(stage: Stage) -> Payment {
 
 fn payment_with_refund(attempt: u32) -> Payment {
     let refund = Refund {
+        came_back: None,
         number: 1,
         amount: 500,
         restock: false,
