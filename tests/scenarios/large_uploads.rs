@@ -58,7 +58,7 @@ fn uploads() -> Vec<Upload> {
         table("one cell to escape", "/studio/followers", fill("email\n", b"&", "")),
         table("many fields", IMPORT, fill("", part, "")),
         table("no UTF-8", "/studio/products/new", fill("", b"\xff", "")),
-        file("an unclear encoding", "/studio/tables/products", fill("name;price;a\n", &unclear, "")),
+        file("another encoding", "/studio/tables/products", fill("name;price;a\n", &unclear, "")),
         file("no picture", "/studio/pictures", fill("", b"a", "")),
     ]
 }

@@ -3,7 +3,7 @@
 use std::path::{Path, PathBuf};
 
 use clap::Args;
-use livedrop_proto::input::file::{Defaults, ListKind, ProductPlan};
+use livedrop_proto::input::file::{ListKind, PlanOptions, ProductPlan};
 use livedrop_proto::input::format_variants;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::models::Product;
@@ -32,6 +32,9 @@ pub struct ImportProductsArgs {
     /// Also update existing products; without this they are left unchanged
     #[arg(long)]
     update: bool,
+    /// Give existing products the quantities of the file; without this they keep their counts on the shelf
+    #[arg(long)]
+    replace_counts: bool,
     /// Import new products as drafts, whatever the file says
     #[arg(long)]
     draft: bool,
@@ -52,11 +55,14 @@ struct ImportSummary {
     different: u64,
     /// They exist and are the same.
     already: u64,
+    /// The counts that were replaced, if that was asked for.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    counted: Option<u64>,
 }
 
 pub async fn import(
     context: &Context,
-    ImportProductsArgs { file, reading, currency, update, draft }: ImportProductsArgs,
+    ImportProductsArgs { file, reading, currency, update, replace_counts, draft }: ImportProductsArgs,
 ) -> Result<Exit, CommandError> {
     let list = list_file::open(&file, &reading, ListKind::Products)?;
     let currency = match currency {
@@ -72,24 +78,33 @@ pub async fn import(
     if let Some(question) = currency.as_deref().and_then(|currency| list.currency_question(currency)) {
         print_note(&format!("{question} with --currency"));
     }
-    if reading.dry_run {
-        return list_file::dry_run(context, &list, ListKind::Products, Defaults::currency(currency.as_deref()));
-    }
-    if currency.is_none() && !list.names_currencies() {
+    if currency.is_none() && !list.names_currencies() && !reading.dry_run {
         let why = "the file does not name a currency";
         let advice = "add --currency, for example --currency EUR";
         return Err(CommandError::new(Exit::Usage, "the prices cannot be read", why, advice));
     }
     let entries = list.catalog(currency.as_deref());
-    let plan = ProductPlan::new(&entries, &own_products(context, false).await?, update, draft);
-    let progress = Progress::new(plan.items.len());
+    let existing = match own_products(context).await {
+        Err(_) if reading.dry_run => {
+            print_note("your products cannot be listed, so every row is shown as a new product");
+            Vec::new()
+        }
+        listed => listed?,
+    };
+    let plan = ProductPlan::with_options(&entries, &existing, PlanOptions { update, as_drafts: draft, replace_counts });
+    if reading.dry_run {
+        return list_file::print_preview(context, &list, ListKind::Products, plan.preview(&entries));
+    }
+
+    let total = plan.items.len() + plan.counts.len();
+    let progress = Progress::new(total);
     plan.invalid.iter().for_each(|(place, why)| progress.leave_out(*place, why));
-    for entry in &entries {
-        let notes = entry.result.iter().flat_map(|listed| &listed.notes);
-        notes.for_each(|note| progress.note(entry.location, &note.to_string()));
+    for row in plan.preview(&entries) {
+        row.notes.iter().for_each(|note| progress.note(row.location, &note.to_string()));
     }
     let mut sum = ImportSummary { different: plan.different, already: plan.already, ..ImportSummary::default() };
     let mut sent = 0;
+    let mut counted = 0;
     for items in plan.batches() {
         let batch = ProductBatch::builder().items(items.iter().map(|(_, item)| item.clone()).collect()).build();
         let (what, key) = (format!("the products from {} on cannot be imported", items[0].0), IdempotencyKey::random());
@@ -100,19 +115,24 @@ pub async fn import(
         }
         sum.added += done.created;
         sum.changed += done.changed;
+        counted += done.counted;
         sent += items.len();
-        progress.advance(sent, format!("{} added, {} changed of {}", sum.added, sum.changed, plan.items.len()));
+        progress.advance(sent, format!("{} added, {} changed of {total}", sum.added, sum.changed));
     }
     let exit = progress.finish();
     if sum.different > 0 {
         print_note("Existing products that differ from the file were not changed; use --update to change them");
     }
-    let fields = vec![
+    let mut fields = vec![
         ("added", sum.added.to_string()),
         ("changed", sum.changed.to_string()),
         ("different", sum.different.to_string()),
         ("already", sum.already.to_string()),
     ];
+    if replace_counts {
+        sum.counted = Some(counted);
+        fields.push(("counted", counted.to_string()));
+    }
     context.output.record(&sum, fields)?;
     Ok(exit)
 }
@@ -125,13 +145,13 @@ async fn usual_currency(context: &Context) -> Result<Option<String>, CommandErro
     Ok(page.items.pop().map(|product| product.price.currency))
 }
 
-/// The account's products and drafts, newest first.
-async fn own_products(context: &Context, with_counts: bool) -> Result<Vec<Product>, CommandError> {
+/// The account's products and drafts with their counts, newest first.
+async fn own_products(context: &Context) -> Result<Vec<Product>, CommandError> {
     let mut all = Vec::new();
     let mut cursor = None;
     loop {
         let query = ListOwnProducts::builder().limit(100).maybe_cursor(cursor).consistency(Consistency::Linearizable);
-        let query = query.maybe_units(with_counts.then_some(true)).build();
+        let query = query.units(true).build();
         let what = "your products cannot be listed";
         let page = context.signed_in(what, async |client| client.sales().own_products(&query).await).await?;
         all.extend(page.items);
@@ -143,7 +163,7 @@ async fn own_products(context: &Context, with_counts: bool) -> Result<Vec<Produc
 }
 
 pub async fn export(context: &Context, ExportProductsArgs { file }: ExportProductsArgs) -> Result<Exit, CommandError> {
-    let products = own_products(context, true).await?;
+    let products = own_products(context).await?;
     let text = match context.output.0 {
         options::Format::Json => serde_json::to_string_pretty(&products).expect("the output can be serialized") + "\n",
         options::Format::Table => table(&products),

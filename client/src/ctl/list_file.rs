@@ -60,14 +60,10 @@ pub fn open(path: &Path, args: &ListArgs, kind: ListKind) -> Result<ImportFile, 
         CommandError::new(Exit::Usage, what, why, advice)
     };
     let bytes = bytes.map_err(|error| unreadable(error.to_string()))?;
-    let languages = languages();
-    let hint = EncodingHint { name: args.encoding.as_deref(), languages: languages.as_deref() };
+    let hint = EncodingHint { name: args.encoding.as_deref() };
     let options = ReadOptions { hint, sheet: args.sheet.as_deref(), is_upload: false };
     let list = ImportFile::read_list_with(bytes, options, kind, &args.column);
     let list = list.map_err(|why| unreadable(why.to_string()))?;
-    if let Some(guessed) = list.guessed_encoding() {
-        print_note(&format!("{name} is not Unicode and is read as {guessed}; --encoding names another one"));
-    }
     if let Some(sheet) = list.sheet() {
         sheet.notes().iter().for_each(|note| print_note(&note.to_string()));
         if sheet.others().next().is_some() {
@@ -86,12 +82,6 @@ pub fn open(path: &Path, args: &ListArgs, kind: ListKind) -> Result<ImportFile, 
     Ok(list)
 }
 
-/// The language of this terminal, as in `cs_CZ.UTF-8`.
-fn languages() -> Option<String> {
-    let mut set = ["LC_ALL", "LC_CTYPE", "LANG"].into_iter().filter_map(|name| std::env::var(name).ok());
-    set.find(|language| !language.is_empty())
-}
-
 fn print_columns(columns: &[Column], kind: ListKind) {
     let read = columns.iter().filter_map(|column| Some(format!("{}={}", column.heading, column.field?)));
     let read: Vec<String> = read.collect();
@@ -107,8 +97,17 @@ fn print_columns(columns: &[Column], kind: ListKind) {
 
 /// Prints every row as it is understood. The exit code says whether some are invalid.
 pub fn dry_run(context: &Context, list: &ImportFile, kind: ListKind, defaults: Defaults) -> Result<Exit, CommandError> {
+    print_preview(context, list, kind, list.preview(kind, defaults))
+}
+
+pub fn print_preview(
+    context: &Context,
+    list: &ImportFile,
+    kind: ListKind,
+    preview: impl Iterator<Item = PreviewRow>,
+) -> Result<Exit, CommandError> {
     let (mut rows, mut documents, mut counts) = (Vec::new(), Vec::new(), [0_u64; 3]);
-    for PreviewRow { location, result, notes, .. } in list.preview(kind, defaults) {
+    for PreviewRow { location, result, notes, .. } in preview {
         let mut notes: Vec<String> = notes.iter().map(ToString::to_string).collect();
         let (index, outcome) = match &result {
             Ok(_) => (0, "import"),
@@ -126,7 +125,12 @@ pub fn dry_run(context: &Context, list: &ImportFile, kind: ListKind, defaults: D
     let mut document = json!({ "columns": columns, "rows": documents });
     if let Some(sheet) = list.sheet() {
         let others: Vec<&str> = sheet.others().collect();
-        document["sheet"] = json!({ "name": sheet.name, "others": others, "hidden_rows": sheet.hidden_rows });
+        document["sheet"] = json!({
+            "name": sheet.name,
+            "others": others,
+            "hidden_rows": sheet.hidden_rows,
+            "hidden_columns": sheet.hidden_columns,
+        });
     }
     context.output.list(&document, &["PLACE", "RESULT", "READ AS", "NOTES"], rows)?;
     let [ready, skipped, invalid] = counts;

@@ -489,7 +489,7 @@ async fn account_imports_read_excel_files_and_report_invalid_lines() {
     let text = text.replace("Reserved", &"Long".repeat(60));
     // Latin-1, as Windows writes it in western countries.
     std::fs::write(&file, text.chars().map(|letter| letter as u8).collect::<Vec<_>>()).unwrap();
-    let line = format!("account import {} --token operator -o json", file.display());
+    let line = format!("account import {} --encoding latin1 --token operator -o json", file.display());
     for (added, taken) in [(2, 0), (0, 2)] {
         let ended = shell.run(&line).await;
         assert_eq!(ended.code, 2, "some entries are invalid: {}", ended.stderr);
@@ -503,25 +503,39 @@ async fn account_imports_read_excel_files_and_report_invalid_lines() {
 }
 
 #[tokio::test]
-async fn the_encoding_of_an_import_is_known_by_the_language_or_asked_for() {
+async fn an_import_that_is_not_utf_8_needs_the_name_of_its_encoding() {
     let cluster = Cluster::selling(1, 1).await;
     let shell = cluster.shell();
     let file = shell.file("people.csv", "");
     // `Dvořák`, as a Czech Windows writes it.
     std::fs::write(&file, b"name;email\r\nDvo\xf8\xe1k;dvorak@example.com\r\n").unwrap();
-    let import = async |language: &str, encoding: &str| {
-        let line = format!("account import {} --token operator {encoding}", file.display());
-        let output = shell.command(&line).env("LC_ALL", language).output().await.unwrap();
-        (output.status.code(), String::from_utf8(output.stderr).unwrap())
-    };
-    let (code, why) = import("C.UTF-8", "").await;
-    assert!(code == Some(2) && why.contains("Dvořák (windows-1250)") && why.contains("`--encoding`"), "{why}");
+    let line = format!("account import {} --token operator", file.display());
+
+    let ended = shell.run(&line).await;
+    assert!(ended.code == 2 && ended.stderr.contains("line 2 is not in the encoding UTF-8"), "{ended:?}");
     assert!(imported_names(&cluster).await.is_empty());
-    let (code, note) = import("cs_CZ.UTF-8", "").await;
-    assert!(code == Some(0) && note.contains("is read as windows-1250"), "{note}");
-    let columns = "columns read: name=name, email=email\n".to_owned();
-    assert_eq!(import("C.UTF-8", "--encoding windows-1250").await, (Some(0), columns));
+
+    let ended = shell.run(&format!("{line} --encoding windows-1250")).await;
+    assert_eq!((ended.code, ended.stderr.as_str()), (0, "columns read: name=name, email=email\n"));
     assert_eq!(imported_names(&cluster).await, ["Dvořák"]);
+}
+
+#[tokio::test]
+async fn a_second_import_stores_the_count_that_its_dry_run_shows() {
+    let cluster = Cluster::with_nodes(1).await;
+    let shell = cluster.shell();
+    for (listed, flag, stored) in [(12, "", 12), (20, " --update", 12), (20, " --replace-counts", 20)] {
+        let file = shell.file("products.csv", &format!("Name,Price,Quantity\nMug,24,{listed}\n"));
+        let line = format!("product import {} --currency EUR --token ada{flag}", file.display());
+
+        let previewed = shell.run(&format!("{line} --dry-run")).await;
+        assert!(previewed.stdout.contains(&format!("× {stored}")), "{previewed:?}");
+        assert_eq!(previewed.stdout.contains("count on the shelf is kept"), listed != stored, "{previewed:?}");
+
+        assert_eq!(shell.run(&line).await.code, 0);
+        let exported = shell.run("product export --token ada").await;
+        assert!(exported.stdout.contains(&format!("standard,{stored},0,0")), "{exported:?}");
+    }
 }
 
 #[tokio::test]

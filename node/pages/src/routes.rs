@@ -87,7 +87,7 @@ fn products() -> Routes {
         .route("/studio/products/{id}/retire", post(studio::product::retire))
         .route("/studio/products/{id}/shelf", post(studio::shelf::change::submit))
         .route("/studio/pictures", post(studio::pictures::upload))
-        .route("/studio/tables/{list}", post(studio::table_file::encodings))
+        .route("/studio/tables/{list}", post(studio::table_file::text))
         .route("/studio/shop", get(studio::shop::show))
         .route("/studio/profile", get(studio::profile::show).post(studio::profile::save))
         .route("/studio/profile/handle", post(studio::profile::save_handle))

@@ -8,27 +8,42 @@
   );
   const { form } = table;
   const [question] = words.labels;
-  let bytes;
+  // The encodings of older spreadsheets, each with languages that are written in it.
+  const ENCODINGS = {
+    "windows-1252": ["en", "de", "fr", "es"],
+    "windows-1250": ["pl", "cs", "hu"],
+    "windows-1251": ["uk", "bg", "ru"],
+    "windows-1253": ["el"],
+    "windows-1254": ["tr"],
+    "windows-1255": ["he"],
+    "windows-1256": ["ar"],
+    "windows-1257": ["et", "lv", "lt"],
+    shift_jis: ["ja"],
+    gbk: ["zh-Hans"],
+    big5: ["zh-Hant"],
+    "euc-kr": ["ko"],
+    macintosh: [],
+    "utf-16le": [],
+  };
   let isWorkbook = false;
   // Counts the readings, so that a slow answer does not replace a later one.
   let readings = 0;
 
-  const decode = (encoding, options) => new TextDecoder(encoding, options).decode(bytes);
-  const decodeUnicode = () => {
-    if (bytes[0] === 0xff && bytes[1] === 0xfe) return decode("utf-16le");
+  const decodeUtf8 = (bytes) => {
+    // Workbooks are zip archives, and UTF-16 has zero bytes.
+    if ((bytes[0] === 0x50 && bytes[1] === 0x4b) || bytes.includes(0)) return undefined;
     try {
-      return decode("utf-8", { fatal: true });
+      return new TextDecoder("utf-8", { fatal: true }).decode(bytes);
     } catch {
       return undefined;
     }
   };
 
-  // The shop reads workbooks. Older spreadsheets save the letters of their country, and it knows how these follow each
-  // other.
-  const askShop = async (file, sheet) => {
+  // The shop reads every other file. `chosen` has its `sheet` or its `encoding`.
+  const askShop = async (file, chosen) => {
     const body = new FormData();
     body.append("form_token", form.elements.form_token.value);
-    if (sheet !== undefined) body.append("sheet", sheet);
+    for (const [name, value] of Object.entries(chosen)) body.append(name, value);
     body.append("file", file);
     const address = `/studio/tables/${form.dataset.list ?? form.action.split("/").pop()}`;
     const response = await fetch(address, { method: "POST", body }).catch(() => {});
@@ -42,15 +57,13 @@
     words.replaceChildren(...options);
   };
 
-  // Where several encodings are likely, people see some words in each, and choose.
-  const offerEncodings = ({ is_certain: isCertain, encodings }) => {
-    const isAsked = encodings.some((one) => one.words !== "");
-    const options = encodings.map((one) => new Option(`${one.words} (${one.name})`, one.name));
-    offer(question.dataset.spelling, options, isAsked);
-    if (isAsked && !isCertain) {
-      words.prepend(new Option("", "", true, true));
-      words.focus();
-    }
+  const offerEncodings = ({ refusal }, chosen) => {
+    const languages = new Intl.DisplayNames(document.documentElement.lang, { type: "language" });
+    const options = Object.entries(ENCODINGS).map(([name, codes]) => {
+      const examples = codes.map((code) => languages.of(code)).join(", ");
+      return new Option(examples ? `${examples} (${name})` : name, name, false, name === chosen);
+    });
+    offer(question.dataset.encoding, [new Option("", ""), ...options], Boolean(refusal || chosen));
   };
 
   const offerSheets = ({ sheet, sheets }) => {
@@ -71,28 +84,25 @@
     form.querySelector("button[value=import]")?.remove();
   };
 
-  const read = async (file, sheet) => {
+  const read = async (file, chosen = {}) => {
     const reading = ++readings;
     table.value = "";
     removePreview();
-    bytes = new Uint8Array(await file.arrayBuffer());
-    // Workbooks are zip archives, and those with a password are not UTF-8.
-    isWorkbook = bytes[0] === 0x50 && bytes[1] === 0x4b;
-    const unicode = isWorkbook ? undefined : decodeUnicode();
-    const found = unicode === undefined ? await askShop(file, sheet) : undefined;
+    const unicode = decodeUtf8(new Uint8Array(await file.arrayBuffer()));
+    const found = unicode === undefined ? await askShop(file, chosen) : undefined;
     if (reading !== readings) return;
 
     if (!found) offer("", [], false);
-    else if (isWorkbook) offerSheets(found);
-    else offerEncodings(found);
+    else if (found.has_encoding) offerEncodings(found, chosen.encoding);
+    else offerSheets(found);
+    isWorkbook = !found?.has_encoding;
     say(found?.refusal ?? (unicode === undefined && !found ? t("script-save-as-csv") : ""), found?.note);
     if (!choice.validity.valid) return;
-    table.value = unicode ?? found.text ?? (words.value ? decode(words.value) : "");
+    table.value = unicode ?? found.text;
   };
 
   words.addEventListener("change", () => {
-    if (isWorkbook) read(choice.files[0], words.value);
-    else table.value = words.value ? decode(words.value) : "";
+    if (words.value) read(choice.files[0], isWorkbook ? { sheet: words.value } : { encoding: words.value });
   });
   // Pasting a table instead is fine.
   table.addEventListener("input", () => {

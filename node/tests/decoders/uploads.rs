@@ -5,7 +5,7 @@ use std::hint::black_box;
 use axum::body::Body;
 use http::{Request, header};
 use livedrop_pages::UploadForm;
-use livedrop_proto::input::file::{Defaults, EncodingHint, ImportFile, ListKind, PRODUCT_COLUMNS, ProductPlan};
+use livedrop_proto::input::file::{Defaults, EncodingHint, ImportFile, ListKind, ProductPlan};
 
 use super::cases::DecoderCase;
 
@@ -82,7 +82,6 @@ fn read_form(media_type: &str, bytes: &[u8]) {
 /// Does what the pages do with a list of each kind.
 fn read_list(bytes: &[u8]) {
     let hint = EncodingHint::default();
-    drop(black_box(ImportFile::encodings(bytes.to_vec(), hint, PRODUCT_COLUMNS)));
     for kind in [ListKind::Products, ListKind::People, ListKind::Shipments] {
         let Ok(file) = ImportFile::read_list(bytes.to_vec(), hint, kind, &[], true) else { continue };
         black_box((file.columns(kind).len(), file.ensure_clear_consent(kind).is_ok()));

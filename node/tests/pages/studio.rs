@@ -205,24 +205,25 @@ async fn the_script_gets_the_answers_of_the_api() {
 }
 
 #[tokio::test]
-async fn the_script_for_tables_learns_the_encoding_or_offers_words_to_choose_from() {
+async fn the_script_for_tables_gets_the_text_once_its_encoding_is_chosen() {
     let shop = sample_shop().await;
     let mut mira = Browser::signed_in(&shop, "mira").await;
     let form = mira.get("/studio/followers/invite").await.form("/studio/followers");
     let (_, token) = form.iter().find(|(name, _)| name == "form_token").expect("each form has one");
     // A Czech Windows has written `Dvořák`.
     let table = b"order_id;carrier\r\nord_1;Dvo\xf8\xe1k\r\n";
-    for (languages, is_certain, first) in [("cs-CZ,cs;q=0.9,en;q=0.8", true, "Dvořák"), ("de", false, "Dvoøák")] {
+    for (encoding, text) in [("utf-8", None), ("windows-1250", Some("order_id;carrier\r\nord_1;Dvořák\r\n"))] {
         let part = |name: &str| format!("--edge\r\nContent-Disposition: form-data; name=\"{name}\"");
-        let before = format!("{}\r\n\r\n{token}\r\n{}; filename=\"a.csv\"\r\n\r\n", part("form_token"), part("file"));
+        let fields = format!("{}\r\n\r\n{token}\r\n{}\r\n\r\n{encoding}\r\n", part("form_token"), part("encoding"));
+        let before = format!("{fields}{}; filename=\"a.csv\"\r\n\r\n", part("file"));
         let body = [before.as_bytes(), table, b"\r\n--edge--\r\n"].concat();
-        let request = Request::post("/studio/tables/parcels").header(header::ACCEPT_LANGUAGE, languages);
+        let request = Request::post("/studio/tables/parcels");
         let request = request.header(header::CONTENT_TYPE, "multipart/form-data; boundary=edge");
-        let answer = mira.send(request.body(Body::from(body)).unwrap()).await;
-        let found: Value = serde_json::from_str(&answer.text).unwrap_or_else(|_| panic!("{}", answer.text));
-        assert_eq!((&found["is_certain"], &found["encodings"][0]["words"]), (&json!(is_certain), &json!(first)));
-        let right = json!({"name": "windows-1250", "words": "Dvořák"});
-        assert!(found["encodings"].as_array().is_some_and(|all| all.contains(&right)), "{found}");
+        let response = mira.send(request.body(Body::from(body)).unwrap()).await;
+
+        let found: Value = serde_json::from_str(&response.text).unwrap_or_else(|_| panic!("{}", response.text));
+        assert_eq!((&found["text"], &found["has_encoding"]), (&json!(text), &json!(true)));
+        assert_eq!(found["refusal"].as_str().is_some_and(|why| why.contains("CSV UTF-8")), text.is_none(), "{found}");
     }
 }
 

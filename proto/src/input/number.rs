@@ -4,6 +4,10 @@ use super::{InputError, normalize_char, trim_invisible};
 use crate::rest::Money;
 use crate::rest::money::minor_digits;
 
+/// Nobody types a price with so many digits after the point, and they cannot be taken for thousands. The numbers of a
+/// workbook are written with at least as many.
+pub(super) const COMPUTED_DIGITS: usize = 4;
+
 /// A number as it was written. The decimal separator differs between countries.
 enum Number {
     Whole(String),
@@ -42,13 +46,13 @@ pub fn parse_count(text: &str) -> Result<u64, InputError> {
     digits.parse().map_err(|_| too_large(text))
 }
 
-/// Parses an amount of a currency: `49`, `49.5`, `49,50 €`, `1,234.50`, `1.234,50`.
+/// Parses an amount of a currency: `49`, `49.5`, `49,50 €`, `49,-`, `1,234.50`, `1.234,50`.
 pub fn parse_amount(text: &str, currency: &str) -> Result<Money, InputError> {
     let (text, digits) = (trim_invisible(text), minor_digits(currency));
     if text.is_empty() {
         return Err(invalid!("input-no-amount", "there is no amount"));
     }
-    let (whole, fraction) = match parse(without_currency(text, currency)?) {
+    let (whole, fraction) = match parse(without_currency(&with_zero_cents(text), currency)?) {
         Some(Number::Whole(whole)) => (whole, String::new()),
         Some(Number::Fraction { whole, fraction }) => (whole, fraction),
         // Currencies without a fraction leave one reading; for those with three digits the shop itself writes it this
@@ -98,6 +102,37 @@ pub fn parse_amount(text: &str, currency: &str) -> Result<Money, InputError> {
     let amount = format!("{whole}{fraction:0<width$}").parse();
     let amount = amount.map_err(|_| too_large(text))?;
     Ok(Money { amount, currency: currency.to_owned() })
+}
+
+/// Parses an amount in an imported list. One with [`COMPUTED_DIGITS`] after the point is rounded to those of its currency.
+pub(super) fn parse_listed_amount(text: &str, currency: &str) -> Result<Money, InputError> {
+    let digits = minor_digits(currency) as usize;
+    let Some(Number::Fraction { whole, fraction }) = without_currency(text, currency).ok().and_then(parse) else {
+        return parse_amount(text, currency);
+    };
+
+    // Wix and Squarespace write `1500.0` and `1500.00` also in currencies without a fraction.
+    let is_whole = fraction.bytes().all(|digit| digit == b'0');
+    if fraction.len() <= digits || fraction.len() < COMPUTED_DIGITS && !is_whole {
+        return parse_amount(text, currency);
+    }
+
+    let (kept, rest) = fraction.split_at(digits);
+    let amount: u64 = format!("{whole}{kept}").parse().map_err(|_| too_large(text))?;
+    let rounds_up = rest.starts_with(['5', '6', '7', '8', '9']);
+    Ok(Money { amount: amount.saturating_add(u64::from(rounds_up)), currency: currency.to_owned() })
+}
+
+/// In German and in Nordic languages a dash stands for no cents, as in `49,-`.
+fn with_zero_cents(text: &str) -> String {
+    const DASHES: [char; 3] = ['-', '–', '—'];
+    let Some((before, after)) = text.split_once(DASHES) else { return text.to_owned() };
+
+    let follows_number = before.strip_suffix([',', '.']).is_some_and(|whole| whole.ends_with(char::is_numeric));
+    if !follows_number || after.contains(char::is_numeric) {
+        return text.to_owned();
+    }
+    format!("{before}00{}", after.trim_start_matches(DASHES))
 }
 
 /// Parses a percentage from 0 to 100: `8.875`, `19 %`, `7,5`. The result is in thousandths of a percent.
@@ -175,8 +210,13 @@ fn grouped(runs: &[String], signs: &[char]) -> Option<String> {
 }
 
 /// Currency symbols, with the currencies that use them.
-const CURRENCY_SYMBOLS: [(&str, &[&str]); 28] = [
+const CURRENCY_SYMBOLS: [(&str, &[&str]); 33] = [
     ("€", &["EUR"]),
+    ("Euro", &["EUR"]),
+    ("euro", &["EUR"]),
+    ("euros", &["EUR"]),
+    ("Dollar", &["USD", "AUD", "CAD", "NZD"]),
+    ("Franken", &["CHF"]),
     ("$", &["USD", "AUD", "CAD", "HKD", "MXN", "NZD", "SGD", "TWD", "ARS", "CLP", "COP"]),
     ("US$", &["USD"]),
     ("A$", &["AUD"]),
@@ -206,9 +246,21 @@ const CURRENCY_SYMBOLS: [(&str, &[&str]); 28] = [
     ("₫", &["VND"]),
 ];
 
+/// Whether a word in the format of a number stands for a currency.
+pub(super) fn is_currency(word: &str) -> bool {
+    const OTHER_ABBREVIATIONS: [&str; 8] = ["PCS", "STK", "NET", "VAT", "TTC", "IVA", "RRP", "UVP"];
+    let is_code = word.len() == 3 && word.bytes().all(|letter| letter.is_ascii_uppercase());
+    let has_sign = word.contains(|letter| matches!(letter, '$' | '£' | '\u{20a0}'..='\u{20cf}'));
+
+    has_sign
+        || is_code && !OTHER_ABBREVIATIONS.contains(&word)
+        || CURRENCY_SYMBOLS.iter().any(|(sign, _)| *sign == word)
+}
+
 /// The currency that an amount shows, if that is not `currency`. Of several with one symbol, it is the most common.
 pub(super) fn other_currency(text: &str, currency: &str) -> Option<String> {
-    if without_currency(text, currency).err()?.id != "input-other-currency" {
+    let text = with_zero_cents(text);
+    if without_currency(&text, currency).err()?.id != "input-other-currency" {
         return None;
     }
     let sign =
@@ -278,6 +330,10 @@ mod tests {
             ("$25.00", "USD", 2_500),
             ("25 usd", "USD", 2_500),
             ("CHF 20", "CHF", 2_000),
+            ("2,-", "EUR", 200),
+            ("1.200,– €", "EUR", 120_000),
+            ("Fr. 18.--", "CHF", 1_800),
+            ("12 Euro", "EUR", 1_200),
             ("1,234,567", "EUR", 123_456_700),
             ("¥5,000", "JPY", 5_000),
             ("5.000", "JPY", 5_000),
@@ -286,6 +342,16 @@ mod tests {
         ] {
             assert_eq!(read(text, currency), Ok(minor), "{text}");
         }
+    }
+
+    #[test]
+    fn only_computed_amounts_of_a_list_are_rounded() {
+        let listed = |text, currency| parse_listed_amount(text, currency).ok().map(|money| money.amount);
+        assert_eq!(listed("1.0050 €", "EUR"), Some(101));
+        assert_eq!(listed("9.99499", "EUR"), Some(999));
+        assert_eq!(listed("1499.5000", "JPY"), Some(1_500));
+        assert_eq!(listed("1.005", "EUR"), None);
+        assert_eq!(listed("12.50", "JPY"), None);
     }
 
     #[test]
@@ -309,6 +375,8 @@ mod tests {
             "1.2.3",
             "1,23,456",
             "1e3",
+            "2,-3",
+            "2-",
             "about 5",
             "49.50 each",
             "99999999999999999999",

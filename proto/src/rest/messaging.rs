@@ -175,10 +175,6 @@ pub struct PeopleInvited {
     pub skipped: u32,
     /// At most 1,000, the first ones.
     pub failed: Vec<InvitationError>,
-    /// The encoding of the table, if it was guessed: it is neither Unicode nor named by the request.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(example = "windows-1250")]
-    pub encoding: Option<String>,
 }
 
 /// A person who was not invited.

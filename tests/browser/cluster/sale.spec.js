@@ -84,7 +84,7 @@ test("a new buyer pays by card and tracks the shipment", async ({ newVisitor }) 
   expect(await printedPages(seller), "pages of the packing slip").toBe(1);
 
   await seller.goto(`/studio/drops/${DROP}/parcels`);
-  // As an older Czech Excel saves it. The file does not name its encoding, so the seller chooses by the spelling.
+  // As an older Czech Excel saves it. The file does not name its encoding, so the seller chooses it.
   const buffer = Buffer.from("order_id;carrier\r\nord_1;Dvo\xf8\xe1k\r\n", "latin1");
   await seller.locator("summary", { hasText: "More actions" }).click();
   await seller.getByRole("link", { name: "Import tracking numbers" }).click();

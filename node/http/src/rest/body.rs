@@ -2,7 +2,7 @@
 
 use axum::extract::rejection::QueryRejection;
 use axum::extract::{FromRequestParts, Query};
-use http::header::{ACCEPT_LANGUAGE, CONTENT_TYPE};
+use http::header::CONTENT_TYPE;
 use http::request::Parts;
 use http::{HeaderMap, HeaderValue, Uri};
 use livedrop_proto::input::file::{EncodingHint, EntryLocation, ImportFile, ReadOptions, exceeds_json_values};
@@ -166,30 +166,24 @@ pub fn is_csv(headers: &HeaderMap) -> bool {
 }
 
 /// Parses a table of at most [`UPLOAD_ROWS_MAX`](livedrop_proto::input::file::UPLOAD_ROWS_MAX) rows, of which `columns`
-/// are known. If it is not in Unicode, the languages of the caller help to guess. Of a workbook, `sheet` is read, or
-/// else the open one.
+/// are known. Of a workbook, `sheet` is read, or else the open one.
 pub fn parse_table(
     headers: &HeaderMap,
     body: &[u8],
     sheet: Option<&str>,
     columns: &[&[&str]],
 ) -> Result<ImportFile, Problem> {
-    let languages = headers.get(ACCEPT_LANGUAGE).and_then(|languages| languages.to_str().ok());
-    let hint = EncodingHint { name: charset(headers), languages };
+    let hint = EncodingHint { name: charset(headers) };
     let file = ImportFile::read_with(body.to_vec(), ReadOptions { hint, sheet, is_upload: true }, columns);
     file.map_err(|why| Problem::field("", text("field-file").with("why", input_detail(&why))))
 }
 
-/// The encoding that the media type names, as in `text/csv; charset=windows-1250`. UTF-8, ASCII and ISO-8859-1 are
-/// detected instead, since many programs name them whatever they send.
+/// The encoding that the media type names, as in `text/csv; charset=windows-1250`.
 fn charset(headers: &HeaderMap) -> Option<&str> {
     let parameters = headers.get(CONTENT_TYPE)?.to_str().ok()?.split(';').skip(1);
     let mut parameters = parameters.filter_map(|parameter| parameter.split_once('='));
     let (_, named) = parameters.find(|(name, _)| name.trim().eq_ignore_ascii_case("charset"))?;
-    let named = named.trim().trim_matches('"');
-    let defaults = ["utf-8", "utf8", "us-ascii", "ascii", "iso-8859-1", "latin1"];
-    let is_default = defaults.iter().any(|default| named.eq_ignore_ascii_case(default));
-    Some(named).filter(|_| !is_default)
+    Some(named.trim().trim_matches('"'))
 }
 
 /// Compares a media type without its parameters.
@@ -411,10 +405,8 @@ mod tests {
     fn a_table_is_read_in_the_encoding_that_its_media_type_names() {
         for (media_type, carrier, expected) in [
             ("text/csv; header=present; Charset=\"windows-1250\"", &b"\xc8esk\xe1 po\x9ata"[..], "Česká pošta"),
-            ("text/csv; charset=utf-8", &b"\xd6sterreichische Post"[..], "Österreichische Post"),
-            ("text/csv; charset=ISO-8859-1", "Österreichische Post".as_bytes(), "Österreichische Post"),
-            ("text/csv; charset=us-ascii", "Österreichische Post".as_bytes(), "Österreichische Post"),
-            ("text/csv; charset=utf8", &b"\xd6sterreichische Post"[..], "Österreichische Post"),
+            ("text/csv; charset=ISO-8859-1", &b"\xd6sterreichische Post"[..], "Österreichische Post"),
+            ("text/csv", "Österreichische Post".as_bytes(), "Österreichische Post"),
         ] {
             let table = [&b"order_id;carrier\nord_1;"[..], carrier].concat();
             let file = parse_table(&headers(media_type), &table, None, PARCEL_COLUMNS).expect("a table");
@@ -424,18 +416,15 @@ mod tests {
     }
 
     #[test]
-    fn a_table_of_unclear_encoding_needs_a_name_or_a_language() {
+    fn a_table_that_is_not_utf_8_needs_the_name_of_its_encoding() {
         let table = b"order_id;carrier\nord_1;Dvo\xf8\xe1k\n";
-        let mut headers = headers("text/csv");
-        let why = parse_table(&headers, table, None, PARCEL_COLUMNS).map(|_| ()).expect_err("it is unclear");
-        let detail = why.errors()[0].detail.to_string();
-        for part in ["line 2", "Dvořák (windows-1250)", "`charset`"] {
-            assert!(detail.contains(part), "{part} in {detail}");
+        for media_type in ["text/csv", "text/csv; charset=utf-8"] {
+            let read = parse_table(&headers(media_type), table, None, PARCEL_COLUMNS);
+            let detail = read.map(|_| ()).expect_err("it is not UTF-8").errors()[0].detail.to_string();
+            for part in ["line 2", "CSV UTF-8", "`charset`"] {
+                assert!(detail.contains(part), "{part} in {detail}");
+            }
         }
-        headers.insert(ACCEPT_LANGUAGE, HeaderValue::from_static("cs-CZ,cs;q=0.9,en;q=0.8"));
-        let file = parse_table(&headers, table, None, PARCEL_COLUMNS).expect("a Czech computer has written it");
-        let parcel = file.parcels().next().and_then(|row| row.result.ok().flatten()).expect("a parcel");
-        assert_eq!((parcel.carrier.as_str(), file.guessed_encoding()), ("Dvořák", Some("windows-1250")));
     }
 
     #[test]

@@ -23,13 +23,20 @@ pub struct SheetRead {
     others: Vec<String>,
     /// The rows that were left out, because a filter or the author hides them.
     hidden_rows: u64,
+    /// The columns that were left out, because they are hidden.
+    hidden_columns: u64,
 }
 
 impl SheetRead {
     pub fn of(file: &ImportFile) -> Option<Self> {
         let sheet = file.sheet()?;
         let others = sheet.others().map(str::to_owned).collect();
-        Some(SheetRead { name: sheet.name.clone(), others, hidden_rows: sheet.hidden_rows })
+        Some(SheetRead {
+            name: sheet.name.clone(),
+            others,
+            hidden_rows: sheet.hidden_rows,
+            hidden_columns: sheet.hidden_columns,
+        })
     }
 }
 

@@ -152,14 +152,15 @@ async fn a_table_of_parcels_is_exported_filled_in_and_imported() {
     let result = in_german.header("content-type", "text/csv").body(filled).send().await.expect(200).json();
     let detail = "Die Bestellung ist nicht bezahlt oder wurde erstattet";
     assert_eq!((&result["failed"][2]["place"], &result["failed"][2]["detail"]), (&json!("Zeile 6"), &json!(detail)));
-    let in_czech = shop.node.call("POST", &list).token(&shop.creator).header("content-type", "text/csv");
     let table = b"order_id;carrier\r\nmine;\xc8esk\xe1 po\x9ata\r\n";
-    let result = in_czech.body(table.to_vec()).send().await.expect(200).json();
-    assert_eq!(result["encoding"], json!("windows-1250"));
+    for (media_type, status) in [("text/csv", 422), ("text/csv; charset=windows-1250", 200)] {
+        let in_czech = shop.node.call("POST", &list).token(&shop.creator).header("content-type", media_type);
+        in_czech.body(table.to_vec()).send().await.expect(status);
+    }
     let parcels = json!({"parcels": [{"order_id": ids[1], "carrier": "Post"}]});
     let before = shop.node.backend.fork();
     let result = shop.node.post(&list, parcels).token(&shop.creator).send().await.expect(200).json();
-    assert_eq!((&result["shipped"], &result["failed"], result.get("encoding")), (&json!(1), &json!([]), None));
+    assert_eq!((&result["shipped"], &result["failed"]), (&json!(1), &json!([])));
     // A node that lags must not have it sent again.
     shop.node.backend.freeze_reads_at(&before);
     assert_eq!(items(&shop.get(&list, &shop.creator).await.expect(200).json(), "order_id"), [ids[2].as_str()]);

@@ -126,7 +126,11 @@ async fn every_table_is_also_a_workbook_which_imports_can_read() {
             let imported = upload.header("content-type", media_type).send().await;
             assert_eq!(imported.status, 200, "{table}: {}", imported.text);
             let result: Value = serde_json::from_str(&imported.text).unwrap();
-            assert_eq!(result["sheet"], json!({"name": "Sheet1", "others": [], "hidden_rows": 0}), "{table}");
+            assert_eq!(
+                result["sheet"],
+                json!({"name": "Sheet1", "others": [], "hidden_rows": 0, "hidden_columns": 0}),
+                "{table}"
+            );
 
             // The workbook has the same rows as the CSV file, so the import says the same about both.
             let csv = shop.node.get(&format!("/v1/{table}.csv")).token(&shop.creator).send().await.text;

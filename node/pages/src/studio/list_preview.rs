@@ -2,10 +2,11 @@
 
 use askama::Template;
 use livedrop_proto::input::InputError;
-use livedrop_proto::input::file::{Assignment, Defaults, EncodingHint, EntryLocation, ImportFile, ListKind};
+use livedrop_proto::input::file::{
+    Assignment, Defaults, EncodingHint, EntryLocation, ImportFile, ListKind, PreviewRow,
+};
 use livedrop_texts::{t, text};
 
-use super::field_errors::sentence;
 use super::wording::translated;
 use crate::forms::form::UploadForm;
 
@@ -49,30 +50,32 @@ impl ListForm {
     }
 
     pub fn preview(&self, file: &ImportFile, kind: ListKind, defaults: Defaults) -> ListPreview {
+        self.preview_of(file, kind, file.preview(kind, defaults))
+    }
+
+    pub fn preview_of(&self, file: &ImportFile, kind: ListKind, rows: impl Iterator<Item = PreviewRow>) -> ListPreview {
         let mut preview = ListPreview { sheet_note: self.sheet_note.clone(), ..ListPreview::default() };
-        if kind == ListKind::Products {
-            let as_sentence = |why| sentence(&translated(why).to_string());
-            preview.quantities_note = file.quantities_note().map(as_sentence);
-            preview.currency_question =
-                defaults.currency.and_then(|code| file.currency_question(code)).map(as_sentence);
-        }
-        for column in file.columns(kind) {
+        let columns = file.columns(kind);
+        let ignored = columns.iter().filter(|column| column.field.is_none() && !column.heading.is_empty());
+        preview.ignored = shortened(&ignored.map(|column| column.heading.as_str()).collect::<Vec<_>>().join(", "));
+
+        for column in columns {
             let is_assigned = self.assignments.iter().any(|assignment| assignment.heading == column.heading);
             let option = |field: &'static str| {
-                let is_selected = column.field.or(is_assigned.then_some("ignore")) == Some(field);
+                let is_selected = column.is_known && column.field.unwrap_or("ignore") == field;
                 // What was recognized must not count as assigned, which would change the order among columns.
                 let value = if is_selected && !is_assigned { "" } else { field };
                 FieldOption { value, label: field_label(field), is_selected }
             };
             // Rows may be refused because of an unknown column, until it is assigned or ignored.
             let unknown = FieldOption { value: "", label: t("import-field-unknown"), is_selected: true };
-            let unknown = Some(unknown).filter(|_| column.field.is_none() && !is_assigned);
+            let unknown = if column.is_known { None } else { Some(unknown) };
             let fields = std::iter::once("ignore").chain(kind.field_names());
             let options = unknown.into_iter().chain(fields.map(option)).collect();
             let name = format!("{COLUMN_PREFIX}{}", column.heading);
             preview.columns.push(ColumnRow { name, heading: column.heading, example: column.example, options });
         }
-        for row in file.preview(kind, defaults) {
+        for row in rows {
             match row.result {
                 Ok(values) => {
                     preview.ready += 1;
@@ -110,7 +113,9 @@ pub struct ListPreview {
     pub skipped: Remarks,
     notes: Remarks,
     pub sheet_note: String,
-    quantities_note: Option<String>,
+    /// The headings of the columns that are not imported.
+    ignored: String,
+    pub quantities_note: Option<String>,
     /// Shown at the field for the currency.
     pub currency_question: Option<String>,
 }

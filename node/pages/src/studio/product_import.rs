@@ -2,12 +2,13 @@
 
 use askama::Template;
 use http::StatusCode;
-use livedrop_proto::input::file::{Defaults, ListKind, ProductPlan};
+use livedrop_proto::input::file::{ListKind, PlanOptions, ProductPlan};
 use livedrop_proto::rest::models::Product;
 use livedrop_proto::rest::planning::ListOwnProducts;
 use livedrop_proto::rest::product_batches::ProductBatch;
 use livedrop_proto::rest::{Consistency, operations as op};
 
+use super::field_errors::sentence;
 use super::list_preview::{ListForm, ListPreview, Remarks};
 use super::product::usual_currency;
 use super::wording::translated;
@@ -23,8 +24,9 @@ struct ImportPage {
     table: String,
     /// Of prices without one.
     currency: String,
-    update: bool,
-    as_drafts: bool,
+    options: PlanOptions,
+    /// Whether the preview has products that exist, so that the options matter.
+    has_existing: bool,
     preview: Option<ListPreview>,
     refused: Option<String>,
     imported: Option<Imported>,
@@ -35,6 +37,7 @@ struct Imported {
     added: u64,
     changed: u64,
     unchanged: u64,
+    counted: u64,
     failed: Remarks,
 }
 
@@ -42,7 +45,13 @@ impl ImportPage {
     /// Whether the options are unfolded. Skipped rows may need another currency.
     fn has_options(&self) -> bool {
         let has_nothing_ready = self.preview.as_ref().is_some_and(|preview| preview.ready == 0);
-        self.update || self.as_drafts || has_nothing_ready || self.currency_question().is_some()
+        let PlanOptions { update, as_drafts, replace_counts } = self.options;
+        update
+            || as_drafts
+            || replace_counts
+            || self.has_existing
+            || has_nothing_ready
+            || self.currency_question().is_some()
     }
 
     fn currency_question(&self) -> Option<&str> {
@@ -54,8 +63,8 @@ impl ImportPage {
             frame: context.frame(),
             table: String::new(),
             currency: String::new(),
-            update: false,
-            as_drafts: false,
+            options: PlanOptions::default(),
+            has_existing: false,
             preview: None,
             refused: None,
             imported: None,
@@ -75,8 +84,11 @@ pub async fn import(context: RequestContext, fields: UploadForm) -> Result<Page,
     let form = ListForm::new(&fields);
     let mut page = ImportPage {
         currency: fields.field("currency").unwrap_or_default().trim().to_uppercase(),
-        update: fields.field("update").is_some(),
-        as_drafts: fields.field("drafts").is_some(),
+        options: PlanOptions {
+            update: fields.field("update").is_some(),
+            as_drafts: fields.field("drafts").is_some(),
+            replace_counts: fields.field("replace_counts").is_some(),
+        },
         table: fields.table,
         ..ImportPage::new(&context)
     };
@@ -92,14 +104,21 @@ pub async fn import(context: RequestContext, fields: UploadForm) -> Result<Page,
         }
     };
     let currency = Some(page.currency.as_str()).filter(|code| !code.is_empty());
+    let existing = own_products(&context).await?;
+    let entries = file.catalog(currency);
+    let plan = ProductPlan::with_options(&entries, &existing, page.options);
     if form.wants_preview {
-        page.preview = Some(form.preview(&file, ListKind::Products, Defaults::currency(currency)));
-        drop(file);
+        let as_sentence = |why| sentence(&translated(why).to_string());
+        let mut preview = form.preview_of(&file, ListKind::Products, plan.preview(&entries));
+        preview.quantities_note = file.quantities_note().map(as_sentence);
+        preview.currency_question = currency.and_then(|code| file.currency_question(code)).map(as_sentence);
+        page.has_existing = plan.matches_products();
+        page.preview = Some(preview);
+        drop((file, existing, entries, plan));
         return Page::render(&page);
     }
-    let existing = own_products(&context).await?;
-    let plan = ProductPlan::new(&file.catalog(currency), &existing, page.update, page.as_drafts);
-    drop((file, existing));
+    drop((file, existing, entries));
+
     let mut imported = Imported { unchanged: plan.already + plan.different, ..Imported::default() };
     for (location, why) in &plan.invalid {
         imported.failed.add(*location, translated(why.clone()).to_string());
@@ -107,7 +126,10 @@ pub async fn import(context: RequestContext, fields: UploadForm) -> Result<Page,
     let batches: Vec<_> = plan.batches().collect();
     for items in batches {
         let batch = ProductBatch::builder().items(items.iter().map(|(_, item)| item.clone()).collect()).build();
-        let part = format!("{}-{}", items[0].0, items.len()).replace(' ', "-");
+        // One line can have an item and several counts, so its number alone would not tell the batches apart.
+        let (location, first) = &items[0];
+        let kind = if first.shelf.is_some() { "counts" } else { "products" };
+        let part = format!("{kind}-{location}-{}", items.len()).replace(' ', "-");
         let done = match context.api().request(op::ApplyProductBatch::new(batch)).idempotent_part(&part).send().await {
             Ok(done) => done,
             // The list stays in the form, and sending it again adds the rest.
@@ -118,6 +140,7 @@ pub async fn import(context: RequestContext, fields: UploadForm) -> Result<Page,
         };
         imported.added += done.created;
         imported.changed += done.changed;
+        imported.counted += done.counted;
         for failed in done.failed {
             imported.failed.add(items.get(failed.index).unwrap_or(&items[0]).0, failed.detail);
         }
@@ -130,12 +153,12 @@ pub async fn import(context: RequestContext, fields: UploadForm) -> Result<Page,
     Page::render(&page)
 }
 
-/// All of them, newest first.
+/// All of them with their counts, newest first.
 async fn own_products(context: &RequestContext) -> Result<Vec<Product>, PageError> {
     let (mut all, mut cursor) = (Vec::new(), None);
     loop {
         let query = ListOwnProducts::builder().limit(100).maybe_cursor(cursor).consistency(Consistency::Linearizable);
-        let page = context.api().get(op::ListOwnProducts::new().with_query(query.build())).await?;
+        let page = context.api().get(op::ListOwnProducts::new().with_query(query.units(true).build())).await?;
         all.extend(page.items);
         cursor = page.next_cursor;
         if cursor.is_none() {

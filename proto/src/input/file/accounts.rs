@@ -4,7 +4,7 @@ use serde_json::Value;
 
 use super::columns::Field;
 use super::people::{CONSENT, ENDED, REFUSED};
-use super::{Entry, ImportFile, InputError, Record, cell, normalize_column, whole};
+use super::{Entry, ImportFile, InputError, ListKind, Record, cell, normalize_column, whole};
 use crate::input::email::{no_email, not_an_email};
 use crate::input::{normalize_email, single_line, trim_invisible};
 use crate::rest::accounts::Role;
@@ -68,7 +68,7 @@ pub(super) const FOLLOWER_FIELDS: &[Field] =
 impl ImportFile {
     /// The accounts of a list, with `role` as the default role.
     pub fn accounts(&self, role: Role) -> impl Iterator<Item = Entry<ImportedAccount>> + '_ {
-        self.records().map(move |entry| entry.and_then(|record| account(record, role)))
+        self.unambiguous_records(ListKind::Accounts).map(move |entry| entry.and_then(|record| account(record, role)))
     }
 
     /// The followers to add: account ids, or normalized e-mail addresses. Followers get mail, so a person who has not

@@ -34,7 +34,7 @@ pub enum ListKind {
 pub(super) type Field = (&'static str, &'static [&'static str]);
 
 impl ListKind {
-    fn fields(self) -> &'static [Field] {
+    pub(super) fn fields(self) -> &'static [Field] {
         match self {
             ListKind::Products => products::FIELDS,
             ListKind::Accounts => accounts::ACCOUNT_FIELDS,
@@ -88,6 +88,8 @@ pub struct Column {
     pub heading: String,
     /// `None` if it is ignored.
     pub field: Option<&'static str>,
+    /// Whether its heading is known or assigned, also if it is ignored.
+    pub is_known: bool,
     /// The beginning of one of its values.
     pub example: String,
 }
@@ -97,12 +99,12 @@ pub struct Column {
 pub(super) struct Renames(Vec<(String, String)>);
 
 impl Renames {
-    fn name_of(&self, normalized: &str) -> String {
-        self.0.iter().find(|(heading, _)| heading == normalized).map_or(normalized, |(_, name)| name).to_owned()
+    fn assigned(&self, normalized: &str) -> Option<&str> {
+        self.0.iter().find(|(heading, _)| heading == normalized).map(|(_, name)| name.as_str())
     }
 
     fn apply(&self, names: &[String]) -> Arc<[String]> {
-        names.iter().map(|name| self.name_of(name)).collect()
+        names.iter().map(|name| self.assigned(name).unwrap_or(name.as_str()).to_owned()).collect()
     }
 
     /// Every JSON object has its own names.
@@ -152,18 +154,36 @@ impl ImportFile {
             return Err(invalid!("input-column-missing", "it has no column `{heading}`", heading));
         }
         if let Layout::Table(table) = &mut file.layout {
-            table.header = renames.apply(&table.header);
+            let renamed = |(name, heading): (&String, &String)| {
+                renames.assigned(&normalize_column(heading)).unwrap_or(name.as_str()).to_owned()
+            };
+            table.header = table.header.iter().zip(&table.headings).map(renamed).collect();
         }
         Ok(ImportFile { renames, ..file })
     }
 
     /// The columns in their order. Empty for a plain list of email addresses or ids.
     pub fn columns(&self, kind: ListKind) -> Vec<Column> {
+        let is_sku_ignored = kind == ListKind::Products && !self.uses_skus();
         let column = |(heading, example): (String, String)| {
-            let field = kind.field_of(&self.renames.name_of(&normalize_column(&heading)));
-            Column { heading, field, example }
+            let name = self.name_of(&heading);
+            let known = kind.field_of(&name);
+            let field = if is_sku_ignored && known == Some("sku") { None } else { known };
+            let is_known = known.is_some() || self.renames.assigned(&normalize_column(&heading)).is_some();
+            Column { heading, field, is_known, example }
         };
         self.headings().into_iter().map(column).collect()
+    }
+
+    /// The name under which records have the column with this heading.
+    fn name_of(&self, heading: &str) -> String {
+        if let Layout::Table(table) = &self.layout
+            && let Some((name, _)) = table.header.iter().zip(&table.headings).find(|(_, other)| *other == heading)
+        {
+            return name.clone();
+        }
+        let normalized = normalize_column(heading);
+        self.renames.assigned(&normalized).unwrap_or(&normalized).to_owned()
     }
 
     /// Each heading with an example.

@@ -1,15 +1,19 @@
 //! What a spreadsheet shows in place of a result that it cannot calculate. Saved as CSV, it is in the user's language.
 
-use super::{InputError, Record};
+use super::{InputError, ListKind, Record};
 
 /// Stands for the name of a product that is in a hidden row of a workbook, while one of its variants is visible.
 pub(super) const HIDDEN_NAME: &str = "#HIDDEN!";
+/// Stands for a number that is merged with the row above, and may be a count.
+pub(super) const MERGED_NUMBER: &str = "#MERGED!";
+/// Stands for the result of a formula that the workbook has not saved.
+pub(super) const UNSAVED_RESULT: &str = "#UNSAVED!";
 
 /// What follows the `#`, without the `¡` or `¿` of Spanish. Only a list tells them from hashtags and numbers of items.
 const ERROR_VALUES: &[&str] = &[
     // English, in Excel, LibreOffice and Google Sheets.
     "N/A REF! VALUE! DIV/0! NAME? NUM! NULL! SPILL! CALC! FIELD! BLOCKED! CONNECT! BUSY! UNKNOWN! GETTING_DATA ERROR!",
-    "DATA! HIDDEN!",
+    "DATA! HIDDEN! MERGED! UNSAVED!",
     // German and French.
     "NV BEZUG! WERT! ZAHL! ÜBERLAUF! KALK! FELD! VALEUR! NOM? NOMBRE! NUL! EPARS! PROPAGATION! CHAMP! N/D",
     // Spanish, Portuguese and Italian.
@@ -46,7 +50,23 @@ impl Record {
         }
 
         let mut cells = self.cells().filter(|(heading, _)| !heading.is_empty() || self.names.is_empty());
-        let (_, text) = cells.find(|(_, value)| is_error_value(value))?;
+        // The seller sees nothing wrong in these cells, so they only matter in a column that is read.
+        let is_harmless =
+            |heading: &str, value: &str| [MERGED_NUMBER, UNSAVED_RESULT].contains(&value) && !is_read(heading);
+        let (_, text) = cells.find(|(heading, value)| is_error_value(value) && !is_harmless(heading, value))?;
+
+        if text == MERGED_NUMBER {
+            return Some(invalid!(
+                "input-row-merged",
+                "one number is merged over several rows, and may count each or all of them; give each row its own"
+            ));
+        }
+        if text == UNSAVED_RESULT {
+            return Some(invalid!(
+                "input-row-unsaved",
+                "it has a formula without a saved result; open the workbook in a spreadsheet, recalculate it, and save it"
+            ));
+        }
         if text == HIDDEN_NAME {
             return Some(invalid!("input-row-hidden-name", "its name is in a hidden row; show that row too"));
         }
@@ -57,6 +77,11 @@ impl Record {
             text
         ))
     }
+}
+
+fn is_read(heading: &str) -> bool {
+    let kinds = [ListKind::Products, ListKind::Items, ListKind::Shipments, ListKind::Accounts, ListKind::Followers];
+    kinds.into_iter().any(|kind| kind.field_of(heading).is_some())
 }
 
 #[cfg(test)]

@@ -5,7 +5,8 @@ use std::collections::HashSet;
 use super::columns::Field;
 use super::words::is_total;
 use super::{Entry, ImportFile, InputError, ListKind, Record, total_row, whole};
-use crate::input::{parse_amount, parse_count, single_line, twice};
+use crate::input::number::parse_listed_amount;
+use crate::input::{parse_count, single_line, twice};
 use crate::rest::items::{NewDropItem, TaxClass};
 
 const SKU: &[&str] = &["sku", "artikelnummer", "ugs", "référence", "referencia"];
@@ -82,7 +83,7 @@ fn ensure_understood(record: &Record, known: &[&[&str]], currency: &str) -> Resu
     }
     let matters = |(heading, value): &(&str, &str)| {
         let is_id = value.starts_with("prd_") || value.starts_with("pic_");
-        is_id || heading.contains("limit") || !record.has(PRICE) && parse_amount(value, currency).is_ok()
+        is_id || heading.contains("limit") || !record.has(PRICE) && parse_listed_amount(value, currency).is_ok()
     };
     match record.unknown_cells(known).find(matters) {
         Some((heading, _)) => Err(InputError::new(format!(
@@ -97,12 +98,12 @@ fn item(record: &Record, currency: &str) -> Result<NewDropItem, InputError> {
     let count = |names: &[&str]| record.get(names).map(parse_count).transpose();
     let limit = count(PRODUCT_LIMIT)?.map(u32::try_from).transpose();
     let no_shipping = record.get(POSTAGE).is_some_and(|typed| typed.eq_ignore_ascii_case("none"));
-    let postage = record.get(POSTAGE).filter(|_| !no_shipping).map(|typed| parse_amount(typed, currency));
+    let postage = record.get(POSTAGE).filter(|_| !no_shipping).map(|typed| parse_listed_amount(typed, currency));
     Ok(NewDropItem::builder()
         .sku(text(SKU)?.ok_or_else(|| InputError::new("it has no sku"))?)
         .maybe_stock(count(STOCK)?)
         .maybe_product_id(text(PRODUCT_ID)?)
-        .maybe_price(record.get(PRICE).map(|typed| parse_amount(typed, currency)).transpose()?)
+        .maybe_price(record.get(PRICE).map(|typed| parse_listed_amount(typed, currency)).transpose()?)
         .maybe_variant(text(VARIANT)?)
         .maybe_picture_id(text(PICTURE_ID)?)
         .maybe_product_limit(limit.map_err(|_| InputError::new("its product_limit is too large"))?)

@@ -13,7 +13,7 @@ const ENTRY_BYTES_MAX: usize = 1 << 20;
 /// The most values of a JSON entry. Each takes up to 700 bytes when it is parsed.
 const ENTRY_VALUES_MAX: usize = 20_000;
 /// As in Excel, which writes all of them if a whole row is formatted.
-const COLUMNS_MAX: usize = 16_384;
+pub(super) const COLUMNS_MAX: usize = 16_384;
 
 /// Whether JSON has more than about `most` values, at any depth. It allocates nothing, and accepts malformed JSON.
 pub fn exceeds_json_values(json: &[u8], most: usize) -> bool {
@@ -57,7 +57,7 @@ pub(super) fn ensure_small_text(bytes: usize) -> Result<(), InputError> {
     }
 }
 
-/// The same before an upload is decoded, possibly in several encodings.
+/// The same before an upload is decoded.
 pub(super) fn ensure_small_file(bytes: &[u8]) -> Result<(), InputError> {
     let growth = if std::str::from_utf8(bytes).is_ok() { 0 } else { bytes.iter().filter(|it| !it.is_ascii()).count() };
     ensure_small_text(bytes.len() + growth)

@@ -1,16 +1,16 @@
-//! Imported lists, as other programs export them: tables with any separator, column order and preamble, or JSON, in any
-//! common encoding, and workbooks.
+//! Imported lists, as other programs export them: tables with any separator, column order and preamble, JSON, and
+//! workbooks.
 //!
 //! ```text
 //!  bytes ──encoding──► text ──table, json──► records ──accounts, people, …──► entries, each with its line
 //! ```
 //!
-//! An invalid entry contains its error and does not affect the others. If the encoding is unclear, the file is refused
-//! with the lines in question, unless nothing that is read depends on it.
+//! An invalid entry contains its error and does not affect the others. A file that is not in its encoding is
+//! refused as a whole.
 
 mod accounts;
 mod columns;
-mod doubt;
+mod doubled_columns;
 mod encoding;
 mod error_values;
 mod html;
@@ -20,9 +20,12 @@ mod limits;
 mod parcels;
 mod people;
 mod preview;
+mod product_counts;
 mod product_matching;
 mod product_plan;
 mod products;
+#[cfg(test)]
+mod resaved_tests;
 mod table;
 mod unclear_consent;
 mod words;
@@ -31,12 +34,10 @@ mod workbook;
 use std::borrow::Cow;
 use std::fmt;
 
-use encoding_rs::{Encoding, UTF_8, UTF_16BE, UTF_16LE};
 use icu_normalizer::ComposingNormalizerBorrowed;
 
 pub use accounts::{ACCOUNT_COLUMNS, FOLLOWER_COLUMNS};
 pub use columns::{Assignment, Column, ListKind};
-pub use doubt::EncodingChoice;
 pub use encoding::EncodingHint;
 pub use limits::{UPLOAD_ROWS_MAX, exceeds_json_values};
 #[allow(deprecated)]
@@ -44,27 +45,32 @@ pub use parcels::parcels_csv;
 pub use parcels::{PARCEL_COLUMNS, excel_rows, phone_cell, quoted_cell, shipment_row, shipments_csv};
 pub use people::PEOPLE_COLUMNS;
 pub use preview::{Defaults, PreviewRow};
-pub use product_plan::ProductPlan;
+pub use product_plan::{PlanOptions, ProductPlan};
 pub use products::{CatalogProduct, ListedProduct, PRODUCT_COLUMNS};
 #[doc(hidden)]
 pub use workbook::{Sheet, SheetTable, while_wanted};
 
 use super::{InputError, trim_invisible};
 use columns::{ASSIGNED, Renames};
-use encoding::{Decoded, Reading};
 use json::JsonList;
 use table::Table;
-
-/// The first bytes of file types that users mistake for lists, with the ids of their texts.
-const NO_TEXT: [(&[u8], &str, &str); 2] =
-    [(b"\x1f\x8b", "input-file-packed", "packed by gzip"), (b"%PDF", "input-file-pdf", "a PDF")];
 
 /// The characters of a heading that are read.
 const HEADING_MAX: usize = 1_000;
 
-/// Decodes a small text file: UTF-8 or UTF-16, with or without a byte order mark, or another encoding that is certain.
+/// Decodes a small text file: UTF-8, or UTF-16 with a byte order mark.
+#[allow(clippy::needless_pass_by_value, reason = "the signature is released")]
 pub fn text(bytes: Vec<u8>) -> Result<String, InputError> {
-    doubt::certain_text(encoding::decode(bytes, EncodingHint::default())?)
+    encoding::decode(&bytes, EncodingHint::default())
+}
+
+/// Decodes a file that was sent to a node.
+#[doc(hidden)]
+pub fn upload_text(bytes: &[u8], hint: EncodingHint) -> Result<String, InputError> {
+    limits::ensure_small_file(bytes)?;
+    let text = encoding::decode(bytes, hint)?;
+    limits::ensure_small_text(text.len())?;
+    Ok(text)
 }
 
 /// The list in a sheet of a workbook, by default the open one, as text with tabs. `None` for any other kind of file.
@@ -87,9 +93,6 @@ pub struct ReadOptions<'a> {
 /// A parsed file.
 pub struct ImportFile {
     text: String,
-    encoding: &'static Encoding,
-    /// Whether the user has named the encoding.
-    is_named: bool,
     /// Whether it was sent to a node, so that more limits apply.
     is_upload: bool,
     layout: Layout,
@@ -139,7 +142,7 @@ impl ImportFile {
     /// `known` has the columns that the caller looks for, each with its aliases: the row with most of them is the
     /// header.
     ///
-    /// Errors: the file is empty, not text, in an unclear encoding, or JSON that is incomplete or follows other lines.
+    /// Errors: the file is empty, not text, in another encoding, or JSON that is incomplete or follows other lines.
     pub fn read(bytes: Vec<u8>, known: &[&[&str]]) -> Result<Self, InputError> {
         Self::read_in(bytes, EncodingHint::default(), known)
     }
@@ -157,57 +160,28 @@ impl ImportFile {
 
     #[doc(hidden)]
     pub fn read_with(bytes: Vec<u8>, options: ReadOptions, known: &[&[&str]]) -> Result<Self, InputError> {
-        let read = Self::read_all(bytes, options, known)?;
-        if options.is_upload {
-            read.0[0].ensure_short()?;
-        }
-        Self::choose(read, options.hint, known)
-    }
+        let ReadOptions { hint, sheet, is_upload } = options;
+        let (text, sheet) = match workbook_table(&bytes, sheet, known).transpose()? {
+            Some(table) => (table.text?, Some(table.sheet)),
+            None if sheet.is_some() => {
+                return Err(invalid!(
+                    "input-sheet-no-workbook",
+                    "it is no workbook, so it has no sheets to choose from"
+                ));
+            }
+            None if is_upload => (upload_text(&bytes, hint)?, None),
+            None => (encoding::decode(&bytes, hint)?, None),
+        };
+        drop(bytes);
 
-    /// The most likely one of the files that [`read_all`](ImportFile::read_all) has returned.
-    fn choose(
-        (mut files, is_certain): (Vec<Self>, bool),
-        hint: EncodingHint,
-        known: &[&[&str]],
-    ) -> Result<Self, InputError> {
-        if !is_certain {
-            doubt::ensure_same(&files, known)?;
-        }
-        Ok(ImportFile { is_named: hint.name.is_some(), ..files.swap_remove(0) })
-    }
-
-    /// The file in each encoding that it may be in, the most likely one first, and whether that one is certain.
-    fn read_all(
-        bytes: Vec<u8>,
-        ReadOptions { hint, sheet, is_upload }: ReadOptions,
-        known: &[&[&str]],
-    ) -> Result<(Vec<Self>, bool), InputError> {
-        if let Some((_, id, what)) = NO_TEXT.into_iter().find(|(begin, ..)| bytes.starts_with(begin)) {
-            let english = format!("it is {what}, not text; open it, and save the list as CSV UTF-8");
-            return Err(InputError { id, values: Vec::new(), english });
-        }
-        if let Some(table) = workbook_table(&bytes, sheet, known) {
-            let SheetTable { sheet, text } = table?;
-            let file = Self::parse(Reading { encoding: UTF_8, text: text? }, known, is_upload)?;
-            return Ok((vec![ImportFile { sheet: Some(sheet), ..file }], true));
-        }
-        if sheet.is_some() {
-            return Err(invalid!("input-sheet-no-workbook", "it is no workbook, so it has no sheets to choose from"));
-        }
+        let file = ImportFile { sheet, ..Self::parse(text, known, is_upload)? };
         if is_upload {
-            limits::ensure_small_file(&bytes)?;
+            file.ensure_short()?;
         }
-        let Decoded { first, others, is_certain } = encoding::decode(bytes, hint)?;
-        let mut files = vec![Self::parse(first, known, is_upload)?];
-        files.extend(others.into_iter().filter_map(|reading| Self::parse(reading, known, is_upload).ok()));
-        // The names of columns are words that are known, as `Währung`.
-        let (read, most) = (files.len(), files.iter().map(|file| file.known_columns(known)).max());
-        files.retain(|file| Some(file.known_columns(known)) == most);
-        let is_certain = is_certain || read > 1 && files.len() == 1;
-        Ok((files, is_certain))
+        Ok(file)
     }
 
-    fn parse(Reading { encoding, text }: Reading, known: &[&[&str]], is_upload: bool) -> Result<Self, InputError> {
+    fn parse(text: String, known: &[&[&str]], is_upload: bool) -> Result<Self, InputError> {
         // macOS writes `é` as two characters. The same name must not be another one in a second file.
         let mut text = match ComposingNormalizerBorrowed::new_nfc().normalize(&text) {
             Cow::Owned(composed) => composed,
@@ -231,20 +205,7 @@ impl ImportFile {
             }
             false => Layout::Table(Table::detect(&text, known)?),
         };
-        Ok(ImportFile { text, encoding, is_named: false, is_upload, layout, renames: Renames::default(), sheet: None })
-    }
-
-    fn known_columns(&self, known: &[&[&str]]) -> usize {
-        match &self.layout {
-            Layout::Table(table) => table.header.iter().filter(|name| is_known(name, known)).count(),
-            Layout::Json(_) => 0,
-        }
-    }
-
-    /// The name of the encoding if it was guessed, as in `windows-1250`.
-    pub fn guessed_encoding(&self) -> Option<&'static str> {
-        let is_guessed = !self.is_named && ![UTF_8, UTF_16LE, UTF_16BE].contains(&self.encoding);
-        is_guessed.then(|| self.encoding.name())
+        Ok(ImportFile { text, is_upload, layout, renames: Renames::default(), sheet: None })
     }
 
     /// Which part of a workbook was read.

@@ -4,7 +4,7 @@ use csv::{ReaderBuilder, Terminator, WriterBuilder};
 
 use super::columns::Field;
 use super::error_values::is_error_value;
-use super::{Entry, ImportFile, InputError, Record, whole};
+use super::{Entry, ImportFile, InputError, ListKind, Record, whole};
 use crate::input::number::parse_digits;
 use crate::input::{address, country};
 use crate::rest::delivery::{self, Address, NewParcel};
@@ -100,7 +100,7 @@ impl ImportFile {
             None => Ok(with_same_parcel(&record, parcel(&record, has_numbers)?)),
         };
         let rows = if missing.is_some() { 1 } else { usize::MAX };
-        self.records().take(rows).flat_map(move |entry| {
+        self.unambiguous_records(ListKind::Shipments).take(rows).flat_map(move |entry| {
             let Entry { location, position, result } = entry.and_then(read);
             let results = result.map_or_else(|why| vec![Err(why)], |parcels| parcels.into_iter().map(Ok).collect());
             results.into_iter().map(move |result| Entry { location, position, result })

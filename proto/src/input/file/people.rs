@@ -7,7 +7,7 @@ use serde_json::Value;
 use super::accounts::{EMAIL, email_of};
 use super::columns::Field;
 use super::words::{is_no, is_one_of, is_yes};
-use super::{Entry, ImportFile, InputError, Record, is_known, normalize_column};
+use super::{Entry, ImportFile, InputError, ListKind, Record, is_known, normalize_column};
 
 /// Whether a person wants mail.
 pub(super) const CONSENT: &[&str] = &[
@@ -189,7 +189,7 @@ impl ImportFile {
             }
             Ok(person)
         };
-        self.records().map(move |entry| entry.and_then(&agreeing))
+        self.unambiguous_records(ListKind::People).map(move |entry| entry.and_then(&agreeing))
     }
 }
 

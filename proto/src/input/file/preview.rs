@@ -1,7 +1,8 @@
 //! What an import would do with each row of a list, before it does anything.
 
-use super::{Entry, EntryLocation, ImportFile, InputError, ListKind};
+use super::{CatalogProduct, Entry, EntryLocation, ImportFile, InputError, ListKind};
 use crate::input::format_variants;
+use crate::rest::Money;
 use crate::rest::accounts::Role;
 use crate::rest::models::NewVariant;
 
@@ -36,20 +37,12 @@ impl<'a> Defaults<'a> {
 }
 
 impl ImportFile {
+    /// All products count as new here. [`ProductPlan::preview`](super::ProductPlan::preview) knows those that exist.
     pub fn preview(&self, kind: ListKind, defaults: Defaults) -> Box<dyn Iterator<Item = PreviewRow> + '_> {
         match kind {
-            ListKind::Products => Box::new(self.catalog(defaults.currency).into_iter().map(|entry| {
-                let notes = entry.result.as_ref().map(|listed| listed.notes.clone()).unwrap_or_default();
-                let values = entry.and_then(|listed| {
-                    let price = &listed.product.price;
-                    let price = format!("{} {}", price.decimal(), price.currency);
-                    let (tags, variants) = (listed.product.tags.join(", "), first_variants(&listed.product.variants));
-                    let units: u64 = listed.quantities.iter().sum();
-                    let units = (units > 0).then(|| format!("× {units}"));
-                    Ok([listed.product.name, price, tags].into_iter().chain(variants).chain(units).collect())
-                });
-                PreviewRow { notes, ..row(values) }
-            })),
+            ListKind::Products => {
+                Box::new(self.catalog(defaults.currency).into_iter().map(|entry| product_row(&entry)))
+            }
             ListKind::Accounts => Box::new(self.accounts(defaults.role.unwrap_or(Role::Buyer)).map(|entry| {
                 row(entry.and_then(|account| {
                     Ok(vec![account.email, account.display_name, format!("{:?}", account.role).to_lowercase()])
@@ -73,6 +66,34 @@ impl ImportFile {
 
 fn row(entry: Entry<Vec<String>>) -> PreviewRow {
     PreviewRow { location: entry.location, result: entry.result, notes: Vec::new() }
+}
+
+/// An entry that becomes a new product, or is invalid.
+pub(super) fn product_row(entry: &Entry<CatalogProduct>) -> PreviewRow {
+    let location = entry.location;
+    match &entry.result {
+        Ok(CatalogProduct { product, quantities, notes, .. }) => {
+            let units = quantities.iter().sum();
+            let values = product_values(&product.name, &product.price, &product.tags, &product.variants, units);
+            PreviewRow { location, result: Ok(values), notes: notes.clone() }
+        }
+        Err(why) => PreviewRow { location, result: Err(why.clone()), notes: Vec::new() },
+    }
+}
+
+pub(super) fn product_values(
+    name: &str,
+    price: &Money,
+    tags: &[String],
+    variants: &[NewVariant],
+    units: u64,
+) -> Vec<String> {
+    let mut values = vec![name.to_owned(), format!("{} {}", price.decimal(), price.currency), tags.join(", ")];
+    values.extend(first_variants(variants));
+    if units > 0 {
+        values.push(format!("× {units}"));
+    }
+    values
 }
 
 /// `A4 = 30.00, A1 = 145.00`

@@ -1,12 +1,27 @@
 //! Matches the products of a list with those that a creator has, so that an import can be repeated.
 
+use std::collections::HashMap;
+
+use super::preview::{product_row, product_values};
+use super::product_counts::Recount;
 use super::product_matching::{Update, find_matches};
-use super::{CatalogProduct, Entry, EntryLocation, InputError};
-use crate::rest::models::{NewProduct, Product};
+use super::{CatalogProduct, Entry, EntryLocation, InputError, PreviewRow};
+use crate::rest::models::{ChangeProduct, NewProduct, Product};
 use crate::rest::product_batches::{BATCH_MAX, BatchItem};
 
 /// With the largest product after it, a batch stays below the nodes' limit of 1 MiB.
 const BATCH_BYTES: usize = 512 << 10;
+
+/// What the seller has chosen for an import.
+#[derive(Debug, Clone, Copy, Default)]
+pub struct PlanOptions {
+    /// Changes products that differ.
+    pub update: bool,
+    /// Hides all new products, and publishes none.
+    pub as_drafts: bool,
+    /// Gives existing products the counts of the list.
+    pub replace_counts: bool,
+}
 
 /// What an import has to do.
 #[derive(Debug, Default)]
@@ -14,22 +29,30 @@ const BATCH_BYTES: usize = 512 << 10;
 pub struct ProductPlan {
     /// Products to create or change.
     pub items: Vec<(EntryLocation, BatchItem)>,
+    /// Counts to replace, once the products have their variants.
+    pub counts: Vec<(EntryLocation, BatchItem)>,
     /// Products that exist and are the same.
     pub already: u64,
     /// Products that exist and differ, but are not to be updated.
     pub different: u64,
     pub invalid: Vec<(EntryLocation, InputError)>,
+    /// What becomes of the entries that match a product, by their indexes.
+    matched: HashMap<usize, PreviewRow>,
 }
 
 impl ProductPlan {
-    /// An entry matches the product with its id, or else the most similar one with its name that no other entry has
-    /// matched. `existing` has all products and drafts, newest first. `update` changes products that differ, and
-    /// `as_drafts` hides all new ones and publishes none.
+    /// As [`with_options`](Self::with_options), without replacing counts.
     pub fn new(entries: &[Entry<CatalogProduct>], existing: &[Product], update: bool, as_drafts: bool) -> Self {
+        Self::with_options(entries, existing, PlanOptions { update, as_drafts, replace_counts: false })
+    }
+
+    /// An entry matches the product with its id, or else the most similar one with its name that no other entry has
+    /// matched. `existing` has all products and drafts with their shelves, newest first.
+    pub fn with_options(entries: &[Entry<CatalogProduct>], existing: &[Product], options: PlanOptions) -> Self {
         let listed: Vec<&CatalogProduct> = entries.iter().filter_map(|entry| entry.result.as_ref().ok()).collect();
-        let mut matches = find_matches(&listed, existing, as_drafts).into_iter();
+        let mut matches = find_matches(&listed, existing, options.as_drafts).into_iter();
         let mut plan = ProductPlan::default();
-        for Entry { location, result, .. } in entries {
+        for (index, Entry { location, result, .. }) in entries.iter().enumerate() {
             let listed = match result {
                 Ok(listed) => listed,
                 Err(error) => {
@@ -37,22 +60,65 @@ impl ProductPlan {
                     continue;
                 }
             };
-            let Some(before) = matches.next().flatten() else {
-                let product = NewProduct { draft: listed.product.draft || as_drafts, ..with_quantities(listed) };
-                plan.items.push((*location, BatchItem { id: listed.id.clone(), create: Some(product), change: None }));
-                continue;
-            };
-            let difference = Update { before, listed, as_drafts };
-            if difference.is_empty() {
-                plan.already += 1;
-            } else if update {
-                let change = Some(difference.to_change());
-                plan.items.push((*location, BatchItem { id: Some(before.id.clone()), create: None, change }));
+            if let Some(before) = matches.next().flatten() {
+                let row = plan.add_existing(*location, before, listed, options);
+                plan.matched.insert(index, row);
             } else {
-                plan.different += 1;
+                let product =
+                    NewProduct { draft: listed.product.draft || options.as_drafts, ..with_quantities(listed) };
+                plan.items.push((*location, BatchItem::builder().maybe_id(listed.id.clone()).create(product).build()));
             }
         }
         plan
+    }
+
+    /// Plans the changes of a product, and returns what it is afterwards.
+    fn add_existing(
+        &mut self,
+        location: EntryLocation,
+        before: &Product,
+        listed: &CatalogProduct,
+        options: PlanOptions,
+    ) -> PreviewRow {
+        let item = || BatchItem::builder().id(before.id.clone());
+        let difference = Update { before, listed, as_drafts: options.as_drafts };
+        let mut change = ChangeProduct::default();
+        let mut notes = listed.notes.clone();
+        if difference.is_empty() {
+            self.already += 1;
+        } else if options.update {
+            change = difference.to_change();
+            self.items.push((location, item().change(change.clone()).build()));
+        } else {
+            self.different += 1;
+            notes = vec![invalid!("input-note-exists", "it exists and differs from the file, and is not overwritten")];
+        }
+
+        let variants = change.variants.unwrap_or_else(|| before.new_variants());
+        let names: Vec<&str> = variants.iter().map(|variant| variant.name.as_str()).collect();
+        let recount = Recount::new(before, &names, listed, options.replace_counts);
+        self.counts.extend(recount.changes.into_iter().map(|count| (location, item().shelf(count).build())));
+        notes.extend(recount.note);
+
+        let values = product_values(
+            change.name.as_ref().unwrap_or(&before.name),
+            change.price.as_ref().unwrap_or(&before.price),
+            change.tags.as_ref().unwrap_or(&before.tags),
+            &variants,
+            recount.on_shelf,
+        );
+        PreviewRow { location, result: Ok(values), notes }
+    }
+
+    /// Each of the plan's `entries` as the shop has it once the plan is carried out.
+    pub fn preview<'a>(&'a self, entries: &'a [Entry<CatalogProduct>]) -> impl Iterator<Item = PreviewRow> + 'a {
+        let rows = entries.iter().enumerate();
+        rows.map(move |(index, entry)| self.matched.get(&index).cloned().unwrap_or_else(|| product_row(entry)))
+    }
+
+    /// Whether some entry matches a product that exists.
+    pub fn matches_products(&self) -> bool {
+        !self.matched.is_empty()
     }
 
     /// Whether some entry matches no product.
@@ -60,21 +126,24 @@ impl ProductPlan {
         self.items.iter().any(|(_, item)| item.create.is_some())
     }
 
-    /// The items, in parts that each fit into a request.
+    /// The items and then the counts, in parts that each fit into a request. Send them one after another.
     pub fn batches(&self) -> impl Iterator<Item = &[(EntryLocation, BatchItem)]> {
-        let mut rest = &self.items[..];
-        std::iter::from_fn(move || {
-            let mut bytes = 0;
-            let fits = |(_, item): &&(EntryLocation, BatchItem)| {
-                let fits = bytes < BATCH_BYTES;
-                bytes += serde_json::to_vec(item).map_or(0, |json| json.len());
-                fits
-            };
-            let (batch, later) = rest.split_at(rest.iter().take(BATCH_MAX).take_while(fits).count());
-            rest = later;
-            Some(batch).filter(|batch| !batch.is_empty())
-        })
+        in_batches(&self.items).chain(in_batches(&self.counts))
     }
+}
+
+fn in_batches(mut rest: &[(EntryLocation, BatchItem)]) -> impl Iterator<Item = &[(EntryLocation, BatchItem)]> {
+    std::iter::from_fn(move || {
+        let mut bytes = 0;
+        let fits = |(_, item): &&(EntryLocation, BatchItem)| {
+            let fits = bytes < BATCH_BYTES;
+            bytes += serde_json::to_vec(item).map_or(0, |json| json.len());
+            fits
+        };
+        let (batch, later) = rest.split_at(rest.iter().take(BATCH_MAX).take_while(fits).count());
+        rest = later;
+        Some(batch).filter(|batch| !batch.is_empty())
+    })
 }
 
 /// A count of zero is left out, so that a list without quantities also suits a shop of an earlier release.
@@ -96,6 +165,7 @@ mod tests {
     use super::*;
     use crate::rest::Money;
     use crate::rest::models::Variant;
+    use crate::rest::shelf::{Shelf, ShelfCount};
 
     fn product(id: &str, name: &str) -> Product {
         let product = Product::builder().id(id.to_owned()).creator_id("usr_1").name(name.to_owned());
@@ -119,6 +189,36 @@ mod tests {
         assert_eq!((updating.already, updating.different, updating.invalid.len()), (1, 0, 1));
         let adding = plan(table, &existing, false);
         assert_eq!((adding.items.len(), adding.different), (1, 2));
+    }
+
+    #[test]
+    fn the_preview_has_the_prices_and_counts_that_the_plan_stores() {
+        let stocked = |id: &str, name: &str, on_shelf, available| {
+            let counts = vec![ShelfCount { on_shelf, available, ..ShelfCount::default() }];
+            let shelf = Shelf::builder().product_id(id).one_off(false).counts(counts).build();
+            Product { shelf: Some(shelf), ..product(id, name) }
+        };
+        let existing = [stocked("prd_3", "Jug", 3, 2), stocked("prd_2", "Cup", 7, 0), stocked("prd_1", "Mug", 12, 0)];
+        let table = "name,price,quantity\nMug,2,20\nCup,1,\nJug,1,5\n";
+        let entries = ImportFile::read(table.into(), PRODUCT_COLUMNS).unwrap().catalog(Some("EUR"));
+
+        for (update, replace_counts, mug, notes) in [
+            (false, false, "Mug|1.00 EUR||× 12", "exists counts-kept counts-kept"),
+            (true, false, "Mug|2.00 EUR||× 12", "counts-kept counts-kept"),
+            (true, true, "Mug|2.00 EUR||× 20", "counts-in-drops"),
+        ] {
+            let options = PlanOptions { update, replace_counts, as_drafts: false };
+            let plan = ProductPlan::with_options(&entries, &existing, options);
+
+            let shown: Vec<String> = plan.preview(&entries).map(|row| row.result.unwrap().join("|")).collect();
+            assert_eq!(shown, [mug, "Cup|1.00 EUR||× 7", "Jug|1.00 EUR||× 3"]);
+            let ids = plan.preview(&entries).flat_map(|row| row.notes).map(|note| note.id.replace("input-note-", ""));
+            assert_eq!(ids.collect::<Vec<_>>().join(" "), notes);
+
+            let counts = plan.counts.iter().filter_map(|(_, item)| item.shelf.as_ref());
+            let counts: Vec<_> = counts.map(|count| (count.expected, count.units)).collect();
+            assert_eq!(counts, if replace_counts { vec![(Some(12), Some(20))] } else { vec![] });
+        }
     }
 
     #[test]

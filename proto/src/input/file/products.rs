@@ -17,7 +17,8 @@ mod unknown;
 use std::collections::HashMap;
 
 pub use columns::PRODUCT_COLUMNS;
-pub(super) use columns::{FIELDS, NAME, PARENT_COLUMNS, TEXT_COLUMNS};
+pub(super) use columns::{AMOUNT_COLUMNS, COUNT_COLUMNS, FIELDS, NAME, PARENT_COLUMNS};
+pub(super) use quantities::counts_disagree;
 
 use super::error_values::is_error_value;
 use super::words::{currency_codes, is_no, is_one_of, is_yes};
@@ -27,8 +28,8 @@ use crate::rest::models::NewProduct;
 use crate::rest::products::CreateProduct;
 use by_name::ProductsByName;
 use columns::{
-    ARCHIVED, CURRENCY, DRAFT, HANDLE, ID, PARENT, PUBLISHED, SAFETY_INFORMATION, SKU, SQUARE, SQUARESPACE, STATUS,
-    VISIBILITY,
+    ARCHIVED, CURRENCY, DRAFT, HANDLE, ID, OPTION, PARENT, PUBLISHED, SAFETY_INFORMATION, SKU, SQUARE, SQUARESPACE,
+    STATUS, VISIBILITY,
 };
 use prices::Prices;
 use rows::ProductRows;
@@ -79,8 +80,10 @@ pub struct CatalogProduct {
     pub has_status: bool,
     /// Whether a price is zero or unclear. Then it is a draft, and changes no price of a product that exists.
     pub is_price_in_doubt: bool,
-    /// The units of each of its variants, or else of the product. Only a new product gets them.
+    /// The units of each of its variants, or else of the product. They are 0 where the list does not state them.
     pub quantities: Vec<u64>,
+    /// The same with `None` there, since an empty cell must not replace a count.
+    pub stated_quantities: Vec<Option<u64>>,
     /// What is imported differently than the list has it.
     pub notes: Vec<InputError>,
 }
@@ -112,7 +115,7 @@ impl ImportFile {
         let mut by_name = ProductsByName::default();
         let mut grouped = self.grouped_rows(&mut by_name);
         let unknown = unknown::Columns::of(self);
-        let has_one_quantity = quantities::ensure_one_column(self);
+        let agreement = self.ensure_columns_agree(ListKind::Products);
         grouped.sort_by_key(|entry| entry.position);
         let mut records = self.raw_records();
         let (mut variants, most) = (0, UPLOAD_VARIANTS_MAX);
@@ -131,12 +134,18 @@ impl ImportFile {
                 }
                 let own = own.result?;
                 unknown.check(&own)?;
-                has_one_quantity.clone()?;
-                product(&own, rows, by_name.is_split(&own), currency.clone()?)
+                let currency = currency.clone()?;
+                agreement.clone()?;
+                product(&own, rows, by_name.is_split(&own), currency)
                     .inspect(|listed| variants += listed.product.variants.len())
             })
         };
         grouped.into_iter().map(with_own_row).collect()
+    }
+
+    /// Products have no SKU. One only names the product of a variant, or a variant that has no options.
+    pub(super) fn uses_skus(&self) -> bool {
+        self.has_column(PARENT) || self.has_column(HANDLE) && !self.has_column(OPTION)
     }
 
     /// Whether prices may have a currency of their own.
@@ -337,6 +346,9 @@ fn product(
         notes.push(invalid!("input-note-sold", "it is imported as a draft, because it is sold or unavailable"));
     }
 
+    let stated_quantities = if is_gone { vec![Some(0); variants.len().max(1)] } else { quantities.clone() };
+    let quantities = quantities.into_iter().map(Option::unwrap_or_default).collect();
+
     let safety_information = record.get(SAFETY_INFORMATION).map(texts::without_formula_guard).transpose()?;
     let mut urls = images::usable(record, &rows, &mut notes).into_iter();
     let product = NewProduct {
@@ -362,7 +374,15 @@ fn product(
             || record.get(DRAFT).is_some_and(|value| !is_no(value)),
     };
     let id = record.get(ID).filter(|id| id.starts_with("prd_")).map(str::to_owned);
-    Ok(CatalogProduct { id, has_status: record.get(DRAFT).is_some(), is_price_in_doubt, product, quantities, notes })
+    Ok(CatalogProduct {
+        id,
+        has_status: record.get(DRAFT).is_some(),
+        is_price_in_doubt,
+        product,
+        quantities,
+        stated_quantities,
+        notes,
+    })
 }
 
 fn currency_of(record: &Record, default: Option<&str>) -> Result<String, InputError> {

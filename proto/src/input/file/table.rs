@@ -1,5 +1,6 @@
 //! Tables as text: CSV (RFC 4180) and its variants.
 
+use std::collections::HashMap;
 use std::sync::Arc;
 
 use csv::{Reader, ReaderBuilder, StringRecord};
@@ -19,7 +20,7 @@ pub struct Table {
     separator: u8,
     /// Names normalized by [`normalize_column`], up to the last column that has one; empty without a header.
     pub header: Arc<[String]>,
-    /// The headings of all columns, as the file has them.
+    /// The headings of all columns, as the file has them. A repeated one is numbered, as in `Price (2)`.
     pub headings: Vec<String>,
     /// The offset of the first row after the header.
     data_offset: usize,
@@ -54,7 +55,7 @@ impl Table {
                 most_cells = most_cells.max(cells);
                 if names > best.0 && !has_values {
                     let begin = text_begin + reader.position().byte() as usize;
-                    let headings = row.iter().map(|heading| shortened(heading).to_owned()).collect();
+                    let headings = numbered_headings(&row);
                     best = (names, Table { separator, header: header.into(), headings, data_offset: begin });
                 }
             }
@@ -68,8 +69,11 @@ impl Table {
     }
 
     pub fn records<'a>(&'a self, text: &'a str) -> impl Iterator<Item = Entry<Record>> + 'a {
-        let mut reader = reader(&text[self.data_offset..], self.separator);
         let mut lines = LineCounter::new(text);
+        for row in reader(&text[..self.data_offset], self.separator).records().flatten() {
+            lines.skip_breaks_in(&row, self.separator);
+        }
+        let mut reader = reader(&text[self.data_offset..], self.separator);
         std::iter::from_fn(move || {
             // Empty rows share it: there may be many.
             let mut values = StringRecord::new();
@@ -80,6 +84,7 @@ impl Table {
                     return None;
                 }
                 let place = EntryLocation::Line(lines.line_of(begin));
+                lines.skip_breaks_in(&values, self.separator);
                 let read = self.data_offset + reader.position().byte() as usize;
                 // Spreadsheets write an empty row as separators only.
                 if values.iter().any(|value| !trim_invisible(value).is_empty()) {
@@ -115,6 +120,18 @@ impl Table {
             None => Ok(()),
         }
     }
+}
+
+/// Columns are assigned by their headings, so no two may have the same.
+fn numbered_headings(row: &StringRecord) -> Vec<String> {
+    let mut counts: HashMap<String, usize> = HashMap::new();
+    let numbered = |heading: &str| {
+        let heading = shortened(heading);
+        let count = counts.entry(normalize_column(heading)).or_default();
+        *count += 1;
+        if *count == 1 || heading.is_empty() { heading.to_owned() } else { format!("{heading} ({count})") }
+    };
+    row.iter().map(numbered).collect()
 }
 
 /// Whether a quotation mark is missing, so that a value goes on in the next lines: until another quoted one begins, or the
@@ -166,6 +183,8 @@ struct LineCounter<'a> {
     text: &'a [u8],
     counted_bytes: usize,
     line: u64,
+    /// The line breaks so far that begin no new row.
+    skipped: u64,
     /// The line terminator: files of old programs have no line feeds.
     end: u8,
 }
@@ -173,7 +192,7 @@ struct LineCounter<'a> {
 impl<'a> LineCounter<'a> {
     fn new(text: &'a str) -> Self {
         let end = if text.contains('\n') { b'\n' } else { b'\r' };
-        LineCounter { text: text.as_bytes(), counted_bytes: 0, line: 1, end }
+        LineCounter { text: text.as_bytes(), counted_bytes: 0, line: 1, skipped: 0, end }
     }
 
     /// The line of the first text at or after `offset`, skipping empty lines.
@@ -182,7 +201,14 @@ impl<'a> LineCounter<'a> {
         let place = offset + rest.iter().position(|byte| !matches!(byte, b'\r' | b'\n')).unwrap_or(rest.len());
         self.line += self.text[self.counted_bytes..place].iter().filter(|byte| **byte == self.end).count() as u64;
         self.counted_bytes = place;
-        self.line
+        self.line.saturating_sub(self.skipped)
+    }
+
+    /// A table with tabs comes from a spreadsheet, where a cell with several lines is in one row.
+    fn skip_breaks_in(&mut self, row: &StringRecord, separator: u8) {
+        if separator == b'\t' {
+            self.skipped += row.as_slice().matches(char::from(self.end)).count() as u64;
+        }
     }
 }
 
@@ -261,7 +287,7 @@ mod tests {
     fn a_quotation_mark_within_a_value_is_a_letter() {
         // Spreadsheets copy cells this way: only those with several lines are quoted.
         let text = "name\temail\n12\" record\t\"ada@a.b\n\"\n\"Best\" mug\t\"ben@a.b\n\"\n";
-        let rows = [(2, "ada@a.b", "12\" record"), (4, "ben@a.b", "Best mug")];
+        let rows = [(2, "ada@a.b", "12\" record"), (3, "ben@a.b", "Best mug")];
         assert_eq!(read(text), rows.map(|(line, email, name)| (line, email.to_owned(), name.to_owned())));
         let text = "name,email\n\"Cleo,cleo@a.b\n\"Dora,dora@a.b\n";
         let why = detect(text).records(text).next().and_then(|entry| entry.result.err());

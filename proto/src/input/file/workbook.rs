@@ -4,6 +4,8 @@
 
 mod budget;
 mod cells;
+mod headings;
+mod merges;
 mod number_format;
 mod view;
 
@@ -34,6 +36,8 @@ pub struct Sheet {
     pub all: Vec<String>,
     /// The rows that were left out, because a filter or the author hides them.
     pub hidden_rows: u64,
+    /// The columns that were left out, because they are hidden.
+    pub hidden_columns: u64,
 }
 
 /// A sheet with its list, or why it has none. Another sheet may then have one.
@@ -57,6 +61,9 @@ impl Sheet {
         }
         if let count @ 1.. = self.hidden_rows {
             notes.push(invalid!("input-note-hidden-rows", "hidden rows are left out: {count}", count));
+        }
+        if let count @ 1.. = self.hidden_columns {
+            notes.push(invalid!("input-note-hidden-columns", "hidden columns are left out: {count}", count));
         }
         notes
     }
@@ -115,13 +122,14 @@ fn read_sheet(bytes: &[u8], name: Option<&str>, known: &[&[&str]], budget: &Budg
         // A chart may be open, which has no cells.
         None => visible.iter().find(|(position, _)| *position == view.open_sheet).unwrap_or(&visible[0]),
     };
-    let hidden = view.hidden_rows(*position)?;
-    let read = cells::read(&mut workbook, name, &hidden, known);
+    let layout = view.layout(*position)?;
+    let read = cells::read(&mut workbook, name, &layout, known);
 
     let sheet = Sheet {
         name: name.clone(),
         all: visible.iter().map(|(_, name)| name.clone()).collect(),
         hidden_rows: read.as_ref().map_or(0, |read| read.hidden_rows),
+        hidden_columns: read.as_ref().map_or(0, |read| read.hidden_columns.len() as u64),
     };
     let text = read.and_then(|read| sheet.ensure_rows(read.text, known));
     Ok(SheetTable { sheet, text })

@@ -167,8 +167,8 @@ operations! {
     /// The body is a list, or a table of at most 50,000 rows and 1 MiB as `text/csv`: the export of unshipped orders, with
     /// carriers filled in. Columns may be in any order; `order_id` and `carrier` are needed, `tracking_number` and
     /// `tracking_link` are optional. The same shipment is recorded once, so the request can be repeated; a new link
-    /// replaces the recorded one. The orders must be of drops of the caller. If a table is not in Unicode, the media type
-    /// should name its encoding (`charset`). The column `packing_list` has the `revision` of each order, so that a row from
+    /// replaces the recorded one. The orders must be of drops of the caller. If a table is not in UTF-8, the media type
+    /// must name its encoding (`charset`). The column `packing_list` has the `revision` of each order, so that a row from
     /// before a swap or a correction fails.
     RecordDropShipments(id: "`drp_…`") {
         POST "/v1/drops/{id}/shipments",

@@ -176,7 +176,6 @@ fn read_people(uri: &http::Uri, headers: &HeaderMap, context: &Context) -> Resul
         let file = body::parse_table(headers, &context.body, sheets::chosen(uri).as_deref(), PEOPLE_COLUMNS)?;
         file.ensure_clear_consent(ListKind::People).map_err(|why| Problem::field("", input_detail(&why)))?;
         file.people().for_each(|row| add(row.location, row.result));
-        summary.encoding = file.guessed_encoding().map(str::to_owned);
         return Ok(SentPeople { summary, addresses, sheet: SheetRead::of(&file) });
     }
     let api::InvitePeople { people } = body::parse(headers, &context.body)?;

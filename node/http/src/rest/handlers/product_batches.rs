@@ -5,11 +5,13 @@ use futures_util::{StreamExt, stream};
 use http::HeaderMap;
 use livedrop_consensus::backend::read_state;
 use livedrop_domain::catalogue::products;
+use livedrop_domain::catalogue::shelf::{Adjust, Good};
 use livedrop_domain::{AccountId, ProductId};
 use livedrop_proto::rest::product_batches::{BATCH_MAX, BatchItem, FailedItem, ProductBatch, ProductBatchResult};
 use livedrop_texts::text;
 
 use super::products::{checked_create, checked_edit};
+use super::shelf::checked_change;
 use crate::rest::body::Json;
 use crate::rest::context::Context;
 use crate::rest::middleware::idempotency::OptionalIdempotencyKey;
@@ -38,6 +40,7 @@ pub async fn apply(
     let mut new_ids: Vec<ProductId> = items.iter().map(|_| ids::product(state.now())).collect();
     new_ids.sort_unstable();
     let creates: Vec<bool> = items.iter().map(|item| item.create.is_some()).collect();
+    let counts: Vec<bool> = items.iter().map(|item| item.shelf.is_some()).collect();
     let mut commands = Vec::with_capacity(items.len());
     for (index, (item, new_id)) in items.into_iter().zip(new_ids).enumerate() {
         commands.push(apply_item(&state, &context, creator_id, idempotency.part(index), new_id, item));
@@ -51,7 +54,8 @@ pub async fn apply(
             Ok(at) => {
                 applied = applied.max(at);
                 result.created += u64::from(is_new);
-                result.changed += u64::from(!is_new);
+                result.changed += u64::from(!is_new && !counts[index]);
+                result.counted += u64::from(counts[index]);
             }
             Err(problem) if is_about_item(&problem) => {
                 let detail = requested_language(&headers).within(|| match problem.summary() {
@@ -85,18 +89,24 @@ async fn apply_item(
         None => None,
     };
     let own = known.filter(|product| product.creator_id == creator_id);
-    match (item.create, item.change) {
-        (Some(_), None) if own.as_ref().is_some_and(|product| product.retired) => {
+    match (item.create, item.change, item.shelf) {
+        (Some(_), None, None) if own.as_ref().is_some_and(|product| product.retired) => {
             Err(Problem::field("/id", text("field-batch-retired")))
         }
-        (Some(product), None) => {
+        (Some(product), None, None) => {
             let command = checked_create(state, creator_id, new_id, product)?;
             Ok(idempotency.propose(state, context, creator_id, command).await?.1.index)
         }
-        (None, Some(change)) => {
+        (None, Some(change), None) => {
             let product = own.ok_or_else(|| Problem::not_found("product"))?;
             let command = checked_edit(state, creator_id, (product.id, product.version), change)?;
             Ok(state.propose(&context.request_id, command).await?.1)
+        }
+        (None, None, Some(body)) => {
+            let product = own.ok_or_else(|| Problem::not_found("product"))?;
+            let change = checked_change(&body)?;
+            let good = Good { product_id: product.id, variant: body.variant.unwrap_or_default() };
+            Ok(idempotency.propose(state, context, creator_id, Adjust { creator_id, good, change }).await?.1.index)
         }
         _ => Err(Problem::field("/create", text("field-batch-either"))),
     }

@@ -111,7 +111,7 @@ pub async fn change(
     Ok(ApiResponse::ok(&read.value).at(commit))
 }
 
-fn checked_change(body: &ShelfChange) -> Result<Change, Problem> {
+pub fn checked_change(body: &ShelfChange) -> Result<Change, Problem> {
     let is_count = body.kind == ShelfChangeKind::Counted;
     let is_sale = body.kind == ShelfChangeKind::SoldElsewhere;
     let units = body.units.unwrap_or(1);

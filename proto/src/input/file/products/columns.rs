@@ -273,8 +273,8 @@ pub(super) const DRAFT: &[&str] = &["draft"];
 /// Only WooCommerce has these, and it escapes texts in its own way.
 pub(super) const WOOCOMMERCE: &[&str] = &["regularprice", "regulärerpreis", "tarifrégulier", "precionormal"];
 
-/// The columns whose values stay text, also if they are numbers.
-pub(in super::super) const TEXT_COLUMNS: &[&[&str]] = &[NAME, DESCRIPTION, TAGS, SKU, VARIATION, OPTION];
+pub(in super::super) const AMOUNT_COLUMNS: &[&[&str]] = &[PRICE, SALE_PRICE, SURCHARGE, DISCOUNT];
+pub(in super::super) const COUNT_COLUMNS: &[&[&str]] = &[QUANTITY, SOLD];
 /// The columns that say which product the row of a variant belongs to.
 pub(in super::super) const PARENT_COLUMNS: &[&[&str]] = &[HANDLE, PARENT];
 

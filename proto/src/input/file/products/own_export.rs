@@ -99,7 +99,15 @@ pub(super) fn product(json: serde_json::Value) -> Result<CatalogProduct, InputEr
         variants,
         more_image_urls,
     };
-    Ok(CatalogProduct { id, product, has_status, is_price_in_doubt: false, quantities: Vec::new(), notes: Vec::new() })
+    Ok(CatalogProduct {
+        id,
+        product,
+        has_status,
+        is_price_in_doubt: false,
+        quantities: Vec::new(),
+        stated_quantities: Vec::new(),
+        notes: Vec::new(),
+    })
 }
 
 /// A price in the smallest unit of its currency, also as other programs write it again: `"2450"`, `2450.0`, `"eur"`.

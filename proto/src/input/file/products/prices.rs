@@ -8,15 +8,15 @@ use super::columns::{DISCOUNT, ETSY, PARENT, ROW_TYPE, SQUARE, VARIANT_IMAGE};
 use super::options::{self, NAME_MAX, REGULAR, VARIANTS_MAX, shortened};
 use super::rows::{ProductRows, VariantRow, is_grouped_by_name, price};
 use super::{images, quantities};
-use crate::input::parse_amount;
+use crate::input::number::parse_listed_amount;
 use crate::rest::Money;
 use crate::rest::models::NewVariant;
 
 pub(super) struct Prices {
     pub price: Money,
     pub variants: Vec<NewVariant>,
-    /// The units of each variant, or else of the product.
-    pub quantities: Vec<u64>,
+    /// The units of each variant, or else of the product, where the list states them.
+    pub quantities: Vec<Option<u64>>,
     /// Why the product must not be published before somebody has checked its prices.
     pub doubt: Option<InputError>,
 }
@@ -130,7 +130,7 @@ fn of_rows(
             let image_url = image.and_then(|cell| images::of_variant(record, cell));
             let price = if differ { amount.map(money) } else { None };
             let units =
-                if row.is_gone { 0 } else { quantities::units(row.quantity.as_deref(), row.names.len(), notes) };
+                if row.is_gone { Some(0) } else { quantities::units(row.quantity.as_deref(), row.names.len(), notes) };
             for name in std::iter::once(name).chain(others.iter().map(String::as_str)) {
                 let variant = NewVariant::builder().name(name.to_owned()).build();
                 variants.push(NewVariant { price: price.clone(), image_url: image_url.clone(), ..variant });
@@ -159,16 +159,14 @@ fn amount(row: &VariantRow, base: Option<u64>, inherits: bool, currency: &str) -
     })
 }
 
-/// Wix and Squarespace write `1500.0` and `1500.00` also in currencies without a fraction.
 fn minor_units(text: &str, currency: &str) -> Result<u64, InputError> {
-    let whole = text.strip_suffix(".00").or(text.strip_suffix(".0")).filter(|whole| whole.parse::<u64>().is_ok());
-    parse_amount(whole.unwrap_or(text), currency).map(|price| price.amount)
+    parse_listed_amount(text, currency).map(|price| price.amount)
 }
 
 /// Makes the variants what the API accepts: short names, each once, and not too many.
 fn fit(prices: &mut Prices, notes: &mut Vec<InputError>) -> Result<(), InputError> {
     let mut known: HashMap<String, Option<Money>> = HashMap::new();
-    let counts = std::mem::take(&mut prices.quantities).into_iter().chain(std::iter::repeat(0));
+    let counts = std::mem::take(&mut prices.quantities).into_iter().chain(std::iter::repeat(None));
     for (variant, units) in std::mem::take(&mut prices.variants).into_iter().zip(counts) {
         let name = shortened(whole(&variant.name)?);
         match known.get(&name) {

@@ -1,8 +1,7 @@
 //! How many units a row says there are. What is unclear counts as none, since too many would be sold without existing.
 
-use super::super::columns::ASSIGNED;
 use super::super::words::{is_no, is_one_of, is_yes, number};
-use super::super::{ImportFile, InputError, ListKind, Record, is_known};
+use super::super::{InputError, Record, is_known};
 use super::columns::{AVAILABLE, NAME, PRICE, PRODUCT_COLUMNS, QUANTITY, SOLD, STATUS};
 use super::options::shortened;
 use super::texts;
@@ -37,7 +36,10 @@ const GONE: &[&str] = &[
 ];
 /// What shops write in place of a quantity that they do not count, or count for the whole product.
 const NOT_COUNTED: &[&str] = &["", "instock", "unlimited", "parent", "available", "verfügbar", "disponible"];
-/// What a number format may show after a count, as in `5 pcs`.
+/// The columns of quantities that do not say whether they count what is left.
+const MAY_INCLUDE_SOLD: &[&str] =
+    &["quantity", "qty", "units", "count", "stückzahl", "menge", "anzahl", "quantité", "qté", "cantidad", "unidades"];
+/// What people write after a count, as in `5 pcs`.
 const PIECES: &[&str] = &["pc", "pcs", "piece", "pieces", "units", "st", "stk", "stück", "pièces", "uds", "unidades"];
 
 /// The cell with the quantity of a row.
@@ -73,41 +75,34 @@ pub(super) fn of_row(record: &Record) -> Option<String> {
     Some(if is_grouped && separates_thousands { format!("{whole}{last}") } else { cell.to_owned() })
 }
 
-/// An error if two columns give different quantities, or both count a location, unless the seller has assigned one.
-pub(super) fn ensure_one_column(file: &ImportFile) -> Result<(), InputError> {
-    let mut columns = file.columns(ListKind::Products);
-    columns.retain(|column| column.field == Some("quantity"));
-    if columns.len() < 2 {
-        return Ok(());
-    }
+/// Whether these cells of a row give different quantities, or each counts a location. Each follows the name of its column.
+pub(in super::super) fn counts_disagree(record: &Record, mut cells: Vec<(&str, &str)>) -> bool {
+    cells.retain(|(heading, cell)| is_count(record, heading, cell));
+    let are_locations = cells.iter().all(|(heading, cell)| heading.starts_with("currentquantity") && !is_no(cell));
+    cells.windows(2).any(|pair| are_locations || number(pair[0].1) != number(pair[1].1))
+}
 
-    let is_unclear = |record: &Record| {
-        let cells =
-            record.cells().filter(|(heading, cell)| is_known(heading, &[QUANTITY]) && is_count(record, heading, cell));
-        let counts: Vec<(&str, &str)> = cells.collect();
-        let is_assigned = record.names.iter().any(|name| name.starts_with(ASSIGNED) && is_known(name, &[QUANTITY]));
-        let are_locations = counts.iter().all(|(heading, cell)| heading.starts_with("currentquantity") && !is_no(cell));
-        !is_assigned && counts.windows(2).any(|pair| are_locations || number(pair[0].1) != number(pair[1].1))
-    };
-    if !file.records().filter_map(|entry| entry.result.ok()).any(|record| is_unclear(&record)) {
-        return Ok(());
+/// Asks about a quantity of 1 beside 1 sold. Unlike a stock, it may be the one piece that was made, and is gone.
+pub(super) fn sold_piece_question(record: &Record) -> Option<InputError> {
+    let is_one = |cell: &str| number(cell) == Some(1.0);
+    if !record.all(SOLD).any(is_one) {
+        return None;
     }
-
-    let headings: Vec<String> =
-        columns.iter().take(5).map(|column| format!("`{}`", shortened(&column.heading))).collect();
-    let headings = headings.join(", ");
-    Err(invalid!(
-        "input-product-quantities",
-        "several columns may have its quantity ({headings}); assign one to `quantity`, or ignore the others",
-        headings
+    let (heading, cell) = record.find(QUANTITY)?;
+    if !MAY_INCLUDE_SOLD.contains(&heading) || !is_one(cell) {
+        return None;
+    }
+    Some(invalid!(
+        "input-product-sold-piece",
+        "a quantity of 1 and 1 sold may leave one or none; write 0 if it is gone, or else name the column `In stock`"
     ))
 }
 
 /// Whether a row is marked as sold or unavailable.
 pub(super) fn is_gone(record: &Record) -> bool {
-    // Any remark below `Sold` marks the row, such as a date. A number beside a larger stock counts past sales.
+    // Any remark below `Sold` marks the row, such as a date. A number beside a stock counts past sales.
     let is_sold = record.all(SOLD).any(|cell| match number(cell) {
-        Some(_) => is_yes(cell) && cell_of(record).is_none_or(|quantity| is_yes(quantity) || is_no(quantity)),
+        Some(_) => is_yes(cell) && cell_of(record).is_none_or(is_no),
         None => !is_no(cell) && cell.contains(char::is_alphanumeric) || cell.starts_with(['✓', '✔', '✅']),
     });
     if is_sold || record.all(AVAILABLE).any(is_no) {
@@ -122,15 +117,18 @@ pub(super) fn is_gone(record: &Record) -> bool {
     marks.any(|(heading, _)| is_known(heading, &[STATUS, QUANTITY]) || !is_known(heading, PRODUCT_COLUMNS))
 }
 
-/// The units for the shelf, from a cell that counts this many variants.
-pub(super) fn units(cell: Option<&str>, variants: usize, notes: &mut Vec<InputError>) -> u64 {
+/// The units for the shelf, from a cell that counts this many variants. `None` if it does not say how many there are.
+pub(super) fn units(cell: Option<&str>, variants: usize, notes: &mut Vec<InputError>) -> Option<u64> {
+    let cell = cell?;
     // A shop that has sold too much exports a negative number.
-    let Some(cell) = cell.filter(|cell| !is_no(cell)) else { return 0 };
+    if is_no(cell) {
+        return Some(0);
+    }
     let whole = [".0", ".00", ",0", ",00"].into_iter().find_map(|zeros| cell.strip_suffix(zeros)).unwrap_or(cell);
 
     let text = shortened(cell);
     let note = match parse_count(whole) {
-        Ok(units @ ..=QUANTITY_MAX) if variants <= 1 => return units,
+        Ok(units @ ..=QUANTITY_MAX) if variants <= 1 => return Some(units),
         Ok(..=QUANTITY_MAX) => invalid!(
             "input-note-shared-quantity",
             "its quantity of {text} is left out, because the file does not say how many there are of each variant",
@@ -141,5 +139,5 @@ pub(super) fn units(cell: Option<&str>, variants: usize, notes: &mut Vec<InputEr
     if notes.iter().all(|other| other.id != note.id) {
         notes.push(note);
     }
-    0
+    None
 }

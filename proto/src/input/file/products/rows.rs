@@ -25,7 +25,7 @@ pub(super) struct ProductRows {
     pub images: Vec<String>,
     /// Other cells with images, which come after those.
     pub more_images: Vec<String>,
-    /// The first error value in its rows. It stops the whole product, which would otherwise lack a variant.
+    /// The first error value or unclear count in its rows. It stops the whole product, which would otherwise lack a variant.
     pub error_value: Option<InputError>,
 }
 
@@ -88,7 +88,7 @@ impl ProductRows {
         let applies = |price: &String| number(price) != Some(0.0) && !record.get(ON_SALE).is_some_and(is_no);
         ProductRows {
             variants: Vec::new(),
-            error_value: record.error_value(),
+            error_value: record.error_value().or_else(|| quantities::sold_piece_question(record)),
             sale_price: owned(record, SALE_PRICE).filter(applies),
             images: Vec::from_iter(main.map(str::to_owned)),
             more_images: record

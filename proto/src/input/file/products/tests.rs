@@ -50,8 +50,8 @@ fn exports_of_other_shops_are_read() {
 
 #[test]
 fn a_name_with_a_broken_letter_is_left_out_alone() {
-    let bytes = ["Name;Price\nKöln;5\nM".as_bytes(), &[0xfc], b"nchen;5\n"].concat();
-    let file = ImportFile::read(bytes, PRODUCT_COLUMNS).expect("there is something in it");
+    let text = "Name;Price\nKöln;5\nM\u{fffd}nchen;5\n";
+    let file = ImportFile::read(text.into(), PRODUCT_COLUMNS).expect("there is something in it");
     let read: Vec<_> = file.products(Some("EUR")).into_iter().map(|entry| entry.result).collect();
     assert_eq!(read[0].as_ref().map(|listed| listed.product.name.as_str()), Ok("Köln"));
     assert!(read[1].as_ref().is_err_and(|why| why.to_string().contains("an unreadable character")), "{read:?}");
@@ -220,4 +220,23 @@ fn columns_that_disagree_about_the_quantity_are_named_until_one_is_chosen() {
     assert!(read(&[]).unwrap_err().to_string().contains("`Quantity`, `In stock`"));
     assert_eq!(read(&[Assignment::new("In stock", "quantity")]).unwrap().quantities, [3]);
     assert_eq!(read(&[Assignment::new("Quantity", "ignore")]).unwrap().quantities, [3]);
+}
+
+#[test]
+fn one_in_stock_beside_one_sold_is_one_piece_and_a_quantity_gets_a_question() {
+    let read = |heading: &str| {
+        let table = format!("Name,Price,{heading},Sold\nBowl,32,1,1\n");
+        ImportFile::read(table.into(), PRODUCT_COLUMNS).unwrap().catalog(Some("EUR")).remove(0).result
+    };
+    let bowl = read("In stock").unwrap();
+    assert_eq!((bowl.product.draft, bowl.quantities), (false, vec![1]));
+    assert_eq!(read("Quantity").unwrap_err().id, "input-product-sold-piece");
+}
+
+#[test]
+fn skus_are_listed_as_ignored_unless_variants_refer_to_them() {
+    for (table, field) in [("SKU,Name,Price\nM-1,Mug,9\n", None), ("SKU,Name,Parent\nM-1,Mug,\n", Some("sku"))] {
+        let file = ImportFile::read(table.into(), PRODUCT_COLUMNS).unwrap();
+        assert_eq!(file.columns(ListKind::Products)[0].field, field);
+    }
 }

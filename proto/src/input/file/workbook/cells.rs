@@ -1,14 +1,17 @@
-//! Writes the visible rows of a sheet as a table with tabs, each cell as it is shown.
+//! Writes the visible cells of a sheet as a table with tabs: amounts and counts as their numbers, and texts as they are
+//! shown.
 
-use std::collections::HashMap;
+use std::collections::{BTreeMap, HashMap, HashSet};
 use std::fmt::Write;
 
 use calamine::{DataRef, Style};
 
-use super::super::error_values::HIDDEN_NAME;
-use super::super::table::HEADER_SEARCH_ROWS;
-use super::super::{InputError, is_known, limits, normalize_column, products};
-use super::number_format::{NumberFormat, Options};
+use super::super::error_values::{HIDDEN_NAME, MERGED_NUMBER, UNSAVED_RESULT};
+use super::super::{InputError, limits};
+use super::headings::{Content, Headings};
+use super::merges::Merges;
+use super::number_format::NumberFormat;
+use super::view::{Position, SheetLayout};
 use super::{Workbook, too_large, unreadable};
 
 const CELLS_MAX: usize = 10_000_000;
@@ -21,57 +24,135 @@ pub(super) struct SheetText {
     pub text: String,
     /// Only those that have something in them.
     pub hidden_rows: u64,
-    /// The row and the column of the last cell that was written.
-    position: (u32, u32),
+    pub hidden_columns: HashSet<u32>,
+    /// The last cell that was written.
+    position: Position,
+}
+
+/// Collects the cells of one row after another.
+struct RowReader<'a> {
+    layout: &'a SheetLayout,
+    headings: Headings<'a>,
+    merges: Merges<'a>,
+    sheet: SheetText,
+    row: Option<u32>,
+    /// The visible cells of that row, by their columns.
+    cells: BTreeMap<u32, String>,
+    last_hidden_row: Option<u32>,
+    is_name_hidden: bool,
+    /// These bound the work, since shared texts and merged cells are used many times.
+    cells_read: usize,
+    bytes_read: usize,
 }
 
 pub(super) fn read(
     workbook: &mut Workbook<'_>,
     name: &str,
-    hidden: &[bool],
+    layout: &SheetLayout,
     known: &[&[&str]],
 ) -> Result<SheetText, InputError> {
-    let is_1904 = workbook.has_1904_epoch();
+    let mut formats = Formats { is_1904: workbook.has_1904_epoch(), parsed: HashMap::new() };
     let mut cells = workbook.worksheet_cells_reader(name).map_err(|_| unreadable())?;
-    let mut formats = Formats::default();
-    let mut headings = Headings::default();
-    let mut sheet = SheetText::default();
-    let mut cells_left = CELLS_MAX;
-    let mut last_hidden_row = None;
-    let mut is_name_hidden = false;
+    let mut reader = RowReader {
+        layout,
+        headings: Headings::new(known),
+        merges: Merges::new(&layout.merged),
+        sheet: SheetText::default(),
+        row: None,
+        cells: BTreeMap::new(),
+        last_hidden_row: None,
+        is_name_hidden: false,
+        cells_read: 0,
+        bytes_read: 0,
+    };
 
     while let Some((cell, style)) = cells.next_cell_with_style_id().map_err(|_| unreadable())? {
-        cells_left = cells_left.checked_sub(1).ok_or_else(too_large)?;
-        let (row, column) = cell.get_position();
-        let value = cell.get_value();
-        if matches!(value, DataRef::Empty | DataRef::SharedString("")) {
-            continue;
+        reader.add(cell.get_position(), cell.get_value(), formats.of(style, cells.styles()))?;
+    }
+    reader.end_row()?;
+    Ok(reader.sheet)
+}
+
+impl RowReader<'_> {
+    fn add(&mut self, position: Position, value: &DataRef, format: &NumberFormat) -> Result<(), InputError> {
+        let (row, column) = position;
+        if self.row != Some(row) {
+            self.end_row()?;
+            self.row = Some(row);
+            self.cells_read += self.merges.begin_row(row);
+        }
+        self.cells_read += 1;
+        if self.cells_read > CELLS_MAX || column as usize >= limits::COLUMNS_MAX {
+            return Err(too_large());
         }
 
-        if hidden.get(row as usize) == Some(&true) {
-            sheet.hidden_rows += u64::from(last_hidden_row.replace(row) != Some(row));
-            is_name_hidden |= headings.product_name() == Some(column);
-            continue;
+        let is_unsaved = self.lacks_result(position, value);
+        let is_empty = matches!(value, DataRef::Empty | DataRef::SharedString(""));
+        // A cell that a merged range covers may have kept its value, which nobody sees.
+        let merged_from = self.merges.first_cell(column);
+        if is_empty && !is_unsaved || merged_from.is_some_and(|first| first != position) {
+            return Ok(());
+        }
+        if self.layout.hides_column(column) {
+            self.sheet.hidden_columns.insert(column);
+            return Ok(());
         }
 
-        let options = Options { is_1904, is_parsed: !headings.texts.contains(&column) };
-        let text = shown(value, formats.of(style, cells.styles()), options);
-        if text.is_empty() {
-            continue;
+        let is_row_hidden = self.layout.hidden_rows.get(row as usize) == Some(&true);
+        if is_row_hidden {
+            self.sheet.hidden_rows += u64::from(self.last_hidden_row.replace(row) != Some(row));
+            self.is_name_hidden |= self.headings.product_name == Some(column);
         }
-        headings.note(row, column, &text, known);
+        if is_row_hidden && merged_from.is_none() {
+            return Ok(());
+        }
+
+        let content = self.headings.content(column);
+        let text = if is_unsaved { UNSAVED_RESULT.to_owned() } else { text_of(value, format, content) };
+        self.bytes_read += text.len();
+        limits::ensure_small_text(self.bytes_read)?;
+
+        self.merges.remember(column, &text);
+        if !is_row_hidden && !text.is_empty() {
+            self.cells.insert(column, text);
+        }
+        Ok(())
+    }
+
+    /// Whether a cell has a formula that no spreadsheet has calculated.
+    fn lacks_result(&self, position: Position, value: &DataRef) -> bool {
+        let is_placeholder = match value {
+            DataRef::Empty => true,
+            DataRef::Float(number) => *number == 0.0 && self.layout.is_uncalculated,
+            _ => false,
+        };
+        is_placeholder && self.layout.formulas.binary_search(&position).is_ok()
+    }
+
+    fn end_row(&mut self) -> Result<(), InputError> {
+        let mut own = std::mem::take(&mut self.cells);
+        let Some(row) = self.row else { return Ok(()) };
+        if own.is_empty() {
+            return Ok(());
+        }
+        self.headings.note(&own);
 
         // A row without a name is a variant of the product above it, which must not become the last visible one.
-        if let Some(name_column) = headings.product_name()
-            && column >= name_column
-            && std::mem::take(&mut is_name_hidden)
-            && column > name_column
+        let name_column = self.headings.product_name;
+        if let Some(column) = name_column
+            && std::mem::take(&mut self.is_name_hidden)
         {
-            sheet.write(row, name_column, HIDDEN_NAME)?;
+            own.entry(column).or_insert_with(|| HIDDEN_NAME.to_owned());
         }
-        sheet.write(row, column, &text)?;
+
+        // A merged cell applies to each of its rows. A count may also be their sum, so it has two readings.
+        let mut cells: BTreeMap<u32, &str> = own.iter().map(|(column, text)| (*column, text.as_str())).collect();
+        for (column, text) in self.merges.continued(row).filter(|(column, _)| Some(*column) != name_column) {
+            let may_count = matches!(self.headings.content(column), Content::Count | Content::Unknown);
+            cells.insert(column, if may_count && text.starts_with(char::is_numeric) { MERGED_NUMBER } else { text });
+        }
+        cells.into_iter().try_for_each(|(column, text)| self.sheet.write(row, column, text))
     }
-    Ok(sheet)
 }
 
 impl SheetText {
@@ -95,68 +176,56 @@ impl SheetText {
     }
 }
 
-fn shown(value: &DataRef, format: &NumberFormat, options: Options) -> String {
+fn text_of(value: &DataRef, format: &NumberFormat, content: Content) -> String {
     match value {
         DataRef::Empty => String::new(),
         DataRef::SharedString(text) => (*text).to_owned(),
         DataRef::String(text) | DataRef::DateTimeIso(text) | DataRef::DurationIso(text) => text.clone(),
         DataRef::Bool(is_true) => is_true.to_string().to_uppercase(),
         DataRef::Error(error) => error.to_string(),
-        DataRef::Int(number) => format.show(*number as f64, options),
-        DataRef::Float(number) => format.show(*number, options),
-        DataRef::DateTime(moment) => format.show(moment.as_f64(), options),
+        DataRef::Int(number) => number_text(*number as f64, format, content),
+        DataRef::Float(number) => number_text(*number, format, content),
+        DataRef::DateTime(moment) => number_text(moment.as_f64(), format, content),
     }
 }
 
+fn number_text(number: f64, format: &NumberFormat, content: Content) -> String {
+    if content == Content::Text {
+        return format.show(number);
+    }
+    let value = format.value(number);
+    if content == Content::Count || number == 0.0 {
+        return value;
+    }
+    if let Some(currency) = &format.currency {
+        return format!("{value} {currency}");
+    }
+
+    // Leading zeros change no number, and matter if the column is assigned to a text.
+    if content == Content::Unknown {
+        let shown = format.show(number);
+        if shown.trim_start_matches('0') == value {
+            return shown;
+        }
+    }
+    value
+}
+
 /// The number format of each style, parsed when it is first needed.
-#[derive(Default)]
-struct Formats(HashMap<usize, NumberFormat>);
+struct Formats {
+    is_1904: bool,
+    parsed: HashMap<usize, NumberFormat>,
+}
 
 impl Formats {
     fn of(&mut self, style: usize, styles: &[Style]) -> &NumberFormat {
         // All styles that do not exist share one entry.
-        self.0.entry(style.min(styles.len())).or_insert_with(|| {
+        self.parsed.entry(style.min(styles.len())).or_insert_with(|| {
             let Some(format) = styles.get(style).and_then(|style| style.number_format.as_ref()) else {
                 return NumberFormat::default();
             };
             let local = LOCAL_FORMATS.into_iter().find(|(id, _)| format.format_id == Some(*id));
-            NumberFormat::parse(local.map_or(format.format_code.as_str(), |(_, code)| code))
+            NumberFormat::parse(local.map_or(format.format_code.as_str(), |(_, code)| code), self.is_1904)
         })
-    }
-}
-
-/// What the headings in the first rows say about the columns of a list of products.
-#[derive(Default)]
-struct Headings {
-    /// The number of rows so far, and the last of them.
-    rows: usize,
-    last_row: Option<u32>,
-    /// Columns whose numbers are never parsed, such as sizes.
-    texts: Vec<u32>,
-    name: Option<u32>,
-    /// Whether a column says which product a variant belongs to, so that the order of the rows does not matter.
-    has_parents: bool,
-}
-
-impl Headings {
-    fn note(&mut self, row: u32, column: u32, text: &str, known: &[&[&str]]) {
-        self.rows += usize::from(self.last_row.replace(row) != Some(row));
-        if self.rows > HEADER_SEARCH_ROWS || self.texts.len() > HEADER_SEARCH_ROWS || !known.contains(&products::NAME) {
-            return;
-        }
-
-        let heading = normalize_column(text);
-        if is_known(&heading, products::TEXT_COLUMNS) {
-            self.texts.push(column);
-        }
-        if is_known(&heading, &[products::NAME]) {
-            self.name.get_or_insert(column);
-        }
-        self.has_parents |= is_known(&heading, products::PARENT_COLUMNS);
-    }
-
-    /// The column in which a row may leave out the name of the product above it.
-    fn product_name(&self) -> Option<u32> {
-        if self.has_parents { None } else { self.name }
     }
 }

@@ -1,4 +1,5 @@
-//! Number formats (ECMA-376, part 1, 18.8.31), which say how a spreadsheet shows a number.
+//! Number formats (ECMA-376, part 1, 18.8.31), as far as a name, a size or a tracking number needs them. Of the format of
+//! an amount, only its currency matters.
 //!
 //! The file does not say in which country it is opened, so numbers get a decimal point, and months their English names.
 //! Every format comes from an upload, and a panic ends the node: nothing here may overflow or index unchecked.
@@ -7,7 +8,9 @@ mod dates;
 mod digits;
 mod tokens;
 
-use tokens::{Section, Token};
+use tokens::Token;
+
+use crate::input::number::{COMPUTED_DIGITS, is_currency};
 
 /// As in Excel.
 const CODE_MAX: usize = 255;
@@ -17,68 +20,71 @@ const EXACT_MAX: f64 = 1e15;
 /// The default is the format `General`.
 #[derive(Default)]
 pub(super) struct NumberFormat {
-    /// For positive numbers, negative ones and zero, unless they have conditions.
-    sections: Vec<Section>,
-}
-
-/// What decides how a number is shown, beside its format.
-#[derive(Clone, Copy, Default)]
-pub(super) struct Options {
+    /// The section for positive numbers, and the one for zero if it has its own.
+    tokens: Vec<Token>,
+    zero: Option<Vec<Token>>,
+    /// The symbol or the code that it shows.
+    pub currency: Option<String>,
     /// Whether days are counted from 1904, as on early Macs.
-    pub is_1904: bool,
-    /// Whether the text may be parsed as a number again. It then has no mark that is a decimal point in one country
-    /// and separates thousands in another.
-    pub is_parsed: bool,
+    is_1904: bool,
 }
 
 impl NumberFormat {
-    pub fn parse(code: &str) -> Self {
+    pub fn parse(code: &str, is_1904: bool) -> Self {
         if code.chars().nth(CODE_MAX).is_some() {
             return NumberFormat::default();
         }
+        let sections = tokens::sections(code);
+        let zero = sections.get(2).cloned();
+        let tokens = sections.into_iter().next().unwrap_or_default();
 
-        let mut sections = tokens::sections(code);
-        sections.truncate(3);
-        sections.retain(|section| !section.tokens.contains(&Token::Text));
-        NumberFormat { sections }
+        let literals: String = tokens.iter().map(|token| token.literal().unwrap_or(' ')).collect();
+        let mut words = literals.split(|letter: char| letter.is_whitespace() || ".,-–—/():".contains(letter));
+        let currency = words.find(|word| is_currency(word)).map(str::to_owned);
+        NumberFormat { tokens, zero, currency, is_1904 }
     }
 
-    pub fn show(&self, number: f64, options: Options) -> String {
+    /// The number in a cell that is read as text.
+    pub fn show(&self, number: f64) -> String {
         // The exponent tells the readers that the number has lost digits, which a format would replace with zeros.
         if !number.is_finite() || number.abs() >= EXACT_MAX {
             return format!("{number:E}").replace('E', "E+");
         }
-
-        let Some((section, needs_minus)) = self.section_for(number) else {
-            return with_minus(digits::general(number.abs(), options), number < 0.0);
-        };
-        if section.tokens.iter().any(|token| matches!(token, Token::Date { .. })) {
-            return dates::show(&section.tokens, number, options.is_1904).unwrap_or_else(|| "###".to_owned());
+        if self.is_date() {
+            return dates::show(&self.tokens, number, self.is_1904).unwrap_or_else(|| "###".to_owned());
         }
-        with_minus(digits::show(&section.tokens, number.abs(), options).trim().to_owned(), needs_minus)
+        if number == 0.0
+            && let Some(tokens) = &self.zero
+        {
+            return digits::show(tokens, 0.0).trim().to_owned();
+        }
+        if number < 0.0 || self.tokens.is_empty() || self.tokens.contains(&Token::Unformatted) {
+            return digits::general(number);
+        }
+        digits::show(&self.tokens, number.abs()).trim().to_owned()
     }
 
-    /// The section that applies, and whether it lacks the sign: one that is only for negative numbers has its own.
-    fn section_for(&self, number: f64) -> Option<(&Section, bool)> {
-        let is_negative = number < 0.0;
-        if self.sections.iter().any(|section| section.condition.is_some()) {
-            let applies = |section: &&Section| section.condition.is_none_or(|condition| condition.holds_for(number));
-            let section = self.sections.iter().find(applies)?;
-            let has_own_sign = section.tokens.iter().any(|token| matches!(token, Token::Literal('-' | '(')));
-            return Some((section, is_negative && !has_own_sign));
+    /// The number itself, in a spelling with one reading. A date is written in full, so that `4.3` is not taken for a
+    /// price.
+    pub fn value(&self, number: f64) -> String {
+        if !number.is_finite() || number.abs() >= EXACT_MAX {
+            return self.show(number);
+        }
+        if self.is_date() {
+            return NumberFormat::parse("yyyy-mm-dd", self.is_1904).show(number);
         }
 
-        match &self.sections[..] {
-            [_, negative, ..] if is_negative => Some((negative, false)),
-            [_, _, zero] if number == 0.0 => Some((zero, false)),
-            sections => Some((sections.first()?, is_negative)),
+        let text = digits::general(number);
+        match text.split_once('.') {
+            Some((whole, fraction)) => format!("{whole}.{fraction:0<COMPUTED_DIGITS$}"),
+            None => text,
         }
     }
-}
 
-/// A number that is rounded to zero has no sign.
-fn with_minus(text: String, is_negative: bool) -> String {
-    if is_negative && text.contains(|letter| matches!(letter, '1'..='9')) { format!("-{text}") } else { text }
+    fn is_date(&self) -> bool {
+        let mut places = self.tokens.iter().filter(|token| token.literal().is_none());
+        matches!(places.next(), Some(Token::Date { .. }))
+    }
 }
 
 #[cfg(test)]

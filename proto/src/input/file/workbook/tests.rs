@@ -9,7 +9,11 @@ use super::super::{Defaults, EntryLocation, ImportFile, ListKind, PRODUCT_COLUMN
 use super::budget::DESCRIPTION_MAX;
 use super::*;
 
+mod seeded;
+
 const HIDDEN: &str = "<!-- hidden -->";
+/// Programs that calculate nothing write this, and 0 for each result.
+const RECALCULATE: &str = "<calcPr fullCalcOnLoad=\"1\"/>";
 const HEADER: &[&str] = &["Name", "Price", "Quantity"];
 
 /// A cell that begins with `<c` is written as it is, one with another tag inside a cell, and any other as text. A row
@@ -29,6 +33,22 @@ fn sheet(rows: &[&[&str]]) -> String {
         format!("<row hidden=\"{is_hidden}\">{}</row>", cells.iter().map(cell).collect::<String>())
     };
     format!("<worksheet><sheetData>{}</sheetData></worksheet>", rows.iter().map(row).collect::<String>())
+}
+
+/// Hides the columns with these numbers, and merges these ranges.
+fn with_layout(sheet: &str, hidden_columns: &[usize], merged: &[&str]) -> String {
+    let column = |number: &usize| format!("<col min=\"{number}\" max=\"{number}\" hidden=\"1\"/>");
+    let range = |range: &&str| format!("<mergeCell ref=\"{range}\"/>");
+    let before = format!("<cols>{}</cols><sheetData>", hidden_columns.iter().map(column).collect::<String>());
+    let after = format!("</sheetData><mergeCells>{}</mergeCells>", merged.iter().map(range).collect::<String>());
+    sheet.replace("<sheetData>", &before).replace("</sheetData>", &after)
+}
+
+/// The styles from 1 on have these number formats.
+fn styles(codes: &[&str]) -> String {
+    let formats = (1..).zip(codes).map(|(id, code)| format!("<numFmt numFmtId=\"20{id}\" formatCode=\"{code}\"/>"));
+    let styles = (1..=codes.len()).map(|id| format!("<xf numFmtId=\"20{id}\"/>"));
+    format!("<numFmts>{}</numFmts><cellXfs><xf/>{}</cellXfs>", String::from_iter(formats), String::from_iter(styles))
 }
 
 fn workbook(sheets: &[(&str, String)], styles: &str) -> Vec<u8> {
@@ -56,7 +76,10 @@ fn workbook_with(sheets: &[(&str, String)], other_parts: &[(&str, String)]) -> V
     }
     add("_rels/.rels", &format!("<Relationships>{}</Relationships>", link(0, "officeDocument", "xl/workbook.xml")));
     let view = format!("<bookViews><workbookView activeTab=\"{}\"/></bookViews>", sheets.len().saturating_sub(1));
-    add("xl/workbook.xml", &format!("<workbook xmlns:r=\"{KINDS}\">{view}<sheets>{listed}</sheets></workbook>"));
+    add(
+        "xl/workbook.xml",
+        &format!("<workbook xmlns:r=\"{KINDS}\">{view}<sheets>{listed}</sheets>{RECALCULATE}</workbook>"),
+    );
     add("xl/_rels/workbook.xml.rels", &format!("<Relationships>{links}</Relationships>"));
     for (name, text) in other_parts {
         add(name, text);
@@ -149,15 +172,8 @@ fn hidden_rows_are_left_out_and_give_no_variant_to_another_product() {
 }
 
 #[test]
-fn cells_are_read_as_they_are_shown_and_another_currency_gets_a_question() {
-    let codes = ["00000", "m\\-d", "[$£-809]#,##0.00", "#,##0&quot; pcs&quot;"];
-    let formats = (1..).zip(codes).map(|(id, code)| format!("<numFmt numFmtId=\"20{id}\" formatCode=\"{code}\"/>"));
-    let styles = (1..=codes.len()).map(|id| format!("<xf numFmtId=\"20{id}\"/>"));
-    let styles = format!(
-        "<numFmts>{}</numFmts><cellXfs><xf/>{}</cellXfs>",
-        String::from_iter(formats),
-        String::from_iter(styles)
-    );
+fn texts_are_read_as_they_are_shown_and_another_currency_gets_a_question() {
+    let styles = styles(&["00000", "m\\-d", "[$£-809]#,##0.00", "#,##0&quot; pcs&quot;"]);
     let cells: Vec<String> = (1..)
         .zip([1_234.0, 46_085.0, 14.875, 1_200.0])
         .map(|(id, it)| format!("<c s=\"{id}\"><v>{it}</v></c>"))
@@ -171,7 +187,7 @@ fn cells_are_read_as_they_are_shown_and_another_currency_gets_a_question() {
     assert_eq!(products(&file, "EUR"), ["input-other-currency"]);
     assert_eq!(
         file.currency_question("EUR").unwrap().to_string(),
-        "the price `£14.88` is not in EUR; if you sell in GBP, choose that currency"
+        "the price `14.8750 £` is not in EUR; if you sell in GBP, choose that currency"
     );
 }
 
@@ -199,4 +215,49 @@ fn reading_ends_when_nobody_waits_for_it() {
     let (all, _) = count_reads(usize::MAX);
     assert_eq!(count_reads(all - 1), (all, false));
     assert!(read_products(&file, None).is_ok(), "the next file on this thread is read to its end");
+}
+
+#[test]
+fn a_parcel_gets_visible_and_merged_cells_and_the_zeros_of_its_number() {
+    let list = sheet(&[
+        &["Order", "Carrier", "Tracking number", "Tracking"],
+        &["ord_1", "DHL", "<v>999</v>", "<c s=\"1\"><v>1234</v></c>"],
+        &["ord_2", "", "<v>999</v>", "<c s=\"1\"><v>56</v></c>"],
+    ]);
+    let book = workbook(&[("Parcels", with_layout(&list, &[3], &["B2:B3"]))], &styles(&["000000"]));
+    let file = ImportFile::read(book, &ListKind::Shipments.known_columns()).unwrap();
+
+    let rows = file.preview(ListKind::Shipments, Defaults::default()).map(|row| row.result.unwrap().join("|"));
+    assert_eq!(rows.collect::<Vec<_>>(), ["ord_1|DHL|001234", "ord_2|DHL|000056"]);
+    assert_eq!(notes(&file), ["hidden columns are left out: 1"]);
+}
+
+#[test]
+fn a_merged_price_applies_to_each_size_and_a_merged_count_gets_a_question() {
+    let stock = sheet(&[
+        &["Name", "Size", "Price", "Quantity"],
+        &["Tee", "S", "<v>15</v>", "<v>1</v>"],
+        &["", "M", "", "<v>2</v>"],
+        &["Cap", "S", "<v>9</v>", "<v>10</v>"],
+        &["", "M", "", ""],
+    ]);
+    let stock = with_layout(&stock, &[], &["A2:A3", "C2:C3", "A4:A5", "C4:C5", "D4:D5"]);
+    let file = read_products(&workbook(&[("Stock", stock)], ""), None).unwrap();
+
+    assert_eq!(products(&file, "EUR"), ["Tee|15.00 EUR||S, M|× 3", "input-row-merged"]);
+    assert!(!file.catalog(Some("EUR")).remove(0).result.unwrap().product.draft);
+}
+
+#[test]
+fn a_formula_without_a_result_is_named_with_its_row_also_below_line_breaks() {
+    let stock = sheet(&[
+        &["Name", "Price", "Quantity", "Value\nin total"],
+        &["Tall\nmug", "20", "1", "<f>B2*C2</f>"],
+        &["Bowl", "9", "<f>5-2</f><v></v>"],
+        &["Jug", "<f>2*7</f><v>0</v>", "1"],
+    ]);
+    let file = read_products(&workbook(&[("Stock", stock)], ""), None).unwrap();
+
+    assert_eq!(products(&file, "EUR"), ["Tall mug|20.00 EUR||× 1", "input-row-unsaved", "input-row-unsaved"]);
+    assert_eq!(file.catalog(Some("EUR"))[1].location, EntryLocation::Line(3));
 }

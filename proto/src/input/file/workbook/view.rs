@@ -1,18 +1,54 @@
-//! What its author saw of a workbook: the open sheet, and the rows that are not hidden. calamine reports neither.
+//! What its author saw of a workbook: the open sheet, and which of its cells are hidden, merged or formulas.
 //!
 //! Each part is read once here, so the size that [`Budget::measure`] has accepted bounds the work.
 
 use std::io::{BufReader, Read};
+use std::str::FromStr;
 
 use quick_xml::events::{BytesStart, Event};
 use quick_xml::{Reader, XmlVersion};
 use zip::ZipArchive;
 
+use super::super::limits::COLUMNS_MAX;
 use super::budget::{Budget, DESCRIPTION_MAX, Metered, UNPACKED_MAX};
-use super::{InputError, unreadable};
+use super::{InputError, too_large, unreadable};
 
 /// As in Excel.
 const ROWS_MAX: usize = 1 << 20;
+
+/// The most formulas of a sheet, and the most merged ranges.
+const LISTED_MAX: usize = 1 << 20;
+
+/// The row and the column of a cell, counted from 0.
+pub(super) type Position = (u32, u32);
+
+#[derive(Clone, Copy)]
+pub(super) struct MergedRange {
+    pub first: Position,
+    pub last: Position,
+}
+
+/// What a sheet says about its cells besides their values.
+#[derive(Default)]
+pub(super) struct SheetLayout {
+    /// For each row up to the last hidden one, whether a filter or its author hides it.
+    pub hidden_rows: Vec<bool>,
+    /// The first and the last column of each hidden range, in order.
+    hidden_columns: Vec<(u32, u32)>,
+    /// In the order of their first cells.
+    pub merged: Vec<MergedRange>,
+    /// In order.
+    pub formulas: Vec<Position>,
+    /// Whether the workbook asks to be calculated when it is opened. Its program has then saved 0 for every result.
+    pub is_uncalculated: bool,
+}
+
+impl SheetLayout {
+    pub fn hides_column(&self, column: u32) -> bool {
+        let next = self.hidden_columns.partition_point(|(_, last)| *last < column);
+        self.hidden_columns.get(next).is_some_and(|(first, _)| *first <= column)
+    }
+}
 
 pub(super) struct View<'a> {
     archive: ZipArchive<Metered<'a>>,
@@ -23,6 +59,7 @@ pub(super) struct View<'a> {
     pub open_sheet: usize,
     /// For each sheet, the id of the relationship that names its part.
     relationships: Vec<String>,
+    is_uncalculated: bool,
 }
 
 impl<'a> View<'a> {
@@ -33,10 +70,12 @@ impl<'a> View<'a> {
         let path = path.trim_start_matches('/');
         let (folder, main_part) = path.split_at(path.rfind('/').map_or(0, |slash| slash + 1));
 
-        let mut open_sheet = None;
+        let mut open_sheet: Option<usize> = None;
         let mut relationships = Vec::new();
+        let mut is_uncalculated = false;
         visit(&mut archive, path, DESCRIPTION_MAX, |element| match element.local_name().as_ref() {
             "workbookView" if open_sheet.is_none() => open_sheet = Some(number(element, "activeTab").unwrap_or(0)),
+            "calcPr" => is_uncalculated = is_set(element, "fullCalcOnLoad"),
             "sheet" => relationships.push(attribute(element, "id").unwrap_or_default()),
             _ => {}
         })?;
@@ -47,31 +86,74 @@ impl<'a> View<'a> {
             main_part: main_part.to_owned(),
             open_sheet: open_sheet.unwrap_or(0),
             relationships,
+            is_uncalculated,
         })
     }
 
-    /// For each row of the sheet at this position, up to the last hidden one, whether a filter or its author hides it.
-    pub fn hidden_rows(&mut self, sheet: usize) -> Result<Vec<bool>, InputError> {
+    /// `sheet` is a position among all sheets.
+    pub fn layout(&mut self, sheet: usize) -> Result<SheetLayout, InputError> {
         let id = self.relationships.get(sheet).ok_or_else(unreadable)?;
         let links = format!("{}_rels/{}.rels", self.folder, self.main_part);
         let path = target(&mut self.archive, &links, |link| attribute(link, "Id").as_ref() == Some(id))?;
         let path = path.strip_prefix('/').map_or_else(|| format!("{}{path}", self.folder), str::to_owned);
 
-        let mut hidden = Vec::new();
-        let mut row: usize = 0;
-        visit(&mut self.archive, &path, UNPACKED_MAX, |element| {
-            if element.local_name().as_ref() != "row" {
-                return;
+        let mut layout = SheetLayout { is_uncalculated: self.is_uncalculated, ..SheetLayout::default() };
+        // A row or a cell without a position follows the one before it. Both are counted from 1 here.
+        let mut row: u32 = 0;
+        let mut column: u32 = 0;
+        visit(&mut self.archive, &path, UNPACKED_MAX, |element| match element.local_name().as_ref() {
+            "col" if is_hidden(element, "width") && layout.hidden_columns.len() < COLUMNS_MAX => {
+                let index = |name| number::<u32>(element, name)?.checked_sub(1);
+                layout.hidden_columns.extend(index("min").zip(index("max")));
             }
-            row = number(element, "r").unwrap_or(row.saturating_add(1));
-            let is_hidden = attribute(element, "hidden").is_some_and(|value| value == "1" || value == "true");
-            if is_hidden && (1..=ROWS_MAX).contains(&row) {
-                hidden.resize(hidden.len().max(row), false);
-                hidden[row - 1] = true;
+            "row" => {
+                row = number(element, "r").unwrap_or(row.saturating_add(1));
+                column = 0;
+                if is_hidden(element, "ht") && (1..=ROWS_MAX).contains(&(row as usize)) {
+                    layout.hidden_rows.resize(layout.hidden_rows.len().max(row as usize), false);
+                    layout.hidden_rows[row as usize - 1] = true;
+                }
             }
+            "c" => {
+                let named = attribute(element, "r").and_then(|name| position(&name));
+                column = named.map_or(column, |(_, index)| index).saturating_add(1);
+            }
+            "f" if column > 0 && layout.formulas.len() < LISTED_MAX => {
+                layout.formulas.push((row.saturating_sub(1), column - 1));
+            }
+            // Formulas in extensions belong to no cell.
+            "extLst" => column = 0,
+            "mergeCell" if layout.merged.len() < LISTED_MAX => layout.merged.extend(merged_range(element)),
+            _ => {}
         })?;
-        Ok(hidden)
+        if layout.formulas.len() == LISTED_MAX || layout.merged.len() == LISTED_MAX {
+            return Err(too_large());
+        }
+
+        layout.hidden_columns.sort_unstable();
+        layout.formulas.sort_unstable();
+        layout.merged.sort_unstable_by_key(|range| range.first);
+        Ok(layout)
     }
+}
+
+/// A row or a column is also hidden by dragging its size to zero.
+fn is_hidden(element: &BytesStart, size: &str) -> bool {
+    is_set(element, "hidden") || number::<f64>(element, size) == Some(0.0)
+}
+
+fn merged_range(element: &BytesStart) -> Option<MergedRange> {
+    let range = attribute(element, "ref")?;
+    let (first, last) = range.split_once(':')?;
+    Some(MergedRange { first: position(first)?, last: position(last)? })
+}
+
+/// Parses a name such as `B7`.
+fn position(name: &str) -> Option<Position> {
+    let (letters, digits) = name.split_at(name.find(|letter: char| letter.is_ascii_digit())?);
+    let add = |column: u32, letter: char| column.checked_mul(26)?.checked_add(letter.to_digit(36)? - 9);
+    let column = letters.chars().try_fold(0, add)?;
+    Some((digits.parse::<u32>().ok()?.checked_sub(1)?, column.checked_sub(1)?))
 }
 
 /// The path that the first matching relationship in a part leads to.
@@ -89,7 +171,7 @@ fn target(
     found.ok_or_else(unreadable)
 }
 
-/// Calls `each` with the opening tags of a part, up to the end of a sheet's cells.
+/// Calls `each` with the opening tags of a part.
 fn visit(
     archive: &mut ZipArchive<Metered<'_>>,
     path: &str,
@@ -108,7 +190,6 @@ fn visit(
         buffer.clear();
         match reader.read_event_into(&mut buffer).map_err(|_| unreadable())? {
             Event::Start(element) | Event::Empty(element) => each(&element),
-            Event::End(element) if element.local_name().as_ref() == "sheetData" => return Ok(()),
             Event::Eof => return Ok(()),
             _ => {}
         }
@@ -122,6 +203,10 @@ fn attribute(element: &BytesStart, name: &str) -> Option<String> {
     Some(found.normalized_value(XmlVersion::Implicit1_0).ok()?.into_owned())
 }
 
-fn number(element: &BytesStart, name: &str) -> Option<usize> {
+fn is_set(element: &BytesStart, name: &str) -> bool {
+    attribute(element, name).is_some_and(|value| value == "1" || value == "true")
+}
+
+fn number<T: FromStr>(element: &BytesStart, name: &str) -> Option<T> {
     attribute(element, name)?.parse().ok()
 }

@@ -313,7 +313,6 @@ impl SentParcels {
         if body::is_csv(headers) {
             let file = body::parse_table(headers, &context.body, sheets::chosen(uri).as_deref(), PARCEL_COLUMNS)?;
             file.shipments().try_for_each(|row| read.add(row.location, row.result, find))?;
-            read.summary.encoding = file.guessed_encoding().map(str::to_owned);
             return Ok((read, SheetRead::of(&file)));
         }
         let models::ShipParcels { parcels, dry_run, .. } = body::parse(headers, &context.body)?;

@@ -1,37 +1,24 @@
 use super::*;
 
 fn shown(number: f64, code: &str) -> String {
-    NumberFormat::parse(code).show(number, Options::default())
-}
-
-fn parsed(number: f64, code: &str) -> String {
-    NumberFormat::parse(code).show(number, Options { is_parsed: true, ..Options::default() })
+    NumberFormat::parse(code, false).show(number)
 }
 
 const ACCOUNTING: &str = "_-\"£\"* #,##0.00_-;\\-\"£\"* #,##0.00_-;_-\"£\"* \"-\"??_-;_-@_-";
 
 #[test]
-fn numbers_are_shown_as_a_spreadsheet_shows_them() {
+fn a_number_that_is_text_gets_its_format_and_keeps_its_digits() {
     for (number, code, text) in [
-        (14.875, "#,##0.00\" €\"", "14.88 €"),
-        (1.005, "0.00", "1.01"),
-        (999.999, "#,##0.00", "1,000.00"),
-        (1_234_567.0, "[$£-809]#,##0.00;[RED]\\-[$£-809]#,##0.00", "£1,234,567.00"),
-        (-2.5, "[$£-809]#,##0.00;[RED]\\-[$£-809]#,##0.00", "-£2.50"),
-        (12.0, ACCOUNTING, "£12.00"),
-        (0.0, ACCOUNTING, "£-"),
-        (12.5, "#,##0.00\\ \"kr.\"", "12.50 kr."),
-        (-2.0, "0", "-2"),
-        (-0.001, "0.00", "0.00"),
         (1_234.0, "00000", "01234"),
-        (2_025_550_123.0, "[<=9999999]###\\-####;\\(###\\)\\ ###\\-####", "(202) 555-0123"),
-        (5_550_123.0, "[<=9999999]###\\-####;\\(###\\)\\ ###\\-####", "555-0123"),
-        (12.5, "0.##", "12.5"),
+        (1_234_567.0, "0000\\ 0000", "0123 4567"),
+        (7.0, "\"A-\"000", "A-007"),
+        (1_234_567.0, "#,##0", "1234567"),
+        (123_456_789_012.0, "0.00E+00", "123456789012"),
+        (6.5, "0\" cm\"", "6.5 cm"),
+        (0.5, "0.00\" l\"", "0.50 l"),
+        (-2.0, "0", "-2"),
         (12.0, "0.##", "12"),
-        (0.5, "#.00", ".50"),
         (0.19, "0%", "19%"),
-        (12_500.0, "0.0,\"k\"", "12.5k"),
-        (123_456_789_012.0, "0.00E+00", "1.23E+11"),
         (6.5, "# ?/?", "6 1/2"),
         (0.75, "# ?/?", "3/4"),
         (7.0, "# ?/?", "7"),
@@ -40,6 +27,7 @@ fn numbers_are_shown_as_a_spreadsheet_shows_them() {
         (23.799_999_999_999_997, "General", "23.8"),
         (5.0, "@", "5"),
         (1.0, "\"Yes\";;\"No\"", "Yes"),
+        (0.0, "\"Yes\";;\"No\"", "No"),
         (0.0, "0;\\-0;;@", ""),
         (46_085.0, "m\\-d", "3-4"),
         (46_085.0, "dd\\.mm\\.yyyy", "04.03.2026"),
@@ -52,11 +40,19 @@ fn numbers_are_shown_as_a_spreadsheet_shows_them() {
 }
 
 #[test]
-fn a_number_that_is_parsed_again_has_one_reading() {
-    assert_eq!(parsed(1_200.0, "#,##0\" €\""), "1200 €");
-    assert_eq!(parsed(1.125, "General"), "1.1250");
-    assert_eq!(parsed(12.5, "0.000"), "12.50");
-    assert_eq!(parsed(0.5, "#.00"), "0.50");
+fn of_the_format_of_an_amount_only_the_currency_matters() {
+    for (number, code, value, currency) in [
+        (2.5, "\"€\"#,##0", "2.5000", Some("€")),
+        (1_200.0, "#,##0\",-\"", "1200", None),
+        (6.5, "0.00 each", "6.5000", None),
+        (12.0, "0.00\" Euro\"", "12", Some("Euro")),
+        (1.125, "[$CHF-807] 0.0,\"k\"", "1.1250", Some("CHF")),
+        (-2.0, ACCOUNTING, "-2", Some("£")),
+        (46_085.0, "d\\.m", "2026-03-04", None),
+    ] {
+        let format = NumberFormat::parse(code, false);
+        assert_eq!((format.value(number).as_str(), format.currency.as_deref()), (value, currency), "{code}");
+    }
 }
 
 #[test]
@@ -79,9 +75,9 @@ fn no_code_panics_or_makes_a_long_text() {
     }
 
     for code in codes {
-        let format = NumberFormat::parse(&code);
+        let format = NumberFormat::parse(&code, false);
         for number in numbers {
-            assert!(format.show(number, Options::default()).len() < 12_000, "{number} as {code}");
+            assert!(format.show(number).len() < 12_000, "{number} as {code}");
         }
     }
 }

@@ -1,13 +1,5 @@
 //! Splits the code of a number format into its sections and their parts.
 
-use std::cmp::Ordering;
-
-#[derive(Default)]
-pub(super) struct Section {
-    pub condition: Option<Condition>,
-    pub tokens: Vec<Token>,
-}
-
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Token {
     Literal(char),
@@ -17,10 +9,9 @@ pub(super) enum Token {
     Comma,
     Percent,
     Slash,
-    Exponent,
     General,
-    /// `@`, which stands for the text of a cell.
-    Text,
+    /// `@` for the text of a cell, or an exponent. Either leaves a number as it is.
+    Unformatted,
     /// A run of one of the letters `ymdhs`. In brackets it counts all the time that has elapsed.
     Date {
         letter: char,
@@ -30,81 +21,45 @@ pub(super) enum Token {
     AmPm,
 }
 
-/// As in `[<=9999999]`.
-#[derive(Clone, Copy)]
-pub(super) struct Condition {
-    if_less: bool,
-    if_equal: bool,
-    if_greater: bool,
-    bound: f64,
-}
-
-impl Condition {
-    fn parse(text: &str) -> Option<Self> {
-        let (operator, bound) = text.split_at(text.find(|letter| !matches!(letter, '<' | '=' | '>'))?);
-        if operator.is_empty() {
-            return None;
-        }
-        Some(Condition {
-            if_less: operator.contains('<'),
-            if_equal: operator.contains('='),
-            if_greater: operator.contains('>'),
-            bound: bound.trim().parse().ok()?,
-        })
-    }
-
-    pub fn holds_for(self, number: f64) -> bool {
-        match number.total_cmp(&self.bound) {
-            Ordering::Less => self.if_less,
-            Ordering::Equal => self.if_equal,
-            Ordering::Greater => self.if_greater,
-        }
-    }
-}
-
 /// Words of the format language, in any case.
 const KEYWORDS: [(&str, Token); 5] = [
     ("general", Token::General),
     ("am/pm", Token::AmPm),
     ("a/p", Token::AmPm),
-    ("e+", Token::Exponent),
-    ("e-", Token::Exponent),
+    ("e+", Token::Unformatted),
+    ("e-", Token::Unformatted),
 ];
 
-pub(super) fn sections(code: &str) -> Vec<Section> {
+pub(super) fn sections(code: &str) -> Vec<Vec<Token>> {
     let mut sections = Vec::new();
-    if code.is_empty() {
-        return sections;
-    }
-
-    let mut section = Section::default();
+    let mut section = Vec::new();
     let mut rest = code;
     while let Some(letter) = take_letter(&mut rest, &mut section) {
         match letter {
             ';' => sections.push(std::mem::take(&mut section)),
-            '"' => section.tokens.extend(take_until(&mut rest, '"').chars().map(Token::Literal)),
-            '[' => section.add_bracket(take_until(&mut rest, ']')),
-            '\\' => section.tokens.extend(take_one(&mut rest).map(Token::Literal)),
+            '"' => section.extend(take_until(&mut rest, '"').chars().map(Token::Literal)),
+            '[' => section.extend(bracket(take_until(&mut rest, ']'))),
+            '\\' => section.extend(take_one(&mut rest).map(Token::Literal)),
             // These only align a number, with the width of the next character or by repeating it.
             '_' | '*' => {
                 take_one(&mut rest);
                 if letter == '_' {
-                    section.tokens.push(Token::Literal(' '));
+                    section.push(Token::Literal(' '));
                 }
             }
-            '0' | '#' | '?' => section.tokens.push(Token::Digit(letter)),
-            '.' => section.tokens.push(Token::Point),
-            ',' => section.tokens.push(Token::Comma),
-            '%' => section.tokens.push(Token::Percent),
-            '/' => section.tokens.push(Token::Slash),
-            '@' => section.tokens.push(Token::Text),
+            '0' | '#' | '?' => section.push(Token::Digit(letter)),
+            '.' => section.push(Token::Point),
+            ',' => section.push(Token::Comma),
+            '%' => section.push(Token::Percent),
+            '/' => section.push(Token::Slash),
+            '@' => section.push(Token::Unformatted),
             _ if is_date_letter(letter) => {
                 let after = rest.trim_start_matches(|next: char| next.eq_ignore_ascii_case(&letter));
                 let length = 1 + rest.len() - after.len();
-                section.tokens.push(Token::Date { letter: letter.to_ascii_lowercase(), length, is_elapsed: false });
+                section.push(Token::Date { letter: letter.to_ascii_lowercase(), length, is_elapsed: false });
                 rest = after;
             }
-            _ => section.tokens.push(Token::Literal(letter)),
+            _ => section.push(Token::Literal(letter)),
         }
     }
     sections.push(section);
@@ -112,11 +67,11 @@ pub(super) fn sections(code: &str) -> Vec<Section> {
 }
 
 /// The next character that begins no keyword. The keywords before it are added to the section.
-fn take_letter(rest: &mut &str, section: &mut Section) -> Option<char> {
+fn take_letter(rest: &mut &str, section: &mut Vec<Token>) -> Option<char> {
     loop {
         let is_next = |word: &str| rest.get(..word.len()).is_some_and(|begin| begin.eq_ignore_ascii_case(word));
         let Some((word, token)) = KEYWORDS.into_iter().find(|(word, _)| is_next(word)) else { return take_one(rest) };
-        section.tokens.push(token);
+        section.push(token);
         *rest = &rest[word.len()..];
     }
 }
@@ -138,22 +93,16 @@ fn is_date_letter(letter: char) -> bool {
     matches!(letter.to_ascii_lowercase(), 'y' | 'm' | 'd' | 'h' | 's')
 }
 
-impl Section {
-    /// Brackets have a currency with its country, a condition, an elapsed time, or a colour, which changes no text.
-    fn add_bracket(&mut self, content: &str) {
-        let content_in_lowercase = content.to_ascii_lowercase();
-        let elapsed = ['h', 'm', 's'].into_iter().find(|unit| content_in_lowercase.chars().all(|it| it == *unit));
-
-        if let Some(currency) = content.strip_prefix('$') {
-            self.tokens.extend(currency.chars().take_while(|letter| *letter != '-').map(Token::Literal));
-        } else if let Some(condition) = Condition::parse(content) {
-            self.condition = Some(condition);
-        } else if let Some(letter) = elapsed
-            && !content.is_empty()
-        {
-            self.tokens.push(Token::Date { letter, length: content.len(), is_elapsed: true });
-        }
+/// Brackets have a currency with its country, or an elapsed time. Colours and conditions are ignored.
+fn bracket(content: &str) -> Vec<Token> {
+    if let Some(currency) = content.strip_prefix('$') {
+        return currency.chars().take_while(|letter| *letter != '-').map(Token::Literal).collect();
     }
+
+    let content = content.to_ascii_lowercase();
+    let is_unit = |unit: &char| !content.is_empty() && content.chars().all(|letter| letter == *unit);
+    let elapsed = ['h', 'm', 's'].into_iter().find(is_unit);
+    Vec::from_iter(elapsed.map(|letter| Token::Date { letter, length: content.len(), is_elapsed: true }))
 }
 
 impl Token {
