@@ -4,7 +4,8 @@ use super::columns::ASSIGNED;
 use super::words::number;
 use super::{Entry, ImportFile, InputError, ListKind, Record, is_known, products};
 
-/// The fields that are read from one column. For any other, such as images and consent, every column counts.
+/// The fields that are read from one column, besides those of items. For any other, such as images and consent, every
+/// column counts.
 const SINGLE_FIELDS: &[&str] = &[
     "name",
     "description",
@@ -49,7 +50,8 @@ impl ImportFile {
 
     pub(super) fn ensure_columns_agree(&self, kind: ListKind) -> Result<(), InputError> {
         let columns = self.columns(kind);
-        for &(field, names) in kind.fields().iter().filter(|(field, _)| SINGLE_FIELDS.contains(field)) {
+        let is_single = |field: &str| kind == ListKind::Items || SINGLE_FIELDS.contains(&field);
+        for &(field, names) in kind.fields().iter().filter(|(field, _)| is_single(field)) {
             let of_field = columns.iter().filter(|column| column.field == Some(field)).take(HEADINGS_MAX);
             let headings: Vec<String> = of_field.map(|column| format!("`{:.HEADING_MAX$}`", column.heading)).collect();
             if headings.len() < 2 {

@@ -54,7 +54,7 @@ impl ImportFile {
             units = units.saturating_add(item.stock.unwrap_or_default());
             Ok(item)
         };
-        self.records().map(|entry| entry.and_then(&mut read)).collect()
+        self.unambiguous_records(ListKind::Items).map(|entry| entry.and_then(&mut read)).collect()
     }
 }
 
@@ -74,12 +74,6 @@ fn is_sum(record: &Record, units: Option<u64>) -> bool {
 fn ensure_understood(record: &Record, known: &[&[&str]], currency: &str) -> Result<(), InputError> {
     if let Some(other) = record.get(CURRENCY).filter(|code| !code.eq_ignore_ascii_case(currency)) {
         return Err(InputError::new(format!("it is in {other}, and the drop in {currency}")));
-    }
-    for (field, names) in FIELDS {
-        let is_assigned = record.cells().any(|(heading, _)| heading.strip_prefix(super::ASSIGNED) == Some(names[0]));
-        if !is_assigned && record.all(names).any(|value| Some(value) != record.get(names)) {
-            return Err(InputError::new(format!("two columns have another `{field}`; ignore one of them")));
-        }
     }
     let matters = |(heading, value): &(&str, &str)| {
         let is_id = value.starts_with("prd_") || value.starts_with("pic_");
