@@ -5,7 +5,8 @@ use std::collections::HashSet;
 use super::columns::Field;
 use super::words::is_total;
 use super::{Entry, ImportFile, InputError, ListKind, Record, total_row, whole};
-use crate::input::{parse_amount, parse_count, single_line, twice};
+use crate::input::number::parse_listed_amount;
+use crate::input::{parse_count, single_line, twice};
 use crate::rest::items::{NewDropItem, TaxClass};
 
 const SKU: &[&str] = &["sku", "artikelnummer", "ugs", "référence", "referencia"];
@@ -53,7 +54,7 @@ impl ImportFile {
             units = units.saturating_add(item.stock.unwrap_or_default());
             Ok(item)
         };
-        self.records().map(|entry| entry.and_then(&mut read)).collect()
+        self.unambiguous_records(ListKind::Items).map(|entry| entry.and_then(&mut read)).collect()
     }
 }
 
@@ -74,15 +75,9 @@ fn ensure_understood(record: &Record, known: &[&[&str]], currency: &str) -> Resu
     if let Some(other) = record.get(CURRENCY).filter(|code| !code.eq_ignore_ascii_case(currency)) {
         return Err(InputError::new(format!("it is in {other}, and the drop in {currency}")));
     }
-    for (field, names) in FIELDS {
-        let is_assigned = record.cells().any(|(heading, _)| heading.strip_prefix(super::ASSIGNED) == Some(names[0]));
-        if !is_assigned && record.all(names).any(|value| Some(value) != record.get(names)) {
-            return Err(InputError::new(format!("two columns have another `{field}`; ignore one of them")));
-        }
-    }
     let matters = |(heading, value): &(&str, &str)| {
         let is_id = value.starts_with("prd_") || value.starts_with("pic_");
-        is_id || heading.contains("limit") || !record.has(PRICE) && parse_amount(value, currency).is_ok()
+        is_id || heading.contains("limit") || !record.has(PRICE) && parse_listed_amount(value, currency).is_ok()
     };
     match record.unknown_cells(known).find(matters) {
         Some((heading, _)) => Err(InputError::new(format!(
@@ -97,12 +92,12 @@ fn item(record: &Record, currency: &str) -> Result<NewDropItem, InputError> {
     let count = |names: &[&str]| record.get(names).map(parse_count).transpose();
     let limit = count(PRODUCT_LIMIT)?.map(u32::try_from).transpose();
     let no_shipping = record.get(POSTAGE).is_some_and(|typed| typed.eq_ignore_ascii_case("none"));
-    let postage = record.get(POSTAGE).filter(|_| !no_shipping).map(|typed| parse_amount(typed, currency));
+    let postage = record.get(POSTAGE).filter(|_| !no_shipping).map(|typed| parse_listed_amount(typed, currency));
     Ok(NewDropItem::builder()
         .sku(text(SKU)?.ok_or_else(|| InputError::new("it has no sku"))?)
         .maybe_stock(count(STOCK)?)
         .maybe_product_id(text(PRODUCT_ID)?)
-        .maybe_price(record.get(PRICE).map(|typed| parse_amount(typed, currency)).transpose()?)
+        .maybe_price(record.get(PRICE).map(|typed| parse_listed_amount(typed, currency)).transpose()?)
         .maybe_variant(text(VARIANT)?)
         .maybe_picture_id(text(PICTURE_ID)?)
         .maybe_product_limit(limit.map_err(|_| InputError::new("its product_limit is too large"))?)
