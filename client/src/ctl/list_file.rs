@@ -4,9 +4,7 @@ use std::io::{Read, stdin};
 use std::path::Path;
 
 use clap::Args;
-use livedrop_proto::input::file::{
-    Assignment, Column, Defaults, EncodingHint, ImportFile, ListKind, PreviewRow, ReadOptions,
-};
+use livedrop_proto::input::file::{Assignment, Column, Defaults, ImportFile, ListKind, PreviewRow, ReadOptions};
 use serde_json::json;
 
 use super::context::Context;
@@ -60,9 +58,8 @@ pub fn open(path: &Path, args: &ListArgs, kind: ListKind) -> Result<ImportFile, 
         CommandError::new(Exit::Usage, what, why, advice)
     };
     let bytes = bytes.map_err(|error| unreadable(error.to_string()))?;
-    let hint = EncodingHint { name: args.encoding.as_deref() };
-    let options = ReadOptions { hint, sheet: args.sheet.as_deref(), is_upload: false };
-    let list = ImportFile::read_list_with(bytes, options, kind, &args.column);
+    let options = ReadOptions { encoding: args.encoding.as_deref(), sheet: args.sheet.as_deref(), is_upload: false };
+    let list = ImportFile::read_list(bytes, options, kind, &args.column);
     let list = list.map_err(|why| unreadable(why.to_string()))?;
     if let Some(sheet) = list.sheet() {
         sheet.notes().iter().for_each(|note| print_note(&note.to_string()));

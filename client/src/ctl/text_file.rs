@@ -10,7 +10,7 @@ use livedrop_proto::input::file;
 
 pub fn read(path: &Path) -> Result<String, String> {
     let bytes = fs::read(path).map_err(|error| error.to_string())?;
-    file::text(bytes).map_err(|why| why.to_string())
+    file::text(&bytes).map_err(|why| why.to_string())
 }
 
 /// Replaces a file atomically and durably. Only this user can read it.

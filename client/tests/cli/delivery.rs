@@ -236,7 +236,7 @@ async fn parcels_are_exported_and_imported() {
     assert!(page.code == 0 && page.stdout.lines().count() == 3 && page.stderr.contains("--cursor "), "{page:?}");
     let file = shell.home.path().join("parcels.csv");
     assert_eq!(shell.run(&format!("{line} --csv {}", file.display())).await.code, 0);
-    let table = livedrop_proto::input::file::text(std::fs::read(&file).unwrap()).unwrap();
+    let table = livedrop_proto::input::file::text(&std::fs::read(&file).unwrap()).unwrap();
     assert_eq!((table.lines().count(), table.matches("\tHauptstr. 5\t").count()), (4, 3), "{table}");
     let csv = shell.run(&format!("{line} --csv -")).await.stdout;
     assert_eq!(csv.matches(",\"Hauptstr. 5\",").count(), 3, "{csv}");

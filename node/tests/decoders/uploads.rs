@@ -5,7 +5,7 @@ use std::hint::black_box;
 use axum::body::Body;
 use http::{Request, header};
 use livedrop_pages::UploadForm;
-use livedrop_proto::input::file::{Defaults, EncodingHint, ImportFile, ListKind, ProductPlan};
+use livedrop_proto::input::file::{Defaults, ImportFile, ListKind, PlanOptions, ProductPlan, ReadOptions};
 
 use super::cases::DecoderCase;
 
@@ -81,12 +81,11 @@ fn read_form(media_type: &str, bytes: &[u8]) {
 
 /// Does what the pages do with a list of each kind.
 fn read_list(bytes: &[u8]) {
-    let hint = EncodingHint::default();
     for kind in [ListKind::Products, ListKind::People, ListKind::Shipments] {
-        let Ok(file) = ImportFile::read_list(bytes.to_vec(), hint, kind, &[], true) else { continue };
+        let Ok(file) = ImportFile::read_list(bytes.to_vec(), ReadOptions::UPLOAD, kind, &[]) else { continue };
         black_box((file.columns(kind).len(), file.ensure_clear_consent(kind).is_ok()));
         if kind == ListKind::Products {
-            black_box(ProductPlan::new(&file.catalog(Some("EUR")), &[], true, false).batches().count());
+            black_box(ProductPlan::new(&file.catalog(Some("EUR")), &[], PlanOptions::default()).batches().count());
         } else {
             black_box(file.preview(kind, Defaults::default()).count());
         }

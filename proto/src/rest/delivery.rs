@@ -8,6 +8,7 @@ use super::Money;
 #[allow(deprecated)]
 pub use super::deprecated::Parcel;
 use super::lines::OrderLine;
+use super::sheets::SheetRead;
 
 /// Where a parcel goes.
 #[skip_serializing_none]
@@ -116,6 +117,9 @@ pub struct ParcelsShipped {
     pub skipped: u32,
     /// At most 1,000, the first ones.
     pub failed: Vec<ParcelError>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(inline, nullable = false)]
+    pub sheet: Option<SheetRead>,
 }
 
 /// A shipment that was not recorded.

@@ -6,6 +6,8 @@ use serde::{Deserialize, Serialize};
 use serde_with::skip_serializing_none;
 use utoipa::{IntoParams, ToSchema};
 
+use super::sheets::SheetRead;
+
 /// `POST /v1/password_resets`, `POST /v1/sign_in_codes`.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
@@ -175,6 +177,9 @@ pub struct PeopleInvited {
     pub skipped: u32,
     /// At most 1,000, the first ones.
     pub failed: Vec<InvitationError>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(inline, nullable = false)]
+    pub sheet: Option<SheetRead>,
 }
 
 /// A person who was not invited.

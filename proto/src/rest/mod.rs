@@ -69,6 +69,7 @@ pub mod seller_details;
 pub mod sellers;
 pub mod series;
 pub mod shared_addresses;
+pub mod sheets;
 pub mod shelf;
 pub mod storefront;
 pub mod studio;

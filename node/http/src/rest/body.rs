@@ -5,7 +5,7 @@ use axum::extract::{FromRequestParts, Query};
 use http::header::CONTENT_TYPE;
 use http::request::Parts;
 use http::{HeaderMap, HeaderValue, Uri};
-use livedrop_proto::input::file::{EncodingHint, EntryLocation, ImportFile, ReadOptions, exceeds_json_values};
+use livedrop_proto::input::file::{EntryLocation, ImportFile, ReadOptions, exceeds_json_values};
 use livedrop_texts::{Text, text};
 use serde::de::value::{MapDeserializer, SeqDeserializer};
 use serde::de::{DeserializeOwned, IntoDeserializer, MapAccess, Unexpected, Visitor};
@@ -166,15 +166,18 @@ pub fn is_csv(headers: &HeaderMap) -> bool {
 }
 
 /// Parses a table of at most [`UPLOAD_ROWS_MAX`](livedrop_proto::input::file::UPLOAD_ROWS_MAX) rows, of which `columns`
-/// are known. Of a workbook, `sheet` is read, or else the open one.
+/// are known. Of a workbook, the sheet that the query names is read, or else the open one.
 pub fn parse_table(
+    uri: &http::Uri,
     headers: &HeaderMap,
     body: &[u8],
-    sheet: Option<&str>,
     columns: &[&[&str]],
 ) -> Result<ImportFile, Problem> {
-    let hint = EncodingHint { name: charset(headers) };
-    let file = ImportFile::read_with(body.to_vec(), ReadOptions { hint, sheet, is_upload: true }, columns);
+    let mut query = url::form_urlencoded::parse(uri.query().unwrap_or_default().as_bytes());
+    let sheet = query.find(|(name, _)| name == "sheet").map(|(_, sheet)| sheet);
+
+    let options = ReadOptions { encoding: charset(headers), sheet: sheet.as_deref(), is_upload: true };
+    let file = ImportFile::read_with(body.to_vec(), options, columns);
     file.map_err(|why| Problem::field("", text("field-file").with("why", input_detail(&why))))
 }
 
@@ -409,7 +412,8 @@ mod tests {
             ("text/csv", "Österreichische Post".as_bytes(), "Österreichische Post"),
         ] {
             let table = [&b"order_id;carrier\nord_1;"[..], carrier].concat();
-            let file = parse_table(&headers(media_type), &table, None, PARCEL_COLUMNS).expect("a table");
+            let file =
+                parse_table(&http::Uri::default(), &headers(media_type), &table, PARCEL_COLUMNS).expect("a table");
             let parcel = file.parcels().next().and_then(|row| row.result.ok().flatten()).expect("a parcel");
             assert_eq!(parcel.carrier, expected, "{media_type}");
         }
@@ -419,7 +423,7 @@ mod tests {
     fn a_table_that_is_not_utf_8_needs_the_name_of_its_encoding() {
         let table = b"order_id;carrier\nord_1;Dvo\xf8\xe1k\n";
         for media_type in ["text/csv", "text/csv; charset=utf-8"] {
-            let read = parse_table(&headers(media_type), table, None, PARCEL_COLUMNS);
+            let read = parse_table(&http::Uri::default(), &headers(media_type), table, PARCEL_COLUMNS);
             let detail = read.map(|_| ()).expect_err("it is not UTF-8").errors()[0].detail.to_string();
             for part in ["line 2", "CSV UTF-8", "`charset`"] {
                 assert!(detail.contains(part), "{part} in {detail}");
@@ -431,7 +435,8 @@ mod tests {
     fn a_table_has_a_limited_number_of_rows() {
         // Spreadsheets write many empty rows.
         let longest = format!("email;name\n{}{}", "a;\n".repeat(UPLOAD_ROWS_MAX), ";\n".repeat(100_000));
-        let read = |table: &str| parse_table(&headers("text/csv"), table.as_bytes(), None, PEOPLE_COLUMNS);
+        let read =
+            |table: &str| parse_table(&http::Uri::default(), &headers("text/csv"), table.as_bytes(), PEOPLE_COLUMNS);
         assert!(read(&longest).is_ok());
         let why = read(&(longest + "a;\n")).map(|_| ()).expect_err("it is too long");
         let detail = why.errors()[0].detail.to_string();

@@ -31,7 +31,6 @@ mod problem;
 mod response;
 mod routes;
 pub mod server;
-mod sheets;
 pub mod site;
 mod sources;
 pub mod starting;

@@ -167,7 +167,6 @@ pub fn to_json(routes: &[(&Signature, RouteDocs)]) -> Bytes {
     add_schema::<rest::models::NewOrder>(&mut schemas);
     let components = document.components.get_or_insert_default();
     components.schemas.extend(schemas);
-    super::sheets::complete_schemas(components);
     complete_schemas(components);
     document.to_pretty_json().expect("the document serializes to JSON").into()
 }

@@ -873,7 +873,7 @@ fn changed_since(version: u64) -> Problem {
 #[cfg(test)]
 mod tests {
     use livedrop_proto::input;
-    use livedrop_proto::input::file::{EncodingHint, ImportFile, PEOPLE_COLUMNS, UPLOAD_ROWS_MAX};
+    use livedrop_proto::input::file::{ImportFile, PEOPLE_COLUMNS, ReadOptions, UPLOAD_ROWS_MAX};
 
     use super::*;
 
@@ -922,10 +922,10 @@ mod tests {
             why(input::normalize_email("ada lovelace@example.com")),
             why(input::parse_link("http://example.com")),
             why(input::parse_image_url("http://example.com/lamp.jpg")),
-            why(input::file::text(vec![0x8a, 0x8b, 0x8c, 0x8d])),
+            why(input::file::text(&[0x8a, 0x8b, 0x8c, 0x8d])),
             why(first_person("email\nada@example.com,Ada\n")),
             why(first_person("email\n\"ada@example.com\nben@example.com\n")),
-            why(ImportFile::read_upload(long, EncodingHint::default(), PEOPLE_COLUMNS)),
+            why(ImportFile::read_with(long, ReadOptions::UPLOAD, PEOPLE_COLUMNS)),
             InputError::new("must be later than 1970"),
         ] {
             let details = Language::ALL.map(|language| input_detail(&error).in_language(language));

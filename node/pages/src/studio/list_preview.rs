@@ -2,9 +2,7 @@
 
 use askama::Template;
 use livedrop_proto::input::InputError;
-use livedrop_proto::input::file::{
-    Assignment, Defaults, EncodingHint, EntryLocation, ImportFile, ListKind, PreviewRow,
-};
+use livedrop_proto::input::file::{Assignment, Defaults, EntryLocation, ImportFile, ListKind, PreviewRow, ReadOptions};
 use livedrop_texts::{t, text};
 
 use super::wording::translated;
@@ -46,7 +44,7 @@ impl ListForm {
     /// The error is a sentence.
     pub fn read(&self, table: &str, kind: ListKind) -> Result<ImportFile, String> {
         let bytes = table.as_bytes().to_vec();
-        ImportFile::read_list(bytes, EncodingHint::default(), kind, &self.assignments, true).map_err(unreadable)
+        ImportFile::read_list(bytes, ReadOptions::UPLOAD, kind, &self.assignments).map_err(unreadable)
     }
 
     pub fn preview(&self, file: &ImportFile, kind: ListKind, defaults: Defaults) -> ListPreview {

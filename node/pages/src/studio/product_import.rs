@@ -106,7 +106,7 @@ pub async fn import(context: RequestContext, fields: UploadForm) -> Result<Page,
     let currency = Some(page.currency.as_str()).filter(|code| !code.is_empty());
     let existing = own_products(&context).await?;
     let entries = file.catalog(currency);
-    let plan = ProductPlan::with_options(&entries, &existing, page.options);
+    let plan = ProductPlan::new(&entries, &existing, page.options);
     if form.wants_preview {
         let as_sentence = |why| sentence(&translated(why).to_string());
         let mut preview = form.preview_of(&file, ListKind::Products, plan.preview(&entries));

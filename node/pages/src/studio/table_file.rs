@@ -4,7 +4,7 @@ use axum::Json;
 use axum::extract::Path;
 use livedrop_proto::input::InputError;
 use livedrop_proto::input::file::{
-    EncodingHint, PARCEL_COLUMNS, PEOPLE_COLUMNS, PRODUCT_COLUMNS, SheetTable, upload_text, workbook_table,
+    PARCEL_COLUMNS, PEOPLE_COLUMNS, PRODUCT_COLUMNS, SheetTable, upload_text, workbook_table,
 };
 use serde::Serialize;
 
@@ -61,9 +61,6 @@ pub async fn text(
     Ok(Json(match workbook_table(&file, form.field("sheet"), columns) {
         Some(Ok(table)) => TableText::of_sheet(table),
         Some(Err(why)) => TableText::new(Err(why)),
-        None => {
-            let hint = EncodingHint { name: form.field("encoding") };
-            TableText { has_encoding: true, ..TableText::new(upload_text(&file, hint)) }
-        }
+        None => TableText { has_encoding: true, ..TableText::new(upload_text(&file, form.field("encoding"))) },
     }))
 }

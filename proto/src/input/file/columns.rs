@@ -3,8 +3,8 @@
 use std::sync::Arc;
 
 use super::{
-    EncodingHint, ImportFile, InputError, Layout, ReadOptions, Record, accounts, cell, is_known, items,
-    normalize_column, parcels, people, products, shortened,
+    ImportFile, InputError, Layout, ReadOptions, Record, accounts, cell, is_known, items, normalize_column, parcels,
+    people, products, shortened,
 };
 
 /// Marks the name of a column that was assigned by hand. No normalized name contains it.
@@ -26,7 +26,6 @@ pub enum ListKind {
     People,
     Shipments,
     /// The items of a drop. Only `livedropctl` reads them.
-    #[doc(hidden)]
     Items,
 }
 
@@ -114,22 +113,10 @@ impl Renames {
 }
 
 impl ImportFile {
-    /// Reads a list, with the columns that the user has assigned. `is_upload` limits it to
-    /// [`UPLOAD_ROWS_MAX`](super::UPLOAD_ROWS_MAX) rows.
+    /// Reads a list, with the columns that the user has assigned.
     ///
     /// Errors: as [`read`](ImportFile::read), and an assignment whose column or field does not exist.
     pub fn read_list(
-        bytes: Vec<u8>,
-        hint: EncodingHint,
-        kind: ListKind,
-        assignments: &[Assignment],
-        is_upload: bool,
-    ) -> Result<Self, InputError> {
-        Self::read_list_with(bytes, ReadOptions { hint, sheet: None, is_upload }, kind, assignments)
-    }
-
-    #[doc(hidden)]
-    pub fn read_list_with(
         bytes: Vec<u8>,
         options: ReadOptions,
         kind: ListKind,
@@ -248,8 +235,7 @@ mod tests {
 
     fn read(text: &str, kind: ListKind, assigned: &[(&str, &str)]) -> Result<ImportFile, String> {
         let assignments: Vec<_> = assigned.iter().map(|(heading, field)| Assignment::new(heading, field)).collect();
-        ImportFile::read_list(text.into(), EncodingHint::default(), kind, &assignments, true)
-            .map_err(|why| why.to_string())
+        ImportFile::read_list(text.into(), ReadOptions::UPLOAD, kind, &assignments).map_err(|why| why.to_string())
     }
 
     fn mapping(file: &ImportFile, kind: ListKind) -> Vec<String> {

@@ -98,12 +98,12 @@ fn disagree(record: &Record, field: &str, cells: Vec<(&str, &str)>) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use super::super::{Assignment, Defaults, EncodingHint};
+    use super::super::{Assignment, Defaults, ReadOptions};
     use super::*;
 
     /// The values of each row, or its error.
     fn rows(table: &str, kind: ListKind, assignments: &[Assignment]) -> Vec<String> {
-        let file = ImportFile::read_list(table.into(), EncodingHint::default(), kind, assignments, true).unwrap();
+        let file = ImportFile::read_list(table.into(), ReadOptions::UPLOAD, kind, assignments).unwrap();
         let rows = file.preview(kind, Defaults::currency(Some("EUR")));
         rows.map(|row| row.result.map_or_else(|why| why.to_string(), |values| values.join("|"))).collect()
     }

@@ -8,20 +8,13 @@ use super::InputError;
 const NO_TEXT: [(&[u8], &str, &str); 2] =
     [(b"\x1f\x8b", "input-file-packed", "packed by gzip"), (b"%PDF", "input-file-pdf", "a PDF")];
 
-/// What is known about the encoding of a file besides its bytes.
-#[derive(Debug, Clone, Copy, Default)]
-pub struct EncodingHint<'a> {
-    /// The name that the user gives, as in `windows-1250`.
-    pub name: Option<&'a str>,
-}
-
-/// Errors: the name in the hint is unknown, or the bytes are not text in their encoding.
-pub(super) fn decode(bytes: &[u8], hint: EncodingHint) -> Result<String, InputError> {
+/// Errors: the name is unknown, or the bytes are not text in their encoding.
+pub(super) fn decode(bytes: &[u8], name: Option<&str>) -> Result<String, InputError> {
     if let Some((_, id, what)) = NO_TEXT.into_iter().find(|(begin, ..)| bytes.starts_with(begin)) {
         let english = format!("it is {what}, not text; open it, and save the list as CSV UTF-8");
         return Err(InputError { id, values: Vec::new(), english });
     }
-    let named = match hint.name {
+    let named = match name {
         Some(name) => Encoding::for_label(name.as_bytes()).ok_or_else(|| unknown_encoding(name))?,
         None => UTF_8,
     };
@@ -53,7 +46,7 @@ mod tests {
     use super::*;
 
     fn read(bytes: &[u8], name: Option<&str>) -> Result<String, String> {
-        decode(bytes, EncodingHint { name }).map_err(|why| why.to_string())
+        decode(bytes, name).map_err(|why| why.to_string())
     }
 
     #[test]

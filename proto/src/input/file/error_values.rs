@@ -86,12 +86,12 @@ fn is_read(heading: &str) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use super::super::{Assignment, Defaults, EncodingHint, ImportFile, ListKind};
+    use super::super::{Assignment, Defaults, ImportFile, ListKind, ReadOptions};
     use super::*;
 
     /// The id of each row's error, or `ok`.
     fn results(table: &str, kind: ListKind, assignments: &[Assignment]) -> Vec<&'static str> {
-        let file = ImportFile::read_list(table.into(), EncodingHint::default(), kind, assignments, true).unwrap();
+        let file = ImportFile::read_list(table.into(), ReadOptions::UPLOAD, kind, assignments).unwrap();
         let rows = file.preview(kind, Defaults::currency(Some("EUR")));
         rows.map(|row| row.result.map_or_else(|why| why.id, |_| "ok")).collect()
     }

@@ -37,7 +37,6 @@ pub(super) const FIELDS: &[Field] = &[
 
 impl ImportFile {
     /// The items in a list, for a drop in `currency`. It is there for `livedropctl`, and may change.
-    #[doc(hidden)]
     pub fn drop_items(&self, currency: &str) -> Vec<Entry<NewDropItem>> {
         let known = ListKind::Items.known_columns();
         let mut skus = HashSet::new();
@@ -131,12 +130,12 @@ pub(super) fn describe(item: NewDropItem) -> Vec<String> {
 
 #[cfg(test)]
 mod tests {
-    use super::super::EncodingHint;
+    use super::super::ReadOptions;
     use super::*;
 
     /// Each row as a preview shows it, or why it is left out.
     fn read(text: &str) -> Vec<String> {
-        let file = ImportFile::read_list(text.into(), EncodingHint::default(), ListKind::Items, &[], false);
+        let file = ImportFile::read_list(text.into(), ReadOptions::default(), ListKind::Items, &[]);
         let items = file.expect("it is a table").drop_items("EUR").into_iter();
         items.map(|entry| entry.result.map_or_else(|why| why.to_string(), |item| describe(item).join("|"))).collect()
     }

@@ -112,12 +112,12 @@ impl ImportFile {
 
 #[cfg(test)]
 mod tests {
-    use super::super::{EncodingHint, PRODUCT_COLUMNS};
+    use super::super::{PRODUCT_COLUMNS, ReadOptions};
     use super::*;
 
     /// The name of each product, or why there is none.
     fn upload(text: &str) -> Result<Vec<String>, String> {
-        let file = ImportFile::read_upload(text.into(), EncodingHint::default(), PRODUCT_COLUMNS);
+        let file = ImportFile::read_with(text.into(), ReadOptions::UPLOAD, PRODUCT_COLUMNS);
         let entries = file.map_err(|why| why.to_string())?.catalog(Some("EUR"));
         Ok(entries.into_iter().map(|it| it.result.map_or_else(|why| why.to_string(), |it| it.product.name)).collect())
     }

@@ -38,16 +38,12 @@ use icu_normalizer::ComposingNormalizerBorrowed;
 
 pub use accounts::{ACCOUNT_COLUMNS, FOLLOWER_COLUMNS};
 pub use columns::{Assignment, Column, ListKind};
-pub use encoding::EncodingHint;
 pub use limits::{UPLOAD_ROWS_MAX, exceeds_json_values};
-#[allow(deprecated)]
-pub use parcels::parcels_csv;
 pub use parcels::{PARCEL_COLUMNS, excel_rows, phone_cell, quoted_cell, shipment_row, shipments_csv};
 pub use people::PEOPLE_COLUMNS;
 pub use preview::{Defaults, PreviewRow};
 pub use product_plan::{PlanOptions, ProductPlan};
-pub use products::{CatalogProduct, ListedProduct, PRODUCT_COLUMNS};
-#[doc(hidden)]
+pub use products::{CatalogProduct, PRODUCT_COLUMNS};
 pub use workbook::{Sheet, SheetTable, while_wanted};
 
 use super::{InputError, trim_invisible};
@@ -59,35 +55,37 @@ use table::Table;
 const HEADING_MAX: usize = 1_000;
 
 /// Decodes a small text file: UTF-8, or UTF-16 with a byte order mark.
-#[allow(clippy::needless_pass_by_value, reason = "the signature is released")]
-pub fn text(bytes: Vec<u8>) -> Result<String, InputError> {
-    encoding::decode(&bytes, EncodingHint::default())
+pub fn text(bytes: &[u8]) -> Result<String, InputError> {
+    encoding::decode(bytes, None)
 }
 
 /// Decodes a file that was sent to a node.
-#[doc(hidden)]
-pub fn upload_text(bytes: &[u8], hint: EncodingHint) -> Result<String, InputError> {
+pub fn upload_text(bytes: &[u8], encoding: Option<&str>) -> Result<String, InputError> {
     limits::ensure_small_file(bytes)?;
-    let text = encoding::decode(bytes, hint)?;
+    let text = encoding::decode(bytes, encoding)?;
     limits::ensure_small_text(text.len())?;
     Ok(text)
 }
 
 /// The list in a sheet of a workbook, by default the open one, as text with tabs. `None` for any other kind of file.
-#[doc(hidden)]
 pub fn workbook_table(bytes: &[u8], sheet: Option<&str>, known: &[&[&str]]) -> Option<Result<SheetTable, InputError>> {
     workbook::is_workbook(bytes).then(|| workbook::table(bytes, sheet, known))
 }
 
-/// How a file is read. It is there for the node and `livedropctl`, and may change.
-#[doc(hidden)]
+/// How a file is read.
 #[derive(Clone, Copy, Default)]
 pub struct ReadOptions<'a> {
-    pub hint: EncodingHint<'a>,
+    /// The encoding that the user names, as in `windows-1250`.
+    pub encoding: Option<&'a str>,
     /// The sheet of a workbook, instead of the open one.
     pub sheet: Option<&'a str>,
     /// Whether it was sent to a node, so that more limits apply.
     pub is_upload: bool,
+}
+
+impl ReadOptions<'_> {
+    /// For a file that was sent to a node. It has at most [`UPLOAD_ROWS_MAX`] rows.
+    pub const UPLOAD: Self = ReadOptions { encoding: None, sheet: None, is_upload: true };
 }
 
 /// A parsed file.
@@ -144,23 +142,11 @@ impl ImportFile {
     ///
     /// Errors: the file is empty, not text, in another encoding, or JSON that is incomplete or follows other lines.
     pub fn read(bytes: Vec<u8>, known: &[&[&str]]) -> Result<Self, InputError> {
-        Self::read_in(bytes, EncodingHint::default(), known)
+        Self::read_with(bytes, ReadOptions::default(), known)
     }
 
-    /// As [`read`](ImportFile::read), with what is known about the encoding.
-    pub fn read_in(bytes: Vec<u8>, hint: EncodingHint, known: &[&[&str]]) -> Result<Self, InputError> {
-        Self::read_with(bytes, ReadOptions { hint, ..ReadOptions::default() }, known)
-    }
-
-    /// As [`read_in`](ImportFile::read_in), for a file that was sent to a node: it has at most [`UPLOAD_ROWS_MAX`]
-    /// rows.
-    pub fn read_upload(bytes: Vec<u8>, hint: EncodingHint, known: &[&[&str]]) -> Result<Self, InputError> {
-        Self::read_with(bytes, ReadOptions { hint, sheet: None, is_upload: true }, known)
-    }
-
-    #[doc(hidden)]
     pub fn read_with(bytes: Vec<u8>, options: ReadOptions, known: &[&[&str]]) -> Result<Self, InputError> {
-        let ReadOptions { hint, sheet, is_upload } = options;
+        let ReadOptions { encoding, sheet, is_upload } = options;
         let (text, sheet) = match workbook_table(&bytes, sheet, known).transpose()? {
             Some(table) => (table.text?, Some(table.sheet)),
             None if sheet.is_some() => {
@@ -169,8 +155,8 @@ impl ImportFile {
                     "it is no workbook, so it has no sheets to choose from"
                 ));
             }
-            None if is_upload => (upload_text(&bytes, hint)?, None),
-            None => (encoding::decode(&bytes, hint)?, None),
+            None if is_upload => (upload_text(&bytes, encoding)?, None),
+            None => (encoding::decode(&bytes, encoding)?, None),
         };
         drop(bytes);
 
@@ -209,7 +195,6 @@ impl ImportFile {
     }
 
     /// Which part of a workbook was read.
-    #[doc(hidden)]
     pub fn sheet(&self) -> Option<&Sheet> {
         self.sheet.as_ref()
     }

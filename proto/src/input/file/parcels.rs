@@ -7,7 +7,7 @@ use super::error_values::is_error_value;
 use super::{Entry, ImportFile, InputError, ListKind, Record, whole};
 use crate::input::number::parse_digits;
 use crate::input::{address, country};
-use crate::rest::delivery::{self, Address, NewParcel};
+use crate::rest::delivery::{Address, NewParcel};
 use crate::rest::lines::OrderLine;
 use crate::rest::models::{self, Parcel};
 use crate::rest::order_reference::{find_references, order_reference, parse_reference};
@@ -209,13 +209,6 @@ fn is_rounded(text: &str) -> bool {
         Some((whole, fraction)) => digits(whole) && digits(fraction) && digits(exponent.trim_start_matches('+')),
         None => digits(number) && exponent.strip_prefix('+').is_some_and(digits),
     }
-}
-
-/// See [`shipments_csv`].
-#[deprecated(note = "use `shipments_csv`")]
-#[allow(deprecated)]
-pub fn parcels_csv(product: &str, parcels: &[delivery::Parcel], header: bool) -> String {
-    shipments_csv(product, &parcels.iter().cloned().map(Parcel::from).collect::<Vec<_>>(), header)
 }
 
 /// Formats parcels as CSV for spreadsheets, with columns for carrier, number and link to fill in. `header` adds the

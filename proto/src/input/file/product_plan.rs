@@ -41,14 +41,9 @@ pub struct ProductPlan {
 }
 
 impl ProductPlan {
-    /// As [`with_options`](Self::with_options), without replacing counts.
-    pub fn new(entries: &[Entry<CatalogProduct>], existing: &[Product], update: bool, as_drafts: bool) -> Self {
-        Self::with_options(entries, existing, PlanOptions { update, as_drafts, replace_counts: false })
-    }
-
     /// An entry matches the product with its id, or else the most similar one with its name that no other entry has
     /// matched. `existing` has all products and drafts with their shelves, newest first.
-    pub fn with_options(entries: &[Entry<CatalogProduct>], existing: &[Product], options: PlanOptions) -> Self {
+    pub fn new(entries: &[Entry<CatalogProduct>], existing: &[Product], options: PlanOptions) -> Self {
         let listed: Vec<&CatalogProduct> = entries.iter().filter_map(|entry| entry.result.as_ref().ok()).collect();
         let mut matches = find_matches(&listed, existing, options.as_drafts).into_iter();
         let mut plan = ProductPlan::default();
@@ -121,11 +116,6 @@ impl ProductPlan {
         !self.matched.is_empty()
     }
 
-    /// Whether some entry matches no product.
-    pub fn creates_products(&self) -> bool {
-        self.items.iter().any(|(_, item)| item.create.is_some())
-    }
-
     /// The items and then the counts, in parts that each fit into a request. Send them one after another.
     pub fn batches(&self) -> impl Iterator<Item = &[(EntryLocation, BatchItem)]> {
         in_batches(&self.items).chain(in_batches(&self.counts))
@@ -146,7 +136,6 @@ fn in_batches(mut rest: &[(EntryLocation, BatchItem)]) -> impl Iterator<Item = &
     })
 }
 
-/// A count of zero is left out, so that a list without quantities also suits a shop of an earlier release.
 fn with_quantities(listed: &CatalogProduct) -> NewProduct {
     let mut product = listed.product.clone();
     let mut counts = listed.quantities.iter().map(|units| (*units > 0).then_some(*units));
@@ -175,7 +164,7 @@ mod tests {
 
     fn plan(table: &str, existing: &[Product], update: bool) -> ProductPlan {
         let file = ImportFile::read(table.into(), PRODUCT_COLUMNS).expect("it is not empty");
-        ProductPlan::new(&file.catalog(Some("EUR")), existing, update, false)
+        ProductPlan::new(&file.catalog(Some("EUR")), existing, PlanOptions { update, ..PlanOptions::default() })
     }
 
     #[test]
@@ -208,7 +197,7 @@ mod tests {
             (true, true, "Mug|2.00 EUR||× 20", "counts-in-drops"),
         ] {
             let options = PlanOptions { update, replace_counts, as_drafts: false };
-            let plan = ProductPlan::with_options(&entries, &existing, options);
+            let plan = ProductPlan::new(&entries, &existing, options);
 
             let shown: Vec<String> = plan.preview(&entries).map(|row| row.result.unwrap().join("|")).collect();
             assert_eq!(shown, [mug, "Cup|1.00 EUR||× 7", "Jug|1.00 EUR||× 3"]);
@@ -255,7 +244,11 @@ mod tests {
     fn assert_nothing_to_do(list: &str, mut existing: [Product; 2], update: bool, as_drafts: bool) {
         let file = ImportFile::read(list.into(), PRODUCT_COLUMNS).expect("it is not empty");
         for _ in 0..2 {
-            let plan = ProductPlan::new(&file.catalog(Some("EUR")), &existing, update, as_drafts);
+            let plan = ProductPlan::new(
+                &file.catalog(Some("EUR")),
+                &existing,
+                PlanOptions { update, as_drafts, replace_counts: false },
+            );
             let unchanged = plan.already + plan.different;
             // The shop does not create a retired product again.
             let is_retired = |item: &BatchItem| item.id.as_deref() == Some("prd_retired");

@@ -1,7 +1,5 @@
 //! Lists of products, exported by this shop or others.
 
-#![allow(deprecated, reason = "the released `ListedProduct` contains a `CreateProduct`")]
-
 mod by_name;
 mod columns;
 mod images;
@@ -25,7 +23,6 @@ use super::words::{currency_codes, is_no, is_one_of, is_yes};
 use super::{Entry, ImportFile, InputError, ListKind, Record, normalize_column};
 use crate::input::number::other_currency;
 use crate::rest::models::NewProduct;
-use crate::rest::products::CreateProduct;
 use by_name::ProductsByName;
 use columns::{
     ARCHIVED, CURRENCY, DRAFT, HANDLE, ID, OPTION, PARENT, PUBLISHED, SAFETY_INFORMATION, SKU, SQUARE, SQUARESPACE,
@@ -63,14 +60,6 @@ const UPLOAD_VARIANTS_MAX: usize = 100_000;
 
 /// A product in a list.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct ListedProduct {
-    /// Its id, `prd_…`, if it was exported here.
-    pub id: Option<String>,
-    pub product: CreateProduct,
-}
-
-/// A product in a list, with the fields that [`ListedProduct`] lacks.
-#[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct CatalogProduct {
     /// Its id, `prd_…`, if it was exported here.
@@ -89,26 +78,6 @@ pub struct CatalogProduct {
 }
 
 impl ImportFile {
-    /// Like [`catalog`](Self::catalog), without variants, further images, safety information and notes. Drafts and
-    /// products with several prices are errors, so that none is published by accident.
-    pub fn products(&self, currency: Option<&str>) -> Vec<Entry<ListedProduct>> {
-        let published = |CatalogProduct { id, product, is_price_in_doubt, .. }| {
-            let NewProduct { name, description, image_url, price, tags, draft, variants, .. } = product;
-            if let Some(other) = variants.iter().filter_map(|it| it.price.as_ref()).find(|other| **other != price) {
-                let (one, other) = (price.decimal(), other.decimal());
-                return Err(InputError::new(format!("its variants cost {one} and {other}")));
-            }
-            if is_price_in_doubt {
-                return Err(InputError::new("its price is zero or unclear"));
-            }
-            if draft {
-                return Err(InputError::new("it is not published in the other shop"));
-            }
-            Ok(ListedProduct { id, product: CreateProduct { name, description, image_url, price, tags } })
-        };
-        self.catalog(currency).into_iter().map(|entry| entry.and_then(published)).collect()
-    }
-
     /// The products of a list, each with its variants. `currency` applies to prices without one.
     pub fn catalog(&self, currency: Option<&str>) -> Vec<Entry<CatalogProduct>> {
         let currency = self.currency_of_prices(currency);
@@ -154,7 +123,6 @@ impl ImportFile {
     }
 
     /// Asks for the currency if a price shows another one than `currency`, and the list does not name its own.
-    #[doc(hidden)]
     pub fn currency_question(&self, currency: &str) -> Option<InputError> {
         if self.names_currencies() {
             return None;
@@ -174,7 +142,6 @@ impl ImportFile {
     }
 
     /// Says so if a table of products has no quantities.
-    #[doc(hidden)]
     pub fn quantities_note(&self) -> Option<InputError> {
         let has_quantity = |record: Record| record.json.is_some() || quantities::of_row(&record).is_some();
         if self.raw_records().filter_map(|entry| entry.result.ok()).any(has_quantity) {

@@ -2,11 +2,11 @@
 
 use encoding_rs::WINDOWS_1252;
 
-use super::{Defaults, EncodingHint, ImportFile, ListKind};
+use super::{Defaults, ImportFile, ListKind, ReadOptions};
 
 /// The values of each row, or the id of its error.
 fn read(bytes: &[u8], encoding: Option<&str>, kind: ListKind) -> Vec<String> {
-    let file = match ImportFile::read_list(bytes.to_vec(), EncodingHint { name: encoding }, kind, &[], true) {
+    let file = match ImportFile::read_list(bytes.to_vec(), ReadOptions { encoding, ..ReadOptions::UPLOAD }, kind, &[]) {
         Ok(file) => file,
         Err(why) => return vec![why.id.to_owned()],
     };

@@ -102,13 +102,13 @@ impl ImportFile {
 
 #[cfg(test)]
 mod tests {
-    use super::super::{Assignment, EncodingHint};
+    use super::super::{Assignment, ReadOptions};
     use super::*;
 
     /// Who gets email, or the question.
     fn invited(list: &str, assigned: &[(&str, &str)]) -> Result<Vec<String>, String> {
         let assignments: Vec<_> = assigned.iter().map(|(heading, field)| Assignment::new(heading, field)).collect();
-        let file = ImportFile::read_list(list.into(), EncodingHint::default(), ListKind::People, &assignments, true);
+        let file = ImportFile::read_list(list.into(), ReadOptions::UPLOAD, ListKind::People, &assignments);
         let file = file.expect("it is a list");
         file.ensure_clear_consent(ListKind::People).map_err(|why| why.to_string())?;
         Ok(file.subscribers().filter_map(|entry| entry.result.ok()).collect())

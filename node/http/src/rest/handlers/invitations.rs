@@ -30,7 +30,6 @@ use crate::rest::context::Context;
 use crate::rest::middleware::identity::Seller;
 use crate::rest::problem::{Problem, input_detail, language_of, list_of, requested_language};
 use crate::rest::response::ApiResponse;
-use crate::rest::sheets::{self, SheetRead};
 use crate::rest::validation::{ERRORS_MAX, Validator};
 use crate::rest::{AppState, error_codes, ids};
 use livedrop_consensus::backend::read_state;
@@ -77,7 +76,7 @@ pub async fn invite(
     context: Context,
 ) -> Result<ApiResponse<api::PeopleInvited>, Problem> {
     state.ensure_mail()?;
-    let SentPeople { mut summary, addresses, sheet } =
+    let SentPeople { mut summary, addresses } =
         requested_language(&headers).within(|| read_people(&uri, &headers, &context))?;
     let strangers = find_strangers(&state, creator_id, &addresses).await?;
     summary.known += (addresses.len() - strangers.len()) as u32;
@@ -91,7 +90,7 @@ pub async fn invite(
         summary.known += counts.known;
         index = applied;
     }
-    Ok(sheets::response(&summary, sheet).at(index))
+    Ok(ApiResponse::ok(&summary).at(index))
 }
 
 /// Read an invitation, by the link in its email.
@@ -148,7 +147,6 @@ struct SentPeople {
     summary: api::PeopleInvited,
     /// Normalized.
     addresses: Vec<String>,
-    sheet: Option<SheetRead>,
 }
 
 /// Errors are in the language of this task.
@@ -173,10 +171,11 @@ fn read_people(uri: &http::Uri, headers: &HeaderMap, context: &Context) -> Resul
         }
     };
     if is_csv(headers) {
-        let file = body::parse_table(headers, &context.body, sheets::chosen(uri).as_deref(), PEOPLE_COLUMNS)?;
+        let file = body::parse_table(uri, headers, &context.body, PEOPLE_COLUMNS)?;
         file.ensure_clear_consent(ListKind::People).map_err(|why| Problem::field("", input_detail(&why)))?;
         file.people().for_each(|row| add(row.location, row.result));
-        return Ok(SentPeople { summary, addresses, sheet: SheetRead::of(&file) });
+        summary.sheet = file.sheet().map(Into::into);
+        return Ok(SentPeople { summary, addresses });
     }
     let api::InvitePeople { people } = body::parse(headers, &context.body)?;
     if people.len() > LIST_MAX {
@@ -185,7 +184,7 @@ fn read_people(uri: &http::Uri, headers: &HeaderMap, context: &Context) -> Resul
     for (at, typed) in people.iter().enumerate() {
         add(EntryLocation::Entry(at as u64 + 1), input::normalize_email(typed).map(Some));
     }
-    Ok(SentPeople { summary, addresses, sheet: None })
+    Ok(SentPeople { summary, addresses })
 }
 
 /// A person whom the creator can ask.

@@ -15,9 +15,9 @@ use utoipa::openapi::{
 };
 
 use super::{Header, groups};
+use crate::rest::downloads;
 use crate::rest::middleware::rights;
 use crate::rest::response::JSON;
-use crate::rest::{downloads, sheets};
 
 /// What a route adds to the definition of its operation.
 #[derive(Default)]
@@ -109,7 +109,13 @@ fn parameters(signature: &Signature, docs: &RouteDocs) -> Vec<Parameter> {
     parameters.extend(docs.extracted_headers.iter().map(|header| header()));
     parameters.extend(signature.queries.iter().flat_map(|query| query()));
     if docs.accepts_csv {
-        parameters.push(sheets::parameter());
+        let sheet = ParameterBuilder::new()
+            .name("sheet")
+            .parameter_in(ParameterIn::Query)
+            .required(Required::False)
+            .description(Some("For a workbook: the name of the sheet to read, instead of the one that is open."))
+            .schema(Some(String::schema()));
+        parameters.push(sheet.build());
     }
     if matches!(signature.response_content, Content::Raw(events::MEDIA_TYPE)) {
         let about = "The id of the last event received. Without it, the stream has only new events.";

@@ -1,8 +1,8 @@
 use super::*;
 
-fn products(text: &str, currency: Option<&str>) -> Vec<(String, Result<ListedProduct, String>)> {
+fn products(text: &str, currency: Option<&str>) -> Vec<(String, Result<CatalogProduct, String>)> {
     let file = ImportFile::read(text.as_bytes().to_vec(), PRODUCT_COLUMNS).expect("there is something in it");
-    let all = file.products(currency).into_iter();
+    let all = file.catalog(currency).into_iter();
     all.map(|entry| (entry.location.to_string(), entry.result.map_err(|why| why.to_string()))).collect()
 }
 
@@ -52,7 +52,7 @@ fn exports_of_other_shops_are_read() {
 fn a_name_with_a_broken_letter_is_left_out_alone() {
     let text = "Name;Price\nKöln;5\nM\u{fffd}nchen;5\n";
     let file = ImportFile::read(text.into(), PRODUCT_COLUMNS).expect("there is something in it");
-    let read: Vec<_> = file.products(Some("EUR")).into_iter().map(|entry| entry.result).collect();
+    let read: Vec<_> = file.catalog(Some("EUR")).into_iter().map(|entry| entry.result).collect();
     assert_eq!(read[0].as_ref().map(|listed| listed.product.name.as_str()), Ok("Köln"));
     assert!(read[1].as_ref().is_err_and(|why| why.to_string().contains("an unreadable character")), "{read:?}");
     let own = "[{\"name\":\"M\u{fffd}nchen\",\"price\":{\"amount\":500,\"currency\":\"EUR\"}}]";
@@ -80,7 +80,7 @@ fn prices_that_another_program_wrote_again_are_the_same() {
 fn a_hidden_product_is_not_put_on_sale() {
     for hidden in ["false", "FALSCH", "0", "0.0", "-1"] {
         let read = products(&format!("Name;Published;Regular price\nMug;{hidden};5\n"), Some("EUR"));
-        assert!(read[0].1.as_ref().is_err_and(|why| why.contains("not published")), "{hidden}: {read:?}");
+        assert!(read[0].1.as_ref().is_ok_and(|listed| listed.product.draft), "{hidden}: {read:?}");
     }
 }
 
@@ -105,18 +105,17 @@ fn ambiguous_values_are_reported() {
                     mug,Mug,20.00,,active,eur\nmug,,25.00,,,\nold,Old,5,,draft,EUR\nfree,Free,,,active,EUR\n\
                     lamp,Lamp,ten,,active,EUR\n,,5,,,\nmap,Map,\"1,234\",,active,EUR\nink,Ink,5,,active,\n";
     let read = products(text, None);
-    let errors: Vec<(String, String)> =
-        read.into_iter().map(|(place, what)| (place, what.expect_err("it is a guess"))).collect();
+    assert!(read[0].1.as_ref().is_ok_and(|mug| mug.is_price_in_doubt && mug.product.draft), "{:?}", read[0]);
+    assert!(read[1].1.as_ref().is_ok_and(|old| old.product.draft), "{:?}", read[1]);
     for (at, line, why) in [
-        (0, "line 2", "its price is zero or unclear"),
-        (1, "line 4", "it is not published"),
         (2, "line 5", "there is no price"),
         (3, "line 6", "`ten`"),
         (4, "line 7", "there is no name"),
         (5, "line 8", "`1,234` may be 1234 or 1.234"),
         (6, "line 9", "there is no currency"),
     ] {
-        assert!(errors[at].0 == line && errors[at].1.contains(why), "{:?}", errors[at]);
+        let (place, result) = &read[at];
+        assert!(place == line && result.as_ref().is_err_and(|error| error.contains(why)), "{place}: {result:?}");
     }
 }
 
@@ -210,11 +209,11 @@ fn a_single_size_a_tax_class_and_thousands_are_read() {
 
 #[test]
 fn columns_that_disagree_about_the_quantity_are_named_until_one_is_chosen() {
-    use super::super::{Assignment, EncodingHint};
+    use super::super::Assignment;
 
     let read = |assignments: &[Assignment]| {
         let table = "Item,Price,Quantity,Sold,In stock\nZine,8,10,7,3\n".into();
-        let file = ImportFile::read_list(table, EncodingHint::default(), ListKind::Products, assignments, false);
+        let file = ImportFile::read_list(table, Default::default(), ListKind::Products, assignments);
         file.unwrap().catalog(Some("EUR")).remove(0).result
     };
     assert!(read(&[]).unwrap_err().to_string().contains("`Quantity`, `In stock`"));

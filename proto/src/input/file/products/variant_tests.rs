@@ -47,8 +47,6 @@ fn shopify_has_rows_for_variants_and_images() {
     let file = ImportFile::read(text.into(), PRODUCT_COLUMNS).expect("there is something in it");
     let previewed = file.preview(ListKind::Products, Defaults::currency(Some("EUR"))).last().map(|row| row.result);
     assert_eq!(previewed, Some(Ok(["Sock", "9.00 EUR", "", "S, M"].map(str::to_owned).to_vec())));
-    let released: Vec<bool> = file.products(Some("EUR")).iter().map(|entry| entry.result.is_ok()).collect();
-    assert_eq!(released, [false, true, true], "the released reader has one price for a product");
 }
 
 #[test]
@@ -222,7 +220,8 @@ fn combinations_of_choices_cannot_fill_the_memory_of_a_node() {
     let choices = "\"a,b,c,d,e,f,g,h,i,j,k,l,m,n,o,p\"";
     let text = "Title,Price,Variation 1 Values,Variation 2 Values\n".to_owned()
         + &format!("Tee,5,{choices},{choices}\n").repeat(401);
-    let file = ImportFile::read_upload(text.into(), Default::default(), PRODUCT_COLUMNS).expect("it is small");
+    let file =
+        ImportFile::read_with(text.into(), super::super::ReadOptions::UPLOAD, PRODUCT_COLUMNS).expect("it is small");
     let read = file.catalog(Some("EUR"));
     assert!(read[399].result.is_ok() && read[400].result.is_err());
 }

@@ -36,7 +36,6 @@ use crate::rest::middleware::identity::Seller;
 use crate::rest::pagination::Paged;
 use crate::rest::problem::{Problem, input_detail, list_of, requested_language};
 use crate::rest::response::ApiResponse;
-use crate::rest::sheets::{self, SheetRead};
 use crate::rest::validation::ERRORS_MAX;
 use crate::rest::{body, consistency};
 use livedrop_consensus::backend::read_state;
@@ -271,9 +270,9 @@ pub async fn ship_any(
     context: Context,
 ) -> Result<ApiResponse<api::ParcelsShipped>, Problem> {
     let language = requested_language(&headers);
-    let (parcels, sheet) = language.within(|| SentParcels::read(&state, creator_id, &uri, &headers, &context))?;
+    let parcels = language.within(|| SentParcels::read(&state, creator_id, &uri, &headers, &context))?;
     let (summary, index) = language.scope(record(&state, &context, creator_id, parcels)).await?;
-    Ok(sheets::response(&summary, sheet).at(index))
+    Ok(ApiResponse::ok(&summary).at(index))
 }
 
 /// The parcels of a request. Errors are in the language of this task, here and in [`record`].
@@ -307,13 +306,14 @@ impl SentParcels {
         uri: &Uri,
         headers: &HeaderMap,
         context: &Context,
-    ) -> Result<(Self, Option<SheetRead>), Problem> {
+    ) -> Result<Self, Problem> {
         let mut read = SentParcels::default();
         let find = |typed: &str| own_order(state, creator_id, typed);
         if body::is_csv(headers) {
-            let file = body::parse_table(headers, &context.body, sheets::chosen(uri).as_deref(), PARCEL_COLUMNS)?;
+            let file = body::parse_table(uri, headers, &context.body, PARCEL_COLUMNS)?;
             file.shipments().try_for_each(|row| read.add(row.location, row.result, find))?;
-            return Ok((read, SheetRead::of(&file)));
+            read.summary.sheet = file.sheet().map(Into::into);
+            return Ok(read);
         }
         let models::ShipParcels { parcels, dry_run, .. } = body::parse(headers, &context.body)?;
         read.is_dry_run = dry_run;
@@ -323,7 +323,7 @@ impl SentParcels {
         for (at, parcel) in parcels.into_iter().enumerate() {
             read.add(EntryLocation::Entry(at as u64 + 1), Ok(Some(parcel)), find)?;
         }
-        Ok((read, None))
+        Ok(read)
     }
 
     /// `None` is a row of a parcel that was not sent yet.

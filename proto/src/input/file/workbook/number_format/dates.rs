@@ -1,7 +1,7 @@
 //! Shows a number of days as a date or a time.
 
 use jiff::SignedDuration;
-use jiff::civil::{DateTime, date};
+use jiff::civil::date;
 
 use super::tokens::Token;
 
@@ -17,26 +17,18 @@ pub(super) fn show(tokens: &[Token], days: f64, is_1904: bool) -> Option<String>
     let epoch = if is_1904 { date(1904, 1, 1) } else { date(1899, 12, 30) };
     let elapsed = SignedDuration::from_secs((days * DAY_SECONDS).round() as i64);
     let moment = epoch.at(0, 0, 0, 0).checked_add(elapsed).ok()?;
-    let has_twelve_hours = tokens.contains(&Token::AmPm);
 
     let mut text = String::new();
     for (index, token) in tokens.iter().enumerate() {
         match *token {
-            Token::Date { letter, length, is_elapsed: true } => {
-                let count = match letter {
-                    'h' => elapsed.as_hours(),
-                    'm' => elapsed.as_mins(),
-                    _ => elapsed.as_secs(),
-                };
-                text += &padded(count, length);
+            Token::Date { letter: 'h', is_elapsed: true, .. } => text += &elapsed.as_hours().to_string(),
+            Token::Date { letter: 'm', is_elapsed: true, .. } => text += &elapsed.as_mins().to_string(),
+            Token::Date { is_elapsed: true, .. } => text += &elapsed.as_secs().to_string(),
+            Token::Date { letter, length, .. } => {
+                let padding = if length == 1 { "-" } else { "" };
+                let directive = directive(tokens, index, letter, length);
+                text += &moment.strftime(&format!("%{padding}{directive}")).to_string();
             }
-            Token::Date { letter: 'm', length: length @ ..=2, .. } if means_minutes(tokens, index) => {
-                text += &padded(moment.minute().into(), length);
-            }
-            Token::Date { letter: 'h', length, .. } if has_twelve_hours => {
-                text += &padded(((moment.hour() + 11) % 12 + 1).into(), length);
-            }
-            Token::Date { letter, length, .. } => text += &part(moment, letter, length),
             Token::AmPm => text += if moment.hour() < 12 { "AM" } else { "PM" },
             Token::Digit(_) => text.push('0'),
             other => text.extend(other.literal()),
@@ -45,24 +37,21 @@ pub(super) fn show(tokens: &[Token], days: f64, is_1904: bool) -> Option<String>
     Some(text)
 }
 
-fn part(moment: DateTime, letter: char, length: usize) -> String {
-    let named = |pattern: &str| moment.strftime(pattern).to_string();
+/// The letter of `strftime` for the run of letters at `index`.
+fn directive(tokens: &[Token], index: usize, letter: char, length: usize) -> char {
     match (letter, length) {
-        ('y', ..=2) => padded((moment.year() % 100).into(), 2),
-        ('y', _) => moment.year().to_string(),
-        ('m', ..=2) => padded(moment.month().into(), length),
-        ('m', 3) => named("%b"),
-        ('m', _) => named("%B"),
-        ('d', ..=2) => padded(moment.day().into(), length),
-        ('d', 3) => named("%a"),
-        ('d', _) => named("%A"),
-        ('h', _) => padded(moment.hour().into(), length),
-        _ => padded(moment.second().into(), length),
+        ('y', ..=2) => 'y',
+        ('y', _) => 'Y',
+        ('m', ..=2) if means_minutes(tokens, index) => 'M',
+        ('m' | 'd', ..=2) => letter,
+        ('m', 3) => 'b',
+        ('m', _) => 'B',
+        ('d', 3) => 'a',
+        ('d', _) => 'A',
+        ('h', _) if tokens.contains(&Token::AmPm) => 'I',
+        ('h', _) => 'H',
+        _ => 'S',
     }
-}
-
-fn padded(number: i64, length: usize) -> String {
-    if length > 1 { format!("{number:02}") } else { number.to_string() }
 }
 
 /// An `m` is the month, except after hours and before seconds.

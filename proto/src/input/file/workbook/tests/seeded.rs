@@ -1,7 +1,7 @@
 //! Random workbooks with hidden rows and columns, doubled columns, merged cells, formulas and number formats.
 
 use super::*;
-use crate::input::file::ProductPlan;
+use crate::input::file::{PlanOptions, ProductPlan};
 
 const FORMATS: [&str; 7] = [
     "General",
@@ -115,7 +115,7 @@ fn check(seed: u64) -> usize {
     let hidden_columns: Vec<usize> = [3, 6].into_iter().filter(|_| !dice.one_in(8)).collect();
 
     let entries = read_products(&stock.workbook(&hidden_columns), None).unwrap().catalog(Some("EUR"));
-    let plan = ProductPlan::new(&entries, &[], false, false);
+    let plan = ProductPlan::new(&entries, &[], PlanOptions::default());
     assert_eq!(entries.len(), stock.seen.len(), "seed {seed}");
 
     let mut created = plan.items.iter().filter_map(|(_, item)| item.create.as_ref());
