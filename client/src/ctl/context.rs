@@ -2,6 +2,7 @@
 
 use std::path::{Path, PathBuf};
 
+use livedrop_proto::rest::cluster::Cluster;
 use livedrop_proto::rest::problem::code;
 use secrecy::SecretString;
 
@@ -76,6 +77,28 @@ impl Context {
         self.signed_in_at(None, what, act).await
     }
 
+    /// The cluster with the addresses of its nodes. From the internet, only an operator gets those.
+    pub async fn cluster(&self, what: &str) -> Result<Cluster, CommandError> {
+        let has_addresses = |cluster: &Cluster| cluster.nodes.iter().all(|node| !node.http.is_empty());
+        let anonymous = self.client.cluster().await.context(what)?;
+        if has_addresses(&anonymous) {
+            return Ok(anonymous);
+        }
+
+        // The cluster's route ignores an expired token, so an operator's route finds one that is valid.
+        self.signed_in(what, async |client| {
+            client.node_status().await?;
+            client.cluster().await
+        })
+        .await
+    }
+
+    /// The client with the user's token, if there is one. It may have expired.
+    pub fn user_client(&self) -> Client {
+        let token = self.tokens("").ok().and_then(|tokens| tokens.into_iter().next());
+        token.map_or_else(|| self.client.clone(), |token| self.client.with_token(token))
+    }
+
     /// Runs a public read with the user's token, if there is one: creators and operators also get what is taken down or
     /// not approved. Public routes ignore a token that has expired.
     pub async fn as_user<T>(
@@ -83,8 +106,7 @@ impl Context {
         what: &str,
         act: impl AsyncFn(Client) -> Result<T, Error>,
     ) -> Result<T, CommandError> {
-        let token = self.tokens(what).ok().and_then(|tokens| tokens.into_iter().next());
-        act(token.map_or_else(|| self.client.clone(), |token| self.client.with_token(token))).await.context(what)
+        act(self.user_client()).await.context(what)
     }
 
     /// Like [`as_user`](Self::as_user). If the read is refused, an expired session is refreshed and it is repeated.

@@ -10,7 +10,7 @@ use serde::Serialize;
 
 use super::cert::clock;
 use super::context::Context;
-use super::error::{CommandError, ErrorContext, Exit};
+use super::error::{CommandError, Exit};
 use super::output::printable;
 use crate::{Client, Endpoint, Policy};
 
@@ -62,7 +62,7 @@ pub(super) fn exit_code(worst: FindingStatus) -> Exit {
 
 /// Asks the nodes of `--endpoints`, and then the other members at the URLs that the cluster reports.
 async fn collect(context: &Context) -> Result<Report, CommandError> {
-    let members = context.client.cluster().await.context(WHAT)?.nodes;
+    let members = context.cluster(WHAT).await?.nodes;
     let mut reports = BTreeMap::new();
     let mut errors = Vec::new();
     for result in join_all(context.client.endpoints().iter().map(|endpoint| ask(context, endpoint))).await {

@@ -5,7 +5,7 @@ use futures_util::future::join_all;
 use livedrop_proto::rest::cluster::Cluster;
 
 use super::context::Context;
-use super::error::{CommandError, ErrorContext, Exit};
+use super::error::{CommandError, Exit};
 use super::output::print_note;
 use crate::Endpoint;
 
@@ -22,7 +22,7 @@ pub struct DrainArgs {
 pub async fn run(context: &Context, args: DrainArgs) -> Result<Exit, CommandError> {
     let DrainArgs { node, undo } = args;
     let what = format!("node {node} cannot be {}", if undo { "taken back in" } else { "drained" });
-    let cluster = context.client.cluster().await.context(&what)?;
+    let cluster = context.cluster(&what).await?;
     let Some(known) = cluster.nodes.iter().find(|known| known.id == node) else {
         let ids: Vec<&str> = cluster.nodes.iter().map(|known| known.id.as_str()).collect();
         let why = format!("the cluster has the nodes {}", ids.join(", "));
@@ -57,7 +57,7 @@ pub async fn run(context: &Context, args: DrainArgs) -> Result<Exit, CommandErro
 
 /// A node whose disk hangs cannot store the new term, and so goes on naming itself as the leader. The others know better.
 async fn view_after_drain(context: &Context, endpoint: &Endpoint, node: &str) -> Option<Cluster> {
-    let own = context.client.at(endpoint).cluster().await.ok()?;
+    let own = context.user_client().at(endpoint).cluster().await.ok()?;
     if own.leader.as_deref() != Some(node) {
         return Some(own);
     }

@@ -65,9 +65,10 @@ pub async fn sign_in(context: &Context, args: LoginArgs) -> Result<Exit, Command
     let session = finish(context, &email, first).await?;
     let mut endpoints: Vec<String> = context.client.endpoints().iter().map(ToString::to_string).collect();
     // Stores the addresses of all nodes, so that a later --endpoints may name any of them.
-    if let Ok(cluster) = context.client.cluster().await {
+    if let Ok(cluster) = context.client.with_token(session.access_token.as_str()).cluster().await {
         endpoints.extend(cluster.nodes.into_iter().map(|node| node.http.trim_end_matches('/').to_owned()));
     }
+    endpoints.retain(|endpoint| !endpoint.is_empty());
     endpoints.sort();
     endpoints.dedup();
     let stored = StoredSession::new(session, endpoints);

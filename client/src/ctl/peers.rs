@@ -9,7 +9,7 @@ use tonic::{Code, Request, Status};
 
 use super::cert::clock;
 use super::context::Context;
-use super::error::{CommandError, ErrorContext, Exit};
+use super::error::{CommandError, Exit};
 use crate::peer_client::{Certificates, OperateError, Peers, Wire};
 use crate::tls_failure::NEW_CERTIFICATE;
 
@@ -122,7 +122,7 @@ impl PeerArgs {
         if !self.peers.is_empty() {
             return Ok(self.peers.clone());
         }
-        let mut cluster = context.client.cluster().await.context(what)?;
+        let mut cluster = context.cluster(what).await?;
         if leader_last {
             cluster.nodes.sort_by_key(|node| node.role == NodeRole::Leader);
         }

@@ -94,7 +94,7 @@ fn name_of(alarm: &str) -> &str {
 
 /// Asks the nodes of `--endpoints`, then those that they report.
 pub async fn collect(context: &Context) -> Result<ClusterView, CommandError> {
-    let client = context.client.with_policy(Policy::never());
+    let client = context.user_client().with_policy(Policy::never());
     let mut endpoints: Vec<Endpoint> = client.endpoints().to_vec();
     let mut replies: Vec<(Endpoint, Answer<Cluster>)> = Vec::new();
     let mut failed: Vec<Attempt> = Vec::new();

@@ -12,7 +12,7 @@ use livedrop_consensus::propose::ProposeError;
 use livedrop_http::rest::server::{PREFETCH_IN_FLIGHT, RequestLimits, SESSIONS_AT_ONCE};
 use serde_json::json;
 
-use crate::fixture::Node;
+use crate::fixture::{Node, OPERATOR_TOKEN};
 
 #[tokio::test]
 async fn every_response_has_request_id_node_and_index() {
@@ -221,6 +221,22 @@ async fn health_lists_failing_checks() {
     node.state.drain(true);
     node.get("/readyz?exclude=leader").send().await.expect(503);
     node.get("/v1/cluster").send().await.expect(200);
+}
+
+#[tokio::test]
+async fn only_operators_and_private_networks_get_the_addresses_of_the_nodes() {
+    let node = Node::new();
+    let buyer = node.account("ada", "buyer").await;
+    let from = |client: &str| node.get("/v1/cluster").with_peer(client);
+
+    for (request, address) in [
+        (from("1.2.3.4"), ""),
+        (from("1.2.3.4").token(&buyer), ""),
+        (from("1.2.3.4").token(OPERATOR_TOKEN), "http://127.0.0.1:8081"),
+        (from("10.0.0.7"), "http://127.0.0.1:8081"),
+    ] {
+        assert_eq!(request.send().await.expect(200).json()["nodes"][0]["http"], address);
+    }
 }
 
 #[tokio::test]

@@ -39,6 +39,8 @@ operations! {
     }
 
     /// Read the state of the cluster, as seen by this node.
+    ///
+    /// From the internet, the addresses of the nodes are empty without an operator's token.
     ReadCluster {
         GET "/v1/cluster",
         tag: "operations",

@@ -4,14 +4,17 @@ use std::collections::BTreeMap;
 use std::sync::atomic::Ordering;
 
 use axum::extract::{RawQuery, State};
-use http::{HeaderValue, StatusCode, header};
+use http::{HeaderMap, HeaderValue, StatusCode, header};
 use livedrop_proto::rest::cluster::Cluster;
 use livedrop_proto::rest::health::ClusterHealth;
 use livedrop_proto::rest::operations::Raw;
+use livedrop_workers::webhooks::address::is_public;
 use serde::Serialize;
 
+use crate::rest::context::Context;
 use crate::rest::problem::Problem;
 use crate::rest::response::ApiResponse;
+use crate::rest::visibility::Viewer;
 use crate::rest::{AppState, error_codes};
 use livedrop_consensus::readiness::Check;
 
@@ -109,8 +112,21 @@ struct CheckStatus {
 }
 
 /// Read the state of the cluster, as seen by this node.
-pub async fn cluster(State(state): State<AppState>) -> ApiResponse<Cluster> {
-    ApiResponse::ok(&state.backend.cluster())
+pub async fn cluster(
+    State(state): State<AppState>,
+    headers: HeaderMap,
+    context: Context,
+) -> Result<ApiResponse<Cluster>, Problem> {
+    let mut cluster = state.backend.cluster();
+
+    // The addresses of the nodes would lead a stranger past the shop's CDN or proxy.
+    if is_public(context.client) && !matches!(Viewer::of(&state, &headers).await?, Viewer::Operator) {
+        for node in &mut cluster.nodes {
+            node.http.clear();
+            node.peer.clear();
+        }
+    }
+    Ok(ApiResponse::ok(&cluster))
 }
 
 /// Read the health of all nodes, as seen by this node.
