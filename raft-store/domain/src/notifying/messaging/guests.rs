@@ -23,6 +23,8 @@ pub(crate) fn apply_to_account(
     };
     let blocked = match &command {
         accounts::Command::VerifyEmail(it) => resend::blocked(tx, it.account_id)?,
+        accounts::Command::ConfirmEmail(it) => resend::blocked(tx, it.account_id)?,
+        accounts::Command::RestoreEmail(it) => resend::blocked(tx, it.account_id)?,
         accounts::Command::ChangeEmail(it) => resend::blocked(tx, it.account_id)?,
         accounts::Command::ChangePassword(it) => resend::blocked(tx, it.account_id)?,
         _ => None,

@@ -105,6 +105,7 @@ fn add_follower(
         }
     };
     ensure(account.disabled_at.is_none(), accounts::Rejection::Disabled)?;
+    let was_blocked = account.email_refused_at.is_some();
     // A guest's session may be a stranger's, who must not see whom the owner of the mailbox follows.
     let account = if account.is_guest() {
         super::guests::hand_over(tx, entry, &account)?;
@@ -116,6 +117,9 @@ fn add_follower(
     if is_theirs && account.has_address(&email) {
         // The link was in a mail to this address.
         accounts::mark_email_verified(tx, entry, follower_id)?;
+    }
+    if was_blocked {
+        super::resend::resend_if_unblocked(tx, entry, follower_id)?;
     }
     follows::follow(tx, entry, &Follow { follower_id, creator_id })?;
     super::subscriptions::subscribe(tx, follower_id, creator_id)?;

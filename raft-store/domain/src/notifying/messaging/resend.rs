@@ -138,7 +138,7 @@ mod tests {
     use crate::machine::state_machine::testing::Machine;
     use crate::notifying::messaging::testing::{FOLLOWER, receipt};
     use crate::notifying::messaging::{MarkUnreachable, WAKES_MAX};
-    use crate::people::accounts::VerifyEmail;
+    use crate::people::accounts::ConfirmEmail;
 
     const FIRST: MailId = MailId::from_u128(1);
 
@@ -186,7 +186,9 @@ mod tests {
     #[test]
     fn an_owner_who_confirms_the_address_gets_what_has_failed() {
         let mut machine = refused();
-        machine.run(VerifyEmail { account_id: FOLLOWER }).expect("it exists");
+        let account = accounts::get(&machine.view, FOLLOWER).expect("in-memory reads do not fail");
+        let email = account.expect("it exists").email;
+        machine.run(ConfirmEmail { account_id: FOLLOWER, email }).expect("it is her address");
         assert!(!is_blocked(&machine));
         assert_eq!(machine.begin_mail(1), Some(2));
     }
