@@ -61,7 +61,10 @@ async fn mails_are_listed_resent_and_tested() {
 
     let twice = shell.run("mail resend msg_1 --token operator").await;
     assert!(twice.code != 0 && twice.stderr.contains("already sent"), "{twice:?}");
-    cluster.call("", "POST /v1/sign_in_codes", json!({"email": email("ada")})).await;
+    cluster.add_account("cleo", "buyer").await;
+    cluster.call("", "POST /v1/password_resets", json!({"email": email("cleo")})).await;
+    let pending = shell.run("mail list --state pending --token operator").await;
+    assert!(pending.stdout.contains("msg_4 "), "{pending:?}");
     let resent = shell.run("mail resend msg_4 --token operator").await;
     assert!(resent.code == 0 && resent.stdout.contains("pending"), "{resent:?}");
     let causes = shell.run("mail undelivered --token operator").await;

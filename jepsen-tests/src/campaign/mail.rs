@@ -40,6 +40,7 @@ impl Mailbox {
     /// A slow rate keeps the emails to new accounts from using up the CPUs before the first fault.
     pub fn configure(&self, options: Options) -> Options {
         let options = options.set_text("mail", "server", self.front.url()).set("mail", "per_second", 50);
+        let options = options.set_text("http", "public_url", "https://shop.example");
         options.set_text("mail", "from", "Live Drops <orders@shop.example>").trusting(&self.front.authority())
     }
 

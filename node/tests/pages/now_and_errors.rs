@@ -116,6 +116,7 @@ async fn totals_are_marked_if_their_events_were_trimmed() {
     let ada = shop.node.account("ada", "buyer").await;
     shop.node.buy(&ada, &shop.drop, 1, "trimmed").send().await.expect(201);
     shop.node.backend.truncate_event_log();
+    shop.node.backend.truncate_event_log();
     shop.node.backend.advance(5_000);
 
     let now = shop.now().await;

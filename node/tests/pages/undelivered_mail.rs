@@ -38,7 +38,7 @@ async fn an_operator_sees_a_block_and_lifts_it_by_sending_the_email_once() {
     let page = ops.get("/ops/mail").await.text;
     assert!(page.contains("the address does not exist") && page.contains(&email("ada")), "{page}");
 
-    let action = format!("/ops/mail/{receipt}/resend");
+    let action = shop.with_names(&format!("/ops/mail/{receipt}/resend"));
     let sent = ops.submit_form("/ops/mail", &action, &[]).await;
     assert_eq!((sent.status, sent.location()), (StatusCode::SEE_OTHER, "/ops/mail?resent=1"));
     shop.expect_mail(&["Your receipt"]).await;

@@ -190,9 +190,6 @@ variants! { commands of Command:
     Command::CreatorMessages(creator_messages::Command::Stop(_)) => "creator_messages::Stop",
     Command::Messaging(messaging::Command::RecordMessage(_)) => "messaging::RecordMessage",
     Command::Messaging(messaging::Command::ChangeNews(_)) => "messaging::ChangeNews",
-    Command::Messaging(messaging::Command::ResendAll(_)) => "messaging::ResendAll",
-    Command::Messaging(messaging::Command::Wake(_)) => "messaging::Wake",
-    Command::Messaging(messaging::Command::QueueNews(_)) => "messaging::QueueNews",
     Command::Members(members::Command::DismissRestore(_)) => "members::DismissRestore",
     Command::Messaging(messaging::Command::ReplaceSecret(_)) => "messaging::ReplaceSecret",
     Command::Profiles(profiles::Command::EditLook(_)) => "profiles::EditLook",
@@ -204,6 +201,9 @@ variants! { commands of Command:
     Command::Discounts(discounts::Command::Resume(_)) => "discounts::Resume",
     Command::Orders(orders::Command::SetDiscountCode(_)) => "orders::SetDiscountCode",
     Command::Waitlist(waitlist::Command::TakeOver(_)) => "waitlist::TakeOver",
+    Command::Messaging(messaging::Command::ResendAll(_)) => "messaging::ResendAll",
+    Command::Messaging(messaging::Command::Wake(_)) => "messaging::Wake",
+    Command::Messaging(messaging::Command::QueueNews(_)) => "messaging::QueueNews",
 }
 
 variants! { replies of Reply:

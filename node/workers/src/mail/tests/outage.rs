@@ -55,11 +55,18 @@ impl Shop {
         read_state(&*self.backend, |view| creator_messages::get(view, MESSAGE)).unwrap().value.unwrap()
     }
 
-    async fn late_count(&self) -> usize {
+    /// The kinds of the late mails, in the order of their names.
+    async fn late_kinds(&self) -> Vec<&'static str> {
         let now = self.backend.now();
-        let mut count = 0;
-        undelivered::visit(&*self.backend, |mail| count += usize::from(undelivered::is_late(mail, now))).await.unwrap();
-        count
+        let mut kinds = Vec::new();
+        let note = |mail: &Mail| {
+            if undelivered::is_late(mail, now) {
+                kinds.push(mail.kind.name());
+            }
+        };
+        undelivered::visit(&*self.backend, note).await.unwrap();
+        kinds.sort_unstable();
+        kinds
     }
 }
 
@@ -78,7 +85,8 @@ async fn every_email_about_an_order_arrives_after_the_relay_has_deferred_for_six
     }
     assert_eq!(shop.relay.message_count(), 0);
     assert_eq!(shop.stored_message().queued, Some(QueuedMails { pending: 2, ..QueuedMails::default() }));
-    assert_eq!(shop.late_count().await, 6);
+    let late = ["delayed", "first_sale", "message", "message", "receipt", "receipt", "shipped"];
+    assert_eq!(shop.late_kinds().await, late);
 
     // Each email to a buyer: whether it is the creator's message, and whether it came as news.
     let received = |to: &str| {
@@ -104,7 +112,7 @@ async fn every_email_about_an_order_arrives_after_the_relay_has_deferred_for_six
         "receipt, parcel, message"
     );
     assert_eq!(shop.stored_message().queued, Some(QueuedMails { sent: 2, ..QueuedMails::default() }));
-    assert_eq!(shop.late_count().await, 0);
+    assert!(shop.late_kinds().await.is_empty());
 }
 
 #[tokio::test]
