@@ -108,6 +108,13 @@ pub fn open_prompt(context: &RequestContext, form: &TypedAddress) -> Option<Prom
         return None;
     }
 
+    // A member who types another address for her receipt must not thereby change the one with which she signs in. So she
+    // has the field only after the shop has asked her to confirm her address.
+    let was_asked = form.contains_key(EMAIL) && !has_signed_in_since(context, form);
+    if !account.is_guest() && !was_asked {
+        return None;
+    }
+
     if has_signed_in_since(context, form) {
         return Some(Prompt { email: account.email.clone(), ..Prompt::default() });
     }
