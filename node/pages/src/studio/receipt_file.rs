@@ -1,7 +1,7 @@
 //! The receipts and credit notes of a period as one file, for the seller to keep after the shop has deleted their addresses.
 //!
-//! It is written while it is sent, a page of the journal at a time. An error breaks the download off, so that no incomplete
-//! file looks whole.
+//! It is written while it is sent, a receipt at a time: a proxy gives up on a node that is silent for a few seconds. An error
+//! breaks the download off, so that no incomplete file looks whole.
 
 use std::io;
 
@@ -9,7 +9,7 @@ use askama::Template;
 use axum::body::Body;
 use axum::extract::Query;
 use axum::response::{IntoResponse, Response};
-use futures_util::stream::{self, StreamExt};
+use futures_util::stream::{self, StreamExt, TryStreamExt};
 use http::header::{CONTENT_DISPOSITION, CONTENT_TYPE};
 use livedrop_proto::rest::List;
 use livedrop_proto::rest::earnings::OfMonth;
@@ -51,19 +51,21 @@ pub async fn download(context: RequestContext, Query(params): Query<PeriodParams
         ["receipt-file.css", "receipt.css"].map(|file| format!("<style>{}</style>", assets::text_of(file))).concat();
     let beginning = render(&Beginning { language: Language::current(), styles })?;
 
-    let sheets = stream::try_unfold(Some(first), move |entries| {
-        let context = context.clone();
+    let reader = context.clone();
+    let later_pages = stream::try_unfold(first.next_cursor, move |cursor| {
+        let context = reader.clone();
         let period = period.clone();
         async move {
-            let Some(entries) = entries else { return Ok(None) };
-            let written = write_sheets(&context, &entries.items).await?;
-            let next = match entries.next_cursor {
-                Some(cursor) => Some(read_journal(&context, &period, Some(cursor)).await?),
-                None => None,
-            };
-            Ok::<_, PageError>(Some((written, next)))
+            if cursor.is_none() {
+                return Ok(None);
+            }
+            let page = read_journal(&context, &period, cursor).await?;
+            Ok::<_, PageError>(Some((page.items, page.next_cursor)))
         }
     });
+    let pages = stream::iter([Ok(first.items)]).chain(later_pages);
+    let entries = pages.map_ok(|entries| stream::iter(entries).map(Ok::<_, PageError>)).try_flatten();
+    let sheets = entries.try_filter_map(move |entry| write_sheet(context.clone(), entry));
     let parts = stream::iter([Ok(beginning)]).chain(sheets).chain(stream::iter([Ok("</html>\n".to_owned())]));
     let body = Body::from_stream(parts.map(|part| part.map_err(|error| io::Error::other(error.message()))));
 
@@ -84,20 +86,18 @@ async fn read_journal(
     context.api().get(op::ListOwnJournal::new().with_query(page).with_extra_query(period.clone())).await
 }
 
-async fn write_sheets(context: &RequestContext, entries: &[JournalEntry]) -> Result<String, PageError> {
-    let mut written = String::new();
-    for entry in entries {
-        let sheet = match (entry.kind.as_str(), &entry.credit_note) {
-            ("payment", _) => render(&ReceiptSheet::load(context, &entry.order_id).await?)?,
-            ("refund", Some(number)) => render(&CreditNoteSheet::load(context, &entry.order_id, number).await?)?,
-            _ => continue,
-        };
+/// `None` for an entry that has neither a receipt nor a credit note.
+async fn write_sheet(context: RequestContext, entry: JournalEntry) -> Result<Option<String>, PageError> {
+    let sheet = match (entry.kind.as_str(), &entry.credit_note) {
+        ("payment", _) => render(&ReceiptSheet::load(&context, &entry.order_id).await?)?,
+        ("refund", Some(number)) => render(&CreditNoteSheet::load(&context, &entry.order_id, number).await?)?,
+        _ => return Ok(None),
+    };
 
-        written.push_str("<article>");
-        written.extend(sheet.lines().map(str::trim_start).flat_map(|line| [line, "\n"]));
-        written.push_str("</article>\n");
-    }
-    Ok(written)
+    let mut written = "<article>".to_owned();
+    written.extend(sheet.lines().map(str::trim_start).flat_map(|line| [line, "\n"]));
+    written.push_str("</article>\n");
+    Ok(Some(written))
 }
 
 fn render(template: &impl Template) -> Result<String, PageError> {
