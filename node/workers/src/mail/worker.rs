@@ -465,16 +465,27 @@ impl MailSender {
     }
 
     fn read_due(&self, view: &dyn View, limit: usize, now: Timestamp) -> Result<Vec<(Creator, Mail)>, FatalError> {
-        let unreported = Unreported { all: self.open.len() as u64, own: self.open.len() as u64 };
-        let may_send_bulk = |creator: AccountId| {
+        let has_room = |creator: Creator, under_way: usize| {
+            let Some(creator) = creator.filter(|_| self.priority != Priority::Orders) else { return true };
+            let unreported = Unreported { all: under_way as u64, own: under_way as u64 };
             let room = self.mailer.quota.room(view, creator, Share::Bulk, unreported, now);
             room.is_ok_and(|room| room > 0) && !self.pace.is_announcing(creator)
         };
-        let is_ready = |creator: Creator| self.priority == Priority::Orders || creator.is_none_or(may_send_bulk);
 
         let mut due = self.worker.due();
         due.read_on(view, now)?;
-        due.next(view, self.priority, limit, is_ready)
+        let mut next = due.next(view, self.priority, limit, |creator| has_room(creator, self.open.len()))?;
+
+        // One step begins a mail on every free connection, and each of them uses up room.
+        let mut under_way = self.open.len();
+        next.retain(|(creator, mail)| {
+            if mail.state == MailState::Sending {
+                return true;
+            }
+            under_way += 1;
+            has_room(*creator, under_way - 1)
+        });
+        Ok(next)
     }
 
     /// The first try of a code or a receipt never waits for the circuit breaker, which wrong addresses may have tripped.
