@@ -175,7 +175,7 @@ async fn writes_a_safe_configuration() {
 }
 
 /// The options that describe one installation: its addresses, its files and the operator's answers.
-const OF_INSTALLATION: [&str; 20] = [
+const OF_INSTALLATION: [&str; 21] = [
     "node.data_dir",
     "http.public_url",
     "http.trusted_proxies",
@@ -192,6 +192,8 @@ const OF_INSTALLATION: [&str; 20] = [
     "payments.gateway",
     "payments.stripe_key_file",
     "payments.stripe_publishable_key",
+    // Its default follows from the gateway and the public URL.
+    "payments.stripe_return_url",
     "payments.stripe_webhook_secrets_file",
     "mail.server",
     "mail.from",

@@ -93,8 +93,7 @@ async fn a_stranger_gets_a_parcel() {
 async fn sell(cluster: &mut Cluster, gateway: &Gateway, seed: &SeededRng) -> Result<()> {
     let mut shop = Shop::open(cluster, seed.seed(), 0).await?;
     let product = shop.api.product_at(&shop.urls[0], &shop.creator, 2_450, "EUR").await?;
-    let to =
-        |country: &str, amount: u64| json!({ "country": country, "postage": { "amount": amount, "currency": "EUR" } });
+    let to = |country: &str, amount: u64| json!({ "country": country, "postage": { "amount": amount, "currency": "EUR" }, "tax_percent": "19" });
     let new = json!({
         "product_id": product, "stock": 3, "tax_percent": "19", "seller": "Lanterns Ltd, 2 Harbour Street",
         "ships_to": [to("DE", 490), to("US", 1_490), to("CA", 1_990), to("FR", 490), to("RE", 1_990), to("PF", 1_990)],

@@ -87,6 +87,9 @@ pub async fn run(cluster: &mut Cluster, seed: &SeededRng, size: Parameters) -> R
     let mut report = Report::new(&format!("{readers} slow readers for {} s, and a long browse", lasts.as_secs()));
     open_files::raise_limit(readers as u64 + 1_000)?;
     let shop = Shop::open(cluster, seed.seed(), BUYERS).await?;
+    let approval = format!("{}/v1/admin/seller_applications/{}/decision", shop.urls[0], shop.creator.id);
+    let approved = shop.api.put(&approval, &cluster.operator(1)?, json!({ "approved": true })).await?;
+    approved.expect_status(200, "giving the seller the full storage quota")?;
     let count = CACHE_OVERCOMMIT * (CACHE_BYTES + STATE_CACHE_BYTES) / DESCRIPTION_BYTES as u64;
     let products = make_products(&shop, usize::try_from(count)?).await?;
     let mut drops = Vec::new();

@@ -63,7 +63,7 @@ static SALES: [Terms; 3] = [
         price: 2_450,
         tax: Some(19_000),
         ships_to: &[
-            Destination { lives_in: "DE", country: "DE", postage: 490, tax: None },
+            Destination { lives_in: "DE", country: "DE", postage: 490, tax: Some(19_000) },
             Destination { lives_in: "AT", country: "AT", postage: 990, tax: Some(20_000) },
             Destination { lives_in: "US", country: "ZZ", postage: 2_490, tax: Some(8_875) },
         ],

@@ -39,7 +39,7 @@ test("the winner pays and checks the draw", async ({ page }) => {
 
 test("the runner-up waits behind the winner", async ({ page }) => {
   await openDropAs(page, people[1]);
-  await expect(page.getByText("You're on the waitlist, 1st in line.")).toBeVisible();
+  await expect(page.locator("main").getByText("You're on the waitlist, 1st in line.")).toBeVisible();
   await expect(checkoutLink(page)).toBeHidden();
 });
 

@@ -142,7 +142,7 @@ test("another buyer joins the waitlist and the first one cancels", async ({ page
   await page.goto(`/drops/${DROP}`);
   await signUpFromDrop(page, SECOND, PASSWORD);
   await page.getByRole("button", { name: "Join the waitlist" }).click();
-  await expect(page.getByText("You're on the waitlist")).toBeVisible();
+  await expect(page.locator("main").getByText("You're on the waitlist")).toBeVisible();
   // Only an offer to a confirmed address lasts a day.
   await expect(page.getByText("Confirm your email address now.")).toBeVisible();
   await confirmEmail(page, SECOND);

@@ -69,7 +69,7 @@ test("a size that sells out offers its waitlist", async ({ page, nora, ben }) =>
   await expect(page.locator("#announcements")).toHaveText("Sold out.");
   await sizeButton(page, "Waitlist", "S").click();
   await giveEmail(page, `${crypto.randomUUID()}@example.com`);
-  await expect(page.getByText("You're on the waitlist, 1st in line.")).toBeVisible();
+  await expect(page.locator("main").getByText("You're on the waitlist, 1st in line.")).toBeVisible();
 });
 
 test("one tap on the page of a piece makes it hers, and the cart follows her", async ({ newVisitor, nora }) => {

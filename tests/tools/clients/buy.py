@@ -32,7 +32,7 @@ def open_drop(token, stock):
     client = AuthenticatedClient(base_url=url, token=token)
     new = models.NewProduct(name="Lantern", price=models.Money(amount=2_400, currency="EUR"))
     product = expect(models.Product, create_product.sync(client=client, body=new))
-    new = models.NewDrop(product_id=product.id, stock=stock)
+    new = models.NewDrop(product_id=product.id, stock=stock, per_customer_limit=0)
     return expect(models.Drop, create_drop.sync(client=client, body=new)).id
 
 

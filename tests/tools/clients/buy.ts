@@ -22,7 +22,7 @@ async function openDrop(token: string, stock: number) {
   const api = createClient<paths>({ baseUrl, headers: { authorization: `Bearer ${token}` } });
   const price = { amount: 2_400, currency: "EUR" };
   const product = expect(await api.POST("/v1/products", { body: { name: "Lantern", price } }));
-  return expect(await api.POST("/v1/drops", { body: { product_id: product.id, stock } })).id;
+  return expect(await api.POST("/v1/drops", { body: { product_id: product.id, stock, per_customer_limit: 0 } })).id;
 }
 
 async function createKey(token: string) {

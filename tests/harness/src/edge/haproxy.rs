@@ -76,7 +76,7 @@ impl TlsRelay {
         for (id, node) in (1..=3).zip(nodes) {
             text = text.replace(&format!("10.0.0.{id}:8080"), &node.to_string());
         }
-        ensure!(!text.contains("10.0.0."), "an address was not replaced");
+        ensure_replaced(&text)?;
 
         let folder = tempfile::Builder::new().prefix("livedrop-haproxy-").tempdir()?;
         let mut command = command(&text, folder.path())?;
@@ -113,8 +113,7 @@ impl HaproxyForHttps {
                 .replace(&format!("10.0.0.{listed}:443"), &format!("127.0.0.{machine}:{}", nodes.https))
                 .replace(&format!("10.0.0.{listed}:80"), &format!("127.0.0.{machine}:{}", nodes.http));
         }
-        let mut settings = text.lines().filter(|line| !line.trim_start().starts_with('#'));
-        ensure!(!settings.any(|line| line.contains("10.0.0.") || line.contains("[::]")), "an address was not replaced");
+        ensure_replaced(&text)?;
         let folder = tempfile::Builder::new().prefix("livedrop-haproxy-").tempdir()?;
         let daemon =
             Daemon::start("haproxy", command(&text, folder.path())?.env("LIVEDROP_HTTPS", "1"), folder.path())?;
@@ -131,4 +130,13 @@ fn command(configuration: &str, folder: &Path) -> Result<Command> {
     command.args(["-c", "ulimit -n 4096 && exec \"$0\" \"$@\""]).arg(find("haproxy")?).arg("-db").arg("-f").arg(file);
     command.env_remove("LIVEDROP_HTTPS").env_remove("LIVEDROP_AUTHORITY");
     Ok(command)
+}
+
+/// Fails if a configuration would still use one of the example's addresses.
+fn ensure_replaced(text: &str) -> Result<()> {
+    let settings = text.lines().map(str::trim_start);
+    let mut addresses = settings.filter(|line| line.starts_with("server ") || line.starts_with("bind "));
+    let left = addresses.find(|line| line.contains("10.0.0.") || line.contains("[::]"));
+    ensure!(left.is_none(), "an address was not replaced: {left:?}");
+    Ok(())
 }
