@@ -192,7 +192,7 @@ pub fn decoders() -> Vec<DecoderCase> {
             decode: |bytes| {
                 drop(input::parse_percent(&text(bytes)));
                 drop(input::parse_day(&text(bytes)));
-                drop(input::parse_ships_to(&text(bytes), "EUR"));
+                drop(input::parse_shipping_rates(&text(bytes), "EUR"));
             },
         },
         DecoderCase {

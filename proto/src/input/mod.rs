@@ -39,7 +39,7 @@ pub use line::{is_control, is_direction_override, single_line};
 pub use link::parse_link;
 pub use number::{format_percent, parse_amount, parse_count, parse_percent};
 pub use sizes::{Size, parse_sizes};
-pub use terms::{find_place, format_day, parse_day, parse_shipping_rates, parse_ships_to};
+pub use terms::{find_place, format_day, parse_day, parse_shipping_rates};
 pub use time::{find_time_zone, format_timestamp, moment_to_type, moment_with_zone, parse_timestamp, zone};
 pub use variants::{format_variants, parse_variants};
 

@@ -9,7 +9,6 @@ use super::country::{self, EU, OTHER};
 use super::place::{self, Place};
 use super::{InputError, normalize_char, parse_amount, trim_invisible, twice};
 use crate::rest::Money;
-use crate::rest::delivery::Destination;
 use crate::rest::items::ShippingRate;
 
 /// Stands for the members of the European Union that have no entry of their own.
@@ -17,19 +16,7 @@ const UNION: &str = "EU";
 
 /// Parses countries with their postage: `DE 4.90, AT 9.90, EU 14.90, other 24.90`. A country's own entry goes before
 /// that of a group. An empty text is an empty list: no parcel is needed.
-pub fn parse_ships_to(text: &str, currency: &str) -> Result<Vec<Destination>, InputError> {
-    let whole_country = |rate: ShippingRate| {
-        let entry = rate.code();
-        if rate.region.is_some() || rate.not_shipped {
-            return Err(no_postage(&entry));
-        }
-        Ok(Destination { country: rate.country, postage: rate.postage, tax_percent: None })
-    };
-    parse_shipping_rates(text, currency)?.into_iter().map(whole_country).collect()
-}
-
-/// Like [`parse_ships_to`], also with states and with places that are not shipped to: `US 8, US-AK 20, US-HI none`.
-#[doc(hidden)]
+/// It also takes states, and places that are not shipped to: `US 8, US-AK 20, US-HI none`.
 pub fn parse_shipping_rates(text: &str, currency: &str) -> Result<Vec<ShippingRate>, InputError> {
     let mut postages = BTreeMap::new();
     for entry in entries(text) {
@@ -129,7 +116,7 @@ mod tests {
     use super::*;
 
     fn postages(text: &str) -> Vec<(String, u64)> {
-        let all = parse_ships_to(text, "EUR").unwrap_or_else(|why| panic!("{text}: {why}"));
+        let all = parse_shipping_rates(text, "EUR").unwrap_or_else(|why| panic!("{text}: {why}"));
         all.into_iter().map(|one| (one.country, one.postage.amount)).collect()
     }
 
@@ -174,14 +161,13 @@ mod tests {
             ("4.90", "is not a country"),
             ("XX 5", "`XX` is not a country or a state"),
             ("WA 5", "`WA` is not a country or a state"),
-            ("US-HI 5", "`US-HI` is not a country followed by"),
             ("US 5, USA 6", "`USA` is there twice"),
             ("DE 5, DE 6", "`DE` is there twice"),
             ("EU 5, EU 6", "`EU` is there twice"),
             ("DE 1,234", "may be 1234 or 1.234"),
             ("DE $5", "is not in EUR"),
         ] {
-            let found = parse_ships_to(text, "EUR").expect_err(text).to_string();
+            let found = parse_shipping_rates(text, "EUR").expect_err(text).to_string();
             assert!(found.contains(why), "{text}: {found}");
         }
     }

@@ -6,9 +6,10 @@ use serde::{Deserialize, Serialize};
 use serde_with::skip_serializing_none;
 use utoipa::{IntoParams, ToSchema};
 
-use super::Wide;
 use super::accounts::Role;
 use super::cluster::NodeRole;
+use super::list::Page;
+use super::{Consistency, Wide};
 
 /// The most accounts in one request.
 pub const IMPORT_MAX: usize = 200;
@@ -388,4 +389,33 @@ pub enum MomentKind {
     Line,
     /// A step in the processing of the request.
     Span,
+}
+
+/// Which accounts are listed.
+#[skip_serializing_none]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
+#[into_params(parameter_in = Query)]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct ListAccounts {
+    /// The page size, 1 to 100; 20 when absent.
+    #[param(minimum = 1, maximum = 100, default = 20)]
+    pub limit: Option<u32>,
+    /// The `next_cursor` of the previous page; the first page when absent.
+    pub cursor: Option<String>,
+    /// `local` when absent.
+    #[param(inline)]
+    pub consistency: Option<Consistency>,
+    /// Only the account with this email address, in any case.
+    pub email: Option<String>,
+}
+
+impl ListAccounts {
+    pub fn new(Page { limit, cursor, consistency }: Page) -> Self {
+        ListAccounts { limit, cursor, consistency, email: None }
+    }
+
+    pub fn with_email(email: impl Into<String>) -> Self {
+        ListAccounts { email: Some(email.into()), ..ListAccounts::default() }
+    }
 }

@@ -4,9 +4,6 @@ use serde::{Deserialize, Serialize};
 use serde_with::skip_serializing_none;
 use utoipa::{IntoParams, ToSchema};
 
-use super::Money;
-#[allow(deprecated)]
-pub use super::deprecated::Parcel;
 use super::lines::OrderLine;
 use super::sheets::SheetRead;
 
@@ -38,22 +35,6 @@ pub struct Address {
     pub country: String,
 }
 
-/// A country that a drop ships to.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-pub struct Destination {
-    /// ISO 3166-1, two upper-case letters. `ZZ` stands for every country that is not listed.
-    #[schema(pattern = "^[A-Z]{2}$", example = "DE")]
-    pub country: String,
-    /// The shipping cost of an order with one unit, in the currency of the product.
-    pub postage: Money,
-    /// The tax rate included in price and shipping for this country, in percent, such as `19` or `8.875`; the drop's
-    /// rate when absent.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(example = "19")]
-    pub tax_percent: Option<String>,
-}
-
 /// The tracking details of a parcel that was sent.
 #[skip_serializing_none]
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
@@ -66,43 +47,6 @@ pub struct NewShipment {
     #[schema(min_length = 1, max_length = 200)]
     pub number: Option<String>,
     /// The tracking URL, with `http` or `https`.
-    #[schema(min_length = 1, max_length = 200)]
-    pub link: Option<String>,
-}
-
-/// A parcel that was sent.
-#[skip_serializing_none]
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
-pub struct Shipment {
-    pub carrier: String,
-    /// The tracking number.
-    pub number: Option<String>,
-    /// The tracking URL.
-    pub link: Option<String>,
-    #[schema(format = DateTime)]
-    pub sent_at: String,
-}
-
-/// `POST /v1/drops/{id}/shipments`.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-pub struct ShipParcels {
-    /// At most 1,000.
-    #[schema(max_items = 1_000)]
-    pub parcels: Vec<NewParcel>,
-}
-
-/// A parcel with all that is still to be shipped of an order, in a list. Fields as in [`NewShipment`].
-#[skip_serializing_none]
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-pub struct NewParcel {
-    /// `ord_…`, or the reference on its packing slip, such as `K7M2-9QXD`.
-    pub order_id: String,
-    #[schema(min_length = 1, max_length = 200, example = "DHL")]
-    pub carrier: String,
-    #[schema(min_length = 1, max_length = 200)]
-    pub number: Option<String>,
     #[schema(min_length = 1, max_length = 200)]
     pub link: Option<String>,
 }
@@ -132,38 +76,6 @@ pub struct ParcelError {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub order_id: Option<String>,
     pub detail: String,
-}
-
-/// A receipt with only its first line. [`models::Receipt`](super::models::Receipt) has all of them.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
-pub struct Receipt {
-    /// `ord_…`
-    pub order_id: String,
-    /// As the seller has written it for receipts: name, address, tax number.
-    pub seller: String,
-    /// The name of the product.
-    pub product: String,
-    pub sku: String,
-    /// Units that were bought.
-    pub quantity: u32,
-    pub unit_price: Money,
-    /// Null if the order needs no shipping.
-    #[schema(required)]
-    pub postage: Option<Money>,
-    /// What was charged.
-    pub amount: Money,
-    /// The refunded part of it.
-    pub refunded: Money,
-    #[schema(format = DateTime)]
-    pub paid_at: String,
-    /// The time zone of the seller, in which `paid_at` has the day of the purchase: the drop's time zone, or `UTC`.
-    pub time_zone: String,
-    /// The rate that the seller has set, as in `19`; null without one.
-    #[schema(required)]
-    pub tax_percent: Option<String>,
-    /// The tax in what was not refunded; null if the seller has set no rate.
-    #[schema(required)]
-    pub tax: Option<Money>,
 }
 
 /// `GET /v1/order_names`: the orders whose names are wanted.

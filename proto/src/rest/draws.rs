@@ -74,40 +74,6 @@ pub struct DropDraw {
     pub failed_because: Option<String>,
 }
 
-/// `PUT /v1/drops/{id}/entry` without choices.
-#[skip_serializing_none]
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-pub struct EnterDraw {
-    /// May be left out when the drop has one variant.
-    #[schema(min_length = 1, max_length = 64)]
-    pub sku: Option<String>,
-    /// The maximum number of units wanted, 1 to 10; 1 when absent.
-    #[schema(minimum = 1, maximum = 10, default = 1)]
-    pub quantity: Option<u32>,
-}
-
-/// The caller's entry in a draw or a waiting room.
-#[skip_serializing_none]
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
-pub struct DrawEntry {
-    /// `drp_…`
-    pub drop_id: String,
-    /// `als_…`, what the account is called in the public files of this drop.
-    pub alias: String,
-    pub sku: String,
-    /// The maximum number of units wanted.
-    pub quantity: u32,
-    /// `in`, `left`, or `disabled` if the account was when the list was fixed.
-    #[schema(example = "in")]
-    pub standing: String,
-    /// The position among the entrants who chose `sku`; absent before the draw or the opening, and for excluded entrants.
-    #[schema(minimum = 1)]
-    pub place: Option<u64>,
-    /// A statement that proves the entry; absent if the entry no longer counts.
-    pub statement: Option<String>,
-}
-
 /// `GET /v1/drops/{id}/draw`: everything that is needed to verify a draw.
 ///
 /// Entries with `in` are sorted by the first 8 bytes of SHA-256(seed, alias), without the last bit, and in this order each

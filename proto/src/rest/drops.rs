@@ -1,11 +1,10 @@
 //! Timed sales of a product with limited stock.
 
+use bon::Builder;
 use serde::{Deserialize, Serialize};
 use serde_with::skip_serializing_none;
 use utoipa::{IntoParams, ToSchema};
 
-#[allow(deprecated)]
-pub use super::deprecated::{ChangeDrop, CreateDrop, Drop, EditDrop, NewDrop};
 use super::{Consistency, Money};
 
 /// The sku of a drop with a single variant, made with `stock`.
@@ -139,8 +138,11 @@ impl Item {
     }
 }
 
-/// `GET /v1/drops/{id}/stats`: how a drop sells.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+/// `GET /v1/drops/{id}/stats`: how a drop sells, and how many wait for each item.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema, Builder)]
+#[builder(on(String, into))]
+#[schema(as = DetailedStats)]
+#[non_exhaustive]
 pub struct DropStats {
     /// `drp_…`
     pub drop_id: String,
@@ -170,6 +172,9 @@ pub struct DropStats {
     pub hold_conversion: Option<f64>,
     /// The minutes with sales among the last 120, oldest first.
     pub per_minute: Vec<SalesMinute>,
+    /// For each of `items`, the people on the waitlist or in the waiting room who want it, with any of their picks.
+    #[serde(default)]
+    pub waiting_per_item: Vec<u64>,
 }
 
 /// What was paid within a minute.
@@ -205,23 +210,8 @@ pub struct ListDrops {
     /// `local` when absent.
     #[param(inline)]
     pub consistency: Option<Consistency>,
-}
-
-/// Another query parameter of lists of drops.
-#[skip_serializing_none]
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
-#[into_params(parameter_in = Query)]
-#[serde(deny_unknown_fields)]
-#[non_exhaustive]
-pub struct OfProduct {
     /// `prd_…`: only drops of this product, in any status unless one is given.
     pub product_id: Option<String>,
-}
-
-impl OfProduct {
-    pub fn new(product_id: &str) -> Self {
-        OfProduct { product_id: Some(product_id.to_owned()) }
-    }
 }
 
 /// Query parameters of single drops.

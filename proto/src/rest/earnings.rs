@@ -7,7 +7,8 @@ use serde_with::skip_serializing_none;
 use utoipa::{IntoParams, ToSchema};
 
 use super::journal::TaxReport;
-use super::{Money, Wide};
+use super::list::Page;
+use super::{Consistency, Money, Wide};
 
 /// The earnings of a creator in a month, a quarter or a year, and the current balances.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, bon::Builder)]
@@ -167,6 +168,68 @@ pub struct OfQuarter {
 impl OfQuarter {
     pub fn new(quarter: Option<&str>) -> Self {
         OfQuarter { quarter: quarter.map(str::to_owned) }
+    }
+}
+
+/// Which entries of a journal are listed.
+#[skip_serializing_none]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
+#[into_params(parameter_in = Query)]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct ListJournal {
+    /// The page size, 1 to 100; 20 when absent.
+    #[param(minimum = 1, maximum = 100, default = 20)]
+    pub limit: Option<u32>,
+    /// The `next_cursor` of the previous page; the first page when absent.
+    pub cursor: Option<String>,
+    /// `local` when absent.
+    #[param(inline)]
+    pub consistency: Option<Consistency>,
+    /// In the creator's time zone; the current one when no period is named.
+    #[param(example = "2026-11")]
+    pub month: Option<String>,
+    /// A whole year, instead of a month.
+    #[param(example = "2026")]
+    pub year: Option<String>,
+    /// A quarter, instead of a month.
+    #[param(example = "2026-Q4")]
+    pub quarter: Option<String>,
+}
+
+impl ListJournal {
+    pub fn new(Page { limit, cursor, consistency }: Page, OfMonth { month, year, quarter }: OfMonth) -> Self {
+        ListJournal { limit, cursor, consistency, month, year, quarter }
+    }
+
+    pub fn period(&self) -> OfMonth {
+        OfMonth { month: self.month.clone(), year: self.year.clone(), quarter: self.quarter.clone() }
+    }
+}
+
+/// Which earnings of all creators are listed.
+#[skip_serializing_none]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
+#[into_params(parameter_in = Query)]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct ListEarnings {
+    /// The page size, 1 to 100; 20 when absent.
+    #[param(minimum = 1, maximum = 100, default = 20)]
+    pub limit: Option<u32>,
+    /// The `next_cursor` of the previous page; the first page when absent.
+    pub cursor: Option<String>,
+    /// `local` when absent.
+    #[param(inline)]
+    pub consistency: Option<Consistency>,
+    /// In each creator's time zone. When absent, the one that it is now in UTC.
+    #[param(example = "2026-Q4")]
+    pub quarter: Option<String>,
+}
+
+impl ListEarnings {
+    pub fn new(Page { limit, cursor, consistency }: Page, quarter: Option<&str>) -> Self {
+        ListEarnings { limit, cursor, consistency, quarter: quarter.map(str::to_owned) }
     }
 }
 

@@ -1,15 +1,9 @@
 //! Waiting rooms, and the picks of a buyer in a waiting room, a draw or on a waitlist.
-//!
-//! The responses here contain released ones, which cannot gain fields.
 
 use bon::Builder;
 use serde::{Deserialize, Serialize};
 use serde_with::skip_serializing_none;
 use utoipa::ToSchema;
-
-use super::draws::{DrawEntry, EnterDraw};
-use super::drops::DropStats;
-use super::waitlist::{JoinWaitlist, WaitlistPlace};
 
 /// The maximum number of `choices`.
 pub const CHOICES_MAX: usize = 5;
@@ -100,24 +94,28 @@ pub struct NewEntry {
     pub quantity: Option<u32>,
 }
 
-impl From<EnterDraw> for NewEntry {
-    fn from(EnterDraw { sku, quantity }: EnterDraw) -> Self {
-        NewEntry { sku, quantity, ..NewEntry::default() }
-    }
-}
-
-impl From<JoinWaitlist> for NewEntry {
-    fn from(JoinWaitlist { sku, quantity }: JoinWaitlist) -> Self {
-        NewEntry { sku, quantity, ..NewEntry::default() }
-    }
-}
-
 /// The caller's entry in the waiting room or the draw of a drop.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
+#[builder(on(String, into))]
 #[non_exhaustive]
 pub struct DropEntry {
-    #[serde(flatten)]
-    pub entry: DrawEntry,
+    /// `drp_…`
+    pub drop_id: String,
+    /// `als_…`, what the account is called in the public files of this drop.
+    pub alias: String,
+    pub sku: String,
+    /// The maximum number of units wanted.
+    pub quantity: u32,
+    /// `in`, `left`, or `disabled` if the account was when the list was fixed.
+    #[schema(example = "in")]
+    pub standing: String,
+    /// The position among the entrants who chose `sku`; absent before the draw or the opening, and for excluded entrants.
+    #[schema(minimum = 1)]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub place: Option<u64>,
+    /// A statement that proves the entry; absent if the entry no longer counts.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub statement: Option<String>,
     /// All chosen skus, in order of preference. The first is `sku`.
     #[serde(default)]
     pub choices: Vec<String>,
@@ -135,16 +133,43 @@ pub struct DropEntry {
     pub up_to: u32,
     /// Changes when the caller changes the list.
     #[serde(default)]
-    #[builder(default, into)]
+    #[builder(default)]
     pub picks_version: String,
 }
 
-/// What the caller waits for in a drop. The fields of the place are those of the latest open offer, or else of the first pick.
+/// The state of a waitlist entry.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum WaitlistStatus {
+    /// Nothing is free yet.
+    Waiting,
+    /// An order was reserved. If it is not paid before it expires, the place is lost.
+    Offered,
+}
+
+/// What the caller waits for in a drop. `sku` to `offer_expires_at` describe the latest open offer, or else the first pick.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
+#[builder(on(String, into))]
 #[non_exhaustive]
 pub struct WaitlistEntry {
-    #[serde(flatten)]
-    pub place: WaitlistPlace,
+    /// `drp_…`
+    pub drop_id: String,
+    pub sku: String,
+    /// The maximum number of units wanted; for an offer, the units that are held.
+    pub quantity: u32,
+    pub status: WaitlistStatus,
+    /// 1 is next. Null for an offer, and in a long list that others have left, where it is not known exactly.
+    #[schema(required, minimum = 1, maximum = 1_000_000)]
+    pub position: Option<u32>,
+    /// What the position is at least, where it is not known exactly; null otherwise.
+    #[schema(required, minimum = 1, maximum = 1_000_000)]
+    pub position_at_least: Option<u32>,
+    /// `ord_…`, the offer: an order like any. Null while nothing is free.
+    #[schema(required)]
+    pub order_id: Option<String>,
+    /// When the offer expires and goes to the next buyer; null while nothing is free.
+    #[schema(required, format = DateTime)]
+    pub offer_expires_at: Option<String>,
     /// `true` while later waiters are served first, because buyers on the caller's network or email domain hold their
     /// share of the units unpaid. Absent otherwise.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
@@ -160,17 +185,6 @@ pub struct WaitlistEntry {
     pub up_to: u32,
     /// Changes when the caller changes the list.
     #[serde(default)]
-    #[builder(default, into)]
+    #[builder(default)]
     pub picks_version: String,
-}
-
-/// `GET /v1/drops/{id}/stats`: how a drop sells, and how many wait for each item.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema, Builder)]
-#[non_exhaustive]
-pub struct DetailedStats {
-    #[serde(flatten)]
-    pub stats: DropStats,
-    /// For each of `items`, the people on the waitlist or in the waiting room who want it, with any of their picks.
-    #[serde(default)]
-    pub waiting_per_item: Vec<u64>,
 }

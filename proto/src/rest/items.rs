@@ -6,7 +6,6 @@ use serde_with::skip_serializing_none;
 use utoipa::ToSchema;
 
 use super::Money;
-use super::delivery::Destination;
 use super::drops::NewItem;
 
 /// The maximum number of items of a drop.
@@ -378,12 +377,6 @@ pub struct ShippingRate {
     pub shipping_untaxed: bool,
     /// Shipping is free if the prices of the items add up to this or more. At least 1.
     pub free_from: Option<Money>,
-}
-
-impl From<Destination> for ShippingRate {
-    fn from(Destination { country, postage, tax_percent }: Destination) -> Self {
-        ShippingRate::builder().country(country).postage(postage).maybe_tax_percent(tax_percent).build()
-    }
 }
 
 /// What each unit after the first adds to the shipping cost to a country.

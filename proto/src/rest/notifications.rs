@@ -1,12 +1,16 @@
 //! The inbox: the notifications of an account.
 
+use bon::Builder;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::creator_messages::ReceivedMessage;
 
 /// Something that happened.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
+#[builder(on(String, into))]
+#[schema(as = InboxEntry)]
+#[non_exhaustive]
 pub struct Notification {
     /// Of the event, the same on every node: `<log index>-<ordinal>`.
     #[schema(example = "1284-0")]
@@ -30,22 +34,9 @@ pub struct Notification {
     /// What the creator says about a `drop.delayed`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub reason: Option<String>,
-}
-
-/// A notification, with the message that a `message.received` is about.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
-#[non_exhaustive]
-pub struct InboxEntry {
-    #[serde(flatten)]
-    pub notification: Notification,
+    /// The message that a `message.received` is about.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub message: Option<ReceivedMessage>,
-}
-
-impl InboxEntry {
-    pub fn new(notification: Notification, message: Option<ReceivedMessage>) -> Self {
-        InboxEntry { notification, message }
-    }
 }
 
 /// `POST /v1/me/notifications/read`.

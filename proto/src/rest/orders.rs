@@ -4,41 +4,29 @@ use serde::{Deserialize, Serialize};
 use serde_with::skip_serializing_none;
 use utoipa::{IntoParams, ToSchema};
 
-#[allow(deprecated)]
-pub use super::deprecated::Order;
+use super::models::NewOrder;
 use super::{Consistency, Money};
 
-/// `POST /v1/orders`, with an `Idempotency-Key` of 1 to 255 visible ASCII characters.
-#[skip_serializing_none]
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
+/// A [`NewOrder`] without its further options, to be written as a struct literal.
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub struct PlaceOrder {
     /// `drp_…`
-    #[schema(example = "drp_01KAS0FJX0D2W8NMC0D3F5H7KA")]
     pub drop_id: String,
     /// Which variant; may be left out when the drop has one.
-    #[schema(min_length = 1, max_length = 64)]
     pub sku: Option<String>,
     /// Units, 1 to 1,000.
-    #[schema(minimum = 1, maximum = 1_000)]
     pub quantity: u32,
     /// Starts the payment at once, as `POST /v1/orders/{id}/pay` does later.
-    #[schema(min_length = 1, max_length = 255, example = "pm_card_ok")]
     pub payment_method: Option<String>,
 }
 
-/// `POST /v1/orders/{id}/pay`, with an `Idempotency-Key`.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-pub struct PayOrder {
-    /// The gateway's name of a means of payment. The sandbox has `pm_card_ok`, `pm_card_declined`,
-    /// `pm_card_insufficient_funds`, `pm_card_slow` (5 s) and `pm_card_timeout` (charged, the response is lost). For a
-    /// limit per card they count as a different card for each account, and `pm_card_shared` as the same for all.
-    #[schema(min_length = 1, max_length = 255, example = "pm_card_ok")]
-    pub payment_method: String,
+impl From<PlaceOrder> for NewOrder {
+    fn from(PlaceOrder { drop_id, sku, quantity, payment_method }: PlaceOrder) -> Self {
+        NewOrder { drop_id, sku, quantity, payment_method, metadata: None }
+    }
 }
 
-/// `POST /v1/orders/{id}/pay?hold_on_decline=true`.
+/// `POST /v1/orders/{id}/pay?hold_on_decline=true&expected_amount=2450`.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
 #[into_params(parameter_in = Query)]
 #[serde(deny_unknown_fields)]
@@ -47,9 +35,13 @@ pub struct HowToPay {
     /// until `hold_expires_at`. Otherwise the order is `failed` and its units are for sale again.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub hold_on_decline: Option<bool>,
+    /// The total that the buyer was shown, in the currency's minor unit. If the order costs another amount, for example
+    /// after a new address or line, nothing is charged and the response is `amount_changed`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub expected_amount: Option<u64>,
 }
 
-/// `POST /v1/orders/{id}/pay?expected_amount=2450`, and `POST /v1/orders` with a `payment_method`.
+/// `POST /v1/orders?expected_amount=2450`, with a `payment_method`.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
 #[into_params(parameter_in = Query)]
 #[serde(deny_unknown_fields)]

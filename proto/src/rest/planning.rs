@@ -6,12 +6,9 @@ use serde_with::skip_serializing_none;
 use utoipa::{IntoParams, ToSchema};
 
 use super::Consistency;
-use super::delivery::Destination;
 use super::destinations::{self, DestinationRate};
-use super::drops::NewItem;
 use super::items::{AdditionalPostage, NewDropItem, ShippingRate};
 use super::shelf::ShelfPlace;
-use super::widened::{one_json_field, split, take_either};
 
 /// Whether a product is public.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
@@ -55,17 +52,12 @@ pub struct ListOwnProducts {
 #[skip_serializing_none]
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
 #[builder(on(String, into))]
-#[serde(remote = "Self", deny_unknown_fields)]
+#[serde(deny_unknown_fields)]
 #[non_exhaustive]
 pub struct NewDropDefaults {
-    /// `shipping_rates` without further-unit rates.
-    #[serde(skip)]
-    #[builder(default)]
-    pub ships_to: Vec<Destination>,
     /// Shipping rates: each country or region once, all in one currency.
-    #[serde(rename = "ships_to")]
     #[schema(max_items = 120)]
-    pub shipping_rates: Option<Vec<ShippingRate>>,
+    pub ships_to: Option<Vec<ShippingRate>>,
     /// The tax rate in percent, for pickups and for destinations without a rate of their own.
     #[schema(example = "19")]
     pub tax_percent: Option<String>,
@@ -78,31 +70,6 @@ pub struct NewDropDefaults {
     pub seller: Option<String>,
     /// The ways to pay, as in a drop. When absent, the studio offers all, and the API only cards.
     pub payment_methods: Option<Vec<String>>,
-}
-
-impl NewDropDefaults {
-    /// Takes `shipping_rates`, or else `ships_to`.
-    #[doc(hidden)]
-    pub fn take_rates(&mut self) -> Vec<ShippingRate> {
-        take_either(&mut Some(std::mem::take(&mut self.ships_to)), &mut self.shipping_rates).unwrap_or_default()
-    }
-}
-
-// As `one_json_field!`, for a released field that is not optional.
-impl Serialize for NewDropDefaults {
-    fn serialize<S: serde::Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        let mut sent = self.clone();
-        sent.shipping_rates = Some(sent.take_rates());
-        NewDropDefaults::serialize(&sent, serializer)
-    }
-}
-
-impl<'de> Deserialize<'de> for NewDropDefaults {
-    fn deserialize<D: serde::Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        let read = NewDropDefaults::deserialize(deserializer)?;
-        let (plain, shipping_rates) = split(read.shipping_rates.unwrap_or_default());
-        Ok(NewDropDefaults { ships_to: plain.unwrap_or_default(), shipping_rates, ..read })
-    }
 }
 
 /// The terms that a creator's new drops start from: in the studio and in `POST /v1/drops`.
@@ -145,7 +112,7 @@ impl DropDefaults {
 #[skip_serializing_none]
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
 #[builder(on(String, into))]
-#[serde(remote = "Self", deny_unknown_fields)]
+#[serde(deny_unknown_fields)]
 #[non_exhaustive]
 pub struct DuplicateDrop {
     /// In the past or absent: live at once.
@@ -162,15 +129,11 @@ pub struct DuplicateDrop {
     pub ships_by: Option<String>,
     /// Required if the original has pickup, except with `shift_dates`. Without slots, the new drop has none.
     pub pickup: Option<super::pickup::Pickup>,
-    /// `drop_items` that have only a sku and a stock.
-    #[serde(skip)]
-    pub items: Option<Vec<NewItem>>,
     /// Other items or quantities. If all have only a `sku` and a `stock`, the original's items keep their product and
     /// price. Absent: the quantities that the original and its early access had, sold or not. A one-off piece is left
     /// out unless it is on the shelf.
-    #[serde(rename = "items")]
     #[schema(min_items = 1, max_items = 500)]
-    pub drop_items: Option<Vec<NewDropItem>>,
+    pub items: Option<Vec<NewDropItem>>,
     /// `true`: only the units that were not sold. The original must be over and hold no units. Not with `items`, nor for
     /// a timed edition.
     pub unsold_only: Option<bool>,
@@ -184,16 +147,4 @@ pub struct DuplicateDrop {
     pub once: Option<bool>,
     /// Whether everything in the series is made fresh. When absent, the series keeps its answer.
     pub fresh: Option<bool>,
-}
-
-impl DuplicateDrop {
-    /// Takes `drop_items`, or else `items`.
-    #[doc(hidden)]
-    pub fn take_items(&mut self) -> Option<Vec<NewDropItem>> {
-        take_either(&mut self.items, &mut self.drop_items)
-    }
-}
-
-one_json_field! {
-    DuplicateDrop { items => drop_items }
 }

@@ -5,8 +5,6 @@ use serde_with::skip_serializing_none;
 use utoipa::IntoParams;
 
 use super::Consistency;
-#[allow(deprecated)]
-pub use super::deprecated::{ChangeProduct, CreateProduct, EditProduct, NewProduct, Product};
 
 /// Which products are listed, newest first. Retired ones are left out.
 #[skip_serializing_none]

@@ -4,9 +4,11 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 use serde_with::skip_serializing_none;
+use utoipa::openapi::path::{Parameter, ParameterIn};
 use utoipa::{IntoParams, ToSchema};
 
 use super::lines::{LineUnits, OrderLine};
+use super::list::Page;
 use super::models::ShippingAddress;
 use super::orders::{Dispute, OrderStatus};
 use super::pickup::SalePickup;
@@ -352,6 +354,35 @@ impl SalesQuery {
     pub fn asks_for(&self, line: &OrderLine) -> bool {
         self.sku.as_ref().is_none_or(|sku| *sku == line.sku)
             && self.product_id.as_ref().is_none_or(|id| *id == line.product_id)
+    }
+}
+
+/// A page of the orders that a [`SalesQuery`] selects.
+#[skip_serializing_none]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct ListSales {
+    // `Page` cannot be flattened too, because serde then reads the digits of `limit` as a text.
+    pub limit: Option<u32>,
+    pub cursor: Option<String>,
+    pub consistency: Option<Consistency>,
+    #[serde(flatten)]
+    pub filter: SalesQuery,
+}
+
+impl ListSales {
+    pub fn new(Page { limit, cursor, consistency }: Page, filter: SalesQuery) -> Self {
+        ListSales { limit, cursor, consistency, filter }
+    }
+}
+
+// The derive cannot flatten.
+impl IntoParams for ListSales {
+    fn into_params(location: impl Fn() -> Option<ParameterIn>) -> Vec<Parameter> {
+        let mut parameters = Page::into_params(&location);
+        parameters.extend(SalesQuery::into_params(&location));
+        parameters
     }
 }
 

@@ -81,38 +81,19 @@ pub struct SearchProducts {
     /// `local` when absent.
     #[param(inline)]
     pub consistency: Option<Consistency>,
-}
-
-/// What else can be said of a search. It stands apart from [`SearchProducts`] because programs name all fields of that.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
-#[into_params(parameter_in = Query)]
-#[serde(deny_unknown_fields)]
-#[non_exhaustive]
-pub struct SearchAlso {
     /// Only products priced in this currency: three upper-case letters.
     #[param(example = "EUR")]
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub currency: Option<String>,
     /// Lets creators take turns: the first product of each, in the sort order, then the second of each, and so on. Such a
     /// search has one page, and takes no `cursor`. Without `q` and `tag`, one product stands for a drop of several.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub mix_creators: Option<bool>,
 }
 
-impl SearchAlso {
-    /// Those that are paid in this currency.
-    pub fn in_currency(code: impl Into<String>) -> Self {
-        SearchAlso { currency: Some(code.into()), mix_creators: None }
-    }
-
-    /// One page on which creators take turns.
-    pub fn mixing_creators() -> Self {
-        SearchAlso { currency: None, mix_creators: Some(true) }
-    }
-}
-
 /// A page of search results. Products and drops are current; the index only selects them.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
+#[builder(on(String, into))]
+#[schema(as = CatalogPage)]
+#[non_exhaustive]
 pub struct SearchPage {
     /// At most `limit` entries, and fewer where some have changed since they were indexed.
     pub items: Vec<FoundProduct>,
@@ -131,14 +112,6 @@ pub struct SearchPage {
     /// The node's time when it responded, to count down against.
     #[schema(format = DateTime)]
     pub server_time: String,
-}
-
-/// A page of search results, and what explains them.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
-#[non_exhaustive]
-pub struct CatalogPage {
-    #[serde(flatten)]
-    pub page: SearchPage,
     /// The words of `q` that no product has, as they were typed. The results are those for the other words.
     #[serde(default)]
     #[builder(default)]

@@ -3,7 +3,7 @@
 use bon::Builder;
 use serde::{Deserialize, Serialize};
 use serde_with::skip_serializing_none;
-use utoipa::{IntoParams, ToSchema};
+use utoipa::ToSchema;
 
 /// The status of an account's application to sell.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
@@ -153,21 +153,4 @@ pub struct Takedown {
     pub reason: String,
     #[schema(format = DateTime)]
     pub created_at: String,
-}
-
-/// `GET /v1/admin/accounts`: a filter.
-#[skip_serializing_none]
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
-#[into_params(parameter_in = Query)]
-#[serde(deny_unknown_fields)]
-#[non_exhaustive]
-pub struct WithEmail {
-    /// Only the account with this email address, in any case.
-    pub email: Option<String>,
-}
-
-impl WithEmail {
-    pub fn new(email: impl Into<String>) -> Self {
-        WithEmail { email: Some(email.into()) }
-    }
 }

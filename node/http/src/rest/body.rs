@@ -305,14 +305,6 @@ impl<T: DeserializeOwned> Params<T> {
     }
 }
 
-/// Query parameters of two types: the second has the one called `name`. Programs name all fields of a released type, so
-/// it gets no new ones. Each rejects unknown parameters.
-pub fn split_params<T: DeserializeOwned, U: DeserializeOwned>(uri: &Uri, name: &str) -> Result<(T, U), Problem> {
-    let pairs = uri.query().unwrap_or_default().split('&');
-    let (named, others): (Vec<&str>, Vec<&str>) = pairs.partition(|pair| pair.split('=').next() == Some(name));
-    Ok((parse_pairs(&others)?, parse_pairs(&named)?))
-}
-
 /// Parses pairs of a query, as in `wait=5s`.
 pub fn parse_pairs<T: DeserializeOwned>(pairs: &[&str]) -> Result<T, Problem> {
     let address = Uri::try_from(format!("/?{}", pairs.join("&")));

@@ -1,7 +1,5 @@
 //! Read consistency: linearizable or local reads, and reads that are at least as new as what the client has seen.
 
-use std::collections::BTreeMap;
-
 use http::{HeaderMap, Uri};
 use livedrop_domain::{FatalError, View};
 use livedrop_proto::rest::Consistency;
@@ -9,7 +7,7 @@ use livedrop_proto::rest::drops::ReadDrop;
 use livedrop_texts::text;
 
 use super::AppState;
-use super::body::split_params;
+use super::body::parse_pairs;
 use super::error_codes;
 use super::problem::Problem;
 use super::response::MIN_INDEX;
@@ -21,8 +19,9 @@ pub const LAG_MAX: u64 = 10_000;
 
 /// The `consistency` parameter of a route that was released without parameters, and so must keep ignoring all others.
 pub fn requested(uri: &Uri) -> Result<Option<Consistency>, Problem> {
-    let (_, query) = split_params::<BTreeMap<String, String>, ReadDrop>(uri, "consistency")?;
-    Ok(query.consistency)
+    let pairs = uri.query().unwrap_or_default().split('&');
+    let named: Vec<&str> = pairs.filter(|pair| pair.split('=').next() == Some("consistency")).collect();
+    Ok(parse_pairs::<ReadDrop>(&named)?.consistency)
 }
 
 /// Reads the state with the requested consistency, or `default` if none was requested, and not before

@@ -13,7 +13,6 @@ use livedrop_domain::notifying::messaging::{Channel, Kind};
 use livedrop_domain::notifying::notifications;
 use livedrop_proto::rest;
 use livedrop_proto::rest::operations::Signature;
-use livedrop_proto::rest::operations::signature::add_schema;
 use livedrop_texts::t;
 use serde::Serialize;
 use serde_json::Value;
@@ -163,8 +162,6 @@ pub fn to_json(routes: &[(&Signature, RouteDocs)]) -> Bytes {
         document.paths.add_path_operation(definition.path, vec![http_method(&definition.method)], operation);
     }
     document.webhooks = Some(events::describe(&mut schemas));
-    // The released type of a purchase has the same name, and lacks a field.
-    add_schema::<rest::models::NewOrder>(&mut schemas);
     let components = document.components.get_or_insert_default();
     components.schemas.extend(schemas);
     complete_schemas(components);

@@ -96,7 +96,6 @@ async fn a_drop_that_became_free_after_an_early_attempt_confirms_orders_at_once(
 }
 
 #[tokio::test]
-#[allow(deprecated)]
 async fn a_timed_edition_has_an_end_and_no_quantities() {
     let (node, ada) = with_creator(Node::new()).await;
     let product = node.product(&ada).await.text_at("id");
@@ -111,8 +110,8 @@ async fn a_timed_edition_has_an_end_and_no_quantities() {
     edit(&node, &ada, &drop, json!({"skus": ["A3", "A3"]})).await.expect_invalid_fields(&["/skus/1"]);
     edit(&node, &ada, &drop, json!({"timed_edition": false})).await.expect_invalid_fields(&["/timed_edition"]);
     let edited = edit(&node, &ada, &drop, json!({"skus": ["A4", "A3"]})).await.expect(200).json();
-    let released: livedrop_proto::rest::drops::Drop = serde_json::from_value(edited).expect("released clients read it");
-    assert_eq!(released.items.iter().map(|item| item.available).collect::<Vec<_>>(), [1_000_000_000; 2]);
+    let edited: livedrop_proto::rest::models::Drop = serde_json::from_value(edited).expect("it is a drop");
+    assert_eq!(edited.items.iter().map(|item| item.available).collect::<Vec<_>>(), [1_000_000_000; 2]);
     let restock = node.post(&format!("/v1/drops/{drop}/restock"), json!({"sku": "A4", "quantity": 1}));
     restock.token(&ada).send().await.expect_problem(409, "wrong_status");
 

@@ -175,6 +175,6 @@ async fn public_files_name_the_checks_and_released_verifiers_accept_them() {
     for file in [&draw, &ledger] {
         assert_eq!(file.json()["checks"], json!({"mailbox": true, "card": true}));
     }
-    assert!(proof::check_draw(&serde_json::from_str(&draw.text).expect("it has the released type")).is_ok());
-    assert_eq!(proof::check_ledger(&serde_json::from_str(&ledger.text).expect("it has the released type")), Ok(()));
+    assert!(proof::check_draw(&serde_json::from_str(&draw.text).expect("it is valid")).is_ok());
+    assert_eq!(proof::check_ledger(&serde_json::from_str(&ledger.text).expect("it is valid")), Ok(()));
 }

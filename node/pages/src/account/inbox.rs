@@ -6,7 +6,7 @@ use askama::Template;
 use axum::extract::Query;
 use futures_util::future::join_all;
 use livedrop_proto::rest::creator_messages::ReceivedMessage;
-use livedrop_proto::rest::notifications::{InboxEntry, MarkRead};
+use livedrop_proto::rest::notifications::{MarkRead, Notification};
 use livedrop_proto::rest::operations as op;
 use livedrop_texts::Text;
 use serde::Deserialize;
@@ -50,7 +50,7 @@ pub async fn show(context: RequestContext, Query(from): Query<PageParams>) -> Re
     context.require_account()?;
     let list = |page| op::ListInbox::new().with_query(page);
     let ListPage { items, more } = from.fetch(&context, list, 50, "/inbox").await?;
-    let about_drops = || items.iter().filter(|entry| entry.message.is_none()).map(|entry| &entry.notification);
+    let about_drops = || items.iter().filter(|entry| entry.message.is_none());
     let drop_ids: Vec<&str> = about_drops().map(|notice| notice.drop_id.as_str()).collect();
     let order_ids: Vec<&str> = about_drops().filter_map(|notice| notice.order_id.as_deref()).collect();
     let ordered_from: BTreeSet<&str> =
@@ -58,9 +58,8 @@ pub async fn show(context: RequestContext, Query(from): Query<PageParams>) -> Re
     let pictures = Pictures::load(&context, ordered_from).await;
     let products = ProductLookup::for_drops(&context, drop_ids.into_iter()).await;
     let names = NameLookup::load(&context, &order_ids).await?;
-    let draw_results = join_all(items.iter().map(|entry| draw_result::inbox_text(&context, &entry.notification))).await;
-    let view = |(entry, draw_result): (&InboxEntry, Option<Text>)| {
-        let notification = &entry.notification;
+    let draw_results = join_all(items.iter().map(|entry| draw_result::inbox_text(&context, entry))).await;
+    let view = |(notification, draw_result): (&Notification, Option<Text>)| {
         let mut product = products.get(&notification.drop_id);
         if let Some(order_id) = &notification.order_id {
             product.name = names.product(order_id, &product.name);
@@ -80,10 +79,10 @@ pub async fn show(context: RequestContext, Query(from): Query<PageParams>) -> Re
                 Some(order_id) if notification.kind == "waitlist.offered" => names.several_items(order_id),
                 _ => notification.reason.clone(),
             },
-            message: entry.message.clone(),
+            message: notification.message.clone(),
             address: match &notification.order_id {
                 Some(order) => format!("/orders/{order}"),
-                None if entry.message.is_some() => {
+                None if notification.message.is_some() => {
                     format!("/creators/{}", notification.creator_id.as_deref().unwrap_or_default())
                 }
                 None if notification.kind == "seller.shipments_due" => {
@@ -97,7 +96,7 @@ pub async fn show(context: RequestContext, Query(from): Query<PageParams>) -> Re
         }
     };
     let notices = items.iter().zip(draw_results).map(view).collect();
-    let newest = items.first().map(|entry| &entry.notification);
+    let newest = items.first();
     let through = newest.filter(|newest| !newest.read).map(|newest| newest.id.clone());
     Page::render(&InboxPage { frame: context.frame(), notices, through, more })
 }

@@ -2,7 +2,7 @@
 
 use jiff::Timestamp;
 use livedrop_proto::rest::draws::DrawStatus;
-use livedrop_proto::rest::drops::{DropAccess, DropStage, DropStatus, ListDrops, OfProduct};
+use livedrop_proto::rest::drops::{DropAccess, DropStage, DropStatus, ListDrops};
 use livedrop_proto::rest::items::ItemDetails;
 use livedrop_proto::rest::models::{Creator, Drop, Product};
 use livedrop_proto::rest::operations as op;
@@ -164,9 +164,14 @@ async fn find_early_access(context: &RequestContext, drop: &Drop) -> Option<(Str
     if drop.access.is_some() || !(drop.status == DropStatus::Upcoming || takes_entries) {
         return None;
     }
-    let live =
-        ListDrops { status: Some(DropStage::Live), public: Some(true), limit: Some(100), ..ListDrops::default() };
-    let list = op::ListDrops::new().with_query(live).with_extra_query(OfProduct::new(&drop.product.id));
+    let live = ListDrops {
+        status: Some(DropStage::Live),
+        public: Some(true),
+        limit: Some(100),
+        product_id: Some(drop.product.id.clone()),
+        ..ListDrops::default()
+    };
+    let list = op::ListDrops::new().with_query(live);
     let others = context.api().get(list).await.ok()?.items.into_iter();
     others.filter(|other| other.status == DropStatus::Live).find_map(|other| Some((other.id, other.access?)))
 }

@@ -7,7 +7,7 @@ use http::StatusCode;
 use jiff::tz::TimeZone;
 use livedrop_bridge::periods::{Length, Period};
 use livedrop_proto::input::parse_amount;
-use livedrop_proto::rest::earnings::{Balance, Earnings, EarningsTotals, NewPayout, OfQuarter};
+use livedrop_proto::rest::earnings::{Balance, Earnings, EarningsTotals, ListEarnings, NewPayout, OfQuarter};
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::problem::code;
 use livedrop_texts::{Text, t, text};
@@ -125,7 +125,7 @@ pub async fn show_all(context: RequestContext, Query(params): Query<QuarterParam
     if !quarters.contains(&quarter) {
         quarters.push(quarter.clone());
     }
-    let list = |page| op::ListEarnings::new().with_query(page).with_extra_query(OfQuarter::new(Some(&quarter)));
+    let list = |page| op::ListEarnings::new().with_query(ListEarnings::new(page, Some(&quarter)));
     let url = format!("{SECTION}?quarter={}", format::percent_encode(&quarter));
     let creators = PageParams { cursor: params.cursor }.fetch(&context, list, CREATORS, &url).await?;
     Page::render(&QuarterPage { frame: context.frame(), section: SECTION, quarter, quarters, creators })

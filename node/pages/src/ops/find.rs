@@ -3,11 +3,11 @@
 use askama::Template;
 use axum::extract::Query;
 use http::StatusCode;
+use livedrop_proto::rest::admin::ListAccounts;
 use livedrop_proto::rest::models::Order;
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::order_reference::parse_reference;
 use livedrop_proto::rest::sales::ByReference;
-use livedrop_proto::rest::sellers::WithEmail;
 use serde::Deserialize;
 
 use super::navigation::require_operator;
@@ -78,7 +78,7 @@ async fn search(context: &RequestContext, query: &str) -> Result<Found, PageErro
     }
 
     if query.find('@').is_some_and(|at| at > 0) && !query.contains('/') {
-        let accounts = context.api().get(op::ListAccounts::new().with_extra_query(WithEmail::new(query))).await?;
+        let accounts = context.api().get(op::ListAccounts::new().with_query(ListAccounts::with_email(query))).await?;
         return Ok(match accounts.items.first() {
             Some(account) => Found::Page(format!("/ops/accounts/{}", account.id)),
             None => Found::Nothing("No account has this email address."),

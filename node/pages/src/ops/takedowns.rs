@@ -4,7 +4,7 @@ use askama::Template;
 use axum::extract::{Path, Query};
 use futures_util::future::try_join_all;
 use http::StatusCode;
-use livedrop_proto::rest::drops::{DropStatus, ListDrops, OfProduct};
+use livedrop_proto::rest::drops::{DropStatus, ListDrops};
 use livedrop_proto::rest::list::Page as ApiPage;
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::sellers::{Ground, NewTakedown, SubjectKind, Takedown};
@@ -65,9 +65,8 @@ pub struct TakedownForm {
 async fn load(context: &RequestContext, id: &str, from: &PageParams) -> Result<SubjectPage, PageError> {
     require_operator(context)?;
     let (api, address) = (context.api(), format!("{SECTION}/{id}"));
-    let drops_of = |creator_id: Option<&str>, ApiPage { limit, cursor, .. }| {
-        let query = ListDrops { creator_id: creator_id.map(str::to_owned), limit, cursor, ..ListDrops::default() };
-        op::ListDrops::new().with_query(query)
+    let drops_of = |filter: ListDrops, ApiPage { limit, cursor, .. }| {
+        op::ListDrops::new().with_query(ListDrops { limit, cursor, ..filter })
     };
     let review = |id: &str, label| (format!("{SECTION}/{id}"), label);
     let (kind, name, links, drops) = if id.starts_with("drp_") {
@@ -78,12 +77,12 @@ async fn load(context: &RequestContext, id: &str, from: &PageParams) -> Result<S
     } else if id.starts_with("prd_") {
         let product = api.get(op::ReadProduct::new(id)).await?;
         let links = vec![(format!("/products/{id}"), "View product"), review(&product.creator_id, "Its creator")];
-        let list = |page| drops_of(None, page).with_extra_query(OfProduct::new(id));
+        let list = |page| drops_of(ListDrops { product_id: Some(id.to_owned()), ..ListDrops::default() }, page);
         (SubjectKind::Product, product.name, links, from.fetch(context, list, 20, &address).await?)
     } else {
         let account = api.get(op::ReadAnyAccount::new(id)).await?;
         let links = vec![(format!("/creators/{id}"), "View page"), (format!("/ops/accounts/{id}"), "Account")];
-        let list = |page| drops_of(Some(id), page);
+        let list = |page| drops_of(ListDrops { creator_id: Some(id.to_owned()), ..ListDrops::default() }, page);
         (SubjectKind::Creator, account.display_name, links, from.fetch(context, list, 20, &address).await?)
     };
     let takedown = api.get_optional(op::ReadTakedown::new(id)).await?;

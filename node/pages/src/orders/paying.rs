@@ -5,7 +5,7 @@ use std::ops::ControlFlow::{Break, Continue};
 use axum::extract::Path;
 use http::HeaderMap;
 use livedrop_proto::rest::operations as op;
-use livedrop_proto::rest::orders::{ExpectedAmount, HowToPay, OrderStatus};
+use livedrop_proto::rest::orders::{HowToPay, OrderStatus};
 use livedrop_proto::rest::payment_methods::{CARD, NewPayment};
 use livedrop_proto::rest::problem::code;
 
@@ -50,8 +50,7 @@ pub async fn pay(
         .maybe_accepted_terms(form.get(TERMS).and_then(|version| version.parse::<u64>().ok()))
         .build();
     let pay = op::StartPayment::new(&id, payment)
-        .with_query(HowToPay { hold_on_decline: Some(true) })
-        .with_extra_query(ExpectedAmount::new(shown_total(form)?));
+        .with_query(HowToPay { hold_on_decline: Some(true), expected_amount: Some(shown_total(form)?) });
 
     let result = saved.context.api().request(pay).idempotency_key(field(form, "key")?).send().await;
     match result {

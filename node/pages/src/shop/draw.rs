@@ -7,7 +7,8 @@ use std::collections::BTreeMap;
 
 use askama::Template;
 use axum::extract::Path;
-use livedrop_proto::rest::draws::{BeaconName, DrawEntry, DrawStatus, DropDraw};
+use livedrop_proto::rest::draws::{BeaconName, DrawStatus, DropDraw};
+use livedrop_proto::rest::entries::DropEntry;
 
 use super::record::{self, BackToDrop};
 use crate::drop_page::load_drop;
@@ -60,7 +61,7 @@ struct DrawPage {
     draw: DropDraw,
     checks: String,
     /// The visitor's entry.
-    entry: Option<DrawEntry>,
+    entry: Option<DropEntry>,
 }
 
 impl DrawPage {

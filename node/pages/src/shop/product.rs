@@ -2,7 +2,7 @@
 
 use askama::Template;
 use axum::extract::Path;
-use livedrop_proto::rest::drops::{DropStage, DropStatus, ListDrops, OfProduct};
+use livedrop_proto::rest::drops::{DropStage, DropStatus, ListDrops};
 use livedrop_proto::rest::models::{Creator, Product};
 use livedrop_proto::rest::operations as op;
 
@@ -67,8 +67,13 @@ pub async fn view(context: &RequestContext, id: &str) -> Result<Page, PageError>
 }
 
 async fn last_drop(context: &RequestContext, product_id: &str) -> Result<Option<String>, PageError> {
-    let query = ListDrops { status: Some(DropStage::Ended), public: Some(true), ..ListDrops::default() };
-    let list = op::ListDrops::new().with_query(query).with_extra_query(OfProduct::new(product_id));
+    let query = ListDrops {
+        status: Some(DropStage::Ended),
+        public: Some(true),
+        product_id: Some(product_id.to_owned()),
+        ..ListDrops::default()
+    };
+    let list = op::ListDrops::new().with_query(query);
     let ended = context.api().get(list).await?.items.into_iter().filter(|drop| drop.status == DropStatus::Ended);
     Ok(ended.min_by_key(|drop| drop.access.is_some()).map(|drop| drop.id))
 }

@@ -7,7 +7,7 @@ use http::StatusCode;
 use livedrop_proto::rest::Money;
 use livedrop_proto::rest::operations::{self as op, Operation};
 use livedrop_proto::rest::problem::code;
-use livedrop_proto::rest::search::{CatalogPage, CurrencyCount, Facets, FoundStatus, PriceCount, TitleMatch};
+use livedrop_proto::rest::search::{CurrencyCount, Facets, FoundStatus, PriceCount, SearchPage, TitleMatch};
 use serde::Deserialize;
 
 use super::card::{self, ProductCard};
@@ -108,11 +108,10 @@ pub async fn show(context: RequestContext, Query(params): Query<SearchParams>) -
     let search = op::Request::new(op::SearchCatalog::DEFINITION, &[])
         .with_query(&[("limit", PAGE_SIZE)])
         .with_query(&params.pairs(&[]));
-    let CatalogPage { page: found, ignored_words, drops, .. } =
-        match context.api().request_encoded::<CatalogPage>(search).send().await {
-            Err(error) if error.code() == Some(code::CURSOR_EXPIRED) => return offer_first_page(&context, &params),
-            answer => answer?,
-        };
+    let found = match context.api().request_encoded::<SearchPage>(search).send().await {
+        Err(error) if error.code() == Some(code::CURSOR_EXPIRED) => return offer_first_page(&context, &params),
+        answer => answer?,
+    };
     let cards = ProductCard::load_all(&context, &found.items).await;
     let more = found.next_cursor.map(|cursor| format!("/search?{}", params.query(&[("cursor", &cursor)])));
     if context.wants_fragment() && !params.cursor.is_empty() {
@@ -129,7 +128,8 @@ pub async fn show(context: RequestContext, Query(params): Query<SearchParams>) -
         (t("search-price"), params.prices(&facets)),
     ];
     filters.retain(|(_, chips)| !chips.is_empty() && !cards.is_empty());
-    let results = Results { total: found.total, ignored_words, drops, filters, params: &params, cards, more, live };
+    let SearchPage { total, ignored_words, drops, .. } = found;
+    let results = Results { total, ignored_words, drops, filters, params: &params, cards, more, live };
     match context.wants_fragment() {
         true => Page::render(&results),
         false => Page::render(&SearchResultsPage { frame: context.frame(), params: &params, results }),

@@ -265,9 +265,9 @@ fn new_drop(mut items: Vec<NewDropItem>, typed: &Typed, title: Option<&str>, end
         .maybe_title(title)
         .maybe_tax_percent(typed.tax_percent())
         .unlisted(true)
-        .maybe_shipping_rates((!ships).then(Vec::new))
+        .maybe_ships_to((!ships).then(Vec::new))
         .maybe_ends_at(ends_at)
-        .drop_items(items)
+        .items(items)
         .build()
 }
 

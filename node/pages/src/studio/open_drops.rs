@@ -1,6 +1,6 @@
 //! The drops that are planned or sell, for pages that link to them.
 
-use livedrop_proto::rest::drops::{DropStage, ListDrops, OfProduct};
+use livedrop_proto::rest::drops::{DropStage, ListDrops};
 use livedrop_proto::rest::models::Drop;
 use livedrop_proto::rest::operations as op;
 
@@ -31,8 +31,13 @@ impl OpenDrop {
     pub async fn of_product(context: &RequestContext, product_id: &str) -> Vec<Self> {
         let api = context.api();
         let list = |stage| {
-            let query = ListDrops { status: Some(stage), limit: Some(100), ..ListDrops::default() };
-            api.get(op::ListDrops::new().with_query(query).with_extra_query(OfProduct::new(product_id)))
+            let query = ListDrops {
+                status: Some(stage),
+                limit: Some(100),
+                product_id: Some(product_id.to_owned()),
+                ..ListDrops::default()
+            };
+            api.get(op::ListDrops::new().with_query(query))
         };
         let found = tokio::try_join!(list(DropStage::Upcoming), list(DropStage::Live));
         let drops = found.map(|(planned, on_sale)| [planned.items, on_sale.items].concat()).unwrap_or_default();

@@ -5,7 +5,7 @@ mod form;
 use askama::Template;
 use axum::extract::{Path, Query};
 use form::{ProductForm, field_of};
-use livedrop_proto::rest::drops::{ListDrops, OfProduct};
+use livedrop_proto::rest::drops::ListDrops;
 use livedrop_proto::rest::models::{ChangeProduct, Product};
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::planning::ListOwnProducts;
@@ -193,8 +193,8 @@ async fn render(
 ) -> Result<Page, PageError> {
     let (mut open_drops, mut was_announced) = (Vec::new(), false);
     if let Some(product) = stored.filter(|product| !product.draft) {
-        let first = op::ListDrops::new().with_query(ListDrops { limit: Some(1), ..ListDrops::default() });
-        was_announced = !context.api().get(first.with_extra_query(OfProduct::new(&product.id))).await?.items.is_empty();
+        let first = ListDrops { product_id: Some(product.id.clone()), limit: Some(1), ..ListDrops::default() };
+        was_announced = !context.api().get(op::ListDrops::new().with_query(first)).await?.items.is_empty();
         open_drops = OpenDrop::of_product(context, &product.id).await;
     }
     let has_more_drops = open_drops.len() > DROPS_SHOWN;

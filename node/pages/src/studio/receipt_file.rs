@@ -12,7 +12,7 @@ use axum::response::{IntoResponse, Response};
 use futures_util::stream::{self, StreamExt};
 use http::header::{CONTENT_DISPOSITION, CONTENT_TYPE};
 use livedrop_proto::rest::List;
-use livedrop_proto::rest::earnings::OfMonth;
+use livedrop_proto::rest::earnings::{ListJournal, OfMonth};
 use livedrop_proto::rest::journal::JournalEntry;
 use livedrop_proto::rest::list::Page;
 use livedrop_proto::rest::operations as op;
@@ -81,7 +81,7 @@ async fn read_journal(
 ) -> Result<List<JournalEntry>, PageError> {
     let mut page = Page::first(ENTRIES_PER_READ);
     page.cursor = cursor;
-    context.api().get(op::ListOwnJournal::new().with_query(page).with_extra_query(period.clone())).await
+    context.api().get(op::ListOwnJournal::new().with_query(ListJournal::new(page, period.clone()))).await
 }
 
 async fn write_sheets(context: &RequestContext, entries: &[JournalEntry]) -> Result<String, PageError> {

@@ -1,11 +1,10 @@
 //! What became of a visitor's entry in a draw, for the drop's page and the inbox.
 
 use livedrop_proto::rest::Consistency;
-use livedrop_proto::rest::draws::DrawEntry;
 use livedrop_proto::rest::drops::ReadDrop;
+use livedrop_proto::rest::entries::{DropEntry, WaitlistEntry};
 use livedrop_proto::rest::notifications::Notification;
 use livedrop_proto::rest::operations as op;
-use livedrop_proto::rest::waitlist::WaitlistPlace;
 use livedrop_texts::Text;
 
 use crate::drop_page::load_drop;
@@ -14,14 +13,14 @@ use crate::serving::request_context::RequestContext;
 use crate::text;
 
 /// The visitor's entry, unless they have left the draw.
-pub async fn find_entry(context: &RequestContext, drop_id: &str) -> Option<DrawEntry> {
-    let read = op::ReadDrawEntry::new(drop_id).with_query(ReadDrop::new(Some(Consistency::Local)));
+pub async fn find_entry(context: &RequestContext, drop_id: &str) -> Option<DropEntry> {
+    let read = op::ReadEntry::new(drop_id).with_query(ReadDrop::new(Some(Consistency::Local)));
     context.api().get(read).await.ok().filter(|entry| entry.standing == "in")
 }
 
 /// The visitor's place on the waitlist, or their open offer.
-pub async fn find_place(context: &RequestContext, drop_id: &str) -> Option<WaitlistPlace> {
-    let read = op::ReadWaitlistPlace::new(drop_id).with_query(ReadDrop::new(Some(Consistency::Local)));
+pub async fn find_place(context: &RequestContext, drop_id: &str) -> Option<WaitlistEntry> {
+    let read = op::ReadWaitlistEntry::new(drop_id).with_query(ReadDrop::new(Some(Consistency::Local)));
     context.api().get(read).await.ok()
 }
 
@@ -33,7 +32,7 @@ pub async fn was_drawn(context: &RequestContext, drop_id: &str) -> bool {
 }
 
 /// `14th`; absent far down in a long waitlist, where positions are not counted.
-pub fn position_in_line(place: &WaitlistPlace) -> Option<String> {
+pub fn position_in_line(place: &WaitlistEntry) -> Option<String> {
     place.position.map(|position| format::ordinal(position.into()))
 }
 

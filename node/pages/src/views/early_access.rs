@@ -4,7 +4,6 @@ use std::collections::HashMap;
 
 use jiff::Timestamp;
 use livedrop_proto::rest::drops::{DropStats, DropStatus, ReadDrop};
-use livedrop_proto::rest::entries::DetailedStats;
 use livedrop_proto::rest::models::Drop;
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::{Consistency, Money};
@@ -58,27 +57,18 @@ pub async fn with_early_orders(api: &ApiClient, mut drop: Drop) -> Drop {
     drop
 }
 
-/// The statistics of a drop, including its early access.
+/// The statistics of a drop, including its early access. `waiting_per_item` is that of the drop itself.
 pub async fn load_stats(
     context: &RequestContext,
     drop: &Drop,
     consistency: Option<Consistency>,
 ) -> Result<DropStats, PageError> {
-    Ok(load_detailed_stats(context, drop, consistency).await?.stats)
-}
-
-/// As [`load_stats`], with how many wait for each item of the drop itself.
-pub async fn load_detailed_stats(
-    context: &RequestContext,
-    drop: &Drop,
-    consistency: Option<Consistency>,
-) -> Result<DetailedStats, PageError> {
     let read = |id: &str| op::ReadDetailedStats::new(id).with_query(ReadDrop::new(consistency));
-    let mut detailed = context.api().get(read(&drop.id)).await?;
+    let mut stats = context.api().get(read(&drop.id)).await?;
     if let Some(early_id) = &drop.early_drop_id {
-        add(&mut detailed.stats, context.api().get(read(early_id)).await?.stats);
+        add(&mut stats, context.api().get(read(early_id)).await?);
     }
-    Ok(detailed)
+    Ok(stats)
 }
 
 /// The main drop has every variant of its early access, and the same currency.

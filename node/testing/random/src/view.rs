@@ -319,7 +319,7 @@ impl DropView {
         for buyer in candidates.difference(&memory.disabled).copied() {
             let list = if self.is_undecided() {
                 let entry: Option<DropEntry> = site.find(buyer, &format!("/v1/drops/{}/entry", self.id));
-                let entry = entry.filter(|entry| entry.entry.standing == "in" && !self.is_over());
+                let entry = entry.filter(|entry| entry.standing == "in" && !self.is_over());
                 entry.map(|entry| (entry.picks, entry.up_to))
             } else {
                 let entry: Option<WaitlistEntry> = site.find(buyer, &format!("/v1/drops/{}/waitlist", self.id));

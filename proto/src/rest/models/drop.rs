@@ -9,7 +9,6 @@ use utoipa::ToSchema;
 
 use crate::rest::Money;
 use crate::rest::checks::DropChecks;
-use crate::rest::delivery::Destination;
 use crate::rest::destinations::{self, DestinationRate};
 use crate::rest::draws::{DropDraw, DropMode};
 use crate::rest::drops::{DropAccess, DropProduct, DropStatus, Item, NewItem};
@@ -20,13 +19,12 @@ use crate::rest::items::{
 use crate::rest::moves::{UnitsElsewhere, UnitsFrom};
 use crate::rest::pickup::Pickup;
 use crate::rest::seller_details::SellerDetails;
-use crate::rest::widened::{one_json_field, split, take_either};
 
 /// `POST /v1/drops`. A field that is left out means what the studio's untouched form means.
 #[skip_serializing_none]
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
 #[builder(on(String, into))]
-#[serde(remote = "Self", deny_unknown_fields)]
+#[serde(deny_unknown_fields)]
 #[non_exhaustive]
 pub struct NewDrop {
     /// `prd_…`, one of the creator's own. A draft is published by the drop. If `items` name other products, this one stands
@@ -61,13 +59,9 @@ pub struct NewDrop {
     /// After `starts_at`; absent: never.
     #[schema(format = DateTime)]
     pub ends_at: Option<String>,
-    /// `drop_items` that have only a sku and a stock.
-    #[serde(skip)]
-    pub items: Option<Vec<NewItem>>,
     /// 1 to 500 items with different skus. Either this or `stock`.
-    #[serde(rename = "items")]
     #[schema(min_items = 1, max_items = 500)]
-    pub drop_items: Option<Vec<NewDropItem>>,
+    pub items: Option<Vec<NewDropItem>>,
     /// Units of a single variant, whose sku is `default`; 1 to 1,000,000,000. Either this or `items`.
     #[schema(minimum = 1, maximum = 1_000_000_000)]
     pub stock: Option<u64>,
@@ -99,14 +93,10 @@ pub struct NewDrop {
     /// Followers are notified once when this many units or fewer are left; 0 is never. When absent, a tenth of the units.
     #[schema(minimum = 0, maximum = 1_000_000_000)]
     pub low_stock_threshold: Option<u64>,
-    /// `shipping_rates` without further-unit rates.
-    #[serde(skip)]
-    pub ships_to: Option<Vec<Destination>>,
     /// The countries and regions that it ships to or excludes, each once, at most 120. Empty: no shipping. When absent,
     /// the creator's default rates, unless the drop has `pickup`.
-    #[serde(rename = "ships_to")]
     #[schema(max_items = 120)]
-    pub shipping_rates: Option<Vec<ShippingRate>>,
+    pub ships_to: Option<Vec<ShippingRate>>,
     /// Lets buyers pick up their orders, alone or beside `ships_to`. Without `ships_to` the drop ends with its last slot
     /// at the latest, and by default. Early access has the pickup of its main drop.
     pub pickup: Option<Pickup>,
@@ -217,7 +207,7 @@ pub struct NewEarlyAccess {
 #[skip_serializing_none]
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
 #[builder(on(String, into))]
-#[serde(remote = "Self", deny_unknown_fields)]
+#[serde(deny_unknown_fields)]
 #[non_exhaustive]
 pub struct ChangeDrop {
     /// The present time opens the drop, and one that is more than five minutes ago is refused. A time zone that it names
@@ -244,18 +234,14 @@ pub struct ChangeDrop {
     /// Whether an order can have several lines. While the drop sells, it can only be turned on. When absent, a second item
     /// turns it on.
     pub cart: Option<bool>,
-    /// `drop_items` that have only a sku and a stock.
-    #[serde(skip)]
-    pub items: Option<Vec<NewItem>>,
     /// Replaces all items. If all have only a `sku` and a `stock`, those that the drop has keep their
     /// product, price and other terms. Once the drop has opened, it corrects `price`, `postage` and `tax_class` of the items that it names,
     /// and must leave all else of them as it is. To add items or change their stock, use `POST /v1/drops/{id}/items`.
     /// A `stock` does not
     /// include `early_units`. Early access gets the new prices too, and stops selling an item that is left out, unless
     /// that was only ever its own.
-    #[serde(rename = "items")]
     #[schema(min_items = 1, max_items = 500)]
-    pub drop_items: Option<Vec<NewDropItem>>,
+    pub items: Option<Vec<NewDropItem>>,
     /// Changes of single items in the same step, as in `POST /v1/drops/{id}/items`.
     #[schema(max_items = 500)]
     pub changes: Option<Vec<ItemChange>>,
@@ -285,13 +271,9 @@ pub struct ChangeDrop {
     pub hold_seconds: Option<u32>,
     #[schema(minimum = 0, maximum = 1_000_000_000)]
     pub low_stock_threshold: Option<u64>,
-    /// `shipping_rates` without further-unit rates.
-    #[serde(skip)]
-    pub ships_to: Option<Vec<Destination>>,
     /// Replaces all destinations. Empty: no shipping. Whether a drop ships at all is fixed once it opens.
-    #[serde(rename = "ships_to")]
     #[schema(max_items = 120)]
-    pub shipping_rates: Option<Vec<ShippingRate>>,
+    pub ships_to: Option<Vec<ShippingRate>>,
     /// Replaces place and slots; without slots it removes pickup. While the drop sells, only the slots can differ. Paid
     /// orders follow the `id` of their slot, or get the nearest slot if theirs is left out. Their buyers are told.
     pub pickup: Option<Pickup>,
@@ -331,11 +313,6 @@ pub struct ChangeDrop {
     /// An empty text removes it.
     #[schema(example = "2027-03-01T00:00:00Z")]
     pub followers_since: Option<String>,
-}
-
-one_json_field! {
-    NewDrop { items => drop_items, ships_to => shipping_rates }
-    ChangeDrop { items => drop_items, ships_to => shipping_rates }
 }
 
 /// A drop and its stock.
@@ -483,7 +460,7 @@ pub struct Drop {
     /// fewer units if those are sold first. Absent once the drop takes picks or orders.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[builder(default)]
-    pub awaited_units: Vec<crate::rest::drops::NewItem>,
+    pub awaited_units: Vec<NewItem>,
     /// The units that later drops have taken with `units_from`, each item with the last of those drops. They no longer
     /// count in `items`.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
@@ -568,7 +545,6 @@ macro_rules! drop_options {
         #[doc(hidden)]
         #[derive(Debug, Clone, Default, PartialEq, Eq)]
         pub struct DropOptions {
-            pub ships_to: Option<Vec<ShippingRate>>,
             $(pub $name: Option<$type>,)+
         }
     };
@@ -576,23 +552,14 @@ macro_rules! drop_options {
         impl $request {
             #[doc(hidden)]
             pub fn take_options(&mut self) -> DropOptions {
-                let $request { ships_to, shipping_rates, $($name,)+ $($other: _,)+ } = self;
-                DropOptions { ships_to: take_either(ships_to, shipping_rates), $($name: $name.take(),)+ }
-            }
-
-            /// Takes `drop_items`, or else `items`.
-            #[doc(hidden)]
-            pub fn take_items(&mut self) -> Option<Vec<NewDropItem>> {
-                take_either(&mut self.items, &mut self.drop_items)
+                let $request { $($name,)+ $($other: _,)+ } = self;
+                DropOptions { $($name: $name.take(),)+ }
             }
 
             /// Sets the options that are present.
             #[doc(hidden)]
             pub fn with_options(mut self, options: DropOptions) -> Self {
                 $(self.$name = options.$name.or(self.$name);)+
-                if let Some(rates) = options.ships_to {
-                    (self.ships_to, self.shipping_rates) = split(rates);
-                }
                 self
             }
         }
@@ -603,6 +570,7 @@ drop_options! {
     shared {
         hold_seconds: u32,
         offer_seconds: u32,
+        ships_to: Vec<ShippingRate>,
         ships_by: String,
         tax_percent: String,
         reduced_tax_percent: String,
@@ -630,10 +598,10 @@ drop_options! {
     }
     NewDrop also has {
         product_id, starts_at, time_zone, ends_at, items, stock, from_shelf, per_customer_limit, low_stock_threshold, mode, draw_at,
-        main_drop_id, units_from, use_defaults, repeats, fresh, fresh_products, skus, drop_items, early_access, unlisted,
+        main_drop_id, units_from, use_defaults, repeats, fresh, fresh_products, skus, early_access, unlisted,
     }
     ChangeDrop also has {
-        starts_at, ends_at, draw_at, items, drop_items, skus, per_customer_limit, low_stock_threshold, this_drop_only, changes,
+        starts_at, ends_at, draw_at, items, skus, per_customer_limit, low_stock_threshold, this_drop_only, changes,
         early_changes,
     }
 }

@@ -7,10 +7,6 @@
 //!
 //! let drop = NewDrop::builder().product_id("prd_1").stock(100).per_customer_limit(2).build();
 //! ```
-//!
-//! They replace the deprecated types of the same names in [`drops`](super::drops), [`products`](super::products),
-//! [`orders`](super::orders) and [`delivery`](super::delivery). Old requests convert into the new ones with `From`, and
-//! new responses into the old ones.
 
 mod creator;
 mod drop;

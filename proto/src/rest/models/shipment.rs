@@ -5,7 +5,6 @@ use serde::{Deserialize, Serialize};
 use serde_with::skip_serializing_none;
 use utoipa::ToSchema;
 
-use crate::rest::delivery;
 use crate::rest::lines::LineUnits;
 
 /// `POST /v1/orders/{id}/shipments`: a parcel that was sent.
@@ -90,11 +89,4 @@ pub struct NewParcel {
     /// The order's `revision` when it was packed. The entry fails if an item was swapped, a shipment undone or the address
     /// corrected since. Without it, an entry fails if it repeats a shipment from before a swap or a correction.
     pub revision: Option<u32>,
-}
-
-impl From<NewParcel> for delivery::NewParcel {
-    fn from(parcel: NewParcel) -> Self {
-        let NewParcel { order_id, carrier, number, link, .. } = parcel;
-        delivery::NewParcel { order_id, carrier, number, link }
-    }
 }

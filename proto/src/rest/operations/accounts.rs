@@ -7,7 +7,7 @@ operations! {
     CreateAccount {
         POST "/v1/accounts",
         tag: "accounts",
-        released_id: "create",
+        operation_id: "create",
         body: accounts::CreateAccount,
         response: accounts::Account,
         201: "The account.",
@@ -44,7 +44,7 @@ operations! {
     ReadMe {
         GET "/v1/me",
         tag: "accounts",
-        released_id: "me",
+        operation_id: "me",
         response: accounts::Account,
         200: "The account.",
     }
@@ -56,7 +56,7 @@ operations! {
     ChangePassword {
         PUT "/v1/me/password",
         tag: "accounts",
-        released_id: "change",
+        operation_id: "change",
         body: accounts::ChangePassword,
         response: (),
         204: "The password was changed. This session stays open.",

@@ -8,7 +8,7 @@ operations! {
     ReadNodeStatus {
         GET "/v1/admin/status",
         tag: "operations",
-        released_id: "status",
+        operation_id: "status",
         response: admin::NodeStatus,
         200: "The node.",
     }
@@ -19,7 +19,7 @@ operations! {
     ReadStateHash {
         GET "/v1/admin/hash",
         tag: "operations",
-        released_id: "hash",
+        operation_id: "hash",
         query: admin::ReadHash,
         response: admin::StateHash,
         200: "The hash.",
@@ -31,7 +31,7 @@ operations! {
     BeginDrain {
         PUT "/v1/admin/drain",
         tag: "operations",
-        released_id: "begin",
+        operation_id: "begin",
         response: (),
         204: "The node reports that it is not ready.",
     }
@@ -40,7 +40,7 @@ operations! {
     EndDrain {
         DELETE "/v1/admin/drain",
         tag: "operations",
-        released_id: "end",
+        operation_id: "end",
         response: (),
         204: "The node is ready again.",
     }
@@ -91,9 +91,8 @@ operations! {
     ListAccounts {
         GET "/v1/admin/accounts",
         tag: "operations",
-        released_id: "list",
-        query: Page,
-        extra_query: crate::rest::sellers::WithEmail,
+        operation_id: "list",
+        query: admin::ListAccounts,
         response: List<admin::AdminAccount>,
         200: "A page.",
     }
@@ -102,7 +101,7 @@ operations! {
     ReadAnyAccount(id: "`usr_…`") {
         GET "/v1/admin/accounts/{id}",
         tag: "operations",
-        released_id: "read",
+        operation_id: "read",
         response: admin::AdminAccount,
         200: "The account.",
     }
@@ -154,7 +153,7 @@ operations! {
     SignOutAccount(id: "`usr_…`") {
         DELETE "/v1/admin/accounts/{id}/sessions",
         tag: "operations",
-        released_id: "sign_out",
+        operation_id: "sign_out",
         response: (),
         204: "Signed out everywhere.",
     }
@@ -166,7 +165,7 @@ operations! {
     DisableAccount(id: "`usr_…`") {
         POST "/v1/admin/accounts/{id}/disable",
         tag: "operations",
-        released_id: "disable",
+        operation_id: "disable",
         response: admin::AdminAccount,
         200: "The changed account.",
     }
@@ -175,7 +174,7 @@ operations! {
     EnableAccount(id: "`usr_…`") {
         POST "/v1/admin/accounts/{id}/enable",
         tag: "operations",
-        released_id: "enable",
+        operation_id: "enable",
         response: admin::AdminAccount,
         200: "The changed account.",
     }
@@ -207,7 +206,7 @@ operations! {
     ImportAccounts {
         POST "/v1/admin/accounts/import",
         tag: "operations",
-        released_id: "accounts",
+        operation_id: "accounts",
         query: admin::ImportedFrom,
         body: admin::ImportAccounts,
         response: admin::ImportedAccounts,
@@ -220,7 +219,7 @@ operations! {
     ImportFollowers {
         POST "/v1/admin/followers",
         tag: "operations",
-        released_id: "followers",
+        operation_id: "followers",
         body: follows::ImportFollowers,
         response: follows::ImportedFollowers,
         200: "The number of imported and skipped entries.",
@@ -240,7 +239,7 @@ operations! {
     RotateSigningKey {
         POST "/v1/admin/keys",
         tag: "operations",
-        released_id: "rotate",
+        operation_id: "rotate",
         response: admin::SigningKey,
         201: "The new signing key.",
     }
@@ -254,7 +253,7 @@ operations! {
     RevokeSigningKey(id: "The `kid`.") {
         DELETE "/v1/admin/keys/{id}",
         tag: "operations",
-        released_id: "revoke",
+        operation_id: "revoke",
         response: (),
         204: "The key was revoked. If it was the signing key, it was replaced.",
     }
@@ -394,7 +393,7 @@ operations! {
     TransferLeadership(id: "The node's id." like "2") {
         POST "/v1/admin/nodes/{id}/lead",
         tag: "operations",
-        released_id: "lead",
+        operation_id: "lead",
         response: admin::Changed,
         200: "It leads.",
     }
@@ -405,7 +404,7 @@ operations! {
     PromoteNode(id: "The node's id." like "4") {
         POST "/v1/admin/nodes/{id}/promote",
         tag: "operations",
-        released_id: "promote",
+        operation_id: "promote",
         response: admin::Changed,
         200: "It votes.",
     }
@@ -436,7 +435,7 @@ operations! {
     ListSandboxLedger {
         GET "/v1/admin/payments/ledger",
         tag: "operations",
-        released_id: "ledger",
+        operation_id: "ledger",
         query: Page,
         response: List<payments::Movement>,
         200: "A page.",

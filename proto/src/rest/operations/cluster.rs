@@ -10,7 +10,7 @@ operations! {
     CheckLiveness {
         GET "/livez",
         tag: "operations",
-        released_id: "livez",
+        operation_id: "livez",
         query: health::CheckLiveness,
         response: Raw as "text/plain",
         200: "The process is alive.",
@@ -22,7 +22,7 @@ operations! {
     CheckReadiness {
         GET "/readyz",
         tag: "operations",
-        released_id: "readyz",
+        operation_id: "readyz",
         query: health::CheckReadiness,
         response: Raw as "text/plain",
         200: "The node is ready.",
@@ -33,7 +33,7 @@ operations! {
     ReadMetrics {
         GET "/metrics",
         tag: "operations",
-        released_id: "metrics",
+        operation_id: "metrics",
         response: Raw as "text/plain",
         200: "The metrics in the Prometheus text format.",
     }
@@ -97,7 +97,7 @@ operations! {
     ReadOpenApiDocument {
         GET "/openapi.json",
         tag: "operations",
-        released_id: "document",
+        operation_id: "document",
         response: serde_json::Value,
         200: "The OpenAPI document of this API.",
     }
@@ -108,7 +108,7 @@ operations! {
     ReadProblemDocs(code: "The `code` of a problem.") {
         GET "/problems/{code}",
         tag: "operations",
-        released_id: "problem",
+        operation_id: "problem",
         response: serde_json::Value,
         200: "The documentation of the code.",
     }

@@ -28,7 +28,7 @@ operations! {
     ReadCreatorWithLook(id: "`usr_…`") {
         GET "/v1/creators/{id}",
         tag: "creators",
-        released_id: "read_creator",
+        operation_id: "read_creator",
         response: models::Creator,
         200: "The creator.",
         304: "Not modified since the ETag in `If-None-Match`.",
@@ -49,7 +49,7 @@ operations! {
     ListFollowing {
         GET "/v1/me/following",
         tag: "creators",
-        released_id: "following",
+        operation_id: "following",
         query: Page,
         response: List<follows::Followed>,
         200: "A page.",
@@ -59,7 +59,7 @@ operations! {
     CheckFollowing(creator_id: "`usr_…`") {
         GET "/v1/me/following/{creator_id}",
         tag: "creators",
-        released_id: "follows",
+        operation_id: "follows",
         query: follows::ReadFollowing,
         response: (),
         204: "Yes.",

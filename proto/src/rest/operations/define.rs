@@ -4,11 +4,11 @@
 ///
 /// ```text
 /// /// Pay a reserved order.
-/// PayOrder(id: "`ord_…`") {
+/// StartPayment(id: "`ord_…`") {
 ///     POST "/v1/orders/{id}/pay",
 ///     tag: "orders",
 ///     query: orders::HowToPay,
-///     body: orders::PayOrder,
+///     body: payment_methods::NewPayment,
 ///     response: models::Order,
 ///     202: "The payment was started.",
 /// }
@@ -20,9 +20,8 @@
 ///
 /// | Line | Meaning | Set by |
 /// |---|---|---|
-/// | `released_id: "pay"` | an `operationId` that is not the name in snake case | |
+/// | `operation_id: "pay"` | an `operationId` that is not the name in snake case | |
 /// | `query: T` | query parameters that are all optional | `with_query` |
-/// | `extra_query: T` | further ones, since a released `query` type cannot gain fields | `with_extra_query` |
 /// | `required_query: T` | instead of `query`, if a parameter is required | `new` |
 /// | `body: T` | a JSON body | `new` |
 /// | `body: Bytes as "media/type"` | any other body | `new` |
@@ -32,9 +31,8 @@ macro_rules! operations {
         $name:ident $(($($parameter:ident: $about:literal $(like $example:literal)?),+))? {
             $method:ident $path:literal,
             tag: $tag:literal,
-            $(released_id: $released_id:literal,)?
+            $(operation_id: $operation_id:literal,)?
             $(query: $query:ty,)?
-            $(extra_query: $extra_query:ty,)?
             $(required_query: $required_query:ty,)?
             $(body: $body:ty $(as $media_type:literal)?,)?
             response: $response:ty $(as $response_media_type:literal)?,
@@ -50,7 +48,6 @@ macro_rules! operations {
             pub struct $name {
                 $($(pub $parameter: String,)+)?
                 $(pub query: $query,)?
-                $(pub extra_query: $extra_query,)?
                 $(pub query: $required_query,)?
                 $(pub body: $body,)?
             }
@@ -64,7 +61,6 @@ macro_rules! operations {
                     Self {
                         $($($parameter: $parameter.to_owned(),)+)?
                         $(query: <$query>::default(),)?
-                        $(extra_query: <$extra_query>::default(),)?
                         $(query: if_given!($required_query => query),)?
                         $(body: if_given!($body => body),)?
                     }
@@ -74,14 +70,6 @@ macro_rules! operations {
                     #[inline]
                     pub fn with_query(mut self, query: $query) -> Self {
                         self.query = query;
-                        self
-                    }
-                )?
-
-                $(
-                    #[inline]
-                    pub fn with_extra_query(mut self, extra_query: $extra_query) -> Self {
-                        self.extra_query = extra_query;
                         self
                     }
                 )?
@@ -97,7 +85,6 @@ macro_rules! operations {
                 fn encode(&self) -> super::Request {
                     super::Request::new(Self::DEFINITION, &[$($(self.$parameter.as_str()),+)?])
                         $(.with_query::<$query>(&self.query))?
-                        $(.with_query::<$extra_query>(&self.extra_query))?
                         $(.with_query::<$required_query>(&self.query))?
                         $(.with_body(encode_body!(self.body, $body $(, $media_type)?)))?
                 }
@@ -108,16 +95,12 @@ macro_rules! operations {
                     definition: <Self as super::Operation>::DEFINITION,
                     doc_comment: concat!($($doc, "\n"),+),
                     tag: $tag,
-                    released_id: optional!($($released_id)?),
+                    operation_id: optional!($($operation_id)?),
                     path_parameters: &[$($(stringify!($parameter)),+)?],
                     path_docs: &[$($(
                         super::signature::ParameterDocs { description: $about, example: optional!($($example)?) }
                     ),+)?],
-                    queries: &[
-                        $(super::signature::parameters::<$query>,)?
-                        $(super::signature::parameters::<$extra_query>,)?
-                        $(super::signature::parameters::<$required_query>,)?
-                    ],
+                    query: optional!($(super::signature::parameters::<$query>)? $(super::signature::parameters::<$required_query>)?),
                     body: optional!($(stringify!($body))?),
                     media_type: optional!($($($media_type)?)?),
                     body_content: content!($($body $(, $media_type)?)?),
@@ -128,7 +111,6 @@ macro_rules! operations {
             }
 
             $(impl super::signature::HasQuery<$query> for $name {})?
-            $(impl super::signature::HasQuery<$extra_query> for $name {})?
             $(impl super::signature::HasQuery<$required_query> for $name {})?
             $(impl super::signature::HasBody<$body> for $name {})?
         )+

@@ -12,7 +12,7 @@ operations! {
     EnterDrop(id: "`drp_…`") {
         PUT "/v1/drops/{id}/entry",
         tag: "drops",
-        released_id: "enter_draw",
+        operation_id: "enter_draw",
         body: entries::NewEntry,
         response: entries::DropEntry,
         200: "The entry, with a statement that proves it.",
@@ -24,7 +24,7 @@ operations! {
     ReadEntry(id: "`drp_…`") {
         GET "/v1/drops/{id}/entry",
         tag: "drops",
-        released_id: "read_draw_entry",
+        operation_id: "read_draw_entry",
         query: drops::ReadDrop,
         response: entries::DropEntry,
         200: "The entry, with a statement that proves it.",
@@ -90,7 +90,6 @@ operations! {
         GET "/v1/drops",
         tag: "drops",
         query: drops::ListDrops,
-        extra_query: drops::OfProduct,
         response: List<models::Drop>,
         200: "A page.",
     }
@@ -173,7 +172,7 @@ operations! {
     RecordDropShipments(id: "`drp_…`") {
         POST "/v1/drops/{id}/shipments",
         tag: "drops",
-        released_id: "ship_parcels",
+        operation_id: "ship_parcels",
         body: models::ShipParcels,
         response: delivery::ParcelsShipped,
         200: "The result of the import.",
@@ -199,7 +198,7 @@ operations! {
     EditDrop(id: "`drp_…`") {
         PATCH "/v1/drops/{id}",
         tag: "drops",
-        released_id: "edit",
+        operation_id: "edit",
         body: models::ChangeDrop,
         response: models::Drop,
         200: "The changed drop.",
@@ -212,9 +211,9 @@ operations! {
     ReadDetailedStats(id: "`drp_…`") {
         GET "/v1/drops/{id}/stats",
         tag: "drops",
-        released_id: "read_drop_stats",
+        operation_id: "read_drop_stats",
         query: drops::ReadDrop,
-        response: entries::DetailedStats,
+        response: drops::DropStats,
         200: "The statistics.",
     }
 
@@ -222,7 +221,7 @@ operations! {
     RestockDrop(id: "`drp_…`") {
         POST "/v1/drops/{id}/restock",
         tag: "drops",
-        released_id: "restock",
+        operation_id: "restock",
         body: drops::Restock,
         response: models::Drop,
         200: "The changed drop.",
@@ -257,7 +256,7 @@ operations! {
     PauseDrop(id: "`drp_…`") {
         POST "/v1/drops/{id}/pause",
         tag: "drops",
-        released_id: "pause",
+        operation_id: "pause",
         response: models::Drop,
         200: "The changed drop.",
     }
@@ -266,7 +265,7 @@ operations! {
     ResumeDrop(id: "`drp_…`") {
         POST "/v1/drops/{id}/resume",
         tag: "drops",
-        released_id: "resume",
+        operation_id: "resume",
         response: models::Drop,
         200: "The changed drop.",
     }
@@ -286,7 +285,7 @@ operations! {
     CancelDrop(id: "`drp_…`") {
         POST "/v1/drops/{id}/cancel",
         tag: "drops",
-        released_id: "cancel",
+        operation_id: "cancel",
         response: models::Drop,
         200: "The changed drop.",
     }
@@ -312,7 +311,7 @@ operations! {
     WaitForPicks(id: "`drp_…`") {
         PUT "/v1/drops/{id}/waitlist",
         tag: "drops",
-        released_id: "join",
+        operation_id: "join",
         body: entries::NewEntry,
         response: entries::WaitlistEntry,
         200: "The picks, with the position or the open offer.",
@@ -322,7 +321,7 @@ operations! {
     ReadWaitlistEntry(id: "`drp_…`") {
         GET "/v1/drops/{id}/waitlist",
         tag: "drops",
-        released_id: "read_waitlist_place",
+        operation_id: "read_waitlist_place",
         query: drops::ReadDrop,
         response: entries::WaitlistEntry,
         200: "The position or the open offer.",
@@ -334,7 +333,7 @@ operations! {
     LeaveWaitlist(id: "`drp_…`") {
         DELETE "/v1/drops/{id}/waitlist",
         tag: "drops",
-        released_id: "leave",
+        operation_id: "leave",
         response: (),
         204: "The account is not on the waitlist.",
     }

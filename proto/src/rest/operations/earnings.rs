@@ -31,8 +31,7 @@ operations! {
     ListOwnJournal {
         GET "/v1/me/journal",
         tag: "earnings",
-        query: Page,
-        extra_query: earnings::OfMonth,
+        query: earnings::ListJournal,
         response: List<journal::JournalEntry>,
         200: "A page.",
     }
@@ -76,8 +75,7 @@ operations! {
     ListEarnings {
         GET "/v1/admin/earnings",
         tag: "operations",
-        query: Page,
-        extra_query: earnings::OfQuarter,
+        query: earnings::ListEarnings,
         response: List<earnings::Earnings>,
         200: "A page.",
     }
@@ -117,8 +115,7 @@ operations! {
     ListCreatorJournal(id: "`usr_…`") {
         GET "/v1/admin/creators/{id}/journal",
         tag: "operations",
-        query: Page,
-        extra_query: earnings::OfMonth,
+        query: earnings::ListJournal,
         response: List<journal::JournalEntry>,
         200: "A page.",
     }

@@ -15,7 +15,7 @@ operations! {
     StreamDropEvents(id: "`drp_…`") {
         GET "/v1/drops/{id}/events",
         tag: "events",
-        released_id: "of_drop",
+        operation_id: "of_drop",
         query: events::FollowEvents,
         response: Raw as "text/event-stream",
         200: "The stream.",
@@ -28,7 +28,7 @@ operations! {
     StreamOwnEvents {
         GET "/v1/events",
         tag: "events",
-        released_id: "own",
+        operation_id: "own",
         query: events::FollowEvents,
         response: Raw as "text/event-stream",
         200: "The stream.",

@@ -28,8 +28,6 @@ mod drops;
 mod earnings;
 mod events;
 mod links;
-#[allow(dead_code, reason = "its signatures have no routes of their own")]
-mod narrow;
 mod notices;
 mod notifications;
 mod orders;
@@ -61,7 +59,6 @@ pub use drops::*;
 pub use earnings::*;
 pub use events::*;
 pub use links::*;
-pub use narrow::*;
 pub use notices::*;
 pub use notifications::*;
 pub use orders::*;

@@ -13,9 +13,9 @@ operations! {
     ListInbox {
         GET "/v1/me/notifications",
         tag: "notifications",
-        released_id: "list_notifications",
+        operation_id: "list_notifications",
         query: Page,
-        response: List<notifications::InboxEntry>,
+        response: List<notifications::Notification>,
         200: "A page.",
     }
 
@@ -23,7 +23,7 @@ operations! {
     MarkNotificationsRead {
         POST "/v1/me/notifications/read",
         tag: "notifications",
-        released_id: "mark_read",
+        operation_id: "mark_read",
         body: notifications::MarkRead,
         response: (),
         204: "The notifications are marked as read.",
@@ -33,7 +33,7 @@ operations! {
     ReadNotificationPreferences {
         GET "/v1/me/notifications/preferences",
         tag: "notifications",
-        released_id: "preferences",
+        operation_id: "preferences",
         response: notifications::Preferences,
         200: "The preferences.",
     }
@@ -44,7 +44,7 @@ operations! {
     SetNotificationPreferences {
         PUT "/v1/me/notifications/preferences",
         tag: "notifications",
-        released_id: "set_preferences",
+        operation_id: "set_preferences",
         body: notifications::Preferences,
         response: notifications::Preferences,
         200: "The new preferences.",

@@ -48,7 +48,7 @@ operations! {
     RecordShipment(id: "`ord_…`") {
         POST "/v1/orders/{id}/shipments",
         tag: "orders",
-        released_id: "ship_order",
+        operation_id: "ship_order",
         body: models::NewOrderShipment,
         response: List<models::Shipment>,
         200: "All shipments of the order.",
@@ -60,7 +60,7 @@ operations! {
     ListOrderShipments(id: "`ord_…`") {
         GET "/v1/orders/{id}/shipments",
         tag: "orders",
-        released_id: "list_shipments",
+        operation_id: "list_shipments",
         response: List<models::Shipment>,
         200: "All parcels.",
     }
@@ -75,7 +75,7 @@ operations! {
     CreateOrder {
         POST "/v1/orders",
         tag: "orders",
-        released_id: "place",
+        operation_id: "place",
         query: orders::ExpectedAmount,
         body: models::NewOrder,
         response: models::Order,
@@ -167,7 +167,7 @@ operations! {
     FindOrder {
         GET "/v1/orders",
         tag: "orders",
-        released_id: "find",
+        operation_id: "find",
         required_query: orders::FindOrder,
         response: models::Order,
         200: "The order.",
@@ -179,7 +179,7 @@ operations! {
     ListOwnOrders {
         GET "/v1/me/orders",
         tag: "orders",
-        released_id: "mine",
+        operation_id: "mine",
         query: Page,
         response: List<models::Order>,
         200: "A page.",
@@ -210,7 +210,7 @@ operations! {
     ReadLatePurchase(id: "`drp_…`") {
         GET "/v1/drops/{id}/line",
         tag: "drops",
-        released_id: "read_line",
+        operation_id: "read_line",
         required_query: draws::ReadLatePurchase,
         response: draws::LatePurchase,
         200: "Who came before, and what came back afterwards.",

@@ -10,9 +10,8 @@ operations! {
     StartPayment(id: "`ord_…`") {
         POST "/v1/orders/{id}/pay",
         tag: "orders",
-        released_id: "pay",
+        operation_id: "pay",
         query: orders::HowToPay,
-        extra_query: orders::ExpectedAmount,
         body: payment_methods::NewPayment,
         response: models::Order,
         202: "The payment was started. The response is the changed order.",

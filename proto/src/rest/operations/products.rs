@@ -112,7 +112,7 @@ operations! {
     RetireProduct(id: "`prd_…`") {
         DELETE "/v1/products/{id}",
         tag: "products",
-        released_id: "retire",
+        operation_id: "retire",
         response: (),
         204: "Retired.",
     }
@@ -123,10 +123,9 @@ operations! {
     SearchCatalog {
         GET "/v1/search",
         tag: "products",
-        released_id: "search_products",
+        operation_id: "search_products",
         query: search::SearchProducts,
-        extra_query: search::SearchAlso,
-        response: search::CatalogPage,
+        response: search::SearchPage,
         200: "A page.",
     }
 
@@ -145,7 +144,7 @@ operations! {
     SuggestProducts {
         GET "/v1/search/suggest",
         tag: "products",
-        released_id: "suggest",
+        operation_id: "suggest",
         required_query: search::SuggestNames,
         response: search::Suggestions,
         200: "At most 10 names, best match first.",

@@ -1,7 +1,6 @@
 //! Bills and receipts.
 
-use super::{Definition, Operation, Request};
-use crate::rest::{bills, delivery, models};
+use crate::rest::{bills, models};
 
 operations! {
     /// Read the bill of an order.
@@ -22,32 +21,8 @@ operations! {
     ReadOrderReceipt(id: "`ord_…`") {
         GET "/v1/orders/{id}/receipt",
         tag: "orders",
-        released_id: "read_receipt",
+        operation_id: "read_receipt",
         response: models::Receipt,
         200: "The receipt.",
-    }
-}
-
-/// [`ReadOrderReceipt`] with the released type of its response, which has only the first line.
-#[must_use]
-#[non_exhaustive]
-pub struct ReadReceipt {
-    pub id: String,
-}
-
-impl ReadReceipt {
-    pub fn new(id: &str) -> Self {
-        ReadReceipt { id: id.to_owned() }
-    }
-}
-
-impl Operation for ReadReceipt {
-    const DEFINITION: Definition =
-        Definition { name: "ReadReceipt", method: http::Method::GET, path: "/v1/orders/{id}/receipt" };
-
-    type Response = delivery::Receipt;
-
-    fn encode(&self) -> Request {
-        Request::new(Self::DEFINITION, &[self.id.as_str()])
     }
 }

@@ -110,9 +110,10 @@ fn push_segment(path: &mut String, value: &str) {
 mod tests {
     use super::*;
     use crate::rest::Consistency;
-    use crate::rest::drops::{DropStage, ListDrops, OfProduct};
+    use crate::rest::list::Page;
     use crate::rest::messaging::MailRequest;
     use crate::rest::operations::{self as op, Operation};
+    use crate::rest::sales::{ListSales, SaleFilter, SalesQuery};
     use crate::rest::search::{SearchProducts, SearchSort};
 
     fn target(operation: impl Operation) -> String {
@@ -138,7 +139,7 @@ mod tests {
 
     #[test]
     fn a_query_has_the_parameters_that_are_set_and_escapes_them() {
-        assert_eq!(target(op::SearchProducts::new()), "/v1/search");
+        assert_eq!(target(op::SearchCatalog::new()), "/v1/search");
         let query = SearchProducts {
             q: Some("a b&limit=1+#".to_owned()),
             sort: Some(SearchSort::PriceDescending),
@@ -146,17 +147,18 @@ mod tests {
             ..SearchProducts::default()
         };
         assert_eq!(
-            target(op::SearchProducts::new().with_query(query)),
+            target(op::SearchCatalog::new().with_query(query)),
             "/v1/search?q=a+b%26limit%3D1%2B%23&sort=-price&consistency=local"
         );
     }
 
     #[test]
-    fn the_parts_of_a_query_are_joined() {
-        let of_product = || op::ListDrops::new().with_extra_query(OfProduct::new("prd_1"));
-        assert_eq!(target(of_product()), "/v1/drops?product_id=prd_1");
-        let live = ListDrops { status: Some(DropStage::Live), ..ListDrops::default() };
-        assert_eq!(target(of_product().with_query(live)), "/v1/drops?status=live&product_id=prd_1");
+    fn a_page_of_sales_has_its_filter_in_the_same_query() {
+        let query = ListSales::new(Page::first(5), SalesQuery::builder().sku("12").status(SaleFilter::ToShip).build());
+        let encoded = op::ListSales::new().with_query(query.clone()).encode().query;
+        assert_eq!(encoded, "limit=5&sku=12&status=to_ship");
+        assert_eq!(serde_urlencoded::from_str::<ListSales>(&encoded), Ok(query));
+        assert!(serde_urlencoded::from_str::<ListSales>("limit=5&colour=red").is_err());
     }
 
     #[test]

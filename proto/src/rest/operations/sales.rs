@@ -12,8 +12,7 @@ operations! {
     ListSales {
         GET "/v1/me/sales",
         tag: "orders",
-        query: Page,
-        extra_query: sales::SalesQuery,
+        query: sales::ListSales,
         response: List<sales::Sale>,
         200: "A page.",
     }
@@ -154,7 +153,7 @@ operations! {
     RecordShipments {
         POST "/v1/me/shipments",
         tag: "orders",
-        released_id: "ship_orders",
+        operation_id: "ship_orders",
         body: models::ShipParcels,
         response: delivery::ParcelsShipped,
         200: "The result of each shipment.",

@@ -220,7 +220,7 @@ operations! {
     ReadJwks {
         GET "/.well-known/jwks.json",
         tag: "sessions",
-        released_id: "jwks",
+        operation_id: "jwks",
         response: accounts::Jwks,
         200: "The keys.",
     }
@@ -232,7 +232,7 @@ operations! {
     RefreshSession {
         POST "/v1/sessions/refresh",
         tag: "sessions",
-        released_id: "refresh",
+        operation_id: "refresh",
         body: accounts::Refresh,
         response: accounts::Session,
         200: "The new tokens.",

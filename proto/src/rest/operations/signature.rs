@@ -9,7 +9,7 @@ use utoipa::{IntoParams, ToSchema};
 use super::{Definition, Operation};
 use crate::rest::List;
 
-/// An operation of this crate. Other crates may implement [`Operation`], so that trait cannot gain items.
+/// An operation with its signature, which callers do not need.
 pub trait Described: Operation {
     const SIGNATURE: &'static Signature;
 }
@@ -28,12 +28,12 @@ pub struct Signature {
     /// With the space that follows each `///`.
     pub doc_comment: &'static str,
     pub tag: &'static str,
-    pub released_id: Option<&'static str>,
+    pub operation_id: Option<&'static str>,
     pub path_parameters: &'static [&'static str],
     /// One for each path parameter.
     pub path_docs: &'static [ParameterDocs],
-    /// Returns the parameters of each query type.
-    pub queries: &'static [fn() -> Vec<Parameter>],
+    /// Returns the parameters of the query.
+    pub query: Option<fn() -> Vec<Parameter>>,
     /// The name of the body's type.
     pub body: Option<&'static str>,
     /// The media type of a body that is not JSON.

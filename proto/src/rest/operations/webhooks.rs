@@ -13,7 +13,7 @@ operations! {
     ReceiveStripeEvent {
         POST "/v1/webhooks/stripe",
         tag: "webhooks",
-        released_id: "take",
+        operation_id: "take",
         body: Bytes as "text/plain",
         response: payments::WebhookTaken,
         200: "The event was handled.",
@@ -71,7 +71,7 @@ operations! {
     DeleteWebhookEndpoint(id: "`whk_…`") {
         DELETE "/v1/webhook_endpoints/{id}",
         tag: "webhooks",
-        released_id: "delete",
+        operation_id: "delete",
         response: (),
         204: "The endpoint was deleted.",
     }
@@ -102,7 +102,7 @@ operations! {
     ResendDelivery(id: "`whk_…`", delivery: "`evt_…`") {
         POST "/v1/webhook_endpoints/{id}/deliveries/{delivery}/resend",
         tag: "webhooks",
-        released_id: "resend",
+        operation_id: "resend",
         response: webhooks::Delivery,
         202: "The delivery was scheduled. The response is its new state.",
     }

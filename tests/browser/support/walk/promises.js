@@ -85,7 +85,7 @@ export async function checkPurchase(story, seen) {
   ensure(charged === seen, `she saw ${seen}, and was charged ${charged}`);
   ensure(charged === due, `promise 2: she was charged ${charged}, and owed ${due} with "${story.wantedCode()}"`);
 
-  const address = await story.seller("GET", `/v1/orders/${order.id}/address?with_note=true`);
+  const address = await story.seller("GET", `/v1/orders/${order.id}/address`);
   const stored = { ...address, email: order.buyer_email };
   for (const [name, typed] of Object.entries(story.fields)) {
     ensure(

@@ -18,7 +18,8 @@ use livedrop_proto::rest::list::LIMIT_MAX;
 use livedrop_proto::rest::look::{ChangeLook, Look};
 use livedrop_proto::rest::models::{Drop, NewDrop, NewProduct, Product, ShippingAddress};
 use livedrop_proto::rest::operations::{self as op, Operation};
-use livedrop_proto::rest::orders::{OrderStatus, PayOrder, PlaceOrder};
+use livedrop_proto::rest::orders::{OrderStatus, PlaceOrder};
+use livedrop_proto::rest::payment_methods::NewPayment;
 use livedrop_proto::rest::pickup::PickupChoice;
 use livedrop_proto::rest::pictures::Profile;
 use livedrop_proto::rest::problem::{Problem, code};
@@ -260,7 +261,7 @@ impl Api {
     pub async fn buy(&self, buyer: &SignedIn, drop_id: &str, card: &str, key: String) -> anyhow::Result<()> {
         let order =
             PlaceOrder { drop_id: drop_id.to_owned(), sku: None, quantity: 1, payment_method: Some(card.to_owned()) };
-        let call = self.call(op::PlaceOrder::new(order)).with_token(&buyer.token).with_key(key);
+        let call = self.call(op::CreateOrder::new(order.into())).with_token(&buyer.token).with_key(key);
         self.send("buy", call).await.map(drop)
     }
 
@@ -269,7 +270,8 @@ impl Api {
         let token = &buyer.token;
         let (&(sku, quantity), further_lines) = lines.split_first().context("a sample order has no lines")?;
         let first = PlaceOrder { drop_id: drop.id.clone(), sku: Some(sku.to_owned()), quantity, payment_method: None };
-        let place = self.call(op::PlaceOrder::new(first)).with_token(token).with_key(format!("sample-{}", drop.id));
+        let place =
+            self.call(op::CreateOrder::new(first.into())).with_token(token).with_key(format!("sample-{}", drop.id));
         let id = self.send("place an order", place).await?.id;
 
         // A repeated request gets the order as it was placed.
@@ -284,7 +286,7 @@ impl Api {
         }
         self.choose_delivery(buyer, drop, &id).await?;
 
-        let pay = op::PayOrder::new(&id, PayOrder { payment_method: "pm_card_ok".to_owned() });
+        let pay = op::StartPayment::new(&id, NewPayment::builder().payment_method("pm_card_ok").build());
         self.send("pay", self.call(pay).with_token(token).with_key(format!("pay-{id}"))).await?;
         Ok(())
     }

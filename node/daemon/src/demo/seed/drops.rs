@@ -94,7 +94,7 @@ fn request(planned: &DemoDrop, products: &ProductIds, now: Timestamp) -> anyhow:
         .maybe_title(planned.has_cart().then_some(planned.name))
         .maybe_description(planned.description)
         .cart(planned.has_cart())
-        .drop_items(items(planned, products))
+        .items(items(planned, products))
         .per_customer_limit(planned.per_customer_limit)
         .payment_methods(vec![livedrop_proto::rest::payment_methods::ALL.to_owned()])
         .build();
@@ -124,7 +124,7 @@ fn request(planned: &DemoDrop, products: &ProductIds, now: Timestamp) -> anyhow:
 
     match planned.delivery {
         Delivery::NotNeeded => {}
-        Delivery::Shipping => request.shipping_rates = Some(shipping_rates(planned)),
+        Delivery::Shipping => request.ships_to = Some(shipping_rates(planned)),
         Delivery::Pickup { place } => {
             let last_day = opening_day.tomorrow()?;
             request.ends_at = Some(local_time(last_day, 18));

@@ -16,7 +16,7 @@ use livedrop_domain::selling::orders::{self, Order};
 use livedrop_domain::{AccountId, DropId, FatalError, MessageId, Timestamp, View};
 use livedrop_proto::input;
 use livedrop_proto::rest::creator_messages as api;
-use livedrop_proto::rest::notifications::{InboxEntry, Notification};
+use livedrop_proto::rest::notifications::Notification;
 use livedrop_proto::rest::pickup::Pickup;
 use livedrop_proto::rest::{Consistency, List};
 use livedrop_texts::text;
@@ -310,18 +310,17 @@ impl Received {
         Ok(Some(Received { message: message.subject(subject).text(text).build(), creator_id: creator.id, order }))
     }
 
-    pub(super) fn into_entry(self, position: Position, at: Timestamp, read_through: Option<Position>) -> InboxEntry {
-        let notification = Notification {
-            id: event_schema::id(position),
-            kind: event_schema::MESSAGE_KIND.to_owned(),
-            drop_id: self.order.as_ref().map(|order| order.drop_id.to_string()).unwrap_or_default(),
-            order_id: self.order.as_ref().map(|order| order.id.to_string()),
-            creator_id: Some(self.creator_id.to_string()),
-            created_at: format::time(at),
-            read: read_through.is_some_and(|through| position <= through),
-            reason: None,
-        };
-        InboxEntry::new(notification, Some(self.message))
+    pub(super) fn into_entry(self, position: Position, at: Timestamp, read_through: Option<Position>) -> Notification {
+        Notification::builder()
+            .id(event_schema::id(position))
+            .kind(event_schema::MESSAGE_KIND.to_owned())
+            .drop_id(self.order.as_ref().map(|order| order.drop_id.to_string()).unwrap_or_default())
+            .maybe_order_id(self.order.as_ref().map(|order| order.id.to_string()))
+            .creator_id(self.creator_id.to_string())
+            .created_at(format::time(at))
+            .read(read_through.is_some_and(|through| position <= through))
+            .message(self.message)
+            .build()
     }
 }
 

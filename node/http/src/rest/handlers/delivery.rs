@@ -7,7 +7,7 @@ pub mod recipient;
 pub mod region;
 pub mod territory;
 
-pub use address::{checked_address, decrypt, decrypt_with_phone, seal_address};
+pub use address::{checked_address, decrypt, decrypt_postal, seal_address};
 use axum::extract::{Path, State};
 use http::HeaderMap;
 use livedrop_domain::books::payments;
@@ -45,7 +45,7 @@ pub async fn ship(
 ) -> Result<ApiResponse<List<models::Shipment>>, Problem> {
     let order_id = parse_id(&id)?;
     let models::NewOrderShipment { carrier, number, link, lines, after, .. } = body;
-    let mut parcel = checked_parcel(api::NewParcel { order_id: id, carrier, number, link })?;
+    let mut parcel = checked_parcel(&id, api::NewShipment { carrier, number, link })?;
     if let Some(lines) = lines {
         parcel.lines = Some(checked_lines(lines)?);
         parcel.after = after;
@@ -136,9 +136,9 @@ pub async fn read_order<T>(
 }
 
 /// Trims and checks a parcel that was sent.
-pub fn checked_parcel(parcel: api::NewParcel) -> Result<NewParcel, Problem> {
+pub fn checked_parcel(order_id: &str, tracking: api::NewShipment) -> Result<NewParcel, Problem> {
     let trimmed = |text: Option<String>| text.map(|text| trim_invisible(&text).to_owned());
-    let api::NewParcel { order_id, carrier, number, link } = parcel;
+    let api::NewShipment { carrier, number, link } = tracking;
     let (carrier, number, link) = (trim_invisible(&carrier).to_owned(), trimmed(number), trimmed(link));
     let mut validator = Validator::default();
     let order_id = validator.require(order_id.parse().ok(), "/order_id", text("field-order-id"));

@@ -286,18 +286,15 @@ async fn entry_response(
     };
     let key = state.statement_key()?;
     let statement = (entrant.status == EntrantStatus::In).then(|| key.sign(&statement()));
-    let entry = api::DrawEntry {
-        drop_id: drop_id.to_string(),
-        alias: alias.to_string(),
-        sku,
-        quantity: entrant.quantity,
-        standing: status_name(entrant.status).to_owned(),
-        place,
-        statement,
-    };
     let version = if entrant.status == EntrantStatus::In { entrant.index } else { 0 };
     let entry = DropEntry::builder()
-        .entry(entry)
+        .drop_id(drop_id.to_string())
+        .alias(alias.to_string())
+        .sku(sku)
+        .quantity(entrant.quantity)
+        .standing(status_name(entrant.status).to_owned())
+        .maybe_place(place)
+        .maybe_statement(statement)
         .choices(picks.iter().map(|pick| pick.sku.clone()).collect())
         .price_has_risen(picks.iter().any(|pick| pick.price_has_risen))
         .picks(picks)

@@ -59,7 +59,7 @@ use livedrop_texts::text;
 
 use super::draws::draw_shape;
 use crate::rest::AppState;
-use crate::rest::body::{Params, split_params};
+use crate::rest::body::Params;
 use crate::rest::caching::{CACHE_SECOND, NO_STORE, cacheable_list, weak_etag};
 use crate::rest::consistency;
 use crate::rest::pagination::PageRequest;
@@ -194,9 +194,9 @@ pub async fn list_for(
     viewer: Viewer,
     is_export: bool,
 ) -> Result<ApiResponse<rest::List<models::Drop>>, Problem> {
-    let (query, api::OfProduct { product_id, .. }): (api::ListDrops, _) = split_params(&uri, "product_id")?;
+    let Params(query) = Params::<api::ListDrops>::from_uri(&uri)?;
     let page_request = PageRequest::<DropId>::new(query.limit, query.cursor.as_deref())?;
-    let mut filter = parse_filter(&query, product_id.as_deref())?;
+    let mut filter = parse_filter(&query)?;
 
     // The list of the whole shop is the same for everyone, and has the live drops unless another stage is asked for.
     let is_of_whole_shop = filter.creator.is_none() && filter.product.is_none();
@@ -238,12 +238,12 @@ pub async fn list_for(
     Ok(cacheable_list(response, query.consistency, "drops", filter.creator).at(read.index))
 }
 
-fn parse_filter(query: &api::ListDrops, product_id: Option<&str>) -> Result<Filter, Problem> {
+fn parse_filter(query: &api::ListDrops) -> Result<Filter, Problem> {
     let creator: Option<AccountId> = match &query.creator_id {
         Some(id) => Some(id.parse().map_err(|_| Problem::field("creator_id", text("field-account-id")))?),
         None => None,
     };
-    let product: Option<ProductId> = match product_id {
+    let product: Option<ProductId> = match &query.product_id {
         Some(id) => Some(id.parse().map_err(|_| Problem::field("product_id", text("field-product-id")))?),
         None => None,
     };

@@ -19,13 +19,12 @@ use livedrop_proto::input::format_day;
 use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::earnings as api;
-use livedrop_proto::rest::list::Page;
 use livedrop_proto::rest::operations::Raw;
 use livedrop_texts::text;
 
 use super::drops::orders::wants_csv;
 use super::sales::ensure_complete;
-use crate::rest::body::{Params, split_params};
+use crate::rest::body::Params;
 use crate::rest::middleware::identity::{Operator, Seller};
 use crate::rest::pagination::PageRequest;
 use crate::rest::problem::Problem;
@@ -84,12 +83,12 @@ pub async fn list(
     State(state): State<AppState>,
     _: Operator,
     OriginalUri(uri): OriginalUri,
+    Params(query): Params<api::ListEarnings>,
     headers: HeaderMap,
 ) -> Result<ApiResponse<rest::List<api::Earnings>>, Problem> {
-    let (page, query): (Page, api::OfQuarter) = split_params(&uri, "quarter")?;
-    let request = PageRequest::<AccountId>::new(page.limit, page.cursor.as_deref())?;
-    let quarter = period::quarter(&query, state.now())?;
-    let index = catch_up(&state, &headers, page.consistency).await?;
+    let request = PageRequest::<AccountId>::new(query.limit, query.cursor.as_deref())?;
+    let quarter = period::quarter(query.quarter.as_deref(), state.now())?;
+    let index = catch_up(&state, &headers, query.consistency).await?;
     if wants_csv(&headers) {
         return Ok(csv::of_all_creators(&state, quarter).declared_as().at(index));
     }
@@ -110,7 +109,7 @@ pub async fn export_all(
     Params(query): Params<api::OfQuarter>,
     headers: HeaderMap,
 ) -> Result<ApiResponse<Raw>, Problem> {
-    let quarter = period::quarter(&query, state.now())?;
+    let quarter = period::quarter(query.quarter.as_deref(), state.now())?;
     let index = catch_up(&state, &headers, None).await?;
     Ok(csv::of_all_creators(&state, quarter).at(index))
 }

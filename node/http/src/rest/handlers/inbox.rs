@@ -31,7 +31,7 @@ pub async fn list(
     State(state): State<AppState>,
     caller: Caller,
     paged: Paged<InboxCursor>,
-) -> Result<ApiResponse<rest::List<api::InboxEntry>>, Problem> {
+) -> Result<ApiResponse<rest::List<api::Notification>>, Problem> {
     let before = paged.request.after.as_ref().map(|InboxCursor(position)| *position);
     let begin = |view: &dyn View| InboxQuery::new(view, caller.account_id(), before, paged.request.limit);
     let mut read = paged.read(&state, begin).await?;
@@ -43,14 +43,13 @@ pub async fn list(
             _ => None,
         };
         let Some(id) = message_id else {
-            let notification = notification_shape(*position, notice, read_through);
-            items.extend(notification.map(|notification| api::InboxEntry::new(notification, None)));
+            items.extend(notification_shape(*position, notice, read_through));
             continue;
         };
         let received = read_state(&*state.backend, |view| Received::read(view, id, caller.account_id()))?.value;
         items.extend(received.map(|received| received.into_entry(*position, notice.at, read_through)));
     }
-    Ok(paged.respond_until::<api::InboxEntry>(items, next.map(InboxCursor)).at(read.index))
+    Ok(paged.respond_until::<api::Notification>(items, next.map(InboxCursor)).at(read.index))
 }
 
 async fn finish(state: &AppState, query: &mut InboxQuery) -> Result<notifications::Page, Problem> {
@@ -226,19 +225,19 @@ fn notification_shape(
         Event::Waitlist(waitlist::Event::Offered { drop_id, order_id, .. }) => (drop_id, Some(*order_id), None),
         _ => return None,
     };
-    Some(api::Notification {
-        id: event_schema::id(position),
-        kind: kind.to_owned(),
-        drop_id: drop_id.to_string(),
-        order_id: order_id.map(|id| id.to_string()),
-        creator_id: creator_id.map(ToString::to_string),
-        created_at: format::time(notice.at),
-        read: read_through.is_some_and(|through| position <= through),
-        reason: match &notice.event {
+    let notification = api::Notification::builder()
+        .id(event_schema::id(position))
+        .kind(kind.to_owned())
+        .drop_id(drop_id.to_string())
+        .maybe_order_id(order_id.map(|id| id.to_string()))
+        .maybe_creator_id(creator_id.map(ToString::to_string))
+        .created_at(format::time(notice.at))
+        .read(read_through.is_some_and(|through| position <= through))
+        .maybe_reason(match &notice.event {
             Event::Drops(Delayed { reason, .. }) => Some(reason.clone()),
             _ => None,
-        },
-    })
+        });
+    Some(notification.build())
 }
 
 /// Position of the last notification on a page.

@@ -51,7 +51,7 @@ pub async fn place(
     context: Context,
     headers: HeaderMap,
 ) -> Result<ApiResponse<models::Order>, Problem> {
-    let amount = pay::options::<api::ExpectedAmount>(&uri, "expected")?.expected_amount;
+    let amount = pay::options::<api::ExpectedAmount>(&uri, &["expected"])?.expected_amount;
     purchase(&state, &headers, &context, amount).await
 }
 

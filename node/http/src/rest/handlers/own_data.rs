@@ -16,7 +16,6 @@ use livedrop_domain::selling::{self, shipping, withdrawals};
 use livedrop_domain::{DropId, FatalError, OrderId, View};
 use livedrop_proto::rest;
 use livedrop_proto::rest::List;
-use livedrop_proto::rest::delivery as api;
 use livedrop_proto::rest::list::LIMIT_MAX;
 use serde::Serialize;
 use serde_json::Value;
@@ -214,7 +213,7 @@ struct OwnOrder {
     pickup_name: Option<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
     note: Option<String>,
-    shipments: Vec<api::Shipment>,
+    shipments: Vec<rest::models::Shipment>,
     #[serde(skip_serializing_if = "Option::is_none")]
     withdrawal_notice: Option<rest::withdrawals::WithdrawalNotice>,
 }
@@ -234,11 +233,9 @@ async fn own_orders(call: InternalCall) -> Result<ApiResponse<List<OwnOrder>>, P
     let read = paged.read(&call.state, get).await?;
     let mut found = Vec::with_capacity(read.value.len());
     for (payment, address, shipments, notice, order) in read.value {
-        let shipment = |sent: shipping::Shipment| api::Shipment {
-            carrier: sent.carrier,
-            number: sent.number,
-            link: sent.link,
-            sent_at: format::time(sent.sent_at),
+        let shipment = |sent: shipping::Shipment| {
+            let shipment = rest::models::Shipment::builder().carrier(sent.carrier).sent_at(format::time(sent.sent_at));
+            shipment.maybe_number(sent.number).maybe_link(sent.link).build()
         };
         let mut recipient = Recipient::decrypt(&call.state, order.id, address).await?;
         let note = Recipient::take_note(&mut recipient);

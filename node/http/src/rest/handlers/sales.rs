@@ -22,14 +22,13 @@ use livedrop_domain::selling::sales::{self, ChangePosition, Position};
 use livedrop_domain::{AccountId, OrderId, Timestamp, View};
 use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
-use livedrop_proto::rest::list::Page;
 use livedrop_proto::rest::sales as api;
 use livedrop_texts::text;
 pub use search::BuyerIndexes;
 pub use selection::{SAME_REFERENCE_MAX, named_orders};
 
 use super::orders::buyer_email;
-use crate::rest::body::parse_pairs;
+use crate::rest::body::Params;
 use crate::rest::middleware::identity::{Caller, Seller};
 use crate::rest::pagination::{Cursor, PageRequest, Paged};
 use crate::rest::problem::Problem;
@@ -85,15 +84,13 @@ pub async fn list(
     seller: Seller,
     caller: Caller,
     OriginalUri(uri): OriginalUri,
+    Params(query): Params<api::ListSales>,
     headers: HeaderMap,
 ) -> Result<ApiResponse<rest::List<api::Sale>>, Problem> {
-    let is_of_page = |pair: &&str| matches!(pair.split('=').next(), Some("limit" | "cursor" | "consistency"));
-    let (page, query): (Vec<&str>, Vec<&str>) = uri.query().unwrap_or_default().split('&').partition(is_of_page);
-    let (page, query): (Page, api::SalesQuery) = (parse_pairs(&page)?, parse_pairs(&query)?);
-    let request = PageRequest::<Position>::new(page.limit, page.cursor.as_deref())?;
-    let index = catch_up(&state, &headers, page.consistency, Consistency::Local).await?;
+    let request = PageRequest::<Position>::new(query.limit, query.cursor.as_deref())?;
+    let index = catch_up(&state, &headers, query.consistency, Consistency::Local).await?;
     let reader = Reader::new(seller, &caller);
-    let selection = Selection::new(&state, reader, &query).await?;
+    let selection = Selection::new(&state, reader, &query.filter).await?;
     if caller.0.key.is_none() {
         // Somebody who looks at the list is likely to search it next.
         search::prepare(&state, reader.creator_id)?;

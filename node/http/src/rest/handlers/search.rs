@@ -17,7 +17,7 @@ use livedrop_proto::rest::search as api;
 use livedrop_texts::text;
 
 use crate::rest::AppState;
-use crate::rest::body::{Params, parse_pairs};
+use crate::rest::body::Params;
 use crate::rest::consistency;
 use crate::rest::error_codes;
 use crate::rest::pagination::{self, PageRequest, next_link};
@@ -44,14 +44,12 @@ const SUGGESTED_FROM: usize = 20;
 pub async fn find(
     State(state): State<AppState>,
     OriginalUri(uri): OriginalUri,
+    Params(query): Params<api::SearchProducts>,
     headers: HeaderMap,
-) -> Result<ApiResponse<api::CatalogPage>, Problem> {
-    let is_extra = |pair: &&str| matches!(pair.split('=').next(), Some("currency" | "mix_creators"));
-    let (also, query): (Vec<&str>, Vec<&str>) = uri.query().unwrap_or_default().split('&').partition(is_extra);
-    let (query, also): (api::SearchProducts, api::SearchAlso) = (parse_pairs(&query)?, parse_pairs(&also)?);
+) -> Result<ApiResponse<api::SearchPage>, Problem> {
     let search = search_index(&state)?;
     let page_request = PageRequest::<SearchCursor>::new(query.limit, query.cursor.as_deref())?;
-    let read = ParsedSearch::new(&query, &also, page_request.after.as_ref())?;
+    let read = ParsedSearch::new(&query, page_request.after.as_ref())?;
     let mut after = page_request.after.as_ref().map(|cursor| cursor.bookmark.clone());
     let first_page_index = after.as_ref().map_or(0, |bookmark| bookmark.index);
     wait_indexed(&state, search, &headers, query.consistency, first_page_index).await?;
@@ -82,17 +80,18 @@ pub async fn find(
         first.expect("the index was queried at least once");
     let next_cursor = after.map(|bookmark| page_request.cursor_for(&read.cursor(bookmark)));
     let link = next_cursor.as_deref().map(|cursor| next_link(&uri, cursor));
-    let page = api::SearchPage {
-        items,
-        has_more: next_cursor.is_some(),
-        next_cursor,
-        indexed_index: indexed.into(),
-        total,
-        facets: facets.map(|facets| facets_shape(&state, facets)).transpose()?,
-        server_time: format::time(state.now()),
-    };
     let drops = if page_request.after.is_none() { titles.into_matches() } else { Vec::new() };
-    let page = api::CatalogPage::builder().page(page).ignored_words(ignored_words).drops(drops).build();
+    let page = api::SearchPage::builder()
+        .items(items)
+        .has_more(next_cursor.is_some())
+        .maybe_next_cursor(next_cursor)
+        .indexed_index(indexed.into())
+        .total(total)
+        .maybe_facets(facets.map(|facets| facets_shape(&state, facets)).transpose()?)
+        .server_time(format::time(state.now()))
+        .ignored_words(ignored_words)
+        .drops(drops)
+        .build();
     // The rows may be newer than the index, but new products may still be missing from the results.
     let response = ApiResponse::ok(&page).at(state_index.min(indexed));
     Ok(match link {

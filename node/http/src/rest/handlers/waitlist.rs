@@ -10,8 +10,7 @@ use livedrop_domain::selling::orders::{self, Order, Status};
 use livedrop_domain::selling::waitlist::{self, COUNTED_MAX, Join, Leave, PickList, Position, WaitlistStatus};
 use livedrop_domain::{AccountId, DropId, FatalError, View};
 use livedrop_proto::rest::Consistency;
-use livedrop_proto::rest::entries::{NewEntry, WaitlistEntry};
-use livedrop_proto::rest::waitlist as api;
+use livedrop_proto::rest::entries::{self as api, NewEntry, WaitlistEntry};
 
 use super::draws::load_drop;
 use super::drops::parse_id;
@@ -132,13 +131,12 @@ impl Lookup<'_> {
             shape.position = position.and_then(exact);
             picks.push(shape);
         }
-        let entry = WaitlistEntry::builder()
-            .place(self.place(&stock, &status))
-            .passed_over(is_passed_over)
-            .picks(picks)
-            .up_to(list.up_to())
-            .picks_version(list.version.to_string());
-        Ok(Some(entry.build()))
+        let mut entry = self.place(&stock, &status);
+        entry.passed_over = is_passed_over;
+        entry.picks = picks;
+        entry.up_to = list.up_to();
+        entry.picks_version = list.version.to_string();
+        Ok(Some(entry))
     }
 
     /// The free order that a pick has led to, which need not be the last offer.
@@ -157,37 +155,34 @@ impl Lookup<'_> {
         waitlist::confirmed_offer(view, self.drop_id, self.account_id)
     }
 
-    fn place(&self, stock: &Stock, status: &WaitlistStatus) -> api::WaitlistPlace {
+    /// The entry without its list of picks.
+    fn place(&self, stock: &Stock, status: &WaitlistStatus) -> WaitlistEntry {
         match status {
             WaitlistStatus::Offered(order) => self.offered(order),
-            WaitlistStatus::Waiting { item, quantity, position, .. } => api::WaitlistPlace {
-                drop_id: self.drop_id.to_string(),
-                sku: stock.0.get(usize::from(*item)).map(|item| item.sku.clone()).unwrap_or_default(),
-                quantity: *quantity,
-                status: api::WaitlistStatus::Waiting,
-                position: exact(*position),
-                position_at_least: match position {
+            WaitlistStatus::Waiting { item, quantity, position, .. } => WaitlistEntry::builder()
+                .drop_id(self.drop_id.to_string())
+                .sku(stock.0.get(usize::from(*item)).map(|item| item.sku.clone()).unwrap_or_default())
+                .quantity(*quantity)
+                .status(api::WaitlistStatus::Waiting)
+                .maybe_position(exact(*position))
+                .maybe_position_at_least(match position {
                     Position::Exact(_) => None,
                     Position::AtLeast(least) => u32::try_from(*least).ok(),
-                },
-                order_id: None,
-                offer_expires_at: None,
-            },
+                })
+                .build(),
         }
     }
 
-    fn offered(&self, order: &Order) -> api::WaitlistPlace {
+    fn offered(&self, order: &Order) -> WaitlistEntry {
         let line = self.sku.and_then(|sku| order.line(sku));
-        api::WaitlistPlace {
-            drop_id: self.drop_id.to_string(),
-            sku: line.map_or(&*order.sku, |line| line.sku).to_owned(),
-            quantity: line.map_or(order.quantity, |line| line.quantity),
-            status: api::WaitlistStatus::Offered,
-            position: None,
-            position_at_least: None,
-            order_id: Some(order.id.to_string()),
-            offer_expires_at: Some(format::time(order.held_until())),
-        }
+        WaitlistEntry::builder()
+            .drop_id(self.drop_id.to_string())
+            .sku(line.map_or(&*order.sku, |line| line.sku).to_owned())
+            .quantity(line.map_or(order.quantity, |line| line.quantity))
+            .status(api::WaitlistStatus::Offered)
+            .order_id(order.id.to_string())
+            .offer_expires_at(format::time(order.held_until()))
+            .build()
     }
 }
 

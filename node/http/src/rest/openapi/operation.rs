@@ -37,7 +37,7 @@ pub struct RouteDocs {
 pub fn describe(signature: &Signature, docs: &RouteDocs, schemas: &mut Schemas) -> Operation {
     let text = text(signature, docs);
     let mut paragraphs = text.splitn(2, "\n\n");
-    let id = signature.released_id.map_or_else(|| snake_case(signature.definition.name), str::to_owned);
+    let id = signature.operation_id.map_or_else(|| snake_case(signature.definition.name), str::to_owned);
     let token = docs.needs_token.then(|| SecurityRequirement::new("bearer", Vec::<String>::new()));
     OperationBuilder::new()
         .tags(Some(groups::tags(signature)))
@@ -107,7 +107,7 @@ fn parameters(signature: &Signature, docs: &RouteDocs) -> Vec<Parameter> {
     }
     parameters.extend(docs.headers.iter().map(Header::parameter));
     parameters.extend(docs.extracted_headers.iter().map(|header| header()));
-    parameters.extend(signature.queries.iter().flat_map(|query| query()));
+    parameters.extend(signature.query.iter().flat_map(|query| query()));
     if docs.accepts_csv {
         let sheet = ParameterBuilder::new()
             .name("sheet")

@@ -225,7 +225,7 @@ impl Change<'_> {
         if self.is_entry {
             return api.request(op::EnterDrop::new(id, body)).execute().await.map(|()| done);
         }
-        let place = api.request(op::WaitForPicks::new(id, body)).send().await?.place;
+        let place = api.request(op::WaitForPicks::new(id, body)).send().await?;
         if let Some(order_id) = place.order_id.filter(|_| self.edit == PickEdit::Add && place.sku == self.sku) {
             return Ok(Outcome::Offered(order_id));
         }

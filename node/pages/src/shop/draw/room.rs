@@ -1,7 +1,7 @@
 //! The page of a waiting room: how its order comes about, and how anybody can check it.
 
 use askama::Template;
-use livedrop_proto::rest::draws::DrawEntry;
+use livedrop_proto::rest::entries::DropEntry;
 use livedrop_proto::rest::entries::WaitingRoom;
 use livedrop_proto::rest::models::Drop;
 
@@ -45,14 +45,14 @@ struct RoomPage {
     room: WaitingRoom,
     checks: Option<String>,
     /// The visitor's entry.
-    entry: Option<DrawEntry>,
+    entry: Option<DropEntry>,
 }
 
 pub async fn show(
     context: &RequestContext,
     drop: &Drop,
     room: &WaitingRoom,
-    entry: Option<DrawEntry>,
+    entry: Option<DropEntry>,
 ) -> Result<Page, PageError> {
     Page::render(&RoomPage {
         frame: record::frame(context, drop).await?,

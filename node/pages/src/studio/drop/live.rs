@@ -96,7 +96,9 @@ impl OpenPage {
         self.awaits_room = crate::views::drop_view::awaits_room(&drop);
         let Sales { numbers, board, chart } = Sales::load(&self.context, &drop, self.filter).await.ok()?;
         // Read before the orders, so one that changes in between is noticed next time.
-        let figures = DropStats { per_minute: Vec::new(), ..numbers.stats.clone() };
+        let mut figures = numbers.stats.clone();
+        figures.per_minute.clear();
+        figures.waiting_per_item.clear();
         let now = Instant::now();
         self.next_read = match &self.last_read {
             Some((_, shown)) if *shown == figures => None,

@@ -56,13 +56,10 @@ impl askama::filters::HtmlSafe for SalesChart {}
 
 impl Sales {
     pub async fn load(context: &RequestContext, drop: &Drop, filter: Filter) -> Result<Self, PageError> {
-        let (detailed, summary) = tokio::try_join!(
-            early_access::load_detailed_stats(context, drop, None),
-            revenue::of_drop(context, &drop.id)
-        )?;
-        let board = Board::new(&Listed::new(drop, &detailed).with_sales(summary.as_ref()), filter);
+        let (stats, summary) =
+            tokio::try_join!(early_access::load_stats(context, drop, None), revenue::of_drop(context, &drop.id))?;
+        let board = Board::new(&Listed::new(drop, &stats).with_sales(summary.as_ref()), filter);
 
-        let stats = detailed.stats;
         let now = context.current_time();
         let chart = SalesChart {
             chart: chart_by_minute(&stats.per_minute, now).or_else(|| summary.as_ref().and_then(chart_by_day)),

@@ -10,7 +10,7 @@ use axum::extract::Query;
 use livedrop_proto::rest::list::Page as ListPage;
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::problem::code;
-use livedrop_proto::rest::sales::{Sale, SaleFilter};
+use livedrop_proto::rest::sales::{ListSales, Sale, SaleFilter};
 use livedrop_proto::rest::shared_addresses::{BulkRefund, BulkRefundRequest, ORDERS_MAX, SkippedOrder};
 use livedrop_proto::rest::{Consistency, Money};
 use serde::Deserialize;
@@ -148,7 +148,7 @@ async fn read_unrefunded(context: &RequestContext, scope: &Scope) -> Result<Foun
     // No buyer may be missed because this node lags.
     let list = |page| {
         let latest = ListPage { consistency: Some(Consistency::Linearizable), ..page };
-        op::ListSales::new().with_query(latest).with_extra_query(query.clone())
+        op::ListSales::new().with_query(ListSales::new(latest, query.clone()))
     };
     let mut found = read_up_to(context, list, &scope.cursor, ORDERS_PER_PAGE).await?;
 

@@ -4,7 +4,7 @@ use askama::Template;
 use axum::extract::Query;
 use http::StatusCode;
 use livedrop_proto::rest::operations as op;
-use livedrop_proto::rest::sales::{Sale, SaleFilter, SalesCounts, SummaryQuery};
+use livedrop_proto::rest::sales::{ListSales, Sale, SaleFilter, SalesCounts, SummaryQuery};
 use serde::Deserialize;
 
 use super::drop_picker::DropPicker;
@@ -232,7 +232,7 @@ async fn read(
         }
         (false, _) if is_upgrading => orders_of_drop(context, picker, &scope.cursor).await?,
         (false, _) => {
-            let list = |page| op::ListSales::new().with_query(page).with_extra_query(query.clone());
+            let list = |page| op::ListSales::new().with_query(ListSales::new(page, query.clone()));
             read_up_to(context, list, &scope.cursor, BATCH).await?
         }
     };

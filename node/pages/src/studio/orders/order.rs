@@ -39,7 +39,7 @@ impl SellerOrder {
         let mut sale = as_sale(&order, &NameLookup::load(context, &[id]).await?);
         if is_paid(order.status) && order.shipping.is_some() {
             sale.address = api.get_optional(op::ReadOrderAddress::new(id)).await?;
-            for (number, sent) in (1..).zip(api.get(op::ListShipments::new(id)).await?.items) {
+            for (number, sent) in (1..).zip(api.get(op::ListOrderShipments::new(id)).await?.items) {
                 let shipment = SaleShipment::builder().id(number).carrier(sent.carrier).sent_at(sent.sent_at);
                 sale.shipments.push(shipment.maybe_number(sent.number).maybe_link(sent.link).build());
             }

@@ -4,7 +4,7 @@ use askama::Template;
 use livedrop_proto::rest::list::Page as ListPage;
 use livedrop_proto::rest::models::Drop;
 use livedrop_proto::rest::operations as op;
-use livedrop_proto::rest::sales::{Sale, SalesQuery};
+use livedrop_proto::rest::sales::{ListSales, Sale, SalesQuery};
 use serde::Deserialize;
 
 use super::order::as_sales;
@@ -72,7 +72,7 @@ impl RecentOrders {
 }
 
 async fn newest(context: &RequestContext, query: SalesQuery, limit: u32) -> Result<Option<Vec<Sale>>, PageError> {
-    let list = op::ListSales::new().with_query(ListPage::first(limit)).with_extra_query(query);
+    let list = op::ListSales::new().with_query(ListSales::new(ListPage::first(limit), query));
     Ok(unless_upgrading(context.api().get(list).await)?.map(|list| list.items))
 }
 

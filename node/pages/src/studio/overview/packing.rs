@@ -2,7 +2,7 @@
 
 use livedrop_proto::rest::list::Page;
 use livedrop_proto::rest::operations as op;
-use livedrop_proto::rest::sales::{SaleFilter, SalesQuery};
+use livedrop_proto::rest::sales::{ListSales, SaleFilter, SalesQuery};
 
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
@@ -25,7 +25,7 @@ impl Packing {
             return Ok(None);
         }
         let query = SalesQuery::builder().status(SaleFilter::ToShip).build();
-        let operation = op::ListSales::new().with_query(Page::first(ORDERS_READ)).with_extra_query(query);
+        let operation = op::ListSales::new().with_query(ListSales::new(Page::first(ORDERS_READ), query));
         let mut list = context.api().get(operation).await?;
 
         let oldest = if list.has_more { None } else { list.items.last() };

@@ -3,7 +3,7 @@
 use axum::extract::Query;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::draws::DropMode;
-use livedrop_proto::rest::drops::{DropStatus, ListDrops, OfProduct};
+use livedrop_proto::rest::drops::{DropStatus, ListDrops};
 use livedrop_proto::rest::models::{Drop, NewDrop, NewEarlyAccess, Product};
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::planning::NewDropDefaults;
@@ -167,8 +167,12 @@ pub async fn create(context: RequestContext, UploadForm { fields, files, .. }: U
 async fn published_before(context: &RequestContext, form: &PlanForm) -> Result<Option<String>, PageError> {
     let has_photo = |row: &&ItemRow| row.origin == Origin::Photo && !row.product.is_empty();
     let Some(row) = form.items.iter().find(has_photo) else { return Ok(None) };
-    let query = ListDrops { consistency: Some(Consistency::Linearizable), ..ListDrops::default() };
-    let list = op::ListDrops::new().with_query(query).with_extra_query(OfProduct::new(&row.product));
+    let query = ListDrops {
+        consistency: Some(Consistency::Linearizable),
+        product_id: Some(row.product.clone()),
+        ..ListDrops::default()
+    };
+    let list = op::ListDrops::new().with_query(query);
     let mut drops = context.api().get(list).await?.items.into_iter();
     let found = drops.find(|drop| drop.status != DropStatus::Cancelled && drop.main_drop_id.is_none());
     Ok(found.map(|drop| drop.id))
@@ -218,14 +222,14 @@ fn plan(checker: &mut Checker, product: Option<&Product>) -> Plan {
         .maybe_per_customer_limit(limit)
         // The form began with her defaults, and she may have removed some.
         .use_defaults(false)
-        .maybe_shipping_rates(Some(rates.ships_to.clone()).filter(|ships_to| !ships_to.is_empty()))
+        .maybe_ships_to(Some(rates.ships_to.clone()).filter(|ships_to| !ships_to.is_empty()))
         .maybe_ships_by(checker.ships_by())
         .maybe_verified_email((form.is(Field::Protection, "email") && !form.lacks_mail).then_some(true))
         .maybe_protected(checker.is_protected(limit.unwrap_or(1)).then_some(true))
         .build()
         .with_options(options);
     main.cover_sku.take_if(|sku| stock.main.iter().all(|item| item.sku != *sku));
-    main.drop_items = Some(plain_items.unwrap_or_else(|| stock.main.clone()));
+    main.items = Some(plain_items.unwrap_or_else(|| stock.main.clone()));
 
     main.time_zone = Some(form.zone().to_owned()).filter(|zone| zone != "UTC");
     main.starts_at = checker.with_zone(times.starts);
@@ -269,7 +273,7 @@ async fn publish(
     if checker.errors.is_empty() {
         if let Some(original) = original {
             original.link(&mut plan.main);
-            let rates = plan.main.shipping_rates.as_deref_mut().unwrap_or_default();
+            let rates = plan.main.ships_to.as_deref_mut().unwrap_or_default();
             checker.form.keep_general_tax(rates, &original.drop.shipping_rates());
         }
         drafts::complete(context, checker, &plan.stock).await?;
@@ -300,7 +304,7 @@ async fn publish(
 async fn save_defaults(context: &RequestContext, drop: NewDrop, rates: Rates) {
     let has_rates = !rates.ships_to.is_empty() || drop.tax_percent.is_some();
     let defaults = NewDropDefaults::builder()
-        .maybe_shipping_rates(Some(rates.ships_to).filter(|ships_to| !ships_to.is_empty()))
+        .maybe_ships_to(Some(rates.ships_to).filter(|ships_to| !ships_to.is_empty()))
         .maybe_tax_percent(drop.tax_percent)
         .maybe_reduced_tax_percent(drop.reduced_tax_percent)
         .maybe_tax_added(drop.tax_added.filter(|_| has_rates))

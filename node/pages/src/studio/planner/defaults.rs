@@ -68,7 +68,7 @@ pub async fn save(context: RequestContext, UploadForm { fields, .. }: UploadForm
     let mut checker = Checker::new(&form, currency, context.now());
     let rates = checker.rates();
     let defaults = NewDropDefaults::builder()
-        .shipping_rates(rates.ships_to.clone())
+        .ships_to(rates.ships_to.clone())
         .maybe_tax_percent(checker.tax())
         .maybe_reduced_tax_percent(checker.reduced_tax())
         .maybe_tax_added(form.has(Field::TaxAdded).then_some(true))
@@ -112,7 +112,7 @@ pub(super) async fn follow_edit(context: &RequestContext, before: &Drop, edited:
     }
 
     let corrected = NewDropDefaults::builder()
-        .shipping_rates(edited.shipping_rates())
+        .ships_to(edited.shipping_rates())
         .maybe_tax_percent(edited.general_tax_percent())
         .maybe_reduced_tax_percent(edited.reduced_tax_percent.as_deref())
         .maybe_tax_added(edited.tax_added)

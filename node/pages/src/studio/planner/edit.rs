@@ -85,7 +85,7 @@ pub async fn save(
     after_the_end.message_after_payment.clone_from(&change.message_after_payment);
     after_the_end.message_product_id.clone_from(&change.message_product_id);
     after_the_end.pickup.clone_from(&change.pickup);
-    after_the_end.shipping_rates.clone_from(&change.shipping_rates);
+    after_the_end.ships_to.clone_from(&change.ships_to);
     after_the_end.tax_percent.clone_from(&change.tax_percent);
     after_the_end.reduced_tax_percent.clone_from(&change.reduced_tax_percent);
     after_the_end.seller.clone_from(&change.seller);
@@ -98,7 +98,7 @@ pub async fn save(
         errors.add_general(t("planner-error-opened"));
         form.set(Field::Version, current.get(Field::Version));
     }
-    let has_stale_items = (change.drop_items.is_some() || !item_changes.is_empty()) && is_stale;
+    let has_stale_items = (change.items.is_some() || !item_changes.is_empty()) && is_stale;
     if errors.is_empty() && !has_stale_items {
         let removed = removed_early_skus(&drop, &change);
         let early_changes = early_quantities::changes(&context, &drop, &stock.lowered, &removed, &mut errors).await?;
@@ -110,7 +110,7 @@ pub async fn save(
     }
 
     let has_new_rates =
-        change.shipping_rates.is_some() || change.tax_percent.is_some() || change.reduced_tax_percent.is_some();
+        change.ships_to.is_some() || change.tax_percent.is_some() || change.reduced_tax_percent.is_some();
     let corrects_rates = !is_upcoming && (has_new_rates || !item_changes.is_empty());
     let saved_url = format!("/studio/drops/{id}?saved={}", if corrects_rates { "rates" } else { "1" });
     if change == ChangeDrop::default() && !has_stale_items {
@@ -123,7 +123,7 @@ pub async fn save(
     let mut result = if has_stale_items { None } else { Some(edit(change.clone()).await) };
     // The drop's count of entrants does not tell: those who have left keep their choices as well.
     let has_entrants = matches!(&result, Some(Err(error)) if error.code() == Some(code::HAS_ENTRANTS));
-    if has_entrants && change.drop_items.as_mut().is_some_and(|items| turns::append_new_items(items, &drop)) {
+    if has_entrants && change.items.as_mut().is_some_and(|items| turns::append_new_items(items, &drop)) {
         // A refusal names an item by its position.
         turns::append_new_items(&mut stock.main, &drop);
         result = Some(edit(change).await);
@@ -205,7 +205,7 @@ async fn add_early_units(context: &RequestContext, drop: &Drop, rows: &mut [Item
 /// The removed items that have units in early access. The API would keep those that were only ever there, but the form
 /// has shown them as rows of this drop.
 fn removed_early_skus(drop: &Drop, change: &ChangeDrop) -> Vec<String> {
-    let Some(items) = &change.drop_items else { return Vec::new() };
+    let Some(items) = &change.items else { return Vec::new() };
     let removed = drop.early_units.iter().filter(|early| items.iter().all(|item| item.sku != early.sku));
     removed.map(|early| early.sku.clone()).collect()
 }
@@ -251,7 +251,7 @@ fn changes(checker: &mut Checker, current: &PlanForm, drop: &Drop, has_mail: boo
     if let Some(sku) = stock.cover.as_ref().or(cover_row.map(|row| &row.sku)) {
         change.cover_sku = Some(sku.clone()).filter(|sku| drop.cover_sku.as_ref() != Some(sku));
     }
-    if is_new(Field::Cart) || change.drop_items.is_some() {
+    if is_new(Field::Cart) || change.items.is_some() {
         change.cart = form.chosen_cart();
     }
     let rates = change_rates(checker, &mut change, current, drop);
@@ -295,7 +295,7 @@ fn change_rates(checker: &mut Checker, change: &mut ChangeDrop, current: &PlanFo
     let known = drop.shipping_rates();
     let mut rates = checker.shipping();
     form.keep_general_tax(&mut rates.ships_to, &known);
-    change.shipping_rates = Some(rates.ships_to.clone()).filter(|ships_to| *ships_to != known);
+    change.ships_to = Some(rates.ships_to.clone()).filter(|ships_to| *ships_to != known);
     rates
 }
 
@@ -341,14 +341,14 @@ fn change_items(checker: &mut Checker, change: &mut ChangeDrop, current: &PlanFo
     // Clients that know no items show the drop's price.
     let of_product = stock.main.iter().find(|item| item.product_id.as_ref() == Some(&drop.product.id));
     change.price = of_product.and_then(|item| item.price.clone()).filter(|price| *price != drop.product.price);
-    change.drop_items = match variants::plain(&stock.main) {
+    change.items = match variants::plain(&stock.main) {
         Some(plain) if of_product.is_some() && drop.item_details.is_empty() => {
             let known = variants::plain(&before).unwrap_or_default();
             Some(plain).filter(|plain| variants::differ_beyond_price(plain, &known))
         }
         _ => Some(stock.main.clone()),
     };
-    if change.price.is_some() || change.drop_items.is_some() {
+    if change.price.is_some() || change.items.is_some() {
         change.this_drop_only = Some(form.has(Field::ThisDropOnly));
     }
     stock

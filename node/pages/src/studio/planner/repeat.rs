@@ -94,7 +94,7 @@ pub async fn render(
 
     let mut followers = 0;
     if context.sends_mail() && !form.is(Field::Access, "only") {
-        let creator = context.api().get_optional(op::ReadCreator::new(&original.drop.creator_id)).await?;
+        let creator = context.api().get_optional(op::ReadCreatorWithLook::new(&original.drop.creator_id)).await?;
         followers = creator.map_or(0, |creator| creator.follower_count);
     }
 

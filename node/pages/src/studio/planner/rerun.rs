@@ -118,7 +118,7 @@ impl Original {
         let known: BTreeMap<&str, &ItemOnShelf> =
             self.shelves.drop_items.iter().map(|item| (item.sku.as_str(), item)).collect();
         let mut taken = Vec::new();
-        for item in new.drop_items.iter_mut().flatten() {
+        for item in new.items.iter_mut().flatten() {
             let shown = item.from_shelf.take().unwrap_or_default();
             let product_id = item.product_id.as_ref().unwrap_or(&new.product_id);
             let Some(old) = known.get(item.sku.as_str()).filter(|old| old.product_id == *product_id) else { continue };

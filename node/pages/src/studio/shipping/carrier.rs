@@ -8,7 +8,7 @@ use http::request::Parts;
 use livedrop_proto::input::is_control;
 use livedrop_proto::rest::list::Page;
 use livedrop_proto::rest::operations as op;
-use livedrop_proto::rest::sales::{SaleFilter, SalesQuery};
+use livedrop_proto::rest::sales::{ListSales, SaleFilter, SalesQuery};
 
 use crate::render::format;
 use crate::serving::cookies::{CARRIER_COOKIE, CARRIER_TTL_S, COOKIE_BYTES_MAX, CookieJar};
@@ -40,7 +40,7 @@ impl LastCarrier {
             return name.clone();
         }
         let shipped = SalesQuery::builder().status(SaleFilter::Shipped).build();
-        let newest = context.api().get(op::ListSales::new().with_query(Page::first(1)).with_extra_query(shipped)).await;
+        let newest = context.api().get(op::ListSales::new().with_query(ListSales::new(Page::first(1), shipped))).await;
         let shipment = newest.ok().and_then(|mut list| list.items.pop()?.shipments.pop());
         shipment.map(|shipment| shipment.carrier).unwrap_or_default()
     }

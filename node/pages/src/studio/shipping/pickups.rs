@@ -11,7 +11,7 @@ use http::StatusCode;
 use jiff::{SignedDuration, Timestamp};
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::pickup::{PickupSlot, PickupsQuery, SalePickup, SlotTotals};
-use livedrop_proto::rest::sales::{Sale, SalesQuery};
+use livedrop_proto::rest::sales::{ListSales, Sale, SalesQuery};
 use serde::Deserialize;
 
 use crate::forms::form::{self, Form};
@@ -146,7 +146,7 @@ impl SlotView {
     /// Reads the slot's orders, and sorts them by name.
     async fn load_rows(&mut self, context: &RequestContext, slot: &PickupSlot, cursor: &str) -> Result<(), PageError> {
         let query = SalesQuery::builder().pickup_at(slot.starts_at.as_str()).build();
-        let list = |page| op::ListSales::new().with_query(page).with_extra_query(query.clone());
+        let list = |page| op::ListSales::new().with_query(ListSales::new(page, query.clone()));
         let position = PageParams { cursor: cursor.to_owned() };
         let page = position.fetch_filtered(context, list, ORDERS_MAX, &self.url).await?;
         for sale in page.items.iter().filter(|sale| !sale.rehearsal) {

@@ -7,7 +7,7 @@ use livedrop_proto::rest::list::Page;
 use livedrop_proto::rest::models::{Parcel, ShippingAddress};
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::order_reference::order_reference;
-use livedrop_proto::rest::sales::{Sale, SaleFilter};
+use livedrop_proto::rest::sales::{ListSales, Sale, SaleFilter};
 
 use crate::render::format;
 use crate::serving::error_page::PageError;
@@ -91,7 +91,7 @@ pub async fn read(context: &RequestContext, scope: &Scope, limit: usize) -> Resu
     // An order must not be shipped twice, nor after a refund, because this node lags.
     let list = |page| {
         let latest = Page { consistency: Some(Consistency::Linearizable), ..page };
-        op::ListSales::new().with_query(latest).with_extra_query(scope.to_query(Some(SaleFilter::ToShip)))
+        op::ListSales::new().with_query(ListSales::new(latest, scope.to_query(Some(SaleFilter::ToShip))))
     };
     if let Some(found) = unless_upgrading(read_up_to(context, list, &scope.cursor, limit).await)? {
         let items = found.items.into_iter().map(OrderToShip::of_sale).collect();

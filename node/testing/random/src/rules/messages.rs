@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use livedrop_proto::rest::creator_messages::CreatorMessage;
 use livedrop_proto::rest::drops::DropStatus;
-use livedrop_proto::rest::notifications::InboxEntry;
+use livedrop_proto::rest::notifications::Notification;
 use livedrop_proto::rest::orders::OrderStatus;
 
 use super::{Expectation, Finding, Moment, Rule, pickups};
@@ -26,7 +26,7 @@ const PER_BUYER_AND_DAY: usize = 6;
 const WEEK_SECONDS: i64 = 7 * 86_400;
 
 fn in_inbox(moment: &Moment, buyer: Person, message: &SentMessage) -> usize {
-    let inbox: Vec<InboxEntry> = moment.site.list(buyer, "/v1/me/notifications");
+    let inbox: Vec<Notification> = moment.site.list(buyer, "/v1/me/notifications");
     inbox.iter().filter(|entry| entry.message.as_ref().is_some_and(|received| received.id == message.id)).count()
 }
 

@@ -134,7 +134,7 @@ impl Moment<'_> {
     /// Whether a buyer has taken part in the waiting room or the draw of a drop.
     fn has_entered(&self, buyer: Person, drop: &DropView) -> bool {
         let entry: Option<DropEntry> = self.site.find(buyer, &format!("/v1/drops/{}/entry", drop.id));
-        entry.is_some_and(|entry| entry.entry.standing == "in")
+        entry.is_some_and(|entry| entry.standing == "in")
     }
 
     /// What a story calls the order with this id.

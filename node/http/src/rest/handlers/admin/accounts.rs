@@ -9,11 +9,9 @@ use livedrop_domain::{AccountId, OrderId, TypedCommand, View};
 use livedrop_proto::rest;
 use livedrop_proto::rest::accounts as accounts_shape;
 use livedrop_proto::rest::admin as api;
-use livedrop_proto::rest::list::Page;
-use livedrop_proto::rest::sellers::WithEmail;
 
 use crate::auth::PASSWORD_LENGTH;
-use crate::rest::body::{Json, split_params};
+use crate::rest::body::{Json, Params};
 use crate::rest::consistency;
 use crate::rest::context::Context;
 use crate::rest::handlers::accounts::{NewAccount, ensure_no_legacy_spelling, hash_password, register};
@@ -47,15 +45,15 @@ pub async fn list(
     State(state): State<AppState>,
     _: Operator,
     OriginalUri(uri): OriginalUri,
+    Params(query): Params<api::ListAccounts>,
     headers: HeaderMap,
 ) -> Result<ApiResponse<rest::List<api::AdminAccount>>, Problem> {
-    let (page, WithEmail { email, .. }): (Page, _) = split_params(&uri, "email")?;
-    let request = PageRequest::<AccountId>::new(page.limit, page.cursor.as_deref())?;
-    let get = |view: &dyn View| match &email {
+    let request = PageRequest::<AccountId>::new(query.limit, query.cursor.as_deref())?;
+    let get = |view: &dyn View| match &query.email {
         Some(email) => Ok(crate::rest::handlers::accounts::find_account(view, email)?.into_iter().collect()),
         None => accounts::list(view, request.after, request.fetch_limit()),
     };
-    let read = consistency::read(&state, &headers, page.consistency, rest::Consistency::Local, get).await?;
+    let read = consistency::read(&state, &headers, query.consistency, rest::Consistency::Local, get).await?;
     let found = read.value.iter().map(|account| (account.id, account_shape(account))).collect();
     Ok(request.respond(&uri, found).at(read.index))
 }

@@ -88,8 +88,7 @@ pub async fn address(
     // A cart that has lost its last physical item may still have the address that was given for it.
     let stored = stored.filter(|_| order.location().is_some());
     let stored = if disclosure::is_open_to(&caller.0, &order) { stored } else { None };
-    let address =
-        decrypt_with_phone(&state, order.id, stored).await?.ok_or_else(|| Problem::not_found("address").at(index))?;
+    let address = decrypt(&state, order.id, stored).await?.ok_or_else(|| Problem::not_found("address").at(index))?;
     Ok(ApiResponse::ok(&address).at(index))
 }
 
@@ -102,7 +101,7 @@ pub async fn latest_address(
     let get = |view: &dyn View| shipping::latest_address(view, caller.account_id());
     let read = consistency::read(&state, &headers, None, Consistency::Local, get).await?;
     let address = match read.value {
-        Some((order, stored)) => decrypt_with_phone(&state, order, Some(stored)).await?,
+        Some((order, stored)) => decrypt(&state, order, Some(stored)).await?,
         None => None,
     };
     let mut address = address.ok_or_else(|| Problem::not_found("address").at(read.index))?;
@@ -141,7 +140,7 @@ async fn unchanged_address(
         _ => Ok(None),
     };
     let stored = read_state(&*state.backend, read)?.value;
-    let known = decrypt_with_phone(state, order_id, stored.clone()).await?;
+    let known = decrypt(state, order_id, stored.clone()).await?;
     if known.is_some_and(|known| is_unchanged(known, address)) {
         return Ok(stored.map(|stored| stored.address));
     }
@@ -177,7 +176,7 @@ pub async fn parcel_to_join(
         Ok::<_, FatalError>(Some(due))
     };
     for (other, stored) in consistency::read_existing(state, candidates).await?.unwrap_or_default() {
-        if decrypt_with_phone(state, other.id, stored).await?.is_some_and(|known| is_same_recipient(&known, address)) {
+        if decrypt(state, other.id, stored).await?.is_some_and(|known| is_same_recipient(&known, address)) {
             return Ok(Some(other.ships_with().unwrap_or(other.id)));
         }
     }
@@ -204,7 +203,7 @@ pub async fn seal_address(
 }
 
 /// Decrypts an address. `None` if there is none, as for a pickup, or if its key was destroyed.
-pub async fn decrypt_with_phone(
+pub async fn decrypt(
     state: &AppState,
     order: OrderId,
     stored: Option<StoredAddress>,
@@ -212,13 +211,13 @@ pub async fn decrypt_with_phone(
     Ok(Recipient::split(Recipient::decrypt(state, order, stored).await?).0)
 }
 
-/// Like [`decrypt_with_phone`], without the phone number.
-pub async fn decrypt(
+/// Like [`decrypt`], without the phone number and the note.
+pub async fn decrypt_postal(
     state: &AppState,
     order: OrderId,
     stored: Option<StoredAddress>,
 ) -> Result<Option<api::Address>, Problem> {
-    Ok(decrypt_with_phone(state, order, stored).await?.map(api::Address::from))
+    Ok(decrypt(state, order, stored).await?.map(api::Address::from))
 }
 
 /// Trims and checks an address.

@@ -7,7 +7,7 @@ use livedrop_proto::input::address::territory;
 use livedrop_proto::rest::models::ShippingAddress;
 use livedrop_texts::text;
 
-use super::address::decrypt_with_phone;
+use super::address::decrypt;
 use crate::rest::problem::Problem;
 use crate::rest::{AppState, consistency};
 
@@ -36,7 +36,7 @@ pub async fn locate(
     match charged {
         Some(charged) if charged != country => {
             // Earlier versions charged such an address as the mainland's. It can still be corrected.
-            let before = decrypt_with_phone(state, order_id, stored).await?;
+            let before = decrypt(state, order_id, stored).await?;
             if before.is_some_and(|before| territory(&before.country, &before.postal_code) == Some(code)) {
                 return Ok((address, named));
             }

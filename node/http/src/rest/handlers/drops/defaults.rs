@@ -41,7 +41,7 @@ pub async fn set(
     Json(mut body): Json<api::NewDropDefaults>,
 ) -> Result<ApiResponse<api::DropDefaults>, Problem> {
     let mut validator = Validator::default();
-    let rates = body.take_rates();
+    let rates = body.ships_to.take().unwrap_or_default();
     let currency: Option<Currency> =
         rates.iter().filter(|to| !to.not_shipped).find_map(|to| to.postage.currency.parse().ok());
     let ships_to = checked_destinations(&state, &mut validator, &rates, |validator, rate, pointer| {

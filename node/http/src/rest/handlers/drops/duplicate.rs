@@ -64,7 +64,7 @@ pub async fn create(
             item.offered = item.batch;
         }
     }
-    let given = body.take_items();
+    let given = body.items.take();
     if is_unsold_only {
         ensure_final(&original, &items, given.is_some())?;
     }
@@ -131,7 +131,7 @@ fn nothing_left(original: &Drop) -> Problem {
 /// What is left of the original, as far as the new drop has the same items.
 fn leftovers(original: &Drop, items: &[ItemUnits], request: &models::NewDrop) -> UnitsFrom {
     let left: BTreeMap<&str, &ItemUnits> = items.iter().map(|item| (item.sku.as_str(), item)).collect();
-    let wanted = request.drop_items.as_deref().unwrap_or_default();
+    let wanted = request.items.as_deref().unwrap_or_default();
     // A list of only skus and units keeps the products of the original.
     let keeps_products = !wanted.iter().any(NewDropItem::has_terms);
     let taken = wanted.iter().filter(|item| item.from_shelf.is_none()).filter_map(|item| {
@@ -214,7 +214,7 @@ fn copy(
         .maybe_mode(original.draw.is_some().then_some(DropMode::Draw))
         .maybe_draw_at(request.draw_at)
         .maybe_ships_by(request.ships_by)
-        .maybe_drop_items(items)
+        .maybe_items(items)
         .maybe_skus(skus)
         .per_customer_limit(original.per_customer_limit)
         .low_stock_threshold(original.low_stock_threshold)

@@ -29,7 +29,7 @@ use super::status::ensure_owner;
 use crate::rest::AppState;
 use crate::rest::context::Context;
 use crate::rest::handlers::delivery::address::is_same_recipient;
-use crate::rest::handlers::delivery::{checked_parcel, decrypt_with_phone, disclosure, refused_parcel};
+use crate::rest::handlers::delivery::{checked_parcel, decrypt, disclosure, refused_parcel};
 use crate::rest::handlers::sales::drop_cache::DropCache;
 use crate::rest::handlers::sales::named_orders;
 use crate::rest::middleware::identity::Seller;
@@ -170,7 +170,7 @@ pub async fn has_parcels_to_send(state: &AppState, drop: &Drop) -> Result<bool, 
 async fn parcel_shapes(state: &AppState, orders: Vec<OrderToSend>) -> Result<Vec<models::Parcel>, Problem> {
     let mut parcels = Vec::with_capacity(orders.len());
     for OrderToSend { order, lines, address, is_withdrawn, revision } in orders {
-        let address = decrypt_with_phone(state, order.id, address).await?;
+        let address = decrypt(state, order.id, address).await?;
         parcels.push(
             models::Parcel::builder()
                 .order_id(order.id.to_string())
@@ -342,7 +342,8 @@ impl SentParcels {
                     return Ok(());
                 };
                 let row = Some(LabelRow { revision: parcel.revision });
-                match checked_parcel(api::NewParcel { order_id: found, ..api::NewParcel::from(parcel) }) {
+                let tracking = api::NewShipment { carrier: parcel.carrier, number: parcel.number, link: parcel.link };
+                match checked_parcel(&found, tracking) {
                     Ok(parcel) => self.valid.push((NewParcel { row, ..parcel }, (place, order_id))),
                     Err(why) => self.invalid.add(place, Some(order_id), || why.summary()),
                 }

@@ -82,7 +82,7 @@ pub(super) async fn schedule(
     }
     let uses_defaults = body.use_defaults != Some(false);
     let currency_of_rates = if uses_defaults { defaults::fill_in(&mut body, &saved) } else { None };
-    let mut given = body.take_items();
+    let mut given = body.items.take();
     let is_unlisted = body.unlisted.unwrap_or(origin.is_some_and(Drop::is_unlisted));
     let listed_items = given.as_deref_mut().unwrap_or_default();
     left_out::complete_new(&mut validator, &mut body, listed_items, is_unlisted, state.mailer.is_some());
@@ -245,7 +245,7 @@ pub async fn edit(
     let ends_at = validator.time(body.ends_at.as_deref(), "/ends_at");
     let draw = validator.time(body.draw_at.as_deref(), "/draw_at").map(|closes_at| draw_terms(&state, closes_at));
     let time_zone = zone_of(&[&body.starts_at, &body.ends_at]);
-    let mut given = body.take_items();
+    let mut given = body.items.take();
     let changes =
         super::item_changes::take_corrections(&state, drop_id, creator_id, &mut body.price, &mut given).await?;
     if let Some((drop, stock)) = &stored {

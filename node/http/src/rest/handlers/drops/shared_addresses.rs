@@ -24,7 +24,7 @@ use super::early::all_orders;
 use super::parse_id;
 use super::status::ensure_owner;
 use crate::rest::AppState;
-use crate::rest::handlers::delivery::{decrypt, disclosure};
+use crate::rest::handlers::delivery::{decrypt_postal, disclosure};
 use crate::rest::handlers::sales::catch_up;
 use crate::rest::handlers::sales::drop_cache::DropCache;
 use crate::rest::long_reads::{LongRead, STEP_ORDERS};
@@ -181,7 +181,7 @@ async fn add_orders(
 
 async fn add_members(state: &AppState, paid: Vec<Paid>, buildings: &mut Buildings) -> Result<(), Problem> {
     for Paid { order, address, limit_uses } in paid {
-        let Some(address) = decrypt(state, order.id, address).await? else { continue };
+        let Some(address) = decrypt_postal(state, order.id, address).await? else { continue };
         let member = Member {
             order_id: order.id,
             buyer_id: order.buyer_id,
@@ -227,7 +227,7 @@ async fn group_shape(
     };
     let mut orders = Vec::new();
     for (lines, order, stored) in read.step(step).await? {
-        let Some(address) = decrypt(state, order.id, stored).await? else { continue };
+        let Some(address) = decrypt_postal(state, order.id, stored).await? else { continue };
         let shape = api::SharedAddressOrder::builder()
             .order_id(order.id.to_string())
             .buyer_id(order.buyer_id.to_string())

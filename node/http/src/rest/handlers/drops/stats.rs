@@ -8,7 +8,6 @@ use livedrop_domain::selling::{draws, drops, waitlist};
 use livedrop_domain::{FatalError, MINUTE_MS, Money, View};
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::drops as api;
-use livedrop_proto::rest::entries::DetailedStats;
 
 use super::{item_shape, parse_id};
 use crate::rest::AppState;
@@ -29,7 +28,7 @@ pub async fn read(
     Path(id): Path<String>,
     Params(query): Params<api::ReadDrop>,
     headers: HeaderMap,
-) -> Result<ApiResponse<DetailedStats>, Problem> {
+) -> Result<ApiResponse<api::DropStats>, Problem> {
     let id = parse_id(&id)?;
     let first = (state.now().0 / MINUTE_MS).saturating_sub(MINUTES as u64 - 1);
     let get = |view: &dyn View| {
@@ -56,23 +55,23 @@ pub async fn read(
         units: sold.confirmed_units,
         revenue: money(sold.revenue),
     };
-    let stats = api::DropStats {
-        drop_id: id.to_string(),
-        items: stock.0.iter().map(item_shape).collect(),
-        waiting: waiting.people,
-        confirmed_orders: totals.confirmed_orders,
-        failed_orders: totals.failed_orders,
-        expired_orders: totals.expired_orders,
-        cancelled_orders: totals.cancelled_orders,
-        refunded_orders: totals.refunded_orders,
-        confirmed_units: totals.confirmed_units,
-        refunded_units: totals.refunded_units,
-        revenue: vec![money(totals.revenue)],
-        refunded: vec![money(totals.refunded)],
-        hold_conversion: conversion(&totals),
-        per_minute: minutes.into_iter().map(minute).collect(),
-    };
-    let stats = DetailedStats::builder().stats(stats).waiting_per_item(waiting.per_item).build();
+    let stats = api::DropStats::builder()
+        .drop_id(id.to_string())
+        .items(stock.0.iter().map(item_shape).collect())
+        .waiting(waiting.people)
+        .confirmed_orders(totals.confirmed_orders)
+        .failed_orders(totals.failed_orders)
+        .expired_orders(totals.expired_orders)
+        .cancelled_orders(totals.cancelled_orders)
+        .refunded_orders(totals.refunded_orders)
+        .confirmed_units(totals.confirmed_units)
+        .refunded_units(totals.refunded_units)
+        .revenue(vec![money(totals.revenue)])
+        .refunded(vec![money(totals.refunded)])
+        .maybe_hold_conversion(conversion(&totals))
+        .per_minute(minutes.into_iter().map(minute).collect())
+        .waiting_per_item(waiting.per_item)
+        .build();
     Ok(ApiResponse::ok(&stats).at(read.index))
 }
 

@@ -13,9 +13,8 @@ use livedrop_domain::{AccountId, FatalError, View};
 use livedrop_proto::input::file::quoted_cell;
 use livedrop_proto::input::format_day;
 use livedrop_proto::rest::List;
-use livedrop_proto::rest::earnings::{OfMonth, signed_decimal};
+use livedrop_proto::rest::earnings::{ListJournal, OfMonth, signed_decimal};
 use livedrop_proto::rest::journal::JournalEntry;
-use livedrop_proto::rest::list::Page;
 use livedrop_proto::rest::operations::Raw;
 use livedrop_proto::rest::order_reference::order_reference;
 use livedrop_schema::format;
@@ -23,7 +22,7 @@ use livedrop_schema::format;
 use super::csv::MEDIA_TYPE;
 use super::{find_creator, find_period, taxes};
 use crate::rest::AppState;
-use crate::rest::body::{Params, parse_pairs};
+use crate::rest::body::Params;
 use crate::rest::handlers::sales;
 use crate::rest::long_reads::STEP_ORDERS;
 use crate::rest::middleware::identity::{Operator, Seller};
@@ -101,21 +100,14 @@ async fn respond_with_page(
     creator_id: AccountId,
     uri: &Uri,
 ) -> Result<ApiResponse<List<JournalEntry>>, Problem> {
-    let (page, query) = parse_query(uri)?;
-    let request = PageRequest::<Position>::new(page.limit, page.cursor.as_deref())?;
-    let (period, index) = find_period(state, headers, page.consistency, creator_id, &query).await?;
+    let Params(query) = Params::<ListJournal>::from_uri(uri)?;
+    let request = PageRequest::<Position>::new(query.limit, query.cursor.as_deref())?;
+    let (period, index) = find_period(state, headers, query.consistency, creator_id, &query.period()).await?;
     ensure_complete(state)?;
 
     let read = |view: &dyn View| entries(view, creator_id, period, request.after, request.fetch_limit());
     let found = read_state(&*state.backend, read)?.value;
     Ok(request.respond(uri, found).at(index))
-}
-
-fn parse_query(uri: &Uri) -> Result<(Page, OfMonth), Problem> {
-    let pairs = uri.query().unwrap_or_default().split('&');
-    let (of_period, of_page): (Vec<&str>, Vec<&str>) =
-        pairs.partition(|pair| matches!(pair.split('=').next(), Some("month" | "quarter" | "year")));
-    Ok((parse_pairs(&of_page)?, parse_pairs(&of_period)?))
 }
 
 async fn respond_with_table(

@@ -2,7 +2,7 @@
 
 use livedrop_bridge::periods::{Length, Period};
 use livedrop_domain::Timestamp;
-use livedrop_proto::rest::earnings::{OfMonth, OfQuarter};
+use livedrop_proto::rest::earnings::OfMonth;
 use livedrop_texts::text;
 
 use crate::rest::problem::Problem;
@@ -20,8 +20,8 @@ pub fn named(query: &OfMonth) -> Result<Option<Period>, Problem> {
 }
 
 /// For all creators at once. They have different time zones, so the default is the quarter in UTC.
-pub fn quarter(query: &OfQuarter, now: Timestamp) -> Result<Period, Problem> {
-    match &query.quarter {
+pub fn quarter(typed: Option<&str>, now: Timestamp) -> Result<Period, Problem> {
+    match typed {
         Some(typed) => parse(typed, Length::Quarter),
         None => Ok(Period::of_day(now.day(), Length::Quarter)),
     }

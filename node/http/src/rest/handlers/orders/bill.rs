@@ -16,7 +16,7 @@ use livedrop_texts::text;
 
 use super::read::may_see;
 use crate::rest::body::Params;
-use crate::rest::handlers::delivery::address::{decrypt_with_phone, parcel_to_join};
+use crate::rest::handlers::delivery::address::{decrypt, parcel_to_join};
 use crate::rest::handlers::discount_codes;
 use crate::rest::middleware::identity::Caller;
 use crate::rest::problem::Problem;
@@ -119,6 +119,6 @@ async fn parcel_at_known_address(
         None => shipping::latest_address(view, order.buyer_id),
     };
     let Some((sealed_for, stored)) = read_state(&*state.backend, known)?.value else { return Ok(None) };
-    let Some(address) = decrypt_with_phone(state, sealed_for, Some(stored)).await? else { return Ok(None) };
+    let Some(address) = decrypt(state, sealed_for, Some(stored)).await? else { return Ok(None) };
     parcel_to_join(state, (order.id, order.buyer_id), country, &address).await
 }

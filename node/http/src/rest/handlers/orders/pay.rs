@@ -79,8 +79,8 @@ pub async fn pay(
     headers: HeaderMap,
     context: Context,
 ) -> Result<ApiResponse<models::Order>, Problem> {
-    let hold_on_decline_requested = options::<api::HowToPay>(&uri, "hold")?.hold_on_decline == Some(true);
-    let expected_amount = options::<api::ExpectedAmount>(&uri, "expected")?.expected_amount;
+    let api::HowToPay { hold_on_decline, expected_amount } = options(&uri, &["hold", "expected"])?;
+    let hold_on_decline_requested = hold_on_decline == Some(true);
     let buyer_id = caller.account_id();
     // The options are part of the request, so they belong to the fingerprint.
     let hold_option = if hold_on_decline_requested { "?hold_on_decline=true" } else { "" };
@@ -138,10 +138,12 @@ async fn leave_closed_parcel(
     Ok(Some(state.propose(&context.request_id, command).await?.1))
 }
 
-/// The options of a payment whose names begin with `prefix`. The first release ignored all parameters here, so a wrong
+/// The options of a payment whose names begin with one of `prefixes`. Other parameters are ignored here, so a wrong
 /// one is refused only if it begins as an option does.
-pub(super) fn options<T: serde::de::DeserializeOwned>(uri: &Uri, prefix: &str) -> Result<T, Problem> {
-    let is_option = |pair: &&str| pair.get(..prefix.len()).is_some_and(|begin| begin.eq_ignore_ascii_case(prefix));
+pub(super) fn options<T: serde::de::DeserializeOwned>(uri: &Uri, prefixes: &[&str]) -> Result<T, Problem> {
+    let begins_with =
+        |pair: &str, prefix: &str| pair.get(..prefix.len()).is_some_and(|begin| begin.eq_ignore_ascii_case(prefix));
+    let is_option = |pair: &&str| prefixes.iter().any(|prefix| begins_with(pair, prefix));
     let options: Vec<&str> = uri.query().unwrap_or_default().split('&').filter(is_option).collect();
     body::parse_pairs(&options)
 }

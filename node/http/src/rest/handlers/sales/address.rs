@@ -19,7 +19,7 @@ use crate::rest::context::Context;
 use crate::rest::handlers::delivery::address::is_unchanged;
 use crate::rest::handlers::delivery::region::location_of;
 use crate::rest::handlers::delivery::territory::{locate, locate_anywhere};
-use crate::rest::handlers::delivery::{checked_address, decrypt_with_phone, disclosure, seal_address};
+use crate::rest::handlers::delivery::{checked_address, decrypt, disclosure, seal_address};
 use crate::rest::middleware::identity::{Caller, Seller};
 use crate::rest::middleware::rights;
 use crate::rest::problem::Problem;
@@ -150,8 +150,7 @@ pub async fn new_addresses(
         }
 
         let stays_hidden = order_id != id && stored.is_none();
-        let is_same =
-            decrypt_with_phone(state, order_id, stored).await?.is_some_and(|known| is_unchanged(known, &address));
+        let is_same = decrypt(state, order_id, stored).await?.is_some_and(|known| is_unchanged(known, &address));
         let address = if is_same || stays_hidden { None } else { Some(seal_address(state, order_id, &address).await?) };
         addresses.push(NewAddress { order_id, replaces, address });
     }

@@ -3,7 +3,7 @@
 use axum::extract::{Path, State};
 use livedrop_domain::selling::shipping::{self, CorrectShipment, UndoShipment};
 use livedrop_domain::{OrderId, Rejection};
-use livedrop_proto::rest::delivery::{NewParcel, NewShipment};
+use livedrop_proto::rest::delivery::NewShipment;
 use livedrop_proto::rest::sales as api;
 
 use super::{Reader, parse_id, read_one};
@@ -22,10 +22,10 @@ pub async fn correct_shipment(
     caller: Caller,
     Path((id, shipment)): Path<(String, String)>,
     context: Context,
-    Json(NewShipment { carrier, number, link }): Json<NewShipment>,
+    Json(tracking): Json<NewShipment>,
 ) -> Result<ApiResponse<api::Sale>, Problem> {
     let (reader, order_id, shipment_id) = (Reader::new(seller, &caller), parse_id(&id)?, parse_shipment(&shipment)?);
-    let parcel = checked_parcel(NewParcel { order_id: id, carrier, number, link })?;
+    let parcel = checked_parcel(&id, tracking)?;
     let command = CorrectShipment { creator_id: reader.creator_id, shipment_id, parcel };
     let ((), index) = state.propose(&context.request_id, command).await?;
     respond(&state, reader, order_id, index).await

@@ -1,7 +1,7 @@
 //! Search parameters and cursors.
 
 use livedrop_domain::ProductId;
-use livedrop_proto::rest::search::{FoundStatus, SearchAlso, SearchProducts, SearchSort};
+use livedrop_proto::rest::search::{FoundStatus, SearchProducts, SearchSort};
 use livedrop_texts::text;
 
 use crate::rest::error_codes;
@@ -30,10 +30,10 @@ pub struct SearchCursor {
 }
 
 impl ParsedSearch {
-    pub fn new(query: &SearchProducts, also: &SearchAlso, after: Option<&SearchCursor>) -> Result<Self, Problem> {
+    pub fn new(query: &SearchProducts, after: Option<&SearchCursor>) -> Result<Self, Problem> {
         let creator = query.creator_id.as_deref().map(str::parse);
         let creator = creator.transpose().map_err(|_| Problem::field("creator_id", text("field-account-id")))?;
-        let currency = also.currency.as_deref().map(str::parse);
+        let currency = query.currency.as_deref().map(str::parse);
         let currency = currency.transpose().map_err(|_| Problem::field("currency", text("field-currency")))?;
         if let (Some(min), Some(max)) = (query.price_min, query.price_max)
             && max < min
@@ -48,7 +48,7 @@ impl ParsedSearch {
             price_max: query.price_max,
             currency,
             in_stock: query.in_stock,
-            mix_creators: also.mix_creators.unwrap_or_default(),
+            mix_creators: query.mix_creators.unwrap_or_default(),
         };
         if filters.mix_creators && after.is_some() {
             return Err(Problem::new(&error_codes::BAD_REQUEST, text("detail-other-search")));
@@ -176,16 +176,17 @@ mod tests {
     #[test]
     fn a_cursor_round_trips_and_belongs_to_one_search() {
         let query = SearchProducts { q: Some("poster".into()), ..SearchProducts::default() };
-        let also = SearchAlso::default();
-        let read = ParsedSearch::new(&query, &also, None).unwrap_or_else(|_| panic!("the input is well-formed"));
+        let read = ParsedSearch::new(&query, None).unwrap_or_else(|_| panic!("the input is well-formed"));
         let leniency = Leniency { allows_typos: true, ignored: 2 };
         let place = read.cursor(Bookmark { leniency, index: 9, rest: Rest::After(SortKey { rank: 7, age: 1 << 100 }) });
         assert_eq!(SearchCursor::from_bytes(&place.to_bytes()), Some(place.clone()));
-        assert!(ParsedSearch::new(&query, &also, Some(&place)).is_ok());
-        assert!(ParsedSearch::new(&query, &SearchAlso::in_currency("EUR"), Some(&place)).is_err());
-        assert!(ParsedSearch::new(&query, &SearchAlso::mixing_creators(), Some(&place)).is_err());
+        assert!(ParsedSearch::new(&query, Some(&place)).is_ok());
+        let in_euros = SearchProducts { currency: Some("EUR".into()), ..query.clone() };
+        assert!(ParsedSearch::new(&in_euros, Some(&place)).is_err());
+        let mixed = SearchProducts { mix_creators: Some(true), ..query.clone() };
+        assert!(ParsedSearch::new(&mixed, Some(&place)).is_err());
         let other = SearchProducts { q: Some("posters".into()), ..query };
-        assert!(ParsedSearch::new(&other, &also, Some(&place)).is_err());
+        assert!(ParsedSearch::new(&other, Some(&place)).is_err());
         assert_eq!(SearchCursor::from_bytes(&place.to_bytes()[1..]), None);
 
         let mut shown = Shown::default();

@@ -6,8 +6,7 @@ use askama::Template;
 use askama::filters::HtmlSafe;
 use livedrop_proto::input::parse_count;
 use livedrop_proto::rest::Money;
-use livedrop_proto::rest::drops::{DropStatus, Item};
-use livedrop_proto::rest::entries::DetailedStats;
+use livedrop_proto::rest::drops::{DropStats, DropStatus, Item};
 use livedrop_proto::rest::items::ItemDetails;
 use livedrop_proto::rest::models::Drop;
 use livedrop_proto::rest::operations as op;
@@ -83,11 +82,10 @@ pub struct ListedItem {
 
 impl<'a> Listed<'a> {
     pub async fn load(context: &RequestContext, drop: &'a Drop) -> Result<Self, PageError> {
-        Ok(Listed::new(drop, &early_access::load_detailed_stats(context, drop, None).await?))
+        Ok(Listed::new(drop, &early_access::load_stats(context, drop, None).await?))
     }
 
-    pub fn new(drop: &'a Drop, detailed: &DetailedStats) -> Self {
-        let DetailedStats { stats, waiting_per_item, .. } = detailed;
+    pub fn new(drop: &'a Drop, stats: &DropStats) -> Self {
         let mut items = Vec::with_capacity(drop.items.len());
         for (index, (own, details)) in drop.items.iter().zip(item_details(drop).into_owned()).enumerate() {
             let with_early = stats.items.get(index).filter(|it| it.sku == own.sku && drop.early_drop_id.is_some());
@@ -100,7 +98,7 @@ impl<'a> Listed<'a> {
                 left: if drop.is_timed_edition() { u64::from(own.available > 0) } else { counts.available },
                 is_awaited: drop.awaited_units.iter().any(|awaited| awaited.sku == own.sku),
                 counts,
-                waiting: waiting_per_item.get(index).copied().filter(|_| is_open(drop)).unwrap_or_default(),
+                waiting: stats.waiting_per_item.get(index).copied().filter(|_| is_open(drop)).unwrap_or_default(),
                 revenue: None,
                 refunded: 0,
                 shelf_count: None,
