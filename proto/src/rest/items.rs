@@ -293,6 +293,8 @@ pub struct ItemDetails {
     pub picture_id: Option<String>,
     /// Without `picture_id`: the image of its variant, or else one of its product that belongs to no other variant.
     pub image_url: Option<String>,
+    /// The picture to show: a path in the shop, or the URL of a picture from elsewhere. Absent without a picture.
+    pub picture_url: Option<String>,
     /// The maximum number of units of its product that one customer may hold and buy.
     pub product_limit: Option<u32>,
     /// What shipping each unit costs in place of the drop's rate. A destination that is dearer than the drop's cheapest

@@ -135,6 +135,9 @@ pub struct TitleMatch {
     /// `true` if its status is `sold_out`, but not all units are paid for, so that some may come back. Absent otherwise.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub all_in_carts: Option<bool>,
+    /// As in the drop. Absent without a picture.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub picture_url: Option<String>,
 }
 
 /// A product that was found.
@@ -162,6 +165,9 @@ pub struct FoundProduct {
     /// `pic_…`, the first is the main picture. Each is served at `/pictures/{id}/960`.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub pictures: Vec<String>,
+    /// The picture to show: a path in the shop, or the URL of a picture from elsewhere. Absent without a picture.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub picture_url: Option<String>,
 }
 
 /// The current or next drop of a product.

@@ -3,7 +3,7 @@
 mod cache;
 pub mod calendar;
 pub mod checks;
-mod cover;
+pub(super) mod cover;
 pub mod defaults;
 mod destinations;
 pub mod duplicate;

@@ -80,7 +80,11 @@ pub async fn find(
         first.expect("the index was queried at least once");
     let next_cursor = after.map(|bookmark| page_request.cursor_for(&read.cursor(bookmark)));
     let link = next_cursor.as_deref().map(|cursor| next_link(&uri, cursor));
-    let drops = if page_request.after.is_none() { titles.into_matches() } else { Vec::new() };
+    let drops = if page_request.after.is_none() {
+        read_state(&*state.backend, |view| titles.into_matches(view))?.value
+    } else {
+        Vec::new()
+    };
     let page = api::SearchPage::builder()
         .items(items)
         .has_more(next_cursor.is_some())

@@ -34,6 +34,18 @@ pub fn or_product_url(cover: Option<&CoverPicture>, shown: &Product) -> Option<S
     }
 }
 
+/// As [`or_product_url`], for a caller that has read nothing of the drop.
+pub fn picture_url(view: &dyn View, drop_id: DropId) -> Result<Option<String>, FatalError> {
+    let Some(drop) = drops::get(view, drop_id)? else { return Ok(None) };
+    let Some(product) = products::get(view, drop.product_id)? else { return Ok(None) };
+    if drops::is_taken_down(view, &drop)? {
+        return Ok(None);
+    }
+
+    let shown = item_details::stand_in(view, &drop, &product)?.unwrap_or(product);
+    Ok(or_product_url(load(view, &drop)?.as_ref(), &shown))
+}
+
 /// The picture of one of the drop's item terms. `None` if it has none, or is taken down.
 pub fn of_item(view: &dyn View, drop: &Drop, index: usize, width: u32) -> Result<Option<CoverPicture>, FatalError> {
     if drops::is_item_taken_down(view, drop, index)? {

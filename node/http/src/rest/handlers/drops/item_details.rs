@@ -18,6 +18,7 @@ use livedrop_proto::rest::moves::UnitsElsewhere;
 use quick_cache::sync::Cache;
 
 use super::items::load_products;
+use crate::rest::handlers::picture_urls;
 use livedrop_schema::format;
 
 /// Each takes up to about 300 KB.
@@ -53,7 +54,7 @@ impl Items {
             item.waitlisted = drop.is_waitlisted(index) || drop.kept_units(index) >= available.max(1);
             if item.taken_down && !is_for_manager {
                 item.name.clear();
-                (item.variant, item.picture_id, item.image_url) = (None, None, None);
+                (item.variant, item.picture_id, item.image_url, item.picture_url) = (None, None, None, None);
             }
         }
         details
@@ -71,6 +72,7 @@ pub fn shape(terms: &ItemTerms, product: Option<&Product>, is_down: bool) -> Ite
         let is_variant = terms.variant.is_some() || product.variants().iter().any(|known| known.name == variant);
         if is_variant { product.shared_image_url() } else { product.image_url.as_deref() }
     });
+    let link = own_url.or(product_url).filter(|_| picture.is_none());
     ItemDetails::builder()
         .sku(terms.sku.as_str())
         .product_id(terms.product_id.to_string())
@@ -78,7 +80,8 @@ pub fn shape(terms: &ItemTerms, product: Option<&Product>, is_down: bool) -> Ite
         .maybe_variant(terms.variant.clone())
         .price(format::money(terms.price))
         .maybe_picture_id(picture.map(|id| id.to_string()))
-        .maybe_image_url(own_url.or(product_url).filter(|_| picture.is_none()))
+        .maybe_image_url(link)
+        .maybe_picture_url(picture_urls::choose(picture, link, picture_urls::MAIN_WIDTH))
         .maybe_product_limit(terms.product_limit)
         .maybe_postage(terms.postage.map(|amount| format::money(Money { amount, ..terms.price })))
         .no_shipping(!terms.needs_shipping())

@@ -11,6 +11,7 @@ use super::params::{ParsedSearch, status_shape};
 use super::titles::TitleMatches;
 use crate::rest::AppState;
 use crate::rest::handlers::drops::item_shape;
+use crate::rest::handlers::picture_urls;
 use crate::rest::problem::Problem;
 use livedrop_consensus::backend::{Versioned, read_state};
 use livedrop_schema::format;
@@ -129,6 +130,7 @@ impl ProductDetails {
         });
         let ProductDetails { product, creator_name, .. } = self;
         let pictures = product.pictures().iter().map(ToString::to_string).collect();
+        let picture_url = picture_urls::of_product(&product);
         let highlights = highlighter.map(|highlighter| Highlights {
             name: highlighter.mark(&product.name),
             description: highlighter.excerpt(&product.description),
@@ -148,6 +150,7 @@ impl ProductDetails {
             drop,
             highlights: highlights.unwrap_or_default(),
             pictures,
+            picture_url,
         }
     }
 }

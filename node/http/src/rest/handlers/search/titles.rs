@@ -1,19 +1,20 @@
-//! The drops that a search finds by their titles. They are those of the page's products, so no further rows are read.
+//! The drops that a search finds by their titles. They are those of the page's products, so no other drops are examined.
 
 use std::collections::BTreeSet;
 
-use livedrop_domain::DropId;
+use livedrop_domain::{DropId, FatalError, View};
 use livedrop_proto::rest::search::TitleMatch;
 use livedrop_workers::search::{Highlighter, ProductDrops, Status};
 
 use super::params::status_shape;
+use crate::rest::handlers::drops::cover;
 
 const MATCHES_MAX: usize = 3;
 
 #[derive(Default)]
 pub struct TitleMatches {
     examined: BTreeSet<DropId>,
-    matches: Vec<TitleMatch>,
+    matches: Vec<(DropId, TitleMatch)>,
 }
 
 impl TitleMatches {
@@ -24,12 +25,18 @@ impl TitleMatches {
                 let found = TitleMatch::builder().id(drop.id.to_string()).title(title.to_owned());
                 let found = found.maybe_all_in_carts(in_carts.contains(&drop.id).then_some(true));
                 let status = status_shape(Status::of(drop));
-                self.matches.push(found.creator_name(creator_name.to_owned()).status(status).build());
+                self.matches.push((drop.id, found.creator_name(creator_name.to_owned()).status(status).build()));
             }
         }
     }
 
-    pub fn into_matches(self) -> Vec<TitleMatch> {
-        self.matches
+    /// The matches, with their pictures.
+    pub fn into_matches(self, view: &dyn View) -> Result<Vec<TitleMatch>, FatalError> {
+        let mut matches = Vec::with_capacity(self.matches.len());
+        for (drop_id, mut found) in self.matches {
+            found.picture_url = cover::picture_url(view, drop_id)?;
+            matches.push(found);
+        }
+        Ok(matches)
     }
 }
