@@ -459,7 +459,8 @@ def count_offers(node: Node) -> dict[str, float]:
         node.send([api("PUT", f"/v1/drops/{drop_id}/waitlist", waiter.token, {}) for waiter in waiters])
 
     def serve(drop_id: str) -> None:
-        node.call(api("POST", f"/v1/drops/{drop_id}/restock", creator.token, {"quantity": WAITERS}))
+        more = {"changes": [{"sku": "default", "stock": 1 + WAITERS}]}
+        node.call(api("POST", f"/v1/drops/{drop_id}/items", creator.token, more))
         deadline = time.monotonic() + TIMEOUT_SECONDS
         stats = api("GET", f"/v1/drops/{drop_id}/stats", creator.token)
         while node.call(stats).json()["waiting"] > 0 and time.monotonic() < deadline:

@@ -150,8 +150,9 @@ async fn sell(cluster: &mut Cluster, gateway: &Gateway, seed: &SeededRng) -> Res
     ensure!(drop["items"][0]["sold"] == 2 && drop["items"][0]["available"] == 1, "{drop}");
 
     // Each of these buyers leaves a unit held.
-    let restock = format!("{}/v1/drops/{drop_id}/restock", shop.urls[0]);
-    let restocked = shop.api.post_keyed(&restock, &shop.creator, "restock", json!({ "quantity": 1 })).await?;
+    let restock = format!("{}/v1/drops/{drop_id}/items", shop.urls[0]);
+    let more = json!({ "changes": [{ "sku": "default", "stock": 4 }] });
+    let restocked = shop.api.post_keyed(&restock, &shop.creator, "restock", more).await?;
     restocked.expect_status(200, "adding a unit")?;
     run_in_browser("a wallet's card that Stripe refuses is explained", "refused").await?;
     run_in_browser("a card field that cannot load says so", "blocked").await?;

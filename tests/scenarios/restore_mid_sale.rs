@@ -83,10 +83,15 @@ pub async fn run(cluster: &mut Cluster, gateway: &Gateway, mark: u64, stock: usi
     report.add_line(format!("{} orders were restored; the audit names the other {} charges", kept.len(), lost.len()));
 
     // The creator serves the buyers of the lost orders, and adds two units to show that the drop sells again.
-    for (action, quantity) in [("withdraw", Some(lost.len() - 1)), ("restock", Some(2)), ("resume", None)] {
-        let body = quantity.map_or(json!({}), |quantity| json!({ "quantity": quantity }));
-        let path = format!("/v1/drops/{drop_id}/{action}");
-        shop.post_until_decided(&path, &shop.creator, action, body).await?.expect_status(200, action)?;
+    let lowered = stock - (lost.len() - 1);
+    let with_stock = |stock: usize| json!({ "changes": [{ "sku": "default", "stock": stock }] });
+    for (key, route, body) in [
+        ("lower", "items", with_stock(lowered)),
+        ("raise", "items", with_stock(lowered + 2)),
+        ("resume", "resume", json!({})),
+    ] {
+        let path = format!("/v1/drops/{drop_id}/{route}");
+        shop.post_until_decided(&path, &shop.creator, key, body).await?.expect_status(200, key)?;
     }
     let again = buy(&shop, &drop_id, "again", BUYERS).await?.len();
     let charged = charged_orders(gateway);

@@ -17,6 +17,7 @@ use livedrop_harness::workload::delivery::address;
 use livedrop_harness::workload::payments::{OrderReport, SETTLE_TIMEOUT};
 use livedrop_harness::workload::shop::Shop;
 use serde_json::{Value, json};
+use tokio::sync::Mutex;
 
 use super::{Report, payments};
 
@@ -79,6 +80,8 @@ struct Listing {
     terms: &'static Terms,
     stock_added: AtomicU64,
     stock_withdrawn: AtomicU64,
+    /// A change names the new stock, so only one can be in progress.
+    changing_stock: Mutex<()>,
     limit: AtomicU64,
 }
 
@@ -192,7 +195,14 @@ impl Listing {
         let later = json!({ "ends_at": time(first_end + 86_400)? });
         shop.change_drop(&drop_id, &later).await?.expect_status(200, "extending a drop that sells")?;
         let (stock_added, stock_withdrawn) = (AtomicU64::new(0), AtomicU64::new(0));
-        Ok(Listing { drop_id, terms, stock_added, stock_withdrawn, limit: AtomicU64::new(FIRST_LIMIT) })
+        Ok(Listing {
+            drop_id,
+            terms,
+            stock_added,
+            stock_withdrawn,
+            changing_stock: Mutex::new(()),
+            limit: AtomicU64::new(FIRST_LIMIT),
+        })
     }
 
     /// Places an order. If a limit or the stock prevents it, the creator raises that at once.
@@ -234,13 +244,20 @@ impl Listing {
 
     /// Adds units, and takes a few back.
     async fn restock(&self, shop: &Shop, key: &str) -> Result<()> {
-        let path = |what: &str| format!("/v1/drops/{}/{what}", self.drop_id);
-        let more = json!({ "quantity": MORE_STOCK });
-        let answer = shop.post_until_decided(&path("restock"), &shop.creator, &format!("add-{key}"), more).await?;
+        let _changing = self.changing_stock.lock().await;
+        let path = format!("/v1/drops/{}/items", self.drop_id);
+        let change =
+            |from: u64, to: u64| json!({ "changes": [{ "sku": "default", "stock": to, "expected_stock": from }] });
+        let before =
+            FIRST_STOCK + self.stock_added.load(Ordering::Relaxed) - self.stock_withdrawn.load(Ordering::Relaxed);
+        let raised = before + MORE_STOCK;
+
+        let answer =
+            shop.post_until_decided(&path, &shop.creator, &format!("add-{key}"), change(before, raised)).await?;
         answer.expect_status(200, "adding stock")?;
         self.stock_added.fetch_add(MORE_STOCK, Ordering::Relaxed);
         let fewer = 1 + self.stock_added.load(Ordering::Relaxed) / MORE_STOCK % 7;
-        let (path, key, body) = (path("withdraw"), format!("withdraw-{key}"), json!({ "quantity": fewer }));
+        let (key, body) = (format!("withdraw-{key}"), change(raised, raised - fewer));
         let answer = shop.post_until_decided(&path, &shop.creator, &key, body).await?;
         if answer.code() != "sold_out" {
             answer.expect_status(200, "withdrawing stock")?;

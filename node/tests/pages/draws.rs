@@ -175,7 +175,7 @@ async fn everybody_sees_the_sales_record() {
     let shop = sample_shop().await;
     add_drop(&shop, "done", "Sundial", json!({"stock": 104, "per_customer_limit": 0})).await;
     for drop in ["drp_live", "drp_done"] {
-        shop.call("mira", &format!("POST /v1/drops/{drop}/withdraw"), json!({"quantity": 4})).await;
+        shop.change_stock("mira", drop, "default", -4).await;
     }
     shop.buy("fan", "ord_done", "drp_done", 100).await;
     change_status(&shop, "drp_done", "end").await;
@@ -206,7 +206,7 @@ async fn a_code_opens_early_access() {
     shop.call("ben", "PUT /v1/drops/drp_early/access", json!({"code": "LANTERN"})).await;
     for (status, caller, request, body) in [
         ("sold_out", "ben", "POST /v1/orders", json!({"drop_id": "drp_early", "quantity": 1})),
-        ("live", "mira", "POST /v1/drops/drp_early/restock", json!({"quantity": 9})),
+        ("live", "mira", "POST /v1/drops/drp_early/items", json!({"changes": [{"sku": "default", "stock": 10}]})),
         ("paused", "mira", "POST /v1/drops/drp_early/pause", Value::Null),
     ] {
         shop.call(caller, request, body).await;
@@ -242,7 +242,7 @@ async fn people_wait_for_a_size_that_is_sold_out_while_others_are_left() {
     assert_eq!(ada.submit_form(page, "/drops/drp_sizes/cart", &[("choose", "S")]).await.location(), page);
     assert_eq!(shop.count_requests("PUT /v1/drops/drp_sizes/waitlist"), 1);
     // One is offered to Ada, and one is for sale.
-    shop.call("mira", "POST /v1/drops/drp_sizes/restock", json!({"sku": "S", "quantity": 2})).await;
+    shop.change_stock("mira", "drp_sizes", "S", 2).await;
     shop.advance(1);
     let restocked = Browser::signed_in(&shop, "fan").await.get(page).await;
     assert!(restocked.text.contains(r#"data-item="0" data-state="free""#), "{}", restocked.text);

@@ -68,7 +68,7 @@ async fn available_pieces_come_first_and_sold_ones_stand_apart() {
     );
     assert!(!page.contains("name=\"filter\""));
 
-    shop.call("mira", "POST /v1/drops/drp_kiln/withdraw", json!({"sku": "2", "quantity": 1})).await;
+    shop.change_stock("mira", "drp_kiln", "2", -1).await;
     assert!(strangers_page(&shop).await.contains(">No longer available</h2>"), "a withdrawn piece was not sold");
 }
 

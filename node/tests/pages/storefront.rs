@@ -108,7 +108,7 @@ async fn a_drop_goes_to_the_archive_when_its_last_unit_is_paid() {
     assert_eq!(cards(&visitor.get("/@mira").await.text), ["live", "low", "paused", "soon", "gone", "over"]);
     shop.pay("ada", "ord_last").await;
     assert_eq!(cards(&visitor.get("/@mira").await.text), ["live", "paused", "soon", "low", "gone", "over"]);
-    shop.call("mira", "POST /v1/drops/drp_low/restock", json!({"quantity": 1})).await;
+    shop.change_stock("mira", "drp_low", "default", 1).await;
     assert_eq!(cards(&visitor.get("/creators/usr_mira/archive").await.text), ["gone", "over"]);
 }
 

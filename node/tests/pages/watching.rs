@@ -189,7 +189,7 @@ async fn a_creator_is_told_once_of_the_first_sale_and_of_selling_out() {
     shop.buy("ada", "ord_2", "drp_two", 1).await;
     shop.expect_mail(&["Sold out: Vase", "You sold all 2 units."]).await;
 
-    shop.call("mira", "POST /v1/drops/drp_two/restock", json!({"quantity": 1})).await;
+    shop.change_stock("mira", "drp_two", "default", 1).await;
     shop.buy("ada", "ord_3", "drp_two", 1).await;
     // Events are handled in order, so this one comes after any further alert about the other drops.
     shop.buy("ada", "ord_4", "drp_live", 1).await;

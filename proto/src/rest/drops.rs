@@ -50,32 +50,6 @@ pub struct NewItem {
     pub stock: u64,
 }
 
-/// `POST /v1/drops/{id}/restock`.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-pub struct Restock {
-    /// May be left out when the drop has one variant.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(min_length = 1, max_length = 64)]
-    pub sku: Option<String>,
-    /// Units added, 1 to 1,000,000,000.
-    #[schema(minimum = 1, maximum = 1_000_000_000)]
-    pub quantity: u64,
-}
-
-/// `POST /v1/drops/{id}/withdraw`: takes units off sale.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-pub struct Withdraw {
-    /// May be left out when the drop has one variant.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(min_length = 1, max_length = 64)]
-    pub sku: Option<String>,
-    /// At most the units that are available.
-    #[schema(minimum = 1, maximum = 1_000_000_000)]
-    pub quantity: u64,
-}
-
 /// `POST /v1/drops/{id}/delay`: postpones the ship-by date. The buyers of unshipped orders are notified.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]

@@ -74,7 +74,7 @@ test("from the countdown to the limit", async ({ newVisitor, nora, ada, ben }) =
   await page.route("**/live?*", (route) => route.abort());
   await page.goto(`/drops/${drop.id}?sku=S`);
   await placeOrder(ben, drop.id, { sku: "S", quantity: 2, payment_method: undefined });
-  await nora("POST", `/v1/drops/${drop.id}/withdraw`, { sku: "S", quantity: 1 });
+  await nora("POST", `/v1/drops/${drop.id}/items`, { changes: [{ sku: "S", stock: 2 }] });
   await size(page, "S").click();
   await expectFirstScreen(page, "size-gone", page.locator("#late"));
   await expect(sizeButton(page, "Waitlist", "S")).toBeVisible();

@@ -86,7 +86,7 @@ test("an embed names the shipping date, and offers the waitlist for a sold-out v
   await page.goto(site.origin);
   await expect(page.getByText("Ships by March 14, 2037")).toBeVisible();
   await page.getByLabel("Option").selectOption("Red");
-  await nora("POST", `/v1/drops/${drop.id}/withdraw`, { sku: "Red", quantity: 1 });
+  await nora("POST", `/v1/drops/${drop.id}/items`, { changes: [{ sku: "Red", stock: 0 }] });
   await expect(page.getByRole("button", { name: "Sold out: join the waitlist" })).toBeVisible();
   await page.getByLabel("Option").selectOption("S");
   await expect(page.getByRole("option", { name: "Red (sold out)" })).toBeDisabled();
@@ -103,7 +103,7 @@ test("eight embeds on a page appear and stay current with one stream", async ({ 
   page.on("request", (request) => request.url().endsWith("/events") && streams.push(request.url()));
   await page.goto(site.origin);
   await expect(page.getByText("12 left")).toHaveCount(8);
-  for (const { id } of drops) await nora("POST", `/v1/drops/${id}/withdraw`, { sku: "S", quantity: 1 });
+  for (const { id } of drops) await nora("POST", `/v1/drops/${id}/items`, { changes: [{ sku: "S", stock: 5 }] });
   await expect(page.getByText("11 left")).toHaveCount(8, { timeout: 20_000 });
   expect(streams).toHaveLength(1);
 });

@@ -50,8 +50,6 @@ struct Inner {
     /// The log index of the rejection.
     index: Option<u64>,
     headers: Vec<(HeaderName, HeaderValue)>,
-    /// Whether the state machine rejected a field without naming it.
-    is_bad_field: bool,
     /// Whether the detail sends its reader to the shop's operator.
     refers_to_operator: bool,
 }
@@ -69,7 +67,6 @@ impl Problem {
             retry_after: matches!(code.status, 429 | 503).then_some(1),
             index: None,
             headers: Vec::new(),
-            is_bad_field: false,
             refers_to_operator: false,
         }))
     }
@@ -131,15 +128,6 @@ impl Problem {
             503 => Problem::new(&error_codes::OUTCOME_UNKNOWN, text("detail-unfinished")),
             _ => self,
         }
-    }
-
-    /// Names the cause if the state machine rejected a field without naming it. Other problems stay as they are.
-    pub fn explain_bad_field(mut self, pointer: &str, detail: Text) -> Self {
-        if self.0.is_bad_field {
-            self.0.errors = vec![InvalidField { pointer: pointer.into(), detail }];
-            self.0.detail = describe_fields(&self.0.errors);
-        }
-        self
     }
 
     /// For a rejection that is about another field in this request than in most.
@@ -492,9 +480,7 @@ pub fn day(at: Timestamp) -> Value {
 }
 
 fn bad_field() -> Problem {
-    let mut problem = out_of_range();
-    problem.0.is_bad_field = true;
-    problem
+    out_of_range()
 }
 
 fn product(rejection: products::Rejection) -> Problem {
@@ -951,8 +937,6 @@ mod tests {
 
         let renamed = Problem::fields(vec![invalid("/amount")]).with_field_renamed("/amount", "/shipping_amount");
         assert_eq!(detail(renamed), "Invalid field `shipping_amount`: must be unique.");
-        let explained = bad_field().explain_bad_field("/quantity", text("field-is-out-of-range"));
-        assert_eq!(detail(explained), "Invalid field `quantity`: is out of range.");
     }
 
     #[test]

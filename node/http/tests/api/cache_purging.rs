@@ -45,7 +45,6 @@ async fn every_change_purges_every_cached_response_it_affects() {
         format!("/v1/creators/{}", product.text_at("creator_id")),
     ];
     let steer = |verb: &str| node.post(&format!("/v1/drops/{drop}/{verb}"), json!({})).token(&creator);
-    let restock = || node.post(&format!("/v1/drops/{drop}/restock"), json!({"sku": "default", "quantity": 3}));
     let mut changed = 0;
     for step in 0..10 {
         let mut before = Vec::new();
@@ -59,7 +58,7 @@ async fn every_change_purges_every_cached_response_it_affects() {
             1 => name("Print").header("if-match", &etag).send().await.expect(200),
             2 => opened(&node, &paths[1]).await,
             3 => node.buy(&creator, &drop, 2, "all-of-them").send().await.expect(201),
-            4 => restock().token(&creator).send().await.expect(200),
+            4 => node.set_stock(&creator, &drop, "default", 5).send().await.expect(200),
             5 => steer("pause").send().await.expect(200),
             6 => steer("resume").send().await.expect(200),
             7 => steer("end").send().await.expect(200),

@@ -94,11 +94,10 @@ async fn a_restored_drop_resumes_only_without_the_units_of_lost_orders() {
     resume(&refunded, &creator).await.expect(200);
     resume(&sold, OPERATOR_TOKEN).await.expect_problem(409, "lost_sales");
 
-    let withdraw = format!("/v1/drops/{sold}/withdraw");
-    for quantity in [2, 1] {
+    for stock in [3, 2] {
         let problem = resume(&sold, &creator).await.expect_problem(409, "lost_sales");
         assert!(problem["detail"].as_str().unwrap().contains(items), "{problem}");
-        node.post(&withdraw, json!({"quantity": quantity})).token(&creator).send().await.expect(200);
+        node.set_stock(&creator, &sold, "default", stock).send().await.expect(200);
     }
     resume(&sold, &creator).await.expect(200);
 }

@@ -233,7 +233,6 @@ async fn a_node_that_lags_reports_no_error_for_a_change_that_was_made() {
     let ada = node.account("ada", "creator").await;
     let drop = node.drop(&ada, terms(5)).await;
     node.backend.freeze_reads_for_good();
-    let restock = node.post(&format!("/v1/drops/{drop}/restock"), json!({"sku": "default", "quantity": 1}));
-    let changed = restock.token(&ada).send().await.expect(200).json();
-    assert_eq!(changed["items"][0]["stock"], json!(6));
+    let pause = node.post(&format!("/v1/drops/{drop}/pause"), json!({}));
+    assert_eq!(pause.token(&ada).send().await.expect(200).text_at("status"), "paused");
 }

@@ -158,8 +158,7 @@ async fn a_drop_changes_status_as_requested() {
     assert_eq!(steer("resume").await.expect(200).text_at("status"), "live");
     node.buy(&creator, &drop, 1, "key").send().await.expect(201);
     assert_eq!(status().await, "sold_out");
-    let restocked =
-        node.post(&format!("{path}/restock"), json!({"quantity": 2})).token(&creator).send().await.expect(200);
+    let restocked = node.set_stock(&creator, &drop, "default", 3).send().await.expect(200);
     assert_eq!(
         restocked.json()["items"][0],
         json!({"sku": "default", "stock": 3, "available": 2, "held": 1, "sold": 0})
@@ -169,20 +168,6 @@ async fn a_drop_changes_status_as_requested() {
     let other = node.drop(&creator, json!({"stock": 1})).await;
     let cancelled = node.post(&format!("/v1/drops/{other}/cancel"), json!({})).token(&creator).send().await.expect(200);
     assert_eq!(cancelled.text_at("status"), "cancelled");
-}
-
-#[tokio::test]
-async fn a_restock_names_a_variant_when_there_are_several() {
-    let node = Node::new();
-    let creator = node.account("ada", "creator").await;
-    let items = json!([{"sku": "S", "stock": 1}, {"sku": "M", "stock": 1}]);
-    let path = format!("/v1/drops/{}/restock", node.drop(&creator, json!({"items": items})).await);
-    let restock = |body: Value| node.post(&path, body).token(&creator);
-    restock(json!({"quantity": 1})).send().await.expect_invalid_fields(&["/sku"]);
-    restock(json!({"quantity": 1, "sku": "XL"})).send().await.expect_invalid_fields(&["/sku"]);
-    restock(json!({"quantity": 0, "sku": "M"})).send().await.expect_invalid_fields(&["/quantity"]);
-    let restocked = restock(json!({"quantity": 4, "sku": "M"})).send().await.expect(200);
-    assert_eq!(restocked.json()["items"][1]["available"], json!(5));
 }
 
 #[tokio::test]
@@ -225,12 +210,8 @@ async fn the_rules_of_a_drop_change_while_it_sells() {
     );
     assert_eq!(edit(json!({"seller": "Ada Ltd"})).send().await.expect(200).json()["seller"], "Ada Ltd");
     edit(json!({"verified_email": true})).send().await.expect_problem(409, "wrong_status");
-    let withdraw =
-        |quantity: u64| node.post(&format!("{path}/withdraw"), json!({"quantity": quantity})).token(&creator);
-    let left = withdraw(3).send().await.expect(200).json();
+    let left = node.set_stock(&creator, &drop, "default", 2).send().await.expect(200).json();
     assert_eq!(left["items"][0], json!({"sku": "default", "stock": 2, "available": 2, "held": 0, "sold": 0}));
-    withdraw(3).send().await.expect_problem(409, "sold_out");
-    withdraw(0).send().await.expect_invalid_fields(&["/quantity"]);
     let delay = node.post(&format!("{path}/delay"), json!({"ships_by": "2027-03-14", "reason": "Later."}));
     delay.token(&creator).send().await.expect_problem(409, "wrong_status");
 }
@@ -405,22 +386,6 @@ async fn the_unrouted_drop_response_equals_the_routed_one() {
             node.get(&format!("/v1/drops/{id}{wrong}")).send().await.expect_problem(400, "bad_request");
         }
     }
-}
-
-#[tokio::test]
-async fn a_restock_past_the_limit_names_the_quantity_and_the_limit() {
-    let node = Node::new();
-    let creator = node.account("ada", "creator").await;
-    let drop = node.drop(&creator, json!({"stock": 999_999_999})).await;
-    let restock = |key: &str, quantity: u64| {
-        let call = node.post(&format!("/v1/drops/{drop}/restock"), json!({"quantity": quantity}));
-        call.token(&creator).header("idempotency-key", key).send()
-    };
-    let refused = restock("a", 2).await.expect_problem(422, "invalid_request");
-    let error = &refused["errors"][0];
-    assert_eq!(error["pointer"], "/quantity");
-    assert!(error["detail"].as_str().is_some_and(|detail| detail.contains("at most 1000000000 units")), "{error}");
-    restock("b", 1).await.expect(200);
 }
 
 #[tokio::test]

@@ -198,8 +198,7 @@ async fn the_creator_sees_who_wants_each_item_and_adds_stock() {
         json!([stats["waiting"], stats["waiting_per_item"]])
     };
     assert_eq!(waiting().await, json!([2, [1, 2, 0]]));
-    let restock = shop.node.post(&format!("/v1/drops/{drop}/restock"), json!({"sku": "cup", "quantity": 1}));
-    restock.token(&shop.creator).send().await.expect(200);
+    shop.node.set_stock(&shop.creator, &drop, "cup", 2).send().await.expect(200);
     shop.open_drops();
     assert_eq!(waiting().await, json!([0, [0, 0, 0]]));
     for token in [&bo, &cleo] {

@@ -27,7 +27,8 @@ async fn retried_creator_writes_are_applied_once() {
     let product = post_twice(&node, &ada, "/v1/products", json!({"name": "Poster", "price": price})).await;
     let body = json!({"product_id": product.json()["id"], "stock": 5});
     let drop = post_twice(&node, &ada, "/v1/drops", body).await.text_at("id");
-    let more = post_twice(&node, &ada, &format!("/v1/drops/{drop}/restock"), json!({"quantity": 10})).await;
+    let changes = json!({"changes": [{"sku": "default", "stock": 15}]});
+    let more = post_twice(&node, &ada, &format!("/v1/drops/{drop}/items"), changes).await;
     assert_eq!(more.json()["items"][0]["stock"], json!(15));
     for verb in ["pause", "resume", "end"] {
         post_twice(&node, &ada, &format!("/v1/drops/{drop}/{verb}"), json!({})).await;

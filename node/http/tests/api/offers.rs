@@ -112,8 +112,7 @@ async fn a_timed_edition_has_an_end_and_no_quantities() {
     let edited = edit(&node, &ada, &drop, json!({"skus": ["A4", "A3"]})).await.expect(200).json();
     let edited: livedrop_proto::rest::models::Drop = serde_json::from_value(edited).expect("it is a drop");
     assert_eq!(edited.items.iter().map(|item| item.available).collect::<Vec<_>>(), [1_000_000_000; 2]);
-    let restock = node.post(&format!("/v1/drops/{drop}/restock"), json!({"sku": "A4", "quantity": 1}));
-    restock.token(&ada).send().await.expect_problem(409, "wrong_status");
+    node.set_stock(&ada, &drop, "A4", 1).send().await.expect_invalid_fields(&["/changes/0/stock"]);
 
     duplicate(&node, &ada, &drop, json!({})).await.expect_invalid_fields(&["/ends_at"]);
     let copy = duplicate(&node, &ada, &drop, json!({"ends_at": END})).await.expect(201).json();

@@ -91,8 +91,7 @@ async fn a_bad_list_names_its_fault_and_leaves_the_entry_as_it_was() {
     }
     assert_eq!(shop.read_drop(&drop, "/entry", &shop.buyer).await.json(), entered);
 
-    let withdraw = shop.node.post(&format!("/v1/drops/{drop}/withdraw"), json!({"sku": "mug", "quantity": 1}));
-    withdraw.token(&shop.creator).send().await.expect(200);
+    shop.node.set_stock(&shop.creator, &drop, "mug", 0).send().await.expect(200);
     let entry = shop.read_drop(&drop, "/entry", &shop.buyer).await.json();
     assert_eq!(
         entry["picks"],

@@ -134,8 +134,8 @@ async fn an_account_that_has_used_up_its_changes_can_still_buy_unfollow_and_sign
     // A seller is exempt once it has the full quota.
     use_up(&node, &creator, Policy::Changes).await;
     rename(&creator).send().await.expect_problem(429, "rate_limited");
-    let restock = node.post(&format!("/v1/drops/{drop}/restock"), json!({"sku": "default", "quantity": 1}));
-    restock.token(&creator).header("idempotency-key", "more").send().await.expect_problem(429, "rate_limited");
+    let restock = node.set_stock(&creator, &drop, "default", 1_000);
+    restock.header("idempotency-key", "more").send().await.expect_problem(429, "rate_limited");
     node.post(&format!("/v1/drops/{drop}/end"), json!({})).token(&creator).send().await.expect(200);
     let account_id = node.get("/v1/me").token(&creator).send().await.text_at("id").parse().unwrap();
     node.backend.execute(livedrop_domain::people::accounts::VerifyEmail { account_id });

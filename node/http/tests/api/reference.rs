@@ -41,7 +41,7 @@ async fn page_of_the_api_is_up_to_date() {
         page.section(2, text(&tag["name"]), text(&tag["description"]));
         let mut tagged: Vec<_> =
             operations(&document).filter(|(_, operation)| last_tag(operation) == &tag["name"]).collect();
-        tagged.sort_by_key(|(route, operation)| (operation["deprecated"] == true, storefront_step(route)));
+        tagged.sort_by_key(|(route, _)| storefront_step(route));
         let rows = tagged.into_iter().map(|(route, operation)| {
             let about = format!("{} {}", text(&operation["summary"]), text(&operation["description"]));
             let callers = callers(&route, operation).to_owned();

@@ -133,8 +133,7 @@ async fn a_large_room_with_a_full_source_and_lapsing_holds_is_verified() {
     room.pass(START_MS);
     let after_opening = room.file().await;
     room.pass(MINUTE_MS);
-    let restock = room.node.post(&room.path("/restock"), json!({"sku": "M", "quantity": 7}));
-    restock.token(&room.creator).send().await.expect(200);
+    room.node.set_stock(&room.creator, &room.drop, "M", 107).send().await.expect(200);
     room.pass(MINUTE_MS);
     let ledger = room.end().await;
     let file = room.file().await;

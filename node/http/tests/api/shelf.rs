@@ -85,7 +85,7 @@ async fn a_drop_borrows_units_from_the_shelf_and_returns_what_it_does_not_sell()
     assert_eq!(potter.places().await, json!({"on_shelf": 5, "available": 7}));
 
     potter.post_to_drop("end", json!({})).await.expect(200);
-    potter.post_to_drop("withdraw", json!({"quantity": 1})).await.expect(200);
+    potter.change(json!({"kind": "sold_elsewhere"})).await.expect(200);
     assert_eq!(potter.places().await, json!({"on_shelf": 11, "gone": 1}));
 }
 

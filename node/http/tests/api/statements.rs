@@ -110,12 +110,9 @@ async fn the_ledger_of_a_drop_says_where_each_unit_went() {
     let (ada, bo) = (node.account("ada", "creator").await, node.account("bo", "buyer").await);
     let items = json!([{"sku": "\"lines\":[", "stock": 5}, {"sku": "L", "stock": 1}]);
     let drop = node.drop(&ada, json!({"items": items})).await;
-    let change = async |what: &str, quantity: u64| {
-        let body = json!({"sku": "L", "quantity": quantity});
-        node.post(&format!("/v1/drops/{drop}/{what}"), body).token(&ada).send().await.expect(200);
-    };
-    change("restock", 3).await;
-    change("withdraw", 2).await;
+    for stock in [4, 2] {
+        node.set_stock(&ada, &drop, "L", stock).send().await.expect(200);
+    }
     let purchase = json!({"drop_id": drop, "sku": "L", "quantity": 2});
     let buy = node.post("/v1/orders", purchase).token(&bo).header("idempotency-key", "key");
     let order = buy.send().await.expect(201).text_at("id");

@@ -133,7 +133,6 @@ async fn the_storefront_comes_first_and_is_open_to_sites() {
         let names_sites = operation["description"].as_str().is_some_and(|text| text.contains("creator's site"));
         assert!(names_sites || operation["security"] == json!([]), "{}", definition.name);
     }
-    assert_eq!(document["paths"]["/v1/drops/{id}/restock"]["post"]["deprecated"], json!(true));
     assert_eq!(document["components"]["schemas"]["Order"]["properties"]["sku"]["deprecated"], json!(true));
     let paths = document["paths"].as_object().expect("there are paths");
     for (path, item) in paths.iter().filter(|(path, _)| path.starts_with("/v1/admin/")) {

@@ -36,7 +36,7 @@ async fn random_event(node: &Node, random: &mut Random, drop: &str, creator: &st
     let verb = ["pause", "resume", "restock", "buy"][random.below(4)];
     let call = match verb {
         "buy" => node.buy(buyer, drop, 1, &format!("key-{}", random.below(usize::MAX))),
-        "restock" => node.post(&format!("/v1/drops/{drop}/restock"), json!({"quantity": 1})).token(creator),
+        "restock" => node.set_stock(creator, drop, "default", 21 + random.below(20) as u64),
         verb => node.post(&format!("/v1/drops/{drop}/{verb}"), json!({})).token(creator),
     };
     // Some are rejected, such as pausing a paused drop, and cause no event.

@@ -218,7 +218,9 @@ impl Workshop {
             // She loses nothing by planning with fewer of the units that are still elsewhere.
             Manage::SaveTable { counted: sku, .. } | Manage::SetAside { sku }
                 if after.drops[&drop.label].awaited(sku) < drop.awaited(sku) => {}
-            Manage::SaveTable { counted, .. } if drop.status == DropStatus::Upcoming => {
+            Manage::SaveTable { counted, .. } | Manage::SetAside { sku: counted }
+                if drop.status == DropStatus::Upcoming =>
+            {
                 // A planned unit is not made after all, unless it came from the shelf.
                 let good = good(counted);
                 if !self.supplied.contains(&drop.family) || units_to_make(before, after, &good) < 0 {

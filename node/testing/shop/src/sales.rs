@@ -35,6 +35,17 @@ impl Shop {
         self.create(creator, "POST /v1/drops", name, without_defaults(drop)).await;
     }
 
+    /// Raises or lowers the stock of an item.
+    pub async fn change_stock(&self, creator: &str, drop: &str, sku: &str, units: i64) {
+        let shown = self.get(creator, &format!("/v1/drops/{drop}")).await;
+        let items = shown["items"].as_array().expect("a drop has items");
+        let item = items.iter().find(|item| item["sku"] == sku).expect("the drop has the item");
+        let stock = item["stock"].as_i64().expect("an item has a stock") + units;
+
+        let body = json!({"changes": [{"sku": sku, "stock": stock}]});
+        self.call(creator, &format!("POST /v1/drops/{drop}/items"), body).await;
+    }
+
     async fn create(&self, creator: &str, request: &str, name: &str, body: Value) {
         // Lists are ordered by ids, which are random within a millisecond.
         self.advance(1);

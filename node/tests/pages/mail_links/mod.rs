@@ -325,7 +325,7 @@ async fn offers_lead_to_the_checkout() {
         add_drop(&shop, "drp_lamp", json!({})).await;
         shop.buy("ben", "ord_ben", "drp_lamp", 1).await;
         shop.call("kim", "PUT /v1/drops/drp_lamp/waitlist", json!({})).await;
-        shop.call("mira", "POST /v1/drops/drp_lamp/restock", json!({"quantity": 1})).await;
+        shop.change_stock("mira", "drp_lamp", "default", 1).await;
         reader.expect(WaitlistOffer, "kim", "It's yours.").await;
 
         add_buyer(&shop, buyer, "lou").await;

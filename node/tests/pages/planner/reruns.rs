@@ -112,7 +112,7 @@ async fn a_returned_piece_whose_quantity_was_raised_is_still_one_piece() {
     shop.buy("ada", "ord_coat", "drp_coat", 1).await;
     shop.call("mira", "POST /v1/orders/ord_coat/refunds", json!({"restock": false})).await;
     shop.finish_payments().await;
-    shop.call("mira", "POST /v1/drops/drp_coat/restock", json!({"sku": "default", "quantity": 1})).await;
+    shop.change_stock("mira", "drp_coat", "default", 1).await;
 
     change_status(&shop, "drp_coat", "end").await;
     let mut mira = Browser::signed_in(&shop, "mira").await;

@@ -217,27 +217,6 @@ operations! {
         200: "The statistics.",
     }
 
-    /// Add units of a variant.
-    RestockDrop(id: "`drp_…`") {
-        POST "/v1/drops/{id}/restock",
-        tag: "drops",
-        operation_id: "restock",
-        body: drops::Restock,
-        response: models::Drop,
-        200: "The changed drop.",
-    }
-
-    /// Take available units of a variant off sale.
-    ///
-    /// They count as `gone`, and do not reach the shelf. This also works for what is left of a drop that is over.
-    WithdrawUnits(id: "`drp_…`") {
-        POST "/v1/drops/{id}/withdraw",
-        tag: "drops",
-        body: drops::Withdraw,
-        response: models::Drop,
-        200: "The changed drop.",
-    }
-
     /// Postpone the ship-by date.
     ///
     /// The buyers of undelivered orders are notified, with the reason. They can reply to the email address in the seller

@@ -11,8 +11,9 @@ use livedrop_proto::rest::accounts::{CreateAccount, PublicRole, SignIn};
 use livedrop_proto::rest::admin::{ImportAccounts, ImportedAccount, ImportedFrom};
 use livedrop_proto::rest::api_keys::Sites;
 use livedrop_proto::rest::connect::{ConnectedStatus, PaymentRoute, SandboxReview, StartOnboarding};
-use livedrop_proto::rest::drops::{DropStage, ListDrops, ReadDrop, Restock};
+use livedrop_proto::rest::drops::{DropStage, ListDrops, ReadDrop};
 use livedrop_proto::rest::entries::{NewEntry, NewPick};
+use livedrop_proto::rest::items::{ItemChange, NewDropItems};
 use livedrop_proto::rest::lines::LineQuantity;
 use livedrop_proto::rest::list::LIMIT_MAX;
 use livedrop_proto::rest::look::{ChangeLook, Look};
@@ -323,9 +324,13 @@ impl Api {
         Ok(self.send("list live drops", self.call(op::ListDrops::new().with_query(query))).await?.items)
     }
 
-    pub async fn restock(&self, creator: &SignedIn, id: &str, quantity: u64) -> anyhow::Result<()> {
-        let call = self.call(op::RestockDrop::new(id, Restock { sku: None, quantity }));
-        self.send("restock", call.with_token(&creator.token)).await.map(drop)
+    /// Adds units of a drop's first item.
+    pub async fn restock(&self, creator: &SignedIn, drop: &Drop, units: u64) -> anyhow::Result<()> {
+        let item = drop.items.first().context("a drop has no items")?;
+        let change = ItemChange::builder().sku(&item.sku).stock(item.stock + units).build();
+        let call = self.call(op::AddDropItems::new(&drop.id, NewDropItems::new(Vec::new()).with_changes(vec![change])));
+        self.send("restock", call.with_token(&creator.token)).await?;
+        Ok(())
     }
 
     pub async fn follow(&self, reader: &SignedIn, creator: &SignedIn) -> anyhow::Result<()> {

@@ -89,7 +89,7 @@ impl SimulatedBuyers {
 
         let left: u64 = drop.items.iter().map(|item| item.available).sum();
         if left <= RESTOCK_BELOW {
-            node.restock(&self.creators[0], &drop.id, RESTOCK_UNITS).await?;
+            node.restock(&self.creators[0], drop, RESTOCK_UNITS).await?;
         }
 
         let key = format!("crowd-{:016x}", self.random_below(u64::MAX));

@@ -1,4 +1,4 @@
-//! Guides a reader through the operations: those of a storefront come first, and superseded ones are marked.
+//! Guides a reader through the operations: those of a storefront come first, and superseded fields are marked.
 
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::operations::signature::{Described, Signature};
@@ -20,17 +20,6 @@ pub const STOREFRONT: [&Signature; 12] = [
     op::SetOrderLine::SIGNATURE,
     op::ReadOrder::SIGNATURE,
     op::CancelOrder::SIGNATURE,
-];
-
-struct Superseded {
-    operation: &'static Signature,
-    successor: &'static Signature,
-}
-
-/// These keep working, like all released operations.
-const SUPERSEDED: &[Superseded] = &[
-    Superseded { operation: op::RestockDrop::SIGNATURE, successor: op::AddDropItems::SIGNATURE },
-    Superseded { operation: op::WithdrawUnits::SIGNATURE, successor: op::AddDropItems::SIGNATURE },
 ];
 
 /// Fields that `ships_to`, `lines` and `picks` supersede, by schema and field.
@@ -57,10 +46,4 @@ pub(super) fn tags(signature: &Signature) -> Vec<&'static str> {
         tags.push(STOREFRONT_TAG);
     }
     tags
-}
-
-/// The operation that new code should use instead, if there is one.
-pub(super) fn successor(signature: &Signature) -> Option<&'static Signature> {
-    let entry = SUPERSEDED.iter().find(|entry| entry.operation.definition == signature.definition)?;
-    Some(entry.successor)
 }

@@ -10,9 +10,7 @@ use utoipa::openapi::path::{Operation, OperationBuilder, Parameter, ParameterBui
 use utoipa::openapi::request_body::{RequestBody, RequestBodyBuilder};
 use utoipa::openapi::schema::ArrayItems;
 use utoipa::openapi::security::SecurityRequirement;
-use utoipa::openapi::{
-    Content as Media, Deprecated, Ref, RefOr, Required, Response, ResponseBuilder, Responses, Schema,
-};
+use utoipa::openapi::{Content as Media, Ref, RefOr, Required, Response, ResponseBuilder, Responses, Schema};
 
 use super::{Header, groups};
 use crate::rest::downloads;
@@ -41,7 +39,6 @@ pub fn describe(signature: &Signature, docs: &RouteDocs, schemas: &mut Schemas) 
     let token = docs.needs_token.then(|| SecurityRequirement::new("bearer", Vec::<String>::new()));
     OperationBuilder::new()
         .tags(Some(groups::tags(signature)))
-        .deprecated(groups::successor(signature).map(|_| Deprecated::True))
         .summary(paragraphs.next())
         .description(paragraphs.next())
         .operation_id(Some(id))
@@ -53,14 +50,10 @@ pub fn describe(signature: &Signature, docs: &RouteDocs, schemas: &mut Schemas) 
         .build()
 }
 
-/// The doc comment, what supersedes the operation, and what an API key needs.
+/// The doc comment, and what an API key needs.
 fn text(signature: &Signature, docs: &RouteDocs) -> String {
     let lines = signature.doc_comment.lines().map(|line| line.strip_prefix(' ').unwrap_or(line));
     let mut text = lines.collect::<Vec<_>>().join("\n");
-    if let Some(Signature { definition, .. }) = groups::successor(signature) {
-        text +=
-            &format!("\n\nDeprecated: use `{} {}`. This operation keeps working.", definition.method, definition.path);
-    }
     // As a second content type of the response, it would change what generated clients ask for and return.
     if matches!(signature.response_content, Content::Raw(downloads::CSV)) {
         text += &format!("\n\nWith `Accept: {}`, the response is a workbook.", rest::WORKBOOK_MEDIA_TYPE);

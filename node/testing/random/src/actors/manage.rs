@@ -59,14 +59,9 @@ impl Actor<'_> {
                 self.edit(drop, json!({"pickup": terms}), "puts each pickup time off by half an hour in")
             }
             Manage::Restock { sku, units } => {
-                drop.item(sku)?;
-                let body = json!({"sku": sku, "quantity": units});
-                self.post(drop, "restock", body, &format!("adds {units} {sku} to"))
+                self.change_stock(drop, sku, i64::from(*units), &format!("adds {units} {sku} to"))?
             }
-            Manage::SetAside { sku } => {
-                drop.item(sku)?;
-                self.post(drop, "withdraw", json!({"sku": sku, "quantity": 1}), &format!("sets 1 {sku} aside in"))
-            }
+            Manage::SetAside { sku } => self.change_stock(drop, sku, -1, &format!("sets 1 {sku} aside in"))?,
             Manage::AddItem { sku } => self.add_item(drop, sku)?,
             Manage::Reprice { sku } => self.reprice(drop, sku)?,
             Manage::SaveTable { repriced, counted, units } => self.save_table(drop, repriced, counted, *units)?,
@@ -273,6 +268,14 @@ impl Actor<'_> {
         }
         let does = format!("saves {cents} for the {repriced} and {units:+} {counted} in");
         Some(self.post(drop, "items", json!({"changes": changes}), &does))
+    }
+
+    fn change_stock(&self, drop: &DropView, sku: &str, units: i64, does: &str) -> Option<Act> {
+        if drop.is_timed_edition() {
+            return None;
+        }
+        let stock = drop.item(sku)?.stock.checked_add_signed(units)?;
+        Some(self.post(drop, "items", json!({"changes": [{"sku": sku, "stock": stock}]}), does))
     }
 
     fn post(&self, drop: &DropView, route: &str, body: Value, does: &str) -> Act {

@@ -1,13 +1,12 @@
-//! Changes to a running drop: restock, withdraw, pause, resume, end, cancel and delay.
+//! Changes to a running drop: pause, resume, end, cancel and delay.
 
 use axum::extract::{Path, State};
 use http::header;
-use livedrop_domain::selling::drops::{self, ChangeStatus, Drop, STOCK_MAX, Stock, TERMS_TEXT_MAX};
-use livedrop_domain::{AccountId, DropId, TypedCommand};
+use livedrop_domain::selling::drops::{self, ChangeStatus, Drop, Stock, TERMS_TEXT_MAX};
+use livedrop_domain::{AccountId, TypedCommand};
 use livedrop_proto::input::trim_invisible;
 use livedrop_proto::rest::drops as api;
 use livedrop_proto::rest::models;
-use livedrop_texts::text;
 
 use super::plan::check_ships_by;
 use super::terms::checked_day;
@@ -17,43 +16,10 @@ use crate::rest::body::Json;
 use crate::rest::context::Context;
 use crate::rest::middleware::idempotency::OptionalIdempotencyKey;
 use crate::rest::middleware::identity::{Manager, Seller};
-use crate::rest::problem::{Problem, from_to};
+use crate::rest::problem::Problem;
 use crate::rest::response::{ApiResponse, CommitInfo};
 use crate::rest::validation::Validator;
 use livedrop_consensus::backend::read_state;
-
-/// Add units of a variant.
-pub async fn restock(
-    State(state): State<AppState>,
-    Seller(creator_id): Seller,
-    Path(id): Path<String>,
-    idempotency: OptionalIdempotencyKey,
-    context: Context,
-    Json(body): Json<api::Restock>,
-) -> Result<ApiResponse<models::Drop>, Problem> {
-    let (drop_id, quantity) = (parse_id(&id)?, checked_quantity(body.quantity)?);
-    let sku = given_or_only_sku(&state, drop_id, body.sku).await?;
-    let command = drops::Restock { drop_id, creator_id, sku, quantity };
-    // Not checked before: the repetition of a restock that has reached the limit must get its first response.
-    let too_many =
-        |problem: Problem| problem.explain_bad_field("/quantity", text("field-stock-full").with("most", STOCK_MAX));
-    drop_response(&state, idempotency.propose(&state, &context, creator_id, command).await.map_err(too_many)?).await
-}
-
-/// Take available units of a variant off sale.
-pub async fn withdraw(
-    State(state): State<AppState>,
-    Seller(creator_id): Seller,
-    Path(id): Path<String>,
-    idempotency: OptionalIdempotencyKey,
-    context: Context,
-    Json(body): Json<api::Withdraw>,
-) -> Result<ApiResponse<models::Drop>, Problem> {
-    let (drop_id, quantity) = (parse_id(&id)?, checked_quantity(body.quantity)?);
-    let sku = given_or_only_sku(&state, drop_id, body.sku).await?;
-    let command = drops::Withdraw { drop_id, creator_id, sku, quantity };
-    drop_response(&state, idempotency.propose(&state, &context, creator_id, command).await?).await
-}
 
 /// Postpone the ship-by date.
 pub async fn delay(
@@ -178,29 +144,6 @@ pub(super) async fn drop_response(
     let details = details_after_change(state, (drop, stock), product)?;
     let shape = details.shape_for_manager(state.now());
     Ok(ApiResponse::ok(&shape).at(at).with(header::ETAG, details.etag()))
-}
-
-fn checked_quantity(units: u64) -> Result<u64, Problem> {
-    match (1..=STOCK_MAX).contains(&units) {
-        true => Ok(units),
-        false => Err(Problem::field("/quantity", from_to(1, STOCK_MAX))),
-    }
-}
-
-/// The variant of a request, which may be omitted if the drop has only one.
-async fn given_or_only_sku(state: &AppState, id: DropId, given: Option<String>) -> Result<String, Problem> {
-    if let Some(sku) = given {
-        return Ok(sku);
-    }
-    state.backend.linearizable().await?;
-    let stock = read_state(&*state.backend, |view| match drops::get(view, id)? {
-        Some(drop) => drops::stock(view, drop.id).map(Some),
-        None => Ok(None),
-    })?;
-    match &stock.value.ok_or_else(|| Problem::not_found("drop"))?.0[..] {
-        [only] => Ok(only.sku.clone()),
-        _ => Err(Problem::field("/sku", text("field-variant-several"))),
-    }
 }
 
 /// Rejects drops of other creators as not found.

@@ -62,12 +62,6 @@ pub fn register(registry: &mut Registry) {
         .scope(Right::Sell)
         .body_limit(BodyLimit::Lines)
         .rejects(&[&INVALID_REQUEST]);
-    routes.add::<op::RestockDrop, _>(drops::status::restock).scope(Right::Sell);
-    routes
-        .add::<op::WithdrawUnits, _>(drops::status::withdraw)
-        .scope(Right::Sell)
-        .rejects_if(&SOLD_OUT, "fewer units are available.")
-        .rejects(&[&WRONG_STATUS]);
     routes
         .add::<op::DelayDrop, _>(drops::status::delay)
         .scope(Right::Sell)
