@@ -51,6 +51,42 @@ async fn search(node: &Node, query: &str) -> Value {
 }
 
 #[tokio::test]
+async fn results_and_items_have_the_url_of_their_picture() {
+    const LINK: &str = "https://images.example/bowl.jpg";
+    let node = Node::new();
+    let creator = node.account("nora", "creator").await;
+    let photo = node.picture(&creator).await;
+    let uploaded = json!(format!("/pictures/{photo}/960"));
+
+    let pieces = [
+        ("mug", json!([photo]), json!(LINK), uploaded),
+        ("bowl", json!([]), json!(LINK), json!(LINK)),
+        ("vase", json!([]), Value::Null, Value::Null),
+    ];
+    let mut listed = Vec::new();
+    for (name, pictures, link, _) in &pieces {
+        let price = json!({"amount": 1_000, "currency": "EUR"});
+        let body = json!({"name": name, "price": price, "pictures": pictures, "image_url": link});
+        let id = node.post("/v1/products", body).token(&creator).send().await.expect(201).text_at("id");
+        listed.push(json!({"sku": name, "stock": 1, "product_id": id}));
+    }
+    let body =
+        json!({"product_id": listed[0]["product_id"], "title": "Winter kiln", "cover_sku": "bowl", "items": listed});
+    let id = node.post("/v1/drops", body).token(&creator).send().await.expect(201).text_at("id");
+    let mut index = indexed(&node);
+    index.catch_up();
+
+    let drop = node.get(&format!("/v1/drops/{id}")).send().await.expect(200).json();
+    for (number, (name, _, _, expected)) in pieces.iter().enumerate() {
+        assert_eq!(drop["item_details"][number]["picture_url"], *expected, "{name}");
+        let page = search(&node, &format!("q={name}")).await;
+        assert_eq!(page["items"][0]["name"], *name);
+        assert_eq!(page["items"][0]["picture_url"], *expected, "{name}");
+    }
+    assert_eq!(search(&node, "q=winter+kiln").await["drops"][0]["picture_url"], LINK, "a drop shows its cover");
+}
+
+#[tokio::test]
 async fn results_have_drops_highlights_and_facets() {
     let node = Node::new();
     let creator = node.account("nora", "creator").await;
