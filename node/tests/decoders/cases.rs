@@ -169,7 +169,7 @@ pub fn decoders() -> Vec<DecoderCase> {
             ],
             decode: |bytes| {
                 let Ok(file) = ImportFile::read(bytes.to_vec(), PARCEL_COLUMNS) else { return };
-                file.parcels().for_each(|entry| drop(black_box(entry)));
+                file.shipments().for_each(|entry| drop(black_box(entry)));
             },
         },
         DecoderCase {

@@ -7,6 +7,17 @@ use utoipa::ToSchema;
 /// The media type of a [`Problem`].
 pub const MEDIA_TYPE: &str = "application/problem+json";
 
+/// Documentation of an error code.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, bon::Builder)]
+#[builder(on(String, into))]
+#[non_exhaustive]
+pub struct ProblemDocs {
+    pub code: String,
+    pub status: u16,
+    pub title: String,
+    pub about: String,
+}
+
 /// Why a request was not done.
 #[skip_serializing_none]
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]

@@ -406,7 +406,7 @@ mod tests {
             let table = [&b"order_id;carrier\nord_1;"[..], carrier].concat();
             let file =
                 parse_table(&http::Uri::default(), &headers(media_type), &table, PARCEL_COLUMNS).expect("a table");
-            let parcel = file.parcels().next().and_then(|row| row.result.ok().flatten()).expect("a parcel");
+            let parcel = file.shipments().next().and_then(|row| row.result.ok().flatten()).expect("a parcel");
             assert_eq!(parcel.carrier, expected, "{media_type}");
         }
     }

@@ -13,14 +13,14 @@ use livedrop_domain::notifying::messaging::{Channel, Kind};
 use livedrop_domain::notifying::notifications;
 use livedrop_proto::rest;
 use livedrop_proto::rest::operations::Signature;
+use livedrop_proto::rest::problem::ProblemDocs;
 use livedrop_texts::t;
-use serde::Serialize;
 use serde_json::Value;
 use utoipa::openapi::path::{HttpMethod, Parameter};
 use utoipa::openapi::schema::{ArrayItems, SchemaType};
 use utoipa::openapi::security::{HttpAuthScheme, HttpBuilder, SecurityScheme};
 use utoipa::openapi::{Array, Components, Deprecated, Object, OpenApi as Document, RefOr, Schema, Server, Type};
-use utoipa::{Modify, OpenApi, ToSchema};
+use utoipa::{Modify, OpenApi};
 use utoipa_swagger_ui::{Config, SwaggerUi};
 
 pub use groups::STOREFRONT;
@@ -87,21 +87,11 @@ pub async fn document() -> ApiResponse<Value> {
     ApiResponse::rendered(StatusCode::OK, Rendered::new(ROUTES.openapi_json.clone()))
 }
 
-/// Documentation of an error code.
-#[derive(Serialize, ToSchema)]
-#[schema(as = ProblemDocs)]
-pub struct ProblemDocs {
-    code: &'static str,
-    status: u16,
-    title: &'static str,
-    about: &'static str,
-}
-
 /// Read the documentation of an error code.
-pub async fn problem(Path(name): Path<String>) -> Result<ApiResponse<Value>, Problem> {
+pub async fn problem(Path(name): Path<String>) -> Result<ApiResponse<ProblemDocs>, Problem> {
     let code = error_codes::ALL.iter().find(|code| code.name == name).ok_or_else(|| Problem::not_found("problem"))?;
-    let docs = ProblemDocs { code: code.name, status: code.status, title: t(code.title), about: code.description };
-    Ok(ApiResponse::ok(&docs).declared_as())
+    let docs = ProblemDocs::builder().code(code.name).status(code.status).title(t(code.title)).about(code.description);
+    Ok(ApiResponse::ok(&docs.build()))
 }
 
 /// Prefixes of ids.

@@ -446,7 +446,7 @@ fn account(rejection: accounts::Rejection) -> Problem {
         EmailTaken => Problem::new(&error_codes::EMAIL_TAKEN, text("detail-email-taken")),
         AccountNotFound => Problem::unauthenticated(text("detail-account-gone")),
         SessionEnded => Problem::unauthenticated(text("detail-session-ended")),
-        BadField => bad_field(),
+        BadField => out_of_range(),
         Disabled => super::handlers::accounts::account_disabled(),
         ChangedSince => Problem::new(&error_codes::ACCOUNT_CHANGED, text("detail-account-changed")),
         KeyNotFound => Problem::not_found("key"),
@@ -479,10 +479,6 @@ pub fn day(at: Timestamp) -> Value {
     Value::Time(at.to_zoned(jiff::tz::TimeZone::UTC), TimeStyle::Day)
 }
 
-fn bad_field() -> Problem {
-    out_of_range()
-}
-
 fn product(rejection: products::Rejection) -> Problem {
     use products::Rejection::*;
     match rejection {
@@ -490,7 +486,7 @@ fn product(rejection: products::Rejection) -> Problem {
         NotFound => Problem::not_found("product"),
         Changed { version } => changed_since(version),
         Retired => Problem::new(&error_codes::PRODUCT_RETIRED, text("detail-product-retired")),
-        BadField => bad_field(),
+        BadField => out_of_range(),
         IdTaken => Problem::new(&error_codes::OUTCOME_UNKNOWN, text("detail-product-unknown")),
         PictureNotFound => picture_not_found("/pictures"),
         InDrop => Problem::field("/draft", text("field-draft-in-drop")),
@@ -524,7 +520,7 @@ fn drop(rejection: drops::Rejection) -> Problem {
         }
         UnknownSku => Problem::field("/sku", text("field-variant")),
         EndsTooEarly => Problem::field("/ends_at", text("field-ends-at")),
-        BadField => bad_field(),
+        BadField => out_of_range(),
         IdTaken => Problem::new(&error_codes::OUTCOME_UNKNOWN, text("detail-drop-unknown")),
         ChangedSince { version } => changed_since(version),
         LimitNotRaised { limit: 0 } => Problem::field("/per_customer_limit", text("field-limit-not-now")),

@@ -87,7 +87,7 @@ pub async fn explain(context: RequestContext, Path(id): Path<String>, request: R
         Some(token) => token,
         None => {
             context.require_account()?;
-            context.api().request(op::SignSoldOut::new(order)).idempotency_key(&key).send().await?.token
+            context.api().request(op::SignSoldOut::new(order.into())).idempotency_key(&key).send().await?.token
         }
     };
     Ok(Page::redirect(&format!("/drops/{id}/line?statement={}", format::percent_encode(&token))))

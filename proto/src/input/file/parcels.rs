@@ -7,9 +7,9 @@ use super::error_values::is_error_value;
 use super::{Entry, ImportFile, InputError, ListKind, Record, whole};
 use crate::input::number::parse_digits;
 use crate::input::{address, country};
-use crate::rest::delivery::{Address, NewParcel};
+use crate::rest::delivery::Address;
 use crate::rest::lines::OrderLine;
-use crate::rest::models::{self, Parcel};
+use crate::rest::models::{NewParcel, Parcel};
 use crate::rest::order_reference::{find_references, order_reference, parse_reference};
 
 const ORDER_ID: &[&str] = &[
@@ -79,14 +79,9 @@ const HEADER: &str = "order_id,name,line1,line2,postal_code,city,region,country,
                       packing_list\r\n";
 
 impl ImportFile {
-    /// [`shipments`](Self::shipments) without their revisions.
-    pub fn parcels(&self) -> impl Iterator<Item = Entry<Option<NewParcel>>> + '_ {
-        self.shipments().map(|entry| entry.and_then(|parcel| Ok(parcel.map(NewParcel::from))))
-    }
-
     /// The parcels of a list; `None` for a row without carrier and number, which is not sent yet. A row of several
     /// orders has an entry for each. A table without the needed columns has a single entry, which says so.
-    pub fn shipments(&self) -> impl Iterator<Item = Entry<Option<models::NewParcel>>> + '_ {
+    pub fn shipments(&self) -> impl Iterator<Item = Entry<Option<NewParcel>>> + '_ {
         let needed = [("order_id", ORDER_ID), ("carrier", CARRIER)];
         let missing = needed.into_iter().find(|(_, names)| !self.has_column(names)).map(|(name, _)| name);
         let is_tracked = |record: Record| has_number(&record) || record.get(NUMBER).is_some_and(is_error_value);
@@ -109,17 +104,15 @@ impl ImportFile {
 }
 
 /// The shipment of a row, for each order that the row names. One that has joined the parcel since the export was not packed.
-fn with_same_parcel(record: &Record, parcel: Option<NewParcel>) -> Vec<Option<models::NewParcel>> {
+fn with_same_parcel(record: &Record, parcel: Option<NewParcel>) -> Vec<Option<NewParcel>> {
     let Some(parcel) = parcel else { return vec![None] };
     let others = record.get(SAME_PARCEL).unwrap_or_default().split_whitespace().take(SAME_PARCEL_MAX);
     // The slip of a shared parcel has `K7M2-9QXD + M5GA-84QW`.
     let ids = parcel.order_id.splitn(SAME_PARCEL_MAX + 1, " + ").chain(others);
-    let of_order = |id: &str| models::NewParcel {
+    let of_order = |id: &str| NewParcel {
         order_id: id.to_owned(),
-        carrier: parcel.carrier.clone(),
-        number: parcel.number.clone(),
-        link: parcel.link.clone(),
         revision: record.get(PACKING_LIST).and_then(|cell| revision_in(cell, id)),
+        ..parcel.clone()
     };
     ids.map(of_order).map(Some).collect()
 }
@@ -186,7 +179,7 @@ fn parcel(record: &Record, has_numbers: bool) -> Result<Option<NewParcel>, Input
              by itself"
         ));
     }
-    Ok(Some(NewParcel { order_id, carrier, number, link: value(LINK)? }))
+    Ok(Some(NewParcel { order_id, carrier, number, link: value(LINK)?, revision: None }))
 }
 
 /// Whether a cell of an unknown column may have the tracking number. Its buyer would otherwise never get it.
@@ -327,13 +320,13 @@ mod tests {
 
     fn read(text: &str) -> Vec<(String, Result<Option<NewParcel>, String>)> {
         let file = ImportFile::read(text.as_bytes().to_vec(), PARCEL_COLUMNS).expect("there is something in it");
-        let all = file.parcels();
+        let all = file.shipments();
         all.map(|entry| (entry.location.to_string(), entry.result.map_err(|why| why.to_string()))).collect()
     }
 
     fn sent(carrier: &str, number: Option<&str>, link: Option<&str>) -> Result<Option<NewParcel>, String> {
         let (number, link) = (number.map(str::to_owned), link.map(str::to_owned));
-        Ok(Some(NewParcel { order_id: ORDER.to_owned(), carrier: carrier.to_owned(), number, link }))
+        Ok(Some(NewParcel { order_id: ORDER.to_owned(), carrier: carrier.to_owned(), number, link, revision: None }))
     }
 
     fn to_send() -> Parcel {
@@ -375,6 +368,7 @@ mod tests {
         let export = shipments_csv("Lantern", &[to_send(), to_send()], true);
         let filled = export.replacen(",,,,,,,", ",DHL,00340434161094013461,https://dhl.example/1,,,,", 1);
         let parcel = sent("DHL", Some("00340434161094013461"), Some("https://dhl.example/1"));
+        let parcel = parcel.map(|parcel| parcel.map(|parcel| NewParcel { revision: Some(0), ..parcel }));
         assert_eq!(read(&filled), [("line 2".to_owned(), parcel), ("line 3".to_owned(), Ok(None))]);
     }
 
@@ -504,7 +498,7 @@ mod tests {
         let number = |column: &str, cell: &str| {
             let table = format!("order_id,carrier,{column}\nord_1,Post,{cell}\n");
             let file = ImportFile::read(table.into(), PARCEL_COLUMNS).expect("there is something in it");
-            let parcel = file.parcels().next().expect("there is a row").result;
+            let parcel = file.shipments().next().expect("there is a row").result;
             parcel.map(|parcel| parcel.and_then(|parcel| parcel.number)).map_err(|why| why.to_string())
         };
         assert_eq!(number("Tracking Code", "RR123456785DE"), Ok(Some("RR123456785DE".to_owned())));

@@ -54,7 +54,7 @@ impl ImportFile {
                 let items = self.drop_items(defaults.currency.unwrap_or_default()).into_iter();
                 Box::new(items.map(|entry| row(entry.and_then(|item| Ok(super::items::describe(item))))))
             }
-            ListKind::Shipments => Box::new(self.parcels().map(|entry| {
+            ListKind::Shipments => Box::new(self.shipments().map(|entry| {
                 row(entry.and_then(|parcel| {
                     let parcel = parcel.ok_or_else(not_shipped)?;
                     Ok([parcel.order_id, parcel.carrier].into_iter().chain(parcel.number).chain(parcel.link).collect())

@@ -1,7 +1,7 @@
 //! The state of nodes and cluster, and the documentation of the API.
 
 use super::Raw;
-use crate::rest::{cluster, doctor, health};
+use crate::rest::{cluster, doctor, health, problem};
 
 operations! {
     /// Check whether the process is alive.
@@ -109,7 +109,7 @@ operations! {
         GET "/problems/{code}",
         tag: "operations",
         operation_id: "problem",
-        response: serde_json::Value,
+        response: problem::ProblemDocs,
         200: "The documentation of the code.",
     }
 }

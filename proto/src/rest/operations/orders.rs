@@ -191,7 +191,7 @@ operations! {
     SignSoldOut {
         POST "/v1/statements",
         tag: "orders",
-        body: orders::PlaceOrder,
+        body: models::NewOrder,
         response: draws::Signed,
         200: "The statement.",
     }

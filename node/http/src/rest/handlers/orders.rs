@@ -110,13 +110,14 @@ pub async fn purchase_typed(
     key: &str,
     order: api::PlaceOrder,
 ) -> Result<(OrderId, u64), Problem> {
+    let order = models::NewOrder::from(order);
     let json = serde_json::to_vec(&order).expect("API types serialize to JSON");
     let body_hash = fingerprint(&[b"POST", PATH.as_bytes(), &json]);
     let key_digest = KeyDigest::parse(key.as_bytes())?;
     let idempotency = IdempotencyKey::new(key_digest, caller.account_id(), body_hash);
 
-    let api::PlaceOrder { drop_id, sku, quantity, payment_method } = order;
-    let body = PlaceOrderBody { drop_id: drop_id.into(), sku, quantity, payment_method, metadata: None };
+    let models::NewOrder { drop_id, sku, quantity, payment_method, metadata, .. } = order;
+    let body = PlaceOrderBody { drop_id: drop_id.into(), sku, quantity, payment_method, metadata };
     let purchased = propose_purchase(state, caller, context, idempotency, body, None).await?;
     Ok((purchased.order.id, purchased.commit.index))
 }

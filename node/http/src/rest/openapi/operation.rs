@@ -25,8 +25,6 @@ pub struct RouteDocs {
     pub extracted_headers: Vec<fn() -> Parameter>,
     pub accepts_csv: bool,
     pub body_description: Option<&'static str>,
-    /// Replaces that of the definition.
-    pub response_content: Option<Content>,
     /// The descriptions of problems, by status.
     pub problems: BTreeMap<u16, String>,
 }
@@ -127,7 +125,7 @@ fn request_body(signature: &Signature, docs: &RouteDocs, schemas: &mut Schemas) 
 }
 
 fn responses(signature: &Signature, docs: &RouteDocs, schemas: &mut Schemas) -> Responses {
-    let content = media(docs.response_content.unwrap_or(signature.response_content), schemas);
+    let content = media(signature.response_content, schemas);
     let mut responses = Vec::new();
     for &(status, description) in signature.statuses {
         let mut response = ResponseBuilder::new().description(description);

@@ -1,8 +1,6 @@
 //! What a route can declare besides its operation and its handler.
 
 use livedrop_domain::people::accounts::Right;
-use livedrop_proto::rest::operations::signature::{Content, add_schema};
-use utoipa::ToSchema;
 
 use super::arguments::Requirement;
 use super::{BodyLimit, Policy, Wait};
@@ -138,12 +136,6 @@ impl Declaration {
     /// For a body without a type, whose doc comment would describe it.
     pub fn body_description(&mut self, description: &'static str) -> &mut Self {
         self.docs.body_description = Some(description);
-        self
-    }
-
-    /// For an operation that was released with the response `serde_json::Value`.
-    pub fn response_schema<T: ToSchema>(&mut self) -> &mut Self {
-        self.docs.response_content = Some(Content::Json(add_schema::<T>));
         self
     }
 }

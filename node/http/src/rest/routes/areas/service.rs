@@ -13,9 +13,6 @@ pub fn register(registry: &mut Registry) {
     routes.add::<op::CheckLiveness, _>(health::livez).probe();
     routes.add::<op::CheckReadiness, _>(health::readyz).probe();
     routes.add::<op::ReadMetrics, _>(health::metrics).probe();
-    routes
-        .add::<op::ReadProblemDocs, _>(openapi::problem)
-        .response_schema::<openapi::ProblemDocs>()
-        .rejects(&[&NOT_FOUND]);
+    routes.add::<op::ReadProblemDocs, _>(openapi::problem).rejects(&[&NOT_FOUND]);
     routes.add::<op::ReadOpenApiDocument, _>(openapi::document);
 }
