@@ -86,6 +86,7 @@ operations! {
     /// Needs a sign-in within the last hour, except for a key with a `site`, which only buys from one creator.
     CreateApiKey {
         POST "/v1/me/api_keys",
+        repeat: Unsafe,
         tag: "accounts",
         body: api_keys::NewApiKey,
         response: api_keys::ApiKey,
@@ -105,6 +106,7 @@ operations! {
     /// Request a confirmation email for the caller's email address.
     RequestEmailVerification {
         POST "/v1/me/email/verify",
+        repeat: Safe,
         tag: "accounts",
         response: (),
         202: "An email is sent, unless the address is confirmed already or one was sent a moment ago.",
@@ -145,6 +147,7 @@ operations! {
     /// The response is the same whether or not the email address has an account.
     RequestPasswordReset {
         POST "/v1/password_resets",
+        repeat: Safe,
         tag: "accounts",
         body: messaging::MailRequest,
         response: (),
@@ -166,6 +169,7 @@ operations! {
     /// Change the caller's name or language.
     EditMe {
         PATCH "/v1/me",
+        repeat: Safe,
         tag: "accounts",
         body: accounts::EditAccount,
         response: accounts::Account,

@@ -165,6 +165,7 @@ operations! {
     /// until it is enabled again.
     DisableAccount(id: "`usr_…`") {
         POST "/v1/admin/accounts/{id}/disable",
+        repeat: Safe,
         tag: "operations",
         released_id: "disable",
         response: admin::AdminAccount,
@@ -174,6 +175,7 @@ operations! {
     /// Enable a disabled account.
     EnableAccount(id: "`usr_…`") {
         POST "/v1/admin/accounts/{id}/enable",
+        repeat: Safe,
         tag: "operations",
         released_id: "enable",
         response: admin::AdminAccount,
@@ -276,6 +278,7 @@ operations! {
     /// recipient's address is lifted.
     ResendMail(id: "`msg_…`") {
         POST "/v1/admin/mail/{id}/resend",
+        repeat: Unsafe,
         tag: "operations",
         response: messaging::AdminMail,
         202: "The email, which will be sent in a moment.",
@@ -294,6 +297,7 @@ operations! {
     /// Blocks of their recipients' addresses are lifted. Of many thousands, repeat it until `count` is 0.
     ResendUndeliveredMail(cause: "The `id` of a cause.") {
         POST "/v1/admin/mail/undelivered/{cause}/resend",
+        repeat: Unsafe,
         tag: "operations",
         response: messaging::MailResent,
         202: "They will be sent in a moment.",
@@ -306,6 +310,7 @@ operations! {
     /// Too many stop the invitations of the creator who caused them. The request can be repeated.
     ReportBounces {
         POST "/v1/admin/mail/bounces",
+        repeat: Safe,
         tag: "operations",
         body: crate::rest::bounces::ReportBounces,
         response: crate::rest::bounces::BouncesReported,
@@ -327,6 +332,7 @@ operations! {
     /// Waits for the relay's response. The email is not listed.
     TestMail {
         POST "/v1/admin/mail/test",
+        repeat: Unsafe,
         tag: "operations",
         body: messaging::TestMail,
         response: messaging::MailTested,
@@ -339,6 +345,7 @@ operations! {
     /// its time is set back and the signing key is rotated.
     ConfirmTime {
         POST "/v1/admin/clock",
+        repeat: Unsafe,
         tag: "operations",
         body: admin::ConfirmTime,
         response: admin::TimeConfirmed,
@@ -361,6 +368,7 @@ operations! {
     /// the outcome. The current certificate stays in use until there is a new one.
     RenewCertificate {
         POST "/v1/admin/certificate/renew",
+        repeat: Unsafe,
         tag: "operations",
         response: (),
         204: "The request is recorded.",
@@ -373,6 +381,7 @@ operations! {
     /// `GET /v1/admin/doctor` shows what is left to do.
     RevokeCertificates {
         POST "/v1/admin/certificate/revoke",
+        repeat: Unsafe,
         tag: "operations",
         response: (),
         204: "The request is recorded.",
@@ -393,6 +402,7 @@ operations! {
     /// It must be a voter and up to date. Has no effect if it leads already.
     TransferLeadership(id: "The node's id." like "2") {
         POST "/v1/admin/nodes/{id}/lead",
+        repeat: Unsafe,
         tag: "operations",
         released_id: "lead",
         response: admin::Changed,
@@ -404,6 +414,7 @@ operations! {
     /// Has no effect if it votes already.
     PromoteNode(id: "The node's id." like "4") {
         POST "/v1/admin/nodes/{id}/promote",
+        repeat: Unsafe,
         tag: "operations",
         released_id: "promote",
         response: admin::Changed,

@@ -87,6 +87,7 @@ operations! {
     /// keys, and can take two minutes.
     RunPaymentsSelfTest {
         POST "/v1/admin/payments/self_test",
+        repeat: Unsafe,
         tag: "operations",
         body: doctor::SelfTestKeys,
         response: doctor::SelfTestReport,

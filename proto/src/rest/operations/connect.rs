@@ -19,6 +19,7 @@ operations! {
     /// Call it when the creator returns from onboarding: returning does not mean that it was completed.
     RefreshSellerPayments {
         POST "/v1/me/seller/payments/refresh",
+        repeat: Safe,
         tag: "creators",
         response: connect::SellerPayments,
         200: "The fee, and the account with its current status.",
@@ -30,6 +31,7 @@ operations! {
     /// within the last hour, since the link can change where money is paid out.
     StartOnboarding {
         POST "/v1/me/seller/onboarding",
+        repeat: Safe,
         tag: "creators",
         body: connect::StartOnboarding,
         response: connect::OnboardingLink,
@@ -83,6 +85,7 @@ operations! {
     /// another mode, of unknown accounts, and about orders that are paid on another account are ignored.
     ReceiveConnectEvent {
         POST "/v1/webhooks/stripe/connect",
+        repeat: Unsafe,
         tag: "webhooks",
         body: Bytes as "text/plain",
         response: payments::WebhookTaken,

@@ -100,6 +100,7 @@ operations! {
     /// repeated.
     InvitePeople {
         POST "/v1/me/invitations",
+        repeat: Safe,
         tag: "creators",
         body: messaging::InvitePeople,
         response: messaging::PeopleInvited,

@@ -14,6 +14,9 @@
 /// }
 /// ```
 ///
+/// A `POST` takes an idempotency key, a `PATCH` is not safe to repeat, and other methods are. An exception says so before
+/// its tag, with `repeat: Safe` or `repeat: Unsafe`. Clients retry accordingly; see [`Repeat`](super::Repeat).
+///
 /// The doc comment and the descriptions go into the OpenAPI document. The path parameters are in parentheses, and
 /// `like "2"` adds an example to one. A response that is not JSON is `Raw as "media/type"`. The last lines are the
 /// statuses that are not problems. The lines between tag and response are optional, in this order:
@@ -31,6 +34,7 @@ macro_rules! operations {
         $(#[doc = $doc:literal])+
         $name:ident $(($($parameter:ident: $about:literal $(like $example:literal)?),+))? {
             $method:ident $path:literal,
+            $(repeat: $repeat:ident,)?
             tag: $tag:literal,
             $(released_id: $released_id:literal,)?
             $(query: $query:ty,)?
@@ -88,8 +92,12 @@ macro_rules! operations {
             }
 
             impl super::Operation for $name {
-                const DEFINITION: super::Definition =
-                    super::Definition { name: stringify!($name), method: http::Method::$method, path: $path };
+                const DEFINITION: super::Definition = super::Definition {
+                    name: stringify!($name),
+                    method: http::Method::$method,
+                    path: $path,
+                    repeat: repeat!($method $(, $repeat)?),
+                };
 
                 type Response = $response;
 
@@ -141,6 +149,21 @@ macro_rules! operations {
 macro_rules! if_given {
     ($input:ty => $value:expr) => {
         $value
+    };
+}
+
+macro_rules! repeat {
+    (POST) => {
+        super::Repeat::WithKey
+    };
+    (PATCH) => {
+        super::Repeat::Unsafe
+    };
+    ($method:ident) => {
+        super::Repeat::Safe
+    };
+    ($method:ident, $repeat:ident) => {
+        super::Repeat::$repeat
     };
 }
 

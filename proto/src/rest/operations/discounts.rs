@@ -21,6 +21,7 @@ operations! {
     /// Nothing is changed. A code for all drops also applies to later ones, which are not included.
     QuoteDiscountCode {
         POST "/v1/me/discount_codes/quote",
+        repeat: Safe,
         tag: "orders",
         body: discounts::NewDiscountCode,
         response: discounts::DiscountCodeQuote,

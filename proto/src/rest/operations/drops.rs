@@ -69,6 +69,7 @@ operations! {
     /// fails.
     HandInBeacon(id: "`drp_…`") {
         POST "/v1/drops/{id}/beacon",
+        repeat: Safe,
         tag: "drops",
         body: draws::HandIn,
         response: (),
@@ -172,6 +173,7 @@ operations! {
     /// before a swap or a correction fails.
     RecordDropShipments(id: "`drp_…`") {
         POST "/v1/drops/{id}/shipments",
+        repeat: Safe,
         tag: "drops",
         released_id: "ship_parcels",
         body: models::ShipParcels,

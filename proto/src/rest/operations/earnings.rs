@@ -172,6 +172,7 @@ operations! {
     /// It stays listed, and its amount is owed again. Voiding it again changes nothing.
     VoidPayout(id: "`usr_…`", number: "The `number` of the payout.") {
         POST "/v1/admin/creators/{id}/payouts/{number}/void",
+        repeat: Safe,
         tag: "operations",
         response: earnings::Payout,
         200: "The payout.",

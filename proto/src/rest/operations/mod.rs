@@ -106,6 +106,18 @@ pub struct Definition {
     pub method: Method,
     /// With its parameters in braces, as in the OpenAPI document: `/v1/drops/{id}`.
     pub path: &'static str,
+    pub repeat: Repeat,
+}
+
+/// Whether a request may be sent again when its outcome is unknown.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+pub enum Repeat {
+    /// It is idempotent, or a repetition does no harm.
+    Safe,
+    /// The route takes an `Idempotency-Key`, and applies all requests with the same key once.
+    WithKey,
+    /// It could be applied twice, or be refused because it was applied.
+    Unsafe,
 }
 
 /// The response of an operation that does not return JSON: a file, plain text or an event stream.

@@ -54,6 +54,7 @@ operations! {
     /// notice is refused as late. While an order has a notice, further ones change nothing.
     CreateWithdrawalNotice {
         POST "/v1/withdrawal_notices",
+        repeat: Safe,
         tag: "orders",
         body: withdrawals::NewWithdrawalNotice,
         response: withdrawals::WithdrawalNotice,

@@ -22,6 +22,7 @@ operations! {
     /// Mark a notification and all older ones as read.
     MarkNotificationsRead {
         POST "/v1/me/notifications/read",
+        repeat: Safe,
         tag: "notifications",
         released_id: "mark_read",
         body: notifications::MarkRead,
@@ -84,6 +85,7 @@ operations! {
     /// The body is ignored: email clients send their own form (RFC 8058).
     Unsubscribe(token: "The last part of the link.") {
         POST "/v1/unsubscribe/{token}",
+        repeat: Unsafe,
         tag: "notifications",
         response: (),
         204: "The account gets no more emails of this list.",
@@ -131,6 +133,7 @@ operations! {
     /// Send a test push notification to all browsers of the caller.
     TestPushSubscriptions {
         POST "/v1/me/push_subscriptions/test",
+        repeat: Unsafe,
         tag: "notifications",
         response: List<messaging::PushTest>,
         200: "The result for each browser.",

@@ -47,6 +47,7 @@ operations! {
     /// recorded one. An order can have 20 shipments, and is to be shipped until they have all its units.
     RecordShipment(id: "`ord_…`") {
         POST "/v1/orders/{id}/shipments",
+        repeat: Safe,
         tag: "orders",
         released_id: "ship_order",
         body: models::NewOrderShipment,
@@ -140,6 +141,7 @@ operations! {
     /// becomes `confirmed` if it was charged already.
     CancelOrder(id: "`ord_…`") {
         POST "/v1/orders/{id}/cancel",
+        repeat: Unsafe,
         tag: "orders",
         response: models::Order,
         200: "The changed order.",

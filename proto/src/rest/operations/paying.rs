@@ -24,6 +24,7 @@ operations! {
     /// approved the payment. The request can be repeated.
     CancelPayment(id: "`ord_…`") {
         POST "/v1/orders/{id}/cancel_payment",
+        repeat: Unsafe,
         tag: "orders",
         response: models::Order,
         202: "The payment is being cancelled. The response is the order.",
@@ -73,6 +74,7 @@ operations! {
     /// It exists only with the sandbox gateway. The first decision counts.
     DecideSandboxBankPayment(id: "The last part of the payment's `redirect_url`.") {
         POST "/v1/sandbox/bank/{id}",
+        repeat: Unsafe,
         tag: "orders",
         body: payment_methods::SandboxBankDecision,
         response: payment_methods::SandboxBankPayment,

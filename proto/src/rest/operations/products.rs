@@ -12,6 +12,7 @@ operations! {
     /// location. An unused picture is removed after a day.
     UploadPicture {
         POST "/v1/pictures",
+        repeat: Unsafe,
         tag: "pictures",
         body: Bytes as "application/octet-stream",
         response: pictures::Picture,
@@ -24,6 +25,7 @@ operations! {
     /// /v1/picture_uploads/{id}`. Shops without a bucket return `wrong_status`.
     BeginPictureUpload {
         POST "/v1/picture_uploads",
+        repeat: Unsafe,
         tag: "pictures",
         body: pictures::NewPictureUpload,
         response: pictures::PictureUpload,

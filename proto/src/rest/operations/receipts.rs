@@ -42,8 +42,12 @@ impl ReadReceipt {
 }
 
 impl Operation for ReadReceipt {
-    const DEFINITION: Definition =
-        Definition { name: "ReadReceipt", method: http::Method::GET, path: "/v1/orders/{id}/receipt" };
+    const DEFINITION: Definition = Definition {
+        name: "ReadReceipt",
+        method: http::Method::GET,
+        path: "/v1/orders/{id}/receipt",
+        repeat: super::Repeat::Safe,
+    };
 
     type Response = delivery::Receipt;
 

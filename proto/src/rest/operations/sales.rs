@@ -68,6 +68,7 @@ operations! {
     /// its parcel.
     QuoteAddress(id: "`ord_…`") {
         POST "/v1/me/sales/{id}/address_quote",
+        repeat: Safe,
         tag: "orders",
         body: models::ShippingAddress,
         response: address_changes::AddressQuote,
@@ -153,6 +154,7 @@ operations! {
     /// request can be repeated.
     RecordShipments {
         POST "/v1/me/shipments",
+        repeat: Safe,
         tag: "orders",
         released_id: "ship_orders",
         body: models::ShipParcels,
@@ -200,6 +202,7 @@ operations! {
     /// Only for the creator of the drop and for operators. What the gateway has paid meanwhile is not paid again.
     RetryRefunds(id: "`ord_…`") {
         POST "/v1/orders/{id}/refunds/retry",
+        repeat: Unsafe,
         tag: "orders",
         response: models::Order,
         202: "The refund was started again. The response is the changed order.",

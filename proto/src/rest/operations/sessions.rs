@@ -8,6 +8,7 @@ operations! {
     /// The response is the same whether or not the email address has an account.
     RequestSignInCode {
         POST "/v1/sign_in_codes",
+        repeat: Safe,
         tag: "sessions",
         body: messaging::MailRequest,
         response: (),
@@ -56,6 +57,7 @@ operations! {
     /// The browser signs the challenge: `navigator.credentials.get`.
     CreatePasskeyChallenge {
         POST "/v1/passkey_challenges",
+        repeat: Safe,
         tag: "sessions",
         response: passkeys::PasskeyChallenge,
         200: "The challenge.",
@@ -66,6 +68,7 @@ operations! {
     /// The device must have verified its user, so no second factor is needed. An assertion is valid once.
     SignInByPasskey {
         POST "/v1/sessions/by_passkey",
+        repeat: Unsafe,
         tag: "sessions",
         body: passkeys::PasskeyAnswer,
         response: accounts::Session,
@@ -77,6 +80,7 @@ operations! {
     /// The browser creates a key for the challenge: `navigator.credentials.create`.
     CreateNewPasskeyChallenge {
         POST "/v1/me/passkeys/challenge",
+        repeat: Unsafe,
         tag: "accounts",
         response: passkeys::NewPasskeyChallenge,
         200: "The challenge.",
@@ -87,6 +91,7 @@ operations! {
     /// The owner is notified by email.
     AddPasskey {
         POST "/v1/me/passkeys",
+        repeat: Unsafe,
         tag: "accounts",
         body: passkeys::NewPasskey,
         response: passkeys::Passkey,
@@ -116,6 +121,7 @@ operations! {
     /// Nothing is stored until `PUT` sends the secret back with the app's current code.
     CreateAppSecret {
         POST "/v1/me/authenticator_app",
+        repeat: Safe,
         tag: "accounts",
         response: passkeys::AppSecret,
         200: "A secret for the app.",
@@ -157,6 +163,7 @@ operations! {
     /// Needs the ticket from the problem `second_factor_required`. Each code and each passkey assertion is valid once.
     SignInBySecondFactor {
         POST "/v1/sessions/by_second_factor",
+        repeat: Unsafe,
         tag: "sessions",
         body: passkeys::SecondFactor,
         response: accounts::Session,
@@ -169,6 +176,7 @@ operations! {
     /// email is not accepted for three days.
     RequestSecondFactorReset {
         POST "/v1/second_factor_resets",
+        repeat: Unsafe,
         tag: "accounts",
         body: passkeys::Ticket,
         response: (),
@@ -190,6 +198,7 @@ operations! {
     /// With two-factor authentication, the problem `second_factor_required` has a `ticket` for the next request.
     SignIn {
         POST "/v1/sessions",
+        repeat: Safe,
         tag: "sessions",
         body: accounts::SignIn,
         response: accounts::Session,

@@ -35,6 +35,7 @@ operations! {
     /// As `POST /v1/drops/{id}/refunds`. The orders must have one currency.
     RefundSales {
         POST "/v1/me/refunds",
+        repeat: Safe,
         tag: "orders",
         body: shared_addresses::BulkRefundRequest,
         response: shared_addresses::BulkRefund,
@@ -52,6 +53,7 @@ operations! {
     /// shipping cost goes back with the last units of an unshipped order. `GET /v1/me/sales` lists the orders of an item.
     RefundOrders(id: "`drp_…`") {
         POST "/v1/drops/{id}/refunds",
+        repeat: Safe,
         tag: "drops",
         body: shared_addresses::BulkRefundRequest,
         response: shared_addresses::BulkRefund,

@@ -12,6 +12,7 @@ operations! {
     /// afterwards, so that Stripe retries events that could not be handled.
     ReceiveStripeEvent {
         POST "/v1/webhooks/stripe",
+        repeat: Unsafe,
         tag: "webhooks",
         released_id: "take",
         body: Bytes as "text/plain",
@@ -25,6 +26,7 @@ operations! {
     /// must be that of `mail.bounce_secret_file`, with any user name. Temporary failures and other events are ignored.
     ReceiveMailEvents {
         POST "/v1/webhooks/mail",
+        repeat: Unsafe,
         tag: "webhooks",
         body: Bytes as "text/plain",
         response: crate::rest::bounces::BouncesReported,
