@@ -5,24 +5,16 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::{Duration, Instant};
 
-use http::header::{AUTHORIZATION, CONTENT_TYPE, ETAG, IF_MATCH, USER_AGENT};
-use http::{HeaderMap, HeaderName, Method};
-use livedrop_proto::rest::cluster::Cluster;
-use livedrop_proto::rest::operations::{self as op, Operation, Raw};
+use http::header::{AUTHORIZATION, CONTENT_TYPE, IF_MATCH, USER_AGENT};
+use http::{HeaderName, Method};
 use livedrop_proto::rest::problem::code;
-use livedrop_proto::rest::{
-    IDEMPOTENCY_KEY_HEADER, INDEX_HEADER, MIN_INDEX_HEADER, NODE_HEADER, REPLAYED_HEADER, REQUEST_ID_HEADER,
-};
+use livedrop_proto::rest::{IDEMPOTENCY_KEY_HEADER, MIN_INDEX_HEADER, REQUEST_ID_HEADER};
 use secrecy::{ExposeSecret, SecretString};
-use serde::de::DeserializeOwned;
 
-use crate::request::{Call, Request};
+use crate::request::Request;
 use crate::response::{self, RawResponse};
 use crate::retry::{Failure, Policy, Repeat, again, leaves_open};
 use crate::{Attempt, Endpoint, Endpoints, Error, ids};
-
-/// The state version from which on all nodes honour the idempotency key of every write.
-const IDEMPOTENCY_KEYS_VERSION: u32 = 3;
 
 /// How long a node may take to start a streaming response.
 const STREAM_OPEN_TIMEOUT: Duration = Duration::from_secs(10);
@@ -41,20 +33,6 @@ pub struct Client {
     agent: &'static str,
     /// The highest log index of any response: reads are at least this new.
     min_index: Arc<AtomicU64>,
-}
-
-/// A response with its most important headers.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Answer<T> {
-    pub body: T,
-    /// The log index that the response reflects.
-    pub index: Option<u64>,
-    /// The id of the node that responded.
-    pub node: Option<String>,
-    /// The idempotency key was used before, and this is the original response.
-    pub replayed: bool,
-    /// The version, for `If-Match`.
-    pub etag: Option<String>,
 }
 
 /// How long at most to wait before another node is asked.
@@ -110,11 +88,6 @@ impl Client {
         Client { http: http_client(self.timeout, address, &self.authorities), ..self.clone() }
     }
 
-    /// The same client, for requests that may take up to `timeout`.
-    pub(crate) fn with_longer_timeout(&self, timeout: Duration) -> Self {
-        Client { timeout: self.timeout.max(timeout), ..self.clone() }
-    }
-
     /// The same client, whose reads include what it has seen until now, but not what its clones see later.
     pub(crate) fn with_own_min_index(&self) -> Self {
         Client { min_index: Arc::new(self.min_index.load(Ordering::Relaxed).into()), ..self.clone() }
@@ -129,32 +102,8 @@ impl Client {
         self.endpoints.all()
     }
 
-    /// Sends a request, with retries as the policy allows, and parses the response as JSON.
-    pub(crate) async fn execute<T: DeserializeOwned>(&self, call: Call<'_, T>) -> Result<Answer<T>, Error> {
-        let (received, request_id) = self.send(call.request).await?;
-        let body = serde_json::from_slice(&received.body).map_err(|error| Error::Unreadable {
-            endpoint: received.endpoint.clone(),
-            why: error.to_string(),
-            request_id,
-        })?;
-        Ok(into_answer(&received.headers, body))
-    }
-
-    /// As `execute`, for what may be absent: `None` when the node responds with `not_found`.
-    pub(crate) async fn find<T: DeserializeOwned>(&self, call: Call<'_, T>) -> Result<Option<Answer<T>>, Error> {
-        match self.execute(call).await {
-            Err(error) if error.status() == Some(404) && error.code() == Some(code::NOT_FOUND) => Ok(None),
-            answer => answer.map(Some),
-        }
-    }
-
-    /// As `execute`, for a response without a body.
-    pub(crate) async fn execute_no_content(&self, call: Call<'_, ()>) -> Result<(), Error> {
-        self.send(call.request).await.map(|_| ())
-    }
-
-    /// As `execute`, without parsing the response. Also returns the request id.
-    pub(crate) async fn send(&self, request: Request<'_>) -> Result<(RawResponse, String), Error> {
+    /// Sends a request, with retries as the policy allows. Also returns the request id.
+    pub(crate) async fn send(&self, request: &Request) -> Result<(RawResponse, String), Error> {
         let (began, request_id) = (Instant::now(), ids::random_id());
         let nodes = self.endpoints.all().len() as u32;
         let mut unreached: Vec<Attempt> = Vec::new();
@@ -164,7 +113,7 @@ impl Client {
         let mut refused = None;
         for attempt in 1.. {
             let (place, endpoint) = self.endpoints.preferred();
-            let mut error = match self.attempt(&request, endpoint, &request_id).await {
+            let mut error = match self.attempt(request, endpoint, &request_id).await {
                 Ok(received) => return Ok((received, request_id)),
                 Err(error) => error,
             };
@@ -184,20 +133,12 @@ impl Client {
             let too_late =
                 attempt >= self.policy.attempts || began.elapsed().saturating_add(pause) > self.policy.patience;
             let failure = Failure::of(&error);
-            let repeat = match request.needs_key_support
-                && !too_late
-                && leaves_open(failure)
-                && self.supports_idempotency_keys(&request_id).await
-            {
-                true => Repeat::Safe,
-                false => request.repeat(),
-            };
-            if too_late || !again(repeat, failure) {
+            if too_late || !again(request.repeat, failure) {
                 // This attempt was certainly not applied, but an earlier one with a lost response may have been. Nodes
-                // look a key up for a valid token only, and a caller with a new token would send another key. A node
-                // that fails (500) does not know the outcome of an earlier attempt either.
+                // look a key up for a valid token only, and a caller with a new token would generate another key. A
+                // node that fails (500) does not know the outcome of an earlier attempt either.
                 let is_unchecked = match error.status() {
-                    Some(401) => request.needs_key_support && !request.idempotent,
+                    Some(401) => request.has_generated_key,
                     status => status == Some(500),
                 };
                 return Err(match (open, refused) {
@@ -216,50 +157,23 @@ impl Client {
         unreachable!("the loop ends with an answer or an error")
     }
 
-    /// Whether all nodes honour the idempotency key of every write, according to any node that responds.
-    async fn supports_idempotency_keys(&self, request_id: &str) -> bool {
-        let request = Request::new(op::ReadCluster::new().encode());
-        for _ in self.endpoints.all() {
-            let (place, endpoint) = self.endpoints.preferred();
-            match self.attempt(&request, endpoint, request_id).await {
-                Ok(answer) => {
-                    let cluster = serde_json::from_slice::<Cluster>(&answer.body);
-                    return cluster.is_ok_and(|cluster| cluster.rules >= IDEMPOTENCY_KEYS_VERSION);
-                }
-                Err(_) => self.endpoints.fail_over_from(place),
-            }
-        }
-        false
-    }
-
-    async fn attempt(
-        &self,
-        request: &Request<'_>,
-        endpoint: &Endpoint,
-        request_id: &str,
-    ) -> Result<RawResponse, Error> {
+    async fn attempt(&self, request: &Request, endpoint: &Endpoint, request_id: &str) -> Result<RawResponse, Error> {
         let received = self.exchange(request, endpoint, request_id).await?;
         if !received.is_success() {
             return Err(Error::Refused(Box::new(received.refusal(request_id))));
         }
-        self.min_index.fetch_max(index(&received.headers).unwrap_or(0), Ordering::Relaxed);
+        self.min_index.fetch_max(received.index().unwrap_or(0), Ordering::Relaxed);
         Ok(received)
     }
 
-    /// The text that the preferred node responds with, also when it comes with an error status.
-    pub(crate) async fn text(&self, call: Call<'_, Raw>) -> Result<Answer<String>, Error> {
+    /// Sends a request to the preferred node, once. The response may be an error.
+    pub(crate) async fn send_once(&self, request: &Request) -> Result<RawResponse, Error> {
         let (_, endpoint) = self.endpoints.preferred();
-        let received = self.exchange(&call.request, endpoint, &ids::random_id()).await?;
-        Ok(into_answer(&received.headers, String::from_utf8_lossy(&received.body).into_owned()))
+        self.exchange(request, endpoint, &ids::random_id()).await
     }
 
     /// Sends a request once. The response may be an error.
-    async fn exchange(
-        &self,
-        request: &Request<'_>,
-        endpoint: &Endpoint,
-        request_id: &str,
-    ) -> Result<RawResponse, Error> {
+    async fn exchange(&self, request: &Request, endpoint: &Endpoint, request_id: &str) -> Result<RawResponse, Error> {
         let unanswered = |why| Error::Unanswered { endpoint: endpoint.clone(), why, request_id: request_id.to_owned() };
         let response = self.build(request, endpoint, request_id).send().await.map_err(|error| {
             let why = response::root_cause(&error);
@@ -277,7 +191,7 @@ impl Client {
     /// `time`.
     pub(crate) async fn open_stream(
         &self,
-        request: &Request<'_>,
+        request: &Request,
         headers: &[(&'static str, String)],
         time: Duration,
         request_id: &str,
@@ -301,23 +215,24 @@ impl Client {
         Err(error)
     }
 
-    fn build(&self, request: &Request<'_>, endpoint: &Endpoint, request_id: &str) -> reqwest::RequestBuilder {
+    fn build(&self, request: &Request, endpoint: &Endpoint, request_id: &str) -> reqwest::RequestBuilder {
         let mut url = endpoint.join(&request.operation.path);
         if !request.operation.query.is_empty() {
             url.set_query(Some(&request.operation.query));
         }
-        let mut builder = self.http.request(request.operation.method.clone(), url).timeout(self.timeout);
+        let mut builder =
+            self.http.request(request.operation.method.clone(), url).timeout(self.timeout.max(request.timeout));
         builder = builder.header(REQUEST_ID_HEADER, request_id).header(USER_AGENT, self.agent);
         if let Some(token) = &self.token {
             builder = builder.header(AUTHORIZATION, format!("Bearer {}", token.expose_secret()));
         }
-        if let Some(key) = request.key {
+        if let Some(key) = &request.key {
             builder = builder.header(IDEMPOTENCY_KEY_HEADER, key.as_str());
         }
         if let Some(media_type) = request.accept {
             builder = builder.header(http::header::ACCEPT, media_type);
         }
-        if let Some(etag) = request.if_match {
+        if let Some(etag) = &request.if_match {
             builder = builder.header(IF_MATCH, etag);
         }
         let min_index = self.min_index.load(Ordering::Relaxed);
@@ -349,19 +264,4 @@ fn builder(timeout: Duration, from: Option<IpAddr>, authorities: &[reqwest::Cert
 fn unreachable_error(endpoint: &Endpoint, why: String, request_id: &str) -> Error {
     let tried = vec![Attempt { endpoint: endpoint.clone(), why }];
     Error::Unreachable { tried, request_id: request_id.to_owned() }
-}
-
-fn into_answer<T>(headers: &HeaderMap, body: T) -> Answer<T> {
-    let text = |name: &str| headers.get(name).and_then(|value| value.to_str().ok()).map(str::to_owned);
-    Answer {
-        body,
-        index: index(headers),
-        node: text(NODE_HEADER),
-        replayed: text(REPLAYED_HEADER).as_deref() == Some("true"),
-        etag: text(ETAG.as_str()),
-    }
-}
-
-fn index(headers: &HeaderMap) -> Option<u64> {
-    headers.get(INDEX_HEADER)?.to_str().ok()?.parse().ok()
 }

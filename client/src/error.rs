@@ -51,7 +51,7 @@ impl Error {
         }
     }
 
-    /// With `second_factor_required`: what [`Client::second_factor`](crate::Client::second_factor) needs.
+    /// With `second_factor_required`: what [`SignInBySecondFactor`](crate::op::SignInBySecondFactor) needs.
     pub fn ticket(&self) -> Option<&str> {
         match self {
             Error::Refused(refusal) => refusal.problem.ticket.as_deref(),

@@ -6,11 +6,11 @@ use std::time::Duration;
 use eventsource_stream::Eventsource;
 use futures_util::{Stream, StreamExt, stream};
 use livedrop_proto::rest::INDEX_HEADER;
-use livedrop_proto::rest::events::{Events as Page, LAST_EVENT_ID_HEADER, ListEvents};
-use livedrop_proto::rest::operations::{self as op, Operation};
+use livedrop_proto::rest::events::LAST_EVENT_ID_HEADER;
+use livedrop_proto::rest::operations as op;
 use serde_json::Value;
 
-use crate::request::{Call, Request};
+use crate::request::Request;
 use crate::{Client, Error, ids};
 
 /// Nodes send something every 15 seconds. After a longer silence the connection is considered lost.
@@ -34,7 +34,7 @@ pub struct Event {
 /// A stream of events, which reconnects as needed.
 pub struct Events {
     client: Client,
-    request: Request<'static>,
+    request: Request,
     /// The id of the last received event, or the position where the first connection started.
     after: Option<String>,
     connection: Option<Connection>,
@@ -46,23 +46,17 @@ type Connection = Pin<Box<dyn Stream<Item = Option<eventsource_stream::Event>> +
 impl Client {
     /// The events of a drop and samples of its stock, starting after the event `after`.
     pub fn drop_events(&self, drop: &str, after: Option<String>) -> Events {
-        Events::new(self, op::StreamDropEvents::new(drop).encode(), after)
+        Events::new(self, Request::of(&op::StreamDropEvents::new(drop)), after)
     }
 
     /// The events of this account: its orders, and the drops of creators that it follows.
     pub fn events(&self, after: Option<String>) -> Events {
-        Events::new(self, op::StreamOwnEvents::new().encode(), after)
-    }
-
-    /// One page of all events, as one node has them (operators).
-    pub async fn feed(&self, query: &ListEvents) -> Result<Page, Error> {
-        Ok(self.execute(Call::new(op::ListEvents::new().with_query(query.clone()))).await?.body)
+        Events::new(self, Request::of(&op::StreamOwnEvents::new()), after)
     }
 }
 
 impl Events {
-    fn new(client: &Client, operation: op::Request, after: Option<String>) -> Self {
-        let request = Request::new(operation);
+    fn new(client: &Client, request: Request, after: Option<String>) -> Self {
         Events { client: client.clone(), request, after, connection: None, pause: Duration::ZERO }
     }
 

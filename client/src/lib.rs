@@ -3,75 +3,50 @@
 //! Every node serves every request, so a [`Client`] has a list of addresses and uses one for as long as it responds.
 //! The module [`retry`] documents which requests are retried, and when.
 //!
+//! [`Client::call`] takes any operation of [`op`], and [`Call`] has the options of a request.
+//!
 //! ```no_run
 //! # async fn run() -> Result<(), livedrop_client::Error> {
-//! use livedrop_client::{Client, Endpoints, IdempotencyKey};
-//! use livedrop_proto::rest::orders::PlaceOrder;
+//! use livedrop_client::rest::models::NewOrder;
+//! use livedrop_client::{Client, Endpoints, op};
 //!
 //! let endpoints: Endpoints = "http://127.0.0.1:8081,http://127.0.0.1:8082".parse().expect("valid addresses");
 //! let client = Client::new(endpoints);
 //! let session = client.sign_in("ada@example.com", "correct horse battery staple").await?;
 //! let client = client.with_token(session.access_token);
-//! let order = PlaceOrder { drop_id: "drp_01KAS0FJX0D2W8NMC0D3F5H7KA".into(), sku: None, quantity: 1, payment_method: None };
-//! let order = client.sales().place_order(&order, &IdempotencyKey::random()).await?.body;
+//! let order = NewOrder::builder().drop_id("drp_01KAS0FJX0D2W8NMC0D3F5H7KA").quantity(1).build();
+//! let order = client.call(op::CreateOrder::new(order)).await?;
 //! # let _ = order; Ok(()) }
 //! ```
 //!
 //! The crate depends on the wire format (`livedrop-proto`), not on the server.
 
-mod accounts;
-mod administration;
-mod audience;
+mod call;
 mod client;
-mod connect;
-mod creator_messages;
 #[doc(hidden)]
 pub mod ctl;
-mod delivery;
-mod deprecated;
-mod discounts;
-mod downloads;
-mod draws;
-mod drops;
-mod earnings;
 mod endpoints;
-mod entries;
 mod error;
 mod events;
-mod guests;
 mod ids;
-mod links;
-mod messaging;
-mod notices;
-mod orders;
-mod own_account;
-mod passkeys;
 pub mod peer_client;
-mod pickup;
-mod pictures;
-mod planning;
-mod products;
 mod request;
 mod response;
 pub mod retry;
-mod room_file;
 mod sales;
-mod seller_details;
-mod seller_orders;
-mod sellers;
-mod shared_addresses;
-mod shelf;
-mod storefront;
-mod studio;
+mod sessions;
 mod tls_failure;
 
-pub use client::{Answer, Client};
+pub use call::Call;
+pub use client::Client;
 pub use endpoints::{Endpoint, Endpoints, NotAnEndpoint};
 pub use error::{Attempt, Error, Refusal};
 pub use events::{Event, Events};
 pub use ids::IdempotencyKey;
-/// The former name of [`peer_client`].
-#[doc(hidden)]
-pub use peer_client as operate;
+/// The types of requests and responses.
+pub use livedrop_proto::rest;
+/// The operations of the API, one for each route.
+pub use livedrop_proto::rest::operations as op;
+pub use response::Answer;
 pub use retry::Policy;
 pub use sales::Sales;

@@ -1,105 +1,72 @@
-//! Requests to the API: an operation, and how the client sends it.
+//! An encoded operation, and how the client sends it.
 
-use std::marker::PhantomData;
+use std::time::Duration;
 
-use http::Method;
-use livedrop_proto::rest::operations::{self, Operation};
+use livedrop_proto::rest::operations::{self as op, Operation};
 
 use crate::IdempotencyKey;
 use crate::response::BODY_MAX;
 use crate::retry::Repeat;
 
-/// A request that has not been sent yet.
+/// A request that has not been sent yet. It has no type parameter, so that the code that sends it is compiled once.
 #[derive(Debug)]
-pub(crate) struct Request<'a> {
-    pub operation: operations::Request,
-    /// The media type of the response, if it is not JSON.
+pub(crate) struct Request {
+    pub operation: op::Request,
+    pub repeat: Repeat,
+    pub key: Option<IdempotencyKey>,
+    /// The caller does not know the key, so another call would be another write.
+    pub has_generated_key: bool,
+    pub if_match: Option<String>,
+    /// The media type of the response, if the route has several.
     pub accept: Option<&'static str>,
-    pub key: Option<&'a IdempotencyKey>,
-    pub if_match: Option<&'a str>,
-    /// Safe to send twice.
-    pub idempotent: bool,
-    /// The idempotency key is only honoured once all nodes have activated state version 3.
-    pub needs_key_support: bool,
+    /// How long an attempt may take, if that is longer than the client's timeout.
+    pub timeout: Duration,
     /// The largest response body that is read, in bytes.
     pub answer_max: usize,
 }
 
-impl Request<'_> {
-    pub(crate) fn new(operation: operations::Request) -> Self {
+impl Request {
+    pub(crate) fn of<O: Operation>(operation: &O) -> Self {
+        Request::new(operation.encode(), O::DEFINITION.repeat)
+    }
+
+    fn new(operation: op::Request, repeat: op::Repeat) -> Self {
+        let (repeat, key) = match repeat {
+            op::Repeat::Safe => (Repeat::Safe, None),
+            op::Repeat::WithKey => (Repeat::Safe, Some(IdempotencyKey::random())),
+            op::Repeat::Unsafe => (Repeat::Unsafe, None),
+        };
         Request {
             operation,
-            accept: None,
-            key: None,
+            repeat,
+            has_generated_key: key.is_some(),
+            key,
             if_match: None,
-            idempotent: false,
-            needs_key_support: false,
+            accept: None,
+            timeout: Duration::ZERO,
             answer_max: BODY_MAX,
         }
-    }
-
-    /// Whether the retry policy may send it twice.
-    pub(crate) fn repeat(&self) -> Repeat {
-        let says_the_same = matches!(self.operation.method, Method::GET | Method::PUT | Method::DELETE);
-        let has_key = self.key.is_some() && !self.needs_key_support;
-        if says_the_same || has_key || self.idempotent { Repeat::Safe } else { Repeat::Unsafe }
-    }
-}
-
-/// A request whose response is an `R`. The type is kept apart so that the code that sends requests is compiled once.
-#[must_use]
-pub(crate) struct Call<'a, R> {
-    pub request: Request<'a>,
-    response: PhantomData<fn() -> R>,
-}
-
-impl<'a, R> Call<'a, R> {
-    pub(crate) fn new(operation: impl Operation<Response = R>) -> Self {
-        Call { request: Request::new(operation.encode()), response: PhantomData }
-    }
-
-    /// Marks the request as safe to send twice, whatever its method.
-    pub(crate) fn idempotent(mut self) -> Self {
-        self.request.idempotent = true;
-        self
-    }
-
-    /// Adds an idempotency key that nodes of every release honour, which makes the request safe to retry.
-    pub(crate) fn with_key(mut self, key: &'a IdempotencyKey) -> Self {
-        self.request.key = Some(key);
-        self
-    }
-
-    /// Adds an idempotency key, which makes the request safe to retry once all nodes honour it.
-    pub(crate) fn with_new_key(mut self, key: &'a IdempotencyKey) -> Self {
-        self.request.needs_key_support = true;
-        self.with_key(key)
-    }
-
-    pub(crate) fn if_match(mut self, etag: &'a str) -> Self {
-        self.request.if_match = Some(etag);
-        self
     }
 }
 
 #[cfg(test)]
 mod tests {
     use livedrop_proto::rest::models::ChangeProduct;
-    use livedrop_proto::rest::operations as op;
 
     use super::*;
 
+    fn repeat_and_key(operation: &impl Operation) -> (Repeat, bool) {
+        let request = Request::of(operation);
+        (request.repeat, request.key.is_some())
+    }
+
     #[test]
-    fn only_idempotent_requests_are_safe_to_repeat() {
-        let key = IdempotencyKey::random();
-        let post = || Call::new(op::PauseDrop::new("drp_1"));
-        assert_eq!(post().request.repeat(), Repeat::Unsafe);
-        assert_eq!(post().with_key(&key).request.repeat(), Repeat::Safe);
-        assert_eq!(post().with_new_key(&key).request.repeat(), Repeat::Unsafe, "an older node applies it again");
-        assert_eq!(post().idempotent().request.repeat(), Repeat::Safe);
-        assert_eq!(Call::new(op::ReadMe::new()).request.repeat(), Repeat::Safe);
-        assert_eq!(Call::new(op::EndCurrentSession::new()).request.repeat(), Repeat::Safe);
-        let patch = Call::new(op::EditProduct::new("prd_1", ChangeProduct::default()));
-        assert_eq!(patch.request.repeat(), Repeat::Unsafe);
+    fn only_idempotent_requests_and_those_with_a_key_are_safe_to_repeat() {
+        assert_eq!(repeat_and_key(&op::ReadMe::new()), (Repeat::Safe, false));
+        assert_eq!(repeat_and_key(&op::EndCurrentSession::new()), (Repeat::Safe, false));
+        assert_eq!(repeat_and_key(&op::DisableAccount::new("usr_1")), (Repeat::Safe, false));
+        assert_eq!(repeat_and_key(&op::PauseDrop::new("drp_1")), (Repeat::Safe, true));
+        assert_eq!(repeat_and_key(&op::CancelOrder::new("ord_1")), (Repeat::Unsafe, false));
+        assert_eq!(repeat_and_key(&op::EditProduct::new("prd_1", ChangeProduct::default())), (Repeat::Unsafe, false));
     }
 }

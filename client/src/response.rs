@@ -2,9 +2,9 @@
 
 use std::time::Duration;
 
-use http::header::{CONTENT_TYPE, RETRY_AFTER, SERVER};
+use http::header::{CONTENT_TYPE, ETAG, RETRY_AFTER, SERVER};
 use http::{HeaderMap, StatusCode};
-use livedrop_proto::rest::{Problem, REQUEST_ID_HEADER, problem};
+use livedrop_proto::rest::{INDEX_HEADER, NODE_HEADER, Problem, REPLAYED_HEADER, REQUEST_ID_HEADER, problem};
 
 use crate::{Endpoint, Refusal};
 
@@ -14,6 +14,22 @@ pub(crate) const BODY_MAX: usize = 32 << 20;
 
 /// The error code of a response that does not come from a node, but from a proxy in front of it.
 pub(crate) const PROXY_ERROR_CODE: &str = "unknown";
+
+/// A response with its most important headers.
+#[derive(Debug, Clone, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Answer<T> {
+    pub body: T,
+    pub status: u16,
+    /// The log index that the response reflects.
+    pub index: Option<u64>,
+    /// The id of the node that responded.
+    pub node: Option<String>,
+    /// The idempotency key was used before, and this is the original response.
+    pub replayed: bool,
+    /// The version, for `If-Match`.
+    pub etag: Option<String>,
+}
 
 /// A complete response.
 #[derive(Debug)]
@@ -40,6 +56,25 @@ impl RawResponse {
 
     pub(crate) fn is_success(&self) -> bool {
         self.status.is_success()
+    }
+
+    fn header(&self, name: &str) -> Option<&str> {
+        self.headers.get(name)?.to_str().ok()
+    }
+
+    pub(crate) fn index(&self) -> Option<u64> {
+        self.header(INDEX_HEADER)?.parse().ok()
+    }
+
+    pub(crate) fn answer<T>(&self, body: T) -> Answer<T> {
+        Answer {
+            body,
+            status: self.status.as_u16(),
+            index: self.index(),
+            node: self.header(NODE_HEADER).map(str::to_owned),
+            replayed: self.header(REPLAYED_HEADER) == Some("true"),
+            etag: self.header(ETAG.as_str()).map(str::to_owned),
+        }
     }
 
     /// Parses an error response. One without a problem document, for example from a proxy, is converted to one.

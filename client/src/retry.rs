@@ -1,6 +1,6 @@
 //! Which requests are retried, and when.
 //!
-//! | Failure | Read, write with idempotency key, sign-in | Other write |
+//! | Failure | Read, idempotent write, write with idempotency key | Other write |
 //! |---|---|---|
 //! | connection refused: nothing was sent | next node | next node |
 //! | connection lost, or no response in time | next node, same key | never: it may have been applied |
@@ -8,8 +8,8 @@
 //! | any other 503 from a node, 429: nothing was applied | retry | retry |
 //! | any other response | never: it is final | never |
 //!
-//! All nodes honour the idempotency keys of purchases, payments and refunds. Those of other writes need a cluster with
-//! state version 3 or later; in older clusters, which the client detects first, these are "other writes".
+//! The definition of each operation says [which column applies](crate::op::Repeat). The client generates an idempotency
+//! key for every request that takes one, unless the caller gives it.
 //!
 //! The client tries nodes that this request has not tried yet without a delay, or after a second if one was overloaded.
 //! After that it waits for the time in `Retry-After`, or with exponential backoff and jitter. When it gives up and any

@@ -1,16 +1,41 @@
-//! The entry point for calls that return products, drops and orders.
+//! Placing an order, and waiting for its payment.
 
-use crate::Client;
+use std::time::Duration;
 
-/// The calls that return products, drops and orders, as the types of [`livedrop_proto::rest::models`].
+use livedrop_proto::rest::models::{NewOrder, Order};
+use livedrop_proto::rest::orders::{PlaceOrder, ReadOrder};
+
+use crate::{Answer, Client, Error, IdempotencyKey, op};
+
+/// How long a response may take after the node has stopped waiting for a change.
+const ANSWER_TIMEOUT: Duration = Duration::from_secs(5);
+
+/// The steps of a purchase.
 #[derive(Clone, Copy)]
 pub struct Sales<'a> {
-    pub(crate) client: &'a Client,
+    client: &'a Client,
 }
 
 impl Client {
-    /// Products, drops and orders: `client.sales().order(id, None)`.
     pub fn sales(&self) -> Sales<'_> {
         Sales { client: self }
+    }
+}
+
+impl Sales<'_> {
+    /// Calls [`op::CreateOrder`] with this key.
+    pub async fn place_order(self, order: &PlaceOrder, key: &IdempotencyKey) -> Result<Answer<Order>, Error> {
+        let PlaceOrder { drop_id, sku, quantity, payment_method } = order.clone();
+        let order =
+            NewOrder::builder().drop_id(drop_id).maybe_sku(sku).quantity(quantity).maybe_payment_method(payment_method);
+        self.client.call(op::CreateOrder::new(order.build())).key(key).answer().await
+    }
+
+    /// The order once it has changed, or as it is after `patience`, which counts as 1 to 30 seconds.
+    pub async fn changed_order(self, id: &str, patience: Duration) -> Result<Answer<Order>, Error> {
+        let seconds = patience.as_secs().clamp(1, 30);
+        let query = ReadOrder { wait: Some(format!("{seconds}s")), ..ReadOrder::default() };
+        let timeout = Duration::from_secs(seconds) + ANSWER_TIMEOUT;
+        self.client.call(op::ReadOrder::new(id).with_query(query)).timeout(timeout).answer().await
     }
 }

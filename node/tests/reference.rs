@@ -3,7 +3,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use clap::{Arg, Command};
-use livedrop_client::ctl::roles::{is_public_argument, is_public_command};
 use livedrop_config::NodeConfig;
 use livedrop_domain::Timestamp;
 use livedrop_schema::event_schema::{self, Audience};
@@ -198,8 +197,7 @@ fn page_of_commands_is_up_to_date() {
 fn add_command(page: &mut Page, command: &Command, name: &str, level: usize, inherited: &[[String; 2]]) {
     let about = command.get_long_about().or(command.get_about()).map(ToString::to_string).unwrap_or_default();
     page.section(level, &code(name), &sentence(&about));
-    let arguments: Vec<_> =
-        command.get_arguments().filter(|one| is_public_argument(one)).map(describe_argument).collect();
+    let arguments: Vec<_> = command.get_arguments().filter(|one| !one.is_hide_set()).map(describe_argument).collect();
     let (shared, own): (Vec<_>, Vec<_>) = arguments.iter().cloned().partition(|one| inherited.contains(one));
     page.table(["Argument", "Meaning"], own);
     if let Some((parent, _)) = name.rsplit_once(' ').filter(|_| !shared.is_empty()) {
@@ -212,7 +210,7 @@ fn add_command(page: &mut Page, command: &Command, name: &str, level: usize, inh
     let exit_codes = after.lines().filter_map(|line| line.trim().split_once(' '));
     let exit_codes = exit_codes.filter(|(status, _)| status.parse::<u8>().is_ok());
     page.table(["Exit code", "Meaning"], exit_codes.map(|(status, meaning)| [status.to_owned(), meaning.to_owned()]));
-    for below in command.get_subcommands().filter(|below| is_public_command(below)) {
+    for below in command.get_subcommands().filter(|below| !below.is_hide_set()) {
         add_command(page, below, &format!("{name} {}", below.get_name()), (level + 1).min(4), &arguments);
     }
 }

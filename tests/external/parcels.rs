@@ -50,15 +50,18 @@ async fn send_all(cluster: &mut Cluster, seed: &SeededRng) -> Result<()> {
     let file = |name: &str| folder.path().join(name).display().to_string();
     let parcels = |arguments: [&str; 2]| {
         let mut command = cluster.livedropctl()?;
-        command.args(["--token", &shop.creator.token, "-o", "json", "drop", "parcels", &drop_id]).args(arguments);
+        command
+            .args(["--token", &shop.creator.token, "-o", "json", "sales"])
+            .args(arguments)
+            .args(["--drop", &drop_id]);
         anyhow::Ok(successful_output(command.output()))
     };
-    parcels(["--csv", &file("to-send.csv")])?;
+    parcels(["to-ship", &file("to-send.csv")])?;
     fill_in(folder.path())?;
     let sent = std::fs::read_to_string(file("sent.csv")).with_context(|| {
         format!("LibreOffice saved nothing: {}", std::fs::read_to_string(file("error.txt")).unwrap_or_default())
     })?;
-    let import = |name: &str| Ok::<Value, anyhow::Error>(serde_json::from_str(&parcels(["--import", &file(name)])?)?);
+    let import = |name: &str| Ok::<Value, anyhow::Error>(serde_json::from_str(&parcels(["ship", &file(name)])?)?);
     let first = import("sent.csv")?;
     ensure!(first == json!({ "shipped": PARCELS, "known": 0, "skipped": 0, "failed": [] }), "{first}");
     // Saved as a workbook in between, and with the separator of other countries, it is the same list.

@@ -3,14 +3,20 @@
 use std::path::PathBuf;
 
 use clap::{Args, Subcommand, ValueEnum};
+use http::StatusCode;
 use livedrop_proto::input::file::{Defaults, ListKind};
 use livedrop_proto::input::trim_invisible;
 use livedrop_proto::rest;
-use livedrop_proto::rest::accounts::{Account, CreateAccount, EditAccount, OpenSession, PublicRole};
+use livedrop_proto::rest::accounts::{
+    Account, ChangePassword, CreateAccount, EditAccount, NewEmail, OpenSession, PublicRole,
+};
 use livedrop_proto::rest::admin::{
-    AdminAccount, AdminCreateAccount, IMPORT_MAX, ImportAccounts, ImportedAccount, ImportedAccounts,
+    AdminAccount, AdminCreateAccount, IMPORT_MAX, ImportAccounts, ImportedAccount, ImportedAccounts, SetPassword,
+    SetRole,
 };
 use livedrop_proto::rest::list::Page;
+use livedrop_proto::rest::operations as op;
+use livedrop_proto::rest::sellers::WithEmail;
 
 use super::batches::{self, Progress};
 use super::catalog;
@@ -25,8 +31,6 @@ use crate::{Client, IdempotencyKey};
 #[derive(Debug, Subcommand)]
 pub enum Command {
     /// Create an account; the role operator needs the token of an operator or of a node
-    // The aliases in this list are abbreviations that were unique in the release.
-    #[command(alias = "c")]
     Create(CreateAccountArgs),
     /// Show your account, or any other (operators)
     Show {
@@ -36,10 +40,8 @@ pub enum Command {
     /// List all accounts, oldest first (operators)
     List(PageFlags),
     /// Disable an account: it can no longer sign in, and its unpaid orders are cancelled (operators)
-    #[command(alias = "d")]
     Disable { id: String },
     /// Enable a disabled account (operators)
-    #[command(alias = "e")]
     Enable { id: String },
     /// Change the role of an account and end its sessions (operators)
     Role { id: String, role: Role },
@@ -155,9 +157,13 @@ impl Command {
 
 async fn id_by_email(context: &Context, email: &str) -> Result<String, CommandError> {
     let what = format!("the account {email} cannot be read");
-    let found = context.signed_in(&what, async |client| client.account_by_email(email).await).await?;
+    let mut found = context
+        .signed_in(&what, async |client| {
+            client.call(op::ListAccounts::new().with_extra_query(WithEmail::new(email))).await
+        })
+        .await?;
     let missing = || CommandError::new(Exit::NotFound, what.as_str(), "no account has this email address", "");
-    Ok(found.ok_or_else(missing)?.id)
+    Ok(found.items.pop().ok_or_else(missing)?.id)
 }
 
 pub async fn run(context: &Context, mut command: Command) -> Result<Exit, CommandError> {
@@ -171,11 +177,14 @@ pub async fn run(context: &Context, mut command: Command) -> Result<Exit, Comman
         Command::Create(args) => show(context, &create(context, args).await?)?,
         Command::Show { id: None } => {
             let what = "the account cannot be read";
-            show(context, &context.signed_in(what, async |client| client.me().await).await?)?;
+            show(context, &context.signed_in(what, async |client| client.call(op::ReadMe::new()).await).await?)?;
         }
         Command::Show { id: Some(id) } => {
             let what = format!("the account {id} cannot be read");
-            show_admin_account(context, &context.signed_in(&what, async |client| client.account(&id).await).await?)?;
+            show_admin_account(
+                context,
+                &context.signed_in(&what, async |client| client.call(op::ReadAnyAccount::new(&id)).await).await?,
+            )?;
         }
         Command::Import(args) => return import(context, args).await,
         Command::List(page) => list(context, page).await?,
@@ -185,31 +194,43 @@ pub async fn run(context: &Context, mut command: Command) -> Result<Exit, Comman
             let (what, role) = (format!("the role of {id} cannot be changed"), role.into());
             show_admin_account(
                 context,
-                &context.signed_in(&what, async |client| client.set_role(&id, role).await).await?,
+                &context
+                    .signed_in(&what, async |client| client.call(op::SetRole::new(&id, SetRole { role })).await)
+                    .await?,
             )?;
         }
         Command::Password { id } => password(context, id).await?,
         Command::SignOut { id: None } => {
             let what = "the sessions cannot be ended";
-            context.signed_in(what, async |client| client.sign_out_everywhere().await).await?;
+            context.signed_in(what, async |client| client.call(op::SignOutEverywhere::new()).await).await?;
         }
         Command::SignOut { id: Some(id) } => {
             let what = format!("the sessions of {id} cannot be ended");
-            context.signed_in(&what, async |client| client.sign_out_account(&id).await).await?;
+            context.signed_in(&what, async |client| client.call(op::SignOutAccount::new(&id)).await).await?;
         }
         Command::Name { name } => {
             let (what, edit) =
                 ("your name cannot be changed", EditAccount { display_name: Some(name), language: None });
-            show(context, &context.signed_in(what, async |client| client.edit_me(&edit).await).await?)?;
+            show(
+                context,
+                &context.signed_in(what, async |client| client.call(op::EditMe::new(edit.clone())).await).await?,
+            )?;
         }
         Command::Email { address, of: Some(id) } => {
             let what = format!("the email address of {id} cannot be corrected");
-            let account = context.signed_in(&what, async |client| client.correct_email_of(&id, &address).await).await?;
+            let account = context
+                .signed_in(&what, async |client| {
+                    client.call(op::CorrectAnyEmail::new(&id, NewEmail { email: address.clone() })).await
+                })
+                .await?;
             show_admin_account(context, &account)?;
         }
         Command::Email { address, of: None } => {
             let what = "your email address cannot be changed";
-            match context.signed_in(what, async |client| client.change_email(&address).await).await? {
+            let email = NewEmail { email: address.clone() };
+            let change = async |client: Client| client.call(op::ChangeEmail::new(email.clone())).answer().await;
+            // A shop without mail changes it at once.
+            match context.signed_in(what, change).await?.status == StatusCode::NO_CONTENT.as_u16() {
                 true => print_note("your address is changed"),
                 false => print_note(&format!("open the link in the email to {address}; until then nothing changes")),
             }
@@ -217,11 +238,12 @@ pub async fn run(context: &Context, mut command: Command) -> Result<Exit, Comman
         Command::Sessions { end: None } => sessions(context).await?,
         Command::Sessions { end: Some(id) } => {
             let what = format!("the session {id} cannot be ended");
-            context.signed_in(&what, async |client| client.end_session(&id).await).await?;
+            context.signed_in(&what, async |client| client.call(op::EndSession::new(&id)).await).await?;
         }
         Command::Data { file } => {
             let what = "your data cannot be downloaded";
-            let data = context.signed_in(what, async |client| client.own_data().await).await?;
+            let data =
+                context.signed_in(what, async |client| client.call(op::ReadOwnData::new()).download().await).await?;
             match file {
                 Some(file) => catalog::write(context, &file, &data)?,
                 None => context.output.text(&String::from_utf8_lossy(&data))?,
@@ -230,11 +252,11 @@ pub async fn run(context: &Context, mut command: Command) -> Result<Exit, Comman
         Command::Close { id } => close(context, id).await?,
         Command::SecondFactor(SecondFactor::Off { id: None }) => {
             let what = "two-factor authentication cannot be turned off";
-            context.signed_in(what, async |client| client.require_second_factor(false).await).await?;
+            context.signed_in(what, async |client| client.call(op::RemoveSecondFactor::new()).await).await?;
         }
         Command::SecondFactor(SecondFactor::Off { id: Some(id) }) => {
             let what = format!("two-factor authentication cannot be turned off for {id}");
-            context.signed_in(&what, async |client| client.remove_second_factor_of(&id).await).await?;
+            context.signed_in(&what, async |client| client.call(op::RemoveAnySecondFactor::new(&id)).await).await?;
         }
     }
     Ok(Exit::Ok)
@@ -242,7 +264,20 @@ pub async fn run(context: &Context, mut command: Command) -> Result<Exit, Comman
 
 async fn sessions(context: &Context) -> Result<(), CommandError> {
     let what = "your sessions cannot be listed";
-    let list = context.signed_in(what, async |client| client.sessions().await).await?;
+    let read = async |cursor: Option<String>| {
+        let page = Page { cursor, ..Page::default() };
+        context
+            .signed_in(what, async |client| client.call(op::ListSessions::new().with_query(page.clone())).await)
+            .await
+    };
+    let mut list = read(None).await?;
+    while list.next_cursor.is_some() {
+        let next = read(list.next_cursor).await?;
+        list.items.extend(next.items);
+        list.has_more = next.has_more;
+        list.next_cursor = next.next_cursor;
+    }
+
     let row = |one: &OpenSession| {
         let current = if one.current { "yes" } else { "no" }.to_owned();
         vec![one.id.clone(), one.opened_at.clone(), one.last_used_at.clone(), current, one.device.clone()]
@@ -258,10 +293,12 @@ async fn close(context: &Context, id: Option<String>) -> Result<(), CommandError
             &format!("Close the account {id} permanently? Its orders are kept, without personal data."),
         )?;
         let what = format!("the account {id} cannot be closed");
-        return context.signed_in(&what, async |client| client.close_any_account(&id).await).await;
+        return context.signed_in(&what, async |client| client.call(op::CloseAnyAccount::new(&id)).await).await;
     }
     prompt::confirm(context, "Close your account permanently? Your orders are kept, without personal data.")?;
-    context.signed_in("your account cannot be closed", async |client| client.close_account().await).await?;
+    context
+        .signed_in("your account cannot be closed", async |client| client.call(op::CloseAccount::new()).await)
+        .await?;
     // Its sessions have ended with it. With a token of the flags, the stored one may be that of another account.
     if context.has_no_token_flag() { context.forget_session() } else { Ok(()) }
 }
@@ -269,7 +306,9 @@ async fn close(context: &Context, id: Option<String>) -> Result<(), CommandError
 async fn list(context: &Context, page: PageFlags) -> Result<(), CommandError> {
     let page = Page { limit: Some(page.limit), cursor: page.cursor, consistency: None };
     let what = "the accounts cannot be listed";
-    let list = context.signed_in(what, async |client| client.accounts(&page).await).await?;
+    let list = context
+        .signed_in(what, async |client| client.call(op::ListAccounts::new().with_query(page.clone())).await)
+        .await?;
     let row = |one: &AdminAccount| {
         let disabled = one.disabled_at.clone().unwrap_or_else(|| "-".to_owned());
         vec![one.id.clone(), role_word(one.role), one.email.clone(), one.display_name.clone(), disabled]
@@ -282,7 +321,11 @@ async fn list(context: &Context, page: PageFlags) -> Result<(), CommandError> {
 
 async fn set_disabled(context: &Context, id: &str, disabled: bool) -> Result<(), CommandError> {
     let what = format!("the account {id} cannot be {}", if disabled { "disabled" } else { "enabled" });
-    let account = context.signed_in(&what, async |client| client.set_disabled(id, disabled).await).await?;
+    let set = async |client: Client| match disabled {
+        true => client.call(op::DisableAccount::new(id)).await,
+        false => client.call(op::EnableAccount::new(id)).await,
+    };
+    let account = context.signed_in(&what, set).await?;
     show_admin_account(context, &account)
 }
 
@@ -290,13 +333,26 @@ async fn password(context: &Context, id: Option<String>) -> Result<(), CommandEr
     match id {
         Some(id) => {
             let (what, new) = (format!("the password of {id} cannot be changed"), prompt::new_password(None)?);
-            context.signed_in(&what, async |client| client.set_password(&id, &new).await).await
+            context
+                .signed_in(&what, async |client| {
+                    client.call(op::SetPassword::new(&id, SetPassword { password: new.clone() })).await
+                })
+                .await
         }
         None => {
             print_note("Enter the current password, then the new one.");
             let (old, new) = (prompt::password(None)?, prompt::new_password(None)?);
             let what = "the password cannot be changed";
-            context.signed_in(what, async |client| client.change_password(&old, &new).await).await
+            context
+                .signed_in(what, async |client| {
+                    client
+                        .call(op::ChangePassword::new(ChangePassword {
+                            current_password: old.clone(),
+                            new_password: new.clone(),
+                        }))
+                        .await
+                })
+                .await
         }
     }
 }
@@ -313,10 +369,16 @@ async fn create(context: &Context, args: CreateAccountArgs) -> Result<Account, C
         Role::Operator => {
             let role = role.into();
             let body = AdminCreateAccount { email, password, display_name, role };
-            return context.signed_in(&what, async |client| client.create_any_account(&body).await).await;
+            return context
+                .signed_in(&what, async |client| client.call(op::CreateAnyAccount::new(body.clone())).await)
+                .await;
         }
     };
-    context.client.create_account(&CreateAccount { email, password, display_name, role }).await.context(what)
+    context
+        .client
+        .call(op::CreateAccount::new(CreateAccount { email, password, display_name, role }))
+        .await
+        .context(what)
 }
 
 async fn import(
@@ -325,9 +387,10 @@ async fn import(
 ) -> Result<Exit, CommandError> {
     let send = async |accounts: Vec<ImportedAccount>| {
         let (import, key) = (ImportAccounts { accounts }, IdempotencyKey::random());
-        let act = async |client: Client| match verified {
-            true => client.import_verified_accounts(&import, &key).await,
-            false => client.import_accounts(&import).await,
+        let act = async |client: Client| {
+            let mut operation = op::ImportAccounts::new(import.clone());
+            operation.query.verified = verified.then_some(true);
+            client.call(operation).key(&key).await
         };
         context.signed_in("the accounts cannot be imported", act).await
     };

@@ -3,6 +3,7 @@
 use clap::{Args, Subcommand, ValueEnum};
 use livedrop_proto::rest;
 use livedrop_proto::rest::api_keys::{ApiKey, NewApiKey};
+use livedrop_proto::rest::operations as op;
 
 use super::context::Context;
 use super::error::{CommandError, Exit};
@@ -61,7 +62,8 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
             let rights = rights.into_iter().map(Into::into).collect();
             let new = NewApiKey { name: Some(name), rights, expires_in_days: days, per_minute, ..NewApiKey::default() };
             let what = "the key cannot be created";
-            let key = context.signed_in(what, async |client| client.create_api_key(&new).await).await?;
+            let key =
+                context.signed_in(what, async |client| client.call(op::CreateApiKey::new(new.clone())).await).await?;
             let fields = vec![
                 ("id", key.id.clone()),
                 ("name", key.name.clone()),
@@ -75,7 +77,7 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
         }
         Command::List => {
             let what = "the keys cannot be listed";
-            let list = context.signed_in(what, async |client| client.api_keys().await).await?;
+            let list = context.signed_in(what, async |client| client.call(op::ListApiKeys::new()).await).await?;
             let row = |key: &ApiKey| {
                 let (expires_at, last_used_at) = (or_dash(&key.expires_at), or_dash(&key.last_used_at));
                 vec![
@@ -92,7 +94,7 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
         }
         Command::Revoke { id } => {
             let what = format!("the key {id} cannot be revoked");
-            context.signed_in(&what, async |client| client.revoke_api_key(&id).await).await?;
+            context.signed_in(&what, async |client| client.call(op::RevokeApiKey::new(&id)).await).await?;
         }
     }
     Ok(Exit::Ok)

@@ -28,7 +28,9 @@ pub async fn customers(context: &Context, PeopleArgs { csv, page }: PeopleArgs) 
         return download::save(context, what, &file, CsvStyle::ForExcel, op::ExportCustomers::new).await;
     }
     let page = latest(page);
-    let list = context.signed_in(what, async |client| client.customers(&page).await).await?;
+    let list = context
+        .signed_in(what, async |client| client.call(op::ListCustomers::new().with_query(page.clone())).await)
+        .await?;
     let total = |total: &CustomerTotal| {
         let amount = money::show(&total.amount);
         if total.livemode { amount } else { format!("{amount} (test)") }
@@ -58,7 +60,9 @@ pub async fn followers(context: &Context, PeopleArgs { csv, page }: PeopleArgs) 
         return download::save(context, what, &file, CsvStyle::ForExcel, op::ExportFollowers::new).await;
     }
     let page = latest(page);
-    let list = context.signed_in(what, async |client| client.follower_details(&page).await).await?;
+    let list = context
+        .signed_in(what, async |client| client.call(op::ListFollowerDetails::new().with_query(page.clone())).await)
+        .await?;
     let row = |follower: &Follower| {
         vec![
             follower.id.clone(),
@@ -74,7 +78,7 @@ pub async fn followers(context: &Context, PeopleArgs { csv, page }: PeopleArgs) 
 
 pub async fn check(context: &Context, account: &str) -> Result<(), CommandError> {
     let what = format!("{account} cannot be shown as your follower");
-    let follower = context.signed_in(&what, async |client| client.follower(account).await).await?;
+    let follower = context.signed_in(&what, async |client| client.call(op::ReadFollower::new(account)).await).await?;
     let fields = vec![
         ("follower", follower.id.clone()),
         ("since", follower.followed_at.clone()),
@@ -86,7 +90,7 @@ pub async fn check(context: &Context, account: &str) -> Result<(), CommandError>
 
 pub async fn email_shares(context: &Context) -> Result<(), CommandError> {
     let what = "the creators who see your email address cannot be listed";
-    let list = context.signed_in(what, async |client| client.email_shares().await).await?;
+    let list = context.signed_in(what, async |client| client.call(op::ListEmailShares::new()).await).await?;
     let row = |share: &EmailShare| vec![share.creator_id.clone(), share.shared_at.clone()];
     Ok(context.output.list(&list, &["CREATOR", "SINCE"], list.items.iter().map(row).collect())?)
 }

@@ -4,6 +4,7 @@ use clap::Args;
 use livedrop_proto::rest::Wide;
 use livedrop_proto::rest::audit::{AuditRecord, AuditSort, ReadAudit};
 use livedrop_proto::rest::list::LIMIT_MAX;
+use livedrop_proto::rest::operations as op;
 use serde::Serialize;
 
 use super::context::Context;
@@ -45,7 +46,11 @@ pub async fn run(context: &Context, args: AuditArgs) -> Result<Exit, CommandErro
     let filter = ReadAudit { after, actor, subject, involving, sort, ..ReadAudit::default() };
     let read = async |PageFlags { limit, cursor }| {
         let query = ReadAudit { limit: Some(limit), cursor, ..filter.clone() };
-        context.signed_in("the audit trail cannot be read", async |client| client.audit(&query).await).await
+        context
+            .signed_in("the audit trail cannot be read", async |client| {
+                client.call(op::ListAuditRecords::new().with_query(query.clone())).await
+            })
+            .await
     };
     let list = PageFlags { limit, cursor }.fill(read).await?;
     let row = |record: &AuditRecord| {
@@ -75,7 +80,9 @@ async fn verify(context: &Context) -> Result<Exit, CommandError> {
     while broken.is_none() {
         let query = ReadAudit { limit: Some(LIMIT_MAX), cursor, ..ReadAudit::default() };
         let what = "the audit trail cannot be read";
-        let list = context.signed_in(what, async |client| client.audit(&query).await).await?;
+        let list = context
+            .signed_in(what, async |client| client.call(op::ListAuditRecords::new().with_query(query.clone())).await)
+            .await?;
         broken = list.items.iter().find_map(|record| chain.add(record).err());
         cursor = list.next_cursor;
         if cursor.is_none() {

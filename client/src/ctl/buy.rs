@@ -1,8 +1,11 @@
 //! `buy`
 
 use clap::Args;
-use livedrop_proto::rest::models::Order;
-use livedrop_proto::rest::orders::{OrderStatus, PayOrder, PlaceOrder};
+use livedrop_proto::rest::lines::LineQuantity;
+use livedrop_proto::rest::models::{NewOrder, Order};
+use livedrop_proto::rest::operations as op;
+use livedrop_proto::rest::orders::OrderStatus;
+use livedrop_proto::rest::payment_methods::NewPayment;
 
 use super::context::Context;
 use super::error::{CommandError, ErrorContext, Exit};
@@ -72,19 +75,21 @@ impl Buyer<'_> {
     /// one has stopped.
     async fn fill_cart(&self, id: &str, lines: &[(String, u32)], method: Option<&str>) -> Result<Order, CommandError> {
         let what = format!("the order {id} cannot be read");
-        let mut order = self.ask(&what, async |client| client.sales().order(id, None).await).await?.body;
+        let mut order = self.ask(&what, async |client| client.call(op::ReadOrder::new(id)).await).await?;
         if order.status != OrderStatus::Reserved {
             return Ok(order);
         }
         for (sku, units) in lines {
             let what = format!("{units} of {sku} cannot be added to the order {id}, which keeps its other items");
-            order = self.ask(&what, async |client| client.sales().set_line(id, sku, *units).await).await?.body;
+            order = self
+                .ask(&what, async |client| client.call(op::SetOrderLine::new(id, sku, LineQuantity::new(*units))).await)
+                .await?;
         }
         let Some(method) = method else { return Ok(order) };
         // An order is paid once, whatever the key.
-        let (pay, key) = (PayOrder { payment_method: method.to_owned() }, IdempotencyKey::random());
+        let (pay, key) = (NewPayment::builder().payment_method(method).build(), IdempotencyKey::random());
         let what = format!("the order {id} is held, but cannot be paid");
-        Ok(self.ask(&what, async |client| client.sales().pay_order(id, &pay, &key).await).await?.body)
+        Ok(self.ask(&what, async |client| client.call(op::StartPayment::new(id, pay.clone())).key(&key).await).await?)
     }
 }
 
@@ -97,11 +102,17 @@ pub async fn run(context: &Context, args: BuyArgs) -> Result<Exit, CommandError>
     });
     let what = format!("{} of {} cannot be bought (key {key})", args.quantity, args.drop);
     let payment_method = args.pay.clone().filter(|_| args.add.is_empty());
-    let body = PlaceOrder { drop_id: args.drop, sku: args.sku, quantity: args.quantity, payment_method };
+    let body = NewOrder::builder()
+        .drop_id(args.drop)
+        .maybe_sku(args.sku)
+        .quantity(args.quantity)
+        .maybe_payment_method(payment_method)
+        .build();
     let buyer = Buyer { context, client: args.who.client(context).await? };
-    let place = async |client: Client| match args.expected_amount {
-        Some(amount) => client.sales().place_order_at(&body, amount, &key).await,
-        None => client.sales().place_order(&body, &key).await,
+    let place = async |client: Client| {
+        let mut operation = op::CreateOrder::new(body.clone());
+        operation.query.expected_amount = args.expected_amount;
+        client.call(operation).key(&key).answer().await
     };
     let answer = buyer.ask(&what, place).await?;
     if answer.replayed {

@@ -7,6 +7,7 @@ use livedrop_proto::input::file::{ListKind, PlanOptions, ProductPlan};
 use livedrop_proto::input::format_variants;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::models::Product;
+use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::planning::ListOwnProducts;
 use livedrop_proto::rest::product_batches::ProductBatch;
 use livedrop_proto::rest::shelf::ShelfCount;
@@ -108,8 +109,9 @@ pub async fn import(
     for items in plan.batches() {
         let batch = ProductBatch::builder().items(items.iter().map(|(_, item)| item.clone()).collect()).build();
         let (what, key) = (format!("the products from {} on cannot be imported", items[0].0), IdempotencyKey::random());
-        let done =
-            context.signed_in(&what, async |client| client.sales().apply_product_batch(&batch, &key).await).await?;
+        let done = context
+            .signed_in(&what, async |client| client.call(op::ApplyProductBatch::new(batch.clone())).key(&key).await)
+            .await?;
         for failed in &done.failed {
             items.get(failed.index).into_iter().for_each(|(place, _)| progress.skip(*place, &failed.detail));
         }
@@ -141,7 +143,9 @@ pub async fn import(
 async fn usual_currency(context: &Context) -> Result<Option<String>, CommandError> {
     let query = ListOwnProducts::builder().limit(1).consistency(Consistency::Linearizable).build();
     let what = "your products cannot be listed";
-    let mut page = context.signed_in(what, async |client| client.sales().own_products(&query).await).await?;
+    let mut page = context
+        .signed_in(what, async |client| client.call(op::ListOwnProducts::new().with_query(query.clone())).await)
+        .await?;
     Ok(page.items.pop().map(|product| product.price.currency))
 }
 
@@ -153,7 +157,9 @@ async fn own_products(context: &Context) -> Result<Vec<Product>, CommandError> {
         let query = ListOwnProducts::builder().limit(100).maybe_cursor(cursor).consistency(Consistency::Linearizable);
         let query = query.units(true).build();
         let what = "your products cannot be listed";
-        let page = context.signed_in(what, async |client| client.sales().own_products(&query).await).await?;
+        let page = context
+            .signed_in(what, async |client| client.call(op::ListOwnProducts::new().with_query(query.clone())).await)
+            .await?;
         all.extend(page.items);
         cursor = page.next_cursor;
         if cursor.is_none() {

@@ -1,6 +1,8 @@
 //! `clock`
 
 use clap::Subcommand;
+use livedrop_proto::rest::admin::ConfirmTime;
+use livedrop_proto::rest::operations as op;
 
 use super::context::Context;
 use super::error::{CommandError, Exit};
@@ -20,7 +22,9 @@ pub enum Command {
 pub async fn run(context: &Context, Command::Confirm { time }: Command) -> Result<Exit, CommandError> {
     prompt::confirm(context, &format!("Is it {time} now? Data that has expired by then is deleted."))?;
     let what = "the time cannot be confirmed";
-    let confirmed = context.signed_in(what, async |client| client.confirm_time(&time).await).await?;
+    let confirmed = context
+        .signed_in(what, async |client| client.call(op::ConfirmTime::new(ConfirmTime::new(&time))).await)
+        .await?;
     context.output.record(&confirmed, vec![("set back by", format!("{} s", confirmed.set_back_seconds))])?;
     Ok(Exit::Ok)
 }

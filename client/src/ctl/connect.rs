@@ -1,15 +1,23 @@
 //! `connect`
 
+use std::time::Duration;
+
 use clap::Subcommand;
 use livedrop_proto::input::{format_percent, parse_percent};
-use livedrop_proto::rest::connect::{ConnectedAccount, FEE_BASIS_POINTS_MAX, PaymentRoute, SellerPayments};
+use livedrop_proto::rest::connect::{
+    ConnectedAccount, CreatorFee, FEE_BASIS_POINTS_MAX, PaymentRoute, SellerPayments, StartOnboarding,
+};
 use livedrop_proto::rest::list::Page;
+use livedrop_proto::rest::operations as op;
 
 use super::context::Context;
 use super::error::{CommandError, Exit};
 use super::money;
 use super::output::print_note;
 use super::paging::{PageFlags, print_next_cursor};
+
+/// The node waits for up to two calls of Stripe.
+const STRIPE_TIMEOUT: Duration = Duration::from_secs(30);
 
 #[derive(Debug, Subcommand)]
 pub enum Command {
@@ -44,14 +52,20 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
     let what = "the payment status cannot be shown";
     let payments = match command {
         Command::Status { creator: None } => {
-            context.signed_in(what, async |client| client.refresh_seller_payments().await).await?
+            context
+                .signed_in(what, async |client| {
+                    client.call(op::RefreshSellerPayments::new()).timeout(STRIPE_TIMEOUT).await
+                })
+                .await?
         }
         Command::Status { creator: Some(id) } => {
-            context.signed_in(what, async |client| client.creator_payments(&id).await).await?
+            context.signed_in(what, async |client| client.call(op::ReadCreatorPayments::new(&id)).await).await?
         }
         Command::SetFee { creator, percent, .. } => {
             context
-                .signed_in("the fee cannot be set", async |client| client.set_creator_fee(&creator, percent).await)
+                .signed_in("the fee cannot be set", async |client| {
+                    client.call(op::SetCreatorFee::new(&creator, CreatorFee::new(percent))).await
+                })
                 .await?
         }
         Command::Onboard { country } => {
@@ -64,8 +78,11 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
 }
 
 async fn onboard(context: &Context, country: &str) -> Result<Exit, CommandError> {
-    let link =
-        context.signed_in("onboarding cannot start", async |client| client.start_onboarding(country).await).await?;
+    let link = context
+        .signed_in("onboarding cannot start", async |client| {
+            client.call(op::StartOnboarding::new(StartOnboarding::new(country))).timeout(STRIPE_TIMEOUT).await
+        })
+        .await?;
     context.output.record(&link, vec![("account", link.account_id.clone()), ("link", link.url.clone())])?;
     print_note("open the link now and do not share it; afterwards run `livedropctl connect status`");
     Ok(Exit::Ok)
@@ -74,9 +91,9 @@ async fn onboard(context: &Context, country: &str) -> Result<Exit, CommandError>
 async fn list_accounts(context: &Context, page: PageFlags) -> Result<Exit, CommandError> {
     let page = Page { limit: Some(page.limit), cursor: page.cursor, consistency: None };
     let what = "the accounts cannot be listed";
-    let list = context.signed_in(what, async |client| client.connected_accounts(&page).await).await?;
-    let list =
-        list.ok_or_else(|| CommandError::new(Exit::Failed, what, "the node has an older version", "upgrade it"))?;
+    let list = context
+        .signed_in(what, async |client| client.call(op::ListConnectedAccounts::new().with_query(page.clone())).await)
+        .await?;
     let row = |account: &ConnectedAccount| {
         let ConnectedAccount { id, creator_id, country, status, checked_at, .. } = account.clone();
         vec![id, creator_id, country, status.name().to_owned(), checked_at]

@@ -3,6 +3,7 @@
 use std::path::{Path, PathBuf};
 
 use livedrop_proto::rest::cluster::Cluster;
+use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::problem::code;
 use secrecy::SecretString;
 
@@ -80,15 +81,15 @@ impl Context {
     /// The cluster with the addresses of its nodes. From the internet, only an operator gets those.
     pub async fn cluster(&self, what: &str) -> Result<Cluster, CommandError> {
         let has_addresses = |cluster: &Cluster| cluster.nodes.iter().all(|node| !node.http.is_empty());
-        let anonymous = self.client.cluster().await.context(what)?;
+        let anonymous = self.client.call(op::ReadCluster::new()).await.context(what)?;
         if has_addresses(&anonymous) {
             return Ok(anonymous);
         }
 
         // The cluster's route ignores an expired token, so an operator's route finds one that is valid.
         self.signed_in(what, async |client| {
-            client.node_status().await?;
-            client.cluster().await
+            client.call(op::ReadNodeStatus::new()).await?;
+            client.call(op::ReadCluster::new()).await
         })
         .await
     }
@@ -118,7 +119,10 @@ impl Context {
         let first = self.as_user(what, &act).await;
         let has_session = self.tokens.is_empty() && self.stored_session().is_ok_and(|session| session.is_some());
         let is_refused = matches!(&first, Err(CommandError::Report(report)) if matches!(report.exit, Exit::NotFound | Exit::Refused));
-        if is_refused && has_session && self.signed_in(what, async |client| client.me().await).await.is_ok() {
+        if is_refused
+            && has_session
+            && self.signed_in(what, async |client| client.call(op::ReadMe::new()).await).await.is_ok()
+        {
             return self.as_user(what, &act).await;
         }
         first
@@ -192,11 +196,11 @@ impl Context {
     pub async fn sign_out(&self) -> Result<bool, CommandError> {
         let what = "the session cannot be ended";
         let Some(session) = self.stored_session()? else { return Ok(false) };
-        let mut ended = self.client.with_token(session.access_token).sign_out().await;
+        let mut ended = self.client.with_token(session.access_token).call(op::EndCurrentSession::new()).await;
         if is_unauthenticated(&ended) {
             // The access token may have expired before the session.
             ended = match self.client.refresh(&session.refresh_token).await {
-                Ok(session) => self.client.with_token(session.access_token).sign_out().await,
+                Ok(session) => self.client.with_token(session.access_token).call(op::EndCurrentSession::new()).await,
                 Err(error) => Err(error),
             };
         }

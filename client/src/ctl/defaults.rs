@@ -1,6 +1,7 @@
 //! `defaults`
 
 use clap::{ArgGroup, Args, Subcommand};
+use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::planning::{DropDefaults, NewDropDefaults};
 
 use super::context::Context;
@@ -55,7 +56,7 @@ pub struct SetArgs {
 
 pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandError> {
     let what = "your defaults cannot be read";
-    let current = context.signed_in(what, async |client| client.sales().drop_defaults().await).await?;
+    let current = context.signed_in(what, async |client| client.call(op::ReadDropDefaults::new()).await).await?;
     let request = match command {
         Command::Show => return show(context, &current),
         Command::Set(args) => args.applied_to(current)?,
@@ -65,7 +66,10 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
         }
     };
     let what = "your defaults cannot be saved";
-    show(context, &context.signed_in(what, async |client| client.sales().set_drop_defaults(&request).await).await?)
+    show(
+        context,
+        &context.signed_in(what, async |client| client.call(op::SetDropDefaults::new(request.clone())).await).await?,
+    )
 }
 
 impl SetArgs {

@@ -1,13 +1,12 @@
-//! `order address`, `order ship` and `drop parcels`.
+//! `order address`, `order ship`, `sales to-ship` and `sales ship`.
 
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
 use clap::Args;
 use livedrop_proto::input::file::{Defaults, Entry, ListKind};
 use livedrop_proto::rest::delivery::{Address, ParcelError, ParcelsShipped};
 use livedrop_proto::rest::lines::{LineUnits, OrderLine};
-use livedrop_proto::rest::list::Page;
-use livedrop_proto::rest::models::{NewOrderShipment, Parcel, ShipParcels, Shipment, ShippingAddress};
+use livedrop_proto::rest::models::{NewOrderShipment, ShipParcels, Shipment, ShippingAddress};
 use livedrop_proto::rest::operations as op;
 
 use super::batches::place_in_file;
@@ -17,8 +16,8 @@ use super::error::{CommandError, Exit};
 use super::list_file::{self, ListArgs};
 use super::order;
 use super::output::print_note;
-use super::paging::{PageFlags, print_next_cursor};
 use super::sales::parse_line;
+use crate::Client;
 
 /// The most parcels in one request.
 const PARCELS_MAX: usize = 1_000;
@@ -64,7 +63,9 @@ impl NewAddressArgs {
     pub async fn for_order(self, context: &Context, id: &str, what: &str) -> Result<ShippingAddress, CommandError> {
         let NewAddressArgs { name, line1, line2, postal_code, city, region, country, mut phone, buyer_note } = self;
         if phone.is_none() {
-            let present = context.signed_in(what, async |client| client.shipping_address(id).await).await?;
+            let present = context
+                .signed_in(what, async |client| client.call(op::ReadOrderAddress::new(id)).optional().await)
+                .await?;
             phone = present.and_then(|address| address.phone);
         }
 
@@ -98,29 +99,13 @@ pub struct ShipArgs {
     after: Option<u32>,
 }
 
-#[derive(Debug, Args)]
-pub struct ParcelsArgs {
-    /// The drop
-    id: String,
-    /// Write all unshipped orders, with their shipping addresses, to a CSV file; - writes to standard output
-    #[arg(long, value_name = "FILE", conflicts_with_all = ["import", "limit", "cursor"])]
-    csv: Option<PathBuf>,
-    /// Record the shipments in this file: the exported CSV with carrier and tracking number, or JSON; - is standard
-    /// input. Safe to repeat; exit code 1 if one of them is rejected
-    #[arg(long, value_name = "FILE", conflicts_with_all = ["limit", "cursor"])]
-    import: Option<PathBuf>,
-    #[command(flatten)]
-    reading: ListArgs,
-    #[command(flatten)]
-    page: PageFlags,
-}
-
 pub async fn address(context: &Context, AddressArgs { id, new }: AddressArgs) -> Result<Exit, CommandError> {
     if let Some(new) = new {
         let what = format!("the address of {id} cannot be set");
         let address = new.for_order(context, &id, &what).await?;
-        let order =
-            context.signed_in(&what, async |client| client.sales().set_shipping_address(&id, &address).await).await?;
+        let order = context
+            .signed_in(&what, async |client| client.call(op::SetOrderAddress::new(&id, address.clone())).await)
+            .await?;
         order::show(context, &order)?;
         return Ok(Exit::Ok);
     }
@@ -130,7 +115,8 @@ pub async fn address(context: &Context, AddressArgs { id, new }: AddressArgs) ->
         let advice = "check the id; `livedropctl order address --help` shows how to set one";
         CommandError::new(Exit::NotFound, &what, why, advice)
     };
-    let found = context.signed_in(&what, async |client| client.shipping_address(&id).await).await?;
+    let found =
+        context.signed_in(&what, async |client| client.call(op::ReadOrderAddress::new(&id)).optional().await).await?;
     let address = found.ok_or_else(nothing)?;
     let mut fields = vec![
         ("name", address.name.clone()),
@@ -159,11 +145,13 @@ pub async fn ship(context: &Context, args: ShipArgs) -> Result<Exit, CommandErro
                 .maybe_after(after)
                 .build();
             let what = format!("the shipment of {id} cannot be recorded");
-            context.signed_in(&what, async |client| client.record_shipment(&id, &shipment).await).await?
+            context
+                .signed_in(&what, async |client| client.call(op::RecordShipment::new(&id, shipment.clone())).await)
+                .await?
         }
         None => {
             let what = format!("the shipments of {id} cannot be listed");
-            context.signed_in(&what, async |client| client.order_shipments(&id).await).await?
+            context.signed_in(&what, async |client| client.call(op::ListOrderShipments::new(&id)).await).await?
         }
     };
     let text = |text: &Option<String>| text.clone().unwrap_or_else(|| "-".to_owned());
@@ -187,39 +175,13 @@ pub fn list_units(lines: &[OrderLine], units: fn(&OrderLine) -> u32) -> Option<(
     (lines.len() > 1).then(|| (skus.join(", "), lines.iter().map(units).sum()))
 }
 
-/// `drop parcels`
-pub async fn parcels(context: &Context, args: ParcelsArgs) -> Result<Exit, CommandError> {
-    let ParcelsArgs { id, csv, import, reading, page } = args;
-    match (csv, import) {
-        (Some(file), _) => export(context, &id, &file).await,
-        (None, Some(file)) => self::import(context, Some(&id), &file, &reading).await,
-        (None, None) => list(context, &id, page).await,
+/// Writes the unshipped orders to a file. Without `drop`, those of all the creator's drops.
+pub async fn export(context: &Context, drop: Option<&str>, file: &Path) -> Result<Exit, CommandError> {
+    let (what, style) = ("the orders to ship cannot be exported", CsvStyle::ForExcel);
+    match drop {
+        Some(drop) => download::save(context, what, file, style, || op::ExportParcels::new(drop)).await?,
+        None => download::save(context, what, file, style, op::ExportOrdersToShip::new).await?,
     }
-}
-
-async fn list(context: &Context, drop: &str, page: PageFlags) -> Result<Exit, CommandError> {
-    let page = Page { limit: Some(page.limit), cursor: page.cursor, consistency: None };
-    let what = format!("the unshipped orders of {drop} cannot be listed");
-    let list = context.signed_in(&what, async |client| client.sales().parcels(drop, &page).await).await?;
-    let row = |one: &Parcel| {
-        let (to, name) = match &one.address {
-            Some(address) => (address.country.clone(), address.name.clone()),
-            None => ("-".to_owned(), "the address was deleted".to_owned()),
-        };
-        let withdrawn_at = one.withdrawn_at.clone().unwrap_or_else(|| "-".to_owned());
-        let (skus, units) =
-            list_units(&one.lines, OrderLine::units_to_deliver).unwrap_or_else(|| (one.sku.clone(), one.quantity));
-        vec![one.order_id.clone(), skus, units.to_string(), one.ordered_at.clone(), to, name, withdrawn_at]
-    };
-    let rows = list.items.iter().map(row).collect();
-    context.output.list(&list, &["ORDER", "SKU", "UNITS", "ORDERED AT", "TO", "NAME", "WITHDRAWN AT"], rows)?;
-    print_next_cursor(list.next_cursor.as_deref());
-    Ok(Exit::Ok)
-}
-
-async fn export(context: &Context, drop: &str, file: &Path) -> Result<Exit, CommandError> {
-    let what = format!("the unshipped orders of {drop} cannot be exported");
-    download::save(context, &what, file, CsvStyle::ForExcel, || op::ExportParcels::new(drop)).await?;
     Ok(Exit::Ok)
 }
 
@@ -255,7 +217,11 @@ pub async fn import(
             continue;
         }
         let body = ShipParcels::new(parcels);
-        let done = context.signed_in(&what, async |client| client.record_shipments(drop, &body).await).await?;
+        let record = async |client: Client| match drop {
+            Some(drop) => client.call(op::RecordDropShipments::new(drop, body.clone())).await,
+            None => client.call(op::RecordShipments::new(body.clone())).await,
+        };
+        let done = context.signed_in(&what, record).await?;
         sum.shipped += done.shipped;
         sum.known += done.known;
         let in_file = |error: ParcelError| ParcelError { place: place_in_file(error.place, &places), ..error };

@@ -4,6 +4,7 @@ use clap::{ArgGroup, Args, Subcommand};
 use livedrop_proto::rest::Money;
 use livedrop_proto::rest::discounts::{Discount, DiscountCode, Giveaway, NewDiscountCode};
 use livedrop_proto::rest::list::Page;
+use livedrop_proto::rest::operations as op;
 
 use super::context::Context;
 use super::drop::planned;
@@ -69,16 +70,20 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
         Command::Create(args) => {
             let new = new_code(*args)?;
             let key = IdempotencyKey::random();
-            context.signed_in(NOT_CREATED, async |client| client.create_discount_code(&new, &key).await).await?
+            context
+                .signed_in(NOT_CREATED, async |client| {
+                    client.call(op::CreateDiscountCode::new(new.clone())).key(&key).await
+                })
+                .await?
         }
         Command::List(page) => return list(context, page).await,
         Command::End { id } => {
             let what = format!("{id} cannot be ended");
-            context.signed_in(&what, async |client| client.end_discount_code(&id).await).await?
+            context.signed_in(&what, async |client| client.call(op::EndDiscountCode::new(&id)).await).await?
         }
         Command::Resume { id } => {
             let what = format!("{id} cannot be resumed");
-            context.signed_in(&what, async |client| client.resume_discount_code(&id).await).await?
+            context.signed_in(&what, async |client| client.call(op::ResumeDiscountCode::new(&id)).await).await?
         }
     };
     show(context, &code)?;
@@ -107,7 +112,9 @@ fn new_code(args: CreateArgs) -> Result<NewDiscountCode, CommandError> {
 }
 
 async fn quote(context: &Context, new: &NewDiscountCode) -> Result<Exit, CommandError> {
-    let quote = context.signed_in(NOT_CREATED, async |client| client.quote_discount_code(new).await).await?;
+    let quote = context
+        .signed_in(NOT_CREATED, async |client| client.call(op::QuoteDiscountCode::new(new.clone())).await)
+        .await?;
 
     let row = |giveaway: &Giveaway| {
         let total = giveaway.total.as_ref().map_or_else(|| "no limit".to_owned(), money::show);
@@ -123,8 +130,11 @@ async fn quote(context: &Context, new: &NewDiscountCode) -> Result<Exit, Command
 
 async fn list(context: &Context, page: PageFlags) -> Result<Exit, CommandError> {
     let page = Page { limit: Some(page.limit), cursor: page.cursor, consistency: None };
-    let list =
-        context.signed_in("the codes cannot be listed", async |client| client.discount_codes(&page).await).await?;
+    let list = context
+        .signed_in("the codes cannot be listed", async |client| {
+            client.call(op::ListDiscountCodes::new().with_query(page.clone())).await
+        })
+        .await?;
 
     let row =
         |code: &DiscountCode| vec![code.id.clone(), code.code.clone(), benefit(code), code.status.clone(), uses(code)];

@@ -1,11 +1,13 @@
 //! `doctor`: has every node check the shop's setup, and prints what they have found.
 
 use std::collections::BTreeMap;
+use std::time::Duration;
 
 use futures_util::future::join_all;
 use livedrop_certificates::CertificateInfo;
 use livedrop_proto::rest::cluster::ClusterNode;
 use livedrop_proto::rest::doctor::{DoctorQuery, DoctorReport, Finding, FindingStatus};
+use livedrop_proto::rest::operations as op;
 use serde::Serialize;
 
 use super::cert::clock;
@@ -14,6 +16,8 @@ use super::error::{CommandError, Exit};
 use super::output::printable;
 use crate::{Client, Endpoint, Policy};
 
+/// How long a node may take for its checks.
+const CHECKS_TIMEOUT: Duration = Duration::from_secs(20);
 const WHAT: &str = "the setup cannot be checked";
 /// The width of the status and of the title of a check.
 const STATUS_WIDTH: usize = 9;
@@ -48,7 +52,9 @@ pub async fn run(context: &Context) -> Result<Exit, CommandError> {
 }
 
 pub async fn dismiss_restore(context: &Context) -> Result<Exit, CommandError> {
-    context.signed_in("the notice cannot be dismissed", async |client| client.dismiss_restore_notice().await).await?;
+    context
+        .signed_in("the notice cannot be dismissed", async |client| client.call(op::DismissRestoreNotice::new()).await)
+        .await?;
     Ok(Exit::Ok)
 }
 
@@ -118,7 +124,13 @@ fn expiry(certificate: &str, now: u64) -> Option<Finding> {
 
 async fn ask(context: &Context, endpoint: &Endpoint) -> Result<DoctorReport, CommandError> {
     let query = DoctorQuery::builder().max_age_seconds(0).wait(true).build();
-    let read = async |client: Client| client.with_policy(Policy::never()).doctor(&query).await;
+    let read = async |client: Client| {
+        client
+            .with_policy(Policy::never())
+            .call(op::ReadDoctorReport::new().with_query(query.clone()))
+            .timeout(CHECKS_TIMEOUT)
+            .await
+    };
     context.signed_in_at(Some(endpoint), WHAT, read).await
 }
 
@@ -139,7 +151,6 @@ async fn ask_member(context: &Context, member: &ClusterNode) -> Result<DoctorRep
                     "A node's token is valid at that node only. Run doctor there, or use `livedropctl login` as an \
                      operator."
                 }
-                Exit::NotFound => "Upgrade it: older versions have no checks.",
                 _ => ADD_ENDPOINT,
             };
             Err(unchecked(&error.why, advice))

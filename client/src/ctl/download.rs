@@ -3,11 +3,13 @@
 use std::path::Path;
 
 use livedrop_proto::input::file::excel_rows;
+use livedrop_proto::rest::WORKBOOK_MEDIA_TYPE;
 use livedrop_proto::rest::operations::{Operation, Raw};
 
 use super::catalog;
 use super::context::Context;
-use super::error::{CommandError, Exit};
+use super::error::CommandError;
+use crate::Client;
 
 /// How a CSV file is written. Standard output always gets the API's own CSV.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -26,14 +28,12 @@ pub async fn save<O: Operation<Response = Raw>>(
     operation: impl Fn() -> O,
 ) -> Result<(), CommandError> {
     if file.extension().is_some_and(|extension| extension.eq_ignore_ascii_case("xlsx")) {
-        let Some(workbook) = context.signed_in(what, async |client| client.workbook(operation()).await).await? else {
-            let why = "this node's release has no workbooks";
-            return Err(CommandError::new(Exit::Usage, what, why, "name a file that ends in .csv"));
-        };
+        let read = async |client: Client| client.call(operation()).accept(WORKBOOK_MEDIA_TYPE).download().await;
+        let workbook = context.signed_in(what, read).await?;
         return catalog::write(context, file, &workbook);
     }
 
-    let table = context.signed_in(what, async |client| client.csv(operation()).await).await?;
+    let table = context.signed_in(what, async |client| client.call(operation()).download().await).await?;
     if file.as_os_str() == "-" {
         return Ok(context.output.bytes(&table)?);
     }

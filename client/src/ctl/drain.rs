@@ -3,6 +3,7 @@
 use clap::Args;
 use futures_util::future::join_all;
 use livedrop_proto::rest::cluster::Cluster;
+use livedrop_proto::rest::operations as op;
 
 use super::context::Context;
 use super::error::{CommandError, Exit};
@@ -36,7 +37,11 @@ pub async fn run(context: &Context, args: DrainArgs) -> Result<Exit, CommandErro
             "correct the node's `http` setting",
         )
     })?;
-    context.signed_in_at(Some(&endpoint), &what, async |client| client.drain(!undo).await).await?;
+    let change = async |client: crate::Client| match undo {
+        true => client.call(op::EndDrain::new()).await,
+        false => client.call(op::BeginDrain::new()).await,
+    };
+    context.signed_in_at(Some(&endpoint), &what, change).await?;
     if undo {
         print_note(&format!("node {node} is ready again"));
         return Ok(Exit::Ok);
@@ -57,13 +62,14 @@ pub async fn run(context: &Context, args: DrainArgs) -> Result<Exit, CommandErro
 
 /// A node whose disk hangs cannot store the new term, and so goes on naming itself as the leader. The others know better.
 async fn view_after_drain(context: &Context, endpoint: &Endpoint, node: &str) -> Option<Cluster> {
-    let own = context.user_client().at(endpoint).cluster().await.ok()?;
+    let own = context.user_client().at(endpoint).call(op::ReadCluster::new()).await.ok()?;
     if own.leader.as_deref() != Some(node) {
         return Some(own);
     }
 
     let others = own.nodes.iter().filter(|other| other.reachable && other.id != node);
-    let views = others.map(async |other| context.client.at(&other.http.parse().ok()?).cluster().await.ok());
+    let views =
+        others.map(async |other| context.client.at(&other.http.parse().ok()?).call(op::ReadCluster::new()).await.ok());
     let newer = join_all(views).await.into_iter().flatten().find(|view| view.term > own.term);
     Some(newer.unwrap_or(own))
 }

@@ -8,20 +8,21 @@ use clap::{Arg, ArgGroup, Args, Subcommand, ValueEnum};
 use livedrop_proto::input::{InputError, moment_with_zone, parse_count, parse_timestamp};
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::checks::LedgerFile;
-use livedrop_proto::rest::draws::DropMode;
-use livedrop_proto::rest::drops::{DelayDrop, DropStage, DropStatus, Item, ListDrops, NewItem, Restock, Withdraw};
+use livedrop_proto::rest::draws::{DropMode, Unlock};
+use livedrop_proto::rest::drops::{DelayDrop, DropStage, DropStatus, Item, ListDrops, NewItem};
 use livedrop_proto::rest::models::{ChangeDrop, Drop, DropOptions, NewDrop};
 use livedrop_proto::rest::moves::UnitsFrom;
+use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::studio::OwnDrops;
 
 use super::context::Context;
 use super::drop_items::{self, AddItemsArgs, ItemFlags};
 use super::error::{CommandError, ErrorContext, Exit};
 use super::item_changes;
-use super::output::{print_deprecation, print_note};
+use super::output::print_note;
 use super::paging::{PageFlags, print_next_cursor};
 use super::pickup::{PickupFlags, show_slot_with_id};
-use super::{checks, delivery, draw, drop_stats, money, prompt, shared_addresses, shipping_rates};
+use super::{checks, draw, drop_stats, money, prompt, shipping_rates};
 
 const HOUR_SECONDS: u32 = 3_600;
 /// Stands for the units of a timed edition.
@@ -37,7 +38,6 @@ pub enum Command {
     /// Show the address and the current run of a drop's series, or say whether it is made fresh
     Series(super::series::SeriesArgs),
     /// Show a drop and its stock
-    #[command(aliases = ["s", "sh"])]
     Show {
         id: String,
         /// Include the message after payment (its creator)
@@ -47,21 +47,12 @@ pub enum Command {
     /// Show a drop's orders and revenue, and how many wait for each item, also before the opening (its creator)
     Stats { id: String },
     /// List drops
-    // The aliases in this list are abbreviations that were unique in the release.
-    #[command(alias = "l")]
     List(ListDropsArgs),
     /// Change a drop, its prices or its stock; its start time cannot change once it is live (its creator)
     Edit(Box<EditDropArgs>),
     /// Add items to a drop, until it ends (its creator)
     AddItems(AddItemsArgs),
-    /// Deprecated: use `drop edit --item-stock` or `--on-sale`. Adds units, or puts an item of a timed edition back on sale
-    #[command(hide = true)]
-    Restock(UnitsArgs),
-    /// Deprecated: use `drop edit --item-stock` or `--off-sale`. Takes available units, or an item of a timed edition, off sale
-    #[command(hide = true)]
-    Withdraw(UnitsArgs),
     /// Postpone the ship-by date, and notify the buyers of unshipped orders (its creator)
-    #[command(alias = "d")]
     Delay {
         id: String,
         /// The new ship-by date
@@ -71,22 +62,11 @@ pub enum Command {
         #[arg(long, value_name = "TEXT")]
         reason: String,
     },
-    /// Deprecated: use `sales list`, `sales to-ship` and `sales ship`. Lists or exports unshipped orders, or records shipments
-    #[command(hide = true)]
-    Parcels(delivery::ParcelsArgs),
-    /// Deprecated: use `sales shared-addresses`. Lists paid orders that go to the same address, largest group first
-    #[command(hide = true)]
-    SharedAddresses(shared_addresses::SharedAddressesArgs),
-    /// Deprecated: use `sales refund-orders`. Refunds orders in full and restocks their units; exit code 1 if one is skipped
-    #[command(hide = true)]
-    Refund(shared_addresses::RefundOrdersArgs),
     /// Pause sales (its creator)
-    #[command(aliases = ["p", "pa"])]
     Pause { id: String },
     /// Resume sales (its creator)
     Resume { id: String },
     /// End the drop; this cannot be undone (its creator)
-    #[command(alias = "e")]
     End { id: String },
     /// Cancel the drop: holds are released and payments refunded; this cannot be undone (its creator)
     Cancel { id: String },
@@ -376,17 +356,6 @@ fn hours_within(seconds: RangeInclusive<u32>) -> RangedI64ValueParser<u32> {
 }
 
 #[derive(Debug, Args)]
-pub struct UnitsArgs {
-    id: String,
-    /// The number of units; needed except in a timed edition
-    #[arg(long)]
-    quantity: Option<u64>,
-    /// The variant; needed when there are several
-    #[arg(long)]
-    sku: Option<String>,
-}
-
-#[derive(Debug, Args)]
 pub struct ListDropsArgs {
     /// The status: live includes paused and sold-out drops, ended includes cancelled ones [default: live, or all with
     /// --creator]
@@ -409,21 +378,7 @@ enum StatusFilter {
     Ended,
 }
 
-/// Scripts that use these commands keep working, so the notice goes to standard error.
-fn warn_if_deprecated(command: &Command) {
-    match command {
-        Command::Restock(_) => print_deprecation("drop restock", "`drop edit --item-stock` or `--on-sale`"),
-        Command::Withdraw(_) => print_deprecation("drop withdraw", "`drop edit --item-stock` or `--off-sale`"),
-        Command::Parcels(_) => print_deprecation("drop parcels", "`sales list`, `sales to-ship` and `sales ship`"),
-        Command::SharedAddresses(_) => print_deprecation("drop shared-addresses", "`sales shared-addresses`"),
-        Command::Refund(_) => print_deprecation("drop refund", "`sales refund-orders`"),
-        _ => {}
-    }
-}
-
 pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandError> {
-    warn_if_deprecated(&command);
-
     let drop = match command {
         Command::Create(args) => {
             if let Some(path) = args.item_flags.file_to_preview()? {
@@ -431,70 +386,56 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
             }
             let request = args.into_request(context).await?;
             context
-                .signed_in("the drop cannot be created", async |client| client.sales().create_drop(&request).await)
+                .signed_in("the drop cannot be created", async |client| {
+                    client.call(op::CreateDrop::new(request.clone())).await
+                })
                 .await?
         }
         Command::Duplicate(args) => super::duplicate::run(context, *args).await?,
         Command::Show { id, private: true } => {
             let what = format!("the drop {id} cannot be shown");
             let query = OwnDrops::builder().q(id.as_str()).consistency(Consistency::Linearizable).build();
-            let own = context.signed_in(&what, async |client| client.own_drops(&query).await).await?;
+            let own = context
+                .signed_in(&what, async |client| client.call(op::ListOwnDrops::new().with_query(query.clone())).await)
+                .await?;
             let missing = || CommandError::new(Exit::NotFound, what, "it is not one of yours", "leave out --private");
             own.items.into_iter().find(|drop| drop.id == id).ok_or_else(missing)?
         }
         Command::Show { id, private: false } => {
             context
-                .public(&format!("the drop {id} cannot be shown"), async |client| client.sales().drop(&id, None).await)
+                .public(&format!("the drop {id} cannot be shown"), async |client| {
+                    client.call(op::ReadDrop::new(&id)).await
+                })
                 .await?
-                .body
         }
         Command::Series(args) => return super::series::run(context, args).await,
         Command::Stats { id } => return drop_stats::show(context, &id).await,
         Command::List(args) => return list(context, args).await,
         Command::Edit(args) => edit(context, *args).await?,
         Command::AddItems(args) => return drop_items::add(context, args).await,
-        Command::Restock(UnitsArgs { id, quantity: None, sku }) => {
-            item_changes::set_on_sale(context, &id, sku, true).await?
-        }
-        Command::Withdraw(UnitsArgs { id, quantity: None, sku }) => {
-            item_changes::set_on_sale(context, &id, sku, false).await?
-        }
-        Command::Restock(UnitsArgs { id, quantity: Some(quantity), sku }) => {
-            let more = Restock { sku, quantity };
-            let what = format!("units cannot be added to {id}");
-            context.signed_in(&what, async |client| client.sales().restock(&id, &more).await).await?
-        }
-        Command::Withdraw(UnitsArgs { id, quantity: Some(quantity), sku }) => {
-            let units = Withdraw { sku, quantity };
-            let what = format!("units of {id} cannot be taken off sale");
-            context.signed_in(&what, async |client| client.sales().withdraw(&id, &units).await).await?
-        }
         Command::Delay { id, ships_by, reason } => {
             let delay = DelayDrop { ships_by, reason };
             let what = format!("the ship-by date of {id} cannot be postponed");
-            context.signed_in(&what, async |client| client.sales().delay_drop(&id, &delay).await).await?
+            context.signed_in(&what, async |client| client.call(op::DelayDrop::new(&id, delay.clone())).await).await?
         }
-        Command::SharedAddresses(args) => return shared_addresses::list(context, args).await,
-        Command::Refund(args) => return shared_addresses::refund(context, args).await,
-        Command::Parcels(args) => return delivery::parcels(context, args).await,
         Command::Pause { id } => {
             let what = format!("the drop {id} cannot be paused");
-            context.signed_in(&what, async |client| client.sales().pause_drop(&id).await).await?
+            context.signed_in(&what, async |client| client.call(op::PauseDrop::new(&id)).await).await?
         }
         Command::Resume { id } => resume(context, &id).await?,
         Command::End { id } => {
             prompt::confirm(context, &format!("End the drop {id} permanently?"))?;
             let what = format!("the drop {id} cannot be ended");
-            context.signed_in(&what, async |client| client.sales().end_drop(&id).await).await?
+            context.signed_in(&what, async |client| client.call(op::EndDrop::new(&id)).await).await?
         }
         Command::Cancel { id } => {
             prompt::confirm(context, &format!("Cancel the drop {id} and refund all orders?"))?;
             let what = format!("the drop {id} cannot be cancelled");
-            context.signed_in(&what, async |client| client.sales().cancel_drop(&id).await).await?
+            context.signed_in(&what, async |client| client.call(op::CancelDrop::new(&id)).await).await?
         }
         Command::Ledger { id, file } => {
             let what = format!("the ledger of {id} cannot be shown");
-            let ledger = context.client.ledger_file(&id).await.context(what)?;
+            let ledger = context.client.call(op::ReadLedger::new(&id)).large().await.context(what)?;
             if let Some(file) = file {
                 draw::save(context, &file, &ledger)?;
             }
@@ -503,7 +444,11 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
         }
         Command::Unlock { id, code } => {
             let what = format!("the drop {id} cannot be unlocked");
-            context.signed_in(&what, async |client| client.unlock_drop(&id, &code).await).await?;
+            context
+                .signed_in(&what, async |client| {
+                    client.call(op::UnlockDrop::new(&id, Unlock { code: code.clone() })).await
+                })
+                .await?;
             print_note(&format!("{id} is open to you"));
             return Ok(Exit::Ok);
         }
@@ -515,7 +460,7 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
 async fn edit(context: &Context, args: EditDropArgs) -> Result<Drop, CommandError> {
     let id = args.id;
     let what = format!("the drop {id} cannot be changed");
-    let drop = context.public(&what, async |client| client.sales().drop(&id, None).await).await?.body;
+    let drop = context.public(&what, async |client| client.call(op::ReadDrop::new(&id)).await).await?;
     let (zone, currency) = (drop.time_zone.as_deref(), drop.product.price.currency.as_str());
     let sent = |typed: Option<String>, flag| typed.map(|typed| planned(typed, zone, flag)).transpose();
     let starts_at = match args.starts_at.as_deref() {
@@ -586,11 +531,13 @@ async fn list(context: &Context, args: ListDropsArgs) -> Result<Exit, CommandErr
     let read = async |PageFlags { limit, cursor }| {
         if let Some(words) = &args.matching {
             let query = OwnDrops::builder().maybe_status(status).q(words).limit(limit).maybe_cursor(cursor).build();
-            return context.signed_in(what, async |client| client.own_drops(&query).await).await;
+            return context
+                .signed_in(what, async |client| client.call(op::ListOwnDrops::new().with_query(query.clone())).await)
+                .await;
         }
         let creator_id = args.creator.clone();
         let request = ListDrops { status, creator_id, limit: Some(limit), cursor, ..ListDrops::default() };
-        context.as_user(what, async |client| client.sales().drops(&request).await).await
+        context.as_user(what, async |client| client.call(op::ListDrops::new().with_query(request.clone())).await).await
     };
     let list = args.page.fill(read).await?;
     let row = |drop: &Drop| {
@@ -624,7 +571,7 @@ fn price_range(drop: &Drop) -> String {
 
 async fn resume(context: &Context, id: &str) -> Result<Drop, CommandError> {
     let what = format!("the drop {id} cannot be resumed");
-    let drop = context.public(&what, async |client| client.sales().drop(id, None).await).await?.body;
+    let drop = context.public(&what, async |client| client.call(op::ReadDrop::new(id)).await).await?;
     if drop.paused_by_restore {
         print_note(
             "The shop was restored from an older copy of its data, so recent orders may be missing. Ask the shop's \
@@ -633,7 +580,7 @@ async fn resume(context: &Context, id: &str) -> Result<Drop, CommandError> {
         prompt::confirm_if_interactive(context, "Resume with the stock as it is?")?;
     }
 
-    context.signed_in(&what, async |client| client.sales().resume_drop(id).await).await
+    context.signed_in(&what, async |client| client.call(op::ResumeDrop::new(id)).await).await
 }
 
 pub(super) fn show(context: &Context, drop: &Drop) -> Result<(), CommandError> {
@@ -741,7 +688,11 @@ impl CreateDropArgs {
     /// Amounts are in the currency of the product.
     async fn currency(&self, context: &Context) -> Result<String, CommandError> {
         let what = "the drop cannot be created";
-        Ok(context.public(what, async |client| client.sales().product(&self.product).await).await?.body.price.currency)
+        Ok(context
+            .public(what, async |client| client.call(op::ReadProduct::new(&self.product)).await)
+            .await?
+            .price
+            .currency)
     }
 
     async fn into_request(self, context: &Context) -> Result<NewDrop, CommandError> {

@@ -6,7 +6,8 @@ use clap::Args;
 use livedrop_proto::input::file::{Defaults, ListKind};
 use livedrop_proto::input::parse_count;
 use livedrop_proto::rest::drops::NewItem;
-use livedrop_proto::rest::items::{ItemDetails, NewDropItem, TaxClass};
+use livedrop_proto::rest::items::{ItemDetails, NewDropItem, NewDropItems, TaxClass};
+use livedrop_proto::rest::operations as op;
 
 use super::context::Context;
 use super::drop::parse_item;
@@ -177,14 +178,18 @@ pub struct AddItemsArgs {
 /// `drop add-items`
 pub async fn add(context: &Context, AddItemsArgs { id, items, skus }: AddItemsArgs) -> Result<Exit, CommandError> {
     let what = format!("items cannot be added to {id}");
-    let drop = context.public(&what, async |client| client.sales().drop(&id, None).await).await?.body;
+    let drop = context.public(&what, async |client| client.call(op::ReadDrop::new(&id)).await).await?;
     if let Some(path) = items.file_to_preview()? {
         return items.preview(context, path, &drop.product.price.currency);
     }
     let Some(items) = items.into_items(skus, &drop.product.price.currency)? else {
         return Err(CommandError::new(Exit::Usage, what, "no item is named", "add --item, --sku or --items-file"));
     };
-    let drop = context.signed_in(&what, async |client| client.sales().add_drop_items(&id, items.clone()).await).await?;
+    let drop = context
+        .signed_in(&what, async |client| {
+            client.call(op::AddDropItems::new(&id, NewDropItems::new(items.clone()))).await
+        })
+        .await?;
     super::drop::show(context, &drop)?;
     Ok(Exit::Ok)
 }

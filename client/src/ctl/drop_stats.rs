@@ -1,6 +1,7 @@
 //! `drop stats`
 
 use livedrop_proto::rest::drops::Item;
+use livedrop_proto::rest::operations as op;
 
 use super::context::Context;
 use super::drop::UNLIMITED;
@@ -9,14 +10,13 @@ use super::money;
 
 pub async fn show(context: &Context, id: &str) -> Result<Exit, CommandError> {
     let what = format!("the statistics of {id} cannot be shown");
-    let found = context.signed_in(&what, async |client| client.detailed_stats(id).await).await?;
+    let found = context.signed_in(&what, async |client| client.call(op::ReadDetailedStats::new(id)).await).await?;
     let stats = &found.stats;
     let mut fields = vec![("drop", stats.drop_id.clone()), ("paid orders", stats.confirmed_orders.to_string())];
     fields.extend(stats.revenue.iter().map(|sum| ("revenue", money::show(sum))));
     fields.extend(stats.refunded.iter().map(|sum| ("refunded", money::show(sum))));
     for (index, Item { sku, stock, available, held, sold }) in stats.items.iter().enumerate() {
         let available = if *stock == Item::UNLIMITED { UNLIMITED.to_owned() } else { format!("{available} available") };
-        // Older nodes do not count per item.
         let waiting = found.waiting_per_item.get(index).map(|people| format!(", {people} waiting")).unwrap_or_default();
         fields.push(("item", format!("{sku}: {available}, {held} held, {sold} sold{waiting}")));
     }

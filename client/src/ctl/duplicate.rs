@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use clap::Args;
 use livedrop_proto::rest::drops::{DEFAULT_SKU, NewItem};
 use livedrop_proto::rest::models::Drop;
+use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::planning::DuplicateDrop;
 
 use super::context::Context;
@@ -70,7 +71,7 @@ pub async fn run(context: &Context, args: DuplicateDropArgs) -> Result<Drop, Com
         pickup,
     } = args;
     let what = format!("the drop {id} cannot be duplicated");
-    let original = context.public(&what, async |client| client.sales().drop(&id, None).await).await?.body;
+    let original = context.public(&what, async |client| client.call(op::ReadDrop::new(&id)).await).await?;
     let zone = original.time_zone.as_deref();
     let time = |typed: Option<String>, flag| typed.map(|typed| planned(typed, zone, flag)).transpose();
     items.extend(stock.map(|stock| NewItem { sku: DEFAULT_SKU.to_owned(), stock }));
@@ -87,7 +88,9 @@ pub async fn run(context: &Context, args: DuplicateDropArgs) -> Result<Drop, Com
         .maybe_fresh(fresh)
         .maybe_shift_dates(shift_dates.then_some(true))
         .build();
-    let drop = context.signed_in(&what, async |client| client.sales().duplicate_drop(&id, &request).await).await?;
+    let drop = context
+        .signed_in(&what, async |client| client.call(op::DuplicateDrop::new(&id, request.clone())).await)
+        .await?;
     if original.early_drop_id.is_some() {
         print_note("early access was not copied: see `drop create --main-drop`");
     }

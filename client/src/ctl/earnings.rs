@@ -15,6 +15,7 @@ use super::error::{CommandError, Exit};
 use super::output::print_note;
 use super::paging::{PageFlags, print_next_cursor};
 use super::{journal, money, prompt};
+use crate::call::FILE_TIMEOUT;
 use crate::{Client, IdempotencyKey};
 
 const TOTALS_COLUMNS: [&str; 10] =
@@ -88,8 +89,13 @@ impl ReportArgs {
     pub(super) async fn read(&self, context: &Context, what: &str) -> Result<Earnings, CommandError> {
         let period = self.period();
         let read = async |client: Client| match &self.creator {
-            Some(creator) => client.creator_earnings_in(creator, &period).await,
-            None => client.earnings_in(&period).await,
+            Some(creator) => {
+                client
+                    .call(op::ReadCreatorEarnings::new(creator).with_query(period.clone()))
+                    .timeout(FILE_TIMEOUT)
+                    .await
+            }
+            None => client.call(op::ReadOwnEarnings::new().with_query(period.clone())).timeout(FILE_TIMEOUT).await,
         };
         context.signed_in(what, read).await
     }
@@ -142,7 +148,9 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
         Command::VoidPayout { creator, number } => {
             prompt::confirm(context, &format!("Void payout {number} to {creator}?"))?;
             let what = format!("payout {number} to {creator} cannot be voided");
-            let payout = context.signed_in(&what, async |client| client.void_payout(&creator, number).await).await?;
+            let payout = context
+                .signed_in(&what, async |client| client.call(op::VoidPayout::new(&creator, &number.to_string())).await)
+                .await?;
             context.output.list(&payout, &PAYOUT_COLUMNS, vec![payout_row(&payout)])?;
         }
     }
@@ -181,7 +189,14 @@ async fn list(context: &Context, ListArgs { quarter, csv, page }: ListArgs) -> R
         return download::save(context, what, &file, CsvStyle::Plain, export).await;
     }
     let page = Page { limit: Some(page.limit), cursor: page.cursor, consistency: None };
-    let list = context.signed_in(what, async |client| client.all_earnings(quarter, &page).await).await?;
+    let list = context
+        .signed_in(what, async |client| {
+            client
+                .call(op::ListEarnings::new().with_query(page.clone()).with_extra_query(OfQuarter::new(quarter)))
+                .timeout(FILE_TIMEOUT)
+                .await
+        })
+        .await?;
     let columns = [&["CREATOR"][..], &TOTALS_COLUMNS, &["OWED NOW", "NAME"]].concat();
     context.output.list(&list, &columns, list.items.iter().flat_map(creator_rows).collect())?;
     warn_of_assumed_mode(list.items.iter().map(|earnings| earnings.orders_of_assumed_mode).sum());
@@ -192,8 +207,8 @@ async fn list(context: &Context, ListArgs { quarter, csv, page }: ListArgs) -> R
 async fn list_payouts(context: &Context, creator: Option<&str>, page: PageFlags) -> Result<(), CommandError> {
     let page = Page { limit: Some(page.limit), cursor: page.cursor, consistency: None };
     let read = async |client: Client| match creator {
-        Some(creator) => client.creator_payouts(creator, &page).await,
-        None => client.payouts(&page).await,
+        Some(creator) => client.call(op::ListCreatorPayouts::new(creator).with_query(page.clone())).await,
+        None => client.call(op::ListOwnPayouts::new().with_query(page.clone())).await,
     };
     let list = context.signed_in("the payouts cannot be listed", read).await?;
     context.output.list(&list, &PAYOUT_COLUMNS, list.items.iter().map(payout_row).collect())?;
@@ -206,7 +221,11 @@ async fn record_payout(context: &Context, args: RecordArgs) -> Result<(), Comman
     let what = format!("the payout to {creator} cannot be recorded (key {key})");
     let amount = money::read(&args.amount, &args.currency.to_ascii_uppercase());
     let amount = amount.map_err(|error| CommandError::new(Exit::Usage, &what, error, "correct --amount"))?;
-    let earnings = context.signed_in(&what, async |client| client.creator_earnings(&creator, None).await).await?;
+    let earnings = context
+        .signed_in(&what, async |client| {
+            client.call(op::ReadCreatorEarnings::new(&creator)).timeout(FILE_TIMEOUT).await
+        })
+        .await?;
     let balances = earnings.balances.iter().filter(|balance| balance.currency == amount.currency);
     for Balance { currency, livemode, owed, .. } in balances {
         print_note(&format!("Owed now: {} {}", signed_decimal(*owed, currency), funds(currency, *livemode)));
@@ -215,7 +234,15 @@ async fn record_payout(context: &Context, args: RecordArgs) -> Result<(), Comman
     let version = args.payouts_version.map_or(earnings.payouts_version, Into::into);
     let mut payout = NewPayout::new(amount, args.reference);
     payout.allow_overpayment = args.allow_overpayment;
-    let record = async |client: Client| client.record_payout(&creator, &payout, version, &key).await;
+    let etag = format!("\"{version}\"");
+    let record = async |client: Client| {
+        client
+            .call(op::RecordPayout::new(&creator, payout.clone()))
+            .key(&key)
+            .if_match(&etag)
+            .timeout(FILE_TIMEOUT)
+            .await
+    };
     let payout = context.signed_in(&what, record).await?;
     Ok(context.output.list(&payout, &PAYOUT_COLUMNS, vec![payout_row(&payout)])?)
 }

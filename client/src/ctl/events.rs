@@ -2,6 +2,7 @@
 
 use clap::Args;
 use livedrop_proto::rest::events::ListEvents;
+use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::problem::code;
 use serde_json::Value;
 
@@ -68,7 +69,11 @@ async fn connect(context: &Context, args: &EventsArgs, after: Option<String>) ->
 async fn list(context: &Context, mut after: Option<String>) -> Result<Exit, CommandError> {
     loop {
         let query = ListEvents { after: after.take(), limit: Some(PAGE_SIZE) };
-        let page = context.signed_in("the feed cannot be listed", async |client| client.feed(&query).await).await?;
+        let page = context
+            .signed_in("the feed cannot be listed", async |client| {
+                client.call(op::ListEvents::new().with_query(query.clone())).await
+            })
+            .await?;
         for event in &page.items {
             let text = |name: &str| event[name].as_str().unwrap_or("-");
             show(context, text("id"), text("type"), event)?;

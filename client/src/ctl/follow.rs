@@ -9,7 +9,8 @@ use livedrop_proto::rest::follows::{Followed, IMPORT_MAX, ImportFollowers, Impor
 use livedrop_proto::rest::links::split_path;
 use livedrop_proto::rest::list::Page;
 use livedrop_proto::rest::messaging::{InvitationError, InvitePeople, PeopleInvited};
-use livedrop_proto::rest::studio::FollowerDay;
+use livedrop_proto::rest::operations as op;
+use livedrop_proto::rest::studio::{FollowerDay, LastDays};
 
 use super::audience::{self, PeopleArgs};
 use super::batches::{self, Progress, place_in_file};
@@ -47,8 +48,6 @@ pub enum Command {
     /// List the creators you follow, or the followers of a creator
     List(ListFollowsArgs),
     /// Import followers that a creator has elsewhere; safe to repeat (operators)
-    // The alias is an abbreviation that was unique in the release.
-    #[command(alias = "i")]
     Import(ImportFollowersArgs),
     /// Invite people by email to follow you, once each; without a file, show how many have responded (creators)
     Invite(InviteArgs),
@@ -104,25 +103,25 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
         Command::Add { creator, share_email: true } => {
             let what = format!("{creator} cannot be followed");
             let id = creator_id(context, &what, &creator).await?;
-            context.signed_in(&what, async |client| client.share_email(&id).await).await?;
+            context.signed_in(&what, async |client| client.call(op::ShareEmail::new(&id)).await).await?;
             print_note(&format!("you follow {creator}, who may see your email address"));
         }
         Command::Add { creator, share_email: false } => {
             let what = format!("{creator} cannot be followed");
             let id = creator_id(context, &what, &creator).await?;
-            context.signed_in(&what, async |client| client.follow(&id).await).await?;
+            context.signed_in(&what, async |client| client.call(op::Follow::new(&id)).await).await?;
             print_note(&format!("you follow {creator}"));
         }
         Command::Remove { creator, email_only: true } => {
             let what = format!("your email address cannot be hidden from {creator}");
             let id = creator_id(context, &what, &creator).await?;
-            context.signed_in(&what, async |client| client.stop_sharing_email(&id).await).await?;
+            context.signed_in(&what, async |client| client.call(op::StopSharingEmail::new(&id)).await).await?;
             print_note(&format!("you do not share your email address with {creator}"));
         }
         Command::Remove { creator, email_only: false } => {
             let what = format!("{creator} cannot be unfollowed");
             let id = creator_id(context, &what, &creator).await?;
-            context.signed_in(&what, async |client| client.unfollow(&id).await).await?;
+            context.signed_in(&what, async |client| client.call(op::Unfollow::new(&id)).await).await?;
             print_note(&format!("you do not follow {creator}"));
         }
         Command::List(args) => list(context, args).await?,
@@ -131,7 +130,11 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
             let what = "your followers cannot be listed";
             print_list(
                 context,
-                &context.signed_in(what, async |client| client.own_followers(&page).await).await?,
+                &context
+                    .signed_in(what, async |client| {
+                        client.call(op::ListOwnFollowers::new().with_query(page.clone())).await
+                    })
+                    .await?,
                 "FOLLOWER",
             )?;
         }
@@ -143,7 +146,7 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
         Command::Invite(InviteArgs { file: Some(file), reading }) => return invite(context, &file, &reading).await,
         Command::Invite(InviteArgs { file: None, .. }) => {
             let what = "the invitations cannot be counted";
-            let counts = context.signed_in(what, async |client| client.invitation_counts().await).await?;
+            let counts = context.signed_in(what, async |client| client.call(op::CountInvitations::new()).await).await?;
             let fields = vec![
                 ("asked", counts.asked.to_string()),
                 ("accepted", counts.accepted.to_string()),
@@ -158,7 +161,8 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
 /// The id of the creator whom the user has named by a handle or by that id.
 async fn creator_id(context: &Context, what: &str, creator: &str) -> Result<String, CommandError> {
     let Some((handle, _)) = split_path(creator) else { return Ok(creator.to_owned()) };
-    let found = context.as_user(what, async |client| client.find_creator_link(&handle).await).await?;
+    let found =
+        context.as_user(what, async |client| client.call(op::FindCreatorLink::new(&handle)).optional().await).await?;
     let Some(link) = found else {
         return Err(CommandError::new(Exit::NotFound, what, "no creator has this handle", "check the spelling"));
     };
@@ -170,11 +174,25 @@ async fn list(context: &Context, ListFollowsArgs { of, page }: ListFollowsArgs) 
     let (list, header) = match of {
         Some(creator) => {
             let what = format!("the followers of {creator} cannot be listed");
-            (context.public(&what, async |client| client.followers(&creator, &page).await).await?, "FOLLOWER")
+            (
+                context
+                    .public(&what, async |client| {
+                        client.call(op::ListFollowers::new(&creator).with_query(page.clone())).await
+                    })
+                    .await?,
+                "FOLLOWER",
+            )
         }
         None => {
             let what = "the creators that you follow cannot be listed";
-            (context.signed_in(what, async |client| client.following(&page).await).await?, "CREATOR")
+            (
+                context
+                    .signed_in(what, async |client| {
+                        client.call(op::ListFollowing::new().with_query(page.clone())).await
+                    })
+                    .await?,
+                "CREATOR",
+            )
         }
     };
     print_list(context, &list, header)
@@ -182,7 +200,11 @@ async fn list(context: &Context, ListFollowsArgs { of, page }: ListFollowsArgs) 
 
 async fn history(context: &Context, days: u32) -> Result<(), CommandError> {
     let what = "the history of your followers cannot be read";
-    let history = context.signed_in(what, async |client| client.follower_history(days).await).await?;
+    let history = context
+        .signed_in(what, async |client| {
+            client.call(op::ReadFollowerHistory::new().with_query(LastDays::new(days))).await
+        })
+        .await?;
     let row = |day: &FollowerDay| {
         vec![day.day.clone(), day.followers.to_string(), day.gained.to_string(), day.lost.to_string()]
     };
@@ -209,7 +231,7 @@ async fn import(
     let what = format!("followers of {creator} cannot be imported");
     let send = async |followers: Vec<String>| {
         let import = ImportFollowers { creator_id: creator.clone(), followers };
-        context.signed_in(&what, async |client| client.import_followers(&import).await).await
+        context.signed_in(&what, async |client| client.call(op::ImportFollowers::new(import.clone())).await).await
     };
     let mut sum = ImportedFollowers::default();
     let add = |part: ImportedFollowers| {
@@ -263,8 +285,11 @@ async fn invite(context: &Context, file: &Path, reading: &ListArgs) -> Result<Ex
             continue;
         }
         let body = InvitePeople { people };
-        let done =
-            context.signed_in("the invitations cannot be sent", async |client| client.invite(&body).await).await?;
+        let done = context
+            .signed_in("the invitations cannot be sent", async |client| {
+                client.call(op::InvitePeople::new(body.clone())).await
+            })
+            .await?;
         sum.invited += done.invited;
         sum.known += done.known;
         let in_file = |error: InvitationError| InvitationError { place: place_in_file(error.place, &places), ..error };

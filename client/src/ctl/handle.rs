@@ -1,6 +1,8 @@
 //! `handle`
 
 use clap::Subcommand;
+use livedrop_proto::rest::links::NewHandle;
+use livedrop_proto::rest::operations as op;
 
 use super::context::Context;
 use super::error::{CommandError, Exit};
@@ -18,9 +20,17 @@ pub enum Command {
 
 pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandError> {
     let handle = match command {
-        Command::Show => context.signed_in("your handle cannot be shown", async |client| client.handle().await).await?,
+        Command::Show => {
+            context
+                .signed_in("your handle cannot be shown", async |client| client.call(op::ReadHandle::new()).await)
+                .await?
+        }
         Command::Set { handle } => {
-            context.signed_in("your handle cannot be changed", async |client| client.set_handle(&handle).await).await?
+            context
+                .signed_in("your handle cannot be changed", async |client| {
+                    client.call(op::SetHandle::new(NewHandle::new(&handle))).await
+                })
+                .await?
         }
     };
     let mut fields = vec![("handle", handle.handle.clone().unwrap_or_else(|| "none yet".to_owned()))];

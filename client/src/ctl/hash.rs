@@ -2,6 +2,8 @@
 
 use clap::Args;
 use futures_util::future::try_join_all;
+use livedrop_proto::rest::admin::ReadHash;
+use livedrop_proto::rest::operations as op;
 use serde::Serialize;
 
 use super::context::Context;
@@ -59,7 +61,9 @@ pub async fn run(context: &Context, args: HashArgs) -> Result<Exit, CommandError
 
 async fn read(context: &Context, endpoint: &Endpoint, index: Option<u64>) -> Result<(u64, String), CommandError> {
     let what = format!("the state hash of {endpoint} cannot be read");
-    let act = async |client: crate::Client| client.with_policy(retry_once()).state_hash(index).await;
+    let act = async |client: crate::Client| {
+        client.with_policy(retry_once()).call(op::ReadStateHash::new().with_query(ReadHash { index })).await
+    };
     let answer = context.signed_in_at(Some(endpoint), &what, act).await?;
     Ok((answer.index.0, answer.hash))
 }

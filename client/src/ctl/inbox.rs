@@ -2,7 +2,8 @@
 
 use clap::{Args, Subcommand};
 use livedrop_proto::rest::list::Page;
-use livedrop_proto::rest::notifications::InboxEntry;
+use livedrop_proto::rest::notifications::{InboxEntry, MarkRead};
+use livedrop_proto::rest::operations as op;
 
 use super::context::Context;
 use super::error::{CommandError, Exit};
@@ -39,7 +40,11 @@ pub async fn run(context: &Context, args: InboxArgs) -> Result<Exit, CommandErro
 async fn list(context: &Context, page: PageFlags) -> Result<(), CommandError> {
     let read = async |PageFlags { limit, cursor }| {
         let page = Page { limit: Some(limit), cursor, consistency: None };
-        context.signed_in("the inbox cannot be listed", async |client| client.inbox(&page).await).await
+        context
+            .signed_in("the inbox cannot be listed", async |client| {
+                client.call(op::ListInbox::new().with_query(page.clone())).await
+            })
+            .await
     };
     let list = page.fill(read).await?;
     let row = |entry: &InboxEntry| {
@@ -62,15 +67,21 @@ async fn read(context: &Context, through: Option<String>) -> Result<(), CommandE
         Some(through) => through,
         None => {
             let newest = Page { limit: Some(1), ..Page::default() };
-            let list = context.signed_in(what, async |client| client.notifications(&newest).await).await?;
+            let list = context
+                .signed_in(what, async |client| client.call(op::ListInbox::new().with_query(newest.clone())).await)
+                .await?;
             let Some(newest) = list.items.into_iter().next() else {
                 print_note("the inbox is empty");
                 return Ok(());
             };
-            newest.id
+            newest.notification.id
         }
     };
-    context.signed_in(what, async |client| client.read_notifications(&through).await).await?;
+    context
+        .signed_in(what, async |client| {
+            client.call(op::MarkNotificationsRead::new(MarkRead { through: through.clone() })).await
+        })
+        .await?;
     print_note(&format!("read up to {through}"));
     Ok(())
 }

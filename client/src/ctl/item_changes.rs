@@ -2,8 +2,9 @@
 
 use clap::Args;
 use livedrop_proto::rest::drops::{DropStatus, NewItem};
-use livedrop_proto::rest::items::{ItemChange, NewDropItem};
+use livedrop_proto::rest::items::{ItemChange, NewDropItem, NewDropItems};
 use livedrop_proto::rest::models::{ChangeDrop, Drop};
+use livedrop_proto::rest::operations as op;
 
 use super::context::Context;
 use super::drop::parse_item;
@@ -121,7 +122,11 @@ pub async fn edit(
     if !items.is_empty() {
         if change == ChangeDrop::default() {
             return context
-                .signed_in(what, async |client| client.sales().change_drop_items(id, items.clone()).await)
+                .signed_in(what, async |client| {
+                    client
+                        .call(op::AddDropItems::new(id, NewDropItems::new(Vec::new()).with_changes(items.clone())))
+                        .await
+                })
                 .await;
         }
         if items.iter().any(|item| item.stock.is_some() || item.on_sale.is_some()) {
@@ -155,26 +160,5 @@ pub async fn edit(
         };
         change.drop_items = Some(items.into_iter().map(item).collect());
     }
-    context.signed_in(what, async |client| client.sales().edit_drop(id, &change).await).await
-}
-
-/// `drop restock` and `drop withdraw` without a quantity.
-pub async fn set_on_sale(
-    context: &Context,
-    id: &str,
-    sku: Option<String>,
-    on_sale: bool,
-) -> Result<Drop, CommandError> {
-    let what = format!("the units of {id} cannot be changed");
-    let drop = context.public(&what, async |client| client.sales().drop(id, None).await).await?.body;
-    if !drop.is_timed_edition() {
-        return Err(CommandError::new(Exit::Usage, what, "it is not a timed edition", "add --quantity"));
-    }
-    let sku = match (sku, &drop.items[..]) {
-        (Some(sku), _) => sku,
-        (None, [only]) => only.sku.clone(),
-        (None, _) => return Err(CommandError::new(Exit::Usage, what, "it has several items", "add --sku")),
-    };
-    let changes = vec![ItemChange::builder().sku(sku).on_sale(on_sale).build()];
-    context.signed_in(&what, async |client| client.sales().change_drop_items(id, changes.clone()).await).await
+    context.signed_in(what, async |client| client.call(op::EditDrop::new(id, change.clone())).await).await
 }

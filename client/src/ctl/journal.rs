@@ -29,8 +29,12 @@ pub async fn list(context: &Context, args: ReportArgs, page: PageFlags) -> Resul
     let period = args.period();
     let page = latest(page);
     let read = async |client: Client| match &args.creator {
-        Some(creator) => client.creator_journal(creator, &period, &page).await,
-        None => client.journal(&period, &page).await,
+        Some(creator) => {
+            client
+                .call(op::ListCreatorJournal::new(creator).with_query(page.clone()).with_extra_query(period.clone()))
+                .await
+        }
+        None => client.call(op::ListOwnJournal::new().with_query(page.clone()).with_extra_query(period.clone())).await,
     };
     let list = context.signed_in(what, read).await?;
 

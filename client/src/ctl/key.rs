@@ -2,6 +2,7 @@
 
 use clap::Subcommand;
 use livedrop_proto::rest::admin::SigningKey;
+use livedrop_proto::rest::operations as op;
 
 use super::context::Context;
 use super::error::{CommandError, Exit};
@@ -28,18 +29,18 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
     match command {
         Command::List => {
             let what = "the keys cannot be listed";
-            let keys = context.signed_in(what, async |client| client.keys().await).await?;
+            let keys = context.signed_in(what, async |client| client.call(op::ListSigningKeys::new()).await).await?;
             context.output.list(&keys, &HEADER, keys.keys.iter().map(row).collect())?;
         }
         Command::Rotate => {
             let what = "the key cannot be rotated";
-            let key = context.signed_in(what, async |client| client.rotate_key().await).await?;
+            let key = context.signed_in(what, async |client| client.call(op::RotateSigningKey::new()).await).await?;
             context.output.list(&key, &HEADER, vec![row(&key)])?;
         }
         Command::Revoke { id } => {
             prompt::confirm(context, &format!("Revoke the key {id}, and with it every token that it signed?"))?;
             let what = format!("the key {id} cannot be revoked");
-            context.signed_in(&what, async |client| client.revoke_key(&id).await).await?;
+            context.signed_in(&what, async |client| client.call(op::RevokeSigningKey::new(&id)).await).await?;
         }
     }
     Ok(Exit::Ok)

@@ -2,6 +2,9 @@
 
 use clap::Args;
 use livedrop_proto::rest::accounts::Session;
+use livedrop_proto::rest::messaging::MailRequest;
+use livedrop_proto::rest::messaging::SignInByCode;
+use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::passkeys::SecondFactor;
 
 use super::context::Context;
@@ -56,16 +59,23 @@ pub async fn sign_in(context: &Context, args: LoginArgs) -> Result<Exit, Command
     let CredentialArgs { email, password } = args.who;
     let first = match args.by_code {
         true => {
-            context.client.request_sign_in_code(&email).await.context(format!("{email} cannot get a code"))?;
+            context
+                .client
+                .call(op::RequestSignInCode::new(MailRequest { email: email.clone() }))
+                .await
+                .context(format!("{email} cannot get a code"))?;
             print_note("If there is an account, it gets an email with a six-digit code.");
-            context.client.sign_in_by_code(&email, &prompt::code()?).await
+            context
+                .client
+                .call(op::SignInByCode::new(SignInByCode { email: email.clone(), code: prompt::code()? }))
+                .await
         }
         false => context.client.sign_in(&email, &prompt::password(password)?).await,
     };
     let session = finish(context, &email, first).await?;
     let mut endpoints: Vec<String> = context.client.endpoints().iter().map(ToString::to_string).collect();
     // Stores the addresses of all nodes, so that a later --endpoints may name any of them.
-    if let Ok(cluster) = context.client.with_token(session.access_token.as_str()).cluster().await {
+    if let Ok(cluster) = context.client.with_token(session.access_token.as_str()).call(op::ReadCluster::new()).await {
         endpoints.extend(cluster.nodes.into_iter().map(|node| node.http.trim_end_matches('/').to_owned()));
     }
     endpoints.retain(|endpoint| !endpoint.is_empty());
@@ -84,7 +94,7 @@ async fn finish(context: &Context, email: &str, first: Result<Session, Error>) -
         Some(ticket) => {
             print_note("Enter the six digits of your authenticator app. With passkeys only, use an API key (--token).");
             let step = SecondFactor { ticket, code: Some(prompt::code()?), passkey: None };
-            context.client.second_factor(&step).await
+            context.client.call(op::SignInBySecondFactor::new(step)).await
         }
         None => first,
     };

@@ -6,6 +6,7 @@ use clap::{Args, Subcommand};
 use livedrop_proto::input::parse_colour;
 use livedrop_proto::palette::Colour;
 use livedrop_proto::rest::look::{ChangeLook, Look, Style};
+use livedrop_proto::rest::operations as op;
 
 use super::context::Context;
 use super::error::{CommandError, Exit};
@@ -26,10 +27,10 @@ pub struct Changes {
     #[arg(long, value_parser = parse_style)]
     style: Option<Style>,
     /// A colour code, such as 2c5446, '#2c5446' or 'rgb(44, 84, 70)'
-    #[arg(long, alias = "color", value_parser = parse_colour)]
+    #[arg(long, value_parser = parse_colour)]
     colour: Option<Colour>,
     /// Return to the shop's colour
-    #[arg(long, alias = "remove-color", conflicts_with = "colour")]
+    #[arg(long, conflicts_with = "colour")]
     remove_colour: bool,
     /// A JPEG, PNG or WebP file; a wide photo of at least 1,600 pixels works best
     #[arg(long, value_name = "FILE")]
@@ -45,7 +46,11 @@ fn parse_style(name: &str) -> Result<Style, &'static str> {
 
 pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandError> {
     let look = match command {
-        Command::Show => context.signed_in("your look cannot be shown", async |client| client.look().await).await?,
+        Command::Show => {
+            context
+                .signed_in("your look cannot be shown", async |client| client.call(op::ReadLook::new()).await)
+                .await?
+        }
         Command::Set(changes) => set(context, changes).await?,
     };
 
@@ -72,5 +77,7 @@ async fn set(context: &Context, changes: Changes) -> Result<Look, CommandError> 
         change.banner = Some(String::new());
     }
 
-    context.signed_in("your look cannot be changed", async |client| client.edit_look(&change).await).await
+    context
+        .signed_in("your look cannot be changed", async |client| client.call(op::EditLook::new(change.clone())).await)
+        .await
 }

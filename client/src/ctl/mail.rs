@@ -1,12 +1,18 @@
 //! `mail`
 
+use std::time::Duration;
+
 use clap::{Args, Subcommand, ValueEnum};
 use livedrop_proto::rest::bounces::{BOUNCES_MAX, BouncesReported, ReportBounces};
-use livedrop_proto::rest::messaging::{AdminMail, ListMail, MailCause, MailState};
+use livedrop_proto::rest::messaging::{AdminMail, ListMail, MailCause, MailState, TestMail};
+use livedrop_proto::rest::operations as op;
 
 use super::context::Context;
 use super::error::{CommandError, Exit};
 use super::paging::{PageFlags, print_next_cursor};
+
+/// How long a node may wait for the relay before it says what became of a test.
+const TEST_TIMEOUT: Duration = Duration::from_secs(30);
 
 #[derive(Debug, Subcommand)]
 pub enum Command {
@@ -19,8 +25,6 @@ pub enum Command {
         resend: Option<String>,
     },
     /// Resend an email that has not arrived, and lift the block of its address (operators)
-    // The aliases are abbreviations that were unique in the release.
-    #[command(aliases = ["r", "re", "res"])]
     Resend { id: String },
     /// Send a test email and show the relay's response; exit code 1 if it was rejected (operators)
     Test {
@@ -78,18 +82,24 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
         Command::Undelivered { resend: None } => list_causes(context).await,
         Command::Undelivered { resend: Some(cause) } => {
             let what = "the emails cannot be resent";
-            let resent = context.signed_in(what, async |client| client.resend_undelivered_mail(&cause).await).await?;
+            let resent = context
+                .signed_in(what, async |client| client.call(op::ResendUndeliveredMail::new(&cause)).await)
+                .await?;
             context.output.record(&resent, vec![("resent", resent.count.to_string())])?;
             Ok(Exit::Ok)
         }
         Command::Resend { id } => {
             let what = format!("the email {id} cannot be resent");
-            let mail = context.signed_in(&what, async |client| client.resend_mail(&id).await).await?;
+            let mail = context.signed_in(&what, async |client| client.call(op::ResendMail::new(&id)).await).await?;
             show(context, &mail)
         }
         Command::Test { to } => {
             let what = format!("no email can be sent to {to}");
-            let tested = context.signed_in(&what, async |client| client.test_mail(&to).await).await?;
+            let tested = context
+                .signed_in(&what, async |client| {
+                    client.call(op::TestMail::new(TestMail { to: to.clone() })).timeout(TEST_TIMEOUT).await
+                })
+                .await?;
             let accepted = if tested.accepted { "yes" } else { "no" };
             let fields = vec![("accepted", accepted.to_owned()), ("answer", tested.answer.clone())];
             context.output.record(&tested, fields)?;
@@ -98,7 +108,7 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
         Command::Bounced { addresses, complaint } => report_bounces(context, &addresses, complaint).await,
         Command::ResumeInvitations { creator } => {
             let what = format!("the invitations of {creator} cannot be resumed");
-            context.signed_in(&what, async |client| client.resume_invitations(&creator).await).await?;
+            context.signed_in(&what, async |client| client.call(op::ResumeInvitations::new(&creator)).await).await?;
             let resumed = serde_json::json!({ "creator_id": creator, "stopped": false });
             context.output.record(&resumed, vec![("creator", creator), ("invitations", "resumed".to_owned())])?;
             Ok(Exit::Ok)
@@ -118,7 +128,8 @@ async fn report_bounces(context: &Context, addresses: &[String], are_complaints:
             "the addresses from number {} on cannot be reported",
             total.addresses + total.skipped.len() as u64 + 1
         );
-        let reported = context.signed_in(&what, async |client| client.report_bounces(&report).await).await?;
+        let reported =
+            context.signed_in(&what, async |client| client.call(op::ReportBounces::new(report.clone())).await).await?;
         total.addresses += reported.addresses;
         total.accounts += reported.accounts;
         total.skipped.extend(reported.skipped);
@@ -135,7 +146,11 @@ async fn list(context: &Context, ListMailArgs { state, page }: ListMailArgs) -> 
     let state: Option<MailState> = state.map(Into::into);
     let read = async |PageFlags { limit, cursor }| {
         let query = ListMail { state, limit: Some(limit), cursor };
-        context.signed_in("the emails cannot be listed", async |client| client.mails(&query).await).await
+        context
+            .signed_in("the emails cannot be listed", async |client| {
+                client.call(op::ListMail::new().with_query(query.clone())).await
+            })
+            .await
     };
     let list = page.fill(read).await?;
     let row = |mail: &AdminMail| {
@@ -151,7 +166,7 @@ async fn list(context: &Context, ListMailArgs { state, page }: ListMailArgs) -> 
 
 async fn list_causes(context: &Context) -> Result<Exit, CommandError> {
     let what = "the emails cannot be counted";
-    let undelivered = context.signed_in(what, async |client| client.undelivered_mail().await).await?;
+    let undelivered = context.signed_in(what, async |client| client.call(op::ReadUndeliveredMail::new()).await).await?;
 
     let more = if undelivered.complete { "" } else { "+" };
     let row = |cause: &MailCause| {

@@ -5,6 +5,7 @@ use std::path::PathBuf;
 use clap::{ArgGroup, Args, Subcommand};
 use livedrop_proto::rest::creator_messages::{CreatorMessage, DeliveryCounts, MessageAudience, NewMessage};
 use livedrop_proto::rest::list::Page;
+use livedrop_proto::rest::operations as op;
 
 use super::context::Context;
 use super::error::{CommandError, Exit};
@@ -93,11 +94,14 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
         Command::List(page) => list(context, page).await?,
         Command::Show { id } => {
             let what = format!("{id} cannot be shown");
-            show(context, &context.signed_in(&what, async |client| client.message(&id).await).await?)?;
+            show(
+                context,
+                &context.signed_in(&what, async |client| client.call(op::ReadMessage::new(&id)).await).await?,
+            )?;
         }
         Command::Stop { id } => {
             let what = format!("{id} cannot be stopped");
-            let message = context.signed_in(&what, async |client| client.stop_message(&id).await).await?;
+            let message = context.signed_in(&what, async |client| client.call(op::StopMessage::new(&id)).await).await?;
             show(context, &message)?;
             if message.recipients.is_some() {
                 print_note("it had started: emails and pushes that were sent cannot be recalled");
@@ -119,7 +123,8 @@ async fn send(context: &Context, args: SendArgs) -> Result<(), CommandError> {
     let new = new.maybe_delay_seconds(delay).build();
     let key = IdempotencyKey::random();
     let what = "the message cannot be sent";
-    let message = context.signed_in(what, async |client| client.send_message(&new, &key).await).await?;
+    let message =
+        context.signed_in(what, async |client| client.call(op::SendMessage::new(new.clone())).key(&key).await).await?;
     show(context, &message)?;
     if !test && message.status == "waiting" {
         print_note(&format!(
@@ -132,7 +137,9 @@ async fn send(context: &Context, args: SendArgs) -> Result<(), CommandError> {
 
 async fn reach(context: &Context, to: &MessageAudience) -> Result<(), CommandError> {
     let what = "the recipients cannot be counted";
-    let reach = context.signed_in(what, async |client| client.message_reach(to).await).await?;
+    let reach = context
+        .signed_in(what, async |client| client.call(op::ReadMessageReach::new().with_query(to.clone())).await)
+        .await?;
     let more = if reach.has_more { " or more" } else { "" };
     let mut fields =
         vec![("recipients", format!("{}{more}", reach.recipients)), ("messages left", reach.messages_left.to_string())];
@@ -143,7 +150,11 @@ async fn reach(context: &Context, to: &MessageAudience) -> Result<(), CommandErr
 
 async fn list(context: &Context, page: PageFlags) -> Result<(), CommandError> {
     let page = Page { limit: Some(page.limit), cursor: page.cursor, consistency: None };
-    let list = context.signed_in("the messages cannot be listed", async |client| client.messages(&page).await).await?;
+    let list = context
+        .signed_in("the messages cannot be listed", async |client| {
+            client.call(op::ListMessages::new().with_query(page.clone())).await
+        })
+        .await?;
     let row = |message: &CreatorMessage| {
         vec![
             message.id.clone(),

@@ -3,6 +3,7 @@
 use clap::Args;
 use livedrop_proto::rest::cluster::NodeRole;
 use livedrop_proto::rest::now::{NodeNow, Now, NowQuery, ServiceLoad};
+use livedrop_proto::rest::operations as op;
 
 use super::context::Context;
 use super::error::{CommandError, Exit};
@@ -20,7 +21,11 @@ pub struct NowArgs {
 
 pub async fn run(context: &Context, args: NowArgs) -> Result<Exit, CommandError> {
     let query = NowQuery::builder().range(&args.range).build();
-    let now = context.signed_in("the figures cannot be shown", async |client| client.now(query.clone()).await).await?;
+    let now = context
+        .signed_in("the figures cannot be shown", async |client| {
+            client.call(op::ReadNow::new().with_query(query.clone())).await
+        })
+        .await?;
     if context.output.is_table() {
         print_tables(context.output, &now, &args.range)?;
     } else {

@@ -115,12 +115,8 @@ pub enum Command {
         dismiss_restore: bool,
     },
     /// Compare the state hashes of all nodes at one log index; exit code 1 when they differ (operators)
-    // The alias is an abbreviation that was unique in the release.
-    #[command(alias = "ha")]
     Hash(hash::HashArgs),
     /// Make load balancers avoid a node, for example before maintenance (operators)
-    // The alias is an abbreviation that was unique in the release.
-    #[command(alias = "dra")]
     Drain(drain::DrainArgs),
     /// Show purchases, the load of each service and the state of each node (operators)
     ///
@@ -129,7 +125,6 @@ pub enum Command {
     /// List the last day's errors of all nodes by their cause, with ids for `trace` (operators)
     Errors,
     /// Show what became of a request, order, email or webhook, on all nodes (operators)
-    #[command(alias = "t")]
     Trace(trace::TraceArgs),
     /// Sign in and store the session for later commands
     Login(login::LoginArgs),
@@ -160,7 +155,6 @@ pub enum Command {
     #[command(subcommand)]
     Defaults(super::defaults::Command),
     /// Search products
-    #[command(alias = "se")]
     Search(Box<search::SearchArgs>),
     /// Manage drops: timed sales with limited stock
     #[command(subcommand)]
@@ -177,8 +171,6 @@ pub enum Command {
     /// Buy units of a drop
     Buy(buy::BuyArgs),
     /// Print events as they happen, one per line, with failover between the nodes
-    // The alias is an abbreviation that was unique in the release.
-    #[command(alias = "e")]
     Events(events::EventsArgs),
     /// Join or leave the waitlist of a sold-out drop
     #[command(subcommand)]
@@ -225,8 +217,6 @@ pub enum Command {
     #[command(subcommand)]
     Key(key::Command),
     /// Manage cluster members: add, promote, remove, replace (operators)
-    // The alias is an abbreviation that was unique in the release.
-    #[command(alias = "me")]
     Member(member::MemberArgs),
     /// Transfer leadership (operators)
     Leader(member::LeaderArgs),
@@ -244,11 +234,8 @@ pub enum Command {
     #[command(subcommand)]
     Bench(bench::Command),
     /// Print shell completions
-    #[command(alias = "co")]
     Completions { shell: clap_complete::Shell },
     /// Print the manual page, or write one page per command to a folder
-    // The alias is an abbreviation that was unique in the release.
-    #[command(alias = "ma")]
     Man {
         /// The folder; created when it does not exist
         #[arg(long)]

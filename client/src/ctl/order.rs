@@ -5,15 +5,18 @@ use std::time::Duration;
 use clap::{ArgGroup, Args, Subcommand};
 use livedrop_proto::rest::Money;
 use livedrop_proto::rest::checks::CARD_LIMIT_REACHED;
-use livedrop_proto::rest::discounts::CODE_ALREADY_USED;
-use livedrop_proto::rest::lines::OrderLine;
+use livedrop_proto::rest::discounts::{CODE_ALREADY_USED, TypedDiscountCode};
+use livedrop_proto::rest::lines::{LineQuantity, OrderLine};
 use livedrop_proto::rest::list::Page;
-use livedrop_proto::rest::models::Order;
+use livedrop_proto::rest::models::{ChangeOrder, Order};
+use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::order_reference::order_reference;
-use livedrop_proto::rest::orders::{Dispute, OrderStatus, PayOrder, Payment, PaymentStatus};
+use livedrop_proto::rest::orders::{Dispute, FindOrder, HowToPay, OrderStatus, Payment, PaymentStatus};
+use livedrop_proto::rest::payment_methods::NewPayment;
 use livedrop_proto::rest::payment_methods::{AMOUNT_OUT_OF_RANGE, METHOD_NOT_OFFERED};
 use livedrop_proto::rest::problem::code;
-use livedrop_proto::rest::refunds::{NewRefund, QuoteRefund};
+use livedrop_proto::rest::refunds::{NewRefund, OutsideRefund, QuoteRefund};
+use livedrop_proto::rest::sales::ByReference;
 
 use super::context::Context;
 use super::error::{CommandError, Exit};
@@ -27,8 +30,6 @@ pub const LONG_POLL_WAIT: Duration = Duration::from_secs(5);
 #[derive(Debug, Subcommand)]
 pub enum Command {
     /// Show one of your orders, by its id, its idempotency key or its drop
-    // The aliases in this list are abbreviations that were unique in the release.
-    #[command(aliases = ["s", "sh"])]
     Show(ShowOrderArgs),
     /// List your orders, newest first; with --drop, the orders of your drop
     List(ListOrdersArgs),
@@ -58,7 +59,6 @@ pub enum Command {
     /// Cancel an order that is not confirmed, and release its units
     Cancel { id: String },
     /// Pay for an order, and wait for the result; exit code 5 when it is declined
-    #[command(alias = "p")]
     Pay(PayOrderArgs),
     /// Set the shipping address of an order; without flags, show it
     Address(delivery::AddressArgs),
@@ -71,7 +71,6 @@ pub enum Command {
     /// Show the receipt of a paid order, with its credit notes
     Receipt { id: String },
     /// Refund a confirmed order (the drop's creator, operators)
-    #[command(aliases = ["r", "re"])]
     Refund(RefundOrderArgs),
 }
 
@@ -155,19 +154,27 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
     let order = match command {
         Command::Show(ShowOrderArgs { id: Some(id), .. }) => {
             let what = format!("the order {id} cannot be shown");
-            context.signed_in(&what, async |client| client.sales().order(&id, None).await).await?.body
+            context.signed_in(&what, async |client| client.call(op::ReadOrder::new(&id)).await).await?
         }
         Command::Show(ShowOrderArgs { drop: Some(drop), .. }) => {
             let what = "the order cannot be shown";
-            let found = context.signed_in(what, async |client| client.sales().cart(&drop).await).await?;
+            let found =
+                context.signed_in(what, async |client| client.call(op::ReadCart::new(&drop)).optional().await).await?;
             let why = format!("you have no unpaid order in the drop {drop}");
             let advice = "list your orders with `livedropctl order list`";
-            found.ok_or_else(|| CommandError::new(Exit::NotFound, what, why, advice))?.body
+            found.ok_or_else(|| CommandError::new(Exit::NotFound, what, why, advice))?
         }
         Command::Show(ShowOrderArgs { key, .. }) => {
             let key = key.expect("clap requires an id, a drop or a key");
             let what = "the order cannot be shown";
-            let found = context.signed_in(what, async |client| client.sales().find_order(&key).await).await?;
+            let found = context
+                .signed_in(what, async |client| {
+                    client
+                        .call(op::FindOrder::new(FindOrder { idempotency_key: key.to_string(), consistency: None }))
+                        .optional()
+                        .await
+                })
+                .await?;
             let nothing = || {
                 let why = format!("you have placed no order with the key {key}");
                 CommandError::new(
@@ -177,30 +184,40 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
                     "check the key, or list your orders with `livedropctl order list`",
                 )
             };
-            found.ok_or_else(nothing)?.body
+            found.ok_or_else(nothing)?
         }
         Command::List(args) => return list(context, args).await,
         Command::SetLine { id, sku, quantity } => {
             let what = format!("the order {id} cannot have {quantity} of {sku}");
-            context.signed_in(&what, async |client| client.sales().set_line(&id, &sku, quantity).await).await?.body
+            context
+                .signed_in(&what, async |client| {
+                    client.call(op::SetOrderLine::new(&id, &sku, LineQuantity::new(quantity))).await
+                })
+                .await?
         }
         Command::Discount { id, code: Some(code), .. } => {
             let what = format!("the order {id} cannot get this code");
-            context.signed_in(&what, async |client| client.set_order_discount_code(&id, &code).await).await?
+            context
+                .signed_in(&what, async |client| {
+                    client.call(op::SetOrderDiscountCode::new(&id, TypedDiscountCode::new(&code))).await
+                })
+                .await?
         }
         Command::Discount { id, code: None, .. } => {
             let what = format!("the code of the order {id} cannot be removed");
-            context.signed_in(&what, async |client| client.remove_order_discount_code(&id).await).await?
+            context.signed_in(&what, async |client| client.call(op::RemoveOrderDiscountCode::new(&id)).await).await?
         }
         Command::Metadata { id, changes } => {
             let what = format!("the metadata of the order {id} cannot be changed");
-            let set = async |client: Client| client.sales().set_metadata(&id, changes.iter().cloned().collect()).await;
-            context.signed_in(&what, set).await?.body
+            let set = async |client: Client| {
+                client.call(op::EditOrder::new(&id, ChangeOrder::new(changes.iter().cloned().collect()))).await
+            };
+            context.signed_in(&what, set).await?
         }
         Command::Cancel { id } => {
             prompt::confirm(context, &format!("Cancel the order {id}?"))?;
             let what = format!("the order {id} cannot be cancelled");
-            context.signed_in(&what, async |client| client.sales().cancel_order(&id).await).await?
+            context.signed_in(&what, async |client| client.call(op::CancelOrder::new(&id)).await).await?
         }
         Command::Pay(args) => {
             let order = pay(context, args).await?;
@@ -220,17 +237,17 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
 
 async fn pay(context: &Context, args: PayOrderArgs) -> Result<Order, CommandError> {
     let key = args.key.unwrap_or_else(IdempotencyKey::random);
-    let (id, body) = (args.id, PayOrder { payment_method: args.method });
+    let (id, body) = (args.id, NewPayment::builder().payment_method(args.method).build());
     let what = format!("the order {id} cannot be paid (key {key})");
-    let pay = async |client: Client| match args.hold_on_decline {
-        true => client.sales().try_to_pay_order(&id, &body, &key).await,
-        false => client.sales().pay_order(&id, &body, &key).await,
+    let how = HowToPay { hold_on_decline: args.hold_on_decline.then_some(true) };
+    let pay = async |client: Client| {
+        client.call(op::StartPayment::new(&id, body.clone()).with_query(how.clone())).key(&key).await
     };
     let changed =
         async || context.signed_in(&what, async |client| client.sales().changed_order(&id, LONG_POLL_WAIT).await).await;
 
     if args.another_way {
-        let order = context.signed_in(&what, async |client| client.sales().cancel_payment(&id).await).await?;
+        let order = context.signed_in(&what, async |client| client.call(op::CancelPayment::new(&id)).await).await?;
         let order = wait_for_payment(order, &changed).await?;
         // The buyer may have approved it just before.
         if order.status != OrderStatus::Reserved {
@@ -238,7 +255,7 @@ async fn pay(context: &Context, args: PayOrderArgs) -> Result<Order, CommandErro
         }
     }
 
-    let order = context.signed_in(&what, pay).await?.body;
+    let order = context.signed_in(&what, pay).await?;
     wait_for_payment(order, changed).await
 }
 
@@ -316,7 +333,11 @@ async fn refund(context: &Context, args: RefundOrderArgs) -> Result<Order, Comma
     if let Some(amount) = args.amount.filter(|_| args.outside) {
         let id = &args.id;
         let what = format!("the refund of {id} cannot be recorded");
-        return Ok(context.signed_in(&what, async |client| client.record_outside_refund(id, amount).await).await?.body);
+        return Ok(context
+            .signed_in(&what, async |client| {
+                client.call(op::RecordOutsideRefund::new(id, OutsideRefund::builder().amount(amount).build())).await
+            })
+            .await?);
     }
     let key = args.key.clone().unwrap_or_else(IdempotencyKey::random);
     let what = format!("the order {} cannot be refunded (key {key})", args.id);
@@ -327,12 +348,13 @@ async fn refund(context: &Context, args: RefundOrderArgs) -> Result<Order, Comma
 async fn ensure_no_earlier_return(context: &Context, args: &RefundOrderArgs) -> Result<(), CommandError> {
     let what = format!("the order {} cannot be refunded", args.id);
     let query = QuoteRefund::builder().maybe_units(args.units).maybe_amount(args.amount).build();
-    let is_in_doubt = async |client: Client| match client.quote_refund(&args.id, &query).await {
-        Ok(quote) => Ok(quote.may_have_come_back),
-        // The refund reports why the order has no quote, or gets its first response again.
-        Err(error) if matches!(error.status(), Some(409 | 422)) => Ok(false),
-        Err(error) => Err(error),
-    };
+    let is_in_doubt =
+        async |client: Client| match client.call(op::QuoteRefund::new(&args.id).with_query(query.clone())).await {
+            Ok(quote) => Ok(quote.may_have_come_back),
+            // The refund reports why the order has no quote, or gets its first response again.
+            Err(error) if matches!(error.status(), Some(409 | 422)) => Ok(false),
+            Err(error) => Err(error),
+        };
     if !context.signed_in(&what, is_in_doubt).await? {
         return Ok(());
     }
@@ -359,13 +381,13 @@ async fn confirm_refund(context: &Context, args: &RefundOrderArgs) -> Result<(),
 async fn refund_sum(client: &Client, args: &RefundOrderArgs) -> Result<Money, Error> {
     let id = &args.id;
     if let Some(amount) = args.amount {
-        let order = client.sales().order(id, None).await?.body;
+        let order = client.call(op::ReadOrder::new(id)).await?;
         return Ok(Money { amount, currency: order.amount.currency });
     }
 
-    let rest = client.quote_refund(id, &QuoteRefund::builder().build()).await?;
+    let rest = client.call(op::QuoteRefund::new(id)).await?;
     let Some(units) = args.units.filter(|units| *units != rest.units) else { return Ok(rest.amount) };
-    Ok(client.quote_refund(id, &QuoteRefund::builder().units(units).build()).await?.amount)
+    Ok(client.call(op::QuoteRefund::new(id).with_query(QuoteRefund::builder().units(units).build())).await?.amount)
 }
 
 /// In this command the last units include the shipping cost even of a shipped order, so they are sent as all that is left.
@@ -374,9 +396,11 @@ async fn send_refund(client: &Client, args: &RefundOrderArgs, key: &IdempotencyK
     let returned = args.returned.then_some(true);
     let refund = || NewRefund::builder().restock(args.restock).maybe_returned(returned).maybe_came_back(args.came_back);
     let as_typed = refund().maybe_units(args.units).maybe_amount(args.amount).build();
-    let Some(units @ 1..) = args.units else { return client.create_refund(id, &as_typed, key).await };
+    let Some(units @ 1..) = args.units else {
+        return client.call(op::CreateRefund::new(id, as_typed)).key(key).answer().await;
+    };
 
-    let are_last = match client.quote_refund(id, &QuoteRefund::builder().build()).await {
+    let are_last = match client.call(op::QuoteRefund::new(id)).await {
         Ok(rest) => rest.units == units,
         // The refund reports why the order has no quote, or gets its first response again.
         Err(error) if error.status() == Some(409) => false,
@@ -385,9 +409,11 @@ async fn send_refund(client: &Client, args: &RefundOrderArgs, key: &IdempotencyK
     let everything = refund().build();
     let (refund, other) = if are_last { (everything, as_typed) } else { (as_typed, everything) };
 
-    match client.create_refund(id, &refund, key).await {
+    match client.call(op::CreateRefund::new(id, refund)).key(key).answer().await {
         // An earlier run with this key has changed which units are the last. A used key refunds nothing more.
-        Err(error) if error.code() == Some(code::IDEMPOTENCY_KEY_REUSED) => client.create_refund(id, &other, key).await,
+        Err(error) if error.code() == Some(code::IDEMPOTENCY_KEY_REUSED) => {
+            client.call(op::CreateRefund::new(id, other)).key(key).answer().await
+        }
         outcome => outcome,
     }
 }
@@ -396,13 +422,35 @@ async fn list(context: &Context, args: ListOrdersArgs) -> Result<Exit, CommandEr
     let page = Page { limit: Some(args.page.limit), cursor: args.page.cursor, consistency: None };
     let what = "the orders cannot be listed";
     let list = match args.drop {
-        Some(drop) => context.signed_in(what, async |client| client.sales().drop_orders(&drop, &page).await).await?,
+        Some(drop) => {
+            context
+                .signed_in(what, async |client| {
+                    client.call(op::ListDropOrders::new(&drop).with_query(page.clone())).await
+                })
+                .await?
+        }
         None => match (args.account, args.reference) {
             (_, Some(typed)) => {
-                context.signed_in(what, async |client| client.orders_by_reference(&typed).await).await?
+                context
+                    .signed_in(what, async |client| {
+                        client.call(op::FindOrdersByReference::new(ByReference::new(&typed))).await
+                    })
+                    .await?
             }
-            (Some(id), _) => context.signed_in(what, async |client| client.account_orders(&id, &page).await).await?,
-            _ => context.signed_in(what, async |client| client.sales().my_orders(&page).await).await?,
+            (Some(id), _) => {
+                context
+                    .signed_in(what, async |client| {
+                        client.call(op::ListAccountOrders::new(&id).with_query(page.clone())).await
+                    })
+                    .await?
+            }
+            _ => {
+                context
+                    .signed_in(what, async |client| {
+                        client.call(op::ListOwnOrders::new().with_query(page.clone())).await
+                    })
+                    .await?
+            }
         },
     };
     let row = |order: &Order| {

@@ -62,11 +62,6 @@ pub fn print_note(text: &str) {
     print_prompt(&format!("{text}\n"));
 }
 
-/// Tells whoever uses a deprecated command or flag what replaces it.
-pub fn print_deprecation(old: &str, replacement: &str) {
-    print_note(&format!("warning: `{old}` is deprecated; use {replacement}"));
-}
-
 /// As [`print_note`], without a line break.
 pub fn print_prompt(text: &str) {
     // A closed standard error is no reason to fail.

@@ -36,7 +36,7 @@ impl PickArgs {
     }
 }
 
-/// The rows of a list of picks. Nodes of earlier versions send none.
+/// The rows of a list of picks.
 pub fn fields(picks: &[Pick], up_to: u32, version: &str) -> Vec<(&'static str, String)> {
     let mut fields: Vec<_> = picks.iter().map(|pick| ("pick", describe(pick))).collect();
     if picks.len() > 1 {

@@ -4,6 +4,7 @@ use std::time::Duration;
 
 use clap::Args;
 use livedrop_proto::input::{self, moment_to_type, moment_with_zone, parse_timestamp};
+use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::pickup::{Pickup, PickupChoice, PickupSlot, PickupsQuery, SalePickup};
 
 use super::context::Context;
@@ -114,15 +115,20 @@ pub async fn choose(context: &Context, args: ChoiceArgs) -> Result<Exit, Command
             Some(name) => name,
             None => {
                 let what = format!("the pickup of {id} needs --name");
-                context.signed_in(&what, async |client| client.pickup(&id).await).await?.name
+                context.signed_in(&what, async |client| client.call(op::ReadOrderPickup::new(&id)).await).await?.name
             }
         };
         let choice = PickupChoice::builder().name(name).starts_at(at).maybe_note(buyer_note).build();
         let what = format!("the pickup of {id} cannot be set");
-        order::show(context, &context.signed_in(&what, async |client| client.set_pickup(&id, &choice).await).await?)?;
+        order::show(
+            context,
+            &context
+                .signed_in(&what, async |client| client.call(op::SetOrderPickup::new(&id, choice.clone())).await)
+                .await?,
+        )?;
     } else {
         let what = format!("the pickup of {id} cannot be shown");
-        let choice = context.signed_in(&what, async |client| client.pickup(&id).await).await?;
+        let choice = context.signed_in(&what, async |client| client.call(op::ReadOrderPickup::new(&id)).await).await?;
         let mut fields = vec![("name", choice.name.clone()), ("slot", choice.starts_at.clone())];
         fields.extend(choice.note.clone().map(|note| ("note", note)));
         context.output.record(&choice, fields)?;
@@ -149,7 +155,11 @@ pub async fn list(context: &Context, SlotsArgs { drop, from, uncollected }: Slot
         .maybe_from(from)
         .maybe_uncollected(uncollected.then_some(true))
         .build();
-    let found = context.signed_in("the pickups cannot be listed", async |client| client.pickups(&query).await).await?;
+    let found = context
+        .signed_in("the pickups cannot be listed", async |client| {
+            client.call(op::ListPickups::new().with_query(query.clone())).await
+        })
+        .await?;
     let mut rows = Vec::new();
     for totals in &found.slots {
         rows.extend(totals.items.iter().map(|item| {

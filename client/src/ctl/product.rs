@@ -3,11 +3,13 @@
 use std::fs::File;
 use std::io::Read;
 use std::path::{Path, PathBuf};
+use std::time::Duration;
 
 use clap::{Args, Subcommand, ValueEnum};
 use livedrop_proto::input::parse_variants;
 use livedrop_proto::rest::api_keys::Sites;
 use livedrop_proto::rest::models::{ChangeProduct, NewProduct, NewVariant, Product, Variant};
+use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::pictures::UPLOAD_MAX;
 use livedrop_proto::rest::planning::{ListOwnProducts, ProductStatus};
 use livedrop_proto::rest::products::ListProducts;
@@ -18,6 +20,8 @@ use super::paging::{PageFlags, print_next_cursor};
 use super::{catalog, money};
 use crate::Client;
 
+/// A photo takes a while on a slow line, and then a node converts it.
+const UPLOAD_TIMEOUT: Duration = Duration::from_secs(60);
 /// The most pictures of a product.
 const PICTURES_MAX: usize = 8;
 
@@ -26,11 +30,8 @@ pub enum Command {
     /// Create a product (creators)
     Create(CreateProductArgs),
     /// Show a product
-    // The alias is an abbreviation that was unique in the release.
-    #[command(alias = "s")]
     Show { id: String },
     /// Replace the pictures of a product; without files it has none (creators)
-    #[command(alias = "p")]
     Pictures {
         id: String,
         /// JPEG, PNG or WebP files, at most 8; the first is the main picture
@@ -157,14 +158,18 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
             let what = "the product cannot be created";
             show(
                 context,
-                &context.signed_in(what, async |client| client.sales().create_product(&product).await).await?,
+                &context
+                    .signed_in(what, async |client| client.call(op::CreateProduct::new(product.clone())).await)
+                    .await?,
             )?;
         }
         Command::Show { id } => {
-            let answer = context
-                .public(&format!("the product {id} cannot be shown"), async |client| client.sales().product(&id).await)
+            let product = context
+                .public(&format!("the product {id} cannot be shown"), async |client| {
+                    client.call(op::ReadProduct::new(&id)).await
+                })
                 .await?;
-            show(context, &answer.body)?;
+            show(context, &product)?;
         }
         Command::Pictures { id, files } => {
             let pictures = upload(context, &files).await?;
@@ -185,7 +190,7 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
         }
         Command::Variants { id, variants } => {
             let what = format!("the variants of {id} cannot be replaced");
-            let product = context.signed_in(&what, async |client| client.sales().product(&id).await).await?.body;
+            let product = context.signed_in(&what, async |client| client.call(op::ReadProduct::new(&id)).await).await?;
             let change = ChangeProduct::builder().variants(read_variants(&variants, &product.price.currency)?).build();
             edit(context, &id, &change, &what).await?;
         }
@@ -194,7 +199,9 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
                 let (creator_id, tag) = (creator.clone(), tag.clone());
                 let query = ListProducts { creator_id, tag, limit: Some(limit), cursor, ..ListProducts::default() };
                 context
-                    .as_user("the products cannot be listed", async |client| client.sales().products(&query).await)
+                    .as_user("the products cannot be listed", async |client| {
+                        client.call(op::ListProducts::new().with_query(query.clone())).await
+                    })
                     .await
             };
             let list = page.fill(read).await?;
@@ -217,12 +224,18 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
         Command::Export(args) => return catalog::export(context, args).await,
         Command::Site { origins } if origins.is_empty() => {
             let what = "your sites cannot be shown";
-            show_sites(context, &context.signed_in(what, async |client| client.sites().await).await?)?;
+            show_sites(
+                context,
+                &context.signed_in(what, async |client| client.call(op::ReadSites::new()).await).await?,
+            )?;
         }
         Command::Site { mut origins } => {
             origins.retain(|origin| !origin.is_empty());
             let (what, sites) = ("your sites cannot be replaced", Sites { origins });
-            show_sites(context, &context.signed_in(what, async |client| client.set_sites(&sites).await).await?)?;
+            show_sites(
+                context,
+                &context.signed_in(what, async |client| client.call(op::SetSites::new(sites.clone())).await).await?,
+            )?;
         }
     }
     Ok(Exit::Ok)
@@ -241,7 +254,9 @@ async fn list_own(context: &Context, args: OwnProductsArgs) -> Result<(), Comman
             .maybe_cursor(cursor)
             .build();
         let what = "your products cannot be listed";
-        context.signed_in(what, async |client| client.sales().own_products(&query).await).await
+        context
+            .signed_in(what, async |client| client.call(op::ListOwnProducts::new().with_query(query.clone())).await)
+            .await
     };
     let list = args.page.fill(read).await?;
     let row = |product: &Product| {
@@ -262,8 +277,8 @@ async fn list_own(context: &Context, args: OwnProductsArgs) -> Result<(), Comman
 /// Changes the current version of a product, and shows the result.
 async fn edit(context: &Context, id: &str, change: &ChangeProduct, what: &str) -> Result<(), CommandError> {
     let replace = async |client: Client| {
-        let etag = client.sales().product(id).await?.etag.unwrap_or_default();
-        client.sales().edit_product(id, &etag, change).await
+        let etag = client.call(op::ReadProduct::new(id)).answer().await?.etag.unwrap_or_default();
+        client.call(op::EditProduct::new(id, change.clone())).if_match(&etag).await
     };
     show(context, &context.signed_in(what, replace).await?)
 }
@@ -278,7 +293,11 @@ pub(super) async fn upload(context: &Context, files: &[PathBuf]) -> Result<Vec<S
     let mut ids = Vec::new();
     for (file, content) in files.iter().zip(contents) {
         let what = format!("{} cannot be uploaded", file.display());
-        let picture = context.signed_in(&what, async |client| client.upload_picture(content.clone()).await).await?;
+        let picture = context
+            .signed_in(&what, async |client| {
+                client.call(op::UploadPicture::new(content.clone().into())).timeout(UPLOAD_TIMEOUT).await
+            })
+            .await?;
         ids.push(picture.id);
     }
     Ok(ids)

@@ -5,6 +5,7 @@ use livedrop_proto::input::{format_timestamp, parse_timestamp};
 use livedrop_proto::rest::bills::{Bill, CreditNote, ReadBill, ReceiptCorrection, TaxAtRate};
 use livedrop_proto::rest::destinations::AddedTax;
 use livedrop_proto::rest::earnings::signed_decimal;
+use livedrop_proto::rest::operations as op;
 
 use super::context::Context;
 use super::error::{CommandError, Exit};
@@ -31,7 +32,9 @@ pub async fn bill(context: &Context, args: BillArgs) -> Result<Exit, CommandErro
 
     let id = &args.id;
     let what = format!("the bill of {id} cannot be shown");
-    let bill = context.signed_in(&what, async |client| client.order_bill(id, &query).await).await?;
+    let bill = context
+        .signed_in(&what, async |client| client.call(op::ReadOrderBill::new(id).with_query(query.clone())).await)
+        .await?;
 
     let amounts = [
         ("items", Some(&bill.subtotal)),
@@ -52,7 +55,7 @@ pub async fn bill(context: &Context, args: BillArgs) -> Result<Exit, CommandErro
 
 pub async fn receipt(context: &Context, id: &str) -> Result<Exit, CommandError> {
     let what = format!("the receipt of {id} cannot be shown");
-    let receipt = context.signed_in(&what, async |client| client.order_receipt(id).await).await?;
+    let receipt = context.signed_in(&what, async |client| client.call(op::ReadOrderReceipt::new(id)).await).await?;
 
     let paid_at = parse_timestamp(&receipt.paid_at, None).map(|at| format_timestamp(at, &receipt.time_zone));
     let mut fields = vec![("order", receipt.order_id.clone())];

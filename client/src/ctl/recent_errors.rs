@@ -1,13 +1,16 @@
 //! `errors`: the recent errors of all nodes, by their cause.
 
 use livedrop_proto::rest::now::ErrorCause;
+use livedrop_proto::rest::operations as op;
 
 use super::context::Context;
 use super::error::{CommandError, Exit};
 use super::output::print_note;
 
 pub async fn run(context: &Context) -> Result<Exit, CommandError> {
-    let errors = context.signed_in("the errors cannot be listed", async |client| client.recent_errors().await).await?;
+    let errors = context
+        .signed_in("the errors cannot be listed", async |client| client.call(op::ListErrors::new()).await)
+        .await?;
     if errors.causes.is_empty() && context.output.is_table() {
         print_note("no errors in the last day, as far as the node knows");
     } else {

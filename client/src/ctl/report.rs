@@ -2,6 +2,7 @@
 
 use clap::{Args, Subcommand};
 use livedrop_proto::rest::abuse_reports::{AbuseReport, ListAbuseReports, ReportAction, ReportDecision};
+use livedrop_proto::rest::operations as op;
 
 use super::context::Context;
 use super::error::{CommandError, Exit};
@@ -63,13 +64,20 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
             let query =
                 ListAbuseReports::builder().include_decided(all).limit(page.limit).maybe_cursor(page.cursor).build();
             let what = "the reports cannot be listed";
-            let list = context.signed_in(what, async |client| client.abuse_reports(&query).await).await?;
+            let list = context
+                .signed_in(what, async |client| {
+                    client.call(op::ListAbuseReports::new().with_query(query.clone())).await
+                })
+                .await?;
             context.output.list(&list, &COLUMNS, list.items.iter().map(row).collect())?;
             print_next_cursor(list.next_cursor.as_deref());
         }
         Command::Show { id } => {
             let what = format!("the report {id} cannot be read");
-            show(context, &context.signed_in(&what, async |client| client.abuse_report(&id).await).await?)?;
+            show(
+                context,
+                &context.signed_in(&what, async |client| client.call(op::ReadAbuseReport::new(&id)).await).await?,
+            )?;
         }
         Command::TakeDown { id, ground, subject, decision } => {
             let mut decision = decision.decision(ReportAction::TakeDown);
@@ -91,7 +99,7 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
 
 async fn decide(context: &Context, id: &str, decision: &ReportDecision) -> Result<AbuseReport, CommandError> {
     let what = format!("the report {id} cannot be decided");
-    context.signed_in(&what, async |client| client.decide_abuse_report(id, decision).await).await
+    context.signed_in(&what, async |client| client.call(op::DecideAbuseReport::new(id, decision.clone())).await).await
 }
 
 const COLUMNS: [&str; 5] = ["REPORT", "RECEIVED AT", "STATUS", "CATEGORY", "SUBJECT"];

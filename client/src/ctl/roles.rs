@@ -1,14 +1,12 @@
 //! Lists the commands in `--help` by who uses them. Clap itself has only one heading for commands.
 
-use clap::{Arg, Command};
+use clap::Command;
 
 const WIDTH: usize = 100;
 /// The heading of commands that no group names. A test keeps it empty.
 const OTHERS: &str = "Other commands";
 /// A command's own help says who may run it. In the list, the heading does.
 const ROLE_NOTES: [&str; 2] = [" (operators)", " (creators)"];
-/// How the description of a command or flag begins that has left the help, but keeps working.
-const DEPRECATED: &str = "Deprecated: ";
 
 pub struct Group {
     pub heading: &'static str,
@@ -47,16 +45,6 @@ pub fn with_groups(tree: Command, groups: &[Group]) -> Command {
     }
     template += &format!("{header}Options:{header:#}\n{{options}}{{after-help}}");
     tree.help_template(template)
-}
-
-/// Whether the reference describes a command: it is in the help, or deprecated.
-pub fn is_public_command(command: &Command) -> bool {
-    !command.is_hide_set() || command.get_about().is_some_and(|about| about.to_string().starts_with(DEPRECATED))
-}
-
-/// As [`is_public_command`], for an argument.
-pub fn is_public_argument(argument: &Arg) -> bool {
-    !argument.is_hide_set() || argument.get_help().is_some_and(|help| help.to_string().starts_with(DEPRECATED))
 }
 
 /// The visible commands that no group names.

@@ -56,11 +56,17 @@ pub enum Command {
     ToShip {
         /// The file: a workbook if it ends in .xlsx, otherwise CSV; - writes to standard output
         file: PathBuf,
+        /// Only orders of this drop
+        #[arg(long, value_name = "ID")]
+        drop: Option<String>,
     },
     /// Record the shipments in a file. Safe to repeat; exit code 1 if one of them is refused
     Ship {
         /// CSV with order_id, carrier and tracking_number, or JSON; - is standard input
         file: PathBuf,
+        /// Only orders of this drop
+        #[arg(long, value_name = "ID")]
+        drop: Option<String>,
         #[command(flatten)]
         reading: ListArgs,
     },
@@ -94,11 +100,9 @@ pub enum Command {
         undo: bool,
     },
     /// Refund units, the shipping cost or any amount; without flags, all that is left
-    // These abbreviations were unique in the release.
-    #[command(aliases = ["r", "re", "ref", "refu", "refun"])]
     Refund(RefundArgs),
     /// List unshipped orders of all your drops that go to the same address, largest group first
-    SharedAddresses(PageFlags),
+    SharedAddresses(shared_addresses::SharedAddressesArgs),
     /// Refund orders in full, or an item for all its buyers, after showing the amount; exit code 1 if one is skipped
     RefundOrders(bulk_refund::BulkRefundArgs),
 }
@@ -238,7 +242,9 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
             let read = async |page: PageFlags| {
                 let page = latest(page);
                 context
-                    .signed_in("the orders cannot be listed", async |client| client.list_sales(&query, &page).await)
+                    .signed_in("the orders cannot be listed", async |client| {
+                        client.call(op::ListSales::new().with_query(page.clone()).with_extra_query(query.clone())).await
+                    })
                     .await
             };
             let list = page.fill(read).await?;
@@ -248,11 +254,16 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
         Command::Show(order) => {
             let id = order.id(context).await?;
             let what = format!("the order {id} cannot be shown");
-            print::sale(context, &context.signed_in(&what, async |client| client.sale(&id).await).await?)?;
+            print::sale(
+                context,
+                &context.signed_in(&what, async |client| client.call(op::ReadSale::new(&id)).await).await?,
+            )?;
         }
         Command::Changes(page) => {
             let (page, what) = (latest(page), "the changes cannot be listed");
-            let changes = context.signed_in(what, async |client| client.sale_changes(&page).await).await?;
+            let changes = context
+                .signed_in(what, async |client| client.call(op::ListSaleChanges::new().with_query(page.clone())).await)
+                .await?;
             print::list(context, &changes, &changes.items)?;
             let when = if changes.has_more { "more changes" } else { "later changes" };
             print_note(&format!("{when}: --cursor {}", changes.next_cursor));
@@ -262,7 +273,11 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
             let (query, what) = (query.consistency(Consistency::Linearizable).build(), "the summary cannot be shown");
             print::summary(
                 context,
-                &context.signed_in(what, async |client| client.sales_summary(&query).await).await?,
+                &context
+                    .signed_in(what, async |client| {
+                        client.call(op::ReadSalesSummary::new().with_query(query.clone())).await
+                    })
+                    .await?,
             )?;
         }
         Command::Customers(args) => super::audience::customers(context, args).await?,
@@ -271,23 +286,24 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
             let export = || op::ExportSales::new().with_query(query.clone());
             download::save(context, "the orders cannot be exported", &file, CsvStyle::ForExcel, export).await?;
         }
-        Command::ToShip { file } => {
-            let what = "the orders to ship cannot be exported";
-            download::save(context, what, &file, CsvStyle::ForExcel, op::ExportOrdersToShip::new).await?;
+        Command::ToShip { file, drop } => return delivery::export(context, drop.as_deref(), &file).await,
+        Command::Ship { file, drop, reading } => {
+            return delivery::import(context, drop.as_deref(), &file, &reading).await;
         }
-        Command::Ship { file, reading } => return delivery::import(context, None, &file, &reading).await,
         Command::CorrectShipment(CorrectShipmentArgs { which, carrier, number, link }) => {
             let (id, new) = (which.order.id(context).await?, NewShipment { carrier, number, link });
             let what = format!("the shipment of {id} cannot be corrected");
-            let sale =
-                context.signed_in(&what, async |client| client.correct_shipment(&id, which.shipment, &new).await);
+            let sale = context.signed_in(&what, async |client| {
+                client.call(op::CorrectShipment::new(&id, &which.shipment.to_string(), new.clone())).await
+            });
             print::sale(context, &sale.await?)?;
         }
         Command::UndoShipment(ShipmentArgs { order, shipment }) => {
             let id = order.id(context).await?;
             prompt::confirm(context, &format!("Undo shipment {shipment} of {id}, and tell the buyer?"))?;
             let what = format!("the shipment of {id} cannot be undone");
-            let sale = context.signed_in(&what, async |client| client.undo_shipment(&id, shipment).await);
+            let sale = context
+                .signed_in(&what, async |client| client.call(op::UndoShipment::new(&id, &shipment.to_string())).await);
             print::sale(context, &sale.await?)?;
         }
         Command::CorrectAddress(args) => address::run(context, args).await?,
@@ -297,8 +313,8 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
             let id = order.id(context).await?;
             let what = format!("the collection of {id} cannot be {}", if undo { "undone" } else { "recorded" });
             let sale = context.signed_in(&what, async |client| match undo {
-                true => client.undo_collected(&id).await,
-                false => client.mark_collected(&id).await,
+                true => client.call(op::UndoCollected::new(&id)).await,
+                false => client.call(op::MarkCollected::new(&id)).await,
             });
             print::sale(context, &sale.await?)?;
         }
@@ -307,12 +323,16 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
             let id = order.id(context).await?;
             let what = format!("{id} cannot be {}", if undo { "opened again" } else { "closed" });
             let sale = context.signed_in(&what, async |client| {
-                if undo { client.undo_no_show(&id).await } else { client.mark_no_show(&id).await }
+                if undo {
+                    client.call(op::UndoNoShow::new(&id)).await
+                } else {
+                    client.call(op::MarkNoShow::new(&id)).await
+                }
             });
             print::sale(context, &sale.await?)?;
         }
         Command::Refund(args) => refund(context, args).await?,
-        Command::SharedAddresses(page) => return shared_addresses::list_of(context, None, page).await,
+        Command::SharedAddresses(args) => return shared_addresses::list(context, args).await,
         Command::RefundOrders(args) => return bulk_refund::run(context, args).await,
     }
     Ok(Exit::Ok)
@@ -329,7 +349,12 @@ impl OrderArg {
         let what = format!("the order {} cannot be found", self.order);
         let query = SalesQuery::builder().q(self.order.as_str()).build();
         let page = latest(PageFlags { limit: 20, cursor: None });
-        let mut found = context.signed_in(&what, async |client| client.list_sales(&query, &page).await).await?.items;
+        let mut found = context
+            .signed_in(&what, async |client| {
+                client.call(op::ListSales::new().with_query(page.clone()).with_extra_query(query.clone())).await
+            })
+            .await?
+            .items;
         // A reference can also be a name.
         found.retain(|sale| parse_reference(&sale.reference) == Some(reference));
         let advice = "give its id; `livedropctl sales list --search` finds it";
@@ -346,14 +371,14 @@ async fn refund(context: &Context, args: RefundArgs) -> Result<(), CommandError>
     let what = format!("the order {id} cannot be refunded");
     let mut amount = None;
     if let Some(typed) = args.amount.as_ref().or(args.part_of_shipping.as_ref()) {
-        let order = context.signed_in(&what, async |client| client.sales().order(&id, None).await).await?.body;
+        let order = context.signed_in(&what, async |client| client.call(op::ReadOrder::new(&id)).await).await?;
         let invalid = |why| CommandError::new(Exit::Usage, &what, why, "write the amount like 12.50");
         amount = Some(money::read(typed, &order.amount.currency).map_err(invalid)?.amount);
     }
     let shipping_amount = if args.part_of_shipping.is_some() { amount.take() } else { None };
     let (lines, mut quoted_lines) = (Some(args.lines).filter(|lines| !lines.is_empty()), None);
     if let Some(named) = &lines {
-        let order = context.signed_in(&what, async |client| client.sales().order(&id, None).await).await?.body;
+        let order = context.signed_in(&what, async |client| client.call(op::ReadOrder::new(&id)).await).await?;
         let invalid = |why| CommandError::new(Exit::Usage, &what, why, "`sales show` lists its lines");
         quoted_lines = Some(line_units(&order.lines, named).map_err(invalid)?);
     }
@@ -366,7 +391,9 @@ async fn refund(context: &Context, args: RefundArgs) -> Result<(), CommandError>
         .maybe_shipping_amount(shipping_amount)
         .maybe_amount(amount)
         .build();
-    let quoted = context.signed_in(&what, async |client| client.quote_refund(&id, &items).await).await;
+    let quoted = context
+        .signed_in(&what, async |client| client.call(op::QuoteRefund::new(&id).with_query(items.clone())).await)
+        .await;
     // A repeat gets its first response, although that refund may have left nothing to quote.
     let quote = if args.key.is_some() && !args.dry_run { quoted.ok() } else { Some(quoted?) };
     if let Some(quote) = quote.as_ref().filter(|_| args.dry_run) {
@@ -388,7 +415,9 @@ async fn refund(context: &Context, args: RefundArgs) -> Result<(), CommandError>
     let what = format!("{what} (key {key})");
     order::show(
         context,
-        &context.signed_in(&what, async |client| client.create_refund(&id, &refund, &key).await).await?.body,
+        &context
+            .signed_in(&what, async |client| client.call(op::CreateRefund::new(&id, refund.clone())).key(&key).await)
+            .await?,
     )
 }
 

@@ -1,6 +1,7 @@
 //! `search`
 
 use clap::{Args, ValueEnum};
+use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::search::{FoundProduct, FoundStatus, SearchAlso, SearchProducts, SearchSort};
 
 use super::context::Context;
@@ -65,8 +66,9 @@ enum Sort {
 
 pub async fn run(context: &Context, args: SearchArgs) -> Result<Exit, CommandError> {
     let also = args.currency.clone().map(SearchAlso::in_currency).unwrap_or_default();
-    let found = context.client.search_catalog(&args.into_request(), &also).await;
-    let found = found.context("the products cannot be searched")?.body;
+    let found =
+        context.client.call(op::SearchCatalog::new().with_query(args.into_request()).with_extra_query(also)).await;
+    let found = found.context("the products cannot be searched")?;
     let page = &found.page;
     let rows = page.items.iter().map(row).collect();
     context.output.list(&found, &["PRODUCT", "NAME", "PRICE", "CREATOR", "DROP", "AVAILABLE"], rows)?;

@@ -2,6 +2,7 @@
 
 use clap::Subcommand;
 use livedrop_proto::rest::list::Page;
+use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::sellers::{Application, ApplicationDecision, ApplicationStatus, NewApplication};
 
 use super::context::Context;
@@ -48,12 +49,16 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
     let application = match command {
         Command::Apply { name, message } => {
             let new = NewApplication::builder().maybe_display_name(name).maybe_message(message).build();
-            context.signed_in("the application cannot be sent", async |client| client.apply_to_sell(&new).await).await?
+            context
+                .signed_in("the application cannot be sent", async |client| {
+                    client.call(op::ApplyToSell::new(new.clone())).await
+                })
+                .await?
         }
         Command::Status { id } => {
             let read = async |client: crate::Client| match &id {
-                Some(id) => client.application(id).await,
-                None => client.own_application().await,
+                Some(id) => client.call(op::ReadApplication::new(id)).await,
+                None => client.call(op::ReadOwnApplication::new()).await,
             };
             context.signed_in("the application cannot be shown", read).await?
         }
@@ -87,13 +92,15 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
 
 async fn decide(context: &Context, id: &str, decision: ApplicationDecision) -> Result<Application, CommandError> {
     let what = format!("the application of {id} cannot be decided");
-    context.signed_in(&what, async |client| client.decide_application(id, &decision).await).await
+    context.signed_in(&what, async |client| client.call(op::DecideApplication::new(id, decision.clone())).await).await
 }
 
 async fn list(context: &Context, page: PageFlags) -> Result<Exit, CommandError> {
     let page = Page { limit: Some(page.limit), cursor: page.cursor, consistency: None };
     let what = "the applications cannot be listed";
-    let list = context.signed_in(what, async |client| client.applications(&page).await).await?;
+    let list = context
+        .signed_in(what, async |client| client.call(op::ListApplications::new().with_query(page.clone())).await)
+        .await?;
     let row = |application: &Application| {
         let applied_at = application.applied_at.clone().unwrap_or_default();
         vec![application.account_id.clone(), applied_at, application.display_name.clone(), application.email.clone()]

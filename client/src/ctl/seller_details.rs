@@ -1,6 +1,7 @@
 //! `seller-details`
 
 use clap::{Args, Subcommand, ValueEnum};
+use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::seller_details::{NewSellerDetails, SellerDetails, SellerKind};
 
 use super::context::Context;
@@ -47,11 +48,15 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
     let details = match command {
         Command::Show => {
             let what = "your seller details cannot be shown";
-            context.signed_in(what, async |client| client.seller_details().await).await?
+            context.signed_in(what, async |client| client.call(op::ReadSellerDetails::new()).optional().await).await?
         }
         Command::Set(args) => {
             let (what, request) = ("your seller details cannot be saved", args.into_request());
-            Some(context.signed_in(what, async |client| client.set_seller_details(&request).await).await?)
+            Some(
+                context
+                    .signed_in(what, async |client| client.call(op::SetSellerDetails::new(request.clone())).await)
+                    .await?,
+            )
         }
     };
     match details {

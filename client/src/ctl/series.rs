@@ -1,6 +1,7 @@
 //! `drop series`
 
 use clap::Args;
+use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::series::SeriesChange;
 
 use super::context::Context;
@@ -23,10 +24,10 @@ pub async fn run(context: &Context, args: SeriesArgs) -> Result<Exit, CommandErr
     let series = if let Some(fresh) = fresh {
         let change = SeriesChange::builder().fresh(fresh).maybe_fresh_products(fresh_products).build();
         let what = format!("the series of {id} cannot be changed");
-        context.signed_in(&what, async |client| client.sales().change_series(&id, &change).await).await?
+        context.signed_in(&what, async |client| client.call(op::ChangeSeries::new(&id, change.clone())).await).await?
     } else {
         let what = format!("the series of {id} cannot be shown");
-        context.public(&what, async |client| client.sales().series(&id).await).await?
+        context.public(&what, async |client| client.call(op::ReadSeries::new(&id)).await).await?
     };
 
     let leftovers = match &series.fresh_products {

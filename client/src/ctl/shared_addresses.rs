@@ -1,49 +1,34 @@
-//! `drop shared-addresses` and `drop refund`, and for all drops `sales shared-addresses`.
+//! `sales shared-addresses`
 
 use clap::Args;
 use livedrop_proto::rest::list::Page;
+use livedrop_proto::rest::operations as op;
 
 use super::context::Context;
 use super::error::{CommandError, Exit};
 use super::output::print_note;
 use super::paging::{PageFlags, print_next_cursor};
-use super::sales::bulk_refund::{self, BulkRefundArgs};
 
 #[derive(Debug, Args)]
 pub struct SharedAddressesArgs {
-    /// The drop
-    id: String,
+    /// Only this drop, also its shipped orders
+    #[arg(long, value_name = "ID")]
+    drop: Option<String>,
     #[command(flatten)]
     page: PageFlags,
 }
 
-#[derive(Debug, Args)]
-pub struct RefundOrdersArgs {
-    /// The drop
-    id: String,
-    /// The ids of at most 200 orders
-    #[arg(required = true, value_name = "ORDER")]
-    orders: Vec<String>,
-    /// Only show what would be refunded
-    #[arg(long)]
-    dry_run: bool,
-}
-
 pub async fn list(
     context: &Context,
-    SharedAddressesArgs { id, page }: SharedAddressesArgs,
+    SharedAddressesArgs { drop, page }: SharedAddressesArgs,
 ) -> Result<Exit, CommandError> {
-    list_of(context, Some(&id), page).await
-}
-
-/// Without a drop, the unshipped orders of all.
-pub async fn list_of(context: &Context, drop: Option<&str>, page: PageFlags) -> Result<Exit, CommandError> {
+    let drop = drop.as_deref();
     let page = Page { limit: Some(page.limit), cursor: page.cursor, consistency: None };
     let what = format!("the shared addresses of {} cannot be listed", drop.unwrap_or("your drops"));
     let list = context
         .signed_in(&what, async |client| match drop {
-            Some(id) => client.shared_addresses(id, &page).await,
-            None => client.own_shared_addresses(&page).await,
+            Some(id) => client.call(op::ListSharedAddresses::new(id).with_query(page.clone())).large().await,
+            None => client.call(op::ListOwnSharedAddresses::new().with_query(page.clone())).large().await,
         })
         .await?;
     let mut rows = Vec::new();
@@ -72,9 +57,4 @@ pub async fn list_of(context: &Context, drop: Option<&str>, page: PageFlags) -> 
     context.output.list(&list, &["GROUP", "ORDER", "BUYER", "UNITS", "SHIPPED", "NAME", "ADDRESS", "PRODUCT"], rows)?;
     print_next_cursor(list.next_cursor.as_deref());
     Ok(Exit::Ok)
-}
-
-pub async fn refund(context: &Context, args: RefundOrdersArgs) -> Result<Exit, CommandError> {
-    let RefundOrdersArgs { id, orders, dry_run } = args;
-    bulk_refund::run(context, BulkRefundArgs { orders, drop: Some(id), dry_run, ..BulkRefundArgs::default() }).await
 }

@@ -1,6 +1,7 @@
 //! `shelf`
 
 use clap::{Args, Subcommand, ValueEnum};
+use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::planning::ListOwnProducts;
 use livedrop_proto::rest::shelf::{ShelfChange, ShelfChangeKind, ShelfCount, ShelfPlace};
 
@@ -113,7 +114,9 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
         .build();
     let key = key.unwrap_or_else(IdempotencyKey::random);
     let what = format!("the count of {id} cannot be changed");
-    let shelf = context.signed_in(&what, async |client| client.sales().change_shelf(&id, &change, &key).await).await?;
+    let shelf = context
+        .signed_in(&what, async |client| client.call(op::ChangeShelf::new(&id, change.clone())).key(&key).await)
+        .await?;
 
     context.output.list(&shelf, &COUNT_COLUMNS, shelf.counts.iter().map(cells).collect())?;
     Ok(Exit::Ok)
@@ -135,7 +138,9 @@ async fn list(context: &Context, args: ListArgs) -> Result<Exit, CommandError> {
             .maybe_cursor(cursor)
             .build();
         let what = "your shelf cannot be listed";
-        context.signed_in(what, async |client| client.sales().own_products(&query).await).await
+        context
+            .signed_in(what, async |client| client.call(op::ListOwnProducts::new().with_query(query.clone())).await)
+            .await
     };
     let found = args.page.fill(read).await?;
 

@@ -2,6 +2,7 @@
 
 use clap::{Subcommand, ValueEnum};
 use livedrop_proto::rest::list::Page;
+use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::sellers::{self, NewTakedown, Takedown};
 
 use super::context::Context;
@@ -63,11 +64,11 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
     let takedown = match command {
         Command::Create { id, ground, reason } => {
             let (new, what) = (NewTakedown::new(ground.into(), reason), format!("{id} cannot be taken down"));
-            context.signed_in(&what, async |client| client.take_down(&id, &new).await).await?
+            context.signed_in(&what, async |client| client.call(op::TakeDown::new(&id, new.clone())).await).await?
         }
         Command::Show { id } => {
             let what = format!("the takedown of {id} cannot be shown");
-            context.signed_in(&what, async |client| client.takedown(&id).await).await?
+            context.signed_in(&what, async |client| client.call(op::ReadTakedown::new(&id)).await).await?
         }
         Command::Restore { id } => return restore(context, &id).await,
         Command::List { mine, page } => return list(context, mine, page).await,
@@ -81,7 +82,7 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
 async fn restore(context: &Context, id: &str) -> Result<Exit, CommandError> {
     let what = format!("{id} cannot be restored");
     let had_takedown = context.signed_in(&what, async |client| has_takedown(&client, id).await).await?;
-    context.signed_in(&what, async |client| client.restore_takedown(id).await).await?;
+    context.signed_in(&what, async |client| client.call(op::RestoreTakedown::new(id)).await).await?;
 
     if had_takedown {
         print_note(&format!("the takedown of {id} has ended"));
@@ -98,7 +99,7 @@ async fn restore(context: &Context, id: &str) -> Result<Exit, CommandError> {
 }
 
 async fn has_takedown(client: &Client, id: &str) -> Result<bool, Error> {
-    match client.takedown(id).await {
+    match client.call(op::ReadTakedown::new(id)).await {
         Ok(_) => Ok(true),
         Err(error) if error.status() == Some(404) => Ok(false),
         Err(error) => Err(error),
@@ -111,13 +112,13 @@ async fn other_causes(client: &Client, id: &str) -> Result<Vec<String>, Error> {
     let still_down =
         |kind: &str, id: &str| format!("its {kind} is still taken down: `livedropctl takedown restore {id}`");
     let creator_id = if id.starts_with("drp_") {
-        let drop = client.sales().drop(id, None).await?.body;
+        let drop = client.call(op::ReadDrop::new(id)).await?;
         if has_takedown(client, &drop.product.id).await? {
             causes.push(still_down("product", &drop.product.id));
         }
         drop.creator_id
     } else if id.starts_with("prd_") {
-        client.sales().product(id).await?.body.creator_id
+        client.call(op::ReadProduct::new(id)).await?.creator_id
     } else {
         id.to_owned()
     };
@@ -125,7 +126,7 @@ async fn other_causes(client: &Client, id: &str) -> Result<Vec<String>, Error> {
     if creator_id != id && has_takedown(client, &creator_id).await? {
         causes.push(still_down("creator", &creator_id));
     }
-    if client.account(&creator_id).await?.disabled_at.is_some() {
+    if client.call(op::ReadAnyAccount::new(&creator_id)).await?.disabled_at.is_some() {
         causes.push(format!("the creator's account is still disabled: `livedropctl account enable {creator_id}`"));
     }
     Ok(causes)
@@ -134,7 +135,11 @@ async fn other_causes(client: &Client, id: &str) -> Result<Vec<String>, Error> {
 async fn list(context: &Context, mine: bool, page: PageFlags) -> Result<Exit, CommandError> {
     let page = Page { limit: Some(page.limit), cursor: page.cursor, consistency: None };
     let read = async |client: Client| {
-        if mine { client.own_takedowns(&page).await } else { client.takedowns(&page).await }
+        if mine {
+            client.call(op::ListOwnTakedowns::new().with_query(page.clone())).await
+        } else {
+            client.call(op::ListTakedowns::new().with_query(page.clone())).await
+        }
     };
     let list = context.signed_in("the takedowns cannot be listed", read).await?;
     let header = ["ID", "TYPE", "NAME", "GROUND", "SINCE", "REASON"];

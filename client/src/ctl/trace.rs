@@ -2,6 +2,7 @@
 
 use clap::Args;
 use livedrop_proto::rest::admin::{Happened, Moment, MomentKind};
+use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::order_reference::parse_reference;
 
 use super::context::Context;
@@ -21,7 +22,7 @@ pub async fn run(context: &Context, args: TraceArgs) -> Result<Exit, CommandErro
     let TraceArgs { request_id } = args;
     let what = format!("the trace of {request_id} cannot be shown");
     let happened = context
-        .signed_in(&what, async |client| client.happened(&request_id).await)
+        .signed_in(&what, async |client| client.call(op::TraceRequest::new(&request_id)).await)
         .await
         .map_err(|error| explain_missing(error, &request_id))?;
     let first_day = happened.moments.first().map_or("", day);

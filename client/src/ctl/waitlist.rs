@@ -2,6 +2,7 @@
 
 use clap::{Args, Subcommand};
 use livedrop_proto::rest::entries::WaitlistEntry;
+use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::waitlist::WaitlistStatus;
 
 use super::context::Context;
@@ -30,17 +31,20 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
         Command::Join(JoinWaitlistArgs { drop, wanted }) => {
             let what = format!("you cannot join the waitlist of {drop}");
             let request = wanted.into_request();
-            let position =
-                context.signed_in(&what, async |client| client.wait_for_picks(&drop, &request).await).await?;
+            let position = context
+                .signed_in(&what, async |client| client.call(op::WaitForPicks::new(&drop, request.clone())).await)
+                .await?;
             show(context, &position)?;
         }
         Command::Leave { drop } => {
             let what = format!("you cannot leave the waitlist of {drop}");
-            context.signed_in(&what, async |client| client.leave_waitlist(&drop).await).await?;
+            context.signed_in(&what, async |client| client.call(op::LeaveWaitlist::new(&drop)).await).await?;
         }
         Command::Show { drop } => {
             let what = format!("your position on the waitlist of {drop} cannot be shown");
-            let position = context.signed_in(&what, async |client| client.waitlist_entry(&drop).await).await?;
+            let position = context
+                .signed_in(&what, async |client| client.call(op::ReadWaitlistEntry::new(&drop)).optional().await)
+                .await?;
             let nothing = || {
                 let why = "you are not on the waitlist and have no open offer".to_owned();
                 CommandError::new(Exit::NotFound, &what, why, "join with `livedropctl waitlist join`")

@@ -1,6 +1,6 @@
 //! Drops that are sent: postage, addresses, parcels and receipts; and changes while a drop sells.
 
-use livedrop_test_shop::{Fault, euros};
+use livedrop_test_shop::euros;
 use serde_json::{Value, json};
 
 use crate::support::Cluster;
@@ -60,13 +60,12 @@ async fn a_drop_changes_while_it_sells() {
     let (none, delay): (&[&str], &[&str]) = (&[], &["--reason", "The glass arrived broken."]);
     for (line, more, words) in [
         ("drop edit drp_1 --per-customer-limit 4 --hold-seconds 900", none, ["per customer      4", "900 s"]),
-        ("drop withdraw drp_1 --quantity 2", none, ["7 available", "of 7"]),
+        ("drop edit drp_1 --item-stock default=7", none, ["7 available", "of 7"]),
         ("drop delay drp_1 --ships-by 2027-04-01", delay, ["2027-04-01", delay[1]]),
     ] {
         let changed = shell.run_with(&format!("{line} --token ada"), more).await;
         assert!(changed.code == 0 && words.iter().all(|word| changed.stdout.contains(word)), "{line}: {changed:?}");
     }
-    assert_eq!(shell.run("drop withdraw drp_1 --quantity 8 --token ada").await.code, 5);
 }
 
 #[tokio::test]
@@ -79,26 +78,6 @@ async fn the_stock_of_an_item_is_set_by_an_edit() {
     let changed = shell.run(&edit).await;
     assert!(changed.code == 0 && changed.stdout.contains("12 available") && changed.stderr.is_empty(), "{changed:?}");
     assert_eq!(shell.run(&format!("{edit} --hold-seconds 900")).await.code, 2, "it would need two requests");
-}
-
-#[tokio::test]
-async fn deprecated_commands_leave_the_help_and_name_their_replacement() {
-    let (_cluster, shell) = shipping_shop().await;
-    let help = shell.run("drop --help").await.stdout;
-    for (command, arguments, replacement) in [
-        ("restock", "--quantity 1", "drop edit --item-stock"),
-        ("withdraw", "--quantity 1", "drop edit --item-stock"),
-        ("parcels", "", "sales to-ship"),
-        ("shared-addresses", "", "sales shared-addresses"),
-        ("refund", "ord_1 --dry-run", "sales refund-orders"),
-    ] {
-        assert!(!help.contains(&format!("\n  {command} ")), "{help}");
-
-        let ended = shell.run(&format!("drop {command} drp_1 {arguments} --token ada")).await;
-        let notice = ended.stderr.lines().next().unwrap_or_default();
-        assert!(notice.contains("is deprecated") && notice.contains(replacement), "{command}: {ended:?}");
-        assert!(!ended.stdout.contains("deprecated"), "{command}: {ended:?}");
-    }
 }
 
 #[tokio::test]
@@ -230,21 +209,20 @@ async fn parcels_are_exported_and_imported() {
     for order in ["ord_1", "ord_2", "ord_3"] {
         buy_parcel(&cluster, order, 1).await;
     }
-    let line = "drop parcels drp_1 --token ada";
-    cluster.inject(Fault::PageSize(2).on("GET /v1/drops/drp_1/shipments").times(1));
-    let page = shell.run(line).await;
+    let page = shell.run("sales list --drop drp_1 --status to_ship --limit 2 --token ada").await;
     assert!(page.code == 0 && page.stdout.lines().count() == 3 && page.stderr.contains("--cursor "), "{page:?}");
+    let (export, line) = ("sales to-ship --drop drp_1 --token ada", "sales ship --drop drp_1 --token ada");
     let file = shell.home.path().join("parcels.csv");
-    assert_eq!(shell.run(&format!("{line} --csv {}", file.display())).await.code, 0);
+    assert_eq!(shell.run(&format!("{export} {}", file.display())).await.code, 0);
     let table = livedrop_proto::input::file::text(&std::fs::read(&file).unwrap()).unwrap();
     assert_eq!((table.lines().count(), table.matches("\tHauptstr. 5\t").count()), (4, 3), "{table}");
-    let csv = shell.run(&format!("{line} --csv -")).await.stdout;
+    let csv = shell.run(&format!("{export} -")).await.stdout;
     assert_eq!(csv.matches(",\"Hauptstr. 5\",").count(), 3, "{csv}");
-    let unchanged = shell.run(&format!("{line} --import {}", file.display())).await;
+    let unchanged = shell.run(&format!("{line} {}", file.display())).await;
     assert!(unchanged.code == 0 && unchanged.stdout.contains("not sent yet  3"), "{unchanged:?}");
 
     let filled = "order_id;carrier;tracking_number\nord_1;DHL;1\nord_2;;\nord_9;DHL;9\nord_3;DHL;1,23E+19\n";
-    let import = format!("{line} -o json --import {}", shell.file("filled.csv", filled).display());
+    let import = format!("{line} -o json {}", shell.file("filled.csv", filled).display());
     for (shipped, known) in [(1, 0), (0, 1)] {
         let ended = shell.run(&import).await;
         assert_eq!(ended.code, 1, "two rows failed: {ended:?}");
@@ -256,7 +234,7 @@ async fn parcels_are_exported_and_imported() {
     // An order has only so many parcels, so all rows name the same one.
     let many = shell.file("many.csv", &format!("order_id,carrier,tracking_number\n{}", "ord_2,Post,7\n".repeat(1_001)));
     let before = cluster.count("POST /v1/drops/drp_1/shipments");
-    let ended = shell.run(&format!("{line} -o json --import {}", many.display())).await;
+    let ended = shell.run(&format!("{line} -o json {}", many.display())).await;
     let sum: Value = serde_json::from_str(&ended.stdout).unwrap();
     assert_eq!((ended.code, &sum["shipped"], &sum["known"]), (0, &json!(1), &json!(1_000)), "{ended:?}");
     assert_eq!(cluster.count("POST /v1/drops/drp_1/shipments") - before, 2);
@@ -271,7 +249,7 @@ async fn an_order_is_shipped_in_two_parcels() {
     assert!(too_many.code != 0 && too_many.stderr.contains("still to be shipped"), "{too_many:?}");
     let first = shell.run(&format!("{ship} --line default=1")).await;
     assert!(first.stdout.contains("1 × default"), "{first:?}");
-    let rest = shell.run("drop parcels drp_1 --csv - --token ada").await;
+    let rest = shell.run("sales to-ship - --drop drp_1 --token ada").await;
     assert!(rest.stdout.contains("\"default\",2,"), "{rest:?}");
     let second = shell.run(ship).await;
     assert!(second.stdout.contains("2 × default"), "{second:?}");

@@ -11,6 +11,7 @@ use livedrop_proto::beacon::{self, DEMO_SECRET, QUICKNET_KEY};
 use livedrop_proto::rest::Wide;
 use livedrop_proto::rest::draws::{DrawProof, StatementKind, StockLedger};
 use livedrop_proto::rest::drops::Item;
+use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::problem::code;
 use serde_json::{Value, json};
 
@@ -278,7 +279,7 @@ async fn a_ledger_is_saved_and_added_up() {
     cluster.reserve("ada", "ord_2", "drp_1", 2).await;
     let (ben, key) = (cluster.client("ben"), IdempotencyKey::random());
     ben.sales().place_order(&cluster.order(), &key).await.unwrap_err();
-    let refused = ben.sold_out_statement(&cluster.order(), &key).await.unwrap();
+    let refused = ben.call(op::SignSoldOut::new(cluster.order())).key(&key).await.unwrap();
     cluster.call("ada", "POST /v1/orders/ord_2/cancel", Value::Null).await;
     cluster.call("ada", "POST /v1/drops/drp_1/end", Value::Null).await;
 
@@ -321,7 +322,10 @@ async fn a_statement_confirms_a_purchase_that_came_too_late() {
     let [first, late] = ["first", "late"].map(|key| key.parse::<IdempotencyKey>().unwrap());
     client.sales().place_order(&order, &first).await.unwrap();
     assert_eq!(client.sales().place_order(&order, &late).await.unwrap_err().code(), Some(code::SOLD_OUT));
-    let signed = client.sold_out_statement(&order, &late).await.unwrap();
+    let signed = client.call(op::SignSoldOut::new(order.clone())).key(&late).await.unwrap();
     assert_eq!(signed.statement.kind, StatementKind::SoldOut);
-    assert_eq!(client.sold_out_statement(&order, &first).await.unwrap_err().code(), Some(code::NOT_FOUND));
+    assert_eq!(
+        client.call(op::SignSoldOut::new(order.clone())).key(&first).await.unwrap_err().code(),
+        Some(code::NOT_FOUND)
+    );
 }

@@ -66,13 +66,13 @@ async fn the_journal_and_the_taxes_are_printed_and_saved() {
 async fn orders_to_one_address_are_listed_and_refunded_after_the_amount_is_shown() {
     let cluster = shop_with_sales().await;
     let shell = cluster.shell();
-    let groups = shell.run("drop shared-addresses drp_1 --token ada").await.stdout;
+    let groups = shell.run("sales shared-addresses --drop drp_1 --token ada").await.stdout;
     assert!(groups.contains("ord_1") && groups.contains("HAUPTSTRASSE 5, 01067 Dresden, DE"), "{groups}");
     let all = shell.run("sales shared-addresses --token ada").await.stdout;
     assert!(["ord_1", "ord_2", "Poster"].iter().all(|part| all.contains(part)), "{all}");
     let planned = shell.run("sales refund-orders ord_2 --dry-run --token ada").await;
     assert!(planned.code == 0 && planned.stdout.contains("54.89 EUR"), "{planned:?}");
-    let refund = "drop refund drp_1 ord_2 --token ada";
+    let refund = "sales refund-orders --drop drp_1 ord_2 --token ada";
     let asked = shell.run(refund).await;
     assert!(asked.code == 2 && asked.stderr.contains("Refund 54.89 EUR and restock"), "{asked:?}");
     assert_eq!(shell.run_with(refund, &["--dry-run"]).await.code, 0);

@@ -1,5 +1,7 @@
 //! A creator's handle.
 
+use livedrop_proto::rest::operations as op;
+
 use crate::support::Cluster;
 
 #[tokio::test]
@@ -11,7 +13,7 @@ async fn a_creator_changes_the_handle() {
     assert_eq!(shell.run("handle set adas-lamps --token ada").await.code, 0);
     let shown = shell.run("handle show --token ada").await;
     assert!(shown.stdout.contains("adas-lamps") && shown.stdout.contains("former"), "{shown:?}");
-    let link = cluster.client("ada").find_creator_link("ada").await.expect("the node responds");
+    let link = cluster.client("ada").call(op::FindCreatorLink::new("ada")).optional().await.expect("the node responds");
     assert_eq!(link.map(|link| link.path).as_deref(), Some("/@adas-lamps"));
 }
 

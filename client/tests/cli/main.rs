@@ -12,6 +12,7 @@ mod discounts;
 mod draws;
 mod earnings;
 mod emergencies;
+mod guide;
 mod handle;
 mod help;
 mod long_lists;

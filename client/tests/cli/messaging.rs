@@ -14,7 +14,6 @@ use livedrop_test_shop::{Fault, Options, email};
 use serde_json::{Value, json};
 use tokio::io::AsyncWriteExt;
 
-use crate::support::ctl::Shell;
 use crate::support::{Cluster, serve};
 
 #[tokio::test]
@@ -142,14 +141,6 @@ async fn confirmed_addresses_are_imported_and_asked_for() {
     assert_eq!(cluster.get("", "/v1/drops/drp_1").await["verified_email"], true);
     let edited = shell.run("drop edit drp_1 --offer-hours 1 --token ada").await;
     assert!(edited.code == 0 && edited.stdout.contains("3600 s"), "{edited:?}");
-}
-
-#[tokio::test]
-async fn abbreviations_from_before_mail_and_invitations_still_work() {
-    let shell = Shell::new("http://127.0.0.1:1");
-    for line in ["ma --help", "follow i --help"] {
-        assert_eq!(shell.run(line).await.code, 0, "{line}");
-    }
 }
 
 #[tokio::test]

@@ -3,6 +3,7 @@
 use axum::Router;
 use axum::routing::get;
 use livedrop_client::Client;
+use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::sellers::{Ground, SubjectKind};
 use serde_json::json;
 
@@ -23,7 +24,7 @@ async fn an_unknown_enum_value_leaves_the_response_readable() {
     let respond = move || std::future::ready(response.to_string());
     let url = serve(Router::new().route("/v1/admin/takedowns/drp_1", get(respond))).await;
 
-    let takedown = Client::new(url.parse().unwrap()).takedown("drp_1").await.unwrap();
+    let takedown = Client::new(url.parse().unwrap()).call(op::ReadTakedown::new("drp_1")).await.unwrap();
     assert_eq!(takedown.ground, Ground::Unknown);
     assert_eq!(takedown.kind, SubjectKind::Drop);
     assert_eq!(takedown.reason, "Copies");

@@ -3,7 +3,6 @@
 use livedrop_test_shop::{Options, PASSWORD};
 use serde_json::{Value, json};
 
-use crate::support::ctl::Shell;
 use crate::support::{Cluster, LONG_AGO_MS};
 
 const FIREFOX: &str = "Mozilla/5.0 (X11; Linux x86_64; rv:140.0) Gecko/20100101 Firefox/140.0";
@@ -104,18 +103,4 @@ async fn creators_name_their_own_sites() {
         assert_eq!((sites.code, sites.stdout.as_str()), (0, shown), "{origins:?}: {sites:?}");
     }
     assert_eq!(cluster.count("PUT /v1/me/sites"), 2);
-}
-
-#[tokio::test]
-async fn abbreviations_from_before_these_commands_still_work() {
-    let shell = Shell::new("http://127.0.0.1:1");
-    for (short, command) in [
-        ("account c", "account create"),
-        ("account d", "account disable"),
-        ("account e", "account enable"),
-        ("product s", "product show"),
-    ] {
-        let help = shell.run(&format!("{short} --help")).await;
-        assert!(help.stdout.contains(&format!("Usage: livedropctl {command} ")), "{short}: {help:?}");
-    }
 }

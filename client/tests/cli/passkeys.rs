@@ -3,6 +3,7 @@
 use std::fs::File;
 
 use livedrop_client::Client;
+use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::passkeys::{ConfirmApp, SecondFactor};
 use livedrop_proto::rest::problem::code;
 use livedrop_test_shop::PASSWORD;
@@ -56,17 +57,17 @@ async fn programs_use_passkeys_and_apps() {
     let stranger = Client::new(cluster.endpoints.parse().unwrap());
     let device = cluster.add_passkey("ada").await;
     cluster.advance(1);
-    let challenge = stranger.passkey_challenge().await.unwrap().challenge;
+    let challenge = stranger.call(op::CreatePasskeyChallenge::new()).await.unwrap().challenge;
     let passkey = serde_json::from_value(device.answer(&challenge)).unwrap();
-    assert_eq!(stranger.sign_in_by_passkey(&passkey).await.unwrap().account.display_name, "Ada");
+    assert_eq!(stranger.call(op::SignInByPasskey::new(passkey)).await.unwrap().account.display_name, "Ada");
 
     let ada = cluster.client("ada");
-    let secret = ada.new_app_secret().await.unwrap().secret;
+    let secret = ada.call(op::CreateAppSecret::new()).await.unwrap().secret;
     let app = App::new(&secret);
-    ada.confirm_app(&ConfirmApp { secret, code: app.code(cluster.now()) }).await.unwrap();
-    ada.require_second_factor(true).await.unwrap();
-    ada.remove_passkey(&device.passkey_id()).await.unwrap();
-    let methods = ada.sign_in_methods().await.unwrap();
+    ada.call(op::ConfirmApp::new(ConfirmApp { secret, code: app.code(cluster.now()) })).await.unwrap();
+    ada.call(op::RequireSecondFactor::new()).await.unwrap();
+    ada.call(op::RemovePasskey::new(&device.passkey_id())).await.unwrap();
+    let methods = ada.call(op::ReadSignInMethods::new()).await.unwrap();
     assert!(methods.app && methods.second_factor && methods.passkeys.is_empty());
     assert_eq!(cluster.count("PUT /v1/me/second_factor"), 1);
 
@@ -74,5 +75,5 @@ async fn programs_use_passkeys_and_apps() {
     assert_eq!(refused.code(), Some(code::SECOND_FACTOR_REQUIRED));
     let ticket = refused.ticket().expect("the second step needs it").to_owned();
     let step = SecondFactor { ticket, code: Some(cluster.next_code(&app)), passkey: None };
-    assert_eq!(stranger.second_factor(&step).await.unwrap().account.display_name, "Ada");
+    assert_eq!(stranger.call(op::SignInBySecondFactor::new(step)).await.unwrap().account.display_name, "Ada");
 }

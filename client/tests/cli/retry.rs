@@ -7,9 +7,9 @@ use std::time::Duration;
 use crate::support::{Cluster, closed_endpoint};
 use livedrop_client::{Client, Error, IdempotencyKey, Policy};
 use livedrop_proto::rest::accounts::{CreateAccount, PublicRole};
-use livedrop_proto::rest::drops::Withdraw;
+use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::problem::code;
-use livedrop_test_shop::{Fault, Options, PASSWORD, photo, text_at};
+use livedrop_test_shop::{Fault, PASSWORD, photo, text_at};
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::TcpListener;
 
@@ -64,10 +64,11 @@ async fn hanging_node() -> String {
 async fn proxy_errors_are_retried_for_idempotent_requests_only() {
     let (endpoint, request_count) = server_with(PROXY_ERROR).await;
     let client = client(&endpoint).with_policy(Policy { attempts: 3, ..Policy::default() });
-    let error = client.create_account(&new_account()).await.unwrap_err();
-    // The second request asked for the state version.
-    assert_eq!((error.status(), request_count.swap(0, Ordering::Relaxed)), (Some(503), 2), "it may have been applied");
-    let Error::Refused(refusal) = client.cluster().await.unwrap_err() else { panic!("the proxy responds") };
+    let error = client.call(op::CancelOrder::new("ord_1")).await.unwrap_err();
+    assert_eq!((error.status(), request_count.swap(0, Ordering::Relaxed)), (Some(503), 1), "it may have been applied");
+    let Error::Refused(refusal) = client.call(op::ReadCluster::new()).await.unwrap_err() else {
+        panic!("the proxy responds")
+    };
     assert_eq!(refusal.problem.detail, "A proxy in front of the nodes responded (Proxy)");
     assert_eq!(request_count.load(Ordering::Relaxed), 3);
 }
@@ -75,7 +76,7 @@ async fn proxy_errors_are_retried_for_idempotent_requests_only() {
 #[tokio::test]
 async fn a_request_ends_when_it_is_to_wait_for_ages() {
     let answer = "HTTP/1.1 503 Service Unavailable\r\nRetry-After: 18446744073709551615\r\nConnection: close\r\n\r\n";
-    let error = client(&server_with(answer).await.0).cluster().await.unwrap_err();
+    let error = client(&server_with(answer).await.0).call(op::ReadCluster::new()).await.unwrap_err();
     assert_eq!(error.retry_after(), Some(Duration::from_secs(u64::MAX)));
 }
 
@@ -92,7 +93,7 @@ async fn an_unreachable_node_is_skipped() {
 async fn an_unreachable_cluster_names_every_node() {
     let (one, other) = (closed_endpoint().await, closed_endpoint().await);
     let client = client(&format!("{one},{other}")).with_policy(Policy { attempts: 3, ..Policy::default() });
-    let error = client.cluster().await.unwrap_err();
+    let error = client.call(op::ReadCluster::new()).await.unwrap_err();
     assert!(matches!(error, Error::Unreachable { .. }), "{error:?}");
     let text = error.to_string();
     assert!(text.contains(&one) && text.contains(&other), "{text}");
@@ -137,36 +138,45 @@ async fn an_unknown_purchase_outcome_is_reported_whatever_later_attempts_say() {
 }
 
 #[tokio::test]
-async fn a_keyed_write_is_retried_when_all_nodes_support_its_key() {
-    let cluster = Cluster::with_options(Options { state_version: 2, ..Options::default() }).await;
+async fn a_write_gets_a_key_and_is_retried() {
+    let cluster = Cluster::with_nodes(1).await;
     let endpoints = format!("{},{}", hanging_node().await, cluster.endpoints);
-    let error = client(&endpoints).create_account(&new_account()).await.unwrap_err();
-    assert!(matches!(error, Error::Unanswered { .. }), "{error:?}");
-    assert_eq!((cluster.requests().len(), cluster.count("GET /v1/cluster")), (1, 1));
-    cluster.backend().activate_version(3);
-    client(&endpoints).create_account(&new_account()).await.unwrap();
+    client(&endpoints).call(op::CreateAccount::new(new_account())).await.unwrap();
+    assert_eq!(cluster.sent_headers("POST /v1/accounts", "idempotency-key").len(), 1);
     assert_eq!(cluster.count("POST /v1/accounts"), 1);
+}
+
+/// A route that ignores the key which the client relies on would apply a retry again.
+#[tokio::test]
+async fn the_operations_that_are_repeated_with_a_key_are_those_whose_routes_take_one() {
+    let cluster = Cluster::with_nodes(1).await;
+    let document = client(&cluster.endpoints).call(op::ReadOpenApiDocument::new()).await.unwrap();
+    for op::Definition { name, method, path, repeat, .. } in op::signatures().map(|signature| &signature.definition) {
+        let route = &document["paths"][*path][method.as_str().to_lowercase()];
+        let mut parameters = route["parameters"].as_array().into_iter().flatten();
+        let takes_key = parameters.any(|parameter| parameter["name"] == "Idempotency-Key");
+        assert_eq!(takes_key, *repeat == op::Repeat::WithKey, "{name}");
+    }
 }
 
 #[tokio::test]
 async fn a_write_stays_unknown_when_its_token_ends_before_the_retry() {
     let cluster = Cluster::selling(5, 1).await;
     let client = client(&format!("{},{}", hanging_node().await, cluster.endpoints)).with_token("stale");
-    let error =
-        client.sales().withdraw(&cluster.with_ids("drp_1"), &Withdraw { sku: None, quantity: 1 }).await.unwrap_err();
+    let error = client.call(op::PauseDrop::new(&cluster.with_ids("drp_1"))).await.unwrap_err();
     assert!(matches!(error, Error::Unanswered { .. }), "who signs in and repeats it could do it twice: {error:?}");
-    assert_eq!(cluster.count("POST /v1/drops/drp_1/withdraw"), 1);
+    assert_eq!(cluster.count("POST /v1/drops/drp_1/pause"), 1);
 }
 
 #[tokio::test]
 async fn a_picture_without_a_response_is_not_uploaded_again() {
     let cluster = Cluster::selling(5, 1).await;
     let client = ada(&cluster, &format!("{},{}", hanging_node().await, cluster.endpoints));
-    let error = client.upload_picture(photo(4)).await.unwrap_err();
+    let error = client.call(op::UploadPicture::new(photo(4).into())).await.unwrap_err();
     assert!(matches!(error, Error::Unanswered { .. }), "{error:?}");
     assert!(cluster.requests().is_empty());
     // The client has turned to the next node meanwhile.
-    assert_eq!(client.upload_picture(photo(4)).await.unwrap().width, 4);
+    assert_eq!(client.call(op::UploadPicture::new(photo(4).into())).await.unwrap().width, 4);
 }
 
 #[tokio::test]
@@ -219,7 +229,7 @@ async fn a_sign_in_without_a_response_is_retried() {
 async fn a_read_without_a_response_is_retried() {
     let cluster = Cluster::selling(5, 1).await;
     let client = client(&format!("{},{}", hanging_node().await, cluster.endpoints));
-    assert_eq!(client.cluster().await.unwrap().cluster_id, "shop");
+    assert_eq!(client.call(op::ReadCluster::new()).await.unwrap().cluster_id, "shop");
 }
 
 #[tokio::test]

@@ -1,5 +1,6 @@
 //! A creator's orders across drops.
 
+use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::order_reference::order_reference;
 
 use crate::delivery::{buy_parcel, shipping_shop};
@@ -34,7 +35,7 @@ async fn a_creator_finds_ships_corrects_and_refunds_an_order() {
         let ended = shell.run(&format!("sales {line} --token ada")).await;
         assert!(ended.code == 0 && ended.stdout.contains(words), "{line}: {ended:?}");
     }
-    let sale = cluster.client("ada").sale(&cluster.with_ids("ord_1")).await.unwrap();
+    let sale = cluster.client("ada").call(op::ReadSale::new(&cluster.with_ids("ord_1"))).await.unwrap();
     assert_eq!(sale.amount.amount - sale.refundable.amount, 640);
 
     let unknown = shell.run("sales show AAAA-AAAA --token ada").await;

@@ -24,7 +24,7 @@ async fn a_room_is_scheduled_entered_and_counted() {
     cluster.advance_to("2037-03-05T17:45:00Z");
     cluster.sign_in("ada").await;
     cluster.sign_in("ben").await;
-    let entered = printed(&shell, "draw enter drp_1 --choice L --choice S --token ben").await;
+    let entered = printed(&shell, "draw enter drp_1 --pick L --pick S --up-to 1 --token ben").await;
     assert!(entered.contains("sku L otherwise S"), "{entered}");
     let shown = printed(&shell, "draw show drp_1 --token ben").await;
     assert!(shown.contains("entrants 1") && shown.contains("standing in") && !shown.contains(" place "), "{shown}");
@@ -68,8 +68,8 @@ async fn picks_do_not_mix_with_the_flags_for_one_item() {
     let cluster = Cluster::with_nodes(1).await;
     let shell = cluster.shell();
     for line in [
-        "draw enter drp_1 --pick S --choice M",
-        "draw enter drp_1 --choice S --up-to 2",
+        "draw enter drp_1 --pick S --sku M",
+        "draw enter drp_1 --sku S --up-to 2",
         "draw enter drp_1 --pick S=0",
         "waitlist join drp_1 --pick S --sku M",
         "waitlist join drp_1 --pick S --quantity 2",

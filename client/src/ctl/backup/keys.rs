@@ -11,13 +11,12 @@ use std::path::{Path, PathBuf};
 use livedrop_proto::backup as pb;
 use livedrop_proto::backup::backup_client::BackupClient;
 use livedrop_proto::backup_file::{FIRST_KEY_DAY_HEADER, KeyFile};
-use tonic::Code;
 
 use super::contents::today;
 use crate::ctl::context::Context;
 use crate::ctl::error::{CommandError, Exit};
 use crate::ctl::output::print_note;
-use crate::ctl::peers::{PeerArgs, command_error};
+use crate::ctl::peers::PeerArgs;
 use crate::ctl::text_file;
 
 const FAILURE: &str = "the backup is complete, but the keys of its delivery addresses were not saved";
@@ -31,15 +30,7 @@ pub fn default_path(backup: &Path, cluster: &str) -> PathBuf {
 
 pub async fn save(context: &Context, path: &Path, reach: &PeerArgs) -> Result<(), CommandError> {
     let call = async |wire| BackupClient::new(wire).address_keys(pb::AddressKeysRequest {}).await;
-    let response = match reach.try_call(context, FAILURE, call).await? {
-        Ok(response) => response,
-        Err(error) if error.code() == Code::Unimplemented => {
-            print_note("no keys of delivery addresses were saved: the node has an older version, which stores none");
-            return Ok(());
-        }
-        Err(error) => return Err(command_error(&error, FAILURE)),
-    };
-    // A node of version 0.2.0 does not report the day. It destroys no key before its last day is over.
+    let response = reach.call(context, FAILURE, call).await?;
     let first_day = response.metadata().get(FIRST_KEY_DAY_HEADER).and_then(|day| day.to_str().ok()?.parse().ok());
     let first_day = first_day.unwrap_or_else(today);
     let current = KeyFile::parse(&response.get_ref().text);

@@ -13,7 +13,6 @@ use indicatif::{ProgressBar, ProgressStyle};
 use livedrop_proto::backup as pb;
 use livedrop_proto::backup::backup_client::BackupClient;
 use livedrop_proto::backup_file::Needs;
-use tonic::Code;
 use ulid::Ulid;
 
 use crate::ctl::context::Context;
@@ -42,16 +41,9 @@ pub async fn save(context: &Context, folder: &Path, damaged: &[&str], reach: &Pe
     let message = pb::PicturesRequest { known: known_ids(folder, damaged).map_err(failed)?.into() };
     let call = async |wire, request| {
         let mut client = BackupClient::new(wire).max_decoding_message_size(MESSAGE_BYTES_MAX);
-        match client.pictures(request).await {
-            Ok(pictures) => Ok(Some(pictures.into_inner())),
-            Err(status) if status.code() == Code::Unimplemented => Ok(None),
-            Err(status) => Err(status),
-        }
+        Ok(client.pictures(request).await?.into_inner())
     };
-    let Some(mut pictures) = reach.call_healthy_follower(context, FAILURE, message, call).await? else {
-        print_note("no pictures were saved: the node has an older version, which stores none");
-        return Ok(());
-    };
+    let mut pictures = reach.call_healthy_follower(context, FAILURE, message, call).await?;
     let style = ProgressStyle::with_template("{pos} pictures").expect("the template is valid");
     let (bar, mut in_bucket) = (ProgressBar::no_length().with_style(style), 0);
     loop {

@@ -1,6 +1,7 @@
 //! `backup status`: what a scheduled job needs to decide whether a backup is due.
 
 use futures_util::future::join_all;
+use livedrop_proto::rest::operations as op;
 use serde::Serialize;
 
 use crate::Client;
@@ -20,13 +21,14 @@ struct Status {
 /// Reads the metrics, because a job that has only a certificate cannot use the routes for operators.
 pub async fn run(context: &Context) -> Result<Exit, CommandError> {
     let client = &context.client;
-    let cluster_id = client.cluster().await.context(FAILURE)?.cluster_id;
+    let cluster_id = client.call(op::ReadCluster::new()).await.context(FAILURE)?.cluster_id;
 
     // All nodes are asked, since one that is cut off knows nothing of the latest sales.
     let nodes: Vec<Client> = client.endpoints().iter().map(|endpoint| client.at(endpoint)).collect();
-    let metrics: Vec<String> = join_all(nodes.iter().map(Client::metrics)).await.into_iter().flatten().collect();
+    let answers = join_all(nodes.iter().map(|node| node.call(op::ReadMetrics::new()).probe())).await;
+    let metrics: Vec<String> = answers.into_iter().flatten().map(|answer| answer.body).collect();
     let Some(last_sale_index) = largest(&metrics, "livedrop_last_sale_index") else {
-        let advice = "name the nodes' http.listen in --endpoints, and restart nodes that run an older version";
+        let advice = "name the nodes' http.listen in --endpoints";
         return Err(CommandError::new(Exit::Failed, FAILURE, "no node reports livedrop_last_sale_index", advice));
     };
 

@@ -6,8 +6,9 @@ use std::time::{Duration, Instant};
 use futures_util::stream::{self, StreamExt, TryStreamExt};
 use livedrop_proto::rest::Money;
 use livedrop_proto::rest::accounts::{CreateAccount, PublicRole, Role, Session};
-use livedrop_proto::rest::admin::{ImportAccounts, ImportedAccount};
+use livedrop_proto::rest::admin::{ImportAccounts, ImportedAccount, SetPassword};
 use livedrop_proto::rest::models::{NewDrop, NewProduct};
+use livedrop_proto::rest::operations as op;
 
 use super::progress::Progress;
 use crate::ctl::context::Context;
@@ -67,10 +68,21 @@ impl Tokens {
             };
             let (import, key) =
                 (ImportAccounts { accounts: batch.iter().map(account).collect() }, IdempotencyKey::random());
-            context.signed_in(WHAT, async |operator| operator.import_verified_accounts(&import, &key).await).await?;
+            let send = async |operator: Client| {
+                let mut operation = op::ImportAccounts::new(import.clone());
+                operation.query.verified = Some(true);
+                operator.call(operation).key(&key).await
+            };
+            context.signed_in(WHAT, send).await?;
         }
         let set_password = async |(id, credentials): (String, Credentials)| {
-            context.signed_in(WHAT, async |operator| operator.set_password(&id, &credentials.password).await).await?;
+            context
+                .signed_in(WHAT, async |operator| {
+                    operator
+                        .call(op::SetPassword::new(&id, SetPassword { password: credentials.password.clone() }))
+                        .await
+                })
+                .await?;
             progress.step();
             Ok::<_, CommandError>(credentials)
         };
@@ -134,7 +146,12 @@ async fn sign_up(client: &Client, role: PublicRole) -> Result<Credentials, Error
     let Credentials { email, password } = Credentials::random();
     let display_name = "Benchmark".to_owned();
     client
-        .create_account(&CreateAccount { email: email.clone(), password: password.clone(), display_name, role })
+        .call(op::CreateAccount::new(CreateAccount {
+            email: email.clone(),
+            password: password.clone(),
+            display_name,
+            role,
+        }))
         .await?;
     Ok(Credentials { email, password })
 }
@@ -149,12 +166,12 @@ pub async fn create_creator(client: &Client) -> Result<(Client, String), Error> 
 /// Creates a product and a drop of it, and returns the drop's id.
 pub async fn create_drop(creator: &Client, mut drop: NewDrop) -> Result<String, Error> {
     drop.product_id = create_product(creator).await?;
-    Ok(creator.sales().create_drop(&drop).await?.id)
+    Ok(creator.call(op::CreateDrop::new(drop)).await?.id)
 }
 
 /// Creates a product, and returns its id. All have the same price.
 pub async fn create_product(creator: &Client) -> Result<String, Error> {
     let product =
         NewProduct::builder().name("Benchmark").price(Money { amount: 4_999, currency: "EUR".to_owned() }).build();
-    Ok(creator.sales().create_product(&product).await?.id)
+    Ok(creator.call(op::CreateProduct::new(product)).await?.id)
 }

@@ -6,6 +6,7 @@ use std::time::{Duration, Instant};
 use clap::Args;
 use futures_util::stream::{self, FuturesUnordered, StreamExt, TryStreamExt};
 use livedrop_proto::rest::models::NewDrop;
+use livedrop_proto::rest::operations as op;
 use serde::Serialize;
 
 use super::accounts::{CONCURRENCY, Tokens, create_creator, create_drop, patient_client};
@@ -64,11 +65,11 @@ pub async fn run(context: &Context, args: &BenchEventsArgs) -> Result<Exit, Comm
     print_note(&format!("{} streams are open", streams.len()));
     let (mut asking, mut answer, mut missing) = (Latencies::new(), Latencies::new(), 0);
     for _ in 0..args.times {
-        creator.sales().pause_drop(&drop).await.context("the drop cannot be paused")?;
+        creator.call(op::PauseDrop::new(&drop)).await.context("the drop cannot be paused")?;
         wait_for_event(&mut streams, "drop.paused").await;
         let requested_at = Instant::now();
         let live = async {
-            let resumed = creator.sales().resume_drop(&drop).await;
+            let resumed = creator.call(op::ResumeDrop::new(&drop)).await;
             resumed.map(|_| Instant::now())
         };
         let (answered, arrived) = tokio::join!(live, wait_for_event(&mut streams, "drop.live"));
@@ -142,7 +143,7 @@ async fn followers(client: &Client, count: usize, creator: &str) -> Result<Vec<S
         return Ok(Vec::new());
     }
     let tokens = Tokens::open(client, count as u32).await?.all;
-    let follow = async |token: &String| client.with_token(token.as_str()).follow(creator).await;
+    let follow = async |token: &String| client.with_token(token.as_str()).call(op::Follow::new(creator)).await;
     let followed: Result<(), Error> = stream::iter(&tokens).map(follow).buffered(CONCURRENCY).try_collect().await;
     followed.context("the accounts cannot follow the creator")?;
     Ok(tokens)

@@ -159,14 +159,18 @@ async fn audit(client: &Client, people: &People, pairs: &[Pair]) -> Result<Audit
     for pair in pairs.iter().filter(|pair| pair.is_in_doubt) {
         let follower = client.with_token(people.tokens[pair.follower].as_str());
         let creator = &people.creators[pair.creator];
-        let result = if pair.follows { follower.follow(creator).await } else { follower.unfollow(creator).await };
+        let result = if pair.follows {
+            follower.call(op::Follow::new(creator)).await
+        } else {
+            follower.call(op::Unfollow::new(creator)).await
+        };
         result.context("an unknown outcome cannot be resolved")?;
     }
     // From here on all nodes must be at least as new as this response.
     let newest = Page { limit: Some(1), cursor: None, consistency: Some(Consistency::Linearizable) };
     client
         .with_token(people.tokens[0].as_str())
-        .following(&newest)
+        .call(op::ListFollowing::new().with_query(newest))
         .await
         .context("the followed creators cannot be read")?;
     let (mut findings, mut counts_checked) = (Vec::new(), 0);
@@ -177,8 +181,11 @@ async fn audit(client: &Client, people: &People, pairs: &[Pair]) -> Result<Audit
     for endpoint in client.endpoints() {
         for (place, id) in people.creators.iter().enumerate() {
             let expected = pairs.iter().filter(|pair| pair.creator == place && pair.follows).count() as u64;
-            let counted =
-                client.at(endpoint).creator(id).await.context(format!("{endpoint} does not return a creator"))?;
+            let counted = client
+                .at(endpoint)
+                .call(op::ReadCreatorWithLook::new(id))
+                .await
+                .context(format!("{endpoint} does not return a creator"))?;
             counts_checked += 1;
             if counted.follower_count != expected {
                 let counted = counted.follower_count;

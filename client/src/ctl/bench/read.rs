@@ -97,8 +97,7 @@ async fn wait_until_applied(context: &Context, drop_id: &str) -> Result<(), Comm
         context
             .client
             .at(endpoint)
-            .sales()
-            .drop(drop_id, newest)
+            .call(op::ReadDrop::new(drop_id).with_query(ReadDrop::new(newest)))
             .await
             .context(format!("{endpoint} does not return the drop"))?;
     }

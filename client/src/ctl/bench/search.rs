@@ -11,6 +11,7 @@ use std::time::{Duration, Instant};
 
 use clap::Args;
 use futures_util::future::join_all;
+use livedrop_proto::rest::operations as op;
 use serde::Serialize;
 
 use super::accounts::create_creator;
@@ -91,8 +92,8 @@ pub async fn run(context: &Context, args: BenchSearchArgs) -> Result<Exit, Comma
         return Ok(Exit::Ok);
     }
     let nodes: Vec<Client> = nodes(context);
-    let everything = nodes[0].search(&Default::default()).await.context("the products cannot be searched")?.body;
-    print_note(&format!("searching {} products, {} times per second", everything.total, args.rate));
+    let everything = nodes[0].call(op::SearchCatalog::new()).await.context("the products cannot be searched")?;
+    print_note(&format!("searching {} products, {} times per second", everything.page.total, args.rate));
     // Created before the clock starts, as this can take longer than a short run on a busy node.
     let seller = match args.changes {
         0 => None,
@@ -109,7 +110,7 @@ pub async fn run(context: &Context, args: BenchSearchArgs) -> Result<Exit, Comma
     let changing = lag::measure(seller, &nodes, args.changes, until, args.patience);
     let (stats, lags) = tokio::join!(searching, changing);
     let lags = lags?;
-    let report = Report::new(context, &args, everything.total, stats, lags);
+    let report = Report::new(context, &args, everything.page.total, stats, lags);
     report.show(context)?;
     Ok(if report.failed.is_empty() && report.lost == 0 { Exit::Ok } else { Exit::Failed })
 }

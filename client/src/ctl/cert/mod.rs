@@ -11,6 +11,7 @@ use livedrop_certificates::{
     AlreadyExists, CertificateAndKey, CertificateAuthority, CertificateFiles, CertificateInfo, Holder, Role, Validity,
     share_with_service, write_pair,
 };
+use livedrop_proto::rest::operations as op;
 use serde::Serialize;
 
 use super::context::Context;
@@ -43,8 +44,6 @@ pub enum Command {
     ///
     /// Renewals need no command. Let's Encrypt allows five failed validations an hour, and may refuse more than five
     /// certificates a week.
-    // The aliases are abbreviations that were unique in the release.
-    #[command(aliases = ["r", "re"])]
     Renew,
     /// Replace and revoke the certificates for [https] and the shop's account at their CA, after a theft (operators)
     ///
@@ -139,7 +138,9 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
 }
 
 async fn renew(context: &Context) -> Result<Exit, CommandError> {
-    context.signed_in("no certificate can be ordered", async |client| client.renew_certificate().await).await?;
+    context
+        .signed_in("no certificate can be ordered", async |client| client.call(op::RenewCertificate::new()).await)
+        .await?;
     super::output::print_note(
         "the leader orders a certificate now, unless the CA has asked for a pause; `livedropctl doctor` shows the outcome",
     );
@@ -147,7 +148,9 @@ async fn renew(context: &Context) -> Result<Exit, CommandError> {
 }
 
 async fn revoke(context: &Context) -> Result<Exit, CommandError> {
-    context.signed_in("no certificate can be revoked", async |client| client.revoke_certificates().await).await?;
+    context
+        .signed_in("no certificate can be revoked", async |client| client.call(op::RevokeCertificates::new()).await)
+        .await?;
     super::output::print_note(
         "the leader now replaces the account and the certificates, and revokes the old ones; `livedropctl doctor` \
          warns until that is done",

@@ -2,10 +2,11 @@
 
 use clap::Args;
 use livedrop_proto::rest::entries::{DropEntry, WaitingRoom};
+use livedrop_proto::rest::operations as op;
 
 use crate::ctl::context::Context;
 use crate::ctl::error::CommandError;
-use crate::ctl::output::{print_deprecation, print_note};
+use crate::ctl::output::print_note;
 use crate::ctl::picks::{self, PickArgs};
 
 #[derive(Debug, Args)]
@@ -13,21 +14,14 @@ pub struct EnterArgs {
     drop: String,
     #[command(flatten)]
     wanted: PickArgs,
-    /// Deprecated: use --pick with --up-to 1. Up to five variants in order of preference; you get the first that is available
-    #[arg(long = "choice", value_name = "SKU", hide = true, conflicts_with_all = ["sku", "picks", "up_to", "picks_version"])]
-    choices: Vec<String>,
 }
 
 pub async fn enter(context: &Context, args: EnterArgs) -> Result<(), CommandError> {
-    let EnterArgs { drop, wanted, choices } = args;
-    let mut request = wanted.into_request();
-    if !choices.is_empty() {
-        print_deprecation("--choice", "`--pick` with `--up-to 1`");
-        request.choices = Some(choices);
-    }
-
+    let EnterArgs { drop, wanted } = args;
+    let request = wanted.into_request();
     let what = format!("you cannot enter {drop}");
-    let entry = context.signed_in(&what, async |client| client.enter_drop(&drop, &request).await).await?;
+    let entry =
+        context.signed_in(&what, async |client| client.call(op::EnterDrop::new(&drop, request.clone())).await).await?;
     context.output.record(&entry, fields(&entry))?;
     print_note("keep the statement: it proves your entry");
     Ok(())
@@ -38,7 +32,7 @@ pub async fn find(context: &Context, drop: &str, what: &str) -> Result<Option<Dr
     if context.has_no_token_flag() && context.stored_session()?.is_none() {
         return Ok(None);
     }
-    context.signed_in(what, async |client| client.drop_entry(drop).await).await
+    context.signed_in(what, async |client| client.call(op::ReadEntry::new(drop)).optional().await).await
 }
 
 pub fn fields(found: &DropEntry) -> Vec<(&'static str, String)> {

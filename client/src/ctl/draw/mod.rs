@@ -8,8 +8,9 @@ use std::time::Duration;
 
 use clap::{Args, Subcommand};
 use livedrop_proto::beacon::QUICKNET_URL;
-use livedrop_proto::rest::draws::{BeaconName, DrawStatus, DropDraw};
+use livedrop_proto::rest::draws::{BeaconName, DrawStatus, DropDraw, HandIn};
 use livedrop_proto::rest::entries::{DropEntry, WaitingRoom};
+use livedrop_proto::rest::operations as op;
 use serde::{Deserialize, Serialize};
 
 use super::catalog;
@@ -73,7 +74,7 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
         Command::Enter(args) => entry::enter(context, args).await?,
         Command::Leave { drop } => {
             let what = format!("you cannot withdraw your entry for {drop}");
-            context.signed_in(&what, async |client| client.leave_draw(&drop).await).await?;
+            context.signed_in(&what, async |client| client.call(op::LeaveDraw::new(&drop)).await).await?;
         }
         Command::Show { drop, file } => show(context, &drop, file.as_deref()).await?,
         Command::Verify(args) => return verify::run(context, &args),
@@ -83,7 +84,7 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
                 Some(signature) => signature,
                 None => read_beacon(context, &args.drop, args.from, &what).await?,
             };
-            context.client.hand_in_beacon(&args.drop, &signature).await.context(what)?;
+            context.client.call(op::HandInBeacon::new(&args.drop, HandIn { signature })).await.context(what)?;
         }
     }
     Ok(Exit::Ok)
@@ -91,14 +92,14 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
 
 async fn show(context: &Context, drop: &str, file: Option<&Path>) -> Result<(), CommandError> {
     let what = format!("the draw of {drop} cannot be shown");
-    let found = context.client.sales().drop(drop, None).await.context(&what)?.body;
+    let found = context.client.call(op::ReadDrop::new(drop)).await.context(&what)?;
     if let Some(room) = &found.waiting_room {
         return show_room(context, drop, room, file).await;
     }
     let draw = found.draw.ok_or_else(|| no_draw(&what))?;
     let entry = entry::find(context, drop, &what).await?;
     if let Some(file) = file {
-        save(context, file, &context.client.draw_file(drop).await.context(what)?)?;
+        save(context, file, &context.client.call(op::ReadDraw::new(drop)).large().await.context(what)?)?;
     }
     let mut fields = vec![
         ("status", status_words(&draw)),
@@ -121,7 +122,7 @@ async fn show_room(context: &Context, drop: &str, room: &WaitingRoom, file: Opti
     let what = format!("the waiting room of {drop} cannot be shown");
     let entry = entry::find(context, drop, &what).await?;
     if let Some(file) = file {
-        save(context, file, &context.client.room_file(drop).await.context(what)?)?;
+        save(context, file, &context.client.call(op::ReadWaitingRoom::new(drop)).large().await.context(what)?)?;
     }
     let mut fields = room_fields(room);
     fields.extend(entry.iter().flat_map(entry::fields));
@@ -149,7 +150,7 @@ fn beacon_words(beacon: BeaconName) -> &'static str {
 }
 
 async fn find(context: &Context, drop: &str, what: &str) -> Result<DropDraw, CommandError> {
-    let drop = context.client.sales().drop(drop, None).await.context(what)?.body;
+    let drop = context.client.call(op::ReadDrop::new(drop)).await.context(what)?;
     drop.draw.ok_or_else(|| no_draw(what))
 }
 

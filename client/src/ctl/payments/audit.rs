@@ -7,6 +7,7 @@ use clap::Args;
 use livedrop_proto::input::parse_timestamp;
 use livedrop_proto::rest::Money;
 use livedrop_proto::rest::list::{LIMIT_MAX, Page};
+use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::orders::OrderStatus;
 use livedrop_proto::rest::payments::{ChargeFinding, GatewayCharge, ListCharges, PaymentLine};
 use livedrop_proto::rest::problem::code;
@@ -20,6 +21,8 @@ use crate::ctl::money;
 use crate::ctl::order::status_word;
 use crate::ctl::output::print_note;
 
+/// How long a node may take to respond when it calls the payment gateway first.
+const GATEWAY_TIMEOUT: Duration = Duration::from_secs(25);
 /// How long a payment has waited for its gateway before the audit names it, in seconds: as long as for the alert.
 const OVERDUE_S: i64 = 900;
 /// How far back the charges at Stripe are read by default.
@@ -88,8 +91,11 @@ pub async fn run(context: &Context, args: &AuditArgs) -> Result<Exit, CommandErr
     let mut cursor = None;
     loop {
         let page = Page { limit: Some(LIMIT_MAX), cursor, consistency: None };
-        let list =
-            context.signed_in("the payments cannot be audited", async |client| client.payments(&page).await).await?;
+        let list = context
+            .signed_in("the payments cannot be audited", async |client| {
+                client.call(op::ListPayments::new().with_query(page.clone())).await
+            })
+            .await?;
         list.items.iter().for_each(|line| audit.add(line));
         audit.overdue.extend(list.items.iter().filter_map(|line| overdue(line, clock::now() as i64)));
         cursor = list.next_cursor;
@@ -104,18 +110,22 @@ pub async fn run(context: &Context, args: &AuditArgs) -> Result<Exit, CommandErr
     audit.notes().iter().for_each(|note| print_note(note));
     compared?;
     if audit.charges_since.is_none() && audit.has_real_payments() {
-        print_note("the charges at Stripe were not compared: the node has no key for Stripe, or an older version");
+        print_note("the charges at Stripe were not compared: the node has no key for Stripe");
     }
     print_note(&audit.summary());
     Ok(if audit.disagreements.is_empty() { Exit::Ok } else { Exit::Failed })
 }
 
-/// Empty if the node has an older version.
 async fn read_test_orders(context: &Context) -> Result<BTreeSet<String>, CommandError> {
     let mut orders = BTreeSet::new();
     let mut page = Page { limit: Some(LIMIT_MAX), cursor: None, consistency: None };
     let what = "the payments cannot be audited";
-    while let Some(list) = context.signed_in(what, async |client| client.rehearsed_payments(&page).await).await? {
+    loop {
+        let list = context
+            .signed_in(what, async |client| {
+                client.call(op::ListRehearsedPayments::new().with_query(page.clone())).await
+            })
+            .await?;
         orders.extend(list.items.into_iter().filter(|line| line.gateway != SANDBOX).map(|line| line.order_id));
         page.cursor = list.next_cursor;
         if page.cursor.is_none() {
@@ -149,7 +159,12 @@ async fn compare_charges(context: &Context, since: String, audit: &mut Audit) ->
         return Ok(());
     }
     let mut page = Page { limit: Some(LIMIT_MAX), cursor: None, consistency: None };
-    while let Some(list) = context.signed_in(INCOMPLETE, async |client| client.connected_accounts(&page).await).await? {
+    loop {
+        let list = context
+            .signed_in(INCOMPLETE, async |client| {
+                client.call(op::ListConnectedAccounts::new().with_query(page.clone())).await
+            })
+            .await?;
         for account in list.items.into_iter().filter(|account| account.sandbox_books.is_none()) {
             match compare_account(context, &since, Some(&account.id), audit).await? {
                 true => audit.accounts += 1,
@@ -175,15 +190,22 @@ async fn compare_account(
     let mut query = ListCharges::default();
     (query.since, query.limit, query.account) = (Some(since.to_owned()), Some(LIMIT_MAX), account.map(str::to_owned));
     for _ in 0..CHARGE_PAGES_MAX {
-        let read = context.signed_in(INCOMPLETE, async |client| match client.gateway_charges(&query).await {
-            Err(error) if error.code() == Some(code::SELLER_ACCOUNT_INACTIVE) => Ok(None),
-            result => result,
+        let read = context.signed_in(INCOMPLETE, async |client| {
+            match client
+                .call(op::ListGatewayCharges::new().with_query(query.clone()))
+                .timeout(GATEWAY_TIMEOUT)
+                .optional()
+                .await
+            {
+                Err(error) if error.code() == Some(code::SELLER_ACCOUNT_INACTIVE) => Ok(None),
+                result => result,
+            }
         });
         let list = match read.await? {
             Some(list) => list,
             None if query.cursor.is_none() || account.is_some() => return Ok(false),
             None => {
-                let why = "another node responded, which has no key for Stripe or an older version";
+                let why = "another node responded, which has no key for Stripe";
                 return Err(CommandError::new(Exit::Failed, INCOMPLETE, why, "name one node with --endpoints"));
             }
         };

@@ -6,6 +6,7 @@ mod stuck;
 
 use clap::Subcommand;
 use livedrop_proto::rest::list::Page;
+use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::payments::{Movement, MovementKind, PaymentLine, PaymentStage};
 
 use super::context::Context;
@@ -29,8 +30,6 @@ pub enum Command {
     /// Check that charged = confirmed + refunded, and list the gateway's charges that no order has (operators)
     Audit(audit::AuditArgs),
     /// Try payments, refunds and webhooks in Stripe's test mode, without changing the shop (operators)
-    // The aliases are abbreviations that were unique in the release.
-    #[command(aliases = ["s", "se"])]
     SelfTest(self_test::SelfTestArgs),
 }
 
@@ -49,7 +48,9 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
 async fn list(context: &Context, page: PageFlags) -> Result<Exit, CommandError> {
     let page = Page { limit: Some(page.limit), cursor: page.cursor, consistency: None };
     let what = "the payments cannot be listed";
-    let list = context.signed_in(what, async |client| client.payments(&page).await).await?;
+    let list = context
+        .signed_in(what, async |client| client.call(op::ListPayments::new().with_query(page.clone())).await)
+        .await?;
     let row = |line: &PaymentLine| {
         vec![
             line.order_id.clone(),
@@ -71,7 +72,9 @@ async fn list(context: &Context, page: PageFlags) -> Result<Exit, CommandError> 
 async fn open(context: &Context, page: PageFlags) -> Result<Exit, CommandError> {
     let page = Page { limit: Some(page.limit), cursor: page.cursor, consistency: None };
     let what = "the open payments cannot be listed";
-    let list = context.signed_in(what, async |client| client.open_payments(&page).await).await?;
+    let list = context
+        .signed_in(what, async |client| client.call(op::ListOpenPayments::new().with_query(page.clone())).await)
+        .await?;
     let row = |line: &PaymentLine| {
         let or_dash = |value: &Option<String>| value.clone().unwrap_or_else(|| "-".to_owned());
         let stage = if line.open { stage_word(line.stage) } else { "refund undeliverable" }.to_owned();
@@ -92,7 +95,9 @@ async fn open(context: &Context, page: PageFlags) -> Result<Exit, CommandError> 
 async fn ledger(context: &Context, page: PageFlags) -> Result<Exit, CommandError> {
     let page = Page { limit: Some(page.limit), cursor: page.cursor, consistency: None };
     let what = "the ledger cannot be read";
-    let list = context.signed_in(what, async |client| client.payment_ledger(&page).await).await?;
+    let list = context
+        .signed_in(what, async |client| client.call(op::ListSandboxLedger::new().with_query(page.clone())).await)
+        .await?;
     let row = |line: &Movement| {
         let kind = match line.kind {
             MovementKind::Charge => "charge",

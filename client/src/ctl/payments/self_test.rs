@@ -1,17 +1,22 @@
 //! `payments self-test`: has a node try its Stripe calls in test mode, and prints each step.
 
 use std::path::PathBuf;
+use std::time::Duration;
 
 use clap::Args;
 use livedrop_proto::input::trim_invisible;
 use livedrop_proto::rest::doctor::{FindingStatus, SelfTestKeys, SelfTestReport};
+use livedrop_proto::rest::operations as op;
 
 use crate::ctl::context::Context;
 use crate::ctl::doctor::{exit_code, line};
 use crate::ctl::error::{CommandError, Exit};
 use crate::ctl::output::printable;
 use crate::ctl::text_file;
+use crate::{Client, Policy};
 
+/// How long a node may take for all calls of Stripe.
+const TEST_TIMEOUT: Duration = Duration::from_secs(300);
 const WHAT: &str = "the self-test cannot run";
 
 #[derive(Debug, Args)]
@@ -38,7 +43,11 @@ pub async fn run(context: &Context, args: SelfTestArgs) -> Result<Exit, CommandE
     };
     let secret_key = args.key_file.as_ref().map(read).transpose()?;
     let keys = SelfTestKeys::builder().maybe_secret_key(secret_key).maybe_publishable_key(args.publishable_key).build();
-    let report = context.signed_in(WHAT, async |client| client.payments_self_test(&keys).await).await?;
+    let test = async |client: Client| {
+        let client = client.with_policy(Policy::never());
+        client.call(op::RunPaymentsSelfTest::new(keys.clone())).timeout(TEST_TIMEOUT).await
+    };
+    let report = context.signed_in(WHAT, test).await?;
     if context.output.is_table() {
         context.output.text(&printable(&render(&report)))?;
     } else {

@@ -1,7 +1,8 @@
 //! `payments retry` and `payments settle`
 
 use clap::{Args, ValueEnum};
-use livedrop_proto::rest::payments::PaymentOutcome;
+use livedrop_proto::rest::operations as op;
+use livedrop_proto::rest::payments::{PaymentOutcome, PaymentSettlement};
 
 use crate::ctl::context::Context;
 use crate::ctl::error::{CommandError, Exit};
@@ -36,7 +37,8 @@ pub async fn retry(context: &Context, RetryArgs { id }: RetryArgs) -> Result<Exi
     )?;
 
     let what = format!("the refund of {id} cannot be retried");
-    let answer = context.signed_in(&what, async |client| client.retry_refunds(&id).await).await?;
+    let answer =
+        context.signed_in(&what, async |client| client.call(op::RetryRefunds::new(&id)).answer().await).await?;
     order::show(context, &answer.body)?;
     Ok(Exit::Ok)
 }
@@ -51,7 +53,11 @@ pub async fn settle(context: &Context, SettleArgs { id, outcome }: SettleArgs) -
     prompt::confirm(context, &format!("Record for good that the buyer of {id} {effect}?"))?;
 
     let what = format!("the payment of {id} cannot be settled");
-    let changed = context.signed_in(&what, async |client| client.settle_payment(&id, outcome).await).await?;
+    let changed = context
+        .signed_in(&what, async |client| {
+            client.call(op::SettlePayment::new(&id, PaymentSettlement::builder().outcome(outcome).build())).await
+        })
+        .await?;
     order::show(context, &changed)?;
     Ok(Exit::Ok)
 }

@@ -3,6 +3,7 @@
 use clap::Args;
 use livedrop_proto::rest::Money;
 use livedrop_proto::rest::address_changes::{AcceptDifference, AddressQuote};
+use livedrop_proto::rest::operations as op;
 
 use super::{OrderArg, print};
 use crate::ctl::context::Context;
@@ -33,7 +34,9 @@ pub async fn run(context: &Context, args: CorrectArgs) -> Result<(), CommandErro
 
     let mut accepted = AcceptDifference::default();
     if args.anywhere {
-        let quote = context.signed_in(&what, async |client| client.quote_address(&id, &address).await).await?;
+        let quote = context
+            .signed_in(&what, async |client| client.call(op::QuoteAddress::new(&id, address.clone())).await)
+            .await?;
         let refunds = quote.refundable.amount > 0 && !args.no_refund;
         if quote.changes_bill {
             describe(&quote, refunds);
@@ -42,7 +45,11 @@ pub async fn run(context: &Context, args: CorrectArgs) -> Result<(), CommandErro
         accepted = AcceptDifference::new(quote.difference, refunds);
     }
 
-    let mut sale = context.signed_in(&what, async |client| client.change_address(&id, &address, &accepted).await).await;
+    let mut sale = context
+        .signed_in(&what, async |client| {
+            client.call(op::CorrectAddress::new(&id, address.clone()).with_query(accepted.clone())).await
+        })
+        .await;
     if let Err(CommandError::Report(report)) = &mut sale
         && !args.anywhere
         && report.errors.iter().any(|error| matches!(error.pointer.as_str(), "/country" | "/region"))
@@ -64,10 +71,10 @@ pub struct RatesArgs {
 pub async fn correct_rates(context: &Context, args: RatesArgs) -> Result<(), CommandError> {
     let id = args.order.id(context).await?;
     let what = format!("the rates of {id} cannot be corrected");
-    let quote = context.signed_in(&what, async |client| client.quote_rates(&id).await).await?;
+    let quote = context.signed_in(&what, async |client| client.call(op::QuoteRates::new(&id)).await).await?;
     if !quote.changes_bill {
         print_note("There is nothing to correct.");
-        let sale = context.signed_in(&what, async |client| client.sale(&id).await).await?;
+        let sale = context.signed_in(&what, async |client| client.call(op::ReadSale::new(&id)).await).await?;
         return print::sale(context, &sale);
     }
 
@@ -76,7 +83,9 @@ pub async fn correct_rates(context: &Context, args: RatesArgs) -> Result<(), Com
     prompt::confirm(context, &format!("Apply the current rates to {id}?"))?;
 
     let accepted = AcceptDifference::new(quote.difference, refunds);
-    let sale = context.signed_in(&what, async |client| client.correct_rates(&id, &accepted).await).await?;
+    let sale = context
+        .signed_in(&what, async |client| client.call(op::CorrectRates::new(&id).with_query(accepted.clone())).await)
+        .await?;
     print::sale(context, &sale)
 }
 

@@ -3,6 +3,7 @@
 use clap::Args;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::list::{LIMIT_MAX, Page};
+use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::sales::{SaleFilter, SalesQuery};
 use livedrop_proto::rest::shared_addresses::{BulkRefund, BulkRefundRequest, ORDERS_MAX};
 
@@ -13,7 +14,7 @@ use crate::ctl::{money, prompt};
 
 const WHAT: &str = "the orders cannot be refunded";
 
-#[derive(Debug, Default, Args)]
+#[derive(Debug, Args)]
 pub struct BulkRefundArgs {
     /// The ids of the orders [default: all that have the item]
     #[arg(required_unless_present_any = ["sku", "product"], value_name = "ORDER")]
@@ -89,7 +90,11 @@ async fn orders_with_item(context: &Context, args: &BulkRefundArgs) -> Result<Ve
 
     let mut ids = Vec::new();
     loop {
-        let list = context.signed_in(WHAT, async |client| client.list_sales(&query, &page).await).await?;
+        let list = context
+            .signed_in(WHAT, async |client| {
+                client.call(op::ListSales::new().with_query(page.clone()).with_extra_query(query.clone())).await
+            })
+            .await?;
         for sale in list.items {
             if sale.lines.iter().any(|line| query.asks_for(line) && line.units_left() > 0) {
                 ids.push(sale.id);
@@ -111,8 +116,8 @@ async fn send(
     request.restock = args.restock;
     let refund = context
         .signed_in(WHAT, async |client| match &args.drop {
-            Some(id) => client.refund_orders(id, &request).await,
-            None => client.refund_sales(&request).await,
+            Some(id) => client.call(op::RefundOrders::new(id, request.clone())).await,
+            None => client.call(op::RefundSales::new(request.clone())).await,
         })
         .await?;
 

@@ -1,6 +1,7 @@
 //! `sales swap`
 
 use clap::Args;
+use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::swaps::NewSwap;
 
 use super::{OrderArg, print};
@@ -32,6 +33,8 @@ pub async fn run(context: &Context, args: SwapArgs) -> Result<(), CommandError> 
     let what = format!("the item of {id} cannot be swapped");
     let swap = NewSwap::builder().sku(args.sku).new_sku(args.new_sku).units(args.units).restock(args.restock).build();
     let key = args.key.unwrap_or_else(IdempotencyKey::random);
-    let sale = context.signed_in(&what, async |client| client.swap_item(&id, &swap, &key).await).await?;
+    let sale = context
+        .signed_in(&what, async |client| client.call(op::SwapItem::new(&id, swap.clone())).key(&key).await)
+        .await?;
     print::sale(context, &sale)
 }

@@ -7,6 +7,7 @@ use futures_util::future::{join, join_all};
 use livedrop_proto::rest::admin::NodeStatus;
 use livedrop_proto::rest::cluster::{Cluster, NodeRole};
 use livedrop_proto::rest::health::ClusterHealth;
+use livedrop_proto::rest::operations as op;
 use secrecy::SecretString;
 
 use crate::ctl::context::{Context, is_unauthenticated};
@@ -148,13 +149,12 @@ pub async fn collect(context: &Context) -> Result<ClusterView, CommandError> {
 }
 
 /// The health of all nodes according to the leader, else to the node that reaches most. `nodes` are those of `replies`.
-/// Nodes before version 0.3.0 report none.
 async fn best_health(
     nodes: &[Client],
     replies: &[(Endpoint, Answer<Cluster>)],
     best: &Cluster,
 ) -> Option<ClusterHealth> {
-    let reports = join_all(nodes.iter().map(Client::cluster_health)).await;
+    let reports = join_all(nodes.iter().map(|node| node.call(op::ReadClusterHealth::new()).into_future())).await;
     let reports = reports.into_iter().zip(replies).filter_map(|(report, (_, reply))| Some((report.ok()?, reply)));
     // One that has not noticed the latest election has compared the nodes with a former leader.
     let current = reports.filter(|(report, _)| report.leader.is_none() || report.leader == best.leader);
@@ -175,8 +175,11 @@ fn best_view<'a>(answers: impl IntoIterator<Item = &'a Answer<Cluster>>) -> Opti
 /// address if it does not say its id, as when it has no room to start.
 async fn query_node(client: &Client, endpoint: &Endpoint) -> (Result<Answer<Cluster>, Error>, String, Vec<String>) {
     let node = client.at(endpoint);
-    let (cluster, failing) = join(node.cluster_answer(), node.failing_checks()).await;
-    let (id, failing) = failing.unwrap_or_default();
+    let (cluster, readiness) =
+        join(node.call(op::ReadCluster::new()).answer(), node.call(op::CheckReadiness::new()).probe()).await;
+    let (id, checks) = readiness.map(|answer| (answer.node, answer.body)).unwrap_or_default();
+    let failing = checks.lines().filter_map(|line| line.strip_prefix("[-]"));
+    let failing = failing.map(|line| line.replacen(" failed: ", ": ", 1)).collect();
     (cluster, id.unwrap_or_else(|| endpoint.to_string()), failing)
 }
 
@@ -199,12 +202,12 @@ async fn node_statuses(context: &Context, nodes: &[Client]) -> Vec<NodeStatus> {
 async fn node_status(node: &Client, tokens: &[SecretString]) -> Result<NodeStatus, Error> {
     let (last, others) = tokens.split_last().expect("there is a token");
     for token in others {
-        let answer = node.with_token(token.clone()).node_status().await;
+        let answer = node.with_token(token.clone()).call(op::ReadNodeStatus::new()).await;
         if !is_unauthenticated(&answer) {
             return answer;
         }
     }
-    node.with_token(last.clone()).node_status().await
+    node.with_token(last.clone()).call(op::ReadNodeStatus::new()).await
 }
 
 fn why(error: &Error) -> String {

@@ -11,8 +11,9 @@ use std::time::Duration;
 
 use futures_util::future::join_all;
 use livedrop_proto::rest::Consistency;
-use livedrop_proto::rest::drops::Item;
+use livedrop_proto::rest::drops::{Item, ReadDrop};
 use livedrop_proto::rest::models::{Drop, Order};
+use livedrop_proto::rest::operations as op;
 use serde::Serialize;
 
 use super::super::connection::Connection;
@@ -286,9 +287,12 @@ pub async fn units_taken(context: &Context, setup: &Setup) -> Result<u64, Comman
     if setup.is_own {
         return Ok(0);
     }
-    let answer = context.client.sales().drop(&setup.drop_id, Some(Consistency::Linearizable)).await;
-    let answer = answer.context(format!("the drop {} cannot be read", setup.drop_id))?;
-    Ok(StockCounts::new(String::new(), &answer.body).taken())
+    let drop = context
+        .client
+        .call(op::ReadDrop::new(&setup.drop_id).with_query(ReadDrop::new(Some(Consistency::Linearizable))))
+        .await;
+    let drop = drop.context(format!("the drop {} cannot be read", setup.drop_id))?;
+    Ok(StockCounts::new(String::new(), &drop).taken())
 }
 
 /// The counts of each node after the run, or why it did not respond.
@@ -296,10 +300,11 @@ async fn read_stock(client: &Client, drop_id: &str) -> Vec<Result<StockCounts, S
     // Do not wait long for a node that was killed on purpose.
     let client = client.with_policy(Policy { attempts: 4, ..Policy::default() });
     let read = async |endpoint: &Endpoint| {
-        let answer = client.at(endpoint).sales().drop(drop_id, Some(Consistency::Linearizable)).await;
-        answer
-            .map(|answer| StockCounts::new(endpoint.to_string(), &answer.body))
-            .map_err(|error| format!("{endpoint}: {error}"))
+        let answer = client
+            .at(endpoint)
+            .call(op::ReadDrop::new(drop_id).with_query(ReadDrop::new(Some(Consistency::Linearizable))))
+            .await;
+        answer.map(|drop| StockCounts::new(endpoint.to_string(), &drop)).map_err(|error| format!("{endpoint}: {error}"))
     };
     join_all(client.endpoints().iter().map(read)).await
 }

@@ -15,6 +15,8 @@ use std::time::Duration;
 
 use futures_util::future::join_all;
 use futures_util::stream::{self, StreamExt, TryStreamExt};
+use livedrop_proto::rest::guests::NewGuest;
+use livedrop_proto::rest::operations as op;
 use tokio::sync::Semaphore;
 use tokio::time::{Instant, sleep, sleep_until};
 
@@ -55,7 +57,7 @@ impl Guests {
         let clients = client_for_each(nodes);
         let sign_in = async |number: usize| {
             let email = format!("fan-{}@{domain}", ids::random_id().to_lowercase());
-            let session = clients[number % clients.len()].create_guest(&email).await;
+            let session = clients[number % clients.len()].call(op::CreateGuest::new(NewGuest::new(&email))).await;
             session.map(|session| (session.account.id, session.access_token))
         };
         let numbers = stream::iter(0..most).take_until(sleep(time));

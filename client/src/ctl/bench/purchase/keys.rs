@@ -3,8 +3,9 @@
 use std::hash::{DefaultHasher, Hash, Hasher};
 use std::io::Write;
 
+use livedrop_proto::rest::models::NewOrder;
 use livedrop_proto::rest::operations::{self as op, Operation};
-use livedrop_proto::rest::orders::{FindOrder, PlaceOrder};
+use livedrop_proto::rest::orders::FindOrder;
 
 use super::super::http_client::request_head;
 use super::super::load::Target;
@@ -75,8 +76,12 @@ impl RequestTemplates {
     pub fn new(purchases: &Purchases) -> Self {
         let Purchases { drop_id, skus, quantity, pay, .. } = purchases;
         let request = |sku: &Option<String>| {
-            let (drop_id, sku, payment_method) = (drop_id.clone(), sku.clone(), pay.clone());
-            op::PlaceOrder::new(PlaceOrder { drop_id, sku, quantity: *quantity, payment_method }).encode()
+            let order = NewOrder::builder()
+                .drop_id(drop_id)
+                .maybe_sku(sku.clone())
+                .quantity(*quantity)
+                .maybe_payment_method(pay.clone());
+            op::CreateOrder::new(order.build()).encode()
         };
         let head = |target: &Target| {
             format!("{}Idempotency-Key: ", request_head(&request(&None), &target.authority)).into_bytes()

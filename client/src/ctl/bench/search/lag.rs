@@ -3,6 +3,7 @@
 use std::time::{Duration, Instant};
 
 use futures_util::future::join_all;
+use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::search::SearchProducts;
 
 use super::super::latency::Latencies;
@@ -42,7 +43,7 @@ pub async fn measure(
             format!("{}x", ids::random_id().to_lowercase().replace(|letter: char| !letter.is_alphanumeric(), ""));
         let mut product = product(sequence as u64);
         product.name = name.clone();
-        seller.sales().create_product(&product).await.context("a product cannot be created")?;
+        seller.call(op::CreateProduct::new(product)).await.context("a product cannot be created")?;
         let acknowledged = Instant::now();
         let nodes = nodes.to_vec();
         waiting.push(tokio::spawn(async move {
@@ -62,7 +63,11 @@ pub async fn measure(
 async fn wait_until_found(node: &Client, name: &str, acknowledged: Instant, patience: Duration) -> Option<Duration> {
     let query = SearchProducts { q: Some(format!("\"{name}\"")), limit: Some(1), ..SearchProducts::default() };
     while acknowledged.elapsed() < patience {
-        if node.search(&query).await.is_ok_and(|found| found.body.items.iter().any(|one| one.name == name)) {
+        if node
+            .call(op::SearchCatalog::new().with_query(query.clone()))
+            .await
+            .is_ok_and(|found| found.page.items.iter().any(|one| one.name == name))
+        {
             return Some(acknowledged.elapsed());
         }
         tokio::time::sleep(POLL_INTERVAL).await;

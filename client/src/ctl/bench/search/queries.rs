@@ -1,6 +1,7 @@
 //! The queries of the search benchmark: each kind in turn, the same in every run.
 
-use livedrop_proto::rest::search::{SearchProducts, SearchSort};
+use livedrop_proto::rest::operations as op;
+use livedrop_proto::rest::search::{SearchProducts, SearchSort, SuggestNames};
 
 use super::sample_products::{ADJECTIVES, MATERIALS, NOUNS, TAGS, mix, pick};
 use crate::{Client, Error};
@@ -42,8 +43,10 @@ impl Query {
 
     pub async fn run(&self, client: &Client) -> Result<(), Error> {
         match (self.kind, &self.params.q) {
-            ("suggest", Some(typed)) => client.suggest(typed).await.map(|_| ()),
-            _ => client.search(&self.params).await.map(|_| ()),
+            ("suggest", Some(typed)) => {
+                client.call(op::SuggestProducts::new(SuggestNames { q: typed.to_owned() })).await.map(|_| ())
+            }
+            _ => client.call(op::SearchCatalog::new().with_query(self.params.clone())).await.map(|_| ()),
         }
     }
 }

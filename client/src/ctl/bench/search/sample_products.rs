@@ -5,6 +5,7 @@ use std::sync::atomic::{AtomicU32, Ordering};
 use futures_util::stream::{self, StreamExt, TryStreamExt};
 use livedrop_proto::rest::Money;
 use livedrop_proto::rest::models::NewProduct;
+use livedrop_proto::rest::operations as op;
 
 use super::super::accounts::{CONCURRENCY, create_creator, patient_client};
 use super::super::progress::Progress;
@@ -167,8 +168,8 @@ pub async fn create_products(
             }
             let (seller, _) = &creators[number as usize % creators.len()];
             let product = product(u64::from(number));
-            if seller.at(endpoint).sales().create_product(&product).await.is_err() {
-                seller.sales().create_product(&product).await?;
+            if seller.at(endpoint).call(op::CreateProduct::new(product.clone())).await.is_err() {
+                seller.call(op::CreateProduct::new(product)).await?;
             }
             progress.step();
         }

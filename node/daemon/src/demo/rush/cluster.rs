@@ -11,6 +11,7 @@ use livedrop_config::NodeConfig;
 use livedrop_proto::operate as pb;
 use livedrop_proto::operate::operate_client::OperateClient;
 use livedrop_proto::rest::cluster::NodeRole;
+use livedrop_proto::rest::operations as op;
 use rustix::process::{Pid, Signal, kill_process};
 use tokio::time::{Instant, sleep};
 use tonic::{Code, Status, Streaming};
@@ -43,7 +44,10 @@ pub(super) struct Killed {
 impl<'a> Cluster<'a> {
     /// Errors: the cluster would not survive the loss of its leader.
     pub async fn find(plan: &'a Plan) -> anyhow::Result<Self> {
-        let view = client_of(&endpoints(&plan.nodes)?).cluster().await.context("the demo's nodes do not respond")?;
+        let view = client_of(&endpoints(&plan.nodes)?)
+            .call(op::ReadCluster::new())
+            .await
+            .context("the demo's nodes do not respond")?;
         let is_voter = |id: u64| view.nodes.iter().any(|it| it.id == id.to_string() && it.role != NodeRole::Learner);
         let voters: Vec<NodeConfig> = plan.nodes.iter().filter(|node| is_voter(node.node.id)).cloned().collect();
         ensure!(voters.len() >= 3, "a rush needs three of the demo's own nodes as voters, and has {}", voters.len());
@@ -102,7 +106,11 @@ impl<'a> Cluster<'a> {
     async fn wait_for_leader(&self, is_awaited: impl Fn(u64) -> bool) -> anyhow::Result<u64> {
         let began = Instant::now();
         while began.elapsed() < PATIENCE {
-            let view = self.client.cluster().await.with_context(|| format!("node {} does not respond", self.spared))?;
+            let view = self
+                .client
+                .call(op::ReadCluster::new())
+                .await
+                .with_context(|| format!("node {} does not respond", self.spared))?;
             let leader = view.leader.and_then(|id| id.parse().ok());
             if let Some(leader) = leader.filter(|leader| is_awaited(*leader)) {
                 return Ok(leader);

@@ -8,6 +8,7 @@ use livedrop_client::{Client, Endpoint};
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::list::LIMIT_MAX;
 use livedrop_proto::rest::models::NewDrop;
+use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::products::ListProducts;
 use tokio::time::Instant;
 
@@ -47,7 +48,10 @@ impl Star {
             consistency: Some(Consistency::Linearizable),
             ..ListProducts::default()
         };
-        let products = client.sales().products(&query).await.context("the label's products cannot be read")?;
+        let products = client
+            .call(op::ListProducts::new().with_query(query))
+            .await
+            .context("the label's products cannot be read")?;
         let product = products.items.into_iter().find(|product| product.name == STAR_PRODUCT).with_context(|| {
             format!("{} has no product {STAR_PRODUCT} any more; start the demo again", LABEL.display_name)
         })?;
@@ -72,12 +76,12 @@ impl Star {
             .ends_at((starts_at + SALE_TIME).to_string())
             .build();
 
-        let drop = self.client.sales().create_drop(&request).await.context("the drop cannot be created")?;
+        let drop = self.client.call(op::CreateDrop::new(request)).await.context("the drop cannot be created")?;
         Ok(Encore { id: drop.id, units, opens_at })
     }
 
     pub async fn cancel(&self, encore: &Encore) -> anyhow::Result<()> {
-        let cancelled = self.client.sales().cancel_drop(&encore.id).await;
+        let cancelled = self.client.call(op::CancelDrop::new(&encore.id)).await;
         cancelled.map(drop).with_context(|| format!("the drop {} cannot be cancelled", encore.id))
     }
 }

@@ -4,6 +4,7 @@ use std::collections::{BTreeSet, HashMap};
 
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::list::{LIMIT_MAX, Page};
+use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::orders::OrderStatus;
 
 use super::super::audit::StockCounts;
@@ -110,7 +111,7 @@ pub async fn read(creator: &Client, drop_id: &str, counts: StockCounts) -> Resul
     let mut orders = Vec::new();
     let mut page = Page { consistency: Some(Consistency::Linearizable), ..Page::first(LIMIT_MAX) };
     loop {
-        let list = client.sales().drop_orders(drop_id, &page).await;
+        let list = client.call(op::ListDropOrders::new(drop_id).with_query(page.clone())).await;
         let list = list.map_err(|error| format!("{endpoint}: the orders cannot be read: {error}"))?;
         for order in list.items {
             let standing = Standing::of(order.status);

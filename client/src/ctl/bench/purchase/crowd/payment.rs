@@ -2,7 +2,9 @@
 
 use std::time::{Duration, Instant};
 
-use livedrop_proto::rest::orders::{OrderStatus, PayOrder};
+use livedrop_proto::rest::operations as op;
+use livedrop_proto::rest::orders::OrderStatus;
+use livedrop_proto::rest::payment_methods::NewPayment;
 
 use super::comparison::Standing;
 use crate::{Client, IdempotencyKey};
@@ -14,9 +16,10 @@ const PATIENCE: Duration = Duration::from_secs(30);
 pub async fn pay(visitor: &Client, order_id: &str, is_declined: bool) -> Result<Standing, String> {
     let began = Instant::now();
     let card = if is_declined { "pm_card_declined" } else { "pm_card_ok" };
-    let payment = PayOrder { payment_method: card.to_owned() };
+    let payment = NewPayment::builder().payment_method(card).build();
 
-    let mut answer = visitor.sales().pay_order(order_id, &payment, &IdempotencyKey::random()).await;
+    let mut answer =
+        visitor.call(op::StartPayment::new(order_id, payment)).key(&IdempotencyKey::random()).answer().await;
     loop {
         let status = answer.map_err(|error| error.to_string())?.body.status;
         if status != OrderStatus::Paying {
