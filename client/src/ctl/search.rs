@@ -1,7 +1,8 @@
 //! `search`
 
 use clap::{Args, ValueEnum};
-use livedrop_proto::rest::search::{FoundProduct, FoundStatus, SearchAlso, SearchProducts, SearchSort};
+use livedrop_proto::rest::operations as op;
+use livedrop_proto::rest::search::{FoundProduct, FoundStatus, SearchProducts, SearchSort};
 
 use super::context::Context;
 use super::error::{CommandError, ErrorContext, Exit};
@@ -64,17 +65,15 @@ enum Sort {
 }
 
 pub async fn run(context: &Context, args: SearchArgs) -> Result<Exit, CommandError> {
-    let also = args.currency.clone().map(SearchAlso::in_currency).unwrap_or_default();
-    let found = context.client.search_catalog(&args.into_request(), &also).await;
-    let found = found.context("the products cannot be searched")?.body;
-    let page = &found.page;
-    let rows = page.items.iter().map(row).collect();
+    let found = context.client.call(op::SearchCatalog::new().with_query(args.into_request())).await;
+    let found = found.context("the products cannot be searched")?;
+    let rows = found.items.iter().map(row).collect();
     context.output.list(&found, &["PRODUCT", "NAME", "PRICE", "CREATOR", "DROP", "AVAILABLE"], rows)?;
     if !found.ignored_words.is_empty() {
         print_note(&format!("ignored, because no product has it: {}", found.ignored_words.join(", ")));
     }
-    print_note(&format!("{} found, as of log index {}", page.total, page.indexed_index));
-    print_next_cursor(page.next_cursor.as_deref());
+    print_note(&format!("{} found, as of log index {}", found.total, found.indexed_index));
+    print_next_cursor(found.next_cursor.as_deref());
     Ok(Exit::Ok)
 }
 
@@ -128,6 +127,8 @@ impl SearchArgs {
             limit: Some(self.page.limit),
             cursor: self.page.cursor,
             consistency: None,
+            currency: self.currency,
+            mix_creators: None,
         }
     }
 }

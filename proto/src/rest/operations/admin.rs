@@ -164,6 +164,7 @@ operations! {
     /// until it is enabled again.
     DisableAccount(id: "`usr_…`") {
         POST "/v1/admin/accounts/{id}/disable",
+        repeat: Safe,
         tag: "operations",
         operation_id: "disable",
         response: admin::AdminAccount,
@@ -173,6 +174,7 @@ operations! {
     /// Enable a disabled account.
     EnableAccount(id: "`usr_…`") {
         POST "/v1/admin/accounts/{id}/enable",
+        repeat: Safe,
         tag: "operations",
         operation_id: "enable",
         response: admin::AdminAccount,
@@ -275,6 +277,7 @@ operations! {
     /// recipient's address is lifted.
     ResendMail(id: "`msg_…`") {
         POST "/v1/admin/mail/{id}/resend",
+        repeat: Unsafe,
         tag: "operations",
         response: messaging::AdminMail,
         202: "The email, which will be sent in a moment.",
@@ -293,6 +296,7 @@ operations! {
     /// Blocks of their recipients' addresses are lifted. Of many thousands, repeat it until `count` is 0.
     ResendUndeliveredMail(cause: "The `id` of a cause.") {
         POST "/v1/admin/mail/undelivered/{cause}/resend",
+        repeat: Unsafe,
         tag: "operations",
         response: messaging::MailResent,
         202: "They will be sent in a moment.",
@@ -305,6 +309,7 @@ operations! {
     /// Too many stop the invitations of the creator who caused them. The request can be repeated.
     ReportBounces {
         POST "/v1/admin/mail/bounces",
+        repeat: Safe,
         tag: "operations",
         body: crate::rest::bounces::ReportBounces,
         response: crate::rest::bounces::BouncesReported,
@@ -326,6 +331,7 @@ operations! {
     /// Waits for the relay's response. The email is not listed.
     TestMail {
         POST "/v1/admin/mail/test",
+        repeat: Unsafe,
         tag: "operations",
         body: messaging::TestMail,
         response: messaging::MailTested,
@@ -338,6 +344,7 @@ operations! {
     /// its time is set back and the signing key is rotated.
     ConfirmTime {
         POST "/v1/admin/clock",
+        repeat: Unsafe,
         tag: "operations",
         body: admin::ConfirmTime,
         response: admin::TimeConfirmed,
@@ -360,6 +367,7 @@ operations! {
     /// the outcome. The current certificate stays in use until there is a new one.
     RenewCertificate {
         POST "/v1/admin/certificate/renew",
+        repeat: Unsafe,
         tag: "operations",
         response: (),
         204: "The request is recorded.",
@@ -372,6 +380,7 @@ operations! {
     /// `GET /v1/admin/doctor` shows what is left to do.
     RevokeCertificates {
         POST "/v1/admin/certificate/revoke",
+        repeat: Unsafe,
         tag: "operations",
         response: (),
         204: "The request is recorded.",
@@ -392,6 +401,7 @@ operations! {
     /// It must be a voter and up to date. Has no effect if it leads already.
     TransferLeadership(id: "The node's id." like "2") {
         POST "/v1/admin/nodes/{id}/lead",
+        repeat: Unsafe,
         tag: "operations",
         operation_id: "lead",
         response: admin::Changed,
@@ -403,6 +413,7 @@ operations! {
     /// Has no effect if it votes already.
     PromoteNode(id: "The node's id." like "4") {
         POST "/v1/admin/nodes/{id}/promote",
+        repeat: Unsafe,
         tag: "operations",
         operation_id: "promote",
         response: admin::Changed,

@@ -69,6 +69,7 @@ operations! {
     /// fails.
     HandInBeacon(id: "`drp_…`") {
         POST "/v1/drops/{id}/beacon",
+        repeat: Safe,
         tag: "drops",
         body: draws::HandIn,
         response: (),
@@ -171,6 +172,7 @@ operations! {
     /// before a swap or a correction fails.
     RecordDropShipments(id: "`drp_…`") {
         POST "/v1/drops/{id}/shipments",
+        repeat: Safe,
         tag: "drops",
         operation_id: "ship_parcels",
         body: models::ShipParcels,
