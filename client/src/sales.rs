@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use livedrop_proto::rest::models::{NewOrder, Order};
+use livedrop_proto::rest::models::Order;
 use livedrop_proto::rest::orders::{PlaceOrder, ReadOrder};
 
 use crate::{Answer, Client, Error, IdempotencyKey, op};
@@ -25,10 +25,7 @@ impl Client {
 impl Sales<'_> {
     /// Calls [`op::CreateOrder`] with this key.
     pub async fn place_order(self, order: &PlaceOrder, key: &IdempotencyKey) -> Result<Answer<Order>, Error> {
-        let PlaceOrder { drop_id, sku, quantity, payment_method } = order.clone();
-        let order =
-            NewOrder::builder().drop_id(drop_id).maybe_sku(sku).quantity(quantity).maybe_payment_method(payment_method);
-        self.client.call(op::CreateOrder::new(order.build())).key(key).answer().await
+        self.client.call(op::CreateOrder::new(order.clone().into())).key(key).answer().await
     }
 
     /// The order once it has changed, or as it is after `patience`, which counts as 1 to 30 seconds.

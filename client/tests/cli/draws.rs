@@ -279,7 +279,7 @@ async fn a_ledger_is_saved_and_added_up() {
     cluster.reserve("ada", "ord_2", "drp_1", 2).await;
     let (ben, key) = (cluster.client("ben"), IdempotencyKey::random());
     ben.sales().place_order(&cluster.order(), &key).await.unwrap_err();
-    let refused = ben.call(op::SignSoldOut::new(cluster.order())).key(&key).await.unwrap();
+    let refused = ben.call(op::SignSoldOut::new(cluster.order().into())).key(&key).await.unwrap();
     cluster.call("ada", "POST /v1/orders/ord_2/cancel", Value::Null).await;
     cluster.call("ada", "POST /v1/drops/drp_1/end", Value::Null).await;
 
@@ -322,10 +322,10 @@ async fn a_statement_confirms_a_purchase_that_came_too_late() {
     let [first, late] = ["first", "late"].map(|key| key.parse::<IdempotencyKey>().unwrap());
     client.sales().place_order(&order, &first).await.unwrap();
     assert_eq!(client.sales().place_order(&order, &late).await.unwrap_err().code(), Some(code::SOLD_OUT));
-    let signed = client.call(op::SignSoldOut::new(order.clone())).key(&late).await.unwrap();
+    let signed = client.call(op::SignSoldOut::new(order.clone().into())).key(&late).await.unwrap();
     assert_eq!(signed.statement.kind, StatementKind::SoldOut);
     assert_eq!(
-        client.call(op::SignSoldOut::new(order.clone())).key(&first).await.unwrap_err().code(),
+        client.call(op::SignSoldOut::new(order.clone().into())).key(&first).await.unwrap_err().code(),
         Some(code::NOT_FOUND)
     );
 }

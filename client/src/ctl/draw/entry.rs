@@ -35,14 +35,14 @@ pub async fn find(context: &Context, drop: &str, what: &str) -> Result<Option<Dr
     context.signed_in(what, async |client| client.call(op::ReadEntry::new(drop)).optional().await).await
 }
 
-pub fn fields(found: &DropEntry) -> Vec<(&'static str, String)> {
-    let DropEntry { entry, choices, price_has_risen, .. } = found;
+pub fn fields(entry: &DropEntry) -> Vec<(&'static str, String)> {
+    let DropEntry { choices, price_has_risen, .. } = entry;
     let mut fields = vec![("you are", entry.alias.clone()), ("sku", entry.sku.clone())];
-    if found.up_to <= 1 {
+    if entry.up_to <= 1 {
         fields.extend(choices.iter().skip(1).map(|sku| ("otherwise", sku.clone())));
     }
     fields.push(("units", entry.quantity.to_string()));
-    fields.extend(picks::fields(&found.picks, found.up_to, &found.picks_version));
+    fields.extend(picks::fields(&entry.picks, entry.up_to, &entry.picks_version));
     fields.push(("standing", entry.standing.clone()));
     fields.extend(price_has_risen.then(|| ("price", "has risen since you entered".to_owned())));
     fields.extend(entry.place.map(|place| ("place", place.to_string())));
