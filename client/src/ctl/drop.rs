@@ -727,7 +727,7 @@ impl CreateDropArgs {
             .maybe_timed_edition(self.timed_edition.then_some(true))
             .maybe_per_customer_limit(self.per_customer_limit)
             .maybe_low_stock_threshold(self.low_stock_threshold)
-            .maybe_shipping_rates(ships_to)
+            .maybe_ships_to(ships_to)
             .maybe_ships_by(self.ships_by)
             .maybe_tax_percent(self.tax)
             .maybe_reduced_tax_percent(self.rates.reduced_tax)

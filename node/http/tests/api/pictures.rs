@@ -18,7 +18,7 @@ impl Node {
         self.call("POST", "/v1/pictures").token(creator).body(file).send().await
     }
 
-    async fn picture(&self, creator: &str) -> String {
+    pub async fn picture(&self, creator: &str) -> String {
         self.upload(creator, photo(20, 10)).await.expect(201).text_at("id")
     }
 }

@@ -8,7 +8,7 @@ use livedrop_bridge::engine::{
     Reply, SignedIn, Timestamp,
 };
 use livedrop_http::rest::PageEngine;
-use livedrop_proto::rest::models::Order;
+use livedrop_proto::rest::models::{NewOrder, Order};
 use livedrop_proto::rest::orders::PlaceOrder;
 
 use crate::Shop;
@@ -132,7 +132,7 @@ impl Engine for FaultyEngine {
     }
 
     fn place_order<'a>(&'a self, call: Call<'a>, idempotency_key: &'a str, order: PlaceOrder) -> Pending<'a, String> {
-        let body = serde_json::to_string(&order).expect("API types serialize to JSON");
+        let body = serde_json::to_string(&NewOrder::from(order.clone())).expect("API types serialize to JSON");
         self.call("POST /v1/orders".into(), body, self.engine.place_order(call, idempotency_key, order))
     }
 }
