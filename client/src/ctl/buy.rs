@@ -12,7 +12,7 @@ use super::error::{CommandError, ErrorContext, Exit};
 use super::login::OptionalCredentialArgs;
 use super::order;
 use super::output::print_note;
-use crate::{Answer, Client, Error, IdempotencyKey};
+use crate::{Client, Error, IdempotencyKey};
 
 #[derive(Debug, Args)]
 pub struct BuyArgs {
@@ -60,11 +60,7 @@ struct Buyer<'a> {
 }
 
 impl Buyer<'_> {
-    async fn ask(
-        &self,
-        what: &str,
-        request: impl AsyncFn(Client) -> Result<Answer<Order>, Error>,
-    ) -> Result<Answer<Order>, CommandError> {
+    async fn ask<T>(&self, what: &str, request: impl AsyncFn(Client) -> Result<T, Error>) -> Result<T, CommandError> {
         match &self.client {
             Some(client) => request(client.clone()).await.context(what),
             None => self.context.signed_in(what, request).await,
@@ -89,7 +85,7 @@ impl Buyer<'_> {
         // An order is paid once, whatever the key.
         let (pay, key) = (NewPayment::builder().payment_method(method).build(), IdempotencyKey::random());
         let what = format!("the order {id} is held, but cannot be paid");
-        Ok(self.ask(&what, async |client| client.call(op::StartPayment::new(id, pay.clone())).key(&key).await).await?)
+        self.ask(&what, async |client| client.call(op::StartPayment::new(id, pay.clone())).key(&key).await).await
     }
 }
 
