@@ -1,8 +1,8 @@
 //! `waitlist`
 
 use clap::{Args, Subcommand};
-use livedrop_proto::rest::entries::WaitlistEntry;
-use livedrop_proto::rest::waitlist::WaitlistStatus;
+use livedrop_proto::rest::entries::{WaitlistEntry, WaitlistStatus};
+use livedrop_proto::rest::operations as op;
 
 use super::context::Context;
 use super::error::{CommandError, Exit};
@@ -30,17 +30,20 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
         Command::Join(JoinWaitlistArgs { drop, wanted }) => {
             let what = format!("you cannot join the waitlist of {drop}");
             let request = wanted.into_request();
-            let position =
-                context.signed_in(&what, async |client| client.wait_for_picks(&drop, &request).await).await?;
+            let position = context
+                .signed_in(&what, async |client| client.call(op::WaitForPicks::new(&drop, request.clone())).await)
+                .await?;
             show(context, &position)?;
         }
         Command::Leave { drop } => {
             let what = format!("you cannot leave the waitlist of {drop}");
-            context.signed_in(&what, async |client| client.leave_waitlist(&drop).await).await?;
+            context.signed_in(&what, async |client| client.call(op::LeaveWaitlist::new(&drop)).await).await?;
         }
         Command::Show { drop } => {
             let what = format!("your position on the waitlist of {drop} cannot be shown");
-            let position = context.signed_in(&what, async |client| client.waitlist_entry(&drop).await).await?;
+            let position = context
+                .signed_in(&what, async |client| client.call(op::ReadWaitlistEntry::new(&drop)).optional().await)
+                .await?;
             let nothing = || {
                 let why = "you are not on the waitlist and have no open offer".to_owned();
                 CommandError::new(Exit::NotFound, &what, why, "join with `livedropctl waitlist join`")
@@ -51,8 +54,7 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
     Ok(Exit::Ok)
 }
 
-fn show(context: &Context, found: &WaitlistEntry) -> Result<(), CommandError> {
-    let entry = &found.place;
+fn show(context: &Context, entry: &WaitlistEntry) -> Result<(), CommandError> {
     let mut fields = vec![
         ("drop", entry.drop_id.clone()),
         ("sku", entry.sku.clone()),
@@ -64,13 +66,13 @@ fn show(context: &Context, found: &WaitlistEntry) -> Result<(), CommandError> {
         let position = exact.or_else(|| entry.position_at_least.map(|position| format!("{position} or more")));
         fields.extend(position.map(|position| ("position", position)));
     }
-    if found.passed_over {
+    if entry.passed_over {
         fields.push(("passed over", "while your network or email domain holds its share unpaid".to_owned()));
     }
     fields.extend(entry.order_id.clone().map(|id| ("order", id)));
     fields.extend(entry.offer_expires_at.clone().map(|at| ("pay before", at)));
-    fields.extend(picks::fields(&found.picks, found.up_to, &found.picks_version));
-    Ok(context.output.record(found, fields)?)
+    fields.extend(picks::fields(&entry.picks, entry.up_to, &entry.picks_version));
+    Ok(context.output.record(entry, fields)?)
 }
 
 fn status_word(status: WaitlistStatus) -> &'static str {

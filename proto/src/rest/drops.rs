@@ -1,11 +1,10 @@
 //! Timed sales of a product with limited stock.
 
+use bon::Builder;
 use serde::{Deserialize, Serialize};
 use serde_with::skip_serializing_none;
 use utoipa::{IntoParams, ToSchema};
 
-#[allow(deprecated)]
-pub use super::deprecated::{ChangeDrop, CreateDrop, Drop, EditDrop, NewDrop};
 use super::{Consistency, Money};
 
 /// The sku of a drop with a single variant, made with `stock`.
@@ -49,32 +48,6 @@ pub struct NewItem {
     /// 1 to 1,000,000,000 units.
     #[schema(minimum = 1, maximum = 1_000_000_000)]
     pub stock: u64,
-}
-
-/// `POST /v1/drops/{id}/restock`.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-pub struct Restock {
-    /// May be left out when the drop has one variant.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(min_length = 1, max_length = 64)]
-    pub sku: Option<String>,
-    /// Units added, 1 to 1,000,000,000.
-    #[schema(minimum = 1, maximum = 1_000_000_000)]
-    pub quantity: u64,
-}
-
-/// `POST /v1/drops/{id}/withdraw`: takes units off sale.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-pub struct Withdraw {
-    /// May be left out when the drop has one variant.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(min_length = 1, max_length = 64)]
-    pub sku: Option<String>,
-    /// At most the units that are available.
-    #[schema(minimum = 1, maximum = 1_000_000_000)]
-    pub quantity: u64,
 }
 
 /// `POST /v1/drops/{id}/delay`: postpones the ship-by date. The buyers of unshipped orders are notified.
@@ -139,8 +112,11 @@ impl Item {
     }
 }
 
-/// `GET /v1/drops/{id}/stats`: how a drop sells.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema)]
+/// `GET /v1/drops/{id}/stats`: how a drop sells, and how many wait for each item.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, ToSchema, Builder)]
+#[builder(on(String, into))]
+#[schema(as = DetailedStats)]
+#[non_exhaustive]
 pub struct DropStats {
     /// `drp_…`
     pub drop_id: String,
@@ -170,6 +146,9 @@ pub struct DropStats {
     pub hold_conversion: Option<f64>,
     /// The minutes with sales among the last 120, oldest first.
     pub per_minute: Vec<SalesMinute>,
+    /// For each of `items`, the people on the waitlist or in the waiting room who want it, with any of their picks.
+    #[serde(default)]
+    pub waiting_per_item: Vec<u64>,
 }
 
 /// What was paid within a minute.
@@ -205,23 +184,8 @@ pub struct ListDrops {
     /// `local` when absent.
     #[param(inline)]
     pub consistency: Option<Consistency>,
-}
-
-/// Another query parameter of lists of drops.
-#[skip_serializing_none]
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, IntoParams)]
-#[into_params(parameter_in = Query)]
-#[serde(deny_unknown_fields)]
-#[non_exhaustive]
-pub struct OfProduct {
     /// `prd_…`: only drops of this product, in any status unless one is given.
     pub product_id: Option<String>,
-}
-
-impl OfProduct {
-    pub fn new(product_id: &str) -> Self {
-        OfProduct { product_id: Some(product_id.to_owned()) }
-    }
 }
 
 /// Query parameters of single drops.

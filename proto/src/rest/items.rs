@@ -6,7 +6,6 @@ use serde_with::skip_serializing_none;
 use utoipa::ToSchema;
 
 use super::Money;
-use super::delivery::Destination;
 use super::drops::NewItem;
 
 /// The maximum number of items of a drop.
@@ -294,6 +293,8 @@ pub struct ItemDetails {
     pub picture_id: Option<String>,
     /// Without `picture_id`: the image of its variant, or else one of its product that belongs to no other variant.
     pub image_url: Option<String>,
+    /// The picture to show: a path in the shop, or the URL of a picture from elsewhere. Absent without a picture.
+    pub picture_url: Option<String>,
     /// The maximum number of units of its product that one customer may hold and buy.
     pub product_limit: Option<u32>,
     /// What shipping each unit costs in place of the drop's rate. A destination that is dearer than the drop's cheapest
@@ -378,12 +379,6 @@ pub struct ShippingRate {
     pub shipping_untaxed: bool,
     /// Shipping is free if the prices of the items add up to this or more. At least 1.
     pub free_from: Option<Money>,
-}
-
-impl From<Destination> for ShippingRate {
-    fn from(Destination { country, postage, tax_percent }: Destination) -> Self {
-        ShippingRate::builder().country(country).postage(postage).maybe_tax_percent(tax_percent).build()
-    }
 }
 
 /// What each unit after the first adds to the shipping cost to a country.

@@ -11,6 +11,7 @@ use std::time::{Duration, Instant};
 
 use clap::Args;
 use futures_util::future::join_all;
+use livedrop_proto::rest::operations as op;
 use serde::Serialize;
 
 use super::accounts::create_creator;
@@ -91,7 +92,7 @@ pub async fn run(context: &Context, args: BenchSearchArgs) -> Result<Exit, Comma
         return Ok(Exit::Ok);
     }
     let nodes: Vec<Client> = nodes(context);
-    let everything = nodes[0].search(&Default::default()).await.context("the products cannot be searched")?.body;
+    let everything = nodes[0].call(op::SearchCatalog::new()).await.context("the products cannot be searched")?;
     print_note(&format!("searching {} products, {} times per second", everything.total, args.rate));
     // Created before the clock starts, as this can take longer than a short run on a busy node.
     let seller = match args.changes {

@@ -50,8 +50,6 @@ struct Inner {
     /// The log index of the rejection.
     index: Option<u64>,
     headers: Vec<(HeaderName, HeaderValue)>,
-    /// Whether the state machine rejected a field without naming it.
-    is_bad_field: bool,
     /// Whether the detail sends its reader to the shop's operator.
     refers_to_operator: bool,
 }
@@ -69,7 +67,6 @@ impl Problem {
             retry_after: matches!(code.status, 429 | 503).then_some(1),
             index: None,
             headers: Vec::new(),
-            is_bad_field: false,
             refers_to_operator: false,
         }))
     }
@@ -131,15 +128,6 @@ impl Problem {
             503 => Problem::new(&error_codes::OUTCOME_UNKNOWN, text("detail-unfinished")),
             _ => self,
         }
-    }
-
-    /// Names the cause if the state machine rejected a field without naming it. Other problems stay as they are.
-    pub fn explain_bad_field(mut self, pointer: &str, detail: Text) -> Self {
-        if self.0.is_bad_field {
-            self.0.errors = vec![InvalidField { pointer: pointer.into(), detail }];
-            self.0.detail = describe_fields(&self.0.errors);
-        }
-        self
     }
 
     /// For a rejection that is about another field in this request than in most.
@@ -458,7 +446,7 @@ fn account(rejection: accounts::Rejection) -> Problem {
         EmailTaken => Problem::new(&error_codes::EMAIL_TAKEN, text("detail-email-taken")),
         AccountNotFound => Problem::unauthenticated(text("detail-account-gone")),
         SessionEnded => Problem::unauthenticated(text("detail-session-ended")),
-        BadField => bad_field(),
+        BadField => out_of_range(),
         Disabled => super::handlers::accounts::account_disabled(),
         ChangedSince => Problem::new(&error_codes::ACCOUNT_CHANGED, text("detail-account-changed")),
         KeyNotFound => Problem::not_found("key"),
@@ -491,12 +479,6 @@ pub fn day(at: Timestamp) -> Value {
     Value::Time(at.to_zoned(jiff::tz::TimeZone::UTC), TimeStyle::Day)
 }
 
-fn bad_field() -> Problem {
-    let mut problem = out_of_range();
-    problem.0.is_bad_field = true;
-    problem
-}
-
 fn product(rejection: products::Rejection) -> Problem {
     use products::Rejection::*;
     match rejection {
@@ -504,7 +486,7 @@ fn product(rejection: products::Rejection) -> Problem {
         NotFound => Problem::not_found("product"),
         Changed { version } => changed_since(version),
         Retired => Problem::new(&error_codes::PRODUCT_RETIRED, text("detail-product-retired")),
-        BadField => bad_field(),
+        BadField => out_of_range(),
         IdTaken => Problem::new(&error_codes::OUTCOME_UNKNOWN, text("detail-product-unknown")),
         PictureNotFound => picture_not_found("/pictures"),
         InDrop => Problem::field("/draft", text("field-draft-in-drop")),
@@ -538,7 +520,7 @@ fn drop(rejection: drops::Rejection) -> Problem {
         }
         UnknownSku => Problem::field("/sku", text("field-variant")),
         EndsTooEarly => Problem::field("/ends_at", text("field-ends-at")),
-        BadField => bad_field(),
+        BadField => out_of_range(),
         IdTaken => Problem::new(&error_codes::OUTCOME_UNKNOWN, text("detail-drop-unknown")),
         ChangedSince { version } => changed_since(version),
         LimitNotRaised { limit: 0 } => Problem::field("/per_customer_limit", text("field-limit-not-now")),
@@ -907,8 +889,8 @@ mod tests {
             why(input::parse_sizes("S 40, M 0")),
             why(input::parse_sizes("EU 38 100")),
             why(input::parse_sizes("S 40 M 60")),
-            why(input::parse_ships_to("DE", "EUR")),
-            why(input::parse_ships_to("Berlin 5", "EUR")),
+            why(input::parse_shipping_rates("DE", "EUR")),
+            why(input::parse_shipping_rates("Berlin 5", "EUR")),
             why(input::parse_day("tomorrow")),
             why(input::parse_timestamp("", None)),
             why(input::parse_timestamp("2027-06-15", None)),
@@ -951,8 +933,6 @@ mod tests {
 
         let renamed = Problem::fields(vec![invalid("/amount")]).with_field_renamed("/amount", "/shipping_amount");
         assert_eq!(detail(renamed), "Invalid field `shipping_amount`: must be unique.");
-        let explained = bad_field().explain_bad_field("/quantity", text("field-is-out-of-range"));
-        assert_eq!(detail(explained), "Invalid field `quantity`: is out of range.");
     }
 
     #[test]

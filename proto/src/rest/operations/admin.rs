@@ -8,7 +8,7 @@ operations! {
     ReadNodeStatus {
         GET "/v1/admin/status",
         tag: "operations",
-        released_id: "status",
+        operation_id: "status",
         response: admin::NodeStatus,
         200: "The node.",
     }
@@ -19,7 +19,7 @@ operations! {
     ReadStateHash {
         GET "/v1/admin/hash",
         tag: "operations",
-        released_id: "hash",
+        operation_id: "hash",
         query: admin::ReadHash,
         response: admin::StateHash,
         200: "The hash.",
@@ -31,7 +31,7 @@ operations! {
     BeginDrain {
         PUT "/v1/admin/drain",
         tag: "operations",
-        released_id: "begin",
+        operation_id: "begin",
         response: (),
         204: "The node reports that it is not ready.",
     }
@@ -40,7 +40,7 @@ operations! {
     EndDrain {
         DELETE "/v1/admin/drain",
         tag: "operations",
-        released_id: "end",
+        operation_id: "end",
         response: (),
         204: "The node is ready again.",
     }
@@ -91,9 +91,8 @@ operations! {
     ListAccounts {
         GET "/v1/admin/accounts",
         tag: "operations",
-        released_id: "list",
-        query: Page,
-        extra_query: crate::rest::sellers::WithEmail,
+        operation_id: "list",
+        query: admin::ListAccounts,
         response: List<admin::AdminAccount>,
         200: "A page.",
     }
@@ -102,7 +101,7 @@ operations! {
     ReadAnyAccount(id: "`usr_…`") {
         GET "/v1/admin/accounts/{id}",
         tag: "operations",
-        released_id: "read",
+        operation_id: "read",
         response: admin::AdminAccount,
         200: "The account.",
     }
@@ -154,7 +153,7 @@ operations! {
     SignOutAccount(id: "`usr_…`") {
         DELETE "/v1/admin/accounts/{id}/sessions",
         tag: "operations",
-        released_id: "sign_out",
+        operation_id: "sign_out",
         response: (),
         204: "Signed out everywhere.",
     }
@@ -165,8 +164,9 @@ operations! {
     /// until it is enabled again.
     DisableAccount(id: "`usr_…`") {
         POST "/v1/admin/accounts/{id}/disable",
+        repeat: Safe,
         tag: "operations",
-        released_id: "disable",
+        operation_id: "disable",
         response: admin::AdminAccount,
         200: "The changed account.",
     }
@@ -174,8 +174,9 @@ operations! {
     /// Enable a disabled account.
     EnableAccount(id: "`usr_…`") {
         POST "/v1/admin/accounts/{id}/enable",
+        repeat: Safe,
         tag: "operations",
-        released_id: "enable",
+        operation_id: "enable",
         response: admin::AdminAccount,
         200: "The changed account.",
     }
@@ -207,7 +208,7 @@ operations! {
     ImportAccounts {
         POST "/v1/admin/accounts/import",
         tag: "operations",
-        released_id: "accounts",
+        operation_id: "accounts",
         query: admin::ImportedFrom,
         body: admin::ImportAccounts,
         response: admin::ImportedAccounts,
@@ -220,7 +221,7 @@ operations! {
     ImportFollowers {
         POST "/v1/admin/followers",
         tag: "operations",
-        released_id: "followers",
+        operation_id: "followers",
         body: follows::ImportFollowers,
         response: follows::ImportedFollowers,
         200: "The number of imported and skipped entries.",
@@ -240,7 +241,7 @@ operations! {
     RotateSigningKey {
         POST "/v1/admin/keys",
         tag: "operations",
-        released_id: "rotate",
+        operation_id: "rotate",
         response: admin::SigningKey,
         201: "The new signing key.",
     }
@@ -254,7 +255,7 @@ operations! {
     RevokeSigningKey(id: "The `kid`.") {
         DELETE "/v1/admin/keys/{id}",
         tag: "operations",
-        released_id: "revoke",
+        operation_id: "revoke",
         response: (),
         204: "The key was revoked. If it was the signing key, it was replaced.",
     }
@@ -276,6 +277,7 @@ operations! {
     /// recipient's address is lifted.
     ResendMail(id: "`msg_…`") {
         POST "/v1/admin/mail/{id}/resend",
+        repeat: Unsafe,
         tag: "operations",
         response: messaging::AdminMail,
         202: "The email, which will be sent in a moment.",
@@ -294,6 +296,7 @@ operations! {
     /// Blocks of their recipients' addresses are lifted. Of many thousands, repeat it until `count` is 0.
     ResendUndeliveredMail(cause: "The `id` of a cause.") {
         POST "/v1/admin/mail/undelivered/{cause}/resend",
+        repeat: Unsafe,
         tag: "operations",
         response: messaging::MailResent,
         202: "They will be sent in a moment.",
@@ -306,6 +309,7 @@ operations! {
     /// Too many stop the invitations of the creator who caused them. The request can be repeated.
     ReportBounces {
         POST "/v1/admin/mail/bounces",
+        repeat: Safe,
         tag: "operations",
         body: crate::rest::bounces::ReportBounces,
         response: crate::rest::bounces::BouncesReported,
@@ -327,6 +331,7 @@ operations! {
     /// Waits for the relay's response. The email is not listed.
     TestMail {
         POST "/v1/admin/mail/test",
+        repeat: Unsafe,
         tag: "operations",
         body: messaging::TestMail,
         response: messaging::MailTested,
@@ -339,6 +344,7 @@ operations! {
     /// its time is set back and the signing key is rotated.
     ConfirmTime {
         POST "/v1/admin/clock",
+        repeat: Unsafe,
         tag: "operations",
         body: admin::ConfirmTime,
         response: admin::TimeConfirmed,
@@ -361,6 +367,7 @@ operations! {
     /// the outcome. The current certificate stays in use until there is a new one.
     RenewCertificate {
         POST "/v1/admin/certificate/renew",
+        repeat: Unsafe,
         tag: "operations",
         response: (),
         204: "The request is recorded.",
@@ -373,6 +380,7 @@ operations! {
     /// `GET /v1/admin/doctor` shows what is left to do.
     RevokeCertificates {
         POST "/v1/admin/certificate/revoke",
+        repeat: Unsafe,
         tag: "operations",
         response: (),
         204: "The request is recorded.",
@@ -393,8 +401,9 @@ operations! {
     /// It must be a voter and up to date. Has no effect if it leads already.
     TransferLeadership(id: "The node's id." like "2") {
         POST "/v1/admin/nodes/{id}/lead",
+        repeat: Unsafe,
         tag: "operations",
-        released_id: "lead",
+        operation_id: "lead",
         response: admin::Changed,
         200: "It leads.",
     }
@@ -404,8 +413,9 @@ operations! {
     /// Has no effect if it votes already.
     PromoteNode(id: "The node's id." like "4") {
         POST "/v1/admin/nodes/{id}/promote",
+        repeat: Unsafe,
         tag: "operations",
-        released_id: "promote",
+        operation_id: "promote",
         response: admin::Changed,
         200: "It votes.",
     }
@@ -436,7 +446,7 @@ operations! {
     ListSandboxLedger {
         GET "/v1/admin/payments/ledger",
         tag: "operations",
-        released_id: "ledger",
+        operation_id: "ledger",
         query: Page,
         response: List<payments::Movement>,
         200: "A page.",

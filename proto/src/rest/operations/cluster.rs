@@ -1,7 +1,7 @@
 //! The state of nodes and cluster, and the documentation of the API.
 
 use super::Raw;
-use crate::rest::{cluster, doctor, health};
+use crate::rest::{cluster, doctor, health, problem};
 
 operations! {
     /// Check whether the process is alive.
@@ -10,7 +10,7 @@ operations! {
     CheckLiveness {
         GET "/livez",
         tag: "operations",
-        released_id: "livez",
+        operation_id: "livez",
         query: health::CheckLiveness,
         response: Raw as "text/plain",
         200: "The process is alive.",
@@ -22,7 +22,7 @@ operations! {
     CheckReadiness {
         GET "/readyz",
         tag: "operations",
-        released_id: "readyz",
+        operation_id: "readyz",
         query: health::CheckReadiness,
         response: Raw as "text/plain",
         200: "The node is ready.",
@@ -33,7 +33,7 @@ operations! {
     ReadMetrics {
         GET "/metrics",
         tag: "operations",
-        released_id: "metrics",
+        operation_id: "metrics",
         response: Raw as "text/plain",
         200: "The metrics in the Prometheus text format.",
     }
@@ -87,6 +87,7 @@ operations! {
     /// keys, and can take two minutes.
     RunPaymentsSelfTest {
         POST "/v1/admin/payments/self_test",
+        repeat: Unsafe,
         tag: "operations",
         body: doctor::SelfTestKeys,
         response: doctor::SelfTestReport,
@@ -97,7 +98,7 @@ operations! {
     ReadOpenApiDocument {
         GET "/openapi.json",
         tag: "operations",
-        released_id: "document",
+        operation_id: "document",
         response: serde_json::Value,
         200: "The OpenAPI document of this API.",
     }
@@ -108,8 +109,8 @@ operations! {
     ReadProblemDocs(code: "The `code` of a problem.") {
         GET "/problems/{code}",
         tag: "operations",
-        released_id: "problem",
-        response: serde_json::Value,
+        operation_id: "problem",
+        response: problem::ProblemDocs,
         200: "The documentation of the code.",
     }
 }

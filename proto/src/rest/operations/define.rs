@@ -4,15 +4,18 @@
 ///
 /// ```text
 /// /// Pay a reserved order.
-/// PayOrder(id: "`ord_…`") {
+/// StartPayment(id: "`ord_…`") {
 ///     POST "/v1/orders/{id}/pay",
 ///     tag: "orders",
 ///     query: orders::HowToPay,
-///     body: orders::PayOrder,
+///     body: payment_methods::NewPayment,
 ///     response: models::Order,
 ///     202: "The payment was started.",
 /// }
 /// ```
+///
+/// A `POST` takes an idempotency key, a `PATCH` is not safe to repeat, and other methods are. An exception says so before
+/// its tag, with `repeat: Safe` or `repeat: Unsafe`. Clients retry accordingly; see [`Repeat`](super::Repeat).
 ///
 /// The doc comment and the descriptions go into the OpenAPI document. The path parameters are in parentheses, and
 /// `like "2"` adds an example to one. A response that is not JSON is `Raw as "media/type"`. The last lines are the
@@ -20,9 +23,8 @@
 ///
 /// | Line | Meaning | Set by |
 /// |---|---|---|
-/// | `released_id: "pay"` | an `operationId` that is not the name in snake case | |
+/// | `operation_id: "pay"` | an `operationId` that is not the name in snake case | |
 /// | `query: T` | query parameters that are all optional | `with_query` |
-/// | `extra_query: T` | further ones, since a released `query` type cannot gain fields | `with_extra_query` |
 /// | `required_query: T` | instead of `query`, if a parameter is required | `new` |
 /// | `body: T` | a JSON body | `new` |
 /// | `body: Bytes as "media/type"` | any other body | `new` |
@@ -31,10 +33,10 @@ macro_rules! operations {
         $(#[doc = $doc:literal])+
         $name:ident $(($($parameter:ident: $about:literal $(like $example:literal)?),+))? {
             $method:ident $path:literal,
+            $(repeat: $repeat:ident,)?
             tag: $tag:literal,
-            $(released_id: $released_id:literal,)?
+            $(operation_id: $operation_id:literal,)?
             $(query: $query:ty,)?
-            $(extra_query: $extra_query:ty,)?
             $(required_query: $required_query:ty,)?
             $(body: $body:ty $(as $media_type:literal)?,)?
             response: $response:ty $(as $response_media_type:literal)?,
@@ -50,7 +52,6 @@ macro_rules! operations {
             pub struct $name {
                 $($(pub $parameter: String,)+)?
                 $(pub query: $query,)?
-                $(pub extra_query: $extra_query,)?
                 $(pub query: $required_query,)?
                 $(pub body: $body,)?
             }
@@ -64,7 +65,6 @@ macro_rules! operations {
                     Self {
                         $($($parameter: $parameter.to_owned(),)+)?
                         $(query: <$query>::default(),)?
-                        $(extra_query: <$extra_query>::default(),)?
                         $(query: if_given!($required_query => query),)?
                         $(body: if_given!($body => body),)?
                     }
@@ -77,19 +77,15 @@ macro_rules! operations {
                         self
                     }
                 )?
-
-                $(
-                    #[inline]
-                    pub fn with_extra_query(mut self, extra_query: $extra_query) -> Self {
-                        self.extra_query = extra_query;
-                        self
-                    }
-                )?
             }
 
             impl super::Operation for $name {
-                const DEFINITION: super::Definition =
-                    super::Definition { name: stringify!($name), method: http::Method::$method, path: $path };
+                const DEFINITION: super::Definition = super::Definition {
+                    name: stringify!($name),
+                    method: http::Method::$method,
+                    path: $path,
+                    repeat: repeat!($method $(, $repeat)?),
+                };
 
                 type Response = $response;
 
@@ -97,7 +93,6 @@ macro_rules! operations {
                 fn encode(&self) -> super::Request {
                     super::Request::new(Self::DEFINITION, &[$($(self.$parameter.as_str()),+)?])
                         $(.with_query::<$query>(&self.query))?
-                        $(.with_query::<$extra_query>(&self.extra_query))?
                         $(.with_query::<$required_query>(&self.query))?
                         $(.with_body(encode_body!(self.body, $body $(, $media_type)?)))?
                 }
@@ -108,16 +103,12 @@ macro_rules! operations {
                     definition: <Self as super::Operation>::DEFINITION,
                     doc_comment: concat!($($doc, "\n"),+),
                     tag: $tag,
-                    released_id: optional!($($released_id)?),
+                    operation_id: optional!($($operation_id)?),
                     path_parameters: &[$($(stringify!($parameter)),+)?],
                     path_docs: &[$($(
                         super::signature::ParameterDocs { description: $about, example: optional!($($example)?) }
                     ),+)?],
-                    queries: &[
-                        $(super::signature::parameters::<$query>,)?
-                        $(super::signature::parameters::<$extra_query>,)?
-                        $(super::signature::parameters::<$required_query>,)?
-                    ],
+                    query: optional!($(super::signature::parameters::<$query>)? $(super::signature::parameters::<$required_query>)?),
                     body: optional!($(stringify!($body))?),
                     media_type: optional!($($($media_type)?)?),
                     body_content: content!($($body $(, $media_type)?)?),
@@ -128,7 +119,6 @@ macro_rules! operations {
             }
 
             $(impl super::signature::HasQuery<$query> for $name {})?
-            $(impl super::signature::HasQuery<$extra_query> for $name {})?
             $(impl super::signature::HasQuery<$required_query> for $name {})?
             $(impl super::signature::HasBody<$body> for $name {})?
         )+
@@ -141,6 +131,21 @@ macro_rules! operations {
 macro_rules! if_given {
     ($input:ty => $value:expr) => {
         $value
+    };
+}
+
+macro_rules! repeat {
+    (POST) => {
+        super::Repeat::WithKey
+    };
+    (PATCH) => {
+        super::Repeat::Unsafe
+    };
+    ($method:ident) => {
+        super::Repeat::Safe
+    };
+    ($method:ident, $repeat:ident) => {
+        super::Repeat::$repeat
     };
 }
 

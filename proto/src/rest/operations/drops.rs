@@ -12,7 +12,7 @@ operations! {
     EnterDrop(id: "`drp_…`") {
         PUT "/v1/drops/{id}/entry",
         tag: "drops",
-        released_id: "enter_draw",
+        operation_id: "enter_draw",
         body: entries::NewEntry,
         response: entries::DropEntry,
         200: "The entry, with a statement that proves it.",
@@ -24,7 +24,7 @@ operations! {
     ReadEntry(id: "`drp_…`") {
         GET "/v1/drops/{id}/entry",
         tag: "drops",
-        released_id: "read_draw_entry",
+        operation_id: "read_draw_entry",
         query: drops::ReadDrop,
         response: entries::DropEntry,
         200: "The entry, with a statement that proves it.",
@@ -69,6 +69,7 @@ operations! {
     /// fails.
     HandInBeacon(id: "`drp_…`") {
         POST "/v1/drops/{id}/beacon",
+        repeat: Safe,
         tag: "drops",
         body: draws::HandIn,
         response: (),
@@ -90,7 +91,6 @@ operations! {
         GET "/v1/drops",
         tag: "drops",
         query: drops::ListDrops,
-        extra_query: drops::OfProduct,
         response: List<models::Drop>,
         200: "A page.",
     }
@@ -172,8 +172,9 @@ operations! {
     /// before a swap or a correction fails.
     RecordDropShipments(id: "`drp_…`") {
         POST "/v1/drops/{id}/shipments",
+        repeat: Safe,
         tag: "drops",
-        released_id: "ship_parcels",
+        operation_id: "ship_parcels",
         body: models::ShipParcels,
         response: delivery::ParcelsShipped,
         200: "The result of the import.",
@@ -199,7 +200,7 @@ operations! {
     EditDrop(id: "`drp_…`") {
         PATCH "/v1/drops/{id}",
         tag: "drops",
-        released_id: "edit",
+        operation_id: "edit",
         body: models::ChangeDrop,
         response: models::Drop,
         200: "The changed drop.",
@@ -212,31 +213,10 @@ operations! {
     ReadDetailedStats(id: "`drp_…`") {
         GET "/v1/drops/{id}/stats",
         tag: "drops",
-        released_id: "read_drop_stats",
+        operation_id: "read_drop_stats",
         query: drops::ReadDrop,
-        response: entries::DetailedStats,
+        response: drops::DropStats,
         200: "The statistics.",
-    }
-
-    /// Add units of a variant.
-    RestockDrop(id: "`drp_…`") {
-        POST "/v1/drops/{id}/restock",
-        tag: "drops",
-        released_id: "restock",
-        body: drops::Restock,
-        response: models::Drop,
-        200: "The changed drop.",
-    }
-
-    /// Take available units of a variant off sale.
-    ///
-    /// They count as `gone`, and do not reach the shelf. This also works for what is left of a drop that is over.
-    WithdrawUnits(id: "`drp_…`") {
-        POST "/v1/drops/{id}/withdraw",
-        tag: "drops",
-        body: drops::Withdraw,
-        response: models::Drop,
-        200: "The changed drop.",
     }
 
     /// Postpone the ship-by date.
@@ -257,7 +237,7 @@ operations! {
     PauseDrop(id: "`drp_…`") {
         POST "/v1/drops/{id}/pause",
         tag: "drops",
-        released_id: "pause",
+        operation_id: "pause",
         response: models::Drop,
         200: "The changed drop.",
     }
@@ -266,7 +246,7 @@ operations! {
     ResumeDrop(id: "`drp_…`") {
         POST "/v1/drops/{id}/resume",
         tag: "drops",
-        released_id: "resume",
+        operation_id: "resume",
         response: models::Drop,
         200: "The changed drop.",
     }
@@ -286,7 +266,7 @@ operations! {
     CancelDrop(id: "`drp_…`") {
         POST "/v1/drops/{id}/cancel",
         tag: "drops",
-        released_id: "cancel",
+        operation_id: "cancel",
         response: models::Drop,
         200: "The changed drop.",
     }
@@ -312,7 +292,7 @@ operations! {
     WaitForPicks(id: "`drp_…`") {
         PUT "/v1/drops/{id}/waitlist",
         tag: "drops",
-        released_id: "join",
+        operation_id: "join",
         body: entries::NewEntry,
         response: entries::WaitlistEntry,
         200: "The picks, with the position or the open offer.",
@@ -322,7 +302,7 @@ operations! {
     ReadWaitlistEntry(id: "`drp_…`") {
         GET "/v1/drops/{id}/waitlist",
         tag: "drops",
-        released_id: "read_waitlist_place",
+        operation_id: "read_waitlist_place",
         query: drops::ReadDrop,
         response: entries::WaitlistEntry,
         200: "The position or the open offer.",
@@ -334,7 +314,7 @@ operations! {
     LeaveWaitlist(id: "`drp_…`") {
         DELETE "/v1/drops/{id}/waitlist",
         tag: "drops",
-        released_id: "leave",
+        operation_id: "leave",
         response: (),
         204: "The account is not on the waitlist.",
     }

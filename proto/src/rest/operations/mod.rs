@@ -28,8 +28,6 @@ mod drops;
 mod earnings;
 mod events;
 mod links;
-#[allow(dead_code, reason = "its signatures have no routes of their own")]
-mod narrow;
 mod notices;
 mod notifications;
 mod orders;
@@ -61,7 +59,6 @@ pub use drops::*;
 pub use earnings::*;
 pub use events::*;
 pub use links::*;
-pub use narrow::*;
 pub use notices::*;
 pub use notifications::*;
 pub use orders::*;
@@ -106,6 +103,18 @@ pub struct Definition {
     pub method: Method,
     /// With its parameters in braces, as in the OpenAPI document: `/v1/drops/{id}`.
     pub path: &'static str,
+    pub repeat: Repeat,
+}
+
+/// Whether a request may be sent again when its outcome is unknown.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+pub enum Repeat {
+    /// It is idempotent, or a repetition does no harm.
+    Safe,
+    /// The route takes an `Idempotency-Key`, and applies all requests with the same key once.
+    WithKey,
+    /// It could be applied twice, or be refused because it was applied.
+    Unsafe,
 }
 
 /// The response of an operation that does not return JSON: a file, plain text or an event stream.

@@ -13,17 +13,18 @@ operations! {
     ListInbox {
         GET "/v1/me/notifications",
         tag: "notifications",
-        released_id: "list_notifications",
+        operation_id: "list_notifications",
         query: Page,
-        response: List<notifications::InboxEntry>,
+        response: List<notifications::Notification>,
         200: "A page.",
     }
 
     /// Mark a notification and all older ones as read.
     MarkNotificationsRead {
         POST "/v1/me/notifications/read",
+        repeat: Safe,
         tag: "notifications",
-        released_id: "mark_read",
+        operation_id: "mark_read",
         body: notifications::MarkRead,
         response: (),
         204: "The notifications are marked as read.",
@@ -33,7 +34,7 @@ operations! {
     ReadNotificationPreferences {
         GET "/v1/me/notifications/preferences",
         tag: "notifications",
-        released_id: "preferences",
+        operation_id: "preferences",
         response: notifications::Preferences,
         200: "The preferences.",
     }
@@ -44,7 +45,7 @@ operations! {
     SetNotificationPreferences {
         PUT "/v1/me/notifications/preferences",
         tag: "notifications",
-        released_id: "set_preferences",
+        operation_id: "set_preferences",
         body: notifications::Preferences,
         response: notifications::Preferences,
         200: "The new preferences.",
@@ -84,6 +85,7 @@ operations! {
     /// The body is ignored: email clients send their own form (RFC 8058).
     Unsubscribe(token: "The last part of the link.") {
         POST "/v1/unsubscribe/{token}",
+        repeat: Unsafe,
         tag: "notifications",
         response: (),
         204: "The account gets no more emails of this list.",
@@ -131,6 +133,7 @@ operations! {
     /// Send a test push notification to all browsers of the caller.
     TestPushSubscriptions {
         POST "/v1/me/push_subscriptions/test",
+        repeat: Unsafe,
         tag: "notifications",
         response: List<messaging::PushTest>,
         200: "The result for each browser.",

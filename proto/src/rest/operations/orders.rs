@@ -47,8 +47,9 @@ operations! {
     /// recorded one. An order can have 20 shipments, and is to be shipped until they have all its units.
     RecordShipment(id: "`ord_…`") {
         POST "/v1/orders/{id}/shipments",
+        repeat: Safe,
         tag: "orders",
-        released_id: "ship_order",
+        operation_id: "ship_order",
         body: models::NewOrderShipment,
         response: List<models::Shipment>,
         200: "All shipments of the order.",
@@ -60,7 +61,7 @@ operations! {
     ListOrderShipments(id: "`ord_…`") {
         GET "/v1/orders/{id}/shipments",
         tag: "orders",
-        released_id: "list_shipments",
+        operation_id: "list_shipments",
         response: List<models::Shipment>,
         200: "All parcels.",
     }
@@ -75,7 +76,7 @@ operations! {
     CreateOrder {
         POST "/v1/orders",
         tag: "orders",
-        released_id: "place",
+        operation_id: "place",
         query: orders::ExpectedAmount,
         body: models::NewOrder,
         response: models::Order,
@@ -140,6 +141,7 @@ operations! {
     /// becomes `confirmed` if it was charged already.
     CancelOrder(id: "`ord_…`") {
         POST "/v1/orders/{id}/cancel",
+        repeat: Unsafe,
         tag: "orders",
         response: models::Order,
         200: "The changed order.",
@@ -167,7 +169,7 @@ operations! {
     FindOrder {
         GET "/v1/orders",
         tag: "orders",
-        released_id: "find",
+        operation_id: "find",
         required_query: orders::FindOrder,
         response: models::Order,
         200: "The order.",
@@ -179,7 +181,7 @@ operations! {
     ListOwnOrders {
         GET "/v1/me/orders",
         tag: "orders",
-        released_id: "mine",
+        operation_id: "mine",
         query: Page,
         response: List<models::Order>,
         200: "A page.",
@@ -191,7 +193,7 @@ operations! {
     SignSoldOut {
         POST "/v1/statements",
         tag: "orders",
-        body: orders::PlaceOrder,
+        body: models::NewOrder,
         response: draws::Signed,
         200: "The statement.",
     }
@@ -210,7 +212,7 @@ operations! {
     ReadLatePurchase(id: "`drp_…`") {
         GET "/v1/drops/{id}/line",
         tag: "drops",
-        released_id: "read_line",
+        operation_id: "read_line",
         required_query: draws::ReadLatePurchase,
         response: draws::LatePurchase,
         200: "Who came before, and what came back afterwards.",

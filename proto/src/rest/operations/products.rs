@@ -12,6 +12,7 @@ operations! {
     /// location. An unused picture is removed after a day.
     UploadPicture {
         POST "/v1/pictures",
+        repeat: Unsafe,
         tag: "pictures",
         body: Bytes as "application/octet-stream",
         response: pictures::Picture,
@@ -24,6 +25,7 @@ operations! {
     /// /v1/picture_uploads/{id}`. Shops without a bucket return `wrong_status`.
     BeginPictureUpload {
         POST "/v1/picture_uploads",
+        repeat: Unsafe,
         tag: "pictures",
         body: pictures::NewPictureUpload,
         response: pictures::PictureUpload,
@@ -112,7 +114,7 @@ operations! {
     RetireProduct(id: "`prd_…`") {
         DELETE "/v1/products/{id}",
         tag: "products",
-        released_id: "retire",
+        operation_id: "retire",
         response: (),
         204: "Retired.",
     }
@@ -123,10 +125,9 @@ operations! {
     SearchCatalog {
         GET "/v1/search",
         tag: "products",
-        released_id: "search_products",
+        operation_id: "search_products",
         query: search::SearchProducts,
-        extra_query: search::SearchAlso,
-        response: search::CatalogPage,
+        response: search::SearchPage,
         200: "A page.",
     }
 
@@ -145,7 +146,7 @@ operations! {
     SuggestProducts {
         GET "/v1/search/suggest",
         tag: "products",
-        released_id: "suggest",
+        operation_id: "suggest",
         required_query: search::SuggestNames,
         response: search::Suggestions,
         200: "At most 10 names, best match first.",

@@ -12,8 +12,7 @@ operations! {
     ListSales {
         GET "/v1/me/sales",
         tag: "orders",
-        query: Page,
-        extra_query: sales::SalesQuery,
+        query: sales::ListSales,
         response: List<sales::Sale>,
         200: "A page.",
     }
@@ -68,6 +67,7 @@ operations! {
     /// its parcel.
     QuoteAddress(id: "`ord_…`") {
         POST "/v1/me/sales/{id}/address_quote",
+        repeat: Safe,
         tag: "orders",
         body: models::ShippingAddress,
         response: address_changes::AddressQuote,
@@ -153,8 +153,9 @@ operations! {
     /// request can be repeated.
     RecordShipments {
         POST "/v1/me/shipments",
+        repeat: Safe,
         tag: "orders",
-        released_id: "ship_orders",
+        operation_id: "ship_orders",
         body: models::ShipParcels,
         response: delivery::ParcelsShipped,
         200: "The result of each shipment.",
@@ -200,6 +201,7 @@ operations! {
     /// Only for the creator of the drop and for operators. What the gateway has paid meanwhile is not paid again.
     RetryRefunds(id: "`ord_…`") {
         POST "/v1/orders/{id}/refunds/retry",
+        repeat: Unsafe,
         tag: "orders",
         response: models::Order,
         202: "The refund was started again. The response is the changed order.",

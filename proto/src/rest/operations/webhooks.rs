@@ -12,8 +12,9 @@ operations! {
     /// afterwards, so that Stripe retries events that could not be handled.
     ReceiveStripeEvent {
         POST "/v1/webhooks/stripe",
+        repeat: Unsafe,
         tag: "webhooks",
-        released_id: "take",
+        operation_id: "take",
         body: Bytes as "text/plain",
         response: payments::WebhookTaken,
         200: "The event was handled.",
@@ -25,6 +26,7 @@ operations! {
     /// must be that of `mail.bounce_secret_file`, with any user name. Temporary failures and other events are ignored.
     ReceiveMailEvents {
         POST "/v1/webhooks/mail",
+        repeat: Unsafe,
         tag: "webhooks",
         body: Bytes as "text/plain",
         response: crate::rest::bounces::BouncesReported,
@@ -71,7 +73,7 @@ operations! {
     DeleteWebhookEndpoint(id: "`whk_…`") {
         DELETE "/v1/webhook_endpoints/{id}",
         tag: "webhooks",
-        released_id: "delete",
+        operation_id: "delete",
         response: (),
         204: "The endpoint was deleted.",
     }
@@ -102,7 +104,7 @@ operations! {
     ResendDelivery(id: "`whk_…`", delivery: "`evt_…`") {
         POST "/v1/webhook_endpoints/{id}/deliveries/{delivery}/resend",
         tag: "webhooks",
-        released_id: "resend",
+        operation_id: "resend",
         response: webhooks::Delivery,
         202: "The delivery was scheduled. The response is its new state.",
     }

@@ -6,8 +6,7 @@ use std::path::Path;
 
 use futures_util::stream::{self, StreamExt, TryStreamExt};
 use livedrop_proto::rest::Money;
-use livedrop_proto::rest::delivery::Destination;
-use livedrop_proto::rest::items::NewDropItem;
+use livedrop_proto::rest::items::{NewDropItem, ShippingRate};
 use livedrop_proto::rest::models::NewDrop;
 
 use super::super::accounts::{CONCURRENCY, Tokens, create_creator, create_drop, create_product, patient_client};
@@ -59,7 +58,7 @@ async fn make_drop(client: &Client, args: &BenchPurchaseArgs) -> Result<String, 
         .build();
     if args.shipping {
         let postage = Money { amount: 499, currency: "EUR".to_owned() };
-        drop.ships_to = Some(vec![Destination { country: "DE".to_owned(), postage, tax_percent: None }]);
+        drop.ships_to = Some(vec![ShippingRate::builder().country("DE").postage(postage).build()]);
     }
     let (creator, _) = create_creator(client).await?;
     if let Some(count) = args.items {
@@ -67,7 +66,7 @@ async fn make_drop(client: &Client, args: &BenchPurchaseArgs) -> Result<String, 
             let product_id = create_product(&creator).await?;
             Ok::<_, Error>(NewDropItem::builder().sku(sku(number)).stock(DEFAULT_UNITS).product_id(product_id).build())
         };
-        drop.drop_items = Some(stream::iter(0..count).map(item).buffered(CONCURRENCY).try_collect().await?);
+        drop.items = Some(stream::iter(0..count).map(item).buffered(CONCURRENCY).try_collect().await?);
         (drop.stock, drop.cart) = (None, Some(true));
     }
     create_drop(&creator, drop).await

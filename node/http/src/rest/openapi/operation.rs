@@ -10,9 +10,7 @@ use utoipa::openapi::path::{Operation, OperationBuilder, Parameter, ParameterBui
 use utoipa::openapi::request_body::{RequestBody, RequestBodyBuilder};
 use utoipa::openapi::schema::ArrayItems;
 use utoipa::openapi::security::SecurityRequirement;
-use utoipa::openapi::{
-    Content as Media, Deprecated, Ref, RefOr, Required, Response, ResponseBuilder, Responses, Schema,
-};
+use utoipa::openapi::{Content as Media, Ref, RefOr, Required, Response, ResponseBuilder, Responses, Schema};
 
 use super::{Header, groups};
 use crate::rest::downloads;
@@ -27,8 +25,6 @@ pub struct RouteDocs {
     pub extracted_headers: Vec<fn() -> Parameter>,
     pub accepts_csv: bool,
     pub body_description: Option<&'static str>,
-    /// Replaces that of the definition.
-    pub response_content: Option<Content>,
     /// The descriptions of problems, by status.
     pub problems: BTreeMap<u16, String>,
 }
@@ -37,11 +33,10 @@ pub struct RouteDocs {
 pub fn describe(signature: &Signature, docs: &RouteDocs, schemas: &mut Schemas) -> Operation {
     let text = text(signature, docs);
     let mut paragraphs = text.splitn(2, "\n\n");
-    let id = signature.released_id.map_or_else(|| snake_case(signature.definition.name), str::to_owned);
+    let id = signature.operation_id.map_or_else(|| snake_case(signature.definition.name), str::to_owned);
     let token = docs.needs_token.then(|| SecurityRequirement::new("bearer", Vec::<String>::new()));
     OperationBuilder::new()
         .tags(Some(groups::tags(signature)))
-        .deprecated(groups::successor(signature).map(|_| Deprecated::True))
         .summary(paragraphs.next())
         .description(paragraphs.next())
         .operation_id(Some(id))
@@ -53,14 +48,10 @@ pub fn describe(signature: &Signature, docs: &RouteDocs, schemas: &mut Schemas) 
         .build()
 }
 
-/// The doc comment, what supersedes the operation, and what an API key needs.
+/// The doc comment, and what an API key needs.
 fn text(signature: &Signature, docs: &RouteDocs) -> String {
     let lines = signature.doc_comment.lines().map(|line| line.strip_prefix(' ').unwrap_or(line));
     let mut text = lines.collect::<Vec<_>>().join("\n");
-    if let Some(Signature { definition, .. }) = groups::successor(signature) {
-        text +=
-            &format!("\n\nDeprecated: use `{} {}`. This operation keeps working.", definition.method, definition.path);
-    }
     // As a second content type of the response, it would change what generated clients ask for and return.
     if matches!(signature.response_content, Content::Raw(downloads::CSV)) {
         text += &format!("\n\nWith `Accept: {}`, the response is a workbook.", rest::WORKBOOK_MEDIA_TYPE);
@@ -107,7 +98,7 @@ fn parameters(signature: &Signature, docs: &RouteDocs) -> Vec<Parameter> {
     }
     parameters.extend(docs.headers.iter().map(Header::parameter));
     parameters.extend(docs.extracted_headers.iter().map(|header| header()));
-    parameters.extend(signature.queries.iter().flat_map(|query| query()));
+    parameters.extend(signature.query.iter().flat_map(|query| query()));
     if docs.accepts_csv {
         let sheet = ParameterBuilder::new()
             .name("sheet")
@@ -134,7 +125,7 @@ fn request_body(signature: &Signature, docs: &RouteDocs, schemas: &mut Schemas) 
 }
 
 fn responses(signature: &Signature, docs: &RouteDocs, schemas: &mut Schemas) -> Responses {
-    let content = media(docs.response_content.unwrap_or(signature.response_content), schemas);
+    let content = media(signature.response_content, schemas);
     let mut responses = Vec::new();
     for &(status, description) in signature.statuses {
         let mut response = ResponseBuilder::new().description(description);
