@@ -77,7 +77,7 @@ pub mod copies {
     include!("generated/livedrop.copies.v1.rs");
 
     /// The gRPC request header with which an operator removes a member that may have last copies. Without it, such a
-    /// removal fails with `DATA_LOSS`. The requests are released types, which cannot gain a field.
+    /// removal fails with `DATA_LOSS`.
     pub const ABANDON_HEADER: &str = "livedrop-abandon";
 }
 

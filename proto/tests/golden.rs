@@ -58,8 +58,13 @@ fn append_response() {
 
 #[test]
 fn votes() {
-    let request = raft::VoteRequest { vote: vote(), last_log_id: log_id(2, 1, 7), leadership_transfer: true };
-    golden(request, "0a0608031002180112060802100118071801");
+    let request = raft::VoteRequest {
+        vote: vote(),
+        last_log_id: log_id(2, 1, 7),
+        leadership_transfer: true,
+        leadership_transfer_from: vote(),
+    };
+    golden(request, "0a0608031002180112060802100118071801 2206080310021801");
     let response = raft::VoteResponse { vote: vote(), granted: true, last_log_id: log_id(2, 1, 7) };
     golden(response, "0a0608031002180110011a06080210011807");
 }
@@ -137,8 +142,14 @@ fn administration() {
         incarnation: incarnation.clone(),
         registered: incarnation.clone(),
         removed: false,
+        log_end: Some(admin::LogEnd { term: 3, index: 9 }),
+        kept: Some(admin::LogEnd { term: 2, index: 7 }),
+        newest_order_age_ms: Some(5),
     };
-    golden(greeting, "0a0473686f7010011a1007070707070707070707070707070707221007070707070707070707070707070707");
+    golden(
+        greeting,
+        "0a0473686f7010011a1007070707070707070707070707070707221007070707070707070707070707070707 320408031009 3a0408021007 4005",
+    );
     golden(admin::StateHashRequest { index: 300 }, "08ac02");
     golden(
         admin::StateHashResponse { hash: incarnation.clone(), applied_index: 301 },
@@ -166,10 +177,18 @@ fn administration() {
         disk_slow: true,
         rules: 2,
         disk_free_bytes: 4_096,
+        synced_index: Some(9),
+        clock_ms: Some(5),
+        active_state_version: Some(2),
+        unreached: vec![2, 3],
+        stalls: "some".into(),
+        symptoms: vec!["a".into()],
+        load: Some(admin::Load { streams: 1, capacity: 2, visitors: 3, is_ready: true }),
+        relay_rate: Some(admin::RelayRate { number: 1, setup: 2, per_minute: 3 }),
     };
     golden(
         status,
-        "08011205302e312e30180320012a066c6561646572300938084007480650005a1f0801121b0a076e313a39303930120e687474703a2f2f6e313a383038301801620a0802120608001004180c680b721007070707070707070707070707070707780180020188020190020298028020",
+        "08011205302e312e30180320012a066c6561646572300938084007480650005a1f0801121b0a076e313a39303930120e687474703a2f2f6e313a383038301801620a0802120608001004180c680b721007070707070707070707070707070707780180020188020190020298028020 a00209 a80205 b00202 ba02020203 c20204736f6d65 ca020161 d202080801100218032001 da0206080110021803",
     );
 }
 

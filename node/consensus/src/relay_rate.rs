@@ -1,13 +1,11 @@
 //! The rate at which the mail relay was last seen to take mails.
 //!
-//! Only a leader measures it, but any node forecasts. So each node passes on the newest measurement that it knows, in a
-//! header of its status response, and the measurement outlives the node that made it.
+//! Only a leader measures it, but any node forecasts. So each node passes on the newest measurement that it knows, in its
+//! status, and the measurement outlives the node that made it.
 
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
-use tonic::metadata::MetadataMap;
-
-const HEADER: &str = "livedrop-relay-rate";
+use livedrop_proto::admin as pb;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 struct Measurement {
@@ -33,17 +31,16 @@ impl RelayRate {
         *newest = Some(Measurement { number, setup, per_minute });
     }
 
-    pub(crate) fn write(&self, headers: &mut MetadataMap) {
-        if let Some(Measurement { number, setup, per_minute }) = *self.newest() {
-            let text = format!("{number},{setup},{per_minute}");
-            headers.insert(HEADER, text.parse().expect("digits and commas are a valid value"));
-        }
+    pub(crate) fn to_pb(&self) -> Option<pb::RelayRate> {
+        let Measurement { number, setup, per_minute } = (*self.newest())?;
+        Some(pb::RelayRate { number, setup, per_minute })
     }
 
     /// Takes the measurement of another node if it is newer.
-    pub(crate) fn merge(&self, headers: &MetadataMap) {
+    pub(crate) fn merge(&self, other: Option<pb::RelayRate>) {
+        let Some(pb::RelayRate { number, setup, per_minute }) = other else { return };
         let mut newest = self.newest();
-        *newest = (*newest).max(read(headers));
+        *newest = (*newest).max(Some(Measurement { number, setup, per_minute }));
     }
 
     fn newest(&self) -> MutexGuard<'_, Option<Measurement>> {
@@ -51,20 +48,12 @@ impl RelayRate {
     }
 }
 
-fn read(headers: &MetadataMap) -> Option<Measurement> {
-    let mut numbers = headers.get(HEADER)?.to_str().ok()?.split(',');
-    let mut next = || numbers.next()?.parse::<u64>().ok();
-    Some(Measurement { number: next()?, setup: next()?, per_minute: next()? })
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
 
     fn tell(from: &RelayRate, to: &RelayRate) {
-        let mut headers = MetadataMap::new();
-        from.write(&mut headers);
-        to.merge(&headers);
+        to.merge(from.to_pb());
     }
 
     #[test]

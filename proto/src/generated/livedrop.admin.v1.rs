@@ -23,6 +23,22 @@ pub struct HelloResponse {
     /// The caller was removed from the cluster and is no member any more.
     #[prost(bool, tag = "5")]
     pub removed: bool,
+    /// Absent while the log is empty, and before consensus has started.
+    #[prost(message, optional, tag = "6")]
+    pub log_end: ::core::option::Option<LogEnd>,
+    /// If a recovery has evicted the caller: the end of the log that it has kept.
+    #[prost(message, optional, tag = "7")]
+    pub kept: ::core::option::Option<LogEnd>,
+    #[prost(uint64, optional, tag = "8")]
+    pub newest_order_age_ms: ::core::option::Option<u64>,
+}
+/// The last entry of a log.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct LogEnd {
+    #[prost(uint64, tag = "1")]
+    pub term: u64,
+    #[prost(uint64, tag = "2")]
+    pub index: u64,
 }
 #[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct StateHashRequest {
@@ -108,6 +124,58 @@ pub struct StatusResponse {
     /// What the node may still write, as last seen; 0 before it has looked.
     #[prost(uint64, tag = "35")]
     pub disk_free_bytes: u64,
+    /// Filled by the leader: the newest entry on its own disk.
+    #[prost(uint64, optional, tag = "36")]
+    pub synced_index: ::core::option::Option<u64>,
+    /// Its system clock, in milliseconds since the epoch.
+    #[prost(uint64, optional, tag = "37")]
+    pub clock_ms: ::core::option::Option<u64>,
+    /// The version that its state has.
+    #[prost(uint32, optional, tag = "38")]
+    pub active_state_version: ::core::option::Option<u32>,
+    /// The members that did not respond to its last poll.
+    #[prost(uint64, repeated, tag = "39")]
+    pub unreached: ::prost::alloc::vec::Vec<u64>,
+    /// For how much of the last seconds its process did not run: some or most. Empty if it ran steadily.
+    #[prost(string, tag = "40")]
+    pub stalls: ::prost::alloc::string::String,
+    /// What only the node can tell about its condition. Later releases may add names.
+    #[prost(string, repeated, tag = "41")]
+    pub symptoms: ::prost::alloc::vec::Vec<::prost::alloc::string::String>,
+    /// Absent while the node is starting.
+    #[prost(message, optional, tag = "42")]
+    pub load: ::core::option::Option<Load>,
+    /// The newest measurement that the node knows.
+    #[prost(message, optional, tag = "43")]
+    pub relay_rate: ::core::option::Option<RelayRate>,
+}
+/// A node's visitors.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct Load {
+    /// Its open event streams.
+    #[prost(uint64, tag = "1")]
+    pub streams: u64,
+    /// The visitors that it can serve at an opening.
+    #[prost(uint64, tag = "2")]
+    pub capacity: u64,
+    /// The visitors that it expects in the whole cluster.
+    #[prost(uint64, tag = "3")]
+    pub visitors: u64,
+    /// Whether load balancers may send it visitors.
+    #[prost(bool, tag = "4")]
+    pub is_ready: bool,
+}
+/// The rate at which the mail relay was seen to take mails.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, ::prost::Message)]
+pub struct RelayRate {
+    /// One more than that of the measurement before, so that no clock decides which is newer.
+    #[prost(uint64, tag = "1")]
+    pub number: u64,
+    /// A digest of the options with which it was made.
+    #[prost(uint64, tag = "2")]
+    pub setup: u64,
+    #[prost(uint64, tag = "3")]
+    pub per_minute: u64,
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct RecallRequest {

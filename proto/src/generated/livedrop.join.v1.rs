@@ -18,6 +18,9 @@ pub struct LookResponse {
     /// The members, host:port.
     #[prost(string, repeated, tag = "4")]
     pub peers: ::prost::alloc::vec::Vec<::prost::alloc::string::String>,
+    /// The version that the leader's state has.
+    #[prost(uint32, optional, tag = "5")]
+    pub active_state_version: ::core::option::Option<u32>,
 }
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct EnterRequest {

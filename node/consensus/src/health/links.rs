@@ -1,33 +1,16 @@
 //! Finds links that work in one direction only, or between some nodes only.
 //!
-//! Each node reports the members that did not respond to its last poll. That is a header of the status response, because
-//! the message is a released type, which cannot gain a field.
+//! Each node reports the members that did not respond to its last poll.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
-use tonic::metadata::MetadataMap;
-
-const HEADER: &str = "livedrop-unreached";
 /// A link is broken once it has been reported for this long, since the reports are outdated when a node has just returned.
 const BROKEN_AFTER: Duration = Duration::from_millis(1_500);
 
 /// The members that one node could not call.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub(crate) struct Unreached(pub BTreeSet<u64>);
-
-impl Unreached {
-    pub(crate) fn write(&self, headers: &mut MetadataMap) {
-        for id in &self.0 {
-            headers.append(HEADER, (*id).into());
-        }
-    }
-
-    /// Nodes before version 0.7.0 report none.
-    pub(crate) fn read(headers: &MetadataMap) -> Self {
-        Unreached(headers.get_all(HEADER).iter().filter_map(|id| id.to_str().ok()?.parse().ok()).collect())
-    }
-}
 
 /// For how long calls have been reported to fail, by the calling and the called node.
 #[derive(Debug, Default)]

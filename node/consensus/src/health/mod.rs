@@ -283,7 +283,7 @@ pub(crate) struct Poll<'a> {
     pub own: &'a NodeStatus,
     /// The other members that responded.
     pub others: &'a BTreeMap<u64, NodeStatus>,
-    /// Of this node too. Nodes before version 0.3.0 report none.
+    /// Of this node too.
     pub settings: BTreeMap<u64, &'a Digests>,
     /// Of this node and of those that responded.
     pub unreached: BTreeMap<u64, Unreached>,

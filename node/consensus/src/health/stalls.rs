@@ -1,15 +1,10 @@
 //! Notices when this process does not run, as on a machine that swaps or has used up its share of the CPU.
-//!
-//! Each node reports that in a header of its status response, because the message is a released type, which cannot gain a
-//! field.
 
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
 use tokio::time::{Instant, sleep_until};
-use tonic::metadata::{MetadataMap, MetadataValue};
 
-const HEADER: &str = "livedrop-stalls";
 const WATCH_INTERVAL: Duration = Duration::from_millis(100);
 /// A timer that is later than this shows a stall.
 const STALL_MIN: Duration = Duration::from_millis(150);
@@ -30,21 +25,20 @@ pub(crate) enum Steadiness {
 }
 
 impl Steadiness {
-    pub(crate) fn write(self, headers: &mut MetadataMap) {
-        let value = match self {
-            Steadiness::Steady => return,
+    /// How much of the time was lost to stalls, as a status says it.
+    pub(crate) fn to_pb(self) -> &'static str {
+        match self {
+            Steadiness::Steady => "",
             Steadiness::Uneven => "some",
             Steadiness::Stuttering => "most",
-        };
-        headers.insert(HEADER, MetadataValue::from_static(value));
+        }
     }
 
-    /// Nodes before version 0.7.0 report no stalls.
-    pub(crate) fn read(headers: &MetadataMap) -> Self {
-        match headers.get(HEADER) {
-            None => Steadiness::Steady,
-            Some(value) if value == "most" => Steadiness::Stuttering,
-            Some(_) => Steadiness::Uneven,
+    pub(crate) fn from_pb(stalls: &str) -> Self {
+        match stalls {
+            "" => Steadiness::Steady,
+            "most" => Steadiness::Stuttering,
+            _ => Steadiness::Uneven,
         }
     }
 }
@@ -153,9 +147,7 @@ mod tests {
     #[test]
     fn a_report_is_read_as_it_was_written() {
         for steadiness in [Steady, Uneven, Stuttering] {
-            let mut headers = MetadataMap::new();
-            steadiness.write(&mut headers);
-            assert_eq!(Steadiness::read(&headers), steadiness);
+            assert_eq!(Steadiness::from_pb(steadiness.to_pb()), steadiness);
         }
     }
 }

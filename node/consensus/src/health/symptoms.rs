@@ -1,16 +1,10 @@
 //! What only a node itself can tell about its condition.
-//!
-//! It reports that in a header of its status response, because the message is a released type, which cannot gain a field.
 
 use std::collections::BTreeSet;
-
-use tonic::metadata::{MetadataMap, MetadataValue};
 
 use super::Rank;
 use super::progress::{SLOW_AFTER, STALLED_AFTER};
 use crate::readiness::Check;
-
-const HEADER: &str = "livedrop-symptom";
 
 /// The largest lag in log entries at which a node is ready. Under load an entry holds about a hundred purchases, so this
 /// is a few seconds of them.
@@ -125,15 +119,13 @@ impl Symptoms {
         self.0.iter().map(|symptom| symptom.rank()).max().unwrap_or(Rank::Fit)
     }
 
-    pub(crate) fn write(&self, headers: &mut MetadataMap) {
-        for symptom in &self.0 {
-            headers.append(HEADER, MetadataValue::from_static(symptom.name()));
-        }
+    pub(crate) fn to_pb(&self) -> Vec<String> {
+        self.0.iter().map(|symptom| symptom.name().to_owned()).collect()
     }
 
-    /// Nodes before version 0.8.0 report none, and later ones may report some that this one does not know.
-    pub(crate) fn read(headers: &MetadataMap) -> Self {
-        let is_reported = |symptom: &Symptom| headers.get_all(HEADER).iter().any(|value| value == symptom.name());
+    /// Later releases may report some that this one does not know.
+    pub(crate) fn from_pb(names: &[String]) -> Self {
+        let is_reported = |symptom: &Symptom| names.iter().any(|name| name == symptom.name());
         Symptoms(Symptom::ALL.into_iter().filter(is_reported).collect())
     }
 }
@@ -144,12 +136,9 @@ mod tests {
 
     #[test]
     fn symptoms_are_read_as_they_were_written_and_unknown_ones_are_skipped() {
-        let mut headers = MetadataMap::new();
-        headers.append(HEADER, MetadataValue::from_static("of-a-later-release"));
-        assert_eq!(Symptoms::read(&headers), Symptoms::default());
+        assert_eq!(Symptoms::from_pb(&["of-a-later-release".to_owned()]), Symptoms::default());
 
         let all = Symptoms(Symptom::ALL.into());
-        all.write(&mut headers);
-        assert_eq!(Symptoms::read(&headers), all);
+        assert_eq!(Symptoms::from_pb(&all.to_pb()), all);
     }
 }

@@ -205,9 +205,7 @@ fn a_node_with_other_settings_is_named_with_the_options_and_one_that_reports_non
 fn with_links(polls: usize, reports: &[(u64, &[u64])]) -> Assessment {
     let mut unreached = BTreeMap::new();
     for (id, others) in reports {
-        let mut headers = tonic::metadata::MetadataMap::new();
-        Unreached(others.iter().copied().collect()).write(&mut headers);
-        unreached.insert(*id, Unreached::read(&headers));
+        unreached.insert(*id, Unreached(others.iter().copied().collect()));
     }
     let mut others = cluster_at(50);
     let own = others.remove(&1).unwrap();

@@ -41,7 +41,7 @@ pub fn look_up_invitation(members: &Members, request: &pb::LookRequest) -> Resul
     }
     let (peer, http) = invited.map(|it| (it.peer, it.http)).unwrap_or_default();
     let peers = members.consensus.membership().nodes.into_values().map(|member| member.peer).collect();
-    Ok(pb::LookResponse { cluster_id: members.cluster_id.clone(), peer, http, peers })
+    Ok(pb::LookResponse { cluster_id: members.cluster_id.clone(), peer, http, peers, active_state_version: None })
 }
 
 /// Binds the id to the data directory and adds the node as a learner. Idempotent for the same node.

@@ -27,8 +27,6 @@ pub enum Malformed {
     Missing(&'static str),
     #[error("the membership is invalid: {0}")]
     Membership(String),
-    #[error("the header {0} is invalid")]
-    Header(&'static str),
 }
 
 impl From<Malformed> for tonic::Status {

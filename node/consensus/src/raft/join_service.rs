@@ -22,6 +22,7 @@ use super::network::describe;
 use super::older_release::{self, OlderMember};
 use super::peer_services::PeerServices;
 use super::peers::{self, Link, PeerError};
+use super::release_0_8;
 use crate::tls::PeerTls;
 
 /// Timeout of one call: the leader may wait for another membership change.
@@ -50,9 +51,9 @@ pub async fn fetch_invitation(
         let request = request.clone();
         async move { member.look(request).await }.boxed()
     };
-    let (metadata, invitation, _) = call_any_member(peers, tls, call).await?.into_parts();
+    let invitation = release_0_8::message(call_any_member(peers, tls, call).await?);
 
-    older_release::check_before_joining(&invitation.peers, &metadata)?;
+    older_release::check_before_joining(&invitation)?;
     Ok(invitation)
 }
 
@@ -152,9 +153,9 @@ impl pb::join_server::Join for JoinService {
             return leader.join().look(request.into_inner()).await;
         }
 
-        let mut response = Response::new(self.services.join_handler()?.invitation(request.into_inner()).await?);
-        older_release::write_active_version(&self.services.consensus()?.reader, response.metadata_mut());
-        Ok(response)
+        let mut invitation = self.services.join_handler()?.invitation(request.into_inner()).await?;
+        invitation.active_state_version = crate::upgrade::active_version(&self.services.consensus()?.reader);
+        Ok(release_0_8::response(invitation))
     }
 
     async fn enter(&self, request: Request<pb::EnterRequest>) -> Result<Response<pb::EnterResponse>, Status> {

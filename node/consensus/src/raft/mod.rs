@@ -40,6 +40,7 @@ mod peer_services;
 mod peers;
 mod picture_service;
 mod read_index;
+mod release_0_8;
 mod results_service;
 mod round_trip;
 mod server;

@@ -260,7 +260,7 @@ impl NetVote<TypeConfig> for PeerNetwork {
         _option: RPCOption,
     ) -> Result<VoteResponse<TypeConfig>, RpcError> {
         let mut client = self.link()?.raft();
-        let call = client.vote(vote_request::to_grpc(&request));
+        let call = client.vote(vote_request::to_pb(&request));
         let response = self.call(RPCTypes::Vote, call).await?;
         convert::vote_response_from_pb(response).map_err(network_error)
     }
@@ -271,7 +271,7 @@ impl NetVote<TypeConfig> for PeerNetwork {
         _option: RPCOption,
     ) -> Result<VoteResponse<TypeConfig>, RpcError> {
         let mut client = self.link()?.raft();
-        let call = client.pre_vote(vote_request::to_grpc(&request));
+        let call = client.pre_vote(vote_request::to_pb(&request));
         let response = self.call(RPCTypes::Vote, call).await?;
         convert::vote_response_from_pb(response).map_err(network_error)
     }

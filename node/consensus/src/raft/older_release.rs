@@ -10,20 +10,16 @@ use std::time::Duration;
 use futures_util::future::{BoxFuture, join_all};
 use livedrop_domain::storage::state_version::OLDEST_SERVED;
 use livedrop_proto::admin as admin_pb;
-use livedrop_store::Reader;
+use livedrop_proto::join::LookResponse;
 use livedrop_store::types::Member;
 use tokio::time::{Instant, sleep, timeout};
-use tonic::metadata::MetadataMap;
 
 use super::consensus::Consensus;
 use super::peers::Peers;
-use super::status;
-use crate::upgrade;
+use super::{release_0_8, status};
 
 /// The first release that supports [`OLDEST_SERVED`].
 const PREVIOUS_RELEASE: &str = "0.8.0";
-/// Comes with a status and an invitation: the version of the sender's state. Releases before 0.6.0 do not send it.
-const ACTIVE_VERSION_HEADER: &str = "livedrop-state-version";
 /// How long an older member may go on responding. Machines that are restarted together are some seconds apart.
 const PATIENCE: Duration = Duration::from_secs(15);
 const POLL_INTERVAL: Duration = Duration::from_millis(500);
@@ -50,28 +46,15 @@ struct Versions {
     has_served_state: bool,
 }
 
-/// Tells the receiver of a response which version this node's state has.
-pub(super) fn write_active_version(reader: &Reader, metadata: &mut MetadataMap) {
-    if let Some(version) = upgrade::active_version(reader) {
-        metadata.insert(ACTIVE_VERSION_HEADER, version.into());
-    }
-}
-
-/// Whether the sender of a response says that its state is served.
-fn has_served_state(metadata: &MetadataMap) -> bool {
-    let version = metadata.get(ACTIVE_VERSION_HEADER).and_then(|header| header.to_str().ok()?.parse::<u32>().ok());
-    version.is_some_and(|version| version >= OLDEST_SERVED)
-}
-
 /// Checks the leader's response to a node that is invited, but has not entered the cluster.
 ///
 /// That node must not ask the members for their status: one that is alone takes the call of an unregistered node for a sign
 /// that it has lost its data (`lone_node.rs`). An older follower is therefore only found after entering.
-pub(super) fn check_before_joining(addresses: &[String], response: &MetadataMap) -> Result<(), OlderMember> {
-    if response.contains_key(ACTIVE_VERSION_HEADER) {
+pub(super) fn check_before_joining(invitation: &LookResponse) -> Result<(), OlderMember> {
+    if invitation.active_state_version.is_some() {
         return Ok(());
     }
-    Err(OlderMember { address: addresses.join(" or ") })
+    Err(OlderMember { address: invitation.peers.join(" or ") })
 }
 
 /// Checks the members before this node votes or takes an entry. Those that do not respond are not waited for.
@@ -158,8 +141,9 @@ async fn ask_member(peers: &Peers, id: u64, address: &str) -> Option<Versions> {
     let mut client = peers.link(id, address).ok()?.admin();
     let response = timeout(ANSWER_TIMEOUT, client.status(admin_pb::StatusRequest {})).await.ok()?.ok()?;
 
-    let has_served_state = has_served_state(response.metadata());
-    let supported = status::from_pb(response.into_inner()).state_version;
+    let status = release_0_8::message(response);
+    let has_served_state = status.active_state_version.is_some_and(|version| version >= OLDEST_SERVED);
+    let supported = status::from_pb(status).state_version;
     Some(Versions { address: address.to_owned(), supported, has_served_state })
 }
 
@@ -208,11 +192,10 @@ mod tests {
 
     #[test]
     fn a_new_node_does_not_enter_a_cluster_whose_leader_names_no_state_version() {
-        let addresses = ["one:9090".to_owned()];
-        let mut response = MetadataMap::new();
-        assert_eq!(check_before_joining(&addresses, &response), Err(OlderMember { address: addresses[0].clone() }));
+        let mut invitation = LookResponse { peers: vec!["one:9090".to_owned()], ..LookResponse::default() };
+        assert_eq!(check_before_joining(&invitation), Err(OlderMember { address: "one:9090".to_owned() }));
 
-        response.insert(ACTIVE_VERSION_HEADER, OLDEST_SERVED.into());
-        assert_eq!(check_before_joining(&addresses, &response), Ok(()));
+        invitation.active_state_version = Some(OLDEST_SERVED);
+        assert_eq!(check_before_joining(&invitation), Ok(()));
     }
 }

@@ -14,6 +14,7 @@ use super::consensus::Consensus;
 use super::identity_check;
 use super::network::describe;
 use super::peers::{Link, Peers};
+use super::release_0_8;
 use super::status::{self, NodeStatus};
 use crate::health::{Load, Steadiness, Symptoms, Unreached};
 
@@ -69,33 +70,27 @@ impl Consensus {
 
     /// The status and the load of another member.
     pub(crate) async fn report_of(&self, node: u64) -> Result<PeerReport, PeerCallError> {
-        let mut client = self.link(node).ok_or(PeerCallError::NotAMember(node))?.admin();
-        let call = async {
-            let response = client.status(admin_pb::StatusRequest {}).await?;
-            self.0.relay_rate.merge(response.metadata());
-            let load = Load::read(response.metadata());
-            let unreached = Unreached::read(response.metadata());
-            let steadiness = Steadiness::read(response.metadata());
-            let symptoms = Symptoms::read(response.metadata());
-            let synced_header = response.metadata().get(status::SYNCED_HEADER);
-            let synced_index = synced_header.and_then(|header| header.to_str().ok()?.parse().ok());
-
-            Ok(response.map(|response| {
-                let status = NodeStatus { synced_index, ..status::from_pb(response) };
-                PeerReport { status, load, unreached, steadiness, symptoms }
-            }))
-        };
-        call_peer(node, call).await
+        let status = self.ask_for_status(node).await?;
+        self.0.relay_rate.merge(status.relay_rate);
+        Ok(PeerReport {
+            load: status.load.map(Load::from_pb),
+            unreached: Unreached(status.unreached.iter().copied().collect()),
+            steadiness: Steadiness::from_pb(&status.stalls),
+            symptoms: Symptoms::from_pb(&status.symptoms),
+            status: status::from_pb(status),
+        })
     }
 
     /// The system clock of another member; `None` if its version does not report it.
     pub(crate) async fn clock_of(&self, node: u64) -> Result<Option<Timestamp>, PeerCallError> {
+        Ok(self.ask_for_status(node).await?.clock_ms.map(Timestamp))
+    }
+
+    async fn ask_for_status(&self, node: u64) -> Result<admin_pb::StatusResponse, PeerCallError> {
         let mut client = self.link(node).ok_or(PeerCallError::NotAMember(node))?.admin();
         let call = async {
             let response = client.status(admin_pb::StatusRequest {}).await?;
-            let header = response.metadata().get(status::CLOCK_HEADER);
-            let time = header.and_then(|header| header.to_str().ok()?.parse().ok()).map(Timestamp);
-            Ok(tonic::Response::new(time))
+            Ok(tonic::Response::new(release_0_8::message(response)))
         };
         call_peer(node, call).await
     }

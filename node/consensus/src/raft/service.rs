@@ -18,7 +18,9 @@ use super::lost_entries::{self, LostEntry};
 use super::network::describe;
 use super::peer_services::{ConsensusHandles, PeerServices};
 use super::read_index::ReadError;
-use super::{election, inquiry, lone_node, older_release, picture_service, snapshot, status, vote_request};
+use super::{election, inquiry, lone_node, picture_service, release_0_8, snapshot, status, vote_request};
+use crate::health::Load;
+use crate::upgrade;
 
 /// Upper limit of a read's deadline.
 const READ_WAIT_MAX: Duration = Duration::from_secs(30);
@@ -102,7 +104,7 @@ impl pb::raft_server::Raft for RaftService {
         let ConsensusHandles { raft, detector, .. } = self.services.consensus()?;
 
         let own_vote = raft.server_metrics().borrow_watched().vote;
-        let request = vote_request::from_grpc(request, own_vote)?;
+        let request = vote_request::from_pb(request.into_inner(), own_vote)?;
         if detector.is_leader_silent(Instant::now()) {
             election::end_lease(raft, own_vote).await.map_err(stopped)?;
         }
@@ -117,7 +119,7 @@ impl pb::raft_server::Raft for RaftService {
         let ConsensusHandles { raft, detector, .. } = self.services.consensus()?;
 
         let own_vote = raft.server_metrics().borrow_watched().vote;
-        let request = vote_request::from_grpc(request, own_vote)?;
+        let request = vote_request::from_pb(request.into_inner(), own_vote)?;
         // openraft does not renew a lease that was ended once, so it cannot be left to refuse.
         if own_vote.committed && !detector.is_leader_silent(Instant::now()) {
             let refusal = VoteResponse::new(own_vote, None, false);
@@ -216,17 +218,18 @@ impl admin_pb::admin_server::Admin for AdminService {
             )));
         }
 
-        let mut response = Response::new(admin_pb::HelloResponse {
+        let mut hello = admin_pb::HelloResponse {
             cluster_id: own.cluster_id.clone(),
             node_id: own.node_id,
             incarnation: own.incarnation.to_vec().into(),
             registered: registered.map(|known| known.incarnation.to_vec().into()).unwrap_or_default(),
             removed: self.services.is_removed(request.get_ref().node_id),
-        });
+            ..admin_pb::HelloResponse::default()
+        };
         if let Ok(handles) = self.services.consensus() {
-            inquiry::write_headers(handles, request.get_ref().node_id, response.metadata_mut());
+            inquiry::complete_hello(handles, request.get_ref().node_id, &mut hello);
         }
-        Ok(response)
+        Ok(release_0_8::response(hello))
     }
 
     async fn state_hash(
@@ -246,24 +249,20 @@ impl admin_pb::admin_server::Admin for AdminService {
         request: Request<admin_pb::StatusRequest>,
     ) -> Result<Response<admin_pb::StatusResponse>, Status> {
         self.services.authorize(&request)?;
-        let own = self.services.identity();
-        let status = status::local_status(&self.services.consensus()?.raft, own, self.services.disk());
-        let synced_index = status.synced_index;
+        let ConsensusHandles { raft, reader, .. } = self.services.consensus()?;
+        let status = status::local_status(raft, self.services.identity(), self.services.disk());
+        let health = self.services.health();
 
-        let mut response = Response::new(status::to_pb(status));
-        if let Some(index) = synced_index {
-            response.metadata_mut().insert(status::SYNCED_HEADER, index.into());
-        }
-        response.metadata_mut().insert(status::CLOCK_HEADER, crate::clock::now().0.into());
-        self.services.relay_rate().write(response.metadata_mut());
-        older_release::write_active_version(&self.services.consensus()?.reader, response.metadata_mut());
-        self.services.health().unreached().write(response.metadata_mut());
-        self.services.health().stalls().steadiness(tokio::time::Instant::now()).write(response.metadata_mut());
-        self.services.health().symptoms().write(response.metadata_mut());
-        if let Some(load) = self.services.health().load() {
-            load.write(response.metadata_mut());
-        }
-        Ok(response)
+        Ok(release_0_8::response(admin_pb::StatusResponse {
+            clock_ms: Some(crate::clock::now().0),
+            active_state_version: upgrade::active_version(reader),
+            unreached: health.unreached().0.iter().copied().collect(),
+            stalls: health.stalls().steadiness(Instant::now()).to_pb().to_owned(),
+            symptoms: health.symptoms().to_pb(),
+            load: health.load().map(Load::to_pb),
+            relay_rate: self.services.relay_rate().to_pb(),
+            ..status::to_pb(status)
+        }))
     }
 
     async fn recall(

@@ -12,12 +12,6 @@ use openraft::{Instant as _, LogIdOptionExt, ServerState};
 use super::identity::Identity;
 use crate::disk::{DiskAlarms, DiskHealth};
 
-/// Comes with a status: the node's system clock, in milliseconds since the epoch. The message is a released type, which
-/// cannot gain a field.
-pub(super) const CLOCK_HEADER: &str = "livedrop-clock";
-/// Comes with a leader's status in the same way: [`NodeStatus::synced_index`].
-pub(super) const SYNCED_HEADER: &str = "livedrop-synced";
-
 /// The consensus status of one node. Indexes are log indexes; they are absent before the first entry.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct NodeStatus {
@@ -30,7 +24,7 @@ pub struct NodeStatus {
     pub leader: Option<u64>,
     pub role: Role,
     pub last_log_index: Option<u64>,
-    /// On a leader of 0.7.0 or later: the newest entry on its own disk. Its followers can commit without that disk.
+    /// On the leader: the newest entry on its own disk. Its followers can commit without that disk.
     pub synced_index: Option<u64>,
     pub committed_index: Option<u64>,
     pub applied_index: Option<u64>,
@@ -189,6 +183,8 @@ pub(super) fn to_pb(status: NodeStatus) -> pb::StatusResponse {
         disk_slow: status.disk.slow,
         disk_free_bytes: status.disk_free_bytes,
         rules: status.state_version,
+        synced_index: status.synced_index,
+        ..pb::StatusResponse::default()
     }
 }
 
@@ -209,7 +205,7 @@ pub(super) fn from_pb(status: pb::StatusResponse) -> NodeStatus {
         leader: (status.leader != 0).then_some(status.leader),
         role: Role::from_name(&status.role),
         last_log_index: status.last_log_index,
-        synced_index: None,
+        synced_index: status.synced_index,
         committed_index: status.committed_index,
         applied_index: status.applied_index,
         snapshot_index: status.snapshot_index,

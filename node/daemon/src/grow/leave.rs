@@ -232,7 +232,7 @@ mod tests {
     use super::*;
 
     fn end(index: u64) -> LogEnd {
-        LogEnd { term: Some(2), index }
+        LogEnd { term: 2, index }
     }
 
     #[test]
