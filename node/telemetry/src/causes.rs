@@ -105,7 +105,7 @@ mod tests {
     fn copy(from: &Telemetry, to: &Telemetry) -> usize {
         let report = from.report(&to.peers().entry(2).request());
         let changed = report.errors.len();
-        to.peers().entry(2).receive(Ok(report));
+        to.peers().entry(2).receive(Some(report));
         changed
     }
 

@@ -30,7 +30,7 @@ use trace_layer::RequestLogLayer;
 
 /// Parses the log filter. Errors: it is invalid.
 pub fn parse_filter(log: &Log) -> Result<EnvFilter, ConfigErrors> {
-    EnvFilter::try_new(with_moved_modules(&log.filter)).map_err(|error| {
+    EnvFilter::try_new(&log.filter).map_err(|error| {
         ConfigErrors(vec![ConfigError {
             path: "log.filter".to_owned(),
             origin: Origin::Unspecified,
@@ -38,17 +38,6 @@ pub fn parse_filter(log: &Log) -> Result<EnvFilter, ConfigErrors> {
             advice: "Use a level, or levels by module: \"info,openraft=warn\".".to_owned(),
         }])
     })
-}
-
-/// Until 0.3.0 payments were a module of `livedrop_workers`, and until 0.7.0 telemetry was one of `livedrop_consensus`.
-/// Filters that name them so still apply.
-fn with_moved_modules(filter: &str) -> String {
-    let filter = filter.replace("livedrop_workers::payments", "livedrop_payments");
-    let filter = filter.replace("livedrop_consensus::telemetry", "livedrop_telemetry");
-    let levels = filter.split(',').filter_map(|directive| directive.strip_prefix("livedrop_workers"));
-    let levels = levels.filter(|level| level.is_empty() || level.starts_with('='));
-    // In front, because the last directive for a module decides.
-    levels.map(|level| format!("livedrop_payments{level},")).collect::<String>() + &filter
 }
 
 /// What receives the messages of a node. Errors: the filter is invalid.

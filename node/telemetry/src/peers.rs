@@ -22,17 +22,8 @@ const DEPARTED_MAX: usize = 32;
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Contact {
     Responding,
-    /// It responds, but its release has no figures.
-    OlderRelease,
     /// The time is unknown if it has not responded since this node started.
     Silent(Option<Duration>),
-}
-
-/// Why a call has brought no report.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum NoReport {
-    OlderRelease,
-    NoResponse,
 }
 
 #[derive(Default)]
@@ -42,8 +33,7 @@ pub struct Peer {
     runs: Vec<(u64, ErrorList)>,
     last_period: u64,
     heard_at: Option<Instant>,
-    /// The outcome of the last call, unless it brought a report.
-    no_report: Option<NoReport>,
+    last_call_failed: bool,
     left_at: Option<Instant>,
 }
 
@@ -54,11 +44,10 @@ impl Peer {
             return None;
         }
         let silence = self.heard_at.map(|at| at.elapsed());
-        match self.no_report {
-            Some(NoReport::OlderRelease) => Some(Contact::OlderRelease),
-            Some(NoReport::NoResponse) if silence.is_none_or(|it| it >= SILENT_AFTER) => Some(Contact::Silent(silence)),
-            _ => silence.map(|_| Contact::Responding),
+        if self.last_call_failed && silence.is_none_or(|it| it >= SILENT_AFTER) {
+            return Some(Contact::Silent(silence));
         }
+        silence.map(|_| Contact::Responding)
     }
 
     pub(crate) fn errors(&self) -> impl Iterator<Item = &ErrorList> {
@@ -71,13 +60,12 @@ impl Peer {
         pb::ReportRequest { run: *run, after_period: self.last_period, after_revision: errors.revision() }
     }
 
-    pub fn receive(&mut self, outcome: Result<pb::ReportResponse, NoReport>) {
+    /// Takes the outcome of a call, which is `None` if it has failed.
+    pub fn receive(&mut self, report: Option<pb::ReportResponse>) {
         self.left_at = None;
-        self.no_report = outcome.as_ref().err().copied();
-        if self.no_report != Some(NoReport::NoResponse) {
-            self.heard_at = Some(Instant::now());
-        }
-        let Ok(report) = outcome else { return };
+        self.last_call_failed = report.is_none();
+        let Some(report) = report else { return };
+        self.heard_at = Some(Instant::now());
 
         if self.runs.last().is_none_or(|(run, _)| *run != report.run) {
             self.runs.push((report.run, ErrorList::default()));
@@ -144,11 +132,11 @@ mod tests {
     #[test]
     fn the_history_of_a_node_outlasts_its_restart() {
         let mut peer = Peer::default();
-        peer.receive(Ok(report(7, 50, 1_000)));
-        peer.receive(Err(NoReport::NoResponse));
+        peer.receive(Some(report(7, 50, 1_000)));
+        peer.receive(None);
         assert_eq!(peer.request(), pb::ReportRequest { run: 7, after_period: 50, after_revision: 0 });
 
-        peer.receive(Ok(report(8, 1, 1_020)));
+        peer.receive(Some(report(8, 1, 1_020)));
         assert_eq!(peer.history.periods().map(|period| period.start).collect::<Vec<_>>(), [1_000, 1_020]);
         assert_eq!(peer.request(), pb::ReportRequest { run: 8, after_period: 1, after_revision: 0 });
     }
@@ -157,16 +145,14 @@ mod tests {
     fn a_node_is_silent_only_after_a_failed_call_and_a_pause() {
         let mut peer = Peer::default();
         assert_eq!(peer.contact(), None);
-        peer.receive(Err(NoReport::NoResponse));
+        peer.receive(None);
         assert_eq!(peer.contact(), Some(Contact::Silent(None)));
-        peer.receive(Err(NoReport::OlderRelease));
-        assert_eq!(peer.contact(), Some(Contact::OlderRelease));
 
         // This node may have been paused itself.
-        peer.receive(Ok(report(7, 1, 1_000)));
+        peer.receive(Some(report(7, 1, 1_000)));
         peer.heard_at = Instant::now().checked_sub(SILENT_AFTER);
         assert_eq!(peer.contact(), Some(Contact::Responding));
-        peer.receive(Err(NoReport::NoResponse));
+        peer.receive(None);
         assert!(matches!(peer.contact(), Some(Contact::Silent(Some(_)))));
     }
 }

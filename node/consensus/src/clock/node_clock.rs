@@ -124,8 +124,8 @@ impl NodeClock {
     }
 }
 
-/// A member's system clock at a moment; `None` from a version that does not report it.
-type Reading = Option<(Timestamp, Instant)>;
+/// A member's system clock at a moment.
+type Reading = (Timestamp, Instant);
 
 struct Watcher {
     consensus: Consensus,
@@ -208,7 +208,7 @@ impl Watcher {
     /// The system clocks of all members that report one.
     fn clocks(&self, own: Timestamp, moment: Instant) -> impl Iterator<Item = (u64, Timestamp)> {
         let continued = move |(time, at): (Timestamp, Instant)| time.after_ms((moment - at).as_millis() as u64);
-        let others = self.readings.iter().filter_map(move |(id, reading)| Some((*id, continued((*reading)?))));
+        let others = self.readings.iter().map(move |(id, reading)| (*id, continued(*reading)));
         others.chain([(self.consensus.node_id(), own)])
     }
 
@@ -284,9 +284,9 @@ impl Watcher {
 /// `None` if the member does not respond in time.
 async fn read_clock(consensus: &Consensus, id: u64) -> (u64, Option<Reading>) {
     let sent_at = Instant::now();
-    let response = consensus.clock_of(id).await.ok();
+    let response = consensus.clock_of(id).await;
     let took = sent_at.elapsed();
-    (id, response.filter(|_| took <= ROUND_TRIP_MAX).map(|time| time.map(|time| (time, sent_at + took / 2))))
+    (id, response.filter(|_| took <= ROUND_TRIP_MAX).map(|time| (time, sent_at + took / 2)))
 }
 
 /// Rounded, so that the text of an alarm stays the same from poll to poll.

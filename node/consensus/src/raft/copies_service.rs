@@ -7,10 +7,9 @@ use std::time::Duration;
 use livedrop_domain::PictureId;
 use livedrop_domain::catalogue::pictures::{self, Picture, PictureState};
 use livedrop_files::address_keys::KeyName;
-use livedrop_files::pictures::PicturePeers;
 use livedrop_proto::copies::{self as pb, Holding};
 use tokio::time::timeout;
-use tonic::{Code, Request, Response, Status};
+use tonic::{Request, Response, Status};
 
 use super::consensus::Consensus;
 use super::peer_services::PeerServices;
@@ -104,23 +103,11 @@ impl Consensus {
                 let intact = ids.into_iter().zip(response.pictures()).filter(|(_, held)| *held == Holding::Intact);
                 Some(intact.map(|(id, _)| id).collect())
             }
-            Err(status) if status.code() == Code::Unimplemented => self.read_intact_pictures(node, pictures).await,
             Err(status) => {
                 tracing::debug!(node, why = status.message(), "the pictures of a node were not checked");
                 None
             }
         }
-    }
-
-    /// A node of an older release can only send the files.
-    async fn read_intact_pictures(&self, node: u64, pictures: &[NeededPicture]) -> Option<BTreeSet<PictureId>> {
-        let mut intact = BTreeSet::new();
-        for picture in pictures {
-            if self.find(node, picture.id).await?.is_some_and(|content| blake3::hash(&content) == picture.hash) {
-                intact.insert(picture.id);
-            }
-        }
-        Some(intact)
     }
 }
 

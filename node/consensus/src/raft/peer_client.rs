@@ -81,9 +81,9 @@ impl Consensus {
         })
     }
 
-    /// The system clock of another member; `None` if its version does not report it.
-    pub(crate) async fn clock_of(&self, node: u64) -> Result<Option<Timestamp>, PeerCallError> {
-        Ok(self.ask_for_status(node).await?.clock_ms.map(Timestamp))
+    /// The system clock of another member; `None` if it does not respond.
+    pub(crate) async fn clock_of(&self, node: u64) -> Option<Timestamp> {
+        self.ask_for_status(node).await.ok()?.clock_ms.map(Timestamp)
     }
 
     async fn ask_for_status(&self, node: u64) -> Result<admin_pb::StatusResponse, PeerCallError> {

@@ -5,10 +5,9 @@ use std::time::Duration;
 
 use futures_util::{Stream, StreamExt};
 use livedrop_proto::{admin as admin_pb, raft as pb};
-use livedrop_store::types::TypeConfig;
 use openraft::async_runtime::watch::WatchReceiver;
 use openraft::errors::Fatal;
-use openraft::raft::{AppendEntriesRequest, AppendError, VoteResponse};
+use openraft::raft::{AppendError, VoteResponse};
 use tokio::sync::Mutex;
 use tokio::time::Instant;
 use tonic::{Request, Response, Status, Streaming};
@@ -42,16 +41,6 @@ fn stopped(fatal: impl std::fmt::Display) -> Status {
     Status::unavailable(format!("consensus has stopped on this node: {fatal}"))
 }
 
-/// Removes a commit position that the sender did not reach as the leader.
-///
-/// A node of release 0.2.0 or older that has just been deposed can send its successor's position under its old vote. A
-/// follower that has not heard of the successor would apply uncommitted entries up to it, because openraft trusts the sender.
-/// A position of the sender's own term is always safe, and exists as soon as the first entry of that term is committed.
-fn drop_foreign_commit(mut request: AppendEntriesRequest<TypeConfig>) -> AppendEntriesRequest<TypeConfig> {
-    request.leader_commit = request.leader_commit.filter(|commit| commit.leader_id == request.vote.leader_id);
-    request
-}
-
 #[tonic::async_trait]
 impl pb::raft_server::Raft for RaftService {
     type AppendStream = Pin<Box<dyn Stream<Item = Result<pb::AppendResponse, Status>> + Send>>;
@@ -68,7 +57,7 @@ impl pb::raft_server::Raft for RaftService {
         // An unreadable message ends the stream; the leader opens another one and resends what was not acknowledged.
         let requests = request.into_inner().map(move |message| match message {
             Ok(message) => {
-                let request = convert::append_from_pb(message).map(drop_foreign_commit);
+                let request = convert::append_from_pb(message);
                 if let Ok(request) = &request {
                     detector.record_leader(request.vote.leader_id.term, Instant::now());
                 }
@@ -301,26 +290,5 @@ impl admin_pb::admin_server::Admin for AdminService {
     ) -> Result<Response<admin_pb::Picture>, Status> {
         self.services.authorize(&request)?;
         picture_service::find(&self.services, request.get_ref()).await.map(Response::new)
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use livedrop_store::types::{LeaderId, LogId, Vote};
-
-    use super::*;
-
-    #[test]
-    fn only_a_commit_position_of_the_senders_own_term_is_kept() {
-        let is_kept = |term, node_id| {
-            let leader_commit = Some(LogId::new(LeaderId { term, node_id }, 9));
-            let vote = Vote::new_committed(5, 2);
-            let request = AppendEntriesRequest { vote, prev_log_id: None, entries: Vec::new(), leader_commit };
-            drop_foreign_commit(request).leader_commit == leader_commit
-        };
-        assert!(is_kept(5, 2));
-        assert!(!is_kept(6, 1), "a later leader");
-        assert!(!is_kept(5, 3), "a later leader of the same term");
-        assert!(!is_kept(4, 1), "a later leader can commit an earlier entry that the sender never had");
     }
 }

@@ -15,7 +15,7 @@ use livedrop_schema::format::time_micros as rfc3339_micros;
 
 /// How soon a problem is known to all nodes, and outlasts the one that met it.
 const COPY_INTERVAL: Duration = Duration::from_millis(500);
-/// With a time after it, this asks for a node's newer problems. No id has a colon, so older nodes find nothing.
+/// With a time after it, this asks for a node's newer problems. No id of a request has a colon.
 const PROBLEMS_AFTER: &str = "problems-after:";
 
 /// The spans and log messages that this node has recorded of a request, oldest first.

@@ -8,8 +8,7 @@ use futures_util::stream::FuturesUnordered;
 use livedrop_proto::watch as pb;
 use livedrop_proto::watch::watch_server::Watch;
 use livedrop_telemetry::Telemetry;
-use livedrop_telemetry::peers::NoReport;
-use tonic::{Code, Request, Response, Status};
+use tonic::{Request, Response, Status};
 
 use super::consensus::Consensus;
 use super::peer_services::PeerServices;
@@ -51,12 +50,10 @@ impl Consensus {
         }
     }
 
-    async fn ask_for_report(&self, node: u64, request: pb::ReportRequest) -> Result<pb::ReportResponse, NoReport> {
-        let mut client = self.link(node).ok_or(NoReport::NoResponse)?.watch();
-        match tokio::time::timeout(POLL_TIMEOUT, client.report(request)).await {
-            Ok(Ok(response)) => Ok(response.into_inner()),
-            Ok(Err(status)) if status.code() == Code::Unimplemented => Err(NoReport::OlderRelease),
-            Ok(Err(_)) | Err(_) => Err(NoReport::NoResponse),
-        }
+    /// `None` if the node does not respond.
+    async fn ask_for_report(&self, node: u64, request: pb::ReportRequest) -> Option<pb::ReportResponse> {
+        let mut client = self.link(node)?.watch();
+        let response = tokio::time::timeout(POLL_TIMEOUT, client.report(request)).await.ok()?.ok()?;
+        Some(response.into_inner())
     }
 }

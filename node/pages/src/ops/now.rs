@@ -120,7 +120,6 @@ fn note_of(node: &NodeNow) -> String {
         ("silent", Some(seconds)) => format!("No response for {}", words::span(seconds)),
         ("silent", None) => "No response".to_owned(),
         _ if !node.alarms.is_empty() => words::capitalized(&node.alarms.join("; ")),
-        ("older_release", _) => "Its release reports no figures".to_owned(),
         _ if node.is_full == Some(true) => "Full: it has no room for more visitors. Add a node.".to_owned(),
         _ if node.visitors.is_none() => "No current figures".to_owned(),
         _ => "Healthy".to_owned(),

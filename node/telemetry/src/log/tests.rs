@@ -33,21 +33,6 @@ impl TestLog {
 }
 
 #[test]
-fn filters_of_earlier_releases_still_apply_to_payments() {
-    for (filter, expected) in [
-        ("info,livedrop_workers::payments=debug", true),
-        ("info,livedrop_workers::payments::worker=debug", true),
-        ("info,livedrop_workers=debug", true),
-        ("livedrop_workers::payments=warn,livedrop_workers=debug", false),
-        ("info,livedrop_workers::mail=debug", false),
-    ] {
-        let _log = TestLog::start(filter);
-        let is_logged = tracing::enabled!(target: "livedrop_payments::worker", tracing::Level::DEBUG);
-        assert_eq!(is_logged, expected, "{filter}");
-    }
-}
-
-#[test]
 fn no_field_has_a_name_that_datadog_reserves() {
     let mut log = TestLog::start("info");
     tracing::error!(status = "401 Unauthorized", "Stripe refuses the key");

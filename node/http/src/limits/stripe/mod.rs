@@ -6,7 +6,6 @@
 //! | this node, also alone or cut off | takes from its own buckets |
 //! | another node | leases from it |
 //! | one that does not respond | takes a voter's share from its own buckets, until it responds or is replaced |
-//! | one of version 0.4.0 or older | limits only its own calls, as that version does |
 
 mod buckets;
 mod events;
@@ -60,7 +59,7 @@ impl StripeBudget {
             buckets.cut(claim, scope, now);
         }
         Some(match buckets.take(claim, wanted, 1, now) {
-            // Older versions grant whatever they do not know, and leave `left` at zero.
+            // Release 0.8.0 ignores a grant whose `left` is smaller.
             Grant::Calls(calls) => pb::Grant { granted: calls, left: calls, empty_ms: 0 },
             Grant::Wait(time) => {
                 let empty_ms = u32::try_from(time.as_nanos().div_ceil(1_000_000)).unwrap_or(u32::MAX);
@@ -101,7 +100,6 @@ impl ClusterLimiter {
         let request = pb::LeaseRequest { wants: vec![want] };
         let response = tokio::time::timeout(OWNER_TIMEOUT, self.owner_client.lease(owner, request)).await;
         match response.ok().flatten().and_then(|mut response| response.grants.pop()) {
-            Some(grant) if grant.left < grant.granted => Reply::NoOtherOwner,
             Some(grant) if grant.granted > 0 => Reply::Granted(Grant::Calls(grant.granted)),
             Some(grant) => Reply::Granted(Grant::Wait(Duration::from_millis(u64::from(grant.empty_ms)))),
             None => {

@@ -91,8 +91,6 @@ fn refusals_lower_the_rate_until_it_recovers() {
 /// Node 1, as the other nodes see it.
 enum Owner {
     Current(OnceLock<Arc<ClusterLimiter>>),
-    /// Version 0.4.0.
-    Older,
     Silent,
 }
 
@@ -101,7 +99,6 @@ impl OwnerClient for Owner {
         let want = &request.wants[0];
         let grant = match self {
             Owner::Current(node) => node.get().unwrap().stripe.grant(want, START_NS),
-            Owner::Older => Some(pb::Grant { granted: want.wanted, ..pb::Grant::default() }),
             Owner::Silent => None,
         };
         Box::pin(std::future::ready(grant.map(|grant| pb::LeaseResponse { grants: vec![grant] })))
@@ -158,12 +155,10 @@ async fn all_nodes_draw_on_the_owners_buckets_and_learn_of_a_refusal() {
 }
 
 #[tokio::test]
-async fn without_its_owner_a_node_takes_a_share_and_beside_an_older_one_its_own_limit() {
-    for (owner, gap_ms) in [(Owner::Silent, 120), (Owner::Older, 40)] {
-        let node = node(2, &Arc::new(owner));
-        assert_eq!(take(&node, 100).await, Grant::Calls(4));
-        assert_eq!(take(&node, 1).await, Grant::Wait(Duration::from_millis(gap_ms)));
-    }
+async fn without_its_owner_a_node_takes_a_share() {
+    let node = node(2, &Arc::new(Owner::Silent));
+    assert_eq!(take(&node, 100).await, Grant::Calls(4));
+    assert_eq!(take(&node, 1).await, Grant::Wait(Duration::from_millis(120)));
 }
 
 #[tokio::test]
@@ -184,9 +179,7 @@ async fn one_node_reads_for_an_event_that_all_have_got() {
     let own_claim = EventClaim { event: 7, node: 1 };
     assert!(!owner.stripe.readers.claim(own_claim, START_NS + 14 * SECOND));
     assert!(owner.stripe.readers.claim(own_claim, START_NS + 15 * SECOND));
-    for owner in [Owner::Silent, Owner::Older] {
-        assert!(node(2, &Arc::new(owner)).claim_event(7).await);
-    }
+    assert!(node(2, &Arc::new(Owner::Silent)).claim_event(7).await);
 }
 
 #[test]

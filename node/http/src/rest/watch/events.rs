@@ -58,7 +58,7 @@ impl ClusterEvents {
 
         self.joining.retain(|id, joined_at| {
             let Some(member) = seen.members.get(id) else { return false };
-            let responds = matches!(member.contact, Some(Contact::Responding | Contact::OlderRelease));
+            let responds = member.contact == Some(Contact::Responding);
             let has_caught_up = member.is_voter || (responds && member.is_healthy);
             !has_caught_up && now.since_ms(*joined_at) < JOINING_MS
         });
@@ -78,11 +78,11 @@ impl ClusterEvents {
             self.add(now, "promoted", format!("Node {id} votes"));
         }
         match (was.contact, is.contact) {
-            (Some(Contact::Responding | Contact::OlderRelease), Some(Contact::Silent(silence))) => {
+            (Some(Contact::Responding), Some(Contact::Silent(silence))) => {
                 let last_response = Timestamp(now.0.saturating_sub(silence.unwrap_or_default().as_millis() as u64));
                 self.add(last_response, "lost", format!("Node {id} lost"));
             }
-            (Some(Contact::Silent(Some(_))), Some(Contact::Responding | Contact::OlderRelease)) => {
+            (Some(Contact::Silent(Some(_))), Some(Contact::Responding)) => {
                 self.add(now, "returned", format!("Node {id} is back"));
             }
             _ => {}

@@ -125,8 +125,7 @@ impl Node {
     /// The seconds in which it was a part of the shop, but of which this node has no figures.
     pub fn gaps(&self) -> Vec<Range<u64>> {
         let mut gaps = Vec::new();
-        let is_new = self.has_joined && self.contact != Contact::OlderRelease;
-        if !is_new {
+        if !self.has_joined {
             let first_start = self.history.periods().next().map_or(u64::MAX, |first| first.start);
             gaps.push(self.expected_from..first_start);
         }
@@ -151,7 +150,6 @@ impl Node {
             _ if self.role.is_none() => ("left", None),
             _ if self.is_joining => ("joining", None),
             Contact::Responding => ("responding", None),
-            Contact::OlderRelease => ("older_release", None),
             Contact::Silent(silence) => ("silent", silence),
         };
 
