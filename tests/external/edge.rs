@@ -202,7 +202,6 @@ async fn varnish_caches_what_is_public() {
         ("/drops/drp_1", ("hx-request", "true"), 2),
         ("/pictures/pic_1/160", signed_in, 1),
         ("/static/1/shop.js", signed_in, 1),
-        ("/art/preview/prd_1", anonymous, 2),
         ("/sign-in", anonymous, 2),
         ("/livez", anonymous, 2),
     ] {

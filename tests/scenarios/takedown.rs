@@ -107,7 +107,6 @@ impl Public {
             (format!("/drops/{drop}"), NAME),
             (format!("/creators/{creator}"), NAME),
             (format!("/pictures/{picture}/160"), ""),
-            (format!("/art/preview/{product}"), ""),
             ("/v1/search?q=lantern".to_owned(), product),
             ("/v1/search/suggest?q=copp".to_owned(), product),
             ("/v1/products".to_owned(), product),

@@ -20,7 +20,6 @@ mod account;
 mod api;
 mod branding;
 mod drop_page;
-mod former_previews;
 mod forms;
 mod help;
 mod live;

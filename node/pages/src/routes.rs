@@ -3,7 +3,7 @@
 use livedrop_telemetry::Component;
 
 use crate::serving::routing::{Routes, get, post};
-use crate::{account, branding, former_previews, help, live, ops, orders, serving, shop, studio};
+use crate::{account, branding, help, live, ops, orders, serving, shop, studio};
 
 /// The routes that depend on the visitor.
 pub fn personal() -> Routes {
@@ -98,9 +98,6 @@ fn products() -> Routes {
         .route("/studio/drops/new", get(studio::planner::create::show).post(studio::planner::create::create))
         .route("/studio/drops/{id}/edit", get(studio::planner::edit::show).post(studio::planner::edit::save))
         .route("/studio/drops/{id}/items", get(studio::drop::items::show).post(studio::drop::items::save))
-        .route("/studio/drops/{id}/add", get(studio::drop::items::redirect).post(studio::drop::items::redirect))
-        .route("/studio/drops/{id}/restock", get(studio::drop::items::redirect).post(studio::drop::items::redirect))
-        .route("/studio/drops/{id}/withdraw", get(studio::drop::items::redirect).post(studio::drop::items::redirect))
         .route("/studio/drops/drafts", post(studio::planner::drafts::serve))
         .route("/studio/defaults", get(studio::planner::defaults::show).post(studio::planner::defaults::save))
         .route("/studio/drops/{id}", get(studio::drop::show))
@@ -253,7 +250,6 @@ fn cluster() -> Routes {
 pub fn shared() -> Routes {
     Routes::of(Component::Products)
         .route("/static/{hash}/{*name}", get(serving::assets::serve))
-        .route("/art/preview/{id}", get(former_previews::serve))
         .route("/logo", get(branding::logo))
         .route("/logo.png", get(branding::logo_png))
         .route("/icon.png", get(branding::icon))

@@ -228,7 +228,8 @@ async fn orders_and_slips_have_the_names_of_the_day_of_purchase() {
         let page = ada.get(address).await.text;
         assert!(page.contains("Ceramic Moon Lamp") && !page.contains("Renamed Lamp"), "{page}");
     }
-    let slips = Browser::signed_in(&shop, "mira").await.get("/studio/drops/drp_live/slips").await.text;
+    let slips =
+        Browser::signed_in(&shop, "mira").await.get("/studio/shipping/slips?drop=drp_live&slips=page").await.text;
     assert!(slips.contains("Ceramic Moon Lamp") && slips.contains(">Mira<"), "{slips}");
 }
 

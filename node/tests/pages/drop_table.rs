@@ -126,14 +126,6 @@ async fn an_item_shows_what_it_sold_for_at_each_of_its_prices() {
 }
 
 #[tokio::test]
-async fn the_former_pages_lead_to_the_table() {
-    let mut mira = Browser::signed_in(&shop_with_kiln().await, "mira").await;
-    for page in ["add", "restock?sku=mug", "withdraw"] {
-        assert_eq!(mira.get(&format!("/studio/drops/drp_kiln/{page}")).await.location(), TABLE);
-    }
-}
-
-#[tokio::test]
 async fn a_buyer_is_shown_a_corrected_price_before_anything_is_reserved() {
     let shop = shop_with_kiln().await;
     let mut ben = Browser::signed_in(&shop, "ben").await;

@@ -83,14 +83,14 @@ async fn the_studio_shows_both_parts_as_one_drop() {
         of_item,
         "orders/refund?drop=drp_main&sku=default",
         "shipping?drop=drp_main",
-        "drops/drp_main/slips",
+        "shipping/slips?drop=drp_main&slips=page",
         "drops/drp_main/shared-addresses",
     ] {
         let page = mira.get(&format!("/studio/{list}")).await.text;
         assert!(page.contains("Buyer ada") && page.contains("Buyer ben"), "{list}: {page}");
     }
-    for file in ["buyers.csv", "parcels.csv"] {
-        let table = mira.get(&format!("/studio/drops/drp_main/{file}")).await.text;
+    for file in ["drops/drp_main/buyers.csv", "shipping/export?drop=drp_main"] {
+        let table = mira.get(&format!("/studio/{file}")).await.text;
         assert!(table.contains("ord_ada") && table.contains("ord_ben"), "{file}: {table}");
     }
     let first = shop.get("mira", "/v1/drops/drp_main/orders?limit=1").await;

@@ -214,7 +214,7 @@ async fn a_form_that_is_too_large_or_cut_off_gets_a_page_and_a_script_a_problem(
     let browser = "text/html,application/xhtml+xml,*/*;q=0.8";
     for (path, bytes, most) in [
         ("/studio/followers", 16 << 20, "15 MiB"),
-        ("/studio/drops/drp_1/parcels", 2 << 20, "1 MiB"),
+        ("/studio/shipping/import", 2 << 20, "1 MiB"),
         ("/studio/products/new", 16 << 20, "15 MiB"),
         ("/settings/name", 70_000, "64 KiB"),
     ] {

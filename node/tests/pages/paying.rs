@@ -269,7 +269,7 @@ async fn the_seller_gets_the_phone_number_and_the_buyer_gets_it_for_the_next_ord
     assert_eq!(shop.get("mira", "/v1/orders/ord_1/address").await["phone"], "0351 123456");
     assert_eq!(shop.get("mira", "/v1/drops/drp_live/shipments").await["items"][0]["phone"], "0351 123456");
     assert_eq!(shop.get("ada", "/v1/me/address").await["phone"], "0351 123456");
-    let file = Browser::signed_in(&shop, "mira").await.get("/studio/drops/drp_live/parcels.csv").await.text;
+    let file = Browser::signed_in(&shop, "mira").await.get("/studio/shipping/export?drop=drp_live").await.text;
     assert!(file.contains("\tphone\t") && file.contains("\t0351 123456\t"), "{file}");
 }
 

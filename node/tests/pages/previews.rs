@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use http::{StatusCode, header};
+use http::StatusCode;
 use livedrop_test_shop::Fault;
 use serde_json::{Value, json};
 
@@ -153,18 +153,12 @@ async fn uploaded_pictures_are_shown_on_pages_and_in_previews() {
 }
 
 #[tokio::test]
-async fn a_product_without_a_photo_has_no_preview_image_but_former_ones_still_load() {
+async fn a_product_without_a_photo_has_no_preview_image() {
     let shop = sample_shop().await;
     let mut browser = Browser::new(&shop);
     let (tags, data) = read(&mut browser, "/drops/drp_live").await;
     assert_eq!((tags.get("og:image"), tags["twitter:card"].as_str()), (None, "summary"));
     assert_eq!(data.expect("drops have data").get("image"), None);
-    for _ in 0..2 {
-        let drawing = browser.get("/art/preview/prd_live").await;
-        assert_eq!((drawing.status, drawing.header(header::CONTENT_TYPE)), (StatusCode::OK, "image/png"));
-        assert_eq!(drawing.header(header::CACHE_CONTROL), "public, max-age=86400");
-    }
-    assert_eq!(browser.get("/art/preview/prd_none").await.status, StatusCode::NOT_FOUND);
 }
 
 #[tokio::test]

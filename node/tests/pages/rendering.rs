@@ -94,7 +94,7 @@ pub(super) const CREATOR_PAGES: [&str; 55] = [
     "/studio/shipping/ship?all=on",
     "/studio/shipping/import",
     "/studio/shipping/pickups",
-    "/studio/drops/drp_live/slips",
+    "/studio/shipping/slips?drop=drp_live&slips=page",
     "/studio/drops/drp_live/shared-addresses",
     "/studio/earnings",
     "/studio/customers",
@@ -411,7 +411,7 @@ async fn only_public_pages_are_cacheable() {
         .find(|file| file.ends_with("shop.css"))
         .expect("the page links its styles");
     assert!(anonymous.get(&style).await.header(header::CACHE_CONTROL).contains("immutable"));
-    // By the names of the first release.
+    // As pages of 0.8.0 ask for them.
     for name in ["shop.css", "stand.css", "desk.css", "room.css"] {
         let older = anonymous.get(&format!("/static/older/{name}")).await;
         assert_eq!((older.status, older.header(header::CACHE_CONTROL)), (StatusCode::OK, "no-cache"), "{name}");

@@ -54,7 +54,7 @@ async fn a_product_that_is_taken_down_is_on_no_public_page_and_its_creator_is_to
     assert_eq!(ops.submit_form(page, page, &[("ground", "illegal"), ("reason", REASON)]).await.location(), page);
 
     open_page.read_until("paused").await;
-    for address in ["/drops/drp_live", "/products/prd_live", "/art/preview/prd_live"] {
+    for address in ["/drops/drp_live", "/products/prd_live"] {
         assert_eq!(visitor.get(address).await.status, StatusCode::NOT_FOUND, "{address}");
     }
     for address in ["/", "/creators/usr_mira", "/search?q=ceramic"] {

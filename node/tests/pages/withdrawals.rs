@@ -67,7 +67,7 @@ async fn a_buyer_withdraws_without_signing_in_and_the_creator_sees_the_flag_ever
         ("shipping", "1 order is on hold"),
         ("shipping/ship?all=on", "None of these orders"),
         ("shipping/ship?order=ord_1", "they are on hold"),
-        ("drops/drp_live/slips", "Nothing to ship"),
+        ("shipping/slips?drop=drp_live&slips=page", "Nothing to ship"),
     ] {
         let page = mira.get(&format!("/studio/{path}")).await.text;
         assert!(page.contains(flag), "{path}: {page}");

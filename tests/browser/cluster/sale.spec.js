@@ -79,11 +79,11 @@ test("a new buyer pays by card and tracks the shipment", async ({ newVisitor }) 
 
   const seller = await newVisitor({ baseURL });
   await signIn(seller, CREATOR, PASSWORD, "/studio");
-  await seller.goto(`/studio/drops/${DROP}/slips`);
+  await seller.goto(`/studio/shipping/slips?drop=${DROP}&slips=page`);
   await expect(seller.getByText("1 Harbour Street").first()).toBeVisible();
   expect(await printedPages(seller), "pages of the packing slip").toBe(1);
 
-  await seller.goto(`/studio/drops/${DROP}/parcels`);
+  await seller.goto(`/studio/shipping?drop=${DROP}`);
   // As an older Czech Excel saves it. The file does not name its encoding, so the seller chooses it.
   const buffer = Buffer.from("order_id;carrier\r\nord_1;Dvo\xf8\xe1k\r\n", "latin1");
   await seller.locator("summary", { hasText: "More actions" }).click();

@@ -120,7 +120,7 @@ export async function pagesByRole({ nora, ada }) {
       `/studio/orders/${toShip}`,
       `/studio/orders/${toShip}/swap?sku=default`,
       `/studio/orders/${toShip}/address`,
-      `/studio/orders/${toShip}/refund?what=items`,
+      `/studio/orders/${toShip}/refund?what=part`,
       `/studio/orders/${toShip}/refund/review?what=all`,
       `/studio/orders/${shipped}/shipments/1`,
       "/studio/shipping",

@@ -219,7 +219,7 @@ async fn a_picture_that_is_too_large_gets_a_response() {
 async fn a_form_that_is_too_large_gets_a_page() {
     let server = start_server(Timeouts::default()).await;
     let (table, fields) = ("x".repeat(8 << 20), "host: x\r\naccept: text/html\r\nconnection: close\r\n");
-    let head = format!("POST /studio/drops/drp_1/parcels HTTP/1.1\r\n{fields}content-length: {}\r\n\r\n", table.len());
+    let head = format!("POST /studio/shipping/import HTTP/1.1\r\n{fields}content-length: {}\r\n\r\n", table.len());
     let answer = server.exchange(&(head + &table)).await;
     assert!(answer.starts_with("HTTP/1.1 413 ") && answer.contains("At most 1 MiB can be sent at once."), "{answer}");
 }

@@ -118,8 +118,7 @@ fn prepare(name: &str, bytes: Cow<'static, [u8]>) -> Option<Asset> {
     let packed = gzip(&bytes, Compression::best()).ok()?;
     let hash = short_hash(&sha256);
     let policy_source = content_policy::source_of(&bytes);
-    let released = RELEASED_NAMES.iter().find(|(file, _)| *file == name).map_or(name, |(_, released)| released);
-    Some(Asset { url: format!("/static/{hash}/{released}"), hash, policy_source, media_type, bytes, gzipped: packed })
+    Some(Asset { url: format!("/static/{hash}/{name}"), hash, policy_source, media_type, bytes, gzipped: packed })
 }
 
 /// Replaces the names of vendored files in a stylesheet with their URLs, which also work when it is inlined.
@@ -213,10 +212,9 @@ fn minify_css(css: &str) -> String {
     gaps.into_iter().chain(braces).chain(zeros).fold(joined, |css, (long, short)| css.replace(long, short))
 }
 
-/// Files that the first release has under another name, which is the one in their URL: while a cluster is upgraded, a
-/// page of either program may ask a node of the other for them.
-const RELEASED_NAMES: [(&str, &str); 3] =
-    [("drop.css", "stand.css"), ("studio.css", "desk.css"), ("ops.css", "room.css")];
+/// The names under which pages of 0.8.0 ask for these files. Such pages stay open during an upgrade.
+const NAMES_IN_0_8: [(&str, &str); 3] =
+    [("stand.css", "drop.css"), ("desk.css", "studio.css"), ("room.css", "ops.css")];
 
 /// The URL of a static file.
 pub fn url(name: &str) -> &'static str {
@@ -230,7 +228,7 @@ pub fn text_of(name: &str) -> &'static str {
 
 /// The file with this name in its URL.
 fn find(name: &str) -> Option<&'static Asset> {
-    ASSETS.get(RELEASED_NAMES.iter().find(|(_, released)| *released == name).map_or(name, |(file, _)| file))
+    ASSETS.get(NAMES_IN_0_8.iter().find(|(former, _)| *former == name).map_or(name, |(_, file)| file))
 }
 
 /// The tag that links a stylesheet, for a browser that has it cached.

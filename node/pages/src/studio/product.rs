@@ -54,7 +54,7 @@ impl ProductPage<'_> {
     fn has_details(&self) -> bool {
         let ProductForm { tags, safety_information, message_after_payment, image_url, .. } = self.form;
         [tags, safety_information, message_after_payment, image_url].iter().any(|value| !value.is_empty())
-            || !self.form.image_lines().is_empty()
+            || !self.form.more_image_urls.is_empty()
     }
 }
 
@@ -119,7 +119,6 @@ pub async fn show(
 pub async fn change(context: RequestContext, Path(id): Path<String>, upload: UploadForm) -> Result<Page, PageError> {
     let (product, current) = load(&context, &id).await?;
     let (mut form, mut errors) = receive(&context, upload).await?;
-    form.keep_absent(&current);
     let change = form.changes(&current, &mut errors);
     if errors.is_empty() {
         // This includes a form that is submitted for the second time.

@@ -227,7 +227,7 @@ async fn a_refused_drop_leaves_the_descriptions_of_its_products() {
 }
 
 #[tokio::test]
-async fn items_are_edited_until_the_opening_and_no_older_form_wipes_their_terms() {
+async fn items_are_edited_until_the_opening_and_no_partial_form_wipes_their_terms() {
     let shop = sample_shop().await;
     add_kiln(&shop, Some(LATER)).await;
     let mut mira = Browser::signed_in(&shop, "mira").await;
@@ -240,7 +240,7 @@ async fn items_are_edited_until_the_opening_and_no_older_form_wipes_their_terms(
     }
 
     let token = page.hidden(EDITOR, "form_token");
-    let rates = [("other_rates", ""), ("country0", "Germany"), ("postage0", "6"), ("tax0", "")];
+    let rates = [("other_rates", ""), ("country0", "Germany"), ("postage0", "6"), ("further0", "1.5")];
     let saved = mira.post(EDITOR, &[&rates[..], &[("form_token", &token)]].concat()).await;
     assert_eq!(saved.status, StatusCode::SEE_OTHER, "{}", saved.text);
     let drop = shop.get("", "/v1/drops/drp_kiln").await;

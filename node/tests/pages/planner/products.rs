@@ -159,11 +159,8 @@ async fn the_form_shows_variants_and_images_and_an_edit_keeps_them() {
     assert_eq!(value_of(&page, LAMP, "variants"), "A4\nA3\nA1 = 145.00");
     assert_error(&fill(&mut mira, &page, LAMP, &[("variants", "A1 = much")]).await, "variants", "much");
 
-    // A page that an earlier version has rendered lacks both fields.
-    let [token, version] = ["form_token", "version"].map(|name| value_of(&page, LAMP, name));
-    let hidden = [("form_token", token.as_str()), ("version", version.as_str())];
-    let older: Vec<_> = hidden.into_iter().chain([("name", "Print"), ("price", "30"), ("currency", "CHF")]).collect();
-    assert_eq!(mira.post(LAMP, &older).await.status, StatusCode::SEE_OTHER);
+    let saved = fill(&mut mira, &page, LAMP, &[("name", "Print"), ("price", "30"), ("currency", "CHF")]).await;
+    assert_eq!(saved.status, StatusCode::SEE_OTHER);
     let product = shop.get("", "/v1/products/prd_live").await;
     assert_eq!(product["variants"][2], json!({"name": "A1", "price": {"amount": 14_500, "currency": "CHF"}}));
     assert_eq!(product["more_image_urls"], json!(["https://a.example/2"]));

@@ -226,9 +226,9 @@ async fn orders_are_listed_refunded_and_shipped_by_drop_during_an_upgrade() {
     for list in ["/studio/orders?drop=drp_mug", "/studio/shipping?drop=drp_mug", "/studio/drops/drp_mug"] {
         assert_eq!(listed(&mira.get(list).await), ["ord_1"], "{list}");
     }
-    assert_page(&mira.get("/studio/drops/drp_mug/slips").await, 200, &["04109 Leipzig"]);
+    assert_page(&mira.get("/studio/shipping/slips?drop=drp_mug&slips=page").await, 200, &["04109 Leipzig"]);
 
-    let review = mira.get("/studio/orders/ord_1/refund/review?what=items&units=1").await;
+    let review = mira.get("/studio/orders/ord_1/refund/review?what=part&units=1").await;
     assert_page(&review, 200, &["Refund €49?"]);
     for _ in 0..2 {
         assert_eq!(submit(&mut mira, &review, "/studio/orders/ord_1/refund", &[("restock", "on")]).await.status, 303);

@@ -29,8 +29,7 @@ async fn units_shipping_an_amount_and_the_rest_are_refunded_once_after_the_sum_i
     for (typed, shown, amount, restock) in [
         ("what=part&units=1", "€49", 4_900, &[("restock", "on")][..]),
         ("what=part&units=&shipping=on", "€4.90", 490, &[]),
-        // The form of the last release also sends the fields that were not chosen.
-        ("what=amount&amount=12,50&units=2", "€12.50", 1_250, &[]),
+        ("what=part&amount=12,50", "€12.50", 1_250, &[]),
         ("what=all", "€85.50", 8_550, &[]),
     ] {
         let page = review(&mut mira, typed).await;

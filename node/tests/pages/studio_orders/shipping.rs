@@ -51,8 +51,7 @@ async fn selected_orders_of_several_drops_are_shipped_once_with_a_remembered_car
     for (order, drop) in [("ord_1", "drp_mug"), ("ord_2", "drp_tee"), ("ord_3", "drp_tee"), ("ord_4", "drp_tee")] {
         buy(&shop, "ada", order, drop, 1, address("Kim Vogel")).await;
     }
-    let old = mira.get("/studio/drops/drp_mug/parcels").await;
-    assert_eq!(listed(&mira.get(old.location()).await), ["ord_1"]);
+    assert_eq!(listed(&mira.get("/studio/shipping?drop=drp_mug").await), ["ord_1"]);
     let nothing = mira.get(BULK).await;
     assert_page(&mira.get(nothing.location()).await, 200, &["Select at least one order."]);
 
@@ -110,7 +109,7 @@ async fn full_lists_with_long_names_are_paged_and_cut_no_name() {
     assert_page(&second, 200, &["name=\"all\" value=\"ord_51\" checked", "1 more on other pages"]);
     let first = mira.get("/studio/orders?drop=drp_long0").await;
     assert_eq!(listed(&mira.get(&link(&first, "Next page")).await)[0], "ord_1");
-    let slips = mira.get("/studio/drops/drp_long0/slips").await;
+    let slips = mira.get("/studio/shipping/slips?drop=drp_long0&slips=page").await;
     for (url, count) in [(link(&slips, "Next slips"), 2), (link(&slips, "Show up to 500"), 52)] {
         assert_eq!(mira.get(&url).await.text.matches("<address>").count(), count);
     }
@@ -140,7 +139,7 @@ async fn a_slip_has_the_address_in_local_order_and_the_phone_number() {
     buy(&shop, "ada", "ord_1", "drp_mug", 3, address).await;
     shop.call("mira", "POST /v1/orders/ord_1/refunds", json!({"units": 1})).await;
     let single = link(&mira.get("/studio/orders/ord_1").await, "Packing slip");
-    for url in [&single, "/studio/drops/drp_mug/slips", "/studio/shipping/slips?all=on"] {
+    for url in [&single, "/studio/shipping/slips?drop=drp_mug&slips=page", "/studio/shipping/slips?all=on"] {
         let parts = ["<bdi>Sam Doe</bdi>", "+1 787 555 0100", "2 × Heron Mug", &reference(&shop, "ord_1")];
         let slips = mira.get(url).await;
         assert_page(&slips, 200, &parts);
@@ -154,7 +153,7 @@ async fn a_table_of_shipments_is_exported_and_imported() {
     for (order, drop) in [("ord_1", "drp_mug"), ("ord_2", "drp_tee"), ("ord_3", "drp_tee")] {
         buy(&shop, "ada", order, drop, 1, address("Kim Vogel")).await;
     }
-    for (url, count) in [("/studio/shipping/export", 3), ("/studio/drops/drp_tee/parcels.csv", 2)] {
+    for (url, count) in [("/studio/shipping/export", 3), ("/studio/shipping/export?drop=drp_tee", 2)] {
         let file = mira.get(url).await.text;
         let rows: Vec<&str> = file.split_terminator("\r\n").collect();
         assert!(rows.len() == count + 1 && rows[0].starts_with("order_id\t"), "{file}");
@@ -168,7 +167,7 @@ async fn a_table_of_shipments_is_exported_and_imported() {
     let done = mira.submit_form(url, url, &[("table", table)]).await;
     assert_page(&done, 200, &["2 shipments added.", "Skipped without a carrier: 1.", "line 3", "ord_low,DHL"]);
     let token = done.hidden(url, "form_token");
-    let again = mira.post("/studio/drops/drp_mug/parcels", &[("form_token", &token), ("table", table)]).await;
+    let again = mira.post(url, &[("form_token", &token), ("table", table)]).await;
     assert_page(&again, 200, &["0 shipments added.", "Already imported: 2."]);
     let refused = mira.submit_form(url, url, &[("table", "[7,DHL")]).await;
     assert_page(&refused, 422, &["id=\"table-error\"", "7,DHL</textarea>"]);

@@ -159,7 +159,7 @@ async fn every_list_file_and_count_has_the_same_orders_to_ship() {
         "shipping/slips?all=on",
         "shipping/slips?slips=page",
         "shipping/slips?slips=run",
-        "drops/drp_kiln/slips",
+        "shipping/slips?drop=drp_kiln&slips=page",
         "shipping/export",
         "shipping/export?drop=drp_kiln",
     ] {

@@ -65,11 +65,6 @@ pub fn title(drop: &Drop) -> &'static str {
     if is_open(drop) { "table-title" } else { "table-sales" }
 }
 
-/// For the pages that the table has replaced. A form that is still open on one of them changes nothing.
-pub async fn redirect(context: RequestContext, Path(id): Path<String>) -> Result<Page, PageError> {
-    Ok(Page::redirect(&url(&load_own(&context, &id).await?.id)))
-}
-
 pub async fn show(
     context: RequestContext,
     Path(id): Path<String>,

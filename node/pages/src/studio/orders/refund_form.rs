@@ -98,7 +98,7 @@ impl RefundForm {
             let number = values(name).next().map(|number| number.parse::<u64>()).transpose();
             number.map_err(|error| PageError::InvalidForm(error.to_string()))
         };
-        let form = RefundForm {
+        Ok(RefundForm {
             what: value("what"),
             units: values("units").cloned().collect(),
             shipping: value("shipping"),
@@ -116,12 +116,6 @@ impl RefundForm {
             seen: number("seen")?,
             seen_units: number("seen_units")?,
             total: number("total")?,
-        };
-        // The form of the last release has two choices for a part, and also sends the fields of the other one.
-        Ok(match form.what.as_str() {
-            "items" => RefundForm { what: "part".to_owned(), amount: String::new(), ..form },
-            "amount" => RefundForm { what: "part".to_owned(), units: Vec::new(), shipping: String::new(), ..form },
-            _ => form,
         })
     }
 

@@ -52,7 +52,7 @@ impl<'a> NewRows<'a> {
     /// Without `fields` there are none.
     pub fn receive(drop: &'a Drop, fields: &[(String, String)]) -> Self {
         let mut form = PlanForm::empty();
-        form.receive(fields, &drop.product.price.currency, &[]);
+        form.receive(fields);
         form.drop_id = drop.main_drop_id.clone().unwrap_or_else(|| drop.id.clone());
         form.set(Field::Edition, if drop.is_timed_edition() { "on" } else { "" });
         form.set(Field::Ships, if drop.ships_to.is_empty() { "no" } else { "yes" });

@@ -105,11 +105,10 @@ pub async fn show(
     sources::add_products(&mut form, &products, &currency, &mut errors);
     // A link has no rows that could replace these.
     let filled_in: Fields = fields.iter().filter(|(name, _)| name != TABLE).cloned().collect();
-    form.receive(&filled_in, &currency, &[]);
+    form.receive(&filled_in);
     form.set(Field::Currency, &currency);
 
-    // Links of earlier releases have `unsold`, which is now what every rerun starts with.
-    let is_plain_repeat = fields.iter().all(|(name, _)| name == Field::From.name() || name == "unsold");
+    let is_plain_repeat = fields.iter().all(|(name, _)| name == Field::From.name());
     if is_plain_repeat && let Some(original) = &original {
         return repeat::render(&context, original, &form, &errors).await;
     }
@@ -121,7 +120,7 @@ pub async fn create(context: RequestContext, UploadForm { fields, files, .. }: U
     let currency = submitted(&fields, Field::Currency.name()).unwrap_or("EUR");
     let mut form = PlanForm::empty();
     form.set(Field::Access, Field::Access.spec().initial);
-    form.receive(&fields, currency, &[]);
+    form.receive(&fields);
     form.set(Field::Currency, currency);
     form.lacks_mail = !context.sends_mail();
     if form.is(Field::Intent, "summary") {

@@ -59,8 +59,7 @@ pub async fn show(context: RequestContext, Query(params): Query<DefaultsParams>)
 pub async fn save(context: RequestContext, UploadForm { fields, .. }: UploadForm) -> Result<Page, PageError> {
     context.require_creator()?;
     let (mut form, currency) = (PlanForm::empty(), submitted(&fields, "currency").unwrap_or("EUR"));
-    let known = context.api().get(op::ReadDropDefaults::new()).await?.shipping_rates();
-    form.receive(&fields, currency, &known);
+    form.receive(&fields);
     form.lacks_mail = !context.sends_mail();
     if form.press(&fields) {
         return render(&context, &form, currency, &FieldErrors::default(), false).await;

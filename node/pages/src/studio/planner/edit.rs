@@ -50,7 +50,7 @@ pub async fn save(
         return Ok(Page::redirect(&format!("/studio/drops/{id}")));
     }
     let (mut form, currency) = (current.clone(), &drop.product.price.currency);
-    form.receive(&fields, currency, &drop.shipping_rates());
+    form.receive(&fields);
     let mut errors = FieldErrors::default();
     let is_upcoming = drop.status == DropStatus::Upcoming;
     item_rates::receive(&mut form.item_rates, &fields);

@@ -3,7 +3,6 @@
 use std::borrow::Borrow;
 use std::collections::BTreeSet;
 
-use livedrop_proto::rest::items::ShippingRate;
 use livedrop_proto::rest::models::Drop;
 use livedrop_proto::rest::payment_methods::ALL;
 use livedrop_proto::rest::planning::DropDefaults;
@@ -93,12 +92,9 @@ impl PlanForm {
         form
     }
 
-    /// Takes over the submitted fields. Fields that the form did not have keep their value. `known` has the rates of the
-    /// drop that is edited.
-    pub fn receive(&mut self, fields: &[(String, String)], currency: &str, known: &[ShippingRate]) {
-        if self.rates.receive(fields) {
-            rates::keep_further(self, fields, currency, known);
-        }
+    /// Takes over the submitted fields. Fields that the form did not have keep their value.
+    pub fn receive(&mut self, fields: &[(String, String)]) {
+        self.rates.receive(fields);
         if submitted(fields, TABLE).is_some() {
             self.items = items::receive(fields);
             self.wants_all_columns = items::had_all_columns(fields);

@@ -34,7 +34,7 @@ fn region_name(region: &Region) -> String {
 }
 
 /// The code of a country or a group. Other languages count too, since the language can change while a form is open.
-pub fn find_country(typed: &str) -> Option<&'static str> {
+fn find_country(typed: &str) -> Option<&'static str> {
     let wanted = folded(typed);
     let is_meant = |(code, id): &(&str, &'static str)| {
         folded(code) == wanted || Language::ALL.into_iter().any(|language| folded(language.within(|| t(id))) == wanted)

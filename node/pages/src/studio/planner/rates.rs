@@ -1,6 +1,6 @@
 //! Shipping rates: a row for a state, for a country, for the European Union, or for the rest of the world.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use livedrop_proto::input::country::{EU, OTHER};
 use livedrop_proto::input::parse_amount;
@@ -15,7 +15,7 @@ use livedrop_texts::{Language, t, text};
 use super::check::Checker;
 use super::field::Field;
 use super::form::PlanForm;
-use super::places::{self, PlaceFinder, UNION, find_country};
+use super::places::{self, PlaceFinder, UNION};
 use super::rows::{Column, Layout, Row, RowsView};
 use crate::render::format::plain_amount;
 use crate::studio::field_errors::FieldErrors;
@@ -27,7 +27,7 @@ pub static RATES: Layout<7> = Layout {
         Column { name: "country", label: "planner-destination", attribute: ("list", "countries") },
         Column { name: "postage", label: "planner-rate", attribute: ("list", "not-shipped") },
         Column { name: "tax", label: "planner-rate-tax", attribute: ("inputmode", "decimal") },
-        Column { name: FURTHER, label: "planner-rate-further", attribute: ("inputmode", "decimal") },
+        Column { name: "further", label: "planner-rate-further", attribute: ("inputmode", "decimal") },
         Column { name: "free", label: "planner-rate-free", attribute: ("inputmode", "decimal") },
         Column { name: "reduced", label: "planner-rate-reduced", attribute: ("inputmode", "decimal") },
         Column { name: "untaxed", label: "planner-rate-untaxed", attribute: ("type", "checkbox") },
@@ -37,7 +37,6 @@ pub static RATES: Layout<7> = Layout {
     rows_max: DESTINATIONS_MAX,
 };
 
-const FURTHER: &str = "further";
 pub const TAX_COLUMN: usize = 2;
 pub const FREE_COLUMN: usize = 4;
 pub const REDUCED_COLUMN: usize = 5;
@@ -118,35 +117,6 @@ pub fn start_from_home(form: &mut PlanForm, country: &str, defaults: &DropDefaul
     form.rates.rows = vec![row_with(&[places::name(country, None).as_str()])];
     if defaults.tax_percent.is_none() && home_country::adds_tax(country) {
         form.set(Field::TaxAdded, "on");
-    }
-}
-
-/// A form of an earlier version lacks the rate for further units. Its rows get those of `known`.
-pub fn keep_further(form: &mut PlanForm, fields: &[(String, String)], currency: &str, known: &[ShippingRate]) {
-    if fields.iter().any(|(name, _)| name.starts_with(FURTHER))
-        || known.iter().all(|to| to.additional_postage.is_none())
-    {
-        return;
-    }
-    let countries = known.iter().filter(|to| to.region.is_none());
-    let singles = countries.filter_map(|to| Some((to.country.as_str(), plain_amount(to.additional_postage.as_ref()?))));
-    let mut by_place: BTreeMap<&str, String> = singles.collect();
-    let has_row: BTreeSet<&str> =
-        form.rates.filled().take(DESTINATIONS_MAX).filter_map(|(_, [place, ..])| find_country(place)).collect();
-    // That form's row of the Union may stand for members whose rates for further units differ.
-    let union = form.rates.filled().take(DESTINATIONS_MAX).find(|(_, [place, ..])| find_country(place) == Some(UNION));
-    if let Some([price, tax]) = union.map(|(_, [_, price, tax, ..])| [price.to_owned(), tax.to_owned()]) {
-        let usual = rows_of(known, currency).into_iter().find(|[place, ..]| find_country(place) == Some(UNION));
-        let usual = usual.map(|[_, _, _, further, ..]| further).unwrap_or_default();
-        for member in EU.into_iter().filter(|member| !has_row.contains(member)) {
-            if by_place.get(member).map_or("", String::as_str) != usual && known.iter().any(|to| to.country == member) {
-                form.rates.rows.push(row_with(&[member, price.as_str(), tax.as_str()]));
-            }
-        }
-        by_place.insert(UNION, usual);
-    }
-    for [place, _, _, further, ..] in form.rates.rows.iter_mut().take(DESTINATIONS_MAX) {
-        *further = find_country(place.trim()).and_then(|code| by_place.get(code)).cloned().unwrap_or_default();
     }
 }
 

@@ -34,7 +34,6 @@ impl Column {
 
 pub struct Layout<const N: usize = 3> {
     pub id: &'static str,
-    /// A new column comes last, because open forms carry the cells in this order.
     pub columns: [Column; N],
     /// The order in which the columns are shown.
     pub order: [usize; N],
@@ -70,18 +69,9 @@ impl<const N: usize> Rows<N> {
         })
     }
 
-    /// Replaces the rows with the submitted ones, and returns whether the form had this list or any cell of it.
-    pub fn receive(&mut self, fields: &[(String, String)]) -> bool {
-        let carried_name = format!("other_{}", self.layout.id);
-        let carried = fields.iter().find(|(name, _)| *name == carried_name).map(|(_, lines)| lines.as_str());
+    /// Replaces the rows with the submitted ones, if the form had this list or any cell of it.
+    pub fn receive(&mut self, fields: &[(String, String)]) {
         let mut rows = BTreeMap::<usize, Row<N>>::new();
-        // Forms of version 0.3 show some rows at a time, and carry the others: index and cells between tabs.
-        for line in carried.unwrap_or_default().lines() {
-            let mut cells = line.split('\t');
-            if let Some(index) = cells.next().and_then(|index| index.parse().ok()) {
-                rows.insert(index, std::array::from_fn(|_| cells.next().unwrap_or_default().to_owned()));
-            }
-        }
         for (name, value) in fields {
             for (column, Column { name: prefix, .. }) in self.layout.columns.iter().enumerate() {
                 if let Some(index) = name.strip_prefix(prefix).and_then(|index| index.parse().ok()) {
@@ -89,11 +79,11 @@ impl<const N: usize> Rows<N> {
                 }
             }
         }
-        if carried.is_none() && rows.is_empty() {
-            return false;
+        // A hidden field tells a list without rows from a form without the list.
+        let marker = format!("other_{}", self.layout.id);
+        if !rows.is_empty() || fields.iter().any(|(name, _)| *name == marker) {
+            self.rows = rows.into_values().collect();
         }
-        self.rows = rows.into_values().collect();
-        true
     }
 
     /// Carries out the button with this value, if it belongs to this list.

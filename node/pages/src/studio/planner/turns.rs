@@ -12,7 +12,7 @@ impl PlanForm {
         self.is(Field::Mode, "room") && !self.opens_now() && !self.has(Field::Edition)
     }
 
-    /// Whether the choice is first come, first served. The released form sent nothing for it.
+    /// Whether the choice is first come, first served.
     pub fn is_first_come(&self) -> bool {
         !matches!(self.get(Field::Mode), "room" | "draw")
     }

@@ -20,10 +20,10 @@ pub struct ProductForm {
     pub currency: String,
     pub tags: String,
     pub image_url: String,
-    /// One per line. Absent in a form of an earlier version, which must not remove them.
-    pub more_image_urls: Option<String>,
-    /// One per line, and absent like `more_image_urls`.
-    pub variants: Option<String>,
+    /// One per line.
+    pub more_image_urls: String,
+    /// One per line.
+    pub variants: String,
     pub safety_information: String,
     /// Not empty if it is ticked.
     pub fresh: String,
@@ -48,8 +48,8 @@ impl ProductForm {
             currency: product.price.currency.clone(),
             tags: product.tags.join(", "),
             image_url: product.image_url.clone().unwrap_or_default(),
-            more_image_urls: Some(product.more_image_urls.join("\n")),
-            variants: Some(input::format_variants(&product.new_variants())),
+            more_image_urls: product.more_image_urls.join("\n"),
+            variants: input::format_variants(&product.new_variants()),
             safety_information: product.safety_information.clone().unwrap_or_default(),
             fresh: if shelf.is_some_and(|shelf| shelf.fresh) { "on" } else { "" }.to_owned(),
             message_after_payment: shelf.and_then(|shelf| shelf.message_after_payment.clone()).unwrap_or_default(),
@@ -62,20 +62,6 @@ impl ProductForm {
 
     pub fn is_draft(&self) -> bool {
         self.status == "draft"
-    }
-
-    pub fn variant_lines(&self) -> &str {
-        self.variants.as_deref().unwrap_or_default()
-    }
-
-    pub fn image_lines(&self) -> &str {
-        self.more_image_urls.as_deref().unwrap_or_default()
-    }
-
-    /// Gives the lists that were not submitted the values of `before`.
-    pub fn keep_absent(&mut self, before: &ProductForm) {
-        self.variants = self.variants.take().or_else(|| before.variants.clone());
-        self.more_image_urls = self.more_image_urls.take().or_else(|| before.more_image_urls.clone());
     }
 
     /// The new product, unless the price is invalid.
@@ -107,8 +93,8 @@ impl ProductForm {
         let has_new_price = is_new(|form| &form.price) || is_new(|form| &form.currency);
         let price = if has_new_price { self.price(errors) } else { None };
         // Their prices are in the product's currency.
-        let has_new_variants = lines(before.variant_lines()) != lines(self.variant_lines())
-            || is_new(|form| &form.currency) && !self.variant_lines().is_empty();
+        let has_new_variants = lines(&before.variants) != lines(&self.variants)
+            || is_new(|form| &form.currency) && !self.variants.is_empty();
         ChangeProduct::builder()
             .maybe_variants(has_new_variants.then(|| self.parsed_variants(errors)))
             .maybe_more_image_urls(Some(self.image_urls()).filter(|urls| *urls != before.image_urls()))
@@ -141,7 +127,7 @@ impl ProductForm {
     }
 
     fn parsed_variants(&self, errors: &mut FieldErrors) -> Vec<NewVariant> {
-        errors.parsed("variants", input::parse_variants(self.variant_lines(), &self.currency)).unwrap_or_default()
+        errors.parsed("variants", input::parse_variants(&self.variants, &self.currency)).unwrap_or_default()
     }
 
     fn message(&self) -> String {
@@ -149,7 +135,7 @@ impl ProductForm {
     }
 
     fn image_urls(&self) -> Vec<String> {
-        self.image_lines().lines().map(str::trim).filter(|url| !url.is_empty()).map(str::to_owned).collect()
+        self.more_image_urls.lines().map(str::trim).filter(|url| !url.is_empty()).map(str::to_owned).collect()
     }
 
     fn tags(&self) -> Vec<String> {

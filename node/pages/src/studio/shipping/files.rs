@@ -1,7 +1,7 @@
 //! Exports the orders to ship for a spreadsheet, and imports it again with carriers and tracking numbers.
 
 use askama::Template;
-use axum::extract::{Path, Query};
+use axum::extract::Query;
 use axum::response::Response;
 use http::StatusCode;
 use livedrop_proto::input::file::{Defaults, ListKind};
@@ -64,18 +64,9 @@ pub async fn export(
 ) -> Result<Response, PageError> {
     context.require_creator()?;
     if !scope.drop.is_empty() {
-        return export_of_drop(context, Path(scope.drop), Query(download)).await;
+        return download.send(context.api().request(op::ExportParcels::new(&scope.drop))).await;
     }
     download.send_dated(&context, "to-ship", context.api().request(op::ExportOrdersToShip::new())).await
-}
-
-pub async fn export_of_drop(
-    context: RequestContext,
-    Path(id): Path<String>,
-    Query(download): Query<Download>,
-) -> Result<Response, PageError> {
-    context.require_creator()?;
-    download.send(context.api().request(op::ExportParcels::new(&id))).await
 }
 
 pub async fn show_import(context: RequestContext, Query(scope): Query<Scope>) -> Result<Page, PageError> {

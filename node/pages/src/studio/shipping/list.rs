@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use axum::extract::{Path, Query};
+use axum::extract::Query;
 use jiff::Timestamp;
 use livedrop_proto::rest::order_reference::order_reference;
 use livedrop_proto::rest::sales::{Sale, SaleFilter};
@@ -16,7 +16,7 @@ use crate::render::layout::Page;
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
 use crate::studio::orders::list::{self, ListParams};
-use crate::studio::orders::query::{Found, url};
+use crate::studio::orders::query::Found;
 use crate::studio::orders::row::{OrderRow, items};
 use crate::studio::orders::scope::Scope;
 use crate::t;
@@ -33,11 +33,6 @@ pub async fn show(
         SaleFilter::ToShip.name().clone_into(&mut params.status);
     }
     list::show(context, Query(params), fields).await
-}
-
-/// The former URL of a drop's list.
-pub async fn show_of_drop(Path(id): Path<String>) -> Page {
-    Page::redirect(&url(PATH, &[("drop", &id)]))
 }
 
 pub async fn rows_to_ship(context: &RequestContext, scope: &Scope) -> Result<Found<OrderRow>, PageError> {

@@ -29,9 +29,6 @@ pub fn routes() -> Routes {
         .route("/studio/orders/{id}/ship", get(shipment::show_new).post(shipment::create))
         .route("/studio/orders/{id}/shipments/{shipment}", get(shipment::show).post(shipment::correct))
         .route("/studio/orders/{id}/shipments/{shipment}/undo", post(shipment::undo))
-        .route("/studio/drops/{id}/parcels", get(list::show_of_drop).post(files::import))
-        .route("/studio/drops/{id}/parcels.csv", get(files::export_of_drop))
-        .route("/studio/drops/{id}/slips", get(slips::show_of_drop))
         .route(
             "/studio/drops/{id}/shared-addresses",
             get(shared_addresses::show_of_drop).post(shared_addresses::refund_of_drop),

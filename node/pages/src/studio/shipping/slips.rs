@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use askama::Template;
-use axum::extract::{Path, Query};
+use axum::extract::Query;
 use livedrop_proto::rest::order_reference::order_reference;
 
 use super::list::PATH;
@@ -14,7 +14,6 @@ use crate::orders::lines::{LineView, Pictures, is_partly_delivered, units_in};
 use crate::orders::names::NameLookup;
 use crate::render::format;
 use crate::render::layout::{Frame, Page};
-use crate::render::pagination::PageParams;
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
 use crate::studio::orders::row::product_with_variant;
@@ -89,16 +88,6 @@ pub async fn show(context: RequestContext, Query(fields): Query<Vec<(String, Str
             Page::render(&page(&context, &selection.scope, parcels).await?)
         }
     }
-}
-
-/// The former URL of a drop's slips.
-pub async fn show_of_drop(
-    context: RequestContext,
-    Path(drop): Path<String>,
-    Query(PageParams { cursor }): Query<PageParams>,
-) -> Result<Page, PageError> {
-    context.require_creator()?;
-    show_all(&context, &Scope { drop, cursor, ..Scope::default() }, false).await
 }
 
 async fn show_all(context: &RequestContext, scope: &Scope, is_print_run: bool) -> Result<Page, PageError> {

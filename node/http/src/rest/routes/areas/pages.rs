@@ -21,7 +21,6 @@ pub fn register(routes: &mut Registry) {
     routes.page(Method::POST, "/studio/tables/products").body_limit(BodyLimit::Followers);
     routes.page(Method::POST, "/studio/followers").body_limit(BodyLimit::Followers);
     routes.page(Method::POST, "/studio/tables/followers").body_limit(BodyLimit::Followers);
-    routes.page(Method::POST, "/studio/drops/{id}/parcels").body_limit(BodyLimit::Table);
     routes.page(Method::POST, "/studio/shipping/import").body_limit(BodyLimit::Table);
     routes.page(Method::POST, "/studio/tables/parcels").body_limit(BodyLimit::Table);
     routes.page(Method::POST, "/drops/{id}/buy").purchase();
