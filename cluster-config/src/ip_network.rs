@@ -4,31 +4,19 @@ use std::fmt;
 use std::net::IpAddr;
 use std::str::FromStr;
 
+use ipnet::IpNet;
 use serde::{Serialize, Serializer};
 
 use crate::layers::RawValue;
 use crate::value::ValueKind;
 
-/// An IP network.
+/// An IP network. IPv4-mapped IPv6 addresses (`::ffff:10.0.0.1`) count as IPv4, since a dual-stack socket reports them so.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct IpNetwork {
-    address: IpAddr,
-    /// The prefix length in bits.
-    prefix: u8,
-}
+pub struct IpNetwork(IpNet);
 
 impl IpNetwork {
-    /// Whether the address is in the network. IPv4-mapped IPv6 addresses (`::ffff:10.0.0.1`) count as IPv4.
     pub fn contains(&self, address: IpAddr) -> bool {
-        match (self.address, address.to_canonical()) {
-            (IpAddr::V4(network), IpAddr::V4(address)) => {
-                (network.to_bits() ^ address.to_bits()).leading_zeros() >= u32::from(self.prefix)
-            }
-            (IpAddr::V6(network), IpAddr::V6(address)) => {
-                (network.to_bits() ^ address.to_bits()).leading_zeros() >= u32::from(self.prefix)
-            }
-            (IpAddr::V4(_), IpAddr::V6(_)) | (IpAddr::V6(_), IpAddr::V4(_)) => false,
-        }
+        self.0.contains(&address.to_canonical())
     }
 }
 
@@ -36,18 +24,17 @@ impl FromStr for IpNetwork {
     type Err = String;
 
     fn from_str(text: &str) -> Result<Self, String> {
-        let wrong = || format!("\"{text}\" is not an address or a network");
-        let (address, prefix) = text.split_once('/').map_or((text, None), |(address, prefix)| (address, Some(prefix)));
-        let address = address.parse::<IpAddr>().map_err(|_| wrong())?.to_canonical();
-        let longest = if address.is_ipv4() { 32 } else { 128 };
-        let prefix = prefix.map_or(Ok(longest), |prefix| prefix.parse().map_err(|_| wrong()))?;
-        if prefix > longest { Err(wrong()) } else { Ok(IpNetwork { address, prefix }) }
+        let network = match text.parse::<IpNet>() {
+            Ok(network) => IpNet::new(network.addr().to_canonical(), network.prefix_len()).ok(),
+            Err(_) => text.parse::<IpAddr>().ok().map(|address| address.to_canonical().into()),
+        };
+        network.map(IpNetwork).ok_or_else(|| format!("\"{text}\" is not an address or a network"))
     }
 }
 
 impl fmt::Display for IpNetwork {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}/{}", self.address, self.prefix)
+        self.0.fmt(f)
     }
 }
 
@@ -115,6 +102,7 @@ mod tests {
     #[test]
     fn ipv4_mapped_addresses_count_as_ipv4() {
         assert!(contains("10.0.0.0/8", "::ffff:10.1.2.3"));
+        assert!(contains("::ffff:10.1.2.3", "10.1.2.3"));
         assert!(!contains("::/0", "10.1.2.3"));
     }
 
