@@ -2,6 +2,8 @@
 
 use std::net::IpAddr;
 
+use cookie::time::Duration;
+use cookie::{Cookie, CookieBuilder, SameSite};
 use http::header::{COOKIE, HOST};
 use http::{HeaderMap, HeaderValue};
 
@@ -64,9 +66,9 @@ impl CookieJar {
     fn find<'a>(headers: &'a HeaderMap, prefix: &str, name: &str) -> Option<&'a str> {
         // Other software on the same domain may set cookies that are not ASCII.
         let lines = headers.get_all(COOKIE).iter().filter_map(|line| std::str::from_utf8(line.as_bytes()).ok());
-        let mut pairs = lines.flat_map(|line| line.split(';')).filter_map(|pair| pair.trim().split_once('='));
-        let found = pairs.find(|(key, _)| key.strip_prefix(prefix) == Some(name));
-        found.map(|(_, value)| value).filter(|value| !value.is_empty() && value.is_ascii())
+        let mut cookies = lines.flat_map(Cookie::split_parse).flatten();
+        let found = cookies.find(|cookie| cookie.name().strip_prefix(prefix) == Some(name))?;
+        found.value_raw().filter(|value| !value.is_empty() && value.is_ascii())
     }
 
     /// The log index of the browser's last write.
@@ -76,22 +78,24 @@ impl CookieJar {
 
     /// An `HttpOnly` cookie. Without `max_age_s` it lasts until the browser is closed.
     pub fn set(self, name: &str, value: &str, max_age_s: Option<u64>) -> HeaderValue {
-        let secure = if self.secure { "; Secure" } else { "" };
-        let age = max_age_s.map(|seconds| format!("; Max-Age={seconds}")).unwrap_or_default();
-        let text = format!("{}{name}={value}; Path=/; HttpOnly; SameSite=Lax{secure}{age}", self.prefix());
-        HeaderValue::try_from(text).expect("tokens are visible ASCII")
+        let cookie = Cookie::build(([self.prefix(), name].concat(), value)).path("/").http_only(true);
+        self.to_header(cookie, max_age_s)
     }
 
     /// A cookie that only the pages below `path` get, and that their scripts can write. Browsers allow the prefix only for
     /// the whole site, so the name must be one that other hosts of the domain cannot guess.
     pub fn set_for_path(self, name: &str, value: &str, path: &str, max_age_s: u64) -> HeaderValue {
-        let secure = if self.secure { "; Secure" } else { "" };
-        let text = format!("{name}={value}; Path={path}; SameSite=Lax{secure}; Max-Age={max_age_s}");
-        HeaderValue::try_from(text).expect("ids and encoded fields are visible ASCII")
+        self.to_header(Cookie::build((name, value)).path(path), Some(max_age_s))
     }
 
     pub fn remove(self, name: &str) -> HeaderValue {
         self.set(name, "", Some(0))
+    }
+
+    fn to_header(self, cookie: CookieBuilder<'_>, max_age_s: Option<u64>) -> HeaderValue {
+        let mut cookie = cookie.same_site(SameSite::Lax).secure(self.secure).build();
+        cookie.set_max_age(max_age_s.map(|seconds| Duration::seconds(seconds.try_into().unwrap_or(i64::MAX))));
+        HeaderValue::try_from(cookie.to_string()).expect("tokens, ids and encoded fields are visible ASCII")
     }
 }
 
@@ -116,11 +120,11 @@ mod tests {
     fn cookies_are_secure_unless_the_host_is_loopback() {
         for near in ["localhost", "localhost:8081", "127.0.0.1:8081", "[::1]:8081", "127.8.8.8"] {
             let cookie = CookieJar::for_request(&headers(near, "")).set(SESSION_COOKIE, "a", None);
-            assert_eq!(cookie, "livedrop_session=a; Path=/; HttpOnly; SameSite=Lax", "{near}");
+            assert_eq!(cookie, "livedrop_session=a; HttpOnly; SameSite=Lax; Path=/", "{near}");
         }
         for far in ["shop.example", "10.0.0.4:8080", "localhost.example", "127.0.0.1.example:80", ""] {
             let cookie = CookieJar::for_request(&headers(far, "")).set(SESSION_COOKIE, "a", Some(9));
-            let marked = "__Host-livedrop_session=a; Path=/; HttpOnly; SameSite=Lax; Secure; Max-Age=9";
+            let marked = "__Host-livedrop_session=a; HttpOnly; SameSite=Lax; Secure; Path=/; Max-Age=9";
             assert_eq!(cookie, marked, "{far}");
         }
     }
