@@ -3,10 +3,12 @@
 use std::fmt;
 
 use data_encoding::{HEXLOWER, HEXLOWER_PERMISSIVE};
+use jiff::fmt::StdFmtWrite;
+use jiff::fmt::temporal::DateTimePrinter;
 use jiff::tz::TimeZone;
+use livedrop_domain::Timestamp;
 use livedrop_domain::people::accounts;
 use livedrop_domain::selling::{draws, drops, orders};
-use livedrop_domain::{DAY_MS, Timestamp};
 use livedrop_proto::input::{InputError, find_time_zone, parse_timestamp};
 use livedrop_proto::rest::accounts::Role;
 use livedrop_proto::rest::drops::DropStatus;
@@ -49,8 +51,7 @@ pub(crate) fn receipt_date(
     drop: &drops::Drop,
     payment: &livedrop_domain::books::payments::Payment,
 ) -> jiff::civil::Date {
-    let at = i64::try_from(payment.started_at.0).ok().and_then(|ms| jiff::Timestamp::from_millisecond(ms).ok());
-    at.unwrap_or(jiff::Timestamp::MAX).to_zoned(time_zone(drop).0).date()
+    instant(payment.started_at).to_zoned(time_zone(drop).0).date()
 }
 
 /// Reads the id that [`slot`] writes.
@@ -76,47 +77,22 @@ pub fn parse_time(text: &str) -> Result<Timestamp, InputError> {
 pub struct Rfc3339(pub Timestamp);
 
 impl Rfc3339 {
-    /// The text, in ASCII.
-    pub fn letters(&self) -> [u8; 24] {
-        let (days, ms) = (self.0.0 / DAY_MS, self.0.0 % DAY_MS);
-        let (year, month, day) = civil_from_days(days);
-        let mut text = *b"0000-00-00T00:00:00.000Z";
-        let parts = [
-            (0..4, year),
-            (5..7, month),
-            (8..10, day),
-            (11..13, ms / 3_600_000),
-            (14..16, ms / 60_000 % 60),
-            (17..19, ms / 1_000 % 60),
-            (20..23, ms % 1_000),
-        ];
-        for (place, mut number) in parts {
-            for digit in text[place].iter_mut().rev() {
-                *digit = b'0' + (number % 10) as u8;
-                number /= 10;
-            }
-        }
-        text
+    pub(crate) fn write(&self, to: impl jiff::fmt::Write) -> Result<(), jiff::Error> {
+        const PRINTER: DateTimePrinter = DateTimePrinter::new().precision(Some(3));
+        PRINTER.print_timestamp(&instant(self.0), to)
     }
 }
 
 impl fmt::Display for Rfc3339 {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(std::str::from_utf8(&self.letters()).expect("digits are ASCII"))
+        self.write(StdFmtWrite(f)).map_err(|_| fmt::Error)
     }
 }
 
-/// Converts days since 1970-01-01 to year, month and day: Howard Hinnant's `civil_from_days`,
-/// <https://howardhinnant.github.io/date_algorithms.html#civil_from_days>.
-fn civil_from_days(days: u64) -> (u64, u64, u64) {
-    let shifted = days + 719_468;
-    let (era, day_of_era) = (shifted / 146_097, shifted % 146_097);
-    let year_of_era = (day_of_era - day_of_era / 1_460 + day_of_era / 36_524 - day_of_era / 146_096) / 365;
-    let day_of_year = day_of_era - (365 * year_of_era + year_of_era / 4 - year_of_era / 100);
-    let shifted_month = (5 * day_of_year + 2) / 153;
-    let day = day_of_year - (153 * shifted_month + 2) / 5 + 1;
-    let month = if shifted_month < 10 { shifted_month + 3 } else { shifted_month - 9 };
-    (year_of_era + era * 400 + u64::from(month <= 2), month, day)
+/// A time after the year 9999 becomes the last one that RFC 3339 can express.
+fn instant(time: Timestamp) -> jiff::Timestamp {
+    let instant = i64::try_from(time.0).ok().and_then(|ms| jiff::Timestamp::from_millisecond(ms).ok());
+    instant.unwrap_or(jiff::Timestamp::MAX)
 }
 
 pub fn order_status(status: orders::Status) -> &'static str {
@@ -190,16 +166,12 @@ mod tests {
     use super::*;
 
     #[test]
-    fn times_are_formatted_as_jiff_formats_them() {
-        let days = [0, 1, 59, 789, 10_957, 11_016, 19_723, 20_148, 47_541, 1_000_000, 2_932_894];
-        for day in days {
-            for ms in [0, 1, 999, 3_599_999, 86_399_999] {
-                let at = Timestamp(day * 86_400_000 + ms);
-                let expected = jiff::Timestamp::from_millisecond(at.0 as i64).expect("within its calendar");
-                assert_eq!(time(at), format!("{expected:.3}"));
-                assert_eq!(parse_time(&time(at)), Ok(at));
-            }
+    fn times_always_have_milliseconds() {
+        for (ms, text) in [(0, "1970-01-01T00:00:00.000Z"), (951_868_799_990, "2000-02-29T23:59:59.990Z")] {
+            assert_eq!(time(Timestamp(ms)), text);
+            assert_eq!(parse_time(text), Ok(Timestamp(ms)));
         }
+        assert!(time(Timestamp::NEVER).starts_with("9999-12-"));
     }
 
     #[test]

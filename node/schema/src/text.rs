@@ -43,7 +43,7 @@ impl Text {
 
     /// Adds a time by RFC 3339.
     pub fn time(&mut self, time: Timestamp) -> &mut Self {
-        self.0.extend_from_slice(&Rfc3339(time).letters());
+        Rfc3339(time).write(&mut self.0).expect("memory can be written");
         self
     }
 
