@@ -99,6 +99,13 @@ fn stylesheets_have_no_undefined_tokens_or_unused_classes() {
 }
 
 #[test]
+fn stylesheets_work_in_safari_16() {
+    let findings: Vec<String> =
+        files_in("node/pages/static", &[".css"]).iter().flat_map(styles::newer_notations).collect();
+    assert!(findings.is_empty(), "{findings:#?}");
+}
+
+#[test]
 fn the_top_level_has_only_known_entries() {
     let unknown = source::unknown_at_the_top();
     assert!(unknown.is_empty(), "unknown entries: {unknown:?}");

@@ -1,4 +1,5 @@
-//! Browsers silently ignore a token that nothing defines, and a rule for a class that no page has.
+//! Browsers silently ignore a token that nothing defines, a rule for a class that no page has, and a notation that they
+//! do not know.
 
 use std::collections::BTreeSet;
 
@@ -53,6 +54,29 @@ pub fn unused_classes(sheets: &[Source], code: &[Source]) -> BTreeSet<String> {
         }
     }
     findings
+}
+
+/// Notations that Safari 16.0 drops: ranges in media queries, and alternative text of generated content without a fallback.
+pub fn newer_notations(sheet: &Source) -> Vec<String> {
+    let mut findings = Vec::new();
+    for (index, line) in sheet.text.lines().map(str::trim).enumerate() {
+        if line.starts_with("@media") && line.contains(['<', '>']) {
+            findings.push(sheet.finding(index + 1, "use min- and max- in place of a range"));
+        }
+        if let Some(plain) = line.strip_suffix(" / \"\";")
+            && !sheet.text.contains(&format!("{plain};"))
+        {
+            findings.push(sheet.finding(index + 1, "declare the content without alternative text first"));
+        }
+    }
+    findings
+}
+
+#[test]
+fn newer_notations_are_found() {
+    let count = |css: &str| newer_notations(&Source::sample("a.css", css)).len();
+    assert_eq!(count("@media (width < 56rem) {\n  content: \"+\" / \"\";"), 2);
+    assert_eq!(count("@media (max-width: 55.999rem) {\n  content: \"+\";\n  content: \"+\" / \"\";"), 0);
 }
 
 #[test]

@@ -94,7 +94,7 @@ fn prepare(name: &str, bytes: Cow<'static, [u8]>) -> Option<Asset> {
     let (media_type, bytes) = match ending {
         "css" => {
             let css = std::str::from_utf8(&bytes).ok()?;
-            let css = with_file_urls(&super::older_css::rewrite(css))? + &styles::colour_rules(name);
+            let css = with_file_urls(css)? + &styles::colour_rules(name);
             (CSS, Bytes::from(minify_css(&css)))
         }
         "js" | "mjs" => {

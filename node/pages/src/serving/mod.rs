@@ -6,7 +6,6 @@ pub mod cookies;
 mod csrf;
 pub mod dispatch;
 pub mod error_page;
-mod older_css;
 pub mod page_cache;
 pub mod public_page;
 pub mod request_context;
