@@ -4,6 +4,10 @@
 //! and histogram buckets are sent as their increase since the last time; lost datagrams are not resent. A histogram is
 //! also sent as a distribution, from which Datadog computes percentiles over all nodes. Every line has the tags `node`
 //! and `role`.
+//!
+//! `metrics-exporter-dogstatsd` cannot replace this. It sends no buckets, which the Datadog monitors query. Its tags and the
+//! agent's address are fixed at the start, while the role and the address change. And it is a recorder, so it would miss
+//! what `/metrics` collects only when it is read.
 
 use std::collections::HashMap;
 use std::fmt::Write as _;

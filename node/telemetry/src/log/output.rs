@@ -1,4 +1,7 @@
 //! Writes the log from a thread of its own, so that a node goes on when nothing reads it.
+//!
+//! `tracing-appender` cannot replace this. It flushes only by shutting down, so the error before an abort could be lost. And
+//! if its queue is full then, it prints to standard output, which blocks if that is the same stuck pipe.
 
 use std::io::{self, Write};
 use std::sync::atomic::{AtomicU64, Ordering};
