@@ -12,6 +12,7 @@
 pub mod books;
 pub mod catalogue;
 pub mod checking;
+mod foundation;
 pub mod machine;
 pub mod notifying;
 pub mod operating;
@@ -20,13 +21,14 @@ pub mod selling;
 pub mod storage;
 pub mod values;
 
-pub use machine::commands::{
+pub use foundation::commands::{
     Command, Event, Idempotency, OperatorIdentity, Outcome, Rejection, Reply, Request, request_id_of,
 };
-pub use machine::error::ApplyError;
+pub use foundation::entry::Entry;
+pub use foundation::error::ApplyError;
+pub use foundation::typed::{TypedCommand, UnexpectedReply};
 pub use machine::idempotency::idempotency_record;
-pub use machine::state_machine::{Applied, Entry, apply};
-pub use machine::typed::{TypedCommand, UnexpectedReply};
+pub use machine::state_machine::{Applied, apply};
 pub use storage::error::FatalError;
 pub use storage::state_version::Feature;
 pub use storage::view::{MemView, View};

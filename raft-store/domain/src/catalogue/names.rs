@@ -5,7 +5,7 @@
 //! renaming all day adds no rows. Renames before state version 4 stored nothing.
 
 use crate::catalogue::products;
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::people::accounts;
 use crate::people::accounts::Role;
 use crate::selling::drops::{self, Drop, Filter};

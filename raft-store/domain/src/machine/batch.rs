@@ -99,7 +99,7 @@ pub fn decode(payload: &[u8]) -> Result<Batch<'_>, FatalError> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::machine::commands::{BorrowedRequest, Command, Request};
+    use crate::foundation::commands::{BorrowedRequest, Command, Request};
     use crate::machine::scheduler::Tick;
     use crate::storage::codec;
 
@@ -145,7 +145,7 @@ mod tests {
 
     #[test]
     fn request_id_is_readable_without_decoding_the_request() {
-        assert_eq!(crate::machine::commands::request_id_of(&codec::encode(&request())), Some("r"));
-        assert_eq!(crate::machine::commands::request_id_of(b"no request"), None);
+        assert_eq!(crate::foundation::commands::request_id_of(&codec::encode(&request())), Some("r"));
+        assert_eq!(crate::foundation::commands::request_id_of(b"no request"), None);
     }
 }

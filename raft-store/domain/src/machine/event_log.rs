@@ -2,15 +2,19 @@
 
 use std::ops::Range;
 
-use minicbor::{Decode, Encode, Encoder};
+use minicbor::{Decode, Encoder};
 
-use crate::machine::commands::Event;
-use crate::machine::{scheduler, transaction};
+use crate::foundation::commands::Event;
+use crate::foundation::entry::meta_key;
+pub use crate::foundation::entry::{Meta, meta};
+pub use crate::foundation::tick::Retention;
+use crate::foundation::transaction;
+use crate::machine::scheduler;
 use crate::storage::keys::{self, key};
 use crate::storage::view::ScanOrder;
 use crate::storage::write_buffer::{RowKey, WriteBuffer};
 use crate::storage::{codec, rows};
-use crate::{Entry, FatalError, OrderId, Timestamp, View};
+use crate::{Entry, FatalError, Timestamp, View};
 
 /// The minimum number of retained log indices: nodes compare their state hashes with them.
 const MIN_ENTRIES: u64 = 1_000;
@@ -18,22 +22,6 @@ const MIN_ENTRIES: u64 = 1_000;
 const TRIM_STEP: u64 = 1_000;
 /// Rows beyond the maximum age are trimmed when the oldest exceeds it by this fraction, for the same reason.
 const AGE_TRIM_FRACTION: u64 = 64;
-
-/// The retention of the event log: a row expires beyond the maximum count or the maximum age.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Retention {
-    /// The maximum count, in log indices.
-    pub entries: u64,
-    /// The maximum age, in milliseconds.
-    pub ms: u64,
-}
-
-/// 100,000 entries and a week.
-impl Default for Retention {
-    fn default() -> Self {
-        Retention { entries: 100_000, ms: 7 * 86_400_000 }
-    }
-}
 
 impl Retention {
     /// The end of the rows beyond the maximum count once the entry at `index` is applied.
@@ -71,40 +59,8 @@ pub struct EntryRecord {
     pub events: Vec<Event>,
 }
 
-/// The clock and the state hash after the last entry with commands, and other global values.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode)]
-pub struct Meta {
-    /// The latest time that a command saw, unless an operator has set it back since.
-    #[n(0)]
-    pub clock: Timestamp,
-    #[cbor(n(1), with = "minicbor::bytes")]
-    pub hash: [u8; 32],
-    /// The log index of that entry.
-    #[n(2)]
-    pub index: u64,
-    /// The greatest order id. Without a default: a row without it would allow reusing an id.
-    #[n(3)]
-    pub newest_order: OrderId,
-}
-
-/// The initial state.
-impl Default for Meta {
-    fn default() -> Self {
-        Meta { clock: Timestamp::default(), hash: [0; 32], index: 0, newest_order: OrderId::from_u128(0) }
-    }
-}
-
-fn meta_key() -> Vec<u8> {
-    key(keys::META, &[&[0]])
-}
-
 fn record_key(index: u64) -> Vec<u8> {
     key(keys::EVENT_LOG, &[&index.to_be_bytes()])
-}
-
-/// The clock, the state hash and other global values.
-pub fn meta(view: &dyn View) -> Result<Meta, FatalError> {
-    Ok(rows::read_row(view, &meta_key(), "the global values")?.unwrap_or_default())
 }
 
 /// Like [`meta`], after the last entry of an apply batch.

@@ -4,8 +4,8 @@ use minicbor::{Decode, Encode, Encoder};
 
 use crate::books::payments;
 use crate::checking::fault_injection::{self, Bug};
-use crate::machine::commands::{Idempotency, Outcome, Reply};
-use crate::machine::transaction::{DueRow, Tx};
+use crate::foundation::commands::{Idempotency, Outcome, Reply};
+use crate::foundation::transaction::{DueRow, Tx};
 use crate::people::sellers;
 use crate::selling::orders;
 use crate::storage::keys::{self, key};

@@ -10,11 +10,12 @@ use self::metered::Metered;
 use crate::books::{connect, earnings, payments, sandbox};
 use crate::catalogue::{names, pictures, products, shelf};
 use crate::checking::fault_injection::{self, Bug};
-use crate::machine::commands::{BorrowedRequest, Command, Event, OperatorIdentity, Outcome, Rejection, Reply};
-use crate::machine::error::ApplyError;
+use crate::foundation::commands::{BorrowedRequest, Command, Event, OperatorIdentity, Outcome, Rejection, Reply};
+pub use crate::foundation::entry::Entry;
+use crate::foundation::error::ApplyError;
+use crate::foundation::transaction::Tx;
 use crate::machine::event_log::{self, Meta};
 use crate::machine::idempotency::{self, idempotency_record};
-use crate::machine::transaction::Tx;
 use crate::machine::{batch, scheduler};
 use crate::notifying::{cdn, creator_messages, messaging, notifications, webhooks};
 use crate::operating::{audit, backups, https, members, restore_marker};
@@ -28,16 +29,6 @@ use crate::storage::error::FatalError;
 use crate::storage::view::View;
 use crate::storage::write_buffer::WriteBuffer;
 use crate::{DropId, Timestamp};
-
-/// The context of a command handler, besides the state.
-#[derive(Debug, Clone, Copy)]
-pub struct Entry {
-    /// The log index.
-    pub index: u64,
-    /// The leader's clock when it proposed the entry, but never earlier than that of the previous entry, unless an
-    /// operator has [confirmed the time](members::ConfirmTime).
-    pub now: Timestamp,
-}
 
 /// The result of applying an entry.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -316,7 +307,7 @@ pub mod testing;
 mod tests {
     use super::testing::{Machine, drop};
     use super::*;
-    use crate::machine::commands::{Idempotency, Request};
+    use crate::foundation::commands::{Idempotency, Request};
     use crate::storage::keys;
 
     #[test]

@@ -4,7 +4,7 @@
 
 use minicbor::{Decode, Encode};
 
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::notifying::notifications;
 /// Modules that the inbox reads from emit its events under this name.
 pub(crate) use crate::notifying::notifications::Event;

@@ -4,9 +4,9 @@
 
 use minicbor::{Decode, Encode};
 
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
-use crate::machine::typed::replies;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
+use crate::foundation::typed::replies;
 use crate::storage::keys::{self, key};
 use crate::storage::rows;
 use crate::values::time::Rewind;

@@ -6,8 +6,9 @@
 
 use minicbor::{Decode, Encode};
 
-use crate::machine::event_log;
-use crate::machine::transaction::Tx;
+use crate::foundation::entry;
+use crate::foundation::tick::Retention;
+use crate::foundation::transaction::Tx;
 use crate::operating::{https, members};
 use crate::selling::discounts;
 use crate::selling::drops::{self, PausedDrops};
@@ -31,10 +32,10 @@ pub struct RestoreMarker {
 
 impl RestoreMarker {
     /// The retention of the event log, extended so that the gap does not count.
-    pub fn extend_retention(self, retention: event_log::Retention, index: u64) -> event_log::Retention {
+    pub fn extend_retention(self, retention: Retention, index: u64) -> Retention {
         match index.saturating_sub(self.to) {
             since if since < retention.entries => {
-                event_log::Retention { entries: retention.entries + (self.to - self.from), ..retention }
+                Retention { entries: retention.entries + (self.to - self.from), ..retention }
             }
             _ => retention,
         }
@@ -123,7 +124,7 @@ pub fn pause_drops(
     writes: &mut WriteBuffer,
     marker: RestoreMarker,
 ) -> Result<PausedDrops, FatalError> {
-    let newest = event_log::meta(view)?.newest_order;
+    let newest = entry::meta(view)?.newest_order;
     let mut tx = Tx::new(view, writes, 0, NewestOrderIds { stored: newest, applied: newest })?;
     discounts::pause_for_restore(&mut tx)?;
     drops::pause_for_restore(&mut tx, marker.to)
@@ -326,8 +327,7 @@ mod tests {
 
     #[test]
     fn event_log_retention_spans_the_index_gap_after_a_restore() {
-        let (marker, retention) =
-            (RestoreMarker { from: 500, to: 10_500 }, event_log::Retention { entries: 2_000, ms: 1 });
+        let (marker, retention) = (RestoreMarker { from: 500, to: 10_500 }, Retention { entries: 2_000, ms: 1 });
         assert_eq!(marker.extend_retention(retention, 10_600).entries, 12_000);
         assert_eq!(marker.extend_retention(retention, 12_500), retention);
     }

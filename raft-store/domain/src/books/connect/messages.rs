@@ -3,7 +3,7 @@
 use minicbor::{Decode, Encode};
 
 use super::{Account, Mode, Seller, Status};
-use crate::machine::typed::replies;
+use crate::foundation::typed::replies;
 use crate::{AccountId, Country};
 
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]

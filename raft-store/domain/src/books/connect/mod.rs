@@ -27,7 +27,7 @@ pub(crate) use table::all_sellers;
 pub use table::{account, account_of, accounts, seller};
 pub use types::{Account, FEE_BASIS_POINTS_MAX, Mode, Onboarding, Seller, Status};
 
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::{ApplyError, Entry, FatalError};
 
 /// What other modules do about an account that needs its creator's attention. The flag says whether to tell the creator.

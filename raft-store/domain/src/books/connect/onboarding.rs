@@ -2,8 +2,8 @@
 
 use super::types::ATTEMPTS_MAX;
 use super::{Account, BeginOnboarding, Onboarding, RecordAccount, Rejection, Reply, Status, table};
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::people::accounts::{self, Role};
 use crate::{AccountId, ApplyError, Entry};
 

@@ -4,8 +4,8 @@ use minicbor::{Decode, Encode};
 
 use super::onboarding::ensure_creator;
 use super::{FEE_BASIS_POINTS_MAX, Mode, Rejection, Reply, Seller, SetFee, table};
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::values::money::amount_step;
 use crate::{AccountId, ApplyError, Country, Entry, FatalError, Feature, Money, View};
 

@@ -1,8 +1,8 @@
 //! What the gateway reports about an account after it was created.
 
 use super::{OnProblem, Rejection, RemindOfRefunds, Reply, ReportStatus, Status, table};
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::{ApplyError, Entry};
 
 /// Records a status. While it is not active, `on_problem` pauses the account's drops; the creator is told once.

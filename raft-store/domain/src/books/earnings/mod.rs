@@ -27,7 +27,7 @@ pub(crate) use totals::signed;
 pub use types::{Funds, PAYOUT_MAX, PaidOut, Payout, PayoutSummary, REFERENCE_MAX};
 pub(crate) use version_6::figures_by_day;
 
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::{ApplyError, Entry};
 
 pub(crate) fn apply(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Reply, ApplyError> {

@@ -2,8 +2,8 @@
 
 use super::{PAYOUT_MAX, Payout, REFERENCE_MAX, RecordPayout, Rejection, Reply, VoidPayout, table};
 use crate::books::payments;
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::{ApplyError, Entry, Feature};
 
 /// How many of a creator's newest payouts are searched for a duplicate.

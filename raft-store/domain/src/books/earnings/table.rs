@@ -3,7 +3,7 @@
 use minicbor::Decode;
 
 use super::{Payout, PayoutSummary};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::storage::view::ScanOrder;
 use crate::storage::{codec, keys, rows};
 use crate::{AccountId, FatalError, View};

@@ -3,7 +3,7 @@
 use super::types::Head;
 use super::zones::local_day;
 use super::{first_of_month, table};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::storage::{keys, rows};
 use crate::values::time::Rewind;
 use crate::{AccountId, DAY_MS, FatalError, Feature, Timestamp, View};

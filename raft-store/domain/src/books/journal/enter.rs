@@ -11,7 +11,7 @@ use super::zones::local_day;
 use super::{Document, DocumentKind, Kind, Mode, Number, Row, TaxLine, table};
 use crate::books::earnings::{Proceeds, Totals, signed};
 use crate::books::payments::{self, Payment, Refund};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::operating::restore_marker;
 use crate::selling::drops::Drop;
 use crate::selling::orders::Order;

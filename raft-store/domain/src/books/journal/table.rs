@@ -7,7 +7,7 @@ use super::types::{Head, OrderRows, TaxSum};
 use super::{Charged, Position, Row, TaxLine, first_of_month};
 use crate::books::earnings::Funds;
 use crate::books::payments::StripeModes;
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::storage::view::ScanOrder;
 use crate::storage::{codec, keys, rows};
 use crate::{AccountId, FatalError, OrderId, View};

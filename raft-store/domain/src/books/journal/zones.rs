@@ -2,8 +2,8 @@
 
 use minicbor::{Decode, Encode};
 
-use crate::machine::transaction::Tx;
-use crate::machine::typed::replies;
+use crate::foundation::transaction::Tx;
+use crate::foundation::typed::replies;
 use crate::storage::{keys, rows};
 use crate::{FatalError, Feature, Timestamp, View};
 

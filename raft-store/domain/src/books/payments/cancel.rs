@@ -4,7 +4,7 @@ use super::{
     Cancel, CancelHold, CancelReason, DECLINES_PER_ORDER, Event, GATEWAY_ERROR, Payment, Rejection, Reply, Stage, left,
     redirect, table, version_4,
 };
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::selling::drops::Phase;
 use crate::selling::orders::{Order, Status};
 use crate::selling::{drops, orders};

@@ -1,6 +1,6 @@
 use super::cancel::request_cancellation;
 use super::{CancelReason, Payment, RefundQuote, refund, table};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::selling::orders::{self, LineUnits, Order, Status};
 use crate::{Entry, FatalError, Feature};
 

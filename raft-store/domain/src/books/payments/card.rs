@@ -2,7 +2,7 @@
 //! when the payment was created at the gateway, before it can be charged.
 
 use super::{CardCheck, Method, Outcome, Payment, Stage, table};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::selling::claims::PayingCard;
 use crate::selling::orders::Order;
 use crate::selling::{claims, drops, orders};

@@ -2,7 +2,7 @@
 
 use super::{Event, Payment, Refund, RefundOutcome, Stage, table};
 use crate::books::connect::{self, Account, Settlement};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::selling::drops;
 use crate::selling::orders::Order;
 use crate::storage::keys::{self, key};

@@ -4,7 +4,7 @@ use super::refund::{complete_refund, is_fully_refunded, next_refund, refundable}
 use super::refund_rates::record_rates;
 use super::types::BY_BANK;
 use super::{Dispute, Event, Payment, Refund, Rejection, Reply, ReportDispute, Stage, free_shipping, reversal, table};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::selling::orders::{Order, Status};
 use crate::selling::{drops, orders};
 use crate::{ApplyError, Entry, FatalError, Feature};

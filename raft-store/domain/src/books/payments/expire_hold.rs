@@ -2,7 +2,7 @@
 
 use super::cancel::request_cancellation;
 use super::{CancelReason, Event, Payment, Stage, table};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::selling::orders::{self, Order, Status};
 use crate::values::time::Rewind;
 use crate::{Entry, FatalError, OrderId, Timestamp};

@@ -4,7 +4,7 @@
 
 use super::refund::begin_refund;
 use super::{Payment, RefundItems, RefundQuote, Refundable, refundable_shipping, table};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::selling::drops;
 use crate::selling::orders::{self, Order, Status};
 use crate::{Entry, FatalError, Feature, View};

@@ -2,8 +2,8 @@
 
 use super::refund::request_refund;
 use super::{ItemizedRefund, Refundable, Rejection, Reply, table, version_5};
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::selling::{drops, orders};
 use crate::{ApplyError, Entry, Feature};
 

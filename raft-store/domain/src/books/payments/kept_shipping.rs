@@ -2,7 +2,7 @@
 
 use super::refund::begin_refund;
 use super::{RefundItems, Refundable, table};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::selling::orders::{self, Order, Status};
 use crate::{Entry, FatalError, Feature};
 

@@ -13,8 +13,8 @@ use super::{
     refund, report, reversal, stall, table, undeliverable,
 };
 use crate::checking::fault_injection::{self, Bug};
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::selling::orders;
 use crate::{ApplyError, DAY_MS, Entry, Timestamp};
 

@@ -4,7 +4,7 @@ use super::line_units::{is_withdrawal_open, unrefunded_withdrawal};
 use super::reductions::Reductions;
 use super::refund::refundable;
 use super::{Payment, Refund, Stage, refundable_shipping, table};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::selling::orders::{LineUnits, Order, Status};
 use crate::{Entry, FatalError, Feature};
 

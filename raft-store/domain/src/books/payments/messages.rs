@@ -4,7 +4,7 @@ use minicbor::{Decode, Encode};
 
 use super::types::{Dispute, Gateway, GatewayMode, Obstacle, Payment, SettingSource, Verdict};
 use super::{Capabilities, Method, Methods};
-use crate::machine::typed::replies;
+use crate::foundation::typed::replies;
 use crate::selling::claims::Digest;
 use crate::selling::orders::{LineUnits, Order, PlaceOrder, Status};
 use crate::{AccountId, OrderId};

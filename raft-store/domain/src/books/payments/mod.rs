@@ -108,7 +108,7 @@ pub use types::{
     Obstacle, Payment, REFUNDS_MAX, Refund, SettingSource, Stage, Verdict,
 };
 
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 pub use crate::values::payment_method::{AMOUNT_OUT_OF_RANGE, METHOD_NOT_OFFERED, Method, Methods, Unfit};
 use crate::{ApplyError, Entry};
 

@@ -5,8 +5,8 @@ use minicbor::{Decode, Encode};
 
 use super::{Gateway, Method, Methods, Rejection, Reply, ReportCapabilities};
 use crate::books::connect;
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::selling::drops::{self, Drop};
 use crate::storage::view::ScanOrder;
 use crate::storage::{codec, keys, rows};

@@ -7,8 +7,8 @@ use super::{
     report, table,
 };
 use crate::books::connect::Settlement;
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::people::seller_details::{self, TermsVersion};
 use crate::selling::orders;
 use crate::selling::orders::{Order, Status};

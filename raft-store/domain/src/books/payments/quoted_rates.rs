@@ -2,8 +2,8 @@
 
 use super::refund::request_refund;
 use super::{RefundItems, Refundable, Reply, table};
-use crate::machine::event_log;
-use crate::machine::transaction::Tx;
+use crate::foundation::entry;
+use crate::foundation::transaction::Tx;
 use crate::selling::drops;
 use crate::selling::orders::{self, LineUnits, NewestOrderIds, RateSum};
 use crate::{Entry, FatalError, OrderId, View, WriteBuffer};
@@ -29,7 +29,7 @@ pub fn quoted_rates(
     let refundable = Refundable::read(view, order, payment)?;
     let Ok(quote) = refundable.quote(items, lines) else { return Ok(Vec::new()) };
 
-    let meta = event_log::meta(view)?;
+    let meta = entry::meta(view)?;
     let newest = NewestOrderIds { stored: meta.newest_order, applied: meta.newest_order };
     let mut discarded = WriteBuffer::default();
     let mut tx = Tx::new(view, &mut discarded, 0, newest)?;

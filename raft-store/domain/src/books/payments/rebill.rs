@@ -8,7 +8,7 @@ use super::quote::require;
 use super::refund::{next_refund, refundable};
 use super::refund_rates::assign_rates;
 use super::{Event, Payment, REFUNDS_MAX, Refund, Rejection, kept_postage, refundable_shipping, table};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::selling::drops::Drop;
 use crate::selling::orders::{self, Bill, BillTerms, Goods, LineUnits, Order};
 use crate::values::money::rounded_share;

@@ -10,8 +10,8 @@ use super::{
     AMOUNT_OUT_OF_RANGE, CARD_REQUIRED, CancelReason, Event, LeftPayment, METHOD_NOT_OFFERED, Method, Methods, Outcome,
     PayAnotherWay, Payment, PaymentTerms, Rejection, Reply, Stage, offered_methods, table,
 };
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::selling::orders::{Order, Status};
 use crate::selling::{drops, orders};
 use crate::values::payment_method::Unfit;

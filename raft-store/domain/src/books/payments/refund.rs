@@ -6,8 +6,8 @@ use super::{
     Reply, ReportRefund, RequestRefund, history, kept_shipping, reversal, stall, table, undeliverable, version_4,
     version_5,
 };
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::selling::orders::{LineUnits, Order, Status, UnitsAfterRefund};
 use crate::selling::{drops, orders};
 use crate::{ApplyError, Entry, FatalError, Feature, Money, Timestamp};

@@ -6,7 +6,7 @@
 use super::rebill::overpayment_left;
 use super::reductions::Reductions;
 use super::{Payment, Refund, kept_postage};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::selling::drops;
 use crate::selling::orders::{self, Bill, LineUnits, Order, RateSum};
 use crate::values::money::{apportion, rounded_share};

@@ -7,8 +7,8 @@ use super::{
 };
 use crate::checking::fault_injection;
 use crate::checking::fault_injection::Bug;
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::selling::drops::Phase;
 use crate::selling::orders::Order;
 use crate::selling::{drops, orders};

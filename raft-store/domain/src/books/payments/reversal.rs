@@ -14,7 +14,7 @@ use minicbor::{Decode, Encode};
 use super::refund::{next_refund, reopen};
 use super::refund_rates::record_rates;
 use super::{Event, Payment, Refund, RefundOutcome, table};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::selling::drops::{self, Drop, Phase};
 use crate::selling::orders::{self, Order, Status};
 use crate::{Entry, FatalError, Feature, Timestamp};

@@ -2,8 +2,8 @@
 
 use super::{Dispute, Outcome, Rejection, Reply, Report, ReportDispute, Settle, Stage, Verdict};
 use super::{dispute, report, table};
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::selling::orders;
 use crate::{ApplyError, Entry, Feature};
 

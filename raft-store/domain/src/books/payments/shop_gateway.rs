@@ -7,8 +7,8 @@ use minicbor::{Decode, Encode};
 
 use super::types::{GatewayMode, SettingSource};
 use super::{Gateway, Payment, Rejection, Reply, ReportGateway, history};
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::operating::members;
 use crate::storage::keys::{self, key};
 use crate::storage::view::ScanOrder;

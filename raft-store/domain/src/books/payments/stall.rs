@@ -14,8 +14,8 @@ use minicbor::{Decode, Encode};
 
 use super::{Dispute, Event, Obstacle, Payment, Refund, Rejection, Reply, ReportStall, table, undeliverable};
 use crate::books::connect;
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::selling::orders::Order;
 use crate::selling::{drops, orders};
 use crate::{ApplyError, DAY_MS, Entry, FatalError, Feature, Timestamp, View};

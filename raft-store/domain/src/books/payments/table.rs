@@ -1,7 +1,7 @@
 //! Row keys and typed reads.
 
 use super::{Payment, Stage};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::selling::orders::{self, Order};
 use crate::storage::keys;
 use crate::storage::view::ScanOrder;

@@ -6,8 +6,8 @@ use super::{
     Dispute, Event, Payment, RecordOutsideRefund, Refund, RefundOutcome, Rejection, Reply, ReportRefund, RetryRefunds,
     report_refund, table,
 };
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::selling::orders::Order;
 use crate::selling::{drops, orders};
 use crate::{ApplyError, Entry, FatalError, Feature};

@@ -4,8 +4,8 @@
 
 use super::refund::{complete_refund, is_fully_refunded, reopen_refund};
 use super::{Event, Payment, RefundOutcome, Rejection, Reply, ReportRefund, table};
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::selling::orders;
 use crate::selling::orders::{Order, Status};
 use crate::{ApplyError, Entry, FatalError, Feature, Money};

@@ -9,8 +9,8 @@ use super::{
     ItemizedRefund, Payment, REFUNDS_MAX, RefundItems, RefundQuote, Rejection, Reply, RequestRefund,
     refundable_shipping, table,
 };
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::selling::orders::{LineUnits, Order, Status};
 use crate::selling::{drops, orders};
 use crate::{ApplyError, Entry, Feature};

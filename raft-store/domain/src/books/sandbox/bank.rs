@@ -1,8 +1,8 @@
 //! The pretend bank, at which a buyer approves a redirect or gives up. Since state version 7.
 
 use super::{Decide, Intent, Rejection, Reply, Status, intents, table};
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::values::payment_method::Method;
 use crate::{ApplyError, Entry};
 

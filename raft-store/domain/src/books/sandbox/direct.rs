@@ -4,7 +4,7 @@ use minicbor::{Decode, Encode};
 
 use super::{Intent, Reply, SetAccountStatus};
 use crate::books::connect::{self, Status};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::storage::keys::{self, key};
 use crate::storage::rows;
 use crate::{Currency, FatalError, View};

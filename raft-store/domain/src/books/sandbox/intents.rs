@@ -2,8 +2,8 @@
 
 use super::types::{CARD_DECLINED, CARD_INSUFFICIENT_FUNDS, SHARED_CARD};
 use super::{Cancel, Confirm, Create, Intent, Kind, METHODS, Refund, Rejection, Reply, RequestRefund, Status, table};
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::{ApplyError, Entry, Feature};
 
 /// Creates an intent. With the same key it returns the existing one, in any status.

@@ -3,7 +3,7 @@
 use minicbor::{Decode, Encode};
 
 use super::{Account, Intent, IntentId, RefundId, Status};
-use crate::machine::typed::replies;
+use crate::foundation::typed::replies;
 use crate::{Money, OrderId};
 
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]

@@ -28,7 +28,7 @@ pub use messages::{Cancel, Command, Confirm, Create, Decide, Rejection, Reply, R
 pub use table::{Position, all_intents, get, ledger};
 pub use types::{Intent, IntentId, Kind, LedgerEntry, METHODS, Refund, RefundId, SHARED_CARD, Status};
 
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::{ApplyError, Entry};
 
 pub(crate) fn apply(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Reply, ApplyError> {

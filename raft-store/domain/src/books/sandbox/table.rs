@@ -3,7 +3,7 @@
 use minicbor::Decoder;
 
 use super::{Intent, IntentId, Kind, LedgerEntry};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::storage::keys::{self, key};
 use crate::storage::view::ScanOrder;
 use crate::storage::{codec, rows};

@@ -1,7 +1,7 @@
 //! Test helpers of this module.
 
 use super::{Command, Confirm, Create, Intent, IntentId, Reply, get};
-use crate::machine::commands;
+use crate::foundation::commands;
 use crate::machine::state_machine::testing::Machine;
 use crate::{Currency, Money, OrderId, Rejection};
 

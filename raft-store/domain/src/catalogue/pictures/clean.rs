@@ -1,6 +1,6 @@
 use super::{BATCH_MAX, Clean, Picture, PictureState, REMOVING_MS, Rejection, Reply, table};
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::{ApplyError, Entry};
 
 /// Deletes the rows of pictures whose bytes are gone, and begins to remove others. Ignores those that are not being

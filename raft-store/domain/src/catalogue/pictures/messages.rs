@@ -3,7 +3,7 @@
 use minicbor::{Decode, Encode};
 
 use super::{Picture, PictureFile};
-use crate::machine::typed::replies;
+use crate::foundation::typed::replies;
 use crate::{AccountId, PictureId};
 
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]

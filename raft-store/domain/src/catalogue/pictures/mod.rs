@@ -22,7 +22,7 @@ pub use table::{due, get, list, used_bytes};
 pub use types::{BATCH_MAX, PENDING_MS, Picture, PictureFile, PictureState, REMOVING_MS, SMALL_QUOTA_BYTES, UNUSED_MS};
 pub(crate) use uses::change_uses;
 
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::{ApplyError, Entry};
 
 pub(crate) fn apply(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Reply, ApplyError> {

@@ -1,6 +1,6 @@
 use super::{Add, Confirm, PENDING_MS, Picture, PictureFile, PictureState, Rejection, Reply, UNUSED_MS, table};
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::{ApplyError, Entry};
 
 /// Adds a picture that is about to be stored, or replaces what is known of it.

@@ -1,5 +1,5 @@
 use super::{Picture, PictureState, UNUSED_MS, table};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::{AccountId, Entry, FatalError, PictureId};
 
 /// For `products` and `profiles`: counts what a change shows anew, and no longer. Returns `false`, and writes nothing,

@@ -2,8 +2,8 @@ use super::{
     Create, Event, Product, Rejection, Reply, given_pictures, storable_list, storable_safety_information, table,
 };
 use crate::catalogue::pictures;
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::people::accounts::{self, Account, Role};
 use crate::{ApplyError, Entry};
 

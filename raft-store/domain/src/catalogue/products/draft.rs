@@ -1,7 +1,7 @@
 //! Drafts: products that are hidden until they are published. Since state version 4.
 
 use super::{Event, Product, table};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::{Entry, FatalError, Feature, View};
 
 /// The value of [`Product::draft`] to store: `given`, or else `before`. Older programs do not know the field, so `given`

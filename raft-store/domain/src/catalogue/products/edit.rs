@@ -3,8 +3,8 @@ use super::{
     storable_list, storable_safety_information, table,
 };
 use crate::catalogue::pictures;
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::{ApplyError, Entry, FatalError};
 
 /// Edits a product, if its version is the expected one.
@@ -70,7 +70,7 @@ pub(crate) fn store_correction(
 mod tests {
     use super::*;
     use crate::catalogue::products::{Command, Filter, VARIANTS_MAX, Variant, get, list};
-    use crate::machine::commands;
+    use crate::foundation::commands;
     use crate::machine::state_machine::testing::{Machine, product};
     use crate::{AccountId, Money, PRICE_MAX, PictureId};
 

@@ -3,7 +3,7 @@
 use minicbor::{Decode, Encode};
 
 use super::{Product, Variant};
-use crate::machine::typed::replies;
+use crate::foundation::typed::replies;
 use crate::{AccountId, Money, PictureId, ProductId, TaxClass};
 
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]

@@ -34,8 +34,8 @@ pub use types::{
 };
 pub(crate) use word_index::{backfill, is_complete as is_word_index_complete, keys_of as word_keys, needs_backfill};
 
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::{AccountId, ApplyError, Entry, FatalError, Feature, PictureId, ProductId, View};
 
 /// Whether a product was ever in a drop. The caller brings it, since the module of drops uses this one.

@@ -3,7 +3,7 @@
 //! They are in no list. A drop publishes them like any draft, and ticks delete those whose plan was abandoned.
 
 use super::{Product, Retire, Settings, retire, table};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::storage::keys::{self, key};
 use crate::storage::view::ScanOrder;
 use crate::{AccountId, ApplyError, DAY_MS, Entry, FatalError, Feature, ProductId, Timestamp, View};

@@ -1,6 +1,6 @@
 use super::{Event, Filter, Product, Rejection, Reply, Retire, WasInDrop, table};
 use crate::catalogue::pictures;
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::{AccountId, ApplyError, Entry, FatalError, Feature, PictureId};
 
 /// Retires a product. Idempotent. Its first picture stays if it was ever in a drop, since buyers see it in their orders.

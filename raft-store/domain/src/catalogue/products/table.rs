@@ -1,7 +1,7 @@
 //! Row keys and typed reads.
 
 use super::{Product, word_index};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::people::accounts;
 use crate::storage::keys::{self, key};
 use crate::storage::view::ScanOrder;

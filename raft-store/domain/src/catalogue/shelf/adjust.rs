@@ -11,8 +11,8 @@ use super::{
     Adjust, Change, Command, Good, Reader, Rejection, Reply, elsewhere, fresh, is_ready, origins, renames, returns,
 };
 use crate::catalogue::products::{self, Product};
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::selling::drops::{self, STOCK_MAX};
 use crate::{AccountId, ApplyError, Entry, FatalError, Feature, View};
 

@@ -9,8 +9,8 @@ use super::recount::{self, Removed};
 use super::take::{self, Purpose, Wanted};
 use super::takeover::OpenDrops;
 use super::{Good, Reader, Rejection, loans, table};
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::selling::drops::{self, Drop, Phase, ShelfMarks, Stage};
 use crate::{ApplyError, DropId, Entry, FatalError, Feature, View};
 

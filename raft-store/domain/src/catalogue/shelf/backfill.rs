@@ -6,7 +6,7 @@
 use super::recount::{self, Removed};
 use super::types::{Record, Tally, Units};
 use super::{Good, Reader, is_ready, pieces, table};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::selling::drops::{self, Drop, MovedItem};
 use crate::storage::index_progress::{self, ShelfProgress};
 use crate::storage::keys;

@@ -9,8 +9,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::{DROPS_MAX, Rejection, recount, table};
 use crate::catalogue::products::{self, Product};
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::selling::drops::{self, Drop, Filter, ITEMS_MAX, Stage};
 use crate::{AccountId, ApplyError, DropId, Entry, FatalError, Feature, ProductId, View};
 

@@ -7,7 +7,7 @@ use minicbor::{Decode, Encode};
 use super::recount::{self, Removed};
 use super::take::{self, Wanted};
 use super::{Good, table};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::selling::drops::{self, Command, Drop, Restock, Stage};
 use crate::storage::{keys, rows};
 use crate::{ApplyError, DropId, Entry, FatalError, View};

@@ -1,7 +1,7 @@
 //! Keeps a drop's [`ShelfMarks`] in step with a command that changes its items. Since state version 9.
 
 use super::types::Lot;
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::selling::drops::{self, Drop, ShelfMarks};
 use crate::{FatalError, Unshipped};
 

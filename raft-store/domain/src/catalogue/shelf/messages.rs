@@ -3,7 +3,7 @@
 use minicbor::{Decode, Encode};
 
 use super::{Counts, Good};
-use crate::machine::typed::replies;
+use crate::foundation::typed::replies;
 use crate::{AccountId, DropId, OrderId};
 
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]

@@ -2,7 +2,7 @@
 
 use super::types::Origin;
 use super::{DROPS_MAX, Good, table};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::{AccountId, FatalError, Feature};
 
 /// Remembers the place of units that count as gone from now on.

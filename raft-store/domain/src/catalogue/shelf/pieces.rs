@@ -9,7 +9,7 @@ use super::recount::{self, Removed};
 use super::table::{self, DropList};
 use super::types::Record;
 use super::{DROPS_MAX, Good};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::selling::drops::Drop;
 use crate::selling::orders::Status;
 use crate::{DropId, Entry, FatalError, View};

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use super::{Good, table};
 use crate::catalogue::products::{self, Product, VARIANT_NAME_MAX, VARIANTS_MAX, Variant};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::selling::drops::{self, Command, Drop, ShelfUse};
 use crate::{Entry, FatalError, Money, ProductId, View};
 

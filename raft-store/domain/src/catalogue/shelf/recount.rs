@@ -7,7 +7,7 @@ use super::spoilage::Spoilage;
 use super::table::{self, DropList};
 use super::types::{Record, Tally, Units};
 use super::{Good, awaited, loans, take};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::selling::drops::{Drop, Phase};
 use crate::storage::index_progress;
 use crate::{DropId, Entry, FatalError, Feature, View};

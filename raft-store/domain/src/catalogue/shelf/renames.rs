@@ -8,8 +8,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::types::Tally;
 use super::{Good, Rejection, table};
 use crate::catalogue::products::{self, Product, VARIANT_NAME_MAX};
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::selling::drops::{ITEMS_MAX, RenamedVariant};
 use crate::{AccountId, ApplyError, Entry, FatalError};
 

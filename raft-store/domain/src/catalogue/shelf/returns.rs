@@ -6,7 +6,7 @@ use super::loans::{self, Loan};
 use super::types::{Origin, Tally};
 use super::{Good, Reader, apply_to_drop, elsewhere, read, table};
 use crate::catalogue::products::Product;
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::selling::drops::{self, AddItems, Command, Drop, ItemChange, NewItem, STOCK_MAX, ShelfUse};
 use crate::{AccountId, ApplyError, DropId, Entry, FatalError, Feature, View};
 

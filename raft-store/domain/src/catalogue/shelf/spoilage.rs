@@ -3,7 +3,7 @@
 
 use super::types::{Tally, Units};
 use super::{Good, table};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::{AccountId, FatalError, Feature};
 
 /// What a change of a drop does to its leftovers of one good.

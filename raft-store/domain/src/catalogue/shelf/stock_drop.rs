@@ -11,8 +11,8 @@ use super::take::{self, Purpose, Wanted};
 use super::takeover::OpenDrops;
 use super::types::{Lot, Origin, Record};
 use super::{Reader, Rejection, fresh, is_ready, marks, origins, pieces, prices, read, renames};
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::selling::drops::{self, Command, Drop, NewItem, Phase, Reply, ShelfUse, Stage, UnitsFrom, Withdraw};
 use crate::{ApplyError, DropId, Entry, FatalError, Feature};
 

@@ -7,7 +7,7 @@ use super::table::{self, DropList};
 use super::take::{self, Purpose, Wanted};
 use super::types::Record;
 use super::{Good, is_ready, read};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::selling::drops::{self, Drop, Stage};
 use crate::{DropId, Entry, FatalError, View};
 

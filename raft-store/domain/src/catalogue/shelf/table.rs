@@ -5,7 +5,7 @@ use minicbor::{Decode, Encode};
 use super::types::{Lot, Record, Tally, Units};
 use super::{DROPS_MAX, Good};
 use crate::catalogue::products;
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::selling::drops::{self, Drop};
 use crate::storage::view::ScanOrder;
 use crate::storage::{codec, keys, rows};

@@ -6,7 +6,7 @@ use super::recount::{self, Removed};
 use super::table::{self, DropList};
 use super::types::Record;
 use super::{DROPS_MAX, Good};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::selling::drops::{self, Drop, NewItem, UnitsFrom};
 use crate::{AccountId, DropId, Entry, Event, FatalError};
 

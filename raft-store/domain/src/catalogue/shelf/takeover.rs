@@ -8,7 +8,7 @@ use super::table::{self, DropList};
 use super::take::{self, Wanted};
 use super::types::Record;
 use super::{DROPS_MAX, Good, swap};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::selling::drops::{self, ITEMS_MAX, Stage};
 use crate::{DropId, Entry, FatalError, Feature, View};
 

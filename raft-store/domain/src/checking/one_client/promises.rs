@@ -1,7 +1,7 @@
 //! The three promises, as an outsider who sees all orders would check them.
 
 use super::shop::{Buyer, HOLD_MS, Payment, Proof, Shop, network_of};
-use crate::machine::commands::Rejection;
+use crate::foundation::commands::Rejection;
 use crate::selling::drops::HEAD_START_MS;
 use crate::selling::orders::{self, Order};
 use crate::selling::waitlist;

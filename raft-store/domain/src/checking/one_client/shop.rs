@@ -1,7 +1,7 @@
 //! A drop with the defaults of the studio and the API, with buyers who come from networks, and a gateway that does what they say.
 
 use crate::books::payments::{Method, Methods, Outcome, Pay, PaymentTerms, Stage};
-use crate::machine::commands::{Command, Rejection};
+use crate::foundation::commands::{Command, Rejection};
 use crate::machine::scheduler::{Tick, is_due};
 use crate::machine::state_machine::testing::{Machine, account, drop, payment_terms};
 use crate::people::accounts::{self, Register, RegisterGuest, Role, SignIn, VerifyEmail};

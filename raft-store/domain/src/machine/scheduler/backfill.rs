@@ -6,7 +6,7 @@
 
 use minicbor::{Decode, Encode};
 
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::people::accounts;
 use crate::selling::drops;
 use crate::{DropId, Entry, FatalError, SessionId};
@@ -80,7 +80,7 @@ pub(super) fn advance(
 
 #[cfg(test)]
 mod tests {
-    use crate::machine::commands;
+    use crate::foundation::commands;
     use crate::machine::scheduler::{Tick, is_due, needs_backfill};
     use crate::machine::state_machine::testing::{Machine, drop};
     use crate::people::accounts::{Command, SignIn, session};

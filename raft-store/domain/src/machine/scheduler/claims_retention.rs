@@ -1,6 +1,6 @@
 //! Deletes the digests of mailboxes and cards when the retention of their drop has ended.
 
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::selling::{claims, orders};
 use crate::{Entry, FatalError};
 

@@ -8,7 +8,7 @@ mod tests;
 
 use super::{LeaderClock, SweepProgress, jumps, sweep_progress, sweep_progress_key};
 use crate::books::payments;
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::notifying::{messaging, webhooks};
 use crate::operating::{backups, members};
 use crate::people::accounts;

@@ -1,6 +1,6 @@
 //! Backfills the indexes of state version 4 that list a creator's drops by stage and followers by time.
 
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::people::follows;
 use crate::selling::drops;
 use crate::storage::index_progress::{Progress, SOURCES, has_creator_indexes, next_key};

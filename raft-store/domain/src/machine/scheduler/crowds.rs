@@ -1,6 +1,6 @@
 //! The work of ticks that goes through a crowd, and so can take thousands of them.
 
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::notifying::{creator_messages, notifications};
 use crate::selling::{draws, drops};
 use crate::{DropId, Entry, FatalError, Timestamp, View};

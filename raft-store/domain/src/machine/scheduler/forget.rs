@@ -1,7 +1,7 @@
 //! Deletes what closed accounts leave, and ends former addresses.
 
 use crate::catalogue::products;
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::notifying::{messaging, notifications, webhooks};
 use crate::operating::audit;
 use crate::operating::audit::{Action, Actor, AuditEvent};

@@ -1,7 +1,7 @@
 //! Closes guests that have neither confirmed their address nor bought anything.
 
 use crate::books::payments;
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::operating::audit::{self, Action, Actor, AuditEvent};
 use crate::people::accounts::{self, Account, Role};
 use crate::selling::orders::{self, Order, Status};

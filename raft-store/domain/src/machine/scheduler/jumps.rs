@@ -6,7 +6,8 @@
 
 use minicbor::{Decode, Encode};
 
-use crate::machine::transaction::Tx;
+use crate::foundation::tick::LeaderClock;
+use crate::foundation::transaction::Tx;
 use crate::storage::keys::{self, key};
 use crate::storage::rows;
 use crate::{FatalError, Feature, HOUR_MS, Timestamp, View};
@@ -16,16 +17,6 @@ const RECORD_EVERY_MS: u64 = HOUR_MS;
 const STEP_MAX_MS: u64 = 3 * HOUR_MS;
 /// Further jumps are merged into the newest one.
 const JUMPS_MAX: usize = 8;
-
-/// The leader's clock. Unlike the time of entries, it goes back when it is corrected.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode)]
-pub struct LeaderClock {
-    #[n(0)]
-    pub now: Timestamp,
-    /// The running time after a jump until deletions follow it.
-    #[n(1)]
-    pub deletion_delay_ms: u64,
-}
 
 /// The stored row.
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]

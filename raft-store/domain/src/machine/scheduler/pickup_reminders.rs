@@ -1,6 +1,6 @@
 //! Reminds buyers of their pickup, a day before it. Since state version 6.
 
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::notifying::updates::{self, Reason};
 use crate::selling::{drops, orders, sales};
 use crate::{Entry, FatalError};

@@ -5,7 +5,7 @@
 //! list is fixed.
 
 use crate::books::payments;
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::people::accounts::{self, Release};
 use crate::selling::{orders, waitlist};
 use crate::{AccountId, Entry, FatalError};

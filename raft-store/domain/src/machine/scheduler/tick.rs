@@ -5,10 +5,10 @@ use super::{
 use crate::books::payments;
 use crate::catalogue::{products, shelf};
 use crate::checking::fault_injection::{self, Bug};
-use crate::machine::budget::Meter;
+use crate::foundation::budget::Meter;
+use crate::foundation::transaction::Tx;
 use crate::machine::event_log::{self, Retention};
 use crate::machine::idempotency;
-use crate::machine::transaction::Tx;
 use crate::notifying::{creator_messages, messaging, notifications, webhooks};
 use crate::operating::audit;
 use crate::people::{accounts, reports, sellers};

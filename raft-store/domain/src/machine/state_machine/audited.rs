@@ -8,7 +8,7 @@
 
 use crate::books::{connect, earnings, payments};
 use crate::catalogue::products;
-use crate::machine::commands::OperatorIdentity;
+use crate::foundation::commands::OperatorIdentity;
 use crate::notifying::{creator_messages, messaging, webhooks};
 use crate::operating::audit::{Action, Actor, AuditEvent};
 use crate::operating::{https, members};

@@ -6,8 +6,8 @@
 
 use crate::books::{connect, payments};
 use crate::catalogue::{pictures, products};
-use crate::machine::commands::{Command, OperatorIdentity};
-use crate::machine::transaction::Tx;
+use crate::foundation::commands::{Command, OperatorIdentity};
+use crate::foundation::transaction::Tx;
 use crate::notifying::{creator_messages, messaging, notifications, webhooks};
 use crate::people::accounts::{self, Role};
 use crate::people::{follows, handles, profiles, seller_details, sellers};
@@ -202,8 +202,8 @@ fn messaging_actor(command: &messaging::Command) -> Option<AccountId> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::foundation::commands::{Rejection as AnyRejection, Request};
     use crate::machine::batch::BatchBuilder;
-    use crate::machine::commands::{Rejection as AnyRejection, Request};
     use crate::machine::state_machine::apply;
     use crate::machine::state_machine::testing::{Machine, account, drop};
     use crate::people::accounts::{Disable, Enable, Rejection, TOKEN_LIFETIME_MAX_MS};

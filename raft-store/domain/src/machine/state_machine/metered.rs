@@ -1,8 +1,8 @@
 //! The commands that count against a seller's storage quota.
 
 use crate::catalogue::{products, shelf};
-use crate::machine::commands::Command;
-use crate::machine::transaction::Tx;
+use crate::foundation::commands::Command;
+use crate::foundation::transaction::Tx;
 use crate::people::seller_details;
 use crate::people::sellers::{self, Purpose};
 use crate::selling::{discounts, drops};

@@ -3,9 +3,9 @@
 
 use crate::books::payments;
 use crate::catalogue::products;
-use crate::machine::commands::Command;
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::commands::Command;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::notifying::{creator_messages, messaging};
 use crate::people::{accounts, follows, handles, sellers};
 use crate::selling::{draws, drops, orders, waitlist};

@@ -1,6 +1,6 @@
 //! What follows an order from a guest to its new buyer, in the modules that `orders` cannot call.
 
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::notifying::messaging::{self, Kind};
 use crate::selling::orders::{self, TakeOver, TakeOverKind};
 use crate::selling::{drops, sales, shipping, waitlist};

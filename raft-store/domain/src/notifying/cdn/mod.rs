@@ -5,9 +5,9 @@
 
 use minicbor::{Decode, Encode};
 
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
-use crate::machine::typed::replies;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
+use crate::foundation::typed::replies;
 use crate::storage::keys::{self, key};
 use crate::storage::rows;
 use crate::{ApplyError, Entry, FatalError, View};

@@ -5,7 +5,7 @@
 use minicbor::{Decode, Encode};
 
 use super::Message;
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::people::accounts;
 use crate::storage::{keys, rows};
 use crate::{AccountId, DAY_MS, Entry, FatalError, MessageId, Timestamp, View};

@@ -1,7 +1,7 @@
 //! What ticks do with a message, and what ends it early.
 
 use super::{BuyerLimit, Message, QueuedMails, Recipient, SENDING_MS, Status, audience, table};
-use crate::machine::transaction::{self, Tx};
+use crate::foundation::transaction::{self, Tx};
 use crate::notifying::updates;
 use crate::operating::restore_marker;
 use crate::people::{accounts, follows, sellers};

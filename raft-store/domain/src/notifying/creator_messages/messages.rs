@@ -3,7 +3,7 @@
 use minicbor::{Decode, Encode};
 
 use super::{Audience, Content, Message};
-use crate::machine::typed::replies;
+use crate::foundation::typed::replies;
 use crate::{AccountId, MessageId, Timestamp};
 
 /// Since state version 6.

@@ -4,8 +4,8 @@ use super::{
     DELAY_MAX_MS, Message, Rejection, Reply, SUBJECT_MAX, SendMessage, Status, StopMessage, TEXT_MAX, deliver, limits,
     table,
 };
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::people::accounts;
 use crate::selling::drops;
 use crate::{ApplyError, Entry, FatalError, Feature, HOUR_MS};

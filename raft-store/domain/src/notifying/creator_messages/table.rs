@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::{Content, Message, Recipient};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::people::follows;
 use crate::storage::keys::{self, key};
 use crate::storage::view::ScanOrder;

@@ -4,7 +4,7 @@ use super::{
     Advance, Channel, Cutoff, FinishedRange, NextRange, Progress, RANGES_MAX, Rejection, Reply, TakenRange, table,
     usage,
 };
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::notifying::creator_messages;
 use crate::people::follows;
 use crate::{ApplyError, Entry, Feature};

@@ -7,8 +7,8 @@ use super::{
     BATCH_MAX, Bounce, Kind, Mail, MailState, NewsChange, Rejection, Reply, ReportBounces, ResumeInvitations,
     subscriptions, table,
 };
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::notifying::creator_messages;
 use crate::people::accounts;
 use crate::storage::{keys, rows};

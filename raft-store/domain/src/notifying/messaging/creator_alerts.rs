@@ -6,7 +6,7 @@
 //! event.
 
 use super::{Broadcast, Channel, Kind, Progress, table};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::notifying::notifications;
 use crate::people::accounts;
 use crate::selling::drops;

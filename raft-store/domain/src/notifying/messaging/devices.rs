@@ -4,8 +4,8 @@ use super::{
     AddDevice, Channel, Channels, DEVICES_MAX, Device, ENDPOINT_MAX, Kind, MarkUnreachable, Rejection, RemoveDevices,
     Reply, SetChannels, SetCreatorChannels, table,
 };
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::people::accounts;
 use crate::{AccountId, ApplyError, Entry};
 

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use minicbor::{Decode, Encode};
 
 use super::{Mail, MailState, resend, table};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::storage::{codec, keys, rows};
 use crate::{AccountId, Entry, FatalError, Feature, MailId, View};
 

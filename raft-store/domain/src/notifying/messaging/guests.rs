@@ -1,7 +1,7 @@
 //! What follows for mails and subscriptions when an account's address is corrected, or the account is handed over.
 
 use super::{Kind, Mail, resend, table};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::people::accounts::{self, Account, GUEST_FOLLOWING_MAX};
 use crate::people::{follows, sellers};
 use crate::selling::orders::{self, Status};

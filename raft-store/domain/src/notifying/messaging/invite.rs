@@ -4,8 +4,8 @@ use super::{
     AnswerInvitation, BATCH_MAX, INVITATIONS_MAX, Invitation, InvitationStatus, Invite, Kind, Mail, NewFollower,
     NewInvitation, Rejection, Reply, table,
 };
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::people::accounts::{self, Register, Role};
 use crate::people::follows::{self, Follow};
 use crate::selling::shipping::{SEALED_MAX, SealedAddress};

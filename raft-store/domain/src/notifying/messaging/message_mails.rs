@@ -2,8 +2,8 @@
 //! about open orders, and those that the relay has deferred. Since state version 7.
 
 use super::{BATCH_MAX, Kind, Mail, MailState, RecordMessage, Rejection, Reply, table};
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::notifying::creator_messages::{self, QueuedMails};
 use crate::{ApplyError, Entry, FatalError, Feature, MailId};
 

@@ -6,7 +6,7 @@ use std::fmt;
 use minicbor::{Decode, Encode};
 
 use super::{Channel, Channels, Keys, Kind, Mail, MailState};
-use crate::machine::typed::replies;
+use crate::foundation::typed::replies;
 use crate::people::accounts;
 use crate::selling::shipping::SealedAddress;
 use crate::{AccountId, DropId, InvitationId, MailId, MessageId, OrderId};

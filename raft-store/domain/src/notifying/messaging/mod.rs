@@ -75,7 +75,7 @@ pub use types::{
 };
 pub use usage::{CreatorUsage, Usage, creator_usage, usage};
 
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::{ApplyError, Entry, Feature};
 
 pub(crate) fn apply(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Reply, ApplyError> {

@@ -2,8 +2,8 @@
 //! a leader and an outage, and where operators see them. Since state version 10.
 
 use super::{BATCH_MAX, Broadcast, Kind, Mail, MailState, QueueNews, Rejection, Reply, table};
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::people::sellers::Subject;
 use crate::{ApplyError, Entry, FatalError, Feature, View};
 

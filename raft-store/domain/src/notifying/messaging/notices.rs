@@ -1,7 +1,7 @@
 //! Mails about abuse reports and withdrawal notices. They are created by the command that they report, not from events.
 
 use super::{Kind, Mail, table};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::{AccountId, Entry, FatalError, MailId, OrderId, ReportId};
 
 /// Queues a mail to the email address in a report. A reporter needs no account, so the mail's account id is zero.

@@ -1,8 +1,8 @@
 //! Mails that a person asks for, and signing in with the code of one.
 
 use super::{CODE_GUESSES, Kind, Mail, Rejection, Reply, RequestMail, Requests, SignInByCode, table};
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::people::accounts;
 use crate::storage::keys;
 use crate::{AccountId, ApplyError, Entry, FatalError, Feature, HOUR_MS};

@@ -4,8 +4,8 @@
 use super::{
     BATCH_MAX, Mail, MailState, Rejection, Reply, Resend, ResendAll, WAKE_ACCOUNTS_MAX, Wake, failed, send, table,
 };
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::people::accounts;
 use crate::{AccountId, ApplyError, Entry, FatalError, Feature};
 

@@ -2,7 +2,7 @@
 
 use super::{Mail, Requests, table, usage};
 use crate::FatalError;
-use crate::machine::transaction::{self, Tx};
+use crate::foundation::transaction::{self, Tx};
 use crate::storage::keys;
 use crate::values::time::Rewind;
 

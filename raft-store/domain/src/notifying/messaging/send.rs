@@ -5,8 +5,8 @@ use super::{
     RecordMail, Rejection, Reply, SENDING_MS, TRIES_MAX, TRIES_MS, bounces, creator_alerts, message_mails, news_mails,
     table, usage,
 };
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::people::accounts;
 use crate::selling::{draws, drops};
 use crate::{ApplyError, Entry, FatalError, Feature, HOUR_MS};

@@ -4,8 +4,8 @@
 use minicbor::{Decode, Encode};
 
 use super::{BATCH_MAX, ChangeNews, Channel, Channels, Kind, NewsChange, Rejection, Reply, table};
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::people::accounts;
 use crate::people::follows::{self, FOLLOWING_MAX};
 use crate::storage::{keys, rows};

@@ -2,7 +2,7 @@
 
 use super::types::Cursor;
 use super::{Broadcast, Channels, Invitation, InvitationCounts, Keys, Kind, Mail, RETENTION_MS, Requests, failed};
-use crate::machine::transaction::{DueRow, Tx};
+use crate::foundation::transaction::{DueRow, Tx};
 use crate::storage::keys::{self, key};
 use crate::storage::view::ScanOrder;
 use crate::storage::{codec, rows};

@@ -4,7 +4,7 @@ use super::{
     Broadcast, Command, Enqueue, Kind, Mail, MailResult, MailState, NewBroadcast, NewMail, RecordMail, Reply,
     RequestMail, broadcast, cursor, mail,
 };
-use crate::machine::commands;
+use crate::foundation::commands;
 use crate::machine::state_machine::testing::{Machine, account, drop};
 use crate::people::accounts::{self, Role, VerifyEmail};
 use crate::people::follows::{self, Follow};

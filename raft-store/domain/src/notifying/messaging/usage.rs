@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use minicbor::{Decode, Encode};
 
 use super::Kind;
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::storage::view::ScanOrder;
 use crate::storage::{codec, keys, rows};
 use crate::values::time::Rewind;

@@ -1,6 +1,6 @@
 //! Goes through the waiters, entrants or orders of a drop with an announcement, as far as the budget of a tick allows.
 
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::notifying::updates::{self, Reason};
 use crate::selling::draws::{self, EntrantStatus};
 use crate::selling::drops::{self, Announcement, Drop, Phase, Progress, Stage};

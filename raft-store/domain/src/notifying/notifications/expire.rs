@@ -1,5 +1,5 @@
 use super::table::{self, KEY_BYTES};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::people::accounts;
 use crate::storage::keys;
 use crate::{AccountId, Entry, FatalError};

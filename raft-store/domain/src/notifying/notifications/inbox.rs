@@ -1,8 +1,8 @@
 //! Preferences and the read position of an account.
 
 use super::{KINDS, MUTED_MAX, MarkRead, Rejection, Reply, SetPreferences, table};
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::storage::state_version;
 use crate::{ApplyError, Entry};
 

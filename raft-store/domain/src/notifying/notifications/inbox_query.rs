@@ -3,7 +3,7 @@ use std::vec::IntoIter;
 
 use super::types::Recipient;
 use super::{Inbox, Kind, Notification, Position, Reason, table};
-use crate::machine::event_log;
+use crate::foundation::entry;
 use crate::notifying::creator_messages;
 use crate::people::follows;
 use crate::selling::{drops, shipping, waitlist};
@@ -57,7 +57,7 @@ impl InboxQuery {
         limit: usize,
     ) -> Result<Self, FatalError> {
         let inbox = table::inbox(view, account)?;
-        let end = (event_log::meta(view)?.index + 1, 0);
+        let end = (entry::meta(view)?.index + 1, 0);
         let before = before.map_or(end, |before| before.min(end));
         let followed = follows::following(view, account, None, follows::FOLLOWING_MAX as usize)?.into_iter();
         let unmuted = followed.filter(|(creator, _)| inbox.is_unmuted(*creator));

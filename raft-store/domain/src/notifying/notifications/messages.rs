@@ -3,7 +3,7 @@
 use minicbor::{Decode, Encode};
 
 use super::{Inbox, Kind, Position, Reason};
-use crate::machine::typed::replies;
+use crate::foundation::typed::replies;
 use crate::{AccountId, DropId, MessageId, OrderId};
 
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]

@@ -39,7 +39,7 @@ pub use table::{inbox, wants};
 pub use types::{Inbox, KINDS, Kind, MUTED_MAX, Notification, Position, RETENTION_MS};
 pub use unread::UnreadCheck;
 
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::{ApplyError, Entry};
 
 pub(crate) fn apply(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Reply, ApplyError> {

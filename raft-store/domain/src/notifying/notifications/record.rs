@@ -1,6 +1,6 @@
 use super::types::{Recipient, classify};
 use super::{Kind, Notification, table};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::people::accounts;
 use crate::selling::drops;
 use crate::{DropId, Entry, Event, FatalError, Feature};

@@ -4,7 +4,7 @@
 
 use std::collections::BTreeSet;
 
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::selling::drops::{self, Drop, Stage};
 use crate::selling::orders;
 use crate::storage::keys;

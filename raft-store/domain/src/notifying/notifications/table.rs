@@ -2,7 +2,7 @@
 
 use super::types::Recipient;
 use super::{Inbox, Kind, Notification, Position, RETENTION_MS};
-use crate::machine::transaction::{DueRow, Tx};
+use crate::foundation::transaction::{DueRow, Tx};
 use crate::storage::codec;
 use crate::storage::view::ScanOrder;
 use crate::storage::{keys, rows};

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use super::inbox_query::{READ_AHEAD, SCANNED_MAX, SOURCES_PER_STEP, is_enabled, is_readable};
 use super::types::Recipient;
 use super::{Inbox, table};
-use crate::machine::event_log;
+use crate::foundation::entry;
 use crate::people::follows;
 use crate::selling::shipping;
 use crate::storage::changes::Table;
@@ -57,7 +57,7 @@ impl UnreadCheck {
         self.personal.push((Recipient::Account(account), 0));
 
         self.inbox = inbox;
-        self.index = Some(event_log::meta(view)?.index);
+        self.index = Some(entry::meta(view)?.index);
         Ok(())
     }
 

@@ -3,7 +3,7 @@
 use super::table::DELIVERY_KEY_BYTES;
 use super::types::EndpointCleanup;
 use super::{Delivery, SMALL_BODY_MAX, State, table};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::{FatalError, Feature};
 
 /// The deliveries that are read at a time once their bodies can be large.

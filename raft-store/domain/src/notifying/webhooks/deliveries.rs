@@ -7,8 +7,8 @@ use super::{
     ATTEMPTS_KEPT, ATTEMPTS_MAX, Attempt, BODY_MAX, Delivery, ENQUEUE_MAX, ERROR_MAX, EVENT_NAME_MAX, Endpoint,
     Enqueue, Event, FAILING_MAX_MS, NewDelivery, RecordAttempt, Rejection, Reply, Resend, SMALL_BODY_MAX, State, table,
 };
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::{ApplyError, Entry, FatalError, Feature, View};
 
 /// The longest body of a delivery that the active state version accepts, in bytes.

@@ -2,8 +2,8 @@
 
 use super::types::EndpointCleanup;
 use super::{Create, Delete, ENDPOINTS_MAX, Edit, Endpoint, Rejection, Reply, Rotate, SECRETS_MAX, Secret, table};
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::{AccountId, ApplyError, Entry, FatalError, Feature};
 
 /// Creates an enabled endpoint.

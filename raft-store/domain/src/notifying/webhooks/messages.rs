@@ -3,7 +3,7 @@
 use minicbor::{Decode, Encode};
 
 use super::{Endpoint, SecretBytes, State};
-use crate::machine::typed::replies;
+use crate::foundation::typed::replies;
 use crate::{AccountId, Timestamp, WebhookId};
 
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]

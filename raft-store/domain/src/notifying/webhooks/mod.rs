@@ -37,7 +37,7 @@ pub use types::{
     SMALL_BODY_MAX, Secret, SecretBytes, State, URL_MAX,
 };
 
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::{ApplyError, Entry};
 
 pub(crate) fn apply(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Reply, ApplyError> {

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use super::types::EndpointCleanup;
 use super::{Delivery, DueDelivery, Endpoint, Position, RETENTION_MS};
-use crate::machine::transaction::{DueRow, Tx};
+use crate::foundation::transaction::{DueRow, Tx};
 use crate::storage::keys::{self, key};
 use crate::storage::view::{Row, ScanOrder};
 use crate::storage::{codec, rows};

@@ -2,7 +2,7 @@
 
 use super::{Command, Create, Delete, Delivery, Edit, Endpoint, Enqueue, NewDelivery, RecordAttempt, SecretBytes};
 use super::{Reply, cursor, deliveries, delivery, due, endpoint};
-use crate::machine::commands;
+use crate::foundation::commands;
 use crate::machine::state_machine::testing::Machine;
 use crate::{AccountId, Rejection, WebhookId};
 

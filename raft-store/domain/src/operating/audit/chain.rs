@@ -1,5 +1,5 @@
 use super::{AuditEvent, DETAIL_MAX, Head, Record, table};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::{Entry, FatalError};
 
 /// Domain separation: the prefix of everything that is hashed for a record.

@@ -1,7 +1,7 @@
 //! Row keys and typed reads.
 
 use super::{Head, Record};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::storage::keys::{self, key};
 use crate::storage::view::ScanOrder;
 use crate::storage::{codec, rows};

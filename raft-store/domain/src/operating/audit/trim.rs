@@ -1,5 +1,5 @@
 use super::{Action, Actor, AuditEvent, Head, Record, chain, table};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::{Entry, FatalError, Timestamp, View};
 
 /// Whether there are records older than `before`, after number `floor`. The newest record is always kept.
@@ -52,7 +52,7 @@ fn trim_marker(last: Head) -> (String, String) {
 #[cfg(test)]
 mod tests {
     use crate::DAY_MS;
-    use crate::machine::commands::Command;
+    use crate::foundation::commands::Command;
     use crate::machine::scheduler::{AUDIT_STEP_MS, Retention, Tick, audit_trail_needs_trim};
     use crate::machine::state_machine::testing::{Machine, account};
     use crate::operating::audit::{Action, Head, after, verify};

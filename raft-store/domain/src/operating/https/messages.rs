@@ -4,7 +4,7 @@ use minicbor::{Decode, Encode};
 
 use super::{Cause, SealedKey, TEXT_MAX, Target};
 use crate::Timestamp;
-use crate::machine::typed::replies;
+use crate::foundation::typed::replies;
 
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
 pub enum Command {

@@ -21,8 +21,8 @@ mod types;
 pub use messages::{Command, Record, Rejection, Renew, Reply, Revoke, Step};
 pub use types::{Account, Cause, Certificate, Earlier, Failure, Order, SealedKey, State, TEXT_MAX, Target};
 
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::storage::keys::{self, key};
 use crate::storage::write_buffer::{RowKey, WriteBuffer};
 use crate::storage::{codec, rows};

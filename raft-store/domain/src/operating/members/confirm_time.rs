@@ -1,7 +1,7 @@
 //! The time that an operator has confirmed, until a tick has acted on it.
 
 use super::{ConfirmTime, Reply};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::storage::keys::{self, key};
 use crate::storage::rows;
 use crate::{Entry, FatalError, Timestamp, View};

@@ -2,8 +2,8 @@ use super::types::{
     ADDRESS_MAX, EXPIRED_INVITATION_RETENTION_MS, INVITATION_TTL_MAX_MS, INVITATIONS_MAX, NODE_ID_MAX, NodeIdAllocator,
 };
 use super::{Invitation, Invite, Rejection, Reply, table};
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::{ApplyError, Entry};
 
 /// Reserves a node id for a holder of the secret: the next unused id, or an invited one that has not joined yet, whose

@@ -5,7 +5,7 @@
 use minicbor::{Decode, Encode};
 
 use super::Reply;
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::storage::keys::{self, key};
 use crate::storage::write_buffer::{RowKey, WriteBuffer};
 use crate::storage::{codec, rows};

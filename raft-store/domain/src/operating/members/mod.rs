@@ -30,8 +30,8 @@ pub use messages::{
 pub use table::{all, get, invitation, invitations};
 pub use types::{EVICTED, INVITATION_TTL_MAX_MS, INVITATIONS_MAX, Invitation, Member, NODE_ID_MAX, SECRET_BYTES};
 
-use crate::machine::activation;
-use crate::machine::transaction::Tx;
+use crate::foundation::activation;
+use crate::foundation::transaction::Tx;
 use crate::{ApplyError, Entry};
 
 pub(crate) fn apply(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Reply, ApplyError> {

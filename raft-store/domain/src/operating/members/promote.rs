@@ -1,6 +1,6 @@
 use super::{Member, Promote, Rejection, Reply, table};
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::{ApplyError, Entry};
 
 /// Marks a member as a voter. Idempotent.

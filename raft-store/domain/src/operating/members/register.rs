@@ -1,7 +1,7 @@
 use super::types::{NODE_ID_MAX, SECRET_BYTES};
 use super::{Member, Register, Rejection, Reply, table};
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::{ApplyError, Entry};
 
 /// Binds a node id to the first data directory that registers it. Idempotent. Once a node was invited, an id that is

@@ -1,7 +1,7 @@
 //! Removing members: on request, or after a recovery without them.
 
 use super::{EVICTED, EvictMembers, Member, Rejection, Remove, Reply, table};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::{ApplyError, Entry};
 
 /// Marks a member as removed, permanently. Idempotent. For a node that has not joined, its invitation is deleted.

@@ -3,8 +3,8 @@
 use super::{
     API_KEYS_MAX, AddApiKey, ApiKey, Event, KEY_NAME_MAX, Rejection, Reply, RevokeApiKey, Right, UseApiKey, table,
 };
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::values::length;
 use crate::{AccountId, ApplyError, Entry, FatalError, HOUR_MS, Timestamp};
 

@@ -8,8 +8,8 @@ use super::table::DueAccount;
 use super::{
     Account, ChangeEmail, Event, FORMER_EMAIL_MS, FormerEmail, Rejection, Reply, RestoreEmail, SignInMethods, table,
 };
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::{AccountId, ApplyError, Entry, FatalError};
 
 /// Changes the address of an account. Its sessions stay open. Of the same address only the spelling changes, if at all.

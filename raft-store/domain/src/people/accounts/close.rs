@@ -5,7 +5,7 @@ use super::recently_disabled::record_disabled;
 use super::sessions::close_sessions;
 use super::table::DueAccount;
 use super::{Account, Close, Rejection, Reply, Role, SignInMethods, table};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::{AccountId, ApplyError, Entry, FatalError};
 
 /// Closes an account. Its row stays, without the person: orders and drops refer to it. A creator keeps the name, which is

@@ -5,8 +5,8 @@ use minicbor::{Decode, Encode};
 use super::register::is_email;
 use super::sessions::close_sessions;
 use super::{Account, Rejection, Reply, VerifyEmail, table, verify_email};
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::{AccountId, ApplyError, Entry, MailId, SessionId};
 
 /// How often an address can be corrected. Each correction sends mail to an address that nobody has proven.

@@ -2,8 +2,8 @@
 
 use super::register::{is_language, is_name};
 use super::{Account, Edit, Event, ORIGIN_MAX, Rejection, Reply, Role, SITES_MAX, SetSites, table};
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::{ApplyError, Entry};
 
 /// Edits an account. Writes nothing if nothing changes.

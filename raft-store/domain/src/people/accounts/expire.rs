@@ -1,5 +1,5 @@
 use super::{Event, SigningKey, table};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::{Entry, FatalError, SessionId, Timestamp, View};
 
 /// Deletes an expired session. If it was refreshed in the meantime, its next expiry is scheduled instead.

@@ -1,7 +1,7 @@
 use super::register::is_well_formed;
 use super::{Account, IMPORT_MAX, Import, ImportedAccount, Rejection, Reply, table};
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::{ApplyError, Entry, FatalError, Feature};
 
 /// Imports accounts from elsewhere. An account whose id or address is taken is counted and skipped, so an import can be
@@ -57,7 +57,7 @@ fn is_taken(tx: &Tx, new: &ImportedAccount) -> Result<bool, FatalError> {
 mod tests {
     use super::*;
     use crate::AccountId;
-    use crate::machine::commands;
+    use crate::foundation::commands;
     use crate::machine::state_machine::testing::{Machine, account};
     use crate::people::accounts::{Command, Register, Role, by_email, get};
 

@@ -5,7 +5,7 @@ use std::fmt;
 use minicbor::{Decode, Encode};
 
 use super::{Account, ApiKey, ConfirmEmail, CorrectEmail, DisownEmail, RegisterGuest, Role, Session, SigningKey, Totp};
-use crate::machine::typed::replies;
+use crate::foundation::typed::replies;
 use crate::{AccountId, ApiKeyId, SessionId, Timestamp};
 
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]

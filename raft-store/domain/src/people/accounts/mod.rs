@@ -78,7 +78,7 @@ pub(crate) use update::{make_creator, sign_in_by_mail};
 pub use verify_email::is_email_verified;
 pub(crate) use verify_email::{clear_email_refused, confirmed_email, mark_email_refused, mark_email_verified};
 
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::{ApplyError, Entry};
 
 pub(crate) fn apply(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Reply, ApplyError> {

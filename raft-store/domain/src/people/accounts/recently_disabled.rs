@@ -5,7 +5,7 @@
 //! therefore they are listed, and no purchase reads the account of another buyer.
 
 use super::{Release, TOKEN_LIFETIME_MAX_MS, is_disabled, put_release, table};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::storage::{keys, rows};
 use crate::{AccountId, Entry, FatalError, Feature, Timestamp, View};
 

@@ -1,7 +1,7 @@
 use super::types::{DISPLAY_NAME_MAX, EMAIL_MAX, LANGUAGE_MAX};
 use super::{Account, Event, Register, Rejection, Reply, table};
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::values::length;
 use crate::{ApplyError, Entry, FatalError, Feature, View};
 

@@ -2,7 +2,7 @@
 
 use minicbor::{Decode, Encode};
 
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::storage::view::ScanOrder;
 use crate::storage::{codec, keys};
 use crate::{AccountId, DropId, FatalError, OrderId, View};

@@ -2,7 +2,7 @@
 
 use super::table::DueAccount;
 use super::{Account, Session, SignInMethods, SigningKey, Totp, table};
-use crate::machine::transaction::{self, Tx};
+use crate::foundation::transaction::{self, Tx};
 use crate::storage::keys;
 use crate::values::time::Rewind;
 use crate::{Entry, FatalError};

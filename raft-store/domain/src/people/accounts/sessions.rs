@@ -3,8 +3,8 @@
 use super::{
     Account, DEVICE_MAX, Event, Refresh, Rejection, Reply, Session, SignIn, SignOut, SignOutEverywhere, table,
 };
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::{ApplyError, Entry, FatalError, Feature, SessionId};
 
 /// Closes every session of an account, except `except`.
@@ -126,8 +126,8 @@ fn close_session(tx: &mut Tx, session: &Session) {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::foundation::commands;
     use crate::machine::batch::BatchBuilder;
-    use crate::machine::commands;
     use crate::machine::state_machine::testing::{Machine, account};
     use crate::people::accounts;
     use crate::people::accounts::{Command, Role};

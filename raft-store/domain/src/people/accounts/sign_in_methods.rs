@@ -6,8 +6,8 @@ use super::{
     Account, AddPasskey, CREDENTIAL_ID_MAX, Event, KEY_NAME_MAX, PASSKEYS_MAX, PUBLIC_KEY_MAX, Passkey, Proof,
     Rejection, RemovePasskey, Reply, SetSecondFactor, SignInByProof, SignInMethods, table,
 };
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::values::length;
 use crate::{AccountId, ApplyError, Entry};
 

@@ -3,8 +3,8 @@
 use super::{
     AddSigningKey, Event, Rejection, Reply, RevokeSigningKey, RotateSigningKey, SIGNING_KEYS_MAX, SigningKey, table,
 };
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::{ApplyError, Entry};
 
 /// Activates another signing key. The previous one verifies its tokens until they have expired.
@@ -65,7 +65,7 @@ pub(super) fn revoke_signing_key(tx: &mut Tx, entry: &Entry, command: RevokeSign
 mod tests {
     use super::*;
     use crate::Reply as AnyReply;
-    use crate::machine::commands;
+    use crate::foundation::commands;
     use crate::machine::scheduler::is_due;
     use crate::machine::state_machine::testing::{Machine, signing_key};
     use crate::people::accounts::{Command, signer, signing_keys};

@@ -1,7 +1,7 @@
 //! Row keys and typed reads.
 
 use super::{Account, ApiKey, SIGNING_KEYS_MAX, Session, SignInMethods, SigningKey};
-use crate::machine::transaction::{DueRow, Tx};
+use crate::foundation::transaction::{DueRow, Tx};
 use crate::storage::keys::{self, key};
 use crate::storage::view::{Row, ScanOrder};
 use crate::storage::{codec, rows};

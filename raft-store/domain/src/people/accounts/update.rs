@@ -9,8 +9,8 @@ use super::{
     Account, ChangePassword, Disable, Enable, Event, Rejection, Reply, Session, SetRole, SignIn, mark_email_verified,
     table,
 };
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::{AccountId, ApplyError, Entry, FatalError, Feature, Timestamp};
 
 /// An account that is not closed.

@@ -3,8 +3,8 @@
 use minicbor::Decode;
 
 use super::{Account, Rejection, Reply, VerifyEmail, table};
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::storage::rows;
 use crate::{AccountId, ApplyError, Entry, FatalError, Timestamp, View};
 

@@ -1,8 +1,8 @@
 //! Following and unfollowing creators, and imports of followers.
 
 use super::{Edge, Event, FOLLOWING_MAX, Follow, IMPORT_MAX, Import, Rejection, Reply, Unfollow, history, table};
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::people::accounts;
 use crate::people::accounts::Role;
 use crate::{AccountId, ApplyError, Entry, FatalError};
@@ -136,7 +136,7 @@ pub(super) fn import(tx: &mut Tx, entry: &Entry, command: &Import) -> Result<Rep
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::machine::commands;
+    use crate::foundation::commands;
     use crate::machine::state_machine::testing::{Machine, account};
     use crate::people::follows::{Command, Counts, counts, edge, followers, following};
     use crate::storage::keys;

@@ -3,7 +3,7 @@
 use minicbor::{Decode, Encode};
 
 use super::{Edge, table};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::storage::keys::{self, key};
 use crate::storage::view::ScanOrder;
 use crate::storage::{codec, index_progress, rows};

@@ -4,7 +4,7 @@ use minicbor::{Decode, Encode};
 
 use super::Edge;
 use crate::AccountId;
-use crate::machine::typed::replies;
+use crate::foundation::typed::replies;
 
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
 pub enum Command {

@@ -26,7 +26,7 @@ pub use table::{BUCKETS, are_others_followed, bucket_start, counts, edge, follow
 pub(crate) use table::{all_counts, all_followers, all_following};
 pub use types::{Counts, Edge, FOLLOWING_MAX, IMPORT_MAX};
 
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::{ApplyError, Entry};
 
 pub(crate) fn apply(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Reply, ApplyError> {

@@ -1,8 +1,8 @@
 //! A follower's consent that a creator sees their email address. It ends with the follow. Since state version 6.
 
 use super::{Edge, FOLLOWING_MAX, Follow, Rejection, Reply, ShareEmail, follow, table};
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::{AccountId, ApplyError, Entry, FatalError, Feature};
 
 /// Gives or withdraws the consent. Giving it follows the creator, and giving it again keeps its time.

@@ -2,7 +2,7 @@
 
 use super::history::time_key;
 use super::{Counts, Edge};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::storage::keys::{self, key};
 use crate::storage::view::ScanOrder;
 use crate::storage::{codec, rows};

@@ -4,7 +4,7 @@ use minicbor::{Decode, Encode};
 
 use super::follow_product;
 use crate::catalogue::products::Product;
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::storage::view::ScanOrder;
 use crate::storage::{codec, keys, rows};
 use crate::{FatalError, Feature, ProductId, View};

@@ -3,8 +3,8 @@
 use super::slug::candidates;
 use super::table::{self, Holder, skeleton};
 use super::{HANDLE_MAX, HANDLE_MIN, Handles, Rejection, Set, slugify};
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::people::accounts;
 use crate::{AccountId, ApplyError, FatalError};
 

@@ -4,7 +4,7 @@ use super::slug::candidates;
 use super::table;
 use super::types::{CurrentSlug, SLUG_MAX, SLUGS_MAX, SlugOwner};
 use crate::catalogue::products::{self, Product};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::people::accounts;
 use crate::selling::drops::{self, Drop};
 use crate::{AccountId, FatalError, Feature};

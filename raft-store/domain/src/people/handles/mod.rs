@@ -26,7 +26,7 @@ pub(crate) use table::check;
 pub use table::{creator_with, handles, slug, slug_owner};
 pub use types::{HANDLE_MAX, HANDLE_MIN, HANDLES_MAX, Handles, SlugOwner};
 
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::{AccountId, ApplyError, Entry, FatalError};
 
 pub(crate) fn apply(tx: &mut Tx, command: Command) -> Result<Reply, ApplyError> {

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use super::types::CurrentSlug;
 use super::{HANDLES_MAX, Handles, SlugOwner, slugify};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::storage::keys::{self, key};
 use crate::storage::view::{Row, ScanOrder};
 use crate::storage::{codec, rows};

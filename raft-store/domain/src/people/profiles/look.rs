@@ -2,8 +2,8 @@
 
 use super::{COLOUR_MAX, EditLook, Look, Profile, Rejection, Reply, Style, table};
 use crate::catalogue::pictures;
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::{ApplyError, Entry, Feature};
 
 /// Changes the parts of a look that the command names.

@@ -11,8 +11,8 @@ pub use table::get;
 pub use types::{COLOUR_MAX, LINK_MAX, LINKS_MAX, Look, Profile, Style, TEXT_MAX};
 
 use crate::catalogue::pictures;
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::values::length;
 use crate::{AccountId, ApplyError, Entry, FatalError};
 

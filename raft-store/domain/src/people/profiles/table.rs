@@ -1,7 +1,7 @@
 //! Row keys and typed reads.
 
 use super::Profile;
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::storage::codec;
 use crate::storage::view::ScanOrder;
 use crate::storage::{keys, rows};

@@ -1,6 +1,6 @@
 use super::{CONTENT_MAX, Decide, Decision, Rejection, Reply, Report, Verdict, table};
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::notifying::messaging::{self, Kind};
 use crate::people::sellers;
 use crate::{ApplyError, Entry};

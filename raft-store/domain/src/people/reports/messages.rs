@@ -2,7 +2,7 @@
 
 use minicbor::{Decode, Encode};
 
-use crate::machine::typed::replies;
+use crate::foundation::typed::replies;
 use crate::people::sellers;
 use crate::selling::shipping::SealedAddress;
 use crate::{MailId, ReportId, Timestamp};

@@ -24,8 +24,8 @@ pub use types::{
     CONTENT_MAX, Decision, OPEN_MAX, PER_MAILBOX_PER_DAY, PER_NETWORK_PER_DAY, RETENTION_DAYS, Report, Verdict,
 };
 
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::{ApplyError, Entry, Feature};
 
 pub(crate) fn apply(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Reply, ApplyError> {

@@ -1,7 +1,7 @@
 use super::types::{Quota, Source};
 use super::{CONTENT_MAX, OPEN_MAX, PER_MAILBOX_PER_DAY, PER_NETWORK_PER_DAY, Rejection, Reply, Report, Submit, table};
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::notifying::messaging::{self, Kind};
 use crate::{ApplyError, Entry};
 

@@ -2,7 +2,7 @@
 
 use super::Report;
 use super::types::{OpenCount, Quota, Source};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::storage::keys::{self, key};
 use crate::storage::view::ScanOrder;
 use crate::storage::{codec, rows};

@@ -13,8 +13,8 @@ pub use own_terms::{OwnTerms, STATEMENT_MAX, TERMS_MAX, TermsVersion, own_terms,
 pub(crate) use own_terms::{has_terms, keep_terms};
 pub use types::{ADDRESS_MAX, NAME_MAX, PHONE_MAX, REGISTRATION_MAX, SellerDetails};
 
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::storage::{keys, rows};
 use crate::{AccountId, ApplyError, Entry, FatalError, Feature, View};
 

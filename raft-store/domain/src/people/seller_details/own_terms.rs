@@ -6,8 +6,8 @@
 use minicbor::{Decode, Encode};
 
 use super::{Rejection, Reply, SetTerms};
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::storage::{keys, rows};
 use crate::{AccountId, ApplyError, FatalError, Feature, View};
 

@@ -7,8 +7,8 @@ use super::{
     Reply, table,
 };
 use crate::catalogue::products;
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::people::accounts::{self, Role};
 use crate::values::length;
 use crate::{ApplyError, Entry, Feature};

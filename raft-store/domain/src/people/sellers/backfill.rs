@@ -5,7 +5,7 @@ use minicbor::{Decode, Encode};
 
 use super::standing::{follow_account, update};
 use crate::catalogue::products;
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::people::accounts::{self, Account, Role};
 use crate::selling::drops;
 use crate::storage::{keys, rows};

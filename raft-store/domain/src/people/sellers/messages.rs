@@ -3,7 +3,7 @@
 use minicbor::{Decode, Encode};
 
 use super::{Application, Ground, NameKeys, Subject, Takedown};
-use crate::machine::typed::replies;
+use crate::foundation::typed::replies;
 use crate::people::accounts::{self, Account};
 use crate::selling::drops::{Drop, Stock};
 use crate::{AccountId, DropId, SessionId};

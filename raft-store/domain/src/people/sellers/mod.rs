@@ -46,8 +46,8 @@ pub use types::{
     Takedown,
 };
 
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::selling::drops;
 pub use crate::selling::drops::is_taken_down as is_drop_hidden;
 use crate::{ApplyError, Entry, Feature};

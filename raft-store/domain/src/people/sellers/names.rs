@@ -3,8 +3,8 @@
 use super::standing::{apply_to_account, update};
 use super::types::UNINDEXED;
 use super::{CreatorName, IndexNames, NAMES_MAX, NameKeys, Rejection, Rename, Reply, table};
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::people::accounts::{self, Account};
 use crate::{AccountId, ApplyError, Entry, FatalError};
 

@@ -4,8 +4,8 @@
 //! that version are not counted: nobody is over their quota because of an upgrade.
 
 use super::{ApplicationState, Rejection, table};
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::people::accounts;
 use crate::storage::{keys, rows};
 use crate::{AccountId, ApplyError, FatalError, View};

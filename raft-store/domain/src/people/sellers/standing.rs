@@ -4,7 +4,7 @@ use super::types::UNINDEXED;
 use super::{Event, Seller, Subject, sweep, table};
 use crate::catalogue::pictures::{self, Picture};
 use crate::catalogue::products::Product;
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::people::accounts::{self, Account, Role};
 use crate::{AccountId, ApplyError, Entry, FatalError, Feature, PictureId, View};
 

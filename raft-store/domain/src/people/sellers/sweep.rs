@@ -4,7 +4,7 @@ use minicbor::{Decode, Encode};
 
 use super::{Event, Subject, is_creator_hidden, table};
 use crate::books::payments;
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::selling::drops::{self, Drop, Fence, Filter, ItemTerms};
 use crate::selling::orders::{self, Order, Status};
 use crate::storage::{codec, keys, rows};

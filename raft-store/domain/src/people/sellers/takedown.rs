@@ -2,8 +2,8 @@
 
 use super::{Event, REASON_MAX, Rejection, Reply, Restore, Seller, Subject, TakeDown, Takedown, sweep, table};
 use crate::catalogue::products;
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::people::accounts::{self, Role};
 use crate::selling::drops;
 use crate::values::length;

@@ -10,7 +10,7 @@ use minicbor::{Decode, Encode};
 
 use super::sources::{self, SITE_SHARES};
 use super::{SourceUsage, Sources};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::selling::drops::{Drop, ShareRule};
 use crate::{FatalError, Feature};
 

@@ -8,7 +8,7 @@ use super::checks::has_orders_or_entrants;
 use super::table::{self, ClaimId};
 use super::{Claims, Digest, DropClaims, Key, Kind, MailboxPlace, mailbox, retention};
 use crate::checking::fault_injection::{self, Bug};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::selling::drops::{self, Drop};
 use crate::storage::keys;
 use crate::{AccountId, AliasId, DropId, Entry, FatalError, Feature, View};

@@ -6,7 +6,7 @@
 use minicbor::{Decode, Encode};
 
 use super::{Digest, Sources, sources};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::selling::drops::Drop;
 use crate::storage::view::ScanOrder;
 use crate::storage::{codec, keys};

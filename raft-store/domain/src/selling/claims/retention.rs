@@ -2,7 +2,7 @@
 //! ways in which a drop can end has to know about claims.
 
 use super::{DropClaims, RETENTION_MS, table};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::selling::drops::{self, Stage};
 use crate::storage::{keys, rows};
 use crate::{DAY_MS, DropId, Entry, FatalError, Timestamp, View};

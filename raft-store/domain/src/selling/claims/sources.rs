@@ -9,7 +9,7 @@ use minicbor::{Decode, Encode};
 
 use super::count::new_key;
 use super::{BlockedItem, Digest, Kind, RecentlyPaid};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::selling::drops::{self, Drop, ShareRule};
 use crate::storage::view::ScanOrder;
 use crate::storage::{codec, keys, rows};

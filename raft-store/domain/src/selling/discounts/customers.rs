@@ -1,7 +1,7 @@
 //! Who has used a code that is once per customer: accounts, mailboxes and cards, as keyed digests.
 
 use super::{AppliedCode, Code, table};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::people::accounts;
 use crate::selling::claims::{self, Digest, Key, Kind};
 use crate::{AccountId, DiscountId, FatalError, View};

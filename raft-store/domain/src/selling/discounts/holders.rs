@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 
 use super::{AppliedCode, Code, Obstacle, table};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::people::accounts;
 use crate::selling::claims::{self, Digest, Key, Kind, SHARE_DIVISOR, SITE_SHARES, Sources};
 use crate::storage::view::ScanOrder;

@@ -4,8 +4,8 @@ use super::{
     Benefit, CODE_CHARACTERS, CODES_MAX, Code, CodeStatus, CodeTerms, Command, CreateCode, EndCode, Rejection, Reply,
     customers, table,
 };
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::selling::drops;
 use crate::storage::keys;
 use crate::values::money::amount_step;

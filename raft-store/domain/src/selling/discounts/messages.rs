@@ -3,7 +3,7 @@
 use minicbor::{Decode, Encode};
 
 use super::{Code, CodeTerms};
-use crate::machine::typed::replies;
+use crate::foundation::typed::replies;
 use crate::{AccountId, DiscountId, Money};
 
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]

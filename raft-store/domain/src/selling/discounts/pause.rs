@@ -2,8 +2,8 @@
 //! since, and only their seller can know that.
 
 use super::{Code, Rejection, ResumeCode, table};
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::{ApplyError, FatalError, Feature};
 
 /// Pauses every code that its seller has not ended. A restore reads no clock, so that includes those whose time is over.

@@ -1,7 +1,7 @@
 //! Row keys and typed reads. All rows of a seller have one prefix, followed by their kind.
 
 use super::{CODES_MAX, Code};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::selling::claims::Digest;
 use crate::storage::view::ScanOrder;
 use crate::storage::{codec, keys, rows};

@@ -1,7 +1,7 @@
 //! Which codes a drop takes, and the uses that orders have of them.
 
 use super::{AppliedCode, Benefit, Code, CodeStatus, CodeTerms, Customer, Obstacle, holders, release_customers, table};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::selling::drops::Drop;
 use crate::{AccountId, FatalError, Feature, Timestamp, View};
 

@@ -4,8 +4,8 @@ use super::{
     CHOICES_MAX, ENTRANTS_MAX, Enter, Entrant, EntrantPicks, EntrantStatus, Leave, Rejection, Reply, order, table,
 };
 use crate::checking::fault_injection::{self, Bug};
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::people::accounts;
 use crate::selling::claims::{Mailbox, MailboxPlace, Sources};
 use crate::selling::drops::{Drop, Phase};

@@ -37,7 +37,7 @@ pub(crate) use table::{all, all_due, all_entrants, due, rewind};
 pub use table::{awaiting_beacon, entrant, entrants, get};
 pub use types::{CHOICES_MAX, Draw, ENTRANTS_MAX, Entrant, EntrantPicks, EntrantStatus, PATIENCE_MS, Stage};
 
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::{ApplyError, Entry};
 
 pub(crate) fn apply(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Reply, ApplyError> {

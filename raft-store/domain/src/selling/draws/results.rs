@@ -1,7 +1,7 @@
 //! Tells the entrants who did not win. Winners hear of their offers.
 
 use super::{Draw, EntrantStatus, table};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::people::accounts;
 use crate::selling::drops::{Drop, Phase};
 use crate::selling::waitlist;

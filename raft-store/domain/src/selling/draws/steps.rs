@@ -2,8 +2,8 @@
 
 use super::{Draw, EntrantStatus, Event, HandIn, PATIENCE_MS, Rejection, Reply, Stage, order, results, table};
 use crate::checking::fault_injection::{self, Bug};
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::people::accounts;
 use crate::selling::drops::{DrawTerms, Drop, Phase};
 use crate::selling::{drops, waitlist};

@@ -1,7 +1,7 @@
 //! Row keys and typed reads.
 
 use super::{Draw, Entrant, Stage};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::selling::claims::Sources;
 use crate::selling::drops;
 use crate::storage::keys::{self, key};

@@ -1,7 +1,7 @@
 //! Test helpers for draws and waiting rooms. All of them are about drop 1.
 
 use super::{Command, Draw, Enter, Entrant, HandIn, Leave, Reply, Stage, get, place, randomness, seed};
-use crate::machine::commands::{self, Rejection};
+use crate::foundation::commands::{self, Rejection};
 use crate::machine::scheduler::is_due;
 use crate::machine::state_machine::testing::{Machine, draw_terms, drop};
 use crate::selling::claims::{Digest, Sources};

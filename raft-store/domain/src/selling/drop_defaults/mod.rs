@@ -7,8 +7,8 @@ mod messages;
 pub use messages::{Command, Rejection, Reply, Set};
 use minicbor::{Decode, Encode};
 
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::selling::drops::{self, Destination, SaleTerms};
 use crate::storage::{keys, rows};
 use crate::values::payment_method::Methods;

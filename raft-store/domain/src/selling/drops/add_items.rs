@@ -9,8 +9,8 @@ use super::{
     of_creator, table,
 };
 use crate::books::connect;
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::{ApplyError, Entry, Feature};
 
 /// Appends items to a drop that has not ended. The old ones keep their indices, which waitlists, entrants and the

@@ -1,7 +1,7 @@
 //! The message that only those read who have paid. Since state version 5.
 
 use super::{Drop, DropOptions, Edit, Phase, Reply, early, is_taken_down, table};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::{ApplyError, Entry, FatalError, Feature, ProductId, View};
 
 /// The message for the buyers of a drop; the caller checks that they have paid. Early access without one has that of

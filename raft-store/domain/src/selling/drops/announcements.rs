@@ -5,7 +5,7 @@
 use minicbor::{Decode, Encode};
 
 use super::{Drop, Item, Slot, SlotChange, cache};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::notifying::updates::Reason;
 use crate::storage::view::ScanOrder;
 use crate::storage::{codec, keys, rows};

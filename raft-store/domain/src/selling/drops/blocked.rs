@@ -8,7 +8,7 @@ use std::collections::BTreeSet;
 use minicbor::{Decode, Encode};
 
 use super::{Drop, cache, table, waitlist_link};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::notifying::updates;
 use crate::storage::{keys, rows};
 use crate::{DAY_MS, DropId, Entry, FatalError, Feature, Timestamp};

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use super::{Drop, Stock, table};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::{DropId, FatalError, Feature};
 
 /// The cached drop and stock. Every write to their rows updates or invalidates them, and so does a rollback.

@@ -2,7 +2,7 @@
 
 use minicbor::{Decode, Encode};
 
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::storage::codec;
 use crate::storage::keys;
 use crate::storage::view::ScanOrder;

@@ -14,8 +14,8 @@ use super::{
     waitlist_link,
 };
 use crate::books::connect::{self, SellerTerms};
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::{AccountId, ApplyError, DropId, Entry, FatalError, Feature, Money, PRICE_MAX};
 
 /// What one item is to have. Absent fields do not change.

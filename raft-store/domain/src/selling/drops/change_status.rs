@@ -7,8 +7,8 @@ use super::{
     waitlist_link,
 };
 use crate::books::connect;
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::values::length;
 use crate::{ApplyError, Entry, Feature};
 

@@ -10,7 +10,7 @@ use minicbor::{Decode, Encode};
 
 use super::{Drop, Edit, NewTerms, Phase, SaleTerms, early, table};
 use crate::books::connect;
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::storage::view::ScanOrder;
 use crate::storage::{codec, keys, rows};
 use crate::{ApplyError, DropId, Entry, FatalError, Feature, View};

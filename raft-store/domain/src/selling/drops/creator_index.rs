@@ -4,7 +4,7 @@
 use std::collections::BTreeSet;
 
 use super::{Drop, Filter, Stage, table};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::storage::keys::{self, key};
 use crate::storage::{index_progress, rows};
 use crate::{AccountId, DropId, FatalError, Feature, ProductId, View};

@@ -2,7 +2,7 @@
 
 use super::{Drop, Event, Phase, table};
 use crate::books::connect;
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::storage::keys::{self, key};
 use crate::storage::view::ScanOrder;
 use crate::{DropId, Entry, FatalError, View};

@@ -2,8 +2,8 @@
 
 use super::waitlist_link::{get_existing, notify_sale_begun, notify_units_freed};
 use super::{DrawTerms, Drop, Rejection, table, transitions};
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::{ApplyError, DropId, Entry, FatalError, HOUR_MS};
 
 /// The least time from a move of the closing to the new closing, so that a seller cannot shut people out by surprise.

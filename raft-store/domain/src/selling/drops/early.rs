@@ -20,8 +20,8 @@ use super::{
     ChangeKind, Drop, Event, Item, ItemTerms, Phase, Rejection, STOCK_MAX, Stage, Stock, corrections, item_terms,
     ledger, table, transitions, waitlist_link,
 };
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::{ApplyError, DropId, Entry, FatalError, Feature, Timestamp, View};
 
 impl Drop {

@@ -7,8 +7,8 @@ use super::{
     item_terms, ledger, of_creator, table,
 };
 use crate::catalogue::products::Product;
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::people::seller_details;
 use crate::storage::state_version;
 use crate::{ApplyError, Entry, FatalError, Feature, View};

@@ -8,8 +8,8 @@
 use std::rc::Rc;
 
 use super::{ChangeKind, Drop, Item, Rejection, STOCK_MAX, Stock, announcements, cache, ledger, table};
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::{ApplyError, Entry, FatalError, Timestamp};
 
 impl Drop {

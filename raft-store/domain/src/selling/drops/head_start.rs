@@ -6,7 +6,7 @@ use std::ops::Range;
 use minicbor::{Decode, Encode};
 
 use super::{Drop, Phase, early, items_at_limit, table};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::storage::{keys, rows};
 use crate::values::time::Rewind;
 use crate::{AccountId, DropId, Entry, FatalError, Feature, HOUR_MS, MINUTE_MS, Timestamp, View};

@@ -9,8 +9,8 @@ use super::{
 };
 use crate::checking::fault_injection;
 use crate::checking::fault_injection::Bug;
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::{
     AccountId, ApplyError, DropId, Entry, FatalError, Feature, Money, OrderId, ProductId, Timestamp, Unshipped,
 };

@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 
 use super::takedown::{self, Fence};
 use super::{Drop, ItemTerms, table, waitlist_link};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::notifying::updates::Reason;
 use crate::{Entry, FatalError, ProductId, View};
 

@@ -8,8 +8,8 @@ use minicbor::{Decode, Encode};
 
 use super::{Drop, Rejection, Stock, TaxClass};
 use crate::catalogue::products::{self, Product};
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::{ApplyError, Entry, FatalError, Feature, Money, PRICE_MAX, PictureId, ProductId, Unshipped, View};
 
 /// The longest title of a drop, in characters.

@@ -6,7 +6,7 @@
 use minicbor::{Decode, Decoder, Encode};
 
 use super::{Drop, Stock};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::storage::view::{Row, ScanOrder};
 use crate::storage::{codec, keys};
 use crate::{AccountId, DropId, Entry, FatalError, Timestamp, View};

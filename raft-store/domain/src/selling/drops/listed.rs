@@ -9,7 +9,7 @@ use std::collections::BTreeSet;
 use minicbor::{Decode, Encode};
 
 use super::{Drop, Filter, Stage, list_of_creator, table};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::storage::view::{Row, ScanOrder};
 use crate::storage::{keys, rows};
 use crate::{AccountId, DropId, FatalError, Feature, ProductId, View};

@@ -3,7 +3,7 @@
 use minicbor::{Decode, Encode};
 
 use super::{Destination, DrawTerms, Drop, DropId, DropOptions, Item, ItemTerms, SetFresh, Stock};
-use crate::machine::typed::replies;
+use crate::foundation::typed::replies;
 use crate::{AccountId, ProductId, Timestamp};
 
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]

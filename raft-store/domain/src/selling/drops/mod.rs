@@ -156,7 +156,7 @@ pub(crate) use waitlist_link::{
 
 pub use crate::TaxClass;
 pub use crate::books::connect::Settlement;
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::{AccountId, ApplyError, DropId, Entry};
 
 pub(crate) fn apply(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Reply, ApplyError> {

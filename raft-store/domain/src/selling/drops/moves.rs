@@ -7,8 +7,8 @@
 use minicbor::{Decode, Encode};
 
 use super::{ChangeKind, Drop, NewItem, Rejection, Stage, Stock, early, ledger, table, version_6};
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::{ApplyError, DropId, Entry, FatalError, View};
 
 /// The part of a new drop's stock that comes out of another drop.

@@ -3,8 +3,8 @@
 use minicbor::{Decode, Encode};
 
 use super::{Drop, DropOptions, Rejection};
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::{ApplyError, Feature, Timestamp, Unshipped};
 
 /// The maximum number of slots of a drop.

@@ -7,7 +7,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::{Drop, ItemTerms, Rejection, Stock, item_terms};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::storage::keys::{self, key};
 use crate::storage::view::ScanOrder;
 use crate::storage::{codec, rows};

@@ -8,7 +8,7 @@
 use minicbor::{Decode, Encode};
 
 use super::{Drop, Event, Phase, table};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::storage::codec;
 use crate::storage::keys::{self, key};
 use crate::storage::view::ScanOrder;

@@ -5,7 +5,7 @@
 use minicbor::{Decode, Encode};
 
 use super::{Drop, Rejection, Stock, table};
-use crate::machine::error::ensure;
+use crate::foundation::error::ensure;
 use crate::storage::keys;
 use crate::storage::view::ScanOrder;
 use crate::{ApplyError, FatalError, MINUTE_MS, Timestamp, View};

@@ -10,8 +10,8 @@ use super::{
 };
 use crate::books::connect;
 use crate::catalogue::products;
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::people::seller_details;
 use crate::storage::state_version;
 use crate::values::length;

@@ -2,7 +2,7 @@
 //! once all units are paid for. Until then it is "all in carts".
 
 use super::{Drop, Status, Stock, cache, expected_stock, table};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::{FatalError, View};
 
 /// Whether nothing is for sale, but some units are only held, or wait for their offer to the waitlist.

@@ -3,7 +3,7 @@
 use minicbor::{Decode, Encode};
 
 use super::{Drop, Stage, corrections, list_of_creator};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::people::seller_details;
 use crate::storage::view::ScanOrder;
 use crate::storage::{codec, keys};

@@ -8,8 +8,8 @@ mod tests;
 use minicbor::{Decode, Encode};
 
 use super::{Drop, ITEMS_MAX, Phase, PickupTerms, Rejection, Reply, Stage, early, of_creator, table};
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::storage::{keys, rows};
 use crate::{AccountId, ApplyError, DropId, Entry, FatalError, Feature, ProductId, Timestamp, View};
 

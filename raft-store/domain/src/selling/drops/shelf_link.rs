@@ -6,7 +6,7 @@ use minicbor::{Decode, Encode};
 
 use super::hold::raise_stock_alerts;
 use super::{ChangeKind, Drop, NewItem, STOCK_MAX, Stage, Stock, announcements, early, ledger, table};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::{DropId, Entry, FatalError, ProductId, View};
 
 /// What a command of a drop means for the shelf.

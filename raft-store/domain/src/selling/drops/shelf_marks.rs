@@ -8,7 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use minicbor::{Decode, Encode};
 
 use super::{Drop, Phase, early, ledger, table};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::{DropId, Entry, FatalError, Timestamp, View};
 
 #[derive(Debug, Clone, Default, PartialEq, Eq, Encode, Decode)]

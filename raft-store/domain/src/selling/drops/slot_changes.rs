@@ -10,8 +10,8 @@ use std::collections::BTreeSet;
 use minicbor::{Decode, Encode};
 
 use super::{Drop, DropOptions, PickupTerms, Rejection, Slot, early, pickup, table};
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::storage::keys;
 use crate::storage::view::ScanOrder;
 use crate::{ApplyError, DAY_MS, DropId, Entry, FatalError, Feature, Timestamp, View};

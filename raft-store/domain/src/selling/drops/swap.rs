@@ -5,7 +5,7 @@ use super::{
     ChangeKind, Drop, Event, Item, Phase, Stage, cache, early, ledger, product_limit, units_for_sale, version_6,
     waitlist_link,
 };
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::{AccountId, DropId, Entry, FatalError, Feature};
 
 /// Items are given by their indices in the stock.

@@ -5,8 +5,8 @@
 //! Purchases look for fences only while there are any, which the row of the state version says.
 
 use super::{Drop, Event, ItemTerms, Phase, Stock, TakedownMark, cache, change_status, direct, item_takedown, table};
-use crate::machine::activation;
-use crate::machine::transaction::Tx;
+use crate::foundation::activation;
+use crate::foundation::transaction::Tx;
 use crate::notifying::updates::Reason;
 use crate::storage::view::ScanOrder;
 use crate::storage::{keys, rows};

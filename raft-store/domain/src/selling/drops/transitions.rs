@@ -1,5 +1,5 @@
 use super::{Drop, Event, Phase, table, waitlist_link};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::{DropId, Entry, FatalError};
 
 /// Opens or ends a drop according to its schedule. Emits `Live`, `Ended`, or both.

@@ -3,7 +3,7 @@
 //! The id of such a drop is all that protects it, so nothing that others can read may contain that id.
 
 use super::{Drop, DropOptions, Rejection, table};
-use crate::machine::error::ensure;
+use crate::foundation::error::ensure;
 use crate::{AccountId, ApplyError, DropId, FatalError, View};
 
 impl Drop {

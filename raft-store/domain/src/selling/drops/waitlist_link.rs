@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use super::hold::{HeldUnits, Hold, event_items, hold_units, reset_stock_alerts};
 use super::{ChangeKind, Drop, Event, KeptUnits, Phase, Reply, cache, ledger, table};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::storage::keys;
 use crate::storage::view::ScanOrder;
 use crate::{AccountId, DropId, Entry, FatalError, Feature, OrderId, Timestamp, View};

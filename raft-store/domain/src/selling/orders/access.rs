@@ -1,8 +1,8 @@
 //! Who may order of a drop: accounts with a confirmed address, with its code, or that follow its creator for long enough.
 
 use super::{Rejection, Reply, Unlock};
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::people::{accounts, follows};
 use crate::selling::drops::{self, Drop};
 use crate::storage::keys;

@@ -6,7 +6,7 @@ mod rules;
 
 use super::Order;
 use super::unpaid::Allowance;
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::selling::claims::{Mailbox, Sources};
 use crate::selling::drops::Drop;
 use crate::{AccountId, ApplyError, Entry, FatalError, OrderId, Rejection, Timestamp};

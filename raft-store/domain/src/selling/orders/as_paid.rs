@@ -4,7 +4,7 @@
 use minicbor::{Decode, Encode};
 
 use super::{Bill, Order, Shipping, StoredLine};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::storage::{keys, rows};
 use crate::{FatalError, View};
 

@@ -11,7 +11,7 @@ use super::{
     Bill, BillLine, BillTerms, Goods, Line, LineDiscount, LineUnits, Order, ParcelShare, Status, StoredLine, discount,
     parcel_share,
 };
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::selling::discounts::Benefit;
 use crate::selling::drops::{self, Drop, TaxClass};
 use crate::{Entry, FatalError, Feature, Location, min_charge};

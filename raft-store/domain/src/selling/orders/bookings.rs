@@ -2,7 +2,7 @@
 //! version 6. An order from before has no booking until it changes or its drop gets a capacity.
 
 use super::{Order, Status, table};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::storage::keys;
 use crate::storage::view::ScanOrder;
 use crate::{DAY_MS, Entry, FatalError, Feature, Timestamp, View};

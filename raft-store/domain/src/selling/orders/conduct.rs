@@ -7,7 +7,7 @@ mod version_5;
 use minicbor::{Decode, Encode};
 
 use super::{Order, Status, table};
-use crate::machine::transaction::{self, Tx};
+use crate::foundation::transaction::{self, Tx};
 use crate::people::accounts;
 use crate::selling::drops::{self, Drop, Phase};
 use crate::storage::{keys, rows};

@@ -7,8 +7,8 @@ mod version_9;
 
 use super::billing::{self, Terms};
 use super::{Event, Goods, Order, Rejection, SetDiscountCode, Status, parcel_share, summary, table};
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::people::accounts;
 use crate::selling::claims::{Digest, Sources};
 use crate::selling::discounts::{self, AppliedCode, Benefit, CodeStatus, CodeTerms, Customer, Obstacle, Standing};

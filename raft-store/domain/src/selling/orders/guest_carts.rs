@@ -14,8 +14,8 @@ use super::{
     TakeOver, TakeOverKind, access, billing, bookings, conduct, discount, parcel, place, release_units, summary, table,
     unpaid,
 };
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::people::accounts::{self, Session};
 use crate::selling::drops::{self, Drop};
 use crate::{AccountId, ApplyError, Entry, FatalError, Feature, View};

@@ -2,8 +2,8 @@
 
 use super::guest_carts::{change_buyer, order_to_take_over};
 use super::{Order, Rejection, Reply, Status, TakeOver, discount, parcel};
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::selling::drops;
 use crate::{AccountId, ApplyError, Entry, FatalError};
 

@@ -4,7 +4,7 @@
 //! up. If a node's clock was ahead once, all ids are looked up until the time has caught up; the result is the same.
 
 use super::table;
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::{FatalError, OrderId, View};
 
 /// The greatest order ids.

@@ -3,8 +3,8 @@
 use std::rc::Rc;
 
 use super::{Order, Rejection, table};
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::people::accounts::{self, Account};
 use crate::selling::claims::{self, Digest, Mailbox};
 use crate::selling::drops::{self, Drop};

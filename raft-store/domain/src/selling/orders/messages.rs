@@ -3,7 +3,7 @@
 use minicbor::{Decode, Encode};
 
 use super::{Metadata, Order, Status};
-use crate::machine::typed::replies;
+use crate::foundation::typed::replies;
 use crate::people::accounts::{RegisterGuest, Session};
 use crate::selling::claims::Sources;
 use crate::{AccountId, DropId, Money, OrderId, Timestamp};

@@ -7,8 +7,8 @@ use std::collections::BTreeMap;
 use minicbor::{Decode, Encode};
 
 use super::{Order, Rejection, SetMetadata, Status, table};
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::people::accounts;
 use crate::selling::drops;
 use crate::{ApplyError, Entry, FatalError, Feature, View};

@@ -105,8 +105,8 @@ pub use types::{Order, Pickup, QUANTITY_MAX, Shipping, Status};
 pub(crate) use unpaid::all_unpaid;
 pub use unpaid::{ReturnedTime, UNPAID_DROPS_MAX, Unpaid};
 
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::selling::drops::{self, Drop, HeldUnits, Hold, Phase};
 use crate::{ApplyError, Entry, FatalError};
 

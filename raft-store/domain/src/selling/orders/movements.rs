@@ -173,8 +173,8 @@ fn last_order(
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::foundation::commands::Request;
     use crate::machine::batch::BatchBuilder;
-    use crate::machine::commands::Request;
     use crate::machine::state_machine::testing::{Machine, change_status, drop, empty_edit};
     use crate::selling::drops::{Command, Edit, NewItem, Schedule, Withdraw};
     use crate::storage::codec;

@@ -2,7 +2,7 @@
 //! Since state version 9.
 
 use super::{Order, table};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::selling::claims::{self, BlockedItem, PaidShare, PaidWith, PayingCard, Sources};
 use crate::selling::drops;
 use crate::{Entry, FatalError, Feature, Timestamp};

@@ -2,7 +2,7 @@
 
 use super::admission::Admitted;
 use super::{Order, Request, RequestKind, admit, reserve, set_line, table};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::selling::claims::Sources;
 use crate::selling::drops::{self, Drop, Hold};
 use crate::{AccountId, ApplyError, Entry, FatalError, Feature, OrderId, Timestamp};

@@ -11,8 +11,8 @@ pub use stored::{Parcel, ParcelOrder};
 
 use super::billing::{self, Terms};
 use super::{Goods, LeaveParcel, Order, Rejection, Shipping, Status, table};
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::selling::drops;
 use crate::selling::drops::Drop;
 use crate::{ApplyError, Country, DropId, Entry, FatalError, Feature, Location, OrderId, Region, View};

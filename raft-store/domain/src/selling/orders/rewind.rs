@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::{Order, Status, table};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::storage::keys;
 use crate::storage::view::ScanOrder;
 use crate::values::time::Rewind;

@@ -6,8 +6,8 @@ use super::{
     Event, LINES_MAX, Order, QUANTITY_MAX, Rejection, Request, RequestKind, SetLine, Status, StoredLine, admit,
     billing, conduct, item_on_sale, network_share, parcel, release_units, summary, table, unpaid,
 };
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::selling::claims;
 use crate::selling::claims::{HoldChange, Mailbox};
 use crate::selling::drops::{self, Drop, HeldUnits, Hold, ItemUnits, ReturnFrom};

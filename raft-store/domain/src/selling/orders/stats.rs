@@ -5,7 +5,7 @@
 use minicbor::{Decode, Encode};
 
 use super::{Order, Status};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::storage::view::ScanOrder;
 use crate::storage::{codec, keys, rows};
 use crate::{DropId, Entry, FatalError, MINUTE_MS, View};

@@ -2,8 +2,8 @@
 
 use super::Order;
 use super::table::{self, Position};
-use crate::machine::budget::Meter;
-use crate::machine::transaction::Tx;
+use crate::foundation::budget::Meter;
+use crate::foundation::transaction::Tx;
 use crate::{AccountId, DropId, FatalError, Feature, OrderId};
 
 /// How far one step has got.

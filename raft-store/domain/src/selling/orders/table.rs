@@ -1,7 +1,7 @@
 //! Row keys and typed reads.
 
 use super::{Order, Status, id_filter};
-use crate::machine::transaction::{DueRow, Tx};
+use crate::foundation::transaction::{DueRow, Tx};
 use crate::storage::keys::{self, key};
 use crate::storage::view::ScanOrder;
 use crate::storage::{codec, rows};

@@ -6,7 +6,7 @@ use super::{
     network_share, parcel, stats, summary, table, unpaid,
 };
 use crate::checking::fault_injection::{self, Bug};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::notifying::updates::{self, Reason};
 use crate::selling::claims::HoldChange;
 use crate::selling::drops::{ItemUnits, ReturnFrom};

@@ -5,7 +5,7 @@
 use minicbor::{Decode, Encode};
 
 use super::Order;
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::selling::claims::{self, HoldChange, PayingCard, Sources};
 use crate::selling::drops::{self, Drop};
 use crate::storage::view::ScanOrder;

@@ -10,9 +10,9 @@ mod tests;
 use minicbor::{Decode, Encode};
 
 use crate::books::payments;
-use crate::machine::budget::Meter;
-use crate::machine::event_log;
-use crate::machine::transaction::Tx;
+use crate::foundation::budget::Meter;
+use crate::foundation::entry;
+use crate::foundation::transaction::Tx;
 use crate::operating::restore_marker;
 use crate::selling::drops;
 use crate::selling::orders::{self, Order, Status};
@@ -115,7 +115,7 @@ pub(crate) fn rewind(tx: &mut Tx) -> Result<(), FatalError> {
 
 /// Whether the leader must propose an entry, so that a quiet shop is not taken for one that was down.
 pub fn needs_pulse(view: &dyn View, now: Timestamp) -> Result<bool, FatalError> {
-    let reached = event_log::meta(view)?.clock;
+    let reached = entry::meta(view)?.clock;
     if now.since_ms(reached) < PULSE_MS || !Feature::Outages.is_active(view)? {
         return Ok(false);
     }

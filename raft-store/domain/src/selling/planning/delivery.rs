@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use crate::catalogue::products::{self, Delivery};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::selling::drops::Drop;
 use crate::{Entry, FatalError, Money, ProductId, Unshipped};
 

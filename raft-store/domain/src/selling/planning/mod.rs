@@ -8,8 +8,8 @@ mod tax_classes;
 mod tests;
 
 use crate::catalogue::shelf;
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::selling::drops::{self, Command, Drop, Rejection, Reply, Save};
 use crate::{AccountId, ApplyError, DropId, Entry, FatalError, Feature, View};
 

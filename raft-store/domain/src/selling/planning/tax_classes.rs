@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::catalogue::products;
 use crate::catalogue::shelf::{self, Good};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::selling::drops::{self, AddItems, Command, Drop, ItemChange, Rejection};
 use crate::{AccountId, ApplyError, DropId, Entry, FatalError, Feature, ProductId, TaxClass, View};
 

@@ -3,7 +3,7 @@
 use minicbor::{Decode, Encode};
 
 use crate::books::payments;
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::storage::{keys, rows};
 use crate::{FatalError, Feature, OrderId, View};
 

@@ -1,7 +1,7 @@
 //! Marks the orders of a buyer as changed when the buyer's name or email address changes, or the account is closed. The
 //! entry that does so marks the newest ones, and ticks mark the others. Those of a closed account lose their metadata.
 
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::selling::orders;
 use crate::storage::view::ScanOrder;
 use crate::storage::{codec, keys};

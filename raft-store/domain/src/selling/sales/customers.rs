@@ -5,7 +5,7 @@
 use minicbor::{Decode, Encode};
 
 use super::{Filter, Mode, Sale, backfill, table};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::selling::orders;
 use crate::storage::keys::{self, key};
 use crate::storage::rows;

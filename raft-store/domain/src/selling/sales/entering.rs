@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use super::{Mode, table};
 use crate::books::journal::{self, Charged};
 use crate::books::payments;
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::selling::{drops, orders};
 use crate::{Entry, FatalError};
 

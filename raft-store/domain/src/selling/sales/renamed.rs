@@ -2,7 +2,7 @@
 //! so marks the newest ones, and ticks mark the others. Since state version 6.
 
 use super::buyers::ORDERS_AT_ONCE;
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::selling::orders;
 use crate::storage::view::ScanOrder;
 use crate::storage::{codec, keys};

@@ -8,7 +8,7 @@ use super::{Counts, Filter, ItemSales, Mode, Sale, backfill, buyers, items, rena
 use crate::books::earnings::{self, DayFigures, Proceeds, Totals};
 use crate::books::journal;
 use crate::books::payments::{self, Payment};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::operating::backups;
 use crate::selling::drops::{self, Drop};
 use crate::selling::orders::{self, Order, Status};

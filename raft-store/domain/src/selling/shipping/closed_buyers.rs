@@ -1,7 +1,7 @@
 //! The address of a closed account is shown only until its order is handed over, and no correction brings it back.
 
 use super::table;
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::people::accounts;
 use crate::selling::orders::Order;
 use crate::{Entry, FatalError, Feature};

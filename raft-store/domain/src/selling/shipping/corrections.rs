@@ -9,8 +9,8 @@ use super::{
     CorrectAddress, CorrectShipment, NewParcel, Rejection, Reply, SEALED_MAX, Shipment, StoredAddress, UndoShipment,
     closed_buyers, table,
 };
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::selling::drops;
 use crate::selling::orders::{self, Event, Order, Status};
 use crate::storage::{keys, rows};

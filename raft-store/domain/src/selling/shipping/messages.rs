@@ -3,7 +3,7 @@
 use minicbor::{Decode, Encode};
 
 use super::{CorrectRates, MoveParcel, NewAddress, SealedAddress, Swap, SwapRefusal};
-use crate::machine::typed::replies;
+use crate::foundation::typed::replies;
 use crate::selling::orders::{LineUnits, Order, Status};
 use crate::{AccountId, Country, OrderId, Region, Timestamp};
 

@@ -44,7 +44,7 @@ pub use table::{address, awaited_drops, due_addresses, first_key_day, latest_add
 pub(crate) use table::{all_addresses, all_days, all_shipments, follow_take_over};
 pub use types::{PARCELS_MAX, SEALED_MAX, SHIPMENTS_MAX, SealedAddress, Shipment, StoredAddress, TRACKING_MAX};
 
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::{ApplyError, Entry};
 
 pub(crate) fn apply(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Reply, ApplyError> {

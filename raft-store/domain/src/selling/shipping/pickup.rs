@@ -6,8 +6,8 @@ use super::{
     closed_buyers, slot_room, table,
 };
 use crate::books::payments;
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::notifying::updates::{self, Reason};
 use crate::selling::drops;
 use crate::selling::drops::{Drop, Slot, SlotChange, Stage};

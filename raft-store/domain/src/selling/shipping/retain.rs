@@ -1,6 +1,6 @@
 use super::{AddressChange, Rejection, Reply, Retain, StoredAddress, table};
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::selling::orders;
 use crate::{ApplyError, Entry};
 
@@ -36,7 +36,7 @@ pub(super) fn retain(tx: &mut Tx, entry: &Entry, command: Retain) -> Result<Repl
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::machine::commands;
+    use crate::foundation::commands;
     use crate::machine::state_machine::testing::Machine;
     use crate::selling::shipping::{Command, SealedAddress, address, due_addresses, first_key_day, latest_address};
     use crate::{OrderId, Rejection as AnyRejection};

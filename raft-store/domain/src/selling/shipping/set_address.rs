@@ -1,8 +1,8 @@
 use super::{
     NewAddress, Rejection, Reply, SEALED_MAX, SealedAddress, SetAddress, StoredAddress, table, waiting_orders,
 };
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::selling::drops;
 use crate::selling::orders::{self, Order, Status};
 use crate::{ApplyError, Country, Entry, FatalError, Feature, Location};

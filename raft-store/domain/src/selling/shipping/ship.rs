@@ -4,8 +4,8 @@ use super::{
     NewParcel, PARCELS_MAX, Rejection, Reply, SHIPMENTS_MAX, Ship, ShipResult, Shipment, TRACKING_MAX, corrections,
     label_rows, table,
 };
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::selling::drops;
 use crate::selling::orders::{self, LINES_MAX, LineUnits, Order, Status};
 use crate::values::length;

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use super::types::FirstKeyDay;
 use super::{CorrectionKind, Shipment, StoredAddress};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::selling::orders::{self, Order};
 use crate::storage::keys::{self, key};
 use crate::storage::view::ScanOrder;

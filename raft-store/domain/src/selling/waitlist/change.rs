@@ -7,8 +7,8 @@ use super::{
     Join, OFFERS_PER_COMMAND, PICKS_MAX, Pick, PickList, Rejection, Reply, Wanted, long_offers, offer, picks, table,
     version_6,
 };
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::selling::claims::{self, Mailbox, Sources};
 use crate::selling::drops::{self, Drop, Phase};
 use crate::selling::orders::{self, Order, Request, RequestKind, Status};

@@ -2,8 +2,8 @@
 
 use super::lists::Lists;
 use super::{Sequence, Spot, Waiter, losses, parked_waiters, picks, table, version_5};
-use crate::machine::budget::Meter;
-use crate::machine::transaction::Tx;
+use crate::foundation::budget::Meter;
+use crate::foundation::transaction::Tx;
 use crate::selling::claims;
 use crate::selling::drops::Drop;
 use crate::{DropId, Entry, FatalError, Feature, View};

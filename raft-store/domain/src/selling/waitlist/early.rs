@@ -9,7 +9,7 @@ use super::join::mailbox_of_waiter;
 use super::lists::Lists;
 use super::wanted::turns_max;
 use super::{PICKS_MAX, Pick, PickList, losses, parked_waiters, picks, table};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::people::accounts;
 use crate::selling::claims::Sources;
 use crate::selling::drops::{self, Drop, Phase};

@@ -2,7 +2,7 @@
 
 use super::lists::Lists;
 use super::{Pick, PickList, Rank, Sequence, Wanted, offer, parked_waiters, picks, places, table, version_5};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::selling::claims::Sources;
 use crate::selling::drops::{self, Drop};
 use crate::{AccountId, DropId, Entry, FatalError, Feature, OrderId, Timestamp};

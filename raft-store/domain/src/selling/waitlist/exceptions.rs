@@ -9,7 +9,7 @@
 //! Exceptions are not derived from the ledger, since every overtaking would then excuse itself.
 
 use super::{Pick, PickList, Sequence, parked, places};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::people::accounts;
 use crate::selling::drops::Drop;
 use crate::{AccountId, FatalError, Feature, Timestamp, View};

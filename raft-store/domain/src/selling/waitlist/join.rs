@@ -2,8 +2,8 @@
 
 use super::lists::Lists;
 use super::{Join, Leave, QUANTITY_MAX, Rejection, Reply, WAITLIST_MAX, change, picks, table, version_5};
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::people::accounts;
 use crate::selling::claims::Mailbox;
 use crate::selling::drops::{Drop, Phase, ShareRule};

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque, btree_map};
 use super::parked::{self, Parked};
 use super::places::{self, FIRST_LATE};
 use super::{FIRST_AFTER_DRAW, FIRST_BEHIND, Sequence, Spot, Waiter, Waitlist, table};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::selling::claims::{self, Digest, Sources};
 use crate::selling::drops::{self, Drop, KeptUnits, Stage};
 use crate::{DropId, Entry, FatalError, Feature, View};

@@ -5,7 +5,7 @@
 
 use super::join::mailbox_of_waiter;
 use super::{Pick, PickList, picks, places, table};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::selling::claims::MailboxPlace;
 use crate::selling::drops::{Drop, ShareRule};
 use crate::selling::orders::{self, Order, Status};

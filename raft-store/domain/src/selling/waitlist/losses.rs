@@ -3,7 +3,7 @@
 use minicbor::{Decode, Encode};
 
 use super::{PickList, list_of};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::notifying::updates::{self, Reason};
 use crate::people::accounts;
 use crate::selling::drops::{Drop, Item, Phase, Stock};

@@ -3,7 +3,7 @@
 use minicbor::{Decode, Encode};
 
 use super::Sequence;
-use crate::machine::typed::replies;
+use crate::foundation::typed::replies;
 use crate::selling::claims::Sources;
 use crate::selling::orders;
 use crate::{AccountId, ApplyError, DropId, OrderId, Timestamp};

@@ -77,7 +77,7 @@ pub use wanted::{PickRequest, RequestedPick, Wanted};
 pub use crate::selling::drops::OFFER_MIN_MS;
 
 use self::types::Spot;
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::{ApplyError, Entry};
 
 pub(crate) fn apply(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Reply, ApplyError> {

@@ -6,7 +6,7 @@ use super::lists::Lists;
 use super::{Spot, Waiter, entrants, losses, places, review, table, turn, version_5};
 use crate::books::payments;
 use crate::checking::fault_injection::{self, Bug};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::people::accounts;
 use crate::selling::claims;
 use crate::selling::drops::{self, Drop, Phase, Stage};

@@ -8,7 +8,7 @@
 use minicbor::{Decode, Encode};
 
 use super::{Sequence, Spot, Waiter};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::selling::claims::Digest;
 use crate::storage::keys::{self, key};
 use crate::storage::view::ScanOrder;

@@ -7,7 +7,7 @@ use minicbor::{Decode, Encode};
 
 use super::lists::Lists;
 use super::{Sequence, Spot, Waiter, WaitlistEntry, exceptions, guests, places, setbacks, table, version_6};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::selling::claims::Sources;
 use crate::selling::drops::{Drop, RANKS};
 use crate::selling::orders;

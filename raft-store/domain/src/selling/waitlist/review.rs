@@ -2,7 +2,7 @@
 
 use super::lists::Lists;
 use super::{Pick, picks, setbacks, table};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::notifying::updates::{self, Reason};
 use crate::selling::drops::{self, Review};
 use crate::storage::codec;

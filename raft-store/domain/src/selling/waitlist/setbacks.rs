@@ -6,7 +6,7 @@
 //! piece would cause one. Its waiters go behind when their turn comes, unless it has paid by then.
 
 use super::{FIRST_BEHIND, Pick, PickList, Sequence, places};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::notifying::updates::{self, Reason};
 use crate::selling::claims;
 use crate::selling::drops::Drop;

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use super::{
     COUNTED_MAX, PickStanding, Position, Sequence, Spot, Waiter, Waitlist, WaitlistEntry, WaitlistStatus, parked, picks,
 };
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::selling::drops;
 use crate::selling::orders::{self, Status};
 use crate::storage::keys::{self, key};

@@ -6,7 +6,7 @@ use super::{
 };
 use crate::OrderId;
 use crate::books::payments;
-use crate::machine::commands::{Command, Rejection};
+use crate::foundation::commands::{Command, Rejection};
 use crate::machine::state_machine::testing::{Machine, change_status, drop};
 use crate::selling::drops::{self, ChangeStatus, DropOptions, NewItem, Schedule};
 use crate::selling::orders;

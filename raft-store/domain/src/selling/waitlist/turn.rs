@@ -7,7 +7,7 @@ use super::{
     offer, picks, places, review, setbacks, version_6, wanted,
 };
 use crate::checking::fault_injection::{self, Bug};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::people::accounts;
 use crate::selling::claims;
 use crate::selling::claims::Sources;

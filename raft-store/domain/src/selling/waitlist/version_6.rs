@@ -2,7 +2,7 @@
 //! the mark, and these functions do nothing.
 
 use super::{Pick, PickList, Sequence, exceptions, places};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::selling::drops::Drop;
 use crate::{AccountId, Feature};
 

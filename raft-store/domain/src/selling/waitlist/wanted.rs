@@ -4,8 +4,8 @@ use minicbor::{Decode, Encode};
 
 use super::{PICKS_MAX, Pick, QUANTITY_MAX, Rejection};
 use crate::ApplyError;
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::selling::drops::{self, Drop};
 
 /// A list of picks in a command. Since state version 6.

@@ -3,7 +3,7 @@
 use minicbor::{Decode, Encode};
 
 use crate::books::payments::BadLine;
-use crate::machine::typed::replies;
+use crate::foundation::typed::replies;
 use crate::selling::orders::LineUnits;
 use crate::selling::shipping::SealedAddress;
 use crate::{AccountId, MailId, OrderId, Timestamp};

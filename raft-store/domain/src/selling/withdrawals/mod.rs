@@ -18,8 +18,8 @@ pub use table::{Notice, get};
 pub(crate) use table::{all, all_expiries, expire, first_expired};
 
 use crate::books::payments;
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::notifying::messaging::{self, Kind};
 use crate::selling::drops;
 use crate::selling::orders::{self, LineUnits, Order, Status};

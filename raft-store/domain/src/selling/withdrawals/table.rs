@@ -2,7 +2,7 @@
 
 use minicbor::{Decode, Encode};
 
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::selling::shipping::SealedAddress;
 use crate::storage::keys::{self, key};
 use crate::storage::view::ScanOrder;

@@ -3,7 +3,7 @@ use std::cell::Cell;
 use super::*;
 use crate::MemView;
 use crate::catalogue::products::{Command, Create, Retire};
-use crate::machine::commands;
+use crate::foundation::commands;
 use crate::machine::scheduler::{Tick, needs_backfill};
 use crate::machine::state_machine::testing::{Machine, product};
 use crate::storage::view::Row;

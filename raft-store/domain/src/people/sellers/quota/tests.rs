@@ -1,6 +1,6 @@
 use super::*;
 use crate::catalogue::products::{self, Create, Retire, Settings};
-use crate::machine::commands::{Command, Idempotency};
+use crate::foundation::commands::{Command, Idempotency};
 use crate::machine::state_machine::testing::{Machine, account, change_status, drop, empty_edit, product};
 use crate::people::accounts::Role;
 use crate::people::sellers::{CreatorName, Decide, Register};

@@ -4,7 +4,7 @@
 
 use super::{SHARE_DIVISOR, stored};
 use crate::FatalError;
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::selling::claims::Digest;
 use crate::selling::drops::{self, Drop, ShareRule};
 

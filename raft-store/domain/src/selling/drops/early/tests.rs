@@ -8,8 +8,8 @@ mod waiters;
 use crate::books::payments;
 use crate::catalogue::products;
 use crate::checking::invariants;
+use crate::foundation::commands::Request;
 use crate::machine::batch::BatchBuilder;
-use crate::machine::commands::Request;
 use crate::machine::state_machine::testing::{
     Machine, account, change_status, draw_terms, drop, empty_edit, product, terms,
 };

@@ -3,7 +3,7 @@
 //! Released logs replay through this file, so its behaviour never changes.
 
 use super::{cover_early_items, follow_shared_rules, store_followed};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::selling::drops::{Drop, Stock};
 use crate::{ApplyError, Entry};
 

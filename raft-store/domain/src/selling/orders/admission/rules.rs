@@ -7,7 +7,7 @@ mod version_5;
 
 use super::Effect::{Reduce, Refuse, Skip, Tolerate};
 use super::{Admission, Excess, Request, RequestKind, Rule};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::people::accounts;
 use crate::selling::claims::{self, Mailbox, Sources};
 use crate::selling::drops;

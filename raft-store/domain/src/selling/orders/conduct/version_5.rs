@@ -3,7 +3,7 @@
 //! Released logs are replayed with these rules, so they never change.
 
 use super::{lapses, record_lapse, sold_out_item, sold_out_items};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::selling::drops::Drop;
 use crate::selling::orders::Order;
 use crate::{AccountId, Entry, FatalError, Feature, Timestamp, View};

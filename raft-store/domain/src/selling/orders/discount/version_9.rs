@@ -1,8 +1,8 @@
 //! The code of an order in state version 9. The order gets only a code that applies, and holds a use until it is paid.
 
 use super::{cart_obstacle, claim_customer, remove_code};
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::selling::discounts::{self, CodeStatus, Customer, Rejection};
 use crate::selling::drops::Drop;
 use crate::selling::orders::Order;

@@ -6,7 +6,7 @@
 use minicbor::{Decode, Encode};
 
 use super::linked;
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::selling::orders::Order;
 use crate::storage::{keys, rows};
 use crate::{FatalError, Location, OrderId, View};

@@ -1,7 +1,7 @@
 //! Until state version 6 a parcel was a link to its first order, which listed the others and alone kept it open.
 
 use super::{JOINED_MAX, linked, same_parcel};
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::selling::orders::{Order, Status, table};
 use crate::{Country, Entry, FatalError, Feature, OrderId};
 

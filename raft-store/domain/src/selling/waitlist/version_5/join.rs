@@ -1,8 +1,8 @@
 //! Joining and leaving a waitlist.
 
 use super::waiters;
-use crate::machine::error::ensure;
-use crate::machine::transaction::Tx;
+use crate::foundation::error::ensure;
+use crate::foundation::transaction::Tx;
 use crate::selling::claims::{self, Sources};
 use crate::selling::drops::{self, Drop, Phase};
 use crate::selling::orders::{self, Request, RequestKind, Status};

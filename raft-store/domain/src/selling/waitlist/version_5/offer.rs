@@ -1,7 +1,7 @@
 //! Offers freed units to waiters.
 
 use super::waiters;
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::selling::claims;
 use crate::selling::drops::{self, Drop};
 use crate::selling::orders::{self, WaitlistOffer};

@@ -1,6 +1,6 @@
 //! A waiter who has the same sequence number in the waitlists of all their choices.
 
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::selling::drops::Drop;
 use crate::selling::waitlist::lists::Lists;
 use crate::selling::waitlist::{

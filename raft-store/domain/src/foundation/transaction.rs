@@ -6,7 +6,7 @@ use std::ops::Range;
 use minicbor::{Decode, Encode};
 
 use crate::checking::fault_injection::{self, Bug};
-use crate::machine::commands::Event;
+use crate::foundation::commands::Event;
 use crate::people::accounts;
 use crate::selling::sales::Changed;
 use crate::selling::{drops, orders};

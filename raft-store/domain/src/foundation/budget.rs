@@ -4,7 +4,7 @@
 //! rows costs more, so that no tick is much larger or slower than one with small rows.
 
 use crate::Feature;
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 
 /// The written bytes that one unit pays for. An operation on small rows writes fewer.
 const BYTES_PER_UNIT: usize = 4096;

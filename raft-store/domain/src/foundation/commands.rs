@@ -6,7 +6,7 @@ use minicbor::{Decode, Encode};
 use crate::AccountId;
 use crate::books::{connect, earnings, journal, payments, sandbox};
 use crate::catalogue::{pictures, products, shelf};
-use crate::machine::scheduler;
+use crate::foundation::tick;
 use crate::notifying::{cdn, creator_messages, messaging, notifications, webhooks};
 use crate::operating::{backups, https, members};
 use crate::people::{accounts, follows, handles, profiles, reports, seller_details, sellers};
@@ -104,7 +104,7 @@ pub struct Idempotency {
 #[allow(clippy::large_enum_variant, reason = "taken apart as soon as it is decoded")]
 pub enum Command {
     #[n(0)]
-    Scheduler(#[n(0)] scheduler::Tick),
+    Scheduler(#[n(0)] tick::Tick),
     #[n(1)]
     Members(#[n(0)] members::Command),
     #[n(2)]
@@ -191,7 +191,7 @@ pub enum Command {
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
 pub enum Reply {
     #[n(0)]
-    Scheduler(#[n(0)] scheduler::TickReport),
+    Scheduler(#[n(0)] tick::TickReport),
     #[n(1)]
     Members(#[n(0)] members::Reply),
     #[n(2)]

@@ -1,7 +1,7 @@
 //! Writes the row of the [state version](crate::storage::state_version).
 
 use crate::FatalError;
-use crate::machine::transaction::Tx;
+use crate::foundation::transaction::Tx;
 use crate::storage::state_version::{LATEST, StateVersion, UnsupportedVersion, current, read, state_version_key};
 
 pub(crate) fn set_has_fences(tx: &mut Tx, has_fences: bool) -> Result<(), FatalError> {

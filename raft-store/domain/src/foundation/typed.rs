@@ -3,8 +3,8 @@
 //! Each module pairs its commands with their replies in a `replies!` table, below its `Reply`. The log, the idempotency
 //! records and the peer protocol hold only the enums [`Command`] and [`Reply`]; the types here are never encoded.
 
-use crate::machine::commands::{Command, Outcome, Reply};
-use crate::machine::scheduler::{Tick, TickReport};
+use crate::foundation::commands::{Command, Outcome, Reply};
+use crate::foundation::tick::{Tick, TickReport};
 
 /// A command whose type determines the type of its reply.
 pub trait TypedCommand: Into<Command> {

@@ -1,7 +1,7 @@
 //! The two kinds of errors: a rejection is a valid outcome, a fatal error stops the node.
 
 use crate::FatalError;
-use crate::machine::commands::Rejection;
+use crate::foundation::commands::Rejection;
 
 /// Why a command failed.
 #[derive(Debug, thiserror::Error)]
