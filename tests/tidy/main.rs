@@ -25,6 +25,11 @@ fn domain_modules_use_only_allowed_public_apis() {
 }
 
 #[test]
+fn no_rule_uses_the_machine_that_calls_it() {
+    check_all_files(module_deps::uses_of_machine);
+}
+
+#[test]
 fn allowed_module_dependencies_have_no_cycle() {
     assert_eq!(module_deps::cycle(module_deps::ALLOWED_DEPENDENCIES), None);
 }

@@ -131,6 +131,31 @@ pub fn forbidden_calls(file: &Source) -> Vec<String> {
     findings
 }
 
+/// What may use `machine`. All other groups are below it.
+const ABOVE_THE_RULES: [&str; 3] = ["machine/", "checking/", "lib.rs"];
+
+/// What the crate's root re-exports from `machine`.
+const EXPORTS_OF_MACHINE: [&str; 3] = ["Applied", "apply", "idempotency_record"];
+
+/// Uses of `machine` by the rules, or by what is below them. Their tests may run the whole machine.
+pub fn uses_of_machine(file: &Source) -> Vec<String> {
+    let Some(path) = file.path.strip_prefix(DOMAIN_SOURCE) else { return Vec::new() };
+    if file.is_test() || ABOVE_THE_RULES.iter().any(|above| path.starts_with(above)) {
+        return Vec::new();
+    }
+
+    let mut findings = Vec::new();
+    for (number, line) in file.statements() {
+        let is_from_root = line.trim_start().starts_with("use crate::{");
+        let is_export =
+            |name: &&str| line.contains(&format!("crate::{name}")) || is_from_root && named(line, name).is_some();
+        if named(line, "machine").is_some() || EXPORTS_OF_MACHINE.iter().any(is_export) {
+            findings.push(file.finding(number, "only machine may call the rules; move what they need to foundation"));
+        }
+    }
+    findings
+}
+
 /// What follows the module's name in a path on this line, if there is one.
 fn named<'a>(line: &'a str, module: &str) -> Option<&'a str> {
     for (at, _) in line.match_indices(module) {
@@ -194,6 +219,17 @@ fn forbidden_calls_are_found() {
     assert_eq!(forbidden_calls(&file("    products::for_sale_by(tx, id, creator)?")).len(), 0);
     assert_eq!(forbidden_calls(&file("    let all = self.orders;")).len(), 0);
     assert_eq!(forbidden_calls(&file("// orders::get is not allowed")).len(), 0);
+}
+
+#[test]
+fn uses_of_machine_are_found() {
+    let count =
+        |path: &str, line: &str| uses_of_machine(&Source::sample(&format!("{DOMAIN_SOURCE}{path}"), line)).len();
+    assert_eq!(count("selling/drops/hold.rs", "use crate::machine::scheduler;"), 1);
+    assert_eq!(count("foundation/commands.rs", "use crate::{Entry, apply};"), 1);
+    assert_eq!(count("selling/drops/hold.rs", "use crate::foundation::transaction::Tx;"), 0);
+    assert_eq!(count("selling/drops/tests.rs", "use crate::machine::scheduler;"), 0);
+    assert_eq!(count("machine/state_machine.rs", "use crate::machine::scheduler;"), 0);
 }
 
 #[test]
