@@ -25,6 +25,11 @@ fn domain_modules_use_only_allowed_public_apis() {
 }
 
 #[test]
+fn no_rule_uses_the_machine_that_calls_it() {
+    check_all_files(module_deps::uses_of_machine);
+}
+
+#[test]
 fn allowed_module_dependencies_have_no_cycle() {
     assert_eq!(module_deps::cycle(module_deps::ALLOWED_DEPENDENCIES), None);
 }
@@ -95,6 +100,13 @@ fn stylesheets_have_no_undefined_tokens_or_unused_classes() {
 
     let mut findings = styles::undefined_tokens(&sheets, &code, &palette);
     findings.extend(styles::unused_classes(&sheets, &code));
+    assert!(findings.is_empty(), "{findings:#?}");
+}
+
+#[test]
+fn stylesheets_work_in_safari_16() {
+    let findings: Vec<String> =
+        files_in("node/pages/static", &[".css"]).iter().flat_map(styles::newer_notations).collect();
     assert!(findings.is_empty(), "{findings:#?}");
 }
 
