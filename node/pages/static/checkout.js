@@ -61,6 +61,9 @@ const checkout = (() => {
   const leave = (url) => {
     isLeaving = true;
     if (url === location.pathname) scrollTo(0, 0);
+
+    // The live update can be faster than the response to Pay. Loading it again would break off a tap on one of its links.
+    if (url === location.pathname && document.querySelector("#order.good")) return;
     location.assign(url);
   };
 
