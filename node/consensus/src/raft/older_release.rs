@@ -17,6 +17,7 @@ use tokio::time::{Instant, sleep, timeout};
 use super::consensus::Consensus;
 use super::peers::Peers;
 use super::{release_0_8, status};
+use crate::upgrade;
 
 /// The first release that supports [`OLDEST_SERVED`].
 const PREVIOUS_RELEASE: &str = "0.8.0";
