@@ -138,7 +138,7 @@ pub fn decoders() -> Vec<DecoderCase> {
             valid_inputs: body(
                 r#"{"drop_id":"drp_00000000000000000000000001","quantity":1,"sku":"s","payment_method":"pm_card_ok"}"#,
             ),
-            decode: |bytes| drop(serde_json::from_slice::<rest::orders::PlaceOrder>(bytes)),
+            decode: |bytes| drop(serde_json::from_slice::<rest::models::NewOrder>(bytes)),
         },
         DecoderCase {
             name: "drops to create",

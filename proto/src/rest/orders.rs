@@ -198,11 +198,11 @@ pub struct ReadOrder {
 
 #[cfg(test)]
 mod tests {
-    use super::*;
+    use crate::rest::models::NewOrder;
 
     #[test]
     fn a_misspelt_field_is_refused() {
-        assert!(serde_json::from_str::<PlaceOrder>(r#"{"drop_id":"drp_1","quantity":1}"#).is_ok());
-        assert!(serde_json::from_str::<PlaceOrder>(r#"{"drop_id":"drp_1","quantity":1,"skuu":"L"}"#).is_err());
+        assert!(serde_json::from_str::<NewOrder>(r#"{"drop_id":"drp_1","quantity":1}"#).is_ok());
+        assert!(serde_json::from_str::<NewOrder>(r#"{"drop_id":"drp_1","quantity":1,"skuu":"L"}"#).is_err());
     }
 }
