@@ -22,7 +22,7 @@ jobs:
     timeout-minutes: 180
     container:
       # Debian, because scripts/set-up installs Debian's packages.
-      image: rust:1.95-bookworm
+      image: rust:1.100-bookworm
       # Tests kill processes, whose children an init process must reap.
       options: --init --shm-size 1g
     steps:
@@ -34,7 +34,7 @@ jobs:
       # Debian 12's Node.js is too old for Playwright.
       - uses: actions/setup-node@v6
         with:
-          node-version: 22
+          node-version: 26
       - run: rustup component add clippy rustfmt
       - run: apt-get update && apt-get install --yes --no-install-recommends iproute2
       - uses: actions/cache@v5
@@ -42,6 +42,6 @@ jobs:
           path: |
             ~/.cache/livedrop/target
             ~/.cache/livedrop/tools
-          key: rust-1.95-${{ hashFiles('Cargo.lock', 'Cargo.toml', '.cargo/config.toml', 'tests/tools/**') }}
-          restore-keys: rust-1.95-
+          key: rust-1.100-${{ hashFiles('Cargo.lock', 'Cargo.toml', '.cargo/config.toml', 'tests/tools/**') }}
+          restore-keys: rust-1.100-
       - run: bash .ci/run

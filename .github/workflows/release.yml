@@ -15,7 +15,7 @@ jobs:
       contents: read
     container:
       # The oldest Debian that the programs must run on, since they need its C library.
-      image: rust:1.95-bookworm
+      image: rust:1.100-bookworm
       # Buildah mounts file systems while it builds the image.
       options: --privileged
     env:

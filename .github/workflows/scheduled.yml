@@ -18,7 +18,7 @@ jobs:
     timeout-minutes: 360
     container:
       # Debian, because scripts/set-up installs Debian's packages.
-      image: rust:1.95-bookworm
+      image: rust:1.100-bookworm
       # Without privileges, the tests that need network namespaces or disks of their own would be skipped.
       options: --init --shm-size 1g --privileged
     env:
@@ -32,7 +32,7 @@ jobs:
       # Debian 12's Node.js is too old for Playwright.
       - uses: actions/setup-node@v6
         with:
-          node-version: 22
+          node-version: 26
       - run: rustup component add clippy rustfmt
       - run: apt-get update && apt-get install --yes --no-install-recommends iproute2
       - run: make test-all
@@ -40,7 +40,7 @@ jobs:
   advisories:
     runs-on: ubuntu-24.04
     timeout-minutes: 30
-    container: rust:1.95-bookworm
+    container: rust:1.100-bookworm
     steps:
       - uses: actions/checkout@v6
         with:

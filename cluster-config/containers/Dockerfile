@@ -5,7 +5,7 @@
 # For the target `prebuilt`, as in `make release`, the context is a folder with livedropd, livedropctl and livedrop-backup.
 
 # A Debian system with Rust, and one whose C library is no older than that of the system that built the programs.
-ARG BUILDER=docker.io/library/rust:1.95-bookworm
+ARG BUILDER=docker.io/library/rust:1.100-bookworm
 ARG BASE=docker.io/library/debian:bookworm-slim
 
 FROM ${BUILDER} AS build
