@@ -19,10 +19,14 @@
 //! # let _ = order; Ok(()) }
 //! ```
 //!
-//! The crate depends on the wire format (`livedrop-proto`), not on the server.
+//! The crate depends on the wire format (`livedrop-proto`), not on the server. The default feature `cli` adds
+//! `livedropctl`; a program that only calls the API turns it off.
+
+#![cfg_attr(not(feature = "cli"), allow(dead_code, reason = "some private items serve only the command line"))]
 
 mod call;
 mod client;
+#[cfg(feature = "cli")]
 #[doc(hidden)]
 pub mod ctl;
 mod endpoints;

@@ -10,6 +10,7 @@
 mod cross_checks;
 mod email_domains;
 mod error;
+pub mod exit_codes;
 mod ip_network;
 mod layers;
 mod parser;

@@ -1,7 +1,7 @@
 //! Workbooks that LibreOffice has made are imported as it shows them.
 
 use livedrop_harness::external::{Trial, external_test};
-use livedrop_proto::input::file::{Defaults, ImportFile, ListKind, PRODUCT_COLUMNS};
+use livedrop_spreadsheets::{Defaults, ImportFile, ListKind, PRODUCT_COLUMNS};
 
 use super::parcels::{missing_office, office, run_macro};
 

@@ -2,6 +2,7 @@
 
 #![allow(clippy::unwrap_used, reason = "a panic fails the test")]
 
+mod client_library;
 mod forbidden;
 mod image_build;
 mod module_deps;
@@ -78,14 +79,14 @@ fn every_text_exists_and_is_shown() {
     let mut files = files_in("node", &[".rs", ".html", ".txt", ".js"]);
     // What is wrong with what people type.
     files.extend(files_in("proto/src/input", &[".rs"]));
+    files.extend(files_in("proto/spreadsheets", &[".rs"]));
     let wrong = texts::wrong_ids(&files_in("node/texts/texts/en", &[".ftl"]), &files);
     assert!(wrong.is_empty(), "{} findings:\n{}", wrong.len(), wrong.join("\n"));
 }
 
 #[test]
 fn templates_have_no_words_of_their_own() {
-    let templates =
-        ["node/pages/templates", "node/workers/templates"].map(|folder| files_in(folder, &[".html", ".txt"]));
+    let templates = ["node/pages/templates", "node/mail/templates"].map(|folder| files_in(folder, &[".html", ".txt"]));
     // Operators read English.
     let of_people = templates.iter().flatten().filter(|file| !file.path.contains("/ops/"));
     let words: Vec<String> = of_people.flat_map(texts::own_words).collect();

@@ -4,7 +4,6 @@ use std::path::PathBuf;
 
 use clap::{Args, Subcommand, ValueEnum};
 use http::StatusCode;
-use livedrop_proto::input::file::{Defaults, ListKind};
 use livedrop_proto::input::trim_invisible;
 use livedrop_proto::rest;
 use livedrop_proto::rest::accounts::{
@@ -16,6 +15,7 @@ use livedrop_proto::rest::admin::{
 };
 use livedrop_proto::rest::list::Page;
 use livedrop_proto::rest::operations as op;
+use livedrop_spreadsheets::{Defaults, ListKind};
 
 use super::batches::{self, Progress};
 use super::catalog;
@@ -279,7 +279,7 @@ async fn sessions(context: &Context) -> Result<(), CommandError> {
 
     let row = |one: &OpenSession| {
         let current = if one.current { "yes" } else { "no" }.to_owned();
-        vec![one.id.clone(), one.opened_at.clone(), one.last_used_at.clone(), current, one.device.clone()]
+        vec![one.id.clone(), one.opened_at.to_string(), one.last_used_at.to_string(), current, one.device.clone()]
     };
     let rows = list.items.iter().map(row).collect();
     Ok(context.output.list(&list, &["SESSION", "OPENED AT", "LAST USED AT", "CURRENT", "DEVICE"], rows)?)
@@ -311,7 +311,7 @@ async fn list(context: &Context, page: PageFlags) -> Result<(), CommandError> {
         })
         .await?;
     let row = |one: &AdminAccount| {
-        let disabled = one.disabled_at.clone().unwrap_or_else(|| "-".to_owned());
+        let disabled = one.disabled_at.map_or_else(|| "-".to_owned(), |at| at.to_string());
         vec![one.id.clone(), role_word(one.role), one.email.clone(), one.display_name.clone(), disabled]
     };
     let rows = list.items.iter().map(row).collect();
@@ -419,9 +419,9 @@ pub fn show(context: &Context, account: &Account) -> Result<(), CommandError> {
         ("email", account.email.clone()),
         ("display name", account.display_name.clone()),
         ("role", role_word(account.role)),
-        ("created at", account.created_at.clone()),
+        ("created at", account.created_at.to_string()),
     ];
-    fields.extend(account.email_verified_at.iter().map(|at| ("confirmed at", at.clone())));
+    fields.extend(account.email_verified_at.map(|at| ("confirmed at", at.to_string())));
     fields.extend(account.language.iter().map(|code| ("language", code.clone())));
     Ok(context.output.record(account, fields)?)
 }
@@ -432,11 +432,11 @@ fn show_admin_account(context: &Context, account: &AdminAccount) -> Result<(), C
         ("email", account.email.clone()),
         ("display name", account.display_name.clone()),
         ("role", role_word(account.role)),
-        ("created at", account.created_at.clone()),
-        ("disabled at", account.disabled_at.clone().unwrap_or_else(|| "-".to_owned())),
+        ("created at", account.created_at.to_string()),
+        ("disabled at", account.disabled_at.map_or_else(|| "-".to_owned(), |at| at.to_string())),
     ];
-    fields.extend(account.closed_at.iter().map(|at| ("closed at", at.clone())));
-    fields.extend(account.email_blocked_at.iter().map(|at| ("email blocked at", at.clone())));
+    fields.extend(account.closed_at.map(|at| ("closed at", at.to_string())));
+    fields.extend(account.email_blocked_at.map(|at| ("email blocked at", at.to_string())));
     Ok(context.output.record(account, fields)?)
 }
 

@@ -9,7 +9,7 @@ use std::time::Duration;
 use futures_util::{StreamExt, TryStreamExt, stream};
 use indicatif::{ProgressBar, ProgressStyle};
 use livedrop_proto::input::InputError;
-use livedrop_proto::input::file::{Entry, EntryLocation};
+use livedrop_spreadsheets::{Entry, EntryLocation};
 use serde::Serialize;
 
 use super::error::{CommandError, Exit};

@@ -3,7 +3,6 @@
 use std::path::{Path, PathBuf};
 
 use clap::Args;
-use livedrop_proto::input::file::{ListKind, PlanOptions, ProductPlan};
 use livedrop_proto::input::format_variants;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::models::Product;
@@ -11,6 +10,7 @@ use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::planning::ListOwnProducts;
 use livedrop_proto::rest::product_batches::ProductBatch;
 use livedrop_proto::rest::shelf::ShelfCount;
+use livedrop_spreadsheets::{ListKind, PlanOptions, ProductPlan};
 use serde::Serialize;
 
 use super::batches::Progress;
@@ -261,9 +261,9 @@ fn escape_formula(text: &str) -> String {
 
 #[cfg(test)]
 mod tests {
-    use livedrop_proto::input::file::{ImportFile, PRODUCT_COLUMNS};
     use livedrop_proto::rest::Money;
     use livedrop_proto::rest::models::Variant;
+    use livedrop_spreadsheets::{ImportFile, PRODUCT_COLUMNS};
 
     use super::*;
 
@@ -276,7 +276,7 @@ mod tests {
             .price(Money { amount, currency: "KWD".to_owned() })
             .tags(vec!["home".to_owned(), "tea".to_owned()])
             .retired(false)
-            .created_at("2026-11-23T13:18:00.000Z")
+            .created_at("2026-11-23T13:18:00.000Z".parse().expect("a time"))
             .build()
     }
 

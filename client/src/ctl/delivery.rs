@@ -3,11 +3,11 @@
 use std::path::Path;
 
 use clap::Args;
-use livedrop_proto::input::file::{Defaults, Entry, ListKind};
 use livedrop_proto::rest::delivery::{Address, ParcelError, ParcelsShipped};
 use livedrop_proto::rest::lines::{LineUnits, OrderLine};
 use livedrop_proto::rest::models::{NewOrderShipment, ShipParcels, Shipment, ShippingAddress};
 use livedrop_proto::rest::operations as op;
+use livedrop_spreadsheets::{Defaults, Entry, ListKind};
 
 use super::batches::place_in_file;
 use super::context::Context;
@@ -157,7 +157,7 @@ pub async fn ship(context: &Context, args: ShipArgs) -> Result<Exit, CommandErro
     let text = |text: &Option<String>| text.clone().unwrap_or_else(|| "-".to_owned());
     let is_in_parts = list.items.iter().any(|one| !one.lines.is_empty());
     let row = |one: &Shipment| {
-        let mut cells = vec![one.sent_at.clone(), one.carrier.clone(), text(&one.number), text(&one.link)];
+        let mut cells = vec![one.sent_at.to_string(), one.carrier.clone(), text(&one.number), text(&one.link)];
         let units: Vec<String> = one.lines.iter().map(|line| format!("{} × {}", line.units, line.sku)).collect();
         cells.extend(is_in_parts.then(|| units.join(", ")));
         cells

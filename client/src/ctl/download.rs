@@ -2,9 +2,9 @@
 
 use std::path::Path;
 
-use livedrop_proto::input::file::excel_rows;
 use livedrop_proto::rest::WORKBOOK_MEDIA_TYPE;
 use livedrop_proto::rest::operations::{Operation, Raw};
+use livedrop_spreadsheets::excel_rows;
 
 use super::catalog;
 use super::context::Context;

@@ -3,11 +3,11 @@
 use std::path::{Path, PathBuf};
 
 use clap::Args;
-use livedrop_proto::input::file::{Defaults, ListKind};
 use livedrop_proto::input::parse_count;
 use livedrop_proto::rest::drops::NewItem;
 use livedrop_proto::rest::items::{ItemDetails, NewDropItem, NewDropItems, TaxClass};
 use livedrop_proto::rest::operations as op;
+use livedrop_spreadsheets::{Defaults, ListKind};
 
 use super::context::Context;
 use super::drop::parse_item;

@@ -3,7 +3,6 @@
 use std::path::{Path, PathBuf};
 
 use clap::{Args, Subcommand};
-use livedrop_proto::input::file::{Defaults, Entry, ListKind};
 use livedrop_proto::rest::List;
 use livedrop_proto::rest::follows::{Followed, IMPORT_MAX, ImportFollowers, ImportedFollowers};
 use livedrop_proto::rest::links::split_path;
@@ -11,6 +10,7 @@ use livedrop_proto::rest::list::Page;
 use livedrop_proto::rest::messaging::{InvitationError, InvitePeople, PeopleInvited};
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::studio::{FollowerDay, LastDays};
+use livedrop_spreadsheets::{Defaults, Entry, ListKind};
 
 use super::audience::{self, PeopleArgs};
 use super::batches::{self, Progress, place_in_file};
@@ -217,7 +217,7 @@ async fn history(context: &Context, days: u32) -> Result<(), CommandError> {
 
 fn print_list(context: &Context, list: &List<Followed>, header: &str) -> Result<(), CommandError> {
     let row = |one: &Followed| {
-        vec![one.id.clone(), one.followed_at.clone(), one.display_name.clone().unwrap_or_else(|| "-".to_owned())]
+        vec![one.id.clone(), one.followed_at.to_string(), one.display_name.clone().unwrap_or_else(|| "-".to_owned())]
     };
     context.output.list(list, &[header, "SINCE", "NAME"], list.items.iter().map(row).collect())?;
     print_next_cursor(list.next_cursor.as_deref());

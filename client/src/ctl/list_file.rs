@@ -4,7 +4,7 @@ use std::io::{Read, stdin};
 use std::path::Path;
 
 use clap::Args;
-use livedrop_proto::input::file::{Assignment, Column, Defaults, ImportFile, ListKind, PreviewRow, ReadOptions};
+use livedrop_spreadsheets::{Assignment, Column, Defaults, ImportFile, ListKind, PreviewRow, ReadOptions};
 use serde_json::json;
 
 use super::context::Context;

@@ -6,11 +6,9 @@ use std::io::{self, Write};
 use std::os::unix::fs::OpenOptionsExt;
 use std::path::Path;
 
-use livedrop_proto::input::file;
-
 pub fn read(path: &Path) -> Result<String, String> {
     let bytes = fs::read(path).map_err(|error| error.to_string())?;
-    file::text(&bytes).map_err(|why| why.to_string())
+    livedrop_spreadsheets::text(&bytes).map_err(|why| why.to_string())
 }
 
 /// Replaces a file atomically and durably. Only this user can read it.

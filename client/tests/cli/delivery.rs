@@ -214,7 +214,7 @@ async fn parcels_are_exported_and_imported() {
     let (export, line) = ("sales to-ship --drop drp_1 --token ada", "sales ship --drop drp_1 --token ada");
     let file = shell.home.path().join("parcels.csv");
     assert_eq!(shell.run(&format!("{export} {}", file.display())).await.code, 0);
-    let table = livedrop_proto::input::file::text(&std::fs::read(&file).unwrap()).unwrap();
+    let table = livedrop_spreadsheets::text(&std::fs::read(&file).unwrap()).unwrap();
     assert_eq!((table.lines().count(), table.matches("\tHauptstr. 5\t").count()), (4, 3), "{table}");
     let csv = shell.run(&format!("{export} -")).await.stdout;
     assert_eq!(csv.matches(",\"Hauptstr. 5\",").count(), 3, "{csv}");

@@ -10,6 +10,7 @@ use std::sync::LazyLock;
 use clap::{CommandFactory, FromArgMatches, Parser, Subcommand};
 use clap_complete::Shell;
 use livedrop_client::ctl::roles::{Group, with_groups};
+use livedrop_config::exit_codes::{EXIT_CONFIGURATION, EXIT_DATA_REFUSED, EXIT_REMOVED};
 use livedrop_config::{ConfigErrors, Flags, NodeConfig};
 use livedrop_domain::storage::state_version::{LATEST, OLDEST_SERVED};
 use livedrop_http::rest::site::OpenSite;
@@ -26,8 +27,7 @@ use crate::offline::ownership::Owner;
 use crate::offline::saved_config;
 use crate::package::{self, PackagedNode};
 use crate::service_user::{self, ServiceUser};
-use crate::supervise::{EXIT_CONFIGURATION, EXIT_DATA_REFUSED, EXIT_REMOVED};
-use crate::{app, completions, demo, grow, init, offline, reload, supervise};
+use crate::{app, completions, grow, init, offline, parent, reload};
 use livedrop_consensus::join::JoinSetupError;
 use livedrop_consensus::members::NodeRemoved;
 use livedrop_consensus::raft::{JoinError, StartError};
@@ -121,7 +121,7 @@ enum Command {
         node: NodeArguments,
     },
     /// Run a demo cluster with sample data on this machine, one process per node
-    Demo(demo::Options),
+    Demo(livedrop_demo::Options),
     /// Convert an uploaded picture, from standard input to standard output. The server runs it for each upload
     #[command(hide = true)]
     ConvertPicture,
@@ -320,7 +320,7 @@ pub fn main(open_site: OpenSite) -> ExitCode {
             set_up_and_restore(node, &backup, &machine, open_site)
         }
         Some(Command::Recover { yes, dir, node }) => find_and_recover(node, dir.as_deref(), yes),
-        Some(Command::Demo(options)) => exit_code(demo::run(options)),
+        Some(Command::Demo(options)) => exit_code(livedrop_demo::run(options)),
         Some(Command::ConvertPicture) => run_converter(),
         Some(Command::Completions { shell }) => {
             finish_output(completions::completions(command(), shell, &mut stdout()))
@@ -360,7 +360,7 @@ fn serve(arguments: &NodeArguments, open_site: OpenSite) -> ExitCode {
         tracing::warn!(name: livedrop_telemetry::UNLISTED, wanted, allowed, "the limit of open files allows fewer connections than http.max_connections");
     }
     if arguments.exit_with_parent
-        && let Err(error) = supervise::stop_when_stdin_closes()
+        && let Err(error) = parent::stop_when_stdin_closes()
     {
         return exit_code(Err(error.into()));
     }

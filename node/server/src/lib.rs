@@ -14,10 +14,10 @@ use livedrop_bridge::{DemoAccount, Shortcut};
 use livedrop_domain::books::payments::Gateway;
 use livedrop_http::rest::site::{PageRoute, SessionTokens, Site, SitePages, SiteSettings};
 use livedrop_http::rest::{AppState, PageEngine};
+use livedrop_mail::ShopIdentity;
 use livedrop_pages::{Branding, CacheStats, CardPayments, PageCache, Pages, Settings};
 use livedrop_payments::stripe::amounts;
 use livedrop_telemetry::exposition::Exposition;
-use livedrop_workers::mail::ShopIdentity;
 
 /// Makes the web site of a shop. Errors: a sentence that says what is wrong with the branding.
 pub fn open_site(settings: SiteSettings) -> Result<Arc<dyn Site>, String> {

@@ -5,10 +5,13 @@
 pub mod authenticators;
 mod backend;
 pub mod captured_log;
+pub mod draws;
 mod drops;
 mod metrics;
+pub mod push_service;
 pub mod reference;
 pub mod released;
+pub mod small_shop;
 pub mod stub_server;
 
 pub use backend::{CREATOR, FakeBackend};

@@ -18,9 +18,9 @@ use livedrop_domain::{AccountId, ApiKeyId, Command, OrderId, Outcome, Request, S
 use livedrop_http::auth::webauthn::{self, Assertion, RelyingParty};
 use livedrop_http::auth::{self, ApiKeyToken, Auth, Purpose, RefreshToken};
 use livedrop_payments::signature::{Secrets, verify};
-use livedrop_proto::input::file::{ImportFile, PARCEL_COLUMNS, PEOPLE_COLUMNS};
 use livedrop_proto::{input, proof, rest};
 use livedrop_schema::event_schema::parse_id;
+use livedrop_spreadsheets::{ImportFile, PARCEL_COLUMNS, PEOPLE_COLUMNS};
 use serde_json::Value;
 
 const NOW: u64 = 1_790_000_000_000;

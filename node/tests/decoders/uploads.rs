@@ -5,7 +5,7 @@ use std::hint::black_box;
 use axum::body::Body;
 use http::{Request, header};
 use livedrop_pages::UploadForm;
-use livedrop_proto::input::file::{Defaults, ImportFile, ListKind, PlanOptions, ProductPlan, ReadOptions};
+use livedrop_spreadsheets::{Defaults, ImportFile, ListKind, PlanOptions, ProductPlan, ReadOptions};
 
 use super::cases::DecoderCase;
 

@@ -19,9 +19,19 @@ pub fn names_and_labels() -> Lines {
 
 /// Calls `look` with the code of every file of the server, without tests.
 pub fn every_file(look: &mut impl FnMut(&str)) {
-    for folder in
-        ["daemon/src", "telemetry/src", "consensus/src", "payments/src", "workers/src", "http/src", "server/src"]
-    {
+    for folder in [
+        "daemon/src",
+        "telemetry/src",
+        "consensus/src",
+        "payments/src",
+        "workers/src",
+        "search/src",
+        "mail/src",
+        "doctor/src",
+        "demo/src",
+        "http/src",
+        "server/src",
+    ] {
         files_below(Path::new(folder), look);
     }
 }

@@ -14,8 +14,8 @@ use livedrop_domain::selling::drops::Drop;
 use livedrop_domain::{AccountId, DropId, FatalError, Timestamp, View};
 
 use crate::announcements::Subject;
-use crate::mail::quota::Share;
 use crate::push::{Relevance, read_relevance};
+use crate::quota::Share;
 
 /// Applying waits for a read.
 const BROADCASTS_PER_READ: usize = 50;

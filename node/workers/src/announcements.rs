@@ -10,7 +10,7 @@ use livedrop_domain::selling::waitlist;
 use livedrop_domain::{AccountId, DropId, FatalError, Timestamp, View};
 use quick_cache::sync::Cache;
 
-use crate::mail::links;
+use crate::links;
 use crate::publication;
 use crate::push::{Relevance, relevance};
 
@@ -51,7 +51,7 @@ fn share_news(one: &Drop, other: &Drop, kind: Kind) -> bool {
 }
 
 /// A drop's own broadcast, unless it is an outdated reminder.
-pub(crate) fn own_broadcast(
+pub fn own_broadcast(
     view: &dyn View,
     drop: &Drop,
     kind: Kind,
@@ -75,19 +75,14 @@ fn neighbours(view: &dyn View, drop: &Drop, kind: Kind) -> Result<Vec<Drop>, Fat
 }
 
 /// An account's entry in the draw or the waiting room of a drop, also after leaving it.
-pub(crate) fn entrant(view: &dyn View, drop: DropId, account: AccountId) -> Result<Option<Entrant>, FatalError> {
+pub fn entrant(view: &dyn View, drop: DropId, account: AccountId) -> Result<Option<Entrant>, FatalError> {
     let Some(keys) = messaging::keys(view)? else { return Ok(None) };
     draws::entrant(view, drop, links::alias(&keys, drop, account))
 }
 
 /// Whether a follower needs no news of this kind, because they have joined the drop's waiting room or draw. They hear of
 /// their place instead.
-pub(crate) fn is_told_as_entrant(
-    view: &dyn View,
-    drop: &Drop,
-    kind: Kind,
-    follower: AccountId,
-) -> Result<bool, FatalError> {
+pub fn is_told_as_entrant(view: &dyn View, drop: &Drop, kind: Kind, follower: AccountId) -> Result<bool, FatalError> {
     let is_about_room = drop.has_room() && matches!(kind, Kind::Reminder | Kind::Opening | Kind::SoldOut);
     if !is_about_room && kind != Kind::Correction {
         return Ok(false);
@@ -96,7 +91,7 @@ pub(crate) fn is_told_as_entrant(
 }
 
 /// What a broadcast is about at one moment.
-pub(crate) struct Subject {
+pub struct Subject {
     /// The lead, or a companion with another product while the news is only true of that.
     pub drop: Drop,
     pub relevance: Relevance,
@@ -164,7 +159,7 @@ impl Subject {
 
 /// The leads that this node has seen, by the ten minutes in which they open. They are only hints, which are checked
 /// against the state: a new leader announces a group of more than [`EXAMINED_MAX`] drops once more, at worst.
-pub(crate) struct Leads(Cache<(Family, Kind, u64), DropId>);
+pub struct Leads(Cache<(Family, Kind, u64), DropId>);
 
 impl Default for Leads {
     fn default() -> Self {

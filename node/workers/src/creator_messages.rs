@@ -14,7 +14,7 @@ pub(crate) const PUSH_SECONDS: u64 = 86_400;
 const PUSH_TEXT_MAX: usize = 200;
 
 /// The message, if it may be sent now.
-pub(crate) fn sendable(view: &dyn View, id: MessageId, now: Timestamp) -> Result<Option<Message>, FatalError> {
+pub fn sendable(view: &dyn View, id: MessageId, now: Timestamp) -> Result<Option<Message>, FatalError> {
     let Some(message) = creator_messages::get(view, id)? else { return Ok(None) };
     Ok(creator_messages::obstacle(view, &message, now)?.is_none().then_some(message))
 }

@@ -13,7 +13,7 @@ pub struct OrderlyStop {
 }
 
 /// The stop waits until this is dropped.
-pub(crate) struct Unfinished {
+pub struct Unfinished {
     _receiver: watch::Receiver<()>,
 }
 
@@ -28,16 +28,16 @@ impl OrderlyStop {
         self.tasks.closed().await;
     }
 
-    pub(crate) fn is_requested(&self) -> bool {
+    pub fn is_requested(&self) -> bool {
         self.requested.is_cancelled()
     }
 
     /// A token that the request cancels too.
-    pub(crate) fn child_token(&self) -> CancellationToken {
+    pub fn child_token(&self) -> CancellationToken {
         self.requested.child_token()
     }
 
-    pub(crate) fn begin(&self) -> Unfinished {
+    pub fn begin(&self) -> Unfinished {
         Unfinished { _receiver: self.tasks.subscribe() }
     }
 }

@@ -9,9 +9,9 @@ use livedrop_domain::{AccountId, DAY_MS, DropId, FatalError, HOUR_MS, MINUTE_MS,
 use livedrop_proto::rest::reach::{Missed, MissedBecause, Reach};
 
 use crate::agenda::Seen;
-use crate::mail::quota::{Quota, Share, Unreported};
 use crate::publication::{self, LEAD_MAX_MS};
 use crate::push::Relevance;
+use crate::quota::{Quota, Share, Unreported};
 
 /// An email counts for the quota at most so long.
 const QUOTA_MS: u64 = 25 * HOUR_MS;
@@ -26,10 +26,10 @@ const NEWS: [Kind; 4] = [Kind::Published, Kind::Correction, Kind::Reminder, Kind
 #[derive(Debug, Clone, Copy)]
 pub struct RelayLimits {
     /// As configured.
-    pub(crate) per_second: u64,
+    pub per_second: u64,
     /// What the relay took when mails last had to wait.
-    pub(crate) measured_per_minute: Option<u64>,
-    pub(crate) quota: Quota,
+    pub measured_per_minute: Option<u64>,
+    pub quota: Quota,
 }
 
 /// An opening that is planned.
@@ -42,13 +42,13 @@ pub struct Plan {
 
 impl RelayLimits {
     /// The measured rate, if it is below the configured one by more than a measurement can err.
-    pub(crate) fn shortfall_per_minute(self) -> Option<u64> {
+    pub fn shortfall_per_minute(self) -> Option<u64> {
         let least = 60 * self.per_second * REACHED_PERCENT / 100;
         self.measured_per_minute.filter(|measured| *measured < least).map(|measured| measured.max(1))
     }
 
     /// The rate to count on.
-    pub(crate) fn per_minute(self) -> u64 {
+    pub fn per_minute(self) -> u64 {
         self.shortfall_per_minute().unwrap_or(60 * self.per_second)
     }
 
@@ -63,7 +63,7 @@ impl RelayLimits {
     }
 
     /// How long before a start its reminder begins. It gets twice the time that it needs, since other creators take turns.
-    pub(crate) fn reminder_lead_ms(self, view: &dyn View, creator: AccountId) -> Result<u64, FatalError> {
+    pub fn reminder_lead_ms(self, view: &dyn View, creator: AccountId) -> Result<u64, FatalError> {
         Ok((2 * self.duration_ms(view, creator)?).clamp(DAY_MS, LEAD_MAX_MS))
     }
 
@@ -155,7 +155,7 @@ impl RelayLimits {
     }
 
     /// What an open broadcast waits for.
-    pub(crate) fn obstacle(self, view: &dyn View, seen: &Seen, now: Timestamp) -> Result<MissedBecause, FatalError> {
+    pub fn obstacle(self, view: &dyn View, seen: &Seen, now: Timestamp) -> Result<MissedBecause, FatalError> {
         if self.quota.room(view, seen.broadcast.creator_id, seen.share, Unreported::default(), now)? == 0 {
             return Ok(MissedBecause::Quota);
         }
@@ -168,7 +168,7 @@ impl RelayLimits {
     }
 }
 
-pub(crate) fn tried(progress: &Progress) -> u64 {
+pub fn tried(progress: &Progress) -> u64 {
     progress.sent + progress.failed + progress.unknown
 }
 

@@ -4,14 +4,17 @@ use std::collections::BTreeSet;
 
 use livedrop_domain::catalogue::products;
 use livedrop_domain::people::accounts::Account;
-use livedrop_domain::selling::drops::{self, Drop, Slot};
+use livedrop_domain::selling::drops::{self, Drop, Slot, representative};
 use livedrop_domain::{FatalError, Timestamp, View};
+use livedrop_proto::input::single_line;
 use livedrop_proto::rest::Money;
+use livedrop_proto::rest::lines::OrderLine;
 use livedrop_proto::rest::money::minor_digits;
 use livedrop_schema::format::{self, time_zone};
 use livedrop_texts::{Language, TimeStyle};
 
-use crate::search::representative;
+/// The longest name in a subject or greeting, in characters.
+const NAME_MAX: usize = 60;
 
 /// The language that the owner of an account reads; English if it is unknown.
 pub fn language_of(account: &Account) -> Language {
@@ -21,13 +24,16 @@ pub fn language_of(account: &Account) -> Language {
 /// `Friday, 5 March, 18:00 (Europe/Berlin)`, in the time zone of the drop.
 pub fn moment(at: Timestamp, drop: &Drop, style: TimeStyle) -> String {
     let (zone, place) = time_zone(drop);
-    format!("{} ({place})", livedrop_texts::time(&instant(at).to_zoned(zone), style))
+    format!("{} ({place})", livedrop_texts::time(&instant(at).to_zoned_datetime(zone), style))
 }
 
 /// The day and the hours of a slot, in the time zone of the drop.
 pub fn pickup_time(slot: Slot, drop: &Drop) -> String {
     let (zone, place) = time_zone(drop);
-    format!("{} ({place})", livedrop_texts::period(&instant(slot.starts_at).to_zoned(zone), instant(slot.ends_at)))
+    format!(
+        "{} ({place})",
+        livedrop_texts::period(&instant(slot.starts_at).to_zoned_datetime(zone), instant(slot.ends_at))
+    )
 }
 
 pub fn instant(at: Timestamp) -> jiff::Timestamp {
@@ -65,5 +71,31 @@ impl Prices {
             vary: prices.lowest != prices.highest,
             products: products.collect::<BTreeSet<_>>().len().max(1),
         })
+    }
+}
+
+/// A name as people have typed it: in one line, and not too long.
+pub fn name(text: &str) -> String {
+    let line = single_line(text).split_whitespace().collect::<Vec<_>>().join(" ");
+    match line.char_indices().nth(NAME_MAX) {
+        Some((end, _)) => format!("{}…", &line[..end]),
+        None => line,
+    }
+}
+
+/// `2 × Hoodie, M`.
+pub fn line_label(units: u32, line: &OrderLine) -> String {
+    format!("{units} × {}", item_label(line))
+}
+
+/// `Hoodie, M`.
+pub fn item_label(line: &OrderLine) -> String {
+    variant_label(line.product.as_deref().unwrap_or_default(), line.variant.as_deref())
+}
+
+pub fn variant_label(product: &str, variant: Option<&str>) -> String {
+    match variant {
+        Some(variant) => format!("{}, {}", name(product), name(variant)),
+        None => name(product),
     }
 }

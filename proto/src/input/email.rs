@@ -35,11 +35,11 @@ pub fn normalize_email(text: &str) -> Result<String, InputError> {
     Ok(format!("{}@{domain}", ComposingNormalizerBorrowed::new_nfc().normalize(local)))
 }
 
-pub(super) fn no_email() -> InputError {
+pub fn no_email() -> InputError {
     invalid!("input-no-email", "there is no email address")
 }
 
-pub(super) fn not_an_email(text: &str) -> InputError {
+pub fn not_an_email(text: &str) -> InputError {
     invalid!("input-email", "`{text}` is not an email address", text)
 }
 

@@ -4,13 +4,15 @@
 //! here does IO.
 
 /// An [`InputError`]: the id of its text in other languages, the English text, and the names of the values in it.
+#[doc(hidden)]
+#[macro_export]
 macro_rules! invalid {
     ($id:literal, $english:literal $(, $value:ident)*) => {
-        $crate::input::InputError {
-            id: $id,
-            values: vec![$((stringify!($value), $value.to_string())),*],
-            english: format!($english),
-        }
+        $crate::input::InputError::from_parts(
+            $id,
+            vec![$((stringify!($value), $value.to_string())),*],
+            format!($english),
+        )
     };
 }
 
@@ -19,7 +21,6 @@ mod colour;
 pub mod country;
 mod discount_code;
 mod email;
-pub mod file;
 mod image_url;
 mod line;
 mod link;
@@ -31,12 +32,18 @@ mod terms;
 mod time;
 mod variants;
 
+use jiff::civil::Date;
+
 pub use colour::parse_colour;
 pub use discount_code::{is_same_discount_code, normalize_discount_code};
 pub use email::{display_email, email_variants, normalize_email};
+#[doc(hidden)]
+pub use email::{no_email, not_an_email};
 pub use image_url::{is_displayable, parse_image_url};
 pub use line::{is_control, is_direction_override, single_line};
 pub use link::parse_link;
+#[doc(hidden)]
+pub use number::{COMPUTED_DIGITS, is_currency, other_currency, parse_digits, parse_listed_amount};
 pub use number::{format_percent, parse_amount, parse_count, parse_percent};
 pub use sizes::{Size, parse_sizes};
 pub use terms::{find_place, format_day, parse_day, parse_shipping_rates};
@@ -50,6 +57,8 @@ pub use variants::{format_variants, parse_variants};
 pub struct InputError {
     id: &'static str,
     values: Vec<(&'static str, String)>,
+    /// The value `day`. It is no text, because each language writes it in its own way.
+    day: Option<Date>,
     english: String,
 }
 
@@ -60,19 +69,45 @@ impl InputError {
         invalid!("input-other", "{why}", why)
     }
 
+    /// What [`invalid!`](crate::invalid) expands to.
+    #[doc(hidden)]
+    pub fn from_parts(id: &'static str, values: Vec<(&'static str, String)>, english: String) -> Self {
+        InputError { id, values, day: None, english }
+    }
+
+    fn on(self, day: Date) -> Self {
+        InputError { day: Some(day), ..self }
+    }
+
+    /// The id of its text in other languages.
+    pub fn id(&self) -> &'static str {
+        self.id
+    }
+
+    /// Whether a row is skipped although nothing is wrong with it, like a person who has unsubscribed.
+    pub fn is_deliberate_skip(&self) -> bool {
+        self.id.starts_with("input-skip-")
+    }
+
     /// Its text in the shop's languages. They are in a library that this crate does not know:
-    /// `why.translated(text, Text::with)`.
+    /// `why.translated(text, Text::with, Text::with)`.
     pub fn translated<T>(
         &self,
         text: impl FnOnce(&'static str) -> T,
         with: impl Fn(T, &'static str, String) -> T,
+        with_day: impl FnOnce(T, &'static str, Date) -> T,
     ) -> T {
-        self.values.iter().fold(text(self.id), |text, (name, value)| with(text, name, value.clone()))
+        let text = self.values.iter().fold(text(self.id), |text, (name, value)| with(text, name, value.clone()));
+        match self.day {
+            Some(day) => with_day(text, "day", day),
+            None => text,
+        }
     }
 }
 
 /// An entry of a list that has it already.
-fn twice(entry: &str) -> InputError {
+#[doc(hidden)]
+pub fn twice(entry: &str) -> InputError {
     invalid!("input-twice", "`{entry}` is there twice", entry)
 }
 
@@ -108,7 +143,8 @@ mod tests {
     #[test]
     fn an_error_has_what_its_translations_need() {
         let why = parse_count("1.000").expect_err("it is ambiguous");
-        let translated = why.translated(str::to_owned, |text, name, value| format!("{text} {name}={value}"));
+        let with = |text, name, value| format!("{text} {name}={value}");
+        let translated = why.translated(str::to_owned, with, |text, _, _| text);
         assert_eq!(translated, "input-count-ambiguous text=1.000 joined=1000 whole=1");
     }
 

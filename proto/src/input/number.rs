@@ -6,7 +6,7 @@ use crate::rest::money::minor_digits;
 
 /// Nobody types a price with so many digits after the point, and they cannot be taken for thousands. The numbers of a
 /// workbook are written with at least as many.
-pub(super) const COMPUTED_DIGITS: usize = 4;
+pub const COMPUTED_DIGITS: usize = 4;
 
 /// A number as it was written. The decimal separator differs between countries.
 enum Number {
@@ -105,7 +105,7 @@ pub fn parse_amount(text: &str, currency: &str) -> Result<Money, InputError> {
 }
 
 /// Parses an amount in an imported list. One with [`COMPUTED_DIGITS`] after the point is rounded to those of its currency.
-pub(super) fn parse_listed_amount(text: &str, currency: &str) -> Result<Money, InputError> {
+pub fn parse_listed_amount(text: &str, currency: &str) -> Result<Money, InputError> {
     let digits = minor_digits(currency) as usize;
     let Some(Number::Fraction { whole, fraction }) = without_currency(text, currency).ok().and_then(parse) else {
         return parse_amount(text, currency);
@@ -153,7 +153,7 @@ pub fn parse_percent(text: &str) -> Result<u32, InputError> {
 }
 
 /// The digits of a long number such as a parcel's, without thousands separators and `.0`; none if it is something else.
-pub(super) fn parse_digits(text: &str) -> Option<String> {
+pub fn parse_digits(text: &str) -> Option<String> {
     match parse(text)? {
         Number::Whole(digits) => Some(digits),
         Number::Fraction { whole, fraction } if fraction == "0" => Some(whole),
@@ -247,7 +247,7 @@ const CURRENCY_SYMBOLS: [(&str, &[&str]); 33] = [
 ];
 
 /// Whether a word in the format of a number stands for a currency.
-pub(super) fn is_currency(word: &str) -> bool {
+pub fn is_currency(word: &str) -> bool {
     const OTHER_ABBREVIATIONS: [&str; 8] = ["PCS", "STK", "NET", "VAT", "TTC", "IVA", "RRP", "UVP"];
     let is_code = word.len() == 3 && word.bytes().all(|letter| letter.is_ascii_uppercase());
     let has_sign = word.contains(|letter| matches!(letter, '$' | '£' | '\u{20a0}'..='\u{20cf}'));
@@ -258,7 +258,7 @@ pub(super) fn is_currency(word: &str) -> bool {
 }
 
 /// The currency that an amount shows, if that is not `currency`. Of several with one symbol, it is the most common.
-pub(super) fn other_currency(text: &str, currency: &str) -> Option<String> {
+pub fn other_currency(text: &str, currency: &str) -> Option<String> {
     let text = with_zero_cents(text);
     if without_currency(&text, currency).err()?.id != "input-other-currency" {
         return None;

@@ -1,12 +1,11 @@
 //! Uploaded workbooks.
 
+use bon::Builder;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::input::file::Sheet;
-
 /// The part of a workbook that was read. Absent for any other body.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
 #[non_exhaustive]
 pub struct SheetRead {
     pub name: String,
@@ -16,15 +15,4 @@ pub struct SheetRead {
     pub hidden_rows: u64,
     /// The columns that were left out, because they are hidden.
     pub hidden_columns: u64,
-}
-
-impl From<&Sheet> for SheetRead {
-    fn from(sheet: &Sheet) -> Self {
-        SheetRead {
-            name: sheet.name.clone(),
-            others: sheet.others().map(str::to_owned).collect(),
-            hidden_rows: sheet.hidden_rows,
-            hidden_columns: sheet.hidden_columns,
-        }
-    }
 }

@@ -26,7 +26,7 @@ export async function expectPhoto(page) {
 }
 
 /** The file of one of the demo's pictures, such as "jug". */
-export const sampleFile = (name) => readFileSync(join(__dirname, `../../../node/daemon/demo-pictures/${name}.jpg`));
+export const sampleFile = (name) => readFileSync(join(__dirname, `../../../node/demo/pictures/${name}.jpg`));
 
 /** Uploads one of the demo's pictures, which a demo stores without converting it. Returns its id. */
 export const uploadSample = async (seller, name) => (await seller("POST", "/v1/pictures", sampleFile(name))).id;

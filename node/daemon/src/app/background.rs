@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use anyhow::Context;
 use livedrop_config::NodeConfig;
+use livedrop_demo::settings as demo;
 use livedrop_domain::selling::shipping;
 use livedrop_store::Reader;
 use livedrop_telemetry::Component;
@@ -86,8 +87,8 @@ pub(super) fn open_pictures(config: &NodeConfig, consensus: &Consensus) -> anyho
     files.set_peers(Arc::new(consensus.clone()));
     // The program that runs, even after an upgrade has replaced its file.
     let program = "/proc/self/exe".into();
-    let converter = if settings::is_demo(config) {
-        Converter::Demo { program, prepared: crate::demo::PICTURES }
+    let converter = if demo::is_demo(config) {
+        Converter::Demo { program, prepared: livedrop_demo::PICTURES }
     } else {
         Converter::Process(program)
     };

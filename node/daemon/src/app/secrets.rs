@@ -4,7 +4,8 @@
 use std::io;
 
 use livedrop_config::{ConfigError, ConfigErrors, NodeConfig, Origin};
-use livedrop_workers::{acme, cdn, mail, pictures};
+use livedrop_mail as mail;
+use livedrop_workers::{acme, cdn, pictures};
 
 /// Errors: each option whose file cannot be used.
 pub(crate) fn check(config: &NodeConfig) -> Result<(), ConfigErrors> {

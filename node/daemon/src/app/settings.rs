@@ -9,12 +9,12 @@ use std::{fs, io};
 use anyhow::Context;
 use jiff::tz::TimeZone;
 use livedrop_config::{ConfigError, ConfigErrors, NodeConfig, Origin, PaymentGateway};
+use livedrop_demo::settings as demo;
 use livedrop_domain::machine::scheduler::Retention;
 use livedrop_domain::people::accounts::TOKEN_LIFETIME_MAX_MS;
 use livedrop_proto::input::find_time_zone;
 use livedrop_store::types::Member;
 
-use crate::demo;
 use livedrop_bridge::BrandingSources;
 use livedrop_consensus::propose::WritePathLimits;
 use livedrop_consensus::raft::ConsensusSettings;
@@ -22,13 +22,10 @@ use livedrop_consensus::{clock, disk, members, resources};
 use livedrop_http::limits::Rate;
 use livedrop_http::rest::site::{CardFieldSettings, OpenSite, Site, SiteSettings};
 use livedrop_http::{auth, event_streams, limits, rest};
+use livedrop_search as search;
 use livedrop_telemetry::statsd;
 use livedrop_workers::push::PushSender;
-use livedrop_workers::search;
 use livedrop_workers::webhooks::send;
-
-/// The file in the directory of a demo that stands in for a CDN.
-pub(crate) const PURGE_LOG: &str = "purges.log";
 
 pub(crate) fn store(config: &NodeConfig) -> livedrop_store::Options {
     livedrop_store::Options {
@@ -284,7 +281,7 @@ pub(crate) fn site(config: &NodeConfig, open_site: OpenSite) -> Result<Arc<dyn S
         branding,
         cache_bytes: config.http.page_cache_bytes,
         card_field: card_field(config),
-        demo_accounts: if is_demo(config) { &demo::SIGN_INS } else { &[] },
+        demo_accounts: if demo::is_demo(config) { &livedrop_demo::SIGN_INS } else { &[] },
     };
     open_site(settings).map_err(|sentence| {
         error("shop", sentence.trim_end_matches('.').to_owned(), "Correct the file or the option of [shop].")
@@ -312,24 +309,6 @@ pub(crate) fn read_pages(folder: &Path) -> io::Result<Vec<(String, String)>> {
     }
     pages.sort();
     Ok(pages)
-}
-
-/// Whether this is a node of `livedropd demo`, whose passwords are public.
-pub(super) fn is_demo(config: &NodeConfig) -> bool {
-    config.http.demo_sign_ins && config.http.listen.ip().is_loopback()
-}
-
-/// The folder for the mails of a demo, which sends none. Its nodes share it.
-pub(crate) fn outbox(config: &NodeConfig) -> Option<PathBuf> {
-    let has_outbox = config.mail.server.is_empty() && is_demo(config);
-    let parent = config.node.data_dir.parent().filter(|_| has_outbox);
-    parent.map(|parent| parent.join("outbox"))
-}
-
-/// The file in which the nodes of a demo note their purges, if the demo has made it.
-pub(crate) fn purge_log(config: &NodeConfig) -> Option<PathBuf> {
-    let file = config.node.data_dir.with_file_name(PURGE_LOG);
-    (is_demo(config) && file.is_file()).then_some(file)
 }
 
 pub(super) fn http_timeouts(config: &NodeConfig) -> rest::server::Timeouts {
@@ -408,27 +387,5 @@ mod tests {
         assert_eq!((time_zone(&shop("UTC")), time_zone(&config(ONE_NODE))), (None, None));
         let errors = site(&shop("Europe/Berlim"), refuse_site).err().unwrap();
         assert_eq!(errors.0[0].path, "shop.time_zone");
-    }
-
-    #[test]
-    fn only_a_demo_that_has_made_the_file_notes_its_purges() {
-        let folder = tempfile::tempdir().unwrap();
-        let file = folder.path().join(PURGE_LOG);
-        let shop = ONE_NODE.replace("/demo", folder.path().to_str().unwrap());
-        let demo = format!("{shop}demo_sign_ins = true\n");
-        assert_eq!(purge_log(&config(&demo)), None);
-
-        fs::write(&file, "").unwrap();
-        assert_eq!(purge_log(&config(&demo)), Some(file));
-        assert_eq!(purge_log(&config(&shop)), None);
-    }
-
-    #[test]
-    fn only_a_demo_without_a_relay_has_an_outbox() {
-        assert_eq!(outbox(&config(ONE_NODE)), None);
-        let demo = format!("{ONE_NODE}demo_sign_ins = true\n");
-        assert_eq!(outbox(&config(&demo)), Some(PathBuf::from("/demo/outbox")));
-        let relayed = format!("{demo}[mail]\nserver = \"smtps://mail.example\"\nfrom = \"shop@mail.example\"\n");
-        assert_eq!(outbox(&config(&relayed)), None);
     }
 }

@@ -7,22 +7,23 @@ use std::sync::Arc;
 
 use anyhow::Context;
 use livedrop_consensus::copies;
+use livedrop_demo::settings as demo;
 use livedrop_http::auth::Auth;
 use livedrop_http::event_streams::{self, Hub};
 use livedrop_http::limits::ClusterLimiter;
+use livedrop_mail::{MailWorker, Mailer, ShopIdentity};
 use livedrop_payments::connect::Connect;
 use livedrop_payments::gateway::Gateway;
 use livedrop_payments::stripe::refusals::Refusals;
 use livedrop_payments::worker::PaymentWorker;
 use livedrop_payments::{GatewaySetting, Gateways, StripeWebhooks};
+use livedrop_search::{self as search, IndexerThread, Search};
 use livedrop_store::EventGroup;
 use livedrop_telemetry::{Component, Meter};
 use livedrop_workers::draws::{self, Beacon};
-use livedrop_workers::mail::{MailWorker, Mailer, ShopIdentity};
 use livedrop_workers::orderly_stop::OrderlyStop;
 use livedrop_workers::pictures::PictureWorker;
 use livedrop_workers::push::{PushSender, PushWorker};
-use livedrop_workers::search::{self, IndexerThread, Search};
 use livedrop_workers::webhooks::Dispatcher;
 use livedrop_workers::{address_retention, cdn};
 use tokio::task::JoinHandle;
@@ -162,7 +163,7 @@ fn start_mail(
     push: &PushSender,
 ) -> anyhow::Result<(Option<Arc<Mailer>>, OrderlyStop)> {
     let Startup { config, stop, .. } = startup;
-    let mailer = Mailer::open(&config.mail, shop, settings::outbox(config)).context("preparing mail")?;
+    let mailer = Mailer::open(&config.mail, shop, demo::outbox(config)).context("preparing mail")?;
     if let Some(mailer) = &mailer {
         mailer.share_rate(cluster.peer_services.relay_rate().clone());
     }
@@ -176,7 +177,7 @@ fn start_mail(
 
 fn start_draws(startup: &Startup<'_>, cluster: &Cluster) -> anyhow::Result<Arc<Beacon>> {
     let Startup { config, stop, .. } = startup;
-    let beacon = Beacon::open(&config.draws, settings::is_demo(config)).context("preparing draws")?;
+    let beacon = Beacon::open(&config.draws, demo::is_demo(config)).context("preparing draws")?;
     cluster.spawn_worker(
         Component::Orders,
         stop,
@@ -196,7 +197,7 @@ fn start_event_streams(startup: &Startup<'_>, cluster: &Cluster) -> anyhow::Resu
 
 fn start_cdn_purging(startup: &Startup<'_>, cluster: &Cluster) -> anyhow::Result<()> {
     let mut providers = cdn::open(&startup.config.cdn)?;
-    providers.extend(settings::purge_log(startup.config).map(cdn::Provider::Log));
+    providers.extend(demo::purge_log(startup.config).map(cdn::Provider::Log));
     if !providers.is_empty() {
         let purger = cdn::Purger::new(cluster.backend.clone(), providers);
         cluster.spawn_worker(

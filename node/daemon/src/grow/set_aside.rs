@@ -231,7 +231,7 @@ fn device(path: &Path) -> Option<u64> {
 /// A new folder that is named for the time, and that only this user can enter.
 fn create_folder(parent: &Path) -> anyhow::Result<PathBuf> {
     let now = livedrop_schema::format::time(livedrop_consensus::clock::now());
-    let folder = std::path::absolute(parent)?.join(now.replace(':', "-"));
+    let folder = std::path::absolute(parent)?.join(now.to_string().replace(':', "-"));
     ensure!(!folder.exists(), "{} exists; try again", folder.display());
 
     let created = DirBuilder::new().recursive(true).mode(0o700).create(&folder);

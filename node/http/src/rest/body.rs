@@ -5,7 +5,7 @@ use axum::extract::{FromRequestParts, Query};
 use http::header::CONTENT_TYPE;
 use http::request::Parts;
 use http::{HeaderMap, HeaderValue, Uri};
-use livedrop_proto::input::file::{EntryLocation, ImportFile, ReadOptions, exceeds_json_values};
+use livedrop_spreadsheets::{EntryLocation, ImportFile, ReadOptions, exceeds_json_values};
 use livedrop_texts::{Text, text};
 use serde::de::value::{MapDeserializer, SeqDeserializer};
 use serde::de::{DeserializeOwned, IntoDeserializer, MapAccess, Unexpected, Visitor};
@@ -165,7 +165,7 @@ pub fn is_csv(headers: &HeaderMap) -> bool {
     is_of_type(media_type, "text/csv") || is_of_type(media_type, livedrop_proto::rest::WORKBOOK_MEDIA_TYPE)
 }
 
-/// Parses a table of at most [`UPLOAD_ROWS_MAX`](livedrop_proto::input::file::UPLOAD_ROWS_MAX) rows, of which `columns`
+/// Parses a table of at most [`UPLOAD_ROWS_MAX`](livedrop_spreadsheets::UPLOAD_ROWS_MAX) rows, of which `columns`
 /// are known. Of a workbook, the sheet that the query names is read, or else the open one.
 pub fn parse_table(
     uri: &http::Uri,
@@ -314,8 +314,8 @@ pub fn parse_pairs<T: DeserializeOwned>(pairs: &[&str]) -> Result<T, Problem> {
 
 #[cfg(test)]
 mod tests {
-    use livedrop_proto::input::file::{PARCEL_COLUMNS, PEOPLE_COLUMNS, UPLOAD_ROWS_MAX};
     use livedrop_proto::rest::models::{NewDrop, NewProduct};
+    use livedrop_spreadsheets::{PARCEL_COLUMNS, PEOPLE_COLUMNS, UPLOAD_ROWS_MAX};
 
     use super::super::problem::InvalidField;
     use super::*;

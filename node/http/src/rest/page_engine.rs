@@ -27,7 +27,7 @@ use livedrop_proto::rest::models;
 use livedrop_proto::rest::orders::PlaceOrder;
 use livedrop_schema::format;
 use livedrop_texts::text;
-use livedrop_workers::mail::links;
+use livedrop_workers::links;
 use livedrop_workers::picks::{self, Lookup, Ranks, RoomPositions};
 use tokio::time::Instant;
 

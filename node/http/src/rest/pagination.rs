@@ -1,6 +1,6 @@
 //! Cursor pagination. A cursor holds the position of the last entry, so pages are stable while entries are added, and
 //! the last page costs as much as the first. Where entries change their places, it holds
-//! [those that were shown](livedrop_workers::search::Shown) instead.
+//! [those that were shown](livedrop_search::Shown) instead.
 
 use axum::extract::{FromRequestParts, OriginalUri};
 use base64::Engine;

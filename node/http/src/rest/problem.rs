@@ -11,6 +11,7 @@ use livedrop_domain::selling::{draws, drops, orders, shipping, waitlist};
 use livedrop_domain::{FatalError, Rejection, Timestamp, UnexpectedReply};
 use livedrop_proto::input::InputError;
 use livedrop_proto::rest;
+use livedrop_proto::rest::Time;
 use livedrop_proto::rest::problem::{FieldError, MEDIA_TYPE};
 use livedrop_telemetry::{Failure, LogBudget, RequestNotes};
 use livedrop_texts::{Language, Text, TimeStyle, Value, t, text};
@@ -41,7 +42,7 @@ struct Inner {
     /// Another sentence.
     addition: Option<Text>,
     errors: Vec<InvalidField>,
-    opens_at: Option<String>,
+    opens_at: Option<Time>,
     /// Names of the exceeded rate limits.
     violated_policies: Vec<String>,
     ticket: Option<String>,
@@ -179,8 +180,8 @@ impl Problem {
         self.0.index
     }
 
-    pub fn opens_at(&self) -> Option<&str> {
-        self.0.opens_at.as_deref()
+    pub fn opens_at(&self) -> Option<Time> {
+        self.0.opens_at
     }
 
     pub fn detail(&self) -> &Text {
@@ -244,7 +245,7 @@ impl Problem {
             code: code.name.into(),
             request_id: request_id.into(),
             errors: errors.iter().map(error).collect(),
-            opens_at: opens_at.clone(),
+            opens_at: *opens_at,
             violated_policies: violated_policies.clone(),
             ticket: ticket.clone(),
         }
@@ -316,7 +317,7 @@ pub fn list_of(most: usize) -> Text {
 
 /// The details of an error of `livedrop_proto::input`.
 pub fn input_detail(why: &InputError) -> Text {
-    why.translated(text, Text::with)
+    why.translated(text, Text::with, Text::with)
 }
 
 /// The problem is rendered by [`HttpService`](super::HttpService), which knows the request id.
@@ -476,7 +477,7 @@ fn account(rejection: accounts::Rejection) -> Problem {
 /// A day as in "12 March".
 pub fn day(at: Timestamp) -> Value {
     let at = jiff::Timestamp::from_millisecond(at.0 as i64).unwrap_or_default();
-    Value::Time(at.to_zoned(jiff::tz::TimeZone::UTC), TimeStyle::Day)
+    Value::Time(at.to_zoned_datetime(jiff::tz::TimeZone::UTC), TimeStyle::Day)
 }
 
 fn product(rejection: products::Rejection) -> Problem {
@@ -651,9 +652,15 @@ pub fn must_wait(code: &'static ErrorCode, detail: Text, wait_ms: u64) -> Proble
     Problem::new(code, detail.with("minutes", wait_ms.div_ceil(60_000))).retry_after(wait_ms.div_ceil(1_000))
 }
 
+/// A time in a detail.
+pub fn exact_time(at: Time) -> Value {
+    Value::Time(at.timestamp().to_zoned_datetime(jiff::tz::TimeZone::UTC), TimeStyle::Exact)
+}
+
 fn not_open(opens_at: Timestamp) -> Problem {
     let opens_at = format::time(opens_at);
-    let mut problem = Problem::new(&error_codes::DROP_NOT_OPEN, text("detail-drop-opens").with("at", &opens_at));
+    let mut problem =
+        Problem::new(&error_codes::DROP_NOT_OPEN, text("detail-drop-opens").with("at", exact_time(opens_at)));
     problem.0.opens_at = Some(opens_at);
     problem
 }
@@ -694,9 +701,10 @@ fn draw(rejection: draws::Rejection) -> Problem {
         NotOpen { opens_at } => not_open(opens_at),
         Paused => Problem::new(&error_codes::DROP_PAUSED, text("detail-drop-paused")),
         Ended => Problem::new(&error_codes::DROP_ENDED, text("detail-drop-ended")),
-        Closed { closes_at } => {
-            Problem::new(&error_codes::DRAW_CLOSED, text("detail-draw-closed").with("at", format::time(closes_at)))
-        }
+        Closed { closes_at } => Problem::new(
+            &error_codes::DRAW_CLOSED,
+            text("detail-draw-closed").with("at", exact_time(format::time(closes_at))),
+        ),
         UnknownSku => Problem::field("/sku", text("field-variant-needed")),
         BadQuantity => Problem::field("/quantity", from_to(1, waitlist::QUANTITY_MAX)),
         EmailNotVerified => email_not_verified(),
@@ -855,7 +863,7 @@ fn changed_since(version: u64) -> Problem {
 #[cfg(test)]
 mod tests {
     use livedrop_proto::input;
-    use livedrop_proto::input::file::{ImportFile, PEOPLE_COLUMNS, ReadOptions, UPLOAD_ROWS_MAX};
+    use livedrop_spreadsheets::{ImportFile, PEOPLE_COLUMNS, ReadOptions, UPLOAD_ROWS_MAX};
 
     use super::*;
 
@@ -904,7 +912,7 @@ mod tests {
             why(input::normalize_email("ada lovelace@example.com")),
             why(input::parse_link("http://example.com")),
             why(input::parse_image_url("http://example.com/lamp.jpg")),
-            why(input::file::text(&[0x8a, 0x8b, 0x8c, 0x8d])),
+            why(livedrop_spreadsheets::text(&[0x8a, 0x8b, 0x8c, 0x8d])),
             why(first_person("email\nada@example.com,Ada\n")),
             why(first_person("email\n\"ada@example.com\nben@example.com\n")),
             why(ImportFile::read_with(long, ReadOptions::UPLOAD, PEOPLE_COLUMNS)),

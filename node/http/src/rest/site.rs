@@ -9,9 +9,9 @@ use futures_util::future::BoxFuture;
 use http::request::Parts;
 use http::{HeaderMap, Method};
 use livedrop_bridge::{BrandingSources, DemoAccount, Shortcut};
+use livedrop_mail::ShopIdentity;
 use livedrop_telemetry::Component;
 use livedrop_telemetry::exposition::Exposition;
-use livedrop_workers::mail::ShopIdentity;
 
 use super::AppState;
 

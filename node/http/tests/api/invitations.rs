@@ -180,7 +180,7 @@ async fn reported_addresses_get_no_invitations_and_their_accounts_no_news() {
 #[tokio::test]
 async fn the_relay_reports_bounces_with_a_password_of_its_own() {
     use base64::Engine;
-    use livedrop_workers::mail::{Mailer, ShopIdentity};
+    use livedrop_mail::{Mailer, ShopIdentity};
 
     const SECRET: &str = "only:the-relay-knows-this";
     let folder = tempfile::tempdir().unwrap();

@@ -7,7 +7,7 @@ use livedrop_domain::notifying::messaging::{self, Channels, Command, Enqueue, Ke
 use livedrop_domain::people::accounts;
 use livedrop_domain::{AccountId, DropId, FatalError, InvitationId, View};
 use livedrop_http::limits::{Options as CallerOptions, Rate};
-use livedrop_workers::mail::links::{self, Purpose};
+use livedrop_workers::links::{self, Purpose};
 use serde_json::{Value, json};
 
 use crate::fixture::{Node, OPERATOR_TOKEN, PASSWORD, TestResponse, caller_limits, items, with_mail};

@@ -1,6 +1,6 @@
 //! Tests of one's own account: name, address, sessions, data, and closing it.
 
-use livedrop_workers::mail::links::Purpose;
+use livedrop_workers::links::Purpose;
 use serde_json::{Value, json};
 
 use crate::fixture::{

@@ -6,7 +6,7 @@ use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 use livedrop_domain::people::accounts::PASSKEYS_MAX;
 use livedrop_testing::authenticators::{Device, PRESENT, VERIFIED};
-use livedrop_workers::mail::links::Purpose;
+use livedrop_workers::links::Purpose;
 use serde_json::{Value, json};
 
 use crate::fixture::{Node, PASSWORD, PUBLIC_URL, TestResponse, caller_limits, with_mail};

@@ -10,7 +10,7 @@ use livedrop_domain::people::{accounts, follows, sellers};
 use livedrop_domain::selling::{draws, orders, shipping, waitlist};
 use livedrop_http::limits::AUDITED_ACTIONS;
 use livedrop_http::rest::testing::{BodyLimit, ERROR_CODES, ROUTES, STOREFRONT};
-use livedrop_proto::input::file::UPLOAD_ROWS_MAX;
+use livedrop_spreadsheets::UPLOAD_ROWS_MAX;
 use livedrop_testing::reference::{Page, config_sections, doc_comment, domain_file};
 use livedrop_texts::{number as grouped, t};
 use serde_json::Value;

@@ -5,7 +5,7 @@ pub mod table;
 
 use std::sync::Arc;
 
-use livedrop_workers::mail::links::Purpose;
+use livedrop_workers::links::Purpose;
 use serde_json::{Value, json};
 use tempfile::TempDir;
 

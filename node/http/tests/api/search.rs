@@ -3,8 +3,8 @@
 use std::time::Duration;
 
 use livedrop_schema::format;
-use livedrop_workers::search::testing::Indexed;
-use livedrop_workers::search::{IndexIdentity, Settings};
+use livedrop_search::testing::Indexed;
+use livedrop_search::{IndexIdentity, Settings};
 use serde_json::{Value, json};
 use tempfile::TempDir;
 

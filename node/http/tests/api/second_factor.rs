@@ -3,7 +3,7 @@
 use livedrop_consensus::backend::Backend;
 use livedrop_domain::DAY_MS;
 use livedrop_testing::authenticators::{App, PRESENT};
-use livedrop_workers::mail::links::Purpose;
+use livedrop_workers::links::Purpose;
 use serde_json::{Value, json};
 
 use crate::fixture::{Node, OPERATOR_TOKEN, PASSWORD, TestResponse, caller_limits, with_mail};

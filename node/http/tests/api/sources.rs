@@ -10,7 +10,7 @@ use livedrop_http::limits::{Options as CallerOptions, Rate};
 use livedrop_http::rest::{Parts, SourcePolicy};
 use livedrop_schema::format;
 use livedrop_testing::FakeBackend;
-use livedrop_workers::mail::links::{self, Purpose};
+use livedrop_workers::links::{self, Purpose};
 use serde_json::{Value, json};
 use tempfile::TempDir;
 
@@ -190,7 +190,7 @@ async fn only_a_confirmed_waiter_gets_the_long_offer() {
     }
     shop.node.post(&format!("/v1/orders/{order}/cancel"), json!({})).token(&shop.buyer).send().await.expect(200);
     for (waiter, lasts_ms) in [(&guest, 600_000), (&member, livedrop_domain::DAY_MS)] {
-        assert_eq!(shop.place_of(waiter).await["offer_expires_at"], format::time(NOW.after_ms(lasts_ms)));
+        assert_eq!(shop.place_of(waiter).await["offer_expires_at"], format::time(NOW.after_ms(lasts_ms)).to_string());
     }
 }
 

@@ -3,7 +3,7 @@
 use livedrop_proto::proof;
 use livedrop_proto::rest::draws::{LatePurchase, Signed, StatementKind, StockLedger};
 use livedrop_schema::format;
-use livedrop_workers::mail::links::Purpose;
+use livedrop_workers::links::Purpose;
 use serde_json::{Value, json};
 
 use crate::fixture::{NOW, Node, OPERATOR_TOKEN, RequestBuilder, caller_limits, with_mail};

@@ -16,8 +16,8 @@ use http::{HeaderMap, StatusCode, header};
 use livedrop_bridge::{DemoAccount, Shortcut, UnreadForm};
 use livedrop_http::rest::AppState;
 use livedrop_http::rest::site::{SessionTokens, Site, SitePages};
+use livedrop_mail::ShopIdentity;
 use livedrop_telemetry::exposition::Exposition;
-use livedrop_workers::mail::ShopIdentity;
 
 pub fn site(public_url: &str) -> Arc<dyn Site> {
     Arc::new(StubSite(ShopIdentity::new(public_url)))

@@ -1,11 +1,11 @@
 //! Inviting followers: people on a creator's list are asked once by email, and decide themselves.
 
 use askama::Template;
-use livedrop_proto::input::file::{Defaults, ImportFile, ListKind};
 use livedrop_proto::rest::follows::IMPORT_MAX;
 use livedrop_proto::rest::messaging::{InvitationError, InvitePeople, PeopleInvited};
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::problem::code;
+use livedrop_spreadsheets::{Defaults, ImportFile, ListKind};
 
 use super::field_errors::FieldErrors;
 use super::list_preview::{ListForm, ListPreview, REMARKS_MAX, place};

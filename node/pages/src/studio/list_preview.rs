@@ -2,7 +2,7 @@
 
 use askama::Template;
 use livedrop_proto::input::InputError;
-use livedrop_proto::input::file::{Assignment, Defaults, EntryLocation, ImportFile, ListKind, PreviewRow, ReadOptions};
+use livedrop_spreadsheets::{Assignment, Defaults, EntryLocation, ImportFile, ListKind, PreviewRow, ReadOptions};
 use livedrop_texts::{t, text};
 
 use super::wording::translated;

@@ -2,11 +2,11 @@
 
 use askama::Template;
 use http::StatusCode;
-use livedrop_proto::input::file::{ListKind, PlanOptions, ProductPlan};
 use livedrop_proto::rest::models::Product;
 use livedrop_proto::rest::planning::ListOwnProducts;
 use livedrop_proto::rest::product_batches::ProductBatch;
 use livedrop_proto::rest::{Consistency, operations as op};
+use livedrop_spreadsheets::{ListKind, PlanOptions, ProductPlan};
 
 use super::field_errors::sentence;
 use super::list_preview::{ListForm, ListPreview, Remarks};

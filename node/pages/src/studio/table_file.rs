@@ -3,9 +3,7 @@
 use axum::Json;
 use axum::extract::Path;
 use livedrop_proto::input::InputError;
-use livedrop_proto::input::file::{
-    PARCEL_COLUMNS, PEOPLE_COLUMNS, PRODUCT_COLUMNS, SheetTable, upload_text, workbook_table,
-};
+use livedrop_spreadsheets::{PARCEL_COLUMNS, PEOPLE_COLUMNS, PRODUCT_COLUMNS, SheetTable, upload_text, workbook_table};
 use serde::Serialize;
 
 use super::field_errors::sentence;

@@ -3,7 +3,7 @@
 use livedrop_domain::notifying::messaging::{self, Kind};
 use livedrop_domain::people::accounts::{self, Account};
 use livedrop_testing::authenticators::{App, Device};
-use livedrop_workers::mail::links::{self, Purpose};
+use livedrop_workers::links::{self, Purpose};
 use serde_json::{Value, json};
 
 use crate::{PUBLIC_URL, Shop, lock, text_at};

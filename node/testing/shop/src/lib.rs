@@ -39,7 +39,7 @@ use tokio::net::TcpListener;
 pub use accounts::{PASSWORD, email};
 pub use faults::{Fault, INJECTED_REQUEST_ID, Injection};
 pub use imports::Import;
-pub use livedrop_workers::mail::links::Purpose;
+pub use livedrop_workers::links::Purpose;
 pub use members::Member;
 pub use sales::{euros, photo};
 

@@ -8,7 +8,7 @@ mod attempt;
 mod client;
 mod failure;
 mod revocation;
-pub(crate) mod schedule;
+pub mod schedule;
 mod served;
 #[cfg(test)]
 mod tests;
@@ -41,7 +41,7 @@ const RETRY_INTERVAL: Duration = Duration::from_secs(5);
 const KEY_OWNER: [u8; 16] = *b"https/privatekey";
 
 /// The options that say what is ordered. A leader that has them to itself orders nothing.
-pub(crate) const DECIDING_OPTIONS: &[&str] = &["http.public_url", "https.acme_directory"];
+pub const DECIDING_OPTIONS: &[&str] = &["http.public_url", "https.acme_directory"];
 /// How long such a leader waits for its own restart, as during a change node by node, before it gives way.
 const MINORITY_PATIENCE: Duration = Duration::from_secs(600);
 
@@ -51,7 +51,7 @@ pub fn target(config: &NodeConfig) -> Option<Target> {
 }
 
 /// The names of `https.redirect_domains`.
-pub(crate) fn further_targets(config: &NodeConfig) -> Vec<Target> {
+pub fn further_targets(config: &NodeConfig) -> Vec<Target> {
     let domains = config.https_redirect_domains().into_iter();
     domains.map(|domain| Target { domain, directory: config.https.acme_directory.clone() }).collect()
 }

@@ -10,7 +10,7 @@ const SHORT_LIFETIME_MS: u64 = 10 * DAY_MS;
 const SUSTAINED_PAUSE_MIN_MS: u64 = 15 * MINUTE_MS;
 
 /// When the next attempt is due. `has_key` is whether the private key of the target's certificate can be read.
-pub(crate) fn next_attempt(state: &State, target: &Target, has_key: bool) -> Timestamp {
+pub fn next_attempt(state: &State, target: &Target, has_key: bool) -> Timestamp {
     if state.order_of(target).is_some_and(|order| order.is_running) {
         return AT_ONCE;
     }

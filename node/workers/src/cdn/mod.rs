@@ -33,7 +33,7 @@ use livedrop_proto::input::trim_invisible;
 
 pub use self::provider::{Provider, PurgeError};
 pub use self::purge_tags::{PurgeRequest, PurgeSet};
-pub(crate) use self::purger::PURGE_FAILED;
+pub use self::purger::PURGE_FAILED;
 pub use self::purger::Purger;
 
 use self::cloudflare::Cloudflare;

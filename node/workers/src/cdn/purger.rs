@@ -24,7 +24,7 @@ use crate::ENTRIES_PER_READ;
 /// Poll interval: the longest extra delay before a sold-out drop is purged.
 const POLL_INTERVAL: Duration = Duration::from_millis(100);
 /// The message under which the list of errors has failed purges.
-pub(crate) const PURGE_FAILED: &str = "the CDN could not be purged, so visitors may see outdated pages";
+pub const PURGE_FAILED: &str = "the CDN could not be purged, so visitors may see outdated pages";
 /// The longest pause between two attempts.
 const BACKOFF_MAX: Duration = Duration::from_secs(15);
 /// Limits of one round: tags, and reads of the event log.

@@ -104,6 +104,4 @@ fn set_overdue(ms: u64) {
 }
 
 #[cfg(test)]
-pub(crate) mod testing;
-#[cfg(test)]
 mod tests;

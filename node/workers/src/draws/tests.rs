@@ -15,9 +15,9 @@ use livedrop_schema::format::hex;
 use livedrop_testing::FakeBackend;
 use serde_json::json;
 
-use super::testing::{GAP_MS, OPEN_MS, ROUND};
 use super::*;
 use crate::push::generate_keys;
+use livedrop_testing::draws::{self as testing, GAP_MS, OPEN_MS, ROUND};
 use livedrop_testing::stub_server::StubServer;
 
 /// The secret of the beacon in these tests.

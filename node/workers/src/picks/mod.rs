@@ -13,7 +13,7 @@ use livedrop_schema::format;
 
 use self::room_positions::RoomPosition;
 pub use self::room_positions::RoomPositions;
-pub(crate) use self::standing::{statement, statement_of_offer};
+pub use self::standing::{statement, statement_of_offer};
 
 /// Whose picks are read.
 pub struct Lookup<'a> {

@@ -12,8 +12,8 @@ use livedrop_schema::format;
 use livedrop_texts::{TimeStyle, Value, t};
 
 use super::{Lookup, Ranks, RoomPositions, is_settled, offer_of};
-use crate::mail::{links, variant_label};
-use crate::wording::instant;
+use crate::links;
+use crate::wording::{instant, variant_label};
 
 /// The statement for a buyer, in the current language. `None` if they have neither a place nor a result.
 pub fn statement(
@@ -109,5 +109,5 @@ fn read_sale(
 /// The zone has no brackets, because the sentence puts the time into a pair of its own.
 fn time_with_zone(at: Timestamp, drop: &Drop) -> Value {
     let (zone, place) = format::time_zone(drop);
-    format!("{} {place}", livedrop_texts::time(&instant(at).to_zoned(zone), TimeStyle::Long)).into()
+    format!("{} {place}", livedrop_texts::time(&instant(at).to_zoned_datetime(zone), TimeStyle::Long)).into()
 }

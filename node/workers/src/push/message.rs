@@ -13,9 +13,8 @@ use livedrop_texts::{Language, TimeStyle, t, text};
 use serde_json::{Value, json};
 
 use crate::announcements::Subject;
-use crate::mail::line_label;
 use crate::picks::statement_of_offer;
-use crate::wording::{Prices, drop_name, moment};
+use crate::wording::{Prices, drop_name, line_label, moment};
 use crate::{creator_alerts, creator_messages, publication};
 
 /// The longest list of items, in characters. A push service takes 4 KB.

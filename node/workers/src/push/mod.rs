@@ -13,14 +13,12 @@ mod offers;
 mod retries;
 mod sender;
 #[cfg(test)]
-pub(crate) mod testing;
+mod testing;
 mod vapid;
 mod worker;
 
-#[cfg(test)]
-pub(crate) use message::Message;
-pub(crate) use message::{Relevance, read_relevance, relevance};
-pub(crate) use offers::send_offers;
+pub use message::{Message, Relevance, read_relevance, relevance};
+pub use offers::send_offers;
 pub use sender::PushSender;
 pub use vapid::{generate_keys, public_key};
 pub use worker::PushWorker;

@@ -22,7 +22,7 @@ use crate::wording::language_of;
 const OFFERS_PER_READ: usize = 20;
 
 /// Pushes those of these offers that are in a drop with a waiting room and still stand.
-pub(crate) async fn send_offers(backend: Arc<dyn Backend>, sender: PushSender, offers: Vec<OrderId>) {
+pub async fn send_offers(backend: Arc<dyn Backend>, sender: PushSender, offers: Vec<OrderId>) {
     if let Err(fault) = send(backend, sender, &offers).await {
         tracing::error!(%fault, "offers could not be read for push notifications");
     }

@@ -262,7 +262,7 @@ mod tests {
     fn discord_invites_to_a_draw() {
         let backend = FakeBackend::at(Timestamp(1_700_000_000_000));
         backend.add_product();
-        let draw = Some(crate::draws::testing::terms(backend.now(), [0; 96]));
+        let draw = Some(livedrop_testing::draws::terms(backend.now(), [0; 96]));
         let schedule = Schedule { draw, ..livedrop_testing::drop(7) };
         backend.execute(drops::Command::Schedule(schedule));
         let live = drops::Event::Live { drop_id: DROP, creator_id: CREATOR }.into();

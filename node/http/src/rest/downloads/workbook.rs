@@ -153,7 +153,7 @@ impl Default for Formats {
 
 impl Formats {
     fn local_time(&mut self, value: &str) -> Option<(ExcelDateTime, &Format)> {
-        let at = value.parse::<Timestamp>().ok()?.to_zoned(self.zone.clone().unwrap_or(TimeZone::UTC));
+        let at = value.parse::<Timestamp>().ok()?.to_zoned_datetime(self.zone.clone().unwrap_or(TimeZone::UTC));
         let moment = ExcelDateTime::parse_from_str(&at.datetime().to_string()).ok()?;
         let format = self.times.entry(at.strftime("%Z").to_string()).or_insert_with_key(|zone| {
             Format::new().set_num_format(format!("yyyy-mm-dd hh:mm \"{zone}\"")).set_align(FormatAlign::Left)
@@ -237,7 +237,7 @@ impl Write for Output {
 
 #[cfg(test)]
 mod tests {
-    use livedrop_proto::input::file::quoted_cell;
+    use livedrop_spreadsheets::quoted_cell;
 
     use super::*;
 

@@ -8,7 +8,7 @@ use livedrop_domain::notifying::messaging;
 use livedrop_domain::people::accounts::Account;
 use livedrop_domain::people::follows;
 use livedrop_domain::{AccountId, FatalError, Timestamp, View};
-use livedrop_proto::input::file::quoted_cell;
+use livedrop_spreadsheets::quoted_cell;
 
 use super::orders::buyer_email;
 use crate::rest::middleware::identity::{Caller, Seller};

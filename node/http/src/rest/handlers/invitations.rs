@@ -14,11 +14,11 @@ use livedrop_domain::notifying::messaging::{
 use livedrop_domain::people::accounts::{self, Account, EMAIL_MAX};
 use livedrop_domain::people::follows;
 use livedrop_domain::{AccountId, FatalError, InvitationId, Rejection, View};
-use livedrop_proto::input::file::{EntryLocation, ListKind, PEOPLE_COLUMNS};
 use livedrop_proto::input::{self, InputError};
 use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::messaging as api;
+use livedrop_spreadsheets::{EntryLocation, ListKind, PEOPLE_COLUMNS};
 use livedrop_texts::{t, text};
 
 use super::accounts::{find_account, validate_names};
@@ -33,7 +33,7 @@ use crate::rest::response::ApiResponse;
 use crate::rest::validation::{ERRORS_MAX, Validator};
 use crate::rest::{AppState, error_codes, ids};
 use livedrop_consensus::backend::read_state;
-use livedrop_workers::mail::links;
+use livedrop_workers::links;
 
 /// The most people of a list. A table may have more.
 const LIST_MAX: usize = 1_000;

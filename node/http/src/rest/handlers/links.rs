@@ -12,9 +12,9 @@ use livedrop_domain::{AccountId, DropId, FatalError, ProductId, View};
 use livedrop_proto::input;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::links::{self as api, IDS_MAX, Link};
+use livedrop_search::current_drop;
 use livedrop_texts::text;
 use livedrop_workers::name_keys::look_alike;
-use livedrop_workers::search::current_drop;
 
 use crate::rest::body::{Json, Params};
 use crate::rest::caching::CACHE_SECOND;

@@ -41,7 +41,7 @@ use crate::rest::{AppState, error_codes, ids};
 use livedrop_consensus::backend::read_state;
 use livedrop_schema::format;
 use livedrop_telemetry::MAIL_FIELD;
-use livedrop_workers::mail::links::{self, Purpose};
+use livedrop_workers::links::{self, Purpose};
 use livedrop_workers::push;
 use livedrop_workers::webhooks::address::Address;
 

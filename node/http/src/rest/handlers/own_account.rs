@@ -28,7 +28,7 @@ use crate::rest::validation::Validator;
 use crate::rest::{AppState, consistency, error_codes, ids};
 use livedrop_consensus::backend::read_state;
 use livedrop_schema::format;
-use livedrop_workers::mail::links::{self, Purpose};
+use livedrop_workers::links::{self, Purpose};
 
 /// Drops that are read at once.
 const DROPS_PER_READ: usize = 100;

@@ -26,9 +26,7 @@ use crate::rest::response::ApiResponse;
 use join::join;
 use livedrop_consensus::backend::read_state;
 use livedrop_schema::format;
-use livedrop_workers::search::{
-    Bookmark, Facets, PRICE_RANGES, Rest, Search, SearchError, SearchRequest, SearchResults,
-};
+use livedrop_search::{Bookmark, Facets, PRICE_RANGES, Rest, Search, SearchError, SearchRequest, SearchResults};
 use params::{ParsedSearch, SearchCursor};
 use titles::TitleMatches;
 

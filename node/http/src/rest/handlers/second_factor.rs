@@ -30,7 +30,7 @@ use crate::rest::middleware::identity::Caller;
 use crate::rest::problem::{Problem, day};
 use crate::rest::response::ApiResponse;
 use crate::rest::{AppState, consistency, error_codes};
-use livedrop_workers::mail::links;
+use livedrop_workers::links;
 
 /// Read how the caller can sign in.
 pub async fn methods(

@@ -36,7 +36,7 @@ use crate::rest::problem::Problem;
 use crate::rest::response::{ApiResponse, JSON};
 use livedrop_consensus::backend::read_state;
 use livedrop_schema::format;
-use livedrop_workers::mail::links;
+use livedrop_workers::links;
 
 /// The `typ` of a statement, which tells it from other kinds of tokens.
 const TYPE: &str = "statement+jwt";

@@ -14,10 +14,10 @@ use crate::rest::problem::Problem;
 use crate::rest::response::ApiResponse;
 use crate::rest::{AppState, consistency, error_codes};
 use livedrop_consensus::backend::read_state;
+use livedrop_doctor::WebhookKind;
 use livedrop_payments::gateway::{Gateway, GatewayError, IntentState, Part};
 use livedrop_payments::signature::{SignatureError, StripeEvent};
 use livedrop_payments::{redirect, steps};
-use livedrop_workers::doctor::WebhookKind;
 
 const SIGNATURE: HeaderName = HeaderName::from_static("stripe-signature");
 /// How often a payment is read for one event, if it changes meanwhile.

@@ -6,7 +6,7 @@ use livedrop_domain::books::payments;
 use livedrop_domain::selling::{drops, orders};
 use livedrop_proto::rest::models;
 use livedrop_schema::order_json::{named_lines, write_order};
-use livedrop_workers::mail::links;
+use livedrop_workers::links;
 
 use crate::rest::AppState;
 use crate::rest::problem::Problem;

@@ -20,7 +20,7 @@ use bytes::Bytes;
 use futures_util::future::BoxFuture;
 use http::StatusCode;
 use http::request::Parts;
-use livedrop_proto::input::file::while_wanted;
+use livedrop_spreadsheets::while_wanted;
 use livedrop_telemetry::spawn_blocking;
 use tokio::runtime::Handle;
 use tokio::sync::Semaphore;

@@ -4,10 +4,10 @@ use askama::Template;
 use axum::extract::Query;
 use axum::response::Response;
 use http::StatusCode;
-use livedrop_proto::input::file::{Defaults, ListKind};
 use livedrop_proto::rest::delivery::{ParcelError, ParcelsShipped};
 use livedrop_proto::rest::models::ShipParcels;
 use livedrop_proto::rest::operations as op;
+use livedrop_spreadsheets::{Defaults, ListKind};
 
 use super::list::PATH;
 use crate::forms::form::{UploadForm, refusal};

@@ -4,7 +4,8 @@ use livedrop_domain::Timestamp;
 
 use super::*;
 use crate::push::generate_keys;
-use crate::push::testing::{PushService, sender};
+use crate::push::testing::sender;
+use livedrop_testing::push_service::PushService;
 
 #[tokio::test]
 async fn each_answer_of_a_push_service_has_its_result() {

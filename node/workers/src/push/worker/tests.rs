@@ -10,9 +10,10 @@ use serde_json::{Value, json};
 use tokio::time::timeout;
 
 use super::*;
-use crate::draws::testing;
 use crate::push::generate_keys;
-use crate::push::testing::{PushService, sender};
+use crate::push::testing::sender;
+use livedrop_testing::draws as testing;
+use livedrop_testing::push_service::PushService;
 
 const NOW: Timestamp = Timestamp(1_700_000_000_000);
 const DROP: DropId = DropId::from_u128(7);

@@ -229,5 +229,12 @@ pub(super) fn remember_tax_classes(
     Ok(())
 }
 
+/// The product that stands for a drop in a list with one entry for each drop: its cover, unless that is taken down or not
+/// sold itself.
+pub fn representative(drop: &Drop) -> ProductId {
+    let shown = || drop.item_terms().iter().filter(|terms| !terms.is_taken_down()).map(|terms| terms.product_id);
+    shown().find(|id| *id == drop.product_id).or_else(|| shown().next()).unwrap_or(drop.product_id)
+}
+
 #[cfg(test)]
 mod tests;

@@ -100,7 +100,7 @@ pub(crate) use hold::{
 };
 pub use item_takedown::is_item_taken_down;
 pub(crate) use item_takedown::{is_item_stopped, is_item_stopped_at, set_items_taken_down};
-pub use item_terms::{ItemTerms, TITLE_MAX};
+pub use item_terms::{ItemTerms, TITLE_MAX, representative};
 pub(crate) use ledger::stock_changes_before;
 pub use ledger::{ChangeKind, StockChange, stock_changes};
 pub(crate) use listed::{backfill, needs_backfill, skip_backfill_if_empty, wrong_index_key};

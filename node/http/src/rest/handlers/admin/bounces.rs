@@ -9,11 +9,11 @@ use livedrop_domain::notifying::messaging::{
     self, BATCH_MAX, Bounce, ChangeNews, NewsChange, ReportBounces, ResumeInvitations,
 };
 use livedrop_domain::{FatalError, OperatorIdentity, View};
+use livedrop_mail::bounce_events::BounceEvents;
 use livedrop_proto::input;
 use livedrop_proto::rest::bounces::{self as api, BOUNCES_MAX};
 use livedrop_texts::text;
-use livedrop_workers::mail::bounce_events::BounceEvents;
-use livedrop_workers::mail::links;
+use livedrop_workers::links;
 
 use crate::auth::Overloaded;
 use crate::rest::body::Json;

@@ -7,9 +7,9 @@ use axum::extract::{Path, State};
 use http::{HeaderMap, StatusCode};
 use livedrop_domain::notifying::messaging::{BATCH_MAX, Mail, MailState, ResendAll};
 use livedrop_domain::{Feature, View};
+use livedrop_mail::undelivered::{self, Cause};
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::messaging as api;
-use livedrop_workers::mail::undelivered::{self, Cause};
 
 use super::mail::mail_shape;
 use crate::rest::context::Context;

@@ -11,13 +11,13 @@ use livedrop_domain::people::accounts;
 use livedrop_domain::selling::orders::{Line, Order, Position, Status};
 use livedrop_domain::selling::{drops, sales};
 use livedrop_domain::{DropId, FatalError, Money, Timestamp, View};
-use livedrop_proto::input::file::quoted_cell;
 use livedrop_proto::input::format_percent;
 use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::models;
 use livedrop_proto::rest::operations::Raw;
 use livedrop_proto::rest::order_reference::order_reference;
+use livedrop_spreadsheets::quoted_cell;
 
 use super::early::all_orders;
 use super::parse_id;
@@ -33,7 +33,7 @@ use crate::rest::pagination::Paged;
 use crate::rest::problem::Problem;
 use crate::rest::response::ApiResponse;
 use livedrop_consensus::backend::read_state;
-use livedrop_schema::format::{self, Rfc3339};
+use livedrop_schema::format;
 use livedrop_schema::order_json::order_for_creator;
 use livedrop_schema::receipt_json::ReceiptHeading;
 
@@ -168,8 +168,8 @@ impl Rows {
         let amount = if index == 0 { order.amount() } else { Money { amount: 0, ..line.unit_price } };
         let (sku, status) = (quoted_cell(line.sku), format::order_status(order.status));
         write!(table, "{id},{buyer_id},{product_id},{sku},{quantity},{},{},{status},", amount.amount, amount.currency)?;
-        write!(table, "{},{},{placed_index},", Rfc3339(*created_at), Rfc3339(order.held_until()))?;
-        let withdrawn_at = order.withdrawn_at.map(format::time).unwrap_or_default();
+        write!(table, "{},{},{placed_index},", format::time(*created_at), format::time(order.held_until()))?;
+        let withdrawn_at = order.withdrawn_at.map(|at| format::time(at).to_string()).unwrap_or_default();
         let email = email.as_deref().map(quoted_cell).unwrap_or_default();
         write!(table, "{},{},{withdrawn_at},{email},", format::money(amount).decimal(), quoted_cell(buyer))?;
         write!(table, "{},", quoted_cell(&order_reference(&id.to_string())))?;
@@ -180,7 +180,7 @@ impl Rows {
                 write!(
                     table,
                     "{},{country},{tax_percent},{},{livemode},",
-                    Rfc3339(*paid_at),
+                    format::time(*paid_at),
                     refunded_units(order, line)
                 )?;
             }

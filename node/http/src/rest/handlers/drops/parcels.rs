@@ -12,7 +12,6 @@ use livedrop_domain::selling::sales::{Dispatch, Hold};
 use livedrop_domain::selling::shipping::{self, LabelRow, NewParcel, PARCELS_MAX, ShipResult, StoredAddress};
 use livedrop_domain::{AccountId, DropId, FatalError, OrderId, View};
 use livedrop_proto::input::InputError;
-use livedrop_proto::input::file::{EntryLocation, PARCEL_COLUMNS, shipment_row, shipments_csv};
 use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::delivery as api;
@@ -20,6 +19,7 @@ use livedrop_proto::rest::lines::OrderLine;
 use livedrop_proto::rest::models;
 use livedrop_proto::rest::operations::Raw;
 use livedrop_proto::rest::order_reference::find_references;
+use livedrop_spreadsheets::{EntryLocation, PARCEL_COLUMNS, shipment_row, shipments_csv};
 use livedrop_texts::text;
 
 use super::early::all_orders;

@@ -21,8 +21,8 @@ use livedrop_domain::{AccountId, DropId, FatalError, ProductId, Timestamp, View}
 use livedrop_proto::rest::storefront::{ListedDrop, Storefront, StorefrontQuery};
 use livedrop_proto::rest::{Consistency, List};
 use livedrop_schema::format;
+use livedrop_search::{Filters, SearchRequest, Sort, Status};
 use livedrop_texts::text;
-use livedrop_workers::search::{Filters, SearchRequest, Sort, Status};
 
 use crate::rest::body::Params;
 use crate::rest::caching::cacheable_list;

@@ -6,9 +6,9 @@ use livedrop_bridge::periods::Period;
 use livedrop_consensus::backend::read_state;
 use livedrop_domain::AccountId;
 use livedrop_domain::books::earnings;
-use livedrop_proto::input::file::quoted_cell;
 use livedrop_proto::rest::earnings::{Earnings, EarningsTotals, signed_decimal};
 use livedrop_proto::rest::operations::Raw;
+use livedrop_spreadsheets::quoted_cell;
 
 use super::earnings_of;
 use crate::rest::AppState;

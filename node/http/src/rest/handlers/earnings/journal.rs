@@ -10,7 +10,6 @@ use livedrop_domain::books::journal::{self, DocumentKind, Kind, Position, Row};
 use livedrop_domain::books::payments::StripeModes;
 use livedrop_domain::selling::orders;
 use livedrop_domain::{AccountId, FatalError, View};
-use livedrop_proto::input::file::quoted_cell;
 use livedrop_proto::input::format_day;
 use livedrop_proto::rest::List;
 use livedrop_proto::rest::earnings::{ListJournal, OfMonth, signed_decimal};
@@ -18,6 +17,7 @@ use livedrop_proto::rest::journal::JournalEntry;
 use livedrop_proto::rest::operations::Raw;
 use livedrop_proto::rest::order_reference::order_reference;
 use livedrop_schema::format;
+use livedrop_spreadsheets::quoted_cell;
 
 use super::csv::MEDIA_TYPE;
 use super::{find_creator, find_period, taxes};

@@ -10,12 +10,12 @@ use livedrop_domain::books::payments::Rehearsals;
 use livedrop_domain::selling::orders;
 use livedrop_domain::selling::sales::{self, Dispatch, Filter, Position, Scope};
 use livedrop_domain::{Timestamp, View};
-use livedrop_proto::input::file::{phone_cell, quoted_cell, shipments_csv};
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::earnings::signed_decimal;
 use livedrop_proto::rest::models::ShippingAddress;
 use livedrop_proto::rest::operations::Raw;
 use livedrop_proto::rest::sales as api;
+use livedrop_spreadsheets::{phone_cell, quoted_cell, shipments_csv};
 
 use super::selection::Selection;
 use super::shape::totals_shape;
@@ -134,7 +134,7 @@ fn row(sale: &api::Sale, index: usize) -> String {
         sale.id.clone(),
         // Quoted, since spreadsheets take some references for dates.
         quoted_cell(&sale.reference),
-        sale.paid_at.clone(),
+        sale.paid_at.to_string(),
         name_of(sale.status),
         name_of(sale.fulfillment),
         name_of(sale.dispute),
@@ -163,18 +163,18 @@ fn row(sale: &api::Sale, index: usize) -> String {
         sale.address.as_ref().and_then(|to| to.phone.as_deref()).map(phone_cell).unwrap_or_default(),
         of_shipments(|sent| Some(&sent.carrier)),
         of_shipments(|sent| sent.number.as_deref()),
-        sale.shipments.first().map(|first| first.sent_at.clone()).unwrap_or_default(),
-        sale.withdrawn_at.clone().unwrap_or_default(),
+        sale.shipments.first().map(|first| first.sent_at.to_string()).unwrap_or_default(),
+        sale.withdrawn_at.map(|at| at.to_string()).unwrap_or_default(),
         quoted(pickup.and_then(|pickup| pickup.name.as_deref())),
         pickup.map(|pickup| pickup.slot.starts_at.clone()).unwrap_or_default(),
         pickup.map(|pickup| pickup.slot.ends_at.clone()).unwrap_or_default(),
-        pickup.and_then(|pickup| pickup.collected_at.clone()).unwrap_or_default(),
+        pickup.and_then(|pickup| pickup.collected_at).map(|at| at.to_string()).unwrap_or_default(),
         (index + 1).to_string(),
         quoted(line.variant.as_deref()),
         sale.receipt_date.clone().unwrap_or_default(),
         name_of(sale.shipping_hold),
         quoted(sale.note.as_deref()),
-        pickup.and_then(|pickup| pickup.no_show_at.clone()).unwrap_or_default(),
+        pickup.and_then(|pickup| pickup.no_show_at).map(|at| at.to_string()).unwrap_or_default(),
         line.amount().decimal(),
         line.refunded_amount.as_ref().map_or_else(|| signed_decimal(0, currency), |refunded| refunded.decimal()),
         added_tax.map_or_else(|| signed_decimal(0, currency), |tax| tax.amount.decimal()),

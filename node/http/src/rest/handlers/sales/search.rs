@@ -24,8 +24,8 @@ use livedrop_domain::selling::shipping::{self, Shipment, StoredAddress};
 use livedrop_domain::{AccountId, FatalError, OrderId, View};
 use livedrop_proto::rest::drops::DEFAULT_SKU;
 use livedrop_proto::rest::lines::OrderLine;
+use livedrop_search::people::{email_terms, item_terms, name_terms, plain_words, tracking_term};
 use livedrop_telemetry::Meter;
-use livedrop_workers::search::people::{email_terms, item_terms, name_terms, plain_words, tracking_term};
 use tokio::time::Instant;
 
 use super::drop_cache::DropCache;

@@ -14,8 +14,8 @@ use livedrop_proto::input::{normalize_discount_code, parse_day, trim_invisible};
 use livedrop_proto::rest::order_reference::find_references;
 use livedrop_proto::rest::sales as api;
 use livedrop_schema::receipt_json::ReceiptHeading;
+use livedrop_search::people::{plain_words, readings};
 use livedrop_texts::text;
-use livedrop_workers::search::people::{plain_words, readings};
 
 use super::drop_cache::DropCache;
 use super::{NO_ORDER, Reader, documents, item_filter, search, shape};

@@ -3,11 +3,11 @@
 use axum::extract::State;
 use http::HeaderMap;
 use livedrop_consensus::backend::read_state;
+use livedrop_domain::selling::drops::representative;
 use livedrop_domain::selling::drops::{self, Drop, Status};
 use livedrop_domain::{FatalError, View};
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::search::{FollowedProducts, FoundProduct, FoundStatus};
-use livedrop_workers::search::representative;
 
 use super::join::load_details;
 use crate::rest::middleware::identity::Caller;

@@ -15,7 +15,7 @@ use crate::rest::handlers::picture_urls;
 use crate::rest::problem::Problem;
 use livedrop_consensus::backend::{Versioned, read_state};
 use livedrop_schema::format;
-use livedrop_workers::search::{Filters, Highlighter, Offer, ProductDrops, SearchResults, Status};
+use livedrop_search::{Filters, Highlighter, Offer, ProductDrops, SearchResults, Status};
 
 /// Products per read of the state. Applying waits meanwhile.
 const PRODUCTS_PER_READ: usize = 20;

@@ -7,7 +7,7 @@ use livedrop_texts::text;
 use crate::rest::error_codes;
 use crate::rest::pagination;
 use crate::rest::problem::Problem;
-use livedrop_workers::search::{Bookmark, Filters, Leniency, Rest, Shown, Sort, SortKey, Status};
+use livedrop_search::{Bookmark, Filters, Leniency, Rest, Shown, Sort, SortKey, Status};
 
 /// The flags of a cursor.
 const ALLOWS_TYPOS: u8 = 1;

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use livedrop_domain::{DropId, FatalError, View};
 use livedrop_proto::rest::search::TitleMatch;
-use livedrop_workers::search::{Highlighter, ProductDrops, Status};
+use livedrop_search::{Highlighter, ProductDrops, Status};
 
 use super::params::status_shape;
 use crate::rest::handlers::drops::cover;

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use livedrop_proto::input::normalize_char;
 use livedrop_proto::rest::delivery::Address;
-use livedrop_workers::search::{fold, within_edit_distance};
+use livedrop_search::{fold, within_edit_distance};
 
 /// How many other streets with its postal code and house number a street is compared with, and how many of its letters.
 const COMPARED_STREETS_MAX: usize = 100;

@@ -5,7 +5,7 @@ use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
 use livedrop_domain::OrderId;
-use livedrop_workers::search::Shown;
+use livedrop_search::Shown;
 
 use super::{Member, is_over_limit};
 use crate::rest::pagination::{Cursor, cursor_expired};
