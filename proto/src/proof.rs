@@ -182,7 +182,7 @@ mod tests {
             "95a9f9f5b231b7714de1553105d8ffdf3dcda24cfdb1e689319bccf79a9c8ce430a91b811fbfaf763900bc998b5d686a";
         DrawProof {
             drop_id: "drp_01KAS0FJX0D2W8NMC0D3F5H7KA".to_owned(),
-            closed_at: "2023-08-23T15:00:00.000Z".to_owned(),
+            closed_at: "2023-08-23T15:00:00.000Z".parse().expect("a time"),
             public_key: to_hex(&beacon::QUICKNET_KEY),
             round: 42,
             skus: vec!["M".to_owned(), "L".to_owned()],

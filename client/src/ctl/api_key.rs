@@ -69,8 +69,8 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
                 ("name", key.name.clone()),
                 ("rights", rights_of(&key)),
                 ("per minute", key.per_minute.to_string()),
-                ("expires at", or_dash(&key.expires_at)),
-                ("key", or_dash(&key.key)),
+                ("expires at", or_dash(key.expires_at)),
+                ("key", or_dash(key.key.as_ref())),
             ];
             context.output.record(&key, fields)?;
             print_note("keep the key: it is not shown again");
@@ -79,7 +79,7 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
             let what = "the keys cannot be listed";
             let list = context.signed_in(what, async |client| client.call(op::ListApiKeys::new()).await).await?;
             let row = |key: &ApiKey| {
-                let (expires_at, last_used_at) = (or_dash(&key.expires_at), or_dash(&key.last_used_at));
+                let (expires_at, last_used_at) = (or_dash(key.expires_at), or_dash(key.last_used_at));
                 vec![
                     key.id.clone(),
                     rights_of(key),
@@ -104,6 +104,6 @@ fn rights_of(key: &ApiKey) -> String {
     key.rights.iter().map(|right| format!("{right:?}").to_lowercase()).collect::<Vec<_>>().join(",")
 }
 
-fn or_dash(text: &Option<String>) -> String {
-    text.clone().unwrap_or_else(|| "-".to_owned())
+fn or_dash(value: Option<impl ToString>) -> String {
+    value.map_or_else(|| "-".to_owned(), |value| value.to_string())
 }

@@ -66,7 +66,7 @@ pub async fn followers(context: &Context, PeopleArgs { csv, page }: PeopleArgs) 
     let row = |follower: &Follower| {
         vec![
             follower.id.clone(),
-            follower.followed_at.clone(),
+            follower.followed_at.to_string(),
             or_dash(follower.email.as_deref()),
             or_dash(follower.name.as_deref()),
         ]
@@ -81,7 +81,7 @@ pub async fn check(context: &Context, account: &str) -> Result<(), CommandError>
     let follower = context.signed_in(&what, async |client| client.call(op::ReadFollower::new(account)).await).await?;
     let fields = vec![
         ("follower", follower.id.clone()),
-        ("since", follower.followed_at.clone()),
+        ("since", follower.followed_at.to_string()),
         ("name", or_dash(follower.name.as_deref())),
         ("email", or_dash(follower.email.as_deref())),
     ];
@@ -91,7 +91,7 @@ pub async fn check(context: &Context, account: &str) -> Result<(), CommandError>
 pub async fn email_shares(context: &Context) -> Result<(), CommandError> {
     let what = "the creators who see your email address cannot be listed";
     let list = context.signed_in(what, async |client| client.call(op::ListEmailShares::new()).await).await?;
-    let row = |share: &EmailShare| vec![share.creator_id.clone(), share.shared_at.clone()];
+    let row = |share: &EmailShare| vec![share.creator_id.clone(), share.shared_at.to_string()];
     Ok(context.output.list(&list, &["CREATOR", "SINCE"], list.items.iter().map(row).collect())?)
 }
 

@@ -173,7 +173,7 @@ mod tests {
         let records = (1..=3).map(|number: u64| {
             let mut record = AuditRecord {
                 number: number.into(),
-                at: "2026-11-18T11:06:40.000Z".into(),
+                at: "2026-11-18T11:06:40.000Z".parse().expect("a time"),
                 at_ms: 1_795_000_000_000,
                 log_index: 1_284.into(),
                 request_id: "req-1".into(),

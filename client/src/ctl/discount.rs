@@ -153,7 +153,7 @@ fn show(context: &Context, code: &DiscountCode) -> Result<(), CommandError> {
     ];
     fields.extend(code.drop_id.clone().map(|id| ("drop", id)));
     fields.extend(code.minimum.as_ref().map(|minimum| ("minimum", money::show(minimum))));
-    fields.extend(code.ends_at.clone().map(|at| ("ends at", at)));
+    fields.extend(code.ends_at.map(|at| ("ends at", at.to_string())));
     fields.extend(code.once_per_customer.then(|| ("per customer", "once".to_owned())));
     Ok(context.output.record(code, fields)?)
 }

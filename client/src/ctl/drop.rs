@@ -465,7 +465,7 @@ async fn edit(context: &Context, args: EditDropArgs) -> Result<Drop, CommandErro
     let sent = |typed: Option<String>, flag| typed.map(|typed| planned(typed, zone, flag)).transpose();
     let starts_at = match args.starts_at.as_deref() {
         // This machine's clock may differ from the shop's.
-        Some("now") => Some(drop.server_time.clone()),
+        Some("now") => Some(drop.server_time.to_string()),
         _ => sent(args.starts_at, "--starts-at")?,
     };
     let ends_at = sent(args.ends_at, "--ends-at")?;
@@ -551,7 +551,7 @@ async fn list(context: &Context, args: ListDropsArgs) -> Result<Exit, CommandErr
             price_range(drop),
             units(|item| item.available),
             units(|item| item.stock),
-            drop.starts_at.clone(),
+            drop.starts_at.to_string(),
         ]
     };
     let rows = list.items.iter().map(row).collect();
@@ -591,8 +591,8 @@ pub(super) fn show(context: &Context, drop: &Drop) -> Result<(), CommandError> {
         ("price", price_range(drop)),
         ("creator", drop.creator_id.clone()),
         ("status", status_words(drop).to_owned()),
-        ("starts at", drop.starts_at.clone()),
-        ("ends at", drop.ends_at.clone().unwrap_or_else(|| "never".to_owned())),
+        ("starts at", drop.starts_at.to_string()),
+        ("ends at", drop.ends_at.map_or_else(|| "never".to_owned(), |at| at.to_string())),
         ("per customer", limit),
         ("hold", format!("{} s", drop.hold_seconds)),
     ];
@@ -612,7 +612,7 @@ pub(super) fn show(context: &Context, drop: &Drop) -> Result<(), CommandError> {
         fields.extend(access.followers_since.iter().map(|at| ("buyers", format!("followers since {at}"))));
     }
     fields.extend(drop.draw.iter().map(|draw| ("draw", draw::status_words(draw))));
-    fields.extend(drop.draw.iter().map(|draw| ("entries close", draw.draw_at.clone())));
+    fields.extend(drop.draw.iter().map(|draw| ("entries close", draw.draw_at.to_string())));
     fields.extend(drop.waiting_room.iter().flat_map(draw::room_fields));
     fields.extend(
         drop.share_per_source.map(|applies| ("share per source", if applies { "on" } else { "off" }.to_owned())),

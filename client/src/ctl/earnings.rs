@@ -296,8 +296,8 @@ fn payout_row(payout: &Payout) -> Vec<String> {
         payout.number.to_string(),
         payout.amount.decimal(),
         funds(&payout.amount.currency, payout.livemode),
-        payout.recorded_at.clone(),
-        payout.voided_at.clone().unwrap_or_else(|| "-".to_owned()),
+        payout.recorded_at.to_string(),
+        payout.voided_at.map_or_else(|| "-".to_owned(), |at| at.to_string()),
         payout.reference.clone(),
     ]
 }

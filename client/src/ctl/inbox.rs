@@ -53,7 +53,7 @@ async fn list(context: &Context, page: PageFlags) -> Result<(), CommandError> {
             None => one.order_id.as_ref().unwrap_or(&one.drop_id).clone(),
         };
         let read = if one.read { "" } else { "new" }.to_owned();
-        vec![one.id.clone(), one.created_at.clone(), one.kind.clone(), about, read]
+        vec![one.id.clone(), one.created_at.to_string(), one.kind.clone(), about, read]
     };
     context.output.list(&list, &["ID", "AT", "WHAT", "ABOUT", "NEW"], list.items.iter().map(row).collect())?;
     print_next_cursor(list.next_cursor.as_deref());

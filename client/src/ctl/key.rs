@@ -1,6 +1,7 @@
 //! `key`
 
 use clap::Subcommand;
+use livedrop_proto::rest::Time;
 use livedrop_proto::rest::admin::SigningKey;
 use livedrop_proto::rest::operations as op;
 
@@ -49,7 +50,7 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
 const HEADER: [&str; 4] = ["KEY", "SIGNS", "ADDED", "RETIRES"];
 
 fn row(key: &SigningKey) -> Vec<String> {
-    let at = |time: &Option<String>| time.clone().unwrap_or_else(|| "-".to_owned());
+    let at = |time: Option<Time>| time.map_or_else(|| "-".to_owned(), |time| time.to_string());
     let signs = if key.signs { "yes" } else { "no" };
-    vec![key.id.clone(), signs.to_owned(), at(&key.added_at), at(&key.retires_at)]
+    vec![key.id.clone(), signs.to_owned(), at(key.added_at), at(key.retires_at)]
 }

@@ -156,7 +156,7 @@ async fn list(context: &Context, ListMailArgs { state, page }: ListMailArgs) -> 
     let row = |mail: &AdminMail| {
         let about = mail.order_id.as_ref().unwrap_or(&mail.account_id).clone();
         let answer = mail.answer.clone().unwrap_or_else(|| "-".to_owned());
-        vec![mail.id.clone(), mail.created_at.clone(), mail.kind.clone(), state_word(mail), about, answer]
+        vec![mail.id.clone(), mail.created_at.to_string(), mail.kind.clone(), state_word(mail), about, answer]
     };
     let rows = list.items.iter().map(row).collect();
     context.output.list(&list, &["MAIL", "CREATED AT", "TYPE", "STATE", "ABOUT", "ANSWER"], rows)?;
@@ -185,11 +185,11 @@ fn show(context: &Context, mail: &AdminMail) -> Result<Exit, CommandError> {
         ("state", state_word(mail)),
         ("account", mail.account_id.clone()),
         ("tries", mail.tries.to_string()),
-        ("created at", mail.created_at.clone()),
+        ("created at", mail.created_at.to_string()),
     ];
     fields.extend(mail.to.iter().map(|to| ("to", to.clone())));
     fields.extend(mail.order_id.iter().map(|order| ("order", order.clone())));
-    fields.extend(mail.next_try_at.iter().map(|at| ("next try at", at.clone())));
+    fields.extend(mail.next_try_at.map(|at| ("next try at", at.to_string())));
     fields.extend(mail.answer.iter().map(|answer| ("answer", answer.clone())));
     context.output.record(mail, fields)?;
     Ok(Exit::Ok)

@@ -143,7 +143,7 @@ async fn reach(context: &Context, to: &MessageAudience) -> Result<(), CommandErr
     let more = if reach.has_more { " or more" } else { "" };
     let mut fields =
         vec![("recipients", format!("{}{more}", reach.recipients)), ("messages left", reach.messages_left.to_string())];
-    fields.extend(reach.next_at.clone().map(|at| ("next at", at)));
+    fields.extend(reach.next_at.map(|at| ("next at", at.to_string())));
     fields.extend(reach.reply_to.clone().map(|address| ("replies to", address)));
     Ok(context.output.record(&reach, fields)?)
 }
@@ -158,7 +158,7 @@ async fn list(context: &Context, page: PageFlags) -> Result<(), CommandError> {
     let row = |message: &CreatorMessage| {
         vec![
             message.id.clone(),
-            message.created_at.clone(),
+            message.created_at.to_string(),
             message.status.clone(),
             message.emails.sent.to_string(),
             describe_audience(&message.to),
@@ -180,7 +180,7 @@ fn show(context: &Context, message: &CreatorMessage) -> Result<(), CommandError>
         ("id", message.id.clone()),
         ("to", if message.test { "you, as a test".to_owned() } else { describe_audience(&message.to) }),
         ("status", message.status.clone()),
-        ("starts at", message.starts_at.clone()),
+        ("starts at", message.starts_at.to_string()),
     ];
     if let Some(recipients) = message.recipients {
         fields.push(("recipients", recipients.to_string()));

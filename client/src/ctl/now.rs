@@ -71,7 +71,7 @@ fn print_tables(output: Output, now: &Now, range: &str) -> std::io::Result<()> {
         drops.push(row);
     }
     table(&["DROP", "NAME", "SOLD", "HELD", "LEFT", "VISITORS"], drops)?;
-    table(&["AT", "EVENT"], now.events.iter().map(|event| vec![event.at.clone(), event.text.clone()]).collect())
+    table(&["AT", "EVENT"], now.events.iter().map(|event| vec![event.at.to_string(), event.text.clone()]).collect())
 }
 
 fn node_row(node: &NodeNow) -> Vec<String> {

@@ -464,7 +464,7 @@ async fn list(context: &Context, args: ListOrdersArgs) -> Result<Exit, CommandEr
             units(order).to_string(),
             money::show(&order.amount),
             status_word(order.status).to_owned(),
-            order.created_at.clone(),
+            order.created_at.to_string(),
         ]
     };
     let rows = list.items.iter().map(row).collect();
@@ -484,27 +484,27 @@ pub fn show(context: &Context, order: &Order) -> Result<(), CommandError> {
         ("units", units(order).to_string()),
         ("amount", money::show(&order.amount)),
         ("status", status_word(order.status).to_owned()),
-        ("created at", order.created_at.clone()),
+        ("created at", order.created_at.to_string()),
     ]);
     fields.extend(order.bill.iter().flat_map(|bill| &bill.discount).map(discount::field));
     fields.extend(order.added_tax.iter().map(|added| receipt::added_tax_field(added, order.bill.as_deref())));
     if matches!(order.status, OrderStatus::Reserved | OrderStatus::Paying) {
-        fields.push(("held until", order.hold_expires_at.clone()));
+        fields.push(("held until", order.hold_expires_at.to_string()));
     }
     if let Some(shipping) = &order.shipping {
         let country =
             shipping.country.as_ref().map(|code| format!("{code}, shipping {}", money::show(&shipping.postage)));
         fields.push(("ships to", country.unwrap_or_else(|| "no address yet".to_owned())));
         fields.extend(order.ships_with.clone().map(|first| ("ships with", first)));
-        fields.extend(shipping.shipped_at.iter().map(|at| ("sent at", at.clone())));
+        fields.extend(shipping.shipped_at.map(|at| ("sent at", at.to_string())));
     }
     if let Some(pickup) = &order.pickup {
         fields
             .push(("pickup", pickup.slot.as_ref().map_or_else(|| "no slot yet".to_owned(), super::pickup::show_slot)));
-        fields.extend(pickup.collected_at.iter().map(|at| ("collected at", at.clone())));
+        fields.extend(pickup.collected_at.map(|at| ("collected at", at.to_string())));
     }
     fields.extend(order.buyer_email.clone().map(|email| ("buyer email", email)));
-    fields.extend(order.withdrawn_at.clone().map(|at| ("withdrawn at", at)));
+    fields.extend(order.withdrawn_at.map(|at| ("withdrawn at", at.to_string())));
     let refunded = order.lines.iter().filter_map(|line| line.refunded_units).reduce(|sum, units| sum + units);
     fields.extend(refunded.or(order.refunded_units).map(|units| ("refunded units", units.to_string())));
     fields.extend(order.undeliverable_refund.iter().map(|owed| ("undeliverable refund", money::show(owed))));
@@ -523,9 +523,9 @@ pub fn show(context: &Context, order: &Order) -> Result<(), CommandError> {
     Ok(context.output.record(order, fields)?)
 }
 
-/// The units of all lines. Older nodes send none.
+/// The units of all lines.
 fn units(order: &Order) -> u32 {
-    order.lines.iter().map(|line| line.quantity).sum::<u32>().max(order.quantity)
+    order.lines.iter().map(|line| line.quantity).sum()
 }
 
 fn line_words(line: &OrderLine) -> String {

@@ -368,7 +368,7 @@ fn show(context: &Context, product: &Product) -> Result<(), CommandError> {
         ("image", product.image_url.clone().unwrap_or_default()),
         ("pictures", product.pictures.join(", ")),
         ("retired", if product.retired { "yes" } else { "no" }.to_owned()),
-        ("created at", product.created_at.clone()),
+        ("created at", product.created_at.to_string()),
         ("description", product.description.clone()),
     ];
     fields.extend(product.more_image_urls.iter().map(|url| ("further image", url.clone())));

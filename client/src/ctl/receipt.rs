@@ -1,7 +1,7 @@
 //! `order bill` and `order receipt`
 
 use clap::Args;
-use livedrop_proto::input::{format_timestamp, parse_timestamp};
+use livedrop_proto::input::format_timestamp;
 use livedrop_proto::rest::bills::{Bill, CreditNote, ReadBill, ReceiptCorrection, TaxAtRate};
 use livedrop_proto::rest::destinations::AddedTax;
 use livedrop_proto::rest::earnings::signed_decimal;
@@ -57,24 +57,17 @@ pub async fn receipt(context: &Context, id: &str) -> Result<Exit, CommandError> 
     let what = format!("the receipt of {id} cannot be shown");
     let receipt = context.signed_in(&what, async |client| client.call(op::ReadOrderReceipt::new(id)).await).await?;
 
-    let paid_at = parse_timestamp(&receipt.paid_at, None).map(|at| format_timestamp(at, &receipt.time_zone));
     let mut fields = vec![("order", receipt.order_id.clone())];
     fields.extend(receipt.number.clone().map(|number| ("number", number)));
     fields.extend(receipt.date.clone().map(|date| ("date", date)));
-    fields.push(("paid at", paid_at.unwrap_or_else(|_| receipt.paid_at.clone())));
+    fields.push(("paid at", format_timestamp(receipt.paid_at.timestamp(), &receipt.time_zone)));
     fields.extend(receipt.payment_method.as_ref().map(|method| ("method", method.name.clone())));
     fields.push(("seller", receipt.seller.clone()));
 
-    let line = |product: &str, sku: &str, quantity: u32, price| {
-        let units = format!("{quantity} for {} each", money::show(price));
-        [("product", product.to_owned()), ("sku", sku.to_owned()), ("units", units)]
-    };
-    // Earlier releases send no lines.
-    if receipt.lines.is_empty() {
-        fields.extend(line(&receipt.product, &receipt.sku, receipt.quantity, &receipt.unit_price));
-    }
     for paid in receipt.lines_as_paid() {
-        fields.extend(line(paid.product.as_deref().unwrap_or_default(), &paid.sku, paid.quantity, &paid.unit_price));
+        fields.push(("product", paid.product.clone().unwrap_or_default()));
+        fields.push(("sku", paid.sku.clone()));
+        fields.push(("units", format!("{} for {} each", paid.quantity, money::show(&paid.unit_price))));
     }
 
     let bill = receipt.bill.as_ref();

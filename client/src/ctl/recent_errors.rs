@@ -29,9 +29,8 @@ fn row(cause: &ErrorCause) -> Vec<String> {
         Some(reason) => format!("{}: {reason}", cause.message),
         None => cause.message.clone(),
     };
-    let whole_second = cause.last_at.split('.').next().unwrap_or_default();
     vec![
-        format!("{whole_second}Z"),
+        format!("{:.0}", cause.last_at.timestamp()),
         cause.count.to_string(),
         cause.component.clone(),
         cause.nodes.join(","),

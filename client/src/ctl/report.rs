@@ -107,8 +107,8 @@ const COLUMNS: [&str; 5] = ["REPORT", "RECEIVED AT", "STATUS", "CATEGORY", "SUBJ
 fn row(report: &AbuseReport) -> Vec<String> {
     let category = report.details.as_ref().map(|details| details.category.name());
     let subject = report.details.as_ref().and_then(|details| details.subject_id.as_deref());
-    let cells =
-        [&report.id, &report.received_at, report.status.name(), category.unwrap_or("-"), subject.unwrap_or("-")];
+    let received_at = report.received_at.to_string();
+    let cells = [&report.id, &received_at, report.status.name(), category.unwrap_or("-"), subject.unwrap_or("-")];
     cells.map(str::to_owned).into()
 }
 
@@ -116,9 +116,9 @@ fn show(context: &Context, report: &AbuseReport) -> Result<(), CommandError> {
     let mut fields = vec![
         ("id", report.id.clone()),
         ("status", report.status.name().to_owned()),
-        ("received at", report.received_at.clone()),
+        ("received at", report.received_at.to_string()),
     ];
-    fields.extend(report.decided_at.clone().map(|at| ("decided at", at)));
+    fields.extend(report.decided_at.map(|at| ("decided at", at.to_string())));
     fields.push(("kept until", report.kept_until.clone()));
     match &report.details {
         Some(details) => {

@@ -80,12 +80,12 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
         ("status", status.to_owned()),
     ];
     let optional = [
-        ("applied at", &application.applied_at),
-        ("message", &application.message),
-        ("decided at", &application.decided_at),
-        ("reason", &application.reason),
+        ("applied at", application.applied_at.map(|at| at.to_string())),
+        ("message", application.message.clone()),
+        ("decided at", application.decided_at.map(|at| at.to_string())),
+        ("reason", application.reason.clone()),
     ];
-    fields.extend(optional.into_iter().filter_map(|(name, value)| Some((name, value.clone()?))));
+    fields.extend(optional.into_iter().filter_map(|(name, value)| Some((name, value?))));
     context.output.record(&application, fields)?;
     Ok(Exit::Ok)
 }
@@ -102,7 +102,7 @@ async fn list(context: &Context, page: PageFlags) -> Result<Exit, CommandError> 
         .signed_in(what, async |client| client.call(op::ListApplications::new().with_query(page.clone())).await)
         .await?;
     let row = |application: &Application| {
-        let applied_at = application.applied_at.clone().unwrap_or_default();
+        let applied_at = application.applied_at.map(|at| at.to_string()).unwrap_or_default();
         vec![application.account_id.clone(), applied_at, application.display_name.clone(), application.email.clone()]
     };
     context.output.list(&list, &["ACCOUNT", "APPLIED AT", "NAME", "EMAIL"], list.items.iter().map(row).collect())?;

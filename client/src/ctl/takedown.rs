@@ -154,7 +154,7 @@ fn row(takedown: &Takedown) -> Vec<String> {
         sellers::Ground::Terms => "terms",
         _ => "unknown",
     };
-    let cells =
-        [&takedown.subject_id, takedown.kind.as_str(), &takedown.name, ground, &takedown.created_at, &takedown.reason];
+    let created_at = takedown.created_at.to_string();
+    let cells = [&takedown.subject_id, takedown.kind.as_str(), &takedown.name, ground, &created_at, &takedown.reason];
     cells.map(str::to_owned).into()
 }

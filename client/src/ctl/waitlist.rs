@@ -70,7 +70,7 @@ fn show(context: &Context, entry: &WaitlistEntry) -> Result<(), CommandError> {
         fields.push(("passed over", "while your network or email domain holds its share unpaid".to_owned()));
     }
     fields.extend(entry.order_id.clone().map(|id| ("order", id)));
-    fields.extend(entry.offer_expires_at.clone().map(|at| ("pay before", at)));
+    fields.extend(entry.offer_expires_at.map(|at| ("pay before", at.to_string())));
     fields.extend(picks::fields(&entry.picks, entry.up_to, &entry.picks_version));
     Ok(context.output.record(entry, fields)?)
 }

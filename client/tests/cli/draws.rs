@@ -55,7 +55,7 @@ fn proof() -> DrawProof {
     let signature = "95a9f9f5b231b7714de1553105d8ffdf3dcda24cfdb1e689319bccf79a9c8ce430a91b811fbfaf763900bc998b5d686a";
     DrawProof {
         drop_id: "drp_1".to_owned(),
-        closed_at: "2023-08-23T15:00:00.000Z".to_owned(),
+        closed_at: "2023-08-23T15:00:00.000Z".parse().expect("a time"),
         public_key: hex(&QUICKNET_KEY),
         round: 42,
         skus: vec!["default".to_owned()],
@@ -248,7 +248,7 @@ async fn a_draw_that_proves_nothing_exits_with_1() {
             |draw| draw.statement = sign(&key_of_the_shop(), StatementKind::Ledger, None, Some(DRAW_ROOT)),
             "about something else",
         ),
-        (|draw| draw.closed_at = "2023-08-23T15:11:30.000Z".to_owned(), "before entries closed"),
+        (|draw| draw.closed_at = "2023-08-23T15:11:30.000Z".parse().expect("a time"), "before entries closed"),
     ];
     for (change, words) in changes {
         let mut draw = proof();

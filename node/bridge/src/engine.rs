@@ -8,6 +8,7 @@ use futures_util::future::BoxFuture;
 use http::{Extensions, HeaderValue};
 pub use jiff::Timestamp;
 use livedrop_proto::rest::Problem;
+use livedrop_proto::rest::Time;
 use livedrop_proto::rest::accounts::{Account, Session};
 use livedrop_proto::rest::messaging::Channels;
 use livedrop_proto::rest::models::Order;
@@ -188,7 +189,7 @@ pub struct RunningCart {
     pub order_id: String,
     pub drop_id: String,
     pub units: u32,
-    pub hold_expires_at: String,
+    pub hold_expires_at: Time,
 }
 
 /// What one account has to do with a drop.
@@ -235,7 +236,7 @@ pub struct UnpaidOrder {
     pub is_paying: bool,
     /// Whether it is an order of the drop's early access. It can be paid, but takes no items of the drop.
     pub is_early: bool,
-    pub hold_expires_at: String,
+    pub hold_expires_at: Time,
     pub free_shipping: Option<FreeShipping>,
     /// Its bill says what the code does.
     pub has_discount_code: bool,
@@ -334,7 +335,7 @@ pub enum OfferState {
     /// It is reserved or being paid.
     Held {
         lines: Vec<UnpaidLine>,
-        hold_expires_at: String,
+        hold_expires_at: Time,
     },
     Ordered,
     /// It has ended unpaid.

@@ -8,6 +8,7 @@
 mod sale;
 mod waiting;
 
+use livedrop_proto::rest::Time;
 use livedrop_proto::rest::drops::DropStatus;
 use livedrop_proto::rest::money::minor_digits;
 use livedrop_texts::{Text, Value, money, text};
@@ -45,7 +46,7 @@ pub enum Stage {
     /// Units are reserved until the buyer pays.
     Won {
         order_id: String,
-        hold_expires_at: String,
+        hold_expires_at: Time,
     },
     Ordered {
         order_id: String,
@@ -126,7 +127,7 @@ impl Statement {
             return Some(Statement::entered(sale, picks));
         }
         if let Some(Offer { order_id, state: OfferState::Held { lines, hold_expires_at } }) = &picks.offer {
-            let stage = Stage::Won { order_id: order_id.clone(), hold_expires_at: hold_expires_at.clone() };
+            let stage = Stage::Won { order_id: order_id.clone(), hold_expires_at: *hold_expires_at };
             return Some(Statement::winner(stage, sale, picks, lines, &waiting));
         }
         if is_waiting && is_from_room && !is_selling {

@@ -1,22 +1,19 @@
 //! Formats timestamps, money and bytes as text.
 
-use std::fmt;
-
 use data_encoding::{HEXLOWER, HEXLOWER_PERMISSIVE};
-use jiff::fmt::StdFmtWrite;
-use jiff::fmt::temporal::DateTimePrinter;
 use jiff::tz::TimeZone;
 use livedrop_domain::Timestamp;
 use livedrop_domain::people::accounts;
 use livedrop_domain::selling::{draws, drops, orders};
 use livedrop_proto::input::{InputError, find_time_zone, parse_timestamp};
+use livedrop_proto::rest::Time;
 use livedrop_proto::rest::accounts::Role;
 use livedrop_proto::rest::drops::DropStatus;
 use livedrop_proto::rest::orders::OrderStatus;
 
-/// RFC 3339 in UTC, with milliseconds.
-pub fn time(time: Timestamp) -> String {
-    Rfc3339(time).to_string()
+/// A time as the API has it. One after the year 9999 becomes the last one that RFC 3339 can express.
+pub fn time(time: Timestamp) -> Time {
+    instant(time).into()
 }
 
 /// RFC 3339 in UTC, with microseconds.
@@ -51,7 +48,7 @@ pub(crate) fn receipt_date(
     drop: &drops::Drop,
     payment: &livedrop_domain::books::payments::Payment,
 ) -> jiff::civil::Date {
-    instant(payment.started_at).to_zoned(time_zone(drop).0).date()
+    instant(payment.started_at).to_zoned_datetime(time_zone(drop).0).date()
 }
 
 /// Reads the id that [`slot`] writes.
@@ -62,8 +59,8 @@ pub fn parse_slot_id(id: &str) -> Option<u64> {
 pub fn slot(slot: drops::Slot) -> livedrop_proto::rest::pickup::PickupSlot {
     livedrop_proto::rest::pickup::PickupSlot::builder()
         .id(format!("slt_{:x}", slot.id()))
-        .starts_at(time(slot.starts_at))
-        .ends_at(time(slot.ends_at))
+        .starts_at(time(slot.starts_at).to_string())
+        .ends_at(time(slot.ends_at).to_string())
         .build()
 }
 
@@ -73,23 +70,6 @@ pub fn parse_time(text: &str) -> Result<Timestamp, InputError> {
     u64::try_from(time.as_millisecond()).map(Timestamp).map_err(|_| InputError::new("must be later than 1970"))
 }
 
-/// Formats a time without allocating.
-pub struct Rfc3339(pub Timestamp);
-
-impl Rfc3339 {
-    pub(crate) fn write(&self, to: impl jiff::fmt::Write) -> Result<(), jiff::Error> {
-        const PRINTER: DateTimePrinter = DateTimePrinter::new().precision(Some(3));
-        PRINTER.print_timestamp(&instant(self.0), to)
-    }
-}
-
-impl fmt::Display for Rfc3339 {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        self.write(StdFmtWrite(f)).map_err(|_| fmt::Error)
-    }
-}
-
-/// A time after the year 9999 becomes the last one that RFC 3339 can express.
 fn instant(time: Timestamp) -> jiff::Timestamp {
     let instant = i64::try_from(time.0).ok().and_then(|ms| jiff::Timestamp::from_millisecond(ms).ok());
     instant.unwrap_or(jiff::Timestamp::MAX)
@@ -168,10 +148,10 @@ mod tests {
     #[test]
     fn times_always_have_milliseconds() {
         for (ms, text) in [(0, "1970-01-01T00:00:00.000Z"), (951_868_799_990, "2000-02-29T23:59:59.990Z")] {
-            assert_eq!(time(Timestamp(ms)), text);
+            assert_eq!(time(Timestamp(ms)).to_string(), text);
             assert_eq!(parse_time(text), Ok(Timestamp(ms)));
         }
-        assert!(time(Timestamp::NEVER).starts_with("9999-12-"));
+        assert!(time(Timestamp::NEVER).to_string().starts_with("9999-12-"));
     }
 
     #[test]

@@ -1,7 +1,7 @@
 //! Text that is put together from pieces. Every purchase is answered with some, and copying the pieces takes less time
 //! than `write!`.
 
-use crate::format::Rfc3339;
+use crate::format;
 use bytes::Bytes;
 use livedrop_domain::{Money, Timestamp};
 use serde::Serialize;
@@ -43,7 +43,7 @@ impl Text {
 
     /// Adds a time by RFC 3339.
     pub fn time(&mut self, time: Timestamp) -> &mut Self {
-        Rfc3339(time).write(&mut self.0).expect("memory can be written");
+        format::time(time).write(&mut self.0).expect("memory can be written");
         self
     }
 

@@ -99,14 +99,6 @@ impl Catalogue {
             _ => None,
         }));
         texts.add_builtins().expect("the catalogue is empty");
-        let date_time = texts.add_function("DATETIME", |values, _| match values {
-            [FluentValue::String(at)] => match format::time_of_english(at) {
-                Some(written) => written.into(),
-                None => at.clone().into(),
-            },
-            _ => FluentValue::Error,
-        });
-        date_time.expect("it is no builtin");
         for file in files {
             let file = FluentResource::try_new((*file).to_owned()).unwrap_or_else(|(file, errors)| {
                 tracing::error!(?language, ?errors, "a file of texts cannot be read in full");

@@ -2,7 +2,7 @@
 
 use jiff::civil::{Date, Weekday};
 use jiff::tz::TimeZone;
-use jiff::{Timestamp, Zoned};
+use jiff::{Timestamp, ZonedDateTime};
 
 use crate::{Language, t, text};
 
@@ -70,6 +70,8 @@ pub enum TimeStyle {
     Day,
     /// `5 March 2027`
     Date,
+    /// `5. März 2027, 18:00 UTC`, but in English `2027-03-05T18:00:00.000Z`, since programs read that.
+    Exact,
 }
 
 /// From Monday on.
@@ -115,8 +117,8 @@ pub fn month(day: Date) -> String {
 }
 
 /// A period in the time zone of its start: `Sat 6 Mar, 09:00–12:00`.
-pub fn period(from: &Zoned, until: jiff::Timestamp) -> String {
-    let (start, until) = (time(from, TimeStyle::Short), until.to_zoned(from.time_zone().clone()));
+pub fn period(from: &ZonedDateTime, until: jiff::Timestamp) -> String {
+    let (start, until) = (time(from, TimeStyle::Short), until.to_zoned_datetime(from.time_zone().clone()));
     match until.date() == from.date() {
         true => format!("{start}–{:02}:{:02}", until.hour(), until.minute()),
         false => format!("{start} – {}", time(&until, TimeStyle::Short)),
@@ -124,7 +126,7 @@ pub fn period(from: &Zoned, until: jiff::Timestamp) -> String {
 }
 
 /// A time in its time zone.
-pub fn time(at: &Zoned, style: TimeStyle) -> String {
+pub fn time(at: &ZonedDateTime, style: TimeStyle) -> String {
     let is_short = matches!(style, TimeStyle::Short | TimeStyle::ShortDay);
     let months = if is_short { &SHORT_MONTHS } else { &MONTHS };
     let weekday = weekday(at.weekday(), is_short);
@@ -135,6 +137,7 @@ pub fn time(at: &Zoned, style: TimeStyle) -> String {
         TimeStyle::Day => text("time-day"),
         // A year has no separators.
         TimeStyle::Date => text("time-date").with("year", at.year().to_string()),
+        TimeStyle::Exact => return exact_time(at.timestamp()),
     };
     let clock = format!("{:02}:{:02}", at.hour(), at.minute());
     let month = t(months[at.month() as usize - 1]);
@@ -143,15 +146,22 @@ pub fn time(at: &Zoned, style: TimeStyle) -> String {
     order.with("day", day).with("month", month).with("time", clock).to_string()
 }
 
-/// The same for a time that is text already, as English shows it: `2027-03-05T18:00:00.000Z`, since programs read it, or
-/// `5 Mar 2027`. `None`: it is something else.
-pub fn time_of_english(text: &str) -> Option<String> {
-    if let Ok(at) = text.parse::<Timestamp>() {
-        let at = at.to_zoned(TimeZone::UTC);
-        return Some(format!("{}, {} UTC", time(&at, TimeStyle::Date), at.strftime("%H:%M")));
+/// `5. März 2027`, but in English `5 Mar 2027`, which is how the command line reports the same invalid input.
+pub(crate) fn day(day: Date) -> String {
+    if Language::current() == Language::English {
+        return day.strftime("%-d %b %Y").to_string();
     }
-    let day = Date::strptime("%d %b %Y", text).ok()?;
-    Some(time(&day.to_zoned(TimeZone::UTC).ok()?, TimeStyle::Date))
+    let month = t(MONTHS[day.month() as usize - 1]);
+    let date = text("time-date").with("year", day.year().to_string()).with("month", month);
+    date.with("day", u32::from(day.day().unsigned_abs())).to_string()
+}
+
+fn exact_time(at: Timestamp) -> String {
+    if Language::current() == Language::English {
+        return format!("{at:.3}");
+    }
+    let at = at.to_zoned_datetime(TimeZone::UTC);
+    format!("{}, {} UTC", time(&at, TimeStyle::Date), at.strftime("%H:%M"))
 }
 
 #[cfg(test)]
@@ -186,7 +196,7 @@ mod tests {
 
     #[test]
     fn times_have_the_order_of_the_language() {
-        let at: Zoned = "2027-03-05T18:00[Europe/Berlin]".parse().expect("a time");
+        let at: ZonedDateTime = "2027-03-05T18:00[Europe/Berlin]".parse().expect("a time");
         for (style, written) in [
             (TimeStyle::Short, ["Fri 5 Mar, 18:00", "Fr., 5. März, 18:00", "ven. 5 mars, 18:00", "vie, 5 mar, 18:00"]),
             (
@@ -208,7 +218,7 @@ mod tests {
 
     #[test]
     fn the_first_of_a_month_is_an_ordinal_in_french() {
-        let at: Zoned = "2027-03-01T18:00[Europe/Berlin]".parse().expect("a time");
+        let at: ZonedDateTime = "2027-03-01T18:00[Europe/Berlin]".parse().expect("a time");
         let french = [TimeStyle::Short, TimeStyle::Long, TimeStyle::ShortDay, TimeStyle::Day, TimeStyle::Date]
             .map(|style| Language::French.within(|| time(&at, style)));
         let written = ["lun. 1er mars, 18:00", "lundi 1er mars, 18:00", "1er mars", "1er mars", "1er mars 2027"];
@@ -216,15 +226,9 @@ mod tests {
     }
 
     #[test]
-    fn english_times_are_written_in_other_languages() {
-        for (english, written) in [
-            ("2027-10-31T02:30:00.000Z", ["31. Oktober 2027, 02:30 UTC", "31 octobre 2027, 02:30 UTC"]),
-            ("1 Oct 2027", ["1. Oktober 2027", "1er octobre 2027"]),
-        ] {
-            let translated =
-                [Language::German, Language::French].map(|language| language.within(|| time_of_english(english)));
-            assert_eq!(translated, written.map(|written| Some(written.to_owned())));
-        }
-        assert_eq!(time_of_english("soon"), None);
+    fn an_exact_time_is_for_programs_in_english() {
+        let at: ZonedDateTime = "2027-03-05T18:00[Europe/Berlin]".parse().expect("a time");
+        let written = in_all(|| time(&at, TimeStyle::Exact));
+        assert_eq!(written[..3], ["2027-03-05T17:00:00.000Z", "5. März 2027, 17:00 UTC", "5 mars 2027, 17:00 UTC"]);
     }
 }

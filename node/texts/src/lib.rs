@@ -24,7 +24,6 @@
 //!          *[other] { $count } followers
 //!       }
 //!   ```
-//! - `{ DATETIME($at) }` writes a time that English shows as programs read it, or a day as `5 Mar 2027`.
 //! - A text that is the same in English has the comment `# As in English` in the line above.
 //! - French has no-break spaces (U+00A0) before `: ; ! ?` and within `« »`.
 

@@ -4,10 +4,11 @@ use std::borrow::Cow;
 use std::fmt::{self, Write};
 
 use fluent_bundle::{FluentArgs, FluentValue};
-use jiff::Zoned;
+use jiff::ZonedDateTime;
+use jiff::civil::Date;
 
 use crate::catalogue::Catalogue;
-use crate::{Language, TimeStyle, time};
+use crate::{Language, TimeStyle, format, time};
 
 /// A text without variables, in the current language. They are made once, so that fields and tables stay `&'static str`.
 ///
@@ -47,7 +48,9 @@ pub enum Value {
     /// Written with the separators of the language, and decides the plural.
     Count(u64),
     /// Written when the text is, so that a problem has its dates in the language of the request.
-    Time(Zoned, TimeStyle),
+    Time(ZonedDateTime, TimeStyle),
+    /// A day in the reason why an input is invalid.
+    Day(Date),
     /// Markup of ours, which [`Text::html`] does not escape.
     Html(String),
     /// Another text, made when this one is.
@@ -112,6 +115,7 @@ fn as_it_is(value: &Value) -> FluentValue<'_> {
         Value::Text(text) | Value::Html(text) => text.into(),
         Value::Count(count) => count.into(),
         Value::Time(at, style) => time(at, *style).into(),
+        Value::Day(day) => format::day(*day).into(),
         Value::Part(text) => text.to_string().into(),
     }
 }
@@ -162,6 +166,12 @@ impl From<String> for Value {
 impl From<Text> for Value {
     fn from(text: Text) -> Self {
         Value::Part(text)
+    }
+}
+
+impl From<Date> for Value {
+    fn from(day: Date) -> Self {
+        Value::Day(day)
     }
 }
 
@@ -234,7 +244,7 @@ mod tests {
 
     #[test]
     fn times_are_written_with_the_text() {
-        let at: Zoned = "2027-03-05T18:00[UTC]".parse().expect("a time");
+        let at: ZonedDateTime = "2027-03-05T18:00[UTC]".parse().expect("a time");
         let today = text("today-at").with("time", Value::Time(at, TimeStyle::Day));
         assert_eq!([today.to_string(), today.in_language(Language::Spanish)], ["today, 5 March", "hoy, 5 de marzo"]);
     }

@@ -5,6 +5,7 @@ use serde::{Deserialize, Serialize};
 use serde_with::skip_serializing_none;
 use utoipa::{IntoParams, ToSchema};
 
+use super::Time;
 use super::sellers::Ground;
 
 /// The longest URL of a report, in characters.
@@ -85,8 +86,8 @@ pub struct NewAbuseReport {
 pub struct AbuseReportReceipt {
     /// `rpt_…`
     pub id: String,
-    #[schema(format = DateTime)]
-    pub received_at: String,
+    #[schema(value_type = String, format = DateTime)]
+    pub received_at: Time,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
@@ -123,10 +124,10 @@ pub struct AbuseReport {
     pub id: String,
     #[serde(deserialize_with = "super::fallback::or_unknown")]
     pub status: ReportStatus,
-    #[schema(format = DateTime)]
-    pub received_at: String,
-    #[schema(format = DateTime)]
-    pub decided_at: Option<String>,
+    #[schema(value_type = String, format = DateTime)]
+    pub received_at: Time,
+    #[schema(value_type = Option<String>, format = DateTime)]
+    pub decided_at: Option<Time>,
     /// The last day on which the report is kept, in UTC.
     #[schema(format = Date)]
     pub kept_until: String,

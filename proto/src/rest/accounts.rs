@@ -6,6 +6,8 @@ use serde::{Deserialize, Serialize};
 use serde_with::skip_serializing_none;
 use utoipa::ToSchema;
 
+use super::Time;
+
 /// What an account may do.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
@@ -53,11 +55,11 @@ pub struct Account {
     pub email: String,
     pub display_name: String,
     pub role: Role,
-    #[schema(format = DateTime)]
-    pub created_at: String,
+    #[schema(value_type = String, format = DateTime)]
+    pub created_at: Time,
     /// When the email address was first confirmed; absent while the current one is not confirmed.
-    #[schema(format = DateTime)]
-    pub email_verified_at: Option<String>,
+    #[schema(value_type = Option<String>, format = DateTime)]
+    pub email_verified_at: Option<Time>,
     /// The language of pages and emails: `en`, `de`, `fr` or `es`. Absent if it is not known.
     #[schema(example = "de")]
     pub language: Option<String>,
@@ -138,10 +140,10 @@ pub struct OpenSession {
     /// As in "Firefox on Linux"; empty if unknown.
     #[schema(example = "Firefox on Linux")]
     pub device: String,
-    #[schema(format = DateTime)]
-    pub opened_at: String,
-    #[schema(format = DateTime)]
-    pub last_used_at: String,
+    #[schema(value_type = String, format = DateTime)]
+    pub opened_at: Time,
+    #[schema(value_type = String, format = DateTime)]
+    pub last_used_at: Time,
     /// Whether this request belongs to the session.
     pub current: bool,
 }

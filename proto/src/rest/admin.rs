@@ -9,7 +9,7 @@ use utoipa::{IntoParams, ToSchema};
 use super::accounts::Role;
 use super::cluster::NodeRole;
 use super::list::Page;
-use super::{Consistency, Wide};
+use super::{Consistency, Time, Wide};
 
 /// The most accounts in one request.
 pub const IMPORT_MAX: usize = 200;
@@ -69,8 +69,8 @@ pub struct NodeStatus {
     pub snapshot_age_seconds: Option<u64>,
     /// When the certificate of its peer port expires; null without one.
     #[serde(default)]
-    #[schema(format = DateTime, required)]
-    pub certificate_expires_at: Option<String>,
+    #[schema(value_type = Option<String>, format = DateTime, required)]
+    pub certificate_expires_at: Option<Time>,
 }
 
 /// `GET /v1/admin/nodes`: all members, as of the responding node's last poll.
@@ -188,20 +188,20 @@ pub struct AdminAccount {
     pub email: String,
     pub display_name: String,
     pub role: Role,
-    #[schema(format = DateTime)]
-    pub created_at: String,
+    #[schema(value_type = String, format = DateTime)]
+    pub created_at: Time,
     /// When it was disabled; null if it is enabled.
-    #[schema(format = DateTime, required)]
-    pub disabled_at: Option<String>,
+    #[schema(value_type = Option<String>, format = DateTime, required)]
+    pub disabled_at: Option<Time>,
     /// When it was closed; absent if it is open.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(format = DateTime)]
-    pub closed_at: Option<String>,
+    #[schema(value_type = Option<String>, format = DateTime)]
+    pub closed_at: Option<Time>,
     /// Since when its email address is blocked, because the relay has rejected it or reported a bounce. It then gets only
     /// the links and codes that it asks for. Absent if it is not blocked.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(format = DateTime)]
-    pub email_blocked_at: Option<String>,
+    #[schema(value_type = Option<String>, format = DateTime)]
+    pub email_blocked_at: Option<Time>,
 }
 
 /// `PUT /v1/admin/accounts/{id}/role`.
@@ -228,11 +228,11 @@ pub struct SigningKey {
     /// Whether it signs; the others only verify what they signed.
     pub signs: bool,
     /// Null for a key that was created before creation times were recorded.
-    #[schema(format = DateTime, required)]
-    pub added_at: Option<String>,
+    #[schema(value_type = Option<String>, format = DateTime, required)]
+    pub added_at: Option<Time>,
     /// When its last token expires and the key is removed; null for the current key.
-    #[schema(format = DateTime, required)]
-    pub retires_at: Option<String>,
+    #[schema(value_type = Option<String>, format = DateTime, required)]
+    pub retires_at: Option<Time>,
 }
 
 /// The valid keys.
@@ -357,6 +357,7 @@ pub struct Happened {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Moment {
     /// When it began.
+    // It has microseconds, which a `Time` would not write.
     #[schema(format = DateTime)]
     pub at: String,
     /// The id of the node.

@@ -6,6 +6,8 @@ use serde::{Deserialize, Serialize};
 use serde_with::skip_serializing_none;
 use utoipa::ToSchema;
 
+use super::Time;
+
 /// A scope of an API key.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
@@ -62,14 +64,14 @@ pub struct ApiKey {
     pub rights: Vec<Right>,
     /// Requests per minute.
     pub per_minute: u32,
-    #[schema(format = DateTime)]
-    pub created_at: String,
+    #[schema(value_type = String, format = DateTime)]
+    pub created_at: Time,
     /// Absent if it never expires.
-    #[schema(format = DateTime)]
-    pub expires_at: Option<String>,
+    #[schema(value_type = Option<String>, format = DateTime)]
+    pub expires_at: Option<Time>,
     /// To the hour; absent before its first use.
-    #[schema(format = DateTime)]
-    pub last_used_at: Option<String>,
+    #[schema(value_type = Option<String>, format = DateTime)]
+    pub last_used_at: Option<Time>,
     /// `usr_…`: it only orders, enters and waits in drops of this creator.
     pub creator_id: Option<String>,
     /// The key itself, for `Authorization: Bearer …`. Only in the response that creates it.

@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 use serde_with::skip_serializing_none;
 use utoipa::ToSchema;
 
-use super::Money;
+use super::{Money, Time};
 
 /// An account with paid or free orders in the caller's drops.
 #[skip_serializing_none]
@@ -26,10 +26,10 @@ pub struct Customer {
     pub refunded_orders: u64,
     /// One for each currency, at least one. Test money has its own.
     pub totals: Vec<CustomerTotal>,
-    #[schema(format = DateTime)]
-    pub first_order_at: String,
-    #[schema(format = DateTime)]
-    pub last_order_at: String,
+    #[schema(value_type = String, format = DateTime)]
+    pub first_order_at: Time,
+    #[schema(value_type = String, format = DateTime)]
+    pub last_order_at: Time,
     /// `ord_…`
     pub last_order_id: String,
     /// Whether they follow the caller and have agreed to get email from the caller. Others gave their address only for
@@ -56,13 +56,13 @@ pub struct Follower {
     pub id: String,
     /// Absent for a guest who has given none.
     pub name: Option<String>,
-    #[schema(format = DateTime)]
-    pub followed_at: String,
+    #[schema(value_type = String, format = DateTime)]
+    pub followed_at: Time,
     /// Present only while the follower shares it with the caller, and has confirmed it.
     pub email: Option<String>,
     /// With `email`: when the follower agreed.
-    #[schema(format = DateTime)]
-    pub email_shared_at: Option<String>,
+    #[schema(value_type = Option<String>, format = DateTime)]
+    pub email_shared_at: Option<Time>,
 }
 
 /// A creator who may see the caller's email address.
@@ -72,6 +72,6 @@ pub struct Follower {
 pub struct EmailShare {
     /// `usr_…`
     pub creator_id: String,
-    #[schema(format = DateTime)]
-    pub shared_at: String,
+    #[schema(value_type = String, format = DateTime)]
+    pub shared_at: Time,
 }

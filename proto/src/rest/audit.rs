@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 use serde_with::skip_serializing_none;
 use utoipa::{IntoParams, ToSchema};
 
-use super::{Consistency, Wide};
+use super::{Consistency, Time, Wide};
 
 /// `GET /v1/admin/audit`.
 #[skip_serializing_none]
@@ -50,8 +50,8 @@ pub struct AuditRecord {
     /// From 1 on, without a gap.
     #[schema(value_type = String)]
     pub number: Wide,
-    #[schema(format = DateTime)]
-    pub at: String,
+    #[schema(value_type = String, format = DateTime)]
+    pub at: Time,
     /// The same time in milliseconds since the Unix epoch, as it is hashed.
     pub at_ms: u64,
     /// The log index of the entry that did it.
@@ -107,7 +107,7 @@ mod tests {
     fn what_is_hashed_is_as_the_description_says() {
         let record = AuditRecord {
             number: 7.into(),
-            at: "2026-11-18T11:06:40.000Z".into(),
+            at: "2026-11-18T11:06:40.000Z".parse().expect("a time"),
             at_ms: 1_795_000_000_000,
             log_index: 1_284.into(),
             request_id: "req-1".into(),

@@ -4,7 +4,7 @@ use bon::Builder;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use super::Money;
+use super::{Money, Time};
 
 /// The highest fee rate: 50 %.
 pub const FEE_BASIS_POINTS_MAX: u32 = 5_000;
@@ -97,8 +97,8 @@ pub struct ConnectedAccount {
     #[serde(deserialize_with = "super::fallback::or_unknown")]
     pub status: ConnectedStatus,
     /// When the status was last read at the gateway.
-    #[schema(format = DateTime)]
-    pub checked_at: String,
+    #[schema(value_type = String, format = DateTime)]
+    pub checked_at: Time,
     /// The sandbox's books of the account, one for each currency; absent for Stripe, whose dashboard has them.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub sandbox_books: Option<Vec<SandboxBook>>,
@@ -123,8 +123,8 @@ pub struct OpenRefund {
     /// `ord_…`
     pub order_id: String,
     pub amount: Money,
-    #[schema(format = DateTime)]
-    pub requested_at: String,
+    #[schema(value_type = String, format = DateTime)]
+    pub requested_at: Time,
 }
 
 /// `POST /v1/me/seller/onboarding`

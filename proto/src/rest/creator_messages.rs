@@ -5,6 +5,8 @@ use serde::{Deserialize, Serialize};
 use serde_with::skip_serializing_none;
 use utoipa::{IntoParams, ToSchema};
 
+use super::Time;
+
 /// Whom a message is for: the buyers whose paid orders match all fields, or without any field the creator's followers.
 /// An order that was refunded in full counts only if its drop was cancelled, or with `sku` or `product_id`.
 #[skip_serializing_none]
@@ -83,10 +85,10 @@ pub struct CreatorMessage {
     /// message that is `sent` can have `emails.failed`, such as those to addresses that do not exist.
     #[schema(example = "waiting")]
     pub status: String,
-    #[schema(format = DateTime)]
-    pub created_at: String,
-    #[schema(format = DateTime)]
-    pub starts_at: String,
+    #[schema(value_type = String, format = DateTime)]
+    pub created_at: Time,
+    #[schema(value_type = String, format = DateTime)]
+    pub starts_at: Time,
     /// The followers or buyers that it was for, including those who want no emails. Absent unless it has started.
     pub recipients: Option<u64>,
     /// The buyers who did not get it, if any: they had six messages of the creator in 24 hours, or they wait for no
@@ -126,8 +128,8 @@ pub struct MessageReach {
     /// How many messages can be sent to them now.
     pub messages_left: u32,
     /// When the next one can be sent, if none is left.
-    #[schema(format = DateTime)]
-    pub next_at: Option<String>,
+    #[schema(value_type = Option<String>, format = DateTime)]
+    pub next_at: Option<Time>,
     /// The email address that replies go to: that of the seller details. Absent without those.
     pub reply_to: Option<String>,
     /// Whether the shop sends email.

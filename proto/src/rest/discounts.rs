@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 use serde_with::skip_serializing_none;
 use utoipa::ToSchema;
 
-use super::Money;
+use super::{Money, Time};
 
 /// The decline code of a card that has paid with the order's code before, where that is once per customer.
 pub const CODE_ALREADY_USED: &str = "discount_code_already_used";
@@ -63,16 +63,16 @@ pub struct DiscountCode {
     pub drop_id: Option<String>,
     pub minimum: Option<Money>,
     /// When it ends, or was ended.
-    #[schema(format = DateTime)]
-    pub ends_at: Option<String>,
+    #[schema(value_type = Option<String>, format = DateTime)]
+    pub ends_at: Option<Time>,
     pub max_uses: Option<u32>,
     pub once_per_customer: bool,
     /// The paid orders that have it, except those that were refunded in full before their delivery.
     pub uses: u32,
     /// The unpaid orders to which it applies.
     pub held_uses: u32,
-    #[schema(format = DateTime)]
-    pub created_at: String,
+    #[schema(value_type = String, format = DateTime)]
+    pub created_at: Time,
 }
 
 impl DiscountCode {

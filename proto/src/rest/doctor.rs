@@ -4,6 +4,8 @@ use bon::Builder;
 use serde::{Deserialize, Serialize};
 use utoipa::{IntoParams, ToSchema};
 
+use super::Time;
+
 /// Query parameters of `GET /v1/admin/doctor`.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, IntoParams, Builder)]
 #[into_params(parameter_in = Query)]
@@ -27,8 +29,8 @@ pub struct DoctorReport {
     #[schema(example = "1")]
     pub node_id: String,
     /// When the checks began, by the node's clock.
-    #[schema(format = DateTime)]
-    pub checked_at: String,
+    #[schema(value_type = String, format = DateTime)]
+    pub checked_at: Time,
     /// At least one for each check, including those that passed.
     pub findings: Vec<Finding>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -52,8 +54,8 @@ pub struct CreatorQueue {
     /// all creators are counted.
     pub count: u64,
     /// Since when the oldest has waited.
-    #[schema(format = DateTime)]
-    pub since: String,
+    #[schema(value_type = String, format = DateTime)]
+    pub since: Time,
 }
 
 /// What waits for an operator's decision.

@@ -7,8 +7,8 @@ use serde::{Deserialize, Serialize};
 use serde_with::skip_serializing_none;
 use utoipa::{IntoParams, ToSchema};
 
-use super::Wide;
 use super::drops::Item;
+use super::{Time, Wide};
 
 /// How the units of a drop are allocated.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
@@ -51,13 +51,13 @@ pub enum BeaconName {
 pub struct DropDraw {
     pub status: DrawStatus,
     /// When entries close.
-    #[schema(format = DateTime)]
-    pub draw_at: String,
+    #[schema(value_type = String, format = DateTime)]
+    pub draw_at: Time,
     /// The round of the beacon that decides.
     pub round: u64,
     /// When the round is published.
-    #[schema(format = DateTime)]
-    pub round_at: String,
+    #[schema(value_type = String, format = DateTime)]
+    pub round_at: Time,
     pub beacon: BeaconName,
     /// The number of entrants.
     pub entrants: u64,
@@ -82,8 +82,8 @@ pub struct DropDraw {
 pub struct DrawProof {
     /// `drp_…`
     pub drop_id: String,
-    #[schema(format = DateTime)]
-    pub closed_at: String,
+    #[schema(value_type = String, format = DateTime)]
+    pub closed_at: Time,
     /// The beacon's public key (BLS12-381, G2, compressed), 192 hex digits.
     pub public_key: String,
     /// The round of the beacon that decides.
@@ -180,8 +180,8 @@ pub struct Statement {
     #[schema(value_type = String)]
     pub log_index: Wide,
     /// The time of that entry; absent if the event log no longer has it.
-    #[schema(format = DateTime)]
-    pub at: Option<String>,
+    #[schema(value_type = Option<String>, format = DateTime)]
+    pub at: Option<Time>,
     pub sku: Option<String>,
     pub quantity: Option<u32>,
     /// `als_…`, whom it is about.
@@ -231,8 +231,8 @@ pub struct Moment {
     pub log_index: Wide,
     /// Absent if the event log no longer has it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(format = DateTime)]
-    pub at: Option<String>,
+    #[schema(value_type = Option<String>, format = DateTime)]
+    pub at: Option<Time>,
 }
 
 #[cfg(test)]

@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 use serde_with::skip_serializing_none;
 use utoipa::{IntoParams, ToSchema};
 
-use super::{Consistency, Money};
+use super::{Consistency, Money, Time};
 
 /// The sku of a drop with a single variant, made with `stock`.
 pub const DEFAULT_SKU: &str = "default";
@@ -69,8 +69,8 @@ pub struct DropAccess {
     pub code: bool,
     /// Accounts that have followed the creator since this time may order.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(format = DateTime)]
-    pub followers_since: Option<String>,
+    #[schema(value_type = Option<String>, format = DateTime)]
+    pub followers_since: Option<Time>,
 }
 
 /// What a drop sells.
@@ -155,8 +155,8 @@ pub struct DropStats {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct SalesMinute {
     /// When it began.
-    #[schema(format = DateTime)]
-    pub minute: String,
+    #[schema(value_type = String, format = DateTime)]
+    pub minute: Time,
     pub orders: u64,
     pub units: u64,
     pub revenue: Money,

@@ -8,7 +8,7 @@ use utoipa::{IntoParams, ToSchema};
 
 use super::journal::TaxReport;
 use super::list::Page;
-use super::{Consistency, Money, Wide};
+use super::{Consistency, Money, Time, Wide};
 
 /// The earnings of a creator in a month, a quarter or a year, and the current balances.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, bon::Builder)]
@@ -267,10 +267,11 @@ pub struct Payout {
     /// `false` if it settles a balance of test money.
     pub livemode: bool,
     pub reference: String,
-    pub recorded_at: String,
+    #[schema(value_type = String)]
+    pub recorded_at: Time,
     /// When it was marked as a mistake; null while it counts.
-    #[schema(required)]
-    pub voided_at: Option<String>,
+    #[schema(value_type = Option<String>, required)]
+    pub voided_at: Option<Time>,
 }
 
 /// As [`Money::decimal`], for an amount that can be negative: `-49.50`.

@@ -5,6 +5,8 @@ use serde::{Deserialize, Serialize};
 use serde_with::skip_serializing_none;
 use utoipa::ToSchema;
 
+use super::Time;
+
 /// The maximum number of `choices`.
 pub const CHOICES_MAX: usize = 5;
 /// The maximum number of `picks`.
@@ -55,11 +57,11 @@ pub struct Pick {
 #[non_exhaustive]
 pub struct WaitingRoom {
     /// From when it takes entries: 30 minutes before `starts_at`, or when the drop was scheduled if that is later.
-    #[schema(format = DateTime)]
-    pub opens_at: String,
+    #[schema(value_type = String, format = DateTime)]
+    pub opens_at: Time,
     /// When the drop opened, which fixed the list of entrants; absent until then.
-    #[schema(format = DateTime)]
-    pub closed_at: Option<String>,
+    #[schema(value_type = Option<String>, format = DateTime)]
+    pub closed_at: Option<Time>,
     /// The number of entrants, without those who left.
     pub entrants: u64,
     /// SHA-256 of the key that decides the order, 64 hex digits. The key is published after the opening.
@@ -168,8 +170,8 @@ pub struct WaitlistEntry {
     #[schema(required)]
     pub order_id: Option<String>,
     /// When the offer expires and goes to the next buyer; null while nothing is free.
-    #[schema(required, format = DateTime)]
-    pub offer_expires_at: Option<String>,
+    #[schema(value_type = Option<String>, required, format = DateTime)]
+    pub offer_expires_at: Option<Time>,
     /// `true` while later waiters are served first, because buyers on the caller's network or email domain hold their
     /// share of the units unpaid. Absent otherwise.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]

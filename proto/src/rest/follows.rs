@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 use utoipa::{IntoParams, ToSchema};
 
-use super::Consistency;
+use super::{Consistency, Time};
 
 /// The most followers in one request.
 pub const IMPORT_MAX: usize = 1_000;
@@ -16,8 +16,8 @@ pub struct Followed {
     /// Null when the account is gone.
     #[schema(required)]
     pub display_name: Option<String>,
-    #[schema(format = DateTime)]
-    pub followed_at: String,
+    #[schema(value_type = String, format = DateTime)]
+    pub followed_at: Time,
 }
 
 /// `GET /v1/me/following/{creator_id}`.

@@ -6,6 +6,8 @@ use serde::{Deserialize, Serialize};
 use serde_with::skip_serializing_none;
 use utoipa::ToSchema;
 
+use super::Time;
+
 /// One movement of money or of tax.
 #[skip_serializing_none]
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, bon::Builder)]
@@ -19,7 +21,8 @@ pub struct JournalEntry {
     #[schema(example = "2026-11-23")]
     pub date: String,
     /// When the shop learned of it.
-    pub recorded_at: String,
+    #[schema(value_type = String)]
+    pub recorded_at: Time,
     /// `payment`; `refund`, once it is completed; `failed_refund`, which takes a refund back; `dispute`, once it is lost;
     /// `dispute_reversal`, if it is won after all; `correction`, which moves tax to another place or rate; or `late_charge`,
     /// which came after its payment was given up, and is no sale. More may be added.

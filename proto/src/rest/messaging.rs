@@ -6,6 +6,7 @@ use serde::{Deserialize, Serialize};
 use serde_with::skip_serializing_none;
 use utoipa::{IntoParams, ToSchema};
 
+use super::Time;
 use super::sheets::SheetRead;
 
 /// `POST /v1/password_resets`, `POST /v1/sign_in_codes`.
@@ -126,8 +127,8 @@ pub struct PushSubscription {
 pub struct PushDevice {
     /// The endpoint of the browser's `PushSubscription`.
     pub endpoint: String,
-    #[schema(format = DateTime)]
-    pub added_at: String,
+    #[schema(value_type = String, format = DateTime)]
+    pub added_at: Time,
 }
 
 /// The keys that encrypt push messages for a browser (RFC 8291), base64url without padding.
@@ -258,11 +259,11 @@ pub struct AdminMail {
     pub order_id: Option<String>,
     /// How many times it was tried.
     pub tries: u32,
-    #[schema(format = DateTime)]
-    pub created_at: String,
+    #[schema(value_type = String, format = DateTime)]
+    pub created_at: Time,
     /// Absent if it will not be tried again.
-    #[schema(format = DateTime)]
-    pub next_try_at: Option<String>,
+    #[schema(value_type = Option<String>, format = DateTime)]
+    pub next_try_at: Option<Time>,
     /// The relay's last response.
     pub answer: Option<String>,
 }
@@ -360,8 +361,8 @@ pub struct OutboxMail {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(example = "/code")]
     pub link: Option<String>,
-    #[schema(format = DateTime)]
-    pub sent_at: String,
+    #[schema(value_type = String, format = DateTime)]
+    pub sent_at: Time,
 }
 
 /// A password must not reach a log line.

@@ -1,8 +1,8 @@
 //! The shapes of the REST API: what the node answers with and what clients send.
 //!
 //! Plain data, one file per resource. Requests refuse unknown fields; answers may gain fields, so readers ignore what
-//! they do not know. Times are RFC 3339 in UTC with milliseconds (`2026-11-23T13:18:00.000Z`), ids are prefixed ULIDs,
-//! and 64-bit numbers (log indexes, terms) are text: see [`Wide`].
+//! they do not know. Times are RFC 3339 in UTC with milliseconds ([`Time`]), ids are prefixed ULIDs, and 64-bit
+//! numbers (log indexes, terms) are text ([`Wide`]).
 //!
 //! [`operations`] defines which method and path takes and returns which of these types.
 
@@ -72,12 +72,14 @@ pub mod shelf;
 pub mod storefront;
 pub mod studio;
 pub mod swaps;
+mod time;
 pub mod webhooks;
 mod wide;
 pub mod withdrawals;
 
 pub use list::List;
 pub use problem::Problem;
+pub use time::Time;
 pub use wide::Wide;
 
 use serde::{Deserialize, Serialize};

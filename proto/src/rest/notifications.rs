@@ -4,6 +4,7 @@ use bon::Builder;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
+use super::Time;
 use super::creator_messages::ReceivedMessage;
 
 /// Something that happened.
@@ -27,8 +28,8 @@ pub struct Notification {
     /// `usr_…`, when it is about a drop of a creator whom the account follows.
     #[schema(required)]
     pub creator_id: Option<String>,
-    #[schema(format = DateTime)]
-    pub created_at: String,
+    #[schema(value_type = String, format = DateTime)]
+    pub created_at: Time,
     /// Whether the account has marked this one or a later one as read.
     pub read: bool,
     /// What the creator says about a `drop.delayed`.

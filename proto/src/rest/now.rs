@@ -6,6 +6,7 @@ use bon::Builder;
 use serde::{Deserialize, Serialize};
 use utoipa::{IntoParams, ToSchema};
 
+use super::Time;
 use super::cluster::NodeRole;
 
 /// Query parameters of `GET /v1/admin/now`.
@@ -26,8 +27,8 @@ pub struct NowQuery {
 pub struct Now {
     #[schema(example = "1")]
     pub node_id: String,
-    #[schema(format = DateTime)]
-    pub at: String,
+    #[schema(value_type = String, format = DateTime)]
+    pub at: Time,
     pub status: SalesStatus,
     pub range_seconds: u64,
     /// The length of a point.
@@ -109,8 +110,8 @@ pub struct IncompleteFigures {
 #[non_exhaustive]
 pub struct NowPoint {
     /// When it began.
-    #[schema(format = DateTime)]
-    pub at: String,
+    #[schema(value_type = String, format = DateTime)]
+    pub at: Time,
     pub reserved: Option<u64>,
     pub paid: Option<u64>,
     /// The item was gone, or the drop had ended.
@@ -128,8 +129,8 @@ pub struct NowPoint {
 #[builder(on(String, into))]
 #[non_exhaustive]
 pub struct NowEvent {
-    #[schema(format = DateTime)]
-    pub at: String,
+    #[schema(value_type = String, format = DateTime)]
+    pub at: Time,
     /// One of `opened`, `lost`, `returned`, `elected`, `joined`, `promoted` and `left`. More may be added.
     pub kind: String,
     #[schema(example = "Node 2 leads")]
@@ -276,10 +277,10 @@ pub struct ErrorCause {
     /// What another service or the system said the last time.
     pub reason: Option<String>,
     pub count: u64,
-    #[schema(format = DateTime)]
-    pub first_at: String,
-    #[schema(format = DateTime)]
-    pub last_at: String,
+    #[schema(value_type = String, format = DateTime)]
+    pub first_at: Time,
+    #[schema(value_type = String, format = DateTime)]
+    pub last_at: Time,
     pub nodes: Vec<String>,
     /// Up to five, the newest first. `GET /v1/admin/errors/{request_id}` has the trace of each.
     pub correlation_ids: Vec<String>,

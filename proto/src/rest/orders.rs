@@ -5,7 +5,7 @@ use serde_with::skip_serializing_none;
 use utoipa::{IntoParams, ToSchema};
 
 use super::models::NewOrder;
-use super::{Consistency, Money};
+use super::{Consistency, Money, Time};
 
 /// A [`NewOrder`] without its further options, to be written as a struct literal.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -148,11 +148,11 @@ pub struct Refund {
     /// The first of an order is 1.
     pub number: u32,
     pub amount: Money,
-    #[schema(format = DateTime)]
-    pub requested_at: String,
+    #[schema(value_type = String, format = DateTime)]
+    pub requested_at: Time,
     /// When the gateway completed it; null until then.
-    #[schema(format = DateTime, required)]
-    pub done_at: Option<String>,
+    #[schema(value_type = Option<String>, format = DateTime, required)]
+    pub done_at: Option<Time>,
 }
 
 /// The shipping details of an order.
@@ -164,8 +164,8 @@ pub struct OrderShipping {
     /// Part of the order's `amount`.
     pub postage: Money,
     /// When it was first shipped; null until then.
-    #[schema(format = DateTime, required)]
-    pub shipped_at: Option<String>,
+    #[schema(value_type = Option<String>, format = DateTime, required)]
+    pub shipped_at: Option<Time>,
 }
 
 /// `GET /v1/orders?idempotency_key=…`: the order that a key of the caller decided.

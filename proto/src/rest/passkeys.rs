@@ -9,6 +9,8 @@ use serde::{Deserialize, Serialize};
 use serde_with::skip_serializing_none;
 use utoipa::ToSchema;
 
+use super::Time;
+
 /// `POST /v1/passkey_challenges`: for `navigator.credentials.get`. Valid for five minutes.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct PasskeyChallenge {
@@ -89,12 +91,12 @@ pub struct Passkey {
     /// base64url, as browsers name it.
     pub id: String,
     pub name: String,
-    #[schema(format = DateTime)]
-    pub added_at: String,
+    #[schema(value_type = String, format = DateTime)]
+    pub added_at: Time,
     /// Absent before its first use.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(format = DateTime)]
-    pub last_used_at: Option<String>,
+    #[schema(value_type = Option<String>, format = DateTime)]
+    pub last_used_at: Option<Time>,
 }
 
 /// `GET /v1/me/sign_in_methods`.

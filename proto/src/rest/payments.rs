@@ -4,8 +4,8 @@ use serde::{Deserialize, Serialize};
 use serde_with::skip_serializing_none;
 use utoipa::{IntoParams, ToSchema};
 
-use super::Money;
 use super::orders::OrderStatus;
+use super::{Money, Time};
 
 /// The next step of a payment.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize, ToSchema)]
@@ -54,8 +54,8 @@ pub struct PaymentLine {
     pub open: bool,
     /// Since when it waits for the gateway; absent if it does not, or if a bank decides about a dispute.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(format = DateTime)]
-    pub waits_since: Option<String>,
+    #[schema(value_type = Option<String>, format = DateTime)]
+    pub waits_since: Option<Time>,
 }
 
 /// What an operator has found out about a payment.
@@ -98,8 +98,8 @@ pub enum MovementKind {
 /// `GET /v1/admin/payments/ledger`: an entry of the sandbox's ledger.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Movement {
-    #[schema(format = DateTime)]
-    pub at: String,
+    #[schema(value_type = String, format = DateTime)]
+    pub at: Time,
     pub kind: MovementKind,
     /// `pi_sandbox_…`
     pub intent_id: String,
@@ -153,8 +153,8 @@ pub enum ChargeFinding {
 pub struct GatewayCharge {
     /// The gateway's id of the payment.
     pub intent_id: String,
-    #[schema(format = DateTime)]
-    pub created_at: String,
+    #[schema(value_type = String, format = DateTime)]
+    pub created_at: Time,
     /// The order that it names, `ord_…`; null if it names none.
     #[schema(required)]
     pub order_id: Option<String>,
@@ -173,7 +173,7 @@ pub struct GatewayCharge {
 impl GatewayCharge {
     pub fn new(
         intent_id: String,
-        created_at: String,
+        created_at: Time,
         order_id: Option<String>,
         charged: Money,
         refunded: Money,

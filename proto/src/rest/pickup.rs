@@ -5,6 +5,7 @@ use serde::{Deserialize, Serialize};
 use serde_with::skip_serializing_none;
 use utoipa::{IntoParams, ToSchema};
 
+use super::Time;
 use super::lines::LineUnits;
 use crate::input::find_time_zone;
 
@@ -55,13 +56,23 @@ pub struct PickupSlot {
 }
 
 impl PickupSlot {
+    /// The start. It is `None` only in an invalid request; [`Time`] says why the field is text.
+    pub fn start(&self) -> Option<Time> {
+        self.starts_at.parse().ok()
+    }
+
+    /// The end, as [`PickupSlot::start`].
+    pub fn end(&self) -> Option<Time> {
+        self.ends_at.parse().ok()
+    }
+
     /// Whether goods that are delayed until the day `ships_by` may not be ready for it. Days are those of the drop's time
     /// zone.
     pub fn is_too_early_for(&self, ships_by: &str, time_zone: &str) -> bool {
-        let Ok(starts_at) = self.starts_at.parse::<jiff::Timestamp>() else { return false };
+        let Some(starts_at) = self.start() else { return false };
         let Ok(ships_by) = ships_by.parse::<jiff::civil::Date>() else { return false };
         let zone = find_time_zone(time_zone).unwrap_or(jiff::tz::TimeZone::UTC);
-        starts_at.to_zoned(zone).date() <= ships_by
+        starts_at.timestamp().to_zoned_datetime(zone).date() <= ships_by
     }
 }
 
@@ -91,11 +102,11 @@ pub struct OrderPickup {
     /// Absent until the buyer has chosen one. A paid order moves to another one if the drop no longer offers it.
     pub slot: Option<PickupSlot>,
     /// When the seller marked the order as collected.
-    #[schema(format = DateTime)]
-    pub collected_at: Option<String>,
+    #[schema(value_type = Option<String>, format = DateTime)]
+    pub collected_at: Option<Time>,
     /// When the seller closed the order because the buyer had not come.
-    #[schema(format = DateTime)]
-    pub no_show_at: Option<String>,
+    #[schema(value_type = Option<String>, format = DateTime)]
+    pub no_show_at: Option<Time>,
 }
 
 /// The pickup of a paid order, as its seller sees it.
@@ -111,11 +122,11 @@ pub struct SalePickup {
     /// Who picks it up. Absent after its retention, and if the account was closed and waits for nothing. An API key needs
     /// the scope `fulfil`.
     pub name: Option<String>,
-    #[schema(format = DateTime)]
-    pub collected_at: Option<String>,
+    #[schema(value_type = Option<String>, format = DateTime)]
+    pub collected_at: Option<Time>,
     /// When the seller closed the order because the buyer had not come.
-    #[schema(format = DateTime)]
-    pub no_show_at: Option<String>,
+    #[schema(value_type = Option<String>, format = DateTime)]
+    pub no_show_at: Option<Time>,
     /// What is or was handed over, without units that were refunded or withdrawn from. Empty for a no-show.
     #[serde(default)]
     #[builder(default)]
@@ -153,8 +164,8 @@ pub struct PickupsQuery {
 pub struct Pickups {
     pub slots: Vec<SlotTotals>,
     /// What to send as `from` for the next slots; absent if there are none.
-    #[schema(format = DateTime)]
-    pub next_from: Option<String>,
+    #[schema(value_type = Option<String>, format = DateTime)]
+    pub next_from: Option<Time>,
 }
 
 /// The confirmed orders of the slots that start at one time in one place, across drops. Orders that were withdrawn

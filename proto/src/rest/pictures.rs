@@ -3,6 +3,8 @@
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
+use super::Time;
+
 /// The widths in which pictures are served, in pixels. Smaller originals are not enlarged.
 pub const WIDTHS: [u32; 4] = [160, 480, 960, 1600];
 /// The largest upload.
@@ -35,8 +37,8 @@ pub struct PictureUpload {
     /// `pic_…`
     pub id: String,
     pub url: String,
-    #[schema(format = DateTime)]
-    pub expires_at: String,
+    #[schema(value_type = String, format = DateTime)]
+    pub expires_at: Time,
 }
 
 /// `GET|PUT /v1/me/profile`: a creator's public profile.

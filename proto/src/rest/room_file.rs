@@ -4,8 +4,8 @@ use bon::Builder;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use super::Wide;
 use super::checks::DropChecks;
+use super::{Time, Wide};
 
 /// The `kind` of a [`RoomStatement`].
 pub const STATEMENT_KIND: &str = "waiting_room";
@@ -24,8 +24,8 @@ pub struct RoomFile {
     /// `drp_…`
     pub drop_id: String,
     /// When the drop opened, and the list was fixed.
-    #[schema(format = DateTime)]
-    pub closed_at: String,
+    #[schema(value_type = String, format = DateTime)]
+    pub closed_at: Time,
     /// The log index up to which `passed_over` is complete. Later offers cannot be checked with this file.
     #[schema(value_type = String)]
     pub through: Wide,

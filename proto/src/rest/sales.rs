@@ -13,7 +13,7 @@ use super::models::ShippingAddress;
 use super::orders::{Dispute, OrderStatus};
 use super::pickup::SalePickup;
 use super::swaps::Swap;
-use super::{Consistency, Money};
+use super::{Consistency, Money, Time};
 
 /// An order that was paid or is free, as its seller sees it. Product, `sku`, `quantity`, `refunded_units` and
 /// `unit_price` describe the first of its `lines`.
@@ -54,17 +54,17 @@ pub struct Sale {
     #[serde(default, deserialize_with = "super::fallback::or_unknown_if_present")]
     pub shipping_hold: Option<ShippingHold>,
     pub dispute: Option<Dispute>,
-    #[schema(format = DateTime)]
-    pub created_at: String,
+    #[schema(value_type = String, format = DateTime)]
+    pub created_at: Time,
     /// Lists are sorted and filtered by it, and earnings count the order on its day.
-    #[schema(format = DateTime)]
-    pub paid_at: String,
+    #[schema(value_type = String, format = DateTime)]
+    pub paid_at: Time,
     /// The date on its receipt, which is in the time zone of its drop.
     #[schema(format = Date, example = "2026-11-23")]
     pub receipt_date: Option<String>,
     /// When a withdrawal notice was received.
-    #[schema(format = DateTime)]
-    pub withdrawn_at: Option<String>,
+    #[schema(value_type = Option<String>, format = DateTime)]
+    pub withdrawn_at: Option<Time>,
     /// The units that the notice names and that were not refunded since; empty once all were. Absent without a notice, and
     /// if it is for the whole order.
     pub withdrawn_lines: Option<Vec<LineUnits>>,
@@ -137,8 +137,8 @@ pub struct Sale {
     #[builder(default)]
     pub revision: u32,
     /// When the buyer last changed the address or the note after paying. That also raises `revision`.
-    #[schema(format = DateTime)]
-    pub changed_by_buyer_at: Option<String>,
+    #[schema(value_type = Option<String>, format = DateTime)]
+    pub changed_by_buyer_at: Option<Time>,
     /// The version of the seller's own terms that applied to the payment. Absent if there were none.
     pub terms_version: Option<u64>,
     /// The sentence that the buyer has ticked.
@@ -218,8 +218,8 @@ pub struct SaleShipment {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[builder(default)]
     pub lines: Vec<LineUnits>,
-    #[schema(format = DateTime)]
-    pub sent_at: String,
+    #[schema(value_type = String, format = DateTime)]
+    pub sent_at: Time,
 }
 
 /// Something that happened to an order.
@@ -227,8 +227,8 @@ pub struct SaleShipment {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, bon::Builder)]
 #[non_exhaustive]
 pub struct SaleEvent {
-    #[schema(format = DateTime)]
-    pub at: String,
+    #[schema(value_type = String, format = DateTime)]
+    pub at: Time,
     #[serde(deserialize_with = "super::fallback::or_unknown")]
     pub kind: SaleEventKind,
     /// The amount of a payment or a refund.

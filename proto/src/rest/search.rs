@@ -6,7 +6,7 @@ use serde_with::skip_serializing_none;
 use utoipa::{IntoParams, ToSchema};
 
 use super::drops::Item;
-use super::{Consistency, Money, Wide};
+use super::{Consistency, Money, Time, Wide};
 
 /// The status of a product in its current or next drop. It is sold out as soon as its own items are.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize, ToSchema)]
@@ -110,8 +110,8 @@ pub struct SearchPage {
     #[schema(required)]
     pub facets: Option<Facets>,
     /// The node's time when it responded, to count down against.
-    #[schema(format = DateTime)]
-    pub server_time: String,
+    #[schema(value_type = String, format = DateTime)]
+    pub server_time: Time,
     /// The words of `q` that no product has, as they were typed. The results are those for the other words.
     #[serde(default)]
     #[builder(default)]
@@ -156,8 +156,8 @@ pub struct FoundProduct {
     /// The unit price.
     pub price: Money,
     pub tags: Vec<String>,
-    #[schema(format = DateTime)]
-    pub created_at: String,
+    #[schema(value_type = String, format = DateTime)]
+    pub created_at: Time,
     /// The drop that it is sold in now; else the next one; else the last one that ended. Null without any.
     #[schema(required)]
     pub drop: Option<FoundDrop>,
@@ -180,17 +180,17 @@ pub struct FoundDrop {
     pub purchasable: bool,
     /// The product's lowest unit price in the drop, among its items that are left if there are any.
     pub price: Money,
-    #[schema(format = DateTime)]
-    pub starts_at: String,
+    #[schema(value_type = String, format = DateTime)]
+    pub starts_at: Time,
     /// Null for a drop without an end time.
-    #[schema(format = DateTime, required)]
-    pub ends_at: Option<String>,
+    #[schema(value_type = Option<String>, format = DateTime, required)]
+    pub ends_at: Option<Time>,
     /// Those of this product, in the drop's order. In a timed edition, each has a `stock` of 1,000,000,000.
     pub items: Vec<Item>,
     /// When entries close, while the units wait for a draw; nothing can be bought meanwhile.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(format = DateTime)]
-    pub draw_at: Option<String>,
+    #[schema(value_type = Option<String>, format = DateTime)]
+    pub draw_at: Option<Time>,
 }
 
 /// What was searched for, in `<mark>`. Everything else is escaped: the texts are safe to put into a page.

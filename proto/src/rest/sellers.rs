@@ -5,6 +5,8 @@ use serde::{Deserialize, Serialize};
 use serde_with::skip_serializing_none;
 use utoipa::ToSchema;
 
+use super::Time;
+
 /// The status of an account's application to sell.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
@@ -53,10 +55,10 @@ pub struct Application {
     pub approval_required: bool,
     pub message: Option<String>,
     /// Absent for accounts that needed no approval.
-    #[schema(format = DateTime)]
-    pub applied_at: Option<String>,
-    #[schema(format = DateTime)]
-    pub decided_at: Option<String>,
+    #[schema(value_type = Option<String>, format = DateTime)]
+    pub applied_at: Option<Time>,
+    #[schema(value_type = Option<String>, format = DateTime)]
+    pub decided_at: Option<Time>,
     /// What the operator wrote with the last decision. A pending application has one if it was declined before.
     pub reason: Option<String>,
 }
@@ -151,6 +153,6 @@ pub struct Takedown {
     #[serde(deserialize_with = "super::fallback::or_unknown")]
     pub ground: Ground,
     pub reason: String,
-    #[schema(format = DateTime)]
-    pub created_at: String,
+    #[schema(value_type = String, format = DateTime)]
+    pub created_at: Time,
 }

@@ -5,6 +5,7 @@ use serde::{Deserialize, Serialize};
 use serde_with::skip_serializing_none;
 use utoipa::ToSchema;
 
+use super::Time;
 use super::drops::DropStatus;
 
 /// The series of a drop. One that was never run again is a series of one run.
@@ -32,8 +33,8 @@ pub struct Series {
     /// `drp_…`: the last run that was published and not cancelled.
     pub latest_drop_id: String,
     /// The opening of the last run before this drop that did not open at once.
-    #[schema(format = DateTime)]
-    pub usual_starts_at: Option<String>,
+    #[schema(value_type = Option<String>, format = DateTime)]
+    pub usual_starts_at: Option<Time>,
     /// The runs that were published after this drop and have their sale or a pickup ahead, oldest first.
     pub later_runs: Vec<RelatedDrop>,
     /// Where this drop's visitors can buy instead: the current run, or else another drop of its products.
@@ -52,8 +53,8 @@ pub struct RelatedDrop {
     /// Its title, or else the name of its product.
     pub name: String,
     pub status: DropStatus,
-    #[schema(format = DateTime)]
-    pub starts_at: String,
+    #[schema(value_type = String, format = DateTime)]
+    pub starts_at: Time,
 }
 
 /// An item that another drop sells.

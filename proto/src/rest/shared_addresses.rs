@@ -4,8 +4,8 @@ use serde::{Deserialize, Serialize};
 use serde_with::skip_serializing_none;
 use utoipa::ToSchema;
 
-use super::Money;
 use super::delivery::Address;
+use super::{Money, Time};
 
 /// The most orders that a group lists, and that are refunded at once.
 pub const ORDERS_MAX: usize = 200;
@@ -41,10 +41,11 @@ pub struct SharedAddressOrder {
     #[serde(default)]
     #[builder(default)]
     pub lines: Vec<super::lines::OrderLine>,
-    pub ordered_at: String,
+    #[schema(value_type = String)]
+    pub ordered_at: Time,
     /// Null until it is shipped.
-    #[schema(required)]
-    pub shipped_at: Option<String>,
+    #[schema(value_type = Option<String>, required)]
+    pub shipped_at: Option<Time>,
     /// As the buyer wrote it.
     pub address: Address,
     /// `drp_…`; absent in responses of older releases.

@@ -5,6 +5,7 @@ use serde::{Deserialize, Serialize};
 use serde_with::skip_serializing_none;
 use utoipa::{IntoParams, ToSchema};
 
+use super::Time;
 use super::moves::UnitsInDrop;
 
 /// The most products that one request for shelves can name.
@@ -67,8 +68,8 @@ pub struct ShelfCount {
     /// Whether more units than `on_shelf` may be there. A change of the kind `counted` settles it.
     pub needs_check: bool,
     /// When a one-off piece was sold. Only in `GET /v1/me/shelves` with `product_ids`.
-    #[schema(format = DateTime)]
-    pub last_sold_at: Option<String>,
+    #[schema(value_type = Option<String>, format = DateTime)]
+    pub last_sold_at: Option<Time>,
     /// Up to three drops that are not over, and have available or held units.
     pub drops: Vec<UnitsInDrop>,
     /// The units that another drop can `take_over`, by their main drops. Only in `GET /v1/me/shelves`, like the next two.

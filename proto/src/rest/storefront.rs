@@ -5,8 +5,8 @@ use serde::{Deserialize, Serialize};
 use serde_with::skip_serializing_none;
 use utoipa::{IntoParams, ToSchema};
 
-use super::Money;
 use super::drops::{DropProduct, DropStatus};
+use super::{Money, Time};
 
 /// The query of `GET /v1/storefront`.
 #[skip_serializing_none]
@@ -34,8 +34,8 @@ pub struct Storefront {
     /// After those that many wait for, the earliest opening first.
     pub upcoming: Vec<ListedDrop>,
     /// The node's time when it responded, to count down against.
-    #[schema(format = DateTime)]
-    pub server_time: String,
+    #[schema(value_type = String, format = DateTime)]
+    pub server_time: Time,
 }
 
 /// What a list shows of a drop. Its size does not depend on the number of items.
@@ -71,16 +71,16 @@ pub struct ListedDrop {
     pub status: DropStatus,
     /// `true` if its status is `sold_out`, but not all units are paid for, so that some may come back. Absent otherwise.
     pub all_in_carts: Option<bool>,
-    #[schema(format = DateTime)]
-    pub starts_at: String,
+    #[schema(value_type = String, format = DateTime)]
+    pub starts_at: Time,
     /// Absent for a drop without an end time.
-    #[schema(format = DateTime)]
-    pub ends_at: Option<String>,
+    #[schema(value_type = Option<String>, format = DateTime)]
+    pub ends_at: Option<Time>,
     /// The time zone in which its times were given; absent for UTC.
     pub time_zone: Option<String>,
     /// When entries close; present while the units are kept for a draw.
-    #[schema(format = DateTime)]
-    pub draw_at: Option<String>,
+    #[schema(value_type = Option<String>, format = DateTime)]
+    pub draw_at: Option<Time>,
     /// Whether only buyers with a code, or earlier followers, may order.
     pub restricted: bool,
     /// The number of different products that can still be bought. If nothing can, this and the prices are those of all

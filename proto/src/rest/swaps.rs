@@ -4,6 +4,8 @@ use bon::Builder;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
+use super::Time;
+
 /// `POST /v1/me/sales/{id}/swaps`.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
 #[builder(on(String, into))]
@@ -31,8 +33,8 @@ pub struct NewSwap {
 #[builder(on(String, into))]
 #[non_exhaustive]
 pub struct Swap {
-    #[schema(format = DateTime)]
-    pub at: String,
+    #[schema(value_type = String, format = DateTime)]
+    pub at: Time,
     pub sku: String,
     pub new_sku: String,
     pub units: u32,

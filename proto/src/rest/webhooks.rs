@@ -9,6 +9,8 @@ use serde::{Deserialize, Serialize};
 use serde_with::skip_serializing_none;
 use utoipa::ToSchema;
 
+use super::Time;
+
 /// `POST /v1/webhook_endpoints`, as the first release sends it; [`NewWebhookEndpoint`] has all fields.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
@@ -89,10 +91,10 @@ pub struct WebhookEndpoint {
     #[schema(required)]
     pub disabled_because: Option<String>,
     /// Since when all deliveries have failed; null otherwise.
-    #[schema(format = DateTime, required)]
-    pub failing_since: Option<String>,
-    #[schema(format = DateTime)]
-    pub created_at: String,
+    #[schema(value_type = Option<String>, format = DateTime, required)]
+    pub failing_since: Option<Time>,
+    #[schema(value_type = String, format = DateTime)]
+    pub created_at: Time,
     /// `whsec_…`: what deliveries are signed with. Shown once, when it is made.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub secret: Option<String>,
@@ -128,11 +130,11 @@ pub struct Delivery {
     #[serde(rename = "type")]
     pub kind: String,
     pub state: DeliveryState,
-    #[schema(format = DateTime)]
-    pub created_at: String,
+    #[schema(value_type = String, format = DateTime)]
+    pub created_at: Time,
     /// Null when it will not be tried again.
-    #[schema(format = DateTime, required)]
-    pub next_try_at: Option<String>,
+    #[schema(value_type = Option<String>, format = DateTime, required)]
+    pub next_try_at: Option<Time>,
     /// The latest, oldest first.
     pub tries: Vec<DeliveryTry>,
 }
@@ -140,8 +142,8 @@ pub struct Delivery {
 /// One delivery attempt.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct DeliveryTry {
-    #[schema(format = DateTime)]
-    pub at: String,
+    #[schema(value_type = String, format = DateTime)]
+    pub at: Time,
     /// The HTTP status of the response; null if there was none.
     #[schema(required)]
     pub status: Option<u16>,

@@ -5,6 +5,7 @@ use serde::{Deserialize, Serialize};
 use serde_with::skip_serializing_none;
 use utoipa::ToSchema;
 
+use super::Time;
 use super::lines::LineUnits;
 
 /// The longest name in a notice, in characters.
@@ -40,8 +41,8 @@ pub struct NewWithdrawalNotice {
 pub struct WithdrawalNotice {
     /// `ord_…`. The response to a notice that was sent with a short reference has that reference.
     pub order_id: String,
-    #[schema(format = DateTime)]
-    pub received_at: String,
+    #[schema(value_type = String, format = DateTime)]
+    pub received_at: Time,
     /// As the sender entered it. Absent once it was deleted.
     pub name: Option<String>,
     /// As the sender entered it, not verified. Absent once it was deleted.

@@ -62,6 +62,6 @@ impl Contents {
 }
 
 /// The day in UTC, counted from 1970.
-pub fn today() -> u32 {
+fn today() -> u32 {
     (clock::now() / 86_400) as u32
 }

@@ -12,7 +12,6 @@ use livedrop_proto::backup as pb;
 use livedrop_proto::backup::backup_client::BackupClient;
 use livedrop_proto::backup_file::{FIRST_KEY_DAY_HEADER, KeyFile};
 
-use super::contents::today;
 use crate::ctl::context::Context;
 use crate::ctl::error::{CommandError, Exit};
 use crate::ctl::output::print_note;
@@ -32,9 +31,10 @@ pub async fn save(context: &Context, path: &Path, reach: &PeerArgs) -> Result<()
     let call = async |wire| BackupClient::new(wire).address_keys(pb::AddressKeysRequest {}).await;
     let response = reach.call(context, FAILURE, call).await?;
     let first_day = response.metadata().get(FIRST_KEY_DAY_HEADER).and_then(|day| day.to_str().ok()?.parse().ok());
-    let first_day = first_day.unwrap_or_else(today);
     let current = KeyFile::parse(&response.get_ref().text);
-    let current = current.ok_or_else(|| CommandError::new(Exit::Failed, FAILURE, "the node sent invalid keys", ""))?;
+    let (Some(current), Some(first_day)) = (current, first_day) else {
+        return Err(CommandError::new(Exit::Failed, FAILURE, "the node sent invalid keys", ""));
+    };
     let saved = update(path, &current, first_day).map_err(|error| {
         let why = format!("{}: {error}", path.display());
         CommandError::new(Exit::Failed, FAILURE, why, "name another file with --keys")

@@ -103,9 +103,9 @@ async fn show(context: &Context, drop: &str, file: Option<&Path>) -> Result<(), 
     }
     let mut fields = vec![
         ("status", status_words(&draw)),
-        ("entries close", draw.draw_at.clone()),
+        ("entries close", draw.draw_at.to_string()),
         ("decided by", format!("round {} of {}", draw.round, beacon_words(draw.beacon))),
-        ("at", draw.round_at.clone()),
+        ("at", draw.round_at.to_string()),
         ("entrants", draw.entrants.to_string()),
         ("left out", draw.left_out.to_string()),
     ];

@@ -9,7 +9,6 @@ use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 use clap::Args;
 use livedrop_proto::beacon::{self, DEMO_KEY, QUICKNET_KEY};
-use livedrop_proto::input::parse_timestamp;
 use livedrop_proto::proof::{self, CheckedOffers, ProofError, RoomError};
 use livedrop_proto::rest::checks::{DrawFile, DropChecks, LedgerFile, PassedOverStatement};
 use livedrop_proto::rest::draws::{DrawProof, Statement, StatementKind, StockLedger};
@@ -131,7 +130,7 @@ fn check_draw<'a>(
 ) -> Result<Vec<&'a str>, RoomError> {
     let draw = &file.proof;
     let order = proof::check_draw(draw)?;
-    print_note(&format!("entries: {}, closed at {}", draw.entries.len(), draw.closed_at.escape_debug()));
+    print_note(&format!("entries: {}, closed at {}", draw.entries.len(), draw.closed_at));
     let claims = open(&draw.statement, &draw.statement_key, &draw.drop_id)?;
     check_root(&draw.root, StatementKind::Draw, &claims, args)?;
 
@@ -184,7 +183,7 @@ fn check_room<'a>(
         Some(_) => "as announced",
         None => "compare it with the one that the drop had before the opening",
     };
-    print_note(&format!("entries: {}, closed at {}", room.entries.len(), room.closed_at.escape_debug()));
+    print_note(&format!("entries: {}, closed at {}", room.entries.len(), room.closed_at));
     print_note(&format!("key hash: {}, {advice}", room.key_hash.escape_debug()));
     note_passed_over(&room.passed_over);
     if let Some(token) = &args.statement {
@@ -243,8 +242,7 @@ fn check_root(root: &str, kind: StatementKind, claims: &Statement, args: &Verify
 fn check_beacon(draw: &DrawProof, announced: Option<[u8; 96]>) -> Result<(), String> {
     let (round, key) = (draw.round, beacon::from_hex::<96>(&draw.public_key));
     let name = if key == Some(QUICKNET_KEY) {
-        let closed_at = parse_timestamp(&draw.closed_at, None).map_err(|why| why.to_string())?;
-        if closed_at.as_second() >= beacon::quicknet_time(round) as i64 {
+        if draw.closed_at.timestamp().as_second() >= beacon::quicknet_time(round) as i64 {
             return Err(format!("quicknet had published round {round} before entries closed"));
         }
         "quicknet"

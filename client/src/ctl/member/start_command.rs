@@ -64,7 +64,7 @@ pub fn start_instructions(
     let config = new_node.config.or(demo_config.as_deref().and_then(Path::to_str));
     let data = match &demo_config {
         Some(file) => file.with_file_name(format!("node-{node_id}")),
-        // Nodes of other clusters on the same machine can have the same id. Older nodes do not name their cluster.
+        // Nodes of other clusters on the same machine can have the same id.
         None => Path::new("livedrop-data").join(cluster_id).join(node_id.to_string()),
     };
 
@@ -175,9 +175,7 @@ mod tests {
 
     #[test]
     fn nodes_of_two_clusters_on_one_machine_have_folders_of_their_own() {
-        for (cluster, folder) in
-            [("shop", "livedrop-data/shop/4"), ("test", "livedrop-data/test/4"), ("", "livedrop-data/4")]
-        {
+        for (cluster, folder) in [("shop", "livedrop-data/shop/4"), ("test", "livedrop-data/test/4")] {
             let start = start_instructions(None, &invitation(cluster), NewNode::default());
             assert!(start.command.ends_with(&format!(" --data-dir {folder}")), "{}", start.command);
         }

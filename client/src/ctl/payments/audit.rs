@@ -372,8 +372,7 @@ fn disagreement(line: &PaymentLine) -> Option<String> {
 
 /// What an open payment waits for, if it has for long.
 fn overdue(line: &PaymentLine, now: i64) -> Option<String> {
-    let since = line.waits_since.as_ref()?;
-    parse_timestamp(since, None).ok().filter(|at| now - at.as_second() > OVERDUE_S)?;
+    let since = line.waits_since.filter(|since| now - since.timestamp().as_second() > OVERDUE_S)?;
     let (gateway, stage) = (&line.gateway, stage_word(line.stage));
     let intent = line.intent_id.as_deref().unwrap_or("not created");
     Some(format!("{}: waits for {gateway} since {since} ({stage}, {intent})", line.order_id))
@@ -422,7 +421,7 @@ mod tests {
 
     #[test]
     fn a_payment_is_named_that_has_waited_for_long() {
-        let (intent_id, waits_since) = (Some("pi_1".into()), Some("2027-01-01T00:00:00.000Z".into()));
+        let (intent_id, waits_since) = (Some("pi_1".into()), Some("2027-01-01T00:00:00.000Z".parse().expect("a time")));
         let waits =
             PaymentLine { intent_id, waits_since, gateway: "stripe".into(), ..line(OrderStatus::Refunding, 500, 0) };
         let midnight = 1_798_761_600;

@@ -76,14 +76,13 @@ async fn open(context: &Context, page: PageFlags) -> Result<Exit, CommandError> 
         .signed_in(what, async |client| client.call(op::ListOpenPayments::new().with_query(page.clone())).await)
         .await?;
     let row = |line: &PaymentLine| {
-        let or_dash = |value: &Option<String>| value.clone().unwrap_or_else(|| "-".to_owned());
         let stage = if line.open { stage_word(line.stage) } else { "refund undeliverable" }.to_owned();
         vec![
             line.order_id.clone(),
             stage,
             money::show(&line.amount),
-            or_dash(&line.waits_since),
-            or_dash(&line.intent_id),
+            line.waits_since.map_or_else(|| "-".to_owned(), |since| since.to_string()),
+            line.intent_id.clone().unwrap_or_else(|| "-".to_owned()),
         ]
     };
     let header = ["ORDER", "PAYMENT", "AMOUNT", "WAITS SINCE", "INTENT"];
@@ -103,7 +102,13 @@ async fn ledger(context: &Context, page: PageFlags) -> Result<Exit, CommandError
             MovementKind::Charge => "charge",
             MovementKind::Refund => "refund",
         };
-        vec![line.at.clone(), kind.to_owned(), money::show(&line.amount), line.order_id.clone(), line.intent_id.clone()]
+        vec![
+            line.at.to_string(),
+            kind.to_owned(),
+            money::show(&line.amount),
+            line.order_id.clone(),
+            line.intent_id.clone(),
+        ]
     };
     let rows = list.items.iter().map(row).collect();
     context.output.list(&list, &["AT", "WHAT", "AMOUNT", "ORDER", "INTENT"], rows)?;

@@ -24,7 +24,7 @@ pub fn list(context: &Context, data: &impl Serialize, sales: &[Sale]) -> Result<
         };
         vec![
             sale.reference.clone(),
-            sale.paid_at.clone(),
+            sale.paid_at.to_string(),
             sale.buyer_label().unwrap_or("-").to_owned(),
             sale.buyer_email.clone().unwrap_or_else(|| "-".to_owned()),
             product,
@@ -49,8 +49,8 @@ pub fn sale(context: &Context, sale: &Sale) -> Result<(), CommandError> {
     if let Some(pickup) = &sale.pickup {
         fields.push(("pickup", crate::ctl::pickup::show_slot(&pickup.slot)));
         fields.extend(pickup.name.clone().map(|name| ("pickup name", name)));
-        fields.extend(pickup.collected_at.clone().map(|at| ("collected at", at)));
-        fields.extend(pickup.no_show_at.clone().map(|at| ("no-show at", at)));
+        fields.extend(pickup.collected_at.map(|at| ("collected at", at.to_string())));
+        fields.extend(pickup.no_show_at.map(|at| ("no-show at", at.to_string())));
     }
     fields.extend(sale.note.clone().map(|note| ("note", note)));
     fields.push(("product", format!("{} × {}, {}", sale.quantity, sale.product, sale.sku)));

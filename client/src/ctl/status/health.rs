@@ -1,5 +1,6 @@
 //! Evaluates the health of the cluster.
 
+use livedrop_proto::rest::Time;
 use livedrop_proto::rest::cluster::NodeRole;
 use serde::Serialize;
 
@@ -138,7 +139,7 @@ impl ClusterHealth {
             disk_free_bytes: row.status.as_ref().and_then(|status| status.disk_free_bytes),
             disk_bytes: row.status.as_ref().and_then(|status| status.disk_bytes),
             snapshot_age_seconds: row.status.as_ref().and_then(|status| status.snapshot_age_seconds),
-            certificate_expires_at: row.status.as_ref().and_then(|status| status.certificate_expires_at.clone()),
+            certificate_expires_at: row.status.as_ref().and_then(|status| status.certificate_expires_at),
             alarms: row.alarms.clone(),
         };
         Report {
@@ -205,7 +206,7 @@ struct NodeReport {
     disk_free_bytes: Option<u64>,
     disk_bytes: Option<u64>,
     snapshot_age_seconds: Option<u64>,
-    certificate_expires_at: Option<String>,
+    certificate_expires_at: Option<Time>,
     alarms: Vec<String>,
 }
 

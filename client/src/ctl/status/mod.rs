@@ -69,7 +69,7 @@ fn disk(status: &NodeStatus) -> Option<String> {
 
 /// `until 2027-11-24`
 fn certificate(status: &NodeStatus) -> Option<String> {
-    let (day, _) = status.certificate_expires_at.as_ref()?.split_once('T')?;
+    let day = status.certificate_expires_at?.timestamp().strftime("%Y-%m-%d");
     Some(format!("until {day}"))
 }
 

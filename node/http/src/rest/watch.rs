@@ -69,7 +69,7 @@ pub(super) fn report(state: &AppState, range: Range) -> Result<Now, FatalError> 
     let busiest = drops::busiest(state, &nodes, &timeline)?;
     let mut events = watch.events().since(timeline.start());
     events.extend(drops::openings(state, &busiest, timeline.start())?);
-    events.sort_by(|one, other| one.at.cmp(&other.at));
+    events.sort_by_key(|event| event.at);
 
     let has_gap = |seconds| nodes.iter().any(|node| nodes::overlaps(&node.gaps(), &seconds));
     let lacks_visitors = nodes.iter().any(|node| node.role.is_some() && !node.is_joining && node.latest(now).is_none());

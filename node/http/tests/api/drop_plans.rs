@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 use crate::fixture::{NOW, Shop, TestResponse, euros};
 
 fn in_hours(hours: i64) -> String {
-    format::time(Timestamp(NOW.0.saturating_add_signed(hours * HOUR_MS as i64)))
+    format::time(Timestamp(NOW.0.saturating_add_signed(hours * HOUR_MS as i64))).to_string()
 }
 
 /// Creates a print that costs 25 euros, and 145 in its size A1, of which six are on the shelf.

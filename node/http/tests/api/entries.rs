@@ -12,7 +12,7 @@ use crate::fixture::{NOW, RequestBuilder, Shop, TestResponse};
 const START_MS: u64 = 10 * MINUTE_MS;
 
 fn after(ms: u64) -> String {
-    format::time(NOW.after_ms(ms))
+    format::time(NOW.after_ms(ms)).to_string()
 }
 
 /// One unit of each of these items.

@@ -6,6 +6,7 @@ use std::collections::{BTreeMap, HashMap};
 use askama::Template;
 use askama::filters::HtmlSafe;
 use livedrop_proto::rest::Money;
+use livedrop_proto::rest::Time;
 use livedrop_proto::rest::drops::DropStatus;
 use livedrop_proto::rest::items::ItemDetails;
 use livedrop_proto::rest::models::Drop;
@@ -85,7 +86,7 @@ struct Held {
     /// What is missing for free shipping, or that nothing is.
     free_shipping: Option<String>,
     deadline: HtmlText,
-    expires_at: String,
+    expires_at: Time,
     is_paying: bool,
     lines: Vec<HeldLine>,
 }
@@ -241,7 +242,7 @@ impl Held {
     fn new(context: &RequestContext, listing: &Listing, visitor: &Visitor) -> Option<Self> {
         let drop = &listing.drop;
         let orders = &visitor.unpaid_orders;
-        let urgent = orders.iter().min_by_key(|order| (order.is_paying, format::parse_time(&order.hold_expires_at)))?;
+        let urgent = orders.iter().min_by_key(|order| (order.is_paying, order.hold_expires_at))?;
         let by_sku: HashMap<&str, (usize, &ItemDetails)> =
             listing.items.iter().enumerate().map(|(index, item)| (item.sku.as_str(), (index, item))).collect();
         let money = |amount| format::money(&Money { amount, currency: drop.product.price.currency.clone() });
@@ -295,7 +296,7 @@ impl Held {
             units: orders.iter().map(|order| order.quantity).sum(),
             subtotal: money(price.saturating_sub(reduction)),
             deadline: deadline(context.now(), &urgent.hold_expires_at),
-            expires_at: urgent.hold_expires_at.clone(),
+            expires_at: urgent.hold_expires_at,
             is_paying: urgent.is_paying,
             lines: lines.collect(),
         })

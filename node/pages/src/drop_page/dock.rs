@@ -121,7 +121,7 @@ fn who_may_buy(sentence: &'static str, listing: &Listing, access: &DropAccess) -
         (Some(_), false) => "followers",
         (Some(_), true) => "both",
     };
-    let since = access.followers_since.as_deref();
+    let since = access.followers_since.as_ref();
     let since = since.map(|at| format!("<time data-local datetime=\"{at}\">{}</time>", format::date(at)));
     let sentence = t(sentence).with("who", who).with("creator", listing.creator_name());
     sentence.with("since", Value::Html(since.unwrap_or_default()))

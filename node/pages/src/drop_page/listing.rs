@@ -12,7 +12,6 @@ use super::next_run::NextRun;
 use super::terms_excerpt::TermsExcerpt;
 use super::tile_shape::TileShape;
 use super::{hero, items, load_drop, shown_prices, tile};
-use crate::render::format;
 use crate::render::layout::Frame;
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
@@ -110,7 +109,7 @@ impl Listing {
 
     /// The hero fills the first screen until the tiles can be pressed. On an open page, `grid.js` then shortens it.
     pub fn has_tall_hero(&self) -> bool {
-        let room_opens_at = self.drop.waiting_room.as_ref().and_then(|room| format::parse_time(&room.opens_at));
+        let room_opens_at = self.drop.waiting_room.as_ref().map(|room| room.opens_at.timestamp());
         self.drop.status == DropStatus::Upcoming && room_opens_at.is_none_or(|at| at > self.loaded_at)
     }
 

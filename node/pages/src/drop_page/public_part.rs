@@ -290,6 +290,6 @@ fn reload_after_s(drop: &DropView, now: Timestamp) -> Option<i64> {
         "drawing" => &drop.draw.as_ref()?.round_at,
         _ => return None,
     };
-    let left = format::parse_time(awaited)?.as_second() - now.as_second();
+    let left = awaited.timestamp().as_second() - now.as_second();
     Some(if left > 0 { (left + 1).min(RELOAD_MAX_S) } else { RELOAD_MIN_S })
 }

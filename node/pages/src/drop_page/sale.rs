@@ -21,7 +21,7 @@ pub fn statement_of(drop: &Drop, is_settled: bool, picks: &Picks, now: Timestamp
         status: drop.status,
         is_settled,
         has_items: has_items(drop),
-        entrants_first_until: drop.entrants_first_until.as_deref().map(format::near),
+        entrants_first_until: drop.entrants_first_until.as_ref().map(format::near),
         items: picks.picks.iter().filter_map(|pick| picked_item(drop, pick.item, now)).collect(),
     };
     Statement::new(&sale, picks)

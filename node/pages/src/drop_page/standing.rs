@@ -8,6 +8,7 @@ use askama::filters::HtmlSafe;
 use jiff::Timestamp;
 use livedrop_bridge::statement::{Stage, Statement, WonLine};
 use livedrop_proto::rest::Money;
+use livedrop_proto::rest::Time;
 use livedrop_proto::rest::drops::DEFAULT_SKU;
 use livedrop_proto::rest::models::Drop;
 
@@ -174,7 +175,7 @@ impl Verdict<'_> {
 }
 
 impl StandingLine<'_> {
-    fn deadline(&self, expires_at: &str) -> HtmlText {
+    fn deadline(&self, expires_at: &Time) -> HtmlText {
         deadline(self.now, expires_at)
     }
 }

@@ -109,7 +109,7 @@ impl Visitor {
     pub fn refresh_after_s(&self, now: Timestamp) -> Option<i64> {
         let position = self.positions().min().filter(|_| !self.has_live_place);
         let moved = position.map(|at| REFRESH_PER_PLACE_S.saturating_mul(i64::try_from(at).unwrap_or(i64::MAX)));
-        let expires_at = self.unpaid_orders.iter().filter_map(|order| format::parse_time(&order.hold_expires_at)).min();
+        let expires_at = self.unpaid_orders.iter().map(|order| order.hold_expires_at.timestamp()).min();
         let expired = expires_at.map(|at| at.as_second() - now.as_second() + 1);
         moved.into_iter().chain(expired).min().map(|seconds| seconds.clamp(REFRESH_PER_PLACE_S, REFRESH_MAX_S))
     }

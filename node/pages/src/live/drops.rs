@@ -247,11 +247,11 @@ fn has_same_terms(before: &DropView, now: &DropView) -> bool {
         // In a grid of single pieces every press would be urgent.
         let sizes = drop.items.iter().filter(|_| !drop.has_items);
         let sizes_on_sale: Vec<bool> = sizes.map(|item| item.available > 0).collect();
-        let draw = drop.draw.as_ref().map(|draw| (draw.status, draw.closes_at.clone()));
+        let draw = drop.draw.as_ref().map(|draw| (draw.status, draw.closes_at));
         let status = (drop.class(), drop.is_room_open(), drop.entrants_first_until.is_some(), drop.is_fully_booked);
         // The lowest price of a grid changes whenever its cheapest piece is taken or released.
         let price = (!drop.has_items).then_some(drop.price.amount);
-        (status, drop.is_all_in_carts, price, drop.starts_at.clone(), drop.ends_at.clone(), sizes_on_sale, draw)
+        (status, drop.is_all_in_carts, price, drop.starts_at, drop.ends_at, sizes_on_sale, draw)
     };
     terms(before) == terms(now)
 }

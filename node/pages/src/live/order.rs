@@ -57,7 +57,7 @@ pub fn order_version(order: &Order) -> String {
     match order.status {
         OrderStatus::Reserved => {
             let payment = hasher.finish();
-            hasher.write(order.hold_expires_at.as_bytes());
+            hasher.write(order.hold_expires_at.to_string().as_bytes());
             format!("{payment:x}{SEPARATOR}{:x}{}", hasher.finish(), cart::version(order))
         }
         _ => format!("{:x}", hasher.finish()),
@@ -161,7 +161,7 @@ mod tests {
     fn parcel(status: OrderStatus, shipped_at: Option<&str>) -> Order {
         let mut order = order(status);
         let (country, postage) = (Some("DE".to_owned()), order.unit_price.clone());
-        let shipping = OrderShipping { country, postage, shipped_at: shipped_at.map(str::to_owned) };
+        let shipping = OrderShipping { country, postage, shipped_at: shipped_at.map(|at| at.parse().expect("a time")) };
         order.shipping = Some(shipping);
         for line in &mut order.lines {
             line.delivered_units = shipped_at.map(|_| line.quantity);

@@ -173,7 +173,7 @@ impl RoomFeeds {
                 if let Ok(drop) = found
                     && (is_settled || !feed.has_results())
                 {
-                    starts_at = drop.as_ref().and_then(|drop| drop.starts_at.parse().ok());
+                    starts_at = drop.as_ref().map(|drop| drop.starts_at.timestamp());
                     if is_settled && !was_settled && published.is_some() {
                         self.give_head_start(&feed, &drop_id, drop.clone()).await;
                     }

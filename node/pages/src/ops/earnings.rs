@@ -118,7 +118,7 @@ impl CreatorPage {
 
 pub async fn show_all(context: RequestContext, Query(params): Query<QuarterParams>) -> Result<Page, PageError> {
     context.require_account()?;
-    let current = Period::containing(context.now().to_zoned(TimeZone::UTC).date(), Length::Quarter);
+    let current = Period::containing(context.now().to_zoned_datetime(TimeZone::UTC).date(), Length::Quarter);
     let recent = std::iter::successors(Some(current), |quarter| Some(quarter.preceding())).take(QUARTERS);
     let mut quarters: Vec<String> = recent.map(|quarter| quarter.to_string()).collect();
     let quarter = params.quarter.unwrap_or_else(|| current.to_string());
@@ -189,7 +189,7 @@ pub async fn record_payout(
     let test_currency = form.balance.strip_suffix("-test");
     let (status, error, typed) = match parse_amount(&form.amount, test_currency.unwrap_or(&form.balance)) {
         Err(error) => {
-            let error = format!("{}: {}.", t("payout-amount"), error.translated(text, Text::with));
+            let error = format!("{}: {}.", t("payout-amount"), error.translated(text, Text::with, Text::with));
             (StatusCode::UNPROCESSABLE_ENTITY, error, Some(form))
         }
         Ok(amount) => {

@@ -6,7 +6,6 @@ use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::payments::{PaymentLine, PaymentStage};
 
 use super::navigation::require_operator;
-use crate::render::format;
 use crate::render::layout::{Frame, Page};
 use crate::render::pagination::{ListPage, PageParams};
 use crate::serving::error_page::PageError;
@@ -26,7 +25,7 @@ struct PaymentsPage {
 
 impl PaymentsPage {
     fn is_stuck(&self, payment: &PaymentLine) -> bool {
-        let since = payment.waits_since.as_deref().and_then(format::parse_time);
+        let since = payment.waits_since.map(|since| since.timestamp());
         since.is_some_and(|since| self.frame.now().as_second() - since.as_second() >= STUCK_S)
     }
 

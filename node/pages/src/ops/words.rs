@@ -2,6 +2,8 @@
 
 use std::borrow::Borrow;
 
+use livedrop_proto::rest::Time;
+
 use crate::render::format;
 
 /// What stands for a figure that this node does not know.
@@ -70,8 +72,8 @@ pub fn nodes(ids: &[String]) -> String {
 }
 
 /// The time of day of a timestamp, in UTC.
-pub fn time_of_day(at: &str) -> &str {
-    at.get(11..19).unwrap_or(at)
+pub fn time_of_day(at: &Time) -> String {
+    at.timestamp().strftime("%H:%M:%S").to_string()
 }
 
 #[cfg(test)]

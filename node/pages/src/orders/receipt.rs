@@ -96,7 +96,8 @@ impl Purchase {
 
 /// `14 March 2027`, of `2027-03-14`.
 fn written_day(day: &str) -> String {
-    format::date(&format!("{day}T00:00:00Z"))
+    let midnight = format!("{day}T00:00:00Z").parse();
+    midnight.map(|at| format::date(&at)).unwrap_or_default()
 }
 
 #[derive(Template)]

@@ -114,7 +114,7 @@ fn can_continue(open: &UnpaidOrder, expired: &Order, drop: &Drop, now: Timestamp
         return true;
     }
     let latest_end_s = now.as_second() + i64::from(drop.hold_seconds);
-    let has_usual_hold = open.hold_expires_at.parse::<Timestamp>().is_ok_and(|end| end.as_second() <= latest_end_s);
+    let has_usual_hold = open.hold_expires_at.timestamp().as_second() <= latest_end_s;
     drop.has_cart() && !open.is_paying && has_usual_hold
 }
 

@@ -3,7 +3,6 @@
 use livedrop_proto::rest::models::Order;
 use livedrop_proto::rest::orders::OrderStatus;
 
-use crate::render::format;
 use crate::render::html::HtmlText;
 use crate::serving::request_context::RequestContext;
 use crate::views::running_cart::deadline;
@@ -23,7 +22,7 @@ impl StillToPay {
         }
         let mut others = context.api().read_participation(&order.drop_id).await.unwrap_or_default().unpaid_orders;
         others.retain(|other| other.id != order.id && !other.is_paying);
-        others.sort_by_key(|other| format::parse_time(&other.hold_expires_at));
+        others.sort_by_key(|other| other.hold_expires_at);
         others
             .iter()
             .map(|other| StillToPay {

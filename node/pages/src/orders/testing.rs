@@ -17,8 +17,8 @@ pub fn order(status: OrderStatus) -> Order {
         .unit_price(money.clone())
         .amount(money)
         .status(status)
-        .created_at("2026-11-23T13:18:00.000Z")
-        .hold_expires_at("2026-11-23T13:28:00.000Z")
+        .created_at("2026-11-23T13:18:00.000Z".parse().expect("a time"))
+        .hold_expires_at("2026-11-23T13:28:00.000Z".parse().expect("a time"))
         .log_index(Wide(7))
         .build()
 }

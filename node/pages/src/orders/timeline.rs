@@ -246,8 +246,8 @@ mod tests {
         let refund = |done_at: Option<&str>| Refund {
             number: 1,
             amount: Money { amount: 1_000, currency: "EUR".into() },
-            requested_at: "2026-11-23T13:19:00.000Z".into(),
-            done_at: done_at.map(str::to_owned),
+            requested_at: "2026-11-23T13:19:00.000Z".parse().expect("a time"),
+            done_at: done_at.map(|at| at.parse().expect("a time")),
         };
         let now = format::parse_time("2026-11-23T13:20:00.000Z").expect("a valid timestamp");
         for (done_at, class) in [(None, "later"), (Some("2026-11-23T13:19:30.000Z"), "done")] {

@@ -3,6 +3,7 @@
 use askama::Template;
 use axum::extract::{Path, Query};
 use http::StatusCode;
+use livedrop_proto::rest::Time;
 use livedrop_proto::rest::lines::LineUnits;
 use livedrop_proto::rest::models::Order;
 use livedrop_proto::rest::operations as op;
@@ -100,9 +101,8 @@ pub struct FormParams {
 }
 
 /// `5 March 2027, 18:00:12 UTC`: a record needs the year, and must not change with the reader's time zone.
-pub fn date_and_time(at: &str) -> String {
-    let time = format::parse_time(at).map(|at| at.strftime("%H:%M:%S").to_string());
-    format!("{}, {} UTC", format::date(at), time.unwrap_or_default())
+pub fn date_and_time(at: &Time) -> String {
+    format!("{}, {} UTC", format::date(at), at.timestamp().strftime("%H:%M:%S"))
 }
 
 /// The reference of an order. A notice that was sent with one has no id.

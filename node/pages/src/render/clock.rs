@@ -1,16 +1,16 @@
 //! The short times of the studio, such as `Thu 8 pm`. A time zone is named only where it differs from the reader's.
 
 use jiff::tz::TimeZone;
-use jiff::{Timestamp, Zoned};
+use jiff::{Timestamp, ZonedDateTime};
 use livedrop_proto::input::find_time_zone;
+use livedrop_proto::rest::Time;
+use livedrop_proto::rest::pickup::PickupSlot;
 use livedrop_texts::{Language, TimeStyle, t, text, weekday};
-
-use super::format::parse_time;
 
 /// A day that is further away than this has its year.
 const DAYS_WITHOUT_YEAR: i32 = 180;
 
-/// Writes timestamps of the API for one reader. What is no timestamp is written as nothing.
+/// Writes timestamps of the API for one reader.
 #[derive(Clone)]
 pub struct Clock {
     now: Timestamp,
@@ -41,23 +41,23 @@ impl Clock {
     }
 
     /// By the reader's clocks: `today 3:50 pm`, `Thu 8 pm`, `Sat 16 Jan, 8 pm`.
-    pub fn time(&self, at: impl AsRef<str>) -> String {
+    pub fn time(&self, at: &Time) -> String {
         self.time_in(at, "")
     }
 
     /// By the clocks of `zone`, or the reader's if it is empty: `Thu 8 pm (Chicago)`.
-    pub fn time_in(&self, at: impl AsRef<str>, zone: impl AsRef<str>) -> String {
-        let Some(at) = self.locate(at.as_ref(), zone.as_ref()) else { return String::new() };
+    pub fn time_in(&self, at: &Time, zone: impl AsRef<str>) -> String {
+        let at = self.locate(at, zone.as_ref());
         self.day_and_hour(&at) + &self.zone_suffix(&at)
     }
 
     /// `today`, `Thu`, `16 Jan`
-    pub fn day(&self, at: impl AsRef<str>) -> String {
+    pub fn day(&self, at: &Time) -> String {
         self.day_in(at, "")
     }
 
-    pub fn day_in(&self, at: impl AsRef<str>, zone: impl AsRef<str>) -> String {
-        let Some(at) = self.locate(at.as_ref(), zone.as_ref()) else { return String::new() };
+    pub fn day_in(&self, at: &Time, zone: impl AsRef<str>) -> String {
+        let at = self.locate(at, zone.as_ref());
         match self.near_day(&at) {
             Some(day) => day.to_owned(),
             None => self.date(&at),
@@ -65,15 +65,20 @@ impl Clock {
     }
 
     /// `Sat 16 Jan`
-    pub fn date_in(&self, at: impl AsRef<str>, zone: impl AsRef<str>) -> String {
-        let Some(at) = self.locate(at.as_ref(), zone.as_ref()) else { return String::new() };
+    pub fn date_in(&self, at: &Time, zone: impl AsRef<str>) -> String {
+        let at = self.locate(at, zone.as_ref());
         with_weekday(weekday(at.weekday(), true), self.date(&at))
     }
 
     /// `Sat 9 am–12 pm`
-    pub fn period_in(&self, from: impl AsRef<str>, until: impl AsRef<str>, zone: impl AsRef<str>) -> String {
-        let Some(from) = self.locate(from.as_ref(), zone.as_ref()) else { return String::new() };
-        let Some(until) = self.locate(until.as_ref(), zone.as_ref()) else { return String::new() };
+    pub fn slot_in(&self, slot: &PickupSlot, zone: impl AsRef<str>) -> String {
+        let (Some(from), Some(until)) = (slot.start(), slot.end()) else { return String::new() };
+        self.period_in(&from, &until, zone)
+    }
+
+    fn period_in(&self, from: &Time, until: &Time, zone: impl AsRef<str>) -> String {
+        let from = self.locate(from, zone.as_ref());
+        let until = self.locate(until, zone.as_ref());
         let start = self.day_and_hour(&from);
         let suffix = self.zone_suffix(&from);
 
@@ -85,23 +90,23 @@ impl Clock {
 
     /// `Monday 4 January`, if the reader's time zone is known.
     pub fn today(&self) -> Option<String> {
-        let now = self.now.to_zoned(self.reader_zone.clone()?);
+        let now = self.now.to_zoned_datetime(self.reader_zone.clone()?);
         let date = livedrop_texts::time(&now, TimeStyle::Day);
         Some(with_weekday(weekday(now.weekday(), false), date))
     }
 
-    fn locate(&self, at: &str, zone: &str) -> Option<Zoned> {
+    fn locate(&self, at: &Time, zone: &str) -> ZonedDateTime {
         let zone = if zone.is_empty() { self.reader_zone.clone() } else { find_time_zone(zone) };
-        Some(parse_time(at)?.to_zoned(zone.unwrap_or(TimeZone::UTC)))
+        at.timestamp().to_zoned_datetime(zone.unwrap_or(TimeZone::UTC))
     }
 
-    fn days_until(&self, at: &Zoned) -> i32 {
-        let today = self.now.to_zoned(at.time_zone().clone()).date();
+    fn days_until(&self, at: &ZonedDateTime) -> i32 {
+        let today = self.now.to_zoned_datetime(at.time_zone().clone()).date();
         (at.date() - today).get_days()
     }
 
     /// A weekday alone always means the next one, so that last Saturday cannot be taken for this Saturday.
-    fn near_day(&self, at: &Zoned) -> Option<&'static str> {
+    fn near_day(&self, at: &ZonedDateTime) -> Option<&'static str> {
         if self.always_has_date {
             return None;
         }
@@ -113,19 +118,19 @@ impl Clock {
         }
     }
 
-    fn date(&self, at: &Zoned) -> String {
+    fn date(&self, at: &ZonedDateTime) -> String {
         let is_far = self.days_until(at).abs() > DAYS_WITHOUT_YEAR;
         livedrop_texts::time(at, if is_far { TimeStyle::Date } else { TimeStyle::ShortDay })
     }
 
-    fn day_and_hour(&self, at: &Zoned) -> String {
+    fn day_and_hour(&self, at: &ZonedDateTime) -> String {
         match self.near_day(at) {
             Some(day) => format!("{day} {}", hour_of(at)),
             None => format!("{}, {}", with_weekday(weekday(at.weekday(), true), self.date(at)), hour_of(at)),
         }
     }
 
-    fn zone_suffix(&self, at: &Zoned) -> String {
+    fn zone_suffix(&self, at: &ZonedDateTime) -> String {
         let name = at.time_zone().iana_name().unwrap_or("UTC");
         let is_readers = match &self.reader_zone {
             Some(zone) => zone.to_offset(at.timestamp()) == at.offset(),
@@ -150,7 +155,7 @@ fn with_weekday(name: &'static str, date: String) -> String {
 }
 
 /// `8 pm` or `8:30 pm` in English, and `20:00` in the other languages.
-fn hour_of(at: &Zoned) -> String {
+fn hour_of(at: &ZonedDateTime) -> String {
     let pattern = match Language::current() {
         Language::English if at.minute() == 0 => "%-I %P",
         Language::English => "%-I:%M %P",
@@ -166,6 +171,10 @@ mod tests {
     const CHICAGO: &str = "America/Chicago";
     const THURSDAY_EVENING: &str = "2027-01-08T02:00:00Z";
 
+    fn parsed(at: &str) -> Time {
+        at.parse().expect("a time")
+    }
+
     /// It is Monday evening in Chicago, and already Tuesday in UTC.
     fn reader_in(zone: &str) -> Clock {
         Clock::new("2027-01-05T01:00:00Z".parse().expect("a time"), find_time_zone(zone))
@@ -175,8 +184,8 @@ mod tests {
     fn the_zone_of_a_drop_stands_in_for_an_unknown_one_of_the_reader() {
         let at = "2027-01-05T00:30:00Z";
         let chicago = Some("America/Chicago");
-        assert_eq!(reader_in("").or_in(chicago).time(at), reader_in("America/Chicago").time(at));
-        assert_eq!(reader_in("Asia/Tokyo").or_in(chicago).time(at), reader_in("Asia/Tokyo").time(at));
+        assert_eq!(reader_in("").or_in(chicago).time(&parsed(at)), reader_in("America/Chicago").time(&parsed(at)));
+        assert_eq!(reader_in("Asia/Tokyo").or_in(chicago).time(&parsed(at)), reader_in("Asia/Tokyo").time(&parsed(at)));
     }
 
     #[test]
@@ -188,9 +197,8 @@ mod tests {
             (THURSDAY_EVENING, "Thu 8 pm"),
             ("2027-01-11T15:00:00Z", "Mon 11 Jan, 9 am"),
             ("2028-01-07T02:00:00Z", "Thu 6 January 2028, 8 pm"),
-            ("soon", ""),
         ] {
-            assert_eq!(reader_in(CHICAGO).time(at), written);
+            assert_eq!(reader_in(CHICAGO).time(&parsed(at)), written);
         }
         assert_eq!(reader_in(CHICAGO).today().as_deref(), Some("Monday 4 January"));
     }
@@ -204,13 +212,13 @@ mod tests {
             ("Mars/Olympus", CHICAGO, "Thu 8 pm"),
             ("Mars/Olympus", "", "Fri 2 am (UTC)"),
         ] {
-            assert_eq!(reader_in(reader).time_in(THURSDAY_EVENING, zone), written);
+            assert_eq!(reader_in(reader).time_in(&parsed(THURSDAY_EVENING), zone), written);
         }
     }
 
     #[test]
     fn a_period_names_a_second_day_only_if_it_has_one() {
-        let until = |end: &str| reader_in(CHICAGO).period_in(THURSDAY_EVENING, end, CHICAGO);
+        let until = |end: &str| reader_in(CHICAGO).period_in(&parsed(THURSDAY_EVENING), &parsed(end), CHICAGO);
         assert_eq!(until("2027-01-08T03:30:00Z"), "Thu 8 pm–9:30 pm");
         assert_eq!(until("2027-01-08T07:00:00Z"), "Thu 8 pm – Fri 1 am");
     }
@@ -219,7 +227,7 @@ mod tests {
     fn each_language_has_its_own_way() {
         let clock = reader_in(CHICAGO).with_dates();
         assert_eq!(
-            Language::ALL.map(|language| language.within(|| clock.time(THURSDAY_EVENING))),
+            Language::ALL.map(|language| language.within(|| clock.time(&parsed(THURSDAY_EVENING)))),
             ["Thu 7 Jan, 8 pm", "Do., 7. Jan., 20:00", "jeu. 7 janv., 20:00", "jue, 7 ene, 20:00"]
         );
     }

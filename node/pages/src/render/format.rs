@@ -1,4 +1,4 @@
-//! Formats numbers, money and times.
+//! Formats numbers, money and times. Times are taken by reference, because templates borrow what they pass.
 
 use std::borrow::Borrow;
 use std::fmt::Display;
@@ -8,6 +8,7 @@ use jiff::civil::Date;
 use jiff::tz::TimeZone;
 use livedrop_proto::input::find_time_zone;
 use livedrop_proto::rest::Money;
+use livedrop_proto::rest::Time;
 use livedrop_proto::rest::money::minor_digits;
 use livedrop_proto::rest::pickup::PickupSlot;
 pub use livedrop_texts::decimal;
@@ -46,8 +47,8 @@ pub fn ordinal(number: u64) -> String {
 }
 
 /// The time from `now` until an API timestamp: `04:12`, `3:04:12`, `2 days`. `00:00` when it has passed.
-pub fn countdown(now: Timestamp, until: &str) -> String {
-    let seconds = parse_time(until).map_or(0, |until| until.as_second() - now.as_second()).max(0);
+pub fn countdown(now: Timestamp, until: &Time) -> String {
+    let seconds = (until.timestamp().as_second() - now.as_second()).max(0);
     let (hours, minutes, rest) = (seconds / 3_600, seconds / 60 % 60, seconds % 60);
     match hours {
         0 => format!("{minutes:02}:{rest:02}"),
@@ -57,41 +58,40 @@ pub fn countdown(now: Timestamp, until: &str) -> String {
 }
 
 /// The age of an API timestamp: `just now`, `12 min ago`, `yesterday`, `17 Nov`.
-pub fn ago(now: Timestamp, then: &str) -> String {
-    let Some(then) = parse_time(then) else { return String::new() };
+pub fn ago(now: Timestamp, then: &Time) -> String {
+    let then = then.timestamp();
     match u64::try_from(now.as_second() - then.as_second()).unwrap_or_default() {
         ..10 => t("ago-now").to_owned(),
         seconds @ 10..60 => text("ago-seconds").with("count", seconds).to_string(),
         seconds @ 60..3_600 => text("ago-minutes").with("count", seconds / 60).to_string(),
         seconds @ 3_600..86_400 => text("ago-hours").with("count", seconds / 3_600).to_string(),
         86_400..172_800 => t("ago-yesterday").to_owned(),
-        _ => time(&then.to_zoned(TimeZone::UTC), TimeStyle::ShortDay),
+        _ => time(&then.to_zoned_datetime(TimeZone::UTC), TimeStyle::ShortDay),
     }
 }
 
 /// A date and time in UTC, which a script on the page converts to local time.
-pub fn moment(at: &str) -> String {
-    let written = |at: Timestamp| format!("{} UTC", time(&at.to_zoned(TimeZone::UTC), TimeStyle::Short));
-    parse_time(at).map(written).unwrap_or_default()
+pub fn moment(at: &Time) -> String {
+    format!("{} UTC", time(&at.timestamp().to_zoned_datetime(TimeZone::UTC), TimeStyle::Short))
 }
 
 /// [`moment`] as an element, for texts with markup. The script of the page writes `tomorrow` where that is right.
-pub fn near(at: &str) -> Value {
+pub fn near(at: &Time) -> Value {
     near_as(at, &moment(at))
 }
 
 /// As [`near`], in other words.
-pub fn near_as(at: &str, words: &str) -> Value {
+pub fn near_as(at: &Time, words: &str) -> Value {
     Value::Html(format!("<time data-local=\"near\" datetime=\"{at}\">{words}</time>"))
 }
 
 /// [`countdown`] as an element that counts, for texts with markup.
-pub fn timer(until: &str, left: impl Display) -> Value {
+pub fn timer(until: &Time, left: impl Display) -> Value {
     counting(until, &left.to_string(), "")
 }
 
 /// Without JavaScript a countdown stands still, and `19:50` reads as a time of day. The stylesheet then adds its unit.
-fn counting(until: &str, left: &str, flag: &str) -> Value {
+fn counting(until: &Time, left: &str, flag: &str) -> Value {
     let unit = match left.matches(':').count() {
         0 => "",
         1 => " data-unit=\"min\"",
@@ -101,21 +101,24 @@ fn counting(until: &str, left: &str, flag: &str) -> Value {
 }
 
 /// A countdown without a leading zero: `9:57`.
-pub fn time_left(now: Timestamp, until: &str) -> Value {
+pub fn time_left(now: Timestamp, until: &Time) -> Value {
     let left = countdown(now, until);
     let left = left.strip_prefix('0').filter(|rest| !rest.starts_with(':')).unwrap_or(&left);
     counting(until, left, " data-short")
 }
 
 /// As [`timer`], until a drop opens: screen readers say when there are ten minutes left.
-pub fn opening(at: &str, left: impl Display) -> Value {
+pub fn opening(at: &Time, left: impl Display) -> Value {
     counting(at, &left.to_string(), " data-opens")
 }
 
 /// The end of a wait that is longer than an hour, when a countdown says less than a time: `tomorrow, 18:00 UTC`. A script
 /// on the page converts it to local time.
-pub fn deadline(now: Timestamp, until: &str) -> Option<String> {
-    let at = parse_time(until).filter(|at| at.as_second() - now.as_second() > 3_600)?;
+pub fn deadline(now: Timestamp, until: &Time) -> Option<String> {
+    let at = until.timestamp();
+    if at.as_second() - now.as_second() <= 3_600 {
+        return None;
+    }
     let day_of = |at: Timestamp| at.as_second() / 86_400;
     let clock = at.strftime("%H:%M UTC").to_string();
     Some(match day_of(at) - day_of(now) {
@@ -127,29 +130,30 @@ pub fn deadline(now: Timestamp, until: &str) -> Option<String> {
 
 /// A day of the API, as `2027-03-14`: `14 March`, with the year if it is far away.
 pub fn day(now: Timestamp, day: &str) -> String {
-    let Ok(at) = day.parse::<Date>().and_then(|date| date.to_zoned(TimeZone::UTC)) else { return day.to_owned() };
-    let distance = at.date() - now.to_zoned(TimeZone::UTC).date();
+    let Ok(at) = day.parse::<Date>().and_then(|date| date.to_zoned_datetime(TimeZone::UTC)) else {
+        return day.to_owned();
+    };
+    let distance = at.date() - now.to_zoned_datetime(TimeZone::UTC).date();
     time(&at, if distance.get_days().abs() < 300 { TimeStyle::Day } else { TimeStyle::Date })
 }
 
 /// The day of an API timestamp: `14 March 2027`.
-pub fn date(at: &str) -> String {
-    parse_time(at).map(|at| time(&at.to_zoned(TimeZone::UTC), TimeStyle::Date)).unwrap_or_default()
+pub fn date(at: &Time) -> String {
+    time(&at.timestamp().to_zoned_datetime(TimeZone::UTC), TimeStyle::Date)
 }
 
 /// The same where the day matters, as for taxes: `1 January 2028 (Europe/Berlin)`, by the clocks there.
-pub fn date_in(zone: &str, at: &str) -> String {
+pub fn date_in(zone: &str, at: &Time) -> String {
     let there = find_time_zone(zone).unwrap_or(TimeZone::UTC);
     let place = there.iana_name().unwrap_or("UTC").to_owned();
-    let written = |at: Timestamp| format!("{} ({place})", time(&at.to_zoned(there), TimeStyle::Date));
-    parse_time(at).map(written).unwrap_or_default()
+    format!("{} ({place})", time(&at.timestamp().to_zoned_datetime(there), TimeStyle::Date))
 }
 
 /// A pickup slot by the clocks of its place, which no script converts: `Sat 6 Mar, 09:00–12:00`.
 pub fn slot(zone: &str, slot: &PickupSlot) -> String {
     let there = find_time_zone(zone).unwrap_or(TimeZone::UTC);
     let times = parse_time(&slot.starts_at).zip(parse_time(&slot.ends_at));
-    times.map(|(from, until)| livedrop_texts::period(&from.to_zoned(there), until)).unwrap_or_default()
+    times.map(|(from, until)| livedrop_texts::period(&from.to_zoned_datetime(there), until)).unwrap_or_default()
 }
 
 /// [`slot`] with the name of the time zone.
@@ -157,6 +161,7 @@ pub fn slot_in(zone: &str, at: &PickupSlot) -> String {
     format!("{} ({zone})", slot(zone, at))
 }
 
+/// Reads a time that is text: that of a pickup slot, a trace or a query.
 pub fn parse_time(text: &str) -> Option<Timestamp> {
     text.parse().ok()
 }
@@ -213,12 +218,12 @@ mod tests {
     #[test]
     fn times_are_rounded_to_what_matters() {
         let now = parse_time("2026-11-23T13:18:00.000Z").expect("a time");
-        let left = |until: &str| countdown(now, until);
+        let left = |until: &str| countdown(now, &until.parse().expect("a time"));
         assert_eq!(left("2026-11-23T13:22:12.000Z"), "04:12");
         assert_eq!(left("2026-11-23T16:22:12.000Z"), "3:04:12");
         assert_eq!(left("2026-11-27T13:18:00.000Z"), "4 days");
         assert_eq!(left("2026-11-22T13:18:00.000Z"), "00:00");
-        let ago = |then: &str| ago(now, then);
+        let ago = |then: &str| ago(now, &then.parse().expect("a time"));
         assert_eq!(ago("2026-11-23T13:17:58.000Z"), "just now");
         assert_eq!(ago("2026-11-23T13:06:00.000Z"), "12 min ago");
         assert_eq!(ago("2026-11-22T12:00:00.000Z"), "yesterday");
@@ -234,7 +239,7 @@ mod tests {
             ("2026-11-24T18:00:00.000Z", Some("tomorrow, 18:00 UTC")),
             ("2026-11-25T18:00:00.000Z", Some("Wed 25 Nov, 18:00 UTC")),
         ] {
-            assert_eq!(deadline(now, until).as_deref(), text, "{until}");
+            assert_eq!(deadline(now, &until.parse().expect("a time")).as_deref(), text, "{until}");
         }
     }
 
@@ -244,7 +249,7 @@ mod tests {
         for (at, text) in [("2027-03-14", "14 March"), ("2026-11-01", "1 November"), ("2028-03-14", "14 March 2028")] {
             assert_eq!(day(now, at), text);
         }
-        assert_eq!(date("2026-11-17T12:00:00.000Z"), "17 November 2026");
+        assert_eq!(date(&"2026-11-17T12:00:00.000Z".parse().expect("a time")), "17 November 2026");
     }
 
     #[test]

@@ -120,8 +120,8 @@ impl ProductCard {
     /// The card of a past drop, without the creator's name. Its day tells it from others of the same name.
     pub fn of_archived(drop: &ListedDrop, now: Timestamp) -> Self {
         let zone = drop.time_zone.as_deref().and_then(find_time_zone).unwrap_or(TimeZone::UTC);
-        let opened_on = format::parse_time(&drop.starts_at).map(|at| at.to_zoned(zone).date().to_string());
-        let details = opened_on.map(|day| format::day(now, &day));
+        let opened_on = drop.starts_at.timestamp().to_zoned_datetime(zone).date();
+        let details = Some(format::day(now, &opened_on.to_string()));
         ProductCard { creator: String::new(), details, ..ProductCard::of_listed(drop, now) }
     }
 

@@ -3,6 +3,7 @@
 use askama::Template;
 use askama::filters::Safe;
 use axum::extract::Path;
+use livedrop_proto::rest::Time;
 use livedrop_proto::rest::list;
 use livedrop_proto::rest::models::{Creator, Product};
 use livedrop_proto::rest::operations as op;
@@ -12,7 +13,6 @@ use livedrop_proto::rest::storefront::{ListedDrop, StorefrontQuery};
 use super::card::{self, ProductCard};
 use super::follow_button::FollowButton;
 use super::{archive, linked_code};
-use crate::render::format;
 use crate::render::layout::{Frame, Page};
 use crate::render::pagination::read_some;
 use crate::serving::error_page::PageError;
@@ -42,12 +42,12 @@ struct CreatorPage<'a> {
 }
 
 impl CreatorPage<'_> {
-    fn offers_reminder(&self, starts_at: &str) -> bool {
+    fn offers_reminder(&self, starts_at: &Time) -> bool {
         if self.follow.is_own || self.follow.follows {
             return false;
         }
         let now = self.frame.now().as_second();
-        format::parse_time(starts_at).is_some_and(|start| start.as_second() - now > REMINDER_SECONDS_MIN)
+        starts_at.timestamp().as_second() - now > REMINDER_SECONDS_MIN
     }
 }
 

@@ -4,6 +4,7 @@ use std::borrow::Borrow;
 
 use askama::Template;
 use axum::extract::{Path, Query, Request};
+use livedrop_proto::rest::Time;
 use livedrop_proto::rest::draws::{LatePurchase, ReadLatePurchase};
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::orders::PlaceOrder;
@@ -144,8 +145,8 @@ fn log_entries(late: &LatePurchase) -> String {
 fn describe(late: &LatePurchase) -> String {
     let last = match &late.last {
         Some(last) => {
-            let at = |time: &Option<String>| format::parse_time(time.as_deref()?).map(|at| at.as_millisecond());
-            match at(&late.asked.at).zip(at(&last.at)) {
+            let at = |time: Option<Time>| time.map(|at| at.timestamp().as_millisecond());
+            match at(late.asked.at).zip(at(last.at)) {
                 Some((asked, last)) => text("ledger-last-before").with("time", duration(asked - last)),
                 None => text("ledger-last"),
             }
@@ -185,7 +186,8 @@ mod tests {
 
     #[test]
     fn late_buyers_read_when_the_last_unit_went_and_what_came_back() {
-        let moment = |index, at: &str| Moment { log_index: Wide(index), at: Some(format!("2027-03-05T17:{at}Z")) };
+        let moment =
+            |index, at: &str| Moment { log_index: Wide(index), at: format!("2027-03-05T17:{at}Z").parse().ok() };
         let late = LatePurchase {
             asked: moment(48_213, "00:00.812"),
             last: Some(moment(48_190, "00:00.412")),

@@ -13,6 +13,7 @@ pub mod unchecked;
 
 use askama::Template;
 use axum::extract::{Path, Query};
+use livedrop_proto::rest::Time;
 use livedrop_proto::rest::drop_defaults;
 use livedrop_proto::rest::drops::DropStatus;
 use livedrop_proto::rest::messaging::AlertCounts;
@@ -190,7 +191,7 @@ async fn find_early_access(context: &RequestContext, drop: &Drop, view: &DropVie
 /// The drop's settings, with times in the time zone that it was scheduled in.
 fn facts(context: &RequestContext, drop: &Drop, alerts: &[AlertCounts]) -> Vec<(&'static str, String)> {
     let zone = drop.time_zone.as_deref().unwrap_or_default();
-    let time = |at: &str| context.clock().time_in(at, zone);
+    let time = |at: &Time| context.clock().time_in(at, zone);
     let limit = match drop.per_customer_limit {
         0 => t("watch-no-limit").to_owned(),
         limit => format::number(u64::from(limit)),
@@ -203,7 +204,7 @@ fn facts(context: &RequestContext, drop: &Drop, alerts: &[AlertCounts]) -> Vec<(
         ("watch-room-opens", awaited_room.map(|room| time(&room.opens_at))),
         (if drop.status == DropStatus::Upcoming { "watch-opens" } else { "watch-opened" }, Some(time(&drop.starts_at))),
         ("watch-entries-close", drop.draw.as_ref().map(|draw| time(&draw.draw_at))),
-        ("watch-ends", drop.ends_at.as_deref().map(time)),
+        ("watch-ends", drop.ends_at.as_ref().map(time)),
         ("watch-limit", Some(limit)),
         ("watch-winners-hold", drop.draw.as_ref().map(|_| duration(offer_seconds.into()))),
         ("watch-hold", Some(duration(drop.hold_seconds.into()))),

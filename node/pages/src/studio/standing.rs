@@ -6,7 +6,6 @@ use livedrop_proto::rest::list::Page as ApiPage;
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::sellers::{Application, ApplicationStatus, Ground, Takedown};
 
-use crate::render::format;
 use crate::render::layout::{Frame, Page};
 use crate::render::pagination::{ListPage, PageParams};
 use crate::serving::error_page::PageError;
@@ -40,7 +39,7 @@ impl SellerNotices {
             context.api().get(op::ListOwnTakedowns::new().with_query(ApiPage::first(NOTICES_MAX))),
         );
         let is_news = |application: &Application| {
-            let decided_at = application.decided_at.as_deref().and_then(format::parse_time);
+            let decided_at = application.decided_at.map(|at| at.timestamp());
             application.status != ApplicationStatus::Approved
                 || decided_at.is_some_and(|at| context.now().as_second() - at.as_second() < APPROVAL_SHOWN_S)
         };

@@ -23,7 +23,7 @@ pub fn wrong_input(field: &'static str) -> impl Fn(InputError) -> String {
 
 /// What is wrong with an input, in the visitor's language.
 pub fn translated(why: InputError) -> Text {
-    why.translated(text, Text::with)
+    why.translated(text, Text::with, Text::with)
 }
 
 /// `2 hours`, `10 minutes`, `90 seconds`: in the largest unit that is exact.

@@ -7,6 +7,7 @@ use std::time::Duration;
 use askama::Template;
 use jiff::Timestamp;
 use livedrop_proto::rest::Money;
+use livedrop_proto::rest::Time;
 use livedrop_proto::rest::draws::{DrawStatus, DropDraw};
 use livedrop_proto::rest::drops::{DEFAULT_SKU, DropStatus, Item};
 use livedrop_proto::rest::entries::WaitingRoom;
@@ -37,8 +38,8 @@ pub struct DropView {
     pub has_items: bool,
     /// Whether it has only the items of one product, so that updates of the whole drop do not apply to it.
     pub is_part: bool,
-    pub starts_at: String,
-    pub ends_at: Option<String>,
+    pub starts_at: Time,
+    pub ends_at: Option<Time>,
     pub items: Vec<Item>,
     /// The available units of items that are taken down, which nobody can buy.
     blocked: u64,
@@ -51,7 +52,7 @@ pub struct DropView {
     /// Cards do not know it.
     pub room: Option<WaitingRoom>,
     /// Until when what is left is only for the entrants of the waiting room or the draw.
-    pub entrants_first_until: Option<String>,
+    pub entrants_first_until: Option<Time>,
     /// How many items with details can be bought.
     pub free_items: usize,
     /// Whether units can be bought in its early access, and so may be gone by its start.
@@ -69,9 +70,9 @@ pub struct DropView {
 pub struct DrawView {
     pub status: DrawStatus,
     /// When entries close.
-    pub closes_at: String,
+    pub closes_at: Time,
     /// When the number comes that decides. Cards know neither this nor the entrants.
-    pub round_at: String,
+    pub round_at: Time,
     pub entrants: u64,
 }
 
@@ -139,8 +140,8 @@ impl DropView {
             prices_differ: highest != price,
             has_items: has_items(drop),
             is_part: false,
-            starts_at: drop.starts_at.clone(),
-            ends_at: drop.ends_at.clone(),
+            starts_at: drop.starts_at,
+            ends_at: drop.ends_at,
             items: drop.items.clone(),
             blocked: items
                 .filter(|(item, details)| details.taken_down && !item.is_unlimited())
@@ -150,7 +151,7 @@ impl DropView {
             is_edition: drop.is_timed_edition(),
             draw: drop.draw.as_ref().map(DrawView::new),
             room: drop.waiting_room.clone(),
-            entrants_first_until: drop.entrants_first_until.clone(),
+            entrants_first_until: drop.entrants_first_until,
             free_items: free.count(),
             has_early_units: !drop.early_units.is_empty(),
             awaits_units: !drop.awaited_units.is_empty(),
@@ -211,13 +212,13 @@ impl DropView {
             prices_differ: drop.lowest_price != drop.highest_price,
             has_items: false,
             is_part: false,
-            starts_at: drop.starts_at.clone(),
-            ends_at: drop.ends_at.clone(),
+            starts_at: drop.starts_at,
+            ends_at: drop.ends_at,
             items: vec![sums],
             blocked: 0,
             moved: 0,
             is_edition: drop.available.is_none(),
-            draw: drop.draw_at.clone().map(|closes_at| DrawView::of_card(closes_at, now)),
+            draw: drop.draw_at.map(|closes_at| DrawView::of_card(closes_at, now)),
             room: None,
             entrants_first_until: None,
             free_items: 0,
@@ -262,7 +263,7 @@ impl DropView {
 
     /// The time until the waiting room opens, if that is still to come.
     pub fn room_opens_in(&self) -> Option<Duration> {
-        let opens_at = format::parse_time(&self.awaited_room()?.opens_at)?;
+        let opens_at = self.awaited_room()?.opens_at.timestamp();
         (opens_at > self.now).then(|| opens_at.duration_since(self.now).unsigned_abs())
     }
 
@@ -334,15 +335,14 @@ impl DropView {
     }
 
     /// The end and a countdown to it, if it is a timed edition or ends within two days.
-    pub fn ends_in(&self) -> Option<(String, String)> {
-        let end = self.ends_at.as_ref().filter(|_| self.is_open())?;
-        let near = format::parse_time(end)?.as_second() - self.now.as_second() < 172_800;
-        (near || self.is_edition).then(|| (end.clone(), format::countdown(self.now, end)))
+    pub fn ends_in(&self) -> Option<(Time, String)> {
+        let end = self.ends_at.filter(|_| self.is_open())?;
+        let near = end.timestamp().as_second() - self.now.as_second() < 172_800;
+        (near || self.is_edition).then(|| (end, format::countdown(self.now, &end)))
     }
 
     pub fn is_in_last_hour(&self) -> bool {
-        let end = self.ends_at.as_deref().and_then(format::parse_time);
-        end.is_some_and(|end| end.as_second() - self.now.as_second() < 3_600)
+        self.ends_at.is_some_and(|end| end.timestamp().as_second() - self.now.as_second() < 3_600)
     }
 
     /// The status for screen readers, which `shop.js` announces when it changes. It is part of every update, because a
@@ -401,18 +401,13 @@ impl DropView {
 
 impl DrawView {
     fn new(draw: &DropDraw) -> Self {
-        DrawView {
-            status: draw.status,
-            closes_at: draw.draw_at.clone(),
-            round_at: draw.round_at.clone(),
-            entrants: draw.entrants,
-        }
+        DrawView { status: draw.status, closes_at: draw.draw_at, round_at: draw.round_at, entrants: draw.entrants }
     }
 
-    fn of_card(closes_at: String, now: Timestamp) -> Self {
-        let is_open = format::parse_time(&closes_at).is_some_and(|at| now < at);
+    fn of_card(closes_at: Time, now: Timestamp) -> Self {
+        let is_open = now < closes_at.timestamp();
         let status = if is_open { DrawStatus::Open } else { DrawStatus::Closed };
-        DrawView { status, closes_at, round_at: String::new(), entrants: 0 }
+        DrawView { status, closes_at, round_at: closes_at, entrants: 0 }
     }
 }
 

@@ -5,6 +5,7 @@ use askama::filters::Safe;
 use jiff::Timestamp;
 use jiff::tz::TimeZone;
 use livedrop_proto::input::find_time_zone;
+use livedrop_proto::rest::Time;
 use livedrop_proto::rest::drops::DropStatus;
 use livedrop_proto::rest::models::{Creator, Drop, Product};
 use serde_json::{Value, json};
@@ -245,11 +246,10 @@ impl LinkPreview {
 }
 
 /// A time of a drop, by the clocks of its creator: `Friday, 14 March, 18:00 (Berlin)`.
-fn moment(drop: &Drop, at: &str, now: Timestamp) -> String {
-    let Some(at) = format::parse_time(at) else { return t("preview-soon").to_owned() };
+fn moment(drop: &Drop, at: &Time, now: Timestamp) -> String {
     let zone = drop.time_zone.as_deref().and_then(find_time_zone).unwrap_or(TimeZone::UTC);
     let place = zone.iana_name().and_then(|name| name.rsplit('/').next()).unwrap_or("UTC").replace('_', " ");
-    let at = at.to_zoned(zone);
+    let at = at.timestamp().to_zoned_datetime(zone);
     let weekday = livedrop_texts::weekday(at.weekday(), false);
     let (day, clock) = (format::day(now, &at.date().to_string()), at.strftime("%H:%M").to_string());
     let moment = text("preview-moment").with("weekday", weekday).with("day", day);

@@ -2,6 +2,7 @@
 
 use askama::Template;
 use jiff::Timestamp;
+use livedrop_proto::rest::Time;
 
 use super::drop_view::render;
 use crate::engine::RunningCart;
@@ -28,7 +29,7 @@ pub fn band(context: &RequestContext, shown: &[&str]) -> String {
 }
 
 /// How long an order is held.
-pub fn deadline(now: Timestamp, until: &str) -> HtmlText {
+pub fn deadline(now: Timestamp, until: &Time) -> HtmlText {
     match format::deadline(now, until) {
         Some(date) => t("drop-held-until").with("time", format::near_as(until, &date)),
         None => t("drop-held-for").with("time", format::time_left(now, until)),

@@ -15,7 +15,7 @@ pub fn data(position: (u64, u32), at: Timestamp, event: &Event) -> Value {
     let mut object = Map::new();
     object.insert("id".into(), id(position).into());
     object.insert("type".into(), kind(event).into());
-    object.insert("occurred_at".into(), rfc3339(at).into());
+    object.insert("occurred_at".into(), rfc3339(at).to_string().into());
 
     match audience(event) {
         Some(Audience::Drop { creator_id, .. }) => object.insert("creator_id".into(), creator_id.to_string().into()),
@@ -90,13 +90,13 @@ fn drop_fields(event: &drops::Event, items_max: usize) -> Value {
             let mut fields = Map::new();
             fields.insert("drop_id".into(), drop_id.to_string().into());
             if let Some(at) = *starts_at {
-                fields.insert("starts_at".into(), rfc3339(at).into());
+                fields.insert("starts_at".into(), rfc3339(at).to_string().into());
             }
             if let Some(at) = *ends_at {
-                fields.insert("ends_at".into(), rfc3339(at).into());
+                fields.insert("ends_at".into(), rfc3339(at).to_string().into());
             }
             if let Some(at) = *draw_at {
-                fields.insert("draw_at".into(), rfc3339(at).into());
+                fields.insert("draw_at".into(), rfc3339(at).to_string().into());
             }
             if let Some(limit) = *per_customer_limit {
                 fields.insert("per_customer_limit".into(), limit.into());

@@ -59,9 +59,9 @@ impl Allowance<'_> {
         let Some(sale) = self.view.sale(&order.id) else { return false };
 
         // The seller may have shortened the holds since.
-        let own_hold = seconds_of(&order.hold_expires_at) - seconds_of(&order.created_at);
+        let own_hold = seconds_of(order.hold_expires_at) - seconds_of(order.created_at);
         let hold = own_hold.max(self.drop.hold_seconds.into());
-        self.view.now <= seconds_of(&sale.paid_at) + hold && !self.has_surely_new_card(order, sale)
+        self.view.now <= seconds_of(sale.paid_at) + hold && !self.has_surely_new_card(order, sale)
     }
 
     /// Each buyer has one card of their own.

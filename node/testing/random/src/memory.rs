@@ -147,9 +147,9 @@ impl Memory {
     fn note_returned_time(&mut self, before: &View, after: &View) {
         for earlier in before.orders().filter(|order| order.is_held()) {
             let Some(order) = after.order(&earlier.id) else { continue };
-            let mut seconds = seconds_of(&order.hold_expires_at) - seconds_of(&earlier.hold_expires_at);
+            let mut seconds = seconds_of(order.hold_expires_at) - seconds_of(earlier.hold_expires_at);
             // Its hold is over, and what is extended is the wait for the gateway.
-            if seconds_of(&earlier.hold_expires_at) <= before.now {
+            if seconds_of(earlier.hold_expires_at) <= before.now {
                 seconds = after.now - before.now;
             }
             if seconds > 0 {
@@ -167,10 +167,10 @@ impl Memory {
         for drop in after.drops.values() {
             for order in &drop.orders {
                 let deadline =
-                    *self.first_deadlines.entry(order.id.clone()).or_insert(seconds_of(&order.hold_expires_at));
+                    *self.first_deadlines.entry(order.id.clone()).or_insert(seconds_of(order.hold_expires_at));
                 let was_held = before.order(&order.id).is_some_and(OrderView::is_held);
                 let has_ended = was_held && !order.is_held() && order.status != OrderStatus::Confirmed;
-                let is_in_second_half = 2 * after.now >= seconds_of(&order.created_at) + deadline;
+                let is_in_second_half = 2 * after.now >= seconds_of(order.created_at) + deadline;
                 let is_excused = self.returned_seconds.contains_key(&order.id)
                     || cancelled_by_seller.is_some_and(|other| other.id == order.id);
                 if has_ended && is_in_second_half && !is_excused {

@@ -153,7 +153,7 @@ fn settle(site: &Site, memory: &Memory, before: &View) {
     site.advance(1);
     for drop in before.drops.values().filter(|drop| !drop.is_over()) {
         let closed = drop.draw.as_ref().filter(|draw| draw.status == DrawStatus::Closed);
-        if let Some(draw) = closed.filter(|draw| seconds_of(&draw.round_at) <= site.now()) {
+        if let Some(draw) = closed.filter(|draw| seconds_of(draw.round_at) <= site.now()) {
             let signature: String = beacon::sign(DEMO_SECRET, draw.round).map(|byte| format!("{byte:02x}")).concat();
             site.call(Person::Operator, &format!("POST /v1/drops/{}/beacon", drop.id), json!({"signature": signature}));
             site.advance(0);

@@ -19,7 +19,7 @@ use livedrop_proto::rest::shelf::{Shelf, ShelfCount, Shelves};
 use crate::bill;
 use crate::memory::{Memory, Published};
 use crate::people::{Person, SELLERS};
-use crate::site::{Site, html, seconds_of};
+use crate::site::{Site, html, seconds_of, seconds_of_text};
 use crate::steps::{Label, SKUS, Sku, Step, Which};
 
 /// Every story begins in this month, and ends in this year.
@@ -202,20 +202,20 @@ impl View {
 
     /// The next moment at which something opens, closes or expires.
     pub fn next_deadline(&self) -> Option<i64> {
-        let hold_ends = self.orders().filter(|order| order.is_held()).map(|order| seconds_of(&order.hold_expires_at));
+        let hold_ends = self.orders().filter(|order| order.is_held()).map(|order| seconds_of(order.hold_expires_at));
         hold_ends.filter(|time| *time > self.now).chain(self.next_date()).min()
     }
 
     /// The next moment at which something opens or closes.
     pub fn next_date(&self) -> Option<i64> {
-        let mut times: Vec<&String> = Vec::new();
+        let mut times = Vec::new();
         for drop in self.drops.values().filter(|drop| !drop.is_over()) {
-            times.push(&drop.starts_at);
-            times.extend(&drop.ends_at);
-            times.extend(&drop.entrants_first_until);
-            times.extend(drop.draw.iter().flat_map(|draw| [&draw.draw_at, &draw.round_at]));
+            times.push(drop.starts_at);
+            times.extend(drop.ends_at);
+            times.extend(drop.entrants_first_until);
+            times.extend(drop.draw.iter().flat_map(|draw| [draw.draw_at, draw.round_at]));
         }
-        times.into_iter().map(|time| seconds_of(time)).filter(|time| *time > self.now).min()
+        times.into_iter().map(seconds_of).filter(|time| *time > self.now).min()
     }
 }
 
@@ -406,7 +406,7 @@ impl DropView {
     pub fn lacks_pickup_time(&self, sku: &str, now: i64) -> bool {
         let last = self.pickup.as_ref().and_then(|pickup| pickup.slots.last());
         self.details(sku).is_some_and(|item| item.no_shipping && !item.download)
-            && last.is_some_and(|slot| seconds_of(&slot.ends_at) <= now)
+            && last.is_some_and(|slot| seconds_of_text(&slot.ends_at) <= now)
     }
 
     /// The orders that were placed from the network of this buyer.

@@ -396,7 +396,6 @@ line-try-again = Erneut versuchen
 ## Was Chats und Suchmaschinen von einer Seite zeigen
 
 preview-moment = { $weekday }, { $day }, { $time } ({ $place })
-preview-soon = bald
 preview-pieces = { $count } Stück von { $creator }.
 preview-opens = Start: { $time }.
 preview-draw = Eine Verlosung, Teilnahme bis { $time }.

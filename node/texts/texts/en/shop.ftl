@@ -398,7 +398,6 @@ line-try-again = Try again
 ## What chats and search engines show of a page
 
 preview-moment = { $weekday }, { $day }, { $time } ({ $place })
-preview-soon = soon
 preview-pieces =
     { $count ->
         [one] { $count } piece by { $creator }.

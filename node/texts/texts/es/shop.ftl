@@ -435,7 +435,6 @@ line-try-again = Reintentar
 ## Lo que muestran de una página los chats y los buscadores
 
 preview-moment = { $weekday }, { $day }, { $time } ({ $place })
-preview-soon = pronto
 preview-pieces =
     { $count ->
         [one] { $count } unidad de { $creator }.

@@ -422,7 +422,6 @@ line-try-again = Réessayer
 ## Ce que les messageries et les moteurs de recherche montrent d'une page
 
 preview-moment = { $weekday } { $day }, { $time } ({ $place })
-preview-soon = bientôt
 preview-pieces =
     { $count ->
         [one] { $count } exemplaire par { $creator }.

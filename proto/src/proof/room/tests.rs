@@ -37,7 +37,7 @@ fn room_with(wishes: [&str; 4], passed_over: &[usize]) -> RoomFile {
     RoomFile {
         checks: None,
         drop_id: "drp_1".to_owned(),
-        closed_at: "2027-03-05T17:00:00.000Z".to_owned(),
+        closed_at: "2027-03-05T17:00:00.000Z".parse().expect("a time"),
         through: Wide(900),
         key: to_hex(&KEY),
         key_hash: "4bb06f8e4e3a7715d201d573d0aa423762e55dabd61a2c02278fa56cc6d294e0".to_owned(),

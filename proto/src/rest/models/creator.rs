@@ -5,6 +5,7 @@ use serde::{Deserialize, Serialize};
 use serde_with::skip_serializing_none;
 use utoipa::ToSchema;
 
+use crate::rest::Time;
 use crate::rest::look::Look;
 
 /// A creator.
@@ -18,8 +19,8 @@ pub struct Creator {
     pub display_name: String,
     /// The number of followers.
     pub follower_count: u64,
-    #[schema(format = DateTime)]
-    pub created_at: String,
+    #[schema(value_type = String, format = DateTime)]
+    pub created_at: Time,
     /// The creator's profile text.
     pub text: Option<String>,
     /// `https` URLs of the creator's other websites.

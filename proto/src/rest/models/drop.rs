@@ -8,6 +8,7 @@ use serde_with::skip_serializing_none;
 use utoipa::ToSchema;
 
 use crate::rest::Money;
+use crate::rest::Time;
 use crate::rest::checks::DropChecks;
 use crate::rest::destinations::{self, DestinationRate};
 use crate::rest::draws::{DropDraw, DropMode};
@@ -348,12 +349,12 @@ pub struct Drop {
     /// `usr_…`
     pub creator_id: String,
     pub status: DropStatus,
-    #[schema(format = DateTime)]
-    pub starts_at: String,
+    #[schema(value_type = String, format = DateTime)]
+    pub starts_at: Time,
     /// Null for a drop without an end time.
-    #[schema(format = DateTime, required)]
+    #[schema(value_type = Option<String>, format = DateTime, required)]
     #[serialize_always]
-    pub ends_at: Option<String>,
+    pub ends_at: Option<Time>,
     /// In the order in which they were given.
     pub items: Vec<Item>,
     /// The product, price and picture of each of `items`, in their order. Absent in lists, and if all are variants of
@@ -381,8 +382,8 @@ pub struct Drop {
     /// The time zone in which its times were given, such as `Europe/Berlin`; the shop's time zone when they named none,
     /// and absent if that is UTC. Receipts are dated in it, so it stays once the drop has opened.
     pub time_zone: Option<String>,
-    #[schema(format = DateTime)]
-    pub created_at: String,
+    #[schema(value_type = String, format = DateTime)]
+    pub created_at: Time,
     /// The countries and regions that it ships to or excludes, as a request takes them. Absent if it needs no shipping.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[builder(default)]
@@ -432,8 +433,8 @@ pub struct Drop {
     /// Absent without a waiting room.
     pub waiting_room: Option<WaitingRoom>,
     /// Present while what is left after the opening or the draw is only for its entrants: when that ends at the latest.
-    #[schema(format = DateTime)]
-    pub entrants_first_until: Option<String>,
+    #[schema(value_type = Option<String>, format = DateTime)]
+    pub entrants_first_until: Option<Time>,
     /// `true` if its status is `sold_out`, but not all units are paid for, so that some may come back. Absent otherwise.
     pub all_in_carts: Option<bool>,
     /// `true` if one network or email domain holds at most a tenth of the units unpaid, and `false` if that was switched
@@ -490,8 +491,8 @@ pub struct Drop {
     #[builder(default)]
     pub taken_down: bool,
     /// The node's time when it responded, to count down against.
-    #[schema(format = DateTime)]
-    pub server_time: String,
+    #[schema(value_type = String, format = DateTime)]
+    pub server_time: Time,
 }
 
 impl Drop {

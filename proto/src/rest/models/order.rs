@@ -13,7 +13,7 @@ use crate::rest::lines::OrderLine;
 use crate::rest::orders::{OrderShipping, OrderStatus, Payment};
 use crate::rest::payment_methods::{LateCharge, PaymentMethod};
 use crate::rest::pickup::OrderPickup;
-use crate::rest::{Money, Wide};
+use crate::rest::{Money, Time, Wide};
 
 /// An order. `product_id`, `sku`, `quantity`, `unit_price` and `refunded_units` describe the first of its `lines`.
 #[skip_serializing_none]
@@ -52,11 +52,11 @@ pub struct Order {
     /// Its discount code. An order with one always has `bill`, whose `discount` has the amount, or why it takes nothing off.
     pub discount_code: Option<String>,
     pub status: OrderStatus,
-    #[schema(format = DateTime)]
-    pub created_at: String,
+    #[schema(value_type = String, format = DateTime)]
+    pub created_at: Time,
     /// Until when units are, or were, held while the order is `reserved` or `paying`.
-    #[schema(format = DateTime)]
-    pub hold_expires_at: String,
+    #[schema(value_type = String, format = DateTime)]
+    pub hold_expires_at: Time,
     /// The log index that placed it. Orders of all nodes are decided in this order.
     #[schema(value_type = String)]
     pub log_index: Wide,
@@ -87,8 +87,8 @@ pub struct Order {
     /// Units that were refunded while others were kept.
     pub refunded_units: Option<u32>,
     /// When a withdrawal notice was received. Absent if there is none, or if the buyer revoked it.
-    #[schema(format = DateTime)]
-    pub withdrawn_at: Option<String>,
+    #[schema(value_type = Option<String>, format = DateTime)]
+    pub withdrawn_at: Option<Time>,
     /// Absent if the order needs no shipping.
     pub shipping: Option<OrderShipping>,
     /// The code of the state or province that it is shipped to, if the drop's rates depend on that. Newer orders to

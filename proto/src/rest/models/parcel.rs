@@ -5,6 +5,7 @@ use serde::{Deserialize, Serialize};
 use serde_with::skip_serializing_none;
 use utoipa::ToSchema;
 
+use crate::rest::Time;
 use crate::rest::delivery::Address;
 use crate::rest::lines::OrderLine;
 
@@ -27,8 +28,8 @@ pub struct Parcel {
     pub lines: Vec<OrderLine>,
     /// `ord_…`: the earlier order whose parcel this one joins.
     pub ships_with: Option<String>,
-    #[schema(format = DateTime)]
-    pub ordered_at: String,
+    #[schema(value_type = String, format = DateTime)]
+    pub ordered_at: Time,
     /// Null if it was deleted.
     #[schema(required)]
     #[serialize_always]
@@ -38,8 +39,8 @@ pub struct Parcel {
     /// The buyer's note to the seller. It is deleted with the address.
     pub note: Option<String>,
     /// When a withdrawal notice was received. Such an order is usually refunded instead of shipped.
-    #[schema(format = DateTime)]
-    pub withdrawn_at: Option<String>,
+    #[schema(value_type = Option<String>, format = DateTime)]
+    pub withdrawn_at: Option<Time>,
     /// The number of corrections and swaps that the order has had; absent for 0. Send it back in a list of shipments.
     pub revision: Option<u32>,
 }

@@ -6,6 +6,7 @@ use serde_with::skip_serializing_none;
 use utoipa::ToSchema;
 
 use crate::rest::Money;
+use crate::rest::Time;
 use crate::rest::items::TaxClass;
 
 /// `POST /v1/products`.
@@ -186,8 +187,8 @@ pub struct Product {
     pub tags: Vec<String>,
     /// Taken out of the shop: it can be read, not sold.
     pub retired: bool,
-    #[schema(format = DateTime)]
-    pub created_at: String,
+    #[schema(value_type = String, format = DateTime)]
+    pub created_at: Time,
     /// `pic_…`, the first is the main picture.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[builder(default)]

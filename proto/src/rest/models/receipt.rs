@@ -5,6 +5,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use crate::rest::Money;
+use crate::rest::Time;
 use crate::rest::bills::{Bill, CreditNote, FormerPlace, ReceiptCorrection};
 use crate::rest::destinations::AddedTax;
 use crate::rest::lines::OrderLine;
@@ -45,8 +46,8 @@ pub struct Receipt {
     pub amount: Money,
     /// The refunded part of it.
     pub refunded: Money,
-    #[schema(format = DateTime)]
-    pub paid_at: String,
+    #[schema(value_type = String, format = DateTime)]
+    pub paid_at: Time,
     /// The time zone of the seller, in which `paid_at` has the day of the purchase: the drop's time zone, or `UTC`.
     pub time_zone: String,
     /// The rate that the seller has set, as in `19`; null without one. With several rates, the highest of the lines. It
@@ -101,8 +102,8 @@ pub struct Receipt {
     pub former_place: Option<FormerPlace>,
     /// When its address or its note was last changed after the payment.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schema(format = DateTime)]
-    pub delivery_changed_at: Option<String>,
+    #[schema(value_type = Option<String>, format = DateTime)]
+    pub delivery_changed_at: Option<Time>,
     /// The seller's own terms that apply to the order.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub own_terms: Option<OwnTerms>,

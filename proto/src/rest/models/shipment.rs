@@ -5,6 +5,7 @@ use serde::{Deserialize, Serialize};
 use serde_with::skip_serializing_none;
 use utoipa::ToSchema;
 
+use crate::rest::Time;
 use crate::rest::lines::LineUnits;
 
 /// `POST /v1/orders/{id}/shipments`: a parcel that was sent.
@@ -42,8 +43,8 @@ pub struct Shipment {
     pub number: Option<String>,
     /// The tracking URL.
     pub link: Option<String>,
-    #[schema(format = DateTime)]
-    pub sent_at: String,
+    #[schema(value_type = String, format = DateTime)]
+    pub sent_at: Time,
     /// The units in it. Absent if the order was shipped in one piece, and for a mere further tracking number.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[builder(default)]

@@ -270,7 +270,7 @@ fn shape(view: &dyn View, message: &Message, now: Timestamp) -> Result<api::Crea
 
     let to = api::MessageAudience::builder()
         .maybe_drop_id(message.audience.drop_id.map(|id| id.to_string()))
-        .maybe_pickup_at(message.audience.pickup_at.map(format::time))
+        .maybe_pickup_at(message.audience.pickup_at.map(|at| format::time(at).to_string()))
         .maybe_sku(message.audience.sku.clone())
         .maybe_product_id(message.audience.product_id.map(|id| id.to_string()))
         .maybe_place(message.audience.place.clone());

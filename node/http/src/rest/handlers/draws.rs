@@ -30,7 +30,7 @@ use crate::rest::context::Context;
 use crate::rest::error_codes;
 use crate::rest::ids;
 use crate::rest::middleware::identity::Caller;
-use crate::rest::problem::Problem;
+use crate::rest::problem::{Problem, exact_time};
 use crate::rest::response::ApiResponse;
 use livedrop_consensus::backend::Versioned;
 use livedrop_schema::format;
@@ -92,7 +92,7 @@ pub async fn load_drop(state: &AppState, drop_id: DropId) -> Result<Drop, Proble
 /// The state machine rejects entries of waiting rooms as those of draws.
 fn reworded_for_room(problem: Problem) -> Problem {
     let detail = match problem.code().name {
-        code::DROP_NOT_OPEN => text("detail-room-opens").with("at", problem.opens_at().unwrap_or_default().to_owned()),
+        code::DROP_NOT_OPEN => text("detail-room-opens").with("at", exact_time(problem.opens_at().unwrap_or_default())),
         code::DRAW_CLOSED => text("detail-room-closed"),
         code::LINE_FULL => text("detail-room-full").with("most", draws::ENTRANTS_MAX),
         code::MAILBOX_LIMIT_REACHED => text("detail-room-mailbox"),

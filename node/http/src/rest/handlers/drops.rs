@@ -366,10 +366,6 @@ impl DropDetails {
         weak_etag(self.drop.version, &parts)
     }
 
-    fn shape(&self, now: Timestamp) -> models::Drop {
-        self.shape_at(format::time(now))
-    }
-
     /// Includes what only the drop's creator and operators may read, so the response must not be cached.
     fn shape_for_manager(&self, now: Timestamp) -> models::Drop {
         let mut response = self.shape(now);
@@ -380,7 +376,7 @@ impl DropDetails {
         response
     }
 
-    fn shape_at(&self, server_time: String) -> models::Drop {
+    fn shape(&self, now: Timestamp) -> models::Drop {
         let DropDetails {
             drop,
             stock,
@@ -441,7 +437,7 @@ impl DropDetails {
             .maybe_access(terms.and_then(terms::access_shape))
             .paused_by_restore(*paused_by_restore)
             .taken_down(drop.takedown.is_some())
-            .server_time(server_time)
+            .server_time(format::time(now))
             .build();
 
         let mut response = options::add_to_response(drop, response);

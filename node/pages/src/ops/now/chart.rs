@@ -79,9 +79,9 @@ impl Chart {
             failed,
             unknown: stretches(points, |point| point.too_late.is_none()),
             incomplete: stretches(points, |point| !point.is_complete),
-            marks: points.first().map(|point| marks::place(&now.events, &point.at, seconds)).unwrap_or_default(),
+            marks: points.first().map(|point| marks::place(&now.events, point.at, seconds)).unwrap_or_default(),
             peak,
-            since: if first > 0 { Some(words::time_of_day(&points[0].at).to_owned()) } else { None },
+            since: if first > 0 { Some(words::time_of_day(&points[0].at)) } else { None },
             description: format!(
                 "Attempts to buy in the last {}, as far as known: {all_reserved} reserved, {all_late} too late or refused, \
                  {all_failed} had to retry. The peak was {} a second.",

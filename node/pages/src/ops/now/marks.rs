@@ -1,8 +1,7 @@
 //! Places the events above the chart, so that no label covers another or is crossed by a line.
 
+use livedrop_proto::rest::Time;
 use livedrop_proto::rest::now::NowEvent;
-
-use crate::render::format;
 
 /// The labels are stacked in so many rows of so many pixels.
 const ROWS: usize = 4;
@@ -47,14 +46,11 @@ impl Mark {
 }
 
 /// The marks of a chart that begins at `start` and shows so many seconds.
-pub(super) fn place(events: &[NowEvent], start: &str, seconds: u64) -> Vec<Mark> {
-    let Some(start) = format::parse_time(start) else { return Vec::new() };
+pub(super) fn place(events: &[NowEvent], start: Time, seconds: u64) -> Vec<Mark> {
     let mut positions = Vec::new();
     for event in events {
-        if let Some(at) = format::parse_time(&event.at)
-            && at >= start
-        {
-            let x = at.duration_since(start).as_secs_f64() * 100.0 / seconds as f64;
+        if event.at >= start {
+            let x = event.at.timestamp().duration_since(start.timestamp()).as_secs_f64() * 100.0 / seconds as f64;
             positions.push((x.min(99.9), shortened(&event.text)));
         }
     }

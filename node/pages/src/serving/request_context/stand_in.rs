@@ -4,6 +4,7 @@ use std::hash::{Hash, Hasher};
 use std::mem::discriminant;
 use std::sync::Arc;
 
+use livedrop_proto::rest::Time;
 use livedrop_proto::rest::accounts::Account;
 use livedrop_texts::Language;
 
@@ -75,8 +76,8 @@ impl RequestContext {
             // All guests have the same name, by which pages recognize them.
             display_name: if account.is_guest() { account.display_name.clone() } else { marks.of(Slot::Name) },
             role: account.role,
-            created_at: String::new(),
-            email_verified_at: account.email_verified_at.as_ref().map(|_| String::new()),
+            created_at: Time::default(),
+            email_verified_at: account.email_verified_at.map(|_| Time::default()),
             language: account.language.clone(),
         });
         RequestContext(Arc::new(Inner {

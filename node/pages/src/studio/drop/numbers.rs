@@ -112,8 +112,7 @@ pub fn charged(stats: &DropStats, currency: &str) -> Money {
 fn units_by_minute(sales: &[SalesMinute], now: Timestamp) -> [i64; MINUTES] {
     let mut units = [0_i64; MINUTES];
     for sold in sales {
-        let Some(at) = format::parse_time(&sold.minute) else { continue };
-        let ago = (now.as_second() / 60 - at.as_second() / 60).max(0) as usize;
+        let ago = (now.as_second() / 60 - sold.minute.timestamp().as_second() / 60).max(0) as usize;
         if let Some(column) = (MINUTES - 1).checked_sub(ago) {
             units[column] = units[column].saturating_add_unsigned(sold.units);
         }
@@ -154,7 +153,8 @@ mod tests {
     fn sales_are_placed_by_minute_and_older_ones_are_left_out() {
         let sold = |minute: &str, units| {
             let revenue = Money { amount: 0, currency: "EUR".into() };
-            SalesMinute { minute: format!("2026-11-23T{minute}:00.000Z"), orders: units, units, revenue }
+            let minute = format!("2026-11-23T{minute}:00.000Z").parse().expect("a time");
+            SalesMinute { minute, orders: units, units, revenue }
         };
         let now = "2026-11-23T13:18:30Z".parse().expect("a time");
         let units = units_by_minute(&[sold("12:17", 9), sold("13:16", 2), sold("13:18", 3), sold("13:18", 1)], now);

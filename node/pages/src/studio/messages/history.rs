@@ -121,11 +121,12 @@ pub async fn describe_audience(context: &RequestContext, to: &MessageAudience, d
     }
 
     if let Some(at) = &to.pickup_at {
+        let time = at.parse().map(|at| context.clock().time(&at)).unwrap_or_default();
         let sentence = match &to.place {
             Some(place) => text("message-to-place").with("place", place),
             None => text("message-to-pickup"),
         };
-        return AudienceView { sentence: sentence.with("time", context.clock().time(at)).html(), picture: None };
+        return AudienceView { sentence: sentence.with("time", time).html(), picture: None };
     }
     match to.drop_id.as_deref().map(|id| drops.get(id)) {
         Some(drop) => buyers_of(drop.name, Some(drop.picture)),

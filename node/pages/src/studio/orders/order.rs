@@ -1,6 +1,7 @@
 //! One order as its seller sees it, whether it is paid or not.
 
 use livedrop_proto::rest::Money;
+use livedrop_proto::rest::Time;
 use livedrop_proto::rest::lines::OrderLine;
 use livedrop_proto::rest::models::{Order, ShippingAddress};
 use livedrop_proto::rest::operations as op;
@@ -190,7 +191,7 @@ fn is_paid(status: OrderStatus) -> bool {
 }
 
 /// When the buyer has withdrawn, if that still waits for a refund.
-pub fn open_withdrawal(sale: &Sale) -> Option<&String> {
+pub fn open_withdrawal(sale: &Sale) -> Option<&Time> {
     sale.withdrawn_at.as_ref().filter(|_| sale.is_withdrawal_open())
 }
 
@@ -248,9 +249,9 @@ fn as_sale(order: &Order, names: &NameLookup) -> Sale {
         .fulfillment(if hold.is_some() { Fulfillment::NotRequired } else { fulfillment })
         .maybe_shipping_hold(hold)
         .maybe_dispute(dispute)
-        .created_at(&order.created_at)
-        .paid_at(&order.created_at)
-        .maybe_withdrawn_at(order.withdrawn_at.clone())
+        .created_at(order.created_at)
+        .paid_at(order.created_at)
+        .maybe_withdrawn_at(order.withdrawn_at)
         .buyer_id(&order.buyer_id)
         // The email address of a guest is shown only after the payment.
         .maybe_buyer_name(names.buyer(&order.id).or(order.buyer_email.is_none().then(|| t("sales-guest"))))
@@ -265,6 +266,6 @@ fn as_sale(order: &Order, names: &NameLookup) -> Sale {
         .refundable_shipping(money(0))
         .shipments(Vec::new())
         .corrections_left(0)
-        .timeline(vec![SaleEvent::builder().at(order.created_at.clone()).kind(SaleEventKind::Placed).build()])
+        .timeline(vec![SaleEvent::builder().at(order.created_at).kind(SaleEventKind::Placed).build()])
         .build()
 }

@@ -1,5 +1,6 @@
 //! What has happened to an order, in words.
 
+use livedrop_proto::rest::Time;
 use livedrop_proto::rest::sales::{Sale, SaleEvent, SaleEventKind};
 use livedrop_proto::rest::swaps::Swap;
 
@@ -9,16 +10,16 @@ use crate::t;
 pub struct Entry {
     pub title: &'static str,
     pub detail: String,
-    pub at: String,
+    pub at: Time,
 }
 
 /// Newest first.
 pub fn entries(sale: &Sale) -> Vec<Entry> {
     let mut entries: Vec<Entry> = sale.timeline.iter().filter_map(entry).chain(sale.swaps.iter().map(swap)).collect();
-    if let Some(at) = &sale.changed_by_buyer_at {
-        entries.push(Entry { title: t("sales-event-changed-by-buyer"), detail: String::new(), at: at.clone() });
+    if let Some(at) = sale.changed_by_buyer_at {
+        entries.push(Entry { title: t("sales-event-changed-by-buyer"), detail: String::new(), at });
     }
-    entries.sort_by_key(|entry| entry.at.parse::<jiff::Timestamp>().ok());
+    entries.sort_by_key(|entry| entry.at);
     entries.reverse();
     entries
 }
@@ -26,7 +27,7 @@ pub fn entries(sale: &Sale) -> Vec<Entry> {
 fn swap(swap: &Swap) -> Entry {
     let words = if swap.sku == swap.new_sku { "swap-replaced" } else { "swap-made" };
     let items = crate::text(words).with("count", swap.units).with("old", &swap.name).with("new", &swap.new_name);
-    Entry { title: t("swap-event"), detail: items.to_string(), at: swap.at.clone() }
+    Entry { title: t("swap-event"), detail: items.to_string(), at: swap.at }
 }
 
 fn entry(event: &SaleEvent) -> Option<Entry> {
@@ -53,5 +54,5 @@ fn entry(event: &SaleEvent) -> Option<Entry> {
     let units = event.units.map(|units| crate::text("sales-units").with("count", units).to_string());
     let parts: Vec<String> =
         [amount, units, event.carrier.clone(), event.number.clone()].into_iter().flatten().collect();
-    Some(Entry { title: t(title), detail: parts.join(" · "), at: event.at.clone() })
+    Some(Entry { title: t(title), detail: parts.join(" · "), at: event.at })
 }

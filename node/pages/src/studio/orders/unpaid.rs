@@ -58,7 +58,7 @@ pub async fn of_all_drops(
         has_more |= found.next_cursor.is_some();
         orders.extend(found.items);
     }
-    orders.sort_by(|one, other| other.created_at.cmp(&one.created_at));
+    orders.sort_by_key(|order| std::cmp::Reverse(order.created_at));
     has_more |= orders.len() > limit;
     orders.truncate(limit);
     Ok((orders, has_more))

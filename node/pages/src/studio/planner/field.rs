@@ -1,6 +1,7 @@
 //! The table of the planner's fields, besides its rows.
 
 use livedrop_proto::input::moment_to_type;
+use livedrop_proto::rest::Time;
 use livedrop_proto::rest::models::{Drop, DropOptions};
 
 use super::check::Checker;
@@ -175,11 +176,11 @@ fields! {
     Start = "start" { stored: |_| Some("later".to_owned()) }
     Starts = "starts" {
         api_name: Some("starts_at"),
-        stored: |drop| local_time(drop, &drop.starts_at),
+        stored: |drop| Some(local_time(drop, drop.starts_at)),
     }
     Ends = "ends" {
         api_name: Some("ends_at"),
-        stored: |drop| local_time(drop, drop.ends_at.as_deref()?),
+        stored: |drop| Some(local_time(drop, drop.ends_at?)),
     }
     /// An IANA name.
     Zone = "zone" {
@@ -193,7 +194,7 @@ fields! {
     /// When the entries of a draw close.
     Draws = "draws" {
         api_name: Some("draw_at"),
-        stored: |drop| local_time(drop, &drop.draw.as_ref()?.draw_at),
+        stored: |drop| Some(local_time(drop, drop.draw.as_ref()?.draw_at)),
     }
     /// `all`, `early`, or `only` for a drop that needs the code or a follow date.
     Access = "access" {
@@ -236,13 +237,13 @@ impl Field {
     }
 }
 
-fn local_time(drop: &Drop, time: &str) -> Option<String> {
-    Some(moment_to_type(time.parse().ok()?, zone_of(drop)))
+fn local_time(drop: &Drop, time: Time) -> String {
+    moment_to_type(time.timestamp(), zone_of(drop))
 }
 
 fn follow_date(drop: &Drop) -> Option<String> {
-    let since = drop.access.as_ref()?.followers_since.as_deref()?;
-    local_time(drop, since)?.split('T').next().map(str::to_owned)
+    let since = drop.access.as_ref()?.followers_since?;
+    local_time(drop, since).split('T').next().map(str::to_owned)
 }
 
 fn unusual_cart(drop: &Drop) -> Option<String> {

@@ -5,13 +5,13 @@ use jiff::civil::DateTime;
 use jiff::tz::TimeZone;
 use livedrop_bridge::reruns::{RunDates, Shift};
 use livedrop_proto::input::find_time_zone;
+use livedrop_proto::rest::Time;
 use livedrop_proto::rest::drops::DropStatus;
 use livedrop_proto::rest::models::Drop;
 
 use super::field::Field;
 use super::form::PlanForm;
 use super::rerun::Original;
-use crate::render::format::parse_time;
 use crate::views::sale_terms;
 
 const DATES: [Field; 5] = [Field::Starts, Field::EarlyStarts, Field::Draws, Field::Ends, Field::ShipsBy];
@@ -21,22 +21,21 @@ pub fn suggest(form: &mut PlanForm, original: &Original, now: Timestamp) {
     let drop = &original.drop;
     let early = original.early.as_ref();
     let zone = find_time_zone(sale_terms::zone(drop)).unwrap_or(TimeZone::UTC);
-    let local = |at: &str| parse_time(at).map(|at| zone.to_datetime(at));
+    let local = |at: Time| zone.to_datetime(at.timestamp());
     let now = zone.to_datetime(now);
-    let start = local(&drop.starts_at).unwrap_or(now);
+    let start = local(drop.starts_at);
     let slots = || drop.pickup.iter().flat_map(|pickup| &pickup.slots);
-    let last_slot_end = slots().filter_map(|slot| local(&slot.ends_at)).max();
+    let last_slot_end = slots().filter_map(|slot| slot.end().map(local)).max();
     // Without an end of its own, a drop that ships nothing ends with its last pickup.
-    let end =
-        drop.ends_at.as_deref().and_then(local).filter(|end| !drop.ships_to.is_empty() || Some(*end) != last_slot_end);
-    let draw = drop.draw.as_ref().and_then(|draw| local(&draw.draw_at));
-    let early_start = early.filter(|early| was_planned(early)).and_then(|early| local(&early.starts_at));
-    let first_pickup = slots().next().and_then(|slot| local(&slot.starts_at));
+    let end = drop.ends_at.map(local).filter(|end| !drop.ships_to.is_empty() || Some(*end) != last_slot_end);
+    let draw = drop.draw.as_ref().map(|draw| local(draw.draw_at));
+    let early_start = early.filter(|early| was_planned(early)).map(|early| local(early.starts_at));
+    let first_pickup = slots().next().and_then(|slot| slot.start().map(local));
 
     let run = RunDates {
         start,
         was_planned: was_planned(drop),
-        usual_start: original.series.usual_starts_at.as_deref().and_then(local),
+        usual_start: original.series.usual_starts_at.map(local),
         cutoff: [draw, end, first_pickup].into_iter().flatten().min(),
         has_pickup: first_pickup.is_some(),
         needs_lead: early.is_some() || drop.waiting_room.is_some() && first_pickup.is_none(),
@@ -70,7 +69,7 @@ pub fn suggest(form: &mut PlanForm, original: &Original, now: Timestamp) {
 
 /// Whether it was scheduled for later, instead of opening at once.
 fn was_planned(drop: &Drop) -> bool {
-    parse_time(&drop.starts_at) > parse_time(&drop.created_at)
+    drop.starts_at > drop.created_at
 }
 
 fn typed(at: DateTime) -> String {

@@ -57,7 +57,7 @@ impl Summary {
         // These dates are being confirmed. The time zone is named beside their fields.
         let clock = Clock::new(now, None).with_dates();
         let at = |id, at: Option<Timestamp>| {
-            Some(text(id).with("time", clock.time_in(at?.to_string(), form.zone())).to_string())
+            Some(text(id).with("time", clock.time_in(&at?.into(), form.zone())).to_string())
         };
         let served = rates.ships_to.iter().filter(|to| !to.not_shipped);
         let countries: std::collections::BTreeSet<&str> = served.map(|to| to.country.as_str()).collect();

@@ -121,11 +121,7 @@ impl SlotView {
 
         SlotView {
             place: totals.place.clone(),
-            time: context.clock().with_dates().period_in(
-                &totals.slot.starts_at,
-                &totals.slot.ends_at,
-                &totals.time_zone,
-            ),
+            time: context.clock().with_dates().slot_in(&totals.slot, &totals.time_zone),
             url: slot_url(&totals.slot, &totals.place),
             message_url: messages::url_for_pickup(&totals.slot.starts_at, &totals.place),
             orders: totals.orders,

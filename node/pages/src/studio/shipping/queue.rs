@@ -2,6 +2,7 @@
 
 use jiff::Timestamp;
 use livedrop_proto::rest::Consistency;
+use livedrop_proto::rest::Time;
 use livedrop_proto::rest::lines::{LineUnits, OrderLine};
 use livedrop_proto::rest::list::Page;
 use livedrop_proto::rest::models::{Parcel, ShippingAddress};
@@ -31,7 +32,7 @@ pub struct OrderToShip {
     pub lines: Vec<OrderLine>,
     /// The ids of the other orders of its parcel.
     pub same_parcel: Vec<String>,
-    pub ordered_at: String,
+    pub ordered_at: Time,
     /// Withdrawn units that cost nothing. Others put the order on hold until they are refunded.
     pub withdrawn_lines: Vec<LineUnits>,
     /// The tracking numbers of its earlier parcels.

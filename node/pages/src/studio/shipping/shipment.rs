@@ -3,6 +3,7 @@
 use askama::Template;
 use axum::extract::Path;
 use http::StatusCode;
+use livedrop_proto::rest::Time;
 use livedrop_proto::rest::delivery::NewShipment;
 use livedrop_proto::rest::models::NewOrderShipment;
 use livedrop_proto::rest::operations as op;
@@ -37,7 +38,7 @@ pub struct ShipmentView {
     /// `DHL JD014600`
     pub label: String,
     pub link: Option<String>,
-    pub sent_at: String,
+    pub sent_at: Time,
     pub edit_url: String,
     /// Empty if the order was shipped in one piece.
     pub contents: String,
@@ -57,7 +58,7 @@ impl ShipmentView {
         ShipmentView {
             label: label.trim_end().to_owned(),
             link: shipment.link.clone(),
-            sent_at: shipment.sent_at.clone(),
+            sent_at: shipment.sent_at,
             edit_url: format!("{}/shipments/{}", order_url(&sale.id), shipment.id),
             contents: contents.join(", "),
         }

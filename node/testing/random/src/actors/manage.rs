@@ -10,7 +10,7 @@ use serde_json::{Value, json};
 use super::publish::{Quantities, pickup};
 use super::{Act, Actor};
 use crate::plan::{LEAD_SECONDS, PlannedItem};
-use crate::site::{seconds_of, time_text};
+use crate::site::{seconds_of, seconds_of_text, time_text};
 use crate::steps::{Correction, Manage, Sku};
 use crate::view::DropView;
 
@@ -53,8 +53,8 @@ impl Actor<'_> {
             Manage::ShiftPickup => {
                 let mut terms = drop.pickup.clone()?;
                 for slot in &mut terms.slots {
-                    slot.starts_at = time_text(seconds_of(&slot.starts_at) + 1_800);
-                    slot.ends_at = time_text(seconds_of(&slot.ends_at) + 1_800);
+                    slot.starts_at = time_text(seconds_of_text(&slot.starts_at) + 1_800);
+                    slot.ends_at = time_text(seconds_of_text(&slot.ends_at) + 1_800);
                 }
                 self.edit(drop, json!({"pickup": terms}), "puts each pickup time off by half an hour in")
             }
@@ -67,7 +67,7 @@ impl Actor<'_> {
             Manage::SaveTable { repriced, counted, units } => self.save_table(drop, repriced, counted, *units)?,
             Manage::CorrectTerms(correction) => self.correct_terms(drop, *correction)?,
             Manage::Postpone => {
-                let later = time_text(seconds_of(&drop.starts_at) + LEAD_SECONDS);
+                let later = time_text(seconds_of(drop.starts_at) + LEAD_SECONDS);
                 self.edit(drop, json!({"starts_at": later}), "postpones")
             }
             Manage::Rebrand => self.rebrand(drop),
@@ -84,14 +84,14 @@ impl Actor<'_> {
             }
             Manage::MovePickup => {
                 let earlier = drop.pickup.as_ref()?;
-                let moved = pickup(&earlier.place, seconds_of(&earlier.slots.last()?.starts_at));
+                let moved = pickup(&earlier.place, seconds_of_text(&earlier.slots.last()?.starts_at));
                 self.edit(drop, json!({"pickup": moved}), "moves the pickup to the next day in")
             }
             Manage::LimitPickup => {
                 let mut terms = drop.pickup.clone()?;
                 let mut earlier = terms.slots.last()?.clone();
                 earlier.id = None;
-                earlier.starts_at = time_text(seconds_of(&earlier.starts_at) - 1_800);
+                earlier.starts_at = time_text(seconds_of_text(&earlier.starts_at) - 1_800);
                 terms.slots.drain(..terms.slots.len() - 1);
                 terms.slots.push(earlier);
                 terms.slots.iter_mut().for_each(|slot| slot.capacity = Some(1));

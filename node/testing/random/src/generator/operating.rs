@@ -21,7 +21,7 @@ fn wait(scene: &mut Scene) -> Option<Step> {
     if scene.view.drops.values().any(|drop| drop.is_selling()) && scene.rng().chance(50) {
         return None;
     }
-    let first_start = scene.view.drops.values().map(|drop| seconds_of(&drop.starts_at)).min()?;
+    let first_start = scene.view.drops.values().map(|drop| seconds_of(drop.starts_at)).min()?;
     let seconds =
         if deadline - first_start > STORY_SECONDS_MAX { 20 } else { scene.rng().one_of(&[20, 400, 86_400, 86_400]) };
     if seconds == 400 && scene.view.orders().any(|order| order.is_held()) && scene.rng().chance(50) {

@@ -46,7 +46,7 @@ fn hold_stays(moment: &Moment, findings: &mut Vec<Finding>) {
     let Step::Bank { action: AtBank::GiveUp | AtBank::PayAnotherWay, .. } = moment.step else { return };
     let Some(before) = moment.order_before().filter(|order| order.is_held()) else { return };
     let Some(after) = moment.after.order(&before.id) else { return };
-    if moment.memory.is_gateway_stalled || seconds_of(&before.hold_expires_at) <= moment.after.now {
+    if moment.memory.is_gateway_stalled || seconds_of(before.hold_expires_at) <= moment.after.now {
         return;
     }
 
@@ -59,7 +59,7 @@ fn hold_stays(moment: &Moment, findings: &mut Vec<Finding>) {
 fn hold_is_bounded(moment: &Moment, findings: &mut Vec<Finding>) {
     for page in &moment.memory.bank_pages {
         let Some(order) = moment.after.order(&page.order_id).filter(|order| order.is_held()) else { continue };
-        let added = seconds_of(&order.hold_expires_at).max(moment.after.now) - moment.memory.first_deadlines[&order.id];
+        let added = seconds_of(order.hold_expires_at).max(moment.after.now) - moment.memory.first_deadlines[&order.id];
         if added > REDIRECT_SECONDS {
             findings
                 .push(HOLD_IS_BOUNDED.broken(format!("{order} is held {added} seconds longer")).for_order(&order.id));

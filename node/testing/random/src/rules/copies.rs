@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use serde_json::{Value, json};
 
 use super::{Expectation, Finding, Moment, Rule};
-use crate::site::seconds_of;
+use crate::site::{seconds_of, seconds_of_text};
 use crate::steps::Step;
 use crate::view::DropView;
 
@@ -83,10 +83,10 @@ fn products(drop: &DropView) -> Vec<(u64, Option<u32>)> {
 }
 
 fn has_opened_at_once(drop: &DropView) -> bool {
-    seconds_of(&drop.starts_at) <= seconds_of(&drop.created_at)
+    seconds_of(drop.starts_at) <= seconds_of(drop.created_at)
 }
 
 fn has_cutoff(drop: &DropView) -> bool {
     let slot = drop.pickup.as_ref().and_then(|pickup| pickup.slots.first());
-    slot.zip(drop.ends_at.as_ref()).is_some_and(|(slot, end)| seconds_of(end) < seconds_of(&slot.starts_at))
+    slot.zip(drop.ends_at).is_some_and(|(slot, end)| seconds_of(end) < seconds_of_text(&slot.starts_at))
 }

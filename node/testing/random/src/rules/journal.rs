@@ -81,7 +81,7 @@ fn dates_are_the_sellers(moment: &Moment, findings: &mut Vec<Finding>) {
         let Some(zone) = &drop.time_zone else { continue };
         for order in drop.orders.iter().filter(|order| moment.before.entries_of(&order.id).is_empty()) {
             let Some(charge) = moment.after.entries_of(&order.id).into_iter().next() else { continue };
-            let at: jiff::Timestamp = charge.recorded_at.parse().expect("the API writes valid times");
+            let at = charge.recorded_at.timestamp();
             let mut due = at.in_tz(zone).expect("the zone is known").date();
 
             let journal = &moment.after.journals[&drop.seller];

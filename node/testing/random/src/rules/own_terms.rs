@@ -24,7 +24,7 @@ fn receipts_keep_terms(moment: &Moment, findings: &mut Vec<Finding>) {
 
         let is_right = match &receipt.own_terms {
             Some(terms) => versions.get(&terms.version).map(|(text, _)| text) == terms.text.as_ref(),
-            None => versions.values().all(|(_, written_at)| *written_at >= seconds_of(&order.created_at)),
+            None => versions.values().all(|(_, written_at)| *written_at >= seconds_of(order.created_at)),
         };
         if !is_right {
             let text = format!("{} has the terms {:?}", moment.name_of(&sale.id), receipt.own_terms);

@@ -9,7 +9,7 @@ use livedrop_proto::rest::search::{FoundProduct, FoundStatus, SearchPage};
 
 use super::{Expectation, Finding, Moment, Rule};
 use crate::people::Person;
-use crate::site::{html, seconds_of};
+use crate::site::{html, seconds_of_text};
 use crate::steps::{Sight, Step, Subject};
 use crate::view::{DropView, OrderView};
 
@@ -178,8 +178,9 @@ impl Visitor<'_> {
         let sales = self.moment.after.sales.get(&self.who).into_iter().flatten();
         let pickups =
             sales.filter(|sale| sale.status == OrderStatus::Confirmed).filter_map(|sale| sale.pickup.as_ref());
-        let coming = pickups
-            .filter(|pickup| !pickup.lines.is_empty() && seconds_of(&pickup.slot.starts_at) > self.moment.after.now);
+        let coming = pickups.filter(|pickup| {
+            !pickup.lines.is_empty() && seconds_of_text(&pickup.slot.starts_at) > self.moment.after.now
+        });
         let places: BTreeSet<&String> = coming.map(|pickup| &pickup.place).collect();
         let page = html::main_words(&self.open("/studio/shipping/pickups"));
         if places.len() > 1 && !places.iter().all(|place| page.contains(*place)) {

@@ -6,7 +6,7 @@ use livedrop_proto::rest::pickup::PickupSlot;
 
 use super::{Expectation, Finding, Moment, Rule};
 use crate::people::Person;
-use crate::site::seconds_of;
+use crate::site::seconds_of_text;
 use crate::steps::{Manage, Step};
 use crate::view::{DropView, OrderView, View};
 
@@ -51,14 +51,16 @@ pub fn is_full_for(view: &View, drop: &DropView, slot: &PickupSlot, buyer: Perso
 /// Whether all slots that outlast the step were full before it.
 pub fn are_all_full_for(moment: &Moment, drop: &DropView, buyer: Person) -> bool {
     let slots = drop.pickup.iter().flat_map(|pickup| &pickup.slots);
-    let mut open = slots.filter(|slot| seconds_of(&slot.ends_at) > moment.after.now);
+    let mut open = slots.filter(|slot| seconds_of_text(&slot.ends_at) > moment.after.now);
     open.all(|slot| is_full_for(moment.before, drop, slot, buyer))
 }
 
 fn time_is_offered(moment: &Moment, findings: &mut Vec<Finding>) {
     for drop in moment.after.drops.values().filter(|drop| drop.status != DropStatus::Cancelled) {
         for order in drop.orders.iter().filter(|order| is_awaited(order)) {
-            if slot_of(order).is_some_and(|slot| seconds_of(&slot.ends_at) > moment.after.now && !offers(drop, slot)) {
+            if slot_of(order)
+                .is_some_and(|slot| seconds_of_text(&slot.ends_at) > moment.after.now && !offers(drop, slot))
+            {
                 findings.push(TIME_IS_OFFERED.broken_in(drop, format!("{order} is for a time that is not offered")));
             }
         }
@@ -107,8 +109,8 @@ fn order_follows_time(moment: &Moment, findings: &mut Vec<Finding>) {
 
     for order in drop.orders.iter().filter(|order| is_awaited(order)) {
         let Some((old, new)) = slot_of(order).zip(moment.after.order(&order.id).and_then(slot_of)) else { continue };
-        let moved = seconds_of(&new.starts_at) - seconds_of(&old.starts_at);
-        if offers(drop, old) && seconds_of(&old.ends_at) > moment.after.now && moved != expected {
+        let moved = seconds_of_text(&new.starts_at) - seconds_of_text(&old.starts_at);
+        if offers(drop, old) && seconds_of_text(&old.ends_at) > moment.after.now && moved != expected {
             findings.push(ORDER_FOLLOWS_TIME.broken_in(drop, format!("{order} moves by {moved} seconds")));
         }
     }

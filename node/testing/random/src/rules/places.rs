@@ -147,7 +147,7 @@ fn choices_add_up(moment: &Moment, findings: &mut Vec<Finding>) {
     let index_in = |picks: &[AskedPick]| picks.iter().position(|pick| pick.sku == *sku);
     let keeps_others = earlier.iter().filter(|pick| pick.sku != *sku).all(|pick| shown.contains(pick));
     let is_open = drop.status != DropStatus::Paused
-        && drop.waiting_room.as_ref().is_none_or(|room| seconds_of(&room.opens_at) <= moment.before.now);
+        && drop.waiting_room.as_ref().is_none_or(|room| seconds_of(room.opens_at) <= moment.before.now);
     let is_right = match action {
         Visit::Unchoose { .. } => keeps_others && (index_in(&shown).is_none() || !is_open),
         Visit::Prefer { .. } => keeps_others && index_in(&shown).is_some_and(|index| Some(index) <= index_in(&earlier)),

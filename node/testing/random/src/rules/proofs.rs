@@ -18,9 +18,9 @@ fn moved_draw_is_fair(moment: &Moment, findings: &mut Vec<Finding>) {
     for before in moment.before.drops.values() {
         let after = &moment.after.drops[&before.label];
         let (Some(old), Some(new)) = (&before.draw, &after.draw) else { continue };
-        let closing = seconds_of(&new.draw_at);
-        let was_open = seconds_of(&old.draw_at) > moment.before.now;
-        let is_fair = was_open && closing >= moment.before.now + 3_600 && seconds_of(&new.round_at) > closing;
+        let closing = seconds_of(new.draw_at);
+        let was_open = seconds_of(old.draw_at) > moment.before.now;
+        let is_fair = was_open && closing >= moment.before.now + 3_600 && seconds_of(new.round_at) > closing;
         if new.draw_at != old.draw_at && !is_fair {
             findings.push(MOVED_DRAW_IS_FAIR.broken_in(after, format!("{old:?} becomes {new:?}")));
         }

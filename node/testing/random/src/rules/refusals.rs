@@ -7,7 +7,7 @@ use livedrop_proto::rest::orders::OrderStatus;
 use super::{Expectation, Finding, Moment, Rule, codes, pickups};
 use crate::limits::Allowance;
 use crate::people::Person;
-use crate::site::seconds_of;
+use crate::site::seconds_of_text;
 use crate::steps::{AskedPick, Checkout, Destination, Step, Version, Visit};
 use crate::view::{DropView, OrderView};
 
@@ -122,7 +122,7 @@ impl<'a> Request<'a> {
             "not_found" => drop.taken_down || action == Some(&Visit::Leave) && !drop.queue.contains(&buyer),
             "invalid_request" => {
                 let slot = drop.pickup.as_ref().and_then(|pickup| pickup.slots.last());
-                let is_too_late = slot.is_some_and(|slot| seconds_of(&slot.ends_at) <= moment.before.now);
+                let is_too_late = slot.is_some_and(|slot| seconds_of_text(&slot.ends_at) <= moment.before.now);
                 let is_excluded = matches!(
                     moment.step,
                     Step::Checkout {
@@ -136,8 +136,9 @@ impl<'a> Request<'a> {
             }
             "address_required" => {
                 let chosen = self.order.and_then(|order| order.pickup.as_ref()?.slot.as_ref());
-                chosen
-                    .is_some_and(|slot| !pickups::offers(drop, slot) || seconds_of(&slot.ends_at) <= moment.before.now)
+                chosen.is_some_and(|slot| {
+                    !pickups::offers(drop, slot) || seconds_of_text(&slot.ends_at) <= moment.before.now
+                })
             }
             "slot_full" => drop.pickup.as_ref().and_then(|pickup| pickup.slots.last()).is_some_and(|slot| {
                 let is_offer = self.order.is_some_and(|order| memory.offers.contains(&order.id));

@@ -127,18 +127,18 @@ fn may_give_units(moment: &Moment, main: &DropView) -> bool {
 }
 
 fn things_end_in_time(moment: &Moment, findings: &mut Vec<Finding>) {
-    let has_come = |time: &String| seconds_of(time) <= moment.after.now;
+    let has_come = |time| seconds_of(time) <= moment.after.now;
     for drop in moment.after.drops.values() {
-        if drop.status == DropStatus::Upcoming && has_come(&drop.starts_at) && !drop.taken_down {
+        if drop.status == DropStatus::Upcoming && has_come(drop.starts_at) && !drop.taken_down {
             findings.push(THINGS_END_IN_TIME.broken_in(drop, "the sale has not opened".to_owned()));
         }
-        if !drop.is_over() && drop.ends_at.as_ref().is_some_and(has_come) {
+        if !drop.is_over() && drop.ends_at.is_some_and(has_come) {
             findings.push(THINGS_END_IN_TIME.broken_in(drop, "the sale has not ended".to_owned()));
         }
         for order in &drop.orders {
             let is_reserved = order.status == OrderStatus::Reserved;
             let is_open = is_reserved || order.status == OrderStatus::Confirmed;
-            if is_reserved && has_come(&order.hold_expires_at) || is_open && drop.status == DropStatus::Cancelled {
+            if is_reserved && has_come(order.hold_expires_at) || is_open && drop.status == DropStatus::Cancelled {
                 findings.push(THINGS_END_IN_TIME.broken_in(drop, format!("{order} is still {:?}", order.status)));
             }
         }

@@ -165,7 +165,7 @@ fn picks_join_one_order(moment: &Moment, findings: &mut Vec<Finding>) {
     for wish in wishes.filter(|wish| wish.joins_cart && after.drops[&wish.drop].has_cart()) {
         let drop = &after.drops[&wish.drop];
         for new in drop.orders_of(wish.buyer).filter(|order| before.order(&order.id).is_none()) {
-            let duration = seconds_of(&new.hold_expires_at) - seconds_of(&new.created_at);
+            let duration = seconds_of(new.hold_expires_at) - seconds_of(new.created_at);
             let is_open = |cart: &&OrderView| {
                 let newer = after.orders().filter(|order| order.buyer == wish.buyer && order.number > cart.number);
                 let was_reserved = match before.order(&cart.id) {
@@ -203,7 +203,7 @@ fn head_start_is_for_entrants(moment: &Moment, findings: &mut Vec<Finding>) {
 fn head_start_follows_a_missed_pick(moment: &Moment, findings: &mut Vec<Finding>) {
     let now = moment.after.now;
     for drop in moment.after.drops.values().filter(|drop| drop.is_selling()) {
-        let left = drop.entrants_first_until.as_deref().map(|until| seconds_of(until) - now);
+        let left = drop.entrants_first_until.map(|until| seconds_of(until) - now);
         let longest = if drop.draw.is_some() { DRAW_HEAD_START_SECONDS } else { HEAD_START_SECONDS };
         if let Some(left) = left.filter(|left| !(0..=longest).contains(left)) {
             findings.push(ENTRANTS_COME_FIRST.broken_in(drop, format!("the head start ends in {left} seconds")));

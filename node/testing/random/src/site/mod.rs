@@ -14,6 +14,7 @@ use std::panic::resume_unwind;
 use axum::body::{Body, to_bytes};
 use http::{HeaderMap, Request, StatusCode, header};
 use livedrop_proto::rest::List;
+use livedrop_proto::rest::Time;
 use livedrop_proto::rest::messaging::OutboxMail;
 use livedrop_test_shop::{Options, Shop};
 use serde::de::DeserializeOwned;
@@ -261,6 +262,11 @@ pub fn time_text(seconds: i64) -> String {
 }
 
 /// A time of the API, in seconds since 1970.
-pub fn seconds_of(time: &str) -> i64 {
+pub fn seconds_of(time: Time) -> i64 {
+    time.timestamp().as_second()
+}
+
+/// As [`seconds_of`], for the times of a pickup slot.
+pub fn seconds_of_text(time: &str) -> i64 {
     time.parse::<jiff::Timestamp>().expect("the API writes valid times").as_second()
 }

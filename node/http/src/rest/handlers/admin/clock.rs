@@ -38,7 +38,7 @@ pub async fn confirm(
     let now = state.now();
     let mut check = Validator::default();
     if let Some(stated) = check.time(Some(&body.time), "/time") {
-        let detail = text("field-time-differs").with("now", format::time(now));
+        let detail = text("field-time-differs").with("now", format::time(now).to_string());
         check.ensure(stated.0.abs_diff(now.0) <= TOLERANCE_MS, "/time", detail);
     }
     check.finish()?;

@@ -12,6 +12,7 @@ use livedrop_domain::selling::sales::{self, Spent};
 use livedrop_domain::selling::shipping::{self, StoredAddress};
 use livedrop_domain::{AccountId, FatalError, Money, OrderId, View};
 use livedrop_proto::rest::List;
+use livedrop_proto::rest::Time;
 use livedrop_proto::rest::audience::{Customer, CustomerTotal};
 use livedrop_proto::rest::operations::Raw;
 use livedrop_schema::format;
@@ -126,7 +127,7 @@ fn read_one(
             recipients.extend(shipping::address(view, &order)?.map(|stored| (id, stored)));
         }
     }
-    let paid_at = |id: OrderId| -> Result<String, FatalError> {
+    let paid_at = |id: OrderId| -> Result<Time, FatalError> {
         let sale = sales::get(view, id)?.ok_or_else(|| FatalError::new("reading customers", "an order is no sale"))?;
         Ok(format::time(sale.paid_at))
     };
@@ -178,8 +179,8 @@ fn rows(customer: &Customer) -> String {
             total.amount.decimal(),
             total.amount.currency.clone(),
             total.livemode.to_string(),
-            customer.first_order_at.clone(),
-            customer.last_order_at.clone(),
+            customer.first_order_at.to_string(),
+            customer.last_order_at.to_string(),
         ];
         cells.join(",") + "\r\n"
     };

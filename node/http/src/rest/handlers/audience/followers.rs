@@ -123,8 +123,8 @@ fn row(follower: &Follower) -> String {
         follower.id.clone(),
         text_cell(follower.name.as_deref()),
         text_cell(follower.email.as_deref()),
-        follower.followed_at.clone(),
-        follower.email_shared_at.clone().unwrap_or_default(),
+        follower.followed_at.to_string(),
+        follower.email_shared_at.map(|at| at.to_string()).unwrap_or_default(),
     ];
     cells.join(",") + "\r\n"
 }

@@ -127,6 +127,7 @@ pub async fn read(
     let stored = if disclosure::is_open_to(&caller.0, &order) { stored } else { None };
     let mut recipient = Recipient::decrypt(&state, order.id, stored).await?;
     let choice = PickupChoice::builder().maybe_note(Recipient::take_note(&mut recipient));
-    let choice = choice.name(recipient.ok_or_else(missing)?.name()).starts_at(format::time(slot.starts_at)).build();
+    let choice =
+        choice.name(recipient.ok_or_else(missing)?.name()).starts_at(format::time(slot.starts_at).to_string()).build();
     Ok(ApiResponse::ok(&choice).at(index))
 }

@@ -19,6 +19,8 @@ use livedrop_schema::format;
 
 /// Few drops are read by many clients at a time; the others are read from the state.
 const CACHED_DROPS: usize = 256;
+/// The server time with which a drop is rendered. Each response has the current one in its place.
+const PLACEHOLDER_TIME: &str = "1970-01-01T00:00:00.000Z";
 /// The end of a drop's JSON without the server time, which is the last field.
 const SUFFIX_WITHOUT_TIME: &[u8] = b"\"}";
 
@@ -36,8 +38,8 @@ impl CachedDrop {
         let drop = &details.drop;
         let etag = details.etag();
         let key = u128::from_be_bytes(drop.id.bytes());
-        let json = body_cache.get_or_render(key, &etag, || details.shape_at(String::new())).bytes;
-        let body = json.slice(..json.len() - SUFFIX_WITHOUT_TIME.len());
+        let json = body_cache.get_or_render(key, &etag, || details.shape(Timestamp(0))).bytes;
+        let body = json.slice(..json.len() - PLACEHOLDER_TIME.len() - SUFFIX_WITHOUT_TIME.len());
 
         let mut tags = vec![
             format!("drop-{}", drop.id),
@@ -54,7 +56,7 @@ impl CachedDrop {
 
     pub fn respond(&self, headers: &HeaderMap, policy: &'static str, now: Timestamp) -> ApiResponse<models::Drop> {
         let response = || {
-            let json = [&self.body, format::time(now).as_bytes(), SUFFIX_WITHOUT_TIME].concat();
+            let json = [&self.body, format::time(now).to_string().as_bytes(), SUFFIX_WITHOUT_TIME].concat();
             ApiResponse::rendered(StatusCode::OK, Rendered::new(json.into()))
         };
         cacheable(headers, self.etag.clone(), policy, &self.tags, response).at(self.index)

@@ -24,7 +24,7 @@ use crate::rest::problem::Problem;
 use crate::rest::response::ApiResponse;
 use crate::rest::{AppState, error_codes};
 use livedrop_consensus::backend::read_state;
-use livedrop_schema::format::{self, Rfc3339};
+use livedrop_schema::format;
 
 /// Rows of orders per read of the state. Each has those of a log entry, which can be hundreds.
 const ROWS_PER_READ: usize = 8;
@@ -133,5 +133,5 @@ fn line(key: &StatementKey, drop: DropId, movement: &Movement) -> String {
         MovementKind::SetAside => "set_aside",
     };
     let alias = account_id.map_or_else(|| "-".to_owned(), |account| key.alias(drop, account).to_string());
-    format!("{index} {} {kind} {item} {quantity} {alias}", Rfc3339(*at))
+    format!("{index} {} {kind} {item} {quantity} {alias}", format::time(*at))
 }

@@ -143,7 +143,7 @@ fn to_api(drop: &Drop) -> ApiOptions {
         protected: drop.is_protected().then_some(true),
         // Only its digest is stored.
         access_code: None,
-        followers_since: terms.and_then(|terms| terms.followers_since).map(format::time),
+        followers_since: terms.and_then(|terms| terms.followers_since).map(|at| format::time(at).to_string()),
         message_after_payment: message_after_payment.clone(),
         message_product_id: message_product_id.map(|id| id.to_string()),
         price: price.map(format::money),

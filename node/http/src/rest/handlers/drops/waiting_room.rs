@@ -3,6 +3,7 @@
 use livedrop_domain::selling::draws::{self, Draw};
 use livedrop_domain::selling::drops::{self, Drop, DropOptions};
 use livedrop_domain::{AccountId, DropId, FatalError, View};
+use livedrop_proto::rest::Time;
 use livedrop_proto::rest::entries::WaitingRoom;
 use livedrop_proto::rest::models::NewDrop;
 use livedrop_schema::format;
@@ -63,6 +64,6 @@ pub fn shape(drop: &Drop, counts: Option<&Draw>, key_hash: &[u8; 32]) -> Waiting
 }
 
 /// Until when only entrants can buy.
-pub fn head_start_end(drop: &Drop) -> Option<String> {
+pub fn head_start_end(drop: &Drop) -> Option<Time> {
     drop.head_start.filter(|_| drop.stage() == drops::Stage::Live).map(|head_start| format::time(head_start.ends_at))
 }

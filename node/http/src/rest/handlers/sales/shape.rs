@@ -9,6 +9,7 @@ use livedrop_domain::selling::sales::{self, Dispatch, Filter, Hold, Mode, Sale};
 use livedrop_domain::selling::shipping::{self, Correction, CorrectionKind, Shipment, StoredAddress};
 use livedrop_domain::{FatalError, Money, OrderId, Timestamp, View};
 use livedrop_proto::input::format_percent;
+use livedrop_proto::rest::Time;
 use livedrop_proto::rest::bills::TaxAtRate;
 use livedrop_proto::rest::lines::OrderLine;
 use livedrop_proto::rest::order_reference::order_reference;
@@ -350,7 +351,7 @@ fn shipment_shapes(order: &Order, shipments: Vec<(u32, Shipment)>) -> Vec<api::S
     shapes
 }
 
-fn changed_by_buyer_at(corrections: &[Correction]) -> Option<String> {
+fn changed_by_buyer_at(corrections: &[Correction]) -> Option<Time> {
     let last = corrections.iter().rfind(|it| matches!(it.kind, CorrectionKind::ByBuyer { .. }))?;
     Some(format::time(last.at))
 }

@@ -32,13 +32,14 @@ pub fn totals(context: &RequestContext, slots: &[SlotTotals], has_more: bool) ->
 
     let mut days = Vec::new();
     for slots in by_date.into_values().filter(|slots| slots.len() > 1) {
+        let Some(start) = slots[0].slot.start() else { continue };
         let mut units: BTreeMap<(String, &str), u64> = BTreeMap::new();
         for item in slots.iter().flat_map(|slot| &slot.items) {
             let name = product_with_variant(&item.product, item.variant.as_deref().unwrap_or_default());
             *units.entry((name, &item.product_id)).or_default() += item.units;
         }
         days.push(Day {
-            name: context.clock().with_dates().date_in(&slots[0].slot.starts_at, &slots[0].time_zone),
+            name: context.clock().with_dates().date_in(&start, &slots[0].time_zone),
             orders: slots.iter().map(|slot| slot.orders).sum(),
             items: units.into_iter().map(|((name, _), units)| (name, units)).collect(),
         });

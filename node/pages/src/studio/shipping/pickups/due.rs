@@ -43,10 +43,8 @@ pub async fn read_all(context: &RequestContext, mut query: PickupsQuery) -> Resu
     loop {
         let found = read(context, query.clone()).await?;
         slots.extend(found.slots);
-        if found.next_from.is_none() {
-            break;
-        }
-        query.from = found.next_from;
+        let Some(next_from) = found.next_from else { break };
+        query.from = Some(next_from.to_string());
     }
     Ok(slots)
 }
@@ -127,7 +125,7 @@ pub async fn to_do(context: &RequestContext) -> Result<Vec<PickupTask>, PageErro
         let due: Vec<&SlotTotals> = slots.iter().filter(|it| uncollected(it) > 0 && day_of(it, now) == day).collect();
         let Some(first) = due.first() else { continue };
         let places: BTreeSet<&str> = due.iter().map(|totals| totals.place.as_str()).collect();
-        let time = context.clock().time_in(&first.slot.starts_at, &first.time_zone);
+        let time = first.slot.start().map(|at| context.clock().time_in(&at, &first.time_zone)).unwrap_or_default();
         tasks.push(PickupTask {
             title: text(title).with("count", due.iter().copied().map(uncollected).sum::<u64>()).to_string(),
             detail: format!("{} · {time}", Vec::from_iter(places).join(", ")),
@@ -138,7 +136,7 @@ pub async fn to_do(context: &RequestContext) -> Result<Vec<PickupTask>, PageErro
     let left = overdue(context, None).await?;
     if let Some(first) = left.slots.first() {
         let title = if left.next_from.is_some() { "pickups-left-at-least" } else { "pickups-left" };
-        let day = context.clock().day_in(&first.slot.starts_at, &first.time_zone);
+        let day = first.slot.start().map(|at| context.clock().day_in(&at, &first.time_zone)).unwrap_or_default();
         tasks.push(PickupTask {
             title: text(title).with("count", left.slots.iter().map(uncollected).sum::<u64>()).to_string(),
             detail: format!("{} · {day}", first.place),

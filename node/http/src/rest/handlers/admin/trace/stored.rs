@@ -132,7 +132,7 @@ fn payment_lines(payment: &Payment, changed_at: Option<Timestamp>) -> Vec<Line> 
             ("number", Some(refund.number.to_string())),
             ("attempt", Some(refund.attempt.to_string())),
             ("refund_id", refund.refund_id.clone()),
-            ("done_at", refund.done_at.map(format::time)),
+            ("done_at", refund.done_at.map(|at| format::time(at).to_string())),
         ],
     }));
     lines
@@ -220,7 +220,7 @@ fn delivery_line(endpoint: &Endpoint, position: Position, delivery: &Delivery) -
             ("state", word(delivery.state)),
             ("status", last.and_then(|attempt| attempt.status).map(|status| status.to_string())),
             ("error", last.and_then(|attempt| attempt.error.clone())),
-            ("next_try_at", delivery.due_at.map(format::time)),
+            ("next_try_at", delivery.due_at.map(|at| format::time(at).to_string())),
         ],
     }
 }
