@@ -57,7 +57,7 @@ fn write(language: Language) -> Vec<Value> {
     let times = days.flat_map(|at| {
         STYLES.map(|style| {
             let time_of = json!({ "at": at.as_millisecond(), "style": format!("{style:?}") });
-            json!({ "language": code, "time": time_of, "text": time(&at.to_zoned(TimeZone::UTC), style) })
+            json!({ "language": code, "time": time_of, "text": time(&at.to_zoned_datetime(TimeZone::UTC), style) })
         })
     });
     numbers.into_iter().chain(amounts).chain(times).collect()

@@ -31,7 +31,7 @@ pub fn zone_update(view: &dyn View, name: &str, now: Timestamp) -> Result<Option
 
 fn offsets_of(name: &str, now: Timestamp) -> Option<Vec<Offset>> {
     let zone = find_time_zone(name)?;
-    let start = date(FIRST_YEAR, 1, 1).to_zoned(TimeZone::UTC).ok()?.timestamp();
+    let start = date(FIRST_YEAR, 1, 1).to_zoned_datetime(TimeZone::UTC).ok()?.timestamp();
     let last_year = date(1970, 1, 1).saturating_add(i64::from(now.day()).days()).year() + YEARS_AHEAD;
 
     let mut offsets = vec![Offset { since: Timestamp(0), seconds: zone.to_offset(start).seconds() }];

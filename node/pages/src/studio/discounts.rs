@@ -262,7 +262,7 @@ fn parse(context: &RequestContext, form: &CodeForm, currency: &str, errors: &mut
 /// The last second of a day where the creator is. Days are counted from 1970-01-01.
 fn end_of_day(context: &RequestContext, day: u32) -> Option<String> {
     let date = Date::constant(1970, 1, 1).checked_add(i64::from(day).days()).ok()?;
-    Some(date.at(23, 59, 59, 0).to_zoned(context.reader_zone()).ok()?.timestamp().to_string())
+    Some(date.at(23, 59, 59, 0).to_zoned_datetime(context.reader_zone()).ok()?.timestamp().to_string())
 }
 
 fn field_of(pointer: &[&str]) -> Option<String> {

@@ -115,7 +115,7 @@ async fn render(context: &RequestContext, mut typed: Typed, errors: FieldErrors)
         None => usual_currency(context).await?,
     };
     let postage = price_range(defaults.ships_to.iter().filter(|to| !to.not_shipped).map(|to| &to.postage));
-    let today = context.now().to_zoned(find_time_zone(&zone).unwrap_or(TimeZone::UTC)).date();
+    let today = context.now().to_zoned_datetime(find_time_zone(&zone).unwrap_or(TimeZone::UTC)).date();
 
     typed.set_default("currency", &currency);
     typed.set_default("zone", &zone);

@@ -23,7 +23,7 @@ pub struct Period {
 impl Period {
     /// The period of this name that ends today in UTC, or the default one.
     pub fn named(name: &str, now: Timestamp) -> Self {
-        Period::until(name, now.to_zoned(TimeZone::UTC).date())
+        Period::until(name, now.to_zoned_datetime(TimeZone::UTC).date())
     }
 
     /// The same with another last day.
@@ -68,7 +68,7 @@ impl Period {
         if self.name == MONTHS {
             return self.first.saturating_add((column as i64).months()).strftime("%m/%y").to_string();
         }
-        let day = self.first.saturating_add((column as i64).days()).to_zoned(TimeZone::UTC);
+        let day = self.first.saturating_add((column as i64).days()).to_zoned_datetime(TimeZone::UTC);
         day.map(|day| time(&day, TimeStyle::ShortDay)).unwrap_or_default()
     }
 

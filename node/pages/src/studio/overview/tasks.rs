@@ -191,7 +191,7 @@ pub async fn about_addresses(context: &RequestContext, to_ship: u64) -> Vec<Task
 
 /// Reminds of last month's receipts, long before they lose their addresses.
 pub async fn about_receipts(context: &RequestContext) -> Option<Task> {
-    let today = context.now().to_zoned(TimeZone::UTC).date();
+    let today = context.now().to_zoned_datetime(TimeZone::UTC).date();
     let month = today.first_of_month().yesterday().ok()?.strftime("%Y-%m").to_string();
     let earnings = context.api().get(op::ReadOwnEarnings::new().with_query(OfMonth::new(Some(&month)))).await.ok()?;
     if earnings.totals.is_empty() {
