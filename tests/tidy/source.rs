@@ -22,8 +22,7 @@ impl Source {
     pub fn is_test(&self) -> bool {
         let in_library =
             ["tests/harness/", "tests/scenarios/"].iter().find_map(|folder| self.path.strip_prefix(folder));
-        let test_name =
-            |part: &str| matches!(part, "tests" | "tests.rs" | "testing.rs" | "testing" | "examples" | "sample.rs");
+        let test_name = |part: &str| matches!(part, "tests" | "tests.rs" | "testing.rs" | "examples" | "sample.rs");
         in_library.unwrap_or(&self.path).split('/').any(test_name)
     }
 

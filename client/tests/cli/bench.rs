@@ -2,9 +2,9 @@
 
 use std::collections::HashSet;
 
+use livedrop_in_process_shop::{Fault, text_at};
 use livedrop_proto::rest::problem::code;
 use livedrop_proto::rest::{INDEX_HEADER, MIN_INDEX_HEADER};
-use livedrop_test_shop::{Fault, text_at};
 use serde_json::Value;
 
 use crate::support::ctl::{CommandOutput, Shell};

@@ -4,8 +4,8 @@ use std::os::unix::fs::PermissionsExt;
 use std::path::Path;
 use std::process::Stdio;
 
+use livedrop_in_process_shop::{Fault, PASSWORD, photo};
 use livedrop_proto::rest::problem::code;
-use livedrop_test_shop::{Fault, PASSWORD, photo};
 use serde_json::{Value, json};
 
 use crate::support::ctl::Shell;

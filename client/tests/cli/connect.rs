@@ -1,6 +1,6 @@
 //! `connect`
 
-use livedrop_test_shop::{Options, text_at};
+use livedrop_in_process_shop::{Options, text_at};
 
 use crate::support::Cluster;
 

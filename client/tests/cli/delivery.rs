@@ -1,6 +1,6 @@
 //! Drops that are sent: postage, addresses, parcels and receipts; and changes while a drop sells.
 
-use livedrop_test_shop::euros;
+use livedrop_in_process_shop::euros;
 use serde_json::{Value, json};
 
 use crate::support::Cluster;

@@ -1,6 +1,6 @@
 //! Earnings, payouts, and orders to the same address.
 
-use livedrop_test_shop::euros;
+use livedrop_in_process_shop::euros;
 use serde_json::json;
 
 use crate::support::Cluster;

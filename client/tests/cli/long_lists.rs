@@ -1,6 +1,6 @@
 //! Commands follow cursors past pages of the API that are empty.
 
-use livedrop_test_shop::euros;
+use livedrop_in_process_shop::euros;
 use serde_json::{Value, json};
 
 use crate::support::Cluster;

@@ -1,6 +1,6 @@
 //! A creator's look.
 
-use livedrop_test_shop::photo;
+use livedrop_in_process_shop::photo;
 use serde_json::json;
 
 use crate::support::Cluster;

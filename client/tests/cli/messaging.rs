@@ -10,7 +10,7 @@ use axum::routing::post;
 use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 use http::StatusCode;
-use livedrop_test_shop::{Fault, Options, email};
+use livedrop_in_process_shop::{Fault, Options, email};
 use serde_json::{Value, json};
 use tokio::io::AsyncWriteExt;
 

@@ -1,6 +1,6 @@
 //! What people change about their own account, API keys and sites.
 
-use livedrop_test_shop::{Options, PASSWORD};
+use livedrop_in_process_shop::{Options, PASSWORD};
 use serde_json::{Value, json};
 
 use crate::support::{Cluster, LONG_AGO_MS};

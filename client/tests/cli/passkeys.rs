@@ -3,11 +3,11 @@
 use std::fs::File;
 
 use livedrop_client::Client;
+use livedrop_fakes::authenticators::App;
+use livedrop_in_process_shop::PASSWORD;
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::passkeys::{ConfirmApp, SecondFactor};
 use livedrop_proto::rest::problem::code;
-use livedrop_test_shop::PASSWORD;
-use livedrop_testing::authenticators::App;
 
 use crate::support::Cluster;
 

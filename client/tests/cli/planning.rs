@@ -1,6 +1,6 @@
 //! Drafts, defaults and duplicates.
 
-use livedrop_test_shop::Import;
+use livedrop_in_process_shop::Import;
 use serde_json::Value;
 
 use crate::support::Cluster;

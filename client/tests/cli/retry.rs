@@ -6,10 +6,10 @@ use std::time::Duration;
 
 use crate::support::{Cluster, closed_endpoint};
 use livedrop_client::{Client, Error, IdempotencyKey, Policy};
+use livedrop_in_process_shop::{Fault, PASSWORD, photo, text_at};
 use livedrop_proto::rest::accounts::{CreateAccount, PublicRole};
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::problem::code;
-use livedrop_test_shop::{Fault, PASSWORD, photo, text_at};
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::TcpListener;
 

@@ -1,6 +1,6 @@
 //! Approval of sellers, and takedowns.
 
-use livedrop_test_shop::{Options, email};
+use livedrop_in_process_shop::{Options, email};
 
 use crate::support::Cluster;
 

@@ -1,6 +1,6 @@
 //! What was sold by link stays private.
 
-use livedrop_test_shop::euros;
+use livedrop_in_process_shop::euros;
 use serde_json::{Value, json};
 
 use crate::support::Cluster;

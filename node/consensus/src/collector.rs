@@ -183,7 +183,7 @@ mod tests {
     use super::*;
     use crate::health::MemberHealth;
     use crate::raft::FollowerStatus;
-    use livedrop_testing::assert_conventional;
+    use livedrop_fakes::assert_conventional;
 
     fn leader() -> NodeStatus {
         let follower = |lag| FollowerStatus { matched_index: Some(40 - lag), lag, heartbeat_age_ms: Some(50) };

@@ -126,11 +126,11 @@ fn quota_problem(held: &[Demand], planned: &[Demand]) -> Option<Finding> {
 mod tests {
     use livedrop_domain::notifying::messaging::Kind;
     use livedrop_domain::selling::drops::Schedule;
+    use livedrop_fakes::CREATOR;
     use livedrop_proto::rest::doctor::FindingStatus;
-    use livedrop_testing::CREATOR;
 
     use super::*;
-    use livedrop_testing::small_shop::{announce, backend, follow};
+    use livedrop_fakes::small_shop::{announce, backend, follow};
     use livedrop_workers::agenda::read_open;
     use livedrop_workers::quota::Quota;
 
@@ -138,7 +138,7 @@ mod tests {
     async fn the_needed_rate_and_a_quota_that_holds_news_back_are_named() {
         let backend = backend(30);
         follow(&backend, 30);
-        let schedule = Schedule { starts_at: Some(backend.now().after_ms(10_000)), ..livedrop_testing::drop(2) };
+        let schedule = Schedule { starts_at: Some(backend.now().after_ms(10_000)), ..livedrop_fakes::drop(2) };
         backend.execute(schedule.clone());
         announce(&backend, &[(schedule.drop_id, CREATOR, Kind::Reminder)]);
         let open = read_open(&backend).await.unwrap();

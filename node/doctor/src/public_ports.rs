@@ -158,8 +158,8 @@ fn judge(expected: &Expected, probes: &[Probe], has_proxy: bool) -> Vec<Finding>
 mod tests {
     use axum::response::IntoResponse;
     use http::StatusCode;
+    use livedrop_fakes::stub_server::StubServer;
     use livedrop_proto::rest::doctor::FindingStatus::{self, Error, Ok, Warning};
-    use livedrop_testing::stub_server::StubServer;
 
     use super::*;
 

@@ -184,10 +184,10 @@ impl Tally {
 
 #[cfg(test)]
 mod tests {
-    use livedrop_testing::CREATOR;
+    use livedrop_fakes::CREATOR;
 
     use super::*;
-    use livedrop_testing::small_shop::{DROP, announce, backend, follow};
+    use livedrop_fakes::small_shop::{DROP, announce, backend, follow};
 
     #[tokio::test]
     async fn a_creator_is_named_once_her_news_has_waited() {

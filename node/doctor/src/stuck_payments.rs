@@ -85,7 +85,7 @@ mod tests {
     };
     use livedrop_domain::selling::orders::PlaceOrder;
     use livedrop_domain::{AccountId, DropId, OrderId};
-    use livedrop_testing::{CREATOR, FakeBackend};
+    use livedrop_fakes::{CREATOR, FakeBackend};
 
     use super::*;
 

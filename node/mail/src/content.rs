@@ -229,7 +229,7 @@ fn moment(at: Timestamp, drop: &Drop) -> String {
 #[cfg(test)]
 mod tests {
     use livedrop_consensus::backend::read_state;
-    use livedrop_testing::{CREATOR, FakeBackend};
+    use livedrop_fakes::{CREATOR, FakeBackend};
 
     use super::*;
 

@@ -485,7 +485,7 @@ mod tests {
     use livedrop_domain::people::accounts::{AddPasskey, Role};
     use livedrop_domain::selling::drops::{Edit, Schedule};
     use livedrop_domain::selling::orders::OrderSummary;
-    use livedrop_testing::{CREATOR, FakeBackend};
+    use livedrop_fakes::{CREATOR, FakeBackend};
 
     use super::super::Mailer;
     use super::*;
@@ -579,7 +579,7 @@ mod tests {
         let (start, later) = (now.after_ms(2 * DAY_MS), REMINDERS_MAX as u128 + 10);
         for id in 1..=later {
             let starts_at = Some(if id == later { start.after_ms(3_600_000) } else { start });
-            backend.execute(drops::Command::Schedule(Schedule { starts_at, ..livedrop_testing::drop(id) }));
+            backend.execute(drops::Command::Schedule(Schedule { starts_at, ..livedrop_fakes::drop(id) }));
         }
         let now = now.after_ms(DAY_MS + DAY_MS / 2);
         let (broadcasts, next) = due(&backend, None, now);
@@ -598,7 +598,7 @@ mod tests {
         backend.add_product();
         let (minutes, later) = (|count: u64| count * 60_000, 3 * DAY_MS);
         for (id, start_ms) in [(1, minutes(5)), (2, later)] {
-            backend.execute(livedrop_testing::draws::room(id, now.after_ms(start_ms)));
+            backend.execute(livedrop_fakes::draws::room(id, now.after_ms(start_ms)));
         }
         let reminded = |after_ms| -> Vec<DropId> {
             due(&backend, None, now.after_ms(after_ms)).0.into_iter().map(|reminder| reminder.drop_id).collect()
@@ -616,7 +616,7 @@ mod tests {
         backend.add_product();
         for (id, days) in [(1, 1), (2, 3)] {
             let starts_at = Some(now.after_ms(days * DAY_MS));
-            backend.execute(drops::Command::Schedule(Schedule { starts_at, ..livedrop_testing::drop(id) }));
+            backend.execute(drops::Command::Schedule(Schedule { starts_at, ..livedrop_fakes::drop(id) }));
         }
         let reminded = |after_ms| -> Vec<DropId> {
             due(&backend, None, now.after_ms(after_ms)).0.into_iter().map(|reminder| reminder.drop_id).collect()

@@ -26,19 +26,19 @@ use livedrop_domain::selling::draws::{self, Leave, Stage};
 use livedrop_domain::selling::drops::{self, ChangeStatus, Schedule};
 use livedrop_domain::selling::orders::{self, PlaceOrder};
 use livedrop_domain::{AccountId, DropId, OrderId, ProductId};
+use livedrop_fakes::small_shop::{DROP, NOW, announce, backend, buyer, follow, pay};
+use livedrop_fakes::{CREATOR, FakeBackend};
 use livedrop_harness::relay::{Barrier, Fault, Relay, Step, Upstream};
 use livedrop_harness::wait;
-use livedrop_testing::small_shop::{DROP, NOW, announce, backend, buyer, follow, pay};
-use livedrop_testing::{CREATOR, FakeBackend};
 use tokio::sync::watch;
 use tokio_util::sync::CancellationToken;
 
 use super::*;
 use livedrop_consensus::backend::{Backend, read_state};
 use livedrop_consensus::raft::Leadership;
+use livedrop_fakes::captured_log::CapturedLog;
+use livedrop_fakes::draws as testing;
 use livedrop_files::address_keys::AddressKeys;
-use livedrop_testing::captured_log::CapturedLog;
-use livedrop_testing::draws as testing;
 
 /// Longer than any test; nothing waits for it to pass.
 const TIMEOUT: Duration = Duration::from_secs(60);
@@ -347,7 +347,7 @@ async fn reminders_take_the_place_of_no_opening() {
     let (soon, live) = ([10, 11, 12].map(DropId::from_u128), [20, 21, 22].map(DropId::from_u128));
     for drop_id in soon {
         let starts_at = Some(NOW.after_ms(3_600_000));
-        backend.execute(drops::Command::Schedule(Schedule { drop_id, starts_at, ..livedrop_testing::drop(1) }));
+        backend.execute(drops::Command::Schedule(Schedule { drop_id, starts_at, ..livedrop_fakes::drop(1) }));
     }
     live.into_iter().for_each(|drop| backend.add_drop(drop, 5));
     let (reminders, openings) =
@@ -383,9 +383,9 @@ fn a_follower_gets_two_openings_of_a_creator_and_five_of_all_on_a_day() {
 #[test]
 fn an_announcement_names_the_drops_that_open_with_it() {
     let backend = backend(1);
-    backend.execute(products::Command::Create(livedrop_testing::product(2, 1)));
+    backend.execute(products::Command::Create(livedrop_fakes::product(2, 1)));
     let product_id = ProductId::from_u128(2);
-    backend.execute(drops::Command::Schedule(Schedule { product_id, ..livedrop_testing::drop(2) }));
+    backend.execute(drops::Command::Schedule(Schedule { product_id, ..livedrop_fakes::drop(2) }));
     announce(&backend, &[(DROP, CREATOR, Kind::Opening)]);
     let write = |view: &dyn livedrop_domain::View| {
         let opening = messaging::broadcast(view, DROP, Kind::Opening)?.unwrap();
@@ -402,7 +402,7 @@ fn an_announcement_names_the_drops_that_open_with_it() {
 #[tokio::test]
 async fn entrants_hear_when_a_draw_is_closed_and_when_it_fails() {
     let shop = Shop::start(backend(4)).await;
-    let schedule = Schedule { draw: Some(testing::terms(NOW, [0; 96])), ..livedrop_testing::drop(2) };
+    let schedule = Schedule { draw: Some(testing::terms(NOW, [0; 96])), ..livedrop_fakes::drop(2) };
     let (drop_id, account_id) = (schedule.drop_id, buyer(4));
     shop.backend.execute(drops::Command::Schedule(schedule));
     (1..=4).for_each(|n| testing::enter(&shop.backend, drop_id, buyer(n)));
@@ -427,7 +427,7 @@ async fn each_entrant_gets_one_mail_with_the_result_of_a_draw() {
     let backend = backend(3);
     let shop = Shop::start(backend).await;
     let (draw, items) = (Some(testing::terms(NOW, [0; 96])), vec![drops::NewItem { sku: "default".into(), stock: 1 }]);
-    let schedule = Schedule { draw, items, ..livedrop_testing::drop(2) };
+    let schedule = Schedule { draw, items, ..livedrop_fakes::drop(2) };
     let drop_id = schedule.drop_id;
     shop.backend.execute(drops::Command::Schedule(schedule));
     (1..=3).for_each(|n| testing::enter(&shop.backend, drop_id, buyer(n)));
@@ -533,7 +533,7 @@ async fn the_next_leader_goes_on_with_an_opening_that_was_sold_out_when_the_last
 async fn a_closed_draw_goes_before_an_opening() {
     let backend = backend(50);
     backend.execute(Command::AddKeys(livedrop_workers::push::generate_keys()));
-    let schedule = Schedule { draw: Some(testing::terms(NOW, [0; 96])), ..livedrop_testing::drop(2) };
+    let schedule = Schedule { draw: Some(testing::terms(NOW, [0; 96])), ..livedrop_fakes::drop(2) };
     let drop_id = schedule.drop_id;
     backend.execute(drops::Command::Schedule(schedule));
     (1..=3).for_each(|n| testing::enter(&backend, drop_id, buyer(n)));

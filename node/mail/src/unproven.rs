@@ -128,7 +128,7 @@ fn has_proven(view: &dyn View, id: AccountId, mailbox: &[u8]) -> Result<bool, Fa
 mod tests {
     use livedrop_consensus::backend::read_state;
     use livedrop_domain::notifying::messaging::MailState;
-    use livedrop_testing::FakeBackend;
+    use livedrop_fakes::FakeBackend;
 
     use super::*;
 

@@ -564,7 +564,7 @@ async fn try_mail(worker: Arc<MailWorker>, mailer: Arc<Mailer>, connection: Line
 
 #[cfg(test)]
 mod tests {
-    use livedrop_testing::FakeBackend;
+    use livedrop_fakes::FakeBackend;
 
     use super::*;
 

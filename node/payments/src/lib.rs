@@ -252,7 +252,7 @@ fn read_secret(file: &str) -> anyhow::Result<String> {
 #[cfg(test)]
 mod tests {
     use livedrop_config::Flags;
-    use livedrop_testing::FakeBackend;
+    use livedrop_fakes::FakeBackend;
 
     use super::*;
 

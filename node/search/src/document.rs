@@ -158,7 +158,7 @@ fn currencies_survive_encoding() {
 fn early_access_does_not_hide_the_drop_for_all() {
     use livedrop_domain::Timestamp;
     use livedrop_domain::selling::drops::{Command, NewTerms, Schedule};
-    use livedrop_testing::{FakeBackend, drop};
+    use livedrop_fakes::{FakeBackend, drop};
 
     let backend = FakeBackend::at(Timestamp(1_700_000_000_000));
     backend.add_product();

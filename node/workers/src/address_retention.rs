@@ -149,7 +149,7 @@ mod tests {
     use livedrop_domain::selling::orders::{self, PlaceOrder, Shipping, Status};
     use livedrop_domain::selling::shipping::{NewParcel, SetAddress, Ship};
     use livedrop_domain::{AccountId, Country, Currency, DAY_MS, DropId, Money, OrderId, ProductId, Timestamp};
-    use livedrop_testing::{CREATOR, FakeBackend};
+    use livedrop_fakes::{CREATOR, FakeBackend};
 
     use super::*;
 
@@ -260,7 +260,7 @@ mod tests {
             free_from: None,
         }]);
         let terms = Some(NewTerms { ships_to, ..NewTerms::default() });
-        backend.execute(drops::Command::Schedule(Schedule { terms, ..livedrop_testing::drop(1) }));
+        backend.execute(drops::Command::Schedule(Schedule { terms, ..livedrop_fakes::drop(1) }));
         for order_id in [PAID, UNPAID] {
             let place = PlaceOrder {
                 order_id,

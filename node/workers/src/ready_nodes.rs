@@ -87,7 +87,7 @@ async fn any(answers: FuturesUnordered<impl Future<Output = bool>>) -> bool {
 mod tests {
     use axum::response::IntoResponse;
     use http::StatusCode;
-    use livedrop_testing::stub_server::StubServer;
+    use livedrop_fakes::stub_server::StubServer;
 
     use super::*;
 

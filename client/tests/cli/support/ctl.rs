@@ -3,7 +3,7 @@
 use std::path::PathBuf;
 use std::process::Stdio;
 
-use livedrop_test_shop::{PASSWORD, Shop, email};
+use livedrop_in_process_shop::{PASSWORD, Shop, email};
 use tempfile::TempDir;
 use tokio::process::Command;
 

@@ -6,8 +6,8 @@ use std::ops::Deref;
 
 use axum::Router;
 use livedrop_client::Client;
+use livedrop_in_process_shop::{Options, Shop, euros};
 use livedrop_proto::rest::orders::PlaceOrder;
-use livedrop_test_shop::{Options, Shop, euros};
 use serde_json::{Value, json};
 use tokio::net::TcpListener;
 

@@ -166,7 +166,7 @@ impl DiskHealth {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use livedrop_testing::assert_conventional;
+    use livedrop_fakes::assert_conventional;
 
     const FULL: DiskAlarms = DiskAlarms { full: true, slow: false };
 

@@ -99,7 +99,7 @@ fn unordered(list: &str) -> String {
 #[cfg(test)]
 mod tests {
     use livedrop_config::Flags;
-    use livedrop_testing::reference::config_sections;
+    use livedrop_fakes::reference::config_sections;
 
     use super::*;
 

@@ -94,7 +94,7 @@ mod tests {
     use metrics_exporter_prometheus::PrometheusBuilder;
 
     use super::*;
-    use livedrop_testing::assert_conventional;
+    use livedrop_fakes::assert_conventional;
 
     #[test]
     fn every_metric_is_described_exported_and_named_by_convention() {

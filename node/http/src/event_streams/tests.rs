@@ -14,7 +14,7 @@ use super::{
     DisconnectReason, Hub, Origin, Position, Settings, SubscribeError, SubscribeRequest, Subscription, Topic, backlog,
     run,
 };
-use livedrop_testing::FakeBackend;
+use livedrop_fakes::FakeBackend;
 
 const DROP: DropId = DropId::from_u128(1);
 

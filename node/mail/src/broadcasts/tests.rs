@@ -1,5 +1,5 @@
 use livedrop_domain::notifying::messaging::{self, Command, NextRange};
-use livedrop_testing::{CREATOR, FakeBackend};
+use livedrop_fakes::{CREATOR, FakeBackend};
 
 use super::*;
 use crate::tests::{DROP, announce, backend, follow};

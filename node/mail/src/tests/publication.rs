@@ -18,7 +18,7 @@ fn published(lead_ms: u64, options: DropOptions) -> FakeBackend {
     let backend = backend(1);
     backend.execute(Command::AddKeys(generate_keys()));
     follow(&backend, 1);
-    backend.execute(Schedule { starts_at: Some(NOW.after_ms(lead_ms)), options, ..livedrop_testing::drop(9) });
+    backend.execute(Schedule { starts_at: Some(NOW.after_ms(lead_ms)), options, ..livedrop_fakes::drop(9) });
     backend
 }
 
@@ -97,10 +97,10 @@ fn the_announcement_quotes_the_description_as_text() {
 fn a_takedown_reaches_the_very_next_follower() {
     let backend = backend(2);
     backend.execute(Command::AddKeys(generate_keys()));
-    let schedule = livedrop_testing::drop(9);
+    let schedule = livedrop_fakes::drop(9);
     let copy_id = ProductId::from_u128(2);
     let image_url = Some("https://photos.example/copy.jpg".to_owned());
-    backend.execute(products::Create { product_id: copy_id, image_url, ..livedrop_testing::product(2, 1) });
+    backend.execute(products::Create { product_id: copy_id, image_url, ..livedrop_fakes::product(2, 1) });
     let terms = [("lamp", schedule.product_id), ("copy", copy_id)].map(|(sku, product_id)| drops::ItemTerms {
         sku: sku.into(),
         product_id,

@@ -27,7 +27,7 @@ fn sold_out() -> FakeBackend {
 }
 
 fn schedule(backend: &FakeBackend, n: u128, starts_at: Option<Timestamp>) -> DropId {
-    backend.execute(Schedule { starts_at, ..livedrop_testing::drop(n) });
+    backend.execute(Schedule { starts_at, ..livedrop_fakes::drop(n) });
     DropId::from_u128(n)
 }
 

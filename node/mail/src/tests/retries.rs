@@ -114,7 +114,7 @@ async fn a_mail_is_late_while_the_relay_hangs() {
 async fn entrants_in_the_range_of_a_dead_leader_hear_that_the_draw_is_closed() {
     let backend = backend(4);
     backend.execute(Command::AddKeys(livedrop_workers::push::generate_keys()));
-    let schedule = Schedule { draw: Some(testing::terms(NOW, [0; 96])), ..livedrop_testing::drop(2) };
+    let schedule = Schedule { draw: Some(testing::terms(NOW, [0; 96])), ..livedrop_fakes::drop(2) };
     let drop_id = schedule.drop_id;
     backend.execute(drops::Command::Schedule(schedule));
     (1..=4).for_each(|n| testing::enter(&backend, drop_id, buyer(n)));

@@ -7,7 +7,7 @@ use serde_json::Value;
 
 use super::super::content;
 use super::*;
-use livedrop_testing::push_service::PushService;
+use livedrop_fakes::push_service::PushService;
 use livedrop_workers::push::{Message, PushSender, generate_keys};
 use livedrop_workers::webhooks::send::Settings;
 

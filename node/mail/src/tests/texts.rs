@@ -14,7 +14,7 @@ use livedrop_domain::{Country, DAY_MS, InvitationId, MailId};
 
 use super::super::content::{self, Recipient};
 use super::*;
-use livedrop_testing::draws::{self as testing, GAP_MS, OPEN_MS, ROUND};
+use livedrop_fakes::draws::{self as testing, GAP_MS, OPEN_MS, ROUND};
 use livedrop_workers::links::{self, Purpose};
 
 const KEYS: Keys = Keys { push: Vec::new(), links: [7; 32], replacement: None };
@@ -46,7 +46,7 @@ pub(super) fn shop() -> FakeBackend {
             seller: Some("Ada's Lamps\nHauptstraße 5".into()),
             ..NewTerms::default()
         }),
-        ..livedrop_testing::drop(3)
+        ..livedrop_fakes::drop(3)
     }));
     backend
 }
@@ -331,12 +331,8 @@ fn a_refund_by_the_bank_or_of_a_free_order_is_called_what_it_is() {
 
     let (product_id, drop_id) = (ProductId::from_u128(2), DropId::from_u128(5));
     let price = livedrop_domain::Money { amount: 0, currency: "EUR".parse().unwrap() };
-    backend.execute(products::Command::Create(products::Create {
-        product_id,
-        price,
-        ..livedrop_testing::product(2, 1)
-    }));
-    backend.execute(drops::Command::Schedule(Schedule { drop_id, product_id, ..livedrop_testing::drop(5) }));
+    backend.execute(products::Command::Create(products::Create { product_id, price, ..livedrop_fakes::product(2, 1) }));
+    backend.execute(drops::Command::Schedule(Schedule { drop_id, product_id, ..livedrop_fakes::drop(5) }));
     let free = OrderId::from_u128(2);
     let place = PlaceOrder {
         order_id: free,
@@ -374,7 +370,7 @@ fn a_receipt_has_the_day_of_the_seller() {
     let offsets = vec![Offset { since: livedrop_domain::Timestamp(0), seconds: 3_600 }];
     backend.execute(journal::Command::SetZone(SetZone { name: "Europe/Berlin".into(), offsets }));
     let time_zone = Some("Europe/Berlin".into());
-    backend.execute(drops::Command::Schedule(Schedule { time_zone, ..livedrop_testing::drop(3) }));
+    backend.execute(drops::Command::Schedule(Schedule { time_zone, ..livedrop_fakes::drop(3) }));
     // 31 December, 23:30 UTC.
     backend.advance(302 * DAY_MS + 23_400_000);
     for (n, drop_id, day) in [(1, DROP, "31 December 2027 (UTC)"), (2, LAMP, "1 January 2028 (Europe/Berlin)")] {
@@ -733,7 +729,7 @@ fn news_for(
 
 /// A drop with a title, of a lamp for 49.99 and a shade for 12.50.
 fn add_collection(backend: &FakeBackend) -> DropId {
-    let schedule = livedrop_testing::drop(5);
+    let schedule = livedrop_fakes::drop(5);
     let item_terms =
         [("lamp", None, 4_999), ("shade", Some("Shade"), 1_250)].map(|(sku, variant, amount)| drops::ItemTerms {
             sku: sku.into(),
@@ -912,7 +908,7 @@ fn news_are_written_until_they_are_old() {
 fn followers_hear_that_early_access_is_not_for_all() {
     let backend = shop();
     let terms = Some(NewTerms { code: Some([7; 16]), ..NewTerms::default() });
-    backend.execute(drops::Command::Schedule(Schedule { terms, ..livedrop_testing::drop(5) }));
+    backend.execute(drops::Command::Schedule(Schedule { terms, ..livedrop_fakes::drop(5) }));
     let (_, text) = news(&backend, DropId::from_u128(5), Kind::Opening, NOW).unwrap();
     expect![[r#"
         Early access to Lamp is open
@@ -937,7 +933,7 @@ fn draw() -> FakeBackend {
     let backend = shop();
     let (draw, time_zone) = (Some(testing::terms(NOW, [0; 96])), Some("Europe/Berlin".into()));
     let items = vec![NewItem { sku: "default".into(), stock: 1 }];
-    backend.execute(drops::Command::Schedule(Schedule { draw, time_zone, items, ..livedrop_testing::drop(4) }));
+    backend.execute(drops::Command::Schedule(Schedule { draw, time_zone, items, ..livedrop_fakes::drop(4) }));
     (1..=3).for_each(|n| testing::enter(&backend, DRAW, buyer(n)));
     backend
 }

@@ -17,8 +17,8 @@ const TEAPOT: DropId = DropId::from_u128(2);
 fn star_and_potter(followers: u128) -> FakeBackend {
     let backend = backend(followers);
     follow(&backend, followers);
-    backend.execute(livedrop_testing::account(2, Role::Creator));
-    backend.execute(livedrop_testing::product(2, 2));
+    backend.execute(livedrop_fakes::account(2, Role::Creator));
+    backend.execute(livedrop_fakes::product(2, 2));
     for n in 1..=5 {
         backend.execute(Follow { follower_id: buyer(n), creator_id: POTTER });
     }
@@ -26,7 +26,7 @@ fn star_and_potter(followers: u128) -> FakeBackend {
 }
 
 fn teapot() -> Schedule {
-    Schedule { creator_id: POTTER, product_id: ProductId::from_u128(2), ..livedrop_testing::drop(2) }
+    Schedule { creator_id: POTTER, product_id: ProductId::from_u128(2), ..livedrop_fakes::drop(2) }
 }
 
 fn limits(per_second: u64, per_day: u32) -> RelayLimits {
@@ -187,7 +187,7 @@ async fn check_twenty_starts(followers: usize) {
 async fn a_reminder_that_takes_days_begins_so_early_that_its_last_copy_is_in_time() {
     let backend = star_and_potter(30);
     let starts_at = NOW.after_ms(10 * DAY_MS);
-    let schedule = Schedule { starts_at: Some(starts_at), ..livedrop_testing::drop(3) };
+    let schedule = Schedule { starts_at: Some(starts_at), ..livedrop_fakes::drop(3) };
     let drop = schedule.drop_id;
     backend.execute(schedule);
     assert_eq!(reach(&backend, limits(1_000, 20), drop).before_opening, None);

@@ -141,7 +141,7 @@ mod tests {
 
     use super::*;
     use crate::stripe::Settings;
-    use livedrop_testing::stub_server::StubServer;
+    use livedrop_fakes::stub_server::StubServer;
 
     #[test]
     fn only_an_active_capability_is_active() {

@@ -78,7 +78,7 @@ mod tests {
     use super::*;
     use crate::gateway::Goods;
     use crate::stripe::Settings;
-    use livedrop_testing::stub_server::StubServer;
+    use livedrop_fakes::stub_server::StubServer;
 
     #[tokio::test]
     async fn charged_payments_are_listed_page_by_page() {

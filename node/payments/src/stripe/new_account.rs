@@ -127,7 +127,7 @@ mod tests {
     use axum::response::IntoResponse;
     use http::StatusCode;
     use livedrop_domain::AccountId;
-    use livedrop_testing::stub_server::StubServer;
+    use livedrop_fakes::stub_server::StubServer;
 
     use super::*;
     use crate::stripe::Settings;

@@ -11,8 +11,8 @@ use serde_json::{Value, json};
 
 use super::*;
 use crate::gateway::RefundState;
-use livedrop_testing::captured_log::CapturedLog;
-use livedrop_testing::stub_server::StubServer;
+use livedrop_fakes::captured_log::CapturedLog;
+use livedrop_fakes::stub_server::StubServer;
 
 const ORDER: OrderId = OrderId::from_u128(7);
 

@@ -13,8 +13,8 @@ use livedrop_domain::{AccountId, DropId};
 
 use super::*;
 use crate::testing::FakeGateway;
-use livedrop_testing::captured_log::CapturedLog;
-use livedrop_testing::{CREATOR, FakeBackend};
+use livedrop_fakes::captured_log::CapturedLog;
+use livedrop_fakes::{CREATOR, FakeBackend};
 
 const DROP: DropId = DropId::from_u128(1);
 const BUYER: AccountId = AccountId::from_u128(2);

@@ -21,7 +21,7 @@ use livedrop_payments::signature::{SignatureError, StripeEvent};
 use livedrop_payments::stripe::{Settings, Stripe};
 
 use super::{ORDER, WEBHOOK_SECRET, charge, create, received_events};
-use livedrop_testing::stub_server::StubServer;
+use livedrop_fakes::stub_server::StubServer;
 
 const SOON: Duration = Duration::from_secs(20);
 

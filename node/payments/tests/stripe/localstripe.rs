@@ -24,7 +24,7 @@ use serde_json::Value;
 
 use super::{ORDER, WEBHOOK_SECRET, charge, create, received_events};
 use currencies::new_orders_are_paid_beside_refused_refunds_and_its_books_agree_in_every_currency;
-use livedrop_testing::stub_server::StubServer;
+use livedrop_fakes::stub_server::StubServer;
 
 const KEY: &str = "sk_test_of_this_test";
 const TIMEOUT: Duration = Duration::from_secs(60);

@@ -7,10 +7,10 @@ mod localstripe;
 
 use livedrop_consensus::clock;
 use livedrop_domain::{Currency, Money, OrderId};
+use livedrop_fakes::stub_server::{RecordedRequest, StubServer};
 use livedrop_payments::gateway::{Charge, Gateway, IntentState};
 use livedrop_payments::signature::{self, Secrets, SignatureError, StripeEvent};
 use livedrop_payments::stripe::Stripe;
-use livedrop_testing::stub_server::{RecordedRequest, StubServer};
 
 const ORDER: OrderId = OrderId::from_u128(7);
 const WEBHOOK_SECRET: &str = "whsec_of_this_test";

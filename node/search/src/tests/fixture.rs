@@ -15,7 +15,7 @@ use tokio::sync::broadcast;
 use crate::indexer::{Indexer, OpenIndex};
 use crate::{Filters, IndexIdentity, IndexSource, Search, SearchRequest, SearchResults, Settings, Sort, SortKey};
 use livedrop_consensus::backend::read_state;
-use livedrop_testing::FakeBackend;
+use livedrop_fakes::FakeBackend;
 
 pub const NOW: Timestamp = Timestamp(1_795_000_000_000);
 /// Creator, name, tags and description of each product.
@@ -155,7 +155,7 @@ impl TestShop {
             creator_id: self.creator_of(n),
             product_id: product_id(n),
             starts_at,
-            ..livedrop_testing::drop(1)
+            ..livedrop_fakes::drop(1)
         }))
         .await
     }

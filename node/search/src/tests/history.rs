@@ -65,7 +65,7 @@ async fn all_products_of_a_creator_are_found_by_a_new_name() {
     // More than are read at a time.
     let count = 2 * PRODUCTS_PER_READ as u64 + 1;
     for n in 1..=count {
-        let product = products::Create { creator_id: account_id, ..livedrop_testing::product(n.into(), 1) };
+        let product = products::Create { creator_id: account_id, ..livedrop_fakes::product(n.into(), 1) };
         shop.execute(products::Command::Create(product)).await;
     }
     let (mut indexer, mut open_index) = shop.build_index(directory.path());

@@ -79,7 +79,7 @@ struct Market {
 impl Market {
     fn empty(root: &Path) -> Self {
         let shop = TestShop::empty();
-        shop.backend.execute(accounts::Command::Register(livedrop_testing::account(BUYER, Role::Buyer)));
+        shop.backend.execute(accounts::Command::Register(livedrop_fakes::account(BUYER, Role::Buyer)));
         let (indexer, index) = shop.build_index(root);
         Market { shop, indexer, index, orders: 0 }
     }
@@ -98,7 +98,7 @@ impl Market {
                 name: product.name.into(),
                 description: product.description.into(),
                 tags: product.tags.split(", ").map(str::to_owned).collect(),
-                ..livedrop_testing::product(1, 1)
+                ..livedrop_fakes::product(1, 1)
             }));
         }
         for together in drop.parts() {
@@ -111,7 +111,7 @@ impl Market {
                 starts_at: (drop.status == "upcoming").then_some(NOW.after_ms(DAY_MS)),
                 items,
                 options: DropOptions::default().title(drop.title.map(str::to_owned)).item_terms(Some(terms)),
-                ..livedrop_testing::drop(1)
+                ..livedrop_fakes::drop(1)
             }));
         }
     }

@@ -17,7 +17,7 @@ async fn beakers(count: u64) -> (TestShop, AccountId) {
             creator_id,
             name: "Beaker".into(),
             price: price(n),
-            ..livedrop_testing::product(1, 1)
+            ..livedrop_fakes::product(1, 1)
         };
         shop.execute(products::Command::Create(product)).await;
         if n % 2 == 0 {
@@ -29,7 +29,7 @@ async fn beakers(count: u64) -> (TestShop, AccountId) {
 
 async fn sell(shop: &TestShop, creator_id: AccountId, n: u64, starts_at: Option<Timestamp>) {
     let drop =
-        Schedule { drop_id: drop_id(n), creator_id, product_id: product_id(n), starts_at, ..livedrop_testing::drop(1) };
+        Schedule { drop_id: drop_id(n), creator_id, product_id: product_id(n), starts_at, ..livedrop_fakes::drop(1) };
     shop.execute(drops::Command::Schedule(drop)).await;
 }
 

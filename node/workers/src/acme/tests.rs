@@ -5,8 +5,8 @@ use http::StatusCode;
 use livedrop_config::Flags;
 use livedrop_domain::operating::https::{Cause, Certificate, Renew, Revoke};
 use livedrop_domain::{DAY_MS, HOUR_MS, MINUTE_MS, Timestamp};
-use livedrop_testing::FakeBackend;
-use livedrop_testing::stub_server::StubServer;
+use livedrop_fakes::FakeBackend;
+use livedrop_fakes::stub_server::StubServer;
 use rcgen::{CertificateParams, Issuer, KeyPair};
 use serde_json::{Value, json};
 

@@ -4,7 +4,7 @@ use livedrop_domain::catalogue::products;
 use livedrop_domain::notifying::messaging::Enqueue;
 use livedrop_domain::people::accounts::{self, Role};
 use livedrop_domain::selling::drops::{ChangeStatus, NewTerms, Schedule};
-use livedrop_testing::{CREATOR, FakeBackend};
+use livedrop_fakes::{CREATOR, FakeBackend};
 
 use super::*;
 
@@ -16,9 +16,9 @@ fn backend() -> FakeBackend {
 
 /// Opens drop `n` with a product of its own.
 fn open(backend: &FakeBackend, n: u128, creator: u128, terms: Option<NewTerms>) -> NewBroadcast {
-    backend.execute(products::Command::Create(livedrop_testing::product(100 + n, creator)));
+    backend.execute(products::Command::Create(livedrop_fakes::product(100 + n, creator)));
     let (creator_id, product_id) = (AccountId::from_u128(creator), ProductId::from_u128(100 + n));
-    backend.execute(drops::Command::Schedule(Schedule { creator_id, product_id, terms, ..livedrop_testing::drop(n) }));
+    backend.execute(drops::Command::Schedule(Schedule { creator_id, product_id, terms, ..livedrop_fakes::drop(n) }));
     NewBroadcast { drop_id: DropId::from_u128(n), creator_id, kind: Kind::Opening, by_mail: true, starts_after: None }
 }
 
@@ -39,7 +39,7 @@ fn ids<const N: usize>(numbers: [u128; N]) -> [DropId; N] {
 #[test]
 fn drops_that_open_together_are_announced_once_for_each_creator() {
     let (backend, leads) = (backend(), Leads::default());
-    backend.execute(accounts::Command::Register(livedrop_testing::account(2, Role::Creator)));
+    backend.execute(accounts::Command::Register(livedrop_fakes::account(2, Role::Creator)));
     let many = (1..=120).map(|n| open(&backend, n, 1, None)).chain([open(&backend, 121, 2, None)]).collect();
     assert_eq!(announce(&backend, &leads, many), ids([1, 121]));
     backend.advance(TOGETHER_MS);

@@ -8,7 +8,7 @@ use axum::response::{IntoResponse, Response};
 use http::StatusCode;
 use serde_json::json;
 
-use livedrop_testing::stub_server::StubServer;
+use livedrop_fakes::stub_server::StubServer;
 
 /// A cache that is purged successfully after these responses.
 async fn stub_cache(responses: impl IntoIterator<Item = Response>) -> StubServer {

@@ -9,16 +9,16 @@ use livedrop_domain::notifying::messaging;
 use livedrop_domain::people::accounts::{self, Role};
 use livedrop_domain::selling::drops::Schedule;
 use livedrop_domain::{AccountId, Timestamp};
+use livedrop_fakes::FakeBackend;
 use livedrop_harness::wait;
 use livedrop_proto::beacon::{self, DEMO_SECRET, QUICKNET_KEY, QUICKNET_URL, quicknet_time};
 use livedrop_schema::format::hex;
-use livedrop_testing::FakeBackend;
 use serde_json::json;
 
 use super::*;
 use crate::push::generate_keys;
-use livedrop_testing::draws::{self as testing, GAP_MS, OPEN_MS, ROUND};
-use livedrop_testing::stub_server::StubServer;
+use livedrop_fakes::draws::{self as testing, GAP_MS, OPEN_MS, ROUND};
+use livedrop_fakes::stub_server::StubServer;
 
 /// The secret of the beacon in these tests.
 const SECRET: u64 = 7;
@@ -107,9 +107,9 @@ async fn the_leader_hands_in_the_beacon_and_a_late_clock_ends_the_draw() {
         let (backend, beacon) = (Arc::new(FakeBackend::at(Timestamp(1_804_179_600_000))), open(&server.url, false));
         backend.add_product();
         backend.execute(messaging::Command::AddKeys(generate_keys()));
-        backend.execute(accounts::Command::Register(livedrop_testing::account(2, Role::Buyer)));
+        backend.execute(accounts::Command::Register(livedrop_fakes::account(2, Role::Buyer)));
         let draw = Some(testing::terms(backend.now(), beacon.public_key()));
-        let schedule = Schedule { draw, ..livedrop_testing::drop(1) };
+        let schedule = Schedule { draw, ..livedrop_fakes::drop(1) };
         let drop_id = schedule.drop_id;
         backend.execute(drops::Command::Schedule(schedule));
         testing::enter(&backend, drop_id, buyer);

@@ -148,7 +148,7 @@ mod tests {
 
     use super::*;
     use crate::pictures::tests::in_bucket;
-    use livedrop_testing::stub_server::StubServer;
+    use livedrop_fakes::stub_server::StubServer;
 
     fn open(url: &str, keys: &str) -> anyhow::Result<Option<Bucket>> {
         let file = tempfile::NamedTempFile::new()?;

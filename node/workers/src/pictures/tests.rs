@@ -11,14 +11,14 @@ use livedrop_consensus::clock;
 use livedrop_domain::catalogue::pictures::{
     self, Add, Command, Confirm, PENDING_MS, Picture, PictureState, REMOVING_MS, UNUSED_MS,
 };
+use livedrop_fakes::{CREATOR, FakeBackend};
 use livedrop_files::address_keys::KeyPeers;
 use livedrop_files::pictures::{PicturePeers, Size};
 use livedrop_harness::photos::photo;
-use livedrop_testing::{CREATOR, FakeBackend};
 use tempfile::TempDir;
 
 use super::*;
-use livedrop_testing::stub_server::StubServer;
+use livedrop_fakes::stub_server::StubServer;
 
 const ID: PictureId = PictureId::from_u128(1);
 

@@ -241,7 +241,7 @@ mod tests {
     use livedrop_domain::selling::drops::{self, ChangeStatus, DropOptions, NewItem, SKU_MAX, Schedule};
     use livedrop_domain::selling::orders::{LINES_MAX, PlaceOrder, SetLine};
     use livedrop_domain::{DropId, OrderId, WebhookId};
-    use livedrop_testing::{CREATOR, FakeBackend};
+    use livedrop_fakes::{CREATOR, FakeBackend};
 
     use super::*;
 
@@ -286,7 +286,7 @@ mod tests {
             items: skus.iter().map(|sku| NewItem { sku: sku.clone(), stock: 1 }).collect(),
             options: DropOptions::default().cart(Some(true)),
             per_customer_limit: 0,
-            ..livedrop_testing::drop(7)
+            ..livedrop_fakes::drop(7)
         };
         let drop_id = schedule.drop_id;
         backend.execute(schedule);

@@ -174,7 +174,7 @@ mod tests {
     use livedrop_domain::selling::drops::{ITEMS_MAX, NewTerms, SKU_MAX, Schedule};
     use livedrop_domain::selling::orders::OrderSummary;
     use livedrop_domain::{Currency, MemView, Money, OrderId};
-    use livedrop_testing::{CREATOR, FakeBackend};
+    use livedrop_fakes::{CREATOR, FakeBackend};
 
     use super::*;
     use livedrop_schema::event_schema::KINDS;
@@ -251,7 +251,7 @@ mod tests {
         let backend = FakeBackend::at(Timestamp(1_700_000_000_000));
         backend.add_product();
         let options = drops::DropOptions::default().unlisted(Some(true));
-        backend.execute(drops::Command::Schedule(Schedule { options, ..livedrop_testing::drop(7) }));
+        backend.execute(drops::Command::Schedule(Schedule { options, ..livedrop_fakes::drop(7) }));
 
         let live = drops::Event::Live { drop_id: DROP, creator_id: CREATOR }.into();
         let body = read_state(&backend, |view| discord_body(view, &live, "https://shop.example")).unwrap().value;
@@ -262,8 +262,8 @@ mod tests {
     fn discord_invites_to_a_draw() {
         let backend = FakeBackend::at(Timestamp(1_700_000_000_000));
         backend.add_product();
-        let draw = Some(livedrop_testing::draws::terms(backend.now(), [0; 96]));
-        let schedule = Schedule { draw, ..livedrop_testing::drop(7) };
+        let draw = Some(livedrop_fakes::draws::terms(backend.now(), [0; 96]));
+        let schedule = Schedule { draw, ..livedrop_fakes::drop(7) };
         backend.execute(drops::Command::Schedule(schedule));
         let live = drops::Event::Live { drop_id: DROP, creator_id: CREATOR }.into();
         let body = read_state(&backend, |view| discord_body(view, &live, "https://shop.example")).unwrap().value;
@@ -278,7 +278,7 @@ mod tests {
         let backend = FakeBackend::at(Timestamp(1_700_000_000_000));
         backend.add_product();
         let terms = Some(NewTerms { code: Some([7; 16]), ..NewTerms::default() });
-        backend.execute(drops::Command::Schedule(Schedule { terms, ..livedrop_testing::drop(7) }));
+        backend.execute(drops::Command::Schedule(Schedule { terms, ..livedrop_fakes::drop(7) }));
         for (event, news) in [
             (drops::Event::Live { drop_id: DROP, creator_id: CREATOR }.into(), "is live"),
             (Event::from(AllSold { drop_id: DROP, creator_id: CREATOR }), "is sold out"),
@@ -302,7 +302,7 @@ mod tests {
         let backend = FakeBackend::at(Timestamp(0));
         backend.add_product();
         let items = (0..30).map(|number| drops::NewItem { sku: format!("mug-{number}"), stock: 1 }).collect();
-        let schedule = Schedule { items, ..livedrop_testing::drop(7) };
+        let schedule = Schedule { items, ..livedrop_fakes::drop(7) };
         let drop_id = schedule.drop_id;
         backend.execute(schedule);
         let mut items = read_state(&backend, |view| drops::stock(view, drop_id)).unwrap().value.0;

@@ -140,7 +140,7 @@ impl HttpMetrics {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use livedrop_testing::assert_conventional;
+    use livedrop_fakes::assert_conventional;
 
     #[test]
     fn every_described_metric_is_exported_and_named_by_convention() {

@@ -9,7 +9,7 @@ use tokio::io::AsyncReadExt;
 use tokio::net::TcpListener;
 
 use super::*;
-use livedrop_testing::captured_log::CapturedLog;
+use livedrop_fakes::captured_log::CapturedLog;
 
 fn is_unknown<T>(result: &Result<T, GatewayError>) -> bool {
     matches!(result, Err(GatewayError::Unknown(_)))

@@ -5,7 +5,7 @@ use livedrop_domain::books::payments::{self, PaymentTerms, PlaceAndPay, RequestR
 use livedrop_domain::books::sandbox;
 use livedrop_domain::selling::orders;
 use livedrop_domain::{AccountId, DropId, HOUR_MS, OrderId, Timestamp};
-use livedrop_testing::{CREATOR, FakeBackend};
+use livedrop_fakes::{CREATOR, FakeBackend};
 
 use super::*;
 use crate::Gateways;
@@ -24,7 +24,7 @@ fn shop(starts_at: Option<Timestamp>) -> (Arc<FakeBackend>, Arc<PaymentWorker>) 
     backend.execute(RecordAccount { creator_id: CREATOR, attempt: 1, account_id: account_id() });
     backend.execute(ReportStatus { account_id: account_id(), checks: 0, status: Status::Active, wallet_domain: None });
     let seller_terms = Some(Box::new(SellerTerms { direct: Some(mode), ..SellerTerms::default() }));
-    backend.execute(drops::Schedule { starts_at, seller_terms, ..livedrop_testing::drop(1) });
+    backend.execute(drops::Schedule { starts_at, seller_terms, ..livedrop_fakes::drop(1) });
     backend.execute(sandbox::SetAccountStatus { account_id: account_id(), status: Status::Restricted });
     let gateways = Gateways::with_stripe(backend.clone(), Arc::new(FakeGateway::default()));
     let limits = WorkerLimits { concurrent_calls: 1, backoff_max: Duration::from_millis(1) };

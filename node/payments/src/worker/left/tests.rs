@@ -8,8 +8,8 @@ use livedrop_domain::machine::state_machine::testing;
 use livedrop_domain::selling::drops::{self, DropOptions, Schedule};
 use livedrop_domain::selling::orders::{self, PlaceOrder, Status};
 use livedrop_domain::{AccountId, DAY_MS};
+use livedrop_fakes::FakeBackend;
 use livedrop_proto::rest::payments::ChargeFinding;
-use livedrop_testing::FakeBackend;
 
 use super::*;
 use crate::Gateways;

@@ -14,7 +14,7 @@ use super::super::purger::RoundOutcome;
 use super::super::{Provider, Purger, REPEAT_AFTER_MS};
 use super::{StubServer, error_response, stub_cache};
 use livedrop_consensus::backend::read_state;
-use livedrop_testing::{CREATOR, FakeBackend};
+use livedrop_fakes::{CREATOR, FakeBackend};
 
 /// A backend with one product, whose events were all purged.
 struct Fixture {

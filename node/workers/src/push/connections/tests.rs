@@ -7,7 +7,7 @@ use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::TcpListener;
 
 use super::*;
-use livedrop_testing::stub_server::StubServer;
+use livedrop_fakes::stub_server::StubServer;
 
 fn private() -> Settings {
     Settings { allow_private: true, deadline: Duration::from_secs(5) }

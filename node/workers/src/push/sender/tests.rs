@@ -5,7 +5,7 @@ use livedrop_domain::Timestamp;
 use super::*;
 use crate::push::generate_keys;
 use crate::push::testing::sender;
-use livedrop_testing::push_service::PushService;
+use livedrop_fakes::push_service::PushService;
 
 #[tokio::test]
 async fn each_answer_of_a_push_service_has_its_result() {

@@ -5,15 +5,15 @@ use livedrop_domain::people::follows::Follow;
 use livedrop_domain::selling::drops::{NewTerms, Schedule};
 use livedrop_domain::selling::orders::{self, PlaceOrder};
 use livedrop_domain::{MessageId, OrderId, Timestamp};
-use livedrop_testing::{CREATOR, FakeBackend};
+use livedrop_fakes::{CREATOR, FakeBackend};
 use serde_json::{Value, json};
 use tokio::time::timeout;
 
 use super::*;
 use crate::push::generate_keys;
 use crate::push::testing::sender;
-use livedrop_testing::draws as testing;
-use livedrop_testing::push_service::PushService;
+use livedrop_fakes::draws as testing;
+use livedrop_fakes::push_service::PushService;
 
 const NOW: Timestamp = Timestamp(1_700_000_000_000);
 const DROP: DropId = DropId::from_u128(7);
@@ -321,7 +321,7 @@ async fn the_message_names_what_opens_and_ends_with_the_news() {
 async fn the_opening_of_early_access_is_named_so() {
     let backend = shop(&PushService::start().await, 0);
     let terms = Some(NewTerms { code: Some([7; 16]), ..NewTerms::default() });
-    let schedule = Schedule { terms, ..livedrop_testing::drop(8) };
+    let schedule = Schedule { terms, ..livedrop_fakes::drop(8) };
     let broadcast = Broadcast { drop_id: schedule.drop_id, ..opening(&backend) };
     backend.execute(drops::Command::Schedule(schedule));
     let read = read_state(&*backend, |view| Message::of_broadcast(view, &broadcast, NOW, Language::English));
@@ -333,7 +333,7 @@ async fn the_opening_of_early_access_is_named_so() {
 #[tokio::test]
 async fn the_opening_of_a_draw_says_how_long_one_can_enter() {
     let backend = shop(&PushService::start().await, 0);
-    let schedule = Schedule { draw: Some(testing::terms(NOW, [0; 96])), ..livedrop_testing::drop(8) };
+    let schedule = Schedule { draw: Some(testing::terms(NOW, [0; 96])), ..livedrop_fakes::drop(8) };
     let broadcast = Broadcast { drop_id: schedule.drop_id, ..opening(&backend) };
     backend.execute(drops::Command::Schedule(schedule));
     let message = |now| {
@@ -414,10 +414,10 @@ async fn a_potters_opening_does_not_wait_for_all_those_of_a_star() {
     }
     let creator_id = AccountId::from_u128(2);
     let product_id = livedrop_domain::ProductId::from_u128(2);
-    backend.execute(livedrop_testing::account(2, Role::Creator));
-    backend.execute(livedrop_testing::product(2, 2));
+    backend.execute(livedrop_fakes::account(2, Role::Creator));
+    backend.execute(livedrop_fakes::product(2, 2));
     backend.execute(Follow { follower_id: AccountId::from_u128(100), creator_id });
-    backend.execute(Schedule { creator_id, product_id, ..livedrop_testing::drop(99) });
+    backend.execute(Schedule { creator_id, product_id, ..livedrop_fakes::drop(99) });
     let drop_id = DropId::from_u128(99);
     let opening = NewBroadcast { drop_id, creator_id, kind: Kind::Opening, by_mail: false, starts_after: None };
     backend.execute(Enqueue { from: Some(1), through: 1, mails: vec![], broadcasts: vec![opening] });

@@ -14,8 +14,8 @@ use tokio::time::timeout;
 use super::super::send::Settings;
 use super::*;
 use livedrop_consensus::propose::ProposeError;
-use livedrop_testing::stub_server::StubServer;
-use livedrop_testing::{CREATOR, FakeBackend};
+use livedrop_fakes::stub_server::StubServer;
+use livedrop_fakes::{CREATOR, FakeBackend};
 
 const NOW: Timestamp = Timestamp(1_700_000_000_000);
 /// Longer than any test; nothing waits for it to pass.
@@ -193,7 +193,7 @@ async fn a_chat_hears_once_that_a_drop_is_sold_out() {
     }));
     backend.add_drop(drop_id, 5);
     let reserve_all = |n| {
-        let (order_id, buyer_id) = (OrderId::from_u128(n), livedrop_testing::small_shop::buyer(n));
+        let (order_id, buyer_id) = (OrderId::from_u128(n), livedrop_fakes::small_shop::buyer(n));
         let place = PlaceOrder { order_id, buyer_id, drop_id, sku: None, quantity: 5, sources: None, metadata: None };
         backend.execute(orders::Command::Place(place));
     };
@@ -201,7 +201,7 @@ async fn a_chat_hears_once_that_a_drop_is_sold_out() {
     // The first buyer does not pay, and the second one pays before any message is sent.
     backend.advance(60_000);
     reserve_all(2);
-    livedrop_testing::small_shop::pay(&backend, 2);
+    livedrop_fakes::small_shop::pay(&backend, 2);
     let _leading = start_leader(&backend, 16);
     let states = || -> Vec<State> {
         let all = read_state(&*backend, |view| webhooks::deliveries(view, endpoint_id, None, 9));

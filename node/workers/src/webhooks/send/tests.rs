@@ -11,7 +11,7 @@ use reqwest::dns::{Addrs, Name, Resolving};
 use tokio::net::TcpListener;
 
 use super::*;
-use livedrop_testing::stub_server::StubServer;
+use livedrop_fakes::stub_server::StubServer;
 
 const SECRET: &[u8] = b"twenty-four bytes of one";
 
