@@ -3,9 +3,9 @@
 use std::net::Ipv4Addr;
 use std::sync::Arc;
 
+use livedrop_api::auth::WaitLimit;
 use livedrop_domain::AccountId;
 use livedrop_domain::people::accounts::{Command, Register, Role};
-use livedrop_http::auth::WaitLimit;
 use serde_json::{Value, json};
 
 use crate::fixture::{Node, OPERATOR_TOKEN, PASSWORD};

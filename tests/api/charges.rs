@@ -4,10 +4,10 @@ use std::sync::Arc;
 
 use axum::routing::get;
 use axum::{Json, Router};
+use livedrop_api::Parts;
 use livedrop_domain::OrderId;
 use livedrop_domain::books::payments::{Command, Gateway, Outcome, Report};
 use livedrop_fakes::FakeBackend;
-use livedrop_http::rest::Parts;
 use livedrop_payments::stripe::{Settings, Stripe};
 use serde_json::{Value, json};
 

@@ -7,9 +7,9 @@ use axum::body::Body;
 use bytes::Bytes;
 use futures_util::future::FutureExt;
 use futures_util::stream;
+use livedrop_api::server::{PREFETCH_IN_FLIGHT, RequestLimits, SESSIONS_AT_ONCE};
 use livedrop_consensus::backend::Backend;
 use livedrop_consensus::propose::ProposeError;
-use livedrop_http::rest::server::{PREFETCH_IN_FLIGHT, RequestLimits, SESSIONS_AT_ONCE};
 use serde_json::json;
 
 use crate::fixture::{Node, OPERATOR_TOKEN};

@@ -1,7 +1,7 @@
 //! Compares the API with the last release, see `tests/contract`.
 
+use livedrop_api::testing::ERROR_CODES;
 use livedrop_fakes::released::{Lines, NEEDS, broken, columns, hold, keeps, path, record};
-use livedrop_http::rest::testing::ERROR_CODES;
 use serde_json::{Value, json};
 
 use crate::fixture::{Node, OPERATOR_TOKEN, lanterns};

@@ -2,12 +2,12 @@
 
 use std::sync::Arc;
 
+use livedrop_api::Parts;
+use livedrop_api::event_streams;
 use livedrop_config::{Flags, NodeConfig};
 use livedrop_consensus::backend::read_state;
 use livedrop_domain::books::payments as domain_payments;
 use livedrop_fakes::FakeBackend;
-use livedrop_http::event_streams;
-use livedrop_http::rest::Parts;
 use serde_json::{Value, json};
 
 use crate::fixture::{NOW, Node, ONE, OPERATOR_TOKEN, Shop, TestResponse, caller_limits, open_connect};

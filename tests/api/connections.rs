@@ -4,10 +4,10 @@ use std::net::SocketAddr;
 use std::sync::Arc;
 use std::time::Duration;
 
+use livedrop_api::event_streams;
+use livedrop_api::server::{ConnectionLimit, Timeouts, serve};
+use livedrop_api::{HttpService, RequestLimits};
 use livedrop_fakes::FakeBackend;
-use livedrop_http::event_streams;
-use livedrop_http::rest::server::{ConnectionLimit, Timeouts, serve};
-use livedrop_http::rest::{HttpService, RequestLimits};
 use serde_json::{Value, json};
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::{TcpListener, TcpStream};

@@ -1,6 +1,6 @@
 //! Tests of discount codes. The random test checks their amounts.
 
-use livedrop_http::limits::{Options as CallerOptions, Rate};
+use livedrop_api::limits::{Options as CallerOptions, Rate};
 use serde_json::{Value, json};
 
 use crate::fixture::{Shop, TestResponse, caller_limits, euros, items, with_mail};

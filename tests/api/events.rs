@@ -2,10 +2,10 @@
 
 use std::sync::Arc;
 
+use livedrop_api::event_streams;
 use livedrop_consensus::backend::Backend;
 use livedrop_domain::people::follows;
 use livedrop_fakes::FakeBackend;
-use livedrop_http::event_streams;
 use serde_json::{Value, json};
 
 use crate::fixture::{NOW, Node, OPERATOR_TOKEN};

@@ -4,9 +4,9 @@ use std::net::Ipv4Addr;
 use std::sync::Arc;
 use std::time::Duration;
 
+use livedrop_api::event_streams::{Origin, Settings, SubscribeRequest, Topic};
+use livedrop_api::server::{ConnectionLimit, Timeouts};
 use livedrop_fakes::FakeBackend;
-use livedrop_http::event_streams::{Origin, Settings, SubscribeRequest, Topic};
-use livedrop_http::rest::server::{ConnectionLimit, Timeouts};
 use serde_json::json;
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::{TcpSocket, TcpStream};

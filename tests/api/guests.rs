@@ -1,8 +1,8 @@
 //! Tests of guests and of correcting an email address.
 
+use livedrop_api::limits::{Options as CallerOptions, Rate};
 use livedrop_domain::notifying::messaging::{self, Kind};
 use livedrop_domain::people::accounts::GUEST_NAME;
-use livedrop_http::limits::{Options as CallerOptions, Rate};
 use serde_json::{Value, json};
 use tempfile::TempDir;
 

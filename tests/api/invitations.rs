@@ -196,7 +196,7 @@ async fn the_relay_reports_bounces_with_a_password_of_its_own() {
     let fan = other.account("fan", "buyer").await;
     let creator = other.account("mira", "creator").await;
     let (streams, gateway) =
-        (livedrop_http::event_streams::Settings::default(), livedrop_domain::books::payments::Gateway::Sandbox);
+        (livedrop_api::event_streams::Settings::default(), livedrop_domain::books::payments::Gateway::Sandbox);
     let node =
         Node::with_gateway(other.backend.clone(), streams, caller_limits(), (gateway, None), open(SECRET).unwrap());
 

@@ -3,14 +3,14 @@
 use std::sync::Arc;
 
 use futures_util::future::BoxFuture;
+use livedrop_api::Parts;
+use livedrop_api::event_streams;
 use livedrop_consensus::backend::{Backend, ReadFn};
 use livedrop_consensus::propose::{Propose, ProposeError};
 use livedrop_consensus::readiness::Check;
 use livedrop_domain::books::payments;
 use livedrop_domain::{FatalError, Outcome, Request, Timestamp};
 use livedrop_fakes::FakeBackend;
-use livedrop_http::event_streams;
-use livedrop_http::rest::Parts;
 use livedrop_proto::rest::admin::NodeStatus;
 use livedrop_proto::rest::cluster::Cluster;
 use livedrop_telemetry::TraceContext;

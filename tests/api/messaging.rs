@@ -2,11 +2,11 @@
 
 use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
+use livedrop_api::limits::{Options as CallerOptions, Rate};
 use livedrop_consensus::backend::{Backend, read_state};
 use livedrop_domain::notifying::messaging::{self, Channels, Command, Enqueue, Keys, Kind, Mail, NewBroadcast};
 use livedrop_domain::people::accounts;
 use livedrop_domain::{AccountId, DropId, FatalError, InvitationId, View};
-use livedrop_http::limits::{Options as CallerOptions, Rate};
 use livedrop_workers::links::{self, Purpose};
 use serde_json::{Value, json};
 

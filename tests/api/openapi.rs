@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use livedrop_http::rest::testing::ERROR_CODES;
+use livedrop_api::testing::ERROR_CODES;
 use livedrop_proto::rest::problem;
 use serde_json::{Value, json};
 

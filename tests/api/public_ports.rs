@@ -3,9 +3,9 @@
 use std::net::SocketAddr;
 use std::sync::Arc;
 
+use livedrop_api::server::{Port, Timeouts, serve};
 use livedrop_consensus::propose::ProposeError;
 use livedrop_domain::operating::https::{Record, SealedKey, Step, Target};
-use livedrop_http::rest::server::{Port, Timeouts, serve};
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::{TcpListener, TcpStream};
 use tokio_util::sync::{CancellationToken, DropGuard};

@@ -3,9 +3,9 @@
 use std::sync::Arc;
 use std::time::Instant;
 
+use livedrop_api::limits::{AUDITED_ACTIONS, Options as CallerOptions, Policy, Rate, Subject};
 use livedrop_domain::AccountId;
 use livedrop_fakes::FakeBackend;
-use livedrop_http::limits::{AUDITED_ACTIONS, Options as CallerOptions, Policy, Rate, Subject};
 use serde_json::json;
 
 use crate::fixture::{NOW, Node, PASSWORD, caller_limits};

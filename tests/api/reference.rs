@@ -2,6 +2,8 @@
 
 use std::collections::BTreeMap;
 
+use livedrop_api::limits::AUDITED_ACTIONS;
+use livedrop_api::testing::{BodyLimit, ERROR_CODES, ROUTES, STOREFRONT};
 use livedrop_config::NodeConfig;
 use livedrop_domain::books::payments;
 use livedrop_domain::catalogue::pictures;
@@ -9,8 +11,6 @@ use livedrop_domain::notifying::{creator_messages, messaging, notifications, web
 use livedrop_domain::people::{accounts, follows, sellers};
 use livedrop_domain::selling::{draws, orders, shipping, waitlist};
 use livedrop_fakes::reference::{Page, config_sections, doc_comment, domain_file};
-use livedrop_http::limits::AUDITED_ACTIONS;
-use livedrop_http::rest::testing::{BodyLimit, ERROR_CODES, ROUTES, STOREFRONT};
 use livedrop_spreadsheets::UPLOAD_ROWS_MAX;
 use livedrop_texts::{number as grouped, t};
 use serde_json::Value;

@@ -3,12 +3,12 @@
 use std::sync::Arc;
 
 use http_body_util::BodyExt;
+use livedrop_api::auth::ApiKeyToken;
+use livedrop_api::testing::{alternative_right, needed_right};
 use livedrop_consensus::raft::OperatorAuth;
 use livedrop_domain::books::payments::{Command, Outcome, Report};
 use livedrop_domain::people::accounts::Right;
 use livedrop_domain::{AccountId, DAY_MS};
-use livedrop_http::auth::ApiKeyToken;
-use livedrop_http::rest::testing::{alternative_right, needed_right};
 use serde_json::{Value, json};
 
 use crate::fixture::{Node, caller_limits, with_mail};

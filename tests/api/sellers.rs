@@ -2,10 +2,10 @@
 
 use std::sync::Arc;
 
+use livedrop_api::event_streams;
+use livedrop_api::{Parts, SellerPolicy};
 use livedrop_domain::books::payments::Gateway;
 use livedrop_fakes::FakeBackend;
-use livedrop_http::event_streams;
-use livedrop_http::rest::{Parts, SellerPolicy};
 use serde_json::{Value, json};
 
 use crate::fixture::{NOW, Node, OPERATOR_TOKEN, PASSWORD, TestResponse, caller_limits, items, photo};

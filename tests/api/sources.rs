@@ -2,13 +2,13 @@
 
 use std::sync::Arc;
 
+use livedrop_api::event_streams;
+use livedrop_api::limits::{Options as CallerOptions, Rate};
+use livedrop_api::{Parts, SourcePolicy};
 use livedrop_config::Limits;
 use livedrop_consensus::backend::{Backend, read_state};
 use livedrop_domain::books::payments::Gateway;
 use livedrop_fakes::FakeBackend;
-use livedrop_http::event_streams;
-use livedrop_http::limits::{Options as CallerOptions, Rate};
-use livedrop_http::rest::{Parts, SourcePolicy};
 use livedrop_schema::format;
 use livedrop_workers::links::{self, Purpose};
 use serde_json::{Value, json};

@@ -5,9 +5,9 @@ use std::time::Duration;
 
 use futures_util::FutureExt;
 use futures_util::future::select_all;
+use livedrop_api::server::{ConnectionLimit, Timeouts};
+use livedrop_api::{RequestLimits, TrustedProxies};
 use livedrop_config::ClientAddress;
-use livedrop_http::rest::server::{ConnectionLimit, Timeouts};
-use livedrop_http::rest::{RequestLimits, TrustedProxies};
 use serde_json::json;
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::TcpStream;

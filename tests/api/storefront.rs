@@ -2,11 +2,11 @@
 
 use std::time::Duration;
 
+use livedrop_api::testing::STOREFRONT;
 use livedrop_consensus::backend::read_state;
 use livedrop_domain::OrderId;
 use livedrop_domain::books::payments;
 use livedrop_domain::books::payments::{Outcome, Report};
-use livedrop_http::rest::testing::STOREFRONT;
 use serde_json::{Value, json};
 
 use crate::fixture::{Shop, TestResponse, euros};

@@ -3,8 +3,8 @@
 
 use std::sync::Arc;
 
+use livedrop_api::event_streams;
 use livedrop_fakes::FakeBackend;
-use livedrop_http::event_streams;
 use serde_json::{Value, json};
 
 use crate::fixture::{NOW, Node};

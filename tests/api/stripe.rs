@@ -4,12 +4,12 @@ use std::sync::Arc;
 use std::sync::atomic::Ordering;
 
 use aws_lc_rs::hmac;
+use livedrop_api::Parts;
 use livedrop_domain::OrderId;
 use livedrop_domain::books::payments::{
     Command, Dispute, Gateway, Obstacle, Outcome, RefundOutcome, Report, ReportRefund, ReportStall,
 };
 use livedrop_fakes::FakeBackend;
-use livedrop_http::rest::Parts;
 use livedrop_payments::StripeWebhooks;
 use livedrop_payments::gateway::{Refund, RefundState};
 use livedrop_payments::testing::FakeGateway;

@@ -13,9 +13,9 @@ use futures_util::future::BoxFuture;
 use futures_util::{FutureExt, stream};
 use http::request::Parts;
 use http::{HeaderMap, StatusCode, header};
+use livedrop_api::AppState;
+use livedrop_api::site::{SessionTokens, Site, SitePages};
 use livedrop_bridge::{DemoAccount, Shortcut, UnreadForm};
-use livedrop_http::rest::AppState;
-use livedrop_http::rest::site::{SessionTokens, Site, SitePages};
 use livedrop_mail::ShopIdentity;
 use livedrop_telemetry::exposition::Exposition;
 
@@ -52,7 +52,7 @@ impl Site for StubSite {
 struct StubPages;
 
 impl SitePages for StubPages {
-    fn routes(&self) -> Vec<livedrop_http::rest::site::PageRoute> {
+    fn routes(&self) -> Vec<livedrop_api::site::PageRoute> {
         Vec::new()
     }
 

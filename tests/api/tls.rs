@@ -5,9 +5,9 @@ use std::path::Path;
 use std::sync::Arc;
 use std::time::Duration;
 
+use livedrop_api::server::{Timeouts, serve};
 use livedrop_certificates::{CertificateAuthority, CertificateFiles, Validity, write_pair};
 use livedrop_consensus::tls::{Files, HttpTls, ReloadOutcome};
-use livedrop_http::rest::server::{Timeouts, serve};
 use tempfile::TempDir;
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::{TcpListener, TcpSocket, TcpStream};

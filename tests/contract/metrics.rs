@@ -29,7 +29,7 @@ pub fn every_file(look: &mut impl FnMut(&str)) {
         "mail/src",
         "doctor/src",
         "demo/src",
-        "http/src",
+        "api/src",
         "server/src",
     ] {
         files_below(&Path::new("../../node").join(folder), look);

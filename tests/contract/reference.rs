@@ -1,4 +1,4 @@
-//! Writes `docs/reference`, but for the pages about the API, which `node/http` writes.
+//! Writes `docs/reference`, but for the pages about the API, which `node/api` writes.
 
 use std::collections::{BTreeMap, BTreeSet};
 

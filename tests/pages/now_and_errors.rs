@@ -1,8 +1,8 @@
 //! What a node counts and lists for its operator, whether a request came by a page or by the API.
 
+use livedrop_api::testing::ROUTES;
+use livedrop_api::watch::Sampler;
 use livedrop_consensus::propose::ProposeError;
-use livedrop_http::rest::testing::ROUTES;
-use livedrop_http::rest::watch::Sampler;
 use livedrop_telemetry::{Component, ErrorReport};
 use serde_json::{Value, json};
 

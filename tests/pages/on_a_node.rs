@@ -8,9 +8,9 @@ use axum::body::Body;
 use bytes::Bytes;
 use futures_util::stream;
 use http_body_util::BodyExt;
+use livedrop_api::RequestLimits;
+use livedrop_api::testing::ROUTES;
 use livedrop_fakes::FakeBackend;
-use livedrop_http::rest::RequestLimits;
-use livedrop_http::rest::testing::ROUTES;
 use serde_json::json;
 
 use crate::fixture::{NOW, Node, PASSWORD, TestResponse, items, lanterns, photo};

@@ -45,8 +45,8 @@ fn only_old_features_outside_the_domain_and_its_tests_are_found() {
     let features = always_active(&declarations);
     let count = |path, text| named_outside_the_domain(&Source::sample(path, text), &features).len();
 
-    assert_eq!(count("node/http/src/a.rs", "state.require(Feature::Old)?;"), 1);
-    assert_eq!(count("node/http/src/a.rs", "state.require(Feature::OldAndNew)?;"), 0);
-    assert_eq!(count("node/http/tests/a.rs", "state.require(Feature::Old)?;"), 0);
+    assert_eq!(count("node/api/src/a.rs", "state.require(Feature::Old)?;"), 1);
+    assert_eq!(count("node/api/src/a.rs", "state.require(Feature::OldAndNew)?;"), 0);
+    assert_eq!(count("node/api/tests/a.rs", "state.require(Feature::Old)?;"), 0);
     assert_eq!(count("raft-store/domain/src/a.rs", "tx.has(Feature::Old)"), 0);
 }

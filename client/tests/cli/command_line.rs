@@ -337,7 +337,7 @@ async fn status_names_full_disks_and_exits_with_1_when_they_refuse_writes() {
         assert!(ended.stdout.contains("! node 2: disk: 7 bytes are free"), "{ended:?}");
     }
     let (listener, waits_for_room) = listen().await;
-    tokio::spawn(livedrop_http::rest::starting::serve(listener, "fewer than 9 bytes are free".to_owned()));
+    tokio::spawn(livedrop_api::starting::serve(listener, "fewer than 9 bytes are free".to_owned()));
     let ended = Shell::new(&waits_for_room).run("status").await;
     assert!(ended.code == 3 && ended.stderr.contains("(disk: fewer than 9 bytes are free)"), "{ended:?}");
 }

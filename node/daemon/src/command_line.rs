@@ -9,11 +9,11 @@ use std::sync::LazyLock;
 
 use clap::{CommandFactory, FromArgMatches, Parser, Subcommand};
 use clap_complete::Shell;
+use livedrop_api::site::OpenSite;
 use livedrop_client::ctl::roles::{Group, with_groups};
 use livedrop_config::exit_codes::{EXIT_CONFIGURATION, EXIT_DATA_REFUSED, EXIT_REMOVED};
 use livedrop_config::{ConfigErrors, Flags, NodeConfig};
 use livedrop_domain::storage::state_version::{LATEST, OLDEST_SERVED};
-use livedrop_http::rest::site::OpenSite;
 use livedrop_proto::PEER_PROTOCOL;
 use livedrop_proto::backup_file::FORMAT as BACKUP_FORMAT;
 use livedrop_store::{FORMAT, StoreError};

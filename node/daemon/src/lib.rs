@@ -1,6 +1,6 @@
 //! All that `livedropd` does: one node of a cluster.
 //!
-//! This crate wires a node together ([`app`]) from `livedrop-consensus`, `livedrop-workers` and `livedrop-http`, and
+//! This crate wires a node together ([`app`]) from `livedrop-consensus`, `livedrop-workers` and `livedrop-api`, and
 //! contains the program's other commands: `init`, `join` and the offline tools for a data directory. The demo cluster is
 //! in `livedrop-demo`.
 //!

@@ -8,8 +8,8 @@ use std::path::{Path, PathBuf};
 use std::process::ExitStatus;
 use std::time::Duration;
 
+use livedrop_api::OPERATOR_TOKEN_FILE;
 use livedrop_config::NodeConfig;
-use livedrop_http::rest::OPERATOR_TOKEN_FILE;
 
 use crate::plan::Plan;
 use crate::seed::{ACCOUNTS, Account, OTHER_CREATORS, SeededShop};

@@ -1,4 +1,4 @@
-//! Joins the API (`livedrop-http`) and the pages (`livedrop-pages`), neither of which depends on the other.
+//! Joins the API (`livedrop-api`) and the pages (`livedrop-pages`), neither of which depends on the other.
 //!
 //! Whatever depends on this crate is compiled again after every change to a template, so keep it small.
 
@@ -10,10 +10,10 @@ use axum::response::Response;
 use futures_util::future::BoxFuture;
 use http::HeaderMap;
 use http::request::Parts;
+use livedrop_api::site::{PageRoute, SessionTokens, Site, SitePages, SiteSettings};
+use livedrop_api::{AppState, PageEngine};
 use livedrop_bridge::{DemoAccount, Shortcut};
 use livedrop_domain::books::payments::Gateway;
-use livedrop_http::rest::site::{PageRoute, SessionTokens, Site, SitePages, SiteSettings};
-use livedrop_http::rest::{AppState, PageEngine};
 use livedrop_mail::ShopIdentity;
 use livedrop_pages::{Branding, CacheStats, CardPayments, PageCache, Pages, Settings};
 use livedrop_payments::stripe::amounts;

@@ -8,6 +8,8 @@ use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 use bytes::Bytes;
 use data_encoding::HEXLOWER;
+use livedrop_api::auth::webauthn::{self, Assertion, RelyingParty};
+use livedrop_api::auth::{self, ApiKeyToken, Auth, Purpose, RefreshToken};
 use livedrop_config::{Flags, NodeConfig};
 use livedrop_consensus::members::JoinToken;
 use livedrop_domain::machine::{batch, event_log};
@@ -15,8 +17,6 @@ use livedrop_domain::people::accounts::Role;
 use livedrop_domain::storage::codec;
 use livedrop_domain::values::merkle;
 use livedrop_domain::{AccountId, ApiKeyId, Command, OrderId, Outcome, Request, SessionId, Timestamp};
-use livedrop_http::auth::webauthn::{self, Assertion, RelyingParty};
-use livedrop_http::auth::{self, ApiKeyToken, Auth, Purpose, RefreshToken};
 use livedrop_payments::signature::{Secrets, verify};
 use livedrop_proto::{input, proof, rest};
 use livedrop_schema::event_schema::parse_id;
@@ -58,9 +58,9 @@ static PUBLIC_KEY: LazyLock<Vec<u8>> = LazyLock::new(|| {
 /// A part of the passkeys that another program has made for this shop, one of each algorithm.
 fn passkeys(part: &str) -> Vec<Vec<u8>> {
     let files = [
-        include_str!("../../http/src/auth/webauthn/es256.json"),
-        include_str!("../../http/src/auth/webauthn/eddsa.json"),
-        include_str!("../../http/src/auth/webauthn/rs256.json"),
+        include_str!("../../api/src/auth/webauthn/es256.json"),
+        include_str!("../../api/src/auth/webauthn/eddsa.json"),
+        include_str!("../../api/src/auth/webauthn/rs256.json"),
     ];
     let read = |file| {
         let file: Value = serde_json::from_str(file).expect("it is JSON");

@@ -9,7 +9,7 @@ use livedrop_proto::rest::order_reference::order_reference;
 use serde_json::json;
 
 use super::{Node, Seller, address, items};
-use livedrop_http::rest::testing::buyer_indexes;
+use livedrop_api::testing::buyer_indexes;
 
 #[tokio::test]
 async fn buyers_are_found_until_their_data_ends() {

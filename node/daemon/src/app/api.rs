@@ -4,13 +4,13 @@ use std::sync::Arc;
 use std::sync::atomic::AtomicBool;
 
 use anyhow::Context;
+use livedrop_api::auth::RelyingParty;
+use livedrop_api::site::Site;
+use livedrop_api::{self, AppState, PrometheusHandle};
 use livedrop_config::NodeConfig;
 use livedrop_consensus::listen::listen;
 use livedrop_consensus::tls::{HttpTls, PublicTls};
 use livedrop_doctor::Doctor;
-use livedrop_http::auth::RelyingParty;
-use livedrop_http::rest::site::Site;
-use livedrop_http::rest::{self, AppState, PrometheusHandle};
 use livedrop_workers::ready_nodes::ReadyNodes;
 use reqwest::Url;
 use tokio::net::TcpListener;

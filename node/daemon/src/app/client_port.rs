@@ -4,9 +4,9 @@ use std::net::SocketAddr;
 use std::sync::Arc;
 
 use futures_util::stream::{FuturesUnordered, StreamExt};
+use livedrop_api::HttpService;
+use livedrop_api::server::{self, Timeouts};
 use livedrop_consensus::tls::HttpTls;
-use livedrop_http::rest::HttpService;
-use livedrop_http::rest::server::{self, Timeouts};
 use tokio::net::TcpListener;
 use tokio::sync::watch;
 use tokio_util::sync::CancellationToken;

@@ -14,10 +14,10 @@ use tokio_util::sync::CancellationToken;
 
 use super::client_port::ClientPort;
 use super::visitors::Reception;
+use livedrop_api::HttpService;
+use livedrop_api::server::{self, Port, Timeouts};
 use livedrop_consensus::listen::BACKLOG;
 use livedrop_consensus::tls::PublicTls;
-use livedrop_http::rest::HttpService;
-use livedrop_http::rest::server::{self, Port, Timeouts};
 
 /// The two ports, bound at the start so that a mistake shows at once. They refuse connections until they can be served:
 /// a browser then tries the next node, which it would not do after a failed handshake.

@@ -5,14 +5,14 @@ use std::collections::BTreeMap;
 use std::sync::atomic::Ordering;
 use std::time::Duration;
 
+use livedrop_api::AppState;
+use livedrop_api::event_streams::Shedder;
 use livedrop_config::{NodeConfig, Scaling};
 use livedrop_consensus::backend::{Backend, read_state};
 use livedrop_consensus::clock;
 use livedrop_consensus::health::Load;
 use livedrop_consensus::raft::{Consensus, LastCopies, OperatorCommand};
 use livedrop_domain::{OperatorIdentity, Timestamp};
-use livedrop_http::event_streams::Shedder;
-use livedrop_http::rest::AppState;
 use livedrop_proto::operate as pb;
 use livedrop_workers::scaling::{Member, Outlook, Peak, Planner, Schedule};
 use tokio::sync::watch;

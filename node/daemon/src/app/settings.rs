@@ -15,13 +15,13 @@ use livedrop_domain::people::accounts::TOKEN_LIFETIME_MAX_MS;
 use livedrop_proto::input::find_time_zone;
 use livedrop_store::types::Member;
 
+use livedrop_api::limits::Rate;
+use livedrop_api::site::{CardFieldSettings, OpenSite, Site, SiteSettings};
+use livedrop_api::{auth, event_streams, limits, rest};
 use livedrop_bridge::BrandingSources;
 use livedrop_consensus::propose::WritePathLimits;
 use livedrop_consensus::raft::ConsensusSettings;
 use livedrop_consensus::{clock, disk, members, resources};
-use livedrop_http::limits::Rate;
-use livedrop_http::rest::site::{CardFieldSettings, OpenSite, Site, SiteSettings};
-use livedrop_http::{auth, event_streams, limits, rest};
 use livedrop_search as search;
 use livedrop_telemetry::statsd;
 use livedrop_workers::push::PushSender;

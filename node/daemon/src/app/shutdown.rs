@@ -11,9 +11,9 @@ use tokio_util::sync::CancellationToken;
 use super::scaling;
 use super::workers::{IndexerTask, Senders};
 use crate::systemd;
+use livedrop_api::AppState;
 use livedrop_consensus::health::Departure;
 use livedrop_consensus::raft::Consensus;
-use livedrop_http::rest::AppState;
 
 /// How long the hand-over waits for the mail worker, which first gives the recipients without a try back to the log.
 const GIVE_BACK_TIMEOUT: Duration = Duration::from_secs(1);

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use livedrop_http::rest::AppState;
+use livedrop_api::AppState;
 use livedrop_workers::ready_nodes::ReadyNodes;
 use tokio::sync::watch;
 use tokio::time::{Instant, sleep};

@@ -12,10 +12,10 @@ use tokio::time::{Instant, timeout};
 use tokio_util::sync::CancellationToken;
 
 use crate::offline;
+use livedrop_api::rest;
 use livedrop_consensus::disk::space;
 use livedrop_consensus::listen::listen;
 use livedrop_consensus::tls::{HANDSHAKE_TIMEOUT, HttpTls};
-use livedrop_http::rest;
 
 const POLL_INTERVAL: Duration = Duration::from_secs(1);
 const LOG_INTERVAL: Duration = Duration::from_secs(30);

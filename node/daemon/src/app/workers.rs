@@ -6,11 +6,11 @@
 use std::sync::Arc;
 
 use anyhow::Context;
+use livedrop_api::auth::Auth;
+use livedrop_api::event_streams::{self, Hub};
+use livedrop_api::limits::ClusterLimiter;
 use livedrop_consensus::copies;
 use livedrop_demo::settings as demo;
-use livedrop_http::auth::Auth;
-use livedrop_http::event_streams::{self, Hub};
-use livedrop_http::limits::ClusterLimiter;
 use livedrop_mail::{MailWorker, Mailer, ShopIdentity};
 use livedrop_payments::connect::Connect;
 use livedrop_payments::gateway::Gateway;

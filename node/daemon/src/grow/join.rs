@@ -7,10 +7,10 @@ use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
 
 use anyhow::{Context, anyhow, bail, ensure};
+use livedrop_api::OPERATOR_TOKEN_FILE;
+use livedrop_api::site::OpenSite;
 use livedrop_config::{Flags, NodeConfig};
 use livedrop_consensus::listen::listen;
-use livedrop_http::rest::OPERATOR_TOKEN_FILE;
-use livedrop_http::rest::site::OpenSite;
 use livedrop_proto::operate as pb;
 use tokio::net::{TcpListener, TcpStream};
 

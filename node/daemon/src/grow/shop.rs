@@ -7,9 +7,9 @@ use std::path::Path;
 use anyhow::{Context, ensure};
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
+use livedrop_api::OPERATOR_TOKEN_FILE;
 use livedrop_certificates::{CertificateAndKey, CertificateFiles};
 use livedrop_config::NodeConfig;
-use livedrop_http::rest::OPERATOR_TOKEN_FILE;
 use serde::{Deserialize, Serialize};
 use toml_edit::Array;
 

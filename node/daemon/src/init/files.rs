@@ -4,10 +4,10 @@ use std::net::{IpAddr, SocketAddr};
 use std::path::Path;
 
 use anyhow::Context;
+use livedrop_api::OPERATOR_TOKEN_FILE;
 use livedrop_certificates::{CertificateAuthority, CertificateFiles, Role, Validity};
 use livedrop_config::LETS_ENCRYPT;
 use livedrop_consensus::clock;
-use livedrop_http::rest::OPERATOR_TOKEN_FILE;
 
 use super::answers::Answers;
 use super::https::Https;

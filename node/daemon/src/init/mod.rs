@@ -15,8 +15,8 @@ use std::net::IpAddr;
 use std::path::PathBuf;
 
 use anyhow::Context;
+use livedrop_api::site::OpenSite;
 use livedrop_config::{ConfigErrors, Flags, NodeConfig};
-use livedrop_http::rest::site::OpenSite;
 
 use crate::app::{secrets, settings};
 use answers::Answers;

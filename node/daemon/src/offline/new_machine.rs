@@ -7,8 +7,8 @@ use std::path::{Path, PathBuf};
 use anyhow::{Context, bail, ensure};
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
+use livedrop_api::site::OpenSite;
 use livedrop_consensus::clock;
-use livedrop_http::rest::site::OpenSite;
 use livedrop_proto::backup_file;
 use toml_edit::{Array, InlineTable};
 

@@ -15,11 +15,11 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use anyhow::{Context, bail, ensure};
+use livedrop_api::OPERATOR_TOKEN_FILE;
 use livedrop_config::NodeConfig;
 use livedrop_consensus::backend::{Backend, read_state};
 use livedrop_consensus::{clock, resources};
 use livedrop_domain::operating::backup_contents::{self, BackupContents};
-use livedrop_http::rest::OPERATOR_TOKEN_FILE;
 use livedrop_proto::backup_file::{self, Manifest};
 use livedrop_schema::format;
 use tokio::process::{Child, Command};

@@ -21,7 +21,7 @@ pub(super) use catalogue::STAR_PRODUCT;
 use catalogue::{ALWAYS_ON_SALE, CREATORS, DemoCreator};
 use drops::ProductIds;
 pub(super) use drops::now;
-use livedrop_http::rest::OPERATOR_TOKEN_FILE;
+use livedrop_api::OPERATOR_TOKEN_FILE;
 pub use pictures::PICTURES;
 
 /// The sample data, as printed to the user.

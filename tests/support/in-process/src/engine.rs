@@ -3,11 +3,11 @@
 use std::sync::Arc;
 
 use futures_util::future::BoxFuture;
+use livedrop_api::PageEngine;
 use livedrop_bridge::engine::{
     Belongings, Call, ClickCheck, Engine, GuestHold, GuestTap, LinkedOrder, MailedPicks, Participation, Pending, Picks,
     Reply, SignedIn, Timestamp,
 };
-use livedrop_http::rest::PageEngine;
 use livedrop_proto::rest::models::{NewOrder, Order};
 use livedrop_proto::rest::orders::PlaceOrder;
 

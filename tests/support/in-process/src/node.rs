@@ -9,13 +9,13 @@ use std::time::Duration;
 use axum::body::Body;
 use axum::response::Response;
 use http::{HeaderValue, Request, header};
+use livedrop_api::auth::{self, Auth, HashCost, RelyingParty};
+use livedrop_api::event_streams::{self, Hub};
+use livedrop_api::{self, AppState, BodyCache, HttpService, OPERATOR_TOKEN_FILE, Parts, RequestLimits};
 use livedrop_config::{NodeConfig, PictureStore};
 use livedrop_fakes::FakeBackend;
 use livedrop_files::address_keys::AddressKeys;
 use livedrop_files::pictures::PictureFiles;
-use livedrop_http::auth::{self, Auth, HashCost, RelyingParty};
-use livedrop_http::event_streams::{self, Hub};
-use livedrop_http::rest::{self, AppState, BodyCache, HttpService, OPERATOR_TOKEN_FILE, Parts, RequestLimits};
 use livedrop_mail::{Mailer, ShopIdentity};
 use livedrop_payments::connect::Connect;
 use livedrop_payments::{Gateways, payment_config};
@@ -137,7 +137,7 @@ impl Node {
             public_url: PUBLIC_URL.to_owned(),
             relying_party: RelyingParty::new(PUBLIC_URL),
             time_zone: None,
-            sellers: livedrop_http::rest::SellerPolicy::from(&shared.config.sellers),
+            sellers: livedrop_api::SellerPolicy::from(&shared.config.sellers),
             source_policy: rest::SourcePolicy::from(&shared.config.limits),
             doctor: None,
             event_hub,

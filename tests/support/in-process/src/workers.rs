@@ -5,9 +5,9 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
+use livedrop_api::auth::{HashPermit, WaitLimit};
 use livedrop_consensus::raft::Leadership;
 use livedrop_domain::books::payments::{self, Dispute, ReportDispute};
-use livedrop_http::auth::{HashPermit, WaitLimit};
 use livedrop_mail::MailWorker;
 use livedrop_payments::Gateways;
 use livedrop_payments::worker::{PaymentWorker, WorkerLimits};

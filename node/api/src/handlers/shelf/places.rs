@@ -1,0 +1,141 @@
+//! Finding a creator's products by where their units are.
+//!
+//! Purchases change counts without writing an index, so products are examined one by one, in short reads.
+
+use std::collections::BTreeSet;
+
+use livedrop_consensus::backend::read_state;
+use livedrop_domain::catalogue::products::{self, CatalogPosition, CatalogQuery, Product};
+use livedrop_domain::catalogue::shelf::{self, Counts};
+use livedrop_domain::selling::drops::{self, Stage};
+use livedrop_domain::{AccountId, FatalError, ProductId, View};
+use livedrop_proto::rest::shelf::ShelfPlace;
+
+use crate::AppState;
+use crate::pagination::PageRequest;
+
+/// How many products one read examines. Applying waits for a read.
+const STEP_PRODUCTS: usize = 100;
+/// After so many reads a page ends early.
+const STEPS_MAX: usize = 50;
+/// A creator with so many live or upcoming drops has all products examined.
+const OPEN_DROPS_MAX: usize = 100;
+/// So has one with so many products to check.
+const TO_CHECK_MAX: usize = 2_000;
+
+/// Products, and where the next page begins.
+type ProductPage = (Vec<Product>, Option<CatalogPosition>);
+
+pub async fn find(
+    state: &AppState,
+    query: CatalogQuery<'_>,
+    place: ShelfPlace,
+    page: &PageRequest<CatalogPosition>,
+) -> Result<ProductPage, FatalError> {
+    let candidates = read_state(&*state.backend, |view| candidates(view, query.creator, place))?.value;
+    let search = Search { query, place, candidates };
+
+    let mut found = Vec::new();
+    let mut position = page.after.clone();
+    for _ in 0..STEPS_MAX {
+        let wanted = page.limit - found.len();
+        let (products, next) = read_state(&*state.backend, |view| search.step(view, position.as_ref(), wanted))?.value;
+        found.extend(products);
+        position = next;
+        if position.is_none() || found.len() == page.limit {
+            break;
+        }
+        tokio::task::yield_now().await;
+    }
+    Ok((found, position))
+}
+
+/// The only products that can be in this place, or `None` if any can.
+fn candidates(
+    view: &dyn View,
+    creator: AccountId,
+    place: ShelfPlace,
+) -> Result<Option<BTreeSet<ProductId>>, FatalError> {
+    if !shelf::is_ready(view)? {
+        return Ok(Some(BTreeSet::new()));
+    }
+    if place == ShelfPlace::ToCheck {
+        let ids = shelf::to_check(view, creator, TO_CHECK_MAX)?;
+        return Ok((ids.len() < TO_CHECK_MAX).then(|| ids.into_iter().collect()));
+    }
+    if place != ShelfPlace::InDrop {
+        return Ok(None);
+    }
+
+    let mut ids = BTreeSet::new();
+    for stage in [Stage::Live, Stage::Upcoming] {
+        let open = drops::list_of_creator(view, creator, Some(stage), None, OPEN_DROPS_MAX)?;
+        if open.len() == OPEN_DROPS_MAX {
+            return Ok(None);
+        }
+        ids.extend(open.iter().flat_map(drops::Drop::product_ids));
+    }
+    Ok(Some(ids))
+}
+
+struct Search<'a> {
+    query: CatalogQuery<'a>,
+    place: ShelfPlace,
+    candidates: Option<BTreeSet<ProductId>>,
+}
+
+impl Search<'_> {
+    fn step(&self, view: &dyn View, after: Option<&CatalogPosition>, wanted: usize) -> Result<ProductPage, FatalError> {
+        let (examined, next) = self.next_products(view, after, STEP_PRODUCTS)?;
+        let mut shelves = shelf::Reader::new(view);
+        let mut found = Vec::new();
+        for (index, product) in examined.into_iter().enumerate() {
+            if !self.query.matches(&product)
+                || !shelves.product(product.id)?.iter().any(|counts| self.has_units(counts))
+            {
+                continue;
+            }
+            if found.len() == wanted {
+                // The next page begins with this product, which is where a shorter step ends.
+                let (_, position) = self.next_products(view, after, index)?;
+                return Ok((found, position));
+            }
+            found.push(product);
+        }
+        Ok((found, next))
+    }
+
+    fn next_products(
+        &self,
+        view: &dyn View,
+        after: Option<&CatalogPosition>,
+        limit: usize,
+    ) -> Result<ProductPage, FatalError> {
+        let Some(candidates) = &self.candidates else { return products::catalog(view, self.query, after, limit) };
+        let older = match after {
+            Some(CatalogPosition::Product(id)) => candidates.range(..*id),
+            Some(CatalogPosition::Word { .. }) => return products::catalog(view, self.query, after, limit),
+            None => candidates.range::<ProductId, _>(..),
+        };
+
+        let mut found: Vec<Product> = Vec::new();
+        for id in older.rev() {
+            if found.len() == limit {
+                let position = found.last().map(|product| CatalogPosition::Product(product.id));
+                return Ok((found, position));
+            }
+            found.extend(products::get(view, *id)?);
+        }
+        Ok((found, None))
+    }
+
+    fn has_units(&self, counts: &Counts) -> bool {
+        match self.place {
+            ShelfPlace::OnShelf => counts.on_shelf > 0,
+            ShelfPlace::InDrop => !counts.drop_ids.is_empty(),
+            ShelfPlace::Sold => counts.sold + counts.gone > 0,
+            ShelfPlace::ToCheck => counts.needs_check,
+            _ => false,
+        }
+    }
+}
