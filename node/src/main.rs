@@ -13,6 +13,6 @@ static ALLOCATOR: tikv_jemallocator::Jemalloc = tikv_jemallocator::Jemalloc;
 static ALLOCATOR_OPTIONS: &[u8; 46] = b"slab_sizes:8192-8192:32,cache_oblivious:false\0";
 
 fn main() -> std::process::ExitCode {
-    livedrop_consensus::version::set(livedrop_version::version!());
-    livedrop_node::command_line::main(livedrop_server::open_site)
+    livedrop_consensus::version::set(livedrop_build_version::version!());
+    livedrop_node::command_line::main(livedrop_pages_adapter::open_site)
 }

@@ -1,6 +1,6 @@
 //! Checks that every change of a cached response purges one of its tags.
 
-use livedrop_schema::format;
+use livedrop_serializers::format;
 use livedrop_workers::cdn::{PurgeRequest, PurgeSet};
 use serde_json::{Value, json};
 

@@ -6,7 +6,7 @@ use livedrop_domain::{DropId, OrderId};
 use livedrop_proto::beacon::{self, DEMO_SECRET};
 use livedrop_proto::proof;
 use livedrop_proto::rest::draws::{DrawProof, StatementKind};
-use livedrop_schema::format;
+use livedrop_serializers::format;
 use serde_json::{Value, json};
 
 use crate::fixture::{NOW, Node, RequestBuilder, caller_limits, with_mail};

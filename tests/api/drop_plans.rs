@@ -1,7 +1,7 @@
 //! What a drop gets where a request says nothing, and the plans that are refused.
 
 use livedrop_domain::{DAY_MS, HOUR_MS, Timestamp};
-use livedrop_schema::format;
+use livedrop_serializers::format;
 use serde_json::{Value, json};
 
 use crate::fixture::{NOW, Shop, TestResponse, euros};

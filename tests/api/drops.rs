@@ -1,6 +1,6 @@
 //! Tests of drops.
 
-use livedrop_schema::format;
+use livedrop_serializers::format;
 use serde_json::{Value, json};
 
 use crate::fixture::{NOW, Node, items};

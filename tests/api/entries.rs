@@ -3,7 +3,7 @@
 use livedrop_consensus::backend::read_state;
 use livedrop_domain::selling::draws;
 use livedrop_domain::{AliasId, MINUTE_MS};
-use livedrop_schema::format;
+use livedrop_serializers::format;
 use serde_json::{Value, json};
 
 use crate::fixture::{NOW, RequestBuilder, Shop, TestResponse};

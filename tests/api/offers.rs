@@ -88,7 +88,7 @@ async fn a_drop_that_became_free_after_an_early_attempt_confirms_orders_at_once(
         &node,
         &ada,
         &drop,
-        json!({"price": euros(0), "starts_at": livedrop_schema::format::time(crate::fixture::NOW)}),
+        json!({"price": euros(0), "starts_at": livedrop_serializers::format::time(crate::fixture::NOW)}),
     )
     .await
     .expect(200);

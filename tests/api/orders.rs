@@ -1,6 +1,6 @@
 //! Tests of orders.
 
-use livedrop_schema::format;
+use livedrop_serializers::format;
 use serde_json::json;
 
 use crate::fixture::{NOW, Node, OPERATOR_TOKEN, items};

@@ -7,7 +7,7 @@ use base64::engine::general_purpose::{STANDARD_NO_PAD, URL_SAFE_NO_PAD};
 use livedrop_consensus::backend::read_state;
 use livedrop_domain::selling::orders;
 use livedrop_proto::proof;
-use livedrop_schema::format;
+use livedrop_serializers::format;
 use serde_json::{Value, json};
 use tempfile::TempDir;
 

@@ -12,7 +12,7 @@ use livedrop_domain::people::{accounts, follows, sellers};
 use livedrop_domain::selling::{draws, orders, shipping, waitlist};
 use livedrop_fakes::reference::{Page, config_sections, doc_comment, domain_file};
 use livedrop_spreadsheets::UPLOAD_ROWS_MAX;
-use livedrop_texts::{number as grouped, t};
+use livedrop_translations::{number as grouped, t};
 use serde_json::Value;
 
 use crate::fixture::Node;

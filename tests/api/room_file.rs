@@ -8,7 +8,7 @@ use livedrop_domain::{DropId, MINUTE_MS, OrderId};
 use livedrop_proto::proof::{self, RoomError};
 use livedrop_proto::rest::draws::StockLedger;
 use livedrop_proto::rest::room_file::RoomFile;
-use livedrop_schema::format;
+use livedrop_serializers::format;
 use serde_json::{Value, json};
 
 use crate::fixture::{NOW, Shop};

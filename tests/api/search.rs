@@ -2,9 +2,9 @@
 
 use std::time::Duration;
 
-use livedrop_schema::format;
 use livedrop_search::testing::Indexed;
 use livedrop_search::{IndexIdentity, Settings};
+use livedrop_serializers::format;
 use serde_json::{Value, json};
 use tempfile::TempDir;
 

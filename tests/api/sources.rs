@@ -9,7 +9,7 @@ use livedrop_config::Limits;
 use livedrop_consensus::backend::{Backend, read_state};
 use livedrop_domain::books::payments::Gateway;
 use livedrop_fakes::FakeBackend;
-use livedrop_schema::format;
+use livedrop_serializers::format;
 use livedrop_workers::links::{self, Purpose};
 use serde_json::{Value, json};
 use tempfile::TempDir;

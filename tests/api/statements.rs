@@ -2,7 +2,7 @@
 
 use livedrop_proto::proof;
 use livedrop_proto::rest::draws::{LatePurchase, Signed, StatementKind, StockLedger};
-use livedrop_schema::format;
+use livedrop_serializers::format;
 use livedrop_workers::links::Purpose;
 use serde_json::{Value, json};
 

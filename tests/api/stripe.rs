@@ -28,7 +28,7 @@ async fn deliver(node: &Node, body: Value) {
     let kind = body["type"].clone();
     let at = NOW.0 / 1_000;
     let tag = hmac::sign(&hmac::Key::new(hmac::HMAC_SHA256, SECRET.as_bytes()), format!("{at}.{body}").as_bytes());
-    let hex = livedrop_schema::format::hex(tag.as_ref());
+    let hex = livedrop_serializers::format::hex(tag.as_ref());
     let call = node.post("/v1/webhooks/stripe", body).header("stripe-signature", &format!("t={at},v1={hex}"));
     assert_eq!(call.send().await.expect(200).json(), json!({"looked": true}), "{kind}");
 }

@@ -15,8 +15,8 @@ use http::request::Parts;
 use http::{HeaderMap, StatusCode, header};
 use livedrop_api::AppState;
 use livedrop_api::site::{SessionTokens, Site, SitePages};
-use livedrop_bridge::{DemoAccount, Shortcut, UnreadForm};
 use livedrop_mail::ShopIdentity;
+use livedrop_pages_interface::{DemoAccount, Shortcut, UnreadForm};
 use livedrop_telemetry::exposition::Exposition;
 
 pub fn site(public_url: &str) -> Arc<dyn Site> {

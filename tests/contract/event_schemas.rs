@@ -6,7 +6,7 @@ use http_body_util::BodyExt;
 use livedrop_consensus::backend::read_state;
 use livedrop_domain::selling::orders::{self, Metadata, PlaceOrder};
 use livedrop_domain::{Event, View};
-use livedrop_schema::event_schema;
+use livedrop_serializers::event_schema;
 use livedrop_workers::webhooks::payload;
 use serde_json::{Value, json};
 

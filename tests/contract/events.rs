@@ -2,7 +2,7 @@
 
 use livedrop_domain::storage::codec;
 use livedrop_domain::{Event, Timestamp};
-use livedrop_schema::event_schema;
+use livedrop_serializers::event_schema;
 
 use livedrop_fakes::released::{Lines, keeps};
 

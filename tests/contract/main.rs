@@ -25,4 +25,4 @@ mod fixture;
 mod metrics;
 mod reference;
 
-use livedrop_server::plain_site as site;
+use livedrop_pages_adapter::plain_site as site;

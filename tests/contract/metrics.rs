@@ -30,7 +30,7 @@ pub fn every_file(look: &mut impl FnMut(&str)) {
         "doctor/src",
         "demo/src",
         "api/src",
-        "server/src",
+        "pages-adapter/src",
     ] {
         files_below(&Path::new("../../node").join(folder), look);
     }

@@ -6,7 +6,7 @@ use clap::{Arg, Command};
 use livedrop_config::NodeConfig;
 use livedrop_domain::Timestamp;
 use livedrop_fakes::reference::{Page, config_sections, doc_comment, domain_file};
-use livedrop_schema::event_schema::{self, Audience};
+use livedrop_serializers::event_schema::{self, Audience};
 use serde_json::json;
 
 use crate::{events, metrics};
@@ -67,7 +67,7 @@ fn page_of_events_is_up_to_date() {
                    `units`. An endpoint whose events are no longer stored gets `deliveries.missed`, with the range of log \
                    entries.";
     page.section(2, "In a webhook", webhook);
-    let (kind, time) = (event_schema::kind(example), livedrop_schema::format::time(at));
+    let (kind, time) = (event_schema::kind(example), livedrop_serializers::format::time(at));
     let body = json!({ "type": kind, "timestamp": time, "data": event_schema::fields(example) });
     page.code("json", &format!("{body:#}"));
     page.check();

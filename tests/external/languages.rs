@@ -5,7 +5,7 @@ use std::process::Command;
 use jiff::Timestamp;
 use jiff::tz::TimeZone;
 use livedrop_harness::external::{Trial, external_test, is_installed};
-use livedrop_texts::{Language, TimeStyle, money, number, time};
+use livedrop_translations::{Language, TimeStyle, money, number, time};
 use serde_json::{Value, json};
 
 use super::package::successful_output;

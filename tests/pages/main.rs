@@ -76,4 +76,4 @@ mod waiting_room;
 mod watching;
 mod withdrawals;
 
-use livedrop_server::plain_site as site;
+use livedrop_pages_adapter::plain_site as site;

@@ -80,7 +80,7 @@ fn every_text_exists_and_is_shown() {
     // What is wrong with what people type.
     files.extend(files_in("proto/src/input", &[".rs"]));
     files.extend(files_in("proto/spreadsheets", &[".rs"]));
-    let wrong = texts::wrong_ids(&files_in("node/texts/texts/en", &[".ftl"]), &files);
+    let wrong = texts::wrong_ids(&files_in("node/translations/texts/en", &[".ftl"]), &files);
     assert!(wrong.is_empty(), "{} findings:\n{}", wrong.len(), wrong.join("\n"));
 }
 
@@ -90,7 +90,7 @@ fn templates_have_no_words_of_their_own() {
     // Operators read English.
     let of_people = templates.iter().flatten().filter(|file| !file.path.contains("/ops/"));
     let words: Vec<String> = of_people.flat_map(texts::own_words).collect();
-    assert!(words.is_empty(), "{} words belong into node/texts:\n{}", words.len(), words.join("\n"));
+    assert!(words.is_empty(), "{} words belong into node/translations:\n{}", words.len(), words.join("\n"));
 }
 
 #[test]

@@ -1,4 +1,4 @@
-//! What people read is in `node/texts/texts`, in each language, and not in the code.
+//! What people read is in `node/translations/texts`, in each language, and not in the code.
 
 use std::collections::BTreeSet;
 

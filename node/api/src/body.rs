@@ -6,7 +6,7 @@ use http::header::CONTENT_TYPE;
 use http::request::Parts;
 use http::{HeaderMap, HeaderValue, Uri};
 use livedrop_spreadsheets::{EntryLocation, ImportFile, ReadOptions, exceeds_json_values};
-use livedrop_texts::{Text, text};
+use livedrop_translations::{Text, text};
 use serde::de::value::{MapDeserializer, SeqDeserializer};
 use serde::de::{DeserializeOwned, IntoDeserializer, MapAccess, Unexpected, Visitor};
 use serde::{Deserialize, Deserializer, forward_to_deserialize_any};

@@ -4,7 +4,7 @@ use http::{HeaderMap, HeaderName, HeaderValue, header};
 
 use livedrop_domain::AccountId;
 use livedrop_proto::rest::{Consistency, MIN_INDEX_HEADER};
-use livedrop_texts::text;
+use livedrop_translations::text;
 
 use super::error_codes;
 use super::problem::Problem;

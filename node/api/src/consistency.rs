@@ -4,7 +4,7 @@ use http::{HeaderMap, Uri};
 use livedrop_domain::{FatalError, View};
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::drops::ReadDrop;
-use livedrop_texts::text;
+use livedrop_translations::text;
 
 use super::AppState;
 use super::body::parse_pairs;

@@ -636,7 +636,7 @@ mod tests {
             assert!(ALL[..at].iter().all(|other| other.name != code.name), "{}", code.name);
             assert!((400..600).contains(&code.status), "{}", code.name);
             assert_eq!(code.title, format!("problem-{}", code.name));
-            assert_ne!(livedrop_texts::t(code.title), code.title, "each has a title");
+            assert_ne!(livedrop_translations::t(code.title), code.title, "each has a title");
             assert!(code.name.bytes().all(|byte| byte.is_ascii_lowercase() || byte == b'_'), "{}", code.name);
         }
     }

@@ -14,7 +14,7 @@ use livedrop_domain::notifying::notifications;
 use livedrop_proto::rest;
 use livedrop_proto::rest::operations::Signature;
 use livedrop_proto::rest::problem::ProblemDocs;
-use livedrop_texts::t;
+use livedrop_translations::t;
 use serde_json::Value;
 use utoipa::openapi::path::{HttpMethod, Parameter};
 use utoipa::openapi::schema::{ArrayItems, SchemaType};
@@ -33,7 +33,7 @@ use super::problem::Problem;
 use super::response::{ApiResponse, Rendered};
 use super::routes::ROUTES;
 use super::{AppState, error_codes};
-use livedrop_schema::event_schema;
+use livedrop_serializers::event_schema;
 
 #[derive(OpenApi)]
 #[openapi(

@@ -6,7 +6,7 @@ use std::{fs, io};
 
 use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
-use livedrop_files::private_file;
+use livedrop_blob_store::private_file;
 use subtle::ConstantTimeEq;
 
 /// File name of the token in the data directory.

@@ -12,10 +12,6 @@ use std::sync::Arc;
 use bytes::Bytes;
 use futures_util::future::BoxFuture;
 use http::{Extensions, HeaderMap};
-use livedrop_bridge::engine::{
-    Allowance, Belongings, Call, ClickCheck, Engine, FreeShipping, GuestHold, GuestTap, LinkedOrder, MailedPicks,
-    Participation, Pending, PickState, Picks, Reply, RunningCart, SignedIn, UnpaidOrder,
-};
 use livedrop_consensus::backend::{Versioned, read_state};
 use livedrop_domain::catalogue::pictures;
 use livedrop_domain::notifying::messaging;
@@ -23,10 +19,14 @@ use livedrop_domain::people::{accounts, follows};
 use livedrop_domain::selling::drops::{self, Drop, Phase};
 use livedrop_domain::selling::orders;
 use livedrop_domain::{AccountId, DropId, FatalError, View};
+use livedrop_pages_interface::engine::{
+    Allowance, Belongings, Call, ClickCheck, Engine, FreeShipping, GuestHold, GuestTap, LinkedOrder, MailedPicks,
+    Participation, Pending, PickState, Picks, Reply, RunningCart, SignedIn, UnpaidOrder,
+};
 use livedrop_proto::rest::models;
 use livedrop_proto::rest::orders::PlaceOrder;
-use livedrop_schema::format;
-use livedrop_texts::text;
+use livedrop_serializers::format;
+use livedrop_translations::text;
 use livedrop_workers::links;
 use livedrop_workers::picks::{self, Lookup, Ranks, RoomPositions};
 use tokio::time::Instant;

@@ -10,7 +10,7 @@ use http::{HeaderMap, Uri, header};
 use livedrop_domain::{FatalError, View};
 use livedrop_proto::rest::list::{LIMIT_DEFAULT, LIMIT_MAX, Page};
 use livedrop_proto::rest::{Consistency, List};
-use livedrop_texts::text;
+use livedrop_translations::text;
 use serde::Serialize;
 
 use super::body::Params;

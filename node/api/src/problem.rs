@@ -14,13 +14,13 @@ use livedrop_proto::rest;
 use livedrop_proto::rest::Time;
 use livedrop_proto::rest::problem::{FieldError, MEDIA_TYPE};
 use livedrop_telemetry::{Failure, LogBudget, RequestNotes};
-use livedrop_texts::{Language, Text, TimeStyle, Value, t, text};
+use livedrop_translations::{Language, Text, TimeStyle, Value, t, text};
 
 use super::error_codes::{self, ErrorCode};
 use crate::auth::{Overloaded, QueueTooLong};
+use livedrop_blob_store::address_keys::KeyError;
 use livedrop_consensus::propose::ProposeError;
-use livedrop_files::address_keys::KeyError;
-use livedrop_schema::format;
+use livedrop_serializers::format;
 use livedrop_workers::pictures::PictureError;
 
 /// An error response. Its language is that of the request, which is looked at only when there is a problem.

@@ -1,4 +1,4 @@
-//! What the server needs of the web pages. `livedrop-server` implements it, so that this crate does not depend on them.
+//! What the server needs of the web pages. `livedrop-pages-adapter` implements it, so that this crate does not depend on them.
 
 use std::sync::Arc;
 
@@ -8,8 +8,8 @@ use axum::response::Response;
 use futures_util::future::BoxFuture;
 use http::request::Parts;
 use http::{HeaderMap, Method};
-use livedrop_bridge::{BrandingSources, DemoAccount, Shortcut};
 use livedrop_mail::ShopIdentity;
+use livedrop_pages_interface::{BrandingSources, DemoAccount, Shortcut};
 use livedrop_telemetry::Component;
 use livedrop_telemetry::exposition::Exposition;
 

@@ -8,7 +8,7 @@ use http::{StatusCode, header};
 use hyper::server::conn::http1;
 use hyper_util::rt::TokioIo;
 use hyper_util::service::TowerToHyperService;
-use livedrop_texts::Language;
+use livedrop_translations::Language;
 use tokio::net::TcpListener;
 use tokio::task::JoinSet;
 

@@ -3,12 +3,12 @@
 use livedrop_domain::selling::drops::SKU_MAX;
 use livedrop_domain::{Currency, Money, PRICE_MAX, Timestamp};
 use livedrop_proto::{input, rest};
-use livedrop_texts::{Text, text};
+use livedrop_translations::{Text, text};
 
 use super::PaymentConfig;
 use super::problem::{InvalidField, Problem, from_to, input_detail};
 use livedrop_payments::stripe::amounts::AmountError;
-use livedrop_schema::format;
+use livedrop_serializers::format;
 
 /// The most invalid fields or entries that an answer names: as many as the entries of the longest import. A small body
 /// can have thousands, and its sender would get megabytes.

@@ -21,7 +21,7 @@ use std::sync::{Mutex, MutexGuard, PoisonError};
 
 use livedrop_domain::{FatalError, Timestamp};
 use livedrop_proto::rest::now::{IncompleteFigures, NodeCapacity, Now, NowEvent, NowTotals};
-use livedrop_schema::format;
+use livedrop_serializers::format;
 
 pub use sampler::Sampler;
 pub(super) use timeline::Range;

@@ -16,8 +16,8 @@ use axum::extract::{Request, State};
 use axum::middleware::{Next, from_fn_with_state};
 use axum::response::Response;
 use http::{Method, header};
-use livedrop_bridge::{DemoAccount, ExistingDemoAccounts, ForwardedExtensions, OffersGuests};
 use livedrop_domain::people::accounts;
+use livedrop_pages_interface::{DemoAccount, ExistingDemoAccounts, ForwardedExtensions, OffersGuests};
 use livedrop_proto::rest::events::MEDIA_TYPE;
 
 use super::AppState;

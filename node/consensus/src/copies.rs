@@ -7,11 +7,11 @@ use std::fmt;
 use std::sync::Arc;
 use std::time::Duration;
 
+use livedrop_blob_store::address_keys::{AddressKeys, KeyName};
 use livedrop_domain::operating::backup_needs;
 use livedrop_domain::storage::view::{Row, ScanOrder};
 use livedrop_domain::{FatalError, PictureId, View};
-use livedrop_files::address_keys::{AddressKeys, KeyName};
-use livedrop_schema::format::hex;
+use livedrop_serializers::format::hex;
 use livedrop_store::{Reader, run_blocking};
 use tokio::time::{Instant, sleep};
 

@@ -15,7 +15,7 @@ use tokio_util::sync::CancellationToken;
 
 use crate::health::Departure;
 use crate::raft::{Consensus, OnFatal};
-use livedrop_schema::format::hex;
+use livedrop_serializers::format::hex;
 
 /// Interval between comparisons.
 const COMPARE_INTERVAL: Duration = Duration::from_secs(10);

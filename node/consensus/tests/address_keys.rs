@@ -1,7 +1,7 @@
 use std::time::Duration;
 
+use livedrop_blob_store::address_keys::{ADDRESS_KEYS_FILE, AddressKeys, KeyError, count_keys};
 use livedrop_domain::selling::shipping::SealedAddress;
-use livedrop_files::address_keys::{ADDRESS_KEYS_FILE, AddressKeys, KeyError, count_keys};
 use livedrop_proto::backup::AddressKeysRequest;
 
 use super::cluster::Cluster;

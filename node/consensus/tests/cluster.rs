@@ -7,6 +7,8 @@ use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
 use bytes::Bytes;
+use livedrop_blob_store::address_keys::AddressKeys;
+use livedrop_blob_store::pictures::PictureFiles;
 use livedrop_consensus::raft::{
     Consensus, ConsensusSettings, ForwardOutcome, ForwardedBatch, Forwarder, Identity, Incarnation, PeerServices,
     ProposeForwarded, Refusal, Registration, StartError, StartParams, WriteError, serve,
@@ -15,10 +17,8 @@ use livedrop_domain::machine::batch::BatchBuilder;
 use livedrop_domain::operating::members;
 use livedrop_domain::storage::codec;
 use livedrop_domain::{Outcome, Request, Timestamp};
-use livedrop_files::address_keys::AddressKeys;
-use livedrop_files::pictures::PictureFiles;
 use livedrop_proto::backup::backup_client::BackupClient;
-use livedrop_schema::format;
+use livedrop_serializers::format;
 use livedrop_store::types::Member;
 use livedrop_store::{Options, Reader, StoreError};
 use tempfile::TempDir;

@@ -48,7 +48,7 @@ async fn a_forwarded_batch_is_not_forwarded_again() {
     let leader = cluster.leader().await;
     let [from, to] = cluster.followers_of(leader)[..] else { panic!("there are two followers") };
     let channel = Endpoint::from_shared(format!("http://{}", cluster.nodes[&to].address)).unwrap().connect_lazy();
-    let incarnation = livedrop_schema::format::hex(&cluster.nodes[&from].incarnation);
+    let incarnation = livedrop_serializers::format::hex(&cluster.nodes[&from].incarnation);
     let mut client = ForwardClient::with_interceptor(channel, move |mut call: tonic::Request<()>| {
         call.metadata_mut().insert("livedrop-cluster", CLUSTER.parse().unwrap());
         call.metadata_mut().insert("livedrop-node", from.into());

@@ -4,7 +4,7 @@ use livedrop_domain::storage::codec;
 use livedrop_domain::{AccountId, PictureId, Request};
 use livedrop_proto::backup::PicturesRequest;
 
-use livedrop_files::pictures::{CONTENT_MAX, Size, join_sizes};
+use livedrop_blob_store::pictures::{CONTENT_MAX, Size, join_sizes};
 
 use super::cluster::Cluster;
 use super::proxy::LinkState;

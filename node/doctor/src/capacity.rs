@@ -1,7 +1,7 @@
 //! Whether the cluster has the nodes that the next hour needs.
 
 use livedrop_proto::rest::doctor::Finding;
-use livedrop_schema::format;
+use livedrop_serializers::format;
 
 use super::finding::{Check, problems_or};
 use livedrop_workers::scaling::Outlook;

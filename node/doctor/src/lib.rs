@@ -56,7 +56,7 @@ use self::waiting::Waiting;
 use livedrop_consensus::backend::Backend;
 use livedrop_consensus::tls::{HttpTls, PeerTls, PublicTls};
 use livedrop_mail::Mailer;
-use livedrop_schema::format;
+use livedrop_serializers::format;
 use livedrop_workers::pictures::Pictures;
 use livedrop_workers::scaling::Outlook;
 

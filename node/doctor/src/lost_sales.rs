@@ -15,7 +15,7 @@ use livedrop_payments::audit::{self, ListedCharge};
 use livedrop_payments::gateway::{Gateway, GatewayError};
 use livedrop_proto::rest::doctor::Finding;
 use livedrop_proto::rest::payments::ChargeFinding;
-use livedrop_schema::format;
+use livedrop_serializers::format;
 use serde::{Deserialize, Serialize};
 use tokio::sync::oneshot;
 use tokio::time::{sleep, timeout};

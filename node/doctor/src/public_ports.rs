@@ -15,7 +15,7 @@ use tokio::time::timeout;
 
 use super::Doctor;
 use super::finding::{Check, problems_or};
-use livedrop_outbound::http_client;
+use livedrop_http_client::http_client;
 
 /// For resolving, and for the connections after it. Both fit into the time limit of a group.
 const STEP_TIMEOUT: Duration = Duration::from_millis(3_500);

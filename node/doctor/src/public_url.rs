@@ -11,8 +11,8 @@ use url::Host;
 
 use super::finding::{Check, problems_or};
 use super::{Doctor, REQUEST_TIMEOUT, certificates};
-use livedrop_outbound::http_client;
-use livedrop_outbound::http_response::{error_chain, read_body};
+use livedrop_http_client::http_client;
+use livedrop_http_client::http_response::{error_chain, read_body};
 
 const ECHO_BYTES_MAX: usize = 4_096;
 const RENEW: &str = "Check the log of the proxy, which should renew it, or install a new one.";

@@ -14,7 +14,7 @@ use livedrop_payments::payee;
 use livedrop_payments::worker::waits_since;
 use livedrop_proto::rest::doctor::{CreatorQueue, Finding};
 use livedrop_proto::rest::now::ServiceQueue;
-use livedrop_schema::format;
+use livedrop_serializers::format;
 
 use super::finding::Check;
 use super::{Doctor, news};

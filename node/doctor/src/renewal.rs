@@ -8,7 +8,7 @@ use super::finding::Check;
 use super::{Doctor, certificates};
 use livedrop_consensus::backend::read_state;
 use livedrop_consensus::health::Agreement;
-use livedrop_schema::format;
+use livedrop_serializers::format;
 use livedrop_workers::acme::{self, schedule};
 
 /// An attempt takes less time than this.

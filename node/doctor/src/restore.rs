@@ -3,7 +3,7 @@
 use livedrop_consensus::backend::read_state;
 use livedrop_domain::operating::members::{self, RestoreSource};
 use livedrop_proto::rest::doctor::Finding;
-use livedrop_schema::format;
+use livedrop_serializers::format;
 
 use super::Doctor;
 use super::finding::Check;

@@ -7,7 +7,7 @@ use std::collections::VecDeque;
 use std::sync::{Mutex, PoisonError};
 
 use askama::Template;
-use livedrop_texts::Text;
+use livedrop_translations::Text;
 
 use super::ShopIdentity;
 use super::byline::Byline;

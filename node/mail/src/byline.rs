@@ -41,7 +41,7 @@ impl Byline {
         Ok(Some(Byline {
             creator_id: creator,
             name: name(&account.display_name),
-            look: livedrop_schema::look::read(view, creator)?,
+            look: livedrop_serializers::look::read(view, creator)?,
             portrait: portrait.map(|photo| photo.url("", WIDTHS[0])),
             postal_address: postal_address(view, creator)?,
         }))
@@ -107,8 +107,9 @@ fn is_of_word(letter: char) -> bool {
 /// The `List-Id` (RFC 2919) of the list that a mail's link leaves. Mail programs show its name.
 pub fn list_id(content: &MailContent, shop: &ShopIdentity, domain: &str) -> Option<String> {
     let (name, label) = if content.is_about_draw {
-        let name =
-            content.language.within(|| livedrop_texts::text("mail-list-draws").with("shop", &shop.name).to_string());
+        let name = content
+            .language
+            .within(|| livedrop_translations::text("mail-list-draws").with("shop", &shop.name).to_string());
         (name, "draws".to_owned())
     } else {
         (content.signature(shop), content.byline.as_ref()?.creator_id.to_string())

@@ -36,7 +36,7 @@ use livedrop_domain::selling::drops::Drop;
 use livedrop_domain::selling::shipping::SealedAddress;
 use livedrop_domain::{DAY_MS, FatalError, InvitationId, Timestamp, View};
 use livedrop_proto::input::single_line;
-use livedrop_texts::{Language, TimeStyle, t, text};
+use livedrop_translations::{Language, TimeStyle, t, text};
 
 pub use self::creator_message::{MessageMail, creator_message};
 pub use self::head::{Head, Layout};
@@ -218,7 +218,7 @@ fn quoted(words: &str) -> impl Iterator<Item = String> {
 /// `3 April 2027`, for a number of days since 1970.
 fn date(day: u32) -> String {
     let start = instant(Timestamp(u64::from(day) * DAY_MS)).to_zoned_datetime(TimeZone::UTC);
-    livedrop_texts::time(&start, TimeStyle::Date)
+    livedrop_translations::time(&start, TimeStyle::Date)
 }
 
 /// `Friday, 5 March, 18:00 (Europe/Berlin)`, in the time zone of the drop.

@@ -489,7 +489,7 @@ mod tests {
 
     use super::super::Mailer;
     use super::*;
-    use livedrop_files::address_keys::AddressKeys;
+    use livedrop_blob_store::address_keys::AddressKeys;
 
     /// The new cursor and the number of mails of each command.
     fn sizes(mails: u32, through: u64) -> Vec<(u64, usize)> {

@@ -56,7 +56,7 @@ use livedrop_domain::Timestamp;
 use livedrop_proto::palette::Colour;
 use livedrop_proto::rest::look::Style;
 use livedrop_proto::rest::messaging::{MailTested, OutboxMail};
-use livedrop_texts::Language;
+use livedrop_translations::Language;
 
 pub use self::worker::MailWorker;
 
@@ -68,7 +68,7 @@ use self::outbox::Outbox;
 use self::relay::{Delivery, ReadyConnection, Relay, RelayError};
 use livedrop_consensus::clock;
 use livedrop_consensus::relay_rate::RelayRate;
-use livedrop_schema::format;
+use livedrop_serializers::format;
 use livedrop_workers::quota::Quota;
 use livedrop_workers::reach::RelayLimits;
 

@@ -2,6 +2,7 @@
 //! other nodes, so it is decrypted after the state was read.
 
 use jiff::tz::TimeZone;
+use livedrop_blob_store::address_keys::AddressKeys;
 use livedrop_consensus::backend::{Backend, read_state};
 use livedrop_domain::notifying::messaging::{Kind, Mail};
 use livedrop_domain::people::accounts::{self, Account};
@@ -10,16 +11,15 @@ use livedrop_domain::selling::drops::{self, Drop};
 use livedrop_domain::selling::orders::{self, Order};
 use livedrop_domain::selling::withdrawals::{self, Notice};
 use livedrop_domain::{FatalError, Timestamp, View};
-use livedrop_files::address_keys::AddressKeys;
 use livedrop_proto::input::{display_email, single_line};
 use livedrop_proto::rest::abuse_reports::ReportDetails;
 use livedrop_proto::rest::lines::OrderLine;
 use livedrop_proto::rest::order_reference::order_reference;
 use livedrop_proto::rest::withdrawals::NewWithdrawalNotice;
-use livedrop_schema::format::time_zone;
-use livedrop_schema::order_json::{named_lines, order_name};
-use livedrop_schema::seller_contact::seller_email;
-use livedrop_texts::{Language, TimeStyle, t, text};
+use livedrop_serializers::format::time_zone;
+use livedrop_serializers::order_json::{named_lines, order_name};
+use livedrop_serializers::seller_contact::seller_email;
+use livedrop_translations::{Language, TimeStyle, t, text};
 
 use super::byline::Byline;
 use super::content::{Head, Layout, MailContent};
@@ -221,5 +221,5 @@ fn row(label: &'static str, value: String) -> (String, String) {
 /// `5 March 2027, 18:00:12 (Europe/Berlin)`
 fn date_and_time(at: Timestamp, zone: TimeZone, place: &str) -> String {
     let at = instant(at).to_zoned_datetime(zone);
-    format!("{}, {} ({place})", livedrop_texts::time(&at, TimeStyle::Date), at.strftime("%H:%M:%S"))
+    format!("{}, {} ({place})", livedrop_translations::time(&at, TimeStyle::Date), at.strftime("%H:%M:%S"))
 }

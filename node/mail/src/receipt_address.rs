@@ -1,13 +1,13 @@
 //! Where an order goes, for its receipt. That is encrypted, and its key may be on other nodes, so it is added to a mail
 //! after the state was read. It is in no row and no log.
 
+use livedrop_blob_store::address_keys::AddressKeys;
 use livedrop_consensus::backend::{Backend, read_state};
 use livedrop_domain::selling::{orders, shipping};
 use livedrop_domain::{FatalError, OrderId};
-use livedrop_files::address_keys::AddressKeys;
 use livedrop_proto::input::{address, single_line};
 use livedrop_proto::rest::models::ShippingAddress;
-use livedrop_texts::t;
+use livedrop_translations::t;
 use serde::Deserialize;
 
 use super::content::MailContent;

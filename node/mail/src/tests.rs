@@ -34,11 +34,11 @@ use tokio::sync::watch;
 use tokio_util::sync::CancellationToken;
 
 use super::*;
+use livedrop_blob_store::address_keys::AddressKeys;
 use livedrop_consensus::backend::{Backend, read_state};
 use livedrop_consensus::raft::Leadership;
 use livedrop_fakes::captured_log::CapturedLog;
 use livedrop_fakes::draws as testing;
-use livedrop_files::address_keys::AddressKeys;
 
 /// Longer than any test; nothing waits for it to pass.
 const TIMEOUT: Duration = Duration::from_secs(60);

@@ -6,7 +6,7 @@
 use aws_lc_rs::constant_time::verify_slices_are_equal;
 use aws_lc_rs::hmac::{Context, HMAC_SHA256, Key};
 use livedrop_domain::{OrderId, Timestamp};
-use livedrop_schema::format::unhex;
+use livedrop_serializers::format::unhex;
 use serde::Deserialize;
 use serde_json::{Map, Value};
 
@@ -198,7 +198,7 @@ mod tests {
     fn signature(secret: &str, at: u64, body: &str) -> String {
         let key = Key::new(HMAC_SHA256, secret.as_bytes());
         let tag = aws_lc_rs::hmac::sign(&key, format!("{at}.{body}").as_bytes());
-        livedrop_schema::format::hex(tag.as_ref())
+        livedrop_serializers::format::hex(tag.as_ref())
     }
 
     fn header(secret: &str, at: u64, body: &str) -> String {

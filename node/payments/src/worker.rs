@@ -26,7 +26,7 @@ use futures_util::future::BoxFuture;
 use livedrop_domain::books::payments::{self, Command, Event as PaymentEvent, GatewayMode, Obstacle, Payment, Stage};
 use livedrop_domain::selling::{drops, orders};
 use livedrop_domain::{Event, OrderId, Rejection, Reply, Request, Timestamp, View};
-use livedrop_schema::order_json::named_lines;
+use livedrop_serializers::order_json::named_lines;
 use livedrop_store::{EventGroup, EventReceiver, Reader};
 use livedrop_telemetry::Meter;
 use tokio::sync::broadcast::error::RecvError;

@@ -19,7 +19,7 @@ use livedrop_domain::values::merkle;
 use livedrop_domain::{AccountId, ApiKeyId, Command, OrderId, Outcome, Request, SessionId, Timestamp};
 use livedrop_payments::signature::{Secrets, verify};
 use livedrop_proto::{input, proof, rest};
-use livedrop_schema::event_schema::parse_id;
+use livedrop_serializers::event_schema::parse_id;
 use livedrop_spreadsheets::{ImportFile, PARCEL_COLUMNS, PEOPLE_COLUMNS};
 use serde_json::Value;
 

@@ -1,5 +1,5 @@
 //! Deletes delivery addresses when their time is over. How they are encrypted is in
-//! [`livedrop_files::address_keys`].
+//! [`livedrop_blob_store::address_keys`].
 //!
 //! Each key ends on a day. Afterwards the leader encrypts the addresses that are still needed with a later key and
 //! deletes the others, in the log, and then every node destroys the key.
@@ -16,10 +16,10 @@ use livedrop_domain::{FatalError, View};
 use tokio::sync::watch;
 use tokio_util::sync::CancellationToken;
 
+use livedrop_blob_store::address_keys::AddressKeys;
 use livedrop_consensus::backend::{Backend, read_state};
 use livedrop_consensus::clock;
 use livedrop_consensus::raft::Leadership;
-use livedrop_files::address_keys::AddressKeys;
 
 const INTERVAL: Duration = Duration::from_secs(10);
 /// The pause after an exchange without a majority. A node that joins needs the keys before it replaces the nodes that

@@ -9,7 +9,7 @@ use livedrop_domain::selling::drops::{self, Drop, Phase};
 use livedrop_domain::selling::orders;
 use livedrop_domain::selling::sales::{self, Scope};
 use livedrop_domain::{DAY_MS, DropId, FatalError, MINUTE_MS, OrderId, Timestamp, View};
-use livedrop_texts::{t, text};
+use livedrop_translations::{t, text};
 
 use crate::wording::drop_name;
 

@@ -8,7 +8,7 @@ use std::time::Duration;
 
 use futures_util::stream::{FuturesUnordered, StreamExt};
 use livedrop_config::NodeConfig;
-use livedrop_outbound::http_client;
+use livedrop_http_client::http_client;
 use livedrop_proto::rest::NODE_HEADER;
 use reqwest::{Certificate, ClientBuilder, Url};
 use tokio::net::lookup_host;

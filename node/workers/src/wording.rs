@@ -10,8 +10,8 @@ use livedrop_proto::input::single_line;
 use livedrop_proto::rest::Money;
 use livedrop_proto::rest::lines::OrderLine;
 use livedrop_proto::rest::money::minor_digits;
-use livedrop_schema::format::{self, time_zone};
-use livedrop_texts::{Language, TimeStyle};
+use livedrop_serializers::format::{self, time_zone};
+use livedrop_translations::{Language, TimeStyle};
 
 /// The longest name in a subject or greeting, in characters.
 const NAME_MAX: usize = 60;
@@ -24,7 +24,7 @@ pub fn language_of(account: &Account) -> Language {
 /// `Friday, 5 March, 18:00 (Europe/Berlin)`, in the time zone of the drop.
 pub fn moment(at: Timestamp, drop: &Drop, style: TimeStyle) -> String {
     let (zone, place) = time_zone(drop);
-    format!("{} ({place})", livedrop_texts::time(&instant(at).to_zoned_datetime(zone), style))
+    format!("{} ({place})", livedrop_translations::time(&instant(at).to_zoned_datetime(zone), style))
 }
 
 /// The day and the hours of a slot, in the time zone of the drop.
@@ -32,7 +32,7 @@ pub fn pickup_time(slot: Slot, drop: &Drop) -> String {
     let (zone, place) = time_zone(drop);
     format!(
         "{} ({place})",
-        livedrop_texts::period(&instant(slot.starts_at).to_zoned_datetime(zone), instant(slot.ends_at))
+        livedrop_translations::period(&instant(slot.starts_at).to_zoned_datetime(zone), instant(slot.ends_at))
     )
 }
 
@@ -42,7 +42,7 @@ pub fn instant(at: Timestamp) -> jiff::Timestamp {
 
 /// `€49.50`, `49,50 €`, as on pages.
 pub fn money(money: &Money) -> String {
-    livedrop_texts::money(money.amount, minor_digits(&money.currency), &money.currency)
+    livedrop_translations::money(money.amount, minor_digits(&money.currency), &money.currency)
 }
 
 /// The title of a drop, or else the name of the product that stands for it.

@@ -11,7 +11,7 @@ use argon2::password_hash::phc::{Output, ParamsString, PasswordHash, Salt};
 use argon2::{Algorithm, Argon2, Block, Params, Version};
 use livedrop_store::priority::{self, Priority};
 use livedrop_telemetry::spawn_blocking;
-use livedrop_texts::{Text, text};
+use livedrop_translations::{Text, text};
 use quick_cache::sync::Cache;
 use zxcvbn::feedback::Warning;
 

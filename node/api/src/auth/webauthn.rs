@@ -7,7 +7,7 @@ use aws_lc_rs::digest::{SHA256, digest};
 use aws_lc_rs::signature::{
     ECDSA_P256_SHA256_ASN1, ED25519, ParsedPublicKey, RSA_PKCS1_2048_8192_SHA256, RsaPublicKeyComponents,
 };
-use livedrop_texts::{Text, text};
+use livedrop_translations::{Text, text};
 use minicbor::data::Type;
 use minicbor::{Decoder, decode};
 use serde::Deserialize;

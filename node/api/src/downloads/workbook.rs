@@ -10,7 +10,7 @@ use bytes::Bytes;
 use csv::{ReaderBuilder, StringRecord};
 use jiff::Timestamp;
 use jiff::tz::TimeZone;
-use livedrop_bridge::columns::{Column, ColumnKind, columns};
+use livedrop_pages_interface::columns::{Column, ColumnKind, columns};
 use rust_xlsxwriter::{ExcelDateTime, Format, FormatAlign, Workbook, Worksheet, XlsxError};
 
 /// The format's limit, including the header. A longer table continues on another sheet.

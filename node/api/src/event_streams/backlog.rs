@@ -16,7 +16,7 @@ use super::follower_filter;
 use super::hub::Hub;
 use super::subscriber::Topic;
 use livedrop_consensus::backend::{Backend, read_event_log, read_state};
-use livedrop_schema::event_schema::{self, Audience};
+use livedrop_serializers::event_schema::{self, Audience};
 
 /// Entries read from the ring at once.
 const RING_PAGE_ENTRIES: usize = 256;

@@ -8,7 +8,7 @@ use livedrop_domain::{DropId, Event, Timestamp};
 use serde_json::{Value, json};
 
 use super::Position;
-use livedrop_schema::event_schema;
+use livedrop_serializers::event_schema;
 
 /// Tells readers to wait this many milliseconds before they reconnect.
 pub const RETRY: Bytes = Bytes::from_static(b"retry: 2000\n\n");

@@ -22,7 +22,7 @@ use super::hub::{Hub, latest_position};
 use super::subscriber::{DisconnectReason, Subscriber, Topic};
 use livedrop_consensus::backend::{EventLogPage, read_event_log};
 use livedrop_consensus::clock::sleep_until_due;
-use livedrop_schema::event_schema::{self, Audience};
+use livedrop_serializers::event_schema::{self, Audience};
 
 /// How many records of the event log are read at once after events were missed.
 const LOG_PAGE_ENTRIES: usize = 16;

@@ -14,8 +14,8 @@ use livedrop_domain::selling::shipping::SealedAddress;
 use livedrop_domain::{AccountId, ReportId};
 use livedrop_proto::input::{self, trim_invisible};
 use livedrop_proto::rest::abuse_reports::{self as api, EXPLANATION_MAX, NAME_MAX, URL_MAX};
-use livedrop_schema::format;
-use livedrop_texts::{Language, text};
+use livedrop_serializers::format;
+use livedrop_translations::{Language, text};
 
 use crate::body::Json;
 use crate::context::Context;

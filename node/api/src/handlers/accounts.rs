@@ -9,7 +9,7 @@ use livedrop_domain::{AccountId, FatalError, OperatorIdentity, Rejection, View};
 use livedrop_proto::input;
 use livedrop_proto::input::email_variants;
 use livedrop_proto::rest::{Consistency, accounts as api};
-use livedrop_texts::{Language, text};
+use livedrop_translations::{Language, text};
 
 use super::passkeys::{ensure_way_in, load_methods};
 use crate::auth::{PASSWORD_LENGTH, PasswordError, WaitLimit};
@@ -23,7 +23,7 @@ use crate::response::ApiResponse;
 use crate::validation::Validator;
 use crate::{AppState, consistency, error_codes, ids};
 use livedrop_consensus::backend::read_state;
-use livedrop_schema::format;
+use livedrop_serializers::format;
 
 /// Create an account.
 pub async fn create(

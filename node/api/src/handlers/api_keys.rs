@@ -9,7 +9,7 @@ use livedrop_domain::{AccountId, ApiKeyId, DAY_MS, Timestamp, View};
 use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::api_keys as api;
-use livedrop_texts::text;
+use livedrop_translations::text;
 use url::Host;
 
 use crate::auth::ApiKeyToken;
@@ -21,7 +21,7 @@ use crate::problem::{Problem, from_to, list_of};
 use crate::response::ApiResponse;
 use crate::validation::Validator;
 use crate::{AppState, consistency, ids};
-use livedrop_schema::format;
+use livedrop_serializers::format;
 
 /// The longest life of a key with an end, in days.
 const DAYS_MAX: u32 = 3_650;

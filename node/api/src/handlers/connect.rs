@@ -12,8 +12,8 @@ use livedrop_payments::connect::{ConnectError, NewAccount, status};
 use livedrop_payments::gateway::GatewayError;
 use livedrop_proto::rest;
 use livedrop_proto::rest::connect as api;
-use livedrop_schema::format;
-use livedrop_texts::text;
+use livedrop_serializers::format;
+use livedrop_translations::text;
 use tracing::Instrument;
 
 use crate::body::Json;

@@ -19,7 +19,7 @@ use livedrop_proto::rest::creator_messages as api;
 use livedrop_proto::rest::notifications::Notification;
 use livedrop_proto::rest::pickup::Pickup;
 use livedrop_proto::rest::{Consistency, List};
-use livedrop_texts::text;
+use livedrop_translations::text;
 
 use super::sales::item_filter;
 use crate::body::{Json, Params};
@@ -32,7 +32,7 @@ use crate::response::ApiResponse;
 use crate::validation::{Validator, is_blank};
 use crate::{AppState, consistency, error_codes, ids};
 use livedrop_consensus::backend::read_state;
-use livedrop_schema::{event_schema, format};
+use livedrop_serializers::{event_schema, format};
 use livedrop_workers::creator_messages::reply_address;
 
 /// Applying waits while orders are read.

@@ -14,7 +14,7 @@ use crate::consistency;
 use crate::problem::Problem;
 use crate::response::ApiResponse;
 use crate::visibility::{ensure_insider, private};
-use livedrop_schema::format;
+use livedrop_serializers::format;
 
 /// Read a creator.
 pub async fn read(
@@ -27,7 +27,7 @@ pub async fn read(
         let account = accounts::get(view, id)?.filter(|account| account.role == Role::Creator);
         let Some(account) = account else { return Ok(None) };
         let profile = profiles::get(view, id)?;
-        let look = livedrop_schema::look::of_profile(view, &profile)?;
+        let look = livedrop_serializers::look::of_profile(view, &profile)?;
         let follower_count = follows::counts(view, id)?.followers;
         Ok(Some((account, follower_count, profile, look, sellers::is_creator_hidden(view, id)?)))
     })

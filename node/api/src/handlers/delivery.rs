@@ -19,7 +19,7 @@ use livedrop_proto::input::trim_invisible;
 use livedrop_proto::rest::delivery as api;
 use livedrop_proto::rest::lines::LineUnits;
 use livedrop_proto::rest::{Consistency, List, models};
-use livedrop_texts::{Text, text};
+use livedrop_translations::{Text, text};
 
 use super::orders::read::may_see;
 use crate::auth::Identity;
@@ -31,9 +31,9 @@ use crate::problem::Problem;
 use crate::response::ApiResponse;
 use crate::validation::Validator;
 use crate::{AppState, error_codes};
-use livedrop_schema::format;
-use livedrop_schema::order_json::{shipment_lines, tracking_link};
-use livedrop_schema::receipt_json::receipt_shape;
+use livedrop_serializers::format;
+use livedrop_serializers::order_json::{shipment_lines, tracking_link};
+use livedrop_serializers::receipt_json::receipt_shape;
 
 /// Record a shipment.
 pub async fn ship(

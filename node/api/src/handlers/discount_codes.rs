@@ -12,8 +12,8 @@ use livedrop_proto::input::{self, format_percent};
 use livedrop_proto::rest::discounts as api;
 use livedrop_proto::rest::money::minor_digits;
 use livedrop_proto::rest::{self, List};
-use livedrop_schema::format;
-use livedrop_texts::{Text, text};
+use livedrop_serializers::format;
+use livedrop_translations::{Text, text};
 
 use crate::body::Json;
 use crate::context::Context;
@@ -288,5 +288,5 @@ fn detail(rejection: &Rejection) -> Text {
 
 fn in_words(money: Money) -> String {
     let currency = money.currency.as_str();
-    livedrop_texts::money(money.amount, minor_digits(currency), currency)
+    livedrop_translations::money(money.amount, minor_digits(currency), currency)
 }

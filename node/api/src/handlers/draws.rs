@@ -17,7 +17,7 @@ use livedrop_proto::rest::draws as api;
 use livedrop_proto::rest::entries::{DropEntry, NewEntry, Pick};
 use livedrop_proto::rest::problem::code;
 use livedrop_telemetry::spawn_blocking;
-use livedrop_texts::text;
+use livedrop_translations::text;
 use livedrop_workers::picks::load_seed;
 
 use super::drops::entrant_lists::{self, EntrantFile, Roots};
@@ -33,7 +33,7 @@ use crate::middleware::identity::Caller;
 use crate::problem::{Problem, exact_time};
 use crate::response::ApiResponse;
 use livedrop_consensus::backend::Versioned;
-use livedrop_schema::format;
+use livedrop_serializers::format;
 pub use places::Places;
 
 /// Entrants per read of the state. Applying waits meanwhile.

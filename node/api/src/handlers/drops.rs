@@ -55,7 +55,7 @@ use livedrop_proto::rest::checks::DropChecks;
 use livedrop_proto::rest::drops as api;
 use livedrop_proto::rest::models;
 use livedrop_proto::rest::moves::UnitsElsewhere;
-use livedrop_texts::text;
+use livedrop_translations::text;
 
 use super::draws::draw_shape;
 use crate::AppState;
@@ -72,7 +72,7 @@ use cover::CoverPicture;
 pub use item_details::ItemCache;
 use item_details::Items;
 use livedrop_consensus::backend::read_state;
-use livedrop_schema::format;
+use livedrop_serializers::format;
 
 /// A drop with its stock, its product, and its draw or waiting room.
 struct DropDetails {

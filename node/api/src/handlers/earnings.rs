@@ -8,19 +8,19 @@ pub mod taxes;
 
 use axum::extract::{OriginalUri, Path, State};
 use http::HeaderMap;
-use livedrop_bridge::periods::{Length, Period};
 use livedrop_consensus::backend::read_state;
 use livedrop_domain::books::earnings::{self, Balance, Books, Funds, Totals};
 use livedrop_domain::books::journal::{is_complete, time_zone, today};
 use livedrop_domain::people::accounts::{self, Role};
 use livedrop_domain::selling::sales;
 use livedrop_domain::{AccountId, DAY_MS, FatalError, Timestamp, View};
+use livedrop_pages_interface::periods::{Length, Period};
 use livedrop_proto::input::format_day;
 use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::earnings as api;
 use livedrop_proto::rest::operations::Raw;
-use livedrop_texts::text;
+use livedrop_translations::text;
 
 use super::drops::orders::wants_csv;
 use super::sales::ensure_complete;

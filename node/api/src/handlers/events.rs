@@ -12,7 +12,7 @@ use http::{HeaderMap, HeaderName, HeaderValue, StatusCode, header};
 use livedrop_domain::selling::drops;
 use livedrop_proto::rest::events as api;
 use livedrop_proto::rest::operations::Raw;
-use livedrop_texts::text;
+use livedrop_translations::text;
 use tokio::time::Instant;
 
 use super::drops::parse_id;
@@ -30,7 +30,7 @@ use crate::response::ApiResponse;
 use crate::server::{Connection, Streaming};
 use crate::web::INTERNAL_CLIENT;
 
-use livedrop_schema::event_schema;
+use livedrop_serializers::event_schema;
 
 /// Tells proxies not to buffer the response.
 const ACCEL_BUFFERING: HeaderName = HeaderName::from_static("x-accel-buffering");

@@ -20,7 +20,7 @@ use crate::pagination::Paged;
 use crate::problem::Problem;
 use crate::response::ApiResponse;
 use crate::visibility::Viewer;
-use livedrop_schema::format;
+use livedrop_serializers::format;
 
 /// List the followers of a creator, in no particular order.
 pub async fn followers(
@@ -31,7 +31,7 @@ pub async fn followers(
     let creator = parse_creator_id(&id)?;
     let is_insider = Viewer::of(&state, &paged.headers).await?.is_insider(creator);
     if state.sellers.hides_followers && !is_insider {
-        return Err(Problem::new(&error_codes::FORBIDDEN, livedrop_texts::text("detail-followers-private")));
+        return Err(Problem::new(&error_codes::FORBIDDEN, livedrop_translations::text("detail-followers-private")));
     }
     let get = |view: &dyn View| {
         let is_hidden = !is_insider && sellers::is_creator_hidden(view, creator)?;

@@ -5,7 +5,7 @@ use http::{HeaderMap, StatusCode, header};
 use livedrop_domain::people::accounts::{self, CorrectEmail, RegisterGuest, SignIn};
 use livedrop_proto::rest::accounts as api;
 use livedrop_proto::rest::guests::NewGuest;
-use livedrop_texts::text;
+use livedrop_translations::text;
 
 use super::accounts::{account_shape, ensure_no_legacy_spelling, find_account, load_account, validate_email};
 use super::sessions::{device_name, session_shape};

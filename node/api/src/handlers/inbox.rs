@@ -10,7 +10,7 @@ use livedrop_domain::{AccountId, Event, View};
 use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::notifications as api;
-use livedrop_texts::text;
+use livedrop_translations::text;
 
 use super::creator_messages::Received;
 use crate::AppState;
@@ -23,8 +23,8 @@ use crate::problem::{Problem, list_of};
 use crate::response::ApiResponse;
 use crate::validation::Validator;
 use livedrop_consensus::backend::read_state;
-use livedrop_schema::event_schema;
-use livedrop_schema::format;
+use livedrop_serializers::event_schema;
+use livedrop_serializers::format;
 
 /// List the caller's notifications, newest first.
 pub async fn list(

@@ -19,7 +19,7 @@ use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::messaging as api;
 use livedrop_spreadsheets::{EntryLocation, ListKind, PEOPLE_COLUMNS};
-use livedrop_texts::{t, text};
+use livedrop_translations::{t, text};
 
 use super::accounts::{find_account, validate_names};
 use super::messaging::propose_mail;

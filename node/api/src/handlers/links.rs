@@ -13,7 +13,7 @@ use livedrop_proto::input;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::links::{self as api, IDS_MAX, Link};
 use livedrop_search::current_drop;
-use livedrop_texts::text;
+use livedrop_translations::text;
 use livedrop_workers::name_keys::look_alike;
 
 use crate::body::{Json, Params};

@@ -7,8 +7,8 @@ use livedrop_domain::{AccountId, View};
 use livedrop_proto::input;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::look::{ChangeLook, Look};
-use livedrop_schema::look;
-use livedrop_texts::text;
+use livedrop_serializers::look;
+use livedrop_translations::text;
 
 use crate::body::Json;
 use crate::context::Context;

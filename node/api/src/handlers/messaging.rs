@@ -20,7 +20,7 @@ use livedrop_proto::rest::accounts::Session;
 use livedrop_proto::rest::messaging as api;
 use livedrop_proto::rest::operations::Raw;
 use livedrop_proto::rest::{Consistency, List};
-use livedrop_texts::text;
+use livedrop_translations::text;
 
 use super::accounts::{account_shape, find_account, hash_password};
 use super::drops::parse_id;
@@ -39,7 +39,7 @@ use crate::response::ApiResponse;
 use crate::validation::Validator;
 use crate::{AppState, error_codes, ids};
 use livedrop_consensus::backend::read_state;
-use livedrop_schema::format;
+use livedrop_serializers::format;
 use livedrop_telemetry::MAIL_FIELD;
 use livedrop_workers::links::{self, Purpose};
 use livedrop_workers::push;

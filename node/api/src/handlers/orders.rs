@@ -41,8 +41,8 @@ use crate::middleware::rights;
 use crate::problem::{Problem, from_to};
 use crate::response::{ApiResponse, CommitInfo, Rendered};
 use crate::{AppState, body, ids};
-use livedrop_schema::order_json::write_order;
-use livedrop_schema::text::Text;
+use livedrop_serializers::order_json::write_order;
+use livedrop_serializers::text::Text;
 
 /// Place an order.
 pub async fn place(

@@ -11,7 +11,7 @@ use livedrop_domain::selling::drops::{self, Filter, Stage};
 use livedrop_domain::{AccountId, OperatorIdentity, Rejection, SessionId, Timestamp, View};
 use livedrop_proto::rest::List;
 use livedrop_proto::rest::accounts as api;
-use livedrop_texts::{Language, text};
+use livedrop_translations::{Language, text};
 
 use super::accounts::{account_shape, find_account, may_have_legacy_spelling, validate_display_name, validate_email};
 use super::drops::parcels::has_parcels_to_send;
@@ -27,7 +27,7 @@ use crate::response::ApiResponse;
 use crate::validation::Validator;
 use crate::{AppState, consistency, error_codes, ids};
 use livedrop_consensus::backend::read_state;
-use livedrop_schema::format;
+use livedrop_serializers::format;
 use livedrop_workers::links::{self, Purpose};
 
 /// Drops that are read at once.

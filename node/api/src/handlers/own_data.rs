@@ -33,8 +33,8 @@ use crate::pagination::{Cursor, Paged};
 use crate::problem::Problem;
 use crate::response::{ApiResponse, JSON};
 use crate::visibility::Viewer;
-use livedrop_schema::format;
-use livedrop_schema::order_json::embedded_order;
+use livedrop_serializers::format;
+use livedrop_serializers::order_json::embedded_order;
 
 /// Reads a part of the document, or a page of it.
 type Read = fn(InternalCall) -> BoxFuture<'static, Result<Response, Problem>>;

@@ -9,8 +9,8 @@ use livedrop_domain::{AccountId, View};
 use livedrop_proto::input;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::seller_details as api;
-use livedrop_schema::receipt_json::own_terms_shape;
-use livedrop_texts::text;
+use livedrop_serializers::receipt_json::own_terms_shape;
+use livedrop_translations::text;
 
 use crate::body::Json;
 use crate::context::Context;

@@ -18,7 +18,7 @@ use livedrop_domain::people::accounts::{
 use livedrop_domain::{AccountId, FatalError, Timestamp, View};
 use livedrop_proto::rest::accounts::Session;
 use livedrop_proto::rest::passkeys as api;
-use livedrop_texts::text;
+use livedrop_translations::text;
 
 use super::sessions::{open_session, signing_keys};
 use crate::auth::webauthn::{self, Credential, WebAuthnError};
@@ -31,7 +31,7 @@ use crate::response::ApiResponse;
 use crate::validation::Validator;
 use crate::{AppState, consistency, error_codes};
 use livedrop_consensus::backend::read_state;
-use livedrop_schema::format;
+use livedrop_serializers::format;
 
 /// Start a passkey sign-in.
 pub async fn challenge(

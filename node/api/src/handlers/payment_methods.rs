@@ -8,8 +8,8 @@ use livedrop_domain::selling::drops;
 use livedrop_domain::{Currency, DropId, Money, View};
 use livedrop_proto::rest::payment_methods as api;
 use livedrop_proto::rest::{Consistency, List};
-use livedrop_schema::payment_methods::method_shape;
-use livedrop_texts::text;
+use livedrop_serializers::payment_methods::method_shape;
+use livedrop_translations::text;
 
 use crate::body::Params;
 use crate::middleware::identity::Seller;

@@ -8,7 +8,7 @@ use livedrop_domain::selling::orders::Order;
 use livedrop_domain::{FatalError, Money, OrderId, View};
 use livedrop_proto::rest;
 use livedrop_proto::rest::payments as api;
-use livedrop_texts::text;
+use livedrop_translations::text;
 
 use crate::body::Params;
 use crate::middleware::identity::Operator;
@@ -21,7 +21,7 @@ use livedrop_consensus::backend::read_state;
 use livedrop_payments::audit::{self, ListedCharge};
 use livedrop_payments::gateway::GatewayError;
 use livedrop_payments::worker::waits_since;
-use livedrop_schema::format;
+use livedrop_serializers::format;
 
 /// List all payments, oldest order first.
 pub async fn list(

@@ -5,7 +5,7 @@ use livedrop_domain::selling::draws::CHOICES_MAX;
 use livedrop_domain::selling::drops::{Drop, SKU_MAX, Stock};
 use livedrop_domain::selling::waitlist::{self, PICKS_MAX, PickRequest, QUANTITY_MAX, RequestedPick};
 use livedrop_proto::rest::entries::{NewEntry, NewPick, Pick};
-use livedrop_texts::text;
+use livedrop_translations::text;
 
 use crate::problem::{Problem, from_to};
 use crate::validation::Validator;

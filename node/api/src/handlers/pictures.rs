@@ -17,7 +17,7 @@ use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::operations::Raw;
 use livedrop_proto::rest::pictures as api;
 use livedrop_proto::rest::pictures::{UPLOAD_MAX, WIDTHS};
-use livedrop_texts::text;
+use livedrop_translations::text;
 
 use crate::body::Json;
 use crate::caching::Tags;
@@ -28,9 +28,9 @@ use crate::response::ApiResponse;
 use crate::validation::Validator;
 use crate::visibility::{ensure_insider, private};
 use crate::{AppState, consistency, error_codes, ids};
+use livedrop_blob_store::pictures::Size;
 use livedrop_consensus::backend::read_state;
-use livedrop_files::pictures::Size;
-use livedrop_schema::format;
+use livedrop_serializers::format;
 use livedrop_workers::pictures::Converted;
 
 /// How long the address of an upload is valid.

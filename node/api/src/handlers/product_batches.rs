@@ -8,7 +8,7 @@ use livedrop_domain::catalogue::products;
 use livedrop_domain::catalogue::shelf::{Adjust, Good};
 use livedrop_domain::{AccountId, ProductId};
 use livedrop_proto::rest::product_batches::{BATCH_MAX, BatchItem, FailedItem, ProductBatch, ProductBatchResult};
-use livedrop_texts::text;
+use livedrop_translations::text;
 
 use super::products::{checked_create, checked_edit};
 use super::shelf::checked_change;

@@ -7,7 +7,7 @@ use livedrop_domain::catalogue::shelf::{self, Good};
 use livedrop_domain::selling::drops::{self, Drop, Phase, Stage, Stock};
 use livedrop_domain::{DropId, FatalError, ProductId, View};
 use livedrop_proto::rest::moves::{ProductUnits, UnitsInDrop};
-use livedrop_schema::format;
+use livedrop_serializers::format;
 
 /// How many of a product's newest drops are counted.
 const DROPS_PER_PRODUCT: usize = 60;

@@ -14,7 +14,7 @@ use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::models;
 use livedrop_proto::rest::products as api;
 use livedrop_proto::{input, rest};
-use livedrop_texts::text;
+use livedrop_translations::text;
 
 use crate::AppState;
 use crate::body::{Json, Params};
@@ -31,7 +31,7 @@ use crate::response::ApiResponse;
 use crate::validation::{Validator, is_blank};
 use crate::visibility::{Listing, Viewer, VisiblePage, ensure_insider, private, visible_page};
 use livedrop_consensus::backend::read_state;
-use livedrop_schema::format;
+use livedrop_serializers::format;
 
 /// Create a product.
 pub async fn create(

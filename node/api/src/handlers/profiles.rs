@@ -49,7 +49,7 @@ pub async fn set(
             Err(why) => validator.ensure(false, &pointer, input_detail(&why)),
         }
     }
-    let detail = livedrop_texts::text("field-picture-id");
+    let detail = livedrop_translations::text("field-picture-id");
     let picture = body.picture.and_then(|id| validator.require(id.parse().ok(), "/picture", detail));
     validator.finish()?;
     let command = Set { creator_id, text, links, picture };

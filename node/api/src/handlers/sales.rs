@@ -23,7 +23,7 @@ use livedrop_domain::{AccountId, OrderId, Timestamp, View};
 use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::sales as api;
-use livedrop_texts::text;
+use livedrop_translations::text;
 pub use search::BuyerIndexes;
 pub use selection::{SAME_REFERENCE_MAX, named_orders};
 

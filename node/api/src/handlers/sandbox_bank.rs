@@ -6,8 +6,8 @@ use livedrop_domain::books::sandbox::{self, IntentId};
 use livedrop_domain::{OrderId, View};
 use livedrop_payments::redirect::catch_up;
 use livedrop_proto::rest::payment_methods::{SandboxBankDecision, SandboxBankPayment};
-use livedrop_schema::format;
-use livedrop_schema::payment_methods::method_shape;
+use livedrop_serializers::format;
+use livedrop_serializers::payment_methods::method_shape;
 
 use crate::body::Json;
 use crate::context::Context;

@@ -14,7 +14,7 @@ use livedrop_domain::people::accounts;
 use livedrop_domain::{AccountId, Currency, Feature, View};
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::search as api;
-use livedrop_texts::text;
+use livedrop_translations::text;
 
 use crate::AppState;
 use crate::body::Params;
@@ -25,8 +25,8 @@ use crate::problem::Problem;
 use crate::response::ApiResponse;
 use join::join;
 use livedrop_consensus::backend::read_state;
-use livedrop_schema::format;
 use livedrop_search::{Bookmark, Facets, PRICE_RANGES, Rest, Search, SearchError, SearchRequest, SearchResults};
+use livedrop_serializers::format;
 use params::{ParsedSearch, SearchCursor};
 use titles::TitleMatches;
 

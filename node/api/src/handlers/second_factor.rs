@@ -19,7 +19,7 @@ use livedrop_domain::{AccountId, Timestamp, View};
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::accounts::Session;
 use livedrop_proto::rest::passkeys as api;
-use livedrop_texts::text;
+use livedrop_translations::text;
 
 use super::messaging::{open_link, parse_code, propose_mail};
 use super::passkeys::{Answer, find_signed, load_methods, new_challenge, open_by_proof, passkey_shape};

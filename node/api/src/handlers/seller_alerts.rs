@@ -6,7 +6,7 @@ use livedrop_domain::View;
 use livedrop_domain::notifying::messaging::{self, Channel, Channels, Kind, SetCreatorChannels};
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::studio::SellerAlerts;
-use livedrop_texts::text;
+use livedrop_translations::text;
 
 use crate::body::Json;
 use crate::context::Context;

@@ -9,7 +9,7 @@ use livedrop_domain::{AccountId, View};
 use livedrop_proto::input;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::seller_details as api;
-use livedrop_texts::text;
+use livedrop_translations::text;
 
 use super::accounts::validate_email;
 use crate::body::Json;

@@ -10,7 +10,7 @@ use livedrop_domain::people::sellers::{
 use livedrop_domain::{AccountId, FatalError, View};
 use livedrop_proto::rest::{Consistency, sellers as api};
 use livedrop_proto::{input, rest};
-use livedrop_texts::text;
+use livedrop_translations::text;
 
 use super::accounts::{load_account, validate_display_name};
 use crate::body::Json;
@@ -21,7 +21,7 @@ use crate::problem::Problem;
 use crate::response::ApiResponse;
 use crate::validation::Validator;
 use crate::{AppState, consistency, error_codes};
-use livedrop_schema::format;
+use livedrop_serializers::format;
 use livedrop_workers::name_keys::{look_alike, name_keys};
 
 /// The options of `[sellers]` that these routes need.

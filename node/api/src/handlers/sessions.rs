@@ -12,7 +12,7 @@ use livedrop_domain::people::accounts::{
 };
 use livedrop_domain::{AccountId, SessionId, TypedCommand};
 use livedrop_proto::rest::accounts as api;
-use livedrop_texts::text;
+use livedrop_translations::text;
 
 use super::accounts::{account_shape, check_credentials, load_account};
 use super::second_factor::{FirstStep, with_ticket};

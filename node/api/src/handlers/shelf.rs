@@ -16,7 +16,7 @@ use livedrop_domain::{OrderId, ProductId, View};
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::order_reference::order_reference;
 use livedrop_proto::rest::shelf::{PRODUCTS_MAX, Shelf, ShelfChange, ShelfChangeKind, ShelfQuery, Shelves};
-use livedrop_texts::text;
+use livedrop_translations::text;
 
 use crate::body::{Json, Params};
 use crate::context::Context;

@@ -19,7 +19,7 @@ use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::accounts::Jwk;
 use livedrop_proto::rest::draws::{LatePurchase, Moment, ReadLatePurchase, Signed, Statement, StatementKind};
 use livedrop_proto::rest::models::NewOrder;
-use livedrop_texts::text;
+use livedrop_translations::text;
 use serde::Serialize;
 
 use super::drops::parse_id;
@@ -35,7 +35,7 @@ use crate::middleware::identity::Caller;
 use crate::problem::Problem;
 use crate::response::{ApiResponse, JSON};
 use livedrop_consensus::backend::read_state;
-use livedrop_schema::format;
+use livedrop_serializers::format;
 use livedrop_workers::links;
 
 /// The `typ` of a statement, which tells it from other kinds of tokens.

@@ -7,7 +7,7 @@ use livedrop_domain::books::payments::{self, Command, Payment, Rejection as Paym
 use livedrop_domain::{OrderId, Rejection, Request};
 use livedrop_proto::rest::payments as api;
 use livedrop_telemetry::UNLISTED;
-use livedrop_texts::text;
+use livedrop_translations::text;
 
 use crate::context::Context;
 use crate::problem::Problem;

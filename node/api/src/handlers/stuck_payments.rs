@@ -12,7 +12,7 @@ use livedrop_payments::gateway::Gateway;
 use livedrop_payments::{redirect, steps};
 use livedrop_proto::rest::payments::{PaymentOutcome, PaymentSettlement};
 use livedrop_proto::rest::{models, refunds};
-use livedrop_texts::text;
+use livedrop_translations::text;
 use tokio::time::timeout;
 
 use super::orders::order_response;

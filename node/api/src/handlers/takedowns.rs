@@ -19,7 +19,7 @@ use crate::problem::Problem;
 use crate::response::ApiResponse;
 use crate::validation::Validator;
 use crate::{AppState, consistency};
-use livedrop_schema::format;
+use livedrop_serializers::format;
 
 /// Take down a drop, a product or a creator.
 pub async fn take_down(

@@ -23,7 +23,7 @@ use crate::ids;
 use crate::middleware::identity::Caller;
 use crate::problem::Problem;
 use crate::response::ApiResponse;
-use livedrop_schema::format;
+use livedrop_serializers::format;
 
 /// Join the waitlist, or change the picks that wait there.
 pub async fn join(

@@ -11,7 +11,7 @@ use livedrop_domain::{View, WebhookId};
 use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::webhooks as api;
-use livedrop_texts::{Text, text};
+use livedrop_translations::{Text, text};
 
 use crate::AppState;
 use crate::body::Json;
@@ -24,8 +24,8 @@ use crate::middleware::rights;
 use crate::problem::{Problem, list_of};
 use crate::response::ApiResponse;
 use crate::validation::Validator;
-use livedrop_schema::event_schema::KINDS;
-use livedrop_schema::format;
+use livedrop_serializers::event_schema::KINDS;
+use livedrop_serializers::format;
 use livedrop_workers::webhooks::address::{Address, AddressError, with_ascii_host};
 use livedrop_workers::webhooks::sign::format_secret;
 

@@ -15,8 +15,8 @@ use livedrop_domain::{AccountId, FatalError, OrderId, Timestamp, View};
 use livedrop_proto::input::trim_invisible;
 use livedrop_proto::rest::order_reference::{order_reference, parse_reference};
 use livedrop_proto::rest::withdrawals::{self as api, NAME_MAX};
-use livedrop_schema::format;
-use livedrop_texts::text;
+use livedrop_serializers::format;
+use livedrop_translations::text;
 
 use super::abuse_reports::checked_email;
 use super::accounts::find_account;

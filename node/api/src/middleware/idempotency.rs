@@ -8,7 +8,7 @@ use axum::extract::FromRequestParts;
 use http::request::Parts;
 use http::{HeaderMap, HeaderValue};
 use livedrop_domain::{AccountId, Idempotency, OperatorIdentity, Request, TypedCommand, idempotency_record};
-use livedrop_texts::text;
+use livedrop_translations::text;
 use utoipa::openapi::Required;
 use utoipa::openapi::path::{Parameter, ParameterBuilder, ParameterIn};
 use utoipa::openapi::schema::{ObjectBuilder, Type};

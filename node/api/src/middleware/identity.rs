@@ -7,7 +7,7 @@ use http::request::Parts;
 use livedrop_domain::people::accounts::{self, Role, UseApiKey};
 use livedrop_domain::{AccountId, ApiKeyId, OperatorIdentity, Request, Timestamp};
 use livedrop_telemetry::UNLISTED;
-use livedrop_texts::text;
+use livedrop_translations::text;
 use subtle::ConstantTimeEq;
 use tonic::Status;
 

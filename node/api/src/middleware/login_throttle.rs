@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use livedrop_domain::{AccountId, DropId};
 use livedrop_proto::input;
-use livedrop_texts::{Text, text};
+use livedrop_translations::{Text, text};
 use tokio::runtime::Handle;
 
 use super::rate_limit::{address_key, policy_name};

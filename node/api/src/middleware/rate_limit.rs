@@ -9,7 +9,7 @@ use std::sync::Arc;
 use std::time::Instant;
 
 use http::{HeaderMap, HeaderName, HeaderValue};
-use livedrop_texts::text;
+use livedrop_translations::text;
 
 use super::client_address::subnet;
 use super::identity::bearer;
@@ -18,7 +18,7 @@ use crate::auth::{Identity, KnownCaller};
 use crate::error_codes;
 use crate::limits::{ClusterLimiter, Policy, Subject, Verdict};
 use crate::problem::Problem;
-use livedrop_schema::text::Text;
+use livedrop_serializers::text::Text;
 
 pub const RATE_LIMIT: HeaderName = HeaderName::from_static("ratelimit");
 const RATE_LIMIT_POLICY: HeaderName = HeaderName::from_static("ratelimit-policy");

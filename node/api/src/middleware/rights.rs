@@ -10,7 +10,7 @@ use livedrop_domain::people::accounts::Right;
 use livedrop_domain::selling::drops;
 use livedrop_domain::selling::orders::{self, Status};
 use livedrop_domain::{AccountId, DropId, OrderId};
-use livedrop_texts::text;
+use livedrop_translations::text;
 
 use crate::auth::Identity;
 use crate::problem::Problem;

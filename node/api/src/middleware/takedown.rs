@@ -10,7 +10,7 @@ use livedrop_domain::people::accounts::Right;
 use livedrop_domain::people::sellers::{self, Subject};
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::operations::signature::{Described, Signature};
-use livedrop_texts::text;
+use livedrop_translations::text;
 
 use super::rights;
 use crate::auth::Identity;

@@ -6,7 +6,7 @@ mod families;
 mod fields;
 
 use livedrop_proto::rest::operations::signature::Schemas;
-use livedrop_schema::event_schema::MESSAGE_KIND;
+use livedrop_serializers::event_schema::MESSAGE_KIND;
 use livedrop_workers::webhooks::{payload, sign};
 use utoipa::openapi::path::{HttpMethod, Operation, OperationBuilder};
 use utoipa::openapi::request_body::RequestBodyBuilder;

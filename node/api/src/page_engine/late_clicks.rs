@@ -10,16 +10,16 @@
 use std::sync::Arc;
 
 use aws_lc_rs::constant_time::verify_slices_are_equal;
-use livedrop_bridge::engine::{Call, ClickCheck};
 use livedrop_consensus::backend::{Versioned, read_state};
 use livedrop_consensus::propose::ProposeError;
 use livedrop_domain::notifying::messaging;
 use livedrop_domain::selling::drops::{self, Drop, Stock};
 use livedrop_domain::selling::orders;
 use livedrop_domain::{AccountId, DropId, Timestamp, idempotency_record};
+use livedrop_pages_interface::engine::{Call, ClickCheck};
 use livedrop_proto::rest::draws::Moment;
 use livedrop_proto::rest::orders::PlaceOrder;
-use livedrop_schema::format;
+use livedrop_serializers::format;
 use livedrop_telemetry::PurchaseResult;
 use quick_cache::sync::Cache;
 use tokio::time::Instant;

@@ -5,7 +5,7 @@ use livedrop_domain::FatalError;
 use livedrop_domain::books::payments;
 use livedrop_domain::selling::{drops, orders};
 use livedrop_proto::rest::models;
-use livedrop_schema::order_json::{named_lines, write_order};
+use livedrop_serializers::order_json::{named_lines, write_order};
 use livedrop_workers::links;
 
 use crate::AppState;

@@ -1,11 +1,11 @@
 //! Moves a guest's orders and places to another account.
 
-use livedrop_bridge::engine::{Belongings, GuestOrderStage, LinkedOrder};
 use livedrop_consensus::backend::{Versioned, read_state};
 use livedrop_domain::people::accounts;
 use livedrop_domain::selling::orders::{self, Order, Status, TakeOver, TakeOverKind};
 use livedrop_domain::selling::waitlist::{self, TakeOverPlace};
 use livedrop_domain::{AccountId, FatalError, OrderId, View};
+use livedrop_pages_interface::engine::{Belongings, GuestOrderStage, LinkedOrder};
 
 use crate::context::Context;
 use crate::problem::Problem;

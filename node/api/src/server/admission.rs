@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use http::request::Parts;
 use http::{HeaderMap, HeaderName};
-use livedrop_texts::text;
+use livedrop_translations::text;
 use tokio::sync::SemaphorePermit;
 
 use super::HttpService;

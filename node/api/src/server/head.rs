@@ -2,7 +2,7 @@
 
 use http::uri::PathAndQuery;
 use http::{HeaderMap, Uri, Version, header};
-use livedrop_texts::text;
+use livedrop_translations::text;
 
 use crate::error_codes;
 use crate::problem::Problem;

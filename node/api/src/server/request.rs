@@ -15,10 +15,10 @@ use futures_util::future::BoxFuture;
 use http::header::{self, HeaderValue};
 use http::request::Parts;
 use http::{HeaderMap, Method, Request, StatusCode, Uri};
-use livedrop_bridge::{Shortcut, accepts_gzip};
 use livedrop_domain::Timestamp;
+use livedrop_pages_interface::{Shortcut, accepts_gzip};
 use livedrop_telemetry::{Failure, Meter, RequestNotes, load};
-use livedrop_texts::{Language, text};
+use livedrop_translations::{Language, text};
 use tower::Service;
 
 use super::head::normalize_path;

@@ -8,8 +8,8 @@ use http::header::{self, HeaderValue};
 use http::request::Parts;
 use http::{Method, StatusCode};
 use http_body_util::BodyExt;
-use livedrop_bridge::UnreadForm;
-use livedrop_texts::text;
+use livedrop_pages_interface::UnreadForm;
+use livedrop_translations::text;
 
 use super::HttpService;
 use super::large_bodies::{Reservation, Work};

@@ -4,7 +4,7 @@ use http::request::Parts;
 use livedrop_consensus::backend::read_state;
 use livedrop_domain::AccountId;
 use livedrop_domain::people::accounts::{self, Role};
-use livedrop_texts::text;
+use livedrop_translations::text;
 use subtle::ConstantTimeEq;
 
 use crate::auth::RefreshToken;

@@ -3,7 +3,7 @@
 use livedrop_domain::Timestamp;
 use livedrop_proto::rest::now::NowPoint;
 use livedrop_proto::watch::Period;
-use livedrop_schema::format;
+use livedrop_serializers::format;
 
 use super::nodes::{Node, overlaps};
 use super::sales::Sales;

@@ -12,7 +12,7 @@ use crate::health::MemberHealth;
 use crate::raft::{self, MemberStatus, Role};
 use crate::readiness::Check;
 use crate::{clock, resources};
-use livedrop_schema::format::time as rfc3339;
+use livedrop_serializers::format::time as rfc3339;
 
 impl NodeBackend {
     /// The public view of the cluster.

@@ -8,10 +8,10 @@ use std::time::Duration;
 
 use bytes::Bytes;
 use futures_util::future::join_all;
+use livedrop_blob_store::address_keys::KeyName;
+use livedrop_blob_store::pictures::PicturePeers;
 use livedrop_domain::PictureId;
 use livedrop_domain::catalogue::pictures;
-use livedrop_files::address_keys::KeyName;
-use livedrop_files::pictures::PicturePeers;
 use tokio::time::{Instant, sleep, timeout};
 use tonic::Status;
 

@@ -32,10 +32,10 @@ mod transfer;
 use std::sync::Arc;
 use std::time::Duration;
 
+use livedrop_blob_store::address_keys::AddressKeys;
+use livedrop_blob_store::pictures::PictureFiles;
 use livedrop_domain::operating::{backups, members};
 use livedrop_domain::{FatalError, OperatorIdentity, View};
-use livedrop_files::address_keys::AddressKeys;
-use livedrop_files::pictures::PictureFiles;
 use livedrop_proto::{join, operate as pb};
 use livedrop_store::Reader;
 use tokio::time::Instant;

@@ -6,7 +6,7 @@ use livedrop_proto::admin as pb;
 
 use super::consensus::Consensus;
 use super::peer_client::call_peer;
-use livedrop_files::address_keys::KeyPeers;
+use livedrop_blob_store::address_keys::KeyPeers;
 
 /// Callers continue without a response, so errors are only logged at debug level.
 impl KeyPeers for Consensus {

@@ -21,8 +21,8 @@ use super::operator_auth::{self, OperatorRole};
 use super::peer_services::PeerServices;
 use super::picture_service;
 use crate::clock;
-use livedrop_files::address_keys::{ADDRESS_KEYS_FILE, KeyError};
-use livedrop_schema::format;
+use livedrop_blob_store::address_keys::{ADDRESS_KEYS_FILE, KeyError};
+use livedrop_serializers::format;
 
 /// Parts buffered for the connection.
 const PARTS_BUFFERED: usize = 2;

@@ -4,9 +4,9 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 use std::time::Duration;
 
+use livedrop_blob_store::address_keys::KeyName;
 use livedrop_domain::PictureId;
 use livedrop_domain::catalogue::pictures::{self, Picture, PictureState};
-use livedrop_files::address_keys::KeyName;
 use livedrop_proto::copies::{self as pb, Holding};
 use tokio::time::timeout;
 use tonic::{Request, Response, Status};

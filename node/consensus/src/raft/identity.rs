@@ -12,7 +12,7 @@ use tonic::metadata::{Ascii, MetadataMap, MetadataValue};
 use tonic::service::Interceptor;
 use tonic::{Code, Request, Status};
 
-use livedrop_schema::format::{hex, unhex};
+use livedrop_serializers::format::{hex, unhex};
 
 const CLUSTER: &str = "livedrop-cluster";
 const NODE: &str = "livedrop-node";

@@ -33,8 +33,8 @@ use crate::disk::DiskHealth;
 use crate::health::Health;
 use crate::relay_rate::RelayRate;
 use crate::tls::{PeerTls, TicketKeys};
-use livedrop_files::address_keys::AddressKeys;
-use livedrop_files::pictures::PictureFiles;
+use livedrop_blob_store::address_keys::AddressKeys;
+use livedrop_blob_store::pictures::PictureFiles;
 
 /// Shared by the gRPC services and by the startup code, which provides their backends one after the other.
 #[derive(Clone)]

@@ -16,7 +16,7 @@ use tonic::Status;
 use super::consensus::Consensus;
 use super::peer_client::call_within;
 use super::peer_services::PeerServices;
-use livedrop_files::pictures::{CONTENT_MAX, PictureFileError, PictureFiles, PicturePeers};
+use livedrop_blob_store::pictures::{CONTENT_MAX, PictureFileError, PictureFiles, PicturePeers};
 
 /// Timeout of a call, which may wait behind a snapshot.
 const PICTURE_TIMEOUT: Duration = Duration::from_secs(10);

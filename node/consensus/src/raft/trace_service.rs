@@ -11,7 +11,7 @@ use tokio_util::sync::CancellationToken;
 
 use super::consensus::Consensus;
 use super::peer_client::{PeerCallError, call_peer};
-use livedrop_schema::format::time_micros as rfc3339_micros;
+use livedrop_serializers::format::time_micros as rfc3339_micros;
 
 /// How soon a problem is known to all nodes, and outlasts the one that met it.
 const COPY_INTERVAL: Duration = Duration::from_millis(500);

@@ -15,12 +15,12 @@ use super::cluster::Cluster;
 use super::{founder, members_file, replay_limit, settings};
 use livedrop_api::auth::Auth;
 use livedrop_api::{key_rotation, session_cache_sync};
+use livedrop_blob_store::address_keys::{ADDRESS_KEYS_FILE, AddressKeys};
+use livedrop_blob_store::pictures::{PICTURES_FOLDER, PictureFiles};
 use livedrop_consensus::backend::NodeBackend;
 use livedrop_consensus::propose::Proposer;
 use livedrop_consensus::raft::{Consensus, abort_process};
 use livedrop_consensus::{clock, disk, divergence, retention, upgrade};
-use livedrop_files::address_keys::{ADDRESS_KEYS_FILE, AddressKeys};
-use livedrop_files::pictures::{PICTURES_FOLDER, PictureFiles};
 use livedrop_workers::pictures::{Converter, Pictures};
 
 /// Spawns all of them. Tasks that the cluster depends on run on the consensus runtime, the others on the caller's.

@@ -4,6 +4,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use anyhow::Context;
+use livedrop_blob_store::address_keys::AddressKeys;
 use livedrop_config::NodeConfig;
 use livedrop_consensus::backend::{self, NodeBackend};
 use livedrop_consensus::consistent_reader::ConsistentReader;
@@ -14,7 +15,6 @@ use livedrop_consensus::raft::{self, Consensus, JoinError, PeerServices, StartEr
 use livedrop_consensus::readiness::Readiness;
 use livedrop_consensus::tls::{PeerTls, TicketKeys};
 use livedrop_consensus::upgrade::{self, BackfillCheck};
-use livedrop_files::address_keys::AddressKeys;
 use livedrop_store::{Reader, Store};
 use livedrop_telemetry::{Component, Meter};
 use livedrop_workers::pictures::Pictures;

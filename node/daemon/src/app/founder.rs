@@ -6,10 +6,10 @@
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
+use livedrop_blob_store::private_file;
 use livedrop_config::NodeConfig;
 use livedrop_consensus::clock;
 use livedrop_consensus::raft::Consensus;
-use livedrop_files::private_file;
 use tokio_util::sync::CancellationToken;
 
 /// The unit's second `StateDirectory`. It stays when the data is on another disk.

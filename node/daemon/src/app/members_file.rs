@@ -3,9 +3,9 @@
 use std::path::PathBuf;
 use std::time::Duration;
 
+use livedrop_blob_store::private_file;
 use livedrop_consensus::clock;
 use livedrop_consensus::raft::Consensus;
-use livedrop_files::private_file;
 use tokio_util::sync::CancellationToken;
 
 pub(crate) const MEMBERS_FILE: &str = "members";

@@ -4,12 +4,12 @@ use std::io::Write;
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context, bail, ensure};
+use livedrop_blob_store::address_keys::{ADDRESS_KEYS_FILE, keys_in};
+use livedrop_blob_store::pictures::{PICTURES_FOLDER, pictures_in};
+use livedrop_blob_store::private_file;
 use livedrop_config::{Flags, NodeConfig};
 use livedrop_consensus::copies::Items;
 use livedrop_consensus::raft::Role;
-use livedrop_files::address_keys::{ADDRESS_KEYS_FILE, keys_in};
-use livedrop_files::pictures::{PICTURES_FOLDER, pictures_in};
-use livedrop_files::private_file;
 
 use super::set_aside::SetAside;
 use super::shop::MEMBERS_VARIABLE;

@@ -19,12 +19,12 @@ use std::time::Duration;
 
 use anyhow::{Context, anyhow, bail, ensure};
 use futures_util::future::join_all;
+use livedrop_blob_store::private_file;
 use livedrop_certificates::{
     CertificateAuthority, CertificateFiles, CertificateInfo, Holder, Validity, is_signed_by, read_certificate,
 };
 use livedrop_config::{Flags, NodeConfig};
 use livedrop_consensus::listen::listen;
-use livedrop_files::private_file;
 use livedrop_proto::operate as pb;
 use tokio::net::TcpStream;
 use tokio::time::{Instant, sleep, timeout};

@@ -9,8 +9,8 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use anyhow::{Context, bail, ensure};
+use livedrop_blob_store::private_file;
 use livedrop_config::NodeConfig;
-use livedrop_files::private_file;
 use livedrop_store::SET_ASIDE;
 
 use super::leave::{REMOVED_FILE, has_data};
@@ -230,7 +230,7 @@ fn device(path: &Path) -> Option<u64> {
 
 /// A new folder that is named for the time, and that only this user can enter.
 fn create_folder(parent: &Path) -> anyhow::Result<PathBuf> {
-    let now = livedrop_schema::format::time(livedrop_consensus::clock::now());
+    let now = livedrop_serializers::format::time(livedrop_consensus::clock::now());
     let folder = std::path::absolute(parent)?.join(now.to_string().replace(':', "-"));
     ensure!(!folder.exists(), "{} exists; try again", folder.display());
 

@@ -21,7 +21,7 @@ use livedrop_consensus::backend::{Backend, read_state};
 use livedrop_consensus::{clock, resources};
 use livedrop_domain::operating::backup_contents::{self, BackupContents};
 use livedrop_proto::backup_file::{self, Manifest};
-use livedrop_schema::format;
+use livedrop_serializers::format;
 use tokio::process::{Child, Command};
 
 use super::RestoreArgs;

@@ -7,11 +7,11 @@ use std::sync::mpsc;
 
 use anyhow::{Context, bail};
 use bytes::Bytes;
+use livedrop_blob_store::address_keys::{ADDRESS_KEYS_FILE, write_keys};
+use livedrop_blob_store::pictures::{PICTURES_FOLDER, copy_pictures};
 use livedrop_config::NodeConfig;
-use livedrop_files::address_keys::{ADDRESS_KEYS_FILE, write_keys};
-use livedrop_files::pictures::{PICTURES_FOLDER, copy_pictures};
 use livedrop_proto::backup_file::{self, BackupFileError, KeyFile, Manifest, Needs, Part};
-use livedrop_schema::format::{hex, unhex};
+use livedrop_serializers::format::{hex, unhex};
 use livedrop_store::{RestoreRequest, RestoreSummary, StoreError};
 
 use super::kept_pictures::{self, PictureCheck};
@@ -194,7 +194,7 @@ fn print_summary(
     )?;
     if let Some(at) = restored.earlier_backup {
         // `livedrop-backup` reads this line.
-        writeln!(to, "  previous     backup of {}", livedrop_schema::format::time(at))?;
+        writeln!(to, "  previous     backup of {}", livedrop_serializers::format::time(at))?;
     }
     if let Some(index) = restored.recovered_after {
         // `livedrop-backup` reads this line.
@@ -281,7 +281,7 @@ fn print_next_steps(
 
 #[cfg(test)]
 mod tests {
-    use livedrop_files::address_keys::{AddressKeys, count_keys};
+    use livedrop_blob_store::address_keys::{AddressKeys, count_keys};
 
     use super::*;
 

@@ -1,6 +1,6 @@
 //! The demo's accounts: always the same, so that documentation can name them.
 
-use livedrop_bridge::DemoAccount;
+use livedrop_pages_interface::DemoAccount;
 use livedrop_proto::rest::accounts::Role;
 use livedrop_proto::rest::seller_details::{NewSellerDetails, SellerKind};
 

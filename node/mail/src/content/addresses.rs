@@ -5,7 +5,7 @@ use livedrop_domain::notifying::messaging::{self, Kind};
 use livedrop_domain::people::accounts::{self, Account, GUEST_FOLLOWING_MAX};
 use livedrop_domain::people::{follows, sellers};
 use livedrop_domain::{FatalError, Timestamp, View};
-use livedrop_texts::{TimeStyle, t, text};
+use livedrop_translations::{TimeStyle, t, text};
 
 use super::{Addressed, MailContent, Occasion, Recipient, Written, name};
 use livedrop_workers::links::Purpose;
@@ -90,7 +90,7 @@ pub(super) fn former_address(occasion: &Occasion) -> Addressed {
     if !account.email_verified_at.is_some_and(was_confirmed) {
         return Ok(None);
     }
-    let until = livedrop_texts::time(&instant(former.until).to_zoned_datetime(TimeZone::UTC), TimeStyle::Day);
+    let until = livedrop_translations::time(&instant(former.until).to_zoned_datetime(TimeZone::UTC), TimeStyle::Day);
     let changed = text("mail-former-address-text").with("address", hidden(&account.email)).with("date", until);
     let content = MailContent {
         subject: t("mail-former-address-subject").to_owned(),

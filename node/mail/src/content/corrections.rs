@@ -5,10 +5,10 @@ use livedrop_domain::View;
 use livedrop_domain::selling::orders::{Order, Status};
 use livedrop_domain::selling::{drops, shipping};
 use livedrop_proto::rest::order_reference::order_reference;
-use livedrop_schema::order_json::{named_lines, order_name};
-use livedrop_schema::seller_contact::seller_email;
-use livedrop_schema::swaps::named_swaps;
-use livedrop_texts::{t, text};
+use livedrop_serializers::order_json::{named_lines, order_name};
+use livedrop_serializers::seller_contact::seller_email;
+use livedrop_serializers::swaps::named_swaps;
+use livedrop_translations::{t, text};
 
 use super::shipped::{parcel_rows, tracking_links};
 use super::{MailContent, Occasion, Written, name};

@@ -3,7 +3,7 @@
 use livedrop_domain::notifying::notifications;
 use livedrop_domain::people::sellers::Subject;
 use livedrop_domain::selling::drops;
-use livedrop_texts::t;
+use livedrop_translations::t;
 
 use super::{MailContent, Occasion, Written, name};
 use livedrop_workers::creator_alerts::{self, AlertText};

@@ -6,7 +6,7 @@ use livedrop_domain::people::accounts::{self, Account};
 use livedrop_domain::{AccountId, FatalError, MessageId, Timestamp, View};
 use livedrop_proto::input::single_line;
 use livedrop_proto::rest::messaging::MailingList;
-use livedrop_texts::{t, text};
+use livedrop_translations::{t, text};
 
 use super::showcase::Showcase;
 use super::{MailContent, greeting, name};

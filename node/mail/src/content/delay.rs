@@ -4,10 +4,10 @@ use livedrop_domain::selling::drops;
 use livedrop_domain::selling::orders::Order;
 use livedrop_proto::input::format_day;
 use livedrop_proto::rest::order_reference::order_reference;
-use livedrop_schema::format;
-use livedrop_schema::order_json::order_name;
-use livedrop_schema::seller_contact::seller_email;
-use livedrop_texts::{t, text};
+use livedrop_serializers::format;
+use livedrop_serializers::order_json::order_name;
+use livedrop_serializers::seller_contact::seller_email;
+use livedrop_translations::{t, text};
 
 use super::{MailContent, Occasion, Written, date, name, quoted};
 use crate::delays;

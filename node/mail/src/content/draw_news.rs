@@ -1,14 +1,14 @@
 //! What the entrants of a draw hear of it. Those who won get an offer instead of the result.
 
-use livedrop_bridge::statement;
 use livedrop_domain::notifying::messaging::Broadcast;
 use livedrop_domain::people::accounts::Account;
 use livedrop_domain::selling::draws::{self, Stage};
 use livedrop_domain::selling::drops::{self, Phase};
 use livedrop_domain::selling::waitlist::{self, WaitlistStatus};
 use livedrop_domain::{Timestamp, View};
-use livedrop_schema::format;
-use livedrop_texts::{Text, t};
+use livedrop_pages_interface::statement;
+use livedrop_serializers::format;
+use livedrop_translations::{Text, t};
 
 use super::news::Announced;
 use super::{Head, Layout, MailContent, Written, moment, standing};

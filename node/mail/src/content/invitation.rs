@@ -2,7 +2,7 @@
 
 use livedrop_domain::notifying::messaging::{self, InvitationStatus};
 use livedrop_domain::people::sellers;
-use livedrop_texts::{t, text};
+use livedrop_translations::{t, text};
 
 use super::{Addressed, MailContent, Occasion, Recipient, name};
 use crate::byline::Byline;

@@ -3,7 +3,7 @@
 use livedrop_domain::selling::drops::{self, Drop};
 use livedrop_domain::{FatalError, View};
 use livedrop_proto::rest::lines::OrderLine;
-use livedrop_texts::text;
+use livedrop_translations::text;
 
 use super::{Photo, item_label};
 use livedrop_workers::wording::money;

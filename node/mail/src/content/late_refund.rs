@@ -2,8 +2,8 @@
 
 use livedrop_domain::books::payments::{self, Payment, Refund};
 use livedrop_domain::selling::orders::{Order, Status};
-use livedrop_schema::format;
-use livedrop_texts::{t, text};
+use livedrop_serializers::format;
+use livedrop_translations::{t, text};
 
 use super::order_mails::OrderMail;
 use super::{MailContent, Occasion, Written};

@@ -5,8 +5,8 @@ use livedrop_domain::books::payments::{self, Dispute, Rehearsals};
 use livedrop_domain::selling::orders::Order;
 use livedrop_domain::selling::sales::{Dispatch, Hold};
 use livedrop_proto::rest::order_reference::order_reference;
-use livedrop_schema::format;
-use livedrop_texts::{t, text};
+use livedrop_serializers::format;
+use livedrop_translations::{t, text};
 
 use super::{MailContent, Occasion, Written};
 use livedrop_workers::wording::money;

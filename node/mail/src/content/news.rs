@@ -5,7 +5,7 @@ use livedrop_domain::people::accounts::{self, Account};
 use livedrop_domain::selling::drops::{Drop, Phase};
 use livedrop_domain::{AccountId, DropId, FatalError, Timestamp, View};
 use livedrop_proto::rest::messaging::MailingList;
-use livedrop_texts::{Language, Text, t, text};
+use livedrop_translations::{Language, Text, t, text};
 
 use super::showcase::Showcase;
 use super::{Head, Layout, MailContent, Written, draw_news, greeting, moment, name};

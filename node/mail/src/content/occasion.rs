@@ -4,7 +4,7 @@ use livedrop_domain::notifying::messaging::{self, Channel, Mail};
 use livedrop_domain::people::accounts::{Account, Role};
 use livedrop_domain::selling::orders::{self, Order};
 use livedrop_domain::{FatalError, Timestamp, View};
-use livedrop_texts::t;
+use livedrop_translations::t;
 
 use super::{Addressed, Head, Layout, MailContent, Recipient, Written, greeting};
 use crate::byline::Byline;

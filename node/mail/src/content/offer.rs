@@ -3,8 +3,8 @@
 use livedrop_domain::MINUTE_MS;
 use livedrop_domain::selling::orders::{Order, Status};
 use livedrop_domain::selling::waitlist;
-use livedrop_schema::order_json::named_lines;
-use livedrop_texts::{Text, t, text};
+use livedrop_serializers::order_json::named_lines;
+use livedrop_translations::{Text, t, text};
 
 use super::order_mails::OrderMail;
 use super::{Head, Items, Layout, MailContent, Occasion, Written, moment, standing};

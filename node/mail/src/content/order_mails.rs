@@ -4,9 +4,9 @@ use livedrop_domain::selling::drops::{self, Drop};
 use livedrop_domain::selling::orders::Order;
 use livedrop_domain::{FatalError, View};
 use livedrop_proto::rest::order_reference::order_reference;
-use livedrop_schema::order_json::order_name;
-use livedrop_schema::seller_contact::seller_email;
-use livedrop_texts::{t, text};
+use livedrop_serializers::order_json::order_name;
+use livedrop_serializers::seller_contact::seller_email;
+use livedrop_translations::{t, text};
 
 use super::{MailContent, Photo, items, name};
 

@@ -4,7 +4,7 @@ use livedrop_domain::books::connect::{self, Status};
 use livedrop_domain::books::payments;
 use livedrop_domain::{AccountId, Money, OrderId, View};
 use livedrop_proto::rest::order_reference::order_reference;
-use livedrop_texts::{t, text};
+use livedrop_translations::{t, text};
 
 use super::{MailContent, Occasion, Written};
 use livedrop_workers::wording::money;
@@ -42,7 +42,9 @@ fn account_problem(view: &dyn View, creator: AccountId) -> Written {
 fn stuck_refund(view: &dyn View, order_id: OrderId) -> Written {
     let Some(payment) = payments::get(view, order_id)? else { return Ok(None) };
     let about = |id: &'static str, amount| {
-        text(id).with("amount", money(&livedrop_schema::format::money(Money { amount, ..payment.amount }))).to_string()
+        text(id)
+            .with("amount", money(&livedrop_serializers::format::money(Money { amount, ..payment.amount })))
+            .to_string()
     };
 
     let mut subject = None;

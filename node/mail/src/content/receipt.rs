@@ -9,9 +9,9 @@ use livedrop_proto::input::{parse_day, single_line};
 use livedrop_proto::rest::bills::{Bill, TaxAtRate};
 use livedrop_proto::rest::models::Receipt;
 use livedrop_proto::rest::order_reference::order_reference;
-use livedrop_schema::order_json::message_of;
-use livedrop_schema::receipt_json::receipt_shape;
-use livedrop_texts::{TimeStyle, decimal, t, text};
+use livedrop_serializers::order_json::message_of;
+use livedrop_serializers::receipt_json::receipt_shape;
+use livedrop_translations::{TimeStyle, decimal, t, text};
 
 use super::order_mails::{OrderMail, row};
 use super::{Head, Items, Layout, MailContent, Occasion, Written, date, name, quoted};

@@ -7,10 +7,10 @@ use livedrop_domain::selling::drops::Phase;
 use livedrop_domain::selling::orders::{LineUnits, Order, Status};
 use livedrop_proto::rest::Money;
 use livedrop_proto::rest::models::Receipt;
-use livedrop_schema::format;
-use livedrop_schema::payment_methods::is_paid_late;
-use livedrop_schema::receipt_json::receipt_shape;
-use livedrop_texts::{t, text};
+use livedrop_serializers::format;
+use livedrop_serializers::payment_methods::is_paid_late;
+use livedrop_serializers::receipt_json::receipt_shape;
+use livedrop_translations::{t, text};
 
 use super::order_mails::{OrderMail, row};
 use super::receipt::{dated, fine_print, net_row, tax_row};

@@ -4,7 +4,7 @@ use livedrop_domain::notifying::messaging::{self, Channel, Kind};
 use livedrop_domain::people::{accounts, sellers};
 use livedrop_domain::selling::drops::{self, Phase};
 use livedrop_proto::rest::messaging::MailingList;
-use livedrop_texts::{t, text};
+use livedrop_translations::{t, text};
 
 use super::{Head, Layout, MailContent, Occasion, Showcase, Written, moment, name};
 use crate::byline::Byline;

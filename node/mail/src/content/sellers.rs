@@ -5,7 +5,7 @@ use livedrop_domain::people::accounts::Account;
 use livedrop_domain::people::sellers::{self, ApplicationState, Ground, Subject};
 use livedrop_domain::selling::drops;
 use livedrop_domain::{FatalError, View};
-use livedrop_texts::{t, text};
+use livedrop_translations::{t, text};
 
 use super::{MailContent, Occasion, Written, name};
 

@@ -4,8 +4,8 @@ use livedrop_domain::selling::orders::{Order, Status};
 use livedrop_domain::selling::shipping::{self, Shipment};
 use livedrop_proto::input::single_line;
 use livedrop_proto::rest::lines::OrderLine;
-use livedrop_schema::order_json::{named_lines, shipment_lines, tracking_link};
-use livedrop_texts::{t, text};
+use livedrop_serializers::order_json::{named_lines, shipment_lines, tracking_link};
+use livedrop_translations::{t, text};
 
 use super::order_mails::{OrderMail, row};
 use super::{Head, Layout, MailContent, Occasion, Written, line_label, name};

@@ -8,8 +8,8 @@ use livedrop_domain::people::sellers;
 use livedrop_domain::selling::drops::{self, Drop};
 use livedrop_domain::{FatalError, ProductId, View};
 use livedrop_proto::input::single_line;
-use livedrop_schema::format;
-use livedrop_texts::text;
+use livedrop_serializers::format;
+use livedrop_translations::text;
 
 use super::items::{Item, Items, TILES_MAX};
 use super::{Photo, name};

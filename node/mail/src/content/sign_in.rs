@@ -2,7 +2,7 @@
 
 use livedrop_domain::notifying::messaging::{self, Kind};
 use livedrop_domain::people::accounts;
-use livedrop_texts::{t, text};
+use livedrop_translations::{t, text};
 
 use super::{Head, Layout, MailContent, Occasion, Written, name};
 use livedrop_workers::links::Purpose;

@@ -1,9 +1,9 @@
 //! Puts the statement of where a buyer stands into a mail.
 
-use livedrop_bridge::statement::Statement;
 use livedrop_domain::selling::drops::{self, Drop};
 use livedrop_domain::{FatalError, View};
-use livedrop_texts::Text;
+use livedrop_pages_interface::statement::Statement;
+use livedrop_translations::Text;
 
 use super::{Head, Layout, MailContent, Photo, items};
 

@@ -1,6 +1,5 @@
 //! The mail to a buyer whose place, hold or pickup has ended or moved without their doing.
 
-use livedrop_bridge::statement;
 use livedrop_domain::View;
 use livedrop_domain::catalogue::products;
 use livedrop_domain::notifying::messaging::{self, Channel, Kind};
@@ -9,9 +8,10 @@ use livedrop_domain::people::{accounts, sellers};
 use livedrop_domain::selling::drops::{self, Drop, Phase, Stage};
 use livedrop_domain::selling::orders::{self, Order, Status};
 use livedrop_domain::selling::{draws, sales, waitlist};
+use livedrop_pages_interface::statement;
 use livedrop_proto::input::single_line;
-use livedrop_schema::format;
-use livedrop_texts::{t, text};
+use livedrop_serializers::format;
+use livedrop_translations::{t, text};
 
 use super::order_mails::{OrderMail, row};
 use super::{Head, Layout, MailContent, Occasion, Written, draw_news, moment, name, standing, variant_label};

@@ -2,7 +2,7 @@
 
 use livedrop_domain::notifying::messaging::{AddDevice, Device, Progress};
 use livedrop_domain::selling::drops::NewItem;
-use livedrop_texts::Language;
+use livedrop_translations::Language;
 use serde_json::Value;
 
 use super::super::content;

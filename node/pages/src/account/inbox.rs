@@ -8,7 +8,7 @@ use futures_util::future::join_all;
 use livedrop_proto::rest::creator_messages::ReceivedMessage;
 use livedrop_proto::rest::notifications::{MarkRead, Notification};
 use livedrop_proto::rest::operations as op;
-use livedrop_texts::Text;
+use livedrop_translations::Text;
 use serde::Deserialize;
 
 use crate::forms::form::Form;

@@ -4,7 +4,7 @@ use axum::extract::rejection::FormRejection;
 use http::HeaderMap;
 use livedrop_proto::rest::accounts::EditAccount;
 use livedrop_proto::rest::operations as op;
-use livedrop_texts::Language;
+use livedrop_translations::Language;
 use serde::Deserialize;
 
 use crate::forms::form::is_cross_site;

@@ -5,7 +5,7 @@
 
 use askama::Template;
 use axum::extract::{Path, Query};
-use livedrop_bridge::statement::Stage;
+use livedrop_pages_interface::statement::Stage;
 use livedrop_proto::rest::problem::code;
 use serde::Deserialize;
 

@@ -4,7 +4,7 @@ use askama::Template;
 use axum::extract::Path;
 use livedrop_proto::rest::messaging::MailingList;
 use livedrop_proto::rest::operations as op;
-use livedrop_texts::text;
+use livedrop_translations::text;
 
 use super::links::to_the_settings;
 use super::{link_ended, notice};

@@ -10,14 +10,14 @@ use bytes::Bytes;
 use http::header::{ACCEPT_LANGUAGE, AUTHORIZATION, CONTENT_TYPE, ETAG, USER_AGENT};
 use http::{Extensions, HeaderMap, HeaderName, HeaderValue, Request, Response, StatusCode};
 use http_body_util::BodyExt;
-use livedrop_bridge::ForwardedExtensions;
+use livedrop_pages_interface::ForwardedExtensions;
 use livedrop_proto::rest::models::Order;
 use livedrop_proto::rest::operations::{self as op, Operation};
 use livedrop_proto::rest::orders::PlaceOrder;
 use livedrop_proto::rest::{
     IDEMPOTENCY_KEY_HEADER, INDEX_HEADER, MIN_INDEX_HEADER, NODE_HEADER, Problem, REQUEST_ID_HEADER,
 };
-use livedrop_texts::Language;
+use livedrop_translations::Language;
 use serde::de::DeserializeOwned;
 use tower::ServiceExt;
 

@@ -8,9 +8,9 @@ use askama::Template;
 use axum::extract::{Path, State};
 use axum::response::{IntoResponse, Response};
 use http::{HeaderMap, StatusCode};
-use livedrop_bridge::BrandingSources;
+use livedrop_pages_interface::BrandingSources;
 use livedrop_proto::palette::{Colour, DEFAULT_ACCENT};
-use livedrop_texts::Language;
+use livedrop_translations::Language;
 use serde_json::json;
 
 use crate::render::layout::{Frame, Page};

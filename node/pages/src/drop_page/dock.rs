@@ -3,10 +3,10 @@
 
 use askama::Template;
 use askama::filters::HtmlSafe;
-use livedrop_bridge::statement::Statement;
+use livedrop_pages_interface::statement::Statement;
 use livedrop_proto::rest::drops::DropAccess;
 use livedrop_proto::rest::models::Drop;
-use livedrop_texts::Value;
+use livedrop_translations::Value;
 
 use super::controls::Controls;
 use super::{CartBar, ItemView, Listing, Standing, Visitor, statement_band};

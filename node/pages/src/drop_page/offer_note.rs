@@ -2,7 +2,7 @@
 
 use askama::Template;
 use askama::filters::HtmlSafe;
-use livedrop_bridge::statement::Stage;
+use livedrop_pages_interface::statement::Stage;
 use livedrop_proto::rest::models::Drop;
 
 use super::sale::statement_of;

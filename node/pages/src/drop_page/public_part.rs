@@ -191,11 +191,11 @@ impl PublicPart {
             terms: &terms,
             seller: SellerView::of(drop),
             quantity: if view.is_edition {
-                quantity.with("count", livedrop_texts::t("edition-name"))
+                quantity.with("count", livedrop_translations::t("edition-name"))
             } else if shown.items.iter().any(|item| item.is_unlimited()) {
-                quantity.with("count", livedrop_texts::t("stock-no-limit"))
+                quantity.with("count", livedrop_translations::t("stock-no-limit"))
             } else if view.awaits_units {
-                quantity.with("count", livedrop_texts::text("stock-up-to").with("count", units).to_string())
+                quantity.with("count", livedrop_translations::text("stock-up-to").with("count", units).to_string())
             } else {
                 quantity.with("count", units)
             },

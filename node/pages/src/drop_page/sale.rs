@@ -1,10 +1,10 @@
 //! Makes the statement of where a buyer stands from the API's drop, with names and times as markup.
 
 use jiff::Timestamp;
-use livedrop_bridge::statement::{PickedItem, Sale, SaleKind, Statement};
+use livedrop_pages_interface::statement::{PickedItem, Sale, SaleKind, Statement};
 use livedrop_proto::rest::drops::DEFAULT_SKU;
 use livedrop_proto::rest::models::Drop;
-use livedrop_texts::{Text, Value};
+use livedrop_translations::{Text, Value};
 
 use super::items;
 use crate::engine::Picks;

@@ -6,7 +6,7 @@
 use askama::Template;
 use askama::filters::HtmlSafe;
 use jiff::Timestamp;
-use livedrop_bridge::statement::{Stage, Statement, WonLine};
+use livedrop_pages_interface::statement::{Stage, Statement, WonLine};
 use livedrop_proto::rest::Money;
 use livedrop_proto::rest::Time;
 use livedrop_proto::rest::drops::DEFAULT_SKU;

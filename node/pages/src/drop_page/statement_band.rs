@@ -2,7 +2,7 @@
 
 use askama::Template;
 use askama::filters::HtmlSafe;
-use livedrop_bridge::statement::Statement;
+use livedrop_pages_interface::statement::Statement;
 use livedrop_proto::rest::entries::PICKS_MAX;
 
 use super::pick_list::PickList;

@@ -1,7 +1,7 @@
 //! What one account has to do with a drop.
 
 use jiff::Timestamp;
-use livedrop_bridge::statement::Stage;
+use livedrop_pages_interface::statement::Stage;
 use livedrop_proto::rest::messaging::Channels;
 use livedrop_proto::rest::models::Drop;
 

@@ -6,10 +6,10 @@ use bytes::Bytes;
 use http::HeaderMap;
 use http::header::{CONTENT_TYPE, HOST, ORIGIN};
 use http_body_util::BodyExt;
-pub use livedrop_bridge::UnreadForm;
+pub use livedrop_pages_interface::UnreadForm;
 use livedrop_proto::rest::Problem;
 use livedrop_proto::rest::problem::code;
-use livedrop_texts::t;
+use livedrop_translations::t;
 use serde::de::DeserializeOwned;
 
 use crate::serving::error_page::PageError;
@@ -205,7 +205,7 @@ pub fn is_same_origin(headers: &HeaderMap) -> bool {
 #[cfg(test)]
 mod tests {
     use livedrop_proto::rest::problem::FieldError;
-    use livedrop_texts::Language;
+    use livedrop_translations::Language;
 
     use super::*;
 

@@ -1,7 +1,7 @@
 //! The errors of a form that shows each one at its field.
 
 use http::StatusCode;
-use livedrop_texts::t;
+use livedrop_translations::t;
 
 use crate::serving::error_page::PageError;
 

@@ -7,7 +7,7 @@ use std::sync::LazyLock;
 
 use askama::Template;
 use axum::extract::Path;
-use livedrop_texts::Language;
+use livedrop_translations::Language;
 use rust_embed::RustEmbed;
 
 use self::guide::{Guide, INDEX};

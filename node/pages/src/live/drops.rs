@@ -13,7 +13,7 @@ use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::drops::{DropStatus, ReadDrop};
 use livedrop_proto::rest::operations as op;
 use livedrop_telemetry::{Component, Meter};
-use livedrop_texts::Language;
+use livedrop_translations::Language;
 use tokio::sync::watch;
 use tokio::time::{Instant, timeout, timeout_at};
 

@@ -5,12 +5,12 @@ use axum::extract::{Path, Query};
 use axum::response::Response;
 use http::StatusCode;
 use jiff::tz::TimeZone;
-use livedrop_bridge::periods::{Length, Period};
+use livedrop_pages_interface::periods::{Length, Period};
 use livedrop_proto::input::parse_amount;
 use livedrop_proto::rest::earnings::{Balance, Earnings, EarningsTotals, ListEarnings, NewPayout, OfQuarter};
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::problem::code;
-use livedrop_texts::{Text, t, text};
+use livedrop_translations::{Text, t, text};
 use serde::Deserialize;
 
 use crate::forms::form::{EmptyForm, Form, refusal};

@@ -7,7 +7,7 @@ use livedrop_proto::rest::models::{Drop, Order};
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::orders::OrderStatus;
 use livedrop_proto::rest::seller_details::OwnTerms;
-use livedrop_texts::{Language, Value};
+use livedrop_translations::{Language, Value};
 
 use super::cart::Cart;
 use super::discount::{CodeField, CodeInput};

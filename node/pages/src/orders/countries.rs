@@ -6,7 +6,7 @@ use std::collections::HashMap;
 use std::sync::LazyLock;
 
 use livedrop_proto::input::{country, place};
-use livedrop_texts::Language;
+use livedrop_translations::Language;
 
 /// The name of a country. There is none for unknown codes.
 pub fn name(code: &str) -> Option<&'static str> {

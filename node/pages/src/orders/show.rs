@@ -11,7 +11,7 @@ use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::order_reference::order_reference;
 use livedrop_proto::rest::orders::{OrderStatus, PaymentStatus};
 use livedrop_proto::rest::problem::code;
-use livedrop_texts::Value;
+use livedrop_translations::Value;
 use serde::Deserialize;
 
 use super::cart::{self, Cart};

@@ -5,7 +5,7 @@ use jiff::{Timestamp, ZonedDateTime};
 use livedrop_proto::input::find_time_zone;
 use livedrop_proto::rest::Time;
 use livedrop_proto::rest::pickup::PickupSlot;
-use livedrop_texts::{Language, TimeStyle, t, text, weekday};
+use livedrop_translations::{Language, TimeStyle, t, text, weekday};
 
 /// A day that is further away than this has its year.
 const DAYS_WITHOUT_YEAR: i32 = 180;
@@ -91,7 +91,7 @@ impl Clock {
     /// `Monday 4 January`, if the reader's time zone is known.
     pub fn today(&self) -> Option<String> {
         let now = self.now.to_zoned_datetime(self.reader_zone.clone()?);
-        let date = livedrop_texts::time(&now, TimeStyle::Day);
+        let date = livedrop_translations::time(&now, TimeStyle::Day);
         Some(with_weekday(weekday(now.weekday(), false), date))
     }
 
@@ -120,7 +120,7 @@ impl Clock {
 
     fn date(&self, at: &ZonedDateTime) -> String {
         let is_far = self.days_until(at).abs() > DAYS_WITHOUT_YEAR;
-        livedrop_texts::time(at, if is_far { TimeStyle::Date } else { TimeStyle::ShortDay })
+        livedrop_translations::time(at, if is_far { TimeStyle::Date } else { TimeStyle::ShortDay })
     }
 
     fn day_and_hour(&self, at: &ZonedDateTime) -> String {

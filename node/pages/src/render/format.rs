@@ -11,12 +11,12 @@ use livedrop_proto::rest::Money;
 use livedrop_proto::rest::Time;
 use livedrop_proto::rest::money::minor_digits;
 use livedrop_proto::rest::pickup::PickupSlot;
-pub use livedrop_texts::decimal;
-use livedrop_texts::{TimeStyle, Value, t, text, time};
+pub use livedrop_translations::decimal;
+use livedrop_translations::{TimeStyle, Value, t, text, time};
 
 /// `€49`, `€49.50`, `¥5,000`, `CHF 20`.
 pub fn money(money: &Money) -> String {
-    livedrop_texts::money(money.amount, minor_digits(&money.currency), &money.currency)
+    livedrop_translations::money(money.amount, minor_digits(&money.currency), &money.currency)
 }
 
 /// An amount as it is typed into a form field: `49.50`.
@@ -31,7 +31,7 @@ pub fn plain_amount(money: &Money) -> String {
 
 /// `12,345`
 pub fn number(number: impl Borrow<u64>) -> String {
-    livedrop_texts::number(*number.borrow())
+    livedrop_translations::number(*number.borrow())
 }
 
 /// `1 order`, `2 orders`
@@ -153,7 +153,7 @@ pub fn date_in(zone: &str, at: &Time) -> String {
 pub fn slot(zone: &str, slot: &PickupSlot) -> String {
     let there = find_time_zone(zone).unwrap_or(TimeZone::UTC);
     let times = parse_time(&slot.starts_at).zip(parse_time(&slot.ends_at));
-    times.map(|(from, until)| livedrop_texts::period(&from.to_zoned_datetime(there), until)).unwrap_or_default()
+    times.map(|(from, until)| livedrop_translations::period(&from.to_zoned_datetime(there), until)).unwrap_or_default()
 }
 
 /// [`slot`] with the name of the time zone.

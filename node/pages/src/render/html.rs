@@ -3,7 +3,7 @@
 use std::fmt::{self, Display};
 
 use askama::filters::HtmlSafe;
-use livedrop_texts::{Text, Value};
+use livedrop_translations::{Text, Value};
 
 /// A text for a template, in the current language: `t("id")`, or `t("id").with("name", value)` if it has variables.
 ///
@@ -12,7 +12,7 @@ pub fn t(id: &'static str) -> HtmlText {
     HtmlText::Fixed(id)
 }
 
-/// A text of `node/texts` as HTML: its markup is kept, and the values of its variables are escaped.
+/// A text of `node/translations` as HTML: its markup is kept, and the values of its variables are escaped.
 ///
 /// It is safe in an element and, if it has no markup, in an attribute in double quotes.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -30,7 +30,7 @@ impl HtmlText {
 
     fn into_text(self) -> Text {
         match self {
-            HtmlText::Fixed(id) => livedrop_texts::text(id),
+            HtmlText::Fixed(id) => livedrop_translations::text(id),
             HtmlText::WithValues(text) => text,
         }
     }
@@ -39,7 +39,7 @@ impl HtmlText {
 impl Display for HtmlText {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            HtmlText::Fixed(id) => write_escaping_quotes(f, livedrop_texts::t(id)),
+            HtmlText::Fixed(id) => write_escaping_quotes(f, livedrop_translations::t(id)),
             HtmlText::WithValues(text) => write_escaping_quotes(f, &text.html()),
         }
     }
@@ -78,7 +78,7 @@ fn write_escaping_quotes(out: &mut impl fmt::Write, html: &str) -> fmt::Result {
 #[cfg(test)]
 mod tests {
     use askama::Template;
-    use livedrop_texts::Language;
+    use livedrop_translations::Language;
 
     use super::*;
 

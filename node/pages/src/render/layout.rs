@@ -13,7 +13,7 @@ use http::{HeaderValue, StatusCode};
 use livedrop_proto::rest::accounts::{Account, Role};
 use livedrop_proto::rest::look::Style;
 use livedrop_proto::rest::models::Creator;
-use livedrop_texts::Language;
+use livedrop_translations::Language;
 
 use super::page_writer::PageWriter;
 use super::stencil::Slot;

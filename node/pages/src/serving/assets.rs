@@ -20,8 +20,8 @@ use http::header::{
     REFERRER_POLICY, VARY, X_CONTENT_TYPE_OPTIONS,
 };
 use http::{HeaderMap, HeaderName, HeaderValue, StatusCode};
-pub use livedrop_bridge::accepts_gzip;
-use livedrop_texts::{Language, text};
+pub use livedrop_pages_interface::accepts_gzip;
+use livedrop_translations::{Language, text};
 use rust_embed::RustEmbed;
 
 use crate::Pages;

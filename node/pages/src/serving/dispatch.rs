@@ -3,7 +3,7 @@
 use axum::extract::{FromRequest, Path, Request, State};
 use axum::middleware::Next;
 use axum::response::{IntoResponse, Response};
-use livedrop_bridge::Shortcut;
+use livedrop_pages_interface::Shortcut;
 
 use crate::Pages;
 use crate::serving::request_context::RequestContext;

@@ -14,10 +14,10 @@ use http::request::Parts;
 use http::{HeaderValue, Uri};
 use jiff::Timestamp;
 use jiff::tz::TimeZone;
-pub use livedrop_bridge::OffersGuests;
+pub use livedrop_pages_interface::OffersGuests;
 use livedrop_proto::input::display_email;
 use livedrop_proto::rest::accounts::{Account, Role, Session};
-use livedrop_texts::Language;
+use livedrop_translations::Language;
 
 use crate::api::ApiClient;
 use crate::branding::Branding;

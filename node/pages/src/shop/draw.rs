@@ -120,7 +120,7 @@ fn script_texts(ids: &[&'static str]) -> String {
 
 #[cfg(test)]
 mod tests {
-    use livedrop_texts::Language;
+    use livedrop_translations::Language;
 
     use super::*;
 

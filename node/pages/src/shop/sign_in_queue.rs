@@ -28,7 +28,7 @@ use livedrop_proto::rest::accounts::{CreateAccount, Session, SignIn};
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::problem::code;
 use livedrop_telemetry::Meter;
-use livedrop_texts::Language;
+use livedrop_translations::Language;
 use serde::Deserialize;
 use tokio::task::JoinSet;
 use tokio::time::{Instant, timeout};

@@ -9,7 +9,7 @@ use askama::Template;
 use askama::filters::HtmlSafe;
 use aws_lc_rs::digest::{SHA256, digest};
 use livedrop_proto::rest::shelf::{Shelf, ShelfCount};
-use livedrop_texts::{t, text};
+use livedrop_translations::{t, text};
 
 use super::field_errors::FieldErrors;
 use crate::render::format;

@@ -8,7 +8,7 @@ use livedrop_proto::input::{parse_amount, parse_count, parse_day};
 use livedrop_proto::rest::discounts::{DiscountCode, Giveaway, NewDiscountCode};
 use livedrop_proto::rest::drops::DropStatus;
 use livedrop_proto::rest::operations as op;
-use livedrop_texts::{t, text};
+use livedrop_translations::{t, text};
 use serde::Deserialize;
 
 use super::field_errors::FieldErrors;

@@ -20,7 +20,7 @@ use livedrop_proto::rest::messaging::AlertCounts;
 use livedrop_proto::rest::models::Drop;
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::reach::ReachQuery;
-use livedrop_texts::{t, text};
+use livedrop_translations::{t, text};
 use serde::Deserialize;
 
 use super::open_drops::OpenDrop;

@@ -2,7 +2,7 @@
 
 use futures_util::future::try_join_all;
 use livedrop_proto::rest::models::Drop;
-use livedrop_texts::{t, text};
+use livedrop_translations::{t, text};
 
 use super::revenue;
 use super::wording::drop_name;

@@ -6,7 +6,7 @@ use livedrop_proto::rest::drops::DropStage;
 use livedrop_proto::rest::list;
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::studio::OwnDrops;
-use livedrop_texts::t;
+use livedrop_translations::t;
 use serde::Deserialize;
 
 use super::drop_row::DropRow;

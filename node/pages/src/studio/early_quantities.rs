@@ -3,7 +3,7 @@
 use livedrop_proto::rest::items::ItemChange;
 use livedrop_proto::rest::models::Drop;
 use livedrop_proto::rest::operations as op;
-use livedrop_texts::text;
+use livedrop_translations::text;
 
 use super::drop::items::is_open;
 use super::field_errors::FieldErrors;

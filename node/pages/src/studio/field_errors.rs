@@ -6,7 +6,7 @@ use std::fmt::Display;
 use http::StatusCode;
 use livedrop_proto::input::InputError;
 use livedrop_proto::rest::problem::code;
-use livedrop_texts::t;
+use livedrop_translations::t;
 
 use super::added_units::{MADE_MORE, MOVE_NOW};
 use super::wording::translated;

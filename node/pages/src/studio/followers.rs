@@ -8,7 +8,7 @@ use livedrop_proto::rest::bounces::InvitationDelivery;
 use livedrop_proto::rest::messaging::InvitationCounts;
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::studio::{FollowerHistory, LastDays};
-use livedrop_texts::text;
+use livedrop_translations::text;
 use serde::Deserialize;
 
 use super::chart::{Chart, Series};

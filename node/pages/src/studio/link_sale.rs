@@ -16,7 +16,7 @@ use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::planning::DropDefaults;
 use livedrop_proto::rest::problem::code;
 use livedrop_proto::rest::studio::OwnDrops;
-use livedrop_texts::{t, text};
+use livedrop_translations::{t, text};
 
 use super::field_errors::FieldErrors;
 use super::planner::drafts;

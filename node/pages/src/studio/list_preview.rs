@@ -3,7 +3,7 @@
 use askama::Template;
 use livedrop_proto::input::InputError;
 use livedrop_spreadsheets::{Assignment, Defaults, EntryLocation, ImportFile, ListKind, PreviewRow, ReadOptions};
-use livedrop_texts::{t, text};
+use livedrop_translations::{t, text};
 
 use super::wording::translated;
 use crate::forms::form::UploadForm;

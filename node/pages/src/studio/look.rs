@@ -9,7 +9,7 @@ use livedrop_proto::input::parse_colour;
 use livedrop_proto::palette::Colour;
 use livedrop_proto::rest::look::{ChangeLook, Look, Style};
 use livedrop_proto::rest::operations as op;
-use livedrop_texts::t;
+use livedrop_translations::t;
 use serde::Deserialize;
 
 pub use self::preview::update_preview;

@@ -7,7 +7,7 @@ use axum::extract::Query;
 use livedrop_proto::rest::creator_messages::{MessageAudience, MessageReach, NewMessage};
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::problem::code;
-use livedrop_texts::{Text, t, text};
+use livedrop_translations::{Text, t, text};
 use serde::Deserialize;
 
 use self::history::{AudienceView, MessageView, describe_audience, item_scope};

@@ -1,6 +1,6 @@
 //! The studio's navigation.
 
-use livedrop_texts::t;
+use livedrop_translations::t;
 use serde::Deserialize;
 
 /// The path of each place, the id of its label, and its icon.

@@ -43,7 +43,7 @@ impl NotificationsSection {
     fn new(context: &RequestContext, chosen: &SellerAlerts, errors: FieldErrors) -> Self {
         let alerts = ALERTS.map(|(name, label)| Alert {
             name,
-            label: livedrop_texts::t(label),
+            label: livedrop_translations::t(label),
             by_mail: chosen.mail.iter().any(|other| other == name),
             by_push: chosen.push.iter().any(|other| other == name),
         });

@@ -11,7 +11,7 @@ use livedrop_proto::rest::drops::{DropStage, DropStatus};
 use livedrop_proto::rest::models::Drop;
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::studio::OwnDrops;
-use livedrop_texts::t;
+use livedrop_translations::t;
 use serde::Deserialize;
 
 use super::drop_row::DropRow;

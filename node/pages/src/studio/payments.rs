@@ -79,7 +79,7 @@ pub async fn check(context: RequestContext, _: Form<EmptyForm>) -> Result<Page, 
 /// Stripe sends the creator here when a link has expired or was used.
 pub async fn link_expired(context: RequestContext) -> Result<Page, PageError> {
     let mut errors = FieldErrors::default();
-    errors.add_general(livedrop_texts::t("connect-link-expired"));
+    errors.add_general(livedrop_translations::t("connect-link-expired"));
     render(&context, StatusCode::OK, "", errors).await
 }
 

@@ -3,7 +3,7 @@
 use jiff::civil::Date;
 use jiff::tz::TimeZone;
 use jiff::{Timestamp, ToSpan};
-use livedrop_texts::{TimeStyle, t, time};
+use livedrop_translations::{TimeStyle, t, time};
 
 use super::navigation::Tab;
 

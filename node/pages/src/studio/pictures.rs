@@ -16,7 +16,7 @@ use http::header::CONTENT_TYPE;
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::pictures::NewPictureUpload;
 use livedrop_proto::rest::problem::MEDIA_TYPE;
-use livedrop_texts::t;
+use livedrop_translations::t;
 use serde::Deserialize;
 
 use crate::forms::form::{UploadForm, field_error_text};

@@ -10,7 +10,7 @@ use livedrop_proto::rest::models::{ChangeProduct, Product};
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::planning::ListOwnProducts;
 use livedrop_proto::rest::problem::code;
-use livedrop_texts::t;
+use livedrop_translations::t;
 use serde::Deserialize;
 
 use super::field_errors::FieldErrors;

@@ -6,7 +6,7 @@ use livedrop_proto::input;
 use livedrop_proto::rest::links::NewHandle;
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::pictures::Profile;
-use livedrop_texts::text;
+use livedrop_translations::text;
 use serde::Deserialize;
 
 use super::field_errors::FieldErrors;

@@ -2,7 +2,7 @@
 
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::reach::{Missed, MissedBecause, Reach, ReachQuery};
-use livedrop_texts::{t, text};
+use livedrop_translations::{t, text};
 
 use super::wording::duration;
 use crate::serving::request_context::RequestContext;

@@ -16,7 +16,7 @@ use livedrop_proto::rest::earnings::{ListJournal, OfMonth};
 use livedrop_proto::rest::journal::JournalEntry;
 use livedrop_proto::rest::list::Page;
 use livedrop_proto::rest::operations as op;
-use livedrop_texts::Language;
+use livedrop_translations::Language;
 
 use crate::orders::receipt::{CreditNoteSheet, ReceiptSheet};
 use crate::serving::assets;

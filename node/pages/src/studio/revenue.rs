@@ -5,7 +5,7 @@ use livedrop_proto::rest::money::minor_digits;
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::problem::code;
 use livedrop_proto::rest::sales::{SalesPeriod, SalesSummary, SummaryQuery};
-use livedrop_texts::text;
+use livedrop_translations::text;
 
 use super::chart::{Chart, Series};
 use super::period::Period;
@@ -59,7 +59,7 @@ pub fn total_of_drop(summary: &SalesSummary, currency: &str) -> String {
 /// `€437`, `€437.50` or `−€12`. Only the columns of the earnings need cents that are zero.
 pub fn short_amount(amount: i64, currency: &str) -> String {
     let sign = if amount < 0 { "−" } else { "" };
-    format!("{sign}{}", livedrop_texts::money(amount.unsigned_abs(), minor_digits(currency), currency))
+    format!("{sign}{}", livedrop_translations::money(amount.unsigned_abs(), minor_digits(currency), currency))
 }
 
 pub fn chart(funds: &SalesPeriod, period: &Period) -> Chart {

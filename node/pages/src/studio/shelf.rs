@@ -10,7 +10,7 @@ use axum::extract::Query;
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::planning::ListOwnProducts;
 use livedrop_proto::rest::shelf::{PRODUCTS_MAX, Shelf, ShelfPlace, ShelfQuery};
-use livedrop_texts::t;
+use livedrop_translations::t;
 use serde::Deserialize;
 
 use super::products::{ProductList, ProductParams};

@@ -6,7 +6,7 @@ use csv::{ReaderBuilder, StringRecord, Terminator, WriterBuilder};
 use futures_util::stream::StreamExt;
 use http::HeaderValue;
 use http::header::{CONTENT_DISPOSITION, CONTENT_LENGTH, CONTENT_TYPE};
-use livedrop_bridge::columns::{Column, ColumnKind, columns};
+use livedrop_pages_interface::columns::{Column, ColumnKind, columns};
 use livedrop_proto::rest::WORKBOOK_MEDIA_TYPE;
 use livedrop_proto::rest::operations::Raw;
 use livedrop_spreadsheets::excel_rows;

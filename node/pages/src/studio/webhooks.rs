@@ -8,7 +8,7 @@ use livedrop_proto::rest::webhooks::{
     Delivery, DeliveryState, EditWebhookEndpoint, NewWebhookEndpoint, RotateWebhookSecret, WebhookEndpoint,
     WebhookFormat,
 };
-use livedrop_texts::{t, text};
+use livedrop_translations::{t, text};
 use serde::Deserialize;
 
 use super::field_errors::FieldErrors;

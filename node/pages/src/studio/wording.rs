@@ -7,7 +7,7 @@ use livedrop_proto::rest::Money;
 use livedrop_proto::rest::drops::{DEFAULT_SKU, Item};
 use livedrop_proto::rest::items::ItemDetails;
 use livedrop_proto::rest::models::Drop;
-use livedrop_texts::{Text, t, text};
+use livedrop_translations::{Text, t, text};
 
 use crate::render::format;
 
@@ -28,7 +28,7 @@ pub fn translated(why: InputError) -> Text {
 
 /// `2 hours`, `10 minutes`, `90 seconds`: in the largest unit that is exact.
 pub fn duration(seconds: u64) -> String {
-    livedrop_bridge::durations::duration(seconds).to_string()
+    livedrop_pages_interface::durations::duration(seconds).to_string()
 }
 
 /// What the studio calls a drop. Early access has the same product as the sale to all.
@@ -89,7 +89,7 @@ pub fn drop_price(drop: &Drop) -> String {
 #[cfg(test)]
 mod tests {
     use livedrop_proto::input::parse_sizes;
-    use livedrop_texts::Language;
+    use livedrop_translations::Language;
 
     use super::*;
 

@@ -5,7 +5,7 @@ use livedrop_proto::rest::drops::ReadDrop;
 use livedrop_proto::rest::entries::{DropEntry, WaitlistEntry};
 use livedrop_proto::rest::notifications::Notification;
 use livedrop_proto::rest::operations as op;
-use livedrop_texts::Text;
+use livedrop_translations::Text;
 
 use crate::drop_page::load_drop;
 use crate::render::format;

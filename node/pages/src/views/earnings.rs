@@ -1,12 +1,12 @@
 //! The parts of the earnings page that creators and operators both see.
 
 use jiff::civil::Date;
-use livedrop_bridge::periods::{Length, Period};
+use livedrop_pages_interface::periods::{Length, Period};
 use livedrop_proto::rest::Money;
 use livedrop_proto::rest::earnings::{Balance, Earnings, EarningsTotals, OfMonth, Payout};
 use livedrop_proto::rest::journal::{JournalTax, TaxReport};
 use livedrop_proto::rest::money::minor_digits;
-use livedrop_texts::{Language, t, text};
+use livedrop_translations::{Language, t, text};
 use serde::Deserialize;
 
 use crate::render::format;
@@ -281,7 +281,7 @@ impl Report {
 /// `€49.50`, `−€5.00`. Unlike a price it has all digits, so that a column lines up.
 pub fn money(amount: &i64, currency: &str) -> String {
     let digits = minor_digits(currency);
-    let mut text = livedrop_texts::money(amount.unsigned_abs(), digits, currency);
+    let mut text = livedrop_translations::money(amount.unsigned_abs(), digits, currency);
     if digits > 0 && amount.unsigned_abs().is_multiple_of(10_u64.pow(digits)) {
         let point = if Language::current() == Language::English { '.' } else { ',' };
         let end = text.rfind(|letter: char| letter.is_ascii_digit()).map_or(0, |index| index + 1);
@@ -304,7 +304,7 @@ pub fn funds(currency: &str, livemode: &bool) -> String {
 fn period_name(period: Period) -> String {
     let year = period.first_day().year().to_string();
     match period.length() {
-        Length::Month => livedrop_texts::month(period.first_day()),
+        Length::Month => livedrop_translations::month(period.first_day()),
         Length::Quarter => {
             text("earnings-quarter-of").with("quarter", period.quarter().to_string()).with("year", year).to_string()
         }

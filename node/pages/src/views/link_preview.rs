@@ -250,7 +250,7 @@ fn moment(drop: &Drop, at: &Time, now: Timestamp) -> String {
     let zone = drop.time_zone.as_deref().and_then(find_time_zone).unwrap_or(TimeZone::UTC);
     let place = zone.iana_name().and_then(|name| name.rsplit('/').next()).unwrap_or("UTC").replace('_', " ");
     let at = at.timestamp().to_zoned_datetime(zone);
-    let weekday = livedrop_texts::weekday(at.weekday(), false);
+    let weekday = livedrop_translations::weekday(at.weekday(), false);
     let (day, clock) = (format::day(now, &at.date().to_string()), at.strftime("%H:%M").to_string());
     let moment = text("preview-moment").with("weekday", weekday).with("day", day);
     moment.with("time", clock).with("place", place).to_string()

@@ -254,7 +254,7 @@ fn place_names(group: &[&ShippingRate], rates: &[ShippingRate]) -> String {
 #[cfg(test)]
 mod tests {
     use livedrop_proto::input::parse_shipping_rates;
-    use livedrop_texts::Language;
+    use livedrop_translations::Language;
 
     use super::*;
 

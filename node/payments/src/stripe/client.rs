@@ -26,8 +26,8 @@ use super::refusals::Refusals;
 use super::types::{ErrorBody, ErrorResponse};
 use super::{Settings, StripeConfigError};
 use crate::gateway::GatewayError;
-use livedrop_outbound::http_client;
-use livedrop_outbound::http_response::{self, BodyError, error_chain, excerpt};
+use livedrop_http_client::http_client;
+use livedrop_http_client::http_response::{self, BodyError, error_chain, excerpt};
 
 /// The first API version with `allowed_payment_method_types`, and of the last major one that also takes
 /// `payment_method_types`. Without this header the account's default version would apply, which can change in the dashboard.

@@ -10,7 +10,7 @@ use super::budget::{Budget, Claim, Grant, Limits, Priority, Scope};
 use crate::gateway::GatewayError;
 use crate::payee::{self, Payee};
 use livedrop_consensus::turns::Permits;
-use livedrop_outbound::http_response::retry_after;
+use livedrop_http_client::http_response::retry_after;
 
 /// The pause after a 429 without `Retry-After`.
 const DEFAULT_RETRY_AFTER: Duration = Duration::from_secs(1);

@@ -15,8 +15,8 @@ use super::types::{List, PaymentIntent};
 use crate::signature::snapshot_kind;
 use livedrop_consensus::backoff::random_u32;
 use livedrop_consensus::clock;
-use livedrop_outbound::http_client;
-use livedrop_outbound::http_response::{error_chain, read_body};
+use livedrop_http_client::http_client;
+use livedrop_http_client::http_response::{error_chain, read_body};
 
 const BODY_MAX: usize = 1 << 20;
 

@@ -13,8 +13,8 @@ use instant_acme::{BodyWrapper, BytesResponse, Error, HttpClient, Problem};
 use livedrop_config::Https;
 use reqwest::{Certificate, Client};
 
-use livedrop_outbound::http_client;
-use livedrop_outbound::http_response::{BodyError, error_chain, read_body, retry_after};
+use livedrop_http_client::http_client;
+use livedrop_http_client::http_response::{BodyError, error_chain, read_body, retry_after};
 
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(30);
 pub(super) const RESPONSE_BYTES_MAX: usize = 256 << 10;

@@ -26,12 +26,12 @@ use tokio_util::sync::CancellationToken;
 pub use self::client::read_authority;
 
 use self::client::CaClient;
+use livedrop_blob_store::address_keys::AddressKeys;
 use livedrop_consensus::backend::{Backend, read_state};
 use livedrop_consensus::clock;
 use livedrop_consensus::health::Agreement;
 use livedrop_consensus::raft::{Leadership, run_leader_term};
 use livedrop_consensus::tls::{IssuedCertificate, PublicTls};
-use livedrop_files::address_keys::AddressKeys;
 
 /// How often the state is read.
 const INTERVAL: Duration = Duration::from_millis(500);

@@ -20,7 +20,7 @@ use tokio::time::Instant;
 use super::client::RESPONSE_BYTES_MAX;
 use super::failure::kind_of;
 use super::{CertificateWorker, Timers};
-use livedrop_outbound::http_response::read_body;
+use livedrop_http_client::http_response::read_body;
 
 /// The pause after a request that has failed.
 const PAUSE: Duration = Duration::from_secs(60);

@@ -13,7 +13,7 @@ use serde_json::json;
 
 use super::PurgeRequest;
 use super::provider::{PurgeError, http_client, read_body};
-use livedrop_outbound::http_response::excerpt;
+use livedrop_http_client::http_response::excerpt;
 
 /// A zone and an API token that may purge it. No `Debug`: it holds the token.
 pub struct Cloudflare {

@@ -8,8 +8,8 @@ use reqwest::{Client, Response};
 use super::cloudflare::Cloudflare;
 use super::generic::Generic;
 use super::{PurgeRequest, PurgeSet, purge_log};
-use livedrop_outbound::http_client;
-use livedrop_outbound::http_response::{self, BodyError, error_chain, excerpt};
+use livedrop_http_client::http_client;
+use livedrop_http_client::http_response::{self, BodyError, error_chain, excerpt};
 
 /// Upper limit of the connect timeout; the request deadline applies as well.
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(5);

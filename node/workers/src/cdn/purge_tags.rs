@@ -20,7 +20,7 @@ use livedrop_domain::people::accounts;
 use livedrop_domain::people::sellers::{self, Subject};
 use livedrop_domain::selling::drops;
 
-use livedrop_schema::event_schema::draw_event_parts;
+use livedrop_serializers::event_schema::draw_event_parts;
 
 /// Tags in one request: Cloudflare accepts no more, and a longer header would exceed Varnish's limit (8 KiB).
 pub(super) const TAGS_PER_REQUEST: usize = 100;

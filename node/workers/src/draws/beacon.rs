@@ -12,8 +12,8 @@ use livedrop_telemetry::spawn_blocking;
 use reqwest::{Client, StatusCode, Url};
 use serde::Deserialize;
 
-use livedrop_outbound::http_client;
-use livedrop_outbound::http_response::{BodyError, error_chain, read_body};
+use livedrop_http_client::http_client;
+use livedrop_http_client::http_response::{BodyError, error_chain, read_body};
 
 /// From the closing of a draw to its round: time to fix the list, also for a shop whose clock is late.
 const GAP_MS: u64 = 600_000;

@@ -12,7 +12,7 @@ use livedrop_domain::{AccountId, Timestamp};
 use livedrop_fakes::FakeBackend;
 use livedrop_harness::wait;
 use livedrop_proto::beacon::{self, DEMO_SECRET, QUICKNET_KEY, QUICKNET_URL, quicknet_time};
-use livedrop_schema::format::hex;
+use livedrop_serializers::format::hex;
 use serde_json::json;
 
 use super::*;

@@ -3,13 +3,13 @@
 mod room_positions;
 mod standing;
 
-use livedrop_bridge::engine::{Offer, OfferState, Pick, PickState, Picks, Standing, UnpaidLine};
 use livedrop_domain::selling::draws::{self, Entrant, EntrantStatus, Stage};
 use livedrop_domain::selling::drops::{Drop, Phase};
 use livedrop_domain::selling::orders::{self, Order, Status};
 use livedrop_domain::selling::waitlist::{self, PickList, Position};
 use livedrop_domain::{AccountId, AliasId, DropId, FatalError, View};
-use livedrop_schema::format;
+use livedrop_pages_interface::engine::{Offer, OfferState, Pick, PickState, Picks, Standing, UnpaidLine};
+use livedrop_serializers::format;
 
 use self::room_positions::RoomPosition;
 pub use self::room_positions::RoomPositions;

@@ -1,15 +1,15 @@
 //! Where a buyer stands, for mails, pushes and the page behind their links. The words are those of [`Statement`]; this
 //! module only reads its facts from the state.
 
-use livedrop_bridge::engine::Picks;
-use livedrop_bridge::statement::{PickedItem, Sale, SaleKind, Statement};
 use livedrop_domain::catalogue::products;
 use livedrop_domain::notifying::messaging;
 use livedrop_domain::selling::drops::{self, Drop};
 use livedrop_domain::selling::orders::Order;
 use livedrop_domain::{AccountId, FatalError, Timestamp, View};
-use livedrop_schema::format;
-use livedrop_texts::{TimeStyle, Value, t};
+use livedrop_pages_interface::engine::Picks;
+use livedrop_pages_interface::statement::{PickedItem, Sale, SaleKind, Statement};
+use livedrop_serializers::format;
+use livedrop_translations::{TimeStyle, Value, t};
 
 use super::{Lookup, Ranks, RoomPositions, is_settled, offer_of};
 use crate::links;
@@ -109,5 +109,5 @@ fn read_sale(
 /// The zone has no brackets, because the sentence puts the time into a pair of its own.
 fn time_with_zone(at: Timestamp, drop: &Drop) -> Value {
     let (zone, place) = format::time_zone(drop);
-    format!("{} {place}", livedrop_texts::time(&instant(at).to_zoned_datetime(zone), TimeStyle::Long)).into()
+    format!("{} {place}", livedrop_translations::time(&instant(at).to_zoned_datetime(zone), TimeStyle::Long)).into()
 }

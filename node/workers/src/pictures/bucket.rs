@@ -9,13 +9,13 @@ use livedrop_consensus::clock;
 use livedrop_domain::Timestamp;
 use livedrop_proto::input::trim_invisible;
 use livedrop_telemetry::FREQUENT;
-use livedrop_texts::text;
+use livedrop_translations::text;
 use reqwest::{Client, Method, Response, StatusCode, Url};
 use rusty_s3::{Credentials, S3Action, UrlStyle};
 
 use super::PictureError;
-use livedrop_outbound::http_client;
-use livedrop_outbound::http_response::{BodyError, error_chain, excerpt, read_body};
+use livedrop_http_client::http_client;
+use livedrop_http_client::http_response::{BodyError, error_chain, excerpt, read_body};
 
 /// How long an address can be used. A browser needs it for a whole file.
 const ADDRESS_LIFETIME: Duration = Duration::from_secs(15 * 60);

@@ -9,11 +9,11 @@ use std::process::{ExitCode, Stdio};
 use std::time::Duration;
 
 use bytes::Bytes;
-use livedrop_files::pictures::{CONTENT_MAX, JPEGS_MAX, join_sizes};
-use livedrop_pictures::{Converted, Unusable};
+use livedrop_blob_store::pictures::{CONTENT_MAX, JPEGS_MAX, join_sizes};
+use livedrop_image_resize::{Converted, Unusable};
 use livedrop_proto::rest::pictures::UPLOAD_MAX;
 use livedrop_telemetry::{UNLISTED, spawn_blocking};
-use livedrop_texts::text;
+use livedrop_translations::text;
 use rustix::process::{Resource, Rlimit, getrlimit, nice, setrlimit};
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::process::Command;
@@ -154,7 +154,7 @@ async fn exchange(program: &Path, upload: &[u8]) -> io::Result<(Option<i32>, Vec
 
 /// Returns the upright width and height of a picture, and the content to store.
 fn convert(upload: &[u8]) -> Result<(u32, u32, Vec<u8>), Unusable> {
-    let Converted { width, height, jpegs } = livedrop_pictures::convert(upload, JPEGS_MAX)?;
+    let Converted { width, height, jpegs } = livedrop_image_resize::convert(upload, JPEGS_MAX)?;
     Ok((width, height, join_sizes(&jpegs)))
 }
 
@@ -198,7 +198,7 @@ mod tests {
 
     use image::{DynamicImage, GrayImage, ImageFormat};
     use livedrop_harness::photos;
-    use livedrop_texts::Language;
+    use livedrop_translations::Language;
 
     use super::*;
 

@@ -1,6 +1,6 @@
 //! Metrics of pictures.
 
-use livedrop_files::pictures::StoredPicture;
+use livedrop_blob_store::pictures::StoredPicture;
 
 use super::PictureError;
 use super::converter::ConvertedPicture;

@@ -23,14 +23,14 @@ use std::time::Duration;
 use bytes::Bytes;
 use futures_util::FutureExt;
 use futures_util::future::{BoxFuture, Shared};
+use livedrop_blob_store::pictures::{CONTENT_MAX, PictureFileError, PictureFiles};
 use livedrop_config::PictureStore;
 use livedrop_domain::catalogue::pictures::PictureFile;
 use livedrop_domain::{AccountId, PictureId, Timestamp};
-use livedrop_files::pictures::{CONTENT_MAX, PictureFileError, PictureFiles};
-use livedrop_pictures::Unusable;
+use livedrop_image_resize::Unusable;
 use livedrop_proto::rest::pictures::UPLOAD_MAX;
 use livedrop_telemetry::Meter;
-use livedrop_texts::{Text, text};
+use livedrop_translations::{Text, text};
 
 use self::bucket::Bucket;
 pub use self::bucket::read_keys;

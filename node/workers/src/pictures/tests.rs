@@ -6,14 +6,14 @@ use std::sync::atomic::AtomicUsize;
 
 use axum::response::IntoResponse;
 use http::StatusCode;
+use livedrop_blob_store::address_keys::KeyPeers;
+use livedrop_blob_store::pictures::{PicturePeers, Size};
 use livedrop_consensus::backend::{Backend, read_state};
 use livedrop_consensus::clock;
 use livedrop_domain::catalogue::pictures::{
     self, Add, Command, Confirm, PENDING_MS, Picture, PictureState, REMOVING_MS, UNUSED_MS,
 };
 use livedrop_fakes::{CREATOR, FakeBackend};
-use livedrop_files::address_keys::KeyPeers;
-use livedrop_files::pictures::{PicturePeers, Size};
 use livedrop_harness::photos::photo;
 use tempfile::TempDir;
 

@@ -8,10 +8,10 @@ use std::sync::atomic::Ordering;
 use std::time::Duration;
 
 use anyhow::bail;
+use livedrop_blob_store::pictures::StoredPicture;
 use livedrop_domain::PictureId;
 use livedrop_domain::catalogue::pictures::{self, Clean, Picture, PictureFile, PictureState};
 use livedrop_domain::machine::scheduler::deletion_time;
-use livedrop_files::pictures::StoredPicture;
 use tokio::sync::watch;
 use tokio::time::{Instant, sleep};
 use tokio_util::sync::CancellationToken;

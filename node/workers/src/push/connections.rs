@@ -27,8 +27,8 @@ use url::Position;
 use crate::webhooks::address::AddressError;
 use crate::webhooks::resolver::{PublicAddressResolver, SystemResolver, UnknownHost};
 use crate::webhooks::send::{self, RESPONSE_BYTES_MAX, Settings};
-use livedrop_outbound::http_client;
-use livedrop_outbound::http_response;
+use livedrop_http_client::http_client;
+use livedrop_http_client::http_response;
 
 /// How long a connection is kept without a request. Servers close theirs after a minute or more, and a push that is on its
 /// way just then is lost.

@@ -8,8 +8,8 @@ use livedrop_domain::selling::drops::{self, Drop, Phase};
 use livedrop_domain::selling::orders::{Order, Status};
 use livedrop_domain::{FatalError, HOUR_MS, Timestamp, View};
 use livedrop_proto::input::single_line;
-use livedrop_schema::order_json::{named_lines, order_name};
-use livedrop_texts::{Language, TimeStyle, t, text};
+use livedrop_serializers::order_json::{named_lines, order_name};
+use livedrop_translations::{Language, TimeStyle, t, text};
 use serde_json::{Value, json};
 
 use crate::announcements::Subject;

@@ -24,7 +24,7 @@ use livedrop_domain::selling::drops::{self, Drop};
 use livedrop_domain::{AccountId, DropId, FatalError, Timestamp, View};
 use livedrop_proto::rest::cluster::NodeRole;
 use livedrop_telemetry::Meter;
-use livedrop_texts::Language;
+use livedrop_translations::Language;
 use tokio::sync::{Mutex, watch};
 use tokio::task::JoinSet;
 use tokio::time::{Instant, sleep};

@@ -16,7 +16,7 @@ pub mod sign;
 
 use livedrop_domain::notifying::webhooks::Position;
 
-use livedrop_schema::event_schema;
+use livedrop_serializers::event_schema;
 
 pub use self::dispatcher::Dispatcher;
 

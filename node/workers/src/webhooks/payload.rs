@@ -11,12 +11,12 @@ use livedrop_domain::{AccountId, DropId, Event, FatalError, Timestamp, View};
 use livedrop_proto::input::single_line;
 use serde_json::{Value, json};
 
-use livedrop_schema::event_schema::{
+use livedrop_serializers::event_schema::{
     Audience, add_refund, audience, complete_fields, draw_event_parts, drop_event_parts, fields, kind,
     order_event_parts,
 };
-use livedrop_schema::format::time as rfc3339;
-use livedrop_schema::order_json::embedded_order;
+use livedrop_serializers::format::time as rfc3339;
+use livedrop_serializers::order_json::embedded_order;
 
 use crate::wording::drop_name;
 
@@ -177,7 +177,7 @@ mod tests {
     use livedrop_fakes::{CREATOR, FakeBackend};
 
     use super::*;
-    use livedrop_schema::event_schema::KINDS;
+    use livedrop_serializers::event_schema::KINDS;
 
     const DROP: DropId = DropId::from_u128(7);
 

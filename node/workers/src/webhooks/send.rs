@@ -11,8 +11,8 @@ use reqwest::{Client, RequestBuilder, Response, Url};
 use super::address::{Address, AddressError};
 use super::resolver::{PublicAddressResolver, SystemResolver};
 use super::sign;
-use livedrop_outbound::http_client;
-use livedrop_outbound::http_response;
+use livedrop_http_client::http_client;
+use livedrop_http_client::http_response;
 
 /// Responses up to this size are read, so that the connection can be reused; longer ones close it.
 pub(crate) const RESPONSE_BYTES_MAX: usize = 4_096;

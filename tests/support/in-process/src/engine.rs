@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use futures_util::future::BoxFuture;
 use livedrop_api::PageEngine;
-use livedrop_bridge::engine::{
+use livedrop_pages_interface::engine::{
     Belongings, Call, ClickCheck, Engine, GuestHold, GuestTap, LinkedOrder, MailedPicks, Participation, Pending, Picks,
     Reply, SignedIn, Timestamp,
 };

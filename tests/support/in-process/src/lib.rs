@@ -32,7 +32,7 @@ use livedrop_domain::notifying::messaging;
 use livedrop_domain::storage::state_version;
 use livedrop_domain::{FatalError, Feature, Timestamp, View};
 use livedrop_fakes::FakeBackend;
-use livedrop_schema::format;
+use livedrop_serializers::format;
 use serde_json::Value;
 use tokio::net::TcpListener;
 

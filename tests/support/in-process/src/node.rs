@@ -12,10 +12,10 @@ use http::{HeaderValue, Request, header};
 use livedrop_api::auth::{self, Auth, HashCost, RelyingParty};
 use livedrop_api::event_streams::{self, Hub};
 use livedrop_api::{self, AppState, BodyCache, HttpService, OPERATOR_TOKEN_FILE, Parts, RequestLimits};
+use livedrop_blob_store::address_keys::AddressKeys;
+use livedrop_blob_store::pictures::PictureFiles;
 use livedrop_config::{NodeConfig, PictureStore};
 use livedrop_fakes::FakeBackend;
-use livedrop_files::address_keys::AddressKeys;
-use livedrop_files::pictures::PictureFiles;
 use livedrop_mail::{Mailer, ShopIdentity};
 use livedrop_payments::connect::Connect;
 use livedrop_payments::{Gateways, payment_config};
@@ -120,7 +120,7 @@ impl Node {
             auth: Arc::new(Auth::new(CLUSTER_ID, auth_options())),
             limits: None,
             body_cache: BodyCache::new(1 << 20),
-            site: livedrop_server::plain_site(PUBLIC_URL),
+            site: livedrop_pages_adapter::plain_site(PUBLIC_URL),
             node_id: index as u64 + 1,
             operator_token: Some(operator_digest),
             metrics: Some(PrometheusBuilder::new().build_recorder().handle()),

@@ -5,7 +5,7 @@ use std::io::Cursor;
 use image::{ImageFormat, RgbImage};
 use livedrop_fakes::without_defaults;
 use livedrop_proto::beacon::{self, DEMO_SECRET};
-use livedrop_schema::format;
+use livedrop_serializers::format;
 use serde_json::{Value, json};
 
 use crate::{Shop, text_at};

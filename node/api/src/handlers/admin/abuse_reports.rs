@@ -10,8 +10,8 @@ use livedrop_proto::input::format_day;
 use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::abuse_reports as api;
-use livedrop_schema::format;
-use livedrop_texts::text;
+use livedrop_serializers::format;
+use livedrop_translations::text;
 
 use crate::body::{Json, Params};
 use crate::context::Context;

@@ -24,8 +24,8 @@ use crate::problem::Problem;
 use crate::response::ApiResponse;
 use crate::validation::Validator;
 use crate::{AppState, ids};
-use livedrop_schema::format;
-use livedrop_schema::order_json::embedded_order;
+use livedrop_serializers::format;
+use livedrop_serializers::order_json::embedded_order;
 
 /// Create an account with any role.
 pub async fn create(

@@ -15,7 +15,7 @@ use crate::middleware::identity::Operator;
 use crate::pagination::{AuditCursor, PageRequest};
 use crate::problem::Problem;
 use crate::response::ApiResponse;
-use livedrop_schema::format;
+use livedrop_serializers::format;
 
 /// Records scanned per page when a filter is set.
 const SCAN_MAX: usize = 1_000;

@@ -12,7 +12,7 @@ use livedrop_domain::{FatalError, OperatorIdentity, View};
 use livedrop_mail::bounce_events::BounceEvents;
 use livedrop_proto::input;
 use livedrop_proto::rest::bounces::{self as api, BOUNCES_MAX};
-use livedrop_texts::text;
+use livedrop_translations::text;
 use livedrop_workers::links;
 
 use crate::auth::Overloaded;

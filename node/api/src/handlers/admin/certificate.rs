@@ -2,7 +2,7 @@
 
 use axum::extract::State;
 use livedrop_domain::operating::https::{Renew, Revoke};
-use livedrop_texts::text;
+use livedrop_translations::text;
 
 use crate::context::Context;
 use crate::middleware::identity::Operator;

@@ -10,8 +10,8 @@ use livedrop_domain::machine::scheduler::REWIND_MIN_MS;
 use livedrop_domain::operating::members::{ConfirmTime, confirmed_time};
 use livedrop_domain::people::accounts::RotateSigningKey;
 use livedrop_proto::rest::admin as api;
-use livedrop_schema::format;
-use livedrop_texts::text;
+use livedrop_serializers::format;
+use livedrop_translations::text;
 
 use crate::auth::generate_signing_key;
 use crate::body::Json;

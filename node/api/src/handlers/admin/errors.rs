@@ -2,7 +2,7 @@
 
 use axum::extract::State;
 use livedrop_proto::rest::now::{ErrorCause, RecentErrors};
-use livedrop_schema::format::time_micros;
+use livedrop_serializers::format::time_micros;
 use livedrop_telemetry::Cause;
 use livedrop_telemetry::peers::{Contact, Peer};
 

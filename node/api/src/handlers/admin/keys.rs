@@ -15,7 +15,7 @@ use crate::middleware::identity::{Operator, load_keys};
 use crate::problem::Problem;
 use crate::response::ApiResponse;
 use livedrop_consensus::backend::read_state;
-use livedrop_schema::format;
+use livedrop_serializers::format;
 
 /// List the valid signing keys.
 pub async fn list(State(state): State<AppState>, _: Operator) -> Result<ApiResponse<api::SigningKeys>, Problem> {

@@ -18,7 +18,7 @@ use crate::middleware::identity::Operator;
 use crate::pagination::PageRequest;
 use crate::problem::Problem;
 use crate::response::ApiResponse;
-use livedrop_schema::format;
+use livedrop_serializers::format;
 
 /// Mails that are looked at for a page of one state.
 const SCAN_MAX: usize = 1_000;

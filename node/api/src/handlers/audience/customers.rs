@@ -15,8 +15,8 @@ use livedrop_proto::rest::List;
 use livedrop_proto::rest::Time;
 use livedrop_proto::rest::audience::{Customer, CustomerTotal};
 use livedrop_proto::rest::operations::Raw;
-use livedrop_schema::format;
-use livedrop_texts::text;
+use livedrop_serializers::format;
+use livedrop_translations::text;
 
 use super::{CHUNK_PEOPLE, CSV, Found, Reader, consent, text_cell};
 use crate::handlers::delivery::recipient::Recipient;

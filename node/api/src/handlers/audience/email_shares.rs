@@ -6,7 +6,7 @@ use livedrop_domain::people::follows::{self, Edge, FOLLOWING_MAX, ShareEmail};
 use livedrop_domain::{AccountId, View};
 use livedrop_proto::rest::audience::EmailShare;
 use livedrop_proto::rest::{Consistency, List};
-use livedrop_schema::format;
+use livedrop_serializers::format;
 
 use crate::context::Context;
 use crate::middleware::identity::Caller;

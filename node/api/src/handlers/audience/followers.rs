@@ -9,7 +9,7 @@ use livedrop_proto::rest::audience::Follower;
 use livedrop_proto::rest::follows::Followed;
 use livedrop_proto::rest::operations::Raw;
 use livedrop_proto::rest::{Consistency, List};
-use livedrop_schema::format;
+use livedrop_serializers::format;
 
 use super::{CHUNK_PEOPLE, CSV, Found, Reader, consent, text_cell};
 use crate::handlers::own_followers::FollowerCursor;

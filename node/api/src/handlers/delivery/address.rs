@@ -18,7 +18,7 @@ use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::delivery as api;
 use livedrop_proto::rest::models::ShippingAddress;
-use livedrop_texts::text;
+use livedrop_translations::text;
 
 use super::recipient::{Recipient, checked_note};
 use super::region::location_of;

@@ -11,8 +11,8 @@ use livedrop_domain::{OrderId, Rejection, Request, View};
 use livedrop_proto::input::trim_invisible;
 use livedrop_proto::rest::models;
 use livedrop_proto::rest::pickup::{Pickup, PickupChoice};
-use livedrop_schema::format;
-use livedrop_texts::text;
+use livedrop_serializers::format;
+use livedrop_translations::text;
 
 use super::recipient::{Recipient, checked_note};
 use super::{disclosure, is_paid, parse_id, read_order};

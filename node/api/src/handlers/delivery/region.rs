@@ -5,7 +5,7 @@ use livedrop_domain::selling::orders;
 use livedrop_domain::{AccountId, Country, Location, OrderId, Region, View};
 use livedrop_proto::input::address;
 use livedrop_proto::rest::models::ShippingAddress;
-use livedrop_texts::text;
+use livedrop_translations::text;
 
 use crate::problem::Problem;
 use crate::{AppState, consistency};

@@ -5,7 +5,7 @@ use livedrop_domain::selling::{drops, shipping};
 use livedrop_domain::{AccountId, Country, OrderId, View};
 use livedrop_proto::input::address::territory;
 use livedrop_proto::rest::models::ShippingAddress;
-use livedrop_texts::text;
+use livedrop_translations::text;
 
 use super::address::decrypt;
 use crate::problem::Problem;

@@ -15,7 +15,7 @@ use super::DropDetails;
 use crate::body_cache::BodyCache;
 use crate::caching::{Tags, cacheable};
 use crate::response::{ApiResponse, Rendered};
-use livedrop_schema::format;
+use livedrop_serializers::format;
 
 /// Few drops are read by many clients at a time; the others are read from the state.
 const CACHED_DROPS: usize = 256;

@@ -5,7 +5,7 @@ use livedrop_domain::selling::drops::{self, Drop, Phase};
 use livedrop_domain::{Timestamp, View};
 use livedrop_proto::input::single_line;
 use livedrop_proto::rest::operations::Raw;
-use livedrop_texts::{Language, text};
+use livedrop_translations::{Language, text};
 
 use super::{DropDetails, load_details, parse_id};
 use crate::AppState;

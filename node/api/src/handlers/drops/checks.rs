@@ -4,7 +4,7 @@ use livedrop_domain::selling::claims;
 use livedrop_domain::selling::drops::Drop;
 use livedrop_domain::{FatalError, View};
 use livedrop_proto::rest::checks::DropChecks;
-use livedrop_texts::text;
+use livedrop_translations::text;
 
 use crate::problem::Problem;
 

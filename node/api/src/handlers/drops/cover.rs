@@ -6,7 +6,7 @@ use livedrop_consensus::backend::read_state;
 use livedrop_domain::catalogue::products::{self, Product};
 use livedrop_domain::selling::drops::{self, Drop, DropOptions, NewItem};
 use livedrop_domain::{AccountId, DropId, FatalError, View};
-use livedrop_texts::text;
+use livedrop_translations::text;
 
 use super::item_details;
 use crate::AppState;

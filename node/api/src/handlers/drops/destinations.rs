@@ -7,8 +7,8 @@ use livedrop_proto::input::{self, address, country};
 use livedrop_proto::rest;
 use livedrop_proto::rest::destinations::DestinationRate;
 use livedrop_proto::rest::items::{AdditionalPostage, ShippingRate};
-use livedrop_schema::format;
-use livedrop_texts::text;
+use livedrop_serializers::format;
+use livedrop_translations::text;
 
 use super::terms::checked_rate;
 use crate::AppState;

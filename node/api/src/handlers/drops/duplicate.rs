@@ -14,7 +14,7 @@ use livedrop_proto::rest::items::NewDropItem;
 use livedrop_proto::rest::models;
 use livedrop_proto::rest::moves::UnitsFrom;
 use livedrop_proto::rest::planning::DuplicateDrop;
-use livedrop_texts::text;
+use livedrop_translations::text;
 
 use super::items::{Known, load_products};
 use super::schedule::{self, Copied};

@@ -6,7 +6,7 @@ use livedrop_domain::selling::drops::{ITEMS_MAX, NewItem, STOCK_MAX};
 use livedrop_proto::rest::drops::DEFAULT_SKU;
 use livedrop_proto::rest::items::NewDropItem;
 use livedrop_proto::rest::models::NewDrop;
-use livedrop_texts::text;
+use livedrop_translations::text;
 
 use super::items;
 use crate::validation::Validator;

@@ -8,7 +8,7 @@ use livedrop_domain::selling::drops::Drop;
 use livedrop_domain::selling::{draws, waitlist};
 use livedrop_domain::values::merkle::Tree;
 use livedrop_domain::{AliasId, FatalError, View};
-use livedrop_schema::format;
+use livedrop_serializers::format;
 use serde::Serialize;
 
 use crate::AppState;

@@ -9,7 +9,7 @@ use livedrop_domain::selling::drops::{
 use livedrop_domain::{AccountId, DropId, PRICE_MAX, View};
 use livedrop_proto::rest::Money;
 use livedrop_proto::rest::items::{self as api, NewDropItem};
-use livedrop_texts::text;
+use livedrop_translations::text;
 
 use super::{items, price, tax_class};
 use crate::problem::{Problem, from_to};

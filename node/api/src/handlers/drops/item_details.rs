@@ -19,7 +19,7 @@ use quick_cache::sync::Cache;
 
 use super::items::load_products;
 use crate::handlers::picture_urls;
-use livedrop_schema::format;
+use livedrop_serializers::format;
 
 /// Each takes up to about 300 KB.
 const CACHED_DROPS: usize = 64;

@@ -10,8 +10,8 @@ use livedrop_proto::input::trim_invisible;
 use livedrop_proto::rest::drops::DEFAULT_SKU;
 use livedrop_proto::rest::items::{NewDropItem, NewDropItems};
 use livedrop_proto::rest::models;
-use livedrop_schema::format;
-use livedrop_texts::text;
+use livedrop_serializers::format;
+use livedrop_translations::text;
 
 use super::status::{drop_response, ensure_owner};
 use super::steps::{self, Proposal};

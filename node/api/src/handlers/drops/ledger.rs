@@ -15,7 +15,7 @@ use livedrop_domain::{DropId, View};
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::checks::LedgerFile;
 use livedrop_proto::rest::draws::{Statement, StatementKind, StockLedger};
-use livedrop_texts::text;
+use livedrop_translations::text;
 
 use super::{checks, item_shape, parse_id};
 use crate::consistency;
@@ -24,7 +24,7 @@ use crate::problem::Problem;
 use crate::response::ApiResponse;
 use crate::{AppState, error_codes};
 use livedrop_consensus::backend::read_state;
-use livedrop_schema::format;
+use livedrop_serializers::format;
 
 /// Rows of orders per read of the state. Each has those of a log entry, which can be hundreds.
 const ROWS_PER_READ: usize = 8;

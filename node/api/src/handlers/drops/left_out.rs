@@ -6,7 +6,7 @@ use livedrop_proto::rest::drop_defaults::{self, Scarcity, Supplies};
 use livedrop_proto::rest::items::NewDropItem;
 use livedrop_proto::rest::models::{ChangeDrop, NewDrop};
 use livedrop_proto::rest::payment_methods::{ALL, CARD};
-use livedrop_texts::text;
+use livedrop_translations::text;
 
 use super::options;
 use crate::handlers::payment_methods::choice_shape;

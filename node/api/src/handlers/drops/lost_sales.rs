@@ -11,7 +11,7 @@ use livedrop_domain::selling::drops::Drop;
 use livedrop_payments::audit::{self, ListedCharge};
 use livedrop_payments::gateway::{Gateway, GatewayError};
 use livedrop_proto::rest::payments::ChargeFinding;
-use livedrop_texts::text;
+use livedrop_translations::text;
 use tokio::time::timeout;
 
 use crate::AppState;

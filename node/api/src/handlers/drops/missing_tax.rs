@@ -5,7 +5,7 @@
 use livedrop_domain::selling::drops::{Destination, ItemTerms};
 use livedrop_domain::{Currency, Location, TaxClass};
 use livedrop_proto::rest::drop_defaults::needs_tax_of_each;
-use livedrop_texts::text;
+use livedrop_translations::text;
 
 use super::destinations::rate_shapes;
 use super::plan::Plan;

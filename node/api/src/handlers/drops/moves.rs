@@ -4,7 +4,7 @@ use livedrop_domain::selling::drops::{self, Drop, NewItem, Stage, Stock};
 use livedrop_domain::{DropId, FatalError, View};
 use livedrop_proto::rest::drops as api;
 use livedrop_proto::rest::moves::{UnitsElsewhere, UnitsFrom};
-use livedrop_texts::text;
+use livedrop_translations::text;
 
 use crate::problem::Problem;
 use crate::{AppState, consistency};

@@ -9,8 +9,8 @@ use livedrop_domain::storage::state_version::OLDEST_SERVED;
 use livedrop_domain::{Money, ProductId};
 use livedrop_proto::input::{format_day, format_percent, is_control, trim_invisible};
 use livedrop_proto::rest::models::{self, DropOptions as ApiOptions};
-use livedrop_schema::format;
-use livedrop_texts::text;
+use livedrop_serializers::format;
+use livedrop_translations::text;
 
 use super::destinations::{RateFields, rate_shapes};
 use super::pickup;

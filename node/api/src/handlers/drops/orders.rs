@@ -33,9 +33,9 @@ use crate::pagination::Paged;
 use crate::problem::Problem;
 use crate::response::ApiResponse;
 use livedrop_consensus::backend::read_state;
-use livedrop_schema::format;
-use livedrop_schema::order_json::order_for_creator;
-use livedrop_schema::receipt_json::ReceiptHeading;
+use livedrop_serializers::format;
+use livedrop_serializers::order_json::order_for_creator;
+use livedrop_serializers::receipt_json::ReceiptHeading;
 
 /// List the orders of a drop, newest first.
 pub async fn list(

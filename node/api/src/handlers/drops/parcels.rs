@@ -20,7 +20,7 @@ use livedrop_proto::rest::models;
 use livedrop_proto::rest::operations::Raw;
 use livedrop_proto::rest::order_reference::find_references;
 use livedrop_spreadsheets::{EntryLocation, PARCEL_COLUMNS, shipment_row, shipments_csv};
-use livedrop_texts::text;
+use livedrop_translations::text;
 
 use super::early::all_orders;
 use super::orders::{CHUNK_ORDERS, csv_response, wants_csv};
@@ -39,7 +39,7 @@ use crate::response::ApiResponse;
 use crate::validation::ERRORS_MAX;
 use crate::{body, consistency};
 use livedrop_consensus::backend::read_state;
-use livedrop_schema::format;
+use livedrop_serializers::format;
 
 /// The most parcels of a list. A table may have more.
 const LIST_MAX: usize = 1_000;

@@ -4,8 +4,8 @@ use livedrop_domain::selling::drops::{self, CAPACITY_MAX, Drop, PLACE_MAX, Picku
 use livedrop_domain::{FatalError, View};
 use livedrop_proto::input::trim_invisible;
 use livedrop_proto::rest::pickup::Pickup;
-use livedrop_schema::format;
-use livedrop_texts::text;
+use livedrop_serializers::format;
+use livedrop_translations::text;
 
 use crate::problem::{from_to, list_of};
 use crate::validation::Validator;

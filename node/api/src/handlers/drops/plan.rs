@@ -3,15 +3,15 @@
 //! The state machine would accept these plans, since stored drops may have them. So only what a request changes counts:
 //! a date that has merely passed since is no mistake.
 
-use livedrop_bridge::durations::duration;
 use livedrop_domain::selling::drops::{
     Destination, DrawTerms, Drop, DropOptions, Edit, ItemChange, ItemTerms, NewTerms, Schedule, Slot,
 };
 use livedrop_domain::{Currency, MINUTE_MS, Timestamp};
+use livedrop_pages_interface::durations::duration;
 use livedrop_proto::rest::drop_defaults;
 use livedrop_proto::rest::pickup::Pickup;
-use livedrop_schema::format;
-use livedrop_texts::text;
+use livedrop_serializers::format;
+use livedrop_translations::text;
 
 use super::options::{milliseconds, seconds};
 use crate::validation::Validator;

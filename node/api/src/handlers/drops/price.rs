@@ -2,7 +2,7 @@
 
 use livedrop_domain::Money;
 use livedrop_domain::selling::drops::{Destination, Drop, ItemTerms};
-use livedrop_texts::{Text, text};
+use livedrop_translations::{Text, text};
 
 use crate::AppState;
 use crate::problem::Problem;

@@ -14,8 +14,8 @@ use livedrop_domain::selling::orders::{self, ItemFilter, Order, Status};
 use livedrop_domain::{AccountId, DropId, FatalError, Money, OrderId, Rejection, View};
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::shared_addresses::{self as api, ORDERS_MAX};
-use livedrop_schema::format;
-use livedrop_texts::{Text, text};
+use livedrop_serializers::format;
+use livedrop_translations::{Text, text};
 
 use super::parse_id;
 use super::status::ensure_owner;

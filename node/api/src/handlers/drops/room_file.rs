@@ -7,8 +7,8 @@ use livedrop_domain::View;
 use livedrop_domain::selling::{draws, drops};
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::room_file::{RoomFile, RoomStatement};
-use livedrop_schema::format;
-use livedrop_texts::text;
+use livedrop_serializers::format;
+use livedrop_translations::text;
 
 use super::entrant_lists::{self, EntrantFile, Roots};
 use super::{checks, parse_id};

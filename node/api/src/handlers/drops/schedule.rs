@@ -9,7 +9,7 @@ use livedrop_proto::rest::draws::DropMode;
 use livedrop_proto::rest::drops as api;
 use livedrop_proto::rest::models::{self, DropOptions};
 use livedrop_proto::rest::problem::code;
-use livedrop_texts::text;
+use livedrop_translations::text;
 
 use super::items::{self, Cover, Known};
 use super::options::{self, Requested, milliseconds};

@@ -8,8 +8,8 @@ use livedrop_domain::{AccountId, DropId, FatalError, ProductId, Timestamp, View}
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::drops::ReadDrop;
 use livedrop_proto::rest::series as api;
-use livedrop_schema::format;
-use livedrop_texts::text;
+use livedrop_serializers::format;
+use livedrop_translations::text;
 
 use super::{item_details, parse_id};
 use crate::body::{Json, Params};

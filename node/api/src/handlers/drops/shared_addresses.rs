@@ -17,7 +17,7 @@ use livedrop_domain::{AccountId, DropId, FatalError, Feature, OrderId, Timestamp
 use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::shared_addresses::{self as api, ORDERS_MAX};
-use livedrop_schema::format;
+use livedrop_serializers::format;
 use livedrop_telemetry::spawn_blocking;
 
 use super::early::all_orders;

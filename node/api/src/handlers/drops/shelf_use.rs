@@ -10,7 +10,7 @@ use livedrop_proto::input::trim_invisible;
 use livedrop_proto::rest::drops::DEFAULT_SKU;
 use livedrop_proto::rest::items::{ITEMS_MAX, NewDropItem, NewDropItems};
 use livedrop_proto::rest::models::NewDrop;
-use livedrop_texts::text;
+use livedrop_translations::text;
 
 use crate::AppState;
 use crate::handlers::shelf::problem;

@@ -2,12 +2,12 @@
 
 use jiff::civil::DateTime;
 use jiff::tz::TimeZone;
-use livedrop_bridge::reruns::{RunDates, Shift};
 use livedrop_domain::Timestamp;
 use livedrop_domain::selling::drops::Drop;
+use livedrop_pages_interface::reruns::{RunDates, Shift};
 use livedrop_proto::input::{format_day, moment_with_zone, parse_timestamp};
 use livedrop_proto::rest::planning::DuplicateDrop;
-use livedrop_schema::format;
+use livedrop_serializers::format;
 
 /// The time zone of a drop.
 struct Clock {

@@ -16,7 +16,7 @@ use crate::consistency;
 use crate::middleware::identity::Manager;
 use crate::problem::Problem;
 use crate::response::ApiResponse;
-use livedrop_schema::format;
+use livedrop_serializers::format;
 
 /// Number of minutes in the response.
 const MINUTES: usize = 120;

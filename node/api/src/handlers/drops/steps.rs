@@ -6,7 +6,7 @@ use livedrop_domain::{AccountId, DropId, Timestamp};
 use livedrop_proto::rest::drop_defaults;
 use livedrop_proto::rest::items::{ItemChange, NewDropItems};
 use livedrop_proto::rest::models::{DropOptions, NewEarlyAccess};
-use livedrop_texts::text;
+use livedrop_translations::text;
 
 use super::plan::{Plan, check_start};
 use super::{items, missing_tax, options};

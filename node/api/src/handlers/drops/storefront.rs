@@ -20,9 +20,9 @@ use livedrop_domain::selling::drops::{self, Drop, Filter, Stage};
 use livedrop_domain::{AccountId, DropId, FatalError, ProductId, Timestamp, View};
 use livedrop_proto::rest::storefront::{ListedDrop, Storefront, StorefrontQuery};
 use livedrop_proto::rest::{Consistency, List};
-use livedrop_schema::format;
 use livedrop_search::{Filters, SearchRequest, Sort, Status};
-use livedrop_texts::text;
+use livedrop_serializers::format;
+use livedrop_translations::text;
 
 use crate::body::Params;
 use crate::caching::cacheable_list;

@@ -9,7 +9,7 @@ use livedrop_proto::rest::draws;
 use livedrop_proto::rest::drops::DropAccess;
 use livedrop_proto::rest::items::ShippingRate;
 use livedrop_proto::rest::models::DropOptions;
-use livedrop_texts::text;
+use livedrop_translations::text;
 
 use super::destinations::checked_destinations;
 use super::parse_id;
@@ -22,7 +22,7 @@ use crate::middleware::identity::Caller;
 use crate::problem::Problem;
 use crate::response::ApiResponse;
 use crate::validation::Validator;
-use livedrop_schema::format;
+use livedrop_serializers::format;
 
 /// The terms in a request. Absent ones do not change.
 pub struct RequestedTerms {

@@ -6,8 +6,8 @@ use livedrop_domain::{AccountId, DropId, FatalError, View};
 use livedrop_proto::rest::Time;
 use livedrop_proto::rest::entries::WaitingRoom;
 use livedrop_proto::rest::models::NewDrop;
-use livedrop_schema::format;
-use livedrop_texts::text;
+use livedrop_serializers::format;
+use livedrop_translations::text;
 
 use super::status::ensure_owner;
 use crate::problem::Problem;

@@ -2,10 +2,10 @@
 
 use std::future::ready;
 
-use livedrop_bridge::periods::Period;
 use livedrop_consensus::backend::read_state;
 use livedrop_domain::AccountId;
 use livedrop_domain::books::earnings;
+use livedrop_pages_interface::periods::Period;
 use livedrop_proto::rest::earnings::{Earnings, EarningsTotals, signed_decimal};
 use livedrop_proto::rest::operations::Raw;
 use livedrop_spreadsheets::quoted_cell;

@@ -4,19 +4,19 @@ use std::future::ready;
 
 use axum::extract::{OriginalUri, Path, State};
 use http::{HeaderMap, Uri};
-use livedrop_bridge::periods::Period;
 use livedrop_consensus::backend::read_state;
 use livedrop_domain::books::journal::{self, DocumentKind, Kind, Position, Row};
 use livedrop_domain::books::payments::StripeModes;
 use livedrop_domain::selling::orders;
 use livedrop_domain::{AccountId, FatalError, View};
+use livedrop_pages_interface::periods::Period;
 use livedrop_proto::input::format_day;
 use livedrop_proto::rest::List;
 use livedrop_proto::rest::earnings::{ListJournal, OfMonth, signed_decimal};
 use livedrop_proto::rest::journal::JournalEntry;
 use livedrop_proto::rest::operations::Raw;
 use livedrop_proto::rest::order_reference::order_reference;
-use livedrop_schema::format;
+use livedrop_serializers::format;
 use livedrop_spreadsheets::quoted_cell;
 
 use super::csv::MEDIA_TYPE;

@@ -8,8 +8,8 @@ use livedrop_domain::books::payments::{self, GatewayMode};
 use livedrop_domain::{AccountId, Money, View};
 use livedrop_proto::rest::earnings as api;
 use livedrop_proto::{input, rest};
-use livedrop_schema::format;
-use livedrop_texts::text;
+use livedrop_serializers::format;
+use livedrop_translations::text;
 
 use super::{amount_text, find_creator, read_books};
 use crate::body::Json;

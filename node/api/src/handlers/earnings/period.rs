@@ -1,9 +1,9 @@
 //! The period that a request asks for.
 
-use livedrop_bridge::periods::{Length, Period};
 use livedrop_domain::Timestamp;
+use livedrop_pages_interface::periods::{Length, Period};
 use livedrop_proto::rest::earnings::OfMonth;
-use livedrop_texts::text;
+use livedrop_translations::text;
 
 use crate::problem::Problem;
 

@@ -4,10 +4,10 @@ use std::future::ready;
 
 use axum::extract::{Path, State};
 use http::HeaderMap;
-use livedrop_bridge::periods::Period;
 use livedrop_consensus::backend::read_state;
 use livedrop_domain::books::journal::{self, TaxLine};
 use livedrop_domain::{AccountId, FatalError, View};
+use livedrop_pages_interface::periods::Period;
 use livedrop_proto::input::format_percent;
 use livedrop_proto::rest::earnings::{OfMonth, signed_decimal};
 use livedrop_proto::rest::journal::{JournalTax, TaxReport};

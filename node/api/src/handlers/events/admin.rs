@@ -13,7 +13,7 @@ use crate::middleware::identity::Operator;
 use crate::problem::Problem;
 use crate::response::ApiResponse;
 use livedrop_consensus::backend::read_event_log;
-use livedrop_schema::event_schema;
+use livedrop_serializers::event_schema;
 
 /// Default page size.
 const LIMIT: u32 = 100;

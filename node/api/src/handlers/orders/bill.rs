@@ -10,9 +10,9 @@ use livedrop_domain::selling::{discounts, shipping};
 use livedrop_domain::{Country, Location, Money, OrderId, View};
 use livedrop_proto::input::{address, country};
 use livedrop_proto::rest::{Consistency, bills as api};
-use livedrop_schema::bill_json::bill_shape;
-use livedrop_schema::format;
-use livedrop_texts::text;
+use livedrop_serializers::bill_json::bill_shape;
+use livedrop_serializers::format;
+use livedrop_translations::text;
 
 use super::read::may_see;
 use crate::body::Params;

@@ -8,8 +8,8 @@ use livedrop_domain::{FatalError, OrderId, View};
 use livedrop_proto::rest::order_reference::parse_reference;
 use livedrop_proto::rest::sales::ByReference;
 use livedrop_proto::rest::{Consistency, List, models};
-use livedrop_schema::order_json::embedded_order;
-use livedrop_texts::text;
+use livedrop_serializers::order_json::embedded_order;
+use livedrop_translations::text;
 
 use crate::body::Params;
 use crate::handlers::sales::SAME_REFERENCE_MAX;

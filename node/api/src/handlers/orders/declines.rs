@@ -7,7 +7,7 @@ use std::time::Instant;
 use livedrop_consensus::backend::read_state;
 use livedrop_domain::selling::orders;
 use livedrop_domain::{AccountId, View};
-use livedrop_texts::text;
+use livedrop_translations::text;
 
 use crate::limits::{Policy, Subject};
 use crate::problem::{Problem, must_wait};

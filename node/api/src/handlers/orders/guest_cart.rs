@@ -1,11 +1,11 @@
 //! The cart of a browser that is not signed in: its first hold. Only pages ask for it.
 
 use http::{HeaderMap, header};
-use livedrop_bridge::engine::{GuestHold, GuestTap};
 use livedrop_consensus::backend::Versioned;
 use livedrop_domain::people::accounts::{self, RegisterGuest, SignIn};
 use livedrop_domain::selling::orders::{PlaceAsGuest, PlaceOrder};
 use livedrop_domain::{AccountId, DropId, FatalError, SessionId, View};
+use livedrop_pages_interface::engine::{GuestHold, GuestTap};
 
 use crate::auth::RefreshToken;
 use crate::context::Context;

@@ -4,7 +4,7 @@ use livedrop_domain::books::payments::BadLine;
 use livedrop_domain::selling::drops::SKU_MAX;
 use livedrop_domain::selling::orders::{LINES_MAX, LineUnits, Order};
 use livedrop_proto::rest::lines as api;
-use livedrop_texts::text;
+use livedrop_translations::text;
 
 use crate::problem::{Problem, list_of};
 

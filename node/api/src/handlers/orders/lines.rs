@@ -8,7 +8,7 @@ use livedrop_domain::{DropId, OrderId};
 use livedrop_proto::rest::lines::LineQuantity;
 use livedrop_proto::rest::models;
 use livedrop_proto::rest::problem::code;
-use livedrop_texts::text;
+use livedrop_translations::text;
 
 use super::read::response_for;
 use crate::body::Json;

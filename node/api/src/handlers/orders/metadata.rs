@@ -9,7 +9,7 @@ use livedrop_domain::people::accounts::Right;
 use livedrop_domain::selling::drops;
 use livedrop_domain::selling::orders::{self, Metadata, Order, SetMetadata, Status};
 use livedrop_proto::rest::models;
-use livedrop_texts::text;
+use livedrop_translations::text;
 
 use super::read::{may_see, response_for};
 use crate::auth::Identity;

@@ -9,9 +9,9 @@ use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::delivery::{OrderNames, ReadOrderNames};
 use livedrop_proto::rest::list::LIMIT_MAX;
-use livedrop_schema::order_json::named_lines;
-use livedrop_schema::seller_contact::seller_email;
-use livedrop_texts::text;
+use livedrop_serializers::order_json::named_lines;
+use livedrop_serializers::seller_contact::seller_email;
+use livedrop_translations::text;
 
 use super::read::may_see;
 use crate::auth::Identity;

@@ -8,7 +8,7 @@ use livedrop_domain::{AccountId, OrderId, Rejection};
 use livedrop_proto::rest::models;
 use livedrop_proto::rest::orders as api;
 use livedrop_proto::rest::payment_methods::NewPayment;
-use livedrop_texts::text;
+use livedrop_translations::text;
 
 use super::read::response_for;
 use super::{declines, order_response, redirects};

@@ -13,7 +13,7 @@ use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::models;
 use livedrop_proto::rest::orders as api;
-use livedrop_texts::text;
+use livedrop_translations::text;
 use tokio::time::{Instant, sleep_until, timeout_at};
 
 use super::{buyer_email, order_response};
@@ -30,7 +30,7 @@ use crate::pagination::Paged;
 use crate::problem::Problem;
 use crate::response::ApiResponse;
 use livedrop_consensus::backend::read_state;
-use livedrop_schema::order_json::{embedded_order, message_of, order_with_texts};
+use livedrop_serializers::order_json::{embedded_order, message_of, order_with_texts};
 
 /// Maximum wait, in seconds.
 const WAIT_SECONDS_MAX: u64 = 30;

@@ -9,8 +9,8 @@ use livedrop_domain::{FatalError, OrderId, View};
 use livedrop_payments::redirect::catch_up;
 use livedrop_proto::rest::models;
 use livedrop_proto::rest::payment_methods::{PaymentReturn, ReturnResult};
-use livedrop_schema::payment_methods::{is_paid_late, method_shape};
-use livedrop_texts::text;
+use livedrop_serializers::payment_methods::{is_paid_late, method_shape};
+use livedrop_translations::text;
 use subtle::ConstantTimeEq;
 
 use super::order_response;

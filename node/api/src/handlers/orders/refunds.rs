@@ -11,9 +11,9 @@ use livedrop_domain::{AccountId, FatalError, Feature, Money, OrderId, Rejection,
 use livedrop_payments::stripe::amounts;
 use livedrop_proto::rest::refunds as api;
 use livedrop_proto::rest::{Consistency, models};
-use livedrop_schema::bill_json::taxes_shape;
-use livedrop_schema::format;
-use livedrop_texts::text;
+use livedrop_serializers::bill_json::taxes_shape;
+use livedrop_serializers::format;
+use livedrop_translations::text;
 
 use super::line_units::{checked_lines, parse_line_units};
 use super::order_response;

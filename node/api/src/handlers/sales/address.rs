@@ -10,7 +10,7 @@ use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::address_changes::{AcceptDifference, AddressQuote};
 use livedrop_proto::rest::models::ShippingAddress;
 use livedrop_proto::rest::sales::Sale;
-use livedrop_schema::format;
+use livedrop_serializers::format;
 
 use super::corrections::respond;
 use super::{Reader, catch_up, parse_id, read_one};

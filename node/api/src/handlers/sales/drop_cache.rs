@@ -7,7 +7,7 @@ use livedrop_domain::selling::drops::{self, Drop};
 use livedrop_domain::selling::orders::Order;
 use livedrop_domain::{DropId, FatalError, View};
 use livedrop_proto::rest::lines::OrderLine;
-use livedrop_schema::order_json::named_lines;
+use livedrop_serializers::order_json::named_lines;
 
 /// Valid for one read of the state.
 #[derive(Default)]

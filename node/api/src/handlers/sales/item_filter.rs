@@ -3,7 +3,7 @@
 use livedrop_domain::ProductId;
 use livedrop_domain::selling::drops::SKU_MAX;
 use livedrop_domain::selling::orders::ItemFilter;
-use livedrop_texts::text;
+use livedrop_translations::text;
 
 use crate::validation::Validator;
 

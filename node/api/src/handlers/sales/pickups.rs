@@ -16,7 +16,7 @@ use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::lines::OrderLine;
 use livedrop_proto::rest::pickup::{ItemTotals, Pickups, PickupsQuery, SlotTotals};
 use livedrop_proto::rest::sales::Sale;
-use livedrop_schema::format;
+use livedrop_serializers::format;
 
 use super::corrections::respond;
 use super::drop_cache::DropCache;

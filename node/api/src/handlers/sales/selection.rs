@@ -13,9 +13,9 @@ use livedrop_domain::{AccountId, DAY_MS, FatalError, OrderId, Timestamp, View};
 use livedrop_proto::input::{normalize_discount_code, parse_day, trim_invisible};
 use livedrop_proto::rest::order_reference::find_references;
 use livedrop_proto::rest::sales as api;
-use livedrop_schema::receipt_json::ReceiptHeading;
 use livedrop_search::people::{plain_words, readings};
-use livedrop_texts::text;
+use livedrop_serializers::receipt_json::ReceiptHeading;
+use livedrop_translations::text;
 
 use super::drop_cache::DropCache;
 use super::{NO_ORDER, Reader, documents, item_filter, search, shape};

@@ -16,11 +16,11 @@ use livedrop_proto::rest::order_reference::order_reference;
 use livedrop_proto::rest::pickup::SalePickup;
 use livedrop_proto::rest::sales::{self as api, SaleEventKind as Kind};
 use livedrop_proto::rest::swaps::Swap;
-use livedrop_schema::bill_json::{added_tax_shape, kept_taxes};
-use livedrop_schema::format;
-use livedrop_schema::order_json::{dispute_shape, line_units_shape, named_lines, shipment_lines, tracking_link};
-use livedrop_schema::receipt_json::{ReceiptHeading, paid_with};
-use livedrop_schema::swaps::named_swaps;
+use livedrop_serializers::bill_json::{added_tax_shape, kept_taxes};
+use livedrop_serializers::format;
+use livedrop_serializers::order_json::{dispute_shape, line_units_shape, named_lines, shipment_lines, tracking_link};
+use livedrop_serializers::receipt_json::{ReceiptHeading, paid_with};
+use livedrop_serializers::swaps::named_swaps;
 
 use super::Reader;
 use super::drop_cache::DropCache;
@@ -235,7 +235,7 @@ impl Rows {
             .maybe_country(country.map(|country| country.to_string()))
             .unit_price(format::money(order.unit_price))
             .amount(format::money(payment.amount))
-            .maybe_discount(livedrop_schema::bill_json::discount_shape(&order))
+            .maybe_discount(livedrop_serializers::bill_json::discount_shape(&order))
             .livemode(self.livemode)
             .rehearsal(self.is_rehearsal)
             .maybe_added_tax(self.added_tax)

@@ -11,7 +11,7 @@ use livedrop_domain::{FatalError, Money, View};
 use livedrop_proto::input::format_day;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::sales as api;
-use livedrop_schema::format;
+use livedrop_serializers::format;
 
 use super::selection::{own_scope, parse_days};
 use super::shape::totals_shape;

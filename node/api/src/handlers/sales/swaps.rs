@@ -6,7 +6,7 @@ use livedrop_domain::selling::drops::SKU_MAX;
 use livedrop_domain::selling::shipping::{Swap, SwapRefusal};
 use livedrop_proto::rest::sales::Sale;
 use livedrop_proto::rest::swaps::NewSwap;
-use livedrop_texts::text;
+use livedrop_translations::text;
 
 use super::{Reader, parse_id, read_one};
 use crate::context::Context;

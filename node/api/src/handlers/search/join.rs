@@ -14,8 +14,8 @@ use crate::handlers::drops::item_shape;
 use crate::handlers::picture_urls;
 use crate::problem::Problem;
 use livedrop_consensus::backend::{Versioned, read_state};
-use livedrop_schema::format;
 use livedrop_search::{Filters, Highlighter, Offer, ProductDrops, SearchResults, Status};
+use livedrop_serializers::format;
 
 /// Products per read of the state. Applying waits meanwhile.
 const PRODUCTS_PER_READ: usize = 20;

@@ -2,7 +2,7 @@
 
 use livedrop_domain::ProductId;
 use livedrop_proto::rest::search::{FoundStatus, SearchProducts, SearchSort};
-use livedrop_texts::text;
+use livedrop_translations::text;
 
 use crate::error_codes;
 use crate::pagination;

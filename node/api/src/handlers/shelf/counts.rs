@@ -5,7 +5,7 @@ use livedrop_domain::catalogue::shelf::{self, Counts, Good};
 use livedrop_domain::{FatalError, ProductId, View};
 use livedrop_proto::rest::moves::ProductUnits;
 use livedrop_proto::rest::shelf::{Shelf, ShelfCount};
-use livedrop_schema::format;
+use livedrop_serializers::format;
 
 use crate::handlers::product_units::UnitCounter;
 

@@ -17,7 +17,7 @@ use crate::pagination::Paged;
 use crate::problem::Problem;
 use crate::response::{ApiResponse, CommitInfo};
 use livedrop_consensus::backend::read_state;
-use livedrop_schema::format;
+use livedrop_serializers::format;
 use livedrop_workers::webhooks::{message_id, parse_message_id};
 
 /// List the deliveries of a webhook endpoint, newest event first.

@@ -1,4 +1,4 @@
-//! The fields of each type of event. `livedrop_schema::event_schema` writes them, and a test compares the two.
+//! The fields of each type of event. `livedrop_serializers::event_schema` writes them, and a test compares the two.
 
 use super::fields::{Field, list, number, reference, string, time};
 

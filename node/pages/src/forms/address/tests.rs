@@ -122,7 +122,7 @@ fn a_known_address_fills_the_form_and_is_sent_again_unchanged() {
 #[test]
 fn the_country_is_in_the_language_of_the_page() {
     let address = parse(&typed(ADDRESSES[0].0)).expect("it is complete").postal();
-    assert_eq!(livedrop_texts::Language::Spanish.within(|| lines(&address))[3], "ALEMANIA");
+    assert_eq!(livedrop_translations::Language::Spanish.within(|| lines(&address))[3], "ALEMANIA");
 }
 
 #[test]

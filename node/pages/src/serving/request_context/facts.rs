@@ -7,7 +7,7 @@ use jiff::Timestamp;
 use jiff::tz::TimeZone;
 use livedrop_proto::input::find_time_zone;
 use livedrop_proto::rest::accounts::Account;
-use livedrop_texts::Language;
+use livedrop_translations::Language;
 
 use super::OffersGuests;
 use crate::forms::resend;
@@ -50,7 +50,7 @@ impl RequestFacts {
             is_from_script: resend::is_from_script(headers),
             wants_fragment,
             has_cached_assets: has_cached_assets(headers),
-            accepts_gzip: livedrop_bridge::accepts_gzip(headers),
+            accepts_gzip: livedrop_pages_interface::accepts_gzip(headers),
             offers_guests: request.extensions().get::<OffersGuests>().is_some(),
             checks_inbox: !wants_fragment && has_header(request),
             requested_language: requested_language(jar, headers),

@@ -8,7 +8,7 @@ use axum::extract::Request;
 use axum::response::{IntoResponse, Response};
 use futures_util::stream::{self, StreamExt};
 use http::StatusCode;
-use livedrop_texts::Language;
+use livedrop_translations::Language;
 
 use super::facts::RequestFacts;
 use super::visitor::Visitor;

@@ -5,7 +5,7 @@ use std::sync::atomic::Ordering;
 use axum::response::Response;
 use http::header::{CACHE_CONTROL, CONTENT_LANGUAGE, CONTENT_SECURITY_POLICY, CONTENT_TYPE, SET_COOKIE, VARY};
 use http::{HeaderMap, HeaderName, HeaderValue, StatusCode};
-use livedrop_texts::Language;
+use livedrop_translations::Language;
 
 use super::RequestContext;
 use crate::Settings;

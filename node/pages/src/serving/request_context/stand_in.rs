@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use livedrop_proto::rest::Time;
 use livedrop_proto::rest::accounts::Account;
-use livedrop_texts::Language;
+use livedrop_translations::Language;
 
 use super::{Inner, RequestContext};
 use crate::render::stencil::{Marks, Slot, Stencil};

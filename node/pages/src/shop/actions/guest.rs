@@ -4,7 +4,7 @@ use livedrop_proto::rest::accounts::Session;
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::orders::PlaceOrder;
 use livedrop_proto::rest::problem::code;
-use livedrop_texts::Language;
+use livedrop_translations::Language;
 
 use super::identify::{Credentials, Identity, give_address};
 use super::public_form::browser_key;

@@ -4,7 +4,7 @@ use std::cmp::Reverse;
 
 use askama::Template;
 use livedrop_proto::rest::models::Drop;
-use livedrop_texts::{t, text};
+use livedrop_translations::{t, text};
 
 use super::items::table::{Listed, ListedItem};
 use super::{items, page_url};

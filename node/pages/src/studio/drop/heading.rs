@@ -3,7 +3,7 @@
 use askama::Template;
 use livedrop_proto::rest::drops::DropStatus;
 use livedrop_proto::rest::models::Drop;
-use livedrop_texts::t;
+use livedrop_translations::t;
 
 use super::{items, page_url};
 use crate::render::layout::Frame;

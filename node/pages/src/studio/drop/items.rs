@@ -14,7 +14,7 @@ use livedrop_proto::rest::drops::DropStatus;
 use livedrop_proto::rest::items::NewDropItems;
 use livedrop_proto::rest::models::Drop;
 use livedrop_proto::rest::operations as op;
-use livedrop_texts::t;
+use livedrop_translations::t;
 
 use super::{BackLink, load_own, page_url, redirect_after_saving};
 use crate::forms::form::UploadForm;

@@ -6,7 +6,7 @@ use livedrop_proto::rest::Money;
 use livedrop_proto::rest::drops::{DropStats, SalesMinute};
 use livedrop_proto::rest::models::Drop;
 use livedrop_proto::rest::sales::SalesSummary;
-use livedrop_texts::{t, text};
+use livedrop_translations::{t, text};
 
 use super::board::{Board, Filter};
 use super::items::table::Listed;

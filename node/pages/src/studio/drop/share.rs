@@ -68,13 +68,13 @@ fn contents(drop: &Drop) -> Vec<(String, String)> {
     }
 
     if rows.len() > 1 {
-        rows.push((livedrop_texts::t("link-checkout-sum").to_owned(), format::money(&total)));
+        rows.push((livedrop_translations::t("link-checkout-sum").to_owned(), format::money(&total)));
     }
     rows
 }
 
 pub async fn qr_svg(context: RequestContext, Path(id): Path<String>) -> Result<Response, PageError> {
-    let svg = qr_code(&context, &id).await?.to_svg(livedrop_texts::t("share-qr"));
+    let svg = qr_code(&context, &id).await?.to_svg(livedrop_translations::t("share-qr"));
     Ok(([(CONTENT_TYPE, "image/svg+xml")], svg).into_response())
 }
 

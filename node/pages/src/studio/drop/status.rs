@@ -6,7 +6,7 @@ use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::drops::DropStatus;
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::problem::code;
-use livedrop_texts::{t, text};
+use livedrop_translations::{t, text};
 
 use super::numbers::charged;
 use super::{BackLink, load_own, page_url};

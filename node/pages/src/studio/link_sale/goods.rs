@@ -8,7 +8,7 @@ use livedrop_proto::rest::models::Product;
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::planning::ListOwnProducts;
 use livedrop_proto::rest::shelf::{ShelfCount, ShelfPlace};
-use livedrop_texts::{t, text};
+use livedrop_translations::{t, text};
 
 use super::Typed;
 use crate::drop_page::ORDER_MAX;

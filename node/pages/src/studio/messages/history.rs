@@ -1,7 +1,7 @@
 //! What the page says about a message that was sent. It claims only what the shop has counted.
 
 use livedrop_proto::rest::creator_messages::{CreatorMessage, MessageAudience};
-use livedrop_texts::{t, text};
+use livedrop_translations::{t, text};
 
 use crate::render::format;
 use crate::serving::request_context::RequestContext;

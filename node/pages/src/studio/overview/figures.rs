@@ -1,7 +1,7 @@
 //! The overview's revenue of a period, in one currency at a time.
 
 use livedrop_proto::rest::sales::{SalesPeriod, SalesSummary};
-use livedrop_texts::text;
+use livedrop_translations::text;
 
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
@@ -70,5 +70,5 @@ fn name_of(funds: &SalesPeriod) -> String {
 /// `+12` or `−5`; `None` if there is nothing to compare with.
 fn change_in_percent(before: i64, now: i64) -> Option<String> {
     let percent = (before > 0).then(|| ((now as f64 / before as f64 - 1.0) * 100.0).round())?;
-    Some(format!("{}{}", if percent < 0.0 { '−' } else { '+' }, livedrop_texts::number(percent.abs() as u64)))
+    Some(format!("{}{}", if percent < 0.0 { '−' } else { '+' }, livedrop_translations::number(percent.abs() as u64)))
 }

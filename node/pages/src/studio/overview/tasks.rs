@@ -11,7 +11,7 @@ use livedrop_proto::rest::models::Drop;
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::planning::ListOwnProducts;
 use livedrop_proto::rest::sales::SalesCounts;
-use livedrop_texts::{t, text};
+use livedrop_translations::{t, text};
 
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;

@@ -6,7 +6,7 @@ use bytes::Bytes;
 use livedrop_proto::rest::drop_defaults;
 use livedrop_proto::rest::items::{ITEMS_MAX, NewDropItem};
 use livedrop_proto::rest::models::Drop;
-use livedrop_texts::{t, text};
+use livedrop_translations::{t, text};
 
 use super::check::{Checker, field_of};
 use super::field::Field;

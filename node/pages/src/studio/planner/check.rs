@@ -5,7 +5,7 @@ use std::ops::RangeInclusive;
 use jiff::Timestamp;
 use livedrop_proto::input;
 use livedrop_proto::rest::models::DropOptions;
-use livedrop_texts::text;
+use livedrop_translations::text;
 
 use super::field::{Field, MINUTE_SECONDS};
 use super::form::PlanForm;

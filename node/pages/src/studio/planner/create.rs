@@ -8,7 +8,7 @@ use livedrop_proto::rest::models::{Drop, NewDrop, NewEarlyAccess, Product};
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::planning::NewDropDefaults;
 use livedrop_proto::rest::problem::code;
-use livedrop_texts::t;
+use livedrop_translations::t;
 
 use super::check::{Checker, field_of};
 use super::field::Field;

@@ -9,7 +9,7 @@ use livedrop_proto::input::parse_count;
 use livedrop_proto::rest::drop_defaults::{Scarcity, Supplies};
 use livedrop_proto::rest::drops::DropStatus;
 use livedrop_proto::rest::models::Drop;
-use livedrop_texts::t;
+use livedrop_translations::t;
 
 use super::field::Field;
 use super::form::PlanForm;

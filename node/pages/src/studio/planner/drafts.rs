@@ -14,7 +14,7 @@ use livedrop_proto::rest::items::ITEMS_MAX;
 use livedrop_proto::rest::models::{ChangeProduct, NewProduct, NewVariant, Product};
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::product_batches::{BatchItem, FailedItem, ProductBatch};
-use livedrop_texts::t;
+use livedrop_translations::t;
 use serde_json::json;
 
 use super::check::Checker;

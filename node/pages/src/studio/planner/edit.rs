@@ -10,7 +10,7 @@ use livedrop_proto::rest::drops::DropStatus;
 use livedrop_proto::rest::models::{ChangeDrop, Drop};
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::problem::code;
-use livedrop_texts::t;
+use livedrop_translations::t;
 
 use super::check::{Checker, field_of};
 use super::field::Field;

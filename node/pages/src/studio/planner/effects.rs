@@ -4,7 +4,7 @@ use jiff::SignedDuration;
 use livedrop_proto::rest::draws::DrawStatus;
 use livedrop_proto::rest::models::Drop;
 use livedrop_proto::rest::pickup::PickupsQuery;
-use livedrop_texts::{t, text};
+use livedrop_translations::{t, text};
 
 use super::form::PlanForm;
 use crate::serving::error_page::PageError;

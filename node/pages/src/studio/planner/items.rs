@@ -10,7 +10,7 @@ use livedrop_proto::input::is_displayable;
 use livedrop_proto::rest::Money;
 use livedrop_proto::rest::items::{ITEMS_MAX, ItemDetails, TaxClass};
 use livedrop_proto::rest::models::{Drop, Product};
-use livedrop_texts::{Language, t};
+use livedrop_translations::{Language, t};
 
 use super::descriptions;
 use super::field::Field;

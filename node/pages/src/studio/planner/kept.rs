@@ -31,7 +31,7 @@ pub fn options<'a>(form: &'a PlanForm, edited: Option<&Drop>) -> Vec<KeptOption<
         .map(|(field, label)| KeptOption {
             name: field.name(),
             value: form.get(field),
-            label: label.map(livedrop_texts::t).unwrap_or_default(),
+            label: label.map(livedrop_translations::t).unwrap_or_default(),
         })
         .collect()
 }

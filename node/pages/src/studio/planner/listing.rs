@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use livedrop_proto::input::parse_amount;
 use livedrop_proto::rest::drops::DEFAULT_SKU;
 use livedrop_proto::rest::items::NewDropItem;
-use livedrop_texts::{t, text};
+use livedrop_translations::{t, text};
 
 use super::check::Checker;
 use super::field::Field;

@@ -12,7 +12,7 @@ use livedrop_proto::rest::models::{ChangeDrop, Drop};
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::payment_methods::{ALL, CARD, MethodsForCurrency, PaymentMethod};
 use livedrop_proto::rest::problem::code;
-use livedrop_texts::{t, text};
+use livedrop_translations::{t, text};
 
 use super::field::Field;
 use super::form::{PlanForm, submitted};

@@ -5,7 +5,7 @@ use jiff::{SignedDuration, Span, Timestamp};
 use livedrop_proto::input::{moment_to_type, parse_timestamp};
 use livedrop_proto::rest::models::Drop;
 use livedrop_proto::rest::pickup::{Pickup, PickupSlot};
-use livedrop_texts::{t, text};
+use livedrop_translations::{t, text};
 
 use super::check::Checker;
 use super::field::Field;

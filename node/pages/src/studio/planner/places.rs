@@ -3,7 +3,7 @@
 use livedrop_proto::input::address::Region;
 use livedrop_proto::input::country::OTHER;
 use livedrop_proto::input::place::{self, Place, folded};
-use livedrop_texts::{Language, Text, t, text};
+use livedrop_translations::{Language, Text, t, text};
 
 use crate::orders::countries;
 

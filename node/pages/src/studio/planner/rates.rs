@@ -10,7 +10,7 @@ use livedrop_proto::rest::destinations::DESTINATIONS_MAX;
 use livedrop_proto::rest::drop_defaults::needs_tax_of_each;
 use livedrop_proto::rest::items::ShippingRate;
 use livedrop_proto::rest::planning::DropDefaults;
-use livedrop_texts::{Language, t, text};
+use livedrop_translations::{Language, t, text};
 
 use super::check::Checker;
 use super::field::Field;

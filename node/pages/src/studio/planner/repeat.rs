@@ -8,7 +8,7 @@ use askama::Template;
 use livedrop_proto::input::{parse_count, parse_timestamp};
 use livedrop_proto::rest::Money;
 use livedrop_proto::rest::operations as op;
-use livedrop_texts::text;
+use livedrop_translations::text;
 
 use super::demand::DEMAND;
 use super::field::Field;

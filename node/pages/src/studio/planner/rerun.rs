@@ -8,7 +8,7 @@ use livedrop_proto::rest::moves::UnitsFrom;
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::series::{RelatedDrop, Series};
 use livedrop_proto::rest::shelf::{ItemOnShelf, ShelfQuery, Shelves};
-use livedrop_texts::text;
+use livedrop_translations::text;
 
 use super::field::Field;
 use super::form::PlanForm;

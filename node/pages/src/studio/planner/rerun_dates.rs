@@ -3,7 +3,7 @@
 use jiff::Timestamp;
 use jiff::civil::DateTime;
 use jiff::tz::TimeZone;
-use livedrop_bridge::reruns::{RunDates, Shift};
+use livedrop_pages_interface::reruns::{RunDates, Shift};
 use livedrop_proto::input::find_time_zone;
 use livedrop_proto::rest::Time;
 use livedrop_proto::rest::drops::DropStatus;

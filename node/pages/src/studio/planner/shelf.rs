@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use livedrop_proto::input::parse_count;
 use livedrop_proto::rest::shelf::Shelf;
-use livedrop_texts::text;
+use livedrop_translations::text;
 
 use super::check::Checker;
 use super::field::Field;

@@ -11,7 +11,7 @@ use livedrop_proto::rest::models::{Drop, Product};
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::planning::ListOwnProducts;
 use livedrop_proto::rest::shelf::ShelfPlace;
-use livedrop_texts::text;
+use livedrop_translations::text;
 
 use super::drafts;
 use super::form::{PlanForm, submitted};

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use livedrop_proto::rest::drop_defaults::counted_units;
 use livedrop_proto::rest::drops::Item;
 use livedrop_proto::rest::items::NewDropItem;
-use livedrop_texts::t;
+use livedrop_translations::t;
 
 use super::check::Checker;
 use super::field::Field;

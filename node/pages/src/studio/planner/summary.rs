@@ -5,7 +5,7 @@ use askama::filters::HtmlSafe;
 use jiff::Timestamp;
 use livedrop_proto::rest::models::DropOptions;
 use livedrop_proto::rest::reach::ReachQuery;
-use livedrop_texts::{t, text};
+use livedrop_translations::{t, text};
 
 use super::check::Checker;
 use super::field::Field;

@@ -3,7 +3,7 @@
 use livedrop_proto::input::parse_percent;
 use livedrop_proto::rest::items::{ShippingRate, TaxClass};
 use livedrop_proto::rest::models::Drop;
-use livedrop_texts::t;
+use livedrop_translations::t;
 
 use super::field::Field;
 use super::form::PlanForm;

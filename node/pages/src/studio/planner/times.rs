@@ -2,7 +2,7 @@
 
 use jiff::{SignedDuration, Timestamp};
 use livedrop_proto::input::{self, find_time_zone, moment_with_zone};
-use livedrop_texts::t;
+use livedrop_translations::t;
 
 use super::check::Checker;
 use super::field::Field;

@@ -4,7 +4,7 @@ use livedrop_proto::input;
 use livedrop_proto::rest::Money;
 use livedrop_proto::rest::models::{ChangeProduct, NewProduct, NewVariant, Product};
 use livedrop_proto::rest::shelf::Shelf;
-use livedrop_texts::t;
+use livedrop_translations::t;
 use serde::Deserialize;
 
 use crate::render::format;

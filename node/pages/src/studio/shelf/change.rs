@@ -7,7 +7,7 @@ use livedrop_proto::input;
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::problem::code;
 use livedrop_proto::rest::shelf::{ShelfChange, ShelfChangeKind};
-use livedrop_texts::t;
+use livedrop_translations::t;
 use serde::Deserialize;
 
 use super::{PATH, ProductRow};

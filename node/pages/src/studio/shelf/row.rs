@@ -4,7 +4,7 @@ use livedrop_proto::rest::drops::DropStatus;
 use livedrop_proto::rest::models::Product;
 use livedrop_proto::rest::moves::UnitsInDrop;
 use livedrop_proto::rest::shelf::{Shelf, ShelfCount};
-use livedrop_texts::{t, text};
+use livedrop_translations::{t, text};
 
 use crate::render::format;
 use crate::render::html::{self, HtmlText};

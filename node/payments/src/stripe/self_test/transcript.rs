@@ -2,7 +2,7 @@
 
 use std::cell::RefCell;
 
-use livedrop_outbound::http_response::read_body;
+use livedrop_http_client::http_response::read_body;
 use reqwest::Response;
 use serde_json::Value;
 

@@ -13,7 +13,7 @@ use livedrop_domain::selling::orders::{self, Order};
 use livedrop_domain::{DAY_MS, FatalError, MailId, OrderId, Timestamp, View};
 use livedrop_proto::rest::admin::{Moment, MomentKind};
 use livedrop_proto::rest::order_reference::parse_reference;
-use livedrop_schema::format;
+use livedrop_serializers::format;
 use livedrop_telemetry::{EVENT_FIELD, MAIL_FIELD, ORDER_FIELD};
 use livedrop_workers::webhooks::{message_id, parse_message_id};
 

@@ -7,7 +7,7 @@ use livedrop_domain::people::accounts;
 use livedrop_domain::selling::drops::{self, Drop, Stock};
 use livedrop_domain::{FatalError, Timestamp, View};
 use livedrop_proto::rest::storefront::ListedDrop;
-use livedrop_schema::format;
+use livedrop_serializers::format;
 
 use crate::handlers::drops::{cover, item_details, product_shape};
 use crate::handlers::links;

@@ -7,7 +7,7 @@ use livedrop_proto::rest::Money;
 use livedrop_proto::rest::drops::Item;
 use livedrop_proto::rest::items::ItemChange;
 use livedrop_proto::rest::models::Drop;
-use livedrop_texts::{t, text};
+use livedrop_translations::{t, text};
 
 use super::table::{Listed, ListedItem};
 use crate::render::format;

@@ -12,7 +12,7 @@ use livedrop_proto::rest::models::Drop;
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::sales::SalesSummary;
 use livedrop_proto::rest::shelf::{ShelfCount, ShelfQuery};
-use livedrop_texts::{t, text};
+use livedrop_translations::{t, text};
 use serde::Deserialize;
 
 use super::edits::{self, Edits};

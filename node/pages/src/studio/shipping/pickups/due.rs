@@ -9,7 +9,7 @@ use livedrop_proto::rest::drops::DropStatus;
 use livedrop_proto::rest::models::Drop;
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::pickup::{Pickups, PickupsQuery, SlotTotals};
-use livedrop_texts::{t, text};
+use livedrop_translations::{t, text};
 
 use super::URL;
 use crate::render::format;

@@ -12,10 +12,10 @@ use http::HeaderMap;
 use http::request::Parts;
 use livedrop_api::site::{PageRoute, SessionTokens, Site, SitePages, SiteSettings};
 use livedrop_api::{AppState, PageEngine};
-use livedrop_bridge::{DemoAccount, Shortcut};
 use livedrop_domain::books::payments::Gateway;
 use livedrop_mail::ShopIdentity;
 use livedrop_pages::{Branding, CacheStats, CardPayments, PageCache, Pages, Settings};
+use livedrop_pages_interface::{DemoAccount, Shortcut};
 use livedrop_payments::stripe::amounts;
 use livedrop_telemetry::exposition::Exposition;
 

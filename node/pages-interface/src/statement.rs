@@ -11,7 +11,7 @@ mod waiting;
 use livedrop_proto::rest::Time;
 use livedrop_proto::rest::drops::DropStatus;
 use livedrop_proto::rest::money::minor_digits;
-use livedrop_texts::{Text, Value, money, text};
+use livedrop_translations::{Text, Value, money, text};
 pub use sale::{PickedItem, Sale, SaleKind};
 use waiting::WaitingPick;
 

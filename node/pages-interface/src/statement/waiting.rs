@@ -1,6 +1,6 @@
 //! The statement for a buyer on the waitlist: one who has lost, is next, was moved back, or simply waits.
 
-use livedrop_texts::{Text, text};
+use livedrop_translations::{Text, text};
 
 use super::{Missed, PickedItem, Sale, SaleKind, Stage, Statement, changes_to_picks};
 use crate::engine::{Pick, PickState, Picks, Standing};

@@ -1,5 +1,5 @@
 //! What the API and the pages hand to each other. Both depend on this crate, so neither is compiled again when the other
-//! changes. `livedrop-server` joins them.
+//! changes. `livedrop-pages-adapter` joins them.
 
 pub mod columns;
 pub mod durations;

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use http::{Extensions, StatusCode};
-use livedrop_texts::Text;
+use livedrop_translations::Text;
 
 use crate::DemoAccount;
 

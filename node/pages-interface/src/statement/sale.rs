@@ -2,7 +2,7 @@
 
 use livedrop_proto::rest::Money;
 use livedrop_proto::rest::drops::DropStatus;
-use livedrop_texts::Value;
+use livedrop_translations::Value;
 
 use crate::engine::{Pick, Picks};
 

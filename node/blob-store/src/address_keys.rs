@@ -27,7 +27,7 @@ use livedrop_store::run_blocking;
 use tokio::sync::Mutex as AsyncMutex;
 
 use crate::private_file;
-use livedrop_schema::format::{hex, unhex};
+use livedrop_serializers::format::{hex, unhex};
 
 /// The file in a data directory: a line for each key, with the day, the id and the secret.
 pub const ADDRESS_KEYS_FILE: &str = "address.keys";

@@ -1,6 +1,6 @@
 //! Lengths of time in a seller's words.
 
-use livedrop_texts::{Text, text};
+use livedrop_translations::{Text, text};
 
 /// In the largest unit that divides it: `2 hours`, `90 minutes`.
 pub fn duration(seconds: u64) -> Text {
