@@ -7,7 +7,7 @@ use anyhow::{Context, Result, ensure};
 use livedrop_harness::api::{Account, PASSWORD};
 use livedrop_harness::cluster::{Cluster, Options, STATE_TIMEOUT};
 
-/// The data directories that `raft-store/tests/releases.rs` replays.
+/// The data directories that `raft-store/tests/releases/mod.rs` replays.
 const ARCHIVES: &str = "../raft-store/tests/releases";
 /// The state version of the last release, from which a node serves.
 const OLDEST_SERVED: u64 = 9;

@@ -229,7 +229,7 @@ fn uses_of_machine_are_found() {
     assert_eq!(count("foundation/commands.rs", "use crate::{Entry, apply};"), 1);
     assert_eq!(count("selling/drops/hold.rs", "use crate::foundation::transaction::Tx;"), 0);
     assert_eq!(count("selling/drops/tests.rs", "use crate::machine::scheduler;"), 0);
-    assert_eq!(count("machine/state_machine.rs", "use crate::machine::scheduler;"), 0);
+    assert_eq!(count("machine/state_machine/mod.rs", "use crate::machine::scheduler;"), 0);
 }
 
 #[test]

@@ -21,7 +21,7 @@ use crate::views::draw_result::find_entry;
 use crate::views::drop_view::DropView;
 
 /// Repeats a draw from its file. The documentation explains it.
-const PROGRAM: &str = include_str!("../../static/draw.py");
+const PROGRAM: &str = include_str!("../../../static/draw.py");
 
 /// What the script that checks a draw says.
 const FINDINGS: [&str; 24] = [

@@ -37,7 +37,7 @@ pub struct ItemTerms {
     /// Whether its product is taken down. Absent for `false`, and in commands.
     #[n(6)]
     pub taken_down: Option<bool>,
-    /// What shipping each unit costs in place of the drop's rates, in minor units: see `orders/postage.rs`. Since state
+    /// What shipping each unit costs in place of the drop's rates, in minor units: see `orders/postage/mod.rs`. Since state
     /// version 6, like the next one.
     #[n(7)]
     pub postage: Option<u64>,

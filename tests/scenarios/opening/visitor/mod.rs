@@ -34,7 +34,7 @@ static NAME: LazyLock<Regex> = LazyLock::new(|| pattern("visitor[.][0-9]+"));
 static OPENED: LazyLock<Regex> = LazyLock::new(|| pattern(r#"class="state (live|sold-out)""#));
 static MESSAGE: LazyLock<Regex> = LazyLock::new(|| pattern(r#"(?s)(role="alert"|<h1).{0,200}"#));
 static CLICK_FIELDS: LazyLock<Value> =
-    LazyLock::new(|| serde_json::from_str(include_str!("click.json")).expect("the file is JSON"));
+    LazyLock::new(|| serde_json::from_str(include_str!("../click.json")).expect("the file is JSON"));
 /// How the response to a click that was too late begins.
 const TOO_LATE: &str = r#"<div id="late""#;
 
