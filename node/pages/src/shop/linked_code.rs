@@ -40,9 +40,10 @@ impl LinkedCode {
 /// The codes of the browser, the newest first.
 fn all(context: &RequestContext) -> Vec<LinkedCode> {
     let pairs: Vec<(String, String)> = serde_urlencoded::from_str(context.linked_codes()).unwrap_or_default();
-    let linked =
-        |pair: &[(String, String)]| Some(LinkedCode { creator_id: pair[0].1.clone(), code: word(&pair[1].1)? });
-    pairs.chunks_exact(2).filter_map(linked).collect()
+    let linked = |[(_, creator_id), (_, code)]: &[(String, String); 2]| {
+        Some(LinkedCode { creator_id: creator_id.clone(), code: word(code)? })
+    };
+    pairs.as_chunks().0.iter().filter_map(linked).collect()
 }
 
 /// The cookie in which a seller has this code, or none. The oldest codes make room.

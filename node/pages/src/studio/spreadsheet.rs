@@ -146,8 +146,7 @@ mod tests {
     fn rewritten(file: &str, length: usize) -> String {
         let mut sheet = Spreadsheet::default();
         let written: Vec<u8> = file.as_bytes().chunks(length).flat_map(|chunk| sheet.rewrite(chunk)).collect();
-        let units: Vec<u16> = written.chunks_exact(2).map(|unit| u16::from_le_bytes([unit[0], unit[1]])).collect();
-        String::from_utf16(&units).expect("it is UTF-16")
+        String::from_utf16le(&written).expect("it is UTF-16")
     }
 
     #[test]

@@ -149,7 +149,7 @@ pub(crate) fn first_due(view: &dyn View, from: Timestamp, now: Timestamp) -> Res
 
 /// Splits an expiry row into its scoped keys.
 pub(crate) fn split_keys(bytes: &[u8]) -> impl Iterator<Item = &[u8]> {
-    bytes.chunks_exact(SCOPED_KEY_BYTES)
+    bytes.as_chunks::<SCOPED_KEY_BYTES>().0.iter().map(|key| key.as_slice())
 }
 
 /// Deletes an idempotency key. While its order is still open, the expiry is postponed by an hour.

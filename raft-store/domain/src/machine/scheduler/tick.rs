@@ -278,11 +278,11 @@ impl Sweep<'_, '_> {
             };
             self.progress.holds = at;
             let mut processed = 0;
-            for id in ids.chunks_exact(16) {
+            for id in ids.as_chunks::<16>().0 {
                 if self.budget == 0 {
                     break;
                 }
-                let id = id.try_into().map(OrderId::from_bytes).expect("chunks have 16 bytes");
+                let id = OrderId::from_bytes(*id);
                 let missing = || FatalError::new("expiring a hold", format!("{id} does not exist"));
                 let order = orders::get(self.tx, id)?.ok_or_else(missing)?;
                 let cost = orders::cost(self.tx, &order);
@@ -379,8 +379,8 @@ impl Sweep<'_, '_> {
             let Some((row, at, ids)) = accounts::first_expired(self.tx, from, self.entry.now)? else { break };
             self.progress.sessions = Some(at);
             let now = ids.len().min(self.budget * 16);
-            for id in ids[..now].chunks_exact(16) {
-                let id = id.try_into().map(SessionId::from_bytes).expect("chunks have 16 bytes");
+            for id in ids[..now].as_chunks::<16>().0 {
+                let id = SessionId::from_bytes(*id);
                 accounts::expire_session(self.tx, self.entry, id)?;
                 self.spend(1);
             }
@@ -411,8 +411,8 @@ impl Sweep<'_, '_> {
             let Some((row, at, ids)) = messaging::first_expired(self.tx, from, self.entry.now)? else { break };
             self.progress.mails = Some(at);
             let now = ids.len().min(self.budget * 16);
-            for id in ids[..now].chunks_exact(16) {
-                let id = id.try_into().map(MailId::from_bytes).expect("chunks have 16 bytes");
+            for id in ids[..now].as_chunks::<16>().0 {
+                let id = MailId::from_bytes(*id);
                 messaging::expire_mail(self.tx, id)?;
                 self.spend(1);
             }

@@ -6,7 +6,7 @@ use crate::{AccountId, Entry, FatalError};
 
 /// Splits an expiry row into the keys of notifications.
 pub(crate) fn split_keys(bytes: &[u8]) -> impl Iterator<Item = &[u8]> {
-    bytes.chunks_exact(KEY_BYTES)
+    bytes.as_chunks::<KEY_BYTES>().0.iter().map(|key| key.as_slice())
 }
 
 /// Deletes an expired notification, read or not.

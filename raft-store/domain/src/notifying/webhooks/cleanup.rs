@@ -49,7 +49,7 @@ pub(crate) fn purge(tx: &mut Tx, limit: usize) -> Result<usize, FatalError> {
 
 /// Splits an expiry row into the keys of deliveries.
 pub(crate) fn split_delivery_keys(bytes: &[u8]) -> impl Iterator<Item = &[u8]> {
-    bytes.chunks_exact(DELIVERY_KEY_BYTES)
+    bytes.as_chunks::<DELIVERY_KEY_BYTES>().0.iter().map(|key| key.as_slice())
 }
 
 /// Deletes an expired delivery in any state, unless it was purged with its endpoint.

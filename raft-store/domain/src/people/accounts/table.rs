@@ -84,7 +84,7 @@ pub(super) fn schedule_expiry(tx: &mut Tx, entry: &Entry, session: &Session) {
 pub(crate) fn ensure_expiry_scheduled(tx: &mut Tx, entry: &Entry, session: &Session) -> Result<(), FatalError> {
     let (from, to) = (session_expiry_key(session.expires_at, 0), session_expiry_key(session.expires_at.after_ms(1), 0));
     let rows = tx.scan(&from, &to, ScanOrder::Forward, usize::MAX)?;
-    let is_listed = rows.iter().any(|(_, ids)| ids.chunks_exact(16).any(|id| id == session.id.bytes()));
+    let is_listed = rows.iter().any(|(_, ids)| ids.as_chunks::<16>().0.contains(&session.id.bytes()));
     if !is_listed {
         let at = session.expires_at.max(entry.now);
         tx.append(session_expiry_key(at, entry.index), &session.id.bytes());

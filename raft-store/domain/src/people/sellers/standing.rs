@@ -118,5 +118,5 @@ pub(super) fn follow_account(seller: &mut Seller, account: &Account, is_renamed:
     };
     seller.application.take_if(|_| !is_creator);
     let name_keys = seller.name_keys.filter(|_| !is_renamed).unwrap_or(UNINDEXED);
-    seller.name_keys = Some(name_keys).filter(|_| is_creator && seller.is_approved());
+    seller.name_keys = (is_creator && seller.is_approved()).then_some(name_keys);
 }

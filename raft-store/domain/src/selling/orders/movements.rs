@@ -81,7 +81,7 @@ pub fn movements(
     let stock = drops::stock(view, drop)?;
     let items: BTreeMap<&str, u16> = stock.0.iter().zip(0..).map(|(item, index)| (&*item.sku, index)).collect();
     for (index, ids) in placed {
-        for id in ids.chunks_exact(16) {
+        for id in ids.as_chunks::<16>().0 {
             let order = table::get_indexed(view, keys::id_at(id, 0))?;
             // What it has gained or lost since is among the changes.
             let line = order.as_first_held();

@@ -19,7 +19,7 @@ pub(crate) fn rewind_holds(
     let first = keys::of_time_at(keys::HOLD_DUE, from, 0);
     let mut ids = BTreeSet::new();
     for (row, listed) in tx.scan(&first, &[keys::HOLD_DUE + 1], ScanOrder::Forward, usize::MAX)? {
-        ids.extend(listed.chunks_exact(16).map(|id| keys::id_at(id, 0)));
+        ids.extend(listed.as_chunks::<16>().0.iter().map(|id| keys::id_at(id, 0)));
         tx.delete(row);
     }
     tx.flush();

@@ -187,7 +187,7 @@ pub(super) fn of_drop_within(
             let index = keys::u64_at(row, prefix.len());
             let index =
                 index.ok_or_else(|| FatalError::new("listing orders of a drop", "a key without a log index"))?;
-            for (ordinal, id) in ids.chunks_exact(16).enumerate().rev() {
+            for (ordinal, id) in ids.as_chunks::<16>().0.iter().enumerate().rev() {
                 let position = (index, ordinal as u32);
                 if position < (before_index, before_ordinal) {
                     if budget == 0 {
