@@ -10,7 +10,7 @@ async fn every_operation_has_a_route_of_its_own() {
     for signature in signatures() {
         let definition = &signature.definition;
         let operation = document["paths"][definition.path][definition.method.as_str().to_lowercase()].take();
-        assert!(operation.is_object(), "add {} to a file of rest/routes/areas", definition.name);
+        assert!(operation.is_object(), "add {} to a file of node/api/src/routes/areas", definition.name);
     }
 }
 

@@ -17,7 +17,7 @@ use livedrop_store::types::Member;
 
 use livedrop_api::limits::Rate;
 use livedrop_api::site::{CardFieldSettings, OpenSite, Site, SiteSettings};
-use livedrop_api::{auth, event_streams, limits, rest};
+use livedrop_api::{auth, event_streams, limits};
 use livedrop_consensus::propose::WritePathLimits;
 use livedrop_consensus::raft::ConsensusSettings;
 use livedrop_consensus::{clock, disk, members, resources};
@@ -153,13 +153,13 @@ pub(super) fn rate_limits(config: &NodeConfig) -> limits::Options {
     }
 }
 
-pub(super) fn http_limits(config: &NodeConfig) -> rest::RequestLimits {
-    rest::RequestLimits {
+pub(super) fn http_limits(config: &NodeConfig) -> livedrop_api::RequestLimits {
+    livedrop_api::RequestLimits {
         body_bytes: config.limits.body_bytes,
         header_bytes: config.limits.header_bytes,
         uri_bytes: config.limits.uri_bytes,
         in_flight: config.http.max_in_flight,
-        proxies: rest::TrustedProxies::new(config.http.trusted_proxies.clone(), config.http.client_address_header),
+        proxies: livedrop_api::TrustedProxies::new(config.http.trusted_proxies.clone(), config.http.client_address_header),
     }
 }
 
@@ -311,14 +311,14 @@ pub(crate) fn read_pages(folder: &Path) -> io::Result<Vec<(String, String)>> {
     Ok(pages)
 }
 
-pub(super) fn http_timeouts(config: &NodeConfig) -> rest::server::Timeouts {
-    rest::server::Timeouts {
+pub(super) fn http_timeouts(config: &NodeConfig) -> livedrop_api::server::Timeouts {
+    livedrop_api::server::Timeouts {
         head: Duration::from_millis(config.http.header_timeout_ms),
         body: Duration::from_millis(config.http.body_timeout_ms),
         idle: Duration::from_millis(config.http.idle_timeout_ms),
         stalled: Duration::from_millis(config.events.stalled_ms),
-        connections: rest::server::ConnectionLimit::new(connections_max(config)),
-        ..rest::server::Timeouts::default()
+        connections: livedrop_api::server::ConnectionLimit::new(connections_max(config)),
+        ..livedrop_api::server::Timeouts::default()
     }
 }
 

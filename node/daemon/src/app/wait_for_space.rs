@@ -12,7 +12,6 @@ use tokio::time::{Instant, timeout};
 use tokio_util::sync::CancellationToken;
 
 use crate::offline;
-use livedrop_api::rest;
 use livedrop_consensus::disk::space;
 use livedrop_consensus::listen::listen;
 use livedrop_consensus::tls::{HANDSHAKE_TIMEOUT, HttpTls};
@@ -61,13 +60,13 @@ fn serve(config: &NodeConfig, listener: TcpListener, why: String) -> anyhow::Res
     let tls = HttpTls::from_config(&offline::of_existing_node(config)?);
     let mut serving = JoinSet::new();
     match tls.map_err(|mistake| ConfigErrors(vec![mistake]))? {
-        None => drop(serving.spawn(rest::starting::serve(listener, why))),
+        None => drop(serving.spawn(livedrop_api::starting::serve(listener, why))),
         Some(tls) => {
             // It may wait until the certificate has been renewed.
             serving.spawn(tls.clone().run(CancellationToken::new()));
             let plain = listen((Ipv4Addr::LOCALHOST, 0).into())?;
             serving.spawn(terminate_tls(listener, tls, plain.local_addr()?));
-            serving.spawn(rest::starting::serve(plain, why));
+            serving.spawn(livedrop_api::starting::serve(plain, why));
         }
     }
     Ok(serving)

@@ -1,4 +1,4 @@
-//! Maps events to the cache tags (surrogate keys) that they affect. `rest/caching` sets the tags on responses.
+//! Maps events to the cache tags (surrogate keys) that they affect. The API sets the tags on responses.
 //!
 //! | tag | responses that carry it |
 //! |---|---|
