@@ -2,13 +2,14 @@
 
 use std::fmt;
 use std::str::FromStr;
+use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
 
 use reqwest::Url;
 
 /// The address of one node's REST API, such as `http://127.0.0.1:8081`.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Endpoint(Url);
+pub struct Endpoint(Arc<Url>);
 
 /// Text that is not the address of a node.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
@@ -21,7 +22,7 @@ pub struct NotAnEndpoint {
 impl Endpoint {
     /// The URL of a resource; `path` begins with a slash and is already percent-encoded.
     pub(crate) fn join(&self, path: &str) -> Url {
-        let mut url = self.0.clone();
+        let mut url = Url::clone(&self.0);
         url.set_path(path);
         url
     }
@@ -52,7 +53,7 @@ impl FromStr for Endpoint {
         if url.path() != "/" || url.query().is_some() || url.fragment().is_some() || !url.username().is_empty() {
             return Err(refuse("it has more than a host and a port"));
         }
-        Ok(Endpoint(url))
+        Ok(Endpoint(Arc::new(url)))
     }
 }
 

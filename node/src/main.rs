@@ -14,5 +14,5 @@ static ALLOCATOR_OPTIONS: &[u8; 46] = b"slab_sizes:8192-8192:32,cache_oblivious:
 
 fn main() -> std::process::ExitCode {
     livedrop_consensus::version::set(livedrop_build_version::version!());
-    livedrop_node::command_line::main(livedrop_pages_adapter::open_site)
+    livedrop_daemon::command_line::main(livedrop_pages_adapter::open_site)
 }

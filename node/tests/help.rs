@@ -2,7 +2,7 @@
 
 #[test]
 fn every_command_is_listed_once_under_a_role() {
-    for mut tree in [livedrop_client::ctl::tree(), livedrop_node::command_line::command()] {
+    for mut tree in [livedrop_client::ctl::tree(), livedrop_daemon::command_line::command()] {
         let visible = tree.get_subcommands().filter(|command| !command.is_hide_set());
         let mut expected: Vec<String> = visible.map(|command| command.get_name().to_owned()).collect();
         expected.sort();

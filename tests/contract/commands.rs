@@ -6,7 +6,7 @@ use livedrop_fakes::released::{Lines, NEEDS, keeps};
 
 #[test]
 fn every_command_and_flag_of_the_server_is_there() {
-    keeps("livedropd.txt", &lines(&livedrop_node::command_line::command()));
+    keeps("livedropd.txt", &lines(&livedrop_daemon::command_line::command()));
 }
 
 #[test]

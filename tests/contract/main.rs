@@ -20,7 +20,7 @@ mod configuration;
 mod event_schemas;
 mod events;
 #[path = "../api/fixture/mod.rs"]
-#[allow(dead_code, reason = "the tests of the API use the rest")]
+#[allow(dead_code, unused_imports, reason = "the tests of the API use the rest")]
 mod fixture;
 mod metrics;
 mod reference;

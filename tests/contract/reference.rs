@@ -187,7 +187,7 @@ fn page_of_commands_is_up_to_date() {
     let introduction = "`livedropd` is the server, `livedropctl` the client for everything else. Both explain each \
                         command with `--help`.";
     let mut page = Page::new("commands.md", "Commands", introduction);
-    for program in [livedrop_node::command_line::command(), livedrop_client::ctl::tree()] {
+    for program in [livedrop_daemon::command_line::command(), livedrop_client::ctl::tree()] {
         add_command(&mut page, &program, program.get_name(), 2, &[]);
     }
     page.check();

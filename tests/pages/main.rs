@@ -18,7 +18,7 @@ mod drop_table;
 mod early_access;
 mod earnings;
 #[path = "../api/fixture/mod.rs"]
-#[allow(dead_code, reason = "the tests of the API use the rest")]
+#[allow(dead_code, unused_imports, reason = "the tests of the API use the rest")]
 mod fixture;
 mod forms;
 mod grid;

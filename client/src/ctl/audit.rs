@@ -55,7 +55,7 @@ pub async fn run(context: &Context, args: AuditArgs) -> Result<Exit, CommandErro
     let list = PageFlags { limit, cursor }.fill(read).await?;
     let row = |record: &AuditRecord| {
         let AuditRecord { number, at, actor, action, subject, detail, .. } = record.clone();
-        vec![number.to_string(), at, actor, action, subject, detail]
+        vec![number.to_string(), at.to_string(), actor, action, subject, detail]
     };
     let rows = list.items.iter().map(row).collect();
     context.output.list(&list, &["NUMBER", "AT", "ACTOR", "ACTION", "SUBJECT", "DETAIL"], rows)?;

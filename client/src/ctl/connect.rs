@@ -96,7 +96,7 @@ async fn list_accounts(context: &Context, page: PageFlags) -> Result<Exit, Comma
         .await?;
     let row = |account: &ConnectedAccount| {
         let ConnectedAccount { id, creator_id, country, status, checked_at, .. } = account.clone();
-        vec![id, creator_id, country, status.name().to_owned(), checked_at]
+        vec![id, creator_id, country, status.name().to_owned(), checked_at.to_string()]
     };
     let header = ["ACCOUNT", "CREATOR", "COUNTRY", "STATUS", "CHECKED"];
     context.output.list(&list, &header, list.items.iter().map(row).collect())?;

@@ -36,7 +36,7 @@ pub enum Command {
     #[command(visible_alias = "run-again")]
     Duplicate(Box<super::duplicate::DuplicateDropArgs>),
     /// Show the address and the current run of a drop's series, or say whether it is made fresh
-    Series(super::series::SeriesArgs),
+    Series(Box<super::series::SeriesArgs>),
     /// Show a drop and its stock
     Show {
         id: String,
@@ -51,7 +51,7 @@ pub enum Command {
     /// Change a drop, its prices or its stock; its start time cannot change once it is live (its creator)
     Edit(Box<EditDropArgs>),
     /// Add items to a drop, until it ends (its creator)
-    AddItems(AddItemsArgs),
+    AddItems(Box<AddItemsArgs>),
     /// Postpone the ship-by date, and notify the buyers of unshipped orders (its creator)
     Delay {
         id: String,
@@ -408,11 +408,11 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
                 })
                 .await?
         }
-        Command::Series(args) => return super::series::run(context, args).await,
+        Command::Series(args) => return super::series::run(context, *args).await,
         Command::Stats { id } => return drop_stats::show(context, &id).await,
         Command::List(args) => return list(context, args).await,
         Command::Edit(args) => edit(context, *args).await?,
-        Command::AddItems(args) => return drop_items::add(context, args).await,
+        Command::AddItems(args) => return drop_items::add(context, *args).await,
         Command::Delay { id, ships_by, reason } => {
             let delay = DelayDrop { ships_by, reason };
             let what = format!("the ship-by date of {id} cannot be postponed");

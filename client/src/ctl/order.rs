@@ -333,11 +333,11 @@ async fn refund(context: &Context, args: RefundOrderArgs) -> Result<Order, Comma
     if let Some(amount) = args.amount.filter(|_| args.outside) {
         let id = &args.id;
         let what = format!("the refund of {id} cannot be recorded");
-        return Ok(context
+        return context
             .signed_in(&what, async |client| {
                 client.call(op::RecordOutsideRefund::new(id, OutsideRefund::builder().amount(amount).build())).await
             })
-            .await?);
+            .await;
     }
     let key = args.key.clone().unwrap_or_else(IdempotencyKey::random);
     let what = format!("the order {} cannot be refunded (key {key})", args.id);

@@ -93,6 +93,7 @@ fn setting_problem(doctor: &Doctor) -> Option<Finding> {
 }
 
 /// The response of a node of this cluster, or the finding that there was none.
+#[expect(clippy::result_large_err, reason = "the error is the finding that the check reports")]
 async fn read_echo(doctor: &Doctor, response: Result<Response, String>) -> Result<Echo, Finding> {
     let (check, url) = (Check::PublicUrl, &doctor.public_url.url);
     let response = response.map_err(|error| {

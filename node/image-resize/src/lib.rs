@@ -180,7 +180,7 @@ fn draw_sizes(mut picture: DynamicImage, upright: (u32, u32), orientation: Orien
         if is_largest {
             sizes[WIDTHS.len()] = Some(draw_preview(&turned));
         }
-        sizes[place] = Some(turned).filter(|_| !is_same);
+        sizes[place] = (!is_same).then_some(turned);
     }
     sizes
 }

@@ -10,9 +10,10 @@ use livedrop_domain::{AccountId, FatalError, View};
 use livedrop_proto::input::single_line;
 use livedrop_proto::rest::look::Look;
 use livedrop_proto::rest::pictures::WIDTHS;
+use livedrop_workers::wording::name;
 
 use super::ShopIdentity;
-use super::content::{MailContent, Photo, name};
+use super::content::{MailContent, Photo};
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Byline {

@@ -143,7 +143,7 @@ impl Withdrawal {
         let seller_email = seller_email(view, &drop)?;
         let item = |line: &OrderLine| {
             let units = if is_partial(&order) { line.withdrawn_units? } else { line.quantity };
-            Some(line_label(units, line)).filter(|_| is_partial(&order) || order.has_several_lines())
+            (is_partial(&order) || order.has_several_lines()).then(|| line_label(units, line))
         };
         let items = named_lines(view, &order, &drop)?.iter().filter_map(item).collect();
         let byline = Byline::for_mail(view, mail)?;

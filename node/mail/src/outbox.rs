@@ -98,7 +98,8 @@ mod tests {
     use super::*;
 
     fn mail(id: usize, text: &str) -> OutboxMail {
-        let (to, subject, sent_at) = ("ada@example.com".into(), "Hello".into(), "2027-06-15T16:00:00.000Z".into());
+        let (to, subject) = ("ada@example.com".into(), "Hello".into());
+        let sent_at = "2027-06-15T16:00:00.000Z".parse().unwrap();
         OutboxMail { id: format!("msg_{id}"), to, subject, text: text.into(), link: None, sent_at }
     }
 

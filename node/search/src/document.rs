@@ -6,7 +6,7 @@ use livedrop_domain::selling::drops::{self, Drop, Stock};
 use livedrop_domain::{Currency, FatalError, ProductId, View};
 use tantivy::TantivyDocument;
 
-use super::offer::{self, Offer, ProductDrops};
+use super::offer::{Offer, ProductDrops};
 use super::schema::Fields;
 use super::{Availability, Status, endings, tokenizer};
 
@@ -163,8 +163,9 @@ fn early_access_does_not_hide_the_drop_for_all() {
     let backend = FakeBackend::at(Timestamp(1_700_000_000_000));
     backend.add_product();
     let current = || {
-        let read =
-            livedrop_consensus::backend::read_state(&backend, |view| offer::current_drop(view, drop(1).product_id));
+        let read = livedrop_consensus::backend::read_state(&backend, |view| {
+            crate::offer::current_drop(view, drop(1).product_id)
+        });
         read.expect("in-memory reads do not fail").value.map(|drop| drop.id)
     };
     let terms = Some(NewTerms { code: Some([7; 16]), ..NewTerms::default() });

@@ -85,7 +85,7 @@ impl Queue {
             before => Some((before * (SMOOTHING - 1) + took).div_ceil(SMOOTHING)),
         };
         // The closure always returns a value, so this cannot fail.
-        let _before = self.0.average_micros.fetch_update(Ordering::Relaxed, Ordering::Relaxed, smooth);
+        let _before = self.0.average_micros.try_update(Ordering::Relaxed, Ordering::Relaxed, smooth);
     }
 }
 

@@ -235,7 +235,7 @@ impl Run {
         let word = &text[self.from..self.to];
         let whole = |word: String| (0, word, self.from, self.to);
         if self.spaced {
-            let other = Some(word).filter(|_| purpose == Purpose::Index).and_then(transliterated);
+            let other = (purpose == Purpose::Index).then_some(word).and_then(transliterated);
             let spellings = [Some(fold(word)), other].into_iter().flatten();
             let words_typed = spellings.filter(|word| !word.is_empty() && word.chars().count() <= WORD_MAX);
             return words_typed.map(whole).collect();

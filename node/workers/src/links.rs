@@ -92,7 +92,7 @@ pub fn open(view: &dyn View, purpose: Purpose, token: &str, now: Timestamp) -> R
             _ => false,
         },
     };
-    Ok(Some(account).filter(|_| is_valid))
+    Ok(is_valid.then_some(account))
 }
 
 /// A link to `page` that shows any browser where the account stands in the drop. It opens nothing else.

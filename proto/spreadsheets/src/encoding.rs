@@ -13,7 +13,7 @@ const NO_TEXT: [(&[u8], &str, &str); 2] =
 pub(super) fn decode(bytes: &[u8], name: Option<&str>) -> Result<String, InputError> {
     if let Some((_, id, what)) = NO_TEXT.into_iter().find(|(begin, ..)| bytes.starts_with(begin)) {
         let english = format!("it is {what}, not text; open it, and save the list as CSV UTF-8");
-        return Err(InputError { id, values: Vec::new(), english });
+        return Err(InputError::from_parts(id, Vec::new(), english));
     }
     let named = match name {
         Some(name) => Encoding::for_label(name.as_bytes()).ok_or_else(|| unknown_encoding(name))?,

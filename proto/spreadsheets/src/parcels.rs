@@ -350,7 +350,9 @@ mod tests {
 
     #[test]
     fn the_export_is_quoted_and_guarded() {
-        let rows = shipments_csv("Lantern", &[to_send(), Parcel { address: None, ..to_send() }], true);
+        let mut without_address = to_send();
+        without_address.address = None;
+        let rows = shipments_csv("Lantern", &[to_send(), without_address], true);
         let lines: Vec<&str> = rows.split("\r\n").collect();
         assert!(
             lines[0].starts_with("\u{feff}order_id,name,")
@@ -387,8 +389,10 @@ mod tests {
             let line = OrderLine::builder().sku(sku).product_id("prd_1").quantity(quantity).unit_price(price);
             line.refunded_units(refunded).product("Mug").variant(sku.to_uppercase()).build()
         };
-        let first = Parcel { lines: vec![line("a", 1, 1), line("b", 3, 1)], ..to_send() };
-        let later = Parcel { order_id: "ord_2".to_owned(), lines: vec![line("c", 1, 0)], ..to_send() };
+        let (mut first, mut later) = (to_send(), to_send());
+        first.lines = vec![line("a", 1, 1), line("b", 3, 1)];
+        later.order_id = "ord_2".to_owned();
+        later.lines = vec![line("c", 1, 0)];
         let row = shipment_row(&[first, later]);
         assert!(row.contains(r#","2 × Mug (B), 1 × Mug (C)","b, c",3,"#), "{row}");
         let filled = shipments_csv("", &[], true) + &row.replace(",,,,,,", ",DHL,1,,,,");

@@ -185,9 +185,12 @@ mod tests {
     #[test]
     fn the_preview_has_the_prices_and_counts_that_the_plan_stores() {
         let stocked = |id: &str, name: &str, on_shelf, available| {
-            let counts = vec![ShelfCount { on_shelf, available, ..ShelfCount::default() }];
-            let shelf = Shelf::builder().product_id(id).one_off(false).counts(counts).build();
-            Product { shelf: Some(shelf), ..product(id, name) }
+            let mut count = ShelfCount::default();
+            count.on_shelf = on_shelf;
+            count.available = available;
+            let mut stocked = product(id, name);
+            stocked.shelf = Some(Shelf::builder().product_id(id).one_off(false).counts(vec![count]).build());
+            stocked
         };
         let existing = [stocked("prd_3", "Jug", 3, 2), stocked("prd_2", "Cup", 7, 0), stocked("prd_1", "Mug", 12, 0)];
         let table = "name,price,quantity\nMug,2,20\nCup,1,\nJug,1,5\n";
@@ -221,14 +224,16 @@ mod tests {
         assert_eq!(updating.already, 1);
     }
 
+    fn mug(id: &str, amount: u64, description: &str, draft: bool) -> Product {
+        let mut mug = product(id, "Mug");
+        mug.price = Money { amount, currency: "EUR".to_owned() };
+        mug.description = description.to_owned();
+        mug.draft = draft;
+        mug
+    }
+
     #[test]
     fn among_products_of_one_name_a_row_changes_the_most_similar() {
-        let mug = |id: &str, amount, description: &str, draft| Product {
-            price: Money { amount, currency: "EUR".to_owned() },
-            description: description.to_owned(),
-            draft,
-            ..product(id, "Mug")
-        };
         let existing = [mug("prd_3", 300, "", false), mug("prd_2", 200, "Blue", false), mug("prd_1", 100, "", true)];
         for (rows, changed) in [
             ("Mug,3,,active\nMug,2,Blue,active\nMug,1,,archived", vec![]),
@@ -261,13 +266,9 @@ mod tests {
 
     #[test]
     fn a_row_leaves_its_identical_product_to_a_row_that_fits_no_other() {
-        let sized = |name: &str| Variant { name: name.to_owned(), price: None, image_url: None };
-        let created = Product {
-            price: Money { amount: 500, currency: "EUR".to_owned() },
-            variants: vec![sized("S"), sized("M")],
-            draft: true,
-            ..product("prd_2", "Mug")
-        };
+        let sized = |name: &str| Variant::builder().name(name).build();
+        let mut created = mug("prd_2", 500, "", true);
+        created.variants = vec![sized("S"), sized("M")];
         let mug = |price: &str| {
             let options = format!(r#"[{{"name":"S","price":{price}}},{{"name":"M","price":5}}]"#);
             format!(
@@ -283,16 +284,20 @@ mod tests {
 
     #[test]
     fn a_row_leaves_the_product_with_its_id_to_a_copy_that_fits_no_other() {
-        let mug = |id: &str, description: &str| Product { description: description.to_owned(), ..product(id, "Mug") };
         for rows in ["prd_1,Mug,1,\nprd_1,Mug,1,Blue", "prd_1,Mug,1,Blue\nprd_1,Mug,1,"] {
             let list = format!("id,name,price,description\n{rows}\n");
-            assert_nothing_to_do(&list, [mug("prd_2", "Red"), mug("prd_1", "Blue")], true, false);
+            assert_nothing_to_do(
+                &list,
+                [mug("prd_2", 100, "Red", false), mug("prd_1", 100, "Blue", false)],
+                true,
+                false,
+            );
         }
     }
 
     #[test]
     fn the_row_of_a_retired_product_takes_none_that_another_row_would_create_again() {
-        let draft = Product { draft: true, description: "Blue".to_owned(), ..product("prd_2", "Mug") };
+        let draft = mug("prd_2", 100, "Blue", true);
         for rows in [",Mug,1,Blue,no\n,Mug,3,,no", "prd_1,Mug,3,,no\nprd_1,Mug,1,Blue,no"] {
             let list = format!("id,name,price,description,draft\nprd_retired,Mug,1,Blue,yes\n{rows}\n");
             assert_nothing_to_do(&list, [draft.clone(), product("prd_1", "Mug")], false, true);

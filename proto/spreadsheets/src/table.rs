@@ -11,7 +11,7 @@ use super::{Entry, EntryLocation, InputError, Record, is_known, normalize_column
 use livedrop_proto::input::normalize_email;
 
 /// Column separators: comma, in many countries semicolon, and tab when copied from a spreadsheet.
-const SEPARATORS: [u8; 4] = [b',', b';', b'\t', b'|'];
+const SEPARATORS: [u8; 4] = *b",;\t|";
 
 /// The header is searched in the first rows: some programs write a title and a date above it.
 pub const HEADER_SEARCH_ROWS: usize = 20;

@@ -446,7 +446,7 @@ mod tests {
     #[test]
     fn a_charge_without_an_order_is_a_mismatch_until_it_is_refunded() {
         let mismatches = |finding, refunded| {
-            let (at, order) = ("2027-01-01T00:00:00.000Z".to_owned(), Some("ord_1".to_owned()));
+            let (at, order) = ("2027-01-01T00:00:00.000Z".parse().unwrap(), Some("ord_1".to_owned()));
             let mut audit = Audit::default();
             audit.add_charge(GatewayCharge::new("pi_1".into(), at, order, money(500), money(refunded), finding));
             audit.disagreements.len()
@@ -477,7 +477,7 @@ mod tests {
 
     #[test]
     fn a_charge_without_an_order_says_what_it_was_for() {
-        let (at, order) = ("2027-01-01T00:00:00.000Z".to_owned(), Some("ord_1".to_owned()));
+        let (at, order) = ("2027-01-01T00:00:00.000Z".parse().unwrap(), Some("ord_1".to_owned()));
         let mut charge = GatewayCharge::new("pi_1".into(), at, order, money(500), money(0), ChargeFinding::NoOrder);
         charge.drop_id = Some("drp_1".into());
         charge.items = Some("1 × Vase".into());

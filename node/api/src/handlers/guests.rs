@@ -56,7 +56,7 @@ pub async fn create(
     let (session, index) = state.propose(&context.request_id, RegisterGuest { email, language, sign_in }).await?;
     // A repetition gets the session of the first request.
     token.session_id = session.id;
-    let ticket = Some(ticket).filter(|_| session.id == session_id);
+    let ticket = (session.id == session_id).then_some(ticket);
     let account = load_account(&state, session.account_id).await?;
     let response = session_shape(&state, &context.request_id, &session, &account, &token, ticket).await?;
     Ok(ApiResponse::json(StatusCode::CREATED, &response).at(index))

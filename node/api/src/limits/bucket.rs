@@ -92,7 +92,7 @@ impl Bucket {
     }
 
     fn change(&self, mut to: impl FnMut(u64) -> u64) {
-        let _before = self.full_at.fetch_update(Ordering::Relaxed, Ordering::Relaxed, |full_at| Some(to(full_at)));
+        let _before = self.full_at.try_update(Ordering::Relaxed, Ordering::Relaxed, |full_at| Some(to(full_at)));
     }
 }
 

@@ -131,7 +131,7 @@ pub(super) fn local_status(raft: &Raft, identity: &Identity, disk: &DiskHealth) 
         incarnation: identity.incarnation.to_vec(),
         version: crate::version::get().to_owned(),
         term: metrics.current_term,
-        voted_for: Some(metrics.vote.leader_id.node_id).filter(|_| metrics.current_term > 0),
+        voted_for: (metrics.current_term > 0).then_some(metrics.vote.leader_id.node_id),
         leader: metrics.current_leader,
         role: match metrics.state {
             ServerState::Leader => Role::Leader,

@@ -6,7 +6,7 @@ use std::sync::atomic::AtomicBool;
 use anyhow::Context;
 use livedrop_api::auth::RelyingParty;
 use livedrop_api::site::Site;
-use livedrop_api::{self, AppState, PrometheusHandle};
+use livedrop_api::{AppState, PrometheusHandle};
 use livedrop_config::NodeConfig;
 use livedrop_consensus::listen::listen;
 use livedrop_consensus::tls::{HttpTls, PublicTls};
@@ -38,12 +38,12 @@ pub(super) fn build(
     let Workers { auth, limits, payments, mailer, push, beacon, event_hub, search, .. } = workers;
     let public_url = settings::public_url(config);
     let operator_token =
-        rest::load_or_create_operator_token(&config.node.data_dir).context("creating the operator token")?;
-    let state = AppState::new(rest::Parts {
+        livedrop_api::load_or_create_operator_token(&config.node.data_dir).context("creating the operator token")?;
+    let state = AppState::new(livedrop_api::Parts {
         backend: cluster.backend.clone(),
         auth,
         limits,
-        body_cache: rest::BodyCache::new(config.http.cache_bytes),
+        body_cache: livedrop_api::BodyCache::new(config.http.cache_bytes),
         site,
         node_id: config.node.id,
         operator_token: Some(operator_token),
@@ -61,8 +61,8 @@ pub(super) fn build(
         relying_party: RelyingParty::new(&public_url),
         public_url,
         time_zone: settings::time_zone(config),
-        sellers: rest::SellerPolicy::from(&config.sellers),
-        source_policy: rest::SourcePolicy::from(&config.limits),
+        sellers: livedrop_api::SellerPolicy::from(&config.sellers),
+        source_policy: livedrop_api::SourcePolicy::from(&config.limits),
         event_hub,
         search,
         doctor: Some(doctor),

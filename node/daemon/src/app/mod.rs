@@ -27,9 +27,9 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use anyhow::Context;
+use livedrop_api::AppState;
 use livedrop_api::site::{OpenSite, Site};
 use livedrop_api::watch::Sampler;
-use livedrop_api::{self, AppState};
 use livedrop_config::NodeConfig;
 use livedrop_consensus::join::{self, JoiningNode};
 use livedrop_consensus::listen::listen;
@@ -130,7 +130,7 @@ async fn serve(
     let Startup { config, telemetry, stop, .. } = &startup;
     let site = settings::site(config, open_site)?;
     // Before anything records metrics.
-    let metrics = rest::install_metrics();
+    let metrics = livedrop_api::install_metrics();
     otlp::start(config, livedrop_consensus::version::get(), telemetry)
         .context("the trace collector (telemetry.otlp)")?;
     // Before consensus starts, which moves the time on.

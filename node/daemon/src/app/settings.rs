@@ -1,7 +1,7 @@
 //! Derives the settings of each module from the node's configuration.
 
 use std::collections::BTreeMap;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::sync::Arc;
 use std::time::Duration;
 use std::{fs, io};
@@ -159,7 +159,10 @@ pub(super) fn http_limits(config: &NodeConfig) -> livedrop_api::RequestLimits {
         header_bytes: config.limits.header_bytes,
         uri_bytes: config.limits.uri_bytes,
         in_flight: config.http.max_in_flight,
-        proxies: livedrop_api::TrustedProxies::new(config.http.trusted_proxies.clone(), config.http.client_address_header),
+        proxies: livedrop_api::TrustedProxies::new(
+            config.http.trusted_proxies.clone(),
+            config.http.client_address_header,
+        ),
     }
 }
 

@@ -54,12 +54,11 @@ pub enum Event {
         node: u64,
         pid: u32,
     },
-    /// It exited unexpectedly and restarts after `restart_in`.
+    /// It exited unexpectedly and is restarted after a delay.
     Ended {
         node: u64,
         pid: u32,
         status: ExitStatus,
-        restart_in: Duration,
     },
     /// It refused to start, and a restart would fail in the same way. It is not restarted.
     GivenUp {
@@ -104,7 +103,7 @@ pub async fn supervise(
             break;
         }
         let restart_in = backoff.delay_after(began.elapsed());
-        let _ = events.send(Event::Ended { node, pid, status, restart_in }).await;
+        let _ = events.send(Event::Ended { node, pid, status }).await;
         // Ends early on `stop`, which the loop condition checks.
         let _ = timeout(restart_in, stop.cancelled()).await;
         while lock_file::is_locked(&program.pid_file) && !stop.is_cancelled() {

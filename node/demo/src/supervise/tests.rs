@@ -66,10 +66,9 @@ async fn a_killed_child_is_reported_and_restarted() {
     let first = child.started().await;
     signal(first, Signal::KILL);
     match child.event().await {
-        Event::Ended { node: 2, pid, status, restart_in } => {
+        Event::Ended { node: 2, pid, status } => {
             use std::os::unix::process::ExitStatusExt;
             assert_eq!((pid, status.signal()), (first, Some(9)));
-            assert_eq!(restart_in, Duration::from_secs(1));
         }
         other => panic!("{other:?} instead of an end"),
     }

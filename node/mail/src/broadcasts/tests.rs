@@ -2,10 +2,10 @@ use livedrop_domain::notifying::messaging::{self, Command, NextRange};
 use livedrop_fakes::{CREATOR, FakeBackend};
 
 use super::*;
-use crate::tests::{DROP, announce, backend, follow};
 use livedrop_blob_store::address_keys::AddressKeys;
 use livedrop_consensus::backend::Backend;
 use livedrop_consensus::propose::ProposeError;
+use livedrop_fakes::small_shop::{DROP, announce, backend, follow};
 
 /// An opening that so many people hear of, and a leader that takes ranges of ten.
 fn opening(followers: u128) -> (Arc<FakeBackend>, NewsSender) {

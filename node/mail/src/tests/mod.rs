@@ -14,7 +14,7 @@ mod updates;
 
 use anyhow::Context;
 use livedrop_config::Mail as Config;
-use livedrop_domain::books::payments::{self, Gateway, Outcome, Pay, PaymentTerms, Report};
+use livedrop_domain::books::payments::{self, Gateway, Pay, PaymentTerms};
 use livedrop_domain::catalogue::products;
 use livedrop_domain::notifying::messaging::{
     self, Advance, Broadcast, Channel, Command, Enqueue, Kind, Mail, MailState, NewBroadcast, NextRange, RecordMail,

@@ -11,7 +11,7 @@ use axum::response::Response;
 use http::{HeaderValue, Request, header};
 use livedrop_api::auth::{self, Auth, HashCost, RelyingParty};
 use livedrop_api::event_streams::{self, Hub};
-use livedrop_api::{self, AppState, BodyCache, HttpService, OPERATOR_TOKEN_FILE, Parts, RequestLimits};
+use livedrop_api::{AppState, BodyCache, HttpService, OPERATOR_TOKEN_FILE, Parts, RequestLimits};
 use livedrop_blob_store::address_keys::AddressKeys;
 use livedrop_blob_store::pictures::PictureFiles;
 use livedrop_config::{NodeConfig, PictureStore};
@@ -106,7 +106,7 @@ impl Node {
     pub fn new(shared: &SharedParts, index: usize) -> Self {
         let data_dir = shared.folder.path().join(format!("node-{index}"));
         fs::create_dir(&data_dir).expect("the folder is writable");
-        let operator_digest = rest::load_or_create_operator_token(&data_dir).expect("the folder is writable");
+        let operator_digest = livedrop_api::load_or_create_operator_token(&data_dir).expect("the folder is writable");
         let operator_token = fs::read_to_string(data_dir.join(OPERATOR_TOKEN_FILE)).expect("it was just written");
 
         let events = shared.backend.committed_events();
@@ -138,7 +138,7 @@ impl Node {
             relying_party: RelyingParty::new(PUBLIC_URL),
             time_zone: None,
             sellers: livedrop_api::SellerPolicy::from(&shared.config.sellers),
-            source_policy: rest::SourcePolicy::from(&shared.config.limits),
+            source_policy: livedrop_api::SourcePolicy::from(&shared.config.limits),
             doctor: None,
             event_hub,
             search: Some(shared.search.clone()),

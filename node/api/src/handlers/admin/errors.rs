@@ -1,8 +1,9 @@
 //! The recent errors of all nodes.
 
 use axum::extract::State;
+use livedrop_domain::Timestamp;
 use livedrop_proto::rest::now::{ErrorCause, RecentErrors};
-use livedrop_serializers::format::time_micros;
+use livedrop_serializers::format::time;
 use livedrop_telemetry::Cause;
 use livedrop_telemetry::peers::{Contact, Peer};
 
@@ -29,8 +30,8 @@ fn cause_shape(cause: Cause) -> ErrorCause {
         .message(cause.message)
         .maybe_reason(Some(last.reason.clone()).filter(|reason| !reason.is_empty()))
         .count(cause.count)
-        .first_at(time_micros(cause.first_micros))
-        .last_at(time_micros(last.at_micros))
+        .first_at(time(Timestamp(cause.first_micros / 1000)))
+        .last_at(time(Timestamp(last.at_micros / 1000)))
         .nodes(cause.nodes.iter().map(u64::to_string).collect())
         .correlation_ids(cause.newest.iter().map(|occurrence| occurrence.correlation_id.clone()).collect())
         .build()

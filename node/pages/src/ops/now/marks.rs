@@ -99,10 +99,10 @@ mod tests {
     fn placed(seconds: &[u64]) -> Vec<(u64, usize, bool)> {
         let event = |second: &u64| {
             let at = format!("2026-11-18T10:{:02}:{:02}.000Z", second / 60, second % 60);
-            NowEvent::builder().at(at).kind("elected").text("Node 2 leads").build()
+            NowEvent::builder().at(at.parse().expect("it is a time")).kind("elected").text("Node 2 leads").build()
         };
         let events: Vec<NowEvent> = seconds.iter().map(event).collect();
-        let marks = place(&events, "2026-11-18T10:00:00.000Z", 100);
+        let marks = place(&events, "2026-11-18T10:00:00.000Z".parse().expect("it is a time"), 100);
         marks.iter().map(|mark| (mark.x.round() as u64, mark.row, mark.is_label_left)).collect()
     }
 

@@ -134,7 +134,7 @@ pub async fn show(
         board_filter: filter.name(),
         chart,
         orders,
-        link: Some(link).filter(|_| view.is_open() && !drop.taken_down),
+        link: (view.is_open() && !drop.taken_down).then_some(link),
         facts: facts(&context, &drop, &alerts.map(|alerts| alerts.items).unwrap_or_default()),
         rerun_id: drop.moved_items.iter().map(|moved| moved.drop_id.clone()).max(),
         early_id: drop.early_drop_id,

@@ -194,9 +194,9 @@ impl RowView {
 fn dates(context: &RequestContext, form: &PlanForm) -> Vec<HtmlText> {
     let clock = context.clock();
     let zone = form.zone();
-    let moment = |typed: &str| parse_timestamp(typed, Some(zone)).ok().map(|at| at.to_string());
-    let time = |field: Field| moment(form.get(field)).map(|at| clock.time_in(at, zone));
-    let day = |typed: &str| moment(&format!("{typed}T12:00")).map(|at| clock.date_in(at, zone));
+    let moment = |typed: &str| parse_timestamp(typed, Some(zone)).ok().map(livedrop_proto::rest::Time::from);
+    let time = |field: Field| moment(form.get(field)).map(|at| clock.time_in(&at, zone));
+    let day = |typed: &str| moment(&format!("{typed}T12:00")).map(|at| clock.date_in(&at, zone));
 
     let mut sentences = vec![match (time(Field::Starts), time(Field::Ends)) {
         (Some(opens), Some(closes)) => html::t("repeat-opens-closes").with("opens", opens).with("closes", closes),

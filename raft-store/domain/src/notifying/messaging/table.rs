@@ -279,7 +279,11 @@ pub(crate) fn all_expiries(view: &dyn View) -> Result<Vec<(Timestamp, MailId)>, 
     for (row, ids) in view.scan(&[keys::MAIL_EXPIRY], &[keys::MAIL_EXPIRY + 1], ScanOrder::Forward, usize::MAX)? {
         let at = keys::u64_at(&row, 1).ok_or_else(|| FatalError::new("reading mails", "a key without a time"))?;
         all.extend(
-            ids.as_chunks::<16>().0.iter().filter_map(|id| keys::id_at(id, 0)).map(|id| (Timestamp(at), MailId::from_bytes(id))),
+            ids.as_chunks::<16>()
+                .0
+                .iter()
+                .filter_map(|id| keys::id_at(id, 0))
+                .map(|id| (Timestamp(at), MailId::from_bytes(id))),
         );
     }
     Ok(all)
