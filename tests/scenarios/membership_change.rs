@@ -129,10 +129,10 @@ impl MembershipChange {
             }
         }
         match progress.finish().await {
-            // On a busy machine, a new leader may not have heard from the others in time. It is right to refuse then.
-            Err(error) if killed.is_some() && error.to_string().contains("would lose its quorum") => {
+            Err(error) if killed.is_some() && is_refused_after_a_crash(&error) => {
                 cluster.wait_ready(STATE_TIMEOUT).await?;
-                cluster.start_livedropctl(&arguments)?.finish().await.context("repeating the refused change")?;
+                let repeat = async || cluster.start_livedropctl(&arguments)?.finish().await;
+                wait::until_every(wait::PROGRAM_INTERVAL, "the refused change", STATE_TIMEOUT, repeat).await?;
             }
             finished => finished?,
         }
@@ -159,6 +159,13 @@ impl MembershipChange {
             }
         })
     }
+}
+
+/// The crash can come before the command has reached the leader. A new leader may not have heard from the others by then,
+/// and a node that is restarting cannot lead. It is right to refuse in both cases.
+fn is_refused_after_a_crash(error: &anyhow::Error) -> bool {
+    let error = error.to_string();
+    error.contains("would lose its quorum") || error.contains("leadership cannot be transferred")
 }
 
 fn to_arguments(words: &[&str]) -> Vec<String> {
