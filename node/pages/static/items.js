@@ -289,7 +289,10 @@
   /** @param {HTMLInputElement} input */
   const isTypedIn = (input) =>
     !input.readOnly && !input.disabled && input.offsetParent && getComputedStyle(input).visibility !== "hidden";
-  /** @type {(target: EventTarget | null) => target is HTMLInputElement} */
+  /**
+   * @param {EventTarget | null} target
+   * @returns {target is HTMLInputElement}
+   */
   const isCell = (target) => target instanceof Element && target.matches("[name^=item_]");
   /**
    * The cells of the same column in later rows that can be typed in.
