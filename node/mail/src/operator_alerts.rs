@@ -41,7 +41,7 @@ impl Mailer {
             }
             match delivery {
                 Delivery::Accepted(_) => Ok(()),
-                other => Err(format!("{other:?}")),
+                other => Err(other.answer().to_owned()),
             }
         };
         tokio::time::timeout(TIMEOUT, sending).await.unwrap_or_else(|_| Err("the relay did not respond".to_owned()))

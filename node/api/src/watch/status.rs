@@ -59,7 +59,7 @@ pub(super) fn assess(
     } else if has_alarm {
         "See the alarm of the node."
     } else if has_late_mail {
-        "The page Mail lists them with their causes."
+        "The page Mail lists the late emails with their causes."
     } else if !failing.is_empty() {
         "The errors of the last minute are listed with their causes."
     } else if voters.len() == 1 {

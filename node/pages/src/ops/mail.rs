@@ -53,7 +53,7 @@ pub async fn show(context: RequestContext, Query(params): Query<MailParams>) -> 
     let undelivered = context.api().get(op::ReadUndeliveredMail::new()).await?;
     let notice = params.resent.map(|count| match count {
         0 => "Already sent, or on its way. Nothing was sent again.".to_owned(),
-        _ => format!("Sending {} again. What the relay accepts leaves this list.", format::count(count, "email")),
+        _ => format!("Sending {} again. Reload this page to see what is left.", format::count(count, "email")),
     });
     Page::render(&MailPage { frame: context.frame(), section: "/ops/mail", undelivered, notice })
 }
