@@ -44,10 +44,7 @@ test("clicks and a payment are sent again as they were, and count once", { tag: 
 
   await page.goto(`/drops/${drop.id}`);
   await reserve(page);
-  // The stream may show the payment before its last attempt has loaded the order's page again.
-  await page.evaluate(() => Object.assign(window, { isCheckout: true }).isCheckout);
   await pay(page);
-  await page.waitForFunction(() => !window.isCheckout);
   await page.goto(`/drops/${grid.id}`);
   await addButton(page, "Jug").click();
   await expectInCart(page, 1);

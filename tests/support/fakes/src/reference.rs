@@ -101,7 +101,11 @@ pub fn domain_file(module: &str, file: &str) -> String {
     let entries = std::fs::read_dir(repository().join(SOURCE)).expect("the domain's source is there");
     let group = entries.flatten().find(|entry| entry.path().join(module).is_dir());
     let group = group.unwrap_or_else(|| panic!("no group of the domain has the module {module}"));
-    format!("{SOURCE}/{}/{module}/{file}.rs", group.file_name().display())
+    let path = format!("{SOURCE}/{}/{module}/{file}", group.file_name().display());
+    if repository().join(&path).is_dir() {
+        return format!("{path}/mod.rs");
+    }
+    format!("{path}.rs")
 }
 
 /// A section of the configuration.
