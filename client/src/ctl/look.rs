@@ -27,10 +27,10 @@ pub struct Changes {
     #[arg(long, value_parser = parse_style)]
     style: Option<Style>,
     /// A colour code, such as 2c5446, '#2c5446' or 'rgb(44, 84, 70)'
-    #[arg(long, value_parser = parse_colour)]
+    #[arg(long, alias = "color", value_parser = parse_colour)]
     colour: Option<Colour>,
     /// Return to the shop's colour
-    #[arg(long, conflicts_with = "colour")]
+    #[arg(long, alias = "remove-color", conflicts_with = "colour")]
     remove_colour: bool,
     /// A JPEG, PNG or WebP file; a wide photo of at least 1,600 pixels works best
     #[arg(long, value_name = "FILE")]
