@@ -366,8 +366,10 @@ async fn the_studio_finds_nothing_of_another_creator() {
         node.call(method, &format!("/studio/{path}")).header("host", "localhost").header("cookie", session)
     };
     let of_drop = |page: &str| format!("drops/{}{page}", shop.drop);
-    let pages = ["", "/buyers.csv", "/parcels.csv", "/site.html", "/slips"].map(of_drop);
-    for path in pages.into_iter().chain([format!("products/{product}"), format!("shipping?drop={}", shop.drop)]) {
+    let pages = ["", "/buyers.csv", "/site.html"].map(of_drop);
+    let export = format!("shipping/export?drop={}", shop.drop);
+    let others = [format!("products/{product}"), format!("shipping?drop={}", shop.drop), export.clone()];
+    for path in pages.into_iter().chain(others) {
         assert_eq!(call("GET", &path, &owner).send().await.status, 200, "{path}");
         assert_eq!(call("GET", &path, &other).send().await.status, 404, "{path}");
     }
@@ -390,9 +392,9 @@ async fn the_studio_finds_nothing_of_another_creator() {
     }
     // An import can have orders of any drop, so it is refused row by row.
     let table = format!("form_token={token}&table=order_id,carrier%0A{order},DHL");
-    let page = call("POST", &of_drop("/parcels"), &other).body(table).send().await.expect(200).text;
+    let page = call("POST", "shipping/import", &other).body(table).send().await.expect(200).text;
     assert!(page.to_lowercase().contains("line 2"), "{page}");
-    let to_ship = call("GET", &of_drop("/parcels.csv"), &owner).send().await.expect(200).text;
+    let to_ship = call("GET", &export, &owner).send().await.expect(200).text;
     // The file is in UTF-16.
     assert!(to_ship.replace('\0', "").contains(&order), "{to_ship}");
 }

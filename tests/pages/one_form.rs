@@ -120,10 +120,24 @@ async fn what_she_has_typed_as_a_guest_does_not_change_the_address_of_her_accoun
         .submit_form("/sign-up", "/sign-up", &[("name", "Otto"), ("email", &address), ("password", PASSWORD)])
         .await;
 
-    assert_has(&otto.page().await.text, &[&format!("value=\"{address}\"")]);
+    let page = otto.page().await.text;
+    assert!(page.contains(&address) && !page.contains(r#"value="otto@""#), "{page}");
     otto.press_on(&shown, "lines", &[("email", "other@demo.example"), ("more", "")]).await;
     shop.sign_in("otto").await;
     assert_eq!(shop.get("otto", "/v1/me").await["email"], address);
+}
+
+#[tokio::test]
+async fn the_checkout_has_no_field_for_the_address_with_which_a_member_signs_in() {
+    let shop = shop().await;
+    let (mut browser, address) = (stranger(&shop), email("otto"));
+    browser.submit_form("/sign-up", "/sign-up", &[("name", "Otto"), ("email", &address), ("password", PASSWORD)]).await;
+    shop.sign_in("otto").await;
+    assert!(shop.get("otto", "/v1/me").await["email_verified_at"].is_null());
+
+    let mut otto = Buyer::new(browser).await;
+    let page = otto.page().await.text;
+    assert!(page.contains(&address) && !page.contains(r#"name="email""#), "{page}");
 }
 
 #[tokio::test]

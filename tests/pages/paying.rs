@@ -240,15 +240,6 @@ async fn the_confirmation_has_the_reference_and_follows_with_one_press() {
 }
 
 #[tokio::test]
-async fn the_checkout_has_no_field_for_the_address_with_which_a_member_signs_in() {
-    let (shop, mut ada) = reserved().await;
-    assert!(shop.get("ada", "/v1/me").await["email_verified_at"].is_null());
-
-    let page = ada.get(PAGE).await.text;
-    assert!(page.contains(&email("ada")) && !page.contains(r#"name="email""#), "{page}");
-}
-
-#[tokio::test]
 async fn the_confirmation_only_promises_a_receipt_that_is_emailed() {
     let (shop, mut ada) = reserved().await;
     let _worker = shop.run_mail_worker().await;
