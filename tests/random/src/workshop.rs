@@ -307,7 +307,8 @@ impl Workshop {
         }
     }
 
-    /// A drop gets further units, and the seller does not say where from. They are new, unless a one-off piece is at hand.
+    /// A drop gets further units, and the seller does not say where from. She takes them from the shelf, and
+    /// makes the rest. Fresh goods are always new.
     fn add(&mut self, before: &View, drop: &DropView, goods: &[Good], units: i64) {
         let pieces: Vec<&Good> = goods.iter().filter(|good| units == 1 && self.is_one_off(before, good)).collect();
         for good in goods {
@@ -318,10 +319,16 @@ impl Workshop {
             } else if is_piece && (self.count(good).gone > 0 || is_refunded) {
                 self.take_back(before, good);
                 self.supplied.insert(drop.family);
-            } else {
+            } else if is_piece || self.is_fresh_in(drop.family, good) {
                 let count = self.count(good);
                 count.made += units;
                 count.is_doubted |= is_piece;
+            } else {
+                let from_shelf = self.on_shelf(before, good).clamp(0, units);
+                self.count(good).made += units - from_shelf;
+                if from_shelf > 0 {
+                    self.supplied.insert(drop.family);
+                }
             }
         }
     }
