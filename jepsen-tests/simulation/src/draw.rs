@@ -201,7 +201,7 @@ pub fn check_acknowledged<'a>(
 fn proof_of(draw: &Draw, terms: &DrawTerms, entrants: &[(AliasId, Entrant)]) -> Option<DrawProof> {
     Some(DrawProof {
         drop_id: DRAW.to_string(),
-        closed_at: String::new(),
+        closed_at: livedrop_proto::rest::Time::default(),
         public_key: HEXLOWER.encode(&terms.public_key),
         round: terms.round,
         skus: vec!["one".into()],
