@@ -359,6 +359,7 @@ test("a wallet and a card wait for the seller's tick", async ({ newVisitor }) =>
   await expect(confirmation).toBeVisible();
   await seller("PUT", "/v1/me/terms", { text: "Returns cost €5.", statement: "I am 21 or older" });
   await confirmation.click();
+  await expect(page.getByText("Tick this box before you pay.")).toBeVisible();
   await expect(page.getByText("Returns cost €5.")).toBeVisible();
   await expect(tick).not.toBeChecked();
   await expect(page.getByLabel("Street address")).toHaveValue("1 Elm Street");
