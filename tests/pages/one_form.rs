@@ -141,6 +141,24 @@ async fn the_checkout_has_no_field_for_the_address_with_which_a_member_signs_in(
 }
 
 #[tokio::test]
+async fn a_checkout_of_release_0_8_learns_that_its_guest_is_known() {
+    let shop = shop().await;
+    let mut kim = Buyer::new(stranger(&shop)).await;
+    let shown = kim.page().await;
+    assert_has(&shown.text, &[r#"id="buyer""#]);
+
+    let mut fields = shown.form(&format!("{}/address", kim.url));
+    fields.extend([("email".into(), "kim@example.com".into()), ("identify".into(), "1".into())]);
+    let request = http::Request::post(format!("{}/address", kim.url))
+        .header("content-type", "application/x-www-form-urlencoded")
+        .header("livedrop-script", "1")
+        .body(serde_urlencoded::to_string(fields).unwrap().into());
+    let page = kim.browser.send(request.unwrap()).await;
+    assert_eq!(page.status, 200);
+    assert!(page.text.contains(r#"id="totals""#) && !page.text.contains(r#"id="buyer""#), "{}", page.text);
+}
+
+#[tokio::test]
 async fn what_does_not_fit_into_the_draft_keeps_the_buyer_in_the_checkout() {
     let shop = shop().await;
     let mut kim = Buyer::new(stranger(&shop)).await;
