@@ -108,11 +108,6 @@ pub fn open_prompt(context: &RequestContext, form: &TypedAddress) -> Option<Prom
         return None;
     }
 
-    // A checkout of 0.8.0 that is open during an upgrade sends this before it pays, and goes on only if the field is gone.
-    if form.contains_key("identify") && !context.lacks_address() {
-        return None;
-    }
-
     // A member who types another address for her receipt must not thereby change the one with which she signs in. So she
     // has the field only after the shop has asked her to confirm her address.
     let was_asked = form.contains_key(EMAIL) && !has_signed_in_since(context, form);

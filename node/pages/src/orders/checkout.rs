@@ -66,6 +66,8 @@ impl Refusal {
 pub struct Checkout {
     /// Present until the buyer's email address is confirmed.
     pub prompt: Option<Prompt>,
+    /// A checkout of 0.8.0 that is open during an upgrade sends `identify`, and pays only if the answer lacks that part.
+    pub omits_buyer: bool,
     /// Whether somebody else at this browser can take the cart from its guest.
     pub can_start_afresh: bool,
     /// Whether the buyer has another reserved order in the drop, as from another browser.
@@ -118,6 +120,8 @@ impl Checkout {
         lines: &[LineView],
         mut input: Input,
     ) -> Result<Self, PageError> {
+        let is_known = input.prompt.is_none() && !context.lacks_address();
+        let omits_buyer = is_known && context.is_from_script() && input.field("identify").is_some();
         let prompt = input.prompt.take().or_else(|| buyer::open_prompt(context, &input.form));
         let code_input = CodeInput::of(&input);
         let unpaid = context.api().read_participation(&drop.id).await.unwrap_or_default().unpaid_orders;
@@ -193,6 +197,7 @@ impl Checkout {
         let legal_pages = context.branding().contract_pages(Language::current());
         Ok(Checkout {
             prompt,
+            omits_buyer,
             can_start_afresh: can_start_afresh(context, order, drop),
             has_other_order,
             known_address: known.map(|known| address::lines(&known.postal())).unwrap_or_default(),
