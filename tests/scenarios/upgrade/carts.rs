@@ -1,4 +1,5 @@
-//! Carts during an upgrade: they are sold and cancelled beside older nodes, and the older `livedropctl` reads them.
+//! Carts during an upgrade: they are sold and cancelled beside older nodes, and `livedropctl` reads them from the nodes of either
+//! release.
 
 use std::path::Path;
 use std::process::Command;
@@ -98,7 +99,7 @@ pub fn read_with(livedropctl: &Path, shop: &Shop, drop_id: &str, order_id: &str)
             let output = command.output().with_context(|| format!("running {}", livedropctl.display()))?;
             let (text, why) = (String::from_utf8_lossy(&output.stdout), String::from_utf8_lossy(&output.stderr));
             let is_shown = output.status.success() && text.contains(expected);
-            ensure!(is_shown, "the older livedropctl {} does not show {expected}:\n{text}{why}", arguments.join(" "));
+            ensure!(is_shown, "{} {arguments:?} does not show {expected}:\n{text}{why}", livedropctl.display());
         }
     }
     Ok(commands.len())

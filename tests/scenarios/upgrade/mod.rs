@@ -35,7 +35,7 @@ const PURCHASES_BETWEEN_STEPS: u64 = 30;
 /// The exit code of a node that refuses its data directory.
 const REFUSED_EXIT_CODE: i32 = 78;
 
-/// The `livedropd` binaries of two releases. The older one has its `livedropctl` beside it.
+/// The `livedropd` binaries of two releases. The newer one has its `livedropctl` beside it.
 #[derive(Debug, Clone, Copy)]
 pub struct Releases<'a> {
     pub older: &'a Path,
@@ -51,8 +51,9 @@ pub async fn run(cluster: &mut Cluster, gateway: &Gateway, seed: &SeededRng, rel
     }
 
     let mut report = Report::new("upgrade, rollback and upgrade, with payments and a killed leader after each step");
-    let older_livedropctl = releases.older.with_file_name("livedropctl");
-    ensure!(older_livedropctl.is_file(), "the older release needs {} too", older_livedropctl.display());
+    // The changelog says to upgrade clients first, so the newer one must work with both releases.
+    let livedropctl = releases.newer.with_file_name("livedropctl");
+    ensure!(livedropctl.is_file(), "the newer release needs {} too", livedropctl.display());
     let mut shop = Shop::open(cluster, seed.seed(), BUYERS).await?;
     let (held, paid) = (shop.open_drop(1_000_000, 0).await?, shop.open_short_drop(1_000_000, 5).await?);
     let pieces = shop.create_pieces(carts::PIECES, "EUR").await?;
@@ -69,6 +70,9 @@ pub async fn run(cluster: &mut Cluster, gateway: &Gateway, seed: &SeededRng, rel
     let (&last, all_but_last) = ids.split_last().expect("a cluster has nodes");
     let mut nodes = Nodes { binaries: vec![releases.older; ids.len()], cluster, shop: &shop, steps: 0 };
     nodes.exercise().await?;
+    let first_cart = carts::sell(&shop, &pieces).await?;
+    carts::read_with(&livedropctl, &shop, &first_cart.drop_id, &first_cart.order.order_id)?;
+    sold_carts.push(first_cart);
     let before = versions(nodes.cluster, &shop).await?;
     for (phase, binary) in phases {
         for id in all_but_last {
@@ -98,8 +102,8 @@ pub async fn run(cluster: &mut Cluster, gateway: &Gateway, seed: &SeededRng, rel
     ensure!(undecided == 0, "{undecided} purchases were never decided");
     orders.extend(payers.finish(&shop).await?);
     let last_cart = carts::sell(&shop, &pieces).await?;
-    let commands = carts::read_with(&older_livedropctl, &shop, &last_cart.drop_id, &last_cart.order.order_id)?;
-    report.add_line(format!("a cart was sold, and {commands} commands of the older livedropctl show it and its drop"));
+    let commands = carts::read_with(&livedropctl, &shop, &last_cart.drop_id, &last_cart.order.order_id)?;
+    report.add_line(format!("{commands} commands of the newer livedropctl show a cart before and after the upgrade"));
     sold_carts.push(last_cart);
     let mut drops = vec![paid.as_str(), checkouts.drop_id.as_str()];
     for cart in &sold_carts {
