@@ -5,7 +5,7 @@ use std::time::{Duration, Instant};
 
 use livedrop_domain::machine::event_log;
 use livedrop_domain::storage::changes::Table;
-use livedrop_domain::storage::keys::SCAN_PREFIX_BYTES;
+use livedrop_domain::storage::keys::{self, SCAN_PREFIX_BYTES};
 use livedrop_domain::storage::view::{Row, ScanOrder};
 use livedrop_domain::{Event, FatalError, Timestamp, View};
 use tokio::sync::broadcast;
@@ -164,6 +164,7 @@ impl View for ReadView<'_> {
     }
 
     fn scan(&self, from: &[u8], to: &[u8], order: ScanOrder, limit: usize) -> Result<Vec<Row>, FatalError> {
+        debug_assert!(!keys::is_within_point_lookups(from, to), "the rows at {from:02x?} must be read by key");
         self.rows.scan(from, to, order, limit)
     }
 

@@ -490,6 +490,7 @@ impl View for Tx<'_> {
         if from >= to {
             return Ok(Vec::new());
         }
+        debug_assert!(!keys::is_within_point_lookups(from, to), "the rows at {from:02x?} must be read by key");
         let mut pending: BTreeMap<&[u8], Option<&[u8]>> = self.writes.range(from, to).collect();
         for PendingWrite { kind, key, value } in &self.pending_writes {
             let key = key.bytes();

@@ -519,6 +519,12 @@ pub fn needs_no_order(prefix: u8) -> bool {
     POINT_LOOKUP.contains(&prefix) || PREFIX_SCAN.contains(&prefix)
 }
 
+/// Whether a range is a part of a table of [`POINT_LOOKUP`]. To scan it, a store has to go through all recent rows of the
+/// shop, so stores refuse that in tests.
+pub fn is_within_point_lookups(from: &[u8], to: &[u8]) -> bool {
+    from.first().is_some_and(|prefix| POINT_LOOKUP.contains(prefix) && to.first() == Some(prefix))
+}
+
 /// The key of a row with one id.
 pub fn of_id(prefix: u8, id: [u8; 16]) -> [u8; 17] {
     let mut key = [prefix; 17];

@@ -4,13 +4,13 @@
 //! its main drop share the counts, and each compares them with its own limit. Since state version 6 that of early
 //! access follows that of the main drop.
 
+use std::collections::btree_map::Entry;
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::{Drop, ItemTerms, Rejection, Stock, item_terms};
+use super::{Drop, Phase, Rejection, Stock, item_terms, table};
 use crate::foundation::transaction::Tx;
 use crate::storage::keys::{self, key};
-use crate::storage::view::ScanOrder;
-use crate::storage::{codec, rows};
+use crate::storage::rows;
 use crate::{AccountId, FatalError, ProductId, View};
 
 impl Drop {
@@ -76,23 +76,37 @@ pub fn product_units_of(
     Ok(rows::read_row(view, &units_key(drop, account, product), "a customer's units of a product")?.unwrap_or(0))
 }
 
-/// The indexes of the items of which the account has all that the limit of their product allows. It takes one scan.
+/// The indexes of the items of which the account has all that the limit of their product allows.
 pub fn items_at_limit(view: &dyn View, drop: &Drop, account: AccountId) -> Result<Vec<usize>, FatalError> {
-    if drop.item_terms().iter().all(|terms| terms.product_limit.is_none()) {
+    if drop.item_terms().iter().all(|terms| terms.product_limit.is_none()) || !may_have_units(view, drop, account)? {
         return Ok(Vec::new());
     }
-    let prefix = keys::of_ids(keys::CUSTOMER_UNITS, drop.limit_drop_id().bytes(), account.bytes());
+
     let mut counts: BTreeMap<ProductId, u32> = BTreeMap::new();
-    for (row, bytes) in view.scan(&prefix, &keys::prefix_end(&prefix), ScanOrder::Forward, usize::MAX)? {
-        // The row without a product counts the units of the whole drop.
-        if let Some(product) = keys::id_at(&row, prefix.len()) {
-            counts.insert(ProductId::from_bytes(product), codec::decode(&bytes, "a customer's units of a product")?);
+    let mut full = Vec::new();
+    for (index, terms) in drop.item_terms().iter().enumerate() {
+        let Some(limit) = terms.product_limit else { continue };
+        let units = match counts.entry(terms.product_id) {
+            Entry::Occupied(known) => *known.get(),
+            Entry::Vacant(unknown) => *unknown.insert(product_units_of(view, drop, account, terms.product_id)?),
+        };
+        if units >= limit {
+            full.push(index);
         }
     }
-    let is_full = |terms: &ItemTerms| {
-        terms.product_limit.zip(counts.get(&terms.product_id)).is_some_and(|(limit, units)| *units >= limit)
-    };
-    Ok(drop.item_terms().iter().enumerate().filter(|(_, terms)| is_full(terms)).map(|(index, _)| index).collect())
+    Ok(full)
+}
+
+/// Most of a crowd has nothing, which this tells without reading a row for each product.
+fn may_have_units(view: &dyn View, drop: &Drop, account: AccountId) -> Result<bool, FatalError> {
+    // Early access and its main drop share the counts, and only one of them may have a limit per customer.
+    if drop.linked_drop_id().is_some() {
+        return Ok(true);
+    }
+    if drop.phase == Phase::Scheduled {
+        return Ok(false);
+    }
+    Ok(drop.per_customer_limit == 0 || table::units_of(view, drop.id, account)? > 0)
 }
 
 /// Adds to the account's units of an item's product, if that has a limit.
