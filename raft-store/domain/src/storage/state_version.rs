@@ -424,6 +424,8 @@ features! {
 
     /// Unlisted drops are in no index that the public reads.
     ListedIndexes = 10,
+    /// The goods that have units on the shelf are in an index.
+    StockedIndex = 10,
     /// Counts, corrections and the time given back after an outage reach all open drops, however many there are.
     AllOpenDrops = 10,
 

@@ -212,6 +212,13 @@ impl FakeBackend {
                 rows.insert(marker.to_vec(), vec![0x82, 0xf6, 0xf5]);
             }
         }
+
+        // This index shares its prefix with the shelves, which an older state version keeps.
+        if !Feature::StockedIndex.is_in(rules.into()) {
+            rows.retain(|key, _| !key.starts_with(&keys::SHELF_STOCKED) && *key != keys::SHELF_STOCKED_BACKFILL);
+        } else if !rows.keys().any(|key| key.starts_with(&keys::SHELF_TALLY)) {
+            rows.insert(keys::SHELF_STOCKED_BACKFILL.to_vec(), vec![0x82, 0xf6, 0xf5]);
+        }
     }
 
     /// Another backend with the same state.
@@ -303,6 +310,7 @@ impl View for State {
     }
 
     fn scan(&self, from: &[u8], to: &[u8], order: ScanOrder, limit: usize) -> Result<Vec<Row>, FatalError> {
+        assert!(!keys::is_within_point_lookups(from, to), "the rows at {from:02x?} must be read by key");
         let rows = self.view.scan(from, to, order, limit)?;
         self.reads.set(self.reads.get() + 1 + rows.len());
         Ok(rows)

@@ -1,12 +1,13 @@
 //! Finding a creator's products by where their units are.
 //!
-//! Purchases change counts without writing an index, so products are examined one by one, in short reads.
+//! Purchases change counts without writing an index, so the products that can be in a place are examined one by one, in
+//! short reads.
 
 use std::collections::BTreeSet;
 
 use livedrop_consensus::backend::read_state;
 use livedrop_domain::catalogue::products::{self, CatalogPosition, CatalogQuery, Product};
-use livedrop_domain::catalogue::shelf::{self, Counts};
+use livedrop_domain::catalogue::shelf::{self, Counts, stocked};
 use livedrop_domain::selling::drops::{self, Stage};
 use livedrop_domain::{AccountId, FatalError, ProductId, View};
 use livedrop_proto::rest::shelf::ShelfPlace;
@@ -32,7 +33,7 @@ pub async fn find(
     place: ShelfPlace,
     page: &PageRequest<CatalogPosition>,
 ) -> Result<ProductPage, FatalError> {
-    let candidates = read_state(&*state.backend, |view| candidates(view, query.creator, place))?.value;
+    let candidates = read_state(&*state.backend, |view| candidates(view, query, place))?.value;
     let search = Search { query, place, candidates };
 
     let mut found = Vec::new();
@@ -50,38 +51,46 @@ pub async fn find(
     Ok((found, position))
 }
 
-/// The only products that can be in this place, or `None` if any can.
-fn candidates(
-    view: &dyn View,
-    creator: AccountId,
-    place: ShelfPlace,
-) -> Result<Option<BTreeSet<ProductId>>, FatalError> {
+/// The only products that can be in a place.
+enum Candidates {
+    /// All that match the query.
+    Catalog,
+    Stocked,
+    Among(BTreeSet<ProductId>),
+}
+
+fn candidates(view: &dyn View, query: CatalogQuery, place: ShelfPlace) -> Result<Candidates, FatalError> {
     if !shelf::is_ready(view)? {
-        return Ok(Some(BTreeSet::new()));
-    }
-    if place == ShelfPlace::ToCheck {
-        let ids = shelf::to_check(view, creator, TO_CHECK_MAX)?;
-        return Ok((ids.len() < TO_CHECK_MAX).then(|| ids.into_iter().collect()));
-    }
-    if place != ShelfPlace::InDrop {
-        return Ok(None);
+        return Ok(Candidates::Among(BTreeSet::new()));
     }
 
+    match place {
+        ShelfPlace::OnShelf if query.text.is_empty() && stocked::is_complete(view)? => Ok(Candidates::Stocked),
+        ShelfPlace::InDrop => in_open_drops(view, query.creator),
+        ShelfPlace::ToCheck => {
+            let ids = shelf::to_check(view, query.creator, TO_CHECK_MAX)?;
+            Ok(if ids.len() < TO_CHECK_MAX { Candidates::Among(BTreeSet::from_iter(ids)) } else { Candidates::Catalog })
+        }
+        _ => Ok(Candidates::Catalog),
+    }
+}
+
+fn in_open_drops(view: &dyn View, creator: AccountId) -> Result<Candidates, FatalError> {
     let mut ids = BTreeSet::new();
     for stage in [Stage::Live, Stage::Upcoming] {
         let open = drops::list_of_creator(view, creator, Some(stage), None, OPEN_DROPS_MAX)?;
         if open.len() == OPEN_DROPS_MAX {
-            return Ok(None);
+            return Ok(Candidates::Catalog);
         }
         ids.extend(open.iter().flat_map(drops::Drop::product_ids));
     }
-    Ok(Some(ids))
+    Ok(Candidates::Among(ids))
 }
 
 struct Search<'a> {
     query: CatalogQuery<'a>,
     place: ShelfPlace,
-    candidates: Option<BTreeSet<ProductId>>,
+    candidates: Candidates,
 }
 
 impl Search<'_> {
@@ -111,22 +120,29 @@ impl Search<'_> {
         after: Option<&CatalogPosition>,
         limit: usize,
     ) -> Result<ProductPage, FatalError> {
-        let Some(candidates) = &self.candidates else { return products::catalog(view, self.query, after, limit) };
-        let older = match after {
-            Some(CatalogPosition::Product(id)) => candidates.range(..*id),
+        let before = match after {
+            Some(CatalogPosition::Product(id)) => Some(*id),
             Some(CatalogPosition::Word { .. }) => return products::catalog(view, self.query, after, limit),
-            None => candidates.range::<ProductId, _>(..),
+            None => None,
         };
 
-        let mut found: Vec<Product> = Vec::new();
-        for id in older.rev() {
-            if found.len() == limit {
-                let position = found.last().map(|product| CatalogPosition::Product(product.id));
-                return Ok((found, position));
+        // One product more tells whether there is a next page.
+        let mut found = match &self.candidates {
+            Candidates::Catalog => return products::catalog(view, self.query, after, limit),
+            Candidates::Stocked => stocked::products(view, self.query.creator, before, limit + 1)?,
+            Candidates::Among(ids) => {
+                let older = ids.iter().rev().skip_while(|id| before.is_some_and(|before| **id >= before));
+                let found = older.filter_map(|id| products::get(view, *id).transpose());
+                found.take(limit + 1).collect::<Result<_, _>>()?
             }
-            found.extend(products::get(view, *id)?);
+        };
+        if found.len() <= limit {
+            return Ok((found, None));
         }
-        Ok((found, None))
+
+        found.truncate(limit);
+        let position = found.last().map(|product| CatalogPosition::Product(product.id));
+        Ok((found, position))
     }
 
     fn has_units(&self, counts: &Counts) -> bool {

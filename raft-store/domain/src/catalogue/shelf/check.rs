@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::Good;
+use super::stocked;
 use super::table::{self, DropList};
 use super::types::{Lot, Record, Units};
 use crate::catalogue::products;
@@ -43,7 +44,7 @@ pub(crate) fn check(view: &dyn View) -> Result<Option<String>, FatalError> {
         }
     }
 
-    for (good, tally) in table::scan_tallies(view, &keys::SHELF_TALLY, usize::MAX)? {
+    for (good, tally) in table::tallies_after(view, None, usize::MAX)? {
         let sum = sums.remove(&good).unwrap_or_default();
         if tally.in_drops != sum
             || !(tally.unrefunded..=sum.sold).contains(&tally.returned)
@@ -56,13 +57,21 @@ pub(crate) fn check(view: &dyn View) -> Result<Option<String>, FatalError> {
         {
             index_keys.insert(table::check_key(product.creator_id, &good));
         }
+        if tally.on_shelf() > 0
+            && let Some(product) = products::get(view, good.product_id)?
+        {
+            let key = stocked::key(product.creator_id, &good);
+            if stocked::is_complete(view)? || view.get(&key)?.is_some() {
+                index_keys.insert(key);
+            }
+        }
     }
     if let Some((good, _)) = sums.iter().find(|(_, sum)| **sum != Units::default()) {
         return Ok(Some(format!("{good:?} is in a drop, and has no tally")));
     }
 
     let mut stored_keys = BTreeSet::new();
-    for prefix in [keys::SHELF_DROP, keys::SHELF_CHECK, keys::SHELF_UNSETTLED] {
+    for prefix in [keys::SHELF_DROP, keys::SHELF_CHECK, keys::SHELF_UNSETTLED, keys::SHELF_STOCKED] {
         let rows = view.scan(&prefix, &keys::prefix_end(&prefix), ScanOrder::Forward, usize::MAX)?;
         stored_keys.extend(rows.into_iter().map(|(key, _)| key));
     }

@@ -26,6 +26,7 @@ mod renames;
 mod returns;
 mod spoilage;
 mod stock_drop;
+pub mod stocked;
 mod swap;
 mod table;
 mod take;

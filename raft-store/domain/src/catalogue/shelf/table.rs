@@ -3,8 +3,8 @@
 use minicbor::{Decode, Encode};
 
 use super::types::{Lot, Record, Tally, Units};
-use super::{DROPS_MAX, Good};
-use crate::catalogue::products;
+use super::{DROPS_MAX, Good, stocked};
+use crate::catalogue::products::{self, Product};
 use crate::foundation::transaction::Tx;
 use crate::selling::drops::{self, Drop};
 use crate::storage::view::ScanOrder;
@@ -102,6 +102,7 @@ pub(super) fn change_tally(
         tx.put(tally_key(good), &after);
     }
     set_listed(tx, check_key(creator, good), before.needs_check, after.needs_check);
+    stocked::update(tx, creator, good, &before, &after);
     Ok(())
 }
 
@@ -124,12 +125,24 @@ pub(super) fn spellings(view: &dyn View, good: &Good) -> Result<Vec<Good>, Fatal
 
 /// The goods of a product that have a row, ordered by variant.
 pub(super) fn tallies(view: &dyn View, product_id: ProductId) -> Result<Vec<(Good, Tally)>, FatalError> {
-    scan_tallies(view, &tally_key(&Good { product_id, variant: String::new() }), VARIANTS_MAX)
+    let prefix = tally_key(&Good { product_id, variant: String::new() });
+    scan_tallies(view, &prefix, &keys::prefix_end(&prefix), VARIANTS_MAX)
 }
 
-pub(super) fn scan_tallies(view: &dyn View, prefix: &[u8], limit: usize) -> Result<Vec<(Good, Tally)>, FatalError> {
+/// At most `limit` of the shop's tallies, ordered by product and variant.
+pub(super) fn tallies_after(
+    view: &dyn View,
+    last: Option<&Good>,
+    limit: usize,
+) -> Result<Vec<(Good, Tally)>, FatalError> {
+    // A key followed by a zero byte is its direct successor.
+    let from = last.map_or(keys::SHELF_TALLY.to_vec(), |good| [tally_key(good), vec![0]].concat());
+    scan_tallies(view, &from, &keys::prefix_end(&keys::SHELF_TALLY), limit)
+}
+
+fn scan_tallies(view: &dyn View, from: &[u8], to: &[u8], limit: usize) -> Result<Vec<(Good, Tally)>, FatalError> {
     let mut all = Vec::new();
-    for (key, bytes) in view.scan(prefix, &keys::prefix_end(prefix), ScanOrder::Forward, limit)? {
+    for (key, bytes) in view.scan(from, to, ScanOrder::Forward, limit)? {
         let product_id = ProductId::from_bytes(id_at(&key, keys::SHELF_TALLY.len())?);
         let variant = String::from_utf8_lossy(&key[keys::SHELF_TALLY.len() + 16..]).into_owned();
         all.push((Good { product_id, variant }, codec::decode(&bytes, "the tally of a good")?));
@@ -193,21 +206,28 @@ pub(super) fn unsettled(view: &dyn View, creator: AccountId, limit: usize) -> Re
 /// At most `limit` of a creator's products that have a count to check, newest first, without retired ones.
 pub fn to_check(view: &dyn View, creator: AccountId, limit: usize) -> Result<Vec<ProductId>, FatalError> {
     let prefix = [&keys::SHELF_CHECK[..], &creator.bytes()].concat();
+    Ok(listed_products(view, &prefix, None, limit)?.iter().map(|product| product.id).collect())
+}
 
-    let mut ids = Vec::new();
-    let mut before: Option<[u8; 16]> = None;
-    while ids.len() < limit {
+/// At most `limit` products of an index whose keys have a good after `prefix`, newest first, without retired ones.
+pub(super) fn listed_products(
+    view: &dyn View,
+    prefix: &[u8],
+    before: Option<ProductId>,
+    limit: usize,
+) -> Result<Vec<Product>, FatalError> {
+    let mut found = Vec::new();
+    let mut before = before.map(|id| id.bytes());
+    while found.len() < limit {
         // Each step passes over the other variants of a product.
-        let Some((key, _)) = rows::rows_before(view, &prefix, before.as_ref().map(|id| &id[..]), 1)?.pop() else {
+        let Some((key, _)) = rows::rows_before(view, prefix, before.as_ref().map(|id| &id[..]), 1)?.pop() else {
             break;
         };
         let id = ProductId::from_bytes(id_at(&key, prefix.len())?);
         before = Some(id.bytes());
-        if products::get(view, id)?.is_some_and(|product| !product.retired) {
-            ids.push(id);
-        }
+        found.extend(products::get(view, id)?.filter(|product| !product.retired));
     }
-    Ok(ids)
+    Ok(found)
 }
 
 /// The drop with this id, or its main drop if it is early access.

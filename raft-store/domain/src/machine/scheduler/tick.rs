@@ -566,6 +566,10 @@ impl Sweep<'_, '_> {
             let done = shelf::backfill(self.tx, self.entry)?;
             self.spend(done);
         }
+        while self.budget > 0 && shelf::stocked::needs_backfill(self.tx)? {
+            let done = shelf::stocked::backfill(self.tx, self.budget)?;
+            self.spend(done);
+        }
         while self.budget > 0 && tick.lacks_zones.is_none() && crate::books::journal::needs_backfill(self.tx)? {
             let done = crate::books::journal::backfill(self.tx, self.budget)?;
             self.spend(done);

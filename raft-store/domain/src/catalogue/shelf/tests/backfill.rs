@@ -47,6 +47,25 @@ fn retyped_leftovers_get_the_lower_count_until_the_seller_checks() {
 }
 
 #[test]
+fn older_leftovers_enter_the_index_of_stocked_goods() {
+    let mut machine = Machine::at_version(9).and_product();
+    machine.run(plain(1, 1)).unwrap();
+    end(&mut machine, 1);
+    let stocked_ids = |machine: &Machine| -> Vec<ProductId> {
+        stocked::products(&machine.view, CREATOR, None, 9).unwrap().iter().map(|product| product.id).collect()
+    };
+
+    machine.activate_latest_version();
+    while !stocked::is_complete(&machine.view).unwrap() {
+        step(&mut machine);
+    }
+    assert_eq!(stocked_ids(&machine), [PRODUCT]);
+
+    adjust(&mut machine, SELL_ONE).unwrap();
+    assert_eq!(stocked_ids(&machine), []);
+}
+
+#[test]
 fn piece_in_two_drops_is_counted_once() {
     for ended in [1, 2] {
         let mut machine = old_shop(1);
