@@ -80,6 +80,31 @@ async fn a_group_that_grows_or_shrinks_between_pages_is_listed_once() {
 }
 
 #[tokio::test]
+async fn remembered_groups_follow_addresses_and_limits() {
+    let ships_to = json!([{"country": "DE", "postage": {"amount": 490, "currency": "EUR"}}]);
+    let terms = json!({"stock": 9, "per_customer_limit": 1, "ships_to": ships_to});
+    let mut shop = Shop::new().await.with_drop(terms).await;
+    shop.node.backend.execute(messaging::Command::AddKeys(push::generate_keys()));
+    shop.paid_to("first", "Hauptstr. 5").await;
+    shop.buyer = shop.node.account("kim", "buyer").await;
+    let second = shop.paid_to("second", "Hauptstr. 5").await;
+    let over_limit = async || {
+        let page = shop.node.get("/v1/me/shared_addresses").token(&shop.creator).send().await.expect(200).json();
+        page["items"].as_array().expect("a page has items").iter().map(|group| group["over_limit"] == true).collect()
+    };
+
+    let found: Vec<bool> = over_limit().await;
+    assert_eq!(found, [true]);
+    shop.edit_drop(&shop.drop, json!({"per_customer_limit": 2})).await.expect(200);
+    assert_eq!(over_limit().await, [false]);
+
+    let moved =
+        json!({"name": "Kim", "line1": "Am Markt 1", "postal_code": "01067", "city": "Dresden", "country": "DE"});
+    shop.set_address(&second, moved).await.expect(200);
+    assert_eq!(over_limit().await, [false; 0]);
+}
+
+#[tokio::test]
 async fn chosen_orders_are_refunded_and_restocked_once_for_the_amount_that_was_shown() {
     let shop = lanterns().await;
     let mut orders = Vec::new();

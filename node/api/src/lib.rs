@@ -72,6 +72,7 @@ use crate::event_streams::Hub;
 use crate::fullness::Fullness;
 use crate::limits::ClusterLimiter;
 use drop_caches::DropCaches;
+use handlers::drops::shared_addresses::KnownGroups;
 use handlers::statements::StatementKey;
 use livedrop_blob_store::address_keys::AddressKeys;
 use livedrop_consensus::backend::{Backend, read_state};
@@ -112,6 +113,7 @@ struct Inner {
     /// Held while a part of a public file is made. Anybody can ask for these files, so they get one processor at most.
     file_part: Mutex<()>,
     long_reads: long_reads::LongReads,
+    shared_addresses: KnownGroups,
     downloads: downloads::Downloads,
     buyer_indexes: handlers::sales::BuyerIndexes,
     watch: watch::Watch,
@@ -194,6 +196,7 @@ impl AppState {
             statement_key: std::sync::Mutex::default(),
             file_part: Mutex::default(),
             long_reads: long_reads::LongReads::default(),
+            shared_addresses: KnownGroups::default(),
             downloads: downloads::Downloads::default(),
             buyer_indexes: handlers::sales::BuyerIndexes::default(),
             watch: watch::Watch::default(),
@@ -248,6 +251,10 @@ impl AppState {
 
     fn is_operator_token(&self, token: &str) -> bool {
         self.operator_token.as_ref().is_some_and(|ours| ours.matches(token))
+    }
+
+    fn shared_addresses(&self) -> &KnownGroups {
+        &self.0.shared_addresses
     }
 
     fn drop_caches(&self) -> &DropCaches {

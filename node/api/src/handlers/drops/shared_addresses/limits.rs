@@ -7,6 +7,7 @@ use livedrop_domain::selling::orders::Order;
 use livedrop_domain::{DropId, ProductId};
 
 /// What an order takes of the limit of a drop, or of a product in it.
+#[derive(Clone)]
 pub struct LimitUse {
     drop_id: DropId,
     product_id: Option<ProductId>,

@@ -1,11 +1,13 @@
-//! A creator's orders that go to the same address, in one drop or in all. They are grouped on each request: nothing about
-//! it is stored, and no order is refused for it.
+//! A creator's orders that go to the same address, in one drop or in all. They are grouped on request: nothing about it is
+//! stored, and no order is refused for it.
 
 mod building;
+mod known;
 mod limits;
 mod paging;
 
 use std::collections::{BTreeMap, HashSet};
+use std::sync::Arc;
 
 use axum::extract::{Path, State};
 use livedrop_consensus::backend::read_state;
@@ -33,6 +35,8 @@ use crate::pagination::Paged;
 use crate::problem::Problem;
 use crate::response::ApiResponse;
 use building::{Building, join_similar};
+use known::Findings;
+pub use known::KnownGroups;
 use limits::LimitUse;
 use paging::{GroupPage, Rest};
 
@@ -40,8 +44,11 @@ use paging::{GroupPage, Rest};
 const KEY_CONTEXT: &str = "livedrop 2027-01-05 shared addresses";
 
 /// What is kept of each order while all are read.
+#[derive(Clone)]
 struct Member {
     order_id: OrderId,
+    drop_id: DropId,
+    drop_version: u64,
     buyer_id: AccountId,
     is_shipped: bool,
     /// The first order of its parcel. Orders that merely share one are no finding.
@@ -61,6 +68,7 @@ fn is_over_limit(members: &[Member]) -> bool {
 struct Paid {
     order: Order,
     address: Option<shipping::StoredAddress>,
+    drop_version: u64,
     limit_uses: Vec<LimitUse>,
 }
 
@@ -102,7 +110,8 @@ pub async fn list(
     if drop.ships() {
         add_orders(&state, &read, id, &mut buildings).await?;
     }
-    Ok(respond(&state, &read, &paged, buildings).await?.at(found.index))
+    let groups = find_groups(&state, buildings).await?;
+    Ok(respond(&state, &read, &paged, groups).await?.at(found.index))
 }
 
 /// List the addresses to which several unshipped orders of any of the caller's drops go.
@@ -113,6 +122,24 @@ pub async fn list_own(
 ) -> Result<ApiResponse<rest::List<api::SharedAddress>>, Problem> {
     let index = catch_up(&state, &paged.headers, paged.consistency, Consistency::Linearizable).await?;
     let read = state.begin_long_read().await?;
+    let known = read_state(&*state.backend, |view| state.shared_addresses().get(view, creator_id))?;
+    let findings = match known.value {
+        Some(findings) => findings,
+        None => {
+            // Spellings without a key must not outlast the first moments of a cluster, which has none yet.
+            let has_key = spelling_key(&state)?.is_some();
+            let groups = find_groups(&state, unshipped_orders(&state, &read, creator_id).await?).await?;
+            let findings = Arc::new(Findings::new(groups, known.index));
+            if has_key {
+                state.shared_addresses().insert(creator_id, Arc::clone(&findings));
+            }
+            findings
+        }
+    };
+    Ok(respond(&state, &read, &paged, findings.groups.clone()).await?.at(index))
+}
+
+async fn unshipped_orders(state: &AppState, read: &LongRead<'_>, creator_id: AccountId) -> Result<Buildings, Problem> {
     let mut buildings = Buildings::default();
     let mut before = Some((Timestamp::NEVER, OrderId::from_u128(0)));
     while let Some(end) = before {
@@ -124,29 +151,36 @@ pub async fn list_own(
             Ok((with_addresses(view, found.into_iter().flatten())?, last))
         };
         let (paid, last) = read.step(step).await?;
-        add_members(&state, paid, &mut buildings).await?;
+        add_members(state, paid, &mut buildings).await?;
         before = last;
     }
-    Ok(respond(&state, &read, &paged, buildings).await?.at(index))
+    Ok(buildings)
 }
 
-/// The requested page of the buildings with several orders.
+/// The key of spellings. Cursors end up in the logs of proxies, where nobody may test them for an address.
+fn spelling_key(state: &AppState) -> Result<Option<[u8; 32]>, FatalError> {
+    let secret = read_state(&*state.backend, messaging::keys)?.value;
+    Ok(secret.map(|secret| blake3::derive_key(KEY_CONTEXT, secret.signing_secret())))
+}
+
+/// The buildings with several parcels, of which one is still to be shipped.
+async fn find_groups(state: &AppState, buildings: Buildings) -> Result<Vec<Vec<Member>>, Problem> {
+    let key = spelling_key(state)?.unwrap_or_default();
+    let groups = spawn_blocking(move || buildings.into_groups(&key)).await;
+    let mut groups = groups.map_err(|error| FatalError::new("grouping addresses", error))?;
+    groups.retain(|members| members.iter().any(|member| member.parcel != members[0].parcel));
+    groups.retain(|members| members.iter().any(|member| !member.is_shipped));
+    Ok(groups)
+}
+
+/// The requested page of the groups.
 async fn respond(
     state: &AppState,
     read: &LongRead<'_>,
     paged: &Paged<Rest>,
-    buildings: Buildings,
+    groups: Vec<Vec<Member>>,
 ) -> Result<ApiResponse<rest::List<api::SharedAddress>>, Problem> {
-    // Cursors end up in the logs of proxies, where nobody may test them for an address.
-    let secret = read_state(&*state.backend, messaging::keys)?.value;
-    let key = secret.map(|secret| blake3::derive_key(KEY_CONTEXT, secret.signing_secret()));
-    let may_hold_shown = key.is_some() && state.is_active(Feature::ShownInCursors);
-
-    let groups = spawn_blocking(move || buildings.into_groups(&key.unwrap_or_default())).await;
-    let mut groups = groups.map_err(|error| FatalError::new("grouping addresses", error))?;
-    groups.retain(|members| members.iter().any(|member| member.parcel != members[0].parcel));
-    groups.retain(|members| members.iter().any(|member| !member.is_shipped));
-
+    let may_hold_shown = spelling_key(state)?.is_some() && state.is_active(Feature::ShownInCursors);
     let GroupPage { groups, next } =
         paging::page(groups, paged.request.after.as_ref(), paged.request.limit, may_hold_shown)?;
     let mut items = Vec::with_capacity(groups.len());
@@ -180,10 +214,12 @@ async fn add_orders(
 }
 
 async fn add_members(state: &AppState, paid: Vec<Paid>, buildings: &mut Buildings) -> Result<(), Problem> {
-    for Paid { order, address, limit_uses } in paid {
+    for Paid { order, address, drop_version, limit_uses } in paid {
         let Some(address) = decrypt_postal(state, order.id, address).await? else { continue };
         let member = Member {
             order_id: order.id,
+            drop_id: order.drop_id,
+            drop_version,
             buyer_id: order.buyer_id,
             is_shipped: !order.awaits_parcel(),
             parcel: order.ships_with().unwrap_or(order.id),
@@ -203,8 +239,9 @@ fn with_addresses(view: &dyn View, orders: impl Iterator<Item = Order>) -> Resul
     let mut paid = Vec::new();
     for order in orders.filter(|order| order.status == Status::Confirmed) {
         let address = disclosure::recipient(view, &order)?;
-        let limit_uses = limits::used_by(&order, drops.of(view, &order)?);
-        paid.push(Paid { order, address, limit_uses });
+        let drop = drops.of(view, &order)?;
+        let limit_uses = limits::used_by(&order, drop);
+        paid.push(Paid { drop_version: drop.version, order, address, limit_uses });
     }
     Ok(paid)
 }
