@@ -22,6 +22,14 @@ use crate::t;
 use crate::views::bill::{adjustments, discount, place_name, with_rate};
 use crate::views::earnings::exact;
 
+/// Where a document is shown.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Medium {
+    Page,
+    /// A file with many documents, which has neither photos nor the creator's look.
+    File,
+}
+
 /// What a receipt and its credit notes have in common.
 struct Purchase {
     receipt: Receipt,
@@ -32,26 +40,36 @@ struct Purchase {
     address: Vec<String>,
     /// When, where and by whom it is picked up; empty if it is not.
     pickup: Vec<String>,
-    /// Absent if its drop cannot be read.
+    /// Absent if its drop was not read.
     creator_id: Option<String>,
 }
 
 impl Purchase {
-    async fn load(context: &RequestContext, id: &str) -> Result<Self, PageError> {
+    async fn load(context: &RequestContext, id: &str, medium: Medium) -> Result<Self, PageError> {
         context.require_account()?;
         let api = context.api();
         let (receipt, address) =
             tokio::join!(api.get(op::ReadOrderReceipt::new(id)), api.get_optional(op::ReadOrderAddress::new(id)));
         let receipt = receipt?;
-        let order = api.get(op::ReadOrder::new(id)).await?;
-        let drop = api.get_optional(op::ReadDrop::new(&order.drop_id)).await?;
-        let pickup = super::pickup::lines(context, &order, drop.as_ref()).await?;
+        let address = address?;
 
+        // A file needs the order and its drop, which can have hundreds of items, only for a pickup.
+        let mut drop = None;
+        let mut pickup = Vec::new();
+        if medium == Medium::Page || address.is_none() {
+            let order = api.get(op::ReadOrder::new(id)).await?;
+            if medium == Medium::Page || order.pickup.is_some() {
+                drop = api.get_optional(op::ReadDrop::new(&order.drop_id)).await?;
+            }
+            pickup = super::pickup::lines(context, &order, drop.as_ref()).await?;
+        }
+
+        let drop_id = drop.as_ref().map(|drop| drop.id.as_str()).unwrap_or_default();
         Ok(Purchase {
             creator_id: drop.as_ref().map(|drop| drop.creator_id.clone()),
             reference: order_reference(&receipt.order_id),
-            lines: Pictures::of(&drop).views(&order.drop_id, receipt.lines_as_paid()),
-            address: address?.as_ref().map(|it| address::lines(&it.postal())).unwrap_or_default(),
+            lines: Pictures::of(&drop).views(drop_id, receipt.lines_as_paid()),
+            address: address.as_ref().map(|it| address::lines(&it.postal())).unwrap_or_default(),
             pickup,
             receipt,
         })
@@ -120,8 +138,8 @@ pub struct ReceiptSheet {
 impl askama::filters::HtmlSafe for ReceiptSheet {}
 
 impl ReceiptSheet {
-    pub async fn load(context: &RequestContext, order_id: &str) -> Result<Self, PageError> {
-        let mut purchase = Purchase::load(context, order_id).await?;
+    pub async fn load(context: &RequestContext, order_id: &str, medium: Medium) -> Result<Self, PageError> {
+        let mut purchase = Purchase::load(context, order_id, medium).await?;
         let bill = purchase.receipt.bill.take().ok_or_else(PageError::not_found)?;
         let issued_to = purchase.address_at(purchase.receipt.former_place.as_ref());
         Ok(ReceiptSheet { purchase, issued_to, bill, photo_shape: None })
@@ -216,7 +234,7 @@ impl ReceiptSheet {
 }
 
 pub async fn show(context: RequestContext, Path(id): Path<String>) -> Result<Page, PageError> {
-    let mut sheet = ReceiptSheet::load(&context, &id).await?;
+    let mut sheet = ReceiptSheet::load(&context, &id, Medium::Page).await?;
     sheet.photo_shape = Some(photo_shape(&context, &sheet.purchase.lines));
     Page::render(&ReceiptPage { frame: sheet.purchase.frame(&context).await, sheet })
 }
@@ -242,8 +260,13 @@ pub struct CreditNoteSheet {
 impl askama::filters::HtmlSafe for CreditNoteSheet {}
 
 impl CreditNoteSheet {
-    pub async fn load(context: &RequestContext, order_id: &str, number: &str) -> Result<Self, PageError> {
-        let purchase = Purchase::load(context, order_id).await?;
+    pub async fn load(
+        context: &RequestContext,
+        order_id: &str,
+        number: &str,
+        medium: Medium,
+    ) -> Result<Self, PageError> {
+        let purchase = Purchase::load(context, order_id, medium).await?;
         let receipt = &purchase.receipt;
         let note = receipt.credit_notes.iter().find(|note| note.number == number);
         let note = note.ok_or_else(PageError::not_found)?.clone();
@@ -262,7 +285,7 @@ pub async fn credit_note(
     context: RequestContext,
     Path((id, number)): Path<(String, String)>,
 ) -> Result<Page, PageError> {
-    let sheet = CreditNoteSheet::load(&context, &id, &number).await?;
+    let sheet = CreditNoteSheet::load(&context, &id, &number, Medium::Page).await?;
     Page::render(&CreditNotePage { frame: sheet.purchase.frame(&context).await, sheet })
 }
 

@@ -1,9 +1,9 @@
 //! The receipts and credit notes of a period as one file, for the seller to keep after the shop has deleted their addresses.
 //!
-//! It is written while it is sent, a receipt at a time: a proxy gives up on a node that is silent for a few seconds. An error
+//! It is written while it is sent: a proxy gives up on a node that is silent for a few seconds. An error
 //! breaks the download off, so that no incomplete file looks whole.
 
-use std::io;
+use std::{future, io};
 
 use askama::Template;
 use axum::body::Body;
@@ -18,13 +18,15 @@ use livedrop_proto::rest::list::Page;
 use livedrop_proto::rest::operations as op;
 use livedrop_translations::Language;
 
-use crate::orders::receipt::{CreditNoteSheet, ReceiptSheet};
+use crate::orders::receipt::{CreditNoteSheet, Medium, ReceiptSheet};
 use crate::serving::assets;
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
 use crate::views::earnings::PeriodParams;
 
 const ENTRIES_PER_READ: u32 = 100;
+/// Reads that wait at the same time share one confirmation by the leader.
+const SHEETS_AT_ONCE: usize = 16;
 
 #[derive(Template)]
 #[template(path = "studio/receipt_file.html")]
@@ -65,7 +67,8 @@ pub async fn download(context: RequestContext, Query(params): Query<PeriodParams
     });
     let pages = stream::iter([Ok(first.items)]).chain(later_pages);
     let entries = pages.map_ok(|entries| stream::iter(entries).map(Ok::<_, PageError>)).try_flatten();
-    let sheets = entries.try_filter_map(move |entry| write_sheet(context.clone(), entry));
+    let sheets = entries.map_ok(move |entry| write_sheet(context.clone(), entry)).try_buffered(SHEETS_AT_ONCE);
+    let sheets = sheets.try_filter_map(|sheet| future::ready(Ok(sheet)));
     let parts = stream::iter([Ok(beginning)]).chain(sheets).chain(stream::iter([Ok("</html>\n".to_owned())]));
     let body = Body::from_stream(parts.map(|part| part.map_err(|error| io::Error::other(error.message()))));
 
@@ -89,8 +92,10 @@ async fn read_journal(
 /// `None` for an entry that has neither a receipt nor a credit note.
 async fn write_sheet(context: RequestContext, entry: JournalEntry) -> Result<Option<String>, PageError> {
     let sheet = match (entry.kind.as_str(), &entry.credit_note) {
-        ("payment", _) => render(&ReceiptSheet::load(&context, &entry.order_id).await?)?,
-        ("refund", Some(number)) => render(&CreditNoteSheet::load(&context, &entry.order_id, number).await?)?,
+        ("payment", _) => render(&ReceiptSheet::load(&context, &entry.order_id, Medium::File).await?)?,
+        ("refund", Some(number)) => {
+            render(&CreditNoteSheet::load(&context, &entry.order_id, number, Medium::File).await?)?
+        }
         _ => return Ok(None),
     };
 
