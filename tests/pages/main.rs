@@ -23,6 +23,7 @@ mod fixture;
 mod forms;
 mod grid;
 mod grid_layout;
+mod growth;
 mod guest_carts;
 mod guest_moves;
 mod guests;
