@@ -56,15 +56,7 @@ impl ValueKind for Countries {
     type Value = Vec<String>;
 
     fn parse(&self, written: &RawValue) -> Result<Vec<String>, String> {
-        let mut codes: Vec<String> = match written {
-            RawValue::Toml(toml::Value::Array(entries)) => {
-                entries.iter().map(|entry| entry.as_str().map_or_else(|| entry.to_string(), str::to_owned)).collect()
-            }
-            RawValue::Toml(other) => return Err(format!("{other} is not a list")),
-            RawValue::Text(text) => {
-                text.split(',').map(str::trim).filter(|code| !code.is_empty()).map(str::to_owned).collect()
-            }
-        };
+        let mut codes = entries_of(written)?;
         let is_code = |code: &&String| code.len() == 2 && code.bytes().all(|byte| byte.is_ascii_uppercase());
         if let Some(wrong) = codes.iter().find(|code| !is_code(code)) {
             return Err(format!("\"{wrong}\" is not a country code of two upper-case letters"));
@@ -87,6 +79,49 @@ impl ValueKind for Countries {
     }
 }
 
+/// A list of account ids, or of the word `all`; in an environment variable separated by commas.
+pub(crate) struct SellerIds;
+
+impl ValueKind for SellerIds {
+    type Value = Vec<String>;
+
+    fn parse(&self, written: &RawValue) -> Result<Vec<String>, String> {
+        let mut ids = entries_of(written)?;
+        let is_base32 = |byte: u8| byte.is_ascii_alphanumeric() && !b"ILOU".contains(&byte.to_ascii_uppercase());
+        let is_id = |id: &str| id.strip_prefix("usr_").is_some_and(|id| id.len() == 26 && id.bytes().all(is_base32));
+        if let Some(wrong) = ids.iter().find(|id| *id != "all" && !is_id(id)) {
+            return Err(format!("\"{wrong}\" is neither \"all\" nor the id of an account"));
+        }
+        ids.sort_unstable();
+        ids.dedup();
+        Ok(ids)
+    }
+
+    fn advice(&self) -> String {
+        "Write [\"all\"], or a list of ids that begin with usr_.".to_owned()
+    }
+
+    fn format(&self, value: &Vec<String>) -> String {
+        format!("{value:?}")
+    }
+
+    fn describe(&self) -> String {
+        "a list of account ids, or [\"all\"]".to_owned()
+    }
+}
+
+fn entries_of(written: &RawValue) -> Result<Vec<String>, String> {
+    match written {
+        RawValue::Toml(toml::Value::Array(entries)) => {
+            Ok(entries.iter().map(|entry| entry.as_str().map_or_else(|| entry.to_string(), str::to_owned)).collect())
+        }
+        RawValue::Toml(other) => Err(format!("{other} is not a list")),
+        RawValue::Text(text) => {
+            Ok(text.split(',').map(str::trim).filter(|entry| !entry.is_empty()).map(str::to_owned).collect())
+        }
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -104,5 +139,13 @@ mod tests {
         let parse = |text: &str| Countries.parse(&RawValue::Text(text.to_owned()));
         assert_eq!(parse("US, DE,US").unwrap(), ["DE", "US"]);
         assert!(parse("de").is_err() && parse("Germany").is_err());
+    }
+
+    #[test]
+    fn sellers_are_named_by_their_ids_or_all_at_once() {
+        let parse = |text: &str| SellerIds.parse(&RawValue::Text(text.to_owned()));
+        assert_eq!(parse("all").unwrap(), ["all"]);
+        assert!(parse("usr_01JQ4Z7K8M9N0P1Q2R3S4T5V6W").is_ok());
+        assert!(parse("mira").is_err() && parse("usr_1").is_err());
     }
 }

@@ -41,6 +41,7 @@ mod offers;
 mod openapi;
 mod operations;
 mod orders;
+mod outside_payments;
 mod own_account;
 mod passkeys;
 mod payments;

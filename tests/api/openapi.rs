@@ -88,6 +88,8 @@ async fn creating_operations_accept_an_idempotency_key() {
         "/v1/drops/{id}/refunds",
         "/v1/me/refunds",
         "/v1/orders/{id}/refunds/retry",
+        "/v1/orders/{id}/outside_payment",
+        "/v1/orders/{id}/extension",
         "/v1/admin/clock",
         "/v1/admin/certificate/renew",
         "/v1/admin/certificate/revoke",

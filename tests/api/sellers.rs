@@ -3,15 +3,17 @@
 use std::sync::Arc;
 
 use livedrop_api::event_streams;
-use livedrop_api::{Parts, SellerPolicy};
+use livedrop_api::{AllowedSellers, Parts, SellerPolicy};
 use livedrop_domain::books::payments::Gateway;
 use livedrop_fakes::FakeBackend;
 use serde_json::{Value, json};
 
 use crate::fixture::{NOW, Node, OPERATOR_TOKEN, PASSWORD, TestResponse, caller_limits, items, photo};
 
-const OPEN: SellerPolicy = SellerPolicy { requires_approval: false, hides_followers: false };
-const STRICT: SellerPolicy = SellerPolicy { requires_approval: true, hides_followers: true };
+const OPEN: SellerPolicy =
+    SellerPolicy { requires_approval: false, hides_followers: false, outside_payments: AllowedSellers::NONE };
+const STRICT: SellerPolicy =
+    SellerPolicy { requires_approval: true, hides_followers: true, outside_payments: AllowedSellers::NONE };
 
 fn shop(sellers: SellerPolicy) -> Node {
     let backend = Arc::new(FakeBackend::at(NOW));

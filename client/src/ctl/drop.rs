@@ -275,6 +275,9 @@ struct OptionFlags {
     /// true if you list the methods, or if the drop has neither --protected nor a limit of your own
     #[arg(long, value_name = "BOOL")]
     methods_despite_card_limit: Option<bool>,
+    /// Your own checkout, where buyers pay instead of in the shop; "" removes it
+    #[arg(long, value_name = "URL")]
+    checkout_url: Option<String>,
     /// Add the tax to prices and shipping
     #[arg(long)]
     tax_added: bool,
@@ -316,6 +319,7 @@ impl OptionFlags {
             no_limit_per_card,
             payment_methods,
             methods_despite_card_limit,
+            checkout_url,
             tax_added,
             tax_included,
             hold_seconds,
@@ -338,6 +342,7 @@ impl OptionFlags {
             limit_per_card: (limit_per_card || no_limit_per_card).then_some(limit_per_card),
             payment_methods,
             methods_despite_card_limit,
+            checkout_url,
             tax_added: (tax_added || tax_included).then_some(tax_added),
             message_after_payment,
             message_product_id: message_product,
@@ -600,6 +605,7 @@ pub(super) fn show(context: &Context, drop: &Drop) -> Result<(), CommandError> {
     let description = drop.description.iter().flat_map(|description| description.lines());
     fields.extend(description.map(|line| ("description", line.to_owned())));
     fields.extend(drop.cover_sku.iter().map(|sku| ("cover", sku.clone())));
+    fields.extend(drop.checkout_url.iter().map(|url| ("checkout", url.clone())));
     fields.extend((drop.announce == Some(false)).then(|| ("announced", "no".to_owned())));
     fields.extend(drop.is_unlisted().then(|| ("unlisted", "yes".to_owned())));
     fields.extend(drop.has_cart().then(|| ("cart", "yes".to_owned())));

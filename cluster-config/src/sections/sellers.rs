@@ -3,7 +3,7 @@
 use serde::Serialize;
 
 use crate::parser::section;
-use crate::seller_values::{Countries, Percent, Percentage};
+use crate::seller_values::{Countries, Percent, Percentage, SellerIds};
 use crate::value::{Boolean, OneOf};
 
 /// Whether new creators need an operator's approval.
@@ -43,6 +43,9 @@ section! {
         /// each creator's own Stripe account, which the creator sets up in the studio before scheduling a paid drop. A
         /// drop keeps the account that it was scheduled with.
         payment: SellerPayment = SellerPayment::Shop, OneOf(PAYMENTS);
+        /// The creators who may take payments outside the shop: in their own checkout, in cash or by bank transfer. The shop
+        /// gets no fee from those. A drop that has a `checkout_url` keeps it when its creator leaves this list.
+        outside_payments: Vec<String> = Vec::new(), SellerIds;
         /// The countries in which creators can open a Stripe account. Required with payment = "connect".
         countries: Vec<String> = Vec::new(), Countries;
         /// The shop's fee on each charge, including shipping but not added tax. Operators can set another rate for a

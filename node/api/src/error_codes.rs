@@ -67,6 +67,12 @@ pub static SELLER_NOT_APPROVED: ErrorCode = code(
     "Until an operator approves it, the creator can prepare products, but cannot schedule drops or invite \
      followers. `GET /v1/me/seller_application` has the status.",
 );
+pub static OUTSIDE_PAYMENTS_NOT_ALLOWED: ErrorCode = code(
+    403,
+    named::OUTSIDE_PAYMENTS_NOT_ALLOWED,
+    "problem-outside_payments_not_allowed",
+    "Payments outside the shop need the creator in the operator's option `sellers.outside_payments`.",
+);
 pub static SIGN_IN_AGAIN: ErrorCode = code(
     403,
     named::SIGN_IN_AGAIN,
@@ -269,6 +275,26 @@ pub static TERMS_NOT_ACCEPTED: ErrorCode = code(
     "problem-terms_not_accepted",
     "Nothing was charged. Show `GET /v1/creators/{id}/terms` to the buyer, and pay with its `version` as `accepted_terms` \
      and a new idempotency key. A purchase in one call has left no order: place it without a `payment_method`.",
+);
+pub static OWN_CHECKOUT: ErrorCode = code(
+    409,
+    named::OWN_CHECKOUT,
+    "problem-own_checkout",
+    "Nothing was charged. Send the buyer to the drop's `checkout_url`, with the order's id as the parameter `order`. A \
+     purchase in one call has left no order: place it without a `payment_method`.",
+);
+pub static ALREADY_PAID: ErrorCode = code(
+    409,
+    named::ALREADY_PAID,
+    "problem-already_paid",
+    "The order was paid in the shop, or outside it under another `reference`. Refund this payment.",
+);
+pub static PAYMENT_UNDER_WAY: ErrorCode = code(
+    409,
+    named::PAYMENT_UNDER_WAY,
+    "problem-payment_under_way",
+    "The buyer has begun to pay in the shop. Try again if that payment fails, or refund this one. An order whose buyer was \
+     sent to a bank stays refused, because the bank can approve at any time.",
 );
 pub static NO_CART: ErrorCode = code(
     409,
@@ -544,6 +570,7 @@ pub static ALL: &[&ErrorCode] = &[
     &FORBIDDEN,
     &ACCOUNT_DISABLED,
     &SELLER_NOT_APPROVED,
+    &OUTSIDE_PAYMENTS_NOT_ALLOWED,
     &SIGN_IN_AGAIN,
     &MISSING_RIGHT,
     &NOT_FOUND,
@@ -579,6 +606,9 @@ pub static ALL: &[&ErrorCode] = &[
     &ADDRESS_REQUIRED,
     &AMOUNT_CHANGED,
     &TERMS_NOT_ACCEPTED,
+    &PAYMENT_UNDER_WAY,
+    &ALREADY_PAID,
+    &OWN_CHECKOUT,
     &NO_CART,
     &CART_FULL,
     &PRODUCT_LIMIT_REACHED,

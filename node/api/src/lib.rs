@@ -57,7 +57,7 @@ use livedrop_translations::text;
 use tokio::sync::Mutex;
 
 pub use body_cache::BodyCache;
-pub use handlers::sellers::SellerPolicy;
+pub use handlers::sellers::{AllowedSellers, SellerPolicy};
 pub use livedrop_payments::PaymentConfig;
 pub use metrics_exporter_prometheus::PrometheusHandle;
 pub use middleware::client_address::{TrustedProxies, subnet};

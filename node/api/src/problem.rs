@@ -631,6 +631,7 @@ fn order(rejection: orders::Rejection) -> Problem {
         }
         AmountRequired => Problem::new(&error_codes::AMOUNT_CHANGED, text("detail-line-own-price")),
         EmailMissing => Problem::new(&error_codes::EMAIL_NOT_VERIFIED, text("guest-no-email")),
+        UnitsGone => Problem::new(&error_codes::HOLD_ENDED, text("detail-units-gone")),
         ParcelBusy => Problem::new(&error_codes::SHARED_PARCEL, text("detail-parcel-busy")),
         ParcelClosed => Problem::new(&error_codes::AMOUNT_CHANGED, text("detail-parcel-closed")),
         BadMetadata => bad_metadata(),
@@ -756,6 +757,9 @@ fn payment(rejection: payments::Rejection) -> Problem {
         Disputed => Problem::new(&error_codes::WRONG_STATUS, text("detail-disputed")),
         AmountChanged => Problem::new(&error_codes::AMOUNT_CHANGED, text("detail-amount-changed")),
         TermsNotAccepted => Problem::new(&error_codes::TERMS_NOT_ACCEPTED, text("detail-terms-not-accepted")),
+        OwnCheckout => Problem::new(&error_codes::OWN_CHECKOUT, text("detail-own-checkout")),
+        AlreadyPaid => Problem::new(&error_codes::ALREADY_PAID, text("detail-already-paid")),
+        PaymentUnderWay => Problem::new(&error_codes::PAYMENT_UNDER_WAY, text("detail-payment-under-way")),
         AddressRequired => Problem::new(&error_codes::ADDRESS_REQUIRED, text("detail-address-required")),
         SlotRequired => Problem::new(&error_codes::ADDRESS_REQUIRED, text("detail-slot-required")),
         BadUnits { left } => Problem::field("/units", text("field-units-left").with("left", left)),

@@ -212,7 +212,7 @@ fn write_configuration(file: &Path, directory: &Path, members: &[Member], connec
     text += "address_per_minute = 100000000\naddress_burst = 100000000\nguests_address = 100000000\n";
     text += "payments_after_decline_address = 100000000\nshare_exempt_domains = [\"demo.example\"]\n";
     // Whoever tries the demo can sign up and sell without changing to the operator's account.
-    text += "\n[sellers]\napproval = \"open\"\n";
+    text += "\n[sellers]\napproval = \"open\"\noutside_payments = [\"all\"]\n";
     if connect {
         text += "payment = \"connect\"\nfee_percent = 5\n";
         text += "countries = [\"DE\", \"ES\", \"FR\", \"GB\", \"US\"]\n";

@@ -67,6 +67,8 @@ pub fn count_report(command: &Command) {
         | Command::CancelHold(_)
         | Command::ItemizedRefund(_)
         | Command::RecordOutsideRefund(_)
+        | Command::RecordOutsidePayment(_)
+        | Command::ExtendHold(_)
         | Command::ReportStall(_)
         | Command::RetryRefunds(_)
         | Command::Settle(_)

@@ -18,7 +18,7 @@ use serde_json::value::RawValue;
 
 use crate::bill_json::{added_tax_at, bill_shape};
 use crate::format;
-use crate::payment_methods::{is_paid_late, late_charge_shape, method_shape};
+use crate::payment_methods::{is_paid_late, late_charge_shape, method_of};
 use crate::text::Text;
 
 /// Enough for an order with a long SKU.
@@ -89,8 +89,8 @@ pub fn write_order(order: &Order, payment: Option<&Payment>) -> Bytes {
 fn write_payment(json: &mut Text, order: &Order, payment: &Payment) {
     json.raw(r#","payment":"#).value(&payment_shape(payment));
 
-    if payment.method_type() != Method::Card {
-        json.raw(r#","payment_method":"#).value(&method_shape(payment.method_type()));
+    if payment.method_type() != Method::Card || payment.is_outside() {
+        json.raw(r#","payment_method":"#).value(&method_of(payment));
     }
     if order.status == Status::Reserved
         && let Some(version) = payment.own_terms
@@ -377,6 +377,7 @@ fn payment_shape(payment: &Payment) -> api::Payment {
     api::Payment {
         status: payment_status(payment.stage),
         method: payment.method.clone(),
+        reference: payment.outside_reference.clone(),
         declined: payment.decline_code.clone(),
         redirect_url,
         refunded: money(payment.refunded()),
@@ -484,6 +485,7 @@ mod tests {
             added_tax: None,
             refunds_before_withdrawal: None,
             own_terms: None,
+            outside_reference: None,
             stall: None,
             choice: None,
             declines: None,

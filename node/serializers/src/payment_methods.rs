@@ -1,7 +1,7 @@
 //! Payment methods and late charges, as the API shows them.
 
 use livedrop_domain::books::payments::{Method, Payment, Stage};
-use livedrop_proto::rest::payment_methods::{LateCharge, PaymentMethod};
+use livedrop_proto::rest::payment_methods::{LateCharge, OUTSIDE, PaymentMethod};
 
 use crate::format;
 
@@ -12,6 +12,14 @@ pub fn method_shape(method: Method) -> PaymentMethod {
         .redirects(method.has_redirect())
         .maybe_refund_days(method.refund_days())
         .build()
+}
+
+/// The method of a payment, which is the seller's word if it was made outside the shop.
+pub fn method_of(payment: &Payment) -> PaymentMethod {
+    if payment.is_outside() {
+        return PaymentMethod::builder().kind(OUTSIDE).name(payment.method.as_str()).redirects(false).build();
+    }
+    method_shape(payment.method_type())
 }
 
 /// Whether the charge came after the order had ended, so that all of it is refunded.

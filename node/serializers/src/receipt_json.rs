@@ -19,7 +19,7 @@ use livedrop_proto::rest::seller_details::OwnTerms;
 use crate::bill_json::{added_tax_shape, bill_shape, kept_taxes, taxes_shape};
 use crate::format;
 use crate::order_json::{line_units_shape, named_lines};
-use crate::payment_methods::method_shape;
+use crate::payment_methods::method_of;
 use crate::swaps::named_swaps;
 
 /// The number and the date of a receipt.
@@ -47,7 +47,7 @@ impl ReceiptHeading {
 
 /// `None` for a free order.
 pub fn paid_with(payment: &Payment) -> Option<PaymentMethod> {
-    (payment.amount.amount > 0).then(|| method_shape(payment.method_type()))
+    (payment.amount.amount > 0).then(|| method_of(payment))
 }
 
 /// The receipt of an order that was paid.

@@ -86,7 +86,7 @@ pub struct EarningsTotals {
     pub net: i64,
     /// The tax that is included in sales and shipping, less the tax in refunds and disputes. The sum of all rates.
     pub tax: i64,
-    /// The part of `net` that went to the creator's own Stripe account.
+    /// The part of `net` that went to the creator's own Stripe account, or was paid outside the shop.
     pub paid_directly: i64,
     /// Sales without shipping and tax, less refunds and disputes. Refunds of the shipping cost do not reduce it.
     #[serde(default)]

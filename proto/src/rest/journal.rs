@@ -51,7 +51,7 @@ pub struct JournalEntry {
     pub fee: i64,
     /// What the entry adds to `net` of the earnings: `gross - fee`, or 0 for a late charge and its refund.
     pub earnings: i64,
-    /// The part of `earnings` that went to the creator's own Stripe account.
+    /// The part of `earnings` that went to the creator's own Stripe account, or was paid outside the shop.
     pub paid_directly: i64,
 }
 

@@ -122,6 +122,10 @@ pub enum Dispute {
 pub struct Payment {
     pub status: PaymentStatus,
     pub method: String,
+    /// The seller's reference, exactly if the order was paid outside the shop. `method` is then hers too, and she pays
+    /// its refunds herself.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub reference: Option<String>,
     /// The gateway's decline code, such as `card_declined`; null if it did not decline.
     #[schema(required)]
     pub declined: Option<String>,

@@ -9,6 +9,8 @@ use super::Money;
 
 /// The type of cards, Apple Pay and Google Pay, which every drop takes.
 pub const CARD: &str = "card";
+/// The type of a payment that was made outside the shop. Its name is the seller's.
+pub const OUTSIDE: &str = "outside";
 /// In a seller's choice, it stands for every method that the account and the currency allow.
 pub const ALL: &str = "all";
 
@@ -28,7 +30,7 @@ pub const AMOUNT_OUT_OF_RANGE: &str = "amount_out_of_range";
 #[non_exhaustive]
 pub struct PaymentMethod {
     /// As Stripe names it: `card`, `ideal`, `bancontact`, `twint`, `swish`, `klarna`, `cashapp`, `link` or `paypal`. More
-    /// may be added.
+    /// may be added. `outside` is a payment that the seller has taken outside the shop.
     #[serde(rename = "type")]
     pub kind: String,
     /// For people, such as `iDEAL`.
@@ -162,4 +164,21 @@ pub struct SandboxBankPayment {
 pub struct SandboxBankDecision {
     /// `false` gives up.
     pub approve: bool,
+}
+
+/// A payment that the seller has taken outside the shop.
+#[skip_serializing_none]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
+#[builder(on(String, into))]
+#[serde(deny_unknown_fields)]
+#[non_exhaustive]
+pub struct OutsidePayment {
+    /// How it was paid, such as `Bank transfer`. The receipt shows it.
+    #[schema(min_length = 1, max_length = 40)]
+    pub method: String,
+    /// The seller's id of the payment. The buyer can read it, and it is kept for good, so it should name no person.
+    #[schema(min_length = 1, max_length = 140)]
+    pub reference: String,
+    /// What was paid, in the currency's minor unit. Send it: the buyer can change a cart until it is confirmed.
+    pub expected_amount: Option<u64>,
 }

@@ -37,7 +37,7 @@ pub struct PaymentLine {
     pub order_status: OrderStatus,
     /// What the order costs.
     pub amount: Money,
-    /// `sandbox` or `stripe`.
+    /// `sandbox` or `stripe`; `outside` if the seller has taken the money herself.
     pub gateway: String,
     pub stage: PaymentStage,
     /// The gateway's name for the payment; null before it has one.

@@ -140,6 +140,12 @@ pub mod code {
     pub const AMOUNT_CHANGED: &str = "amount_changed";
     /// 409: the seller's own terms need a tick, or are not those of `accepted_terms`.
     pub const TERMS_NOT_ACCEPTED: &str = "terms_not_accepted";
+    /// 409: a payment in the shop may still be charged.
+    pub const PAYMENT_UNDER_WAY: &str = "payment_under_way";
+    /// 409: the order has another payment.
+    pub const ALREADY_PAID: &str = "already_paid";
+    /// 409: the drop is paid at its `checkout_url`, and not in the shop.
+    pub const OWN_CHECKOUT: &str = "own_checkout";
     /// 409: the drop has no cart, or the order is an offer with a long hold. Place a new order for the item.
     pub const NO_CART: &str = "no_cart";
     /// 409: the order has the maximum number of lines or units.
@@ -187,6 +193,8 @@ pub mod code {
     pub const TAKEN_DOWN: &str = "taken_down";
     /// The creator is not approved to sell.
     pub const SELLER_NOT_APPROVED: &str = "seller_not_approved";
+    /// 403: the operator does not let this creator take payments outside the shop.
+    pub const OUTSIDE_PAYMENTS_NOT_ALLOWED: &str = "outside_payments_not_allowed";
     /// 412: it has changed since the caller read it.
     pub const CHANGED_SINCE: &str = "changed_since";
     /// 410: the list has changed too much since its first page; begin again without a cursor.

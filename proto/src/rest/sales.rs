@@ -107,6 +107,8 @@ pub struct Sale {
     pub receipt_number: Option<String>,
     /// Absent for free orders.
     pub payment_method: Option<super::payment_methods::PaymentMethod>,
+    /// The seller's reference, exactly if it was paid outside the shop.
+    pub payment_reference: Option<String>,
     /// What the order adds to the earnings, of all days together.
     pub totals: SalesTotals,
     /// Refunds that were requested and are not completed.

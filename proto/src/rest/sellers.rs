@@ -53,6 +53,10 @@ pub struct Application {
     pub status: ApplicationStatus,
     /// Whether new creators of this shop need approval.
     pub approval_required: bool,
+    /// Whether the operator lets this creator take payments outside the shop.
+    #[serde(default)]
+    #[builder(default)]
+    pub outside_payments: bool,
     pub message: Option<String>,
     /// Absent for accounts that needed no approval.
     #[schema(value_type = Option<String>, format = DateTime)]

@@ -195,6 +195,7 @@ fn body(route: &str, world: &Fixture) -> Value {
         "PUT /v1/orders/{id}/address" | "PUT /v1/me/sales/{id}/address" => address(),
         "PUT /v1/orders/{id}/pickup" => json!({"name": "Kim", "starts_at": "2040-01-01T09:00:00Z"}),
         "PUT /v1/admin/orders/{id}/payment_outcome" => json!({"outcome": "not_charged"}),
+        "POST /v1/orders/{id}/outside_payment" => json!({"method": "Cash", "reference": "17"}),
         "PUT /v1/orders/{id}/outside_refund" => json!({"amount": 1}),
         "POST /v1/me/sales/{id}/address_quote" => address(),
         "POST /v1/me/sales/{id}/swaps" => json!({"sku": "default", "new_sku": "other", "units": 1}),

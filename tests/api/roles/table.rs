@@ -153,6 +153,8 @@ pub const TABLE: &[Row] = &[
     row("POST /v1/sandbox/bank/{id}", "404 404 404 404 404", "404 404 404 404 404"),
     row("GET /v1/drops/{id}/payment_methods", "200 200 200 200 200", "404 404 404 404 404"),
     row("GET /v1/me/payment_methods", "401 403 200 200 403", ""),
+    row("POST /v1/orders/{id}/outside_payment", "401 403 200 404 403", "401 403 404 404 403"),
+    row("POST /v1/orders/{id}/extension", "401 403 200 404 403", "401 403 404 404 403"),
     row("POST /v1/orders/{id}/cancel", "401 200 200 404 200", "401 404 404 404 404"),
     row("GET /v1/orders/{id}/refund_quote", "401 403 409 404 409", "401 403 404 404 404"),
     row("POST /v1/orders/{id}/refunds/retry", "401 403 409 404 409", "401 403 404 404 404"),
@@ -178,7 +180,7 @@ pub const TABLE: &[Row] = &[
     row("DELETE /v1/me/sales/{id}/shipments/{shipment}", "401 403 200 404 403", "401 403 404 404 403"),
     row("GET /v1/order_names", "401 200 200 200 200", ""),
     row("GET /v1/me/orders", "401 200 200 200 200", ""),
-    row("PUT /v1/orders/{id}/address", "401 200 404 404 404", "401 404 404 404 404"),
+    row("PUT /v1/orders/{id}/address", "401 200 200 404 404", "401 404 404 404 404"),
     // The order is not paid.
     row("GET /v1/orders/{id}/address", "401 200 409 404 200", "401 404 404 404 404"),
     // The drops offer no pickup.

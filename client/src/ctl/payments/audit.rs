@@ -31,6 +31,7 @@ const LOOKBACK: Duration = Duration::from_secs(90 * 86_400);
 const CHARGE_PAGES_MAX: usize = 20_000;
 /// How many sandbox orders and foreign charges are named in a note. The JSON output has all.
 const NAMED_MAX: usize = 10;
+const OUTSIDE: &str = "outside";
 const SANDBOX: &str = "sandbox";
 /// In place of the gateway, for payments in Stripe's test mode once the shop takes real money.
 const STRIPE_TEST: &str = "stripe_test";
@@ -242,7 +243,8 @@ impl Audit {
         if moves_money(gateway) && !had_real_money {
             self.by_currency.clear();
         }
-        if moves_money(gateway) || !had_real_money {
+        // The shop has never had the money that sellers took themselves.
+        if moves_money(gateway) || !had_real_money && gateway != OUTSIDE {
             self.by_currency.entry(currency.clone()).or_default().add(line);
         }
         self.by_gateway.entry(gateway.to_owned()).or_default().entry(currency.clone()).or_default().add(line);
@@ -336,7 +338,7 @@ impl Audit {
 }
 
 fn moves_money(gateway: &str) -> bool {
-    gateway != SANDBOX && gateway != STRIPE_TEST
+    gateway != SANDBOX && gateway != STRIPE_TEST && gateway != OUTSIDE
 }
 
 fn name_some<'a>(ids: impl ExactSizeIterator<Item = &'a String>) -> String {

@@ -201,6 +201,7 @@ fn payment_line(view: &dyn View, payment: &Payment, order: &Order) -> Result<(Or
         order_status: format::order_status_shape(order.status),
         amount: format::money(payment.amount),
         gateway: match payment.gateway {
+            _ if payment.is_outside() => "outside".to_owned(),
             payments::Gateway::Sandbox => "sandbox".to_owned(),
             payments::Gateway::Stripe => "stripe".to_owned(),
         },

@@ -25,12 +25,39 @@ use livedrop_serializers::format;
 use livedrop_workers::name_keys::{look_alike, name_keys};
 
 /// The options of `[sellers]` that these routes need.
-#[derive(Debug, Clone, Copy)]
+#[derive(Debug, Clone)]
 pub struct SellerPolicy {
     /// Whether new creators need approval, and their names must differ.
     pub requires_approval: bool,
     /// Whether only a creator and operators can list its followers.
     pub hides_followers: bool,
+    /// Who may take payments outside the shop.
+    pub outside_payments: AllowedSellers,
+}
+
+/// The creators to whom the operator has given a permission.
+#[derive(Debug, Clone)]
+pub enum AllowedSellers {
+    All,
+    Listed(Vec<AccountId>),
+}
+
+impl AllowedSellers {
+    pub const NONE: Self = AllowedSellers::Listed(Vec::new());
+
+    fn from_option(entries: &[String]) -> Self {
+        if entries.iter().any(|entry| entry == "all") {
+            return AllowedSellers::All;
+        }
+        AllowedSellers::Listed(entries.iter().filter_map(|id| id.parse().ok()).collect())
+    }
+
+    pub fn contains(&self, id: AccountId) -> bool {
+        match self {
+            AllowedSellers::All => true,
+            AllowedSellers::Listed(ids) => ids.contains(&id),
+        }
+    }
 }
 
 impl From<&livedrop_config::Sellers> for SellerPolicy {
@@ -38,6 +65,7 @@ impl From<&livedrop_config::Sellers> for SellerPolicy {
         SellerPolicy {
             requires_approval: options.approval == livedrop_config::SellerApproval::Required,
             hides_followers: !options.public_followers,
+            outside_payments: AllowedSellers::from_option(&options.outside_payments),
         }
     }
 }
@@ -214,6 +242,7 @@ fn application_shape(state: &AppState, account: &Account, application: Option<Ap
         .email_verified(account.email_verified_at.is_some())
         .status(status)
         .approval_required(state.sellers.requires_approval)
+        .outside_payments(account.role == Role::Creator && state.sellers.outside_payments.contains(account.id))
         .maybe_message(application.map(|it| it.message.clone()).filter(|message| !message.is_empty()))
         .maybe_applied_at(application.map(|it| format::time(it.applied_at)))
         .maybe_decided_at(application.and_then(|it| it.decided_at).map(format::time))

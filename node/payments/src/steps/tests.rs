@@ -118,6 +118,7 @@ fn payment(stage: Stage) -> Payment {
         added_tax: None,
         refunds_before_withdrawal: None,
         own_terms: None,
+        outside_reference: None,
         stall: None,
         choice: None,
         declines: None,

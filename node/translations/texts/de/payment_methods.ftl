@@ -68,5 +68,7 @@ methods-despite-limit-hint = Wer mehrere E-Mail-Adressen hat, kann dann mehr kau
 
 field-method-type = muss eines davon sein: { $names }
 field-return-url = muss eine http- oder https-URL mit höchstens { $most } Bytes sein
+field-checkout-url = muss eine https-URL oder eine http-URL von localhost mit höchstens { $most } Bytes sein, ohne Benutzernamen, Passwort oder den Parameter „order“
+field-paid-sale = braucht einen nicht gelisteten Drop mit festen Mengen, der sofort öffnet und weder Limit noch Versand oder Abholung hat
 detail-no-return = Diesen Zahlungslink gibt es nicht.
 detail-no-redirect = Die Bestellung hat keine Zahlung, die bei einer Bank oder in einer Bezahl-App wartet.

@@ -77,6 +77,7 @@ planner-early-starts-hint = Leer lassen, um sofort zu starten.
 planner-hold = Zeit zum Bezahlen (Minuten)
 planner-offer = Wartelisten-Angebot gilt (Stunden)
 planner-receipt-note = Öffentlicher Hinweis auf Drop-Seite und Belegen (optional)
+planner-checkout-url = Deine eigene Kasse (URL)
 planner-receipt-note-hint = Steht nach deinen Verkäuferangaben, ohne sie statt deines Namens. Alle können ihn lesen: Eine Abholadresse gehört in die Nachricht nach der Zahlung.
 
 planner-summary-units = { $count } Stück

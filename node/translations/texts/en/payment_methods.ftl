@@ -68,5 +68,7 @@ methods-despite-limit-hint = Somebody with several email addresses can then buy 
 
 field-method-type = must be one of: { $names }
 field-return-url = must be an http or https URL of at most { $most } bytes
+field-checkout-url = must be an https URL, or an http URL of localhost, of at most { $most } bytes, without a user name, a password or the parameter “order”
+field-paid-sale = needs an unlisted drop with fixed quantities that opens at once, and has no limit, shipping or pickup
 detail-no-return = There is no such payment link.
 detail-no-redirect = The order has no payment that waits at a bank or in a payment app.

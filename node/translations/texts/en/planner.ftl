@@ -77,6 +77,7 @@ planner-early-starts-hint = Leave empty to start now.
 planner-hold = Time to pay (minutes)
 planner-offer = Waitlist offer expires after (hours)
 planner-receipt-note = Public note on the drop page and receipts (optional)
+planner-checkout-url = Your own checkout (URL)
 planner-receipt-note-hint = Follows your seller details, or replaces your name if you have none. Anyone can read it: put a pickup address in the message after payment.
 
 planner-summary-units = { $count ->

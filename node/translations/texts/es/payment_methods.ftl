@@ -68,5 +68,7 @@ methods-despite-limit-hint = Quien tenga varias direcciones de correo podrá com
 
 field-method-type = debe ser uno de estos valores: { $names }
 field-return-url = debe ser una URL http o https de { $most } bytes como máximo
+field-checkout-url = debe ser una URL https, o una URL http de localhost, de { $most } bytes como máximo, sin nombre de usuario, contraseña ni el parámetro «order»
+field-paid-sale = requiere un drop no listado con cantidades fijas, que abra de inmediato y no tenga límite, envío ni recogida
 detail-no-return = Este enlace de pago no existe.
 detail-no-redirect = El pedido no tiene ningún pago pendiente en un banco o en una aplicación de pago.

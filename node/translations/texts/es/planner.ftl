@@ -77,6 +77,7 @@ planner-early-starts-hint = Déjalo vacío para empezar ya.
 planner-hold = Tiempo para pagar (minutos)
 planner-offer = La oferta de la lista de espera dura (horas)
 planner-receipt-note = Nota pública en la página del drop y los recibos (opcional)
+planner-checkout-url = Tu propia página de pago (URL)
 planner-receipt-note-hint = Va tras tus datos de vendedor o, si no tienes, en lugar de tu nombre. Cualquiera puede leerla: pon la dirección de recogida en el mensaje tras el pago.
 
 planner-summary-units = { $count ->

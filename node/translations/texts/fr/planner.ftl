@@ -77,6 +77,7 @@ planner-early-starts-hint = Laissez vide pour commencer maintenant.
 planner-hold = Délai de paiement (minutes)
 planner-offer = Durée d'une offre de liste d'attente (heures)
 planner-receipt-note = Mention publique sur la page du drop et les reçus (facultatif)
+planner-checkout-url = Votre propre page de paiement (URL)
 planner-receipt-note-hint = Suit vos informations de vendeur ou, à défaut, remplace votre nom. Tout le monde peut la lire : mettez l’adresse de retrait dans le message après le paiement.
 
 planner-summary-units = { $count ->

@@ -140,6 +140,13 @@ pub struct NewDrop {
     /// that the seller has listed are offered, and a protected drop that lists some must say which it wants. Without a list,
     /// they are offered unless the drop is protected or has a `per_customer_limit` of its own.
     pub methods_despite_card_limit: Option<bool>,
+    /// The seller's own checkout: an `https` URL, or `http` on loopback. Buyers are sent there with their order's id as the
+    /// parameter `order`, and the shop takes no payment. Only for sellers whom the operator allows.
+    #[schema(max_length = 2000)]
+    pub checkout_url: Option<String>,
+    /// Records a sale that was paid already, as at a market: one order of an unknown buyer takes all units, and the drop
+    /// ends. The drop must be `unlisted`, open at once, and have neither limits nor delivery.
+    pub outside_payment: Option<crate::rest::payment_methods::OutsidePayment>,
     /// Who gets the units; `first_come` when absent.
     pub mode: Option<DropMode>,
     /// With `mode` `draw`: when entries close, after `starts_at`. The draw comes ten minutes later. `ends_at` must
@@ -304,6 +311,9 @@ pub struct ChangeDrop {
     pub payment_methods: Option<Vec<String>>,
     /// Whether `payment_methods` are offered although the limit applies per card.
     pub methods_despite_card_limit: Option<bool>,
+    /// It can change while the drop sells, and an empty text removes it.
+    #[schema(max_length = 2000)]
+    pub checkout_url: Option<String>,
     /// Cannot be removed once somebody has entered.
     pub waiting_room: Option<bool>,
     /// Whether one network or email domain holds at most a tenth of the units unpaid.
@@ -479,6 +489,8 @@ pub struct Drop {
     pub payment_methods: Option<Vec<String>>,
     /// `true` if they are offered although the limit applies per card; absent otherwise.
     pub methods_despite_card_limit: Option<bool>,
+    /// The seller's own checkout, where its orders are paid. Absent if they are paid in the shop.
+    pub checkout_url: Option<String>,
     /// Whether the shop was restored from a backup or an old copy of its data, which has paused it: units may have been
     /// sold since. Absent once the drop is resumed; after an old copy or before state version 7, also once it is
     /// changed.
@@ -504,6 +516,14 @@ impl Drop {
     /// Whether an order can have several lines.
     pub fn has_cart(&self) -> bool {
         self.cart == Some(true)
+    }
+
+    /// Where the buyer of an order pays, if the seller has a checkout of her own.
+    pub fn checkout_url_of(&self, order_id: &str) -> Option<String> {
+        let url = self.checkout_url.as_deref()?;
+        let (page, fragment) = url.split_at(url.find('#').unwrap_or(url.len()));
+        let separator = if page.contains('?') { '&' } else { '?' };
+        Some(format!("{page}{separator}order={order_id}{fragment}"))
     }
 
     /// Whether only those who have its id can find it.
@@ -596,10 +616,12 @@ drop_options! {
         limit_per_card: bool,
         payment_methods: Vec<String>,
         methods_despite_card_limit: bool,
+        checkout_url: String,
     }
     NewDrop also has {
         product_id, starts_at, time_zone, ends_at, items, stock, from_shelf, per_customer_limit, low_stock_threshold, mode, draw_at,
         main_drop_id, units_from, use_defaults, repeats, fresh, fresh_products, skus, early_access, unlisted,
+        outside_payment,
     }
     ChangeDrop also has {
         starts_at, ends_at, draw_at, items, skus, per_customer_limit, low_stock_threshold, this_drop_only, changes,

@@ -60,8 +60,8 @@ pub struct Order {
     /// The log index that placed it. Orders of all nodes are decided in this order.
     #[schema(value_type = String)]
     pub log_index: Wide,
-    /// Absent before a payment began, and in lists. In the list of a drop's orders it is present if a part was refunded
-    /// or the charge is disputed.
+    /// Absent before a payment began, and in lists. In the list of a drop's orders it is present if a part was refunded,
+    /// the charge is disputed, or it was paid outside the shop.
     pub payment: Option<Payment>,
     /// The method of `payment`, once the gateway has named it. Absent for cards, and wherever `payment` is.
     pub payment_method: Option<PaymentMethod>,
@@ -108,4 +108,11 @@ pub struct Order {
     /// Only when the drop's creator reads a `confirmed` order, and only while the buyer's account is open. An API key
     /// needs the scope `fulfil`.
     pub buyer_email: Option<String>,
+}
+
+impl Order {
+    /// Whether its buyer has paid the seller outside the shop. It is `false` wherever `payment` is absent.
+    pub fn is_paid_outside(&self) -> bool {
+        self.payment.as_ref().is_some_and(|payment| payment.reference.is_some())
+    }
 }

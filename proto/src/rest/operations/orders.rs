@@ -1,7 +1,7 @@
 //! Orders, with their payments, shipping and statements.
 
 use crate::rest::list::Page;
-use crate::rest::{List, accounts, delivery, draws, drops, lines, models, orders};
+use crate::rest::{List, accounts, delivery, draws, drops, lines, models, orders, payment_methods};
 
 operations! {
     /// Set the shipping address of an order.
@@ -9,6 +9,9 @@ operations! {
     /// An order that ships needs it before payment, and it determines the shipping cost. It can be replaced until the first
     /// shipment; once the payment has started, only within the same country. Only the buyer, operators and, once the order
     /// is paid, the creator of the drop can read it. It is deleted when the shop's retention period after shipping ends.
+    ///
+    /// A seller who takes payments outside the shop can set it while the order is `reserved`. Her API key needs the scope
+    /// `sell` instead of `buy`.
     ///
     /// The postal code of a territory decides over `country`: 97400 in `FR` is stored and charged as `RE`.
     ///
@@ -133,9 +136,38 @@ operations! {
         200: "The names, in the order of `ids`.",
     }
 
+    /// Confirm an order that was paid outside the shop.
+    ///
+    /// For the creator of the drop, if it has a `checkout_url` or the operator allows her such payments. The order must have
+    /// its address or pickup slot. The shop takes no fee, owes her none of the money, and only records its refunds.
+    ///
+    /// After its hold has ended, the order gets its units if they are still on sale, nobody waits for them, and its buyer's
+    /// limits allow it. The same `reference` again returns the order as it is then. After any refusal the order has not
+    /// taken this payment, so remove the cause or refund it.
+    RecordOutsidePayment(id: "`ord_…`") {
+        POST "/v1/orders/{id}/outside_payment",
+        repeat: Safe,
+        tag: "orders",
+        body: payment_methods::OutsidePayment,
+        response: models::Order,
+        200: "The paid order.",
+    }
+
+    /// Extend the hold of an order that is being paid outside the shop.
+    ///
+    /// For the same callers as its confirmation. The hold then ends in 15 minutes, or earlier if the buyer's network may not
+    /// keep others waiting that long: read `hold_expires_at`. A hold is extended once, and never shortened.
+    ExtendHold(id: "`ord_…`") {
+        POST "/v1/orders/{id}/extension",
+        repeat: Safe,
+        tag: "orders",
+        response: models::Order,
+        200: "The order.",
+    }
+
     /// Cancel an order before it is confirmed.
     ///
-    /// For its buyer, the creator of the drop and operators. A creator's API key also needs the scope `sell`.
+    /// For its buyer, the creator of the drop and operators. A creator's API key needs the scope `sell` instead of `buy`.
     ///
     /// If a payment has started, it is cancelled first: the order stays `paying` until the gateway has responded, and
     /// becomes `confirmed` if it was charged already.

@@ -6,7 +6,8 @@ operations! {
     /// Choose or move the pickup slot of an order, and give a name.
     ///
     /// For its buyer, while it is `reserved`. It replaces an earlier slot or shipping address, and removes the shipping
-    /// cost. Setting an address has the order shipped again.
+    /// cost. Setting an address has the order shipped again. A seller who takes payments outside the shop can do the same,
+    /// with the scopes `sell` and `fulfil`.
     ///
     /// Once it is `confirmed`, its buyer can move it until the drop ends, and the drop's creator until it is collected,
     /// which tells the buyer. With the order's own slot, both change only the name and the note. A creator's API key

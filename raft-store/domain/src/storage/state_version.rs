@@ -433,6 +433,8 @@ features! {
     BoundedPayments = 10,
     /// A refund that was cancelled at the gateway is not repeated, and a lost dispute can still be won.
     Reversals = 10,
+    /// A seller can confirm an order that was paid outside the shop, and send a drop's buyers to her own checkout.
+    OutsidePayments = 10,
     /// A restore or a recovery pauses discount codes until their sellers resume them.
     PausedCodes = 10,
 

@@ -64,6 +64,7 @@ pub fn rejections() -> Vec<Rejection> {
         orders::Rejection::ParcelClosed.into(),
         orders::Rejection::ParcelBusy.into(),
         orders::Rejection::EmailMissing.into(),
+        orders::Rejection::UnitsGone.into(),
         shipping::Rejection::SharedParcel.into(),
         shipping::Rejection::DifferenceChanged.into(),
         shipping::Rejection::OtherRates.into(),

@@ -34,6 +34,7 @@ mod metadata;
 mod money;
 mod notices;
 mod one_client;
+mod outside_payments;
 mod picks;
 mod pictures;
 mod planning;
@@ -84,6 +85,7 @@ fn commands_keep_their_bytes() {
         planning::commands(),
         sales::commands(),
         redirects::commands(),
+        outside_payments::commands(),
         backups::commands(),
         clock::commands(),
         carts::commands(),

@@ -49,6 +49,7 @@ pub fn replies() -> Vec<Reply> {
         Reply::Refunding(Order { status: orders::Status::Refunding, ..paying() }, refunded_payment().into(), 2),
         Reply::Gateway(GatewayMode::StripeLive),
         Reply::Capabilities(super::redirects::capabilities()),
+        Reply::Extended(paying()),
     ]
 }
 
@@ -68,6 +69,9 @@ pub fn rejections() -> Vec<Rejection> {
         Rejection::WrongGateway,
         Rejection::AmountChanged,
         Rejection::TermsNotAccepted,
+        Rejection::OwnCheckout,
+        Rejection::AlreadyPaid,
+        Rejection::PaymentUnderWay,
     ]
 }
 
@@ -192,6 +196,7 @@ pub fn payment() -> Payment {
         added_tax: None,
         refunds_before_withdrawal: None,
         own_terms: None,
+        outside_reference: None,
         stall: None,
         choice: None,
         declines: None,

@@ -107,6 +107,7 @@ fn guards_of_picks_keep_their_bytes() {
         delay: None,
         returned_time: None,
         card: None,
+        was_extended: None,
     };
     let offer = Unpaid { is_offer: Some(true), ..unpaid.clone() };
     let order = Order { unpaid: Some(Box::new(unpaid)), ..values::order() };

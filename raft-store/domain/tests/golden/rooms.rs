@@ -69,6 +69,7 @@ fn sources_keep_their_bytes() {
         delay: None,
         returned_time: None,
         card: None,
+        was_extended: None,
     }));
     check("unpaid-orders.txt", vec![("with sources", Order { unpaid, ..values::order() })]);
     check(

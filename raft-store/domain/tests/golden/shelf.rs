@@ -16,7 +16,7 @@ pub fn commands() -> Vec<Command> {
     let steps = vec![drops::Command::Schedule(values::schedule())];
     vec![
         Adjust { creator_id: CREATOR, good, change: Change::MadeMore { units: 2 } }.into(),
-        drops::Save { drop_id: DROP, creator_id: CREATOR, steps, corrects_other_drops: true }.into(),
+        drops::Save { drop_id: DROP, creator_id: CREATOR, steps, corrects_other_drops: true, paid_sale: None }.into(),
     ]
 }
 

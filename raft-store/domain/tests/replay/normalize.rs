@@ -261,6 +261,7 @@ fn reply(reply: Reply) -> Reply {
         Reply::Payments(payments::Reply::Refunding(row, paid, number)) => {
             payments::Reply::Refunding(order(row), payment(*paid).into(), number).into()
         }
+        Reply::Payments(payments::Reply::Extended(row)) => payments::Reply::Extended(order(row)).into(),
         Reply::Shipping(shipping::Reply::AddressSet(row)) => shipping::Reply::AddressSet(order(row)).into(),
         Reply::Payments(payments::Reply::Gateway(_) | payments::Reply::Capabilities(_))
         | Reply::Shipping(_)

@@ -2,10 +2,10 @@
 
 use livedrop_domain::OrderId;
 use livedrop_domain::books::payments::{
-    Cancel, Capabilities, Command, Dispute, ExternalRefund, Gateway, Method, Methods, Obstacle, Outcome, Pay,
-    PayAnotherWay, PaymentTerms, PlaceAndPay, PlaceAndPayAmount, RefundOutcome, Report, ReportCapabilities,
-    ReportDispute, ReportExternalRefunds, ReportLeft, ReportRefund, ReportStall, RequestRefund, RetryRefunds, Settle,
-    Verdict,
+    Cancel, Capabilities, Command, Dispute, ExtendHold, ExternalRefund, Gateway, Method, Methods, Obstacle, Outcome,
+    Pay, PayAnotherWay, PaymentTerms, PlaceAndPay, PlaceAndPayAmount, RecordOutsidePayment, RefundOutcome, Report,
+    ReportCapabilities, ReportDispute, ReportExternalRefunds, ReportLeft, ReportRefund, ReportStall, RequestRefund,
+    RetryRefunds, Settle, Verdict,
 };
 use livedrop_domain::selling::claims::Digest;
 use proptest::option;
@@ -35,6 +35,11 @@ pub fn command() -> BoxedStrategy<Command> {
             .prop_map(|(order_id, attempt, result)| Command::Report(Report { order_id, attempt, result })),
         9 => refund(),
         9 => redirect(),
+        10 => (order_id(), creator(), 0..2_u8, option::weighted(0.1, Just(4_999))).prop_map(|(order_id, creator_id, reference, expected_amount)| {
+            let (method, reference) = ("Cash".to_owned(), reference.to_string());
+            Command::RecordOutsidePayment(RecordOutsidePayment { order_id, creator_id, method, reference, expected_amount })
+        }),
+        3 => (order_id(), creator()).prop_map(|(order_id, creator_id)| Command::ExtendHold(ExtendHold { order_id, creator_id })),
         3 => (order_id(), option::of(creator())).prop_map(|(order_id, creator_id)| {
             Command::RecordOutsideRefund(livedrop_domain::books::payments::RecordOutsideRefund { order_id, creator_id, amount: 0 })
         }),

@@ -80,6 +80,14 @@ pub fn resolve_target(replica: &Replica, command: &mut Command) {
                 report.attempt = refund.map_or(LATEST_ATTEMPT, |refund| refund.attempt);
             }
         }
+        Command::RecordOutsidePayment(record) => {
+            resolve_order(replica, &mut record.order_id, |order, _| {
+                matches!(order.status, Status::Reserved | Status::Paying | Status::Expired)
+            });
+        }
+        Command::ExtendHold(extend) => {
+            resolve_order(replica, &mut extend.order_id, |order, _| order.status == Status::Reserved);
+        }
         Command::RecordOutsideRefund(record) => {
             resolve_order(replica, &mut record.order_id, |_, payment| payment.is_some_and(|it| it.undeliverable() > 0));
             record.amount = payment(replica, record.order_id).map_or(0, |payment| payment.undeliverable());

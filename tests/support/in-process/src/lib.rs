@@ -67,6 +67,8 @@ pub struct Options {
     pub connect: bool,
     /// Whether new creators need approval.
     pub requires_approval: bool,
+    /// Whether sellers may take payments outside the shop.
+    pub outside_payments: bool,
 }
 
 impl Default for Options {
@@ -79,6 +81,7 @@ impl Default for Options {
             bucket_url: None,
             connect: false,
             requires_approval: false,
+            outside_payments: false,
         }
     }
 }

@@ -65,6 +65,9 @@ impl SharedParts {
         if !options.requires_approval {
             config.sellers.approval = livedrop_config::SellerApproval::Open;
         }
+        if options.outside_payments {
+            config.sellers.outside_payments = vec!["all".to_owned()];
+        }
         if let Some(url) = &options.bucket_url {
             let keys_file = folder.path().join("bucket.keys");
             fs::write(&keys_file, "id\nsecret\n").expect("the folder is writable");

@@ -8,6 +8,7 @@ use http::{HeaderMap, StatusCode};
 use livedrop_consensus::backend::read_state;
 use livedrop_domain::books::payments;
 use livedrop_domain::books::payments::Rehearsals;
+use livedrop_domain::people::accounts::Right;
 use livedrop_domain::selling::orders;
 use livedrop_domain::selling::sales::{Dispatch, Hold};
 use livedrop_domain::selling::shipping::{self, NewAddress, SealedAddress, SetAddress, StoredAddress};
@@ -27,9 +28,11 @@ use super::{disclosure, is_paid, parse_id, read_order};
 use crate::body::Json;
 use crate::context::Context;
 use crate::handlers::orders::order_response;
+use crate::handlers::orders::outside_payment::buyer_in_checkout;
 use crate::handlers::orders::read::may_see;
 use crate::handlers::sales::address::new_addresses;
 use crate::middleware::identity::Caller;
+use crate::middleware::rights;
 use crate::problem::Problem;
 use crate::response::ApiResponse;
 use crate::validation::Validator;
@@ -46,7 +49,14 @@ pub async fn set_address(
     context: Context,
     Json(body): Json<ShippingAddress>,
 ) -> Result<ApiResponse<rest::models::Order>, Problem> {
-    let (order_id, buyer_id) = (parse_id(&id)?, caller.account_id());
+    let order_id = parse_id(&id)?;
+    let buyer_id = match buyer_in_checkout(&state, &caller, order_id).await? {
+        Some(buyer_id) => buyer_id,
+        None => {
+            rights::ensure_held(&caller.0, Right::Buy)?;
+            caller.account_id()
+        }
+    };
     let (mut address, country) = locate(&state, order_id, Some(buyer_id), checked_address(body)?).await?;
     let location = location_of(&state, order_id, Some(buyer_id), &mut address, country).await?;
     let mut outcome = propose_address(&state, &context, (order_id, buyer_id), location, &address, None).await?;
@@ -70,6 +80,8 @@ pub async fn set_address(
 
     let (order, index) = into_reply::<SetAddress>(Ok(outcome))?;
     let payment = consistency::read_own_change(&state, index, |view| payments::get(view, order_id)).await?.value;
+    // The payment's details are the buyer's, and continuing it needs `buy`.
+    let payment = payment.filter(|_| may_see(&caller.0, &order) && rights::holds(&caller.0, Right::Buy));
     Ok(order_response(StatusCode::OK, &order, payment.as_ref()).at(index))
 }
 

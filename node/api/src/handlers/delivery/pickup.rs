@@ -19,6 +19,7 @@ use super::{disclosure, is_paid, parse_id, read_order};
 use crate::body::Json;
 use crate::context::Context;
 use crate::handlers::orders::order_response;
+use crate::handlers::orders::outside_payment::buyer_in_checkout;
 use crate::handlers::orders::read::may_see;
 use crate::middleware::identity::Caller;
 use crate::middleware::rights;
@@ -45,15 +46,18 @@ pub async fn set(
     let starts_at = starts_at.expect("invalid times were rejected");
     let is_seller = acts_as_seller(&state, &caller, order_id).await?;
     rights::ensure_held(&caller.0, if is_seller { Right::Fulfil } else { Right::Buy })?;
+    let buyer_id =
+        if is_seller { buyer_in_checkout(&state, &caller, order_id).await? } else { Some(caller.account_id()) };
     let mut is_retry = false;
     let outcome = loop {
         let recipient = Recipient::Pickup { pickup_name: name.to_owned(), note: note.clone() };
         let name = recipient.seal(&state, order_id).await?;
         let request_id = context.request_id.as_str();
-        let request = if is_seller {
-            Request::new(request_id, CorrectPickup { creator_id: caller.account_id(), order_id, starts_at, name })
-        } else {
-            Request::new(request_id, SetPickup { order_id, buyer_id: caller.account_id(), starts_at, name })
+        let request = match buyer_id {
+            Some(buyer_id) => Request::new(request_id, SetPickup { order_id, buyer_id, starts_at, name }),
+            None => {
+                Request::new(request_id, CorrectPickup { creator_id: caller.account_id(), order_id, starts_at, name })
+            }
         };
         let outcome = state.backend.proposer().propose_traced(request, context.request_id.span).await?;
         if is_retry || outcome.result != Err(Rejection::Shipping(shipping::Rejection::KeyDestroyed)) {

@@ -4,13 +4,14 @@
 
 use std::ops::RangeInclusive;
 
-use livedrop_domain::selling::drops::{Drop, DropOptions, ShareRule, Shares, TITLE_MAX};
+use livedrop_domain::selling::drops::{CHECKOUT_URL_MAX, Drop, DropOptions, ShareRule, Shares, TITLE_MAX};
 use livedrop_domain::storage::state_version::OLDEST_SERVED;
 use livedrop_domain::{Money, ProductId};
 use livedrop_proto::input::{format_day, format_percent, is_control, trim_invisible};
 use livedrop_proto::rest::models::{self, DropOptions as ApiOptions};
 use livedrop_serializers::format;
 use livedrop_translations::text;
+use url::{Host, Url};
 
 use super::destinations::{RateFields, rate_shapes};
 use super::pickup;
@@ -58,6 +59,7 @@ pub fn from_api(state: &AppState, validator: &mut Validator, given: ApiOptions) 
         limit_per_card,
         payment_methods,
         methods_despite_card_limit,
+        checkout_url,
     } = given;
     let hold_ms = checked_ms(validator, hold_seconds, ApiOptions::HOLD_SECONDS, "/hold_seconds");
     let offer_ms = checked_ms(validator, offer_seconds, ApiOptions::OFFER_SECONDS, "/offer_seconds");
@@ -84,6 +86,7 @@ pub fn from_api(state: &AppState, validator: &mut Validator, given: ApiOptions) 
         unannounced: announce.map(|announces| !announces),
         payment_methods: payment_methods.map(|names| checked_choice(validator, &names)),
         methods_despite_card_limit,
+        checkout_url: checkout_url.map(|typed| checked_checkout_url(validator, &typed)),
         // Only a new drop has it.
         unlisted: None,
     };
@@ -126,6 +129,7 @@ fn to_api(drop: &Drop) -> ApiOptions {
         unannounced,
         payment_methods,
         methods_despite_card_limit,
+        checkout_url,
         // A duplicate inherits it from the drop that it repeats.
         unlisted: _,
     } = &drop.options;
@@ -159,6 +163,7 @@ fn to_api(drop: &Drop) -> ApiOptions {
         limit_per_card: *limit_per_card,
         payment_methods: payment_methods.map(choice_shape),
         methods_despite_card_limit: *methods_despite_card_limit,
+        checkout_url: checkout_url.clone(),
     }
 }
 
@@ -226,6 +231,7 @@ pub fn add_to_response(drop: &Drop, mut response: models::Drop) -> models::Drop 
         limit_per_card: _,
         payment_methods,
         methods_despite_card_limit,
+        checkout_url,
     } = to_api(drop);
     response.share_per_source = share_per_source.or((drop.share_rule() == ShareRule::Everybody).then_some(true));
     response.title = title;
@@ -258,6 +264,7 @@ pub fn add_to_response(drop: &Drop, mut response: models::Drop) -> models::Drop 
     response.protected = protected;
     response.payment_methods = payment_methods;
     response.methods_despite_card_limit = methods_despite_card_limit;
+    response.checkout_url = checkout_url;
     response
 }
 
@@ -273,6 +280,30 @@ fn checked_title(validator: &mut Validator, typed: &str) -> String {
     let title = trim_invisible(typed);
     validator.line(title, 0..=TITLE_MAX, "/title");
     title.to_owned()
+}
+
+/// Returns the URL as browsers read it, so that none can take it for another host.
+fn checked_checkout_url(validator: &mut Validator, typed: &str) -> String {
+    if typed.is_empty() {
+        return String::new();
+    }
+
+    let url = Url::parse(typed).ok().filter(is_checkout_url);
+    let url = validator.require(url, "/checkout_url", text("field-checkout-url").with("most", CHECKOUT_URL_MAX));
+    url.map(String::from).unwrap_or_default()
+}
+
+fn is_checkout_url(url: &Url) -> bool {
+    let is_loopback = match url.host() {
+        Some(Host::Domain(name)) => name == "localhost",
+        Some(Host::Ipv4(address)) => address.is_loopback(),
+        Some(Host::Ipv6(address)) => address.is_loopback(),
+        None => false,
+    };
+    let is_secure = url.scheme() == "https" || url.scheme() == "http" && is_loopback;
+    let has_credentials = !url.username().is_empty() || url.password().is_some();
+    let names_order = url.query_pairs().any(|(name, _)| name == "order");
+    is_secure && !has_credentials && !names_order && url.as_str().len() <= CHECKOUT_URL_MAX
 }
 
 fn checked_message_product(validator: &mut Validator, typed: &str) -> Option<ProductId> {

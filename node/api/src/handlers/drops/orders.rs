@@ -83,16 +83,17 @@ pub async fn export(
 
 /// The payment of an order, if the creator sees it. Most orders need no lookup.
 fn payment(view: &dyn View, order: &Order) -> Result<Option<Payment>, FatalError> {
-    if order.status != Status::Confirmed {
+    if !order.status.is_paid() {
         return Ok(None);
     }
     Ok(payments::get(view, order.id)?.filter(|payment| is_for_creator(order, payment)))
 }
 
-/// Whether the creator of a drop sees the payment of an order: one with refunds or a dispute. Others have nothing to
-/// show.
+/// Whether the creator of a drop sees the payment of an order: one with refunds or a dispute, or that she has taken
+/// herself. Others have nothing to show.
 pub fn is_for_creator(order: &Order, payment: &Payment) -> bool {
-    order.status == Status::Confirmed && (!payment.refunds.is_empty() || payment.dispute.is_some())
+    payment.is_outside()
+        || order.status == Status::Confirmed && (!payment.refunds.is_empty() || payment.dispute.is_some())
 }
 
 pub fn wants_csv(headers: &HeaderMap) -> bool {

@@ -25,6 +25,7 @@ use crate::body::Json;
 use crate::caching::{Precondition, if_match};
 use crate::context::Context;
 use crate::handlers::connect;
+use crate::handlers::orders::outside_payment;
 use crate::ids;
 use crate::middleware::idempotency::OptionalIdempotencyKey;
 use crate::middleware::identity::Seller;
@@ -120,6 +121,11 @@ pub(super) async fn schedule(
     };
     let Requested { hold_ms, mut options, terms } = options::from_api(state, &mut validator, body.take_options())?;
     options.unlisted = body.unlisted;
+    let paid =
+        body.outside_payment.take().map(|paid| outside_payment::checked(&mut validator, paid, "/outside_payment"));
+    if paid.is_some() || has_checkout(&options) {
+        outside_payment::ensure_allowed(state, creator_id)?;
+    }
     check_threshold(&mut validator, low_stock_threshold);
     let main_drop_id: Option<DropId> = body
         .main_drop_id
@@ -198,7 +204,11 @@ pub(super) async fn schedule(
     }
 
     store_zone(state, context, command.time_zone.as_deref()).await?;
-    let (scheduled, index) = match steps::of_new_drop(state, command, body.early_access, unit_price)? {
+    let proposal = match paid {
+        Some(paid) => steps::of_paid_sale(state, command, body.early_access.is_some(), paid)?,
+        None => steps::of_new_drop(state, command, body.early_access, unit_price)?,
+    };
+    let (scheduled, index) = match proposal {
         Proposal::Single(command) => idempotency.propose(state, context, creator_id, command).await?,
         Proposal::Several(command) => idempotency.propose(state, context, creator_id, command).await?,
     };
@@ -211,6 +221,10 @@ pub(super) async fn schedule(
     let response = ApiResponse::json(StatusCode::CREATED, &shape).at(index);
     let response = response.with(header::ETAG, details.etag());
     Ok(response.with_text(header::LOCATION, format!("/v1/drops/{}", details.drop.id)))
+}
+
+fn has_checkout(options: &drops::DropOptions) -> bool {
+    options.checkout_url.as_ref().is_some_and(|url| !url.is_empty())
 }
 
 /// Edit a drop.
@@ -258,6 +272,9 @@ pub async fn edit(
     let items = given.as_deref().map(|given| items::checked(&mut validator, given));
     let items = items.or_else(|| skus.map(|skus| edition::checked_skus(&mut validator, skus)));
     let Requested { hold_ms, mut options, terms } = options::from_api(&state, &mut validator, body.take_options())?;
+    if has_checkout(&options) {
+        outside_payment::ensure_allowed(&state, creator_id)?;
+    }
     check_threshold(&mut validator, body.low_stock_threshold.unwrap_or_default());
     validator.finish()?;
     match &items {

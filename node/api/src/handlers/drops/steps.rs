@@ -1,11 +1,13 @@
 //! The parts of a request for a drop, which are proposed as one command.
 
 use livedrop_consensus::backend::read_state;
-use livedrop_domain::selling::drops::{self, AddItems, Command, Drop, Edit, Save, Schedule, Stage};
+use livedrop_domain::people::accounts;
+use livedrop_domain::selling::drops::{self, AddItems, Command, Drop, Edit, PaidSale, Save, Schedule, Stage};
 use livedrop_domain::{AccountId, DropId, Timestamp};
 use livedrop_proto::rest::drop_defaults;
 use livedrop_proto::rest::items::{ItemChange, NewDropItems};
 use livedrop_proto::rest::models::{DropOptions, NewEarlyAccess};
+use livedrop_proto::rest::payment_methods::OutsidePayment;
 use livedrop_translations::text;
 
 use super::plan::{Plan, check_start};
@@ -42,6 +44,24 @@ pub fn of_new_drop(
     let (drop_id, creator_id) = (main.drop_id, main.creator_id);
     let steps = vec![Command::Schedule(main), Command::Schedule(early)];
     Ok(Proposal::Several(save(drop_id, creator_id, steps, &[])))
+}
+
+/// A new drop that only records a sale which was paid already.
+pub fn of_paid_sale(
+    state: &AppState,
+    drop: Schedule,
+    has_early_access: bool,
+    paid: OutsidePayment,
+) -> Result<Proposal<Schedule>, Problem> {
+    if has_early_access || !drop.can_record_sale() {
+        return Err(Problem::field("/outside_payment", text("field-paid-sale")));
+    }
+
+    let OutsidePayment { method, reference, expected_amount, .. } = paid;
+    let buyer_id = accounts::guest_id(ids::account(state.now()));
+    let sale = PaidSale { order_id: ids::order(state.now()), buyer_id, method, reference, expected_amount };
+    let steps = save(drop.drop_id, drop.creator_id, vec![Command::Schedule(drop)], &[]);
+    Ok(Proposal::Several(Save { paid_sale: Some(Box::new(sale)), ..steps }))
 }
 
 /// Records what is wrong with a new drop's early access.
@@ -160,5 +180,5 @@ fn with_cart(drop_id: DropId, creator_id: AccountId) -> Command {
 
 fn save(drop_id: DropId, creator_id: AccountId, steps: Vec<Command>, changes: &[ItemChange]) -> Save {
     let corrects_other_drops = changes.iter().any(|change| change.in_all_drops);
-    Save { drop_id, creator_id, steps, corrects_other_drops }
+    Save { drop_id, creator_id, steps, corrects_other_drops, paid_sale: None }
 }

@@ -16,6 +16,7 @@ pub mod line_units;
 pub mod lines;
 pub mod metadata;
 pub mod names;
+pub mod outside_payment;
 pub mod pay;
 pub mod read;
 pub mod redirects;

@@ -125,7 +125,7 @@ pub async fn pay(
 
 /// Lets an order show its new total if the parcel that it joins has changed, or a use of its code has come free. Returns the
 /// log index of that, unless neither can be the case.
-async fn leave_closed_parcel(
+pub(super) async fn leave_closed_parcel(
     state: &AppState,
     context: &Context,
     command: orders::LeaveParcel,
@@ -162,6 +162,7 @@ pub async fn cancel(
         let command = payments::CancelHold { order_id, creator_id: operator.is_none().then_some(account_id) };
         state.propose_as(&context.request_id, operator, command).await?
     } else {
+        rights::ensure_held(&caller.0, Right::Buy)?;
         state.propose(&context.request_id, payments::Cancel { order_id, buyer_id: account_id }).await?
     };
     Ok(response_for(&caller.0, &order, payment.map(|payment| *payment)).at(index))

@@ -222,6 +222,7 @@ impl Rows {
             .receipt_date(self.receipt.date)
             .maybe_receipt_number(self.receipt.number)
             .maybe_payment_method(paid_with(&payment))
+            .maybe_payment_reference(payment.outside_reference.clone())
             .maybe_withdrawn_at(order.withdrawn_at.map(format::time))
             .maybe_withdrawn_lines(
                 payments::unrefunded_withdrawal(&order, Some(&payment)).as_deref().map(line_units_shape),

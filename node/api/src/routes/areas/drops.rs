@@ -15,7 +15,8 @@ pub fn register(registry: &mut Registry) {
         .add::<op::CreateDrop, _>(drops::schedule::create)
         .scope(Right::Sell)
         .body_limit(BodyLimit::Table)
-        .rejects(&[&INVALID_REQUEST, &QUOTA_REACHED, &RUN_EXISTS, &MOVES_AT_ONCE])
+        .rejects(&[&INVALID_REQUEST, &QUOTA_REACHED, &RUN_EXISTS, &MOVES_AT_ONCE, &OUTSIDE_PAYMENTS_NOT_ALLOWED])
+        .rejects_if(&AMOUNT_CHANGED, "the units do not cost the `expected_amount` of `outside_payment`.")
         .rejects_if(&SOLD_OUT, "the shelf, or the drop of `units_from`, has fewer units left.")
         .rejects_if(&WRONG_STATUS, "the drop of `units_from` still sells.")
         .rejects_if(&NOT_FOUND, "no such product.");
@@ -31,7 +32,7 @@ pub fn register(registry: &mut Registry) {
         .scope(Right::Sell)
         .body_limit(BodyLimit::Table)
         .header(Header::new("If-Match").optional().about("The `ETag` of the version that was read."))
-        .rejects(&[&CHANGED_SINCE, &HAS_ENTRANTS, &INVALID_REQUEST, &MOVES_AT_ONCE])
+        .rejects(&[&CHANGED_SINCE, &HAS_ENTRANTS, &INVALID_REQUEST, &MOVES_AT_ONCE, &OUTSIDE_PAYMENTS_NOT_ALLOWED])
         .rejects_if(&SOLD_OUT, "the shelf has fewer units than `from_shelf`.")
         .rejects_if(
             &WRONG_STATUS,
@@ -41,7 +42,7 @@ pub fn register(registry: &mut Registry) {
         .add::<op::DuplicateDrop, _>(drops::duplicate::create)
         .scope(Right::Sell)
         .body_limit(BodyLimit::Table)
-        .rejects(&[&INVALID_REQUEST, &QUOTA_REACHED, &RUN_EXISTS])
+        .rejects(&[&INVALID_REQUEST, &QUOTA_REACHED, &RUN_EXISTS, &OUTSIDE_PAYMENTS_NOT_ALLOWED])
         .rejects_if(&NOT_FOUND, "no such drop.")
         .rejects_if(&WRONG_STATUS, "it is early access, the currency has changed, or no units are known to be left.")
         .rejects_if(&SOLD_OUT, "another request has just taken what was left.")

@@ -35,6 +35,7 @@ pub fn register(registry: &mut Registry) {
             &ITEM_UNAVAILABLE,
             &AMOUNT_CHANGED,
             &TERMS_NOT_ACCEPTED,
+            &OWN_CHECKOUT,
             &MAILBOX_LIMIT_REACHED,
             &TOO_MANY_UNPAID_HOLDS,
             &TOO_MANY_DECLINES,
@@ -136,6 +137,7 @@ pub fn register(registry: &mut Registry) {
         &EMAIL_NOT_VERIFIED,
         &AMOUNT_CHANGED,
         &TERMS_NOT_ACCEPTED,
+        &OWN_CHECKOUT,
         &MAILBOX_LIMIT_REACHED,
         &DISCOUNT_CODE_UNAVAILABLE,
         &SHARED_PARCEL,
@@ -143,6 +145,20 @@ pub fn register(registry: &mut Registry) {
         &INVALID_REQUEST,
         &IDEMPOTENCY_KEY_REUSED,
     ]);
+    routes
+        .add::<op::RecordOutsidePayment, _>(orders::outside_payment::record)
+        .scope(Right::Sell)
+        .rejects(&[&NOT_FOUND, &OUTSIDE_PAYMENTS_NOT_ALLOWED, &INVALID_REQUEST, &ALREADY_PAID, &PAYMENT_UNDER_WAY])
+        .rejects(&[&ADDRESS_REQUIRED, &AMOUNT_CHANGED, &SHARED_PARCEL, &DISCOUNT_CODE_UNAVAILABLE])
+        .rejects(&[&LIMIT_REACHED, &PRODUCT_LIMIT_REACHED, &MAILBOX_LIMIT_REACHED, &EMAIL_NOT_VERIFIED, &ACCESS_NEEDED])
+        .rejects(&[&TAKEN_DOWN, &ITEM_UNAVAILABLE])
+        .rejects_if(&HOLD_ENDED, "its units are gone, others wait for them, or the drop no longer sells.")
+        .rejects_if(&WRONG_STATUS, "the order or its drop was cancelled, or it has failed.");
+    routes
+        .add::<op::ExtendHold, _>(orders::outside_payment::extend_hold)
+        .scope(Right::Sell)
+        .rejects(&[&NOT_FOUND, &OUTSIDE_PAYMENTS_NOT_ALLOWED, &HOLD_ENDED])
+        .rejects_if(&WRONG_STATUS, "the order is not reserved.");
     routes
         .add::<op::CancelPayment, _>(orders::redirects::cancel_payment)
         .scope(Right::Buy)
@@ -158,7 +174,12 @@ pub fn register(registry: &mut Registry) {
         .rejects_if(&WRONG_STATUS, "the payment was not sent to the bank.");
 
     let mut routes = registry.of(Component::Orders);
-    routes.add::<op::CancelOrder, _>(orders::pay::cancel).scope(Right::Buy).site_keys().rejects(&[&WRONG_STATUS]);
+    routes
+        .add::<op::CancelOrder, _>(orders::pay::cancel)
+        .scope(Right::Buy)
+        .or_scope(Right::Sell)
+        .site_keys()
+        .rejects(&[&WRONG_STATUS]);
 
     let mut routes = registry.of(Component::Payments);
     routes.add::<op::QuoteRefund, _>(orders::refunds::quote).scope(Right::Sell).rejects(&[
@@ -197,6 +218,7 @@ pub fn register(registry: &mut Registry) {
     routes
         .add::<op::SetOrderAddress, _>(delivery::address::set_address)
         .scope(Right::Buy)
+        .or_scope(Right::Sell)
         .rejects(&[&NOT_FOUND, &SHARED_PARCEL, &INVALID_REQUEST])
         .rejects_if(&WRONG_STATUS, "the order has ended, was shipped or needs no shipping.");
     routes

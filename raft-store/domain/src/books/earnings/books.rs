@@ -16,7 +16,7 @@ pub struct Books {
 }
 
 /// What the operator has collected for a creator and paid out, over all time, in minor units. Sales that went to the
-/// creator's own Stripe account are not part of it.
+/// creator's own Stripe account, or were paid outside the shop, are not part of it.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct Balance {
     pub earned: i64,

@@ -21,6 +21,9 @@ pub enum Mode {
 impl Mode {
     /// `modes` caches Stripe's modes for the next call.
     pub(crate) fn of(view: &dyn View, modes: &mut Option<StripeModes>, payment: &Payment) -> Result<Mode, FatalError> {
+        if payment.is_outside() {
+            return Ok(Mode::Live);
+        }
         if payment.gateway != Gateway::Stripe {
             return Ok(Mode::Test);
         }

@@ -56,7 +56,7 @@ impl<'a> Proceeds<'a> {
             paid_directly: 0,
             revenue: signed(split.revenue),
         };
-        if self.payment.account().is_some() {
+        if !self.payment.is_collected() {
             totals.paid_directly = totals.net();
         }
         totals
@@ -83,7 +83,7 @@ impl<'a> Proceeds<'a> {
         let net: i64 = days.iter().map(|(_, figures)| figures.totals.net()).sum();
 
         let payment = self.payment;
-        if payment.account().is_none()
+        if payment.is_collected()
             && let Some((_, first)) = days.first_mut()
         {
             first.collected_orders = 1;

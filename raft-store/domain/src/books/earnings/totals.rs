@@ -27,7 +27,7 @@ pub struct Totals {
     /// The tax that is included in sales and shipping, less the tax in refunds and disputes.
     #[n(6)]
     pub tax: i64,
-    /// The part of the net amount that went to the creator's own Stripe account.
+    /// The part of the net amount that went to the creator's own Stripe account, or was paid outside the shop.
     #[n(7)]
     pub paid_directly: i64,
     /// What was kept for the units, without tax. Refunds by amount reduce it before they reduce the shipping cost.

@@ -173,6 +173,11 @@ impl Writer<'_> {
             }
         }
 
+        // Such a refund is done in the command that corrects its order, and its credit note must not include the correction.
+        if payment.is_outside() {
+            self.write(tx, Step { kind: Kind::Correction, refund: None, past_time: None }, &counted)?;
+        }
+
         for refund in payment.refunds.iter().filter(|refund| refund.amount > 0 || refund.is_void()) {
             if is_done(refund) == counted.contains_key(&refund.number) {
                 continue;

@@ -19,7 +19,7 @@ use crate::{ApplyError, Entry, FatalError, Feature};
 /// pending, which may now proceed.
 pub(super) fn report_dispute(tx: &mut Tx, entry: &Entry, command: ReportDispute) -> Result<Reply, ApplyError> {
     let mut order = orders::get(tx, command.order_id)?.ok_or(Rejection::NotFound)?;
-    let before = table::get(tx, order.id)?.ok_or(Rejection::NotFound)?;
+    let before = table::get(tx, order.id)?.filter(|payment| !payment.is_outside()).ok_or(Rejection::NotFound)?;
     // No rejections from here on.
     let reinstated = reversal::reinstated_refunds(tx, &before, command.still_lost);
     let is_changed = before.dispute != Some(command.to);

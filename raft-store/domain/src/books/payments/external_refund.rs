@@ -22,7 +22,7 @@ pub(super) fn report_external_refunds(
 ) -> Result<Reply, ApplyError> {
     let order_id = command.order_id;
     let mut order = orders::get(tx, order_id)?.ok_or(Rejection::NotFound)?;
-    let mut payment = table::get(tx, order_id)?.ok_or(Rejection::NotFound)?;
+    let mut payment = table::get(tx, order_id)?.filter(|payment| !payment.is_outside()).ok_or(Rejection::NotFound)?;
     // A refund that the shop has requested since would be counted twice. Versions alone do not show that, since an
     // entry has many commands.
     let is_current = (payment.version, payment.refunds.len()) == (command.version, command.known as usize);

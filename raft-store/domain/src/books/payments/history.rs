@@ -84,7 +84,12 @@ impl StripeModes {
     }
 
     /// Whether a payment was made with real money. One from before the first record is assumed to have its mode.
+    /// Money that was paid outside the shop is real, since a shop that takes no other never has a live gateway.
     pub fn is_live(&self, payment: &Payment) -> bool {
+        if payment.is_outside() {
+            return true;
+        }
+
         let before = self.0.partition_point(|(since, _)| *since <= payment.started_at);
         let mode = self.0.get(before.saturating_sub(1)).map(|(_, mode)| *mode);
         payment.gateway == Gateway::Stripe && mode == Some(GatewayMode::StripeLive)

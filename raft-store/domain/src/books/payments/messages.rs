@@ -60,6 +60,10 @@ pub enum Command {
     ReportLeft(#[n(0)] ReportLeft),
     #[n(19)]
     ReportCapabilities(#[n(0)] ReportCapabilities),
+    #[n(20)]
+    RecordOutsidePayment(#[n(0)] RecordOutsidePayment),
+    #[n(21)]
+    ExtendHold(#[n(0)] ExtendHold),
 }
 
 /// How an order is paid.
@@ -131,6 +135,35 @@ pub struct PlaceAndPayAmount {
     /// In the currency's minor unit.
     #[n(1)]
     pub amount: u64,
+}
+
+/// Confirms an order that its buyer has paid outside the shop.
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+pub struct RecordOutsidePayment {
+    #[n(0)]
+    pub order_id: OrderId,
+    /// The creator of the drop.
+    #[n(1)]
+    pub creator_id: AccountId,
+    /// How it was paid, in the seller's words.
+    #[n(2)]
+    pub method: String,
+    /// The seller's name for the payment, which tells a repetition from a second payment.
+    #[n(3)]
+    pub reference: String,
+    /// What the buyer has paid, in the currency's minor unit.
+    #[n(4)]
+    pub expected_amount: Option<u64>,
+}
+
+/// Gives a buyer time to pay outside the shop.
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+pub struct ExtendHold {
+    #[n(0)]
+    pub order_id: OrderId,
+    /// The creator of the drop.
+    #[n(1)]
+    pub creator_id: AccountId,
 }
 
 /// Cancels an unpaid order and releases its units.
@@ -492,6 +525,8 @@ pub enum Reply {
     /// Since state version 7.
     #[n(5)]
     Capabilities(#[n(0)] Capabilities),
+    #[n(6)]
+    Extended(#[n(0)] Order),
 }
 
 replies! {
@@ -513,6 +548,10 @@ replies! {
     RecordOutsideRefund(RecordOutsideRefund) -> (Order, Box<Payment>) {
         Reply::Changed(order, payment) => (order, payment),
     }
+    RecordOutsidePayment(RecordOutsidePayment) -> (Order, Box<Payment>) {
+        Reply::Changed(order, payment) => (order, payment),
+    }
+    ExtendHold(ExtendHold) -> Order { Reply::Extended(order) => order }
     ReportStall(ReportStall) -> (Order, Box<Payment>) { Reply::Changed(order, payment) => (order, payment) }
     RetryRefunds(RetryRefunds) -> (Order, Box<Payment>) { Reply::Changed(order, payment) => (order, payment) }
     Settle(Settle) -> (Order, Box<Payment>) { Reply::Changed(order, payment) => (order, payment) }
@@ -598,6 +637,15 @@ pub enum Rejection {
     /// The seller's own terms need a tick, or have changed since the buyer saw them. Since state version 8.
     #[n(20)]
     TermsNotAccepted,
+    /// The drop is paid in the seller's own checkout.
+    #[n(21)]
+    OwnCheckout,
+    /// The order has another payment than the one that was made outside the shop.
+    #[n(22)]
+    AlreadyPaid,
+    /// The buyer has begun a payment in the shop, which may still be charged.
+    #[n(23)]
+    PaymentUnderWay,
 }
 
 /// An entry of a list of lines that does not fit the order.

@@ -31,6 +31,8 @@
 //! that is done, and the gateway is not asked for it. If that was only a part, the order goes on.
 //!
 //! A refund can be cancelled at the gateway, and a lost dispute can still be won: see [`reversal`].
+//!
+//! A payment that was made [outside] the shop is `Charged` from the start.
 
 mod cancel;
 mod cancel_drop_orders;
@@ -48,6 +50,7 @@ mod line_amounts;
 mod line_units;
 mod messages;
 mod offer;
+mod outside;
 mod pay;
 mod purchase;
 mod quote;
@@ -83,12 +86,14 @@ pub(crate) use line_amounts::{has_paid_back_withdrawal, record_withdrawal};
 pub(crate) use line_units::check_lines;
 pub use line_units::{is_withdrawal_open, unrefunded_withdrawal};
 pub use messages::{
-    BadLine, Cancel, CancelHold, Command, Event, ExternalRefund, ItemizedRefund, Outcome, Pay, PayAmount,
-    PayAnotherWay, PaymentTerms, PlaceAndPay, PlaceAndPayAmount, RecordOutsideRefund, RefundItems, RefundOutcome,
-    Rejection, Reply, Report, ReportCapabilities, ReportDispute, ReportExternalRefunds, ReportGateway, ReportLeft,
-    ReportRefund, ReportStall, RequestRefund, RetryRefunds, Settle,
+    BadLine, Cancel, CancelHold, Command, Event, ExtendHold, ExternalRefund, ItemizedRefund, Outcome, Pay, PayAmount,
+    PayAnotherWay, PaymentTerms, PlaceAndPay, PlaceAndPayAmount, RecordOutsidePayment, RecordOutsideRefund,
+    RefundItems, RefundOutcome, Rejection, Reply, Report, ReportCapabilities, ReportDispute, ReportExternalRefunds,
+    ReportGateway, ReportLeft, ReportRefund, ReportStall, RequestRefund, RetryRefunds, Settle,
 };
 pub use offer::{Capabilities, CardsOnly, accounts_with_cards_only, available_methods, capabilities, offered_methods};
+pub(crate) use outside::record_outside_payment;
+pub use outside::{OUTSIDE_METHOD_MAX, OUTSIDE_REFERENCE_MAX};
 pub(crate) use pay::{confirm_free, terms_version};
 pub use purchase::Purchase;
 pub use quote::{RefundQuote, Refundable, kept_postage, refundable_shipping};
@@ -130,6 +135,8 @@ pub(crate) fn apply(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Repl
         Command::ReportLeft(command) => left::report_left(tx, entry, command),
         Command::ReportCapabilities(command) => offer::report_capabilities(tx, command),
         Command::RecordOutsideRefund(command) => undeliverable::record(tx, entry, command),
+        Command::RecordOutsidePayment(command) => outside::record_outside_payment(tx, entry, command),
+        Command::ExtendHold(command) => outside::extend_hold(tx, entry, command),
         Command::ReportStall(command) => stall::report(tx, entry, command),
         Command::RetryRefunds(command) => undeliverable::retry(tx, entry, command),
         Command::Settle(command) => settle::settle(tx, entry, command),

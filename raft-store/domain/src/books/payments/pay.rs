@@ -17,9 +17,8 @@ use crate::{ApplyError, DropId, Entry, FatalError, Feature};
 /// Starts the payment of a reserved order and extends its hold. A free order is confirmed at once, and paying for it
 /// again returns it.
 ///
-/// Rejects, in this order: `BadMethod`, `NotFound` (also for other buyers), `WrongStatus`, `HoldOver`,
-/// `drops::TakenDown`, `orders::ItemUnavailable`, `AddressRequired`, `SlotRequired`, `orders::ParcelClosed`,
-/// as [`orders::review_code`] does, `AmountChanged` (if it does not cost `expected`), as [`orders::claim_code`] does,
+/// Rejects, in this order: `BadMethod`, `NotFound` (also for other buyers), `WrongStatus`, `HoldOver`, `OwnCheckout`,
+/// as [`ensure_payable`] does, as [`orders::review_code`] does, `AmountChanged` (if it does not cost `expected`), as [`orders::claim_code`] does,
 /// `TermsNotAccepted`, `WrongGateway`, `orders::MailboxLimitReached`.
 /// Emits `Paying`, then `Due`; for a free order `Confirmed`.
 pub(super) fn pay(tx: &mut Tx, entry: &Entry, command: Pay, expected: Option<u64>) -> Result<Reply, ApplyError> {
@@ -35,6 +34,27 @@ pub(super) fn pay(tx: &mut Tx, entry: &Entry, command: Pay, expected: Option<u64
     }
     ensure(order.status == Status::Reserved, Rejection::WrongStatus { status: order.status })?;
     ensure(order.held_until() > entry.now, Rejection::HoldOver)?;
+    ensure_shop_charges(tx, &order)?;
+    ensure_payable(tx, entry, &order)?;
+    orders::review_code(tx, entry, &mut order, expected)?;
+    ensure(expected.is_none_or(|amount| amount == order.amount().amount), Rejection::AmountChanged)?;
+    // A code that has ended can leave something to pay.
+    ensure_shop_charges(tx, &order)?;
+    orders::claim_code(tx, entry, &mut order)?;
+    ensure(terms_version(tx, order.drop_id)?.admits(terms.accepted_terms), Rejection::TermsNotAccepted)?;
+    ensure_accepted(tx, terms.gateway, order.amount().amount)?;
+    let settlement = super::direct::settlement_of(tx, entry, &order)?;
+    let order = orders::claim_mailbox(tx, entry, order)?;
+    // No rejections from here on.
+    let (order, payment) = begin_payment(tx, entry, order, terms, settlement)?;
+    Ok(Reply::Changed(order, payment.into()))
+}
+
+/// Checks what every payment needs, wherever it is made.
+///
+/// Rejects, in this order: `drops::TakenDown`, `orders::ItemUnavailable`, `AddressRequired`, `SlotRequired`,
+/// `orders::ParcelClosed`.
+pub(super) fn ensure_payable(tx: &mut Tx, entry: &Entry, order: &Order) -> Result<(), ApplyError> {
     if let Some(drop) = crate::selling::drops::get_cached(tx, order.drop_id)? {
         ensure(!crate::selling::drops::is_stopped(tx, &drop)?, crate::selling::drops::Rejection::TakenDown)?;
         if !drop.item_terms().is_empty() {
@@ -47,18 +67,15 @@ pub(super) fn pay(tx: &mut Tx, entry: &Entry, command: Pay, expected: Option<u64
         }
     }
     ensure(!order.needs_address(), Rejection::AddressRequired)?;
-    ensure(has_open_slot(tx, entry, &order)?, Rejection::SlotRequired)?;
-    orders::ensure_parcel_open(tx, &order)?;
-    orders::review_code(tx, entry, &mut order, expected)?;
-    ensure(expected.is_none_or(|amount| amount == order.amount().amount), Rejection::AmountChanged)?;
-    orders::claim_code(tx, entry, &mut order)?;
-    ensure(terms_version(tx, order.drop_id)?.admits(terms.accepted_terms), Rejection::TermsNotAccepted)?;
-    ensure_accepted(tx, terms.gateway, order.amount().amount)?;
-    let settlement = super::direct::settlement_of(tx, entry, &order)?;
-    let order = orders::claim_mailbox(tx, entry, order)?;
-    // No rejections from here on.
-    let (order, payment) = begin_payment(tx, entry, order, terms, settlement)?;
-    Ok(Reply::Changed(order, payment.into()))
+    ensure(has_open_slot(tx, entry, order)?, Rejection::SlotRequired)?;
+    orders::ensure_parcel_open(tx, order)
+}
+
+/// The shop charges nothing for a drop with a checkout of its own, or a buyer could pay in both. Rejects: `OwnCheckout`.
+fn ensure_shop_charges(tx: &mut Tx, order: &Order) -> Result<(), ApplyError> {
+    let drop = crate::selling::drops::get_cached(tx, order.drop_id)?;
+    let has_own_checkout = drop.is_some_and(|drop| drop.options.checkout_url.is_some());
+    ensure(!has_own_checkout || order.amount().amount == 0, Rejection::OwnCheckout)
 }
 
 /// The present version of the terms of a drop's seller.
@@ -135,32 +152,13 @@ pub(super) fn begin_payment(
     let hold_on_decline = terms.hold_on_decline == Some(true) && tx.has(Feature::HoldOnDecline);
     let choice = redirect::new_choice(tx, &order, &terms, before.as_ref())?;
     let payment = Payment {
-        order_id: order.id,
-        gateway: terms.gateway,
-        method: terms.method,
-        amount: order.amount(),
-        stage: Stage::Creating,
-        attempt: before.as_ref().map_or(1, |before| before.attempt + 1),
-        intent_id: None,
-        started_at: entry.now,
         give_up_ms: terms.give_up_ms,
-        give_up_at: None,
-        cancel_reason: None,
-        decline_code: None,
-        next_action: None,
-        refunds: Vec::new(),
-        version: entry.index,
-        dispute: None,
-        units_restocked: None,
         card_check: card::initial_check(tx, entry, &order)?,
-        declines: before.as_ref().and_then(|before| before.declines),
-        added_tax: Some(order.added_tax()).filter(|tax| *tax > 0),
-        refunds_before_withdrawal: None,
         own_terms: keep_terms(tx, order.drop_id)?,
-        stall: None,
         choice,
         settlement,
         hold_on_decline: hold_on_decline.then_some(true),
+        ..new_payment(entry, &order, terms.gateway, terms.method, before.as_ref())
     };
     let (order, payment) = match payment.amount.amount {
         0 => report::on_charged(tx, entry, order, payment)?,
@@ -173,9 +171,48 @@ pub(super) fn begin_payment(
     Ok((order, table::put(tx, entry, payment, before.as_ref())))
 }
 
+/// The payment of an order after the one that it had `before`.
+pub(super) fn new_payment(
+    entry: &Entry,
+    order: &Order,
+    gateway: Gateway,
+    method: String,
+    before: Option<&Payment>,
+) -> Payment {
+    Payment {
+        order_id: order.id,
+        gateway,
+        method,
+        amount: order.amount(),
+        stage: Stage::Creating,
+        attempt: before.map_or(1, |before| before.attempt + 1),
+        intent_id: None,
+        started_at: entry.now,
+        give_up_ms: 0,
+        give_up_at: None,
+        cancel_reason: None,
+        decline_code: None,
+        next_action: None,
+        refunds: Vec::new(),
+        version: entry.index,
+        dispute: None,
+        units_restocked: None,
+        card_check: None,
+        declines: before.and_then(|before| before.declines),
+        added_tax: Some(order.added_tax()).filter(|tax| *tax > 0),
+        refunds_before_withdrawal: None,
+        own_terms: None,
+        stall: None,
+        choice: None,
+        settlement: None,
+        hold_on_decline: None,
+        outside_reference: None,
+    }
+}
+
 /// Places an order and starts its payment, atomically.
 ///
-/// Rejects `BadMethod`, then with the rejections of placing an order, then `AddressRequired`, `SlotRequired`,
+/// Rejects `BadMethod`, then with the rejections of placing an order, then `OwnCheckout`, `AddressRequired`, `SlotRequired`,
 /// `AmountChanged` or `orders::AmountRequired`, `TermsNotAccepted`, `WrongGateway` and `orders::MailboxLimitReached`.
 /// Emits the events of placing, then those of paying.
 pub(super) fn place_and_pay(
@@ -188,6 +225,7 @@ pub(super) fn place_and_pay(
     ensure(are_valid(&terms), Rejection::BadMethod)?;
     let order = orders::place(tx, entry, place)?;
     // The rejection rolls back the hold.
+    ensure_shop_charges(tx, &order)?;
     ensure(!order.needs_address(), Rejection::AddressRequired)?;
     ensure(order.pickup.is_none(), Rejection::SlotRequired)?;
     // The node took the item for free, and its price was corrected meanwhile.

@@ -5,14 +5,14 @@
 //! has paid too much is an overpayment. Earlier refunds are restated at the new rates.
 
 use super::quote::require;
-use super::refund::{next_refund, refundable};
+use super::refund::{complete_refund, next_refund, refundable};
 use super::refund_rates::assign_rates;
-use super::{Event, Payment, REFUNDS_MAX, Refund, Rejection, kept_postage, refundable_shipping, table};
+use super::{Event, Payment, REFUNDS_MAX, Refund, Rejection, kept_postage, outside, refundable_shipping, table};
 use crate::foundation::transaction::Tx;
 use crate::selling::drops::Drop;
 use crate::selling::orders::{self, Bill, BillTerms, Goods, LineUnits, Order};
 use crate::values::money::rounded_share;
-use crate::{Entry, FatalError, Feature, Location};
+use crate::{Entry, FatalError, Feature, Location, Money};
 
 /// A paid order as it would be at another place, or at corrected rates.
 #[derive(Debug, Clone)]
@@ -190,14 +190,25 @@ impl Move {
 
         if has_refund && let Some(refund) = payment.refunds.last_mut() {
             refund.requested_at = entry.now;
-            tx.emit(Event::Due { order_id: order.id });
+            if before.is_outside() {
+                outside::record_refund(tx, entry, &order, refund)?;
+            } else {
+                tx.emit(Event::Due { order_id: order.id });
+            }
         }
         orders::set_postage_paid(tx, &order, kept_postage(&order, &payment))?;
         let payment = table::put(tx, entry, payment, Some(&before));
 
         // An order that only pays for the parcel of others ends if that costs nothing any more.
         if has_refund && order.units_left() == 0 && refundable(&payment) == 0 {
+            if payment.is_outside() {
+                return complete_refund(tx, entry, order, &payment);
+            }
             return orders::begin_refund(tx, entry, order);
+        }
+
+        if has_refund && let Some(done) = payment.refunds.last().filter(|refund| refund.done_at.is_some()) {
+            orders::report_partial_refund(tx, &order, Money { amount: done.amount, ..payment.amount }, None);
         }
         Ok(order)
     }

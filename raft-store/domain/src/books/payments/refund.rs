@@ -3,8 +3,8 @@
 use super::refund_rates::record_rates;
 use super::{
     Event, Obstacle, Payment, REFUNDS_MAX, Refund, RefundItems, RefundOutcome, RefundQuote, Refundable, Rejection,
-    Reply, ReportRefund, RequestRefund, history, kept_shipping, reversal, stall, table, undeliverable, version_4,
-    version_5,
+    Reply, ReportRefund, RequestRefund, history, kept_shipping, outside, reversal, stall, table, undeliverable,
+    version_4, version_5,
 };
 use crate::foundation::error::ensure;
 use crate::foundation::transaction::Tx;
@@ -116,7 +116,7 @@ pub(super) fn begin_refund(
     let lines = Some(lines).filter(|lines| !lines.is_empty() && order.has_several_lines());
     let shipping = Some(shipping).filter(|shipping| *shipping > 0);
     let reduced_lines = if reduced_lines.is_empty() { None } else { Some(reduced_lines) };
-    let refund = Refund {
+    let mut refund = Refund {
         restock,
         units,
         lines,
@@ -127,6 +127,10 @@ pub(super) fn begin_refund(
         done_at,
         ..next_refund(entry.now, &payment, amount)
     };
+    if payment.is_outside() && amount > 0 {
+        outside::record_refund(tx, entry, &order, &mut refund)?;
+    }
+    let is_done = refund.done_at.is_some();
     let known = payment.refunds.len();
     payment.refunds.push(refund);
     record_rates(tx, &order, &mut payment, known)?;
@@ -135,10 +139,10 @@ pub(super) fn begin_refund(
         order = complete_refund(tx, entry, order, &payment)?;
     } else if ends_order {
         order = orders::begin_refund(tx, entry, order)?;
-    } else if amount == 0 {
+    } else if is_done {
         orders::report_partial_refund(tx, &order, Money { amount, ..payment.amount }, units);
     }
-    if amount > 0 {
+    if !is_done {
         tx.emit(Event::Due { order_id: order.id });
     }
     Ok((order, payment))

@@ -60,7 +60,7 @@ pub fn presumed_mode(view: &dyn View) -> Result<GatewayMode, FatalError> {
         for (_, bytes) in view.scan(&[keys::PAYMENT], &[keys::PAYMENT + 1], ScanOrder::Backward, limit)? {
             let payment: Payment = codec::decode(&bytes, "a payment")?;
             match payment.gateway {
-                _ if payment.amount.amount == 0 => {}
+                _ if payment.amount.amount == 0 || payment.is_outside() => {}
                 Gateway::Sandbox => return Ok(GatewayMode::Sandbox),
                 Gateway::Stripe => return Ok(GatewayMode::StripeTest),
             }

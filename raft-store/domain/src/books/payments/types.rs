@@ -233,6 +233,9 @@ pub struct Payment {
     /// The version of the seller's own terms that applies to its order. Since state version 8.
     #[n(25)]
     pub own_terms: Option<u64>,
+    /// The seller's reference, if it was paid outside the shop. `method` is then her word, and `gateway` means nothing.
+    #[n(26)]
+    pub outside_reference: Option<String>,
 }
 
 /// A refund of a part of the charge.

@@ -107,6 +107,11 @@ pub(super) fn check(view: &dyn View, orders: &[Order], payments: &BTreeMap<Order
         if payment.late_charges().any(|late| late.refund_requested() != late.charged()) {
             return violation("a redirect that was approved too late is refunded in full");
         }
+        let involves_gateway = payment.settlement.is_some() || payment.intent_id.is_some() || payment.dispute.is_some();
+        let is_open = payment.stage != Stage::Charged || payment.open_refunds().next().is_some();
+        if payment.is_outside() && (involves_gateway || is_open) {
+            return violation("what was paid outside the shop has no fee, and waits for no gateway");
+        }
         let cancelled = matches!(payment.stage, Stage::Cancelling | Stage::Closed | Stage::Abandoned);
         if cancelled && payment.cancel_reason.is_none() {
             return violation("a cancelled payment has a reason");

@@ -266,7 +266,11 @@ fn product_event(view: &dyn View, command: &products::Command) -> Result<AuditEv
 pub(super) fn later_steps(view: &dyn View, command: &Command) -> Result<Vec<AuditEvent>, FatalError> {
     match command {
         Command::Drops(drops::Command::Save(it)) => {
-            it.steps.iter().skip(1).map(|step| drop_event(view, step)).collect()
+            let paid = it
+                .paid_sale
+                .iter()
+                .map(|sale| Ok(event(Actor::Account(it.creator_id), Action::OrderPaidOutside, sale.order_id, "")));
+            it.steps.iter().skip(1).map(|step| drop_event(view, step)).chain(paid).collect()
         }
         _ => Ok(Vec::new()),
     }
@@ -418,6 +422,7 @@ fn payment_event(
         | ReportRefund(_)
         | ReportStall(_)
         | PayAnotherWay(_)
+        | ExtendHold(_)
         | ReportLeft(_)
         | ReportCapabilities(_)
         | ReportDispute(_)
@@ -440,6 +445,9 @@ fn payment_event(
                 payments::Verdict::DisputeLost => "outcome=dispute_lost",
             };
             Some(event(operator_actor(operator), Action::PaymentSettled, it.order_id, detail))
+        }
+        RecordOutsidePayment(it) => {
+            Some(event(Actor::Account(it.creator_id), Action::OrderPaidOutside, it.order_id, ""))
         }
         RecordOutsideRefund(it) => {
             let actor = it.creator_id.map_or_else(|| operator_actor(operator), Actor::Account);

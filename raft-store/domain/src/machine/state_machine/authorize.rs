@@ -142,6 +142,8 @@ fn payment_actor(command: &payments::Command) -> Option<AccountId> {
         Refund(it) => Some(it.requested_by),
         ItemizedRefund(it) => it.creator_id,
         RecordOutsideRefund(it) => it.creator_id,
+        RecordOutsidePayment(it) => Some(it.creator_id),
+        ExtendHold(it) => Some(it.creator_id),
         RetryRefunds(it) => it.creator_id,
         PayAnotherWay(it) => Some(it.buyer_id),
         ReportLeft(_) | ReportCapabilities(_) | ReportStall(_) | Settle(_) => None,

@@ -3,6 +3,7 @@
 mod audited;
 mod authorize;
 mod metered;
+mod paid_sale;
 mod restricted;
 mod take_over;
 
@@ -242,7 +243,13 @@ fn dispatch(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Reply, Apply
         Command::Drops(command) => {
             let may_set_title =
                 matches!(command, drops::Command::Schedule(_) | drops::Command::Edit(_) | drops::Command::Save(_));
-            let reply = planning::apply(tx, entry, command)?;
+            let reply = match command {
+                drops::Command::Save(mut save) => match save.paid_sale.take() {
+                    Some(sale) => paid_sale::apply(tx, entry, save, *sale)?,
+                    None => planning::apply(tx, entry, drops::Command::Save(save))?,
+                },
+                command => planning::apply(tx, entry, command)?,
+            };
             if may_set_title {
                 let (drops::Reply::Scheduled(drop, _) | drops::Reply::Changed(drop, _)) = &reply;
                 handles::follow_drop(tx, drop)?;

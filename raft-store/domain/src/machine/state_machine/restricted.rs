@@ -8,7 +8,7 @@ use crate::foundation::error::ensure;
 use crate::foundation::transaction::Tx;
 use crate::notifying::{creator_messages, messaging};
 use crate::people::{accounts, follows, handles, sellers};
-use crate::selling::{draws, drops, orders, waitlist};
+use crate::selling::{draws, drops, orders, shipping, waitlist};
 use crate::{AccountId, ApplyError, DropId, FatalError, Feature, ProductId};
 
 pub(super) fn check(tx: &Tx, command: &Command) -> Result<(), ApplyError> {
@@ -50,6 +50,7 @@ pub(super) fn check(tx: &Tx, command: &Command) -> Result<(), ApplyError> {
         Command::Payments(payments::Command::PayAmount(it)) => ensure_address(tx, it.pay.buyer_id),
         Command::Payments(payments::Command::PlaceAndPay(it)) => ensure_address(tx, it.place.buyer_id),
         Command::Payments(payments::Command::PlaceAndPayAmount(it)) => ensure_address(tx, it.purchase.place.buyer_id),
+        Command::Payments(payments::Command::RecordOutsidePayment(it)) => ensure_recipient_is_kept(tx, it),
         Command::Orders(orders::Command::TakeOver(it)) => ensure_no_offer(tx, it),
         _ => Ok(()),
     }
@@ -59,6 +60,15 @@ pub(super) fn check(tx: &Tx, command: &Command) -> Result<(), ApplyError> {
 fn ensure_address(tx: &Tx, buyer: AccountId) -> Result<(), ApplyError> {
     let is_missing = tx.has(Feature::GuestCarts) && accounts::lacks_address(tx, buyer)?;
     ensure(!is_missing, orders::Rejection::EmailMissing)
+}
+
+/// The address of an order that has expired is deleted before long. The order of another seller is left to the command.
+fn ensure_recipient_is_kept(tx: &Tx, command: &payments::RecordOutsidePayment) -> Result<(), ApplyError> {
+    let order = orders::get(tx, command.order_id)?.filter(|order| order.status == orders::Status::Expired);
+    let Some(order) = order.filter(|order| order.location().is_some() || order.slot().is_some()) else { return Ok(()) };
+
+    let is_own = drops::get(tx, order.drop_id)?.is_some_and(|drop| drop.creator_id == command.creator_id);
+    ensure(!is_own || shipping::address(tx, &order)?.is_some(), orders::Rejection::UnitsGone)
 }
 
 /// Before state version 9, an offer stays with the guest, like its place in line.

@@ -142,6 +142,7 @@ actions! {
     125 RenewalRequested "certificate.renewal_requested",
     126 RevocationRequested "certificate.revocation_requested",
     140 PaymentSettled "order.payment_settled",
+    183 OrderPaidOutside "order.paid_outside",
 }
 
 /// An audit record to be written if the command takes effect.

@@ -49,7 +49,7 @@ pub(crate) use expire::{any_signing_key_expired, delete_expired_signing_keys, ex
 pub use guests::{GUEST_FOLLOWING_MAX, GUEST_LIFETIME_MS, GUEST_NAME, RegisterGuest, guest_id};
 pub(crate) use guests::{
     claim_guest, close_guest, delete_guest_expiry, ensure_no_guest, first_expired_guest, holder_session,
-    is_unconfirmed_guest, lacks_address, put_guest_expiry, register_holder, repeated_session,
+    is_unconfirmed_guest, lacks_address, put_guest_expiry, register_holder, register_unknown_buyer, repeated_session,
 };
 pub use messages::{
     AddApiKey, AddPasskey, AddSigningKey, ChangeEmail, ChangePassword, Close, Command, Disable, Edit, Enable, Event,

@@ -53,6 +53,26 @@ pub struct Save {
     /// Whether a corrected tax class also reaches the other open drops that have the item with the same mistake.
     #[n(3)]
     pub corrects_other_drops: bool,
+    /// Present if the drop is new, and only records a sale that was paid outside the shop.
+    #[n(4)]
+    pub paid_sale: Option<Box<PaidSale>>,
+}
+
+/// The order that takes all units of a new drop, which then ends.
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+pub struct PaidSale {
+    #[n(0)]
+    pub order_id: crate::OrderId,
+    /// The id of a new guest, which stands for the buyer.
+    #[n(1)]
+    pub buyer_id: AccountId,
+    #[n(2)]
+    pub method: String,
+    #[n(3)]
+    pub reference: String,
+    /// What was paid, in the currency's minor unit.
+    #[n(4)]
+    pub expected_amount: Option<u64>,
 }
 
 /// Schedules a drop. It goes live at `starts_at`, or with this entry if that is not in the future.

@@ -106,14 +106,14 @@ pub use ledger::{ChangeKind, StockChange, stock_changes};
 pub(crate) use listed::{backfill, needs_backfill, skip_backfill_if_empty, wrong_index_key};
 pub use listed::{listed, live_and_next_ids, next_to_open};
 pub use messages::{
-    AddItems, Cancel, ChangeStatus, Command, Delay, Edit, End, Event, NewItem, NewTerms, NewValue, Pause, Rejection,
-    Reply, Restock, Resume, Save, Schedule, Withdraw,
+    AddItems, Cancel, ChangeStatus, Command, Delay, Edit, End, Event, NewItem, NewTerms, NewValue, PaidSale, Pause,
+    Rejection, Reply, Restock, Resume, Save, Schedule, Withdraw,
 };
 pub(crate) use moves::take as move_units;
 pub use moves::{MovedItem, UnitsFrom, early_units, expected_stock};
 pub use on_sale::PriceRange;
 pub use onward::{ItemElsewhere, Onward, current_run};
-pub use options::{DESCRIPTION_MAX, DropOptions, MESSAGE_MAX, OFFER_MS_RANGE, OptionRule};
+pub use options::{CHECKOUT_URL_MAX, DESCRIPTION_MAX, DropOptions, MESSAGE_MAX, OFFER_MS_RANGE, OptionRule};
 pub use pickup::{CAPACITY_MAX, PLACE_MAX, PickupTerms, SLOTS_MAX, Slot};
 pub use product_limit::{items_at_limit, product_units_of};
 pub use restore::PausedDrops;

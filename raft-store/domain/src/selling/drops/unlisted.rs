@@ -2,7 +2,7 @@
 //!
 //! The id of such a drop is all that protects it, so nothing that others can read may contain that id.
 
-use super::{Drop, DropOptions, Rejection, table};
+use super::{Drop, DropOptions, Rejection, Schedule, table};
 use crate::foundation::error::ensure;
 use crate::{AccountId, ApplyError, DropId, FatalError, View};
 
@@ -10,6 +10,26 @@ impl Drop {
     /// Whether it is left out of all lists, searches and news for the public or for followers.
     pub fn is_unlisted(&self) -> bool {
         self.options.unlisted == Some(true)
+    }
+}
+
+impl Schedule {
+    /// Whether one unknown buyer can have all its units at once, as in a [`PaidSale`](super::PaidSale).
+    pub fn can_record_sale(&self) -> bool {
+        let options = &self.options;
+        let has_limit = self.per_customer_limit > 0
+            || options.item_terms.iter().flatten().any(|terms| terms.product_limit.is_some());
+        let ships =
+            self.terms.as_ref().and_then(|terms| terms.ships_to.as_ref()).is_some_and(|rates| !rates.is_empty());
+        let opens_at_once = self.starts_at.is_none() && self.draw.is_none() && options.waiting_room != Some(true);
+
+        options.unlisted == Some(true)
+            && options.timed_edition != Some(true)
+            && options.pickup.is_none()
+            && self.main_drop_id.is_none()
+            && opens_at_once
+            && !has_limit
+            && !ships
     }
 }
 

@@ -327,6 +327,9 @@ pub enum Rejection {
     /// A guest has to give an email address before it pays. Since state version 8.
     #[n(46)]
     EmailMissing,
+    /// The order was paid outside the shop after its hold had ended, and cannot have its units any more.
+    #[n(83)]
+    UnitsGone,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]

@@ -8,9 +8,10 @@
 //!                             failed ◄──────┘      cancelled, expired, failed ──late charge─┘
 //!                                                  refunded ──the refund failed later──► refunding
 //!  paying ──declined, and another method may be tried──► reserved
+//!  reserved, expired ──paid outside the shop──► confirmed
 //! ```
 //!
-//! Units are held while the order is reserved or paying, sold from `confirmed` on, and otherwise released exactly once.
+//! Units are held while the order is reserved or paying, sold from `confirmed` on, and otherwise released.
 //! Some units of a confirmed order may be refunded, and sold again, while the buyer keeps the others.
 //!
 //! In a drop with a cart, a reserved order can gain and lose lines. All lines share its status and its hold.
@@ -35,6 +36,7 @@ mod guest_carts;
 mod guest_purchases;
 mod id_filter;
 mod item_filter;
+mod late_payment;
 mod limits;
 mod lines;
 mod messages;
@@ -56,6 +58,7 @@ pub(crate) mod testing;
 mod transitions;
 mod types;
 mod unpaid;
+mod whole_drop;
 
 pub use access::has_access;
 pub(crate) use access::{ensure_access, pass_code_on};
@@ -70,11 +73,12 @@ pub(crate) use bookings::{expected_booking, first_due_reminder, reminder_key, up
 pub use conduct::{DECLINES_PER_HOUR, had_recent_decline, wait_after_declines};
 pub(crate) use conduct::{excuse, forget, may_be_of_stranger, record_decline, record_hand_over, rewind_conduct};
 pub use discount::with_code_reviewed;
-pub(crate) use discount::{claim_card_for_code, claim_code, costs_more_with_code, review_code};
+pub(crate) use discount::{claim_card_for_code, claim_code, costs_more_with_code, review_code, settle_code};
 pub use giveaway::{Giveaway, giveaways};
 pub use gone::gone_item;
 pub(crate) use id_filter::{NewestOrderIds, is_taken};
 pub use item_filter::ItemFilter;
+pub(crate) use late_payment::hold_again;
 pub(crate) use limits::{claim_card, claim_mailbox, forget_claims};
 pub use lines::{LINES_MAX, Line, LineUnits, StoredLine};
 pub use messages::{
@@ -97,13 +101,15 @@ pub(crate) use sweep::{cost, sweep_buyer, sweep_drop};
 pub use table::{Position, get, of_buyer, of_drop, recent};
 pub(crate) use table::{all, any_placed_from, as_placed, first_due_hold, schedule_hold_check};
 pub(crate) use transitions::{
-    UnitsAfterRefund, begin_payment, begin_refund, complete_refund, confirm, confirm_again, extend_hold, mark_shipped,
-    record_correction, record_refund, refund_units, release_units, renew, report_partial_refund, reserve_again,
-    return_time, revert_refund, set_collected, set_no_show, set_slot, set_withdrawn,
+    UnitsAfterRefund, begin_payment, begin_refund, complete_refund, confirm, confirm_again, extend_hold,
+    extend_hold_once, mark_shipped, record_correction, record_refund, refund_units, release_units, renew,
+    report_partial_refund, reserve_again, return_time, revert_refund, set_collected, set_no_show, set_slot,
+    set_withdrawn,
 };
 pub use types::{Order, Pickup, QUANTITY_MAX, Shipping, Status};
 pub(crate) use unpaid::all_unpaid;
 pub use unpaid::{ReturnedTime, UNPAID_DROPS_MAX, Unpaid};
+pub(crate) use whole_drop::hold_whole_drop;
 
 use crate::foundation::error::ensure;
 use crate::foundation::transaction::Tx;

@@ -112,6 +112,11 @@ pub(super) fn record_unsold(tx: &mut Tx, order: &Order) -> Result<(), FatalError
     })
 }
 
+/// Reverts [`record_unsold`] for an expired order.
+pub(super) fn revert_expiry(tx: &mut Tx, order: &Order) -> Result<(), FatalError> {
+    update(tx, order.drop_id, |stats| stats.expired_orders = stats.expired_orders.saturating_sub(1))
+}
+
 /// Counts a refund of a sold order.
 pub(super) fn record_refund(tx: &mut Tx, order: &Order, amount: u64) -> Result<(), FatalError> {
     update(tx, order.drop_id, |stats| add(&mut stats.refunded, amount))

@@ -135,6 +135,19 @@ pub(crate) fn extend_hold(tx: &mut Tx, entry: &Entry, order: &mut Order, until: 
     table::put(tx, order);
 }
 
+/// Like [`extend_hold`], unless this has extended the order before. Emits `Changed` if its hold ends later.
+pub(crate) fn extend_hold_once(tx: &mut Tx, entry: &Entry, mut order: Order, until: crate::Timestamp) -> Order {
+    let was_extended = order.unpaid.as_ref().is_some_and(|unpaid| unpaid.was_extended.is_some());
+    if was_extended || until <= order.held_until() {
+        return order;
+    }
+
+    order.unpaid.get_or_insert_default().was_extended = Some(true);
+    extend_hold(tx, entry, &mut order, until);
+    tx.emit(Event::Changed(summary(&order)));
+    order
+}
+
 /// Stores what an unpaid order gets back after an outage. Emits `Changed` if its hold ends later.
 pub(crate) fn return_time(
     tx: &mut Tx,

@@ -41,6 +41,9 @@ pub struct Unpaid {
     /// Present while it is being paid with a card, if it counts against a network. Since state version 9.
     #[n(7)]
     pub card: Option<PayingCard>,
+    /// Present once the seller has extended the hold for her own checkout.
+    #[n(8)]
+    pub was_extended: Option<bool>,
 }
 
 /// What a hold has got back after outages.

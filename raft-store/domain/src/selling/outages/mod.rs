@@ -230,6 +230,8 @@ pub(crate) fn extend_ahead_of(tx: &mut Tx, entry: &Entry, command: &Command) -> 
         Command::Payments(payments::Command::PayAnotherWay(it)) => it.order_id,
         Command::Payments(payments::Command::Report(it)) => it.order_id,
         Command::Payments(payments::Command::Cancel(it)) => it.order_id,
+        Command::Payments(payments::Command::RecordOutsidePayment(it)) => it.order_id,
+        Command::Payments(payments::Command::ExtendHold(it)) => it.order_id,
         _ => return Ok(()),
     };
     let Some(pending) = pending(tx)? else { return Ok(()) };

@@ -51,7 +51,7 @@ fn awaits_units(command: &Command) -> bool {
 }
 
 fn save(tx: &mut Tx, entry: &Entry, command: Save) -> Result<Reply, ApplyError> {
-    let Save { drop_id, creator_id, steps, corrects_other_drops } = command;
+    let Save { drop_id, creator_id, steps, corrects_other_drops, paid_sale: _ } = command;
     ensure(tx.has(Feature::KeptStock) && steps.len() <= STEPS_MAX, Rejection::BadField)?;
     let subjects: Vec<_> = steps.iter().map(subject_of).collect();
     ensure(subjects.iter().all(|it| it.is_some_and(|(_, creator)| creator == creator_id)), Rejection::BadField)?;

@@ -19,7 +19,7 @@ fn with_early_access(early_start: Timestamp) -> Save {
     let access = NewTerms { code: Some([1; 16]), ..NewTerms::default() };
     let early = main.early_access(EARLY, Some(early_start), &access);
     let steps = vec![Command::Schedule(main), Command::Schedule(early)];
-    Save { drop_id: MAIN, creator_id: CREATOR, steps, corrects_other_drops: false }
+    Save { drop_id: MAIN, creator_id: CREATOR, steps, corrects_other_drops: false, paid_sale: None }
 }
 
 fn delivery(machine: &Machine) -> Delivery {
@@ -87,7 +87,7 @@ fn a_corrected_tax_class_reaches_an_open_drop_behind_many_newer_ones() {
         let drop_id = DropId::from_u128(40);
         let change = ItemChange { sku: "default".into(), tax_class: Some(TaxClass::Untaxed), ..ItemChange::default() };
         let steps = vec![Command::Edit(Edit { drop_id, changes: Some(vec![change]), ..empty_edit() })];
-        machine.run(Save { drop_id, creator_id: CREATOR, steps, corrects_other_drops: true }).unwrap();
+        machine.run(Save { drop_id, creator_id: CREATOR, steps, corrects_other_drops: true, paid_sale: None }).unwrap();
         assert_eq!(drops::get(&machine.view, MAIN).unwrap().unwrap().tax_class("default"), expected);
     }
 }

@@ -196,6 +196,7 @@ fn any_schedule() -> impl Strategy<Value = drops::Schedule> {
                 drop.options.description = Some("Fired with wood.\nEach piece is different.".into());
                 drop.options.cover_sku = Some("s".into());
                 drop.options.unannounced = Some(true);
+                drop.options.checkout_url = Some("https://example.com/pay".into());
             }
             _ => {}
         }

@@ -92,11 +92,31 @@ fn save() -> impl Strategy<Value = Command> {
     (3..8_u128, 1..4_u64, option::of(0..200_000_u64), shelf_use()).prop_map(|(n, stock, starts_ms, shelf)| {
         let starts_at = starts_ms.map(Timestamp);
         let main = drops::Schedule { items: units(stock), starts_at, shelf, ..testing::drop(n) };
+        if stock == 3 {
+            return paid_sale(n, main);
+        }
         let access = drops::NewTerms { code: Some([1; 16]), ..drops::NewTerms::default() };
         let early = main.early_access(DropId::from_u128(n + 1), None, &access);
 
         let (drop_id, creator_id) = (main.drop_id, main.creator_id);
         let steps = vec![drops::Command::Schedule(main), drops::Command::Schedule(early)];
-        Command::from(drops::Save { drop_id, creator_id, steps, corrects_other_drops: false })
+        Command::from(drops::Save { drop_id, creator_id, steps, corrects_other_drops: false, paid_sale: None })
     })
+}
+
+/// A drop that records a sale which was paid already. It is refused if the drop opens later.
+fn paid_sale(n: u128, mut drop: drops::Schedule) -> Command {
+    drop.options.unlisted = Some(true);
+    drop.per_customer_limit = 0;
+    let sale = drops::PaidSale {
+        order_id: livedrop_domain::OrderId::from_u128(900 + n),
+        buyer_id: livedrop_domain::people::accounts::guest_id(livedrop_domain::AccountId::from_u128(900 + n)),
+        method: "Cash".into(),
+        reference: "market".into(),
+        expected_amount: None,
+    };
+
+    let (drop_id, creator_id) = (drop.drop_id, drop.creator_id);
+    let steps = vec![drops::Command::Schedule(drop)];
+    drops::Save { drop_id, creator_id, steps, corrects_other_drops: false, paid_sale: Some(Box::new(sale)) }.into()
 }

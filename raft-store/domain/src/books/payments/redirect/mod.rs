@@ -213,13 +213,19 @@ fn grant_time(tx: &mut Tx, entry: &Entry, order: &mut Order, payment: &mut Payme
     }
     update(tx, entry, payment, |payment| payment.choice.get_or_insert_default().had_redirect = true);
 
+    let until = end_of_redirect(tx, entry, order)?;
+    orders::extend_hold(tx, entry, order, until);
+    Ok(())
+}
+
+/// Until when an order may be held for a buyer who leaves now to pay somewhere else.
+pub(super) fn end_of_redirect(tx: &mut Tx, entry: &Entry, order: &Order) -> Result<Timestamp, FatalError> {
     // Earlier payments may have extended the hold already, and that time must not come on top.
     let mut latest = order.unpaid_hold_end().after_ms(REDIRECT_MS - LAST_CALL_MS);
     if let Some(for_waiters) = orders::latest_hold_end(tx, entry, order)? {
         latest = latest.min(for_waiters);
     }
-    orders::extend_hold(tx, entry, order, entry.now.after_ms(REDIRECT_MS).min(latest));
-    Ok(())
+    Ok(entry.now.after_ms(REDIRECT_MS).min(latest))
 }
 
 /// When the units of an order are released, even if the gateway has not cancelled its payment: after its time for a redirect,

@@ -153,7 +153,7 @@ fn with_early_access(main: Schedule, starts_at: Option<Timestamp>) -> Save {
     let access = NewTerms { code: Some([1; 16]), ..NewTerms::default() };
     let early = main.early_access(DropId::from_u128(3), starts_at, &access);
     let steps = vec![drops::Command::Schedule(main), drops::Command::Schedule(early)];
-    Save { drop_id: SECOND, creator_id: CREATOR, steps, corrects_other_drops: false }
+    Save { drop_id: SECOND, creator_id: CREATOR, steps, corrects_other_drops: false, paid_sale: None }
 }
 
 #[test]

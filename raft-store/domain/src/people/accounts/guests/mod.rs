@@ -106,6 +106,22 @@ pub(crate) fn register_holder(tx: &mut Tx, entry: &Entry, mut guest: RegisterGue
     insert_guest(tx, entry, guest)
 }
 
+/// Registers the guest that stands for the buyer of a sale which the seller has recorded. It has neither an address nor a
+/// session, so nobody can use it.
+///
+/// Rejects: `BadField`.
+pub(crate) fn register_unknown_buyer(tx: &mut Tx, entry: &Entry, id: AccountId) -> Result<(), ApplyError> {
+    ensure(guest_id(id) == id && !table::exists(tx, id)?, Rejection::BadField)?;
+    tx.put(table::account_key(id), &new_guest(entry, id, String::new(), None));
+    Ok(())
+}
+
+fn new_guest(entry: &Entry, account_id: AccountId, email: String, language: Option<String>) -> Account {
+    let (display_name, password_hash) = (GUEST_NAME.to_owned(), String::new());
+    let register = Register { account_id, email, display_name, role: Role::Buyer, password_hash, language };
+    Account { guest: Some(true), ..new_account(entry, register) }
+}
+
 fn ensure_valid(language: Option<&str>, sign_in: &SignIn) -> Result<(), ApplyError> {
     let is_of_new_guest = guest_id(sign_in.account_id) == sign_in.account_id && sign_in.session_epoch.is_none();
     ensure(is_of_new_guest && language.is_none_or(is_language), Rejection::BadField)
@@ -116,9 +132,7 @@ fn insert_guest(tx: &mut Tx, entry: &Entry, guest: RegisterGuest) -> Result<Sess
     let account_id = sign_in.account_id;
     ensure(!table::exists(tx, account_id)?, Rejection::BadField)?;
 
-    let (display_name, password_hash) = (GUEST_NAME.to_owned(), String::new());
-    let register = Register { account_id, email, display_name, role: Role::Buyer, password_hash, language };
-    let account = Account { guest: Some(true), ..new_account(entry, register) };
+    let account = new_guest(entry, account_id, email, language);
     if account.email.is_empty() {
         tx.put(table::account_key(account_id), &account);
     } else {

@@ -21,6 +21,9 @@ pub const MESSAGE_MAX: usize = 2_000;
 /// The longest description of a drop, in characters.
 pub const DESCRIPTION_MAX: usize = 2_000;
 
+/// The longest URL of a checkout, in bytes.
+pub const CHECKOUT_URL_MAX: usize = 2_000;
+
 /// The value of an option.
 trait Value {
     /// Whether a command with this value removes the option.
@@ -280,6 +283,13 @@ drop_options! {
         feature: Feature::UnlistedDrops,
         changes_while_selling: false,
         is_valid: |_| true,
+    }
+    /// The seller's own checkout, where its orders are paid instead of in the shop.
+    #[n(19)]
+    checkout_url: String {
+        feature: Feature::OutsidePayments,
+        changes_while_selling: true,
+        is_valid: |url| url.len() <= CHECKOUT_URL_MAX,
     }
 }
 

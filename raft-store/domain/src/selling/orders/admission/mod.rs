@@ -60,6 +60,16 @@ pub(crate) fn admit(tx: &mut Tx, entry: &Entry, request: &Request) -> Result<Adm
     Ok(admission.admitted)
 }
 
+/// Like [`admit`], for the units of an expired order that was paid after all.
+pub(super) fn admit_late_payment(tx: &mut Tx, entry: &Entry, request: &Request) -> Result<Admitted, ApplyError> {
+    let admitted = Admitted { quantity: request.quantity, customer_units: 0, mailbox: None, allowance: None };
+    let mut admission = Admission { tx, entry, request, email: None, admitted };
+    for rule in rules::OF_LATE_PAYMENT {
+        admission.apply(&rule)?;
+    }
+    Ok(admission.admitted)
+}
+
 /// How many of the requested units, which a guest holds already, the buyer may take over. Changes nothing.
 pub(super) fn units_to_take_over(tx: &mut Tx, entry: &Entry, request: &Request) -> Result<u32, FatalError> {
     let admitted = Admitted { quantity: request.quantity, customer_units: 0, mailbox: None, allowance: None };

@@ -230,6 +230,42 @@ pub(crate) fn review_code(
     Ok(count_use(tx, order, has_use, obstacle)?)
 }
 
+/// Like [`review_code`], for an order whose buyer has paid already. Unless she has paid another total than the order has, its
+/// code stands as it was billed, even if it has ended since. The caller stores the order.
+///
+/// Rejects: the [`Obstacle`].
+pub(crate) fn settle_code(tx: &mut Tx, entry: &Entry, order: &mut Order, paid: Option<u64>) -> Result<(), ApplyError> {
+    if paid.is_some_and(|paid| paid != order.amount().amount) {
+        return review_code(tx, entry, order, paid);
+    }
+    let Some(applied) = order.discount.as_ref().filter(|applied| applied.has_use()) else { return Ok(()) };
+
+    // Free shipping for an order that pays none must not cost a use.
+    if !order.has_discount() {
+        return Ok(count_use(tx, order, true, Some(Obstacle::NothingToReduce))?);
+    }
+
+    let Some(code) = discounts::get(tx, applied.creator_id, applied.id)? else { return Ok(()) };
+    if Customer::read(tx, &code, order.buyer_id)?.has_used(tx, &code)? {
+        return Err(Obstacle::AlreadyUsed.rejection(&applied.terms).into());
+    }
+    Ok(())
+}
+
+/// Gives an order that is held again the use that its expiry has released. The caller stores the order.
+///
+/// Rejects: the [`Obstacle`].
+pub(super) fn take_use_again(tx: &mut Tx, entry: &Entry, drop: &Drop, order: &mut Order) -> Result<(), ApplyError> {
+    if !order.has_discount() {
+        order.discount = None;
+        return Ok(());
+    }
+
+    let obstacle = find_obstacle(tx, drop, order, false, entry.now)?;
+    count_use(tx, order, false, obstacle)?;
+    ensure_code_applies(order)
+}
+
 /// Takes the code from a reserved order. The caller bills and stores the order.
 pub(super) fn remove_code(tx: &mut Tx, order: &mut Order) -> Result<(), FatalError> {
     match order.discount.take() {

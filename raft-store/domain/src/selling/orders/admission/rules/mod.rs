@@ -55,6 +55,9 @@ pub(super) fn apply_all(admission: &mut Admission) -> Result<(), ApplyError> {
 /// The rules for an account that takes over a guest's units. The guest has passed the others.
 pub(super) const OF_NEW_OWNER: [Rule; 3] = [CUSTOMER_LIMIT, PRODUCT_LIMIT, WAIT];
 
+/// The rules for an expired order that was paid after all. The others bound only unpaid holds.
+pub(super) const OF_LATE_PAYMENT: [Rule; 6] = [STOCK, HEAD_START, CUSTOMER_LIMIT, PRODUCT_LIMIT, ACCESS, MAILBOX_LIMIT];
+
 /// The buyer has what the drop asks for: a confirmed address, its code, or to follow its creator. A waiter had that when
 /// they joined.
 const ACCESS: Rule =
