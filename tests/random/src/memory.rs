@@ -52,6 +52,8 @@ pub struct Memory {
     pub offers: BTreeSet<String>,
     /// The orders that their buyers have tried to pay with the card that all of them have.
     pub tried_shared_card: BTreeSet<String>,
+    /// What sellers have charged in their own checkouts, in cents, by order.
+    pub paid_outside: BTreeMap<String, u64>,
     pub first_buyers: BTreeMap<String, Person>,
     /// When each order was to expire at first. A payment may put that off.
     pub first_deadlines: BTreeMap<String, i64>,

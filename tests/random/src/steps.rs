@@ -5,6 +5,8 @@
 
 use std::fmt;
 
+use livedrop_proto::rest::orders::OrderStatus;
+
 use crate::people::Person;
 use crate::plan::Plan;
 
@@ -45,6 +47,12 @@ pub enum Step {
         order: Which,
         action: Checkout,
     },
+    /// The seller's own checkout does something to an order with this status.
+    Outside {
+        order: Which,
+        status: OrderStatus,
+        action: Outside,
+    },
     /// A buyer who was sent to their bank acts. One who never returns needs no step.
     Bank {
         buyer: Person,
@@ -81,6 +89,17 @@ pub enum Step {
     Outage {
         seconds: i64,
     },
+}
+
+#[derive(Debug, Clone, Copy, PartialEq)]
+pub enum Outside {
+    /// Confirms the order's total, after choosing `to` if it is reserved and needs a destination.
+    Confirm {
+        to: Destination,
+    },
+    /// Confirms a total that the order does not have.
+    ConfirmOtherTotal,
+    Extend,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq)]
@@ -160,6 +179,8 @@ pub enum Manage {
         sku: Sku,
     },
     AddCart,
+    /// Gives the drop a checkout of its own, or takes that away.
+    ToggleCheckout,
     /// Does something with the goods that an item sells.
     Shelf {
         sku: Sku,

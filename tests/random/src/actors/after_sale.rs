@@ -80,6 +80,7 @@ impl Actor<'_> {
                     self.site.call(seller, &format!("{method} /v1/me/sales/{}/no-show", order.id), Value::Null);
                 Some(Act::answered(format!("{seller} {verb} {order} as a no-show"), &response))
             }
+            AfterSale::Dispute { .. } if self.memory.paid_outside.contains_key(&order.id) => None,
             AfterSale::Dispute { .. } if self.memory.is_gateway_stalled || sale.refundable.amount == 0 => None,
             AfterSale::Dispute { is_lost, is_won_late } => {
                 self.site.dispute(&order.id, *is_lost);

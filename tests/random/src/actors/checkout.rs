@@ -24,7 +24,7 @@ impl Actor<'_> {
             }
             Checkout::Choose(wanted) => {
                 let to = offered(drop, order, *wanted).filter(|_| order.needs_delivery())?;
-                let response = self.choose(drop, order, to);
+                let response = self.choose(order.buyer, drop, order, to);
                 Act::answered(format!("{buyer} chooses {} for order {number}", describe(to)), &response)
             }
             Checkout::Annotate => {
@@ -58,7 +58,7 @@ impl Actor<'_> {
             || order.pickup.as_ref().is_some_and(|pickup| pickup.slot.is_some());
         if let Some(to) = offered(drop, order, wanted).filter(|_| order.needs_delivery() && !has_destination) {
             sentence += &format!(" with {}", describe(to));
-            let response = self.choose(drop, order, to);
+            let response = self.choose(order.buyer, drop, order, to);
             if response.refusal().is_some() {
                 return Act::answered(sentence, &response);
             }
@@ -88,24 +88,24 @@ impl Actor<'_> {
         Act::answered(sentence, &self.site.call(order.buyer, &request, payment))
     }
 
-    fn choose(&self, drop: &DropView, order: &OrderView, to: Destination) -> Response {
+    pub(super) fn choose(&self, who: Person, drop: &DropView, order: &OrderView, to: Destination) -> Response {
         let buyer = order.buyer;
         let path = format!("PUT /v1/orders/{}", order.id);
         match to {
             Destination::Home | Destination::Abroad | Destination::State(_) => {
-                self.site.call(buyer, &format!("{path}/address"), address(buyer, to))
+                self.site.call(who, &format!("{path}/address"), address(buyer, to))
             }
             Destination::Pickup => {
                 let slot = drop.pickup.as_ref().and_then(|pickup| pickup.slots.last());
                 let choice = json!({"name": buyer.to_string(), "starts_at": slot.map(|slot| &slot.starts_at), "note": "Ring twice"});
-                self.site.call(buyer, &format!("{path}/pickup"), choice)
+                self.site.call(who, &format!("{path}/pickup"), choice)
             }
         }
     }
 }
 
 /// The wanted destination if the drop offers it, or else one that it offers.
-fn offered(drop: &DropView, order: &OrderView, wanted: Destination) -> Option<Destination> {
+pub(super) fn offered(drop: &DropView, order: &OrderView, wanted: Destination) -> Option<Destination> {
     if drop.requires_pickup(order) {
         return Some(Destination::Pickup);
     }

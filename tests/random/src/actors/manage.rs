@@ -33,6 +33,12 @@ impl Actor<'_> {
             Manage::EndCode { word } => self.end_code(drop, word)?,
             Manage::AddCart if drop.has_cart() || drop.family != drop.label => return None,
             Manage::AddCart => self.edit(drop, json!({"cart": true}), "adds a cart to"),
+            Manage::ToggleCheckout if drop.checkout_url.is_some() => {
+                self.edit(drop, json!({"checkout_url": ""}), "removes her own checkout from")
+            }
+            Manage::ToggleCheckout => {
+                self.edit(drop, json!({"checkout_url": "https://seller.example/pay"}), "adds her own checkout to")
+            }
             Manage::Shelf { sku, action } => self.use_shelf(drop, sku, *action)?,
             Manage::RefundItem { sku, restock } => self.refund_item(drop, sku, *restock)?,
             Manage::RepriceHereOnly { sku } => {

@@ -9,6 +9,7 @@ mod guest;
 mod link_sale;
 mod manage;
 mod operate;
+mod outside;
 mod parcels;
 mod publish;
 mod shelf;
@@ -75,6 +76,11 @@ impl Actor<'_> {
             Step::AfterSale { order: which, action } => {
                 let order = view.choose(*which, OrderStatus::Confirmed)?;
                 let act = self.after_sale(&view.drops[&which.drop], order, action)?;
+                Some(Act { order_id: Some(order.id.clone()), ..act })
+            }
+            Step::Outside { order: which, status, action } => {
+                let order = view.choose(*which, *status)?;
+                let act = self.in_own_checkout(&view.drops[&which.drop], order, *action);
                 Some(Act { order_id: Some(order.id.clone()), ..act })
             }
             Step::Bank { buyer, action } => self.at_bank(*buyer, *action),

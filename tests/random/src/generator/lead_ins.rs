@@ -20,7 +20,7 @@ pub(super) fn lead_in(rng: &mut Rng, view: &View, memory: &Memory, step: &Step) 
             };
             Some(Step::Manage { drop: *label, action })
         }
-        Step::Checkout { order, action: Checkout::Pay { .. } } => {
+        Step::Checkout { order, action: Checkout::Pay { .. } } | Step::Outside { order, .. } => {
             let seller = view.drops.get(&order.drop)?.seller;
             let word = rng.any(memory.codes.all.iter().filter(|code| code.seller == seller))?.plan.word;
             Some(Step::Checkout { order: *order, action: Checkout::TypeCode { word } })

@@ -10,6 +10,7 @@ mod finishing;
 mod guests;
 mod lead_ins;
 mod operating;
+mod outside;
 mod selling;
 mod serving;
 
@@ -65,6 +66,7 @@ impl Generator {
             serving::MOVES,
             operating::MOVES,
             banking::MOVES,
+            outside::MOVES,
             guests::MOVES,
             codes::MOVES,
         ];

@@ -42,13 +42,16 @@ fn sums_agree(moment: &Moment, findings: &mut Vec<Finding>) {
         let earnings: Earnings = moment.site.get(seller, &format!("/v1/me/earnings?year={YEAR}"));
         let summary: SalesSummary = moment.site.get(seller, "/v1/me/sales/summary");
         let export = moment.site.table(seller, "/v1/me/sales.csv");
-        let earned = json!(earnings.totals.first());
-        let summed = json!(summary.periods.first().map(|period| &period.totals));
+        // Test money and the real money of outside payments have a total each.
+        let earned: Vec<_> = earnings.totals.iter().map(|totals| json!(totals)).collect();
+        let summed: Vec<_> = summary.periods.iter().map(|period| json!(period.totals)).collect();
         let of_sales: Vec<_> = sales.iter().map(|sale| json!(sale.totals)).collect();
         for name in SUMS {
-            let sold: i64 = of_sales.iter().filter_map(|totals| totals[name].as_i64()).sum();
+            let sum =
+                |all: &[serde_json::Value]| -> i64 { all.iter().filter_map(|totals| totals[name].as_i64()).sum() };
+            let sold = sum(&of_sales);
             let exported: i64 = export.iter().filter_map(|row| cents(&row[name])).sum();
-            let others = [exported, earned[name].as_i64().unwrap_or(0), summed[name].as_i64().unwrap_or(0)];
+            let others = [exported, sum(&earned), sum(&summed)];
             if others != [sold; 3] {
                 let text =
                     format!("The sales of {seller} have {name} of {sold}; export, earnings and summary {others:?}");
@@ -142,7 +145,8 @@ pub(super) fn compare_with_gateway(moment: &Moment, findings: &mut Vec<Finding>)
     }
     let order_ids: BTreeSet<&String> = kept.keys().chain(moment.after.orders().map(|order| &order.id)).collect();
     for order_id in order_ids {
-        let booked = moment.after.sale(order_id).map_or(0, |sale| sale.amount.amount as i64 - sale.totals.refunds);
+        let charged = moment.after.sale(order_id).filter(|_| !moment.memory.paid_outside.contains_key(order_id));
+        let booked = charged.map_or(0, |sale| sale.amount.amount as i64 - sale.totals.refunds);
         let kept = kept.get(order_id).copied().unwrap_or_default();
         if kept != booked {
             let text = format!("{} has {booked} in the books, and {kept} at the gateway", moment.name_of(order_id));

@@ -98,18 +98,20 @@ fn dates_are_the_sellers(moment: &Moment, findings: &mut Vec<Finding>) {
 
 fn numbers_run(moment: &Moment, findings: &mut Vec<Finding>) {
     for (seller, journal) in &moment.after.journals {
-        let of_sales = |kind: &'static str| {
-            journal.entries.iter().filter(move |entry| entry.kind == kind && !entry.taxes.is_empty())
-        };
-        let series: [(&str, Vec<Option<&String>>); 3] = [
-            ("TEST-", journal.entries.iter().map(|entry| Some(&entry.number)).collect()),
-            ("TEST-R-", of_sales("payment").map(|entry| entry.receipt.as_ref()).collect()),
-            ("TEST-C-", of_sales("refund").map(|entry| entry.credit_note.as_ref()).collect()),
-        ];
+        for (livemode, mark) in [(false, "TEST-"), (true, "")] {
+            let entries = || journal.entries.iter().filter(move |entry| entry.livemode == livemode);
+            let of_sales =
+                |kind: &'static str| entries().filter(move |entry| entry.kind == kind && !entry.taxes.is_empty());
+            let series: [(&str, Vec<Option<&String>>); 3] = [
+                ("", entries().map(|entry| Some(&entry.number)).collect()),
+                ("R-", of_sales("payment").map(|entry| entry.receipt.as_ref()).collect()),
+                ("C-", of_sales("refund").map(|entry| entry.credit_note.as_ref()).collect()),
+            ];
 
-        for (prefix, numbers) in series {
-            if !(1..=numbers.len()).all(|count| numbers.contains(&Some(&format!("{prefix}{count}")))) {
-                findings.push(NUMBERS_RUN.broken(format!("{seller} has {numbers:?}")));
+            for (prefix, numbers) in series {
+                if !(1..=numbers.len()).all(|count| numbers.contains(&Some(&format!("{mark}{prefix}{count}")))) {
+                    findings.push(NUMBERS_RUN.broken(format!("{seller} has {numbers:?}")));
+                }
             }
         }
     }
@@ -172,8 +174,9 @@ fn unit_returns_its_rate(moment: &Moment, findings: &mut Vec<Finding>) {
 }
 
 fn fee_is_right(moment: &Moment, findings: &mut Vec<Finding>) {
-    let rate = if moment.site.has_connect { FEE_RATE } else { 0 };
     for sale in moment.changed_sales().flat_map(|(_, sales)| sales) {
+        let has_fee = moment.site.has_connect && !moment.memory.paid_outside.contains_key(&sale.id);
+        let rate = if has_fee { FEE_RATE } else { 0 };
         let entries = moment.after.entries_of(&sale.id);
         let Some(payment) = entries.iter().find(|entry| entry.kind == "payment" && !entry.taxes.is_empty()) else {
             continue;

@@ -19,6 +19,7 @@ mod messages;
 pub mod news;
 mod options;
 mod outages;
+mod outside;
 mod own_terms;
 pub mod pages;
 mod parcels;
@@ -68,6 +69,7 @@ const SUBJECTS: &[&[Rule]] = &[
     books::RULES,
     own_terms::RULES,
     banks::RULES,
+    outside::RULES,
     outages::RULES,
     journal::RULES,
     integrations::RULES,

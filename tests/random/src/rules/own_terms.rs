@@ -24,6 +24,8 @@ fn receipts_keep_terms(moment: &Moment, findings: &mut Vec<Finding>) {
 
         let is_right = match &receipt.own_terms {
             Some(terms) => versions.get(&terms.version).map(|(text, _)| text) == terms.text.as_ref(),
+            // The shop has shown its buyer no terms.
+            None if moment.memory.paid_outside.contains_key(&sale.id) => true,
             None => versions.values().all(|(_, written_at)| *written_at >= seconds_of(order.created_at)),
         };
         if !is_right {

@@ -103,6 +103,7 @@ impl<'a> Request<'a> {
             }
             "email_not_verified" if self.is_free_by_code() => !buyer.is_confirmed(),
             "email_not_verified" => !buyer.is_confirmed() && (drop.protected == Some(true) || buyer.is_guest()),
+            "own_checkout" => drop.checkout_url.is_some(),
             "drop_not_open" => drop.status == DropStatus::Upcoming,
             "drop_paused" => drop.status == DropStatus::Paused || drop.taken_down,
             "drop_ended" => drop.is_over(),

@@ -61,7 +61,7 @@ impl Site {
         libc_overrides::take_over_this_thread(seed);
         let runtime = Builder::new_current_thread().enable_time().build().expect("a runtime needs no resources");
         let has_connect = seed.is_multiple_of(4);
-        let options = Options { connect: has_connect, ..options };
+        let options = Options { connect: has_connect, outside_payments: true, ..options };
         let shop = runtime.block_on(async { Shop::with_fixed_secrets(options) });
         shop.hold_payments();
         if seed % 3 == 2 {
