@@ -44,6 +44,7 @@ mod on_a_node;
 mod one_form;
 mod ops;
 mod order_lines;
+mod outside_payments;
 mod overview;
 mod own_account;
 mod own_site;

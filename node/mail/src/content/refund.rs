@@ -38,9 +38,16 @@ pub(super) fn content(occasion: &Occasion, order: &Order) -> Written {
     }
 
     let is_by_bank = refunds.iter().any(|refund| refund.is_by_bank());
-    let is_paid_outside = refunds.iter().any(|refund| refund.is_paid_outside());
-    let by_shop = if is_paid_outside { "order-refunded-outside" } else { "mail-refund-text" };
-    let mut paragraphs = vec![t(if is_by_bank { "mail-refund-by-bank" } else { by_shop }).to_owned()];
+    let news = if is_by_bank {
+        "mail-refund-by-bank"
+    } else if payment.is_outside() {
+        "order-refund-recorded"
+    } else if refunds.iter().any(|refund| refund.is_paid_outside()) {
+        "order-refunded-outside"
+    } else {
+        "mail-refund-text"
+    };
+    let mut paragraphs = vec![t(news).to_owned()];
     let mut subject = "mail-refund-subject";
     if about.drop.phase == Phase::Cancelled && order.status == Status::Refunded && !is_by_bank {
         subject = "mail-cancelled-subject";

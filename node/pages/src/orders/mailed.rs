@@ -70,7 +70,7 @@ pub async fn render(context: &RequestContext, order: Order, onward: Onward) -> R
         photo_shape: photo_shape(context, &lines),
         lines,
         sums: Sums::without_country(&order),
-        steps: steps(&order, context.current_time()),
+        steps: steps(&order, drop.as_ref(), context.current_time()),
         onward,
         order,
     })

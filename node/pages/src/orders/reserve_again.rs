@@ -32,7 +32,9 @@ use crate::{t, text};
 /// Whether the order's page has the button. A drop that is sold out or paused may have units again when it is pressed.
 pub fn is_offered(order: &Order, drop: &Drop) -> bool {
     let may_sell = matches!(drop.status, DropStatus::Live | DropStatus::SoldOut | DropStatus::Paused);
-    order.status == OrderStatus::Expired && !may_be_charged(order) && may_sell && !drop.taken_down
+    // The seller's own checkout may have charged it, and can still confirm it.
+    let may_be_paid = may_be_charged(order) || drop.checkout_url.is_some();
+    order.status == OrderStatus::Expired && !may_be_paid && may_sell && !drop.taken_down
 }
 
 pub async fn submit(

@@ -88,8 +88,12 @@ pub struct OrderFragment {
     refund: String,
     /// The rest of the hold, which counts down.
     timer: Value,
-    /// While it can be paid or reserved again. A reserved order has none if its drop is taken down.
+    /// While it can be paid or reserved again. A reserved order has none if its drop is taken down, or has `own_checkout`.
     checkout: Option<Checkout>,
+    /// Whether the drop is paid in its seller's checkout. The shop then does not know what the buyer was charged.
+    has_own_checkout: bool,
+    /// Where a reserved order is paid then.
+    own_checkout: Option<String>,
     /// Why the last payment was declined, if another card may be tried.
     decline: Option<&'static str>,
     confirmation: Option<Confirmation>,
@@ -124,7 +128,9 @@ impl OrderFragment {
         let shown_rates = input.field(RATES).map(str::to_owned).zip(input.number(TOTAL));
         let shown_discount = input.field(DISCOUNT).map(str::to_owned);
         let refusal = input.refusal.clone();
+        let own_checkout = drop.as_ref().and_then(|drop| drop.checkout_url_of(&order.id));
         let (checkout, confirmation) = match (order.status, &drop) {
+            (OrderStatus::Reserved, _) if own_checkout.is_some() => (None, None),
             (status, Some(drop)) if status == OrderStatus::Reserved || reserve_again::is_offered(&order, drop) => {
                 (Some(Checkout::load(context, &order, drop, &names, &lines, input).await?), None)
             }
@@ -172,6 +178,7 @@ impl OrderFragment {
         let is_taken_down = drop.as_ref().is_none_or(|drop| drop.taken_down || Cart::new(&order, drop).is_blocked());
         // The hold goes on, but it is no promise while the order cannot be paid.
         let is_unavailable = is_reserved && is_taken_down;
+        let steps = if is_unavailable { Vec::new() } else { steps(&order, drop.as_ref(), now) };
         Ok(OrderFragment {
             frame: context.frame(),
             title: if is_unavailable {
@@ -199,7 +206,9 @@ impl OrderFragment {
             may_be_charged: may_be_charged(&order),
             has_receipt: has_receipt(&order),
             seller_contact: names.seller_email(&order.id).map(contact),
-            steps: if is_unavailable { Vec::new() } else { steps(&order, now) },
+            has_own_checkout: own_checkout.is_some(),
+            own_checkout: own_checkout.filter(|_| is_reserved && !is_taken_down),
+            steps,
             checkout,
             confirmation,
             still_to_pay,
@@ -414,8 +423,9 @@ pub(super) async fn render_page(
     if account.role == Role::Creator && account.id != order.buyer_id {
         return Err(PageError::not_found());
     }
-    let may_be_paid = matches!(order.status, OrderStatus::Reserved | OrderStatus::Paying);
+    let is_open = matches!(order.status, OrderStatus::Reserved | OrderStatus::Paying);
     let fragment = OrderFragment::load(context, order, input).await?;
+    let may_be_paid = is_open && fragment.own_checkout.is_none();
     let frame = super::frame::of_creator(context, fragment.creator_id.as_deref()).await;
     let page = OrderPage {
         frame,

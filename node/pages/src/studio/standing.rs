@@ -28,6 +28,11 @@ pub struct SellerNotices {
 
 impl askama::filters::HtmlSafe for SellerNotices {}
 
+/// Whether the operator lets the seller take payments outside the shop.
+pub async fn takes_outside_payments(context: &RequestContext) -> Result<bool, PageError> {
+    Ok(context.api().get(op::ReadOwnApplication::new()).await?.outside_payments)
+}
+
 impl SellerNotices {
     pub fn is_approved(&self) -> bool {
         self.application.as_ref().is_none_or(|application| application.status == ApplicationStatus::Approved)

@@ -14,7 +14,7 @@ use crate::forms::form::{EmptyForm, Form};
 use crate::render::layout::{Frame, Page};
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
-use crate::studio::revenue;
+use crate::studio::{revenue, standing};
 use crate::views::{early_access, earnings};
 
 #[derive(Template)]
@@ -62,10 +62,12 @@ pub async fn confirm(context: RequestContext, Path((id, what)): Path<(String, St
         let paid = charged(&stats, &drop.product.price.currency);
         let with_amount = |id| text(id).with("amount", earnings::exact(&paid));
         let counts = revenue::of_drop(&context, &id).await?.map(|summary| summary.counts).unwrap_or_default();
+        let may_be_paid_outside = drop.checkout_url.is_some() || standing::takes_outside_payments(&context).await?;
         let consequences = vec![
             said("cancel-drop-stops", true),
             said("cancel-drop-early", drop.early_drop_id.is_some()),
             (orders > 0).then(|| with_amount("cancel-drop-refunds").with("count", orders).to_string()),
+            said("refunds-only-recorded", orders > 0 && may_be_paid_outside),
             counted("cancel-drop-shipped", counts.shipped),
             said("cancel-drop-disputed", counts.disputed > 0),
             counted("cancel-drop-held", view.held()),

@@ -1,4 +1,4 @@
-//! *Sell by link*: one short form that makes an unlisted drop.
+//! *Sell by link*: one short form that makes an unlisted drop. With *Already paid*, that drop is sold at once.
 
 mod goods;
 
@@ -13,6 +13,7 @@ use livedrop_proto::rest::items::{NewDropItem, ShippingRate};
 use livedrop_proto::rest::lines::LINES_MAX;
 use livedrop_proto::rest::models::{NewDrop, NewProduct};
 use livedrop_proto::rest::operations as op;
+use livedrop_proto::rest::payment_methods::OutsidePayment;
 use livedrop_proto::rest::planning::DropDefaults;
 use livedrop_proto::rest::problem::code;
 use livedrop_proto::rest::studio::OwnDrops;
@@ -21,6 +22,7 @@ use livedrop_translations::{t, text};
 use super::field_errors::FieldErrors;
 use super::planner::drafts;
 use super::product::usual_currency;
+use super::standing::takes_outside_payments;
 use super::wording::price_range;
 use crate::forms::form::UploadForm;
 use crate::render::format;
@@ -34,6 +36,8 @@ pub const PATH: &str = "/studio/sell";
 const DEFAULT_DAYS: i32 = 7;
 /// The field with the units and the sum that the seller was asked about.
 const SEEN: &str = "seen";
+/// The field that makes it the form *Already paid*.
+const PAID: &str = "paid";
 
 /// The fields of the form. A link can fill them in.
 struct Typed(Vec<(String, String)>);
@@ -66,7 +70,16 @@ impl Typed {
     }
 
     fn ships(&self) -> bool {
-        self.get("delivery") == "shipped"
+        self.get("delivery") == "shipped" && !self.is_paid()
+    }
+
+    fn is_paid(&self) -> bool {
+        !self.get(PAID).is_empty()
+    }
+
+    fn outside_payment(&self) -> Option<OutsidePayment> {
+        let payment = OutsidePayment::builder().method(self.get("method")).reference(self.get("reference"));
+        self.is_paid().then(|| payment.build())
     }
 }
 
@@ -80,6 +93,7 @@ struct LinkSalePage {
     /// What shipping costs by the seller's defaults. Absent if they have no rates.
     postage: Option<String>,
     asks_for_tax: bool,
+    may_be_paid: bool,
 }
 
 /// The form for what an item costs more than the one that a buyer has paid for. It takes one unit of that item.
@@ -108,8 +122,12 @@ pub async fn show(context: RequestContext, Query(fields): Query<Vec<(String, Str
 }
 
 async fn render(context: &RequestContext, mut typed: Typed, errors: FieldErrors) -> Result<Page, PageError> {
-    let (defaults, goods, zone) =
-        tokio::try_join!(context.api().get(op::ReadDropDefaults::new()), Goods::load(context, &typed), zone(context))?;
+    let (defaults, goods, zone, may_be_paid) = tokio::try_join!(
+        context.api().get(op::ReadDropDefaults::new()),
+        Goods::load(context, &typed),
+        zone(context),
+        takes_outside_payments(context)
+    )?;
     let currency = match defaults.ships_to.first() {
         Some(to) => to.postage.currency.clone(),
         None => usual_currency(context).await?,
@@ -121,12 +139,14 @@ async fn render(context: &RequestContext, mut typed: Typed, errors: FieldErrors)
     typed.set_default("zone", &zone);
     typed.set_default("until", &today.saturating_add(DEFAULT_DAYS.days()).to_string());
     typed.set_default("delivery", if postage.is_some() { "shipped" } else { "none" });
+    typed.set_default("method", t("paid-sale-cash"));
+    typed.set_default("reference", &today.to_string());
 
     let asks_for_tax = lacks_general_tax(&defaults);
     let status = errors.status();
     Page::render_with_status(
         status,
-        &LinkSalePage { frame: context.frame(), typed, errors, goods, postage, asks_for_tax },
+        &LinkSalePage { frame: context.frame(), typed, errors, goods, postage, asks_for_tax, may_be_paid },
     )
 }
 
@@ -144,7 +164,7 @@ pub async fn create(context: RequestContext, UploadForm { fields, .. }: UploadFo
 
     let chosen = goods::chosen(&context, &typed, &mut errors).await?;
     let new_product = if typed.title_for(&chosen).is_some() { None } else { new_product(&typed, &mut errors) };
-    let ends_at = ends_at(&typed, &mut errors);
+    let ends_at = if typed.is_paid() { None } else { ends_at(&typed, &mut errors) };
 
     let lines = chosen.len() + usize::from(new_product.is_some());
     if lines == 0 && errors.is_empty() {
@@ -163,8 +183,9 @@ pub async fn create(context: RequestContext, UploadForm { fields, .. }: UploadFo
 
     if errors.is_empty() {
         match publish(&context, &typed, &chosen, new_product, ends_at).await {
+            Ok(id) if typed.is_paid() => return Ok(Page::redirect(&format!("/studio/orders?drop={id}"))),
             Ok(id) => return Ok(Page::redirect(&format!("/studio/drops/{id}/share"))),
-            Err(error) => explain(error, &chosen, &mut errors)?,
+            Err(error) => explain(error, &typed, &chosen, &mut errors)?,
         }
     }
     render(&context, typed, errors).await
@@ -186,7 +207,8 @@ fn ask_about_sum(typed: &mut Typed, product: &NewProduct, chosen: &[Chosen], err
     let seen = format!("{units} {}", sum.amount);
     if typed.get(SEEN) != seen {
         typed.set(SEEN, &seen);
-        let question = text("link-sale-further-item").with("name", product.name.as_str()).with("count", units);
+        let question = text(if typed.is_paid() { "paid-sale-further-item" } else { "link-sale-further-item" });
+        let question = question.with("name", product.name.as_str()).with("count", units);
         errors.add_general(question.with("sum", format::money(&sum)));
     }
 }
@@ -267,17 +289,21 @@ fn new_drop(mut items: Vec<NewDropItem>, typed: &Typed, title: Option<&str>, end
         .unlisted(true)
         .maybe_ships_to((!ships).then(Vec::new))
         .maybe_ends_at(ends_at)
+        .maybe_outside_payment(typed.outside_payment())
+        // What she has typed is what she has received.
+        .maybe_tax_added(typed.is_paid().then_some(false))
         .items(items)
         .build()
 }
 
-fn explain(error: PageError, chosen: &[Chosen], errors: &mut FieldErrors) -> Result<(), PageError> {
+fn explain(error: PageError, typed: &Typed, chosen: &[Chosen], errors: &mut FieldErrors) -> Result<(), PageError> {
     // The new product is the last item.
     let price_of = |index: usize| chosen.get(index).map_or("price".to_owned(), |good| goods::price_field(&good.key));
     let field_of = |pointer: &[&str]| match pointer {
         ["name" | "title"] => Some("name".to_owned()),
         ["tax_percent"] => Some("tax".to_owned()),
         ["ends_at"] => Some("until".to_owned()),
+        ["outside_payment", name @ ("method" | "reference")] => Some((*name).to_owned()),
         ["ships_to", ..] => Some("delivery".to_owned()),
         ["price", ..] => Some(price_of(0)),
         ["items", index, "price" | "product_id", ..] => index.parse().ok().map(price_of),
@@ -285,6 +311,8 @@ fn explain(error: PageError, chosen: &[Chosen], errors: &mut FieldErrors) -> Res
     };
 
     match error.code() {
+        Some(code::SOLD_OUT) if typed.is_paid() => errors.add_general(t("paid-sale-error-gone")),
+        Some(code::IDEMPOTENCY_KEY_REUSED) if typed.is_paid() => errors.add_general(t("paid-sale-error-sent-before")),
         Some(code::SOLD_OUT) => errors.add_general(t("link-sale-error-gone")),
         Some(code::IDEMPOTENCY_KEY_REUSED) => errors.add_general(t("link-sale-error-sent-before")),
         _ => errors.add_refusal(error, field_of)?,

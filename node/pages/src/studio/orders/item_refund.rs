@@ -25,6 +25,7 @@ use crate::render::format;
 use crate::render::layout::{Frame, Page};
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
+use crate::studio::standing::takes_outside_payments;
 use crate::{t, text};
 
 const PATH: &str = "/studio/orders/refund";
@@ -58,6 +59,7 @@ struct PreviewPage {
     can_restock: bool,
     is_on_sale: bool,
     more: Option<String>,
+    may_be_paid_outside: bool,
 }
 
 impl PreviewPage {
@@ -128,6 +130,7 @@ pub async fn show(
     let is_on_sale = !item_sale::find(&context, &scope).await?.is_empty();
 
     Page::render(&PreviewPage {
+        may_be_paid_outside: takes_outside_payments(&context).await?,
         frame: context.frame().with_linked_styles(),
         more: next_cursor.map(|cursor| scope.at(&cursor).url(PATH, &[("waiting", &params.waiting)])),
         can_restock: sales.iter().any(|sale| sale.lines.iter().all(|line| line.delivered_units.is_none())),

@@ -180,6 +180,7 @@ impl ReviewPage {
             (quote.kept_shipping.is_some(), "refund-kept-shipping-note"),
             (quote.units < order.units_left() && order.units_to_deliver() > quote.units, "refund-rest-owed"),
             (quote.is_full && order.sale.buyer_email.is_some(), "sales-email-after-refund"),
+            (quote.amount.amount > 0 && order.sale.payment_reference.is_some(), "refund-only-recorded"),
             (true, "refund-final"),
         ];
         notes.into_iter().filter(|(applies, _)| *applies).map(|(_, id)| t(id)).collect::<Vec<_>>().join(" ")

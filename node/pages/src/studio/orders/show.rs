@@ -134,6 +134,7 @@ fn done(form: &str, order: &SellerOrder) -> Option<&'static str> {
     Some(t(match form {
         "refund" if is_pending => "sales-done-refund-started",
         "refund" if last_refund.is_some_and(|amount| amount.amount == 0) => "sales-done-removed",
+        "refund" if last_refund.is_some() && sale.payment_reference.is_some() => "sales-done-refund-recorded",
         "refund" if sale.totals.refunds > 0 || sale.status == OrderStatus::Refunded => "sales-done-refunded",
         "ship" if order.is_shipped() => "sales-done-shipped",
         "ship" if !sale.shipments.is_empty() => "sales-done-partly-shipped",

@@ -15,7 +15,8 @@ pub struct Entry {
 
 /// Newest first.
 pub fn entries(sale: &Sale) -> Vec<Entry> {
-    let mut entries: Vec<Entry> = sale.timeline.iter().filter_map(entry).chain(sale.swaps.iter().map(swap)).collect();
+    let events = sale.timeline.iter().filter_map(|event| entry(sale, event));
+    let mut entries: Vec<Entry> = events.chain(sale.swaps.iter().map(swap)).collect();
     if let Some(at) = sale.changed_by_buyer_at {
         entries.push(Entry { title: t("sales-event-changed-by-buyer"), detail: String::new(), at });
     }
@@ -30,7 +31,7 @@ fn swap(swap: &Swap) -> Entry {
     Entry { title: t("swap-event"), detail: items.to_string(), at: swap.at }
 }
 
-fn entry(event: &SaleEvent) -> Option<Entry> {
+fn entry(sale: &Sale, event: &SaleEvent) -> Option<Entry> {
     let title = match event.kind {
         SaleEventKind::Placed => "sales-event-placed",
         SaleEventKind::Paid if event.amount.as_ref().is_some_and(|money| money.amount == 0) => "sales-event-confirmed",
@@ -43,6 +44,7 @@ fn entry(event: &SaleEvent) -> Option<Entry> {
         SaleEventKind::Refunded if event.amount.as_ref().is_some_and(|money| money.amount == 0) => {
             "sales-event-removed"
         }
+        SaleEventKind::Refunded if sale.payment_reference.is_some() => "sales-event-refund-recorded",
         SaleEventKind::Refunded => "sales-event-refunded",
         SaleEventKind::DisputeLost => "sales-event-dispute-lost",
         SaleEventKind::DisputeReversed => "sales-event-dispute-reversed",

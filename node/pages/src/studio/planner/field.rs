@@ -147,6 +147,12 @@ fields! {
         send: |checker, options| options.seller = checker.given(Field::Seller).map(str::to_owned),
         remove: Some(|options| options.seller = Some(String::new())),
     }
+    CheckoutUrl = "checkout_url" {
+        api_name: Some("checkout_url"),
+        stored: |drop| drop.checkout_url.clone(),
+        send: |checker, options| options.checkout_url = checker.given(Field::CheckoutUrl).map(str::to_owned),
+        remove: Some(|options| options.checkout_url = Some(String::new())),
+    }
     Message = "message" {
         api_name: Some("message_after_payment"),
         stored: |drop| drop.message_after_payment.clone(),

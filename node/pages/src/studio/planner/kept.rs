@@ -6,11 +6,12 @@ use super::field::Field;
 use super::form::PlanForm;
 
 /// Each has the id of a label if its value can be refused. It is then shown, so that it can be corrected.
-const OPTIONS: [(Field, Option<&str>); 8] = [
+const OPTIONS: [(Field, Option<&str>); 9] = [
     (Field::Hold, Some("planner-hold")),
     (Field::Offer, Some("planner-offer")),
     (Field::Since, Some("planner-since")),
     (Field::Seller, Some("planner-receipt-note")),
+    (Field::CheckoutUrl, Some("planner-checkout-url")),
     (Field::Venue, None),
     (Field::Cart, None),
     (Field::SaveDefaults, None),

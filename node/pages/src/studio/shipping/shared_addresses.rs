@@ -24,6 +24,7 @@ use crate::serving::error_page::PageError;
 use crate::serving::request_context::RequestContext;
 use crate::studio::orders::drop_picker::DropPicker;
 use crate::studio::orders::query::{given, unless_upgrading, url};
+use crate::studio::standing::takes_outside_payments;
 use crate::{t, text};
 
 /// Addresses on one page, and the orders that each shows there. An address with more has a page of its own.
@@ -120,6 +121,7 @@ struct ConfirmPage {
     frame: Frame,
     list_url: String,
     refund: BulkRefund,
+    may_be_paid_outside: bool,
 }
 
 /// The fields besides the repeated `order`. Only the form that confirms has them.
@@ -234,7 +236,12 @@ pub async fn refund_of_drop(
     let (status, done, refused) = match result {
         Ok(refund) if is_dry_run => {
             let frame = context.frame().with_linked_styles();
-            return Page::render(&ConfirmPage { frame, list_url: path(&id), refund });
+            return Page::render(&ConfirmPage {
+                may_be_paid_outside: takes_outside_payments(&context).await?,
+                frame,
+                list_url: path(&id),
+                refund,
+            });
         }
         Ok(done) => (StatusCode::OK, Some(done), None),
         Err(error) => {
