@@ -26,6 +26,7 @@ mod fixture;
 mod follows;
 mod full_node;
 mod guests;
+mod helpers;
 mod http2;
 mod idempotency;
 mod inbox;

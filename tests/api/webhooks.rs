@@ -1,11 +1,12 @@
 //! Tests of webhook endpoints.
 
-use livedrop_consensus::backend::read_state;
+use livedrop_consensus::backend::{Backend, read_state};
+use livedrop_domain::books::payments::{Dispute, ReportDispute};
 use livedrop_domain::notifying::webhooks::{self, Command, Enqueue, NewDelivery, RecordAttempt};
 use livedrop_workers::webhooks::{Progress, collect_deliveries};
 use serde_json::{Value, json};
 
-use crate::fixture::{Node, PUBLIC_URL, items};
+use crate::fixture::{Node, OPERATOR_TOKEN, PUBLIC_URL, items, lanterns};
 
 #[tokio::test]
 async fn an_endpoint_is_private_and_shows_its_secret_once() {
@@ -90,6 +91,97 @@ fn enqueue(node: &Node, seen: u64) -> (Vec<Enqueue>, bool, u64) {
         created.push(enqueue);
     }
     (created, collected.missed.is_some(), collected.progress.through)
+}
+
+/// Enqueues all deliveries that are due, and returns the bodies of those to an endpoint.
+fn hear(node: &Node, endpoint: &str) -> Vec<Value> {
+    let (created, ..) = enqueue(node, 0);
+    let deliveries = created.iter().flat_map(|enqueue| &enqueue.deliveries);
+    let own = deliveries.filter(|delivery| delivery.endpoint_id.to_string() == endpoint);
+    own.map(|delivery| serde_json::from_slice(&delivery.body).unwrap()).collect()
+}
+
+async fn add_endpoint(node: &Node, owner: &str, events: &[&str]) -> String {
+    let body = json!({"url": "https://shop.example/hooks", "events": events});
+    node.post("/v1/webhook_endpoints", body).token(owner).send().await.expect(201).text_at("id")
+}
+
+async fn account_id(node: &Node, token: &str) -> String {
+    node.get("/v1/me").token(token).send().await.expect(200).text_at("id")
+}
+
+#[tokio::test]
+async fn a_warehouse_hears_when_a_dispute_holds_an_order_and_when_it_may_ship() {
+    let outcomes = [(Dispute::Won, None, "order.dispute_won"), (Dispute::Lost, Some(100), "order.dispute_lost")];
+    for (outcome, amount, kind) in outcomes {
+        let shop = lanterns().await;
+        let endpoint = add_endpoint(&shop.node, &shop.creator, &livedrop_serializers::event_schema::KINDS).await;
+        let order_id = shop.paid_parcel("one").await.parse().unwrap();
+        let confirmed = hear(&shop.node, &endpoint).pop().unwrap();
+        assert_eq!((&confirmed["type"], confirmed["data"].get("shipping_hold")), (&json!("order.confirmed"), None));
+
+        let report = |from, to, amount| {
+            shop.node.backend.execute(ReportDispute { order_id, from, to, amount, still_lost: None });
+            let summary =
+                |body: &Value| json!([body["type"], body["data"]["shipping_hold"], body["data"]["order"]["status"]]);
+            hear(&shop.node, &endpoint).iter().map(summary).collect::<Vec<_>>()
+        };
+        assert_eq!(report(None, Dispute::Open, None), [json!(["order.dispute_opened", "dispute", "confirmed"])]);
+        assert!(report(None, Dispute::Open, None).is_empty(), "the same report is no news");
+        assert_eq!(report(Some(Dispute::Open), outcome, amount), [json!([kind, null, "confirmed"])]);
+    }
+}
+
+#[tokio::test]
+async fn the_endpoint_of_an_operator_gets_the_events_of_all_sellers() {
+    let node = Node::new();
+    let olga = node.account("olga", "operator").await;
+    let (ada, bob) = (node.account("ada", "creator").await, node.account("bob", "creator").await);
+    let body = json!({"url": "https://shop.example/hooks"});
+    node.post("/v1/webhook_endpoints", body).token(OPERATOR_TOKEN).send().await.expect_problem(403, "forbidden");
+    let endpoint = add_endpoint(&node, &olga, &["drop.live", "order.reserved"]).await;
+    let path = format!("/v1/webhook_endpoints/{endpoint}");
+    assert_eq!(node.get(&path).token(&olga).send().await.expect(200).json()["all_sellers"], true);
+    node.get(&path).token(&ada).send().await.expect_problem(404, "not_found");
+
+    let mut expected = Vec::new();
+    for (seller, key) in [(&ada, "one"), (&bob, "two")] {
+        let drop = node.drop(seller, json!({"stock": 5})).await;
+        node.buy(&olga, &drop, 1, key).send().await.expect(201);
+        let id = account_id(&node, seller).await;
+        expected.extend([json!(["drop.live", id]), json!(["order.reserved", id])]);
+    }
+    let heard = hear(&node, &endpoint);
+    assert_eq!(
+        heard.iter().map(|body| json!([body["type"], body["data"]["creator_id"]])).collect::<Vec<_>>(),
+        expected
+    );
+    let stored = node.get(&format!("{path}/deliveries")).token(&olga).send().await.expect(200).json();
+    assert_eq!(items(&stored, "id").len(), 4);
+    assert!(node.get("/v1/admin/audit").token(&olga).send().await.expect(200).text.contains("all_sellers=true"));
+}
+
+#[tokio::test]
+async fn the_endpoint_of_an_operator_ends_with_the_role_or_the_account() {
+    for (method, change, body) in [("PUT", "role", json!({"role": "creator"})), ("POST", "disable", json!({}))] {
+        let node = Node::new();
+        let (olga, ada) = (node.account("olga", "operator").await, node.account("ada", "creator").await);
+        let endpoint = add_endpoint(&node, &olga, &[]).await;
+        node.drop(&ada, json!({"stock": 5})).await;
+        assert!(!hear(&node, &endpoint).is_empty());
+
+        let id = account_id(&node, &olga).await;
+        let request = node.call(method, &format!("/v1/admin/accounts/{id}/{change}")).json(body);
+        request.token(OPERATOR_TOKEN).send().await.expect(200);
+        node.drop(&ada, json!({"stock": 5})).await;
+        assert!(hear(&node, &endpoint).is_empty());
+        let due = read_state(&*node.backend, |view| webhooks::due(view, node.backend.now(), 9)).unwrap().value;
+        assert!(due.is_empty(), "what was pending is not sent either");
+
+        let audit = node.get("/v1/admin/audit").token(OPERATOR_TOKEN).send().await.expect(200).json();
+        let is_deletion = |record: &Value| record["subject"] == endpoint && record["detail"] == format!("account={id}");
+        assert!(audit["items"].as_array().unwrap().iter().any(is_deletion), "{audit}");
+    }
 }
 
 #[tokio::test]

@@ -88,7 +88,11 @@ fn webhook_of(shop: &Shop, kind: &str, event: &Event) -> Vec<u8> {
             });
         }
     }
-    read_state(backend, |view: &dyn View| payload::body(view, kind, NOW, event)).unwrap().value
+    read_state(backend, |view: &dyn View| {
+        payload::body(view, livedrop_domain::AccountId::from_u128(1), kind, NOW, event)
+    })
+    .unwrap()
+    .value
 }
 
 #[tokio::test]

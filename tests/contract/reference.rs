@@ -29,7 +29,8 @@ fn page_of_configuration_is_up_to_date() {
 
 #[test]
 fn page_of_events_is_up_to_date() {
-    let introduction = "What event streams and webhooks report. Webhooks go to the creator of the drop.";
+    let introduction =
+        "What event streams and webhooks report. Webhooks go to the creator of the drop and to operators.";
     let mut page = Page::new("events.md", "Events", introduction);
     let examples = events::examples();
     let (mut row_of, mut fields_of) = (BTreeMap::new(), BTreeMap::<_, BTreeSet<String>>::new());
@@ -63,12 +64,13 @@ fn page_of_events_is_up_to_date() {
                   its `stock` frames have all of them, and so do webhooks.";
     page.section(2, "In a stream", stream);
     page.code("json", &format!("{:#}", event_schema::data((4711, 0), at, example)));
-    let webhook = "Order events have the whole `order` in `data`, instead of the fields; partial refunds also have `amount` and \
-                   `units`. An endpoint whose events are no longer stored gets `deliveries.missed`, with the range of log \
+    let webhook = "`data` has the seller's `creator_id`. Order events have the whole `order` there, instead of the fields, and \
+                   `shipping_hold` while it must not be shipped; partial refunds also have `amount` and `units`. An endpoint whose events are no longer stored gets `deliveries.missed`, with the range of log \
                    entries.";
     page.section(2, "In a webhook", webhook);
     let (kind, time) = (event_schema::kind(example), livedrop_serializers::format::time(at));
-    let body = json!({ "type": kind, "timestamp": time, "data": event_schema::fields(example) });
+    let mut body = json!({ "type": kind, "timestamp": time, "data": event_schema::fields(example) });
+    body["data"]["creator_id"] = event_schema::data((4711, 0), at, example)["creator_id"].take();
     page.code("json", &format!("{body:#}"));
     page.check();
 }

@@ -430,6 +430,7 @@ fn belongings(account_id: AccountId) -> Vec<Command> {
         per_minute: 60,
         lifetime_ms: None,
         creator_id: None,
+        helper: None,
     };
     let passkey = AddPasskey {
         account_id,

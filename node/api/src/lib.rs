@@ -320,11 +320,26 @@ impl AppState {
         by: Option<OperatorIdentity>,
         command: C,
     ) -> Result<(C::Reply, u64), Problem> {
-        let (span, command) = (request_id.span, command.into());
-        let request_id = request_id.as_str().to_owned();
-        let request = Request { request_id, idempotency: None, command, operator: by };
+        self.submit::<C>(request_id, Request { operator: by, ..Request::new(request_id.as_str(), command) }).await
+    }
+
+    /// As [`propose`](AppState::propose), for a command whose orders remember the API key that has sent it.
+    async fn propose_by<C: TypedCommand>(
+        &self,
+        request_id: &context::RequestId,
+        api_key: Option<livedrop_domain::ApiKeyId>,
+        command: C,
+    ) -> Result<(C::Reply, u64), Problem> {
+        self.submit::<C>(request_id, Request { api_key, ..Request::new(request_id.as_str(), command) }).await
+    }
+
+    async fn submit<C: TypedCommand>(
+        &self,
+        request_id: &context::RequestId,
+        request: Request,
+    ) -> Result<(C::Reply, u64), Problem> {
         middleware::audited_actions::admit(self, &request).await?;
-        let outcome = self.backend.proposer().propose_traced(request, span).await;
+        let outcome = self.backend.proposer().propose_traced(request, request_id.span).await;
         into_reply::<C>(outcome)
     }
 

@@ -30,6 +30,9 @@ pub trait Engine: Send + Sync + 'static {
     /// Reads the caller's account from this node, as `GET /v1/me` does, and with `checks_inbox` the unread mark.
     fn read_account<'a>(&'a self, call: Call<'a>, checks_inbox: bool) -> Pending<'a, SignedIn>;
 
+    /// Reads whose helper's link the token is. Refuses any other token, and a link that was revoked on any node.
+    fn read_helper<'a>(&'a self, call: Call<'a>) -> Pending<'a, Helper>;
+
     /// Reads what the caller has to do with a drop, from one snapshot of this node.
     fn read_participation<'a>(&'a self, call: Call<'a>, drop_id: &'a str) -> Pending<'a, Participation>;
 
@@ -182,6 +185,14 @@ pub struct SignedIn {
     pub has_unread: bool,
     /// The most urgent comes first.
     pub carts: Arc<[RunningCart]>,
+}
+
+/// Somebody who has opened a helper's link.
+#[derive(Clone)]
+pub struct Helper {
+    /// What the seller has called the link.
+    pub name: String,
+    pub seller_name: String,
 }
 
 /// An order that is reserved, and that nobody is paying yet.

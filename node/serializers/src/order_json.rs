@@ -8,12 +8,14 @@ use livedrop_domain::catalogue::{names, products};
 use livedrop_domain::selling::drops;
 use livedrop_domain::selling::drops::Drop;
 use livedrop_domain::selling::orders::{Line, LineUnits, Order, Pickup, Shipping, Status};
+use livedrop_domain::selling::sales::{Dispatch, Hold};
 use livedrop_domain::selling::shipping::Shipment;
 use livedrop_domain::{AccountId, Country, DropId, FatalError, Money, OrderId, ProductId, View};
 use livedrop_proto::rest::carriers;
 use livedrop_proto::rest::lines::{self as api_lines, OrderLine};
 use livedrop_proto::rest::orders as api;
 use livedrop_proto::rest::pickup::OrderPickup;
+use livedrop_proto::rest::sales::ShippingHold;
 use serde_json::value::RawValue;
 
 use crate::bill_json::{added_tax_at, bill_shape};
@@ -266,6 +268,13 @@ pub fn shipment_lines(order: &Order, shipments: &[Shipment]) -> Vec<Vec<api_line
     shipments.iter().map(lines).collect()
 }
 
+/// Whether the creator of a drop sees the payment of an order: one with refunds or a dispute, or that she has taken
+/// herself. Others have nothing to show.
+pub fn is_for_creator(order: &Order, payment: &Payment) -> bool {
+    payment.is_outside()
+        || order.status == Status::Confirmed && (!payment.refunds.is_empty() || payment.dispute.is_some())
+}
+
 /// An order within other JSON, such as a list.
 pub fn embedded_order(order: &Order, payment: Option<&Payment>) -> Box<RawValue> {
     order_for_creator(order, payment, None)
@@ -384,6 +393,15 @@ fn payment_shape(payment: &Payment) -> api::Payment {
         refunds: payment.valid_refunds().map(refund).collect(),
         dispute: payment.dispute.map(dispute_shape),
         client_secret,
+    }
+}
+
+pub fn hold_shape(dispatch: Dispatch) -> Option<ShippingHold> {
+    match dispatch {
+        Dispatch::Held(Hold::Dispute) => Some(ShippingHold::Dispute),
+        Dispatch::Held(Hold::Withdrawal) => Some(ShippingHold::Withdrawal),
+        Dispatch::Held(Hold::TestPayment) => Some(ShippingHold::TestPayment),
+        Dispatch::Due | Dispatch::Nothing => None,
     }
 }
 

@@ -8,6 +8,9 @@ use utoipa::ToSchema;
 
 use super::Time;
 
+/// The page that a helper's link opens. The key follows it as the fragment, which browsers send to no server.
+pub const HELPER_PATH: &str = "/staff";
+
 /// A scope of an API key.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
@@ -42,6 +45,10 @@ pub struct NewApiKey {
     /// For a creator's website: the key does what a buyer does in that creator's drops, up to the checkout. Its `rights`
     /// must be `buy` alone.
     pub site: Option<KeySite>,
+    /// Makes it a helper's link, which only ships and hands over a creator's orders, and is shown no money. Its `rights`
+    /// must be `fulfil` alone.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub helper: bool,
 }
 
 /// One of the creator's `sites`.
@@ -74,8 +81,13 @@ pub struct ApiKey {
     pub last_used_at: Option<Time>,
     /// `usr_…`: it only orders, enters and waits in drops of this creator.
     pub creator_id: Option<String>,
+    /// `true` for a helper's link. Absent otherwise.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub helper: bool,
     /// The key itself, for `Authorization: Bearer …`. Only in the response that creates it.
     pub key: Option<String>,
+    /// The helper's link, which contains the key. Only in the response that creates it.
+    pub url: Option<String>,
 }
 
 /// A key must not reach a log line.

@@ -16,7 +16,8 @@ use super::swaps::Swap;
 use super::{Consistency, Money, Time};
 
 /// An order that was paid or is free, as its seller sees it. Product, `sku`, `quantity`, `refunded_units` and
-/// `unit_price` describe the first of its `lines`.
+/// `unit_price` describe the first of its `lines`. For a helper's link, required amounts are 0 in the currency `XXX`, and
+/// the other fields about money, the email address and the metadata are absent.
 #[skip_serializing_none]
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, bon::Builder)]
 #[builder(on(String, into))]
@@ -243,6 +244,8 @@ pub struct SaleEvent {
     pub carrier: Option<String>,
     /// Its tracking number.
     pub number: Option<String>,
+    /// The name of the helper's link or API key that has recorded a shipment or a pickup, or has changed or undone it.
+    pub by: Option<String>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize, ToSchema)]
@@ -255,6 +258,11 @@ pub enum SaleEventKind {
     ShipmentCorrected,
     ShipmentUndone,
     AddressCorrected,
+    /// The steps of a pickup are listed from the first one that a helper's link or an API key has made.
+    Collected,
+    CollectionUndone,
+    NoShow,
+    NoShowUndone,
     /// A refund that is not completed yet.
     RefundRequested,
     Refunded,

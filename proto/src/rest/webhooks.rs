@@ -20,7 +20,7 @@ pub struct CreateWebhookEndpoint {
     pub url: String,
     /// Types of events, as in `order.confirmed`; all when empty or absent.
     #[serde(default)]
-    #[schema(max_items = 32)]
+    #[schema(max_items = 64)]
     pub events: Vec<String>,
 }
 
@@ -33,7 +33,7 @@ pub struct NewWebhookEndpoint {
     pub url: String,
     /// Types of events, as in `order.confirmed`; all when empty or absent.
     #[serde(default)]
-    #[schema(max_items = 32)]
+    #[schema(max_items = 64)]
     pub events: Vec<String>,
     /// What is sent; the event as JSON when absent.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -61,7 +61,7 @@ impl From<CreateWebhookEndpoint> for NewWebhookEndpoint {
 pub struct EditWebhookEndpoint {
     #[schema(max_length = 2_048)]
     pub url: Option<String>,
-    #[schema(max_items = 32)]
+    #[schema(max_items = 64)]
     pub events: Option<Vec<String>>,
     /// `true` also re-enables an endpoint that was disabled after failures.
     pub enabled: Option<bool>,
@@ -77,7 +77,7 @@ pub struct RotateWebhookSecret {
     pub keep_old_seconds: Option<u64>,
 }
 
-/// A creator's webhook endpoint.
+/// A webhook endpoint of a creator or an operator.
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct WebhookEndpoint {
     /// `whk_…`
@@ -101,6 +101,9 @@ pub struct WebhookEndpoint {
     /// Absent: the event as JSON.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub format: Option<WebhookFormat>,
+    /// `true` for an operator's endpoint, which gets the events of all sellers. Absent otherwise.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub all_sellers: bool,
 }
 
 /// Neither the secret nor the URL, which may contain a credential, must reach a log line.

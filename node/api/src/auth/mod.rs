@@ -31,7 +31,7 @@ use std::sync::Arc;
 use arc_swap::ArcSwap;
 use livedrop_domain::people::accounts;
 use livedrop_domain::people::accounts::{Right, Role, SigningKey};
-use livedrop_domain::{AccountId, Event, FatalError, SessionId, Timestamp, View};
+use livedrop_domain::{AccountId, ApiKeyId, Event, FatalError, SessionId, Timestamp, View};
 
 pub use api_key::ApiKeyToken;
 pub use challenges::{Purpose, subject_of};
@@ -60,6 +60,17 @@ pub struct Identity {
     pub is_taken_down: bool,
 }
 
+impl Identity {
+    pub fn api_key_id(&self) -> Option<ApiKeyId> {
+        self.key.map(|_| ApiKeyId::from_bytes(self.session_id.bytes()))
+    }
+
+    /// Whether the caller has a helper's link, and so must be shown no money.
+    pub fn is_helper(&self) -> bool {
+        self.key.is_some_and(|key| key.is_helper)
+    }
+}
+
 /// What an API key may do.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct KeyScope {
@@ -68,6 +79,8 @@ pub struct KeyScope {
     pub per_minute: u32,
     /// It only orders, enters and waits in drops of this creator.
     pub creator_id: Option<AccountId>,
+    /// Whether it is a helper's link.
+    pub is_helper: bool,
 }
 
 impl KeyScope {

@@ -3,9 +3,9 @@
 use axum::extract::{Path, State};
 use http::{HeaderMap, StatusCode};
 use livedrop_domain::people::accounts::{
-    self, AddApiKey, ApiKey, KEY_NAME_MAX, ORIGIN_MAX, RevokeApiKey, Right, SITES_MAX, SetSites,
+    self, AddApiKey, ApiKey, KEY_NAME_MAX, ORIGIN_MAX, RevokeApiKey, Right, Role, SITES_MAX, SetSites,
 };
-use livedrop_domain::{AccountId, ApiKeyId, DAY_MS, Timestamp, View};
+use livedrop_domain::{AccountId, ApiKeyId, DAY_MS, Feature, Timestamp, View};
 use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::api_keys as api;
@@ -20,7 +20,7 @@ use crate::middleware::identity::{Caller, Seller};
 use crate::problem::{Problem, from_to, list_of};
 use crate::response::ApiResponse;
 use crate::validation::Validator;
-use crate::{AppState, consistency, ids};
+use crate::{AppState, consistency, error_codes, ids};
 use livedrop_serializers::format;
 
 /// The longest life of a key with an end, in days.
@@ -53,6 +53,12 @@ pub async fn create(
     context: Context,
     Json(body): Json<api::NewApiKey>,
 ) -> Result<ApiResponse<api::ApiKey>, Problem> {
+    if body.helper {
+        if caller.0.role != Role::Creator {
+            return Err(Problem::new(&error_codes::FORBIDDEN, text("detail-creators-only")));
+        }
+        state.require(Feature::HelperLinks)?;
+    }
     if body.site.is_none() {
         caller.ensure_recent(&state).await?;
     }
@@ -60,7 +66,8 @@ pub async fn create(
     let token = ApiKeyToken::generate(account_id, ids::api_key(state.now()));
     let command = validate(&state, body, &token).await?;
     let (key, index) = state.propose(&context.request_id, command).await?;
-    let created = api::ApiKey { key: Some(token.encode()), ..key_shape(&key) };
+    let url = key.is_helper().then(|| format!("{}{}#{}", state.public_url, api::HELPER_PATH, token.encode()));
+    let created = api::ApiKey { key: Some(token.encode()), url, ..key_shape(&key) };
     Ok(ApiResponse::json(StatusCode::CREATED, &created).at(index))
 }
 
@@ -110,8 +117,9 @@ pub async fn set_sites(
 
 /// Checks all fields of a new key. `token` is what its owner will get.
 async fn validate(state: &AppState, body: api::NewApiKey, token: &ApiKeyToken) -> Result<AddApiKey, Problem> {
-    let api::NewApiKey { name, rights, expires_in_days, per_minute, site } = body;
+    let api::NewApiKey { name, rights, expires_in_days, per_minute, site, helper } = body;
     let mut validator = Validator::default();
+    validator.ensure(!helper || rights == [api::Right::Fulfil], "/rights", text("field-rights-of-helper"));
     let creator_id = match &site {
         Some(site) => {
             validator.ensure(rights == [api::Right::Buy], "/rights", text("field-rights-of-site"));
@@ -142,6 +150,7 @@ async fn validate(state: &AppState, body: api::NewApiKey, token: &ApiKeyToken) -
         per_minute,
         lifetime_ms: expires_in_days.map(|days| u64::from(days) * DAY_MS),
         creator_id,
+        helper: helper.then_some(true),
     })
 }
 
@@ -187,7 +196,9 @@ fn key_shape(key: &ApiKey) -> api::ApiKey {
         expires_at: Some(key.expires_at).filter(|at| *at != Timestamp::NEVER).map(format::time),
         last_used_at: key.last_used_at.map(format::time),
         creator_id: key.creator_id.map(|id| id.to_string()),
+        helper: key.is_helper(),
         key: None,
+        url: None,
     }
 }
 

@@ -67,6 +67,10 @@ static PARTS: [(&str, Read); 26] = [
     }),
     ("orders", |call| untyped(own_orders(call))),
     ("places", |call| untyped(own_places(call))),
+    ("webhook_endpoints", |call| {
+        let owner = webhooks::EndpointOwner(call.identity.account_id);
+        untyped(webhooks::list(call.state(), owner, call.caller(), HeaderMap::new()))
+    }),
     ("sites", |call| untyped(api_keys::sites(call.state(), call.seller(), HeaderMap::new()))),
     ("profile", |call| untyped(profiles::read(call.state(), call.seller(), HeaderMap::new()))),
     ("look", |call| untyped(super::look::read(call.state(), call.seller(), HeaderMap::new()))),
@@ -95,9 +99,8 @@ static PARTS: [(&str, Read); 26] = [
     ("takedowns", |call| {
         untyped(async move { super::takedowns::own(call.state(), call.caller(), call.page().await?).await })
     }),
-    ("webhook_endpoints", |call| untyped(webhooks::list(call.state(), call.seller(), call.caller(), HeaderMap::new()))),
 ];
-/// The number of parts that every account has. The others are those of creators.
+/// The number of parts that every account has. Operators also have the next one, and creators all.
 const PARTS_OF_ALL: usize = 12;
 
 /// Download the caller's data.
@@ -108,7 +111,8 @@ pub async fn read(State(state): State<AppState>, caller: Caller) -> Result<ApiRe
     let identity = caller.0;
     let parts = match identity.role {
         Role::Creator => &PARTS[..],
-        Role::Buyer | Role::Operator => &PARTS[..PARTS_OF_ALL],
+        Role::Operator => &PARTS[..=PARTS_OF_ALL],
+        Role::Buyer => &PARTS[..PARTS_OF_ALL],
     };
     let next = move |position| read_chunk(state.clone(), identity, parts, position);
     Ok(ApiResponse::file(JSON, "livedrop-data.json", Position::default(), next).declared_as().at(index))

@@ -175,6 +175,7 @@ pub async fn propose_idempotent_as<C: TypedCommand>(
         idempotency: Some(key.into_domain(state)?),
         command: command.into(),
         operator: by,
+        api_key: None,
     };
     audited_actions::admit(state, &request).await?;
     let outcome = state.backend.proposer().propose_traced(request, context.request_id.span).await?;

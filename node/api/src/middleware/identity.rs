@@ -165,9 +165,19 @@ async fn identify_request(state: &AppState, parts: &Parts) -> Result<Identity, P
         Some(identity) => identity,
         None => identify(state, bearer(&parts.headers)?).await?,
     };
+    if identity.is_helper() {
+        ensure_not_revoked(state, &identity).await?;
+    }
     rights::ensure(state, &identity, parts).await?;
     let is_taken_down = identity.role == Role::Creator && takedown::is_taken_down(state, identity.account_id)?;
     Ok(Identity { is_taken_down, ..identity })
+}
+
+/// Asks the leader whether a key still exists. The cache learns of a revocation only when this node applies it, and a
+/// helper who was sent away must not read on from a node that lags.
+pub async fn ensure_not_revoked(state: &AppState, identity: &Identity) -> Result<(), Problem> {
+    state.backend.linearizable().await?;
+    if is_session_known(state, identity)? { Ok(()) } else { Err(Problem::unauthenticated(text("detail-bad-key"))) }
 }
 
 /// The identity of a token, from the cache or after verification.
@@ -239,7 +249,12 @@ async fn verify_key(state: &AppState, sent: &str, hash: TokenHash, now: Timestam
         role: role_of_key(account.role),
         // No longer than a token: for that long the state machine refuses what disabled accounts send.
         expires_at: key.expires_at.min(now.after_ms(state.auth.options.access_ms)),
-        key: Some(KeyScope { rights: key.rights, per_minute: key.per_minute, creator_id: key.creator_id }),
+        key: Some(KeyScope {
+            rights: key.rights,
+            per_minute: key.per_minute,
+            creator_id: key.creator_id,
+            is_helper: key.is_helper(),
+        }),
         ..unread
     };
     state.auth.cache_identity(hash, identity, ticket);

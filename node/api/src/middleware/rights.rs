@@ -35,6 +35,9 @@ pub async fn ensure(state: &AppState, identity: &Identity, request: &Parts) -> R
     let Some(key) = identity.key else { return Ok(()) };
     let template = request.extensions.get::<MatchedPath>().map_or("", MatchedPath::as_str);
     let policy = ROUTES.table.policy(&request.method, template);
+    if key.is_helper {
+        return if policy.allows_helpers { Ok(()) } else { Err(not_for_helpers()) };
+    }
     if let Some(creator_id) = key.creator_id.filter(|_| policy.allows_site_keys) {
         let path = request.uri.path();
         let drop_id = if template.starts_with("/v1/orders/") {
@@ -63,6 +66,16 @@ pub fn is_site_key(identity: &Identity) -> bool {
 /// Whether such a key may use a route.
 pub fn allows_site_keys(method: &Method, template: &str) -> bool {
     ROUTES.table.policy(method, template).allows_site_keys
+}
+
+/// Whether a helper's link may use a route.
+pub fn allows_helpers(method: &Method, template: &str) -> bool {
+    ROUTES.table.policy(method, template).allows_helpers
+}
+
+/// The problem of a helper's link that was used for something else than shipping and pickups.
+pub fn not_for_helpers() -> Problem {
+    Problem::new(&error_codes::MISSING_RIGHT, text("detail-key-of-helper"))
 }
 
 /// The drop of an order that a site reads or changes for its buyer. The site changes nothing once the payment has begun.

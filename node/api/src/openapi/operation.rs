@@ -61,13 +61,15 @@ fn text(signature: &Signature, docs: &RouteDocs) -> String {
     }
     let other = rights::alternative(&signature.definition.method, signature.definition.path);
     let or_other = other.map(|right| format!(" or `{}`", right.name())).unwrap_or_default();
-    let for_sites = if rights::allows_site_keys(&signature.definition.method, signature.definition.path) {
+    let for_others = if rights::allows_site_keys(&signature.definition.method, signature.definition.path) {
         " The key of a creator's site can use it too."
+    } else if rights::allows_helpers(&signature.definition.method, signature.definition.path) {
+        " A helper's link can use it too."
     } else {
         ""
     };
     match rights::needed(&signature.definition.method, signature.definition.path) {
-        Some(right) => format!("{text}\n\nAn API key needs the scope `{}`{or_other}.{for_sites}", right.name()),
+        Some(right) => format!("{text}\n\nAn API key needs the scope `{}`{or_other}.{for_others}", right.name()),
         None => format!("{text}\n\nNot with an API key."),
     }
 }

@@ -1,6 +1,7 @@
 //! The typed calls of pages. They use the code of the handlers, without JSON or the router.
 
 mod caches;
+mod helper;
 mod late_clicks;
 mod mailed_order;
 mod shared_reads;
@@ -20,8 +21,8 @@ use livedrop_domain::selling::drops::{self, Drop, Phase};
 use livedrop_domain::selling::orders;
 use livedrop_domain::{AccountId, DropId, FatalError, View};
 use livedrop_pages_interface::engine::{
-    Allowance, Belongings, Call, ClickCheck, Engine, FreeShipping, GuestHold, GuestTap, LinkedOrder, MailedPicks,
-    Participation, Pending, PickState, Picks, Reply, RunningCart, SignedIn, UnpaidOrder,
+    Allowance, Belongings, Call, ClickCheck, Engine, FreeShipping, GuestHold, GuestTap, Helper, LinkedOrder,
+    MailedPicks, Participation, Pending, PickState, Picks, Reply, RunningCart, SignedIn, UnpaidOrder,
 };
 use livedrop_proto::rest::models;
 use livedrop_proto::rest::orders::PlaceOrder;
@@ -246,6 +247,10 @@ impl Engine for PageEngine {
 
     fn read_account<'a>(&'a self, call: Call<'a>, checks_inbox: bool) -> Pending<'a, SignedIn> {
         Box::pin(async move { self.reply(call, self.account(call, checks_inbox).await) })
+    }
+
+    fn read_helper<'a>(&'a self, call: Call<'a>) -> Pending<'a, Helper> {
+        Box::pin(async move { self.reply(call, helper::read(&self.state, call.token).await) })
     }
 
     fn read_participation<'a>(&'a self, call: Call<'a>, drop_id: &'a str) -> Pending<'a, Participation> {

@@ -11,6 +11,7 @@ use crate::AppState;
 use crate::auth::WaitLimit;
 use crate::body::{Json, Params};
 use crate::context::Context;
+use crate::handlers::webhooks::EndpointOwner;
 use crate::middleware::idempotency::{self, OptionalIdempotencyKey};
 use crate::middleware::identity::{Caller, Manager, Operator, Seller};
 use crate::middleware::wait_limit;
@@ -50,6 +51,10 @@ impl<O> Argument<O> for Caller {
 }
 
 impl<O> Argument<O> for Seller {
+    const REQUIREMENT: Requirement = Requirement::Token;
+}
+
+impl<O> Argument<O> for EndpointOwner {
     const REQUIREMENT: Requirement = Requirement::Token;
 }
 

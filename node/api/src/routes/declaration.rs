@@ -45,6 +45,12 @@ impl Declaration {
         self
     }
 
+    /// Opens the route to helpers' links. Its handler must show them no money.
+    pub fn helpers(&mut self) -> &mut Self {
+        self.policy.allows_helpers = true;
+        self
+    }
+
     /// Accepts larger bodies than the configured limit.
     pub fn body_limit(&mut self, limit: BodyLimit) -> &mut Self {
         self.policy.body_limit = limit;

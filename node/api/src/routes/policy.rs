@@ -21,6 +21,8 @@ pub struct Policy {
     /// Whether the key of a creator's site may use it, if the `{id}` in the path is a drop of that creator, or the
     /// visitor's order in one.
     pub allows_site_keys: bool,
+    /// Whether a helper's link may use it, whatever its scope.
+    pub allows_helpers: bool,
     pub body_limit: BodyLimit,
     /// Whether the handler authenticates the caller by a bearer token.
     pub needs_token: bool,

@@ -139,7 +139,7 @@ impl KeyForm {
             rights,
             expires_in_days: parse_number(&self.days, days)?,
             per_minute: parse_number(&self.per_minute, per_minute)?,
-            site: None,
+            ..NewApiKey::default()
         })
     }
 }

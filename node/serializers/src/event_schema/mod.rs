@@ -14,7 +14,7 @@ pub use data::{add_refund, complete_fields, data, fields};
 pub use id::{id, parse_id};
 
 /// The types of all public events.
-pub const KINDS: [&str; 31] = [
+pub const KINDS: [&str; 34] = [
     "drop.scheduled",
     "drop.live",
     "drop.low_stock",
@@ -42,6 +42,9 @@ pub const KINDS: [&str; 31] = [
     "order.pickup_moved",
     "order.withdrawn",
     "order.withdrawal_revoked",
+    "order.dispute_opened",
+    "order.dispute_won",
+    "order.dispute_lost",
     "waitlist.offered",
     "draw.closed",
     "draw.drawn",
@@ -177,5 +180,8 @@ pub fn order_event_parts(event: &orders::Event) -> (&OrderSummary, &'static str)
         AddressCorrected(order) => (order, "order.address_corrected"),
         Withdrawn(order) => (order, "order.withdrawn"),
         WithdrawalRevoked(order) => (order, "order.withdrawal_revoked"),
+        DisputeOpened(order) => (order, "order.dispute_opened"),
+        DisputeWon(order) => (order, "order.dispute_won"),
+        DisputeLost(order) => (order, "order.dispute_lost"),
     }
 }

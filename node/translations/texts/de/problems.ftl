@@ -236,6 +236,8 @@ detail-bad-key = Der API-Schlüssel ist ungültig, widerrufen oder abgelaufen.
 detail-no-keys-here = Das kann kein Schlüssel. Melde dich an.
 detail-key-of-site = Dieser Schlüssel gilt nur in den Drops eines Creators, und nur bis zur Kasse.
 detail-key-lacks = Diesem Schlüssel fehlt das Recht `{ $right }`.
+detail-key-of-helper = Mit einem Helfer-Link lassen sich Bestellungen nur versenden und übergeben.
+detail-endpoint-owners = Webhooks haben nur Creators und Betreiber, die sich mit ihrem Konto angemeldet haben.
 
 ## Produkte, Bilder und Drops.
 
@@ -451,6 +453,7 @@ field-code-or-passkey = muss da sein, oder `passkey`, aber nicht beides
 field-browser-keys = müssen vom Browser stammen
 field-origin = muss so aussehen wie https://cora.example, ohne etwas dahinter, und darf nur einmal vorkommen
 field-rights-of-site = darf für eine Website nur `buy` sein
+field-rights-of-helper = darf für einen Helfer-Link nur `fulfil` sein
 field-site = muss aus einem Creator und einer seiner Websites bestehen
 field-rights = muss mindestens ein Recht enthalten
 field-currency = muss aus drei Großbuchstaben bestehen

@@ -221,6 +221,8 @@ detail-bad-key = The API key is invalid, was revoked or has expired.
 detail-no-keys-here = No key can do this. Sign in.
 detail-key-of-site = This key acts only in the drops of one creator, and only up to the checkout.
 detail-key-lacks = This key lacks the scope `{ $right }`.
+detail-key-of-helper = A helper's link only ships orders and hands them over.
+detail-endpoint-owners = Only creators, and operators who have signed in with their account, have webhook endpoints.
 
 ## Products, pictures and drops.
 
@@ -414,6 +416,7 @@ field-code-or-passkey = is required unless `passkey` is given, and cannot be giv
 field-browser-keys = must be the keys of the browser's push subscription
 field-origin = must be an origin, such as https://cora.example, and must not be repeated
 field-rights-of-site = must be `buy` alone for a site
+field-rights-of-helper = must be `fulfil` alone for a helper's link
 field-site = must be a creator and one of their sites
 field-rights = must be at least one
 field-currency = must be three upper-case letters

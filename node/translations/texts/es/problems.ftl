@@ -236,6 +236,8 @@ detail-bad-key = La clave de API no es válida, se ha revocado o ha caducado.
 detail-no-keys-here = Ninguna clave puede hacer esto. Inicia sesión.
 detail-key-of-site = Esta clave solo sirve en los drops de un creador, y solo hasta el momento de pagar.
 detail-key-lacks = A esta clave le falta el permiso `{ $right }`.
+detail-key-of-helper = Un enlace de ayudante solo sirve para enviar y entregar pedidos.
+detail-endpoint-owners = Solo tienen webhooks los creadores y los operadores que han iniciado sesión con su cuenta.
 
 ## Productos, imágenes y drops.
 
@@ -451,6 +453,7 @@ field-code-or-passkey = es obligatorio si falta `passkey`, y no puede ir junto c
 field-browser-keys = debe tener las del navegador
 field-origin = debe ser el principio de una dirección, como https://cora.example, y no repetirse
 field-rights-of-site = solo debe ser `buy` para una web
+field-rights-of-helper = solo debe ser `fulfil` para un enlace de ayudante
 field-site = debe ser un creador y una de sus webs
 field-rights = debe tener al menos uno
 field-currency = debe tener tres letras mayúsculas

@@ -237,6 +237,8 @@ detail-bad-key = La clé d'API n'est pas valide, a été révoquée ou a expiré
 detail-no-keys-here = Aucune clé ne peut faire cela. Connectez-vous.
 detail-key-of-site = Cette clé ne sert que dans les drops d'un seul créateur, et seulement jusqu'au paiement.
 detail-key-lacks = Il manque à cette clé le droit `{ $right }`.
+detail-key-of-helper = Un lien d'assistant sert seulement à expédier et à remettre des commandes.
+detail-endpoint-owners = Seuls les créateurs et les opérateurs connectés avec leur compte ont des webhooks.
 
 ## Les produits, les images et les drops.
 
@@ -452,6 +454,7 @@ field-code-or-passkey = doit être présent, ou bien `passkey`, mais pas les deu
 field-browser-keys = doit contenir les clés du navigateur
 field-origin = doit être le début d'une adresse, comme https://cora.example, différent à chaque fois
 field-rights-of-site = doit se limiter à `buy` pour un site
+field-rights-of-helper = doit se limiter à `fulfil` pour un lien d'assistant
 field-site = doit être un créateur et l'un de ses sites
 field-rights = doit en contenir au moins un
 field-currency = doit être un code de trois lettres majuscules

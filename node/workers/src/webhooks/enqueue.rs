@@ -185,7 +185,7 @@ impl Collector<'_> {
         for (position, event) in events {
             let Some((creator_id, mut kind)) = payload::recipient(view, &mut self.creators, event)? else { continue };
             if let std::collections::btree_map::Entry::Vacant(place) = self.endpoints.entry(creator_id) {
-                place.insert(webhooks::endpoints(view, creator_id)?);
+                place.insert(webhooks::receivers(view, creator_id)?);
             }
             let wants = |endpoint: &&Endpoint| endpoint.wants(kind) && existed_at(endpoint.created_at, at, reached);
             let interested: Vec<&Endpoint> = self.endpoints[&creator_id].iter().filter(wants).collect();
@@ -197,7 +197,7 @@ impl Collector<'_> {
             }
 
             let EventPosition { index, ordinal } = *position;
-            let mut body = payload::body(view, kind, at, event)?;
+            let mut body = payload::body(view, creator_id, kind, at, event)?;
             if body.len() > body_max {
                 // The state machine would reject the whole batch, which would block all other events.
                 tracing::warn!(
@@ -220,7 +220,7 @@ impl Collector<'_> {
                 let Some(body) = body else { continue };
                 self.bytes += body.len();
                 self.deliveries.push(NewDelivery {
-                    creator_id,
+                    creator_id: endpoint.creator_id,
                     endpoint_id: endpoint.id,
                     index,
                     ordinal,

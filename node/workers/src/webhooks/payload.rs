@@ -3,11 +3,13 @@
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
 
+use livedrop_domain::books::payments::{self, Rehearsals};
 use livedrop_domain::notifying::notifications::Event::AllSold;
 use livedrop_domain::selling::draws::{self, Stage};
 use livedrop_domain::selling::drops::Drop;
+use livedrop_domain::selling::sales::Dispatch;
 use livedrop_domain::selling::{drops, orders, waitlist};
-use livedrop_domain::{AccountId, DropId, Event, FatalError, Timestamp, View};
+use livedrop_domain::{AccountId, DropId, Event, FatalError, OrderId, Timestamp, View};
 use livedrop_proto::input::single_line;
 use serde_json::{Value, json};
 
@@ -16,7 +18,7 @@ use livedrop_serializers::event_schema::{
     order_event_parts,
 };
 use livedrop_serializers::format::time as rfc3339;
-use livedrop_serializers::order_json::embedded_order;
+use livedrop_serializers::order_json::{embedded_order, hold_shape, is_for_creator};
 
 use crate::wording::drop_name;
 
@@ -67,12 +69,17 @@ pub fn is_only_for_chats(event: &Event) -> bool {
 
 /// The payload: `{"type": …, "timestamp": …, "data": …}`. An order is included in its current state, which may be newer
 /// than the event; the type tells what happened, and a partial refund has its amount and units beside the order.
-pub fn body(view: &dyn View, kind: &str, at: Timestamp, event: &Event) -> Result<Vec<u8>, FatalError> {
-    let data = match event {
+pub fn body(
+    view: &dyn View,
+    creator_id: AccountId,
+    kind: &str,
+    at: Timestamp,
+    event: &Event,
+) -> Result<Vec<u8>, FatalError> {
+    let mut data = match event {
         Event::Orders(event) => {
             let (summary, _) = order_event_parts(event);
-            let order = orders::get(view, summary.order_id)?.map(|order| embedded_order(&order, None));
-            let mut data = json!({ "order": order });
+            let mut data = order_data(view, summary.order_id)?;
             add_refund(&mut data, event);
             data
         }
@@ -88,8 +95,24 @@ pub fn body(view: &dyn View, kind: &str, at: Timestamp, event: &Event) -> Result
         Event::Waitlist(_) | Event::Draws(_) => Value::Object(fields(event)),
         _ => Value::Null,
     };
+    data["creator_id"] = creator_id.to_string().into();
+
     let body = json!({ "type": kind, "timestamp": rfc3339(at), "data": data });
     Ok(serde_json::to_vec(&body).expect("a JSON value can be serialized"))
+}
+
+/// An order as its seller reads it, and what keeps it from being shipped. Deliveries can overtake each other, so each one
+/// says whether there is a hold.
+fn order_data(view: &dyn View, id: OrderId) -> Result<Value, FatalError> {
+    let Some(order) = orders::get(view, id)? else { return Ok(json!({ "order": null })) };
+    let payment = if order.status.is_paid() { payments::get(view, id)? } else { None };
+    let shown = payment.as_ref().filter(|payment| is_for_creator(&order, payment));
+
+    let mut data = json!({ "order": embedded_order(&order, shown) });
+    if let Some(hold) = hold_shape(Dispatch::of(&order, payment.as_ref(), &Rehearsals::read(view)?)) {
+        data["shipping_hold"] = json!(hold);
+    }
+    Ok(data)
 }
 
 /// The event as a message in Discord's form (<https://discord.com/developers/docs/resources/webhook#execute-webhook>);
@@ -173,7 +196,7 @@ mod tests {
     use livedrop_domain::notifying::webhooks::{EVENT_NAME_MAX, EVENTS_MAX, body_max};
     use livedrop_domain::selling::drops::{ITEMS_MAX, NewTerms, SKU_MAX, Schedule};
     use livedrop_domain::selling::orders::OrderSummary;
-    use livedrop_domain::{Currency, MemView, Money, OrderId};
+    use livedrop_domain::{Currency, MemView, Money};
     use livedrop_fakes::{CREATOR, FakeBackend};
 
     use super::*;
@@ -192,10 +215,13 @@ mod tests {
         let order = OrderSummary { order_id, drop_id, buyer_id, quantity: 2 };
         let amount = Money { amount: 4_999, currency: Currency::EUR };
         let event = orders::Event::PartiallyRefunded { order, amount, units: Some(1) }.into();
-        let body = body(&MemView::default(), "order.partially_refunded", Timestamp(0), &event);
+        let body = body(&MemView::default(), CREATOR, "order.partially_refunded", Timestamp(0), &event);
         let body: Value = serde_json::from_slice(&body.expect("in-memory reads do not fail")).expect("it is JSON");
         let amount = json!({ "amount": 4_999, "currency": "EUR" });
-        assert_eq!(body["data"], json!({ "order": null, "amount": amount, "units": 1 }));
+        assert_eq!(
+            body["data"],
+            json!({ "creator_id": CREATOR.to_string(), "order": null, "amount": amount, "units": 1 })
+        );
     }
 
     #[test]
@@ -309,7 +335,8 @@ mod tests {
         items.truncate(drops::EVENT_ITEMS_MAX);
         let event = drops::Event::Restocked { drop_id, creator_id: CREATOR, items }.into();
 
-        let body = read_state(&backend, |view| body(view, "drop.restocked", Timestamp(0), &event)).unwrap().value;
+        let body =
+            read_state(&backend, |view| body(view, CREATOR, "drop.restocked", Timestamp(0), &event)).unwrap().value;
 
         let body: Value = serde_json::from_slice(&body).unwrap();
         assert_eq!(body["data"]["items"][29], json!({ "sku": "mug-29", "available": 1 }));
@@ -321,7 +348,8 @@ mod tests {
         let item = drops::Item { sku: "\u{7}".repeat(SKU_MAX), stock: u64::MAX, available: u64::MAX, held: 0, sold: 0 };
         let event = drops::Event::Restocked { drop_id, creator_id, items: vec![item; ITEMS_MAX] }.into();
         let backend = FakeBackend::at(Timestamp(0));
-        let body = read_state(&backend, |view| body(view, "drop.restocked", Timestamp(0), &event)).unwrap().value;
+        let body =
+            read_state(&backend, |view| body(view, CREATOR, "drop.restocked", Timestamp(0), &event)).unwrap().value;
         assert!(body.len() <= read_state(&backend, body_max).unwrap().value, "{} bytes", body.len());
         let body: Value = serde_json::from_slice(&body).unwrap();
         assert_eq!(body["data"]["items"].as_array().unwrap().len(), ITEMS_MAX);

@@ -8,7 +8,8 @@ operations! {
     /// List or search the paid orders of all the caller's drops, newest first.
     ///
     /// Free orders are included, unpaid ones are not. A page of a search, of `to_ship` or of receipt dates may have fewer
-    /// than `limit` entries although there is a next one.
+    /// than `limit` entries although there is a next one. A helper's link needs `pickup_at`, or the `status` `to_ship` or
+    /// `shipped`.
     ListSales {
         GET "/v1/me/sales",
         tag: "orders",

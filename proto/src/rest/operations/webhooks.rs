@@ -35,7 +35,8 @@ operations! {
 
     /// Create a webhook endpoint.
     ///
-    /// The response contains the signing secret, which is shown only once.
+    /// The response contains the signing secret, which is shown only once. An operator's endpoint gets the events of all
+    /// sellers, and is deleted when the account loses that role or is disabled.
     CreateWebhookEndpoint {
         POST "/v1/webhook_endpoints",
         tag: "webhooks",

@@ -3,7 +3,6 @@
 
 use minicbor::{Decode, Encode};
 
-use crate::AccountId;
 use crate::books::{connect, earnings, journal, payments, sandbox};
 use crate::catalogue::{pictures, products, shelf};
 use crate::foundation::tick;
@@ -11,6 +10,7 @@ use crate::notifying::{cdn, creator_messages, messaging, notifications, webhooks
 use crate::operating::{backups, https, members};
 use crate::people::{accounts, follows, handles, profiles, reports, seller_details, sellers};
 use crate::selling::{discounts, draws, drop_defaults, drops, orders, shipping, waitlist, withdrawals};
+use crate::{AccountId, ApiKeyId};
 
 /// A request: a command with its context. Encoded once, by the node that took it.
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
@@ -25,12 +25,21 @@ pub struct Request {
     /// The requesting operator, if the command does not name its requester.
     #[n(3)]
     pub operator: Option<OperatorIdentity>,
+    /// The seller's API key that ships or hands over orders by this command.
+    #[n(4)]
+    pub api_key: Option<ApiKeyId>,
 }
 
 impl Request {
     /// Without an idempotency key, and not by an operator.
     pub fn new(request_id: impl Into<String>, command: impl Into<Command>) -> Self {
-        Request { request_id: request_id.into(), idempotency: None, command: command.into(), operator: None }
+        Request {
+            request_id: request_id.into(),
+            idempotency: None,
+            command: command.into(),
+            operator: None,
+            api_key: None,
+        }
     }
 }
 
@@ -83,6 +92,8 @@ pub(crate) struct BorrowedRequest<'a> {
     pub command: Command,
     #[n(3)]
     pub operator: Option<OperatorIdentity>,
+    #[n(4)]
+    pub api_key: Option<ApiKeyId>,
 }
 
 /// Makes a request safe to repeat: the same account and key get the first outcome again. Follows

@@ -137,6 +137,8 @@ pub const ADDRESS: u8 = 0x48;
 pub const ADDRESS_BY_DAY: u8 = 0x49;
 /// `order` → its shipments.
 pub const SHIPMENTS: u8 = 0x4a;
+/// `creator, order` → who has shipped it or handed it over, once an API key has.
+pub const DELIVERY_STEPS: u8 = 0x54;
 /// `first order` → a parcel that was joined, moved or partly refunded.
 pub const PARCEL: u8 = 0xbe;
 /// `order`: its lines, place and bill before its first move or swap.
@@ -184,6 +186,8 @@ pub const WEBHOOK_CURSOR: u8 = 0x6b;
 pub const WEBHOOK_EXPIRY: u8 = 0x6c;
 /// `endpoint` that was deleted or disabled → the progress of cleaning up its deliveries.
 pub const WEBHOOK_CLEANUP: u8 = 0x6d;
+/// `operator, endpoint` → nothing, for an endpoint that gets the events of all sellers.
+pub const WEBHOOK_FOR_ALL_SELLERS: u8 = 0x53;
 /// The log index up to which the CDN was purged: one row.
 pub const CDN_CURSOR: u8 = 0x6e;
 
@@ -484,7 +488,7 @@ pub const UNSAVED_SALES: [u8; 2] = [BACKUP_STATUS, 2];
 pub const HTTPS: u8 = 0xfa;
 
 /// Rows that end with their account: their keys begin with its id.
-pub const OF_ACCOUNT: [u8; 22] = [
+pub const OF_ACCOUNT: [u8; 23] = [
     DISCOUNT_CODE,
     SUBSCRIPTIONS,
     LAST_MESSAGE,
@@ -497,6 +501,7 @@ pub const OF_ACCOUNT: [u8; 22] = [
     PROFILE,
     SELLER_DETAILS,
     WEBHOOK_ENDPOINT,
+    DELIVERY_STEPS,
     INBOX,
     MAIL_REQUESTS,
     MESSAGE_BY_CREATOR,

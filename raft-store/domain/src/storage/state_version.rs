@@ -435,6 +435,12 @@ features! {
     Reversals = 10,
     /// A seller can confirm an order that was paid outside the shop, and send a drop's buyers to her own checkout.
     OutsidePayments = 10,
+    /// Opening, winning and losing a dispute are events of its order, and an endpoint can name all types of events.
+    DisputeEvents = 10,
+    /// An operator's webhook endpoint gets the events of all sellers.
+    OperatorWebhooks = 10,
+    /// An API key can be a helper's link, and an order remembers which key has shipped it or handed it over.
+    HelperLinks = 10,
     /// A restore or a recovery pauses discount codes until their sellers resume them.
     PausedCodes = 10,
 

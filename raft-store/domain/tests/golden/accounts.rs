@@ -45,10 +45,20 @@ fn change_email() -> ChangeEmail {
 }
 
 /// With all optional fields.
-fn add_api_key() -> AddApiKey {
+pub fn add_api_key() -> AddApiKey {
     let ApiKey { id, name, secret_hash, rights, per_minute, creator_id, .. } = api_key();
     let lifetime_ms = Some(86_400_000);
-    AddApiKey { account_id: CREATOR, key_id: id, name, secret_hash, rights, per_minute, lifetime_ms, creator_id }
+    AddApiKey {
+        account_id: CREATOR,
+        key_id: id,
+        name,
+        secret_hash,
+        rights,
+        per_minute,
+        lifetime_ms,
+        creator_id,
+        helper: None,
+    }
 }
 
 fn set_sites() -> SetSites {
@@ -150,6 +160,7 @@ pub fn api_key() -> ApiKey {
         expires_at: Timestamp::NEVER,
         last_used_at: Some(NOW),
         creator_id: Some(BUYER),
+        helper: None,
     }
 }
 

@@ -99,6 +99,9 @@ pub fn events() -> Vec<Event> {
         orders::Event::AddressCorrected,
         orders::Event::Swapped,
         orders::Event::PickupMoved,
+        orders::Event::DisputeOpened,
+        orders::Event::DisputeWon,
+        orders::Event::DisputeLost,
     ];
     let undeliverable = payments::Event::RefundUndeliverable { order_id: ORDER, creator_id: CREATOR };
     let disputed = payments::Event::DisputeChanged { order_id: ORDER, creator_id: CREATOR };

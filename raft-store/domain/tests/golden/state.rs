@@ -196,7 +196,7 @@ fn members_entry() -> Vec<u8> {
 }
 
 pub fn request(command: Command, idempotency: Option<Idempotency>) -> Vec<u8> {
-    codec::encode(&Request { request_id: "golden".into(), idempotency, command, operator: None })
+    codec::encode(&Request { request_id: "golden".into(), idempotency, command, operator: None, api_key: None })
 }
 
 /// The state after the first entries, at log indices from 7 on.

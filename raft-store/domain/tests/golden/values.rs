@@ -226,9 +226,18 @@ pub fn requests() -> Vec<(&'static str, Request)> {
     vec![
         (
             "with a key",
-            Request { request_id: request_id(), idempotency: Some(idempotency), command: place, operator: None },
+            Request {
+                request_id: request_id(),
+                idempotency: Some(idempotency),
+                command: place,
+                operator: None,
+                api_key: None,
+            },
         ),
-        ("without a key", Request { request_id: request_id(), idempotency: None, command: edit, operator: None }),
+        (
+            "without a key",
+            Request { request_id: request_id(), idempotency: None, command: edit, operator: None, api_key: None },
+        ),
     ]
 }
 

@@ -141,6 +141,7 @@ pub fn endpoint() -> Endpoint {
         created_at: NOW,
         version: VERSION,
         discord: None,
+        all_sellers: None,
     }
 }
 

@@ -31,7 +31,9 @@ impl LogEntry {
         let mut batch = BatchBuilder::new();
         for TestRequest { idempotency, command } in &self.requests {
             let (idempotency, command) = (idempotency.clone(), command.clone());
-            batch.push(&codec::encode(&Request { request_id: "replay".into(), idempotency, command, operator: None }));
+            // Only some creators have this key.
+            let api_key = matches!(command, Command::Shipping(_)).then_some(livedrop_domain::ApiKeyId::from_u128(1));
+            batch.push(&codec::encode(&Request { idempotency, api_key, ..Request::new("replay", command) }));
         }
         if let Some(since) = self.silent_since {
             batch.set_silent_since(since);

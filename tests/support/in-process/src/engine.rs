@@ -5,8 +5,8 @@ use std::sync::Arc;
 use futures_util::future::BoxFuture;
 use livedrop_api::PageEngine;
 use livedrop_pages_interface::engine::{
-    Belongings, Call, ClickCheck, Engine, GuestHold, GuestTap, LinkedOrder, MailedPicks, Participation, Pending, Picks,
-    Reply, SignedIn, Timestamp,
+    Belongings, Call, ClickCheck, Engine, GuestHold, GuestTap, Helper, LinkedOrder, MailedPicks, Participation,
+    Pending, Picks, Reply, SignedIn, Timestamp,
 };
 use livedrop_proto::rest::models::{NewOrder, Order};
 use livedrop_proto::rest::orders::PlaceOrder;
@@ -63,6 +63,10 @@ impl Engine for FaultyEngine {
 
     fn read_account<'a>(&'a self, call: Call<'a>, checks_inbox: bool) -> Pending<'a, SignedIn> {
         self.call("GET /v1/me".into(), String::new(), self.engine.read_account(call, checks_inbox))
+    }
+
+    fn read_helper<'a>(&'a self, call: Call<'a>) -> Pending<'a, Helper> {
+        self.call("GET /v1/me".into(), String::new(), self.engine.read_helper(call))
     }
 
     fn read_participation<'a>(&'a self, call: Call<'a>, drop_id: &'a str) -> Pending<'a, Participation> {

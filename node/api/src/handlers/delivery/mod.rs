@@ -39,6 +39,7 @@ use livedrop_serializers::receipt_json::receipt_shape;
 pub async fn ship(
     State(state): State<AppState>,
     Seller(creator_id): Seller,
+    caller: Caller,
     Path(id): Path<String>,
     context: Context,
     Json(body): Json<models::NewOrderShipment>,
@@ -51,7 +52,8 @@ pub async fn ship(
         parcel.after = after;
     }
     let names_lines = parcel.lines.is_some();
-    let (results, index) = state.propose(&context.request_id, Ship { creator_id, parcels: vec![parcel] }).await?;
+    let command = Ship { creator_id, parcels: vec![parcel] };
+    let (results, index) = state.propose_by(&context.request_id, caller.0.api_key_id(), command).await?;
     match results[..] {
         [ShipResult::Recorded | ShipResult::Known] => {}
         [] | [ShipResult::NotFound] => return Err(Problem::not_found("order").at(index)),

@@ -8,7 +8,7 @@ use http::HeaderMap;
 use livedrop_domain::books::earnings::Totals;
 use livedrop_domain::books::payments::{self, Payment, StripeModes};
 use livedrop_domain::people::accounts;
-use livedrop_domain::selling::orders::{Line, Order, Position, Status};
+use livedrop_domain::selling::orders::{Line, Order, Position};
 use livedrop_domain::selling::{drops, sales};
 use livedrop_domain::{DropId, FatalError, Money, Timestamp, View};
 use livedrop_proto::input::format_percent;
@@ -34,7 +34,7 @@ use crate::problem::Problem;
 use crate::response::ApiResponse;
 use livedrop_consensus::backend::read_state;
 use livedrop_serializers::format;
-use livedrop_serializers::order_json::order_for_creator;
+use livedrop_serializers::order_json::{is_for_creator, order_for_creator};
 use livedrop_serializers::receipt_json::ReceiptHeading;
 
 /// List the orders of a drop, newest first.
@@ -87,13 +87,6 @@ fn payment(view: &dyn View, order: &Order) -> Result<Option<Payment>, FatalError
         return Ok(None);
     }
     Ok(payments::get(view, order.id)?.filter(|payment| is_for_creator(order, payment)))
-}
-
-/// Whether the creator of a drop sees the payment of an order: one with refunds or a dispute, or that she has taken
-/// herself. Others have nothing to show.
-pub fn is_for_creator(order: &Order, payment: &Payment) -> bool {
-    payment.is_outside()
-        || order.status == Status::Confirmed && (!payment.refunds.is_empty() || payment.dispute.is_some())
 }
 
 pub fn wants_csv(headers: &HeaderMap) -> bool {

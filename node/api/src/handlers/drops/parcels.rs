@@ -10,7 +10,7 @@ use livedrop_domain::selling::drops::Drop;
 use livedrop_domain::selling::orders::{self, Order, Position};
 use livedrop_domain::selling::sales::{Dispatch, Hold};
 use livedrop_domain::selling::shipping::{self, LabelRow, NewParcel, PARCELS_MAX, ShipResult, StoredAddress};
-use livedrop_domain::{AccountId, DropId, FatalError, OrderId, View};
+use livedrop_domain::{AccountId, ApiKeyId, DropId, FatalError, OrderId, View};
 use livedrop_proto::input::InputError;
 use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
@@ -32,7 +32,7 @@ use crate::handlers::delivery::address::is_same_recipient;
 use crate::handlers::delivery::{checked_parcel, decrypt, disclosure, refused_parcel};
 use crate::handlers::sales::drop_cache::DropCache;
 use crate::handlers::sales::named_orders;
-use crate::middleware::identity::Seller;
+use crate::middleware::identity::{Caller, Seller};
 use crate::pagination::Paged;
 use crate::problem::{Problem, input_detail, list_of, requested_language};
 use crate::response::ApiResponse;
@@ -251,6 +251,7 @@ fn csv(state: &AppState, drop: DropId) -> ApiResponse<Raw> {
 pub async fn ship(
     State(state): State<AppState>,
     Seller(creator_id): Seller,
+    caller: Caller,
     Path(id): Path<String>,
     uri: Uri,
     headers: HeaderMap,
@@ -258,20 +259,21 @@ pub async fn ship(
 ) -> Result<ApiResponse<api::ParcelsShipped>, Problem> {
     let id = parse_id(&id)?;
     ensure_owner(consistency::read_existing(&state, |view| drops::get(view, id)).await?, creator_id)?;
-    ship_any(State(state), Seller(creator_id), uri, headers, context).await
+    ship_any(State(state), Seller(creator_id), caller, uri, headers, context).await
 }
 
 /// Record shipments of orders of any of the caller's drops.
 pub async fn ship_any(
     State(state): State<AppState>,
     Seller(creator_id): Seller,
+    caller: Caller,
     uri: Uri,
     headers: HeaderMap,
     context: Context,
 ) -> Result<ApiResponse<api::ParcelsShipped>, Problem> {
     let language = requested_language(&headers);
     let parcels = language.within(|| SentParcels::read(&state, creator_id, &uri, &headers, &context))?;
-    let (summary, index) = language.scope(record(&state, &context, creator_id, parcels)).await?;
+    let (summary, index) = language.scope(record(&state, &context, creator_id, caller.0.api_key_id(), parcels)).await?;
     Ok(ApiResponse::ok(&summary).at(index))
 }
 
@@ -369,6 +371,7 @@ async fn record(
     state: &AppState,
     context: &Context,
     creator_id: AccountId,
+    api_key: Option<ApiKeyId>,
     SentParcels { valid, invalid: Failures(mut failed), mut summary, is_dry_run }: SentParcels,
 ) -> Result<(api::ParcelsShipped, u64), Problem> {
     let (mut refused, mut index) = (Failures::default(), state.backend.applied());
@@ -389,7 +392,10 @@ async fn record(
             let read = read_state(&*state.backend, |view| preview(view, creator_id, parcels, &mut previewed))?;
             (read.value, read.index)
         } else {
-            state.propose(&context.request_id, shipping::Ship { creator_id, parcels }).await.map_err(failed)?
+            state
+                .propose_by(&context.request_id, api_key, shipping::Ship { creator_id, parcels })
+                .await
+                .map_err(failed)?
         };
         index = applied;
         for (result, (place, order_id)) in results.into_iter().zip(places) {

@@ -17,6 +17,7 @@ use super::read::may_see;
 use crate::auth::Identity;
 use crate::body::Params;
 use crate::handlers::sales::drop_cache::DropCache;
+use crate::handlers::sales::for_helpers;
 use crate::handlers::sales::shape::chosen_name;
 use crate::middleware::identity::Caller;
 use crate::problem::{Problem, list_of};
@@ -54,10 +55,16 @@ fn load(
 ) -> Result<Option<OrderNames>, FatalError> {
     let Some(order) = orders::get(view, id)? else { return Ok(None) };
     let drop = drops.of(view, &order)?;
-    if !may_see(caller, &order) && drop.creator_id != caller.account_id {
+    // What a seller has bought elsewhere is not for their helpers.
+    let sees_as_buyer = may_see(caller, &order) && !caller.is_helper();
+    if !sees_as_buyer && drop.creator_id != caller.account_id {
         return Ok(None);
     }
-    let lines = named_lines(view, &order, drop)?;
+
+    let mut lines = named_lines(view, &order, drop)?;
+    if caller.is_helper() {
+        lines = for_helpers::lines(lines);
+    }
     let product = lines[0].product.clone().unwrap_or_default();
     let mut found = OrderNames::new(id.to_string(), product, names::seller(view, &order, drop)?);
     (found.lines, found.drop_title) = (lines, drop.options.title.clone());

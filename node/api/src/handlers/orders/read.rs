@@ -22,7 +22,6 @@ use crate::auth::Identity;
 use crate::body::Params;
 use crate::caching;
 use crate::consistency;
-use crate::handlers::drops::orders::is_for_creator;
 use crate::middleware::idempotency::KeyDigest;
 use crate::middleware::identity::Caller;
 use crate::middleware::rights;
@@ -30,7 +29,7 @@ use crate::pagination::Paged;
 use crate::problem::Problem;
 use crate::response::ApiResponse;
 use livedrop_consensus::backend::read_state;
-use livedrop_serializers::order_json::{embedded_order, message_of, order_with_texts};
+use livedrop_serializers::order_json::{embedded_order, is_for_creator, message_of, order_with_texts};
 
 /// Maximum wait, in seconds.
 const WAIT_SECONDS_MAX: u64 = 30;

@@ -27,7 +27,7 @@ pub async fn correct_shipment(
     let (reader, order_id, shipment_id) = (Reader::new(seller, &caller), parse_id(&id)?, parse_shipment(&shipment)?);
     let parcel = checked_parcel(&id, tracking)?;
     let command = CorrectShipment { creator_id: reader.creator_id, shipment_id, parcel };
-    let ((), index) = state.propose(&context.request_id, command).await?;
+    let ((), index) = state.propose_by(&context.request_id, reader.api_key, command).await?;
     respond(&state, reader, order_id, index).await
 }
 
@@ -41,7 +41,7 @@ pub async fn undo_shipment(
 ) -> Result<ApiResponse<api::Sale>, Problem> {
     let (reader, order_id, shipment_id) = (Reader::new(seller, &caller), parse_id(&id)?, parse_shipment(&shipment)?);
     let command = UndoShipment { creator_id: reader.creator_id, order_id, shipment_id };
-    let ((), index) = state.propose(&context.request_id, command).await?;
+    let ((), index) = state.propose_by(&context.request_id, reader.api_key, command).await?;
     respond(&state, reader, order_id, index).await
 }
 

@@ -5,6 +5,7 @@ pub mod corrections;
 pub mod csv;
 mod documents;
 pub mod drop_cache;
+pub mod for_helpers;
 pub mod item_filter;
 pub mod pickups;
 pub mod rates;
@@ -14,12 +15,13 @@ pub mod shape;
 pub mod summary;
 pub mod swaps;
 mod terms;
+mod timeline;
 
 use axum::extract::{OriginalUri, Path, State};
 use http::HeaderMap;
 use livedrop_consensus::backend::read_state;
 use livedrop_domain::selling::sales::{self, ChangePosition, Position};
-use livedrop_domain::{AccountId, OrderId, Timestamp, View};
+use livedrop_domain::{AccountId, ApiKeyId, OrderId, Timestamp, View};
 use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::sales as api;
@@ -70,11 +72,18 @@ pub struct Reader {
     creator_id: AccountId,
     /// Whether email and shipping addresses are shown and searched.
     sees_addresses: bool,
+    api_key: Option<ApiKeyId>,
+    is_helper: bool,
 }
 
 impl Reader {
     fn new(Seller(creator_id): Seller, caller: &Caller) -> Self {
-        Reader { creator_id, sees_addresses: buyer_email::is_visible_to(&caller.0) }
+        Reader {
+            creator_id,
+            sees_addresses: buyer_email::is_visible_to(&caller.0),
+            api_key: caller.0.api_key_id(),
+            is_helper: caller.0.is_helper(),
+        }
     }
 }
 
@@ -90,6 +99,9 @@ pub async fn list(
     let request = PageRequest::<Position>::new(query.limit, query.cursor.as_deref())?;
     let index = catch_up(&state, &headers, query.consistency, Consistency::Local).await?;
     let reader = Reader::new(seller, &caller);
+    if reader.is_helper {
+        for_helpers::ensure_may_list(&query.filter)?;
+    }
     let selection = Selection::new(&state, reader, &query.filter).await?;
     if caller.0.key.is_none() {
         // Somebody who looks at the list is likely to search it next.

@@ -254,7 +254,7 @@ async fn set_collected(
 ) -> Result<ApiResponse<Sale>, Problem> {
     let order_id = parse_id(id)?;
     let command = SetCollected { creator_id: reader.creator_id, order_id, is_collected };
-    let ((), index) = state.propose(&context.request_id, command).await?;
+    let ((), index) = state.propose_by(&context.request_id, reader.api_key, command).await?;
     respond(state, reader, order_id, index).await
 }
 
@@ -289,6 +289,6 @@ async fn set_no_show(
 ) -> Result<ApiResponse<Sale>, Problem> {
     let order_id = parse_id(id)?;
     let command = SetNoShow { creator_id: reader.creator_id, order_id, is_no_show };
-    let ((), index) = state.propose(&context.request_id, command).await?;
+    let ((), index) = state.propose_by(&context.request_id, reader.api_key, command).await?;
     respond(state, reader, order_id, index).await
 }

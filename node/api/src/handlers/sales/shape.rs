@@ -5,8 +5,8 @@ use livedrop_domain::books::earnings::{DayFigures, Totals};
 use livedrop_domain::books::payments::{self, Payment, Refund, Rehearsals, Reversal, StripeModes};
 use livedrop_domain::people::accounts::{self, Account, GUEST_NAME};
 use livedrop_domain::selling::orders::{self, Line, Order, Status};
-use livedrop_domain::selling::sales::{self, Dispatch, Filter, Hold, Mode, Sale};
-use livedrop_domain::selling::shipping::{self, Correction, CorrectionKind, Shipment, StoredAddress};
+use livedrop_domain::selling::sales::{self, Dispatch, Filter, Mode, Sale};
+use livedrop_domain::selling::shipping::{self, Correction, CorrectionKind, Shipment, Step, StepKind, StoredAddress};
 use livedrop_domain::{FatalError, Money, OrderId, Timestamp, View};
 use livedrop_proto::input::format_percent;
 use livedrop_proto::rest::Time;
@@ -18,13 +18,16 @@ use livedrop_proto::rest::sales::{self as api, SaleEventKind as Kind};
 use livedrop_proto::rest::swaps::Swap;
 use livedrop_serializers::bill_json::{added_tax_shape, kept_taxes};
 use livedrop_serializers::format;
-use livedrop_serializers::order_json::{dispute_shape, line_units_shape, named_lines, shipment_lines, tracking_link};
+use livedrop_serializers::order_json::{
+    dispute_shape, hold_shape, line_units_shape, named_lines, shipment_lines, tracking_link,
+};
 use livedrop_serializers::receipt_json::{ReceiptHeading, paid_with};
 use livedrop_serializers::swaps::named_swaps;
 
-use super::Reader;
 use super::drop_cache::DropCache;
 use super::terms::{AppliedTerms, TermsCache};
+use super::timeline::Steps;
+use super::{Reader, for_helpers};
 use crate::AppState;
 use crate::handlers::delivery::disclosure;
 use crate::handlers::delivery::recipient::Recipient;
@@ -49,7 +52,8 @@ pub async fn read_all(
     for mut rows in found {
         // Not while the state is read, because a key may be on other nodes.
         let recipient = Recipient::decrypt(state, rows.order.id, rows.address.take()).await?;
-        shapes.push(rows.into_shape(reader, recipient));
+        let sale = rows.into_shape(reader, recipient);
+        shapes.push(if reader.is_helper { for_helpers::sale(sale) } else { sale });
     }
     Ok(shapes)
 }
@@ -125,6 +129,7 @@ struct Rows {
     pickup: Option<SalePickup>,
     shipments: Vec<(u32, Shipment)>,
     corrections: Vec<Correction>,
+    steps: Vec<Step>,
     swaps: Vec<Swap>,
     terms: Option<AppliedTerms>,
 }
@@ -173,6 +178,7 @@ impl Rows {
             receipt: ReceiptHeading::read(view, drop, &payment)?,
             address: if shows_address { disclosure::recipient(view, &order)? } else { None },
             shipments: shipping::shipment_ids(&corrections).zip(shipments).collect(),
+            steps: shipping::steps(view, sale.creator_id, id)?,
             terms: terms.of(view, sale.creator_id, payment.own_terms)?,
             pickup,
             corrections,
@@ -265,32 +271,43 @@ impl Rows {
     fn timeline(&self) -> Vec<api::SaleEvent> {
         let Rows { order, payment, .. } = self;
         let mut events = Vec::new();
-        let mut add =
-            |at: Timestamp, kind, amount: Option<u64>, refund: Option<&Refund>, shipment: Option<&Shipment>| {
-                let event = api::SaleEvent::builder()
-                    .at(format::time(at))
-                    .kind(kind)
-                    .maybe_amount(amount.map(|amount| format::money(Money { amount, ..payment.amount })))
-                    .maybe_units(refund.and_then(|refund| refund.units))
-                    .maybe_lines(refund.and_then(|refund| refund.lines.as_deref()).map(line_units_shape))
-                    .maybe_carrier(shipment.map(|shipment| shipment.carrier.clone()))
-                    .maybe_number(shipment.and_then(|shipment| shipment.number.clone()));
-                events.push((at, event.build()));
-            };
+        let mut steps = Steps::new(&self.steps);
+        let mut add = |at: Timestamp,
+                       kind,
+                       amount: Option<u64>,
+                       refund: Option<&Refund>,
+                       sent: Option<(u32, Option<&Shipment>)>| {
+            let shipment = sent.and_then(|(_, shipment)| shipment);
+            let step = sent.map(|(id, _)| match kind {
+                Kind::ShipmentCorrected => StepKind::ShipmentCorrected(id),
+                Kind::ShipmentUndone => StepKind::ShipmentUndone(id),
+                _ => StepKind::Shipped(id),
+            });
+            let event = api::SaleEvent::builder()
+                .at(format::time(at))
+                .kind(kind)
+                .maybe_amount(amount.map(|amount| format::money(Money { amount, ..payment.amount })))
+                .maybe_units(refund.and_then(|refund| refund.units))
+                .maybe_lines(refund.and_then(|refund| refund.lines.as_deref()).map(line_units_shape))
+                .maybe_carrier(shipment.map(|shipment| shipment.carrier.clone()))
+                .maybe_number(shipment.and_then(|shipment| shipment.number.clone()))
+                .maybe_by(step.and_then(|step| steps.take_name(at, step)));
+            events.push((at, event.build()));
+        };
         add(order.created_at, Kind::Placed, None, None, None);
         add(self.sale.paid_at, Kind::Paid, Some(payment.amount.amount), None, None);
-        for (_, shipment) in &self.shipments {
-            add(shipment.sent_at, Kind::Shipped, None, None, Some(shipment));
+        for (id, shipment) in &self.shipments {
+            add(shipment.sent_at, Kind::Shipped, None, None, Some((*id, Some(shipment))));
         }
         for Correction { at, kind } in &self.corrections {
             match kind {
                 CorrectionKind::Shipment { id, .. } => {
                     let shipment = self.shipments.iter().find(|(other, _)| other == id).map(|(_, shipment)| shipment);
-                    add(*at, Kind::ShipmentCorrected, None, None, shipment);
+                    add(*at, Kind::ShipmentCorrected, None, None, Some((*id, shipment)));
                 }
-                CorrectionKind::Undone { shipment, .. } => {
-                    add(shipment.sent_at, Kind::Shipped, None, None, Some(shipment));
-                    add(*at, Kind::ShipmentUndone, None, None, Some(shipment));
+                CorrectionKind::Undone { id, shipment } => {
+                    add(shipment.sent_at, Kind::Shipped, None, None, Some((*id, Some(shipment))));
+                    add(*at, Kind::ShipmentUndone, None, None, Some((*id, Some(shipment))));
                 }
                 CorrectionKind::Swap { .. } | CorrectionKind::ByBuyer { .. } | CorrectionKind::Rates => {}
                 CorrectionKind::Address => add(*at, Kind::AddressCorrected, None, None, None),
@@ -312,6 +329,7 @@ impl Rows {
         if let Some(at) = order.withdrawn_at {
             add(at, Kind::Withdrawn, None, None, None);
         }
+        events.extend(steps.into_pickup_events());
         events.sort_by_key(|(at, _)| *at);
         events.into_iter().map(|(_, event)| event).collect()
     }
@@ -322,15 +340,6 @@ fn refund_event(refund: &Refund) -> (Timestamp, Kind) {
         None => (refund.requested_at, Kind::RefundRequested),
         Some(at) if refund.is_by_bank() => (at, Kind::DisputeLost),
         Some(at) => (at, Kind::Refunded),
-    }
-}
-
-fn hold_shape(dispatch: Dispatch) -> Option<api::ShippingHold> {
-    match dispatch {
-        Dispatch::Held(Hold::Dispute) => Some(api::ShippingHold::Dispute),
-        Dispatch::Held(Hold::Withdrawal) => Some(api::ShippingHold::Withdrawal),
-        Dispatch::Held(Hold::TestPayment) => Some(api::ShippingHold::TestPayment),
-        Dispatch::Due | Dispatch::Nothing => None,
     }
 }
 

@@ -7,12 +7,11 @@ use livedrop_domain::notifying::webhooks::{self, Delivery, Position};
 use livedrop_proto::rest;
 use livedrop_proto::rest::webhooks as api;
 
-use super::{not_found, parse};
+use super::{EndpointOwner, not_found, parse};
 use crate::AppState;
 use crate::consistency;
 use crate::context::Context;
 use crate::middleware::idempotency::OptionalIdempotencyKey;
-use crate::middleware::identity::Seller;
 use crate::pagination::Paged;
 use crate::problem::Problem;
 use crate::response::{ApiResponse, CommitInfo};
@@ -23,7 +22,7 @@ use livedrop_workers::webhooks::{message_id, parse_message_id};
 /// List the deliveries of a webhook endpoint, newest event first.
 pub async fn list(
     State(state): State<AppState>,
-    Seller(creator_id): Seller,
+    EndpointOwner(creator_id): EndpointOwner,
     Path(id): Path<String>,
     paged: Paged<Position>,
 ) -> Result<ApiResponse<rest::List<api::Delivery>>, Problem> {
@@ -42,7 +41,7 @@ pub async fn list(
 /// Send a delivery again.
 pub async fn resend(
     State(state): State<AppState>,
-    Seller(creator_id): Seller,
+    EndpointOwner(creator_id): EndpointOwner,
     Path((id, delivery)): Path<(String, String)>,
     idempotency: OptionalIdempotencyKey,
     context: Context,

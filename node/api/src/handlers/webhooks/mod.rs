@@ -1,17 +1,19 @@
-//! Webhook endpoints of creators.
+//! Webhook endpoints of creators and operators.
 
 pub mod deliveries;
 mod masked_url;
+mod owner;
 
 use axum::extract::{Path, State};
 use http::{HeaderMap, StatusCode, header};
 use livedrop_domain::notifying::webhooks::{self, EVENT_NAME_MAX, EVENTS_MAX, Endpoint, SecretBytes, URL_MAX};
 use livedrop_domain::people::accounts::Right;
-use livedrop_domain::{View, WebhookId};
+use livedrop_domain::{Feature, View, WebhookId};
 use livedrop_proto::rest;
 use livedrop_proto::rest::Consistency;
 use livedrop_proto::rest::webhooks as api;
 use livedrop_translations::{Text, text};
+pub use owner::EndpointOwner;
 
 use crate::AppState;
 use crate::body::Json;
@@ -19,7 +21,7 @@ use crate::consistency;
 use crate::context::Context;
 use crate::ids;
 use crate::middleware::idempotency::OptionalIdempotencyKey;
-use crate::middleware::identity::{Caller, Seller};
+use crate::middleware::identity::Caller;
 use crate::middleware::rights;
 use crate::problem::{Problem, list_of};
 use crate::response::ApiResponse;
@@ -36,7 +38,7 @@ const KEEP_OLD_SECONDS: u64 = 86_400;
 /// Create a webhook endpoint.
 pub async fn create(
     State(state): State<AppState>,
-    Seller(creator_id): Seller,
+    EndpointOwner(creator_id): EndpointOwner,
     idempotency: OptionalIdempotencyKey,
     context: Context,
     Json(body): Json<api::NewWebhookEndpoint>,
@@ -56,7 +58,7 @@ pub async fn create(
 /// List the caller's webhook endpoints, oldest first.
 pub async fn list(
     State(state): State<AppState>,
-    Seller(creator_id): Seller,
+    EndpointOwner(creator_id): EndpointOwner,
     caller: Caller,
     headers: HeaderMap,
 ) -> Result<ApiResponse<rest::List<api::WebhookEndpoint>>, Problem> {
@@ -69,7 +71,7 @@ pub async fn list(
 /// Read a webhook endpoint.
 pub async fn read(
     State(state): State<AppState>,
-    Seller(creator_id): Seller,
+    EndpointOwner(creator_id): EndpointOwner,
     caller: Caller,
     Path(id): Path<String>,
     headers: HeaderMap,
@@ -84,7 +86,7 @@ pub async fn read(
 /// Edit, enable or disable a webhook endpoint.
 pub async fn edit(
     State(state): State<AppState>,
-    Seller(creator_id): Seller,
+    EndpointOwner(creator_id): EndpointOwner,
     Path(id): Path<String>,
     context: Context,
     Json(body): Json<api::EditWebhookEndpoint>,
@@ -101,7 +103,7 @@ pub async fn edit(
 /// Delete a webhook endpoint and its pending deliveries.
 pub async fn delete(
     State(state): State<AppState>,
-    Seller(creator_id): Seller,
+    EndpointOwner(creator_id): EndpointOwner,
     Path(id): Path<String>,
     context: Context,
 ) -> Result<ApiResponse<()>, Problem> {
@@ -113,7 +115,7 @@ pub async fn delete(
 /// Rotate the signing secret.
 pub async fn rotate(
     State(state): State<AppState>,
-    Seller(creator_id): Seller,
+    EndpointOwner(creator_id): EndpointOwner,
     Path(id): Path<String>,
     idempotency: OptionalIdempotencyKey,
     context: Context,
@@ -142,7 +144,12 @@ fn validate(state: &AppState, url: Option<&str>, events: Option<&[String]>) -> R
     validator.ensure(events.len() <= EVENTS_MAX, "/events", list_of(EVENTS_MAX));
     let known = events.iter().all(|name| name.len() <= EVENT_NAME_MAX && KINDS.contains(&name.as_str()));
     validator.ensure(known, "/events", text("field-each-one-of").with("names", KINDS.join(", ")));
-    validator.finish()
+    validator.finish()?;
+
+    if events.iter().any(|name| name.starts_with("order.dispute_")) {
+        state.require(Feature::DisputeEvents)?;
+    }
+    Ok(())
 }
 
 /// Why no request is sent to an address.
@@ -190,5 +197,6 @@ fn endpoint_shape(endpoint: &Endpoint) -> api::WebhookEndpoint {
         created_at: format::time(endpoint.created_at),
         secret: None,
         format: endpoint.discord.filter(|is_set| *is_set).map(|_| api::WebhookFormat::Discord),
+        all_sellers: endpoint.is_for_all_sellers(),
     }
 }

@@ -88,10 +88,13 @@ fn stream_fields(family: &Family) -> Vec<Field> {
 fn webhook_fields(family: &Family) -> Vec<Field> {
     let mut data = match family.subject {
         Subject::Drop => vec![string("drop_id", "`drp_…`")],
-        Subject::Order => vec![reference("order", "Order")],
+        Subject::Order => vec![reference("order", "Order"), reference("shipping_hold", "ShippingHold").optional()],
         Subject::Offer => order_summary().into(),
         Subject::Endpoint => Vec::new(),
     };
+    if !matches!(family.subject, Subject::Endpoint) {
+        data.push(string("creator_id", "`usr_…`, the seller."));
+    }
     data.extend(family.fields.iter().cloned());
     vec![type_field(family.names()), time("timestamp", "When it happened."), Field::new("data", object(data))]
 }

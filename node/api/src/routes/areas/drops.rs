@@ -87,6 +87,7 @@ pub fn register(registry: &mut Registry) {
     routes
         .add::<op::ExportParcels, _>(drops::parcels::export)
         .scope(Right::Fulfil)
+        .helpers()
         .cors_any_origin()
         .rejects(&[&NOT_FOUND]);
     routes

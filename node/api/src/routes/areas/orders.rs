@@ -208,7 +208,7 @@ pub fn register(registry: &mut Registry) {
 
     let mut routes = registry.of(Component::Orders);
     routes.add::<op::ListOwnOrders, _>(orders::read::mine).scope(Right::Read);
-    routes.add::<op::ReadOrderNames, _>(orders::names::read).scope(Right::Read).rejects(&[&INVALID_REQUEST]);
+    routes.add::<op::ReadOrderNames, _>(orders::names::read).scope(Right::Read).helpers().rejects(&[&INVALID_REQUEST]);
     routes
         .add::<op::SignSoldOut, _>(statements::sold_out)
         .scope(Right::Buy)
@@ -246,26 +246,31 @@ pub fn register(registry: &mut Registry) {
     routes
         .add::<op::ListPickups, _>(sales::pickups::list)
         .scope(Right::Read)
+        .helpers()
         .rejects(&[&INVALID_REQUEST])
         .rejects_if(&NOT_FOUND, "the caller has no such drop.");
     routes
         .add::<op::MarkCollected, _>(sales::pickups::collect)
         .scope(Right::Fulfil)
+        .helpers()
         .rejects(&[&NOT_FOUND])
         .rejects_if(&WRONG_STATUS, "the order is not confirmed, or is not picked up.");
     routes
         .add::<op::MarkNoShow, _>(sales::pickups::close)
         .scope(Right::Fulfil)
+        .helpers()
         .rejects(&[&NOT_FOUND])
         .rejects_if(&WRONG_STATUS, "the order does not wait for its pickup, or its slot has not begun.");
     routes
         .add::<op::UndoNoShow, _>(sales::pickups::reopen)
         .scope(Right::Fulfil)
+        .helpers()
         .rejects(&[&NOT_FOUND])
         .rejects_if(&WRONG_STATUS, "the order is not confirmed, is not picked up, or was collected.");
     routes
         .add::<op::UndoCollected, _>(sales::pickups::undo)
         .scope(Right::Fulfil)
+        .helpers()
         .rejects(&[&NOT_FOUND])
         .rejects_if(&WRONG_STATUS, "the order is not confirmed, or is not picked up.");
     routes
@@ -275,6 +280,7 @@ pub fn register(registry: &mut Registry) {
     routes
         .add::<op::RecordShipment, _>(delivery::ship)
         .scope(Right::Fulfil)
+        .helpers()
         .body_limit(BodyLimit::Table)
         .rejects(&[&NOT_FOUND, &INVALID_REQUEST])
         .rejects_if(&WRONG_STATUS, "the order is not paid, was refunded or needs no shipping.");
@@ -292,12 +298,14 @@ pub fn register(registry: &mut Registry) {
     routes
         .add::<op::ListSales, _>(sales::list)
         .scope(Right::Read)
+        .helpers()
         .rejects(&[&INVALID_REQUEST])
         .rejects_if(&NOT_FOUND, "the caller has no such drop.");
     routes.add::<op::ListSaleChanges, _>(sales::changes).scope(Right::Read);
     routes
         .add::<op::ReadSale, _>(sales::read)
         .scope(Right::Read)
+        .helpers()
         .rejects_with(404, "`not_found`, also if it is not paid.");
     routes
         .add::<op::ReadSalesSummary, _>(sales::summary::read)
@@ -309,7 +317,7 @@ pub fn register(registry: &mut Registry) {
         .scope(Right::Read)
         .rejects(&[&INVALID_REQUEST])
         .rejects_if(&NOT_FOUND, "the caller has no such drop.");
-    routes.add::<op::ExportOrdersToShip, _>(sales::csv::export_to_ship).scope(Right::Fulfil);
+    routes.add::<op::ExportOrdersToShip, _>(sales::csv::export_to_ship).scope(Right::Fulfil).helpers();
     routes
         .add::<op::QuoteAddress, _>(sales::address::quote)
         .scope(Right::Fulfil)
@@ -337,16 +345,19 @@ pub fn register(registry: &mut Registry) {
     routes
         .add::<op::CorrectShipment, _>(sales::corrections::correct_shipment)
         .scope(Right::Fulfil)
+        .helpers()
         .rejects(&[&NOT_FOUND, &INVALID_REQUEST])
         .rejects_if(&WRONG_STATUS, "the order was refunded, or has too many corrections.");
     routes
         .add::<op::UndoShipment, _>(sales::corrections::undo_shipment)
         .scope(Right::Fulfil)
+        .helpers()
         .rejects(&[&NOT_FOUND])
         .rejects_if(&WRONG_STATUS, "all units were refunded, or the order has too many corrections.");
     routes
         .add::<op::RecordShipments, _>(drops::parcels::ship_any)
         .scope(Right::Fulfil)
+        .helpers()
         .body_limit(BodyLimit::Table)
         .accepts_csv()
         .rejects_if(&INVALID_REQUEST, "the body cannot be read. Nothing was recorded.");

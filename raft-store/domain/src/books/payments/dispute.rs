@@ -15,8 +15,8 @@ use crate::{ApplyError, Entry, FatalError, Feature};
 /// After a lost dispute the bank has returned the money, which counts as refunded. If that was all, nothing is sent any
 /// more. In rare cases the bank [gives it back](reversal) later.
 ///
-/// Rejects: `NotFound`. Emits `DisputeChanged`, `Refunded` if nothing of the charge is left, and `Due` if a refund is
-/// pending, which may now proceed.
+/// Rejects: `NotFound`. Emits `DisputeChanged` and the order's event for it, `Refunded` if nothing of the charge is left,
+/// and `Due` if a refund is pending, which may now proceed.
 pub(super) fn report_dispute(tx: &mut Tx, entry: &Entry, command: ReportDispute) -> Result<Reply, ApplyError> {
     let mut order = orders::get(tx, command.order_id)?.ok_or(Rejection::NotFound)?;
     let before = table::get(tx, order.id)?.filter(|payment| !payment.is_outside()).ok_or(Rejection::NotFound)?;
@@ -32,6 +32,15 @@ pub(super) fn report_dispute(tx: &mut Tx, entry: &Entry, command: ReportDispute)
     {
         tx.emit(Event::DisputeChanged { order_id: order.id, creator_id: drop.creator_id });
     }
+    if is_changed && tx.has(Feature::DisputeEvents) {
+        let event = match command.to {
+            Dispute::Open => orders::Event::DisputeOpened,
+            Dispute::Won => orders::Event::DisputeWon,
+            Dispute::Lost => orders::Event::DisputeLost,
+        };
+        orders::report_dispute(tx, &order, event);
+    }
+
     let mut payment = Payment { dispute: Some(command.to), ..before.clone() };
     for index in reinstated {
         order = reversal::reinstate(tx, entry, order, &mut payment, index)?;

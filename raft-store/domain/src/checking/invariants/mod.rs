@@ -69,6 +69,8 @@ pub enum Violation {
     Overrefunded { intent: IntentId, refunded: u64, charged: u64 },
     #[error("{creator} has {endpoints} endpoints, one of them with {secrets} secrets")]
     Endpoints { creator: AccountId, endpoints: usize, secrets: usize },
+    #[error("{endpoint} gets the events of all sellers unlike its index, or without belonging to an operator")]
+    EndpointForAllSellers { endpoint: WebhookId },
     #[error("{endpoint}: the delivery of event {index}.{ordinal} {what}")]
     Delivery { endpoint: WebhookId, index: u64, ordinal: u32, what: &'static str },
     #[error("{product} {what}")]

@@ -28,6 +28,15 @@ pub(super) fn check(view: &dyn View) -> Result<(), Violation> {
     if let Some((_, _, order)) = by_day.pop_first() {
         return Err(Violation::Shipping { order, what: "has no address, but is in the index" });
     }
+    for (order, steps) in shipping::all_steps(view)? {
+        let of_pickup = steps.iter().filter(|step| step.is_of_pickup()).count();
+        if steps.is_empty() || of_pickup > shipping::PICKUP_STEPS_MAX || orders::get(view, order)?.is_none() {
+            return Err(Violation::Shipping {
+                order,
+                what: "has no steps or too many in their row, or does not exist",
+            });
+        }
+    }
     let mut sent: BTreeMap<OrderId, _> = shipping::all_shipments(view)?.into_iter().collect();
     for order in orders::all(view)? {
         if order.shipping.is_some() && order.pickup.is_some() {

@@ -1,5 +1,5 @@
 //! No creator has too many endpoints, every delivery has an endpoint, and exactly the pending deliveries are in the due
-//! index.
+//! index. Only operators have endpoints for all sellers, and exactly those are in their index.
 
 use std::collections::BTreeMap;
 
@@ -11,12 +11,19 @@ pub(super) fn check(view: &dyn View) -> Result<(), Violation> {
     let mut known: BTreeMap<WebhookId, bool> =
         webhooks::pending_cleanups(view, usize::MAX)?.into_iter().map(|(id, _)| (id, true)).collect();
     let mut counts: BTreeMap<AccountId, usize> = BTreeMap::new();
+    let for_all_sellers = webhooks::endpoints_for_all_sellers(view)?;
     for endpoint in webhooks::all_endpoints(view)? {
         let endpoints = counts.entry(endpoint.creator_id).or_default();
         *endpoints += 1;
         let secrets = endpoint.secrets.len();
         if *endpoints > ENDPOINTS_MAX || !(1..=SECRETS_MAX).contains(&secrets) {
             return Err(Violation::Endpoints { creator: endpoint.creator_id, endpoints: *endpoints, secrets });
+        }
+        let is_indexed = for_all_sellers.contains(&endpoint);
+        if is_indexed != endpoint.is_for_all_sellers()
+            || is_indexed && !webhooks::is_operator(view, endpoint.creator_id)?
+        {
+            return Err(Violation::EndpointForAllSellers { endpoint: endpoint.id });
         }
         *known.entry(endpoint.id).or_default() |= endpoint.enabled;
     }

@@ -13,7 +13,7 @@ use crate::{AccountId, Entry, FatalError};
 type Forget = fn(&mut Tx, &Entry, AccountId, usize) -> Result<usize, FatalError>;
 
 /// What closed accounts leave, besides follow relationships.
-const MODULES: [Forget; 13] = [
+const MODULES: [Forget; 14] = [
     accounts::forget,
     notifications::forget,
     messaging::forget,
@@ -22,6 +22,7 @@ const MODULES: [Forget; 13] = [
     profiles::forget,
     crate::people::handles::forget,
     crate::selling::orders::forget,
+    crate::selling::shipping::forget,
     seller_details::forget,
     crate::selling::drop_defaults::forget,
     crate::selling::discounts::forget,
@@ -66,7 +67,7 @@ mod tests {
         AddApiKey, AddPasskey, ChangeEmail, Close, Command, Right, Role, SetSites, SignIn, get,
     };
     use crate::people::follows::{Counts, Follow};
-    use crate::selling::drops;
+    use crate::selling::{drops, shipping};
     use crate::storage::keys;
     use crate::{ApiKeyId, MemView, PictureId, Rejection as AnyRejection, SessionId, WebhookId};
 
@@ -130,6 +131,7 @@ mod tests {
             per_minute: 60,
             lifetime_ms: None,
             creator_id: None,
+            helper: None,
         };
         let passkey = AddPasskey {
             account_id,
@@ -198,6 +200,9 @@ mod tests {
         machine
             .report(1, crate::books::payments::Outcome::Refused { code: "card_declined".into() })
             .expect("it is current");
+        let step = shipping::Step { at: machine.now, kind: shipping::StepKind::Collected, by: Some("Kim".into()) };
+        let key = keys::of_ids(keys::DELIVERY_STEPS, CREATOR.bytes(), order_id.bytes());
+        machine.view.0.insert(key.to_vec(), crate::storage::codec::encode(&vec![step]));
         machine.now.0 += 1;
         machine
     }

@@ -16,10 +16,11 @@ use crate::people::accounts::{self, Right, Role};
 use crate::people::{follows, reports, sellers};
 use crate::selling::{drops, shipping, withdrawals};
 use crate::storage::state_version;
-use crate::{AccountId, Command, FatalError, Feature, Reply, View};
+use crate::{AccountId, ApiKeyId, Command, FatalError, Feature, Reply, View};
 
 /// The audit event of a command, to be recorded if it changes something and [`took_effect`]. Reads nothing but the
-/// session that is signed out or refreshed, the account of an invited address, and the state version.
+/// session that is signed out or refreshed, the account of an invited address or of a new webhook endpoint, and the state
+/// version.
 pub(super) fn event_for(
     view: &dyn View,
     command: &Command,
@@ -127,7 +128,7 @@ pub(super) fn event_for(
         Command::Reports(reports::Command::Submit(_)) => None,
         Command::Connect(command) => connect_event(command, operator),
         Command::Earnings(command) => Some(payout_event(view, command, operator)?),
-        Command::Webhooks(command) => webhook_event(command),
+        Command::Webhooks(command) => webhook_event(view, command)?,
         Command::Follows(command) => Some(follow_event(command, operator)),
         Command::Members(command) => member_event(command, operator),
         Command::Messaging(command) => messaging_event(view, command, operator)?,
@@ -138,6 +139,12 @@ pub(super) fn event_for(
             Some(event(Actor::Account(it.creator_id), Action::MessageStopped, it.message_id, ""))
         }
     })
+}
+
+/// Names the API key that has sent a command.
+pub(super) fn with_key(event: AuditEvent, key: Option<ApiKeyId>) -> AuditEvent {
+    let Some(key) = key else { return event };
+    AuditEvent { detail: format!("{} key={key}", event.detail), ..event }
 }
 
 /// Whether a command that changed something did what the event says.
@@ -271,6 +278,13 @@ pub(super) fn later_steps(view: &dyn View, command: &Command) -> Result<Vec<Audi
                 .iter()
                 .map(|sale| Ok(event(Actor::Account(it.creator_id), Action::OrderPaidOutside, sale.order_id, "")));
             it.steps.iter().skip(1).map(|step| drop_event(view, step)).chain(paid).collect()
+        }
+        Command::Accounts(command) => {
+            let Some(account) = command.demoted_account() else { return Ok(Vec::new()) };
+            let ended = webhooks::endpoints(view, account)?.into_iter().filter(webhooks::Endpoint::is_for_all_sellers);
+            Ok(ended
+                .map(|it| event(Actor::System, Action::EndpointDeleted, it.id, format!("account={account}")))
+                .collect())
         }
         _ => Ok(Vec::new()),
     }
@@ -523,11 +537,14 @@ fn payout_event(
     })
 }
 
-fn webhook_event(command: &webhooks::Command) -> Option<AuditEvent> {
+fn webhook_event(view: &dyn View, command: &webhooks::Command) -> Result<Option<AuditEvent>, FatalError> {
     use webhooks::Command::*;
     let of = |creator, action, id, detail: String| Some(event(Actor::Account(creator), action, id, detail));
-    match command {
+    Ok(match command {
         // URLs may contain secrets.
+        Create(it) if Feature::OperatorWebhooks.is_active(view)? && webhooks::is_operator(view, it.creator_id)? => {
+            of(it.creator_id, Action::EndpointCreated, it.endpoint_id, "all_sellers=true".to_owned())
+        }
         Create(it) => of(it.creator_id, Action::EndpointCreated, it.endpoint_id, String::new()),
         Edit(it) => {
             let fields = field_names([
@@ -540,7 +557,7 @@ fn webhook_event(command: &webhooks::Command) -> Option<AuditEvent> {
         Delete(it) => of(it.creator_id, Action::EndpointDeleted, it.endpoint_id, String::new()),
         Rotate(it) => of(it.creator_id, Action::EndpointRotated, it.endpoint_id, String::new()),
         Enqueue(_) | RecordAttempt(_) | Resend(_) => None,
-    }
+    })
 }
 
 fn messaging_event(
@@ -768,6 +785,7 @@ mod tests {
             per_minute: 60,
             lifetime_ms: None,
             creator_id: None,
+            helper: None,
         };
         let (id, session_id, at) = (vec![1; 16], SessionId::from_u128(5), machine.now);
         let (public_key, name, sign_count) = (vec![1; 77], "Phone".into(), 0);

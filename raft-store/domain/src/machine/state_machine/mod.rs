@@ -29,7 +29,7 @@ use crate::storage::codec;
 use crate::storage::error::FatalError;
 use crate::storage::view::View;
 use crate::storage::write_buffer::WriteBuffer;
-use crate::{DropId, Timestamp};
+use crate::{ApiKeyId, DropId, Feature, Timestamp};
 
 /// The result of applying an entry.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -103,7 +103,8 @@ pub fn apply(view: &dyn View, writes: &mut WriteBuffer, index: u64, payload: &[u
 /// Applies a request, or replays the outcome of its idempotency key. Stores the outcome if this request decides the
 /// key.
 fn apply_request(tx: &mut Tx, entry: &Entry, request: BorrowedRequest) -> Result<Outcome, FatalError> {
-    let BorrowedRequest { request_id, idempotency, command, operator } = request;
+    let BorrowedRequest { request_id, idempotency, command, operator, api_key } = request;
+    let api_key = api_key.filter(|_| tx.has(Feature::HelperLinks));
 
     let purchased_drop = match &command {
         Command::Orders(orders::Command::Place(place)) => Some(place.drop_id),
@@ -124,7 +125,7 @@ fn apply_request(tx: &mut Tx, entry: &Entry, request: BorrowedRequest) -> Result
     }
 
     let first_event = tx.events().len();
-    let result = execute(tx, entry, command, request_id, operator.as_ref())?;
+    let result = execute(tx, entry, command, request_id, operator.as_ref(), api_key)?;
     sales::enter_in_journal(tx, entry)?;
     notifications::announce_sell_outs(tx, first_event)?;
     let outcome = Outcome { index: entry.index, replayed: false, result };
@@ -150,17 +151,18 @@ fn execute(
     command: Command,
     request_id: &str,
     operator: Option<&OperatorIdentity>,
+    api_key: Option<ApiKeyId>,
 ) -> Result<Result<Reply, Rejection>, FatalError> {
     if !authorize::is_authorized(tx, entry, &command, operator)? {
         return Ok(Err(accounts::Rejection::Disabled.into()));
     }
 
-    let audit_event = audited::event_for(tx, &command, operator)?;
+    let audit_event = audited::event_for(tx, &command, operator)?.map(|event| audited::with_key(event, api_key));
     let audited_steps = audited::later_steps(tx, &command)?;
     // What an operator does to a seller's drop is never refused for the seller's quota.
     let metered = if operator.is_none() { Metered::begin(tx, &command) } else { None };
     let bytes_before = tx.bytes_written();
-    let reply = match dispatch(tx, entry, command) {
+    let reply = match dispatch(tx, entry, command, api_key) {
         Ok(reply) => reply,
         Err(error) => return reject(tx, error),
     };
@@ -214,7 +216,7 @@ fn refresh_reply(tx: &mut Tx, reply: Reply) -> Result<Reply, FatalError> {
 
 /// Hands a command to its module. What another module must do about the command is called here if the first one may not
 /// depend on it.
-fn dispatch(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Reply, ApplyError> {
+fn dispatch(tx: &mut Tx, entry: &Entry, command: Command, api_key: Option<ApiKeyId>) -> Result<Reply, ApplyError> {
     restricted::check(tx, &command)?;
     outages::extend_ahead_of(tx, entry, &command)?;
     if let Some(drop_id) = drop_asked_for_units(&command) {
@@ -229,7 +231,12 @@ fn dispatch(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Reply, Apply
         }
         Command::Accounts(command) => {
             names::keep_creator_name(tx, entry, &command)?;
-            messaging::apply_to_account(tx, entry, command)?.into()
+            let demoted = command.demoted_account();
+            let reply = messaging::apply_to_account(tx, entry, command)?;
+            if let Some(account) = demoted {
+                webhooks::follow_account(tx, account)?;
+            }
+            reply.into()
         }
         Command::Products(command) => {
             sellers::count_product(tx, entry, &command)?;
@@ -270,7 +277,7 @@ fn dispatch(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Reply, Apply
         Command::Follows(command) => messaging::apply_to_follows(tx, entry, command)?.into(),
         Command::Notifications(command) => notifications::apply(tx, entry, command)?.into(),
         Command::Waitlist(command) => waitlist::apply(tx, entry, command)?.into(),
-        Command::Shipping(command) => shipping::apply(tx, entry, command)?.into(),
+        Command::Shipping(command) => shipping::apply(tx, entry, command, api_key)?.into(),
         Command::Messaging(command) => messaging::apply(tx, entry, command)?.into(),
         Command::CreatorMessages(command) => creator_messages::apply(tx, entry, command)?.into(),
         Command::Pictures(command) => pictures::apply(tx, entry, command)?.into(),

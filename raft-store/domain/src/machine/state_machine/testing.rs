@@ -299,7 +299,7 @@ impl Machine {
         command: Command,
     ) -> Result<Reply, Rejection> {
         let mut batch = BatchBuilder::new();
-        let request = Request { request_id: "test".into(), idempotency, command, operator };
+        let request = Request { request_id: "test".into(), idempotency, command, operator, api_key: None };
         batch.push(&codec::encode(&request));
         if let Some(since) = self.silent_since.take() {
             batch.set_silent_since(since);

@@ -213,6 +213,7 @@ pub(super) fn classify(event: &Event) -> Option<(Kind, Recipient)> {
         // A buyer who has not moved it themselves is told by `ForBuyer`.
         Event::Orders(Order::PickupMoved(_)) => None,
         Event::Orders(Order::Withdrawn(_) | Order::WithdrawalRevoked(_)) => None,
+        Event::Orders(Order::DisputeOpened(_) | Order::DisputeWon(_) | Order::DisputeLost(_)) => None,
         Event::Orders(Order::Confirmed(order)) => Some((Kind::OrderConfirmed, Recipient::Account(order.buyer_id))),
         Event::Orders(Order::Failed(order)) => Some((Kind::OrderFailed, Recipient::Account(order.buyer_id))),
         Event::Orders(Order::Expired(order)) => Some((Kind::OrderExpired, Recipient::Account(order.buyer_id))),

@@ -4,14 +4,16 @@ use super::types::EndpointCleanup;
 use super::{Create, Delete, ENDPOINTS_MAX, Edit, Endpoint, Rejection, Reply, Rotate, SECRETS_MAX, Secret, table};
 use crate::foundation::error::ensure;
 use crate::foundation::transaction::Tx;
-use crate::{AccountId, ApplyError, Entry, FatalError, Feature};
+use crate::people::accounts::{self, Role};
+use crate::{AccountId, ApplyError, Entry, FatalError, Feature, View};
 
-/// Creates an enabled endpoint.
+/// Creates an enabled endpoint. That of an operator gets the events of all sellers.
 ///
 /// Rejects, in this order: `BadField`, `IdTaken` (also by a deleted endpoint until its deliveries are purged),
 /// `TooManyEndpoints`.
 pub(super) fn create(tx: &mut Tx, entry: &Entry, command: Create) -> Result<Reply, ApplyError> {
     let is_discord = command.discord == Some(true) && Feature::DiscordWebhooks.is_active(tx)?;
+    let is_for_all_sellers = tx.has(Feature::OperatorWebhooks) && is_operator(tx, command.creator_id)?;
     let endpoint = Endpoint {
         id: command.endpoint_id,
         creator_id: command.creator_id,
@@ -24,8 +26,9 @@ pub(super) fn create(tx: &mut Tx, entry: &Entry, command: Create) -> Result<Repl
         created_at: entry.now,
         version: entry.index,
         discord: is_discord.then_some(true),
+        all_sellers: is_for_all_sellers.then_some(true),
     };
-    ensure(endpoint.is_well_formed(), Rejection::BadField)?;
+    ensure(endpoint.is_well_formed(tx.state_version), Rejection::BadField)?;
     let existing = table::endpoints(tx, endpoint.creator_id)?;
     let is_free = !table::has_pending_cleanup(tx, endpoint.id)? && existing.iter().all(|other| other.id != endpoint.id);
     ensure(is_free, Rejection::IdTaken)?;
@@ -48,7 +51,7 @@ pub(super) fn edit(tx: &mut Tx, entry: &Entry, command: Edit) -> Result<Reply, A
         version: entry.index,
         ..before.clone()
     };
-    ensure(endpoint.is_well_formed(), Rejection::BadField)?;
+    ensure(endpoint.is_well_formed(tx.state_version), Rejection::BadField)?;
     // No rejections from here on.
     if endpoint.url != before.url || (endpoint.enabled && !before.enabled) {
         endpoint.failing_since = None;
@@ -77,7 +80,7 @@ pub(super) fn rotate(tx: &mut Tx, entry: &Entry, command: Rotate) -> Result<Repl
     secrets.extend(old.filter(|secret| secret.is_good_at(entry.now)));
     secrets.truncate(SECRETS_MAX);
     let endpoint = Endpoint { secrets, version: entry.index, ..before };
-    ensure(endpoint.is_well_formed(), Rejection::BadField)?;
+    ensure(endpoint.is_well_formed(tx.state_version), Rejection::BadField)?;
     // No rejections from here on.
     table::put_endpoint(tx, &endpoint);
     Ok(Reply::Rotated(endpoint))
@@ -102,6 +105,24 @@ pub(crate) fn forget(tx: &mut Tx, _entry: &Entry, account: AccountId, limit: usi
     }
     tx.flush();
     Ok(endpoints.len())
+}
+
+/// Deletes the endpoints for all sellers of an account that is no longer an operator, or is disabled. They are not merely
+/// disabled, so that one which an intruder has added does not come back with the account.
+pub(crate) fn follow_account(tx: &mut Tx, account: AccountId) -> Result<(), FatalError> {
+    if !tx.has(Feature::OperatorWebhooks) || is_operator(tx, account)? {
+        return Ok(());
+    }
+
+    for endpoint in table::endpoints(tx, account)?.iter().filter(|endpoint| endpoint.is_for_all_sellers()) {
+        remove(tx, endpoint);
+    }
+    Ok(())
+}
+
+/// Whether an account may get the events of all sellers.
+pub(crate) fn is_operator(view: &dyn View, id: AccountId) -> Result<bool, FatalError> {
+    Ok(accounts::get(view, id)?.is_some_and(|account| account.role == Role::Operator && account.disabled_at.is_none()))
 }
 
 fn remove(tx: &mut Tx, endpoint: &Endpoint) {
@@ -163,7 +184,7 @@ mod tests {
             Create { url: long(2_049), ..create(1) },
             Create { events: vec![String::new()], ..create(1) },
             Create { events: vec![long(65)], ..create(1) },
-            Create { events: vec![long(1); 33], ..create(1) },
+            Create { events: vec![long(1); 65], ..create(1) },
             Create { secret: SecretBytes(vec![1; 23]), ..create(1) },
             Create { secret: SecretBytes(vec![1; 65]), ..create(1) },
         ] {

@@ -1,4 +1,4 @@
-//! Webhook endpoints of creators, and deliveries to them.
+//! Webhook endpoints of creators and operators, and deliveries to them.
 //!
 //! A node reads the events after the cursor, enqueues deliveries for the endpoints that subscribe to them, and sends
 //! what is due. This module has the state that the next leader needs to continue. Delivery is at least once: two
@@ -25,12 +25,14 @@ mod types;
 
 pub(crate) use cleanup::{expire_delivery, purge, split_delivery_keys};
 pub use deliveries::body_max;
-pub(crate) use endpoints::forget;
+pub(crate) use endpoints::{follow_account, forget, is_operator};
 pub use messages::{
     Command, Create, Delete, Edit, Enqueue, Event, NewDelivery, RecordAttempt, Rejection, Reply, Resend, Rotate,
 };
-pub(crate) use table::{all_deliveries, all_due, first_expired, pending_cleanups, rewind};
-pub use table::{all_endpoints, any_endpoint, cursor, deliveries, delivery, due, due_from, endpoint, endpoints};
+pub(crate) use table::{all_deliveries, all_due, endpoints_for_all_sellers, first_expired, pending_cleanups, rewind};
+pub use table::{
+    all_endpoints, any_endpoint, cursor, deliveries, delivery, due, due_from, endpoint, endpoints, receivers,
+};
 pub use types::{
     ATTEMPTS_KEPT, ATTEMPTS_MAX, Attempt, BODY_MAX, Delivery, DueDelivery, ENDPOINTS_MAX, ENQUEUE_MAX, ERROR_MAX,
     EVENT_NAME_MAX, EVENTS_MAX, Endpoint, FAILING_MAX_MS, Position, RETENTION_MS, SECRET_LENGTHS, SECRETS_MAX,

@@ -18,6 +18,10 @@ fn endpoint_key(creator: AccountId, id: WebhookId) -> [u8; 33] {
     keys::of_ids(keys::WEBHOOK_ENDPOINT, creator.bytes(), id.bytes())
 }
 
+fn for_all_sellers_key(endpoint: &Endpoint) -> [u8; 33] {
+    keys::of_ids(keys::WEBHOOK_FOR_ALL_SELLERS, endpoint.creator_id.bytes(), endpoint.id.bytes())
+}
+
 /// Identifies a delivery in row keys and in expiry rows.
 fn encode_delivery_key(endpoint: WebhookId, (index, ordinal): Position) -> [u8; DELIVERY_KEY_BYTES] {
     let mut key = [0; DELIVERY_KEY_BYTES];
@@ -59,10 +63,16 @@ fn cursor_key() -> Vec<u8> {
 
 pub(super) fn put_endpoint(tx: &mut Tx, endpoint: &Endpoint) {
     tx.put(endpoint_key(endpoint.creator_id, endpoint.id), endpoint);
+    if endpoint.is_for_all_sellers() {
+        tx.put_empty(for_all_sellers_key(endpoint));
+    }
 }
 
 pub(super) fn delete_endpoint(tx: &mut Tx, endpoint: &Endpoint) {
     tx.delete(endpoint_key(endpoint.creator_id, endpoint.id));
+    if endpoint.is_for_all_sellers() {
+        tx.delete(for_all_sellers_key(endpoint));
+    }
 }
 
 /// Stores a new delivery and its expiry.
@@ -138,6 +148,27 @@ pub fn endpoint(view: &dyn View, creator: AccountId, id: WebhookId) -> Result<Op
 /// All endpoints of a creator, oldest first.
 pub fn endpoints(view: &dyn View, creator: AccountId) -> Result<Vec<Endpoint>, FatalError> {
     endpoints_from(view, &key(keys::WEBHOOK_ENDPOINT, &[&creator.bytes()]))
+}
+
+/// The endpoints that get the events of a creator: their own, and those for all sellers.
+pub fn receivers(view: &dyn View, creator: AccountId) -> Result<Vec<Endpoint>, FatalError> {
+    let mut found = endpoints(view, creator)?;
+    // An operator who once sold would get the events of their old orders twice.
+    found.retain(|endpoint| !endpoint.is_for_all_sellers());
+    found.extend(endpoints_for_all_sellers(view)?);
+    Ok(found)
+}
+
+/// The endpoints of all operators.
+pub(crate) fn endpoints_for_all_sellers(view: &dyn View) -> Result<Vec<Endpoint>, FatalError> {
+    let error = || FatalError::new("reading the endpoints for all sellers", "a key without an endpoint");
+    let (from, to) = ([keys::WEBHOOK_FOR_ALL_SELLERS], [keys::WEBHOOK_FOR_ALL_SELLERS + 1]);
+    let mut found = Vec::new();
+    for (row, _) in view.scan(&from, &to, ScanOrder::Forward, usize::MAX)? {
+        let (owner, id) = keys::id_at(&row, 1).zip(keys::id_at(&row, 17)).ok_or_else(error)?;
+        found.push(endpoint(view, AccountId::from_bytes(owner), WebhookId::from_bytes(id))?.ok_or_else(error)?);
+    }
+    Ok(found)
 }
 
 /// Whether there is any endpoint.

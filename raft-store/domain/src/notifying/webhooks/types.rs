@@ -5,14 +5,16 @@ use std::ops::RangeInclusive;
 
 use minicbor::{Decode, Encode};
 
-use crate::{AccountId, DAY_MS, Timestamp, WebhookId};
+use crate::{AccountId, DAY_MS, Feature, Timestamp, WebhookId};
 
 /// The maximum number of endpoints of a creator.
 pub const ENDPOINTS_MAX: usize = 16;
 /// The longest URL, in bytes.
 pub const URL_MAX: usize = 2_048;
 /// The maximum number of event names in the filter of an endpoint.
-pub const EVENTS_MAX: usize = 32;
+pub const EVENTS_MAX: usize = 64;
+/// The same before state version 10.
+const FEW_EVENTS_MAX: usize = 32;
 /// The longest name of an event, in bytes.
 pub const EVENT_NAME_MAX: usize = 64;
 /// The allowed length of a secret, in bytes, as in Standard Webhooks.
@@ -36,11 +38,12 @@ pub const FAILING_MAX_MS: u64 = 5 * DAY_MS;
 /// The retention of deliveries.
 pub const RETENTION_MS: u64 = 7 * DAY_MS;
 
-/// A webhook endpoint of a creator.
+/// A webhook endpoint of a creator or an operator.
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
 pub struct Endpoint {
     #[n(0)]
     pub id: WebhookId,
+    /// Its owner.
     #[n(1)]
     pub creator_id: AccountId,
     #[n(2)]
@@ -67,9 +70,16 @@ pub struct Endpoint {
     /// The body is a message in Discord's form. Absent for `false`.
     #[n(10)]
     pub discord: Option<bool>,
+    /// Its owner is an operator, and it gets the events of all sellers. Absent for `false`.
+    #[n(11)]
+    pub all_sellers: Option<bool>,
 }
 
 impl Endpoint {
+    pub fn is_for_all_sellers(&self) -> bool {
+        self.all_sellers == Some(true)
+    }
+
     /// Whether events with this name are delivered to the endpoint.
     pub fn wants(&self, event: &str) -> bool {
         self.enabled && (self.events.is_empty() || self.events.iter().any(|name| name == event))
@@ -80,9 +90,10 @@ impl Endpoint {
         self.secrets.iter().filter(move |secret| secret.is_good_at(now)).map(|secret| &secret.bytes)
     }
 
-    pub(super) fn is_well_formed(&self) -> bool {
+    pub(super) fn is_well_formed(&self, state_version: u32) -> bool {
+        let events_max = if Feature::DisputeEvents.is_in(state_version) { EVENTS_MAX } else { FEW_EVENTS_MAX };
         (1..=URL_MAX).contains(&self.url.len())
-            && self.events.len() <= EVENTS_MAX
+            && self.events.len() <= events_max
             && self.events.iter().all(|name| (1..=EVENT_NAME_MAX).contains(&name.len()))
             && self.secrets.iter().all(|secret| SECRET_LENGTHS.contains(&secret.bytes.0.len()))
     }

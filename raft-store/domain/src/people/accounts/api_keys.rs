@@ -6,7 +6,7 @@ use super::{
 use crate::foundation::error::ensure;
 use crate::foundation::transaction::Tx;
 use crate::values::length;
-use crate::{AccountId, ApplyError, Entry, FatalError, HOUR_MS, Timestamp};
+use crate::{AccountId, ApplyError, Entry, FatalError, Feature, HOUR_MS, Timestamp};
 
 /// How exactly the last use is known.
 const LAST_USE_PRECISION_MS: u64 = HOUR_MS;
@@ -15,15 +15,20 @@ const LAST_USE_PRECISION_MS: u64 = HOUR_MS;
 /// goes: those come without being noticed. Adding a key again returns the existing one.
 ///
 /// Rejects, in this order: `AccountNotFound`, `Disabled`, `BadField` (a name that is empty or too long, no or unknown
-/// rights, no requests per minute), `TooMany`. Emits `SessionClosed` for a key that has to go.
+/// rights, no requests per minute, a helper's link with other rights than `fulfil`), `TooMany`. Emits `SessionClosed` for a
+/// key that has to go.
 pub(super) fn add(tx: &mut Tx, entry: &Entry, command: AddApiKey) -> Result<Reply, ApplyError> {
-    let AddApiKey { account_id, key_id, name, secret_hash, rights, per_minute, lifetime_ms, creator_id } = command;
+    let AddApiKey { account_id, key_id, name, secret_hash, rights, per_minute, lifetime_ms, creator_id, helper } =
+        command;
     let account = table::get(tx, account_id)?.ok_or(Rejection::AccountNotFound)?;
     ensure(account.disabled_at.is_none(), Rejection::Disabled)?;
     let all_rights = Right::ALL.iter().fold(0, |bits, right| bits | right.bit());
     let is_allowed = rights != 0 && rights & !all_rights == 0 && per_minute > 0;
     let is_named = !name.is_empty() && length::at_most(tx, KEY_NAME_MAX, &name)?;
     ensure(is_allowed && is_named, Rejection::BadField)?;
+    let is_helper = helper == Some(true) && tx.has(Feature::HelperLinks);
+    ensure(!is_helper || (rights == Right::Fulfil.bit() && creator_id.is_none()), Rejection::BadField)?;
+
     let mut keys = table::api_keys(tx, account_id)?;
     if let Some(existing) = keys.iter().find(|key| key.id == key_id) {
         return Ok(Reply::ApiKey(existing.clone()));
@@ -44,6 +49,7 @@ pub(super) fn add(tx: &mut Tx, entry: &Entry, command: AddApiKey) -> Result<Repl
         expires_at: lifetime_ms.map_or(Timestamp::NEVER, |lifetime_ms| entry.now.after_ms(lifetime_ms)),
         last_used_at: None,
         creator_id,
+        helper: is_helper.then_some(true),
     };
     keys.push(key.clone());
     table::put_api_keys(tx, account_id, &keys);
@@ -114,6 +120,7 @@ mod tests {
             per_minute: 60,
             lifetime_ms: None,
             creator_id: None,
+            helper: None,
         }
     }
 
@@ -165,6 +172,7 @@ mod tests {
             AddApiKey { rights: 0, ..new_key(1) },
             AddApiKey { rights: 1 << Right::ALL.len(), ..new_key(1) },
             AddApiKey { per_minute: 0, ..new_key(1) },
+            AddApiKey { helper: Some(true), ..new_key(1) },
         ] {
             assert_eq!(add(&mut machine, invalid), Err(Rejection::BadField.into()));
         }

@@ -220,6 +220,7 @@ mod tests {
             per_minute: 60,
             lifetime_ms: None,
             creator_id: None,
+            helper: None,
         };
         machine.run(Command::AddApiKey(key)).expect("it is the first");
         assert_eq!(restore(&mut machine, 8), Err(Rejection::NotFound.into()), "another secret");

@@ -332,6 +332,9 @@ pub struct AddApiKey {
     pub lifetime_ms: Option<u64>,
     #[n(7)]
     pub creator_id: Option<AccountId>,
+    /// Whether it is a helper's link.
+    #[n(8)]
+    pub helper: Option<bool>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
@@ -459,6 +462,18 @@ pub enum Reply {
     /// Also if nothing was written.
     #[n(9)]
     Done,
+}
+
+impl Command {
+    /// The account that is no operator after this command, if it may have been one.
+    pub(crate) fn demoted_account(&self) -> Option<AccountId> {
+        match self {
+            Command::SetRole(it) if it.role != Role::Operator => Some(it.account_id),
+            Command::Disable(it) => Some(it.account_id),
+            Command::Close(it) => Some(it.account_id),
+            _ => None,
+        }
+    }
 }
 
 replies! {

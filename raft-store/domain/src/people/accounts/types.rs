@@ -271,9 +271,16 @@ pub struct ApiKey {
     /// It only orders, enters and waits in drops of this creator.
     #[n(8)]
     pub creator_id: Option<AccountId>,
+    /// It is a helper's link: it only ships and hands over orders, and is shown no money. Absent for `false`.
+    #[n(9)]
+    pub helper: Option<bool>,
 }
 
 impl ApiKey {
+    pub fn is_helper(&self) -> bool {
+        self.helper == Some(true)
+    }
+
     pub fn has(&self, right: Right) -> bool {
         self.rights & right.bit() != 0
     }

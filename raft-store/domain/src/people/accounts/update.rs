@@ -272,6 +272,7 @@ mod tests {
             per_minute: 60,
             lifetime_ms: None,
             creator_id: None,
+            helper: None,
         };
         machine.run(Command::AddApiKey(key)).expect("there are few");
         let totp = Some(Totp { secret: [n; 20], last_step: 0 });

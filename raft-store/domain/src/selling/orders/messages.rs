@@ -396,6 +396,15 @@ pub enum Event {
     /// The buyer, the seller or a change of the drop has given the order another pickup time. Since state version 6.
     #[n(19)]
     PickupMoved(#[n(0)] OrderSummary),
+    /// The buyer disputes the charge at their bank. An unshipped order is on hold until that is decided.
+    #[n(24)]
+    DisputeOpened(#[n(0)] OrderSummary),
+    /// The dispute was decided for the seller, and no longer holds the order.
+    #[n(25)]
+    DisputeWon(#[n(0)] OrderSummary),
+    /// The bank has returned the disputed amount. If that was only a part, the order stays confirmed and is to be shipped.
+    #[n(26)]
+    DisputeLost(#[n(0)] OrderSummary),
 }
 
 /// The order data that subscribers need for routing events.

@@ -103,8 +103,8 @@ pub(crate) use table::{all, any_placed_from, as_placed, first_due_hold, schedule
 pub(crate) use transitions::{
     UnitsAfterRefund, begin_payment, begin_refund, complete_refund, confirm, confirm_again, extend_hold,
     extend_hold_once, mark_shipped, record_correction, record_refund, refund_units, release_units, renew,
-    report_partial_refund, reserve_again, return_time, revert_refund, set_collected, set_no_show, set_slot,
-    set_withdrawn,
+    report_dispute, report_partial_refund, reserve_again, return_time, revert_refund, set_collected, set_no_show,
+    set_slot, set_withdrawn,
 };
 pub use types::{Order, Pickup, QUANTITY_MAX, Shipping, Status};
 pub(crate) use unpaid::all_unpaid;

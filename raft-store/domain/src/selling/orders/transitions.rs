@@ -73,6 +73,11 @@ pub(crate) fn record_correction(tx: &mut Tx, entry: &Entry, order: Order, event:
     tx.emit(event(summary(&order)));
 }
 
+/// Emits the event of an order whose dispute has changed. The dispute itself is stored with the payment.
+pub(crate) fn report_dispute(tx: &mut Tx, order: &Order, event: fn(OrderSummary) -> Event) {
+    tx.emit(event(summary(order)));
+}
+
 /// Flags an order as withdrawn, or removes the flag. Without `lines` the notice is for the whole order. Emits `Withdrawn` or
 /// `WithdrawalRevoked`.
 pub(crate) fn set_withdrawn(tx: &mut Tx, entry: &Entry, order: Order, is_withdrawn: bool, lines: &[LineUnits]) {

@@ -91,13 +91,14 @@ fn own_account_commands() -> BoxedStrategy<AnyCommand> {
 
 fn api_key_commands() -> BoxedStrategy<AnyCommand> {
     let key_id = || (1..4_u128).prop_map(ApiKeyId::from_u128);
-    let rights = prop_oneof![9 => Just(Right::Read.bit()), 1 => Just(0)];
+    let rights = prop_oneof![5 => Just(Right::Read.bit()), 4 => Just(Right::Fulfil.bit()), 1 => Just(0)];
     let add = (any_account(), key_id(), rights, option::of(1_000..100_000_u64), option::of(super::creator()));
     prop_oneof![
         4 => add.prop_map(|(account_id, key_id, rights, lifetime_ms, creator_id)| {
             let (name, secret_hash, per_minute) = ("Till".into(), [1; 32], 60);
+            let helper = (rights == Right::Fulfil.bit()).then_some(true);
             Command::AddApiKey(accounts::AddApiKey {
-                account_id, key_id, name, secret_hash, rights, per_minute, lifetime_ms, creator_id,
+                account_id, key_id, name, secret_hash, rights, per_minute, lifetime_ms, creator_id, helper,
             })
         }),
         1 => (any_account(), key_id())

@@ -84,7 +84,7 @@ async fn of_order(state: &AppState, id: OrderId) -> Result<Vec<Line>, FatalError
     lines.extend(mails_of(state, &order).await?);
     let last_change = payment.map_or(0, |payment| payment.version).max(order.version);
     let Some(drop) = read(state, |view| drops::get(view, order.drop_id)).await? else { return Ok(lines) };
-    for endpoint in read(state, |view| webhooks::endpoints(view, drop.creator_id)).await? {
+    for endpoint in read(state, |view| webhooks::receivers(view, drop.creator_id)).await? {
         lines.extend(deliveries_of(state, &order, last_change, &endpoint).await?);
     }
     Ok(lines)

@@ -110,6 +110,7 @@ fn add_key(machine: &mut Machine) -> Result<AnyReply, AnyRejection> {
         per_minute: 60,
         lifetime_ms: None,
         creator_id: None,
+        helper: None,
     }))
 }
 

@@ -5,6 +5,7 @@
 use minicbor::{Decode, Encode};
 
 use super::ship::is_well_formed;
+use super::steps::{self, Sender, StepKind};
 use super::{
     CorrectAddress, CorrectShipment, NewParcel, Rejection, Reply, SEALED_MAX, Shipment, StoredAddress, UndoShipment,
     closed_buyers, table,
@@ -14,7 +15,7 @@ use crate::foundation::transaction::Tx;
 use crate::selling::drops;
 use crate::selling::orders::{self, Event, Order, Status};
 use crate::storage::{keys, rows};
-use crate::{AccountId, ApplyError, Entry, FatalError, Feature, OrderId, Timestamp, View};
+use crate::{AccountId, ApiKeyId, ApplyError, Entry, FatalError, Feature, OrderId, Timestamp, View};
 
 /// The maximum number of corrections of an order.
 pub const CORRECTIONS_MAX: usize = 10;
@@ -120,7 +121,12 @@ fn was_undone(corrections: &[Correction], shipment: u32) -> bool {
 ///
 /// Rejects, in this order: `NotFound`, `ShipmentNotFound`, `BadField`, `WrongStatus`, `DuplicateShipment`,
 /// `TooManyCorrections`. Emits `ShipmentCorrected`.
-pub(super) fn correct_shipment(tx: &mut Tx, entry: &Entry, command: CorrectShipment) -> Result<Reply, ApplyError> {
+pub(super) fn correct_shipment(
+    tx: &mut Tx,
+    entry: &Entry,
+    command: CorrectShipment,
+    api_key: Option<ApiKeyId>,
+) -> Result<Reply, ApplyError> {
     let CorrectShipment { creator_id, shipment_id, parcel } = command;
     let order = own_order(tx, creator_id, parcel.order_id)?;
     let (earlier, mut shipments) = (corrections(tx, order.id)?, table::shipments(tx, order.id)?);
@@ -139,6 +145,7 @@ pub(super) fn correct_shipment(tx: &mut Tx, entry: &Entry, command: CorrectShipm
     let former = tx.has(Feature::Parcels).then_some(former);
     record(tx, entry, order.id, earlier, CorrectionKind::Shipment { id: shipment_id, former })?;
     // No rejections from here on.
+    steps::record(tx, entry, Sender { creator_id, api_key }, order.id, StepKind::ShipmentCorrected(shipment_id))?;
     shipments.insert(at, corrected);
     table::put_shipments(tx, order.id, shipments);
     orders::record_correction(tx, entry, order, Event::ShipmentCorrected);
@@ -150,7 +157,12 @@ pub(super) fn correct_shipment(tx: &mut Tx, entry: &Entry, command: CorrectShipm
 ///
 /// Rejects, in this order: `NotFound`, `ShipmentNotFound`, `WrongStatus` (also if all units were refunded),
 /// `TooManyCorrections`. Emits `ShipmentUndone`.
-pub(super) fn undo_shipment(tx: &mut Tx, entry: &Entry, command: UndoShipment) -> Result<Reply, ApplyError> {
+pub(super) fn undo_shipment(
+    tx: &mut Tx,
+    entry: &Entry,
+    command: UndoShipment,
+    api_key: Option<ApiKeyId>,
+) -> Result<Reply, ApplyError> {
     let UndoShipment { creator_id, order_id, shipment_id } = command;
     let mut order = own_order(tx, creator_id, order_id)?;
     let (earlier, mut shipments) = (corrections(tx, order_id)?, table::shipments(tx, order_id)?);
@@ -163,6 +175,7 @@ pub(super) fn undo_shipment(tx: &mut Tx, entry: &Entry, command: UndoShipment) -
     ensure(order.units_left() > 0, Rejection::WrongStatus { status: Status::Refunded })?;
     record(tx, entry, order_id, earlier, CorrectionKind::Undone { id: shipment_id, shipment: shipment.clone() })?;
     // No rejections from here on.
+    steps::record(tx, entry, Sender { creator_id, api_key }, order_id, StepKind::ShipmentUndone(shipment_id))?;
     closed_buyers::forget_recipient(tx, entry, &order)?;
     match shipments.get_mut(at).filter(|next| next.lines.as_ref().is_some_and(Vec::is_empty)) {
         Some(next) => {

@@ -1,6 +1,7 @@
 //! Orders that are picked up. Since state version 5.
 
 use super::corrections::own_order;
+use super::steps::{self, Sender, StepKind};
 use super::{
     CorrectPickup, Rejection, Reply, SEALED_MAX, SealedAddress, SetCollected, SetNoShow, SetPickup, StoredAddress,
     closed_buyers, slot_room, table,
@@ -12,7 +13,7 @@ use crate::notifying::updates::{self, Reason};
 use crate::selling::drops;
 use crate::selling::drops::{Drop, Slot, SlotChange, Stage};
 use crate::selling::orders::{self, LineUnits, Order, Status};
-use crate::{ApplyError, Entry, FatalError, Feature, OrderId, Timestamp};
+use crate::{ApiKeyId, ApplyError, Entry, FatalError, Feature, OrderId, Timestamp};
 
 /// Sets the slot and the name of a reserved order. Since state version 6 the buyer of a confirmed one can move it until
 /// the drop ends, and change the name until it is collected.
@@ -163,7 +164,12 @@ fn nearest_slot(tx: &Tx, entry: &Entry, drop: &Drop, order: &Order, gone: Slot) 
 /// sold and its money stays paid: only a refund changes those.
 ///
 /// Rejects, in this order: `NotFound`, `WrongStatus`, `NoPickup`, `AlreadyCollected`, `SlotNotBegun`.
-pub(super) fn set_no_show(tx: &mut Tx, entry: &Entry, command: SetNoShow) -> Result<Reply, ApplyError> {
+pub(super) fn set_no_show(
+    tx: &mut Tx,
+    entry: &Entry,
+    command: SetNoShow,
+    api_key: Option<ApiKeyId>,
+) -> Result<Reply, ApplyError> {
     let SetNoShow { creator_id, order_id, is_no_show } = command;
     ensure(tx.has(Feature::PickupChanges), Rejection::NotFound)?;
     let order = own_order(tx, creator_id, order_id)?;
@@ -171,6 +177,8 @@ pub(super) fn set_no_show(tx: &mut Tx, entry: &Entry, command: SetNoShow) -> Res
     if order.no_show_at().is_some() != is_no_show {
         ensure(!is_no_show || slot.starts_at <= entry.now, Rejection::SlotNotBegun)?;
         closed_buyers::forget_recipient(tx, entry, &order)?;
+        let step = if is_no_show { StepKind::NoShow } else { StepKind::NoShowUndone };
+        steps::record(tx, entry, Sender { creator_id, api_key }, order_id, step)?;
         orders::set_no_show(tx, entry, order, is_no_show);
         leave_removed_slot(tx, entry, order_id)?;
     }
@@ -181,7 +189,12 @@ pub(super) fn set_no_show(tx: &mut Tx, entry: &Entry, command: SetNoShow) -> Res
 /// notified of that, so it can be undone any number of times.
 ///
 /// Rejects, in this order: `NotFound`, `NoPickup`, `WrongStatus` (also if all units were refunded).
-pub(super) fn set_collected(tx: &mut Tx, entry: &Entry, command: SetCollected) -> Result<Reply, ApplyError> {
+pub(super) fn set_collected(
+    tx: &mut Tx,
+    entry: &Entry,
+    command: SetCollected,
+    api_key: Option<ApiKeyId>,
+) -> Result<Reply, ApplyError> {
     let SetCollected { creator_id, order_id, is_collected } = command;
     let mut order = own_order(tx, creator_id, order_id)?;
     ensure(order.pickup.is_some(), Rejection::NoPickup)?;
@@ -195,6 +208,8 @@ pub(super) fn set_collected(tx: &mut Tx, entry: &Entry, command: SetCollected) -
             let lines = handed_over(tx, &order)?;
             order.add_delivered(&lines);
         }
+        let step = if is_collected { StepKind::Collected } else { StepKind::CollectionUndone };
+        steps::record(tx, entry, Sender { creator_id, api_key }, order_id, step)?;
         orders::set_collected(tx, entry, order, is_collected);
         leave_removed_slot(tx, entry, order_id)?;
     }

@@ -1,21 +1,22 @@
 use std::collections::BTreeMap;
 
+use super::steps::{self, Sender, StepKind};
 use super::{
     NewParcel, PARCELS_MAX, Rejection, Reply, SHIPMENTS_MAX, Ship, ShipResult, Shipment, TRACKING_MAX, corrections,
-    label_rows, table,
+    label_rows, shipment_ids, table,
 };
 use crate::foundation::error::ensure;
 use crate::foundation::transaction::Tx;
 use crate::selling::drops;
 use crate::selling::orders::{self, LINES_MAX, LineUnits, Order, Status};
 use crate::values::length;
-use crate::{AccountId, ApplyError, Entry, FatalError, Feature, View};
+use crate::{AccountId, ApiKeyId, ApplyError, Entry, FatalError, Feature, View};
 
 /// Records parcels that were sent. Each has its own result, and the same parcel is recorded once, so that a list can be
 /// imported again. A new link replaces the recorded one.
 ///
 /// Rejects: `BadField`. Emits `orders::Shipped` for each recorded parcel.
-pub(super) fn ship(tx: &mut Tx, entry: &Entry, command: Ship) -> Result<Reply, ApplyError> {
+pub(super) fn ship(tx: &mut Tx, entry: &Entry, command: Ship, api_key: Option<ApiKeyId>) -> Result<Reply, ApplyError> {
     let Ship { creator_id, parcels } = command;
     ensure((1..=PARCELS_MAX).contains(&parcels.len()), Rejection::BadField)?;
     for parcel in &parcels {
@@ -26,7 +27,7 @@ pub(super) fn ship(tx: &mut Tx, entry: &Entry, command: Ship) -> Result<Reply, A
     }
     // No rejections from here on.
     let results: Result<_, FatalError> =
-        parcels.into_iter().map(|parcel| record(tx, entry, creator_id, parcel)).collect();
+        parcels.into_iter().map(|parcel| record(tx, entry, Sender { creator_id, api_key }, parcel)).collect();
     Ok(Reply::Shipped(results?))
 }
 
@@ -36,9 +37,9 @@ pub(super) fn is_well_formed(view: &dyn View, parcel: &NewParcel) -> Result<bool
     Ok(!texts().any(|text| text.is_empty()) && length::each_at_most(view, TRACKING_MAX, texts().map(String::as_str))?)
 }
 
-fn record(tx: &mut Tx, entry: &Entry, creator: AccountId, mut parcel: NewParcel) -> Result<ShipResult, FatalError> {
+fn record(tx: &mut Tx, entry: &Entry, sender: Sender, mut parcel: NewParcel) -> Result<ShipResult, FatalError> {
     let Some(mut order) = orders::get(tx, parcel.order_id)? else { return Ok(ShipResult::NotFound) };
-    if drops::get_cached(tx, order.drop_id)?.is_none_or(|drop| drop.creator_id != creator) {
+    if drops::get_cached(tx, order.drop_id)?.is_none_or(|drop| drop.creator_id != sender.creator_id) {
         return Ok(ShipResult::NotFound);
     }
     let has_lines = Feature::ShipmentLines.is_active(tx)?;
@@ -57,6 +58,9 @@ fn record(tx: &mut Tx, entry: &Entry, creator: AccountId, mut parcel: NewParcel)
         }
         Verdict::NewShipment => {}
     }
+
+    let id = shipment_ids(&corrections(tx, order.id)?).nth(shipments.len()).expect("ids do not end");
+    steps::record(tx, entry, sender, order.id, StepKind::Shipped(id))?;
 
     let NewParcel { carrier, number, link, lines, .. } = parcel;
     let lines = has_lines.then(|| lines.unwrap_or_else(|| order.lines_to_deliver()));
