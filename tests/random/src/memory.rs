@@ -46,6 +46,7 @@ pub struct Memory {
     /// The sellers whose account the gateway has restricted.
     pub restricted: BTreeSet<Person>,
     pub is_gateway_stalled: bool,
+    pub has_webhook_endpoint: bool,
     /// Oldest first.
     pub bank_pages: Vec<BankPage>,
     /// The orders that the shop has made for somebody who waited.

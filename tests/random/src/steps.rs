@@ -520,6 +520,9 @@ pub enum AfterSale {
     },
     /// The seller closes the order as a no-show, or undoes that.
     ToggleNoShow,
+    /// The seller gives out a helper's link, or revokes it. While she has a helper, that one imports labels, hands over
+    /// pickups and undoes deliveries.
+    ToggleHelper,
     PrintSlip,
     /// The seller ships the order with *Ship selected* in the studio, or marks it as collected.
     Deliver,
@@ -561,6 +564,8 @@ pub enum Operate {
     TakeDown(Subject),
     Restore(Subject),
     CancelDrop(Label),
+    /// Registers a webhook endpoint for all sellers.
+    AddWebhookEndpoint,
     Disable(Person),
     Enable(Person),
     /// Closes the account of a buyer who has not paid for anything.

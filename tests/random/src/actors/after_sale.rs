@@ -76,8 +76,11 @@ impl Actor<'_> {
             AfterSale::ToggleNoShow => {
                 let is_closed = sale.pickup.as_ref()?.no_show_at.is_some();
                 let (method, verb) = if is_closed { ("DELETE", "reopens") } else { ("PUT", "closes") };
-                let response =
-                    self.site.call(seller, &format!("{method} /v1/me/sales/{}/no-show", order.id), Value::Null);
+                let response = self.site.call_as_packer(
+                    seller,
+                    &format!("{method} /v1/me/sales/{}/no-show", order.id),
+                    Value::Null,
+                );
                 Some(Act::answered(format!("{seller} {verb} {order} as a no-show"), &response))
             }
             AfterSale::Dispute { .. } if self.memory.paid_outside.contains_key(&order.id) => None,
@@ -91,9 +94,11 @@ impl Actor<'_> {
                 }
                 Some(Act::done(format!("{order} is disputed, and {seller} {outcome}")))
             }
+            AfterSale::ToggleHelper => Some(self.toggle_helper(seller)),
             AfterSale::PrintSlip => self.print_slip(drop, order, sale),
             AfterSale::Deliver if sale.pickup.is_some() => {
-                let response = self.site.call(seller, &format!("PUT /v1/me/sales/{}/collected", order.id), Value::Null);
+                let response =
+                    self.site.call_as_packer(seller, &format!("PUT /v1/me/sales/{}/collected", order.id), Value::Null);
                 Some(Act::answered(format!("{seller} marks {order} as collected"), &response))
             }
             AfterSale::Deliver => self.ship(drop, order, sale),
@@ -103,7 +108,7 @@ impl Actor<'_> {
                 let route =
                     sale.shipments.first().map_or("collected".to_owned(), |sent| format!("shipments/{}", sent.id));
                 let response =
-                    self.site.call(seller, &format!("DELETE /v1/me/sales/{}/{route}", order.id), Value::Null);
+                    self.site.call_as_packer(seller, &format!("DELETE /v1/me/sales/{}/{route}", order.id), Value::Null);
                 Some(Act::answered(format!("{seller} undoes the delivery of {order}"), &response))
             }
         }

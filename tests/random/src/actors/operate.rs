@@ -62,6 +62,13 @@ impl Actor<'_> {
                 }
                 Some(act)
             }
+            Operate::AddWebhookEndpoint if self.memory.has_webhook_endpoint => None,
+            Operate::AddWebhookEndpoint => {
+                let endpoint = json!({"url": "https://warehouse.example/hooks"});
+                self.site.call(Operator, "POST /v1/webhook_endpoints", endpoint).expect_success();
+                self.memory.has_webhook_endpoint = true;
+                Some(Act::done(format!("{Operator} registers a webhook endpoint for all sellers")))
+            }
             Operate::StallGateway => {
                 self.memory.is_gateway_stalled = true;
                 Some(Act::done("The gateway stops responding".to_owned()))

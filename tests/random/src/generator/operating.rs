@@ -12,6 +12,7 @@ pub(super) const MOVES: &[Move] = &[
     Move { weight: 1, make: interfere },
     Move { weight: 2, make: close_account },
     Move { weight: 1, make: restrict_seller },
+    Move { weight: 5, make: add_webhook_endpoint },
     Move { weight: 10, make: recover },
 ];
 
@@ -61,6 +62,10 @@ fn close_account(scene: &mut Scene) -> Option<Step> {
 fn restrict_seller(scene: &mut Scene) -> Option<Step> {
     let seller = scene.drop(|drop| !drop.is_over())?.seller;
     Some(Step::Operate(Operate::ReviewSeller { seller, is_active: false }))
+}
+
+fn add_webhook_endpoint(scene: &mut Scene) -> Option<Step> {
+    (!scene.memory.has_webhook_endpoint).then_some(Step::Operate(Operate::AddWebhookEndpoint))
 }
 
 fn recover(scene: &mut Scene) -> Option<Step> {

@@ -19,6 +19,7 @@ pub(super) const MOVES: &[Move] = &[
     Move { weight: 4, make: swap },
     Move { weight: 4, make: change_pickup },
     Move { weight: 5, make: print_slip },
+    Move { weight: 3, make: toggle_helper },
     Move { weight: 5, make: deliver },
     Move { weight: 4, make: ship_one_unit },
     Move { weight: 1, make: undo_delivery },
@@ -117,6 +118,10 @@ fn change_pickup(scene: &mut Scene) -> Option<Step> {
         AfterSale::ToggleNoShow,
     ];
     Some(Step::AfterSale { order, action: scene.rng().one_of(&actions) })
+}
+
+fn toggle_helper(scene: &mut Scene) -> Option<Step> {
+    Some(Step::AfterSale { order: paid(scene, OrderView::needs_delivery)?, action: AfterSale::ToggleHelper })
 }
 
 fn print_slip(scene: &mut Scene) -> Option<Step> {

@@ -31,6 +31,7 @@ mod proofs;
 pub mod refunds;
 pub mod refusals;
 mod shelf;
+mod staff;
 pub mod stock;
 mod unlisted;
 pub mod waiting;
@@ -73,6 +74,7 @@ const SUBJECTS: &[&[Rule]] = &[
     outages::RULES,
     journal::RULES,
     integrations::RULES,
+    staff::RULES,
     prices::RULES,
     refunds::RULES,
     delivery::RULES,

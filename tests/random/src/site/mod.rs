@@ -16,6 +16,7 @@ use http::{HeaderMap, Request, StatusCode, header};
 use livedrop_in_process_shop::{Options, Shop};
 use livedrop_proto::rest::List;
 use livedrop_proto::rest::Time;
+use livedrop_proto::rest::api_keys::ApiKey;
 use livedrop_proto::rest::messaging::OutboxMail;
 use serde::de::DeserializeOwned;
 use serde_json::Value;
@@ -28,6 +29,8 @@ use mail_worker::MailWorker;
 /// A row of a CSV file, by the names of its columns.
 pub type Row = BTreeMap<String, String>;
 
+pub const HELPER_NAME: &str = "Kim";
+
 /// When a third of the shops open, so that the month ends in their stories.
 const END_OF_MONTH: &str = "2026-11-30T23:59:15Z";
 
@@ -36,6 +39,8 @@ pub struct Site {
     runtime: Runtime,
     mail_worker: MailWorker,
     accounts: RefCell<BTreeMap<Person, Account>>,
+    /// The helper's link of each seller who has one.
+    helpers: RefCell<BTreeMap<Person, ApiKey>>,
     /// Numbers the idempotency keys.
     requests: Cell<u64>,
     /// Counts all requests, with or without a key.
@@ -73,6 +78,7 @@ impl Site {
             runtime,
             mail_worker,
             accounts: RefCell::default(),
+            helpers: RefCell::default(),
             requests: Cell::new(0),
             sent: Cell::new(0),
             has_connect,
@@ -84,27 +90,54 @@ impl Site {
 
     /// Sends a request to the API. `line` is its method and path, and a null body is none.
     pub fn call(&self, who: Person, line: &str, body: Value) -> Response {
-        let body = if body.is_null() { Body::empty() } else { body.to_string().into() };
-        self.call_with(who, line, "application/json", body)
+        self.call_with(who, None, line, "application/json", json_body(&body))
     }
 
-    /// Sends a CSV file with one row.
+    /// Sends a seller's request with the link of her helper, if she has one.
+    pub fn call_as_packer(&self, seller: Person, line: &str, body: Value) -> Response {
+        self.call_with(seller, self.helper_of(seller), line, "application/json", json_body(&body))
+    }
+
+    pub fn helper_of(&self, seller: Person) -> Option<ApiKey> {
+        self.helpers.borrow().get(&seller).cloned()
+    }
+
+    pub fn set_helper(&self, seller: Person, link: Option<ApiKey>) {
+        match link {
+            Some(link) => self.helpers.borrow_mut().insert(seller, link),
+            None => self.helpers.borrow_mut().remove(&seller),
+        };
+    }
+
+    /// The bodies that webhook endpoints get for what has happened after a log index.
+    pub fn webhooks_after(&self, index: u64) -> Vec<Value> {
+        self.shop.webhooks_after(index)
+    }
+
+    /// Sends a CSV file with one row, with the link of the seller's helper if she has one.
     pub fn upload(&self, who: Person, line: &str, row: &Row) -> Response {
         let mut writer = csv::Writer::from_writer(Vec::new());
         writer.write_record(row.keys()).expect("it is written to memory");
         writer.write_record(row.values()).expect("it is written to memory");
-        self.call_with(who, line, "text/csv", writer.into_inner().expect("it is written to memory").into())
+        self.call_with(
+            who,
+            self.helper_of(who),
+            line,
+            "text/csv",
+            writer.into_inner().expect("it is written to memory").into(),
+        )
     }
 
-    fn call_with(&self, who: Person, line: &str, media_type: &str, body: Body) -> Response {
+    fn call_with(&self, who: Person, link: Option<ApiKey>, line: &str, media_type: &str, body: Body) -> Response {
         let (method, path) = line.split_once(' ').expect("a request is a method and a path");
         let mut request = Request::builder()
             .method(method)
             .uri(path)
             .header(header::CONTENT_TYPE, media_type)
             .header("idempotency-key", self.new_key());
-        if let Some(account) = self.accounts.borrow().get(&who) {
-            request = request.header(header::AUTHORIZATION, format!("Bearer {}", account.token));
+        let own_token = self.accounts.borrow().get(&who).map(|account| account.token.clone());
+        if let Some(token) = link.and_then(|link| link.key).or(own_token) {
+            request = request.header(header::AUTHORIZATION, format!("Bearer {token}"));
         }
         self.send(who, request.body(body).expect("the request is valid"))
     }
@@ -249,6 +282,10 @@ impl Response {
             fail(format!("{} gets {}: {:.300}", self.path, self.status, self.text));
         }
     }
+}
+
+fn json_body(body: &Value) -> Body {
+    if body.is_null() { Body::empty() } else { body.to_string().into() }
 }
 
 /// Ends a run that cannot go on. Unlike a panic it prints nothing, since shrinking repeats the run many times.

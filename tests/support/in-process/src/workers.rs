@@ -94,6 +94,27 @@ impl Shop {
         }
     }
 
+    /// The bodies that webhook endpoints get for the log entries after `index`. Nothing is sent.
+    pub fn webhooks_after(&self, index: u64) -> Vec<Value> {
+        use livedrop_domain::notifying::webhooks::Command;
+        use livedrop_workers::webhooks::{Progress, collect_deliveries};
+
+        let (mut progress, mut bodies) = (Progress::after(index), Vec::new());
+        loop {
+            let batch = collect_deliveries(&**self.backend(), progress, "").expect("in-memory reads do not fail");
+            for command in batch.commands {
+                let Command::Enqueue(enqueue) = command else { continue };
+                bodies.extend(
+                    enqueue.deliveries.iter().map(|it| serde_json::from_slice::<Value>(&it.body).expect("it is JSON")),
+                );
+            }
+            if !batch.more {
+                return bodies;
+            }
+            progress = batch.progress;
+        }
+    }
+
     /// Records that a lost dispute is won after all.
     pub fn reverse_dispute(&self, order_id: &str) {
         let order_id = order_id.parse().expect("it is the id of an order");
