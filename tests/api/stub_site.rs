@@ -42,6 +42,10 @@ impl Site for StubSite {
         None
     }
 
+    fn helper_key(&self, _: &Parts) -> Option<String> {
+        None
+    }
+
     fn collect(&self, _: &mut Exposition) {}
 
     fn start(&self, _: &AppState, _: Router) -> Box<dyn SitePages> {

@@ -61,7 +61,7 @@ pub(super) const BUYER_PAGES: [&str; 13] = [
     "/drops/drp_gone",
     "/connect?drop=drp_live&origin=https://mira.example",
 ];
-pub(super) const CREATOR_PAGES: [&str; 55] = [
+pub(super) const CREATOR_PAGES: [&str; 56] = [
     "/studio",
     "/studio/products/new",
     "/studio/products/prd_live",
@@ -76,6 +76,7 @@ pub(super) const CREATOR_PAGES: [&str; 55] = [
     "/studio/drops/drp_over/items",
     "/studio/defaults",
     "/studio/discounts",
+    "/studio/helpers",
     "/studio/sell",
     "/studio/drops/drp_live",
     "/studio/drops/drp_soon",

@@ -28,6 +28,9 @@ pub trait Site: Send + Sync {
     /// The tokens in the session cookie of a request.
     fn session_tokens(&self, headers: &HeaderMap) -> Option<SessionTokens>;
 
+    /// The key in the cookie of a request for a helper's page. It is not verified.
+    fn helper_key(&self, request: &Parts) -> Option<String>;
+
     /// Adds the metrics of the pages.
     fn collect(&self, to: &mut Exposition);
 

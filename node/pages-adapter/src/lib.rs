@@ -78,6 +78,10 @@ impl Site for ShopSite {
         Some(SessionTokens { access, refresh })
     }
 
+    fn helper_key(&self, request: &Parts) -> Option<String> {
+        livedrop_pages::helper_key(request.uri.path(), &request.headers).map(str::to_owned)
+    }
+
     fn collect(&self, to: &mut Exposition) {
         let CacheStats { bytes, limit_bytes, hits, renders } = self.cache.stats();
         to.gauge("livedrop_page_cache_bytes", "Memory held by cached pages and their public parts.", bytes as f64);

@@ -51,6 +51,7 @@ pub use serving::request_context::OffersGuests;
 use serving::routing::RouteName;
 pub use serving::session::session_tokens;
 pub use serving::styles::{font_url, shop_accent};
+pub use studio::helpers::helper_key;
 
 /// Settings from the node that serves the pages.
 #[derive(Debug, Clone, Copy)]

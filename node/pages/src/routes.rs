@@ -56,6 +56,7 @@ fn orders() -> Routes {
         .route("/withdrawal", get(orders::withdrawal::show_form).post(orders::withdrawal::submit))
         .merge(studio::orders::routes())
         .merge(studio::shipping::routes())
+        .merge(studio::helpers::routes())
         .route("/ops/orders/{id}", get(ops::orders::show))
         .route("/ops/drops/{id}/orders", get(ops::drops::orders))
 }

@@ -45,7 +45,7 @@
     body.append("form_token", form.elements.form_token.value);
     for (const [name, value] of Object.entries(chosen)) body.append(name, value);
     body.append("file", file);
-    const address = `/studio/tables/${form.dataset.list ?? form.action.split("/").pop()}`;
+    const address = `/${location.pathname.split("/")[1]}/tables/${form.dataset.list ?? form.action.split("/").pop()}`;
     const response = await fetch(address, { method: "POST", body }).catch(() => {});
     return response?.ok ? response.json().catch(() => {}) : undefined;
   };

@@ -97,6 +97,7 @@ export async function pagesByRole({ nora, ada }) {
       `/studio/drops/${cancelled.id}`,
       "/studio/followers/invite",
       "/studio/notifications",
+      "/studio/helpers",
       "/studio/site",
       "/studio/takedowns",
       "/studio/products/new",

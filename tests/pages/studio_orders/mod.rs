@@ -1,6 +1,7 @@
 //! Orders, refunds and shipping in the studio.
 
 mod finding;
+mod helpers;
 mod imports;
 mod items;
 mod refunds;

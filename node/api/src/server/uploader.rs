@@ -51,6 +51,10 @@ impl Uploader {
 /// exchanges it after the upload, and a second exchange minutes later would look like theft.
 async fn browser_account(state: &AppState, parts: &Parts) -> Result<(AccountId, Role), Problem> {
     let ended = || Problem::unauthenticated(text("detail-session-ended"));
+    if let Some(key) = state.site.helper_key(parts) {
+        return identify(state, &key).await.map(|identity| (identity.account_id, identity.role));
+    }
+
     let SessionTokens { access, refresh } = state.site.session_tokens(&parts.headers).ok_or_else(ended)?;
     if let Ok(identity) = identify(state, &access).await {
         return Ok((identity.account_id, identity.role));

@@ -76,6 +76,7 @@ impl KeyRow {
         let texts = RIGHTS.iter().filter(|(right, ..)| key.rights.contains(right)).map(|&(_, _, id)| t(id));
         let rights = match key.creator_id {
             Some(_) => t("account-keys-site").to_owned(),
+            None if key.helper => t("helper-link").to_owned(),
             None => texts.collect::<Vec<_>>().join(" · "),
         };
         KeyRow { key, rights }

@@ -79,7 +79,10 @@ fn link_ended(
 }
 
 /// Sends an operation that deletes something. It is no error if that is gone already.
-async fn delete(context: &RequestContext, operation: impl Operation<Response = ()>) -> Result<(), PageError> {
+pub(crate) async fn delete(
+    context: &RequestContext,
+    operation: impl Operation<Response = ()>,
+) -> Result<(), PageError> {
     match context.api().request(operation).execute().await {
         Err(error) if error.code() != Some(error_code::NOT_FOUND) => Err(error),
         _ => Ok(()),

@@ -163,6 +163,14 @@ impl ApiClient {
         self.result_of(false, self.api.engine.read_account(self.call(), checks_inbox).await)
     }
 
+    /// See [`Engine::read_helper`]. `None` if the token is no valid helper's link.
+    pub async fn read_helper(&self) -> Result<Option<crate::engine::Helper>, PageError> {
+        match self.result_of(false, self.api.engine.read_helper(self.call()).await) {
+            Err(PageError::Refused(problem)) if problem.status == 401 => Ok(None),
+            result => result.map(Some),
+        }
+    }
+
     /// See [`Engine::read_participation`].
     pub async fn read_participation(&self, drop_id: &str) -> Result<Participation, PageError> {
         self.result_of(false, self.api.engine.read_participation(self.call(), drop_id).await)

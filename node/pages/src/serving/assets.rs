@@ -294,7 +294,7 @@ pub async fn embed(request_headers: HeaderMap) -> Response {
 }
 
 pub async fn robots() -> &'static str {
-    "User-agent: *\nDisallow: /orders\nDisallow: /report\nDisallow: /studio\nDisallow: /v1/\n"
+    "User-agent: *\nDisallow: /orders\nDisallow: /report\nDisallow: /staff\nDisallow: /studio\nDisallow: /v1/\n"
 }
 
 /// A file that is no part of the program. `keep` says how long it may be cached.

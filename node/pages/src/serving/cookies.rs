@@ -9,6 +9,9 @@ use http::{HeaderMap, HeaderValue};
 
 /// The access and refresh token of a session.
 pub const SESSION_COOKIE: &str = "livedrop_session";
+/// The key of a helper's link, and how long it is kept, in seconds. The link can be opened again.
+pub const HELPER_COOKIE: &str = "livedrop_helper";
+pub const HELPER_TTL_S: u64 = 30 * 86_400;
 /// The secret that the CSRF token of every form stands for.
 pub const CSRF_COOKIE: &str = "livedrop_form";
 /// The language that was chosen on this browser.

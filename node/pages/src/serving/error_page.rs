@@ -25,6 +25,8 @@ pub enum PageError {
     SignInRequired,
     #[error("only for creators")]
     NotACreator,
+    #[error("only with a valid helper's link")]
+    NotAHelper,
     #[error("a form that is not ours, or was open for too long")]
     StaleForm,
     #[error("a form that cannot be read: {0}")]
@@ -89,6 +91,7 @@ pub async fn page_of_form(method: Method, uri: Uri) -> Response {
         "" => "/",
         page if page.starts_with("/studio/webhooks/") => "/studio/webhooks",
         "/studio/tables" => "/studio",
+        "/staff/tables" => "/staff",
         page if page.starts_with("/ops/nodes/") => "/ops/cluster",
         page if page.starts_with("/ops/") => "/ops",
         page => page,
@@ -136,7 +139,7 @@ impl PageError {
         match self {
             PageError::Refused(problem) => StatusCode::from_u16(problem.status).unwrap_or(StatusCode::BAD_GATEWAY),
             PageError::SignInRequired => StatusCode::SEE_OTHER,
-            PageError::NotACreator | PageError::StaleForm => StatusCode::FORBIDDEN,
+            PageError::NotACreator | PageError::NotAHelper | PageError::StaleForm => StatusCode::FORBIDDEN,
             PageError::InvalidForm(_) => StatusCode::BAD_REQUEST,
             PageError::UnreadForm(form) => form.status,
             PageError::Internal(_) => StatusCode::INTERNAL_SERVER_ERROR,
@@ -148,6 +151,7 @@ impl PageError {
             PageError::Refused(problem) => return describe_problem(problem),
             PageError::SignInRequired => (t("page-error-sign-in"), ""),
             PageError::NotACreator => (t("page-error-studio"), t("page-error-studio-detail")),
+            PageError::NotAHelper => (t("helper-link-invalid"), t("helper-link-invalid-detail")),
             PageError::StaleForm => (t("page-error-stale-form"), t("page-error-stale-form-detail")),
             PageError::UnreadForm(UnreadForm { why, .. }) => {
                 let detail = text("page-error-unread-form").with("why", why.to_string());
@@ -165,6 +169,10 @@ impl PageError {
     /// The error page, or a redirect to sign in.
     pub fn into_response_for(self, context: &RequestContext, form: Option<&SentForm>) -> Response {
         let unknown = matches!(self.code(), Some(code::UNAUTHENTICATED)) && context.account().is_none();
+        // The link was revoked during the request.
+        if unknown && context.helper().is_some() {
+            return PageError::NotAHelper.into_response_for(context, form);
+        }
         let is_long_ago = self.code() == Some(code::SIGN_IN_AGAIN);
         if unknown || is_long_ago || matches!(self, PageError::SignInRequired) {
             if is_long_form(context) && !is_long_ago {

@@ -12,6 +12,7 @@ mod early_quantities;
 pub mod earnings;
 mod field_errors;
 pub mod followers;
+pub mod helpers;
 mod home_country;
 pub mod invite;
 pub mod link_sale;

@@ -1,5 +1,6 @@
 //! The studio's navigation.
 
+use livedrop_proto::rest::api_keys::HELPER_PATH;
 use livedrop_translations::t;
 use serde::Deserialize;
 
@@ -12,8 +13,15 @@ const PLACES: [(&str, &str, &str); 5] = [
     (SHOP, "studio-nav-shop", "shop"),
 ];
 
+/// The same for a helper.
+const HELPER_PLACES: [(&str, &str, &str); 3] = [
+    (HELPER_ORDERS, "sales-tab-to-ship", "parcel"),
+    (HELPER_PICKUPS, "pickups-title", "pin"),
+    (HELPER_PATH, "helper-own-link", "person"),
+];
+
 /// Parts of the studio, each with the guide that explains it. The first that a page belongs to applies.
-const GUIDES: [(&str, &str); 16] = [
+const GUIDES: [(&str, &str); 19] = [
     (TODAY, "/help/first-drop"),
     ("/studio/products", "/help/drops#prepare-products"),
     ("/studio/drops", "/help/drops"),
@@ -22,6 +30,9 @@ const GUIDES: [(&str, &str); 16] = [
     ("/studio/orders", "/help/orders"),
     ("/studio/shipping/pickups", "/help/orders#hand-over-pickups"),
     ("/studio/shipping", "/help/orders#ship-orders"),
+    ("/studio/helpers", "/help/orders#let-others-help"),
+    (HELPER_PICKUPS, "/help/orders#hand-over-pickups"),
+    (HELPER_PATH, "/help/orders#ship-orders"),
     ("/studio/customers", "/help/followers#see-your-customers"),
     ("/studio/followers", "/help/followers"),
     ("/studio/messages", "/help/followers#write-a-message"),
@@ -35,6 +46,8 @@ const GUIDES: [(&str, &str); 16] = [
 const TODAY: &str = "/studio";
 const ORDERS: &str = "/studio/orders";
 const SHOP: &str = "/studio/shop";
+const HELPER_ORDERS: &str = "/staff/shipping";
+const HELPER_PICKUPS: &str = "/staff/shipping/pickups";
 
 pub struct Link {
     pub path: &'static str,
@@ -63,9 +76,18 @@ pub struct SavedParams {
 }
 
 /// The places, as the page at `url` shows them.
-pub fn places(url: &str) -> [Link; PLACES.len()] {
-    let current = place_of(url);
-    PLACES.map(|(path, label, icon)| Link { path, label: t(label), icon, is_current: path == current })
+pub fn places(url: &str) -> Vec<Link> {
+    let (places, current) = if belongs_to(url, HELPER_PICKUPS) {
+        (&HELPER_PLACES[..], HELPER_PICKUPS)
+    } else if super::helpers::is_for_helper(url) {
+        (&HELPER_PLACES[..], HELPER_ORDERS)
+    } else {
+        (&PLACES[..], place_of(url))
+    };
+    places
+        .iter()
+        .map(|&(path, label, icon)| Link { path, label: t(label), icon, is_current: path == current })
+        .collect()
 }
 
 /// The guide for the page at `url`, or else the list of all guides.

@@ -47,7 +47,7 @@ pub async fn text(
     Path(list): Path<String>,
     mut form: UploadForm,
 ) -> Result<Json<TableText>, PageError> {
-    context.require_creator()?;
+    context.require_seller_or_helper()?;
     let columns = match list.as_str() {
         "parcels" => PARCEL_COLUMNS,
         "followers" => PEOPLE_COLUMNS,

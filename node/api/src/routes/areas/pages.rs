@@ -23,6 +23,8 @@ pub fn register(routes: &mut Registry) {
     routes.page(Method::POST, "/studio/tables/followers").body_limit(BodyLimit::Followers);
     routes.page(Method::POST, "/studio/shipping/import").body_limit(BodyLimit::Table);
     routes.page(Method::POST, "/studio/tables/parcels").body_limit(BodyLimit::Table);
+    routes.page(Method::POST, "/staff/shipping/import").body_limit(BodyLimit::Table);
+    routes.page(Method::POST, "/staff/tables/parcels").body_limit(BodyLimit::Table);
     routes.page(Method::POST, "/drops/{id}/buy").purchase();
     routes.page(Method::POST, "/drops/{id}/cart").purchase();
     routes.page(Method::POST, "/sign-in").wait(Wait::PasswordQueue);

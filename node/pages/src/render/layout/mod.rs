@@ -161,7 +161,7 @@ impl Frame {
     }
 
     fn is_in_studio(&self) -> bool {
-        self.is_creator() && self.address().starts_with("/studio")
+        self.helper().is_some() || (self.is_creator() && self.address().starts_with("/studio"))
     }
 
     pub fn is_operator(&self) -> bool {

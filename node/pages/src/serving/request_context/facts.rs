@@ -12,6 +12,7 @@ use livedrop_translations::Language;
 use super::OffersGuests;
 use crate::forms::resend;
 use crate::serving::cookies::{CSRF_COOKIE, CookieJar, DISCOUNT_COOKIE, LANGUAGE_COOKIE, ZONE_COOKIE};
+use crate::studio::helpers::is_for_helper;
 
 /// The fields that the context takes over are described there.
 pub(super) struct RequestFacts {
@@ -23,6 +24,8 @@ pub(super) struct RequestFacts {
     pub linked_codes: String,
     pub address: String,
     pub is_form: bool,
+    /// Whether it is for one of the helpers' pages, where the cookie of a link counts and the session does not.
+    pub is_for_helper: bool,
     pub is_from_script: bool,
     pub wants_fragment: bool,
     pub has_cached_assets: bool,
@@ -47,6 +50,7 @@ impl RequestFacts {
             linked_codes: jar.read(headers, DISCOUNT_COOKIE).unwrap_or_default().to_owned(),
             address: request.uri().path_and_query().map_or("/", |address| address.as_str()).to_owned(),
             is_form: !request.method().is_safe(),
+            is_for_helper: is_for_helper(request.uri().path()),
             is_from_script: resend::is_from_script(headers),
             wants_fragment,
             has_cached_assets: has_cached_assets(headers),
@@ -79,7 +83,7 @@ fn has_header(request: &Request) -> bool {
 /// Only the studio and its live updates use it, so the pages of a crowd do not look for it.
 fn reader_zone(jar: CookieJar, request: &Request) -> Option<TimeZone> {
     let path = request.uri().path();
-    if !path.starts_with("/studio") && path != "/live" {
+    if !path.starts_with("/studio") && !is_for_helper(path) && path != "/live" {
         return None;
     }
     jar.read(request.headers(), ZONE_COOKIE).and_then(find_time_zone)

@@ -61,6 +61,7 @@ fn new_context(pages: &Pages, facts: RequestFacts, visitor: Visitor) -> RequestC
         settings: pages.0.settings,
         api: visitor.api,
         account: visitor.account,
+        helper: visitor.helper,
         obstacle: visitor.obstacle,
         unrenewed_token: visitor.unrenewed_token,
         has_unread: visitor.has_unread,
@@ -94,7 +95,7 @@ fn refuse_form(context: &RequestContext, form: UnreadForm) -> PageError {
     match form.status {
         // Only creators may send a large form.
         StatusCode::UNAUTHORIZED | StatusCode::FORBIDDEN => {
-            context.require_creator().err().unwrap_or(PageError::StaleForm)
+            context.require_seller_or_helper().err().unwrap_or(PageError::StaleForm)
         }
         _ => PageError::UnreadForm(form),
     }

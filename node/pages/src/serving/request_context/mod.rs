@@ -17,11 +17,12 @@ use jiff::tz::TimeZone;
 pub use livedrop_pages_interface::OffersGuests;
 use livedrop_proto::input::display_email;
 use livedrop_proto::rest::accounts::{Account, Role, Session};
+use livedrop_proto::rest::api_keys::HELPER_PATH;
 use livedrop_translations::Language;
 
 use crate::api::ApiClient;
 use crate::branding::Branding;
-use crate::engine::RunningCart;
+use crate::engine::{Helper, RunningCart};
 use crate::render::clock::Clock;
 use crate::render::layout::Frame;
 use crate::render::stencil::{Marks, Slot};
@@ -31,6 +32,7 @@ use crate::serving::csrf;
 use crate::serving::error_page::PageError;
 use crate::serving::page_cache::{Cacheable, Subject};
 use crate::serving::session::Tokens;
+use crate::studio::helpers::is_for_helper;
 use crate::{CardPayments, DemoAccount, Pages, Settings};
 pub use facts::{has_cached_assets, requested_language};
 pub use middleware::provide_context;
@@ -45,6 +47,8 @@ struct Inner {
     /// The log index of the visitor's last write before this request.
     min_index_before: Option<u64>,
     account: Option<Account>,
+    /// Only on a helper's pages, which have no `account`.
+    helper: Option<Helper>,
     /// Why the account is not known, though the browser has a session.
     obstacle: Option<PageError>,
     unrenewed_token: Option<String>,
@@ -199,6 +203,7 @@ impl RequestContext {
             pages: self.0.pages.clone(),
             api: self.0.api.for_everybody(),
             account: None,
+            helper: None,
             obstacle: None,
             unrenewed_token: None,
             reader_zone: None,
@@ -308,6 +313,28 @@ impl RequestContext {
         match self.require_account()? {
             account if account.role == Role::Creator => Ok(account),
             _ => Err(PageError::NotACreator),
+        }
+    }
+
+    pub fn helper(&self) -> Option<&Helper> {
+        self.0.helper.as_ref()
+    }
+
+    /// The name of the seller, on a page that her helpers have too.
+    pub fn require_seller_or_helper(&self) -> Result<&str, PageError> {
+        if !is_for_helper(self.address()) {
+            return Ok(&self.require_creator()?.display_name);
+        }
+
+        self.ensure_known()?;
+        self.helper().map(|helper| helper.seller_name.as_str()).ok_or(PageError::NotAHelper)
+    }
+
+    /// The URL at which this visitor has a page of the studio.
+    pub fn studio_url(&self, url: impl AsRef<str>) -> String {
+        match url.as_ref().strip_prefix("/studio") {
+            Some(rest) if self.helper().is_some() => format!("{HELPER_PATH}{rest}"),
+            _ => url.as_ref().to_owned(),
         }
     }
 

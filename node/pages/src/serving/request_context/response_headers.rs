@@ -65,8 +65,10 @@ fn set_caching(headers: &mut HeaderMap, context: &RequestContext, status: Status
         return;
     }
     // Some caches ignore `Vary` and would serve a fragment as the page.
-    let is_personal =
-        context.account().is_some() || context.0.has_form.load(Ordering::Relaxed) || context.wants_fragment();
+    let is_personal = context.account().is_some()
+        || context.helper().is_some()
+        || context.0.has_form.load(Ordering::Relaxed)
+        || context.wants_fragment();
     if is_personal || headers.contains_key(SET_COOKIE) || status != StatusCode::OK {
         headers.insert(CACHE_CONTROL, HeaderValue::from_static("private, no-store"));
     } else {

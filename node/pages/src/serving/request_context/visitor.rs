@@ -1,4 +1,5 @@
-//! Finds the visitor's account by the session cookie, and renews the session when that is due.
+//! Finds the visitor's account by the session cookie, and renews the session when that is due. On a helper's pages it
+//! finds the helper instead.
 
 use std::sync::Arc;
 
@@ -9,14 +10,15 @@ use livedrop_proto::rest::accounts::Account;
 use super::facts::RequestFacts;
 use crate::Pages;
 use crate::api::ApiClient;
-use crate::engine::{RunningCart, SignedIn};
-use crate::serving::cookies::SESSION_COOKIE;
+use crate::engine::{Helper, RunningCart, SignedIn};
+use crate::serving::cookies::{HELPER_COOKIE, SESSION_COOKIE};
 use crate::serving::error_page::PageError;
 use crate::serving::session::{RefreshOutcome, Tokens};
 
 pub(super) struct Visitor {
     pub api: ApiClient,
     pub account: Option<Account>,
+    pub helper: Option<Helper>,
     pub has_unread: bool,
     pub carts: Arc<[RunningCart]>,
     /// The session cookie to set, if it has changed. It is set after an error too: the former tokens are used up.
@@ -33,16 +35,29 @@ impl Visitor {
         let mut visitor = Visitor {
             api,
             account: None,
+            helper: None,
             has_unread: false,
             carts: Arc::default(),
             cookie: None,
             obstacle: None,
             unrenewed_token: None,
         };
-        if let Some(tokens) = Tokens::from_cookie(facts.jar, headers) {
+        if facts.is_for_helper {
+            visitor.obstacle = visitor.find_helper(facts, headers).await.err();
+        } else if let Some(tokens) = Tokens::from_cookie(facts.jar, headers) {
             visitor.obstacle = visitor.resume_session(pages, facts, headers, tokens).await.err();
         }
         visitor
+    }
+
+    async fn find_helper(&mut self, facts: &RequestFacts, headers: &HeaderMap) -> Result<(), PageError> {
+        let Some(key) = facts.jar.read(headers, HELPER_COOKIE) else { return Ok(()) };
+        let api = self.api.clone().with_token(key);
+        self.helper = api.read_helper().await?;
+        if self.helper.is_some() {
+            self.api = api;
+        }
+        Ok(())
     }
 
     async fn resume_session(

@@ -12,6 +12,7 @@ use crate::studio::wording::drop_name;
 /// The newest drops that are offered. The page of an older one links to its orders.
 const DROPS: u32 = 30;
 
+#[derive(Default)]
 pub struct DropPicker {
     /// Newest first, with the selected one.
     pub drops: Vec<Drop>,

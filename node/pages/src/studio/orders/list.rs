@@ -1,5 +1,7 @@
 //! The orders of all drops, with search, filters and tabs. Those that are to be shipped can be selected.
 
+use std::ops::Deref;
+
 use askama::Template;
 use axum::extract::Query;
 use http::StatusCode;
@@ -67,6 +69,22 @@ struct OrdersPage {
     is_upgrading: bool,
 }
 
+/// The orders to ship and the shipped ones, without amounts and without a way to the rest of the studio.
+#[derive(Template)]
+#[template(path = "studio/helpers/orders.html")]
+struct HelperPage {
+    seller_name: String,
+    orders: OrdersPage,
+}
+
+impl Deref for HelperPage {
+    type Target = OrdersPage;
+
+    fn deref(&self) -> &OrdersPage {
+        &self.orders
+    }
+}
+
 #[derive(Default)]
 struct Listed {
     rows: Vec<OrderRow>,
@@ -76,6 +94,22 @@ struct Listed {
 }
 
 impl OrdersPage {
+    fn empty(context: &RequestContext, scope: Scope, params: ListParams, selected: Vec<String>) -> Self {
+        OrdersPage {
+            frame: context.frame().with_linked_styles(),
+            scope,
+            params,
+            errors: FormErrors::default(),
+            picker: DropPicker::default(),
+            followed: None,
+            tabs: Vec::new(),
+            listed: Listed::default(),
+            selected,
+            on_hold: 0,
+            is_upgrading: false,
+        }
+    }
+
     /// Why nothing is listed, unless a field says so.
     fn summary(&self) -> Option<&String> {
         if ERRORS.iter().any(|(field, _)| self.errors.of(field).is_some()) {
@@ -180,7 +214,35 @@ pub async fn show(
     }
 
     let followed = FollowedItem::load(&context, &scope).await?;
-    let (mut listed, (status, errors)) = match read(&context, &scope, &params, &picker, is_upgrading).await {
+    let page = OrdersPage {
+        tabs: tabs::tabs(&scope, &params.status, counts),
+        on_hold: counts.map_or(0, |counts| counts.on_hold),
+        picker,
+        followed,
+        is_upgrading,
+        ..OrdersPage::empty(&context, scope, params, selected)
+    };
+    respond(&context, page).await
+}
+
+pub async fn show_to_helper(
+    context: RequestContext,
+    Query(mut params): Query<ListParams>,
+    Query(fields): Query<Vec<(String, String)>>,
+) -> Result<Page, PageError> {
+    context.require_seller_or_helper()?;
+    if params.filter() != Some(SaleFilter::Shipped) {
+        SaleFilter::ToShip.name().clone_into(&mut params.status);
+    }
+
+    let Selection { scope, ids: selected, .. } = Selection::new(&fields)?;
+    respond(&context, OrdersPage::empty(&context, scope, params, selected)).await
+}
+
+/// Reads the orders of a page, and shows it.
+async fn respond(context: &RequestContext, page: OrdersPage) -> Result<Page, PageError> {
+    let OrdersPage { scope, params, picker, is_upgrading, .. } = &page;
+    let (mut listed, (status, errors)) = match read(context, scope, params, picker, *is_upgrading).await {
         Ok(listed) => (listed, (StatusCode::OK, FormErrors::default())),
         Err(error) => (Listed::default(), FormErrors::of_refusal(error, &ERRORS)?),
     };
@@ -189,24 +251,18 @@ pub async fn show(
         && listed.rows.is_empty()
         && !scope.cursor.is_empty()
     {
-        return Ok(Page::redirect(&scope.at("").url(shipping::PATH, &[("shipped", &count.to_string())])));
+        let first_page = scope.at("").url(shipping::PATH, &[("shipped", &count.to_string())]);
+        return Ok(Page::redirect(&context.studio_url(first_page)));
     }
-    add_pictures(&context, &mut listed.rows).await;
+    add_pictures(context, &mut listed.rows).await;
 
-    let page = OrdersPage {
-        frame: context.frame().with_linked_styles(),
-        tabs: tabs::tabs(&scope, &params.status, counts),
-        on_hold: counts.map_or(0, |counts| counts.on_hold),
-        scope,
-        params,
-        errors,
-        picker,
-        followed,
-        listed,
-        selected,
-        is_upgrading,
-    };
-    Page::render_with_status(status, &page)
+    let page = OrdersPage { errors, listed, ..page };
+    match context.helper() {
+        Some(helper) => {
+            Page::render_with_status(status, &HelperPage { seller_name: helper.seller_name.clone(), orders: page })
+        }
+        None => Page::render_with_status(status, &page),
+    }
 }
 
 async fn read(

@@ -20,7 +20,7 @@ mod refund_form;
 pub mod row;
 pub mod scope;
 mod show;
-mod status;
+pub mod status;
 mod swap;
 mod tabs;
 mod timeline;

@@ -28,11 +28,15 @@ pub struct SellerOrder {
 
 impl SellerOrder {
     pub async fn load(context: &RequestContext, id: &str) -> Result<Self, PageError> {
-        context.require_creator()?;
+        context.require_seller_or_helper()?;
         let api = context.api();
         if let Some(sale) = unless_upgrading(api.get_optional(op::ReadSale::new(id)).await)?.flatten() {
             return Ok(SellerOrder { sale, is_sale: true });
         }
+        if context.helper().is_some() {
+            return Err(PageError::not_found());
+        }
+
         let order = api.get(op::ReadOrder::new(id)).await?;
         // Creators can also read what they have bought from others.
         let drop = api.get(op::ReadDrop::new(&order.drop_id)).await?;

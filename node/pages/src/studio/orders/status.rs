@@ -52,6 +52,15 @@ pub fn badges(sale: &Sale) -> Vec<Badge> {
     [payment(sale)].into_iter().chain(fulfillment).chain(is_withdrawn.then(|| Badge::withdrawn(&sale.lines))).collect()
 }
 
+/// The same without an ordinary payment or refund, for a helper.
+pub fn delivery_badges(sale: &Sale) -> Vec<Badge> {
+    let mut all = badges(sale);
+    if sale.status == OrderStatus::Confirmed && all[0].tone != "bad" {
+        all.remove(0);
+    }
+    all
+}
+
 fn payment(sale: &Sale) -> Badge {
     let has_refund = sale.totals.refunds > 0 || sale.pending_refunds.amount > 0;
     match (sale.status, sale.dispute) {

@@ -40,6 +40,10 @@ fn entry(sale: &Sale, event: &SaleEvent) -> Option<Entry> {
         SaleEventKind::ShipmentCorrected => "sales-event-shipment-corrected",
         SaleEventKind::ShipmentUndone => "sales-event-shipment-undone",
         SaleEventKind::AddressCorrected => "sales-event-address-corrected",
+        SaleEventKind::Collected => "pickup-collected",
+        SaleEventKind::CollectionUndone => "sales-event-collection-undone",
+        SaleEventKind::NoShow => "pickup-no-show",
+        SaleEventKind::NoShowUndone => "sales-event-no-show-undone",
         SaleEventKind::RefundRequested => "sales-event-refund-started",
         SaleEventKind::Refunded if event.amount.as_ref().is_some_and(|money| money.amount == 0) => {
             "sales-event-removed"
@@ -54,7 +58,8 @@ fn entry(sale: &Sale, event: &SaleEvent) -> Option<Entry> {
     };
     let amount = event.amount.as_ref().filter(|money| money.amount > 0).map(format::money);
     let units = event.units.map(|units| crate::text("sales-units").with("count", units).to_string());
+    let by = event.by.as_ref().map(|name| crate::text("sales-event-by").with("name", name).to_string());
     let parts: Vec<String> =
-        [amount, units, event.carrier.clone(), event.number.clone()].into_iter().flatten().collect();
+        [amount, units, event.carrier.clone(), event.number.clone(), by].into_iter().flatten().collect();
     Some(Entry { title: t(title), detail: parts.join(" · "), at: event.at })
 }

@@ -97,10 +97,10 @@ pub async fn show(
     Query(fields): Query<Vec<(String, String)>>,
     last_carrier: LastCarrier,
 ) -> Result<Page, PageError> {
-    context.require_creator()?;
+    context.require_seller_or_helper()?;
     let selection = Selection::new(&fields)?;
     if selection.is_empty() {
-        return Ok(Page::redirect(&selection.scope.url(PATH, &[("empty", "1")])));
+        return Ok(Page::redirect(&context.studio_url(selection.scope.url(PATH, &[("empty", "1")]))));
     }
     let selected = selection.load(&context).await?;
     let typed = Typed { carrier: last_carrier.name(&context).await, ..Typed::default() };
@@ -116,7 +116,7 @@ async fn render(
     mut refused: Refused,
 ) -> Result<Page, PageError> {
     let unselected = parcels::missing(context, &selected.to_ship).await?;
-    let list_url = selection_url(PATH, &scope, selected.to_ship.iter());
+    let list_url = selection_url(&context.studio_url(PATH), &scope, selected.to_ship.iter());
     let parcels = parcels::group(selected.to_ship);
     // Another order of a parcel may be its first one now.
     for Parcel { first, others } in &parcels {
@@ -144,7 +144,7 @@ async fn render(
 }
 
 pub async fn submit(context: RequestContext, last_carrier: LastCarrier, form: UploadForm) -> Result<Page, PageError> {
-    context.require_creator()?;
+    context.require_seller_or_helper()?;
     let (mut typed, mut fields, mut joined) = (Typed::default(), Vec::new(), Vec::new());
     for (name, value) in form.fields {
         if name == "carrier" {
@@ -194,7 +194,8 @@ pub async fn submit(context: RequestContext, last_carrier: LastCarrier, form: Up
 
     let (count, cookie) = (repeated + (done.shipped + done.known) as usize, last_carrier.remember(&typed.carrier));
     if done.failed.is_empty() {
-        return Ok(Page::redirect(&scope.url(PATH, &[("shipped", &count.to_string())])).with_cookie(cookie));
+        let list_url = context.studio_url(scope.url(PATH, &[("shipped", &count.to_string())]));
+        return Ok(Page::redirect(&list_url).with_cookie(cookie));
     }
     let refused = Refused {
         summary: Some(text("shipping-partly-done").with("count", count).to_string()),

@@ -53,7 +53,7 @@ impl ImportPage {
     }
 
     fn url_of(&self, page: &str) -> String {
-        self.scope.url(&format!("{PATH}{page}"), &[])
+        self.scope.url(&self.frame.studio_url(format!("{PATH}{page}")), &[])
     }
 }
 
@@ -62,7 +62,7 @@ pub async fn export(
     Query(scope): Query<Scope>,
     Query(download): Query<Download>,
 ) -> Result<Response, PageError> {
-    context.require_creator()?;
+    context.require_seller_or_helper()?;
     if !scope.drop.is_empty() {
         return download.send(context.api().request(op::ExportParcels::new(&scope.drop))).await;
     }
@@ -70,7 +70,7 @@ pub async fn export(
 }
 
 pub async fn show_import(context: RequestContext, Query(scope): Query<Scope>) -> Result<Page, PageError> {
-    context.require_creator()?;
+    context.require_seller_or_helper()?;
     Page::render(&ImportPage::new(&context, scope))
 }
 
@@ -80,7 +80,7 @@ pub async fn import(
     Query(scope): Query<Scope>,
     upload: UploadForm,
 ) -> Result<Page, PageError> {
-    context.require_creator()?;
+    context.require_seller_or_helper()?;
     let form = ListForm::new(&upload);
     let mut page = ImportPage { table: upload.table, ..ImportPage::new(&context, scope) };
     let file = match form.read(&page.table, ListKind::Shipments) {

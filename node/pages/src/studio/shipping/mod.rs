@@ -34,3 +34,17 @@ pub fn routes() -> Routes {
             get(shared_addresses::show_of_drop).post(shared_addresses::refund_of_drop),
         )
 }
+
+/// The pages that helpers have too.
+pub fn routes_of_helpers() -> Routes {
+    Routes::of(Component::Orders)
+        .route("/staff/shipping", get(super::orders::list::show_to_helper))
+        .route("/staff/shipping/ship", get(bulk::show).post(bulk::submit))
+        .route("/staff/shipping/pickups", get(pickups::show).post(pickups::mark))
+        .route("/staff/shipping/slips", get(slips::show))
+        .route("/staff/shipping/export", get(files::export))
+        .route("/staff/shipping/import", get(files::show_import).post(files::import))
+        .route("/staff/orders/{id}/ship", get(shipment::show_new).post(shipment::create))
+        .route("/staff/orders/{id}/shipments/{shipment}", get(shipment::show).post(shipment::correct))
+        .route("/staff/orders/{id}/shipments/{shipment}/undo", post(shipment::undo))
+}

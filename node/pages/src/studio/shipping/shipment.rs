@@ -199,8 +199,8 @@ fn parse_id(shipment_id: &str) -> Result<u32, PageError> {
     shipment_id.parse().map_err(|_| PageError::not_found())
 }
 
-fn done(order_id: &str, form: &str) -> Page {
-    Page::redirect(&format!("{}?done={form}", order_url(order_id)))
+fn done(context: &RequestContext, order_id: &str, form: &str) -> Page {
+    Page::redirect(&context.studio_url(format!("{}?done={form}", order_url(order_id))))
 }
 
 pub async fn show_new(
@@ -209,8 +209,9 @@ pub async fn show_new(
     last_carrier: LastCarrier,
 ) -> Result<Page, PageError> {
     let order = SellerOrder::load(&context, &id).await?;
-    if !order.can_ship() {
-        return Ok(Page::redirect(&order.url()));
+    // Only the seller decides to ship in spite of a hold.
+    if !order.can_ship() || (context.helper().is_some() && order.sale.shipping_hold.is_some()) {
+        return Ok(Page::redirect(&context.studio_url(order.url())));
     }
     let fields = ShipmentFields::new(last_carrier.name(&context).await, &order, &order.same_parcel(&context).await?);
     Page::render(&ShipmentPage { frame: context.frame(), order, existing: None, fields })
@@ -223,7 +224,7 @@ pub async fn create(
     last_carrier: LastCarrier,
     form: UploadForm,
 ) -> Result<Page, PageError> {
-    context.require_creator()?;
+    context.require_seller_or_helper()?;
     let mut typed: ShipmentForm = form.parse()?;
     typed.units = TypedUnits::of(&form.fields);
     typed.joined = form.fields.into_iter().filter(|(name, _)| name == "joined").map(|(_, id)| id).collect();
@@ -250,13 +251,13 @@ pub async fn create(
             Err(error) => return render_refusal(&context, &id, None, Some(typed), error).await,
         }
     }
-    Ok(done(&id, "ship").with_cookie(last_carrier.remember(&typed.carrier)))
+    Ok(done(&context, &id, "ship").with_cookie(last_carrier.remember(&typed.carrier)))
 }
 
 pub async fn show(context: RequestContext, Path((id, shipment_id)): Path<(String, String)>) -> Result<Page, PageError> {
     let order = SellerOrder::load(&context, &id).await?;
     let Some(shipment) = find(&order, parse_id(&shipment_id)?).filter(|_| order.can_correct()) else {
-        return Ok(Page::redirect(&order.url()));
+        return Ok(Page::redirect(&context.studio_url(order.url())));
     };
     let fields = ShipmentFields::of_existing(ShipmentForm::of(shipment), FormErrors::default());
     let existing = Some(ShipmentView::new(&order.sale, shipment));
@@ -268,14 +269,14 @@ pub async fn correct(
     Path((id, shipment_id)): Path<(String, String)>,
     Form(typed): Form<ShipmentForm>,
 ) -> Result<Page, PageError> {
-    context.require_creator()?;
+    context.require_seller_or_helper()?;
     for (order, shipment) in with_copies(&context, &id, &shipment_id).await? {
         let correction = op::CorrectShipment::new(&order, &shipment, typed.to_request());
         if let Err(error) = context.api().request(correction).execute().await {
             return render_refusal(&context, &id, Some(parse_id(&shipment_id)?), Some(typed), error).await;
         }
     }
-    Ok(done(&id, "shipment"))
+    Ok(done(&context, &id, "shipment"))
 }
 
 pub async fn undo(
@@ -283,13 +284,13 @@ pub async fn undo(
     Path((id, shipment_id)): Path<(String, String)>,
     Form(EmptyForm {}): Form<EmptyForm>,
 ) -> Result<Page, PageError> {
-    context.require_creator()?;
+    context.require_seller_or_helper()?;
     for (order, shipment) in with_copies(&context, &id, &shipment_id).await? {
         if let Err(error) = context.api().request(op::UndoShipment::new(&order, &shipment)).execute().await {
             return render_refusal(&context, &id, Some(parse_id(&shipment_id)?), None, error).await;
         }
     }
-    Ok(done(&id, "undo"))
+    Ok(done(&context, &id, "undo"))
 }
 
 async fn render_refusal(

@@ -78,11 +78,13 @@ fn label(view: &LineView) -> String {
 
 /// The slips of the selected orders, or with `slips=page` or `slips=run` of all that are to be shipped.
 pub async fn show(context: RequestContext, Query(fields): Query<Vec<(String, String)>>) -> Result<Page, PageError> {
-    context.require_creator()?;
+    context.require_seller_or_helper()?;
     let selection = Selection::new(&fields)?;
     match fields.iter().find(|(name, _)| name == "slips") {
         Some((_, extent)) => show_all(&context, &selection.scope, extent == "run").await,
-        None if selection.is_empty() => Ok(Page::redirect(&selection.scope.url(PATH, &[("empty", "1")]))),
+        None if selection.is_empty() => {
+            Ok(Page::redirect(&context.studio_url(selection.scope.url(PATH, &[("empty", "1")]))))
+        }
         None => {
             let parcels = whole_parcels(&context, selection.load(&context).await?.to_ship).await?;
             Page::render(&page(&context, &selection.scope, parcels).await?)
@@ -92,7 +94,7 @@ pub async fn show(context: RequestContext, Query(fields): Query<Vec<(String, Str
 
 async fn show_all(context: &RequestContext, scope: &Scope, is_print_run: bool) -> Result<Page, PageError> {
     let (extent, limit) = if is_print_run { ("run", PRINT_RUN) } else { ("page", BATCH) };
-    let url = |scope: &Scope, extent| scope.url("/studio/shipping/slips", &[("slips", extent)]);
+    let url = |scope: &Scope, extent| scope.url(&context.studio_url("/studio/shipping/slips"), &[("slips", extent)]);
     let found = queue::read(context, scope, limit).await?;
     let more = found.next_cursor.map(|cursor| url(&scope.at(&cursor), extent));
     let print_run = (more.is_some() && !is_print_run).then(|| url(scope, "run"));
@@ -112,7 +114,7 @@ async fn whole_parcels(context: &RequestContext, mut orders: Vec<OrderToShip>) -
 }
 
 async fn page(context: &RequestContext, scope: &Scope, parcels: Vec<Parcel>) -> Result<SlipsPage, PageError> {
-    let creator = &context.require_creator()?.display_name;
+    let creator = context.require_seller_or_helper()?;
     let ids: Vec<&str> = parcels.iter().map(|parcel| parcel.first.id.as_str()).collect();
     let drop_ids: BTreeSet<&str> =
         parcels.iter().flat_map(Parcel::orders).map(|order| order.drop_id.as_str()).collect();
@@ -134,8 +136,9 @@ async fn page(context: &RequestContext, scope: &Scope, parcels: Vec<Parcel>) -> 
     let can_ship = (1..=SELECTED_MAX).contains(&printed.len());
     Ok(SlipsPage {
         frame: context.frame().with_linked_styles(),
-        list_url: selection_url(PATH, scope, printed.iter().copied()),
-        ship_url: can_ship.then(|| selection_url("/studio/shipping/ship", scope, printed.iter().copied())),
+        list_url: selection_url(&context.studio_url(PATH), scope, printed.iter().copied()),
+        ship_url: can_ship
+            .then(|| selection_url(&context.studio_url("/studio/shipping/ship"), scope, printed.iter().copied())),
         slips: parcels.iter().map(slip).collect(),
         more: None,
         print_run: None,

@@ -80,6 +80,13 @@ struct PickupsPage {
     more: Option<String>,
 }
 
+impl PickupsPage {
+    /// Where its heading leads back to. A helper has no page above it.
+    fn orders_url(&self) -> &'static str {
+        if self.frame.helper().is_some() { "" } else { "/studio/orders" }
+    }
+}
+
 struct SlotView {
     place: String,
     /// By the clocks of the place.
@@ -122,7 +129,7 @@ impl SlotView {
         SlotView {
             place: totals.place.clone(),
             time: context.clock().with_dates().slot_in(&totals.slot, &totals.time_zone),
-            url: slot_url(&totals.slot, &totals.place),
+            url: context.studio_url(slot_url(&totals.slot, &totals.place)),
             message_url: messages::url_for_pickup(&totals.slot.starts_at, &totals.place),
             orders: totals.orders,
             collected: totals.collected_orders,
@@ -217,7 +224,7 @@ pub async fn show(context: RequestContext, Query(params): Query<Params>) -> Resu
 }
 
 async fn render(context: &RequestContext, params: Params, refusal: Option<String>) -> Result<Page, PageError> {
-    context.require_creator()?;
+    context.require_seller_or_helper()?;
     let now = context.now();
     let from = format::parse_time(&params.from).map(|from| from.max(Timestamp::UNIX_EPOCH));
 
@@ -258,8 +265,8 @@ async fn render(context: &RequestContext, params: Params, refusal: Option<String
         params,
         slots,
         refusal,
-        earlier_url: format!("{URL}?from={}", from.unwrap_or(now - due::RECENT) - EARLIER),
-        more,
+        earlier_url: context.studio_url(format!("{URL}?from={}", from.unwrap_or(now - due::RECENT) - EARLIER)),
+        more: more.map(|url| context.studio_url(url)),
     };
     Page::render_with_status(status, &page)
 }
@@ -281,12 +288,12 @@ pub struct MarkForm {
 }
 
 pub async fn mark(context: RequestContext, Form(typed): Form<MarkForm>) -> Result<Page, PageError> {
-    context.require_creator()?;
+    context.require_seller_or_helper()?;
     let MarkForm { collect, undo, no_show, reopen, collect_all, at, place, today, cursor } = typed;
     let params = Params { at, place, today, cursor, ..Params::default() };
     if !collect_all.is_empty() {
         return match mark_all_collected(&context, &params, &collect_all).await {
-            Ok(()) => Ok(Page::redirect(&params.url())),
+            Ok(()) => Ok(Page::redirect(&context.studio_url(params.url()))),
             Err(error) => render(&context, params, Some(form::refusal(error, &[])?)).await,
         };
     }
@@ -308,7 +315,7 @@ pub async fn mark(context: RequestContext, Form(typed): Form<MarkForm>) -> Resul
     }
     let id = format::percent_encode(id);
     let url = if params.shows_orders() { format!("{}#{id}", params.url()) } else { format!("/studio/orders/{id}") };
-    Ok(Page::redirect(&url))
+    Ok(Page::redirect(&context.studio_url(url)))
 }
 
 /// For a seller who has handed everything over without marking it. No-shows stay closed, and orders with a warning,
