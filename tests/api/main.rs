@@ -72,6 +72,7 @@ mod shared_addresses;
 mod shelf;
 mod sign_in_queue;
 mod single_lines;
+mod skus;
 mod sources;
 mod sse_reader;
 mod stalled_requests;

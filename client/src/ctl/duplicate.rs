@@ -75,7 +75,11 @@ pub async fn run(context: &Context, args: DuplicateDropArgs) -> Result<Drop, Com
     let original = context.public(&what, async |client| client.call(op::ReadDrop::new(&id)).await).await?;
     let zone = original.time_zone.as_deref();
     let time = |typed: Option<String>, flag| typed.map(|typed| planned(typed, zone, flag)).transpose();
-    items.extend(stock.map(|stock| NewItem { sku: DEFAULT_SKU.to_owned(), stock }));
+    let only_sku = match &original.item_details[..] {
+        [only] if only.variant.is_none() => only.sku.as_str(),
+        _ => DEFAULT_SKU,
+    };
+    items.extend(stock.map(|stock| NewItem { sku: only_sku.to_owned(), stock }));
     let items: Vec<NewDropItem> = items.into_iter().map(NewDropItem::from).collect();
     let request = DuplicateDrop::builder()
         .maybe_starts_at(time(starts_at, "--starts-at")?)

@@ -438,6 +438,12 @@ pub static TAKEN_DOWN: ErrorCode = code(
 );
 pub static PRODUCT_RETIRED: ErrorCode =
     code(409, named::PRODUCT_RETIRED, "problem-product_retired", "The product can no longer be changed or sold.");
+pub static SKU_TAKEN: ErrorCode = code(
+    409,
+    named::SKU_TAKEN,
+    "problem-sku_taken",
+    "Another product or variant of the seller has this SKU. `detail` names the product. Change or remove it there first.",
+);
 pub static CURSOR_EXPIRED: ErrorCode = code(
     410,
     named::CURSOR_EXPIRED,
@@ -630,6 +636,7 @@ pub static ALL: &[&ErrorCode] = &[
     &QUOTA_REACHED,
     &PICTURES_FULL,
     &PRODUCT_RETIRED,
+    &SKU_TAKEN,
     &TAKEN_DOWN,
     &CURSOR_EXPIRED,
     &CHANGED_SINCE,

@@ -491,6 +491,10 @@ fn product(rejection: products::Rejection) -> Problem {
         IdTaken => Problem::new(&error_codes::OUTCOME_UNKNOWN, text("detail-product-unknown")),
         PictureNotFound => picture_not_found("/pictures"),
         InDrop => Problem::field("/draft", text("field-draft-in-drop")),
+        SkuTaken { sku, product_id, name } => {
+            let detail = text("detail-sku-taken").with("sku", sku).with("name", name);
+            Problem::new(&error_codes::SKU_TAKEN, detail.with("id", product_id.to_string()))
+        }
     }
 }
 

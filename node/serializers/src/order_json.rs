@@ -143,6 +143,9 @@ fn pickup_shape(pickup: &Pickup) -> OrderPickup {
 
 fn write_line(json: &mut Text, order: &Order, line: Line<'_>) {
     json.raw(r#"{"sku":"#).value(&line.sku);
+    if let Some(sku) = line.product_sku {
+        json.raw(r#","product_sku":"#).value(&sku);
+    }
     json.raw(r#","product_id":""#).id(ProductId::PREFIX, line.product_id.bytes());
     json.raw(r#"","quantity":"#).value(&line.quantity);
     json.raw(r#","unit_price":"#).money(line.unit_price);
@@ -199,6 +202,7 @@ pub fn named_lines(view: &dyn View, order: &Order, drop: &Drop) -> Result<Vec<Or
         let refunded_units = if is_refunded { line.quantity } else { line.refunded_units };
         Ok(OrderLine::builder()
             .sku(line.sku)
+            .maybe_product_sku(line.product_sku)
             .product_id(line.product_id.to_string())
             .quantity(line.quantity)
             .unit_price(format::money(line.unit_price))
@@ -471,6 +475,7 @@ mod tests {
             delivered_units: None,
             no_shipping: None,
             placed_line: None,
+            product_sku: None,
             unpaid: None,
             added_tax_rate: None,
             stored_bill: None,
@@ -535,6 +540,7 @@ mod tests {
             let second = StoredLine {
                 product_id: ProductId::from_u128(4),
                 sku: "mug \"2\"".into(),
+                product_sku: Some("MUG\\\"2".into()),
                 quantity: 3,
                 unit_price: placed.unit_price,
                 refunded_units: Some(1),

@@ -185,6 +185,7 @@ mod tests {
             delivered_units: None,
             no_shipping: None,
             placed_line: None,
+            product_sku: None,
             unpaid: None,
             added_tax_rate: None,
             stored_bill: None,

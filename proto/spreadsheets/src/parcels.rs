@@ -77,7 +77,7 @@ pub(super) const FIELDS: &[Field] =
 /// column of numbers.
 const HEADER: &str = "order_id,name,line1,line2,postal_code,city,region,country,country_name,place,product,sku,quantity,\
                       ordered_at,carrier,tracking_number,tracking_link,withdrawn_at,phone,same_parcel,note,\
-                      packing_list\r\n";
+                      packing_list,product_sku\r\n";
 
 impl ImportFile {
     /// The parcels of a list; `None` for a row without carrier and number, which is not sent yet. A row of several
@@ -256,13 +256,24 @@ fn row(product: &str, orders: &[Parcel]) -> String {
     let listed =
         |order: &Parcel| format!("{}/{}", order_reference(&order.order_id), order.revision.unwrap_or_default());
     let packing_list = quoted_cell(&orders.iter().map(listed).collect::<Vec<_>>().join(" "));
-    format!("{cells},{quantity},{ordered_at},,,,{withdrawn_at},{phone},{others},{note},{packing_list}\r\n")
+    let skus = optional(product_skus(orders).as_deref());
+    format!("{cells},{quantity},{ordered_at},,,,{withdrawn_at},{phone},{others},{note},{packing_list},{skus}\r\n")
+}
+
+fn lines_to_deliver(orders: &[Parcel]) -> Vec<&OrderLine> {
+    orders.iter().flat_map(|order| &order.lines).filter(|line| line.units_to_deliver() > 0).collect()
+}
+
+/// The cell `product_sku`, in the order of the cell `sku`. A line that has none leaves its place empty.
+fn product_skus(orders: &[Parcel]) -> Option<String> {
+    let lines = lines_to_deliver(orders);
+    let skus: Vec<&str> = lines.iter().map(|line| line.product_sku.as_deref().unwrap_or_default()).collect();
+    skus.iter().any(|sku| !sku.is_empty()).then(|| skus.join(", "))
 }
 
 /// The cells `product`, `sku` and `quantity`. Several lines are listed in the first two, and the last is their sum.
 fn contents(product: &str, orders: &[Parcel]) -> (String, String, u32) {
-    let lines: Vec<&OrderLine> =
-        orders.iter().flat_map(|order| &order.lines).filter(|line| line.units_to_deliver() > 0).collect();
+    let lines = lines_to_deliver(orders);
     match lines[..] {
         [] => (product.to_owned(), orders[0].sku.clone(), orders[0].quantity),
         [line] => (line.product.as_deref().unwrap_or(product).to_owned(), line.sku.clone(), line.units_to_deliver()),
@@ -356,7 +367,7 @@ mod tests {
         let lines: Vec<&str> = rows.split("\r\n").collect();
         assert!(
             lines[0].starts_with("\u{feff}order_id,name,")
-                && lines[0].ends_with(",withdrawn_at,phone,same_parcel,note,packing_list"),
+                && lines[0].ends_with(",withdrawn_at,phone,same_parcel,note,packing_list,product_sku"),
             "{}",
             lines[0]
         );

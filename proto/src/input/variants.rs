@@ -25,7 +25,13 @@ pub fn parse_variants(text: &str, currency: &str) -> Result<Vec<NewVariant>, Inp
             if !known.insert(name.clone()) {
                 return Err(twice(&name));
             }
-            variants.push(NewVariant { name, price: price.clone(), image_url: image_url.clone(), on_shelf: None });
+            variants.push(NewVariant {
+                name,
+                sku: None,
+                price: price.clone(),
+                image_url: image_url.clone(),
+                on_shelf: None,
+            });
         }
     }
     Ok(variants)

@@ -56,7 +56,7 @@ impl TaxClass {
 #[serde(deny_unknown_fields)]
 #[non_exhaustive]
 pub struct NewDropItem {
-    /// 1 to 64 characters, different for each item.
+    /// The item's key: 1 to 64 characters, different for each item. The SKU of a variant, or of the product, names that.
     #[schema(min_length = 1, max_length = 64, example = "L")]
     pub sku: String,
     /// Up to 1,000,000,000 units; 0 if another item has some. Required, except in a timed edition, which has no

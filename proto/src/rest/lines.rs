@@ -16,7 +16,10 @@ pub const LINES_MAX: usize = 100;
 #[builder(on(String, into))]
 #[non_exhaustive]
 pub struct OrderLine {
+    /// The key of the drop's item, by which requests name the line.
     pub sku: String,
+    /// The SKU that its variant, or else its product, had when it was sold. Absent if neither had one.
+    pub product_sku: Option<String>,
     /// `prd_…`
     pub product_id: String,
     /// Units, including refunded ones.

@@ -30,6 +30,9 @@ pub struct ListOwnProducts {
     /// Words, each of which must begin a word of the name or of a tag. Case and Latin accents are ignored.
     #[param(max_length = 200)]
     pub q: Option<String>,
+    /// Only the product that has exactly this SKU, itself or in a variant.
+    #[param(max_length = 64)]
+    pub sku: Option<String>,
     /// Only drafts, or only published products.
     #[param(inline)]
     pub status: Option<ProductStatus>,

@@ -189,6 +189,8 @@ pub mod code {
     pub const PICTURES_FULL: &str = "pictures_full";
     /// 409: the product was retired.
     pub const PRODUCT_RETIRED: &str = "product_retired";
+    /// 409: another product or variant of the seller has the SKU.
+    pub const SKU_TAKEN: &str = "sku_taken";
     /// An operator has taken down the drop, its product or its creator.
     pub const TAKEN_DOWN: &str = "taken_down";
     /// The creator is not approved to sell.

@@ -53,6 +53,11 @@ impl Shelf {
 pub struct ShelfCount {
     /// Absent for units without a variant.
     pub variant: Option<String>,
+    /// The SKU of the variant, or of the product for units without a variant.
+    pub sku: Option<String>,
+    /// Without `sku`: the key of its item in its newest drop, or else in one that still offers it. Absent if that is only
+    /// the name of the variant or `default`. Only in `GET /v1/me/shelves`.
+    pub item_sku: Option<String>,
     /// Always `on_shelf + available + held + sold + gone`.
     pub made: u64,
     /// Free for a new drop. This includes what drops that are over have not sold.

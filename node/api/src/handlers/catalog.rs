@@ -3,7 +3,7 @@
 use axum::extract::{OriginalUri, State};
 use http::HeaderMap;
 use livedrop_consensus::backend::read_state;
-use livedrop_domain::catalogue::products::{self, CatalogPosition, CatalogQuery, NAME_MAX, Product};
+use livedrop_domain::catalogue::products::{self, CatalogPosition, CatalogQuery, NAME_MAX, Product, SKU_MAX};
 use livedrop_domain::catalogue::shelf;
 use livedrop_domain::{FatalError, ProductId, View};
 use livedrop_proto::rest::planning::{ListOwnProducts, ProductStatus};
@@ -33,6 +33,10 @@ pub async fn list(
     let text = query.q.as_deref().unwrap_or_default();
     let mut validator = Validator::default();
     validator.length(text, 0..=NAME_MAX, "q");
+    if let Some(sku) = &query.sku {
+        validator.length(sku, 1..=SKU_MAX, "sku");
+        validator.ensure(query.place.is_none(), "place", livedrop_translations::text("field-place-and-sku"));
+    }
     validator.finish()?;
     let wanted = CatalogQuery { creator, is_draft: query.status.map(|status| status == ProductStatus::Draft), text };
 
@@ -42,9 +46,10 @@ pub async fn list(
         None => None,
     };
     let read = read_state(&*state.backend, |view| {
-        let (found, next) = match in_place {
-            Some(in_place) => in_place,
-            None => products::catalog(view, wanted, page.after.as_ref(), page.limit)?,
+        let (found, next) = match (in_place, &query.sku) {
+            (Some(in_place), _) => in_place,
+            (None, Some(sku)) => (Vec::from_iter(with_sku(view, wanted, sku)?), None),
+            (None, None) => products::catalog(view, wanted, page.after.as_ref(), page.limit)?,
         };
         let shapes = if query.units == Some(true) {
             with_units(view, &found)?
@@ -56,6 +61,11 @@ pub async fn list(
 
     let (found, next) = read.value;
     Ok(private(page.respond_until(&uri, found, next)).at(read.index))
+}
+
+fn with_sku(view: &dyn View, wanted: CatalogQuery, sku: &str) -> Result<Option<Product>, FatalError> {
+    let Some(id) = products::id_with_sku(view, wanted.creator, sku)? else { return Ok(None) };
+    Ok(products::get(view, id)?.filter(|product| wanted.matches(product)))
 }
 
 fn with_units(view: &dyn View, found: &[Product]) -> Result<Vec<models::Product>, FatalError> {

@@ -1,5 +1,7 @@
 //! Products.
 
+use std::collections::BTreeSet;
+
 use axum::extract::{OriginalUri, Path, State};
 use http::{HeaderMap, StatusCode, header};
 use livedrop_domain::catalogue::products::{
@@ -9,8 +11,9 @@ use livedrop_domain::catalogue::products::{
 };
 use livedrop_domain::people::sellers::is_product_hidden;
 use livedrop_domain::selling::drops::STOCK_MAX;
-use livedrop_domain::{AccountId, Currency, PictureId, ProductId, Unshipped, View};
+use livedrop_domain::{AccountId, Currency, Feature, PictureId, ProductId, Unshipped, View};
 use livedrop_proto::rest::Consistency;
+use livedrop_proto::rest::drops::DEFAULT_SKU;
 use livedrop_proto::rest::models;
 use livedrop_proto::rest::products as api;
 use livedrop_proto::{input, rest};
@@ -187,10 +190,15 @@ pub(super) fn checked_create(
     let safety_information = checked_safety_information(&mut validator, body.safety_information);
     let variants = checked_variants(state, &mut validator, body.variants, price.map(|price| price.currency));
     let more_image_urls = checked_more_images(&mut validator, &body.more_image_urls);
-    let mut settings = checked_settings(&mut validator, body.fresh, body.message_after_payment, body.tax_class);
+    let sku = checked_sku(&mut validator, body.sku, "/sku");
+    let has_skus = check_distinct_skus(&mut validator, sku.as_deref(), &variants);
+    let mut settings = checked_settings(&mut validator, body.fresh, body.message_after_payment, body.tax_class, sku);
     validator.ensure(body.draft || !body.provisional, "/provisional", text("field-missing").with("name", "draft"));
     validator.finish()?;
 
+    if has_skus {
+        state.require(Feature::ProductSkus)?;
+    }
     if body.provisional {
         settings.get_or_insert_default().provisional = Some(true);
     }
@@ -258,8 +266,14 @@ pub(super) fn checked_edit(
     validator.ensure(!is_mixed, "/variants", text("field-variants-currency"));
     let variants = body.variants.map(|list| checked_variants(state, &mut validator, list, currency));
     let more_image_urls = body.more_image_urls.map(|urls| checked_more_images(&mut validator, &urls));
-    let settings = checked_settings(&mut validator, body.fresh, body.message_after_payment, body.tax_class);
+    let sku = checked_sku(&mut validator, body.sku, "/sku");
+    let has_skus = check_distinct_skus(&mut validator, sku.as_deref(), variants.as_deref().unwrap_or_default());
+    let settings = checked_settings(&mut validator, body.fresh, body.message_after_payment, body.tax_class, sku);
     validator.finish()?;
+
+    if has_skus {
+        state.require(Feature::ProductSkus)?;
+    }
     Ok(Edit {
         product_id,
         creator_id,
@@ -283,13 +297,40 @@ fn checked_settings(
     fresh: Option<bool>,
     message: Option<String>,
     tax_class: Option<rest::items::TaxClass>,
+    sku: Option<String>,
 ) -> Option<Settings> {
     let message = message.map(|typed| input::trim_invisible(&typed).to_owned());
     validator.length(message.as_deref().unwrap_or_default(), 0..=products::MESSAGE_MAX, "/message_after_payment");
 
-    let settings =
-        Settings { fresh, message, tax_class: tax_class.map(super::drops::tax_class::from_api), provisional: None };
+    let settings = Settings {
+        fresh,
+        message,
+        tax_class: tax_class.map(super::drops::tax_class::from_api),
+        provisional: None,
+        sku,
+    };
     (settings != Settings::default()).then_some(settings)
+}
+
+/// An empty text stands for none.
+fn checked_sku(validator: &mut Validator, typed: Option<String>, pointer: &str) -> Option<String> {
+    let sku = input::trim_invisible(typed.as_deref()?);
+    if !sku.is_empty() {
+        validator.sku(sku, pointer);
+        validator.ensure(sku != DEFAULT_SKU, pointer, text("field-sku-default"));
+    }
+    Some(sku.to_owned())
+}
+
+/// Returns whether the request has any SKU.
+fn check_distinct_skus(validator: &mut Validator, own: Option<&str>, variants: &[Variant]) -> bool {
+    let mut seen = BTreeSet::from_iter(own.filter(|sku| !sku.is_empty()));
+    for (place, variant) in variants.iter().enumerate() {
+        if let Some(sku) = variant.sku.as_deref().filter(|sku| !sku.is_empty()) {
+            validator.ensure(seen.insert(sku), &format!("/variants/{place}/sku"), text("field-unique"));
+        }
+    }
+    !seen.is_empty()
 }
 
 async fn current_version(state: &AppState, headers: &HeaderMap, id: ProductId) -> Result<u64, Problem> {
@@ -362,7 +403,8 @@ fn checked_variants(
         }
         let pointer = format!("/variants/{place}/image_url");
         let image_url = variant.image_url.and_then(|url| checked_url(validator, &url, VARIANT_IMAGE_URL_MAX, &pointer));
-        variants.push(Variant { name, price, image_url });
+        let sku = checked_sku(validator, variant.sku, &format!("/variants/{place}/sku"));
+        variants.push(Variant { name, price, image_url, sku });
     }
     variants
 }
@@ -399,6 +441,7 @@ pub(super) fn product_shape(product: &Product) -> models::Product {
     let variant = |variant: &Variant| {
         models::Variant::builder()
             .name(variant.name.clone())
+            .maybe_sku(variant.sku.clone())
             .maybe_price(variant.price.map(format::money))
             .maybe_image_url(variant.image_url.clone())
             .build()
@@ -408,6 +451,7 @@ pub(super) fn product_shape(product: &Product) -> models::Product {
         .id(product.id.to_string())
         .creator_id(product.creator_id.to_string())
         .name(product.name.clone())
+        .maybe_sku(product.sku.clone())
         .description(product.description.clone())
         .maybe_image_url(product.image_url.clone())
         .maybe_picture_url(super::picture_urls::of_product(product))

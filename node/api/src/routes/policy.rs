@@ -63,7 +63,7 @@ impl BodyLimit {
         let needed = match self {
             BodyLimit::Configured => 0,
             BodyLimit::Product => {
-                let letters = DESCRIPTION_MAX + VARIANTS_MAX * VARIANT_NAME_MAX;
+                let letters = DESCRIPTION_MAX + VARIANTS_MAX * (VARIANT_NAME_MAX + SKU_MAX);
                 letters * r"\ud83d\ude00".len() + MORE_IMAGES_MAX * IMAGE_URL_MAX + OTHER_FIELDS
             }
             BodyLimit::Lines => {

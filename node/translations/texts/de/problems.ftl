@@ -43,6 +43,7 @@ problem-too_many_refunds = Zu viele Erstattungen
 problem-quota_reached = Der Speicherplatz ist aufgebraucht
 problem-pictures_full = Kein Platz für weitere Bilder
 problem-product_retired = Das Produkt ist nicht mehr im Shop
+problem-sku_taken = Die Artikelnummer ist vergeben
 problem-changed_since = Inzwischen geändert
 problem-body_too_large = Die Anfrage ist zu groß
 problem-uri_too_long = Die URL ist zu lang
@@ -242,6 +243,7 @@ detail-endpoint-owners = Webhooks haben nur Creators und Betreiber, die sich mit
 ## Produkte, Bilder und Drops.
 
 detail-product-retired = Das Produkt ist nicht mehr im Shop.
+detail-sku-taken = Die Artikelnummer { $sku } gehört schon zu „{ $name }“ ({ $id }). Ändere oder entferne sie zuerst dort.
 detail-product-unknown = Vielleicht wurde das Produkt angelegt. Sieh in der Liste der Produkte nach.
 detail-product-etag = Sende das ETag des Produkts in If-Match.
 detail-changed-since = Das aktuelle ETag ist "{ $version }".
@@ -420,6 +422,8 @@ field-blank = muss ein sichtbares Zeichen enthalten
 field-out-of-range = liegt außerhalb des Erlaubten
 field-is-out-of-range = liegt außerhalb des Erlaubten
 field-sku-dots = darf nicht . oder .. sein, weil das in einer URL nicht geht
+field-sku-default = darf nicht „default“ sein, weil das für einen Artikel ohne Namen steht
+field-place-and-sku = kann nicht mit sku kombiniert werden
 field-unique = darf nur einmal vorkommen
 field-one-of = muss eines davon sein: { $names }
 field-each-one-of = müssen alle aus dieser Liste sein: { $names }

@@ -43,6 +43,7 @@ problem-too_many_refunds = Too many refunds
 problem-quota_reached = The storage quota is used up
 problem-pictures_full = The picture quota is used up
 problem-product_retired = The product was retired
+problem-sku_taken = The SKU is in use
 problem-changed_since = Changed in the meantime
 problem-body_too_large = The body is too large
 problem-uri_too_long = The URL is too long
@@ -227,6 +228,7 @@ detail-endpoint-owners = Only creators, and operators who have signed in with th
 ## Products, pictures and drops.
 
 detail-product-retired = The product was retired.
+detail-sku-taken = The SKU { $sku } already belongs to “{ $name }” ({ $id }). Change or remove it there first.
 detail-product-unknown = The product may have been created. List the products to find out.
 detail-product-etag = Send the ETag of the product in If-Match.
 detail-changed-since = The current ETag is "{ $version }".
@@ -383,6 +385,8 @@ field-blank = must have a visible character
 field-out-of-range = a field is out of range
 field-is-out-of-range = is out of range
 field-sku-dots = cannot be . or .., which are not allowed in a URL
+field-sku-default = cannot be “default”, which stands for an item without a name
+field-place-and-sku = cannot be combined with sku
 field-unique = must be unique
 field-one-of = must be one of { $names }
 field-each-one-of = must each be one of { $names }

@@ -43,6 +43,7 @@ problem-too_many_refunds = Demasiados reembolsos
 problem-quota_reached = No queda espacio de almacenamiento
 problem-pictures_full = No hay sitio para más imágenes
 problem-product_retired = El producto se ha retirado
+problem-sku_taken = La referencia ya está en uso
 problem-changed_since = Ha cambiado entretanto
 problem-body_too_large = La solicitud es demasiado grande
 problem-uri_too_long = La URL es demasiado larga
@@ -242,6 +243,7 @@ detail-endpoint-owners = Solo tienen webhooks los creadores y los operadores que
 ## Productos, imágenes y drops.
 
 detail-product-retired = El producto se ha retirado.
+detail-sku-taken = La referencia { $sku } ya pertenece a «{ $name }» ({ $id }). Cámbiala o quítala allí primero.
 detail-product-unknown = Puede que el producto se haya creado. Consulta la lista de productos para saberlo.
 detail-product-etag = Envía el ETag del producto en If-Match.
 detail-changed-since = El ETag actual es "{ $version }".
@@ -420,6 +422,8 @@ field-blank = debe contener algún carácter visible
 field-out-of-range = está fuera de los límites
 field-is-out-of-range = está fuera de los límites
 field-sku-dots = no puede ser . ni .., porque no se admiten en una URL
+field-sku-default = no puede ser «default», que designa un artículo sin nombre
+field-place-and-sku = no se puede combinar con sku
 field-unique = solo debe aparecer una vez
 field-one-of = debe ser uno de estos: { $names }
 field-each-one-of = solo debe tener elementos de esta lista: { $names }

@@ -43,6 +43,7 @@ problem-too_many_refunds = Trop de remboursements
 problem-quota_reached = L’espace de stockage est épuisé
 problem-pictures_full = Il n'y a plus de place pour d'autres images
 problem-product_retired = Le produit n'est plus en vente
+problem-sku_taken = La référence est déjà utilisée
 problem-changed_since = Modifié entre-temps
 problem-body_too_large = La requête est trop volumineuse
 problem-uri_too_long = L'URL est trop longue
@@ -243,6 +244,7 @@ detail-endpoint-owners = Seuls les créateurs et les opérateurs connectés avec
 ## Les produits, les images et les drops.
 
 detail-product-retired = Le produit n'est plus en vente.
+detail-sku-taken = La référence { $sku } appartient déjà à « { $name } » ({ $id }). Modifiez-la ou retirez-la d'abord de ce produit.
 detail-product-unknown = Le produit a peut-être été créé. Consultez la liste des produits pour le savoir.
 detail-product-etag = Envoyez l'ETag du produit dans If-Match.
 detail-changed-since = L'ETag actuel est "{ $version }".
@@ -421,6 +423,8 @@ field-blank = doit contenir un caractère visible
 field-out-of-range = est hors limites
 field-is-out-of-range = est hors limites
 field-sku-dots = ne peut pas être . ou .., qui sont impossibles dans une URL
+field-sku-default = ne peut pas être « default », qui désigne un article sans nom
+field-place-and-sku = ne peut pas être combiné avec sku
 field-unique = ne doit figurer qu'une fois
 field-one-of = doit être une valeur parmi { $names }
 field-each-one-of = ne doit contenir que des valeurs parmi { $names }

@@ -63,7 +63,7 @@ pub struct NewDrop {
     /// 1 to 500 items with different skus. Either this or `stock`.
     #[schema(min_items = 1, max_items = 500)]
     pub items: Option<Vec<NewDropItem>>,
-    /// Units of a single variant, whose sku is `default`; 1 to 1,000,000,000. Either this or `items`.
+    /// Units of a single item, whose sku is the product's or else `default`; 1 to 1,000,000,000. Either this or `items`.
     #[schema(minimum = 1, maximum = 1_000_000_000)]
     pub stock: Option<u64>,
     /// With `stock`: how many of its units come from the shelf. When absent, as many as the shelf has.

@@ -18,6 +18,11 @@ pub struct NewProduct {
     /// 1 to 200 characters.
     #[schema(min_length = 1, max_length = 200, example = "Poster, signed")]
     pub name: String,
+    /// The seller's own article number, which none of her other products and variants may have. It is public: new items of
+    /// drops get it as their `sku`, and the lines of orders as `product_sku`. Up to 64 characters; case matters.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(max_length = 64, example = "POSTER-A2")]
+    pub sku: Option<String>,
     /// At most 20,000 characters; empty when absent.
     #[serde(default)]
     #[builder(default)]
@@ -78,6 +83,13 @@ pub struct NewProduct {
     pub tax_class: Option<TaxClass>,
 }
 
+impl NewProduct {
+    /// Its own SKU and those of its variants.
+    pub fn skus(&self) -> impl Iterator<Item = &str> {
+        self.sku.iter().chain(self.variants.iter().filter_map(|variant| variant.sku.as_ref())).map(String::as_str)
+    }
+}
+
 /// A variant in a request.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, Builder)]
 #[builder(on(String, into))]
@@ -87,6 +99,11 @@ pub struct NewVariant {
     /// 1 to 64 characters without control characters.
     #[schema(min_length = 1, max_length = 64, example = "Black / M")]
     pub name: String,
+    /// Like a product's `sku`. In an edit it stays as it is when absent, also if the variant is renamed, and an empty text
+    /// removes it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(max_length = 64, example = "TEE-BLK-M")]
+    pub sku: Option<String>,
     /// In the product's currency. Absent if it costs what the product costs.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub price: Option<Money>,
@@ -107,6 +124,9 @@ pub struct NewVariant {
 #[non_exhaustive]
 pub struct Variant {
     pub name: String,
+    /// The seller's own article number.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub sku: Option<String>,
     /// Absent if it costs what the product costs.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub price: Option<Money>,
@@ -116,8 +136,8 @@ pub struct Variant {
 }
 
 impl From<Variant> for NewVariant {
-    fn from(Variant { name, price, image_url }: Variant) -> Self {
-        NewVariant { name, price, image_url, on_shelf: None }
+    fn from(Variant { name, sku, price, image_url }: Variant) -> Self {
+        NewVariant { name, sku, price, image_url, on_shelf: None }
     }
 }
 
@@ -132,6 +152,9 @@ pub struct ChangeProduct {
     /// 1 to 200 characters.
     #[schema(min_length = 1, max_length = 200)]
     pub name: Option<String>,
+    /// An empty text removes it. Orders keep the one that they were sold with, and items keep their `sku`.
+    #[schema(max_length = 64)]
+    pub sku: Option<String>,
     /// At most 20,000 characters.
     #[schema(max_length = 20_000)]
     pub description: Option<String>,
@@ -152,7 +175,8 @@ pub struct ChangeProduct {
     /// `false` publishes a draft. `true` makes a product a draft again, unless it has ever had a drop.
     pub draft: Option<bool>,
     /// At most 250, each with another name. Replaces all. Needed with a new currency, if a variant has a price.
-    /// If it has as many new names as it leaves out, these are renamed in their order, and keep their counts.
+    /// A new name with the `sku` of a variant that is left out renames that. So do as many new names as are left out, in
+    /// their order. Renamed variants keep their counts.
     #[schema(max_items = 250)]
     pub variants: Option<Vec<NewVariant>>,
     /// At most 24 `https` URLs, each at most 2,000 characters. Replaces all.
@@ -177,6 +201,9 @@ pub struct Product {
     /// `usr_…`
     pub creator_id: String,
     pub name: String,
+    /// The seller's own article number. Once the product is retired, another one may have it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub sku: Option<String>,
     pub description: String,
     /// The link to a picture elsewhere, as the creator has set it. Null without one: uploads are in `pictures`. To show
     /// the product, use `picture_url`.
@@ -245,6 +272,11 @@ impl Product {
     /// Whether it is neither a draft nor unlisted.
     pub fn is_public(&self) -> bool {
         !self.draft && !self.unlisted
+    }
+
+    /// Its own SKU and those of its variants.
+    pub fn skus(&self) -> impl Iterator<Item = &str> {
+        self.sku.iter().chain(self.variants.iter().filter_map(|variant| variant.sku.as_ref())).map(String::as_str)
     }
 
     /// Its variants, as a request names them.

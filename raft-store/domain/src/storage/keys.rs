@@ -50,6 +50,8 @@ pub const PRODUCT_BY_TAG: u8 = 0x22;
 pub const FORMER_PRODUCT_NAME: u8 = 0x23;
 /// `creator, index` → the name that it had until that entry, if it sold under that name.
 pub const FORMER_CREATOR_NAME: u8 = 0x24;
+/// `creator, SKU` → the product that has it, itself or in a variant. Retired products have no rows.
+pub const PRODUCT_BY_SKU: u8 = 0x25;
 /// `drop, index` → the seller that it stated until that entry; empty for none.
 pub const FORMER_SELLER: u8 = 0x2e;
 

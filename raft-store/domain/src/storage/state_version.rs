@@ -418,6 +418,8 @@ features! {
 
     /// Units that are added to a drop come from the shelf first, unless the command names a number.
     ShelfFirst = 10,
+    /// Products and variants have SKUs, which drops copy and orders keep.
+    ProductSkus = 10,
 
     /// Every node reads cursors that hold the entries of earlier pages.
     ShownInCursors = 10,

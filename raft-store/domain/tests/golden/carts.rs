@@ -97,6 +97,7 @@ fn item_terms() -> ItemTerms {
 /// An order with all fields of lines.
 fn cart() -> Order {
     let line = StoredLine {
+        product_sku: None,
         product_id: PRODUCT,
         sku: "mug".into(),
         quantity: 4,

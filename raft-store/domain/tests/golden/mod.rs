@@ -47,6 +47,7 @@ mod sellers;
 mod series;
 mod shelf;
 mod shipping;
+mod skus;
 mod staff;
 mod state;
 mod studio;

@@ -23,7 +23,9 @@ pub fn replies() -> Vec<Reply> {
 }
 
 pub fn rejections() -> Vec<Rejection> {
-    vec![drop_defaults::Rejection::BadField.into(), products::Rejection::InDrop.into()]
+    let sku_taken =
+        products::Rejection::SkuTaken { sku: "T-M".into(), product_id: values::product().id, name: "Tee".into() };
+    vec![drop_defaults::Rejection::BadField.into(), products::Rejection::InDrop.into(), sku_taken.into()]
 }
 
 fn defaults() -> DropDefaults {
@@ -80,7 +82,7 @@ fn defaults_and_drafts_keep_their_bytes() {
 
 #[test]
 fn variants_and_more_images_keep_their_bytes() {
-    let variant = |name: &str, price| Variant { name: name.to_owned(), price, image_url: None };
+    let variant = |name: &str, price| Variant { name: name.to_owned(), price, image_url: None, sku: None };
     let variants = || Some(vec![variant("A4", None), variant("A1", Some(values::product().price))]);
     let urls = || Some(vec!["https://example.com/side.png".to_owned()]);
     let product = Product { variants: variants(), more_image_urls: urls(), ..values::product() };

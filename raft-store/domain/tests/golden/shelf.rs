@@ -95,7 +95,8 @@ fn what_a_product_remembers_keeps_its_bytes() {
     check("refunds-of-returns.txt", vec![("returned", returned)]);
 
     let message = Some("A link".into());
-    let settings = Settings { fresh: Some(true), message, tax_class: Some(TaxClass::Reduced), provisional: None };
+    let settings =
+        Settings { fresh: Some(true), message, tax_class: Some(TaxClass::Reduced), provisional: None, sku: None };
     let provisional = Settings { provisional: Some(true), ..Settings::default() };
     check("product-settings.txt", vec![("settings", settings), ("provisional", provisional)]);
 

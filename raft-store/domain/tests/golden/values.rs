@@ -599,6 +599,7 @@ pub fn product() -> Product {
         delivery: None,
         expires_at: None,
         unlisted: None,
+        sku: None,
         fresh: None,
     }
 }
@@ -654,6 +655,7 @@ pub fn drop() -> Drop {
         terms_at_opening: None,
         set_aside_at_restore: None,
         shelf_marks: None,
+        product_skus: None,
     }
 }
 
@@ -765,6 +767,7 @@ pub fn order() -> Order {
         delivered_units: None,
         no_shipping: None,
         placed_line: None,
+        product_sku: None,
         unpaid: None,
         added_tax_rate: None,
         stored_bill: None,

@@ -509,6 +509,7 @@ variants! { rejections of Rejection:
     Rejection::Messaging(messaging::Rejection::InvitationsStopped) => "messaging::InvitationsStopped",
     Rejection::DropDefaults(livedrop_domain::selling::drop_defaults::Rejection::BadField) => "drop_defaults::BadField",
     Rejection::Products(products::Rejection::InDrop) => "products::InDrop",
+    Rejection::Products(products::Rejection::SkuTaken { .. }) => "products::SkuTaken",
     Rejection::Shipping(shipping::Rejection::ShipmentNotFound) => "shipping::ShipmentNotFound",
     Rejection::Shipping(shipping::Rejection::DuplicateShipment) => "shipping::DuplicateShipment",
     Rejection::Shipping(shipping::Rejection::TooManyCorrections) => "shipping::TooManyCorrections",

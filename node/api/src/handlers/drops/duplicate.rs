@@ -89,7 +89,11 @@ pub async fn create(
     let terms = read_state(&*state.backend, |view| copied_terms(view, &original, &items))?.value;
     let has_one_price = terms.is_empty() && original.options.price.is_some();
     let plain_skus = items.iter().filter(|_| has_one_price).map(|item| item.sku.clone()).collect();
-    let copied = Copied { code, items: Some(Known { terms, plain_skus }), may_exist: body.once != Some(true) };
+    let copied = Copied {
+        code,
+        items: Some(Known { terms, plain_skus, ..Known::default() }),
+        may_exist: body.once != Some(true),
+    };
     let mut request = copy(&original, cover, (totals, given), body);
     let is_made_fresh = request.fresh == Some(true) && !is_unsold_only;
     if original.stage() == Stage::Ended && !is_made_fresh {

@@ -3,7 +3,6 @@
 use std::collections::BTreeSet;
 
 use livedrop_domain::selling::drops::{ITEMS_MAX, NewItem, STOCK_MAX};
-use livedrop_proto::rest::drops::DEFAULT_SKU;
 use livedrop_proto::rest::items::NewDropItem;
 use livedrop_proto::rest::models::NewDrop;
 use livedrop_translations::text;
@@ -12,7 +11,12 @@ use super::items;
 use crate::validation::Validator;
 
 /// The variants of a new timed edition. Records the fields that contradict it.
-pub fn checked_new(validator: &mut Validator, body: &NewDrop, given: Option<&[NewDropItem]>) -> Vec<NewItem> {
+pub fn checked_new(
+    validator: &mut Validator,
+    body: &NewDrop,
+    given: Option<&[NewDropItem]>,
+    only_sku: &str,
+) -> Vec<NewItem> {
     let has_end = body.ends_at.is_some() || body.main_drop_id.is_some();
     validator.ensure(has_end, "/ends_at", text("planner-error-edition-end"));
     validator.ensure(body.draw_at.is_none(), "/draw_at", text("planner-error-edition-draw"));
@@ -26,7 +30,7 @@ pub fn checked_new(validator: &mut Validator, body: &NewDrop, given: Option<&[Ne
         items::check_quantities(validator, given, true);
         return items::checked(validator, given);
     }
-    checked_skus(validator, body.skus.clone().unwrap_or_else(|| vec![DEFAULT_SKU.to_owned()]))
+    checked_skus(validator, body.skus.clone().unwrap_or_else(|| vec![only_sku.to_owned()]))
 }
 
 pub fn checked_skus(validator: &mut Validator, skus: Vec<String>) -> Vec<NewItem> {

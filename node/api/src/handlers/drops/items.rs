@@ -54,13 +54,17 @@ pub struct Known {
     pub terms: Vec<ItemTerms>,
     /// The skus of a drop without item terms, which all have its price.
     pub plain_skus: BTreeSet<String>,
+    /// The skus that are also the names of their variants. They stay so, although a product may have got such a SKU since.
+    pub variant_names: BTreeSet<String>,
 }
 
 impl Known {
     /// The items that have the price of `drop` get `price`.
     pub fn of(drop: &Drop, stock: &Stock, price: Money) -> Self {
+        let variant_names = variant_names(drop, stock);
         if drop.item_terms().is_empty() {
-            return Known { terms: Vec::new(), plain_skus: stock.0.iter().map(|item| item.sku.clone()).collect() };
+            let plain_skus = stock.0.iter().map(|item| item.sku.clone()).collect();
+            return Known { terms: Vec::new(), plain_skus, variant_names };
         }
 
         let mut all = drop.item_terms().to_vec();
@@ -69,8 +73,35 @@ impl Known {
         {
             terms.price = price;
         }
-        Known { terms: all, plain_skus: BTreeSet::new() }
+        Known { terms: all, plain_skus: BTreeSet::new(), variant_names }
     }
+}
+
+/// The value of [`Known::variant_names`] for the items of a drop.
+pub fn variant_names(drop: &Drop, stock: &Stock) -> BTreeSet<String> {
+    let skus = stock.0.iter().map(|item| item.sku.as_str());
+    skus.filter(|sku| drop.variant_name(sku) == Some(*sku)).map(str::to_owned).collect()
+}
+
+/// The sku of the item of a request that lists none: that of its product, if it has one. Early access and later runs find
+/// their units by it, so it stays that of the `origin`, if that sells the product without a variant.
+pub fn only_sku(
+    state: &AppState,
+    creator_id: AccountId,
+    product_id: ProductId,
+    origin: Option<&(Drop, Stock)>,
+) -> Result<String, FatalError> {
+    if let Some((drop, stock)) = origin {
+        for (index, item) in stock.0.iter().enumerate() {
+            if drop.product_and_price(index).0 == product_id && drop.variant_name(&item.sku).is_none() {
+                return Ok(item.sku.clone());
+            }
+        }
+    }
+
+    let product = read_state(&*state.backend, |view| products::get(view, product_id))?.value;
+    let sku = product.filter(|product| product.creator_id == creator_id).and_then(|product| product.sku);
+    Ok(sku.unwrap_or_else(|| DEFAULT_SKU.to_owned()))
 }
 
 /// Add items to a drop, and change those that it has.
@@ -110,7 +141,7 @@ pub async fn command(state: &AppState, drop: &Drop, body: &NewDropItems) -> Resu
         true => drop.item_terms().iter().map(|terms| terms.product_id).collect(),
         false => vec![drop.product_id],
     };
-    let terms = resolve(state, Cover::of(drop), &body.items, &BTreeMap::new(), &sold)?;
+    let terms = resolve(state, Cover::of(drop), &body.items, &BTreeMap::new(), &BTreeSet::new(), &sold)?;
     price::ensure_items_fit(state, &terms, price::rates_of(drop))?;
     let seller_terms = connect::seller_terms(state, drop.creator_id).await?;
     // Skus and their number are left to the domain: a repetition must get its first response.
@@ -171,7 +202,7 @@ pub async fn terms(
 
     // The products may just have been created or repriced on another node.
     state.backend.linearizable().await?;
-    let resolved = resolve(state, cover, &given, &kept, &[])?;
+    let resolved = resolve(state, cover, &given, &kept, &known.variant_names, &[])?;
 
     let names_products = given.iter().any(|item| item.product_id.is_some());
     let has_kept_terms = items.iter().any(|item| kept.contains_key(item.sku.as_str()));
@@ -214,6 +245,7 @@ fn resolve(
     cover: Cover,
     items: &[NewDropItem],
     kept: &BTreeMap<&str, &ItemTerms>,
+    variant_names: &BTreeSet<String>,
     sold: &[ProductId],
 ) -> Result<Vec<ItemTerms>, Problem> {
     let product_of = |item: &NewDropItem| match (kept.get(item.sku.as_str()), &item.product_id) {
@@ -241,7 +273,11 @@ fn resolve(
         let terms = match kept.get(item.sku.as_str()) {
             Some(terms) => ItemTerms { taken_down: None, ..ItemTerms::clone(terms) },
             None => {
-                let variant = checked_variant(&mut validator, (index, item), product, item_counts[&product.id] > 1);
+                let variant = if is_named_by_sku(item, product) && !variant_names.contains(&item.sku) {
+                    product.variant_with_sku(&item.sku).map(|variant| variant.name.clone())
+                } else {
+                    checked_variant(&mut validator, (index, item), product, item_counts[&product.id] > 1)
+                };
                 if cover.is_price_stated && product.id == cover.product_id && item.price.is_none() {
                     replaced_prices.insert(index, product.price_of(variant.as_deref().unwrap_or_default()));
                 }
@@ -380,6 +416,13 @@ fn checked_postage(
     let pointer = pointer(index, "postage");
     validator.ensure(!item.no_shipping && !item.download, &pointer, text("field-postage-without-shipping"));
     validator.shipping_rate(postage, &pointer, Some(cover.price.currency), &state.payments)
+}
+
+/// Whether only a SKU of its product says what an item sells. The name of a variant goes first.
+fn is_named_by_sku(item: &NewDropItem, product: &Product) -> bool {
+    item.variant.as_ref().is_none_or(|variant| *variant == item.sku)
+        && product.skus().any(|sku| sku == item.sku)
+        && product.variants().iter().all(|variant| variant.name != item.sku)
 }
 
 fn checked_variant(

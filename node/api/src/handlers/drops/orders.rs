@@ -98,7 +98,7 @@ pub fn wants_csv(headers: &HeaderMap) -> bool {
 const HEADER: &str = "id,buyer_id,product_id,sku,quantity,amount,currency,status,created_at,hold_expires_at,log_index,\
                       total,buyer_name,withdrawn_at,buyer_email,reference,paid_at,country,tax_percent,refunded_units,\
                       livemode,sales,shipping,refunds,disputes,fee,net,tax,revenue,line,unit_price,\
-                      receipt_date,line_amount,line_refunds,discount_code,line_discount\r\n";
+                      receipt_date,line_amount,line_refunds,discount_code,line_discount,product_sku\r\n";
 /// Orders read at once.
 pub const CHUNK_ORDERS: usize = 500;
 
@@ -188,7 +188,8 @@ impl Rows {
         write!(table, "{},{},", format::money(line.amount()).decimal(), format::money(refunded).decimal())?;
         let code = order.discount.as_ref().map(|applied| quoted_cell(&applied.terms.word)).unwrap_or_default();
         let discount = Money { amount: order.discount_of(line.sku), ..amount };
-        write!(table, "{code},{}\r\n", format::money(discount).decimal())
+        let product_sku = line.product_sku.map(quoted_cell).unwrap_or_default();
+        write!(table, "{code},{},{product_sku}\r\n", format::money(discount).decimal())
     }
 }
 

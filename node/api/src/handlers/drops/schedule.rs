@@ -6,7 +6,6 @@ use livedrop_domain::selling::drops::{self, DrawTerms, Drop, Edit, NewItem, NewT
 use livedrop_domain::{AccountId, DropId, Timestamp, View};
 use livedrop_proto::input::{find_time_zone, zone};
 use livedrop_proto::rest::draws::DropMode;
-use livedrop_proto::rest::drops as api;
 use livedrop_proto::rest::models::{self, DropOptions};
 use livedrop_proto::rest::problem::code;
 use livedrop_translations::text;
@@ -76,6 +75,9 @@ pub(super) async fn schedule(
     let main = own_drop(body.main_drop_id.as_deref())?.filter(|(main, _)| main.product_id == product_id);
     let repeated = own_drop(body.repeats.as_deref())?;
     let origin = main.as_ref().or(repeated.as_ref()).map(|(drop, _)| drop);
+    let source = own_drop(body.units_from.as_ref().map(|from| from.drop_id.as_str()))?;
+    let keyed_like = main.as_ref().or(source.as_ref()).or(repeated.as_ref());
+    let only_sku = items::only_sku(state, creator_id, product_id, keyed_like)?;
 
     let mut validator = Validator::default();
     if let Some((main, _)) = &main {
@@ -101,9 +103,9 @@ pub(super) async fn schedule(
     waiting_room::check_new(&mut validator, &body);
     let is_edition = body.timed_edition == Some(true);
     validator.ensure(is_edition || body.skus.is_none(), "/skus", text("field-only-in-edition"));
-    let mut shelf = shelf_use::of_new_drop(&mut validator, &body, given.as_deref().unwrap_or_default());
+    let mut shelf = shelf_use::of_new_drop(&mut validator, &body, given.as_deref().unwrap_or_default(), &only_sku);
     let items = match (given.as_deref(), body.stock) {
-        (given, _) if is_edition => edition::checked_new(&mut validator, &body, given),
+        (given, _) if is_edition => edition::checked_new(&mut validator, &body, given, &only_sku),
         (Some(given), None) => {
             items::check_quantities(&mut validator, given, false);
             items::check_some_units(&mut validator, given);
@@ -111,7 +113,7 @@ pub(super) async fn schedule(
         }
         (None, Some(stock)) => {
             validator.ensure((1..=STOCK_MAX).contains(&stock), "/stock", from_to(1, STOCK_MAX));
-            vec![NewItem { sku: api::DEFAULT_SKU.into(), stock }]
+            vec![NewItem { sku: only_sku, stock }]
         }
         (given, _) => {
             let detail = if given.is_some() { "field-stock-and-items" } else { "field-stock-or-items" };
@@ -157,7 +159,10 @@ pub(super) async fn schedule(
     let is_price_stated = options.price.is_some() && copied_items.is_none();
     let cover = Cover { creator_id, product_id, price: unit_price, is_price_stated };
     let known = main.as_ref().map(|(main, stock)| Known::of(main, stock, unit_price));
-    let known = known.or(copied_items).unwrap_or_default();
+    let mut known = known.or(copied_items).unwrap_or_default();
+    if let Some((drop, stock)) = keyed_like {
+        known.variant_names = items::variant_names(drop, stock);
+    }
     if uses_defaults && main_drop_id.is_none() {
         given = items::with_remembered_delivery(state, cover, &items, given.as_deref())?.or(given);
     }

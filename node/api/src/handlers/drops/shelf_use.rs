@@ -7,7 +7,6 @@ use livedrop_domain::ProductId;
 use livedrop_domain::catalogue::shelf::{self, Rejection};
 use livedrop_domain::selling::drops::{Edit, NewItem, RenamedVariant, SKU_MAX, ShelfUse};
 use livedrop_proto::input::trim_invisible;
-use livedrop_proto::rest::drops::DEFAULT_SKU;
 use livedrop_proto::rest::items::{ITEMS_MAX, NewDropItem, NewDropItems};
 use livedrop_proto::rest::models::NewDrop;
 use livedrop_translations::text;
@@ -34,12 +33,12 @@ pub fn of_items(validator: &mut Validator, items: &[NewDropItem]) -> ShelfUse {
     shelf_use
 }
 
-/// `items` were taken out of `body`.
-pub fn of_new_drop(validator: &mut Validator, body: &NewDrop, items: &[NewDropItem]) -> ShelfUse {
+/// `items` were taken out of `body`. Without any, its item has `only_sku`.
+pub fn of_new_drop(validator: &mut Validator, body: &NewDrop, items: &[NewDropItem], only_sku: &str) -> ShelfUse {
     let mut shelf_use = of_items(validator, items);
     if let Some(units) = body.from_shelf {
         validator.ensure(body.stock.is_some_and(|stock| units <= stock), "/from_shelf", text("field-from-shelf"));
-        shelf_use.from_shelf.push(NewItem { sku: DEFAULT_SKU.to_owned(), stock: units });
+        shelf_use.from_shelf.push(NewItem { sku: only_sku.to_owned(), stock: units });
     }
     shelf_use
 }

@@ -36,7 +36,7 @@ const HEADER: &str = "id,reference,paid_at,status,fulfillment,dispute,drop_id,pr
                       region,phone,carrier,tracking_number,shipped_at,withdrawn_at,pickup_name,pickup_starts_at,\
                       pickup_ends_at,collected_at,line,variant,receipt_date,shipping_hold,note,no_show_at,\
                       line_amount,line_refunds,added_tax,tax_region,terms_version,terms_statement,terms_text,\
-                      terms_text_continued,discount_code,line_discount\r\n";
+                      terms_text_continued,discount_code,line_discount,product_sku\r\n";
 /// The characters of `terms_text`. A cell of a spreadsheet holds 32,767, and terms can be longer.
 const TERMS_CELL_MAX: usize = 30_000;
 
@@ -185,6 +185,7 @@ fn row(sale: &api::Sale, index: usize) -> String {
         quoted(Some(terms_continued)),
         quoted(sale.discount.as_ref().map(|discount| discount.code.as_str())),
         line.discount.as_ref().map_or_else(|| signed_decimal(0, currency), |discount| discount.decimal()),
+        quoted(line.product_sku.as_deref()),
     ];
     cells.join(",") + "\r\n"
 }

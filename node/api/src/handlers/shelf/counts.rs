@@ -1,8 +1,9 @@
 //! The counts of products in responses.
 
-use livedrop_domain::catalogue::products::Product;
+use livedrop_domain::catalogue::products::{self, Product};
 use livedrop_domain::catalogue::shelf::{self, Counts, Good};
 use livedrop_domain::{FatalError, ProductId, View};
+use livedrop_proto::rest::drops::DEFAULT_SKU;
 use livedrop_proto::rest::moves::ProductUnits;
 use livedrop_proto::rest::shelf::{Shelf, ShelfCount};
 use livedrop_serializers::format;
@@ -33,6 +34,7 @@ impl<'a> ShelfReader<'a> {
 
             let shape = ShelfCount::builder()
                 .maybe_variant(variant_of(&good))
+                .maybe_sku(product.sku_of(&good.variant))
                 .made(counts.made)
                 .on_shelf(counts.on_shelf)
                 .available(counts.available)
@@ -54,9 +56,13 @@ impl<'a> ShelfReader<'a> {
     }
 
     /// Adds what a new drop can start from besides the shelf.
-    pub fn add_supply(&mut self, product_id: ProductId, shape: &mut Shelf) -> Result<(), FatalError> {
+    pub fn add_supply(&mut self, product: &Product, shape: &mut Shelf) -> Result<(), FatalError> {
         for count in &mut shape.counts {
-            let good = Good { product_id, variant: count.variant.clone().unwrap_or_default() };
+            let good = Good { product_id: product.id, variant: count.variant.clone().unwrap_or_default() };
+            if count.sku.is_none() {
+                count.item_sku = self.item_sku(product, &good, &count.former_names)?;
+            }
+
             if shape.fresh {
                 count.last_batch = Some(self.shelves.last_batch(&good)?);
             } else {
@@ -72,6 +78,22 @@ impl<'a> ShelfReader<'a> {
             }
         }
         Ok(())
+    }
+
+    /// The key that a drop has for a good, if it says more than a name and is not the SKU of something else.
+    fn item_sku(
+        &mut self,
+        product: &Product,
+        good: &Good,
+        former_names: &[String],
+    ) -> Result<Option<String>, FatalError> {
+        let Some(key) = self.shelves.item_key(good)? else { return Ok(None) };
+        if key == DEFAULT_SKU || key == good.variant || former_names.contains(&key) {
+            return Ok(None);
+        }
+
+        let is_taken = products::id_with_sku(self.view, product.creator_id, &key)?.is_some();
+        Ok(if is_taken { None } else { Some(key) })
     }
 
     /// Adds when one-off pieces were sold. This searches their orders.

@@ -67,7 +67,7 @@ pub async fn list(
                 continue;
             };
             let mut shape = reader.shelf(&product)?;
-            reader.add_supply(id, &mut shape)?;
+            reader.add_supply(&product, &mut shape)?;
             if drop_id.is_none() {
                 reader.add_last_sales(id, &mut shape)?;
             }

@@ -15,7 +15,7 @@ pub fn register(registry: &mut Registry) {
         .add::<op::CreateProduct, _>(products::create)
         .scope(Right::Sell)
         .body_limit(BodyLimit::Product)
-        .rejects(&[&QUOTA_REACHED]);
+        .rejects(&[&QUOTA_REACHED, &SKU_TAKEN]);
     routes
         .add::<op::ApplyProductBatch, _>(product_batches::apply)
         .scope(Right::Sell)
@@ -28,7 +28,7 @@ pub fn register(registry: &mut Registry) {
         .scope(Right::Sell)
         .body_limit(BodyLimit::Product)
         .header(Header::new("If-Match").about("The `ETag` of the version that was read."))
-        .rejects(&[&CHANGED_SINCE, &IF_MATCH_REQUIRED]);
+        .rejects(&[&CHANGED_SINCE, &IF_MATCH_REQUIRED, &SKU_TAKEN]);
     routes.add::<op::RetireProduct, _>(products::retire).scope(Right::Sell);
     routes.add::<op::ListOwnProducts, _>(catalog::list).scope(Right::Read);
     routes.add::<op::ListShelves, _>(shelf::list).scope(Right::Read).rejects_if(&NOT_FOUND, "no such drop.");

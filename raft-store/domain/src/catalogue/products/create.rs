@@ -1,5 +1,5 @@
 use super::{
-    Create, Event, Product, Rejection, Reply, given_pictures, storable_list, storable_safety_information, table,
+    Create, Event, Product, Rejection, Reply, given_pictures, skus, storable_list, storable_safety_information, table,
 };
 use crate::catalogue::pictures;
 use crate::foundation::error::ensure;
@@ -9,7 +9,7 @@ use crate::{ApplyError, Entry};
 
 /// Creates a product.
 ///
-/// Rejects, in this order: `NotACreator`, `BadField`, `IdTaken`, `PictureNotFound`. Emits `Created`.
+/// Rejects, in this order: `NotACreator`, `BadField`, `IdTaken`, `SkuTaken`, `PictureNotFound`. Emits `Created`.
 pub(super) fn create(tx: &mut Tx, entry: &Entry, command: Create) -> Result<Reply, ApplyError> {
     let account = accounts::get(tx, command.creator_id)?;
     let sells = |account: Account| account.role == Role::Creator && account.disabled_at.is_none();
@@ -35,11 +35,14 @@ pub(super) fn create(tx: &mut Tx, entry: &Entry, command: Create) -> Result<Repl
         delivery: None,
         expires_at: None,
         unlisted: None,
+        sku: None,
     };
     product.expires_at = super::provisional::expiry(tx, &product, command.settings.as_ref());
     super::apply_settings(tx, &mut product, command.settings);
+    skus::complete(&mut product, None);
     ensure(product.is_well_formed(tx)?, Rejection::BadField)?;
     ensure(table::get(tx, product.id)?.is_none(), Rejection::IdTaken)?;
+    skus::ensure_free(tx, &product)?;
     let are_found = pictures::change_uses(tx, entry, product.creator_id, &[], product.pictures())?;
     ensure(are_found, Rejection::PictureNotFound)?;
     // No rejections from here on.

@@ -1,5 +1,5 @@
 use super::{
-    Edit, Event, Product, Rejection, Reply, WasInDrop, draft, for_sale_by, given_pictures, given_variants,
+    Edit, Event, Product, Rejection, Reply, WasInDrop, draft, for_sale_by, given_pictures, given_variants, skus,
     storable_list, storable_safety_information, table,
 };
 use crate::catalogue::pictures;
@@ -9,7 +9,8 @@ use crate::{ApplyError, Entry, FatalError};
 
 /// Edits a product, if its version is the expected one.
 ///
-/// Rejects, in this order: `NotFound`, `Retired`, `Changed`, `BadField`, `InDrop`, `PictureNotFound`. Emits `Edited`.
+/// Rejects, in this order: `NotFound`, `Retired`, `Changed`, `BadField`, `SkuTaken`, `InDrop`, `PictureNotFound`.
+/// Emits `Edited`.
 pub(super) fn edit(tx: &mut Tx, entry: &Entry, command: Edit, was_in_drop: WasInDrop) -> Result<Reply, ApplyError> {
     let before = for_sale_by(tx, command.product_id, command.creator_id)?;
     ensure(before.version == command.expected_version, Rejection::Changed { version: before.version })?;
@@ -41,7 +42,9 @@ pub(super) fn edit(tx: &mut Tx, entry: &Entry, command: Edit, was_in_drop: WasIn
         ..before.clone()
     };
     super::apply_settings(tx, &mut product, command.settings);
+    skus::complete(&mut product, Some(&before));
     ensure(product.is_well_formed(tx)?, Rejection::BadField)?;
+    skus::ensure_free(tx, &product)?;
     // Drops are public and show their product, also after they were cancelled.
     ensure(!product.is_draft() || !was_in_drop(tx, product.id)?, Rejection::InDrop)?;
     let are_found = pictures::change_uses(tx, entry, product.creator_id, before.pictures(), product.pictures())?;
@@ -173,7 +176,12 @@ mod tests {
     }
 
     fn variant(name: &str, amount: u64) -> Variant {
-        Variant { name: name.to_owned(), price: Some(Money { amount, ..product(1, 1).price }), image_url: None }
+        Variant {
+            name: name.to_owned(),
+            price: Some(Money { amount, ..product(1, 1).price }),
+            image_url: None,
+            sku: None,
+        }
     }
 
     #[test]

@@ -69,6 +69,9 @@ pub struct Settings {
     /// Whether a new draft is provisional. Since state version 9.
     #[n(3)]
     pub provisional: Option<bool>,
+    /// An empty text removes it.
+    #[n(4)]
+    pub sku: Option<String>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
@@ -175,6 +178,17 @@ pub enum Rejection {
     /// A product that has a drop cannot become a draft. Since state version 4.
     #[n(7)]
     InDrop,
+    /// Another product of the seller has this SKU, or this product would have it twice.
+    #[n(8)]
+    SkuTaken {
+        #[n(0)]
+        sku: String,
+        #[n(1)]
+        product_id: ProductId,
+        /// The name of that product.
+        #[n(2)]
+        name: String,
+    },
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]

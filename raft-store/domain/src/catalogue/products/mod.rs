@@ -15,8 +15,10 @@ mod edit;
 mod messages;
 mod provisional;
 mod retire;
+mod skus;
 mod table;
 mod types;
+mod variant_names;
 mod word_index;
 mod words;
 
@@ -26,12 +28,15 @@ pub(crate) use edit::store_correction;
 pub use messages::{Command, Create, Edit, Event, Rejection, Reply, Retire, Settings, StartingCount};
 pub(crate) use provisional::{expire as expire_provisional, first_expired};
 pub(crate) use retire::forget;
+pub(crate) use skus::keys_of as sku_keys;
+pub use skus::{SKU_MAX, id_with_sku, is_sku};
 pub(crate) use table::all;
 pub use table::{Filter, created_by, get, list};
 pub use types::{
     DESCRIPTION_MAX, Delivery, IMAGE_URL_MAX, MESSAGE_MAX, MORE_IMAGES_MAX, NAME_MAX, PICTURES_MAX, Product,
     SAFETY_INFORMATION_MAX, TAG_MAX, TAGS_MAX, VARIANT_IMAGE_URL_MAX, VARIANT_NAME_MAX, VARIANTS_MAX, Variant, is_tag,
 };
+pub(crate) use variant_names::{Rename, names_only_in, renamed_variants};
 pub(crate) use word_index::{backfill, is_complete as is_word_index_complete, keys_of as word_keys, needs_backfill};
 
 use crate::foundation::error::ensure;
@@ -51,13 +56,16 @@ pub(crate) fn apply(tx: &mut Tx, entry: &Entry, command: Command, was_in_drop: W
 
 /// Older programs do not know the settings, so they count only since state version 8.
 fn apply_settings(tx: &Tx, product: &mut Product, settings: Option<Settings>) {
-    let Some(Settings { fresh, message, tax_class, provisional: _ }) = settings else { return };
+    let Some(Settings { fresh, message, tax_class, provisional: _, sku }) = settings else { return };
     if !tx.has(Feature::KeptStock) {
         return;
     }
 
     product.fresh = fresh.or(product.fresh);
     product.tax_class = tax_class.unwrap_or(product.tax_class);
+    if sku.is_some() && tx.has(Feature::ProductSkus) {
+        product.sku = sku;
+    }
     if let Some(text) = message {
         let mut delivery = product.delivery();
         if text.is_empty() {
@@ -98,11 +106,19 @@ fn storable_list<T>(
 }
 
 /// The variants that a command names. Older programs do not know their images, so those count only since state version 6.
+/// Nor do they know their SKUs.
 fn given_variants(view: &dyn View, mut variants: Option<Vec<Variant>>) -> Result<Option<Vec<Variant>>, FatalError> {
     let has_images = variants.iter().flatten().any(|variant| variant.image_url.is_some());
     if has_images && !Feature::VariantImages.is_active(view)? {
         for variant in variants.iter_mut().flatten() {
             variant.image_url = None;
+        }
+    }
+
+    let has_skus = variants.iter().flatten().any(|variant| variant.sku.is_some());
+    if has_skus && !Feature::ProductSkus.is_active(view)? {
+        for variant in variants.iter_mut().flatten() {
+            variant.sku = None;
         }
     }
     Ok(variants)

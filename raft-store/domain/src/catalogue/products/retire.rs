@@ -37,6 +37,7 @@ fn remove_details(product: &mut Product) {
     product.more_image_urls = None;
     product.safety_information = None;
     product.variants = None;
+    product.sku = None;
     product.delivery = None;
 }
 

@@ -1,6 +1,6 @@
 //! Row keys and typed reads.
 
-use super::{Product, word_index};
+use super::{Product, skus, word_index};
 use crate::foundation::transaction::Tx;
 use crate::people::accounts;
 use crate::storage::keys::{self, key};
@@ -52,6 +52,7 @@ pub(super) fn put(tx: &mut Tx, product: &Product, before: Option<&Product>) -> R
     for row in rows {
         tx.put_empty(row);
     }
+    skus::index(tx, product, before);
     if Feature::ProductWordIndex.is_active(tx)? {
         word_index::put(tx, product, before);
     }

@@ -44,6 +44,9 @@ pub struct Variant {
     /// Since state version 6.
     #[n(2)]
     pub image_url: Option<String>,
+    /// In an edit, an absent SKU stays as it is, and an empty one is removed.
+    #[n(3)]
+    pub sku: Option<String>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
@@ -100,6 +103,9 @@ pub struct Product {
     /// Absent for `false`. Since state version 9.
     #[n(19)]
     pub unlisted: Option<bool>,
+    /// The seller's own article number. It also stands for the variants that have none.
+    #[n(20)]
+    pub sku: Option<String>,
 }
 
 /// How a product reaches its buyers, as its last drop had it.
@@ -162,6 +168,24 @@ impl Product {
         variant.and_then(|variant| variant.price).unwrap_or(self.price)
     }
 
+    /// Its own SKU and those of its variants.
+    pub fn skus(&self) -> impl Iterator<Item = &str> {
+        let of_variants = self.variants().iter().filter_map(|variant| variant.sku.as_deref());
+        self.sku.as_deref().into_iter().chain(of_variants)
+    }
+
+    /// The SKU of the variant with this name, or of the product for an empty name.
+    pub fn sku_of(&self, variant: &str) -> Option<&str> {
+        if variant.is_empty() {
+            return self.sku.as_deref();
+        }
+        self.variants().iter().find(|known| known.name == variant)?.sku.as_deref()
+    }
+
+    pub fn variant_with_sku(&self, sku: &str) -> Option<&Variant> {
+        self.variants().iter().find(|variant| variant.sku.as_deref() == Some(sku))
+    }
+
     /// The image of the variant with this name, if it has its own.
     pub fn image_url_of(&self, variant: &str) -> Option<&str> {
         self.variants().iter().find(|known| known.name == variant)?.image_url.as_deref()
@@ -181,7 +205,7 @@ impl Product {
         let mut names = BTreeSet::new();
         let is_price = |price: Money| price.currency == self.price.currency && price.amount <= PRICE_MAX;
         self.variants().len() <= VARIANTS_MAX
-            && self.variants().iter().all(|Variant { name, price, image_url }| {
+            && self.variants().iter().all(|Variant { name, price, image_url, .. }| {
                 (1..=VARIANT_NAME_MAX).contains(&name.chars().count())
                     && !name.contains(char::is_control)
                     && price.is_none_or(is_price)
@@ -198,6 +222,7 @@ impl Product {
             && self.tags.len() <= TAGS_MAX
             && self.tags.iter().all(|tag| is_tag(tag))
             && self.has_valid_variants()
+            && self.skus().all(super::is_sku)
             && self.more_image_urls().len() <= MORE_IMAGES_MAX
             && self.more_image_urls().iter().all(|url| (1..=IMAGE_URL_MAX).contains(&url.chars().count()))
             && pictures.len() <= PICTURES_MAX

@@ -9,6 +9,7 @@ use super::take::{self, Purpose, Wanted};
 use super::types::Tally;
 use super::{
     Adjust, Change, Command, Good, Reader, Rejection, Reply, elsewhere, fresh, is_ready, origins, renames, returns,
+    skus,
 };
 use crate::catalogue::products::{self, Product};
 use crate::foundation::error::ensure;
@@ -177,6 +178,7 @@ pub(crate) fn apply_to_product(
 
     if let (Some(before), products::Reply::Edited(product)) = (&before, &reply) {
         renames::in_product(tx, before, product)?;
+        skus::follow_product(tx, before, product)?;
         if let Some(is_fresh) = product.fresh
             && product.fresh != before.fresh
         {

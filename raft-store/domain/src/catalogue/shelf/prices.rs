@@ -117,7 +117,12 @@ fn add_variants(product: &mut Product, items: &[PricedItem]) {
     for name in items.iter().map(|item| &item.variant) {
         let is_valid = (1..=VARIANT_NAME_MAX).contains(&name.chars().count()) && !name.contains(char::is_control);
         if is_valid && product.variants().len() < VARIANTS_MAX && !lists(product, name) {
-            product.variants.get_or_insert_default().push(Variant { name: name.clone(), price: None, image_url: None });
+            product.variants.get_or_insert_default().push(Variant {
+                name: name.clone(),
+                price: None,
+                image_url: None,
+                sku: None,
+            });
         }
     }
 }

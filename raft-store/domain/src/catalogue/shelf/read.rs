@@ -27,6 +27,7 @@ pub struct Reader<'a> {
     free: OpenDrops,
     /// The newest drops of products, as main drops with their batches.
     newest: BTreeMap<DropId, DropWithBatches>,
+    item_keys: BTreeMap<DropId, BTreeMap<Good, String>>,
     awaited: BTreeMap<DropId, BTreeMap<Good, u64>>,
 }
 
@@ -44,6 +45,7 @@ impl<'a> Reader<'a> {
             last_sales: BTreeMap::new(),
             free: OpenDrops::default(),
             newest: BTreeMap::new(),
+            item_keys: BTreeMap::new(),
             awaited: BTreeMap::new(),
         }
     }
@@ -111,6 +113,34 @@ impl<'a> Reader<'a> {
         let spellings = table::spellings(self.view, good)?;
         let Some((_, batches)) = self.newest_drop(good.product_id)? else { return Ok(0) };
         Ok(spellings.iter().filter_map(|good| batches.get(good)).sum())
+    }
+
+    /// The key of a good's item in the newest drop of its product, or else in a drop that still offers it.
+    pub fn item_key(&mut self, good: &Good) -> Result<Option<String>, FatalError> {
+        let spellings = table::spellings(self.view, good)?;
+        if let Some(id) = fresh::newest_drop_id(self.view, good.product_id)?
+            && let Some(key) = self.key_in(id, &spellings)?
+        {
+            return Ok(Some(key));
+        }
+
+        for spelling in &spellings {
+            if let Some(&id) = table::drop_ids(self.view, spelling, DropList::Open)?.iter().min() {
+                return self.key_in(id, &spellings);
+            }
+        }
+        Ok(None)
+    }
+
+    fn key_in(&mut self, id: DropId, spellings: &[Good]) -> Result<Option<String>, FatalError> {
+        let keys = match self.item_keys.entry(id) {
+            Entry::Occupied(known) => known.into_mut(),
+            Entry::Vacant(unknown) => {
+                let lots = table::record(self.view, table::main_drop(self.view, id)?.id)?.lots;
+                unknown.insert(lots.into_iter().map(|lot| (lot.good, lot.sku)).collect())
+            }
+        };
+        Ok(spellings.iter().find_map(|good| keys.get(good)).cloned())
     }
 
     fn newest_drop(&mut self, product_id: ProductId) -> Result<Option<&DropWithBatches>, FatalError> {

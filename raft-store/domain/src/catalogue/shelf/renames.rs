@@ -3,11 +3,9 @@
 //! Drops keep the name that their buyers saw, and so does the tally that sums them. That tally hands on whatever reaches its
 //! shelf, and readers add the rest of it to the count under the new name.
 
-use std::collections::{BTreeMap, BTreeSet};
-
 use super::types::Tally;
 use super::{Good, Rejection, table};
-use crate::catalogue::products::{self, Product, VARIANT_NAME_MAX};
+use crate::catalogue::products::{self, Product, Rename, VARIANT_NAME_MAX};
 use crate::foundation::error::ensure;
 use crate::foundation::transaction::Tx;
 use crate::selling::drops::{ITEMS_MAX, RenamedVariant};
@@ -44,20 +42,14 @@ pub(super) fn in_drop(
     Ok(())
 }
 
-/// Follows an edit of a product's variants. A name that was typed over another takes over its count. One that is added
-/// elsewhere in the list is a new variant.
+/// Follows an edit of a product's variants. A renamed one keeps its count.
 pub(super) fn in_product(tx: &mut Tx, before: &Product, product: &Product) -> Result<(), FatalError> {
-    let removed = names_only_in(before, product);
-    let added = names_only_in(product, before);
-    for (place, old_names) in &removed {
-        let Some(new_names) = added.get(place).filter(|names| names.len() == old_names.len()) else { continue };
-        for (from, to) in old_names.iter().zip(new_names) {
-            rename(tx, product, from, to)?;
-        }
+    for Rename { from, to } in products::renamed_variants(before, product) {
+        rename(tx, product, from, to)?;
     }
 
     // A former name that is listed again is a variant of its own.
-    for name in added.into_values().flatten() {
+    for name in products::names_only_in(product, before).into_values().flatten() {
         let good = Good { product_id: product.id, variant: name.to_owned() };
         let Some(present) = table::tally(tx, &good)?.renamed_to else { continue };
         table::change_tally(tx, product.creator_id, &good, |tally| tally.renamed_to = None)?;
@@ -66,21 +58,6 @@ pub(super) fn in_product(tx: &mut Tx, before: &Product, product: &Product) -> Re
         })?;
     }
     Ok(())
-}
-
-/// Grouped by their place, which is the nearest name before them that both products have.
-fn names_only_in<'a>(product: &'a Product, other: &Product) -> BTreeMap<Option<&'a str>, Vec<&'a str>> {
-    let known: BTreeSet<&str> = other.variants().iter().map(|variant| variant.name.as_str()).collect();
-    let mut by_place: BTreeMap<_, Vec<&str>> = BTreeMap::new();
-    let mut place = None;
-    for variant in product.variants() {
-        if known.contains(variant.name.as_str()) {
-            place = Some(variant.name.as_str());
-        } else {
-            by_place.entry(place).or_default().push(&variant.name);
-        }
-    }
-    by_place
 }
 
 /// Returns `false`, and changes nothing, if another count has the new name.

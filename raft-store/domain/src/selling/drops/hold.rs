@@ -19,6 +19,7 @@ use crate::{
 pub(crate) struct HeldUnits {
     pub product_id: ProductId,
     pub sku: String,
+    pub product_sku: Option<String>,
     pub unit_price: Money,
     pub expires_at: Timestamp,
     /// Whether the order needs an address.
@@ -133,6 +134,7 @@ pub(super) fn hold_units(tx: &mut Tx, hold: &Hold, expires_at: Timestamp) -> Res
     let no_shipping = drop.item_terms().get(item).and_then(|terms| terms.no_shipping);
     Ok(HeldUnits {
         product_id,
+        product_sku: drop.product_sku(&sku).map(str::to_owned),
         sku,
         unit_price,
         expires_at,

@@ -127,7 +127,7 @@ pub(crate) use seller_changes::{continue_seller_change, follow_seller_details, h
 pub(crate) use series::mark_products;
 pub use series::{Repeat, Run, Series, SetFresh, has_own_prices, main_drop};
 pub use shelf_link::{RenamedVariant, ShelfUse};
-pub(crate) use shelf_link::{add_for_swap, set_aside, stock_with_early_access};
+pub(crate) use shelf_link::{add_for_swap, set_aside, set_product_skus, stock_with_early_access};
 pub use shelf_marks::ShelfMarks;
 pub(crate) use shelf_marks::{await_units, end_wait, give_way, is_still_planned, set_shelf_marks};
 pub(crate) use slot_changes::SlotChange;

@@ -94,6 +94,7 @@ pub(super) fn schedule(tx: &mut Tx, entry: &Entry, command: Schedule) -> Result<
         terms_at_opening: None,
         set_aside_at_restore: None,
         shelf_marks: None,
+        product_skus: None,
     };
     let drafts = item_terms::check(tx, &drop, drop.item_terms(), BTreeSet::from([product.id]))?;
     if drop.is_paid() {

@@ -2,6 +2,8 @@
 //!
 //! Ledgers show units that leave as `SetAside` and those that arrive as `Restocked`, which released verifiers can check.
 
+use std::collections::BTreeMap;
+
 use minicbor::{Decode, Encode};
 
 use super::hold::raise_stock_alerts;
@@ -49,6 +51,14 @@ pub struct RenamedVariant {
     pub from: String,
     #[n(2)]
     pub to: String,
+}
+
+/// Replaces [`Drop::product_skus`]. The version stays, since no response about the drop has them.
+pub(crate) fn set_product_skus(tx: &mut Tx, before: &Drop, skus: BTreeMap<String, String>) {
+    let product_skus = if skus.is_empty() { None } else { Some(skus) };
+    if product_skus != before.product_skus {
+        table::put(tx, &Drop { product_skus, ..before.clone() }, Some(before));
+    }
 }
 
 /// The stock of a main drop, with that of its early access added.

@@ -1,8 +1,11 @@
 //! Stored rows, limits and stock accounting.
 
+use std::collections::BTreeMap;
+
 use minicbor::{Decode, Encode};
 
 use super::{Destination, DropOptions};
+pub use crate::catalogue::products::SKU_MAX;
 use crate::people::seller_details::SellerDetails;
 use crate::{AccountId, DAY_MS, DropId, Money, ProductId, Timestamp};
 
@@ -13,8 +16,6 @@ pub const ITEMS_MAX_WITHOUT_CARTS: usize = 100;
 /// The most items that an event lists in a stream. With the longest skus they still fit into the buffer of a reader. Since
 /// state version 6, `Restocked` stores no more either.
 pub const EVENT_ITEMS_MAX: usize = 20;
-/// The longest sku, in characters.
-pub const SKU_MAX: usize = 64;
 /// The maximum number of units of a variant, including all restocks.
 pub const STOCK_MAX: u64 = 1_000_000_000;
 /// The longest name of a time zone, in bytes. Existing names have at most 32.
@@ -195,6 +196,10 @@ pub struct Drop {
     /// Only for a main drop. Since state version 9.
     #[n(41)]
     pub shelf_marks: Option<Box<super::ShelfMarks>>,
+    /// The SKUs of products and variants, by the keys of the items that sell them; absent without any. It is a copy that
+    /// follows the products until the drop is over, so that a purchase reads none.
+    #[n(42)]
+    pub product_skus: Option<BTreeMap<String, String>>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Encode, Decode)]
@@ -285,6 +290,11 @@ pub struct SaleTerms {
 }
 
 impl Drop {
+    /// The SKU that a purchase of the item with this key gets.
+    pub fn product_sku(&self, key: &str) -> Option<&str> {
+        self.product_skus.as_ref()?.get(key).map(String::as_str)
+    }
+
     /// Whether its orders need an address.
     pub fn ships(&self) -> bool {
         self.terms.as_ref().is_some_and(|terms| !terms.ships_to.is_empty())

@@ -13,6 +13,8 @@ pub const LINES_MAX: usize = 100;
 pub struct Line<'a> {
     pub product_id: ProductId,
     pub sku: &'a str,
+    /// The SKU that its variant or its product had when the line was added. `sku` is the key of the drop's item.
+    pub product_sku: Option<&'a str>,
     pub quantity: u32,
     pub unit_price: Money,
     /// Units that were refunded while the order stayed confirmed.
@@ -78,6 +80,8 @@ pub struct StoredLine {
     /// Whether its item needs no shipping. Absent for `false`.
     #[n(8)]
     pub no_shipping: Option<Unshipped>,
+    #[n(9)]
+    pub product_sku: Option<String>,
 }
 
 /// Some units of one line, in a shipment, a refund or a withdrawal notice.
@@ -104,6 +108,7 @@ macro_rules! line {
         Line {
             product_id: $stored.product_id,
             sku: &$stored.sku,
+            product_sku: $stored.product_sku.as_deref(),
             quantity: $stored.quantity,
             unit_price: $stored.unit_price,
             refunded_units: $stored.refunded_units.unwrap_or_default(),
@@ -236,6 +241,7 @@ impl Order {
         let first = StoredLine {
             product_id: self.product_id,
             sku: self.sku.clone(),
+            product_sku: self.product_sku.clone(),
             quantity: self.quantity,
             unit_price: self.unit_price,
             refunded_units: self.refunded_units,
@@ -254,6 +260,7 @@ impl Order {
         StoredLine {
             product_id: self.product_id,
             sku: self.sku,
+            product_sku: self.product_sku,
             quantity: self.quantity,
             unit_price: self.unit_price,
             refunded_units: self.refunded_units,

@@ -235,6 +235,7 @@ fn reserve(
         drop_id: request.drop.id,
         product_id: held.product_id,
         sku: held.sku,
+        product_sku: held.product_sku,
         quantity,
         unit_price: held.unit_price,
         status: Status::Reserved,

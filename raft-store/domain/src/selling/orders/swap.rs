@@ -8,6 +8,7 @@ pub(crate) struct LineSwap<'a> {
     pub sku: &'a str,
     pub new_sku: &'a str,
     pub new_product_id: ProductId,
+    pub new_product_sku: Option<&'a str>,
     pub units: u32,
     /// Those of them that were delivered, and have come back.
     pub returned_units: u32,
@@ -36,6 +37,7 @@ impl Order {
             let line = StoredLine {
                 product_id: swap.new_product_id,
                 sku: swap.new_sku.to_owned(),
+                product_sku: swap.new_product_sku.map(str::to_owned),
                 quantity: 0,
                 refunded_units: None,
                 restocked_units: None,

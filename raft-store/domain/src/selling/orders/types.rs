@@ -47,8 +47,8 @@ impl Status {
     }
 }
 
-/// `product_id`, `sku`, `quantity`, `unit_price`, `no_shipping` and the `_units` fields are those of the first line:
-/// read [`Order::lines`] instead.
+/// `product_id`, `sku`, `product_sku`, `quantity`, `unit_price`, `no_shipping` and the `_units` fields are those of the
+/// first line: read [`Order::lines`] instead.
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
 pub struct Order {
     #[n(0)]
@@ -134,6 +134,8 @@ pub struct Order {
     /// An order with a code always stores its bill. Since state version 9.
     #[n(29)]
     pub discount: Option<Box<AppliedCode>>,
+    #[n(31)]
+    pub product_sku: Option<String>,
 }
 
 /// The pickup of an order. The buyer's name is stored in place of an address.

@@ -21,13 +21,19 @@ const STEPS_MAX: usize = 4;
 /// Rejects: those of the command or its steps, `shelf::MovesAtOnce`; for a `Save` also `BadField` and `NoReducedRateIn`.
 pub(crate) fn apply(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Reply, ApplyError> {
     let asks_to_wait = awaits_units(&command);
+    let may_change_items =
+        matches!(command, Command::Schedule(_) | Command::Edit(_) | Command::AddItems(_) | Command::Save(_));
     let mut reply = match command {
         Command::Save(command) => save(tx, entry, command)?,
         command => apply_step(tx, entry, command)?,
     };
 
-    // Only the whole command tells when the drop begins, since its early access is a step of its own.
     let (Reply::Scheduled(drop, stock) | Reply::Changed(drop, stock)) = &mut reply;
+    if may_change_items {
+        shelf::copy_skus(tx, drop.id)?;
+    }
+
+    // Only the whole command tells when the drop begins, since its early access is a step of its own.
     if tx.has(Feature::StatedCounts) {
         if asks_to_wait {
             shelf::ensure_units_stay_on_sale(tx, entry, drop.id)?;

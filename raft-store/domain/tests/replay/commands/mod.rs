@@ -297,12 +297,14 @@ fn product_commands() -> BoxedStrategy<Command> {
             let safety_information = price.map(|price| "!".repeat(price.amount as usize % 3));
             let draft = price.map(|price| price.amount % 2 == 0);
             let variants = price.map(|price| {
-                vec![products::Variant { name: "M".into(), price: Some(price), image_url: None }; price.amount as usize % 3]
+                vec![products::Variant { name: "M".into(), price: Some(price), image_url: None, sku: sku(price.amount / 3) };
+                    price.amount as usize % 3]
             });
             let more_image_urls = price.map(|price| vec!["https://example.com/a".to_owned(); price.amount as usize % 2]);
             let edit = products::Edit {
                 product_id, creator_id, expected_version, name, description, image_url, price, tags, pictures,
-                safety_information, draft, variants, more_image_urls, settings: None,};
+                safety_information, draft, variants, more_image_urls,
+                settings: price.and_then(|price| settings_with_sku(price.amount / 7)),};
             products::Command::Edit(edit).into()
         }),
         1 => (2..4_u128, creator()).prop_map(|(n, creator_id)| {
@@ -324,12 +326,22 @@ pub fn create(n: u128, creator: u128, price: u64, tags: Vec<String>) -> Command 
         pictures: None,
         safety_information: None,
         draft: (price % 4 == 1).then_some(true),
-        variants: (price % 5 == 1).then(|| vec![products::Variant { name: "M".into(), price: None, image_url: None }]),
+        variants: (price % 5 == 1)
+            .then(|| vec![products::Variant { name: "M".into(), price: None, image_url: None, sku: sku(price / 5) }]),
         more_image_urls: (price % 5 == 2).then(|| vec!["https://example.com/a".to_owned()]),
         counts: (price % 7 == 3).then(|| vec![products::StartingCount { variant: String::new(), units: price % 4 }]),
-        settings: None,
+        settings: if price % 11 == 5 { settings_with_sku(price / 11) } else { None },
     };
     products::Command::Create(create).into()
+}
+
+/// There are few, so that products compete for them. The empty one removes a SKU.
+fn sku(number: u64) -> Option<String> {
+    ["A-1", "B-2", "C-3", ""].get(number as usize % 6).map(|sku| (*sku).to_owned())
+}
+
+fn settings_with_sku(number: u64) -> Option<products::Settings> {
+    Some(products::Settings { sku: Some(sku(number)?), ..products::Settings::default() })
 }
 
 fn euro_cents(amount: u64) -> Money {

@@ -284,5 +284,8 @@ fn line_terms(line: &OrderLine) -> Vec<String> {
     if line.sku != DEFAULT_SKU {
         terms.extend(item_terms(&line.sku));
     }
+    if let Some(sku) = line.product_sku.as_ref().filter(|sku| **sku != line.sku) {
+        terms.extend(item_terms(sku));
+    }
     terms
 }

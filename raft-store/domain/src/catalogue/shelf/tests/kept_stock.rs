@@ -18,7 +18,7 @@ fn renaming(n: u128, from: &str, to: &str, stock: u64) -> Schedule {
 }
 
 fn edit_product(machine: &mut Machine, variants: Option<&[&str]>, settings: Option<Settings>) {
-    let variant = |name: &&str| Variant { name: (*name).to_owned(), price: None, image_url: None };
+    let variant = |name: &&str| Variant { name: (*name).to_owned(), price: None, image_url: None, sku: None };
     let edit = products::Edit {
         product_id: PRODUCT,
         creator_id: CREATOR,

@@ -429,7 +429,7 @@ fn leftovers_of_more_drops_than_one_entry_changes_are_taken_once() {
 
 /// A draft with two sizes, and units of one variant.
 fn shirt(variant: &str, units: u64) -> products::Create {
-    let variants = ["M", "L"].map(|name| Variant { name: name.into(), price: None, image_url: None });
+    let variants = ["M", "L"].map(|name| Variant { name: name.into(), price: None, image_url: None, sku: None });
     let counts = Some(vec![StartingCount { variant: variant.into(), units }]);
     products::Create { variants: Some(variants.into()), counts, draft: Some(true), ..product(1, 1) }
 }

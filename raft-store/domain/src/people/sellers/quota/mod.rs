@@ -16,11 +16,12 @@ pub const QUOTA_BYTES: u64 = 1 << 30;
 pub const SMALL_QUOTA_BYTES: u64 = 16 << 20;
 
 /// The tables that grow with a seller's commands, and that no retention empties.
-const COUNTED_TABLES: [u8; 22] = [
+const COUNTED_TABLES: [u8; 23] = [
     keys::PRODUCT,
     keys::PRODUCT_BY_CREATOR,
     keys::PRODUCT_BY_TAG,
     keys::PRODUCT_BY_WORD,
+    keys::PRODUCT_BY_SKU,
     keys::DRAFT_BY_CREATOR,
     keys::FORMER_PRODUCT_NAME,
     keys::FORMER_SELLER,

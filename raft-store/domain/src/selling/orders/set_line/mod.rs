@@ -143,6 +143,7 @@ pub(super) fn add_held(
         lines.push(StoredLine {
             product_id: held.product_id,
             sku: held.sku.clone(),
+            product_sku: held.product_sku,
             quantity,
             unit_price: held.unit_price,
             refunded_units: None,

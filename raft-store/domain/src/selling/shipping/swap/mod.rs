@@ -104,7 +104,16 @@ pub(super) fn swap(tx: &mut Tx, entry: &Entry, command: Swap) -> Result<Reply, A
     let (new_product_id, _) = drop.product_and_price(new_item.into());
     let returned_earlier =
         order.line(&new_sku).map_or(0, |line| line.delivered_units.saturating_sub(line.units_left()));
-    let line_swap = LineSwap { sku: &sku, new_sku: &new_sku, new_product_id, units, returned_units, returned_earlier };
+    let new_product_sku = shelf::sku_of_item(tx, &drop, new_item.into(), &new_sku)?;
+    let line_swap = LineSwap {
+        sku: &sku,
+        new_sku: &new_sku,
+        new_product_id,
+        new_product_sku: new_product_sku.as_deref(),
+        units,
+        returned_units,
+        returned_earlier,
+    };
     let swapped = order.with_swap(&line_swap);
     let swapped = payments::swap_bill(tx, entry, &drop, &order, swapped)?;
     let swapped = swapped.ok_or(Rejection::Swap(SwapRefusal::OtherPrice))?;
