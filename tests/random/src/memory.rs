@@ -15,16 +15,24 @@ use crate::loans::Loans;
 use crate::people::Person;
 use crate::postage::Parcels;
 use crate::site::{Row, seconds_of};
-use crate::steps::{Checkout, Label, Step, Subject};
-use crate::view::{OrderView, View};
+use crate::steps::{Checkout, Label, Sku, Step, Subject};
+use crate::view::{Good, OrderView, View};
 use crate::wishes::Wishes;
 use crate::workshop::Workshop;
+
+#[derive(Debug, PartialEq)]
+pub struct OwnSku {
+    pub seller: Person,
+    pub sku: Sku,
+}
 
 /// Orders are named by their ids.
 #[derive(Default)]
 pub struct Memory {
     pub drops: BTreeMap<Label, Published>,
     pub workshop: Workshop,
+    /// Of products, and of the variants that they list.
+    pub skus: BTreeMap<Good, OwnSku>,
     pub loans: Loans,
     pub wishes: Wishes,
     /// The terms by which each order was last billed before its payment.

@@ -24,6 +24,8 @@ pub type Sku = &'static str;
 
 /// The skus of all drops, in the order of their items.
 pub const SKUS: [Sku; 5] = ["mug", "bowl", "vase", "jar", "cup"];
+/// The sellers' own article numbers. There are few, so that products compete for them.
+pub const PRODUCT_SKUS: [Sku; 3] = ["A-1", "B-2", "C-3"];
 
 #[derive(Debug, Clone, PartialEq)]
 pub enum Step {
@@ -165,6 +167,11 @@ pub enum Manage {
     /// Ticks in the studio that the product of this item is made fresh.
     TickFresh {
         sku: Sku,
+    },
+    /// Gives the item's variant, or else its product, this SKU or none.
+    SetProductSku {
+        sku: Sku,
+        to: Option<Sku>,
     },
     /// Repeats a drop for the first time, and says that everything in its series is made fresh.
     DuplicateFresh {

@@ -20,7 +20,7 @@ use crate::bill;
 use crate::memory::{Memory, Published};
 use crate::people::{Person, SELLERS};
 use crate::site::{Site, html, seconds_of, seconds_of_text};
-use crate::steps::{Label, SKUS, Sku, Step, Which};
+use crate::steps::{Label, PRODUCT_SKUS, SKUS, Sku, Step, Which};
 
 /// Every story begins in this month, and ends in this year.
 pub const FIRST_MONTH: &str = "2026-11";
@@ -364,7 +364,7 @@ impl DropView {
     }
 
     pub fn skus(&self) -> Vec<Sku> {
-        SKUS.into_iter().chain([DEFAULT_SKU]).filter(|sku| self.item(sku).is_some()).collect()
+        SKUS.into_iter().chain([DEFAULT_SKU]).chain(PRODUCT_SKUS).filter(|sku| self.item(sku).is_some()).collect()
     }
 
     pub fn item(&self, sku: &str) -> Option<&Item> {

@@ -27,6 +27,7 @@ impl Actor<'_> {
             Manage::DuplicateInStudio { copy } => self.copy_in_studio(drop, *copy, Quantities::InHand)?,
             Manage::RespellInStudio { copy } => self.copy_in_studio(drop, *copy, Quantities::InHandRespelled)?,
             Manage::TickFresh { sku } => self.tick_fresh(drop, sku)?,
+            Manage::SetProductSku { sku, to } => self.set_product_sku(drop, sku, *to)?,
             Manage::MarkFresh { sku } => self.mark_fresh(drop, sku)?,
             Manage::SetMessage { sku } => self.set_message(drop, sku)?,
             Manage::CreateCode(plan) => self.create_code(drop, plan),

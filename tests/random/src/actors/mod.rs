@@ -13,6 +13,7 @@ mod outside;
 mod parcels;
 mod publish;
 mod shelf;
+mod skus;
 mod staff;
 mod visit;
 mod write;

@@ -5,7 +5,7 @@ use livedrop_proto::rest::drops::DropStatus;
 use super::{Move, Scene};
 use crate::people::Person;
 use crate::plan::{Plan, PlannedItem, Turn};
-use crate::steps::{Correction, Manage, Readers, SKUS, ShelfAction, Sight, Step};
+use crate::steps::{Correction, Manage, PRODUCT_SKUS, Readers, SKUS, ShelfAction, Sight, Step};
 use crate::view::DropView;
 
 /// Few drops are open at a time, so that buyers meet in them.
@@ -22,6 +22,7 @@ pub(super) const MOVES: &[Move] = &[
     Move { weight: 3, make: offer_from_shelf },
     Move { weight: 3, make: sell_by_link },
     Move { weight: 3, make: stop_link },
+    Move { weight: 5, make: set_product_sku },
     Move { weight: 1, make: refund_item },
     Move { weight: 2, make: move_draw },
     Move { weight: 4, make: edit },
@@ -152,6 +153,13 @@ fn sell_by_link(scene: &mut Scene) -> Option<Step> {
     let sku = scene.rng().any(drop.skus())?;
     let action = ShelfAction::SellByLink { next: scene.new_label(), units: scene.rng().one_of(&[0, 1, 1, 1, 2, 3]) };
     manage(drop, Manage::Shelf { sku, action })
+}
+
+fn set_product_sku(scene: &mut Scene) -> Option<Step> {
+    let drop = scene.drop(|_| true)?;
+    let sku = scene.rng().any(drop.skus())?;
+    let to = if scene.rng().chance(85) { Some(scene.rng().one_of(&PRODUCT_SKUS)) } else { None };
+    manage(drop, Manage::SetProductSku { sku, to })
 }
 
 fn stop_link(scene: &mut Scene) -> Option<Step> {

@@ -31,6 +31,7 @@ mod proofs;
 pub mod refunds;
 pub mod refusals;
 mod shelf;
+mod skus;
 mod staff;
 pub mod stock;
 mod unlisted;
@@ -53,6 +54,7 @@ type Rule = fn(&Moment, &mut Vec<Finding>);
 const SUBJECTS: &[&[Rule]] = &[
     stock::RULES,
     shelf::RULES,
+    skus::RULES,
     copies::RULES,
     options::RULES,
     fairness::RULES,
