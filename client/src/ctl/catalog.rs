@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use clap::Args;
 use livedrop_proto::input::format_variants;
 use livedrop_proto::rest::Consistency;
-use livedrop_proto::rest::models::Product;
+use livedrop_proto::rest::models::{Product, Variant};
 use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::planning::ListOwnProducts;
 use livedrop_proto::rest::product_batches::ProductBatch;
@@ -85,7 +85,7 @@ pub async fn import(
         return Err(CommandError::new(Exit::Usage, "the prices cannot be read", why, advice));
     }
     let entries = list.catalog(currency.as_deref());
-    let existing = match own_products(context).await {
+    let existing = match own_products(context, &ProductPlan::queries(&entries)).await {
         Err(_) if reading.dry_run => {
             print_note("your products cannot be listed, so every row is shown as a new product");
             Vec::new()
@@ -149,27 +149,27 @@ async fn usual_currency(context: &Context) -> Result<Option<String>, CommandErro
     Ok(page.items.pop().map(|product| product.price.currency))
 }
 
-/// The account's products and drafts with their counts, newest first.
-async fn own_products(context: &Context) -> Result<Vec<Product>, CommandError> {
-    let mut all = Vec::new();
-    let mut cursor = None;
-    loop {
-        let query = ListOwnProducts::builder().limit(100).maybe_cursor(cursor).consistency(Consistency::Linearizable);
-        let query = query.units(true).build();
-        let what = "your products cannot be listed";
-        let page = context
-            .signed_in(what, async |client| client.call(op::ListOwnProducts::new().with_query(query.clone())).await)
-            .await?;
-        all.extend(page.items);
-        cursor = page.next_cursor;
-        if cursor.is_none() {
-            return Ok(all);
+/// The account's products and drafts that any of the queries finds, newest first.
+async fn own_products(context: &Context, queries: &[ListOwnProducts]) -> Result<Vec<Product>, CommandError> {
+    let what = "your products cannot be listed";
+    let mut found = Vec::new();
+    for mut query in queries.iter().cloned() {
+        loop {
+            let page = context
+                .signed_in(what, async |client| client.call(op::ListOwnProducts::new().with_query(query.clone())).await)
+                .await?;
+            found.extend(page.items);
+            query.cursor = page.next_cursor;
+            if query.cursor.is_none() {
+                break;
+            }
         }
     }
+    Ok(ProductPlan::newest_first(found))
 }
 
 pub async fn export(context: &Context, ExportProductsArgs { file }: ExportProductsArgs) -> Result<Exit, CommandError> {
-    let products = own_products(context).await?;
+    let products = own_products(context, &[ProductPlan::query_for_all()]).await?;
     let text = match context.output.0 {
         options::Format::Json => serde_json::to_string_pretty(&products).expect("the output can be serialized") + "\n",
         options::Format::Table => table(&products),
@@ -196,7 +196,7 @@ pub fn write(context: &Context, file: &Path, bytes: &[u8]) -> Result<(), Command
     })
 }
 
-const COLUMNS: [&str; 16] = [
+const COLUMNS: [&str; 18] = [
     "id",
     "name",
     "description",
@@ -213,6 +213,8 @@ const COLUMNS: [&str; 16] = [
     "in_drops",
     "units_sold",
     "on_shelf_by_variant",
+    "sku",
+    "variant_skus",
 ];
 
 fn table(products: &[Product]) -> String {
@@ -237,6 +239,8 @@ fn table(products: &[Product]) -> String {
             total(ShelfCount::in_drops).unwrap_or_default(),
             total(|count| count.sold).unwrap_or_default(),
             escape_formula(&counts_of_variants(product)),
+            product.sku.as_deref().map(sku_cell).unwrap_or_default(),
+            escape_formula(&skus_of_variants(product)),
         ]
     });
     table.write_record(COLUMNS).expect("writing to memory cannot fail");
@@ -253,6 +257,17 @@ fn counts_of_variants(product: &Product) -> String {
     counts.filter_map(line).collect::<Vec<_>>().join("\n")
 }
 
+/// A line such as `M: TEE-M` for each variant that has a SKU.
+fn skus_of_variants(product: &Product) -> String {
+    let line = |variant: &Variant| Some(format!("{}: {}", variant.name, variant.sku.as_ref()?));
+    product.variants.iter().filter_map(line).collect::<Vec<_>>().join("\n")
+}
+
+/// A spreadsheet would also drop the zeros that a SKU begins with, and the import would drop its own `'`.
+fn sku_cell(sku: &str) -> String {
+    if sku.starts_with(['0', '\'']) { format!("'{sku}") } else { escape_formula(sku) }
+}
+
 /// Prefixes text that a spreadsheet would evaluate as a formula with `'`, which the import removes again.
 fn escape_formula(text: &str) -> String {
     let mark = if text.starts_with(['=', '+', '-', '@']) { "'" } else { "" };
@@ -262,7 +277,6 @@ fn escape_formula(text: &str) -> String {
 #[cfg(test)]
 mod tests {
     use livedrop_proto::rest::Money;
-    use livedrop_proto::rest::models::Variant;
     use livedrop_spreadsheets::{ImportFile, PRODUCT_COLUMNS};
 
     use super::*;
@@ -293,6 +307,9 @@ mod tests {
         let variant = |name: &str, price| Variant::builder().name(name).maybe_price(price).build();
         products[1].variants = vec![variant("+1, red", None), variant("XL", Some(products[0].price.clone()))];
         products[1].variants[0].image_url = Some("https://a.example/red?v=1".to_owned());
+        products[0].sku = Some("007".to_owned());
+        products[1].sku = Some("'=MUG".to_owned());
+        products[1].variants[0].sku = Some("MUG: red, 1".to_owned());
         products[1].image_url = Some("https://a.example/1".to_owned());
         products[1].more_image_urls = vec!["https://a.example/2".to_owned(), "https://a.example/3,4".to_owned()];
         let text = table(&products);
@@ -304,6 +321,7 @@ mod tests {
             assert_eq!(listed.product.variants, before.new_variants());
             assert_eq!(listed.product.more_image_urls, before.more_image_urls);
             assert_eq!(listed.product.draft, before.draft);
+            assert_eq!(listed.product.sku, before.sku);
             assert_eq!(listed.product.safety_information, before.safety_information);
         }
         let options = PlanOptions { update: true, ..PlanOptions::default() };

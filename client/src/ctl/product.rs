@@ -44,6 +44,15 @@ pub enum Command {
         /// The manufacturer's name and contact, and any warnings; "" removes the text
         text: String,
     },
+    /// Set the SKU of a product or of one of its variants (creators)
+    Sku {
+        id: String,
+        /// Your own article number; "" removes it
+        sku: String,
+        /// The name of the variant
+        #[arg(long, value_name = "NAME")]
+        variant: Option<String>,
+    },
     /// Say whether a product is made fresh for each drop, or keeps (creators)
     Fresh {
         id: String,
@@ -87,6 +96,9 @@ pub enum Command {
 pub struct CreateProductArgs {
     #[arg(long)]
     name: String,
+    /// Your own article number; for variants, use `product sku` afterwards
+    #[arg(long)]
+    sku: Option<String>,
     /// The price of one unit, such as 49.99
     #[arg(long)]
     price: String,
@@ -129,6 +141,9 @@ pub struct OwnProductsArgs {
     /// Word prefixes to find in the name or the tags
     #[arg(value_name = "WORD")]
     words: Vec<String>,
+    /// Only the product that has this SKU, itself or in a variant
+    #[arg(long)]
+    sku: Option<String>,
     /// Only drafts, or only published products
     #[arg(long)]
     status: Option<Status>,
@@ -180,6 +195,7 @@ pub async fn run(context: &Context, command: Command) -> Result<Exit, CommandErr
             let change = ChangeProduct::builder().safety_information(text).build();
             edit(context, &id, &change, &format!("the safety information of {id} cannot be replaced")).await?;
         }
+        Command::Sku { id, sku, variant } => set_sku(context, &id, &sku, variant.as_deref()).await?,
         Command::Fresh { id, is_fresh } => {
             let change = ChangeProduct::builder().fresh(is_fresh).build();
             edit(context, &id, &change, &format!("the product {id} cannot be changed")).await?;
@@ -250,6 +266,7 @@ async fn list_own(context: &Context, args: OwnProductsArgs) -> Result<(), Comman
         let query = ListOwnProducts::builder()
             .maybe_q(Some(args.words.join(" ")).filter(|words| !words.is_empty()))
             .maybe_status(status)
+            .maybe_sku(args.sku.clone())
             .limit(limit)
             .maybe_cursor(cursor)
             .build();
@@ -272,6 +289,24 @@ async fn list_own(context: &Context, args: OwnProductsArgs) -> Result<(), Comman
     context.output.list(&list, &["PRODUCT", "NAME", "PRICE", "STATUS"], list.items.iter().map(row).collect())?;
     print_next_cursor(list.next_cursor.as_deref());
     Ok(())
+}
+
+async fn set_sku(context: &Context, id: &str, sku: &str, variant: Option<&str>) -> Result<(), CommandError> {
+    let what = format!("the SKU of {id} cannot be set");
+    let Some(name) = variant else { return edit(context, id, &ChangeProduct::builder().sku(sku).build(), &what).await };
+
+    let read = context.signed_in(&what, async |client| client.call(op::ReadProduct::new(id)).answer().await).await?;
+    let mut variants = read.body.new_variants();
+    let Some(named) = variants.iter_mut().find(|variant| variant.name == name) else {
+        let why = format!("it has no variant `{name}`");
+        return Err(CommandError::new(Exit::Usage, what, why, "`product show` lists its variants"));
+    };
+    named.sku = Some(sku.to_owned());
+
+    // The request replaces all variants, so it must fail if they have changed since they were read.
+    let (change, etag) = (ChangeProduct::builder().variants(variants).build(), read.etag.unwrap_or_default());
+    let replace = async |client: Client| client.call(op::EditProduct::new(id, change.clone())).if_match(&etag).await;
+    show(context, &context.signed_in(&what, replace).await?)
 }
 
 /// Changes the current version of a product, and shows the result.
@@ -318,6 +353,7 @@ fn read_picture(file: &Path) -> Result<Vec<u8>, CommandError> {
 fn parse_product(args: CreateProductArgs) -> Result<NewProduct, CommandError> {
     let CreateProductArgs {
         name,
+        sku,
         price,
         currency,
         description,
@@ -335,6 +371,7 @@ fn parse_product(args: CreateProductArgs) -> Result<NewProduct, CommandError> {
     })?;
     Ok(NewProduct::builder()
         .name(name)
+        .maybe_sku(sku)
         .description(description)
         .maybe_image_url(image_urls.next())
         .more_image_urls(image_urls.collect())
@@ -371,10 +408,12 @@ fn show(context: &Context, product: &Product) -> Result<(), CommandError> {
         ("created at", product.created_at.to_string()),
         ("description", product.description.clone()),
     ];
+    fields.extend(product.sku.clone().map(|sku| ("sku", sku)));
     fields.extend(product.more_image_urls.iter().map(|url| ("further image", url.clone())));
     let describe = |variant: &Variant| {
         let image = variant.image_url.as_ref().map(|url| format!(", {url}")).unwrap_or_default();
-        format!("{}: {}{image}", variant.name, money::show(variant.price.as_ref().unwrap_or(&product.price)))
+        let sku = variant.sku.as_ref().map(|sku| format!(", SKU {sku}")).unwrap_or_default();
+        format!("{}: {}{sku}{image}", variant.name, money::show(variant.price.as_ref().unwrap_or(&product.price)))
     };
     fields.extend(product.variants.iter().map(|variant| ("variant", describe(variant))));
     fields.extend(product.safety_information.clone().map(|text| ("safety information", text)));

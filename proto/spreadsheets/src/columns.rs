@@ -153,12 +153,10 @@ impl ImportFile {
 
     /// The columns in their order. Empty for a plain list of email addresses or ids.
     pub fn columns(&self, kind: ListKind) -> Vec<Column> {
-        let is_sku_ignored = kind == ListKind::Products && !self.uses_skus();
         let column = |(heading, example): (String, String)| {
             let name = self.name_of(&heading);
-            let known = kind.field_of(&name);
-            let field = if is_sku_ignored && known == Some("sku") { None } else { known };
-            let is_known = known.is_some() || self.renames.assigned(&normalize_column(&heading)).is_some();
+            let field = kind.field_of(&name);
+            let is_known = field.is_some() || self.renames.assigned(&normalize_column(&heading)).is_some();
             Column { heading, field, is_known, example }
         };
         self.headings().into_iter().map(column).collect()

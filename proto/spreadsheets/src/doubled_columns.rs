@@ -11,6 +11,7 @@ use super::{Entry, ImportFile, InputError, ListKind, Record, is_known, products}
 const SINGLE_FIELDS: &[&str] = &[
     "name",
     "description",
+    "sku",
     "price",
     "currency",
     "quantity",

@@ -23,6 +23,8 @@ mod preview;
 mod product_counts;
 mod product_matching;
 mod product_plan;
+mod product_queries;
+mod product_skus;
 mod products;
 #[cfg(test)]
 mod resaved_tests;

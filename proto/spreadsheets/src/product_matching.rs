@@ -1,14 +1,15 @@
 //! Which of a creator's products an entry of a list means, and what it would change.
 //!
-//! Names repeat, and lists get sorted, so neither a name nor a position identifies a product. As many entries as
-//! possible take a product that they would not change. That is why a second import of a list finds nothing to do.
+//! An id or a SKU identifies a product. Names repeat, and lists get sorted, so neither a name nor a position does. As many
+//! entries as possible take a product that they would not change. That is why a second import of a list finds nothing to do.
 
 use std::collections::{HashMap, HashSet, VecDeque};
 use std::hash::Hash;
 
 use super::CatalogProduct;
+use super::product_skus::Skus;
 use livedrop_proto::input::{single_line, trim_invisible};
-use livedrop_proto::rest::models::{ChangeProduct, NewVariant, Product};
+use livedrop_proto::rest::models::{ChangeProduct, NewVariant, Product, Variant};
 
 /// The most pairs of an entry and a product of one name that are compared one by one. In a larger group, identical
 /// ones stay together and do not count.
@@ -18,6 +19,7 @@ const PAIRS_MAX: usize = 10_000;
 pub(super) fn find_matches<'a>(
     listed: &[&CatalogProduct],
     existing: &'a [Product],
+    skus: &Skus<'a>,
     as_drafts: bool,
 ) -> Vec<Option<&'a Product>> {
     let mut matches = vec![None; listed.len()];
@@ -37,6 +39,17 @@ pub(super) fn find_matches<'a>(
         }
     }
 
+    let mut is_found_by_sku = vec![false; listed.len()];
+    for (index, listed) in listed.iter().enumerate() {
+        if matches[index].is_none()
+            && let Some(before) = skus.product_of(listed)
+            && by_id.remove(before.id.as_str()).is_some()
+        {
+            matches[index] = Some(before);
+            is_found_by_sku[index] = true;
+        }
+    }
+
     let mut groups: HashMap<String, Namesakes> = HashMap::new();
     for index in (0..listed.len()).filter(|index| matches[*index].is_none()) {
         groups.entry(single_line(&listed[index].product.name)).or_default().entries.push(index);
@@ -44,6 +57,7 @@ pub(super) fn find_matches<'a>(
     for (index, (found, listed)) in matches.iter().zip(listed).enumerate() {
         // The entry may have to leave its product to a copy that fits no other.
         if let Some(before) = *found
+            && !is_found_by_sku[index]
             && let Some(group) = groups.get_mut(&single_line(&before.name))
             && (Update { before, listed, as_drafts }).is_empty()
         {
@@ -58,11 +72,20 @@ pub(super) fn find_matches<'a>(
             group.products.push(product);
         }
     }
+    // Products of one name with different SKUs are different products.
+    let may_be = |index: usize, product: &Product| {
+        let listed = listed[index];
+        !skus.identify(listed)
+            || product.skus().next().is_none()
+            || listed.id.as_ref() == Some(&product.id)
+            || product.skus().any(|sku| listed.product.skus().any(|own| own == sku))
+    };
     for mut group in groups.into_values() {
+        group.products.retain(|product| group.entries.iter().any(|index| may_be(*index, product)));
         // An entry with the id of a retired product cannot be created, so it must not take the product of one that can.
         group.entries.sort_by_key(|index| has_unknown_id[*index]);
         group.pair_all(listed, &has_unknown_id, as_drafts);
-        for (index, product) in group.pairs {
+        for (index, product) in group.pairs.into_iter().filter(|(index, product)| may_be(*index, product)) {
             matches[index] = Some(product);
         }
     }
@@ -299,7 +322,11 @@ impl Update<'_> {
         let has_new_description = !new.description.is_empty() && new.description != before.description;
         // Tags are compared as the text of a table cell.
         let has_new_tags = !new.tags.is_empty() && new.tags.join(", ") != before.tags.join(", ");
+        let variants = self.variants();
+        let is_of_variant = |sku: &String| variants.iter().flatten().any(|variant| variant.sku.as_ref() == Some(sku));
+        let moved_sku = before.sku.as_ref().filter(|sku| is_of_variant(sku)).map(|_| String::new());
         ChangeProduct::builder()
+            .maybe_sku(trimmed(new.sku.as_deref(), before.sku.as_deref()).or(moved_sku))
             .maybe_name((new.name != before.name).then(|| new.name.clone()))
             .maybe_description(has_new_description.then(|| new.description.clone()))
             .maybe_tags(has_new_tags.then(|| new.tags.clone()))
@@ -311,7 +338,7 @@ impl Update<'_> {
             )
             // The product may be public, and then could be scheduled at a wrong price.
             .maybe_price((!listed.is_price_in_doubt && new.price != before.price).then(|| new.price.clone()))
-            .maybe_variants(self.variants())
+            .maybe_variants(variants)
             .maybe_tax_class(new.tax_class.filter(|class| *class != before.tax_class))
             .build()
     }
@@ -320,16 +347,22 @@ impl Update<'_> {
         if self.listed.is_price_in_doubt || self.listed.product.variants.is_empty() {
             return None;
         }
-        let old_images: HashMap<&str, &str> = self
-            .before
-            .variants
-            .iter()
-            .filter_map(|old| Some((old.name.as_str(), old.image_url.as_deref()?)))
-            .collect();
+        let old_variants: HashMap<&str, &Variant> =
+            self.before.variants.iter().map(|old| (old.name.as_str(), old)).collect();
+        let stated_skus: HashSet<&str> = self.listed.product.skus().collect();
         let variant = |new: &NewVariant| {
             let name = trim_invisible(&new.name);
-            let image_url = new.image_url.as_deref().map(trim_invisible).or_else(|| old_images.get(name).copied());
-            NewVariant::builder().name(name).maybe_price(new.price.clone()).maybe_image_url(image_url).build()
+            let old = old_variants.get(name);
+            let image_url = new.image_url.as_deref().map(trim_invisible).or_else(|| old?.image_url.as_deref());
+            // An empty cell removes a SKU only if the list gives that to another variant, or to the product.
+            let old_sku = old.and_then(|old| old.sku.as_deref());
+            let kept_sku = old_sku.map(|sku| if stated_skus.contains(sku) { "" } else { sku });
+            NewVariant::builder()
+                .name(name)
+                .maybe_sku(new.sku.as_deref().or(kept_sku))
+                .maybe_price(new.price.clone())
+                .maybe_image_url(image_url)
+                .build()
         };
         let variants: Vec<NewVariant> = self.listed.product.variants.iter().map(variant).collect();
         (variants != self.before.new_variants()).then_some(variants)

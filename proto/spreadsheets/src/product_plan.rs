@@ -7,6 +7,7 @@ use livedrop_proto::invalid;
 use super::preview::{product_row, product_values};
 use super::product_counts::Recount;
 use super::product_matching::{Update, find_matches};
+use super::product_skus::Skus;
 use super::{CatalogProduct, Entry, EntryLocation, InputError, PreviewRow};
 use livedrop_proto::rest::models::{ChangeProduct, NewProduct, Product};
 use livedrop_proto::rest::product_batches::{BATCH_MAX, BatchItem};
@@ -40,14 +41,17 @@ pub struct ProductPlan {
     pub invalid: Vec<(EntryLocation, InputError)>,
     /// What becomes of the entries that match a product, by their indexes.
     matched: HashMap<usize, PreviewRow>,
+    /// The same for other entries that do not get all their SKUs.
+    refitted: HashMap<usize, PreviewRow>,
 }
 
 impl ProductPlan {
-    /// An entry matches the product with its id, or else the most similar one with its name that no other entry has
-    /// matched. `existing` has all products and drafts with their shelves, newest first.
+    /// An entry matches the product with its id, or else with one of its SKUs, or else the most similar one with its name
+    /// that no other entry has matched. `existing` has what its [`queries`](Self::queries) find, newest first.
     pub fn new(entries: &[Entry<CatalogProduct>], existing: &[Product], options: PlanOptions) -> Self {
         let listed: Vec<&CatalogProduct> = entries.iter().filter_map(|entry| entry.result.as_ref().ok()).collect();
-        let mut matches = find_matches(&listed, existing, options.as_drafts).into_iter();
+        let mut skus = Skus::new(&listed, existing);
+        let mut matches = find_matches(&listed, existing, &skus, options.as_drafts).into_iter();
         let mut plan = ProductPlan::default();
         for (index, Entry { location, result, .. }) in entries.iter().enumerate() {
             let listed = match result {
@@ -58,10 +62,17 @@ impl ProductPlan {
                 }
             };
             if let Some(before) = matches.next().flatten() {
-                let row = plan.add_existing(*location, before, listed, options);
+                let row = plan.add_existing(*location, before, &skus.fit(listed, Some(before)), options);
                 plan.matched.insert(index, row);
+            } else if let Err(why) = skus.ensure_new(listed) {
+                plan.invalid.push((*location, why.clone()));
+                plan.refitted.insert(index, PreviewRow { location: *location, result: Err(why), notes: Vec::new() });
             } else {
-                let mut product = with_quantities(listed);
+                let fitted = skus.fit(listed, None);
+                let mut product = with_quantities(&fitted);
+                if fitted.notes != listed.notes {
+                    plan.refitted.insert(index, PreviewRow { notes: fitted.notes, ..product_row(&entries[index]) });
+                }
                 product.draft = listed.product.draft || options.as_drafts;
                 plan.items.push((*location, BatchItem::builder().maybe_id(listed.id.clone()).create(product).build()));
             }
@@ -110,7 +121,10 @@ impl ProductPlan {
     /// Each of the plan's `entries` as the shop has it once the plan is carried out.
     pub fn preview<'a>(&'a self, entries: &'a [Entry<CatalogProduct>]) -> impl Iterator<Item = PreviewRow> + 'a {
         let rows = entries.iter().enumerate();
-        rows.map(move |(index, entry)| self.matched.get(&index).cloned().unwrap_or_else(|| product_row(entry)))
+        rows.map(move |(index, entry)| {
+            let planned = self.matched.get(&index).or_else(|| self.refitted.get(&index));
+            planned.cloned().unwrap_or_else(|| product_row(entry))
+        })
     }
 
     /// Whether some entry matches a product that exists.
@@ -180,6 +194,63 @@ mod tests {
         assert_eq!((updating.already, updating.different, updating.invalid.len()), (1, 0, 1));
         let adding = plan(table, &existing, false);
         assert_eq!((adding.items.len(), adding.different), (1, 2));
+    }
+
+    fn with_sku(id: &str, name: &str, sku: &str) -> Product {
+        let mut product = product(id, name);
+        product.sku = Some(sku.to_owned());
+        product
+    }
+
+    /// The product that each item changes, and the SKU that it sends.
+    fn planned_skus(plan: &ProductPlan) -> Vec<String> {
+        let describe = |item: &BatchItem| match (&item.create, &item.change) {
+            (Some(new), _) => format!("new {}", new.sku.as_deref().unwrap_or("-")),
+            (_, change) => {
+                let sku = change.as_ref().and_then(|change| change.sku.as_deref());
+                format!("{} {}", item.id.as_deref().unwrap_or_default(), sku.unwrap_or("-"))
+            }
+        };
+        plan.items.iter().map(|(_, item)| describe(item)).collect()
+    }
+
+    #[test]
+    fn a_sku_goes_before_a_name() {
+        let existing = [product("prd_3", "Map"), with_sku("prd_2", "Mug", "M-2"), with_sku("prd_1", "Mug", "M-1")];
+        for (rows, expected) in [
+            (",Cup,1,M-1", vec!["prd_1 -"]),
+            (",Mug,1,M-3", vec!["new M-3"]),
+            (",Map,1,P-1", vec!["prd_3 P-1"]),
+            (",Mug,1,", vec![]),
+            ("prd_1,Mug,1,M-9", vec!["prd_1 M-9"]),
+            ("prd_1,Mug,1,M-2\nprd_2,Mug,1,M-1", vec![]),
+            (",Jug,1,J\n,Jar,1,J", vec!["new J", "new -"]),
+            (",Jug,1,M-1\n,Mug,1,M-1", vec!["new -"]),
+            (",Jug,1,default", vec!["new -"]),
+        ] {
+            let updating = plan(&format!("id,name,price,sku\n{rows}\n"), &existing, true);
+            assert_eq!(planned_skus(&updating), expected, "{rows}");
+        }
+    }
+
+    #[test]
+    fn a_row_with_the_sku_of_a_variant_creates_nothing() {
+        let mut tee = product("prd_1", "Tee");
+        tee.variants = vec![Variant::builder().name("S").sku("T-S").build()];
+        let updating = plan("name,price,sku\nSmall tee,1,T-S\n", &[tee], true);
+        assert_eq!((updating.items.len(), updating.invalid[0].1.id()), (0, "input-product-sku-taken"));
+    }
+
+    #[test]
+    fn a_short_list_reads_only_the_products_with_its_names_and_skus() {
+        let queries = |table: String| {
+            let entries = ImportFile::read(table.into(), PRODUCT_COLUMNS).unwrap().catalog(Some("EUR"));
+            let filters = ProductPlan::queries(&entries).into_iter().map(|query| query.q.or(query.sku));
+            filters.map(Option::unwrap_or_default).collect::<Vec<_>>()
+        };
+        assert_eq!(queries("name,price,sku\nMug,1,M-1\n".to_owned()), ["Mug", "M-1"]);
+        assert_eq!(queries("name,price\n★,1\n".to_owned()), [""]);
+        assert_eq!(queries((0..200).fold("name,price\n".to_owned(), |all, n| format!("{all}Mug {n},1\n"))), [""]);
     }
 
     #[test]

@@ -179,6 +179,7 @@ fn field_label(field: &str) -> &'static str {
         "image_url" => "import-field-image-url",
         "handle" => "import-field-handle",
         "sku" => "import-field-sku",
+        "variant_skus" => "import-field-variant-skus",
         "parent" => "import-field-parent",
         "status" => "import-field-status",
         "published" => "import-field-published",

@@ -3,9 +3,9 @@
 use askama::Template;
 use http::StatusCode;
 use livedrop_proto::rest::models::Product;
+use livedrop_proto::rest::operations as op;
 use livedrop_proto::rest::planning::ListOwnProducts;
 use livedrop_proto::rest::product_batches::ProductBatch;
-use livedrop_proto::rest::{Consistency, operations as op};
 use livedrop_spreadsheets::{ListKind, PlanOptions, ProductPlan};
 
 use super::field_errors::sentence;
@@ -104,8 +104,8 @@ pub async fn import(context: RequestContext, fields: UploadForm) -> Result<Page,
         }
     };
     let currency = Some(page.currency.as_str()).filter(|code| !code.is_empty());
-    let existing = own_products(&context).await?;
     let entries = file.catalog(currency);
+    let existing = own_products(&context, ProductPlan::queries(&entries)).await?;
     let plan = ProductPlan::new(&entries, &existing, page.options);
     if form.wants_preview {
         let as_sentence = |why| sentence(&translated(why).to_string());
@@ -153,16 +153,18 @@ pub async fn import(context: RequestContext, fields: UploadForm) -> Result<Page,
     Page::render(&page)
 }
 
-/// All of them with their counts, newest first.
-async fn own_products(context: &RequestContext) -> Result<Vec<Product>, PageError> {
-    let (mut all, mut cursor) = (Vec::new(), None);
-    loop {
-        let query = ListOwnProducts::builder().limit(100).maybe_cursor(cursor).consistency(Consistency::Linearizable);
-        let page = context.api().get(op::ListOwnProducts::new().with_query(query.units(true).build())).await?;
-        all.extend(page.items);
-        cursor = page.next_cursor;
-        if cursor.is_none() {
-            return Ok(all);
+/// The products that any of the queries finds, newest first.
+async fn own_products(context: &RequestContext, queries: Vec<ListOwnProducts>) -> Result<Vec<Product>, PageError> {
+    let mut found = Vec::new();
+    for mut query in queries {
+        loop {
+            let page = context.api().get(op::ListOwnProducts::new().with_query(query.clone())).await?;
+            found.extend(page.items);
+            query.cursor = page.next_cursor;
+            if query.cursor.is_none() {
+                break;
+            }
         }
     }
+    Ok(ProductPlan::newest_first(found))
 }

@@ -248,8 +248,20 @@ pub(super) const SOLD: &[&str] = &[
     "vendido",
     "agotado",
 ];
-/// Identifies a product in WooCommerce, whose variants refer to their product.
-pub(super) const SKU: &[&str] = &["sku", "artikelnummer", "ugs"];
+/// Of the row's variant, or else of its product. In WooCommerce, variants also refer to their product by it.
+pub(super) const SKU: &[&str] = &[
+    "sku",
+    "variantsku",
+    "productsku",
+    "articlenumber",
+    "artikelnummer",
+    "artikelnr",
+    "ugs",
+    "référence",
+    "referencia",
+];
+/// A line such as `M: TEE-M` for each variant, as this shop exports them.
+pub(super) const VARIANT_SKUS: &[&str] = &["variantskus"];
 pub(super) const PARENT: &[&str] = &["parent", "übergeordnet", "übergeordnetesprodukt", "produitparent", "superior"];
 pub(super) const STATUS: &[&str] = &["status", "statut", "estado"];
 pub(super) const PUBLISHED: &[&str] = &["published", "publishedononlinestore", "veröffentlicht", "publié", "publicado"];
@@ -290,6 +302,7 @@ pub const PRODUCT_COLUMNS: &[&[&str]] = &[
     IMAGE,
     HANDLE,
     SKU,
+    VARIANT_SKUS,
     PARENT,
     STATUS,
     PUBLISHED,
@@ -322,6 +335,7 @@ pub(in super::super) const FIELDS: &[Field] = &[
     ("image_url", IMAGE),
     ("handle", HANDLE),
     ("sku", SKU),
+    ("variant_skus", VARIANT_SKUS),
     ("parent", PARENT),
     ("status", STATUS),
     ("published", PUBLISHED),

@@ -8,6 +8,7 @@ mod own_export;
 mod prices;
 mod quantities;
 mod rows;
+mod skus;
 mod tax;
 mod texts;
 mod unknown;
@@ -25,8 +26,8 @@ use super::words::{currency_codes, is_no, is_one_of, is_yes};
 use super::{Entry, ImportFile, InputError, ListKind, Record, normalize_column};
 use by_name::ProductsByName;
 use columns::{
-    ARCHIVED, CURRENCY, DRAFT, HANDLE, ID, OPTION, PARENT, PUBLISHED, SAFETY_INFORMATION, SKU, SQUARE, SQUARESPACE,
-    STATUS, VISIBILITY,
+    ARCHIVED, CURRENCY, DRAFT, HANDLE, ID, PARENT, PUBLISHED, SAFETY_INFORMATION, SKU, SQUARE, SQUARESPACE, STATUS,
+    VISIBILITY,
 };
 use livedrop_proto::input::other_currency;
 use livedrop_proto::rest::models::NewProduct;
@@ -112,11 +113,6 @@ impl ImportFile {
             })
         };
         grouped.into_iter().map(with_own_row).collect()
-    }
-
-    /// Products have no SKU. One only names the product of a variant, or a variant that has no options.
-    pub(super) fn uses_skus(&self) -> bool {
-        self.has_column(PARENT) || self.has_column(HANDLE) && !self.has_column(OPTION)
     }
 
     /// Whether prices may have a currency of their own.
@@ -292,8 +288,9 @@ fn product(
         only.choices.clear();
     }
     options::name_variants(record, &mut rows.variants, &mut notes);
-    let Prices { price, variants, quantities, doubt } =
+    let Prices { price, mut variants, quantities, doubt } =
         prices::read(record, &rows, &name, &currency_of(record, currency)?, &mut notes)?;
+    let sku = skus::read(record, &rows, &mut variants, &mut notes)?;
 
     // This shop's own export says what is public, also if it is free.
     let doubt = doubt.filter(|_| !record.get(DRAFT).is_some_and(is_no));
@@ -323,6 +320,7 @@ fn product(
     let product = NewProduct::builder()
         .maybe_tax_class(tax::class(record, &mut notes))
         .name(name)
+        .maybe_sku(sku)
         .description(texts::description(record, &mut notes)?)
         .maybe_image_url(urls.next())
         .more_image_urls(urls.collect())

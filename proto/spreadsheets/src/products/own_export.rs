@@ -14,6 +14,7 @@ pub(super) fn product(json: serde_json::Value) -> Result<CatalogProduct, InputEr
     #[derive(Deserialize)]
     struct ApiProduct {
         id: Option<String>,
+        sku: Option<String>,
         name: String,
         #[serde(default)]
         description: String,
@@ -37,6 +38,7 @@ pub(super) fn product(json: serde_json::Value) -> Result<CatalogProduct, InputEr
     #[derive(Deserialize)]
     struct ApiVariant {
         name: String,
+        sku: Option<String>,
         price: Option<ApiPrice>,
         image_url: Option<String>,
     }
@@ -49,6 +51,7 @@ pub(super) fn product(json: serde_json::Value) -> Result<CatalogProduct, InputEr
     }
     let ApiProduct {
         id,
+        sku,
         name,
         description,
         image_url,
@@ -67,6 +70,7 @@ pub(super) fn product(json: serde_json::Value) -> Result<CatalogProduct, InputEr
         .map(|it| {
             NewVariant::builder()
                 .name(it.name)
+                .maybe_sku(it.sku)
                 .maybe_price(it.price.map(|price| price.0))
                 .maybe_image_url(it.image_url)
                 .build()
@@ -87,6 +91,7 @@ pub(super) fn product(json: serde_json::Value) -> Result<CatalogProduct, InputEr
     let product = NewProduct::builder()
         .maybe_tax_class(tax_class)
         .name(name)
+        .maybe_sku(sku)
         .description(description)
         .maybe_image_url(image_url)
         .price(price)

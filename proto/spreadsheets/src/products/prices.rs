@@ -134,7 +134,7 @@ fn of_rows(
             let units =
                 if row.is_gone { Some(0) } else { quantities::units(row.quantity.as_deref(), row.names.len(), notes) };
             for name in std::iter::once(name).chain(others.iter().map(String::as_str)) {
-                let variant = NewVariant::builder().name(name).maybe_price(price.clone());
+                let variant = NewVariant::builder().name(name).maybe_sku(row.sku.clone()).maybe_price(price.clone());
                 variants.push(variant.maybe_image_url(image_url.clone()).build());
                 counts.push(units);
             }

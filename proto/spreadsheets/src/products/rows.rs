@@ -12,7 +12,7 @@ use super::columns::{
 };
 use super::images::IMAGES_MAX;
 use super::options::{self, Choice};
-use super::{quantities, texts};
+use super::{quantities, skus, texts};
 
 /// What Square has in place of a price that is typed at each sale.
 const VARIABLE_PRICE: &[&str] = &["variable", "variabel"];
@@ -38,6 +38,7 @@ pub(super) struct VariantRow {
     pub names: Vec<String>,
     /// The name or the SKU of its row.
     pub label: Option<String>,
+    pub sku: Option<String>,
     pub price: Option<String>,
     pub surcharge: Option<String>,
     /// The cell with its own image.
@@ -136,6 +137,7 @@ fn variant(record: &Record) -> Option<VariantRow> {
         continues: record.get(NAME).is_none(),
         names: Vec::new(),
         label: record.get(NAME).filter(|_| record.has(PARENT)).or(record.get(SKU)).map(|it| texts::line(record, it)),
+        sku: skus::of_row(record),
         price: price(record).map(str::to_owned),
         surcharge: owned(record, SURCHARGE),
         image: owned(record, VARIANT_IMAGE).or_else(|| owned(record, IMAGE).filter(|_| is_image_own)),
@@ -173,5 +175,6 @@ fn json_variant(record: &Record, json: &Value, product: &Value) -> Option<Varian
         json_image(product["images"].as_array()?.iter().find(|image| image["id"] == *id)?)
     });
     let quantity = scalar(&json["inventory_quantity"]).or_else(|| scalar(&json["quantity"]));
-    Some(VariantRow { choices: options::of_name(record, name), quantity, price, image, ..VariantRow::default() })
+    let sku = scalar(&json["sku"]).map(|sku| sku.trim().to_owned()).filter(|sku| !sku.is_empty());
+    Some(VariantRow { choices: options::of_name(record, name), sku, quantity, price, image, ..VariantRow::default() })
 }

@@ -233,9 +233,25 @@ fn one_in_stock_beside_one_sold_is_one_piece_and_a_quantity_gets_a_question() {
 }
 
 #[test]
-fn skus_are_listed_as_ignored_unless_variants_refer_to_them() {
-    for (table, field) in [("SKU,Name,Price\nM-1,Mug,9\n", None), ("SKU,Name,Parent\nM-1,Mug,\n", Some("sku"))] {
-        let file = ImportFile::read(table.into(), PRODUCT_COLUMNS).unwrap();
-        assert_eq!(file.columns(ListKind::Products)[0].field, field);
+fn a_sku_belongs_to_the_variant_or_the_product_of_its_row() {
+    let shopify = "Handle,Title,Option1 Value,Variant SKU,Variant Price\n";
+    let json =
+        r#"[{"title":"Tee","variants":[{"title":"S","sku":"T-S","price":"9"},{"title":"M","sku":"","price":"9"}]}]"#;
+    for (list, expected) in [
+        ("SKU,Name,Price\n'007,Mug,9\n".to_owned(), "007"),
+        ("sku,name,price,variants\nT,Tee,9,S;M\n".to_owned(), "T||"),
+        ("sku,name,price,size\nT-S,Tee,9,S\nT-M,Tee,9,M\n".to_owned(), "|T-S|T-M"),
+        (format!("{shopify}mug,Mug,Default Title,M-1,9\n"), "M-1"),
+        (format!("{shopify}tee,Tee,S,T-S,9\ntee,,M,,9\n"), "|T-S|"),
+        (format!("{shopify}tee,Tee,S,T,9\ntee,,M,T,9\n"), "T||"),
+        ("SKU,Name,Regular price,Parent\nT,Tee,,\nT-S,Tee - S,9,T\nT-M,Tee - M,9,T\n".to_owned(), "T|T-S|T-M"),
+        ("TITLE,PRICE,VARIATION 1 VALUES,SKU\nTee,9,\"S,M\",\"A,B\"\n".to_owned(), "||"),
+        (json.to_owned(), "|T-S|"),
+    ] {
+        let file = ImportFile::read(list.clone().into(), PRODUCT_COLUMNS).unwrap();
+        let product = file.catalog(Some("EUR")).remove(0).result.unwrap().product;
+
+        let skus = [product.sku].into_iter().chain(product.variants.into_iter().map(|variant| variant.sku));
+        assert_eq!(skus.map(Option::unwrap_or_default).collect::<Vec<_>>().join("|"), expected, "{list}");
     }
 }
