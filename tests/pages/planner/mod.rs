@@ -16,6 +16,7 @@ mod reruns;
 mod rooms;
 mod series;
 mod shelf;
+mod skus;
 mod tax;
 mod three_ways;
 

@@ -56,8 +56,12 @@ impl LineView {
         if self.line.quantity > 1 { format!("{} × {}", self.line.quantity, self.name()) } else { self.name() }
     }
 
-    /// For the seller, whose products can have the same name: the sku, unless the name has it already.
+    /// For the seller, whose products can have the same name: the product's SKU, or else the item's, unless the name has
+    /// that already.
     pub fn sku(&self) -> Option<&str> {
+        if let Some(sku) = &self.line.product_sku {
+            return Some(sku);
+        }
         let sku = self.line.sku.as_str();
         (sku != DEFAULT_SKU && sku != self.product && !self.variant.ends_with(sku)).then_some(sku)
     }

@@ -34,6 +34,9 @@ catalog-details = Tags, Sicherheitshinweise und mehr
 # As in English
 catalog-tags = Tags
 catalog-tags-hint = Trenne sie mit Kommas.
+catalog-sku = Artikelnummer
+catalog-sku-hint = Deine eigene Nummer für Packzettel und Exporte. Jede gespeicherte Größe oder Variante hat ein eigenes Feld.
+catalog-error-sku-of-former-variant = Diese Variante steht nicht mehr in der Liste. Leere dieses Feld und speichere, dann trag die Artikelnummer unter dem neuen Namen ein.
 catalog-safety = Hersteller und Sicherheitshinweise
 catalog-safety-hint = Name, Anschrift und E-Mail-Adresse des Herstellers sowie Warnhinweise.
 catalog-message-hint = Nur wer dieses Produkt bezahlt hat, liest sie, egal in welchem Drop.

@@ -34,6 +34,9 @@ catalog-details = Tags, sécurité et plus
 # As in English
 catalog-tags = Tags
 catalog-tags-hint = Séparez-les par des virgules.
+catalog-sku = Référence (UGS)
+catalog-sku-hint = Votre propre numéro d'article, pour les bons de livraison et les exports. Chaque taille ou variante enregistrée a son propre champ.
+catalog-error-sku-of-former-variant = Cette variante n'est plus dans la liste. Videz ce champ et enregistrez, puis saisissez la référence sous le nouveau nom.
 catalog-safety = Fabricant et informations de sécurité
 catalog-safety-hint = Nom, adresse et e-mail du fabricant, et avertissements éventuels.
 catalog-message-hint = Seuls ceux qui ont payé ce produit le lisent, quel que soit le drop.

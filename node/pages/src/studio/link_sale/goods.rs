@@ -192,11 +192,19 @@ pub(super) async fn chosen(
         chosen.push(Chosen { key: key.to_owned(), item });
     }
 
-    // A product may be fresh only by the word of its last drop, and the new one would then call it a good that keeps.
     let ids: Vec<String> = chosen.iter().filter_map(|good| good.item.product_id.clone()).collect();
     let shelves = shelf::load(context, &ids).await?;
     for (good, id) in chosen.iter_mut().zip(&ids) {
-        good.item.fresh = shelves.get(id).is_some_and(|shelf| shelf.fresh);
+        let Some(shelf) = shelves.get(id) else { continue };
+        // A product may be fresh only by the word of its last drop, and the new one would then call it a good that keeps.
+        good.item.fresh = shelf.fresh;
+
+        let Some(count) = shelf.count(good.item.variant.as_deref()) else { continue };
+        // Beside variants of its product, an item without one would be taken for a variant with the name of its key.
+        let is_clear = good.item.variant.is_some() || ids.iter().filter(|other| *other == id).count() == 1;
+        if let Some(sku) = count.sku.as_ref().or(count.item_sku.as_ref().filter(|_| is_clear)) {
+            good.item.sku.clone_from(sku);
+        }
     }
     Ok(chosen)
 }

@@ -148,8 +148,11 @@ fn is_left_out(row: &ItemRow) -> bool {
     row.get(Cell::Early).is_empty() && (is_skipped || lacks_quantity && is_suggested)
 }
 
-/// Derives skus that people can read in exports. The same table always gives the same ones.
+/// Gives new items the SKUs of their products, or else derives skus that people can read in exports. The same table always
+/// gives the same ones.
 struct Skus {
+    /// The SKUs of products that no item has yet. They are also in `used`, so that none is derived for another item.
+    reserved: BTreeSet<String>,
     used: BTreeSet<String>,
     /// The last number that each name was given.
     numbers: BTreeMap<String, usize>,
@@ -158,14 +161,22 @@ struct Skus {
 
 impl Skus {
     fn new(rows: &[ItemRow], taken: &[&str], has_one_product: bool) -> Self {
-        let used = rows.iter().map(|row| row.sku.clone()).chain(taken.iter().map(|sku| (*sku).to_owned())).collect();
-        Skus { used, numbers: BTreeMap::new(), has_one_product }
+        let mut used: BTreeSet<String> = rows.iter().map(|row| row.sku.clone()).collect();
+        used.extend(taken.iter().map(|sku| (*sku).to_owned()));
+
+        let of_products = rows.iter().filter_map(|row| row.shelf.product_sku.clone());
+        let reserved = of_products.filter(|sku| used.insert(sku.clone())).collect();
+        Skus { reserved, used, numbers: BTreeMap::new(), has_one_product }
     }
 
     fn of(&mut self, row: &ItemRow, name: &str) -> String {
         if !row.sku.is_empty() {
             return row.sku.clone();
         }
+        if let Some(sku) = row.shelf.product_sku.as_ref().and_then(|sku| self.reserved.take(sku)) {
+            return sku;
+        }
+
         let cut = |text: &str, most: usize| text.chars().take(most).collect::<String>().trim().to_owned();
         let base = match row.get(Cell::Variant) {
             "" if self.has_one_product => DEFAULT_SKU.to_owned(),

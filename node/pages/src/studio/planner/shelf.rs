@@ -29,6 +29,8 @@ pub struct RowShelf {
     pub in_drop: u64,
     /// Says that she has fewer than the row has shown before.
     pub change: Option<String>,
+    /// The SKU that its variant or product has now. It is not carried, but read with the counts.
+    pub product_sku: Option<String>,
 }
 
 impl RowShelf {
@@ -66,6 +68,12 @@ impl ItemRow {
         self.shelf.shown().split(self.added_units())
     }
 
+    /// The name under which the shelf has its variant.
+    fn counted_variant(&self) -> Option<&str> {
+        let variant = if self.shelf.is_renamed { &self.shelf.variant } else { self.get(Cell::Variant) };
+        if variant.is_empty() { None } else { Some(variant) }
+    }
+
     fn fill_in_quantity(&mut self, supply: &Supply) {
         // A download that a drop has had without a limit stays so, whatever is on the shelf from earlier.
         if self.is_unlimited() && !self.sku.is_empty() {
@@ -100,6 +108,7 @@ impl Counts {
         let ids: BTreeSet<String> = rows.map(|row| row.product.clone()).collect();
         let counts = Counts(crate::studio::shelf::load(context, &Vec::from_iter(ids)).await?);
         counts.note_names(&mut form.items);
+        counts.note_skus(&mut form.items);
         Ok(counts)
     }
 
@@ -126,6 +135,13 @@ impl Counts {
         }
     }
 
+    fn note_skus(&self, rows: &mut [ItemRow]) {
+        for row in rows {
+            let count = self.0.get(&row.product).and_then(|shelf| shelf.count(row.counted_variant()));
+            row.shelf.product_sku = count.and_then(|count| count.sku.clone());
+        }
+    }
+
     fn supplies(&self, form: &PlanForm) -> Vec<Option<Supply>> {
         let mut own_units: BTreeMap<&str, u64> = BTreeMap::new();
         for row in &form.items {
@@ -134,9 +150,7 @@ impl Counts {
 
         let supply = |row: &ItemRow| {
             let shelf = self.0.get(&row.product)?;
-            let variant = if row.shelf.is_renamed { &row.shelf.variant } else { row.get(Cell::Variant) };
-            let variant = if variant.is_empty() { None } else { Some(variant) };
-            Some(Supply::of(shelf, variant, &form.drop_id, own_units[row.product.as_str()]))
+            Some(Supply::of(shelf, row.counted_variant(), &form.drop_id, own_units[row.product.as_str()]))
         };
         form.items.iter().map(supply).collect()
     }

@@ -2,11 +2,12 @@
 
 use livedrop_proto::input;
 use livedrop_proto::rest::Money;
-use livedrop_proto::rest::models::{ChangeProduct, NewProduct, NewVariant, Product};
+use livedrop_proto::rest::models::{ChangeProduct, NewProduct, NewVariant, Product, Variant};
 use livedrop_proto::rest::shelf::Shelf;
 use livedrop_translations::t;
 use serde::Deserialize;
 
+use crate::forms::form::UploadForm;
 use crate::render::format;
 use crate::studio::field_errors::FieldErrors;
 
@@ -24,6 +25,11 @@ pub struct ProductForm {
     pub more_image_urls: String,
     /// One per line.
     pub variants: String,
+    /// Absent if the form had no such field.
+    pub sku: Option<String>,
+    /// Those of the variants that the product had when the form was shown.
+    #[serde(skip)]
+    pub variant_skus: Vec<VariantSku>,
     pub safety_information: String,
     /// Not empty if it is ticked.
     pub fresh: String,
@@ -39,9 +45,32 @@ pub struct ProductForm {
     pub then: String,
 }
 
+/// The fields `sku0` and `sku_of0`, and so on. A browser would change a variant such as `12"` in the name of a field.
+#[derive(Clone, PartialEq, Eq)]
+pub struct VariantSku {
+    pub variant: String,
+    pub sku: String,
+}
+
+impl VariantSku {
+    pub fn all_in(form: &UploadForm) -> Vec<Self> {
+        let read = |index: usize| {
+            let variant = form.field(&format!("sku_of{index}"))?.to_owned();
+            Some(VariantSku { variant, sku: form.field(&format!("sku{index}"))?.trim().to_owned() })
+        };
+        (0..).map_while(read).collect()
+    }
+}
+
 impl ProductForm {
     pub fn of(product: &Product, shelf: Option<&Shelf>, version: String) -> Self {
+        let sku_of = |variant: &Variant| VariantSku {
+            variant: variant.name.clone(),
+            sku: variant.sku.clone().unwrap_or_default(),
+        };
         ProductForm {
+            sku: product.sku.clone(),
+            variant_skus: product.variants.iter().map(sku_of).collect(),
             name: product.name.clone(),
             description: product.description.clone(),
             price: format::plain_amount(&product.price),
@@ -64,10 +93,15 @@ impl ProductForm {
         self.status == "draft"
     }
 
+    pub fn sku(&self) -> &str {
+        self.sku.as_deref().unwrap_or_default().trim()
+    }
+
     /// The new product, unless the price is invalid.
     pub fn request(&self, errors: &mut FieldErrors) -> Option<NewProduct> {
         let product = NewProduct::builder()
             .name(self.name(errors))
+            .maybe_sku(Some(self.sku()).filter(|sku| !sku.is_empty()))
             .variants(self.parsed_variants(errors))
             .price(self.price(errors)?)
             .more_image_urls(self.image_urls())
@@ -94,9 +128,11 @@ impl ProductForm {
         let price = if has_new_price { self.price(errors) } else { None };
         // Their prices are in the product's currency.
         let has_new_variants = lines(&before.variants) != lines(&self.variants)
-            || is_new(|form| &form.currency) && !self.variants.is_empty();
+            || is_new(|form| &form.currency) && !self.variants.is_empty()
+            || self.variant_skus.iter().any(|typed| !before.variant_skus.contains(typed));
         ChangeProduct::builder()
-            .maybe_variants(has_new_variants.then(|| self.parsed_variants(errors)))
+            .maybe_variants(has_new_variants.then(|| self.changed_variants(before, errors)))
+            .maybe_sku((self.sku.is_some() && self.sku() != before.sku()).then(|| self.sku()))
             .maybe_more_image_urls(Some(self.image_urls()).filter(|urls| *urls != before.image_urls()))
             .maybe_name(is_new(|form| &form.name).then(|| self.name(errors)))
             .maybe_description(has_new_description.then(|| self.description.replace("\r\n", "\n")))
@@ -130,6 +166,22 @@ impl ProductForm {
         errors.parsed("variants", input::parse_variants(&self.variants, &self.currency)).unwrap_or_default()
     }
 
+    /// The variants with the SKUs that were changed. The shop keeps the others, and knows which variants are renamed.
+    fn changed_variants(&self, before: &ProductForm, errors: &mut FieldErrors) -> Vec<NewVariant> {
+        let mut variants = self.parsed_variants(errors);
+        for (index, typed) in self.variant_skus.iter().enumerate() {
+            if before.variant_skus.contains(typed) {
+                continue;
+            }
+            if let Some(variant) = variants.iter_mut().find(|variant| variant.name == typed.variant) {
+                variant.sku = Some(typed.sku.clone());
+            } else if !typed.sku.is_empty() && errors.of("variants").is_none() {
+                errors.add(&format!("sku{index}"), t("catalog-error-sku-of-former-variant"));
+            }
+        }
+        variants
+    }
+
     fn message(&self) -> String {
         self.message_after_payment.replace("\r\n", "\n").trim().to_owned()
     }
@@ -147,6 +199,7 @@ impl ProductForm {
 pub fn field_of(pointer: &[&str]) -> Option<String> {
     let fields = [
         "name",
+        "sku",
         "description",
         "price",
         "tags",

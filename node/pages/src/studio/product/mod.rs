@@ -4,7 +4,7 @@ mod form;
 
 use askama::Template;
 use axum::extract::{Path, Query};
-use form::{ProductForm, field_of};
+use form::{ProductForm, VariantSku, field_of};
 use livedrop_proto::rest::drops::ListDrops;
 use livedrop_proto::rest::models::{ChangeProduct, Product};
 use livedrop_proto::rest::operations as op;
@@ -50,11 +50,16 @@ struct ProductPage<'a> {
 }
 
 impl ProductPage<'_> {
+    fn sku_error(&self, position: impl std::fmt::Display) -> Option<&str> {
+        self.errors.of(&format!("sku{position}"))
+    }
+
     /// Whether one of the rarely used fields has a value. Those with an error have one.
     fn has_details(&self) -> bool {
         let ProductForm { tags, safety_information, message_after_payment, image_url, .. } = self.form;
         [tags, safety_information, message_after_payment, image_url].iter().any(|value| !value.is_empty())
             || !self.form.more_image_urls.is_empty()
+            || !self.form.sku().is_empty()
     }
 }
 
@@ -163,6 +168,7 @@ fn add_refusal(errors: &mut FieldErrors, error: PageError) -> Result<(), PageErr
 /// What was typed, with all photos that the shop has taken, and why it refused others.
 async fn receive(context: &RequestContext, upload: UploadForm) -> Result<(ProductForm, FieldErrors), PageError> {
     let (mut form, mut errors) = (upload.parse::<ProductForm>()?, FieldErrors::default());
+    form.variant_skus = VariantSku::all_in(&upload);
     let (uploaded, refused) = pictures::store(context, upload.files).await?;
     let kept = upload.fields.into_iter().filter(|(name, _)| name == "pictures").map(|(_, id)| id);
     form.pictures = kept.chain(uploaded).collect();
