@@ -18,7 +18,7 @@ pub struct Movement {
 
 #[derive(Default)]
 pub struct Changes {
-    /// What buyers have reserved themselves.
+    /// What buyers have reserved themselves, or have paid outside the shop after their hold.
     pub taken: Vec<Movement>,
     /// What the shop has reserved for those who wait.
     pub offered: Vec<Movement>,
@@ -52,7 +52,9 @@ impl Changes {
                         Movement { drop: drop.label, buyer: order.buyer, order_id, sku, units: has.abs_diff(had) };
                     // A charge that comes too late makes an order `refunding`, and gives it no units.
                     let has_gained = has > had && (order.is_held() || earlier.is_none());
-                    if has_gained && act.refusal.is_none() && asks_for(before, step, &movement) {
+                    let is_paid_late =
+                        has > had && matches!(step, Step::Outside { .. }) && act.order_id.as_ref() == Some(&order.id);
+                    if is_paid_late || has_gained && act.refusal.is_none() && asks_for(before, step, &movement) {
                         changes.taken.push(movement);
                     } else if has_gained {
                         changes.offered.push(movement);

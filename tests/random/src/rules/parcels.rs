@@ -51,7 +51,9 @@ fn pays_as_one_cart(moment: &Moment, findings: &mut Vec<Finding>) {
 
 /// Whether the seller has chosen what a step leaves a parcel paying, or was shown it.
 fn is_sellers_choice(moment: &Moment, earlier: Option<&Parcel>, parcel: &Parcel) -> bool {
-    if was_split_by_seller(moment, parcel) {
+    // She has charged the total that an order had before it expired and left its parcel.
+    let is_paid_late = matches!(moment.step, Step::Outside { status: OrderStatus::Expired, .. });
+    if is_paid_late || was_split_by_seller(moment, parcel) {
         return true;
     }
 
