@@ -12,6 +12,7 @@ mod connect;
 mod connections;
 mod cors;
 mod creator_messages;
+mod customer_sessions;
 mod delivery;
 mod disclosure;
 mod discounts;

@@ -99,6 +99,8 @@ async fn creating_operations_accept_an_idempotency_key() {
         "/v1/sessions",
         "/v1/sessions/by_passkey",
         "/v1/sessions/by_second_factor",
+        "/v1/admin/customer_sessions",
+        "/v1/sign_in_links/{token}/session",
         "/v1/passkey_challenges",
         "/v1/me/passkeys/challenge",
         // The same one replaces itself.

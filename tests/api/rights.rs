@@ -107,6 +107,7 @@ fn needed(route: &str) -> Option<Right> {
 async fn routes_for_people_stay_closed_to_keys() {
     let routes = guarded_routes(&Node::new()).await;
     let of_operators = routes.iter().map(String::as_str).filter(|route| route.contains(" /v1/admin/"));
+    let of_operators = of_operators.filter(|route| needed(route) != Some(Right::Customers));
     for route in of_operators.chain(CLOSED.iter().copied()) {
         assert!(routes.iter().any(|guarded| guarded == route), "{route} needs a token");
         assert_eq!(needed(route), None, "{route}");
@@ -148,6 +149,16 @@ async fn each_right_opens_its_routes_and_no_other_is_open() {
         }
         let head = refusal(&node, &key, "HEAD /v1/me").await;
         assert_eq!(head.is_none(), held == "read", "HEAD is GET without a body");
+    }
+}
+
+#[tokio::test]
+async fn a_key_for_customers_opens_one_route() {
+    let node = Node::new();
+    let key = node.customers_key().await;
+    for route in guarded_routes(&node).await {
+        let is_open = refusal(&node, &key, &route).await.is_none();
+        assert_eq!(is_open, route == "POST /v1/admin/customer_sessions", "{route}");
     }
 }
 

@@ -24,7 +24,8 @@ pub struct CreateApiKeyArgs {
     /// A name that identifies the key in the list
     #[arg(long)]
     name: String,
-    /// The key's scopes: read, buy, sell (products, drops, refunds, webhooks), fulfil (shipping addresses, shipments)
+    /// The key's scopes: read, buy, sell (products, drops, refunds, webhooks), fulfil (shipping addresses, shipments);
+    /// or customers alone (operators: sign in the customers of your own site)
     #[arg(long = "right", value_name = "RIGHT,…", value_delimiter = ',', required = true)]
     rights: Vec<Right>,
     /// The number of days until it expires [default: never]
@@ -41,6 +42,7 @@ pub enum Right {
     Buy,
     Sell,
     Fulfil,
+    Customers,
 }
 
 impl From<Right> for rest::api_keys::Right {
@@ -50,6 +52,7 @@ impl From<Right> for rest::api_keys::Right {
             Right::Buy => rest::api_keys::Right::Buy,
             Right::Sell => rest::api_keys::Right::Sell,
             Right::Fulfil => rest::api_keys::Right::Fulfil,
+            Right::Customers => rest::api_keys::Right::Customers,
         }
     }
 }

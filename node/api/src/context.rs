@@ -1,5 +1,6 @@
 //! Request metadata: request id, body, client address and trace.
 
+use std::borrow::Cow;
 use std::convert::Infallible;
 use std::fmt;
 use std::net::IpAddr;
@@ -12,7 +13,7 @@ use livedrop_domain::Timestamp;
 
 use super::ids;
 use super::response::REQUEST_ID;
-use crate::auth::KnownCaller;
+use crate::auth::{Identity, KnownCaller};
 use livedrop_telemetry::{Telemetry, TraceContext};
 
 pub const TRACEPARENT: HeaderName = HeaderName::from_static("traceparent");
@@ -31,6 +32,17 @@ pub struct Context {
     pub caller: Option<KnownCaller>,
     /// When the request arrived, by this node's clock.
     pub arrived_at: Timestamp,
+}
+
+impl Context {
+    /// This request as if the buyer had sent it, if a server sends it for them and has named their address. Shares and
+    /// the limits on declines and guessed codes count this client. Rate limits count the real one.
+    pub fn of_buyer(&self, buyer: &Identity) -> Cow<'_, Context> {
+        match buyer.customer.ip_address {
+            Some(client) => Cow::Owned(Context { client, ..self.clone() }),
+            None => Cow::Borrowed(self),
+        }
+    }
 }
 
 impl<S: Sync> FromRequestParts<S> for Context {

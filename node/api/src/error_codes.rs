@@ -78,7 +78,8 @@ pub static SIGN_IN_AGAIN: ErrorCode = code(
     named::SIGN_IN_AGAIN,
     "problem-sign_in_again",
     "Changing the sign-in methods, downloading all data and closing the account need a sign-in within the last hour. \
-     Refreshing an older session does not count.",
+     Refreshing an older session does not count. Nor does a session that the operator's site has vouched for, which \
+     also cannot apply to sell.",
 );
 pub static MISSING_RIGHT: ErrorCode = code(
     403,
@@ -101,6 +102,13 @@ pub static EMAIL_TAKEN: ErrorCode = code(
     named::EMAIL_TAKEN,
     "problem-email_taken",
     "An account with this email address exists. Sign in, or use another one.",
+);
+pub static OWN_SIGN_IN_REQUIRED: ErrorCode = code(
+    409,
+    named::OWN_SIGN_IN_REQUIRED,
+    "problem-own_sign_in_required",
+    "Nobody can vouch for a seller, an operator or an account with two-factor authentication. Send its owner to the \
+     shop's page `/sign-in`.",
 );
 pub static ACCOUNT_CHANGED: ErrorCode = code(
     409,
@@ -583,6 +591,7 @@ pub static ALL: &[&ErrorCode] = &[
     &METHOD_NOT_ALLOWED,
     &REQUEST_TIMEOUT,
     &EMAIL_TAKEN,
+    &OWN_SIGN_IN_REQUIRED,
     &ACCOUNT_CHANGED,
     &TOO_MANY_KEYS,
     &SOLD_OUT,

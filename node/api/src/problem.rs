@@ -468,6 +468,9 @@ fn account(rejection: accounts::Rejection) -> Problem {
         ProofUsed => Problem::new(&error_codes::BAD_CREDENTIALS, text("detail-proof-used")),
         Guest => Problem::new(&error_codes::SIGN_IN_AGAIN, text("detail-guest")),
         EmailConfirmed => Problem::new(&error_codes::WRONG_STATUS, text("detail-email-confirmed")),
+        EmailFollowsSite => Problem::new(&error_codes::WRONG_STATUS, text("detail-email-follows-site")),
+        OwnSignInNeeded => Problem::new(&error_codes::OWN_SIGN_IN_REQUIRED, text("detail-own-sign-in")),
+        LinkEnded => Problem::missing("detail-sign-in-link-ended"),
         TooManyCorrections => {
             Problem::new(&error_codes::WRONG_STATUS, text("detail-too-many-corrections")).refer_to_operator()
         }

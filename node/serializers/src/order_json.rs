@@ -5,6 +5,7 @@ use std::collections::HashMap;
 use bytes::Bytes;
 use livedrop_domain::books::payments::{Action, CardCheck, Dispute, Method, Payment, Refund, Stage};
 use livedrop_domain::catalogue::{names, products};
+use livedrop_domain::people::accounts;
 use livedrop_domain::selling::drops;
 use livedrop_domain::selling::drops::Drop;
 use livedrop_domain::selling::orders::{Line, LineUnits, Order, Pickup, Shipping, Status};
@@ -279,14 +280,20 @@ pub fn is_for_creator(order: &Order, payment: &Payment) -> bool {
         || order.status == Status::Confirmed && (!payment.refunds.is_empty() || payment.dispute.is_some())
 }
 
-/// An order within other JSON, such as a list.
+/// An order within other JSON, with nothing of its buyer's account.
 pub fn embedded_order(order: &Order, payment: Option<&Payment>) -> Box<RawValue> {
-    order_for_creator(order, payment, None)
+    order_with_texts(order, payment, &[])
 }
 
-/// An order with the email address of its buyer, which purchases never need.
-pub fn order_for_creator(order: &Order, payment: Option<&Payment>, buyer_email: Option<&str>) -> Box<RawValue> {
-    order_with_texts(order, payment, &[("buyer_email", buyer_email)])
+/// An order in a list or a webhook, with the external id of its buyer.
+pub fn order_with_buyer(
+    view: &dyn View,
+    order: &Order,
+    payment: Option<&Payment>,
+    buyer_email: Option<&str>,
+) -> Result<Box<RawValue>, FatalError> {
+    let external_id = accounts::external_id(view, order.buyer_id)?;
+    Ok(order_with_texts(order, payment, &[("external_id", external_id.as_deref()), ("buyer_email", buyer_email)]))
 }
 
 /// An order with further text fields, given by name. Fields without a value are left out.

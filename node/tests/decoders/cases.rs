@@ -34,7 +34,8 @@ static AUTH: LazyLock<Auth> = LazyLock::new(|| {
 
 fn access_token() -> String {
     let (account, session) = (AccountId::from_u128(7), SessionId::from_u128(8));
-    AUTH.sign(account, Role::Buyer, session, Timestamp(NOW), None).expect("there is a key")
+    AUTH.sign(livedrop_api::auth::Bearer::new(account, Role::Buyer, session), Timestamp(NOW), None)
+        .expect("there is a key")
 }
 
 fn ticket() -> String {

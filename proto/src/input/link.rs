@@ -34,6 +34,14 @@ pub fn parse_link(text: &str) -> Result<String, InputError> {
     }
 }
 
+/// Whether a browser that is redirected to this text stays on the site.
+pub fn is_local_path(text: &str) -> bool {
+    text.starts_with('/')
+        && !text.starts_with("//")
+        && !text.contains(['\\', '\r', '\n'])
+        && text.parse::<http::Uri>().is_ok()
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -41,7 +41,7 @@ pub use email::{display_email, email_variants, normalize_email};
 pub use email::{no_email, not_an_email};
 pub use image_url::{is_displayable, parse_image_url};
 pub use line::{is_control, is_direction_override, single_line};
-pub use link::parse_link;
+pub use link::{is_local_path, parse_link};
 #[doc(hidden)]
 pub use number::{COMPUTED_DIGITS, is_currency, other_currency, parse_digits, parse_listed_amount};
 pub use number::{format_percent, parse_amount, parse_count, parse_percent};

@@ -63,6 +63,8 @@ pub struct Account {
     /// The language of pages and emails: `en`, `de`, `fr` or `es`. Absent if it is not known.
     #[schema(example = "de")]
     pub language: Option<String>,
+    /// The owner's id at the operator's own site, if that has signed them in.
+    pub external_id: Option<String>,
 }
 
 /// `PATCH /v1/me`. What is absent stays.
@@ -146,6 +148,9 @@ pub struct OpenSession {
     pub last_used_at: Time,
     /// Whether this request belongs to the session.
     pub current: bool,
+    /// The IP address that the operator's own site has named for it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub ip_address: Option<String>,
 }
 
 /// `GET /.well-known/jwks.json` (RFC 7517): the keys that access tokens are verified with.

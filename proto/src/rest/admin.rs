@@ -202,6 +202,9 @@ pub struct AdminAccount {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<String>, format = DateTime)]
     pub email_blocked_at: Option<Time>,
+    /// The owner's id at your own site, if that has signed them in.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub external_id: Option<String>,
 }
 
 /// `PUT /v1/admin/accounts/{id}/role`.

@@ -23,6 +23,8 @@ pub enum Right {
     Sell,
     /// Shipping addresses and shipments.
     Fulfil,
+    /// Sign in the customers of your own site. Only for operators, and without any other scope.
+    Customers,
 }
 
 /// `POST /v1/me/api_keys`.
@@ -39,7 +41,8 @@ pub struct NewApiKey {
     /// 1 to 3,650; it never expires if absent.
     #[schema(minimum = 1, maximum = 3_650)]
     pub expires_in_days: Option<u32>,
-    /// The rate limit in requests per minute, at most an account's rate limit.
+    /// The rate limit in requests per minute, at most an account's rate limit. A key for `customers` takes none, and
+    /// has the limit of an IP address.
     #[schema(minimum = 1)]
     pub per_minute: Option<u32>,
     /// For a creator's website: the key does what a buyer does in that creator's drops, up to the checkout. Its `rights`

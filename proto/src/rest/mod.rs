@@ -20,6 +20,7 @@ pub mod checks;
 pub mod cluster;
 pub mod connect;
 pub mod creator_messages;
+pub mod customer_sessions;
 pub mod delivery;
 pub mod destinations;
 pub mod discounts;

@@ -90,6 +90,8 @@ pub mod code {
     pub const METHOD_NOT_ALLOWED: &str = "method_not_allowed";
     /// 409: the address is taken by another account.
     pub const EMAIL_TAKEN: &str = "email_taken";
+    /// 409: nobody can vouch for the account, so its owner signs in at the shop.
+    pub const OWN_SIGN_IN_REQUIRED: &str = "own_sign_in_required";
     /// 409: the password was changed, or all sessions were closed, at the same moment; nothing was done.
     pub const ACCOUNT_CHANGED: &str = "account_changed";
     /// 409: there are as many valid signing keys, or API keys of the account, as allowed.

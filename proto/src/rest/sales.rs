@@ -70,6 +70,8 @@ pub struct Sale {
     /// if it is for the whole order.
     pub withdrawn_lines: Option<Vec<LineUnits>>,
     pub buyer_id: String,
+    /// The buyer's id at the operator's own site, if that has signed them in. Absent once the account is closed.
+    pub external_id: Option<String>,
     /// The name of the buyer's account. Absent if that was closed, or has no name.
     pub buyer_name: Option<String>,
     /// Absent if the account was closed, and after a full refund unless that is undeliverable. An API key needs the scope `fulfil`.

@@ -9,6 +9,7 @@ use livedrop_workers::links::Purpose;
 use serde_json::{Value, json};
 use tempfile::TempDir;
 
+use crate::customer_sessions::{link_token, member};
 use crate::fixture::{Node, PASSWORD, TestResponse, caller_limits, items, photo, with_mail};
 use crate::messaging::{invitation_id, newest_mails};
 use requests::Request;
@@ -47,6 +48,7 @@ pub struct Fixture {
     pub new_email: String,
     pub former_email: String,
     pub lost_factor: String,
+    pub sign_in_link: String,
     pub session: String,
     pub api_key: String,
     pub passkey: String,
@@ -112,6 +114,7 @@ impl Fixture {
             new_email: node.link(Purpose::NewEmail, "bo"),
             former_email: node.link(Purpose::FormerEmail, "una"),
             lost_factor: node.link(Purpose::LostFactor, "una"),
+            sign_in_link: link_token(&node.vouch(operator, member("max")).await.expect(201).json()).to_owned(),
             session: items(&sessions, "id").remove(0),
             api_key: api_key.send().await.expect(201).text_at("id"),
             passkey: node.add_passkey(buyer).await.passkey_id(),

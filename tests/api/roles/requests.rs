@@ -50,6 +50,8 @@ pub fn request_for_existing(route: &str, world: &Fixture) -> Request {
         &world.invitation
     } else if route.contains("/email_verifications/") {
         &world.verification
+    } else if route.contains("/sign_in_links/") {
+        &world.sign_in_link
     } else if route.contains("/password_resets/") {
         &world.reset
     } else if route.contains("/unsubscribe/") {
@@ -223,6 +225,7 @@ fn body(route: &str, world: &Fixture) -> Value {
         "PATCH /v1/webhook_endpoints/{id}" => json!({"enabled": false}),
         "POST /v1/password_resets" | "POST /v1/sign_in_codes" => json!({"email": "bo@example.com"}),
         "PUT /v1/password_resets/{token}" => json!({"new_password": "marble-heron-4-compass"}),
+        "POST /v1/admin/customer_sessions" => crate::customer_sessions::member("kim"),
         "POST /v1/sessions/by_code" => json!({"email": "bo@example.com", "code": "123456"}),
         "PUT /v1/me/seller/alerts" => json!({"mail": ["all_sold"], "push": []}),
         "PUT /v1/me/channels" => json!({"mail": ["receipt"], "push": []}),

@@ -59,6 +59,9 @@ pub const TABLE: &[Row] = &[
     row("POST /v1/passkey_challenges", "200 200 200 200 200", ""),
     // Nothing has signed that, and the code and the tickets are wrong.
     row("POST /v1/sessions/by_passkey", "401 401 401 401 401", ""),
+    row("POST /v1/admin/customer_sessions", "401 403 403 403 201", ""),
+    row("GET /v1/sign_in_links/{token}", "200 200 200 200 200", "404 404 404 404 404"),
+    row("POST /v1/sign_in_links/{token}/session", "201 201 201 201 201", "404 404 404 404 404"),
     row("POST /v1/sessions/by_second_factor", "401 401 401 401 401", ""),
     row("POST /v1/second_factor_resets", "401 401 401 401 401", ""),
     row("POST /v1/me/passkeys", "401 422 422 422 422", ""),

@@ -26,6 +26,7 @@ mod tokens;
 pub mod totp;
 pub mod webauthn;
 
+use std::net::IpAddr;
 use std::sync::Arc;
 
 use arc_swap::ArcSwap;
@@ -58,6 +59,30 @@ pub struct Identity {
     pub key: Option<KeyScope>,
     /// Whether it is a creator who is taken down. Extractors set this for each request; tokens and caches have `false`.
     pub is_taken_down: bool,
+    pub customer: Customer,
+}
+
+/// What the operator's own site has said of a caller. Tokens carry it, so that a purchase reads no row for it.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub struct Customer {
+    pub has_external_id: bool,
+    /// The buyer's address, as named by the server that acts for them.
+    pub ip_address: Option<IpAddr>,
+}
+
+/// Whom an access token is for.
+#[derive(Debug, Clone, Copy)]
+pub struct Bearer {
+    pub account_id: AccountId,
+    pub role: Role,
+    pub session_id: SessionId,
+    pub customer: Customer,
+}
+
+impl Bearer {
+    pub fn new(account_id: AccountId, role: Role, session_id: SessionId) -> Self {
+        Bearer { account_id, role, session_id, customer: Customer::default() }
+    }
 }
 
 impl Identity {
@@ -190,17 +215,9 @@ impl Auth {
 
     /// Signs an access token. With a ticket this node takes it for verified: most people come back to the node that let
     /// them in, often before it knows their session. Returns `None` until a signing key is loaded.
-    pub fn sign(
-        &self,
-        account_id: AccountId,
-        role: Role,
-        session_id: SessionId,
-        now: Timestamp,
-        ticket: Option<Generations>,
-    ) -> Option<String> {
+    pub fn sign(&self, bearer: Bearer, now: Timestamp, ticket: Option<Generations>) -> Option<String> {
         let lasts_ms = self.options.access_ms;
-        let (token, identity) =
-            tokens::sign(&self.keys.load(), &self.issuer, account_id, role, session_id, now, lasts_ms)?;
+        let (token, identity) = tokens::sign(&self.keys.load(), &self.issuer, bearer, now, lasts_ms)?;
         if let Some(ticket) = ticket {
             self.cache_identity(TokenHash::of(&token), identity, ticket);
         }
@@ -274,11 +291,13 @@ mod tests {
             if closed {
                 auth.invalidate_session(session);
             }
-            let token = auth.sign(account, Role::Buyer, session, now, Some(ticket)).expect("there is a key");
+            let token =
+                auth.sign(Bearer::new(account, Role::Buyer, session), now, Some(ticket)).expect("there is a key");
             let (verified, _) = auth.verify(&token, now).expect("it was just signed");
             assert_eq!(auth.cached_identity(&TokenHash::of(&token), now), (!closed).then_some(verified));
         }
-        let token = auth.sign(account, Role::Buyer, SessionId::from_u128(4), now, None).expect("there is a key");
+        let token =
+            auth.sign(Bearer::new(account, Role::Buyer, SessionId::from_u128(4)), now, None).expect("there is a key");
         assert_eq!(auth.cached_identity(&TokenHash::of(&token), now), None);
     }
 }

@@ -5,6 +5,8 @@ use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 use livedrop_domain::SessionId;
 
 const PREFIX: &str = "rt_";
+/// A sign-in link is stored like a session, and has a token of the same form.
+const LINK_PREFIX: &str = "sl_";
 
 /// A refresh token in plain form, as held by the client.
 pub struct RefreshToken {
@@ -37,7 +39,15 @@ impl RefreshToken {
     }
 
     pub fn parse(text: &str) -> Option<Self> {
-        let bytes = BASE64_URL_SAFE_NO_PAD.decode(text.strip_prefix(PREFIX)?).ok()?;
+        Self::decode(text.strip_prefix(PREFIX)?)
+    }
+
+    pub fn parse_link(text: &str) -> Option<Self> {
+        Self::decode(text.strip_prefix(LINK_PREFIX)?)
+    }
+
+    fn decode(text: &str) -> Option<Self> {
+        let bytes = BASE64_URL_SAFE_NO_PAD.decode(text).ok()?;
         let (session, secret) = bytes.split_first_chunk::<16>()?;
         Some(RefreshToken { session_id: SessionId::from_bytes(*session), secret: secret.try_into().ok()? })
     }
@@ -49,8 +59,16 @@ impl RefreshToken {
 
     /// The form sent to the client.
     pub fn encode(&self) -> String {
+        self.encode_after(PREFIX)
+    }
+
+    pub fn encode_for_link(&self) -> String {
+        self.encode_after(LINK_PREFIX)
+    }
+
+    fn encode_after(&self, prefix: &str) -> String {
         let bytes = [&self.session_id.bytes()[..], &self.secret].concat();
-        format!("{PREFIX}{}", BASE64_URL_SAFE_NO_PAD.encode(bytes))
+        format!("{prefix}{}", BASE64_URL_SAFE_NO_PAD.encode(bytes))
     }
 }
 

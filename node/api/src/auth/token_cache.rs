@@ -134,6 +134,7 @@ mod tests {
             expires_at: Timestamp(1_000),
             key: None,
             is_taken_down: false,
+            customer: crate::auth::Customer::default(),
         }
     }
 

@@ -1,13 +1,15 @@
 //! Access tokens: JSON Web Tokens (RFC 7519) of a single type and algorithm, accepted from our own keys only (RFC
 //! 8725).
 
+use std::net::IpAddr;
+
 use jsonwebtoken::{Algorithm, Header, Validation};
+use livedrop_domain::Timestamp;
 use livedrop_domain::people::accounts::Role;
-use livedrop_domain::{AccountId, SessionId, Timestamp};
 use serde::{Deserialize, Serialize};
 
 use super::keys::is_key_id;
-use super::{Identity, KeyRing};
+use super::{Bearer, Customer, Identity, KeyRing};
 
 /// The `typ` of an access token (RFC 9068), which tells it from other kinds of tokens.
 const TYPE: &str = "at+jwt";
@@ -35,6 +37,11 @@ struct Claims {
     iat: u64,
     exp: u64,
     iss: String,
+    /// Whether the account has an external id.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    ext: bool,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    ip: Option<IpAddr>,
 }
 
 /// Signs a token that is valid for `lasts_ms` from `now`, rounded down to the second. Returns it with what
@@ -42,12 +49,11 @@ struct Claims {
 pub(super) fn sign(
     keys: &KeyRing,
     issuer: &str,
-    account_id: AccountId,
-    role: Role,
-    session_id: SessionId,
+    bearer: Bearer,
     now: Timestamp,
     lasts_ms: u64,
 ) -> Option<(String, Identity)> {
+    let Bearer { account_id, role, session_id, customer } = bearer;
     let (id, key) = keys.signing()?;
     let expires_s = now.after_ms(lasts_ms).0 / 1_000;
     let claims = Claims {
@@ -57,11 +63,13 @@ pub(super) fn sign(
         iat: now.0 / 1_000,
         exp: expires_s,
         iss: issuer.into(),
+        ext: customer.has_external_id,
+        ip: customer.ip_address,
     };
     let header = Header { typ: Some(TYPE.into()), kid: Some(id.into()), ..Header::new(Algorithm::EdDSA) };
     let token = jsonwebtoken::encode(&header, &claims, key).expect("an accepted key can sign");
     let expires_at = Timestamp(expires_s * 1_000);
-    Some((token, Identity { account_id, session_id, role, expires_at, key: None, is_taken_down: false }))
+    Some((token, Identity { account_id, session_id, role, expires_at, key: None, is_taken_down: false, customer }))
 }
 
 /// The identity in a token, if it was signed by one of `keys` for `issuer` and has not expired.
@@ -89,6 +97,7 @@ pub(super) fn verify(token: &str, keys: &KeyRing, issuer: &str, now: Timestamp) 
         expires_at: Timestamp(claims.exp.saturating_mul(1_000)),
         key: None,
         is_taken_down: false,
+        customer: Customer { has_external_id: claims.ext, ip_address: claims.ip },
     };
     if identity.expires_at <= now { Err(TokenError::Expired) } else { Ok(identity) }
 }
@@ -110,6 +119,7 @@ mod tests {
     use base64::Engine;
     use base64::prelude::BASE64_URL_SAFE_NO_PAD;
     use jsonwebtoken::EncodingKey;
+    use livedrop_domain::{AccountId, SessionId};
     use serde_json::json;
 
     use super::super::generate_signing_key;
@@ -119,7 +129,7 @@ mod tests {
 
     fn signed(keys: &KeyRing) -> String {
         let (account, session) = (AccountId::from_u128(1), SessionId::from_u128(2));
-        sign(keys, "cluster", account, Role::Creator, session, NOW, 60_000).expect("there is a key").0
+        sign(keys, "cluster", Bearer::new(account, Role::Creator, session), NOW, 60_000).expect("there is a key").0
     }
 
     fn forged(header: serde_json::Value, claims: serde_json::Value, signature: &str) -> String {
@@ -136,7 +146,8 @@ mod tests {
     fn a_token_identifies_its_account_until_it_expires() {
         let keys = KeyRing::new(vec![generate_signing_key()]);
         let (account, session, now) = (AccountId::from_u128(1), SessionId::from_u128(2), NOW.after_ms(999));
-        let (token, identity) = sign(&keys, "cluster", account, Role::Creator, session, now, 60_000).expect("a key");
+        let (token, identity) =
+            sign(&keys, "cluster", Bearer::new(account, Role::Creator, session), now, 60_000).expect("a key");
         assert_eq!(verify(&token, &keys, "cluster", NOW), Ok(identity));
         assert_eq!((identity.account_id, identity.role), (account, Role::Creator));
         assert_eq!(verify(&token, &keys, "cluster", NOW.after_ms(60_000)), Err(TokenError::Expired));

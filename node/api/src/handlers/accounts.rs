@@ -158,6 +158,7 @@ pub fn account_shape(account: &Account) -> api::Account {
         created_at: format::time(account.created_at),
         email_verified_at: account.email_verified_at.map(format::time),
         language: account.language.clone(),
+        external_id: account.external_id.clone(),
     }
 }
 

@@ -27,11 +27,12 @@ use livedrop_serializers::format;
 const DAYS_MAX: u32 = 3_650;
 /// The most requests per minute of a key in a shop without rate limits, as of any account in the configuration.
 const PER_MINUTE_MAX: u32 = 100_000_000;
-const RIGHTS: [(Right, api::Right); 4] = [
+const RIGHTS: [(Right, api::Right); 5] = [
     (Right::Read, api::Right::Read),
     (Right::Buy, api::Right::Buy),
     (Right::Sell, api::Right::Sell),
     (Right::Fulfil, api::Right::Fulfil),
+    (Right::Customers, api::Right::Customers),
 ];
 
 /// List the caller's API keys, oldest first.
@@ -61,6 +62,12 @@ pub async fn create(
     }
     if body.site.is_none() {
         caller.ensure_recent(&state).await?;
+    }
+    if body.rights.contains(&api::Right::Customers) {
+        if caller.0.role != Role::Operator {
+            return Err(Problem::new(&error_codes::FORBIDDEN, text("detail-operators-only")));
+        }
+        state.require(Feature::Vouching)?;
     }
     let account_id = caller.account_id();
     let token = ApiKeyToken::generate(account_id, ids::api_key(state.now()));
@@ -136,7 +143,13 @@ async fn validate(state: &AppState, body: api::NewApiKey, token: &ApiKeyToken) -
     validator.line(&name, 1..=KEY_NAME_MAX, "/name");
     let is_life = expires_in_days.is_none_or(|days| (1..=DAYS_MAX).contains(&days));
     validator.ensure(is_life, "/expires_in_days", from_to(1, DAYS_MAX));
-    let most = state.limits.as_ref().map_or(PER_MINUTE_MAX, |limits| limits.rate(Policy::Account).per_minute);
+    let is_for_customers = rights.contains(&api::Right::Customers);
+    if is_for_customers {
+        validator.ensure(rights == [api::Right::Customers], "/rights", text("field-rights-of-customers"));
+        validator.ensure(per_minute.is_none(), "/per_minute", text("field-rate-of-customers"));
+    }
+    let policy = if is_for_customers { Policy::Address } else { Policy::Account };
+    let most = state.limits.as_ref().map_or(PER_MINUTE_MAX, |limits| limits.rate(policy).per_minute);
     let per_minute = per_minute.unwrap_or(most);
     validator.ensure((1..=most).contains(&per_minute), "/per_minute", from_to(1, most));
     validator.finish()?;

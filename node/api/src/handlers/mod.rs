@@ -12,6 +12,7 @@ pub mod catalog;
 pub mod connect;
 pub mod creator_messages;
 pub mod creators;
+pub mod customer_sessions;
 pub mod delivery;
 pub mod discount_codes;
 pub mod doctor;

@@ -79,8 +79,12 @@ pub async fn change_email(
     let email = validate_email(&mut validator, &body.email, "/email");
     validator.finish()?;
     let (account_id, email) = (caller.account_id(), email.expect("invalid addresses were rejected"));
-    if super::accounts::load_account(&state, account_id).await?.is_guest() {
+    let account = super::accounts::load_account(&state, account_id).await?;
+    if account.is_guest() {
         return Err(Rejection::Accounts(accounts::Rejection::Guest).into());
+    }
+    if account.follows_site() {
+        return Err(Rejection::Accounts(accounts::Rejection::EmailFollowsSite).into());
     }
     takedown::ensure_may_leave(&state, account_id).await?;
     if state.mailer.is_some() {
@@ -141,6 +145,7 @@ pub async fn sessions(
         opened_at: format::time(session.opened_at),
         last_used_at: format::time(last_use(&state, &session)),
         current: session.id == caller.0.session_id,
+        ip_address: session.ip_address().map(|address| address.to_string()),
         device: session.device.unwrap_or_default(),
     };
     let (sessions, next) = read.value;

@@ -89,6 +89,7 @@ pub async fn apply(
     context: Context,
     Json(body): Json<api::NewApplication>,
 ) -> Result<ApiResponse<api::Application>, Problem> {
+    caller.ensure_not_vouched(&state).await?;
     let account_id = caller.account_id();
     let display_name = match body.display_name {
         Some(name) => name,

@@ -16,7 +16,7 @@ use livedrop_translations::text;
 
 use super::accounts::{account_shape, check_credentials, load_account};
 use super::second_factor::{FirstStep, with_ticket};
-use crate::auth::{Generations, KeyRing, PublicKey, RefreshToken, WaitLimit, generate_signing_key};
+use crate::auth::{Bearer, Customer, Generations, KeyRing, PublicKey, RefreshToken, WaitLimit, generate_signing_key};
 use crate::body::Json;
 use crate::context::{Context, RequestId};
 use crate::middleware::idempotency::{self, IdempotencyKey, KeyDigest, propose_idempotent};
@@ -156,7 +156,9 @@ pub async fn session_shape(
     ticket: Option<Generations>,
 ) -> Result<api::Session, Problem> {
     signing_keys(state, request_id).await?;
-    let signed = state.auth.sign(account.id, account.role, session.id, state.now(), ticket);
+    let customer = Customer { has_external_id: account.external_id.is_some(), ip_address: session.ip_address() };
+    let bearer = Bearer { customer, ..Bearer::new(account.id, account.role, session.id) };
+    let signed = state.auth.sign(bearer, state.now(), ticket);
     Ok(api::Session {
         access_token: signed.ok_or_else(|| Problem::new(&error_codes::INTERNAL, "There is no signing key."))?,
         refresh_token: token.encode(),

@@ -54,7 +54,7 @@ pub async fn record_outside_refund(
 
     let record = payments::RecordOutsideRefund { order_id, creator_id, amount: body.amount };
     let ((order, payment), index) = state.propose_as(&context.request_id, operator, record).await?;
-    Ok(order_response(StatusCode::OK, &order, Some(&payment)).at(index))
+    Ok(order_response(&state, None, StatusCode::OK, &order, Some(&payment))?.at(index))
 }
 
 /// Send the refunds that were given up to the gateway again.
@@ -69,7 +69,7 @@ pub async fn retry_refunds(
 
     let retry = payments::RetryRefunds { order_id, creator_id };
     let ((order, payment), index) = state.propose_as(&context.request_id, operator, retry).await?;
-    Ok(order_response(StatusCode::ACCEPTED, &order, Some(&payment)).at(index))
+    Ok(order_response(&state, None, StatusCode::ACCEPTED, &order, Some(&payment))?.at(index))
 }
 
 /// Record how an abandoned payment or an open dispute has ended.
@@ -105,7 +105,7 @@ pub async fn settle(
         }
         result => result?,
     };
-    Ok(order_response(StatusCode::OK, &order, Some(&payment)).at(index))
+    Ok(order_response(&state, None, StatusCode::OK, &order, Some(&payment))?.at(index))
 }
 
 /// The current payment of an order. A creator gets only those of their own drops.

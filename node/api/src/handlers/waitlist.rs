@@ -42,7 +42,7 @@ pub async fn join(
         let list = read_state(&*state.backend, |view| waitlist::list_of(view, drop_id, account_id))?.value;
         request.version = Some(list.filter(|list| !list.is_waiting()).map_or(0, |list| list.version));
     }
-    let sources = state.sources(&context, account_id, drop_id)?;
+    let sources = state.sources(&context.of_buyer(&caller.0), account_id, drop_id)?;
     let is_unconfirmed = is_unconfirmed(&state, account_id)?.then_some(true);
     let order_id = ids::order(state.now());
     let join = Join { drop_id, account_id, sku: sku.clone(), quantity, order_id, sources, is_unconfirmed, picks };

@@ -4,7 +4,7 @@ use axum::extract::FromRequestParts;
 use http::HeaderMap;
 use http::header::AUTHORIZATION;
 use http::request::Parts;
-use livedrop_domain::people::accounts::{self, Role, UseApiKey};
+use livedrop_domain::people::accounts::{self, Role, Session, UseApiKey};
 use livedrop_domain::{AccountId, ApiKeyId, OperatorIdentity, Request, Timestamp};
 use livedrop_telemetry::UNLISTED;
 use livedrop_translations::text;
@@ -12,7 +12,7 @@ use subtle::ConstantTimeEq;
 use tonic::Status;
 
 use super::{rights, takedown};
-use crate::auth::{ApiKeyToken, Identity, KeyScope, TokenError, TokenHash};
+use crate::auth::{ApiKeyToken, Customer, Identity, KeyScope, TokenError, TokenHash};
 use crate::context::Context;
 use crate::problem::Problem;
 use crate::{AppState, consistency, error_codes};
@@ -39,14 +39,27 @@ impl Caller {
     }
 
     /// Rejects with 403 `sign_in_again` unless the caller has signed in within the last hour. Refreshing a session does
-    /// not count.
+    /// not count. Nor does a vouched session: what it adds would still open the account once that sells or operates.
     pub async fn ensure_recent(&self, state: &AppState) -> Result<(), Problem> {
-        let session_id = self.0.session_id;
-        let session = consistency::read_existing(state, |view| accounts::session(view, session_id)).await?;
+        let session = self.own_session(state).await?;
         match session.is_some_and(|session| state.now().since_ms(session.opened_at) < RECENT_MS) {
             true => Ok(()),
             false => Err(Problem::new(&error_codes::SIGN_IN_AGAIN, text("detail-sign-in-again"))),
         }
+    }
+
+    /// Rejects with 403 `sign_in_again` if the operator's site has vouched for the caller's session.
+    pub async fn ensure_not_vouched(&self, state: &AppState) -> Result<(), Problem> {
+        self.own_session(state).await.map(drop)
+    }
+
+    async fn own_session(&self, state: &AppState) -> Result<Option<Session>, Problem> {
+        let session_id = self.0.session_id;
+        let session = consistency::read_existing(state, |view| accounts::session(view, session_id)).await?;
+        if session.as_ref().is_some_and(Session::is_vouched) {
+            return Err(Problem::new(&error_codes::SIGN_IN_AGAIN, text("detail-vouched-session")));
+        }
+        Ok(session)
     }
 
     pub fn account_id(&self) -> AccountId {
@@ -59,6 +72,12 @@ pub struct Seller(pub AccountId);
 
 /// An operator: an account with that role, or a user of the node's own operator token.
 pub struct Operator(pub OperatorIdentity);
+
+/// Somebody who may vouch for customers: an operator, or an operator's API key.
+pub struct Voucher {
+    pub by: OperatorIdentity,
+    pub key_id: Option<ApiKeyId>,
+}
 
 /// Somebody who may manage a drop: its creator, or an operator.
 pub enum Manager {
@@ -144,6 +163,25 @@ impl FromRequestParts<AppState> for Operator {
                 Err(Problem::new(&error_codes::FORBIDDEN, text("detail-operators-only")))
             }
         }
+    }
+}
+
+impl FromRequestParts<AppState> for Voucher {
+    type Rejection = Problem;
+
+    async fn from_request_parts(parts: &mut Parts, state: &AppState) -> Result<Self, Problem> {
+        if !bearer(&parts.headers)?.starts_with(ApiKeyToken::PREFIX) {
+            let Operator(by) = Operator::from_request_parts(parts, state).await?;
+            return Ok(Voucher { by, key_id: None });
+        }
+
+        // An operator's key acts as a buyer, so its identity does not tell whether its owner still operates.
+        let identity @ Identity { account_id, .. } = identify_request(state, parts).await?;
+        let owner = read_state(&*state.backend, |view| accounts::get(view, account_id))?.value;
+        if owner.is_none_or(|owner| owner.role != Role::Operator) {
+            return Err(Problem::new(&error_codes::FORBIDDEN, text("detail-operators-only")));
+        }
+        Ok(Voucher { by: OperatorIdentity::account(account_id), key_id: identity.api_key_id() })
     }
 }
 
@@ -235,6 +273,7 @@ async fn verify_key(state: &AppState, sent: &str, hash: TokenHash, now: Timestam
         expires_at: now,
         key: None,
         is_taken_down: false,
+        customer: Customer::default(),
     };
     let ticket = state.auth.ticket(account_id, unread.session_id);
     state.backend.linearizable().await?;
@@ -255,6 +294,7 @@ async fn verify_key(state: &AppState, sent: &str, hash: TokenHash, now: Timestam
             creator_id: key.creator_id,
             is_helper: key.is_helper(),
         }),
+        customer: Customer { has_external_id: account.external_id.is_some(), ip_address: None },
         ..unread
     };
     state.auth.cache_identity(hash, identity, ticket);

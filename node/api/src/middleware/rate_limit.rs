@@ -9,6 +9,7 @@ use std::sync::Arc;
 use std::time::Instant;
 
 use http::{HeaderMap, HeaderName, HeaderValue};
+use livedrop_domain::people::accounts::Right;
 use livedrop_translations::text;
 
 use super::client_address::subnet;
@@ -133,6 +134,8 @@ impl RateLimitStatus {
 fn subject_of(identity: &Identity) -> Subject {
     let (policy, id) = match identity.key {
         None => (Policy::Account, identity.account_id.bytes()),
+        // It signs in a whole crowd, as an address may.
+        Some(key) if key.has(Right::Customers) => (Policy::Address, identity.session_id.bytes()),
         Some(key) => (Policy::Key { per_minute: key.per_minute }, identity.session_id.bytes()),
     };
     Subject { policy, name: u128::from_be_bytes(id) }

@@ -13,7 +13,7 @@ use crate::body::{Json, Params};
 use crate::context::Context;
 use crate::handlers::webhooks::EndpointOwner;
 use crate::middleware::idempotency::{self, OptionalIdempotencyKey};
-use crate::middleware::identity::{Caller, Manager, Operator, Seller};
+use crate::middleware::identity::{Caller, Manager, Operator, Seller, Voucher};
 use crate::middleware::wait_limit;
 use crate::middleware::watcher::Watcher;
 use crate::pagination::Paged;
@@ -63,6 +63,10 @@ impl<O> Argument<O> for Manager {
 }
 
 impl<O> Argument<O> for Operator {
+    const REQUIREMENT: Requirement = Requirement::Token;
+}
+
+impl<O> Argument<O> for Voucher {
     const REQUIREMENT: Requirement = Requirement::Token;
 }
 

@@ -56,12 +56,13 @@ pub struct KeyForm {
     per_minute: String,
 }
 
-/// What the API calls each right, and the id of what it is for people. The last two are for creators.
-const RIGHTS: [(Right, &str, &str); 4] = [
+/// What the API calls each right, and the id of what it is for people.
+const RIGHTS: [(Right, &str, &str); 5] = [
     (Right::Read, "read", "account-keys-read"),
     (Right::Buy, "buy", "account-keys-buy"),
     (Right::Sell, "sell", "account-keys-sell"),
     (Right::Fulfil, "fulfil", "account-keys-fulfil"),
+    (Right::Customers, "customers", "account-keys-customers"),
 ];
 
 /// The API's fields, and the ids of what the form calls them.
@@ -86,11 +87,12 @@ impl KeyRow {
 impl KeysPage {
     /// The page with an empty form.
     async fn load(context: &RequestContext, offset: &Offset) -> Result<Self, PageError> {
-        let offered = if context.require_account()?.role == Role::Creator { RIGHTS.len() } else { 2 };
+        let role = context.require_account()?.role;
         let mut all = context.api().get(op::ListApiKeys::new()).await?.items;
         all.sort_by(|one, other| other.id.cmp(&one.id));
         let (keys, more) = offset.page(all, PAGE_SIZE, "/settings/keys");
-        let choices = RIGHTS.iter().take(offered).map(|&(_, name, id)| Choice { name, text: t(id), is_on: false });
+        let offered = RIGHTS.iter().filter(|(right, ..)| is_offered(*right, role));
+        let choices = offered.map(|&(_, name, id)| Choice { name, text: t(id), is_on: false });
         Ok(KeysPage {
             frame: context.frame(),
             keys: keys.into_iter().map(KeyRow::new).collect(),
@@ -100,6 +102,14 @@ impl KeysPage {
             typed: KeyForm::default(),
             refusal: Refusal::default(),
         })
+    }
+}
+
+fn is_offered(right: Right, role: Role) -> bool {
+    match right {
+        Right::Read | Right::Buy => true,
+        Right::Sell | Right::Fulfil => role == Role::Creator,
+        Right::Customers => role == Role::Operator,
     }
 }
 

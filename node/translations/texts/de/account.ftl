@@ -128,6 +128,7 @@ account-keys-read = Deine Bestellungen und Benachrichtigungen ansehen
 account-keys-buy = Für dich bestellen
 account-keys-sell = Deine Produkte und Drops verwalten
 account-keys-fulfil = Lieferadressen ansehen und Bestellungen versenden
+account-keys-customers = Die Kundschaft deiner eigenen Website anmelden, und sonst nichts
 account-keys-site = Auf dieser Website für dich bestellen und anstehen
 account-keys-days = Gültigkeit in Tagen (optional)
 account-keys-per-minute = Anfragen pro Minute (optional)

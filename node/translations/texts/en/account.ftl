@@ -124,6 +124,7 @@ account-keys-read = View your orders and notifications
 account-keys-buy = Place orders for you
 account-keys-sell = Manage your products and drops
 account-keys-fulfil = View shipping addresses and ship orders
+account-keys-customers = Sign in the customers of your own site, and nothing else
 account-keys-site = Order and queue for you on this site
 account-keys-days = Expires after days (optional)
 account-keys-per-minute = Requests per minute (optional)

@@ -124,6 +124,7 @@ account-keys-read = Ver tus pedidos y notificaciones
 account-keys-buy = Hacer pedidos por ti
 account-keys-sell = Gestionar tus productos y drops
 account-keys-fulfil = Ver direcciones de envío y enviar pedidos
+account-keys-customers = Iniciar la sesión de los clientes de tu propia web, y nada más
 account-keys-site = Hacer pedidos y guardar turno por ti en esta web
 account-keys-days = Días de validez (opcional)
 account-keys-per-minute = Solicitudes por minuto (opcional)

@@ -125,6 +125,7 @@ account-keys-read = Voir vos commandes et notifications
 account-keys-buy = Passer des commandes pour vous
 account-keys-sell = Gérer vos produits et vos drops
 account-keys-fulfil = Voir les adresses de livraison et expédier les commandes
+account-keys-customers = Connecter les clients de votre propre site, et rien d'autre
 account-keys-site = Commander et vous inscrire en file d'attente sur ce site
 account-keys-days = Validité en jours (facultatif)
 account-keys-per-minute = Requêtes par minute (facultatif)

@@ -18,7 +18,7 @@ use livedrop_serializers::event_schema::{
     order_event_parts,
 };
 use livedrop_serializers::format::time as rfc3339;
-use livedrop_serializers::order_json::{embedded_order, hold_shape, is_for_creator};
+use livedrop_serializers::order_json::{hold_shape, is_for_creator, order_with_buyer};
 
 use crate::wording::drop_name;
 
@@ -108,7 +108,7 @@ fn order_data(view: &dyn View, id: OrderId) -> Result<Value, FatalError> {
     let payment = if order.status.is_paid() { payments::get(view, id)? } else { None };
     let shown = payment.as_ref().filter(|payment| is_for_creator(&order, payment));
 
-    let mut data = json!({ "order": embedded_order(&order, shown) });
+    let mut data = json!({ "order": order_with_buyer(view, &order, shown, None)? });
     if let Some(hold) = hold_shape(Dispatch::of(&order, payment.as_ref(), &Rehearsals::read(view)?)) {
         data["shipping_hold"] = json!(hold);
     }

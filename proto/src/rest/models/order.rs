@@ -32,6 +32,8 @@ pub struct Order {
     pub product_id: String,
     /// `usr_…`
     pub buyer_id: String,
+    /// The buyer's id at the operator's own site, if that has signed them in. Absent once the account is closed.
+    pub external_id: Option<String>,
     pub sku: String,
     /// Units.
     pub quantity: u32,

@@ -1,6 +1,6 @@
 //! Sessions and sign-in methods.
 
-use crate::rest::{List, accounts, list, messaging, passkeys};
+use crate::rest::{List, accounts, customer_sessions, list, messaging, passkeys};
 
 operations! {
     /// Request a sign-in code by email.
@@ -61,6 +61,40 @@ operations! {
         tag: "sessions",
         response: passkeys::PasskeyChallenge,
         200: "The challenge.",
+    }
+
+    /// Sign in a customer of your own site.
+    ///
+    /// For operators. The buyer is found by `external_id`, or else by the email address, or else created. The account
+    /// gets the address, the name and the language that you send. If its address changes or was not confirmed, its
+    /// password, passkeys, API keys and other sessions end. The new session cannot change the sign-in methods or become
+    /// a seller's.
+    CreateCustomerSession {
+        POST "/v1/admin/customer_sessions",
+        repeat: Safe,
+        tag: "sessions",
+        body: customer_sessions::NewCustomerSession,
+        response: customer_sessions::CustomerSession,
+        201: "The session, and a link for a browser.",
+    }
+
+    /// Read a sign-in link without using it.
+    ReadSignInLink(token: "The last part of a customer session's `url`.") {
+        GET "/v1/sign_in_links/{token}",
+        tag: "sessions",
+        response: customer_sessions::SignInLink,
+        200: "The link.",
+    }
+
+    /// Sign in with a sign-in link.
+    ///
+    /// The shop's page at a customer session's `url` does this. A link is valid once.
+    SignInByLink(token: "The last part of a customer session's `url`.") {
+        POST "/v1/sign_in_links/{token}/session",
+        repeat: Unsafe,
+        tag: "sessions",
+        response: accounts::Session,
+        201: "The session.",
     }
 
     /// Sign in with a passkey.

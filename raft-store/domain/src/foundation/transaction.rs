@@ -314,7 +314,7 @@ impl<'a> Tx<'a> {
         }
     }
 
-    /// Notes that the name or the email address of an existing account has changed.
+    /// Notes that the name, the email address or the external id of an existing account has changed.
     pub(crate) fn buyer_changed(&mut self, account: AccountId) {
         self.sale_changes.push(Changed::Buyer(account));
     }

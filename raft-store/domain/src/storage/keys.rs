@@ -40,6 +40,9 @@ pub const FOLLOWING: u8 = 0x19;
 /// `account` → how many follow it, and how many it follows.
 pub const FOLLOW_COUNTS: u8 = 0x1a;
 
+/// `external id` → account.
+pub const ACCOUNT_BY_EXTERNAL_ID: u8 = 0x1b;
+
 /// `product`.
 pub const PRODUCT: u8 = 0x20;
 /// `creator, product`.

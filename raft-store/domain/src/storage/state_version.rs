@@ -424,6 +424,9 @@ features! {
     /// Every node reads cursors that hold the entries of earlier pages.
     ShownInCursors = 10,
 
+    /// The operator's own site signs its customers in, with an API key of the scope `customers`.
+    Vouching = 10,
+
     /// Unlisted drops are in no index that the public reads.
     ListedIndexes = 10,
     /// The goods that have units on the shelf are in an index.

@@ -56,6 +56,7 @@ mod updates;
 mod values;
 mod variants;
 mod versions;
+mod vouching;
 mod waitlist;
 mod webhooks;
 

@@ -308,6 +308,7 @@ fn every_prefix_has_a_row_in_the_file() {
         (1..=entries().len()).flat_map(|applied| shop(applied).0.0.into_keys()).map(|key| key[0]).collect();
     let covered = &covered | &golden::claims::shop().0.into_keys().map(|key| key[0]).collect();
     let covered = &covered | &golden::guests::shop().0.into_keys().map(|key| key[0]).collect();
+    let covered = &covered | &golden::vouching::shop().0.into_keys().map(|key| key[0]).collect();
     let covered = &covered | &golden::conduct::shop().0.into_keys().map(|key| key[0]).collect();
     let covered = &covered | &golden::seller_details::shop().0.into_keys().map(|key| key[0]).collect();
     let covered = &covered | &golden::seller_details::corrected_shop().0.into_keys().map(|key| key[0]).collect();

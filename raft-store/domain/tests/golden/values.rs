@@ -54,6 +54,7 @@ pub fn commands() -> Vec<Command> {
     ];
     commands.extend(golden::accounts::commands().into_iter().map(Command::from));
     commands.extend(golden::guests::commands().into_iter().map(Command::from));
+    commands.extend(golden::vouching::commands().into_iter().map(Command::from));
     commands.extend([
         Command::from(products::Command::Create(create())),
         products::Command::Edit(edit_product()).into(),
@@ -89,6 +90,8 @@ pub fn replies() -> Vec<Reply> {
         accounts::Reply::Imported { added: 1, taken: 2 }.into(),
         accounts::Reply::ApiKey(golden::accounts::api_key()).into(),
         accounts::Reply::Done.into(),
+        golden::vouching::vouched().into(),
+        accounts::Reply::VouchRefused(accounts::Rejection::OwnSignInNeeded).into(),
         products::Reply::Created(product()).into(),
         products::Reply::Edited(product()).into(),
         products::Reply::Retired(product()).into(),
@@ -121,6 +124,9 @@ pub fn rejections() -> Vec<Rejection> {
         accounts::Rejection::Guest.into(),
         accounts::Rejection::EmailConfirmed.into(),
         accounts::Rejection::TooManyCorrections.into(),
+        accounts::Rejection::OwnSignInNeeded.into(),
+        accounts::Rejection::LinkEnded.into(),
+        accounts::Rejection::EmailFollowsSite.into(),
         products::Rejection::NotACreator.into(),
         products::Rejection::NotFound.into(),
         products::Rejection::Changed { version: VERSION }.into(),
@@ -500,6 +506,7 @@ pub fn account() -> Account {
         password_mailed_at: None,
         guest: None,
         email_corrections: None,
+        external_id: None,
         language: None,
     }
 }
@@ -521,6 +528,7 @@ pub fn session() -> Session {
         expires_at: NOW.after_ms(2_592_000_000),
         session_epoch: None,
         device: None,
+        vouching: None,
     }
 }
 

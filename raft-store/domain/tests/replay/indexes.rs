@@ -37,6 +37,10 @@ fn accounts(view: &MemView) -> CheckResult {
         addresses.map(move |email| [email.to_lowercase().as_bytes(), &codec::encode(&account.id)].concat())
     });
     assert_same_entries("accounts by address", by_email, index_entries(view, keys::ACCOUNT_BY_EMAIL))?;
+    let by_external_id = accounts
+        .iter()
+        .filter_map(|account| Some([account.external_id.as_ref()?.as_bytes(), &codec::encode(&account.id)].concat()));
+    assert_same_entries("accounts by external id", by_external_id, index_entries(view, keys::ACCOUNT_BY_EXTERNAL_ID))?;
     let by_site = accounts.iter().flat_map(|account| {
         account.sites().iter().map(move |origin| [origin.as_bytes(), &[0], &account.id.bytes()].concat())
     });

@@ -5,7 +5,7 @@ use http::HeaderMap;
 use livedrop_domain::people::accounts::{
     self, Account, ChangePassword, CorrectEmail, Disable, Enable, Role, SetRole, SetSecondFactor, SignOutEverywhere,
 };
-use livedrop_domain::{AccountId, OrderId, TypedCommand, View};
+use livedrop_domain::{AccountId, FatalError, OrderId, TypedCommand, View};
 use livedrop_proto::rest;
 use livedrop_proto::rest::accounts as accounts_shape;
 use livedrop_proto::rest::admin as api;
@@ -25,7 +25,7 @@ use crate::response::ApiResponse;
 use crate::validation::Validator;
 use crate::{AppState, ids};
 use livedrop_serializers::format;
-use livedrop_serializers::order_json::embedded_order;
+use livedrop_serializers::order_json::order_with_buyer;
 
 /// Create an account with any role.
 pub async fn create(
@@ -67,9 +67,13 @@ pub async fn orders(
 ) -> Result<ApiResponse<rest::List<rest::models::Order>>, Problem> {
     let buyer = find_account(&state, &id).await?.id;
     let (after, limit) = (paged.request.after, paged.request.fetch_limit());
-    let read = paged.read(&state, |view| livedrop_domain::selling::orders::of_buyer(view, buyer, after, limit)).await?;
-    let found = read.value.iter().map(|order| (order.id, embedded_order(order, None))).collect();
-    Ok(paged.respond(found).declared_as().at(read.index))
+    let get = |view: &dyn View| {
+        let found = livedrop_domain::selling::orders::of_buyer(view, buyer, after, limit)?;
+        let listed = found.iter().map(|order| Ok((order.id, order_with_buyer(view, order, None, None)?)));
+        listed.collect::<Result<Vec<_>, FatalError>>()
+    };
+    let read = paged.read(&state, get).await?;
+    Ok(paged.respond(read.value).declared_as().at(read.index))
 }
 
 /// Read an account.
@@ -238,6 +242,7 @@ fn account_shape(account: &Account) -> api::AdminAccount {
         disabled_at: account.disabled_at.map(format::time),
         closed_at: account.closed_at.map(format::time),
         email_blocked_at: account.email_refused_at.map(format::time),
+        external_id: account.external_id.clone(),
     }
 }
 

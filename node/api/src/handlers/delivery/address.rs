@@ -82,7 +82,7 @@ pub async fn set_address(
     let payment = consistency::read_own_change(&state, index, |view| payments::get(view, order_id)).await?.value;
     // The payment's details are the buyer's, and continuing it needs `buy`.
     let payment = payment.filter(|_| may_see(&caller.0, &order) && rights::holds(&caller.0, Right::Buy));
-    Ok(order_response(StatusCode::OK, &order, payment.as_ref()).at(index))
+    Ok(order_response(&state, Some(&caller.0), StatusCode::OK, &order, payment.as_ref())?.at(index))
 }
 
 /// Read the shipping address of an order.

@@ -70,7 +70,7 @@ pub async fn set(
     let payment = consistency::read_own_change(&state, index, |view| payments::get(view, order_id)).await?.value;
     // The payment's details are the buyer's.
     let payment = payment.filter(|_| may_see(&caller.0, &order));
-    Ok(order_response(StatusCode::OK, &order, payment.as_ref()).at(index))
+    Ok(order_response(&state, Some(&caller.0), StatusCode::OK, &order, payment.as_ref())?.at(index))
 }
 
 /// Whether the caller sells the order. A creator who buys from their own drop is its buyer until they have paid.

@@ -60,7 +60,7 @@ pub async fn enter(
     let read = consistency::read(&state, &headers, None, Consistency::Local, get).await?;
     let (is_verified, is_returning) = read.value;
     let order_id = ids::order(state.now());
-    let sources = state.sources(&context, account_id, drop_id)?;
+    let sources = state.sources(&context.of_buyer(&caller.0), account_id, drop_id)?;
     let enter = Enter {
         drop_id,
         alias,

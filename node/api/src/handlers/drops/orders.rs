@@ -34,7 +34,7 @@ use crate::problem::Problem;
 use crate::response::ApiResponse;
 use livedrop_consensus::backend::read_state;
 use livedrop_serializers::format;
-use livedrop_serializers::order_json::{is_for_creator, order_for_creator};
+use livedrop_serializers::order_json::{is_for_creator, order_with_buyer};
 use livedrop_serializers::receipt_json::ReceiptHeading;
 
 /// List the orders of a drop, newest first.
@@ -52,7 +52,7 @@ pub async fn list(
         let found = all_orders(view, id, paged.request.after, paged.request.fetch_limit())?.into_iter();
         let to_json = |(position, order): (Position, Order)| {
             let email = if shows_emails { buyer_email::of(view, &order)? } else { None };
-            Ok((position, order_for_creator(&order, payment(view, &order)?.as_ref(), email.as_deref())))
+            Ok((position, order_with_buyer(view, &order, payment(view, &order)?.as_ref(), email.as_deref())?))
         };
         Ok((drop, found.map(to_json).collect::<Result<Vec<_>, FatalError>>()?))
     };

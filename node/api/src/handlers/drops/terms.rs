@@ -143,7 +143,8 @@ pub async fn unlock(
     Json(body): Json<draws::Unlock>,
 ) -> Result<ApiResponse<()>, Problem> {
     let (drop_id, account_id) = (parse_id(&id)?, caller.account_id());
-    let mut attempt = state.begin_unlocking(drop_id, account_id, context.client).await?;
+    let client = context.of_buyer(&caller.0).client;
+    let mut attempt = state.begin_unlocking(drop_id, account_id, client).await?;
     attempt.check_begins();
     let command = Unlock { drop_id, account_id, code: code_digest(&body.code) };
     match state.propose(&context.request_id, command).await {

@@ -8,7 +8,7 @@ use livedrop_domain::{FatalError, OrderId, View};
 use livedrop_proto::rest::order_reference::parse_reference;
 use livedrop_proto::rest::sales::ByReference;
 use livedrop_proto::rest::{Consistency, List, models};
-use livedrop_serializers::order_json::embedded_order;
+use livedrop_serializers::order_json::order_with_buyer;
 use livedrop_translations::text;
 
 use crate::body::Params;
@@ -33,7 +33,9 @@ pub async fn find(
         let mut items = Vec::new();
         for id in orders_with(view, bits)? {
             let payment = payments::get(view, id)?;
-            items.extend(orders::get(view, id)?.map(|order| embedded_order(&order, payment.as_ref())));
+            if let Some(order) = orders::get(view, id)? {
+                items.push(order_with_buyer(view, &order, payment.as_ref(), None)?);
+            }
         }
         Ok(items)
     };

@@ -36,7 +36,7 @@ pub async fn read(
     let read = consistency::read(&state, &headers, query.consistency, Consistency::Linearizable, get).await?;
     let (payment, order) = read.value.ok_or_else(|| Problem::missing("detail-no-open-order").at(read.index))?;
     let no_store = HeaderValue::from_static(caching::NO_STORE);
-    Ok(response_for(&caller.0, &order, payment).with(header::CACHE_CONTROL, no_store).at(read.index))
+    Ok(response_for(&state, &caller.0, &order, payment)?.with(header::CACHE_CONTROL, no_store).at(read.index))
 }
 
 /// Of several, the one that the drop's page shows first: a reserved one before one that is being paid, and the earliest end

@@ -37,6 +37,7 @@ pub async fn set(
 
     state.backend.linearizable().await?;
     let buyer_id = caller.account_id();
+    let context = context.of_buyer(&caller.0).into_owned();
     let now = state.now();
     let read = |view: &dyn View| {
         let Some(order) = orders::get(view, order_id)?.filter(|order| order.buyer_id == buyer_id) else {
@@ -102,5 +103,5 @@ async fn change(
         Some(_) => consistency::read_own_change(state, index, |view| payments::get(view, order.id)).await?.value,
         None => None,
     };
-    Ok(response_for(&caller.0, &order, payment).at(index))
+    Ok(response_for(state, &caller.0, &order, payment)?.at(index))
 }

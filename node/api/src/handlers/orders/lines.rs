@@ -51,7 +51,7 @@ pub async fn set(
         Some(_) => consistency::read_own_change(&state, index, |view| payments::get(view, order_id)).await?.value,
         None => None,
     };
-    Ok(response_for(&caller.0, &order, payment).at(index))
+    Ok(response_for(&state, &caller.0, &order, payment)?.at(index))
 }
 
 /// A rejection does not name the drop.

@@ -46,7 +46,7 @@ pub async fn change(
     let payment = consistency::read_own_change(&state, index, |view| payments::get(view, order_id)).await?.value;
     // The payment's details are the buyer's.
     let payment = payment.filter(|_| may_see(&caller.0, &order));
-    Ok(response_for(&caller.0, &order, payment).at(index))
+    Ok(response_for(&state, &caller.0, &order, payment)?.at(index))
 }
 
 /// A creator who buys from their own drop is its buyer while the order is reserved.

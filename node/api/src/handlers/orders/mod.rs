@@ -28,6 +28,7 @@ use std::collections::BTreeMap;
 use axum::extract::{OriginalUri, State};
 use http::{HeaderMap, StatusCode, header};
 use livedrop_domain::books::payments::{self, Payment};
+use livedrop_domain::people::accounts;
 use livedrop_domain::selling::orders::{Order, PlaceOrder, QUANTITY_MAX};
 use livedrop_domain::{DropId, OrderId};
 use livedrop_proto::rest::models;
@@ -35,6 +36,7 @@ use livedrop_proto::rest::orders as api;
 use serde::Deserialize;
 
 pub use self::free_items::FreeItems;
+use crate::auth::Identity;
 use crate::context::Context;
 use crate::middleware::idempotency::{IdempotencyKey, KeyDigest, fingerprint, propose_idempotent, required_key};
 use crate::middleware::identity::Caller;
@@ -42,7 +44,8 @@ use crate::middleware::rights;
 use crate::problem::{Problem, from_to};
 use crate::response::{ApiResponse, CommitInfo, Rendered};
 use crate::{AppState, body, ids};
-use livedrop_serializers::order_json::write_order;
+use livedrop_consensus::backend::read_state;
+use livedrop_serializers::order_json::{order_with_texts, write_order};
 use livedrop_serializers::text::Text;
 
 /// Place an order.
@@ -96,7 +99,7 @@ pub async fn purchase(
     let Purchased { order, payment, commit } =
         propose_purchase(state, &caller, context, idempotency, body, amount).await?;
 
-    let response = order_response(StatusCode::CREATED, &order, payment.as_deref()).at(commit);
+    let response = order_response(state, Some(&caller.0), StatusCode::CREATED, &order, payment.as_deref())?.at(commit);
     let mut location = Text::with_capacity(48);
     location.raw("/v1/orders/").id(OrderId::PREFIX, order.id.bytes());
     Ok(response.with_text(header::LOCATION, location.into_bytes()))
@@ -144,7 +147,7 @@ async fn propose_purchase(
     }
 
     let order_id = ids::order(context.arrived_at);
-    let sources = state.sources(context, buyer_id, drop_id)?;
+    let sources = state.sources(&context.of_buyer(&caller.0), buyer_id, drop_id)?;
     let place = PlaceOrder {
         order_id,
         buyer_id,
@@ -160,7 +163,7 @@ async fn propose_purchase(
         && state.drop_caches().free_items.contains(&*state.backend, drop_id, place.sku.as_deref())?;
     let method = if is_free { Some(payments::FREE_METHOD.to_owned()) } else { body.payment_method };
     let terms = match method {
-        Some(method) => Some(pay::payment_terms(state, context, buyer_id, order_id, method).await?),
+        Some(method) => Some(pay::payment_terms(state, context, caller, order_id, method).await?),
         None => None,
     };
 
@@ -180,10 +183,25 @@ async fn propose_purchase(
     Ok(Purchased { order, payment, commit: CommitInfo { replayed, ..commit } })
 }
 
+/// `reader` is the caller, if that may be the buyer.
 pub(super) fn order_response(
+    state: &AppState,
+    reader: Option<&Identity>,
     status: StatusCode,
     order: &Order,
     payment: Option<&Payment>,
-) -> ApiResponse<models::Order> {
-    ApiResponse::rendered(status, Rendered::new(write_order(order, payment)))
+) -> Result<ApiResponse<models::Order>, Problem> {
+    let Some(external_id) = external_id_for(state, reader, order)? else {
+        return Ok(ApiResponse::rendered(status, Rendered::new(write_order(order, payment))));
+    };
+    let json = order_with_texts(order, payment, &[("external_id", Some(&external_id))]);
+    Ok(ApiResponse::json(status, &json).declared_as())
+}
+
+/// The external id of an order's buyer. A buyer's token tells if there is none, so a plain purchase reads no account.
+fn external_id_for(state: &AppState, reader: Option<&Identity>, order: &Order) -> Result<Option<String>, Problem> {
+    if reader.is_some_and(|reader| reader.account_id == order.buyer_id && !reader.customer.has_external_id) {
+        return Ok(None);
+    }
+    Ok(read_state(&*state.backend, |view| accounts::external_id(view, order.buyer_id))?.value)
 }

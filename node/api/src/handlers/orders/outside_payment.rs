@@ -48,7 +48,7 @@ pub async fn record(
         }
         other => other?,
     };
-    Ok(order_response(StatusCode::OK, &order, Some(&payment)).at(index))
+    Ok(order_response(&state, None, StatusCode::OK, &order, Some(&payment))?.at(index))
 }
 
 /// Extend the hold of an order that is being paid outside the shop.
@@ -60,7 +60,7 @@ pub async fn extend_hold(
 ) -> Result<ApiResponse<models::Order>, Problem> {
     let order_id = order_in_checkout(&state, creator_id, &id).await?.id;
     let (order, index) = state.propose(&context.request_id, ExtendHold { order_id, creator_id }).await?;
-    Ok(order_response(StatusCode::OK, &order, None).at(index))
+    Ok(order_response(&state, None, StatusCode::OK, &order, None)?.at(index))
 }
 
 /// Trims and checks a payment, which is at `pointer` in its request.

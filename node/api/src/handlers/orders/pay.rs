@@ -4,7 +4,7 @@ use axum::extract::{OriginalUri, Path, State};
 use http::{HeaderMap, StatusCode, Uri};
 use livedrop_domain::books::payments::{self, METHOD_MAX, PaymentTerms};
 use livedrop_domain::selling::{drops, orders};
-use livedrop_domain::{AccountId, OrderId, Rejection};
+use livedrop_domain::{OrderId, Rejection};
 use livedrop_proto::rest::models;
 use livedrop_proto::rest::orders as api;
 use livedrop_proto::rest::payment_methods::NewPayment;
@@ -32,7 +32,7 @@ use livedrop_domain::people::accounts::{Right, Role};
 pub async fn payment_terms(
     state: &AppState,
     context: &Context,
-    buyer_id: AccountId,
+    buyer: &Caller,
     order_id: OrderId,
     method: String,
 ) -> Result<PaymentTerms, Problem> {
@@ -44,7 +44,8 @@ pub async fn payment_terms(
         return Err(Rejection::from(payments::Rejection::WrongGateway).into());
     }
     if method != payments::FREE_METHOD {
-        declines::admit_payment(state, buyer_id, context.client).await?;
+        let client = context.of_buyer(&buyer.0).client;
+        declines::admit_payment(state, buyer.account_id(), client).await?;
     }
 
     let mut terms = state.payments.terms(method);
@@ -90,7 +91,7 @@ pub async fn pay(
     let order_id: OrderId = id.parse().map_err(|_| Problem::not_found("order"))?;
     let body: NewPayment = body::parse(&headers, &context.body)?;
 
-    let mut terms = payment_terms(&state, &context, buyer_id, order_id, body.payment_method).await?;
+    let mut terms = payment_terms(&state, &context, &caller, order_id, body.payment_method).await?;
     terms.hold_on_decline = hold_on_decline_requested.then_some(true);
     if let Some(typed) = &body.return_url {
         terms.return_url = Some(redirects::checked_return_url(typed)?);
@@ -120,7 +121,7 @@ pub async fn pay(
         other => other?,
     };
     state.trace_to_order(&context.request_id, order.id);
-    Ok(order_response(StatusCode::ACCEPTED, &order, Some(&payment)).at(commit))
+    Ok(order_response(&state, Some(&caller.0), StatusCode::ACCEPTED, &order, Some(&payment))?.at(commit))
 }
 
 /// Lets an order show its new total if the parcel that it joins has changed, or a use of its code has come free. Returns the
@@ -165,7 +166,7 @@ pub async fn cancel(
         rights::ensure_held(&caller.0, Right::Buy)?;
         state.propose(&context.request_id, payments::Cancel { order_id, buyer_id: account_id }).await?
     };
-    Ok(response_for(&caller.0, &order, payment.map(|payment| *payment)).at(index))
+    Ok(response_for(&state, &caller.0, &order, payment.map(|payment| *payment))?.at(index))
 }
 
 /// Whether the order is somebody else's, and the caller may manage its drop.

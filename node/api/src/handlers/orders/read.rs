@@ -16,7 +16,7 @@ use livedrop_proto::rest::orders as api;
 use livedrop_translations::text;
 use tokio::time::{Instant, sleep_until, timeout_at};
 
-use super::{buyer_email, order_response};
+use super::{buyer_email, external_id_for, order_response};
 use crate::AppState;
 use crate::auth::Identity;
 use crate::body::Params;
@@ -29,7 +29,7 @@ use crate::pagination::Paged;
 use crate::problem::Problem;
 use crate::response::ApiResponse;
 use livedrop_consensus::backend::read_state;
-use livedrop_serializers::order_json::{embedded_order, is_for_creator, message_of, order_with_texts};
+use livedrop_serializers::order_json::{is_for_creator, message_of, order_with_buyer, order_with_texts};
 
 /// Maximum wait, in seconds.
 const WAIT_SECONDS_MAX: u64 = 30;
@@ -83,10 +83,15 @@ pub async fn read(
             };
             // Both belong to confirmed orders, whose payments have no next action to hide.
             if email.is_some() || message.is_some() {
-                let texts = [("buyer_email", email.as_deref()), ("message_after_payment", message.as_deref())];
+                let external_id = external_id_for(&state, Some(&caller.0), &order)?;
+                let texts = [
+                    ("external_id", external_id.as_deref()),
+                    ("buyer_email", email.as_deref()),
+                    ("message_after_payment", message.as_deref()),
+                ];
                 ApiResponse::ok(&order_with_texts(&order, payment.as_ref(), &texts)).declared_as()
             } else {
-                response_for(&caller.0, &order, payment)
+                response_for(&state, &caller.0, &order, payment)?
             }
         }
     };
@@ -96,12 +101,17 @@ pub async fn read(
 
 /// The order as a reader may see it. The redirect URL and the client secret continue its payment, which needs `buy`. A
 /// creator's site learns nothing of the payment, since the visitor makes it in the shop.
-pub(super) fn response_for(reader: &Identity, order: &Order, payment: Option<Payment>) -> ApiResponse<models::Order> {
+pub(super) fn response_for(
+    state: &AppState,
+    reader: &Identity,
+    order: &Order,
+    payment: Option<Payment>,
+) -> Result<ApiResponse<models::Order>, Problem> {
     let mut payment = payment.filter(|_| !rights::is_site_key(reader));
     if let Some(payment) = payment.as_mut().filter(|_| !rights::holds(reader, Right::Buy)) {
         payment.next_action = None;
     }
-    order_response(StatusCode::OK, order, payment.as_ref())
+    order_response(state, Some(reader), StatusCode::OK, order, payment.as_ref())
 }
 
 /// Parses the maximum wait, such as `10s`.
@@ -208,7 +218,7 @@ pub async fn find(
     };
     let read = consistency::read(&state, &headers, query.consistency, Consistency::Linearizable, get).await?;
     match read.value {
-        Some(Ok((order, payment))) => Ok(response_for(&caller.0, &order, payment).at(read.index)),
+        Some(Ok((order, payment))) => Ok(response_for(&state, &caller.0, &order, payment)?.at(read.index)),
         Some(Err(problem)) => Err(problem),
         None => Err(Problem::missing("detail-no-request").at(read.index)),
     }
@@ -250,7 +260,7 @@ pub async fn mine(
         let found = orders::of_buyer(view, buyer, paged.request.after, paged.request.fetch_limit())?;
         let with_refunds = |order: Order| {
             let payment = payments::get(view, order.id)?.filter(|payment| !payment.refunds.is_empty());
-            Ok((order.id, embedded_order(&order, payment.as_ref())))
+            Ok((order.id, order_with_buyer(view, &order, payment.as_ref(), None)?))
         };
         found.into_iter().map(with_refunds).collect::<Result<Vec<_>, FatalError>>()
     };

@@ -53,7 +53,7 @@ pub async fn cancel_payment(
         }
         other => other?,
     };
-    Ok(order_response(StatusCode::ACCEPTED, &order, Some(&payment)).at(index))
+    Ok(order_response(&state, Some(&caller.0), StatusCode::ACCEPTED, &order, Some(&payment))?.at(index))
 }
 
 /// Read the result of a payment by the token of its return link.

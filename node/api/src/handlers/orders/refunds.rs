@@ -144,7 +144,7 @@ pub async fn create(
     let refunded = propose_idempotent_as(&state, &context, operator, idempotency, refund).await;
     let ((order, payment), commit) = refunded.map_err(|problem| about_items(problem, items))?;
     state.trace_to_order(&context.request_id, order.id);
-    Ok(order_response(StatusCode::ACCEPTED, &order, Some(&payment)).at(commit))
+    Ok(order_response(&state, None, StatusCode::ACCEPTED, &order, Some(&payment))?.at(commit))
 }
 
 /// Rejects a return that would cancel a unit which is still to be sent, while a delivered one has come back. Its buyer

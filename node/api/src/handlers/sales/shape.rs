@@ -234,6 +234,7 @@ impl Rows {
                 payments::unrefunded_withdrawal(&order, Some(&payment)).as_deref().map(line_units_shape),
             )
             .buyer_id(order.buyer_id.to_string())
+            .maybe_external_id(buyer.as_ref().and_then(|buyer| buyer.external_id.as_deref()))
             .maybe_buyer_name(buyer.as_ref().and_then(chosen_name))
             .maybe_buyer_email(email.filter(|email| reader.sees_addresses && !email.is_empty()))
             .maybe_address(address)

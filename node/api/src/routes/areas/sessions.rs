@@ -1,10 +1,11 @@
 //! Routes for signing in and out.
 
+use livedrop_domain::people::accounts::Right;
 use livedrop_proto::rest::operations as op;
 use livedrop_telemetry::Component;
 
 use crate::error_codes::*;
-use crate::handlers::{own_account, passkeys, second_factor, sessions};
+use crate::handlers::{customer_sessions, own_account, passkeys, second_factor, sessions};
 use crate::openapi::Header;
 use crate::routes::{Registry, Wait};
 
@@ -32,6 +33,20 @@ pub fn register(registry: &mut Registry) {
         .rejects_if(&BAD_CREDENTIALS, "try again.")
         .rejects_if(&UNAUTHENTICATED, "the ticket has expired, so sign in again.")
         .rejects_if(&TOO_MANY_REQUESTS, "too many wrong codes.");
+    routes
+        .add::<op::CreateCustomerSession, _>(customer_sessions::create)
+        .scope(Right::Customers)
+        .rejects(&[&INVALID_REQUEST, &ACCOUNT_DISABLED])
+        .rejects_if(&EMAIL_TAKEN, "the address belongs to another customer, or to another account than this one's.")
+        .rejects_if(&OWN_SIGN_IN_REQUIRED, "the account sells, operates, or uses two-factor authentication.")
+        .rejects_if(&WRONG_STATUS, "not all nodes are upgraded.");
+    routes
+        .add::<op::ReadSignInLink, _>(customer_sessions::read_link)
+        .rejects_if(&NOT_FOUND, "the link was used, has expired or is altered.");
+    routes
+        .add::<op::SignInByLink, _>(customer_sessions::sign_in)
+        .wait(Wait::SessionQueue)
+        .rejects_if(&NOT_FOUND, "the link was used, has expired or is altered.");
     routes
         .add::<op::RefreshSession, _>(sessions::refresh)
         .wait(Wait::SessionQueue)

@@ -10,12 +10,13 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, OnceLock};
 
 use axum::extract::FromRequestParts;
+use http::HeaderValue;
 use http::request::Parts;
-use http::{HeaderValue, Uri};
 use jiff::Timestamp;
 use jiff::tz::TimeZone;
 pub use livedrop_pages_interface::OffersGuests;
 use livedrop_proto::input::display_email;
+use livedrop_proto::input::is_local_path;
 use livedrop_proto::rest::accounts::{Account, Role, Session};
 use livedrop_proto::rest::api_keys::HELPER_PATH;
 use livedrop_translations::Language;
@@ -445,13 +446,7 @@ pub fn random_token() -> String {
 
 /// `next` if it is a path on this site, else `/`.
 pub fn local_redirect(next: Option<&str>) -> &str {
-    let here = |next: &&str| {
-        next.starts_with('/')
-            && !next.starts_with("//")
-            && !next.contains(['\\', '\r', '\n'])
-            && next.parse::<Uri>().is_ok()
-    };
-    next.filter(here).unwrap_or("/")
+    next.filter(|next| is_local_path(next)).unwrap_or("/")
 }
 
 #[cfg(test)]

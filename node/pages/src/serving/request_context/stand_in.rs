@@ -76,6 +76,7 @@ impl RequestContext {
             // All guests have the same name, by which pages recognize them.
             display_name: if account.is_guest() { account.display_name.clone() } else { marks.of(Slot::Name) },
             role: account.role,
+            external_id: None,
             created_at: Time::default(),
             email_verified_at: account.email_verified_at.map(|_| Time::default()),
             language: account.language.clone(),

@@ -46,7 +46,9 @@ fn check_accounts(view: &dyn View) -> Result<(), Violation> {
             }
             None if account.is_guest() && opens_without_mail(view, &account)? => "is a guest with a way in of its own",
             None if account.is_guest() && accounts::guest_id(id) != id => "is a guest, but its id does not say so",
+            None if !is_found_by_external_id(view, &account)? => "is not found by its external id",
             None => continue,
+            Some(_) if account.external_id.is_some() => "is closed and has an external id",
             Some(_) if !account.email.is_empty() || until.is_some() => "is closed and has an address",
             Some(_) if with_address.contains(&id) => "is closed, but an address leads to it",
             Some(at) if due_at.is_none() && has_rows(view, id, at)? => "is closed, and not all was deleted",
@@ -59,6 +61,11 @@ fn check_accounts(view: &dyn View) -> Result<(), Violation> {
         Some((account, _)) => Err(Violation::Account { account, what: "is due but does not exist" }),
         None => Ok(()),
     }
+}
+
+fn is_found_by_external_id(view: &dyn View, account: &accounts::Account) -> Result<bool, FatalError> {
+    let Some(external_id) = &account.external_id else { return Ok(true) };
+    Ok(accounts::by_external_id(view, external_id)?.is_some_and(|found| found.id == account.id))
 }
 
 fn opens_without_mail(view: &dyn View, account: &accounts::Account) -> Result<bool, FatalError> {

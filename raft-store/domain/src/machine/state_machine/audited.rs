@@ -19,8 +19,8 @@ use crate::storage::state_version;
 use crate::{AccountId, ApiKeyId, Command, FatalError, Feature, Reply, View};
 
 /// The audit event of a command, to be recorded if it changes something and [`took_effect`]. Reads nothing but the
-/// session that is signed out or refreshed, the account of an invited address or of a new webhook endpoint, and the state
-/// version.
+/// session that is signed out or refreshed, the account of an invited address, a customer or a new webhook endpoint, and
+/// the state version.
 pub(super) fn event_for(
     view: &dyn View,
     command: &Command,
@@ -77,6 +77,7 @@ pub(super) fn event_for(
                 event(Actor::System, Action::SessionReused, command.session_id, detail)
             })
         }
+        Command::Accounts(accounts::Command::Vouch(command)) => Some(vouch_event(view, command, operator)?),
         Command::Accounts(command) => account_event(command, operator),
         Command::Products(command) => Some(product_event(view, command)?),
         Command::Drops(command) => {
@@ -179,7 +180,7 @@ fn account_event(command: &accounts::Command, operator: Option<&OperatorIdentity
     match command {
         Register(it) => of(it.account_id, Action::AccountRegistered, role_detail(it.role)),
         SignIn(it) => Some(sign_in_event(it, operator)),
-        Refresh(_) | SignOut(_) => None,
+        Refresh(_) | SignOut(_) | Vouch(_) => None,
         Import(it) => {
             let count = format!("accounts={}", it.accounts.len());
             Some(event(operator_actor(operator), Action::AccountsImported, "", count))
@@ -223,11 +224,41 @@ fn account_event(command: &accounts::Command, operator: Option<&OperatorIdentity
             of(it.account_id, Action::SecondFactorSet, if it.required { "on" } else { "off" }.to_owned())
         }
         SignInByProof(it) => Some(sign_in_event(&it.sign_in, operator)),
+        SignInByLink(it) => Some(sign_in_event(&it.sign_in, operator)),
         RegisterGuest(it) => of(it.sign_in.account_id, Action::AccountRegistered, "role=buyer guest=true".to_owned()),
         CorrectEmail(it) => of(it.account_id, Action::EmailChanged, "corrected".to_owned()),
         DisownEmail(it) => of(it.account_id, Action::EmailChanged, "disowned".to_owned()),
         ConfirmEmail(it) => of(it.account_id, Action::EmailVerified, String::new()),
     }
+}
+
+/// The external id and the address are personal data, so the record names only the account.
+fn vouch_event(
+    view: &dyn View,
+    command: &accounts::Vouch,
+    operator: Option<&OperatorIdentity>,
+) -> Result<AuditEvent, FatalError> {
+    let accounts::Customer { account, refusal } = accounts::find_customer(view, command)?;
+    let subject = account.as_ref().map_or(command.sign_in.account_id, |account| account.id);
+    let key = command.key_id.map(|id| format!(" key={id}")).unwrap_or_default();
+
+    if let Some(refusal) = refusal {
+        let reason = match refusal {
+            accounts::Rejection::Disabled => "disabled",
+            accounts::Rejection::OwnSignInNeeded => "own_sign_in",
+            _ => "email_taken",
+        };
+        return Ok(event(operator_actor(operator), Action::VouchRefused, subject, format!("reason={reason}{key}")));
+    }
+
+    let change = match account {
+        None => "registered",
+        Some(account) if account.external_id.is_none() => "linked",
+        Some(account) if !account.has_address(&command.email) => "email_changed",
+        Some(_) => "known",
+    };
+    let detail = format!("account={change} session={}{key}", command.sign_in.session_id);
+    Ok(event(operator_actor(operator), Action::Vouched, subject, detail))
 }
 
 fn sign_in_event(it: &accounts::SignIn, operator: Option<&OperatorIdentity>) -> AuditEvent {

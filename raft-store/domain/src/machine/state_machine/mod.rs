@@ -167,9 +167,9 @@ fn execute(
         Err(error) => return reject(tx, error),
     };
 
-    // A command that changed nothing is not audited.
+    // A command that changed nothing is not audited, unless it has tried to open somebody's account.
     if let Some(event) = audit_event
-        && tx.bytes_written() > bytes_before
+        && (tx.bytes_written() > bytes_before || event.action == audit::Action::VouchRefused)
         && audited::took_effect(&event, &reply)
     {
         audit::record(tx, entry, request_id, event)?;

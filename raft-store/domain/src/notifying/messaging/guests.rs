@@ -16,6 +16,10 @@ pub(crate) fn apply_to_account(
     entry: &Entry,
     command: accounts::Command,
 ) -> Result<accounts::Reply, ApplyError> {
+    if let accounts::Command::Vouch(vouch) = command {
+        return apply_vouch(tx, entry, vouch);
+    }
+
     let (before, mail_id) = match &command {
         accounts::Command::CorrectEmail(it) => (accounts::get(tx, it.account_id)?, Some(it.mail_id)),
         accounts::Command::ChangePassword(it) => (accounts::get(tx, it.account_id)?, None),
@@ -39,6 +43,20 @@ pub(crate) fn apply_to_account(
             Some(mail_id) if after.email != before.email => mail_again(tx, entry, after, mail_id)?,
             None if !after.is_guest() && (before.is_guest() || is_reset) => hand_over(tx, entry, &before)?,
             _ => {}
+        }
+    }
+    Ok(reply)
+}
+
+/// The operator's site proves an address as a mailed code does.
+fn apply_vouch(tx: &mut Tx, entry: &Entry, vouch: Box<accounts::Vouch>) -> Result<accounts::Reply, ApplyError> {
+    let before = accounts::find_customer(tx, &vouch)?.account;
+    let reply = accounts::apply(tx, entry, accounts::Command::Vouch(vouch))?;
+
+    if let (Some(before), accounts::Reply::Vouched(_)) = (before, &reply) {
+        hand_over(tx, entry, &before)?;
+        if before.email_refused_at.is_some() {
+            resend::resend_if_unblocked(tx, entry, before.id)?;
         }
     }
     Ok(reply)

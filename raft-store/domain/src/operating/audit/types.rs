@@ -114,6 +114,8 @@ actions! {
     57 PasskeyAdded "passkey.added",
     58 PasskeyRemoved "passkey.removed",
     59 SecondFactorSet "second_factor.set",
+    60 Vouched "session.vouched",
+    61 VouchRefused "session.vouch_refused",
     70 SellerApplied "seller.applied",
     71 SellerApproved "seller.approved",
     72 SellerDeclined "seller.declined",

@@ -1,7 +1,7 @@
 //! API keys: sessions that their owner has named, for programs.
 
 use super::{
-    API_KEYS_MAX, AddApiKey, ApiKey, Event, KEY_NAME_MAX, Rejection, Reply, RevokeApiKey, Right, UseApiKey, table,
+    API_KEYS_MAX, AddApiKey, ApiKey, Event, KEY_NAME_MAX, Rejection, Reply, RevokeApiKey, Right, Role, UseApiKey, table,
 };
 use crate::foundation::error::ensure;
 use crate::foundation::transaction::Tx;
@@ -15,8 +15,8 @@ const LAST_USE_PRECISION_MS: u64 = HOUR_MS;
 /// goes: those come without being noticed. Adding a key again returns the existing one.
 ///
 /// Rejects, in this order: `AccountNotFound`, `Disabled`, `BadField` (a name that is empty or too long, no or unknown
-/// rights, no requests per minute, a helper's link with other rights than `fulfil`), `TooMany`. Emits `SessionClosed` for a
-/// key that has to go.
+/// rights, no requests per minute, a helper's link with other rights than `fulfil`, `customers` beside another right or
+/// for anybody but an operator), `TooMany`. Emits `SessionClosed` for a key that has to go.
 pub(super) fn add(tx: &mut Tx, entry: &Entry, command: AddApiKey) -> Result<Reply, ApplyError> {
     let AddApiKey { account_id, key_id, name, secret_hash, rights, per_minute, lifetime_ms, creator_id, helper } =
         command;
@@ -28,6 +28,10 @@ pub(super) fn add(tx: &mut Tx, entry: &Entry, command: AddApiKey) -> Result<Repl
     ensure(is_allowed && is_named, Rejection::BadField)?;
     let is_helper = helper == Some(true) && tx.has(Feature::HelperLinks);
     ensure(!is_helper || (rights == Right::Fulfil.bit() && creator_id.is_none()), Rejection::BadField)?;
+    if rights & Right::Customers.bit() != 0 {
+        let is_alone = rights == Right::Customers.bit() && creator_id.is_none();
+        ensure(tx.has(Feature::Vouching) && is_alone && account.role == Role::Operator, Rejection::BadField)?;
+    }
 
     let mut keys = table::api_keys(tx, account_id)?;
     if let Some(existing) = keys.iter().find(|key| key.id == key_id) {
@@ -144,7 +148,7 @@ mod tests {
     fn key_has_its_rights_until_it_is_revoked() {
         let mut machine = machine();
         let key = add(&mut machine, new_key(1)).expect("it is the first");
-        assert_eq!(Right::ALL.map(|right| key.has(right)), [true, false, false, true]);
+        assert_eq!(Right::ALL.map(|right| key.has(right)), [true, false, false, true, false]);
         assert_eq!((key.created_at, key.expires_at), (machine.now, Timestamp::NEVER));
         assert_eq!(add(&mut machine, new_key(1)), Ok(key.clone()), "the existing one");
         let found = |machine: &Machine| api_key(&machine.view, ADA, key.id).expect("in-memory reads do not fail");

@@ -5,6 +5,7 @@ use super::api_keys::revoke_all;
 use super::register::is_email;
 use super::sessions::close_sessions;
 use super::table::DueAccount;
+use super::vouching::unlink;
 use super::{
     Account, ChangeEmail, Event, FORMER_EMAIL_MS, FormerEmail, Rejection, Reply, RestoreEmail, SignInMethods, table,
 };
@@ -14,8 +15,8 @@ use crate::{AccountId, ApplyError, Entry, FatalError};
 
 /// Changes the address of an account. Its sessions stay open. Of the same address only the spelling changes, if at all.
 ///
-/// Rejects, in this order: `AccountNotFound`, `Disabled`, `BadField`, `EmailTaken`, `ChangedRecently` (a thief could else
-/// change it twice). Emits `EmailChanged`.
+/// Rejects, in this order: `AccountNotFound`, `Disabled`, `BadField`, `EmailFollowsSite`, `EmailTaken`, `ChangedRecently`
+/// (a thief could else change it twice). Emits `EmailChanged`.
 pub(super) fn change_email(tx: &mut Tx, entry: &Entry, command: ChangeEmail) -> Result<Reply, ApplyError> {
     let ChangeEmail { account_id, email, verified, secret } = command;
     let account = table::get(tx, account_id)?.ok_or(Rejection::AccountNotFound)?;
@@ -24,6 +25,8 @@ pub(super) fn change_email(tx: &mut Tx, entry: &Entry, command: ChangeEmail) -> 
     if account.email == email {
         return Ok(Reply::Changed(account));
     }
+    // Otherwise a customer could take somebody's address, and be vouched for again once its owner uses the account.
+    ensure(!account.follows_site(), Rejection::EmailFollowsSite)?;
     tx.buyer_changed(account_id);
     if account.has_address(&email) {
         let account = Account { email, version: entry.index, ..account };
@@ -54,7 +57,7 @@ pub(super) fn change_email(tx: &mut Tx, entry: &Entry, command: ChangeEmail) -> 
 
 /// Brings the former address back, and frees the other one. A thief may know the password, and have sessions, API keys
 /// and passkeys: all of them end, and the owner gets a new password by mail. No second factor is asked for then, since it
-/// may be the thief's.
+/// may be the thief's. So may the external id.
 ///
 /// Rejects: `NotFound` (no account, no former address, another secret, or over). Emits `SessionClosed` for each API key,
 /// and `SessionsClosed`.
@@ -69,6 +72,7 @@ pub(super) fn restore_email(tx: &mut Tx, entry: &Entry, command: RestoreEmail) -
     table::delete_due(tx, former.until, account_id);
     tx.buyer_changed(account_id);
     revoke_all(tx, account_id)?;
+    unlink(tx, &account);
     table::put_sign_in_methods(tx, account_id, &SignInMethods::default());
     let account = Account {
         email: former.email,
@@ -76,6 +80,7 @@ pub(super) fn restore_email(tx: &mut Tx, entry: &Entry, command: RestoreEmail) -
         email_verified_at: Some(entry.now),
         email_refused_at: None,
         second_factor: None,
+        external_id: None,
         ..account
     };
     Ok(Reply::Changed(close_sessions(tx, entry, account, None)?))

@@ -4,6 +4,7 @@ use super::api_keys::revoke_all;
 use super::recently_disabled::record_disabled;
 use super::sessions::close_sessions;
 use super::table::DueAccount;
+use super::vouching::unlink;
 use super::{Account, Close, Rejection, Reply, Role, SignInMethods, table};
 use crate::foundation::transaction::Tx;
 use crate::{AccountId, ApplyError, Entry, FatalError};
@@ -24,6 +25,7 @@ pub(super) fn close(tx: &mut Tx, entry: &Entry, command: Close) -> Result<Reply,
         table::delete_due(tx, former.until, account.id);
     }
     table::put_sites(tx, account.id, account.sites(), &[]);
+    unlink(tx, &account);
     revoke_all(tx, account.id)?;
     table::put_sign_in_methods(tx, account.id, &SignInMethods::default());
     tx.buyer_changed(account.id);
@@ -44,6 +46,7 @@ pub(super) fn close(tx: &mut Tx, entry: &Entry, command: Close) -> Result<Reply,
         password_mailed_at: None,
         guest: None,
         email_corrections: None,
+        external_id: None,
         language: None,
         ..account
     };

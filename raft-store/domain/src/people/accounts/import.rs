@@ -40,6 +40,7 @@ pub(super) fn import(tx: &mut Tx, entry: &Entry, command: Import) -> Result<Repl
             password_mailed_at: None,
             guest: None,
             email_corrections: None,
+            external_id: None,
             language: None,
         };
         table::insert(tx, &account);

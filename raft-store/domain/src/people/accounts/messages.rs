@@ -4,7 +4,10 @@ use std::fmt;
 
 use minicbor::{Decode, Encode};
 
-use super::{Account, ApiKey, ConfirmEmail, CorrectEmail, DisownEmail, RegisterGuest, Role, Session, SigningKey, Totp};
+use super::{
+    Account, ApiKey, ConfirmEmail, CorrectEmail, DisownEmail, RegisterGuest, Role, Session, SignInByLink, SigningKey,
+    Totp, Vouch, Vouched,
+};
 use crate::foundation::typed::replies;
 use crate::{AccountId, ApiKeyId, SessionId, Timestamp};
 
@@ -72,6 +75,10 @@ pub enum Command {
     DisownEmail(#[n(0)] DisownEmail),
     #[n(29)]
     ConfirmEmail(#[n(0)] ConfirmEmail),
+    #[n(30)]
+    Vouch(#[n(0)] Box<Vouch>),
+    #[n(31)]
+    SignInByLink(#[n(0)] SignInByLink),
 }
 
 /// Registers an account.
@@ -462,6 +469,11 @@ pub enum Reply {
     /// Also if nothing was written.
     #[n(9)]
     Done,
+    #[n(10)]
+    Vouched(#[n(0)] Box<Vouched>),
+    /// Only the audit record was written.
+    #[n(11)]
+    VouchRefused(#[n(0)] Rejection),
 }
 
 impl Command {
@@ -511,6 +523,11 @@ replies! {
     CorrectEmail(CorrectEmail) -> Account { Reply::Changed(account) => account }
     DisownEmail(DisownEmail) -> Account { Reply::Changed(account) => account }
     ConfirmEmail(ConfirmEmail) -> Account { Reply::Changed(account) => account }
+    Vouch(Vouch) -> Result<Vouched, Rejection> {
+        Reply::Vouched(vouched) => Ok(*vouched),
+        Reply::VouchRefused(refusal) => Err(refusal),
+    }
+    SignInByLink(SignInByLink) -> Session { Reply::SignedIn(session) => session }
 }
 
 /// The reply to [`Refresh`].
@@ -578,6 +595,15 @@ pub enum Rejection {
     EmailConfirmed,
     #[n(15)]
     TooManyCorrections,
+    /// Nobody can vouch for a creator, an operator, or an account with a second factor.
+    #[n(16)]
+    OwnSignInNeeded,
+    /// The sign-in link was used, has expired, or never existed.
+    #[n(17)]
+    LinkEnded,
+    /// Only the operator's site changes the address of its customer.
+    #[n(18)]
+    EmailFollowsSite,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]

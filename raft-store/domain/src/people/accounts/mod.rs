@@ -41,6 +41,7 @@ mod table;
 mod types;
 mod update;
 mod verify_email;
+mod vouching;
 
 pub(crate) use change_email::end_former_email;
 pub(crate) use close::forget;
@@ -62,21 +63,26 @@ pub(crate) use register::{is_email, register};
 pub(crate) use release::{Release, pending_releases, put_release};
 pub(crate) use rewind::rewind;
 pub(crate) use table::{
-    DueAccount, all_addresses, all_due, all_listed_sessions, any_due, delete_due, ensure_expiry_scheduled, first_due,
-    first_expired, is_disabled, is_marked_disabled, put_due, sessions_after,
+    DueAccount, all_addresses, all_due, all_listed_sessions, any_due, by_external_id, delete_due,
+    ensure_expiry_scheduled, first_due, first_expired, is_disabled, is_marked_disabled, put_due, sessions_after,
 };
 pub use table::{
-    active_session, api_key, api_keys, by_email, get, is_open, is_site, list, session, session_page, sessions_of,
-    sign_in_methods, signer, signing_keys,
+    active_session, api_key, api_keys, by_email, external_id, get, is_open, is_site, list, session, session_page,
+    sessions_of, sign_in_methods, signer, signing_keys,
 };
 pub use types::{
     API_KEYS_MAX, Account, ApiKey, CREDENTIAL_ID_MAX, DEVICE_MAX, DISPLAY_NAME_MAX, EMAIL_MAX, FORMER_EMAIL_MS,
     FormerEmail, IMPORT_MAX, KEY_NAME_MAX, MAIL_RESET_PAUSE_MS, ORIGIN_MAX, PASSKEYS_MAX, PUBLIC_KEY_MAX, Passkey,
     Right, Role, SIGNING_KEYS_MAX, SITES_MAX, Session, SignInMethods, SigningKey, TOKEN_LIFETIME_MAX_MS, Totp,
+    Vouching,
 };
 pub(crate) use update::{make_creator, sign_in_by_mail};
 pub use verify_email::is_email_verified;
 pub(crate) use verify_email::{clear_email_refused, confirmed_email, mark_email_refused, mark_email_verified};
+pub(crate) use vouching::{Customer, find_customer};
+pub use vouching::{
+    EXTERNAL_ID_MAX, NEXT_MAX, NewSignInLink, SIGN_IN_LINK_MS, SignInByLink, SignInLink, Vouch, Vouched, sign_in_link,
+};
 
 use crate::foundation::transaction::Tx;
 use crate::{ApplyError, Entry};
@@ -121,5 +127,7 @@ pub(crate) fn apply(tx: &mut Tx, entry: &Entry, command: Command) -> Result<Repl
         Command::CorrectEmail(command) => correct_email::correct_email(tx, entry, command),
         Command::DisownEmail(command) => correct_email::disown_email(tx, entry, command),
         Command::ConfirmEmail(command) => correct_email::confirm_email(tx, entry, command),
+        Command::Vouch(command) => vouching::vouch(tx, entry, *command),
+        Command::SignInByLink(command) => vouching::sign_in_by_link(tx, entry, command),
     }
 }

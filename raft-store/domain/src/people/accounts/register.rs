@@ -44,6 +44,7 @@ pub(super) fn new_account(entry: &Entry, command: Register) -> Account {
         password_mailed_at: None,
         guest: None,
         email_corrections: None,
+        external_id: None,
         language: command.language,
     }
 }

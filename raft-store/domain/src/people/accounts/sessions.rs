@@ -1,7 +1,9 @@
 //! Sessions: signing in and out, and refresh tokens.
 
+use std::net::IpAddr;
+
 use super::{
-    Account, DEVICE_MAX, Event, Refresh, Rejection, Reply, Session, SignIn, SignOut, SignOutEverywhere, table,
+    Account, DEVICE_MAX, Event, Refresh, Rejection, Reply, Session, SignIn, SignOut, SignOutEverywhere, Vouching, table,
 };
 use crate::foundation::error::ensure;
 use crate::foundation::transaction::Tx;
@@ -60,6 +62,20 @@ pub(super) fn account_of(tx: &Tx, command: &SignIn) -> Result<Account, ApplyErro
 
 /// Opens a session. The caller has checked the [account](account_of).
 pub(super) fn open_session(tx: &mut Tx, entry: &Entry, command: SignIn) -> Result<Session, FatalError> {
+    open(tx, entry, command, None)
+}
+
+/// Like [`open_session`], on the word of the operator's site.
+pub(super) fn open_vouched_session(
+    tx: &mut Tx,
+    entry: &Entry,
+    command: SignIn,
+    ip_address: Option<IpAddr>,
+) -> Result<Session, FatalError> {
+    open(tx, entry, command, Some(Box::new(Vouching::Tokens { ip_address })))
+}
+
+fn open(tx: &mut Tx, entry: &Entry, command: SignIn, vouching: Option<Box<Vouching>>) -> Result<Session, FatalError> {
     // Ids are random, but a repeated one must not leave a row.
     if let Some(replaced) = table::session(tx, command.session_id)? {
         table::unlist_session(tx, &replaced);
@@ -72,6 +88,7 @@ pub(super) fn open_session(tx: &mut Tx, entry: &Entry, command: SignIn) -> Resul
         expires_at: entry.now.after_ms(command.lifetime_ms),
         session_epoch: command.session_epoch,
         device: None,
+        vouching,
     };
     let session = listed(tx, session, command.device)?;
     tx.put(table::session_key(session.id), &session);
@@ -97,7 +114,7 @@ fn listed(tx: &mut Tx, session: Session, device: Option<String>) -> Result<Sessi
 /// `ReuseDetected` (RFC 9700, section 4.14.2). It is a reply and no rejection because a rejection writes nothing.
 pub(super) fn refresh(tx: &mut Tx, entry: &Entry, command: Refresh) -> Result<Reply, ApplyError> {
     let (session, _) = table::active_session(tx, command.session_id)?.ok_or(Rejection::SessionEnded)?;
-    ensure(session.expires_at > entry.now, Rejection::SessionEnded)?;
+    ensure(session.expires_at > entry.now && !session.is_link(), Rejection::SessionEnded)?;
     if session.refresh_hash != command.presented_hash {
         close_session(tx, &session);
         return Ok(Reply::ReuseDetected);
@@ -118,7 +135,7 @@ pub(super) fn sign_out(tx: &mut Tx, command: SignOut) -> Result<Reply, ApplyErro
 }
 
 /// Deletes a session. The event makes every node drop its cached tokens.
-fn close_session(tx: &mut Tx, session: &Session) {
+pub(super) fn close_session(tx: &mut Tx, session: &Session) {
     table::delete_session(tx, session);
     tx.emit(Event::SessionClosed { session_id: session.id });
 }

@@ -2,6 +2,7 @@
 //! the state remembers the newest challenge or time step: so a proof opens one session, without a row of its own.
 
 use super::sessions::{account_of, open_session};
+use super::vouching::close_vouched_sessions;
 use super::{
     Account, AddPasskey, CREDENTIAL_ID_MAX, Event, KEY_NAME_MAX, PASSKEYS_MAX, PUBLIC_KEY_MAX, Passkey, Proof,
     Rejection, RemovePasskey, Reply, SetSecondFactor, SignInByProof, SignInMethods, table,
@@ -46,7 +47,7 @@ pub(super) fn remove_passkey(tx: &mut Tx, entry: &Entry, command: &RemovePasskey
 /// Sets whether a second factor is asked for, and the app. Writes nothing if nothing changes.
 ///
 /// Rejects, in this order: `AccountNotFound`, `Disabled`, `NotFound` (there is neither an app nor a passkey). Emits
-/// `SignInChanged`.
+/// `SignInChanged`, and `SessionClosed` for the vouched sessions that a second factor ends.
 pub(super) fn set_second_factor(tx: &mut Tx, entry: &Entry, command: SetSecondFactor) -> Result<Reply, ApplyError> {
     let SetSecondFactor { account_id, required, totp } = command;
     let account = enabled_account(tx, account_id)?;
@@ -58,6 +59,9 @@ pub(super) fn set_second_factor(tx: &mut Tx, entry: &Entry, command: SetSecondFa
     let second_factor = required.then_some(true);
     if second_factor == account.second_factor && methods == before {
         return Ok(Reply::Changed(account));
+    }
+    if required && account.external_id.is_some() {
+        close_vouched_sessions(tx, account_id)?;
     }
     Ok(change(tx, entry, account, &methods, second_factor))
 }

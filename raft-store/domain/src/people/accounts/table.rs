@@ -22,6 +22,10 @@ pub(super) fn email_key(email: &str) -> Vec<u8> {
     key(keys::ACCOUNT_BY_EMAIL, &[email.to_lowercase().as_bytes()])
 }
 
+pub(super) fn external_id_key(external_id: &str) -> Vec<u8> {
+    key(keys::ACCOUNT_BY_EXTERNAL_ID, &[external_id.as_bytes()])
+}
+
 pub(super) fn session_key(id: SessionId) -> [u8; 17] {
     keys::of_id(keys::SESSION, id.bytes())
 }
@@ -206,6 +210,19 @@ pub fn by_email(view: &dyn View, email: &str) -> Result<Option<Account>, FatalEr
         Some(id) => get(view, id),
         None => Ok(None),
     }
+}
+
+/// The account with exactly this external id.
+pub(crate) fn by_external_id(view: &dyn View, external_id: &str) -> Result<Option<Account>, FatalError> {
+    match rows::read_row(view, &external_id_key(external_id), "an index row of external ids")? {
+        Some(id) => get(view, id),
+        None => Ok(None),
+    }
+}
+
+/// The external id of an account.
+pub fn external_id(view: &dyn View, id: AccountId) -> Result<Option<String>, FatalError> {
+    Ok(get(view, id)?.and_then(|account| account.external_id))
 }
 
 /// The session with this id, if it was not closed by itself. It may have expired.

@@ -1,5 +1,7 @@
 //! Stored rows.
 
+use std::net::IpAddr;
+
 use minicbor::{Decode, Encode};
 
 use crate::{AccountId, ApiKeyId, DAY_MS, SessionId, Timestamp};
@@ -111,6 +113,9 @@ pub struct Account {
     /// How often its unconfirmed address was corrected. Absent for never.
     #[n(18)]
     pub email_corrections: Option<u8>,
+    /// Its owner's id at the operator's own site, which has vouched for them.
+    #[n(19)]
+    pub external_id: Option<String>,
 }
 
 impl Account {
@@ -137,9 +142,21 @@ impl Account {
         self.email_verified_at.is_some() && self.email_refused_at.is_none()
     }
 
+    /// Whether the word of the operator's site is enough to open it.
+    pub fn can_be_vouched_for(&self) -> bool {
+        self.role == Role::Buyer && self.second_factor != Some(true)
+    }
+
+    /// Whether its address is the one that the operator's site names.
+    pub fn follows_site(&self) -> bool {
+        self.external_id.is_some() && self.role == Role::Buyer
+    }
+
     /// Whether an open session of this account is valid: its epoch is the current one and the account is not disabled.
+    /// A vouched session lasts only while the account [can be vouched for](Self::can_be_vouched_for).
     pub fn accepts_session(&self, session: &Session) -> bool {
-        session.account_id == self.id && session.session_epoch == self.session_epoch && self.disabled_at.is_none()
+        let is_current = session.account_id == self.id && session.session_epoch == self.session_epoch;
+        is_current && self.disabled_at.is_none() && (!session.is_vouched() || self.can_be_vouched_for())
     }
 }
 
@@ -243,6 +260,45 @@ pub struct Session {
     /// session for its account.
     #[n(6)]
     pub device: Option<String>,
+    /// Present if the operator's site has vouched for it.
+    #[n(7)]
+    pub vouching: Option<Box<Vouching>>,
+}
+
+impl Session {
+    pub fn is_vouched(&self) -> bool {
+        self.vouching.is_some()
+    }
+
+    pub fn is_link(&self) -> bool {
+        matches!(self.vouching.as_deref(), Some(Vouching::Link { .. }))
+    }
+
+    /// The buyer's IP address, if the server that acts for them has named it.
+    pub fn ip_address(&self) -> Option<IpAddr> {
+        match self.vouching.as_deref() {
+            Some(Vouching::Tokens { ip_address }) => *ip_address,
+            Some(Vouching::Link { .. }) | None => None,
+        }
+    }
+}
+
+/// What a vouched session is.
+#[derive(Debug, Clone, PartialEq, Eq, Encode, Decode)]
+pub enum Vouching {
+    #[n(0)]
+    Tokens {
+        /// Its requests count as coming from there.
+        #[n(0)]
+        ip_address: Option<IpAddr>,
+    },
+    /// A sign-in link, which has no tokens and is not listed. Its `refresh_hash` is of the secret in the link.
+    #[n(1)]
+    Link {
+        /// The path that it leads to.
+        #[n(0)]
+        next: String,
+    },
 }
 
 /// What a program uses in place of a session: a session that its owner has named.
@@ -297,11 +353,13 @@ pub enum Right {
     Sell,
     /// Addresses and parcels.
     Fulfil,
+    /// Vouch for customers. Only an operator's key has it, and then no other right.
+    Customers,
 }
 
 impl Right {
     /// By number.
-    pub const ALL: [Right; 4] = [Right::Read, Right::Buy, Right::Sell, Right::Fulfil];
+    pub const ALL: [Right; 5] = [Right::Read, Right::Buy, Right::Sell, Right::Fulfil, Right::Customers];
 
     pub const fn name(self) -> &'static str {
         match self {
@@ -309,6 +367,7 @@ impl Right {
             Right::Buy => "buy",
             Right::Sell => "sell",
             Right::Fulfil => "fulfil",
+            Right::Customers => "customers",
         }
     }
 

@@ -139,7 +139,7 @@ pub(crate) fn sign_in_by_mail(
 /// was: later, the mailbox alone must not remove it, and it opens nothing by itself.
 ///
 /// Emits `SessionClosed` for each API key, and `SignInChanged` if passkeys or the app go.
-fn end_unproven_access(tx: &mut Tx, account: Account) -> Result<Account, FatalError> {
+pub(super) fn end_unproven_access(tx: &mut Tx, account: Account) -> Result<Account, FatalError> {
     let proven_at = account.email_verified_at.unwrap_or(Timestamp::NEVER);
     revoke_older(tx, account.id, proven_at)?;
     let before = table::sign_in_methods(tx, account.id)?;

@@ -27,6 +27,7 @@ pub fn account_commands() -> BoxedStrategy<AnyCommand> {
         6 => single_account_commands(),
         12 => own_account_commands(),
         6 => api_key_commands(),
+        8 => vouching_commands(),
         12 => sign_in_method_commands(),
         4 => signing_key_commands(),
     ]
@@ -105,6 +106,42 @@ fn api_key_commands() -> BoxedStrategy<AnyCommand> {
             .prop_map(|(account_id, key_id)| Command::RevokeApiKey(accounts::RevokeApiKey { account_id, key_id })),
         1 => (any_account(), key_id())
             .prop_map(|(account_id, key_id)| Command::UseApiKey(accounts::UseApiKey { account_id, key_id })),
+    ]
+    .prop_map(AnyCommand::from)
+    .boxed()
+}
+
+/// Customers whose addresses other accounts and guests may have, and links that are often used up.
+fn vouching_commands() -> BoxedStrategy<AnyCommand> {
+    let external_id = select(vec!["member-1", "member-1", "member-2", "member-2", ""]);
+    let email = select(vec!["six@example.com", "seven@example.com", "One@example.com", "kim@example.com"]);
+    let link_id = || (21..24_u128).prop_map(SessionId::from_u128);
+    let sign_in = || {
+        (session(), account()).prop_map(|(session_id, account_id)| accounts::SignIn {
+            session_id,
+            account_id,
+            refresh_hash: [1; 32],
+            lifetime_ms: 50_000,
+            session_epoch: None,
+            device: None,
+        })
+    };
+    prop_oneof![
+        (external_id, email, sign_in(), link_id()).prop_map(|(external_id, email, sign_in, id)| {
+            Command::Vouch(Box::new(accounts::Vouch {
+                external_id: external_id.into(),
+                email: email.into(),
+                display_name: "Kim".into(),
+                language: None,
+                sign_in,
+                ip_address: Some([203, 0, 113, 7].into()),
+                link: accounts::NewSignInLink { id, secret_hash: [1; 32], next: "/".into() },
+                key_id: None,
+            }))
+        }),
+        (link_id(), sign_in()).prop_map(|(link_id, sign_in)| {
+            Command::SignInByLink(accounts::SignInByLink { link_id, secret_hash: [1; 32], sign_in })
+        }),
     ]
     .prop_map(AnyCommand::from)
     .boxed()
