@@ -46,6 +46,8 @@ pub struct Memory {
     /// The text of each version of a seller's own terms, and when she wrote it.
     pub own_terms: BTreeMap<Person, BTreeMap<u64, (String, i64)>>,
     pub taken_down: Vec<Subject>,
+    /// The buyers whom the operator's own site has signed in.
+    pub members: BTreeSet<Person>,
     pub disabled: BTreeSet<Person>,
     /// They also count as disabled, for good.
     pub closed: BTreeSet<Person>,

@@ -37,6 +37,11 @@ impl Person {
         format!("{self:?}@{domain}").to_lowercase()
     }
 
+    /// Their id at the operator's own site.
+    pub fn external_id(self) -> String {
+        format!("member-{}", self as u8)
+    }
+
     pub fn mailbox_owner(self) -> Person {
         if self == Kit { Kim } else { self }
     }

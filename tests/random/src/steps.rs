@@ -70,6 +70,11 @@ pub enum Step {
         order: Which,
         action: AfterSale,
     },
+    /// The operator's own site vouches for somebody. From then on its server acts for them, or their browser uses the link.
+    Vouch {
+        who: Person,
+        by_link: bool,
+    },
     /// A buyer begins or stops to follow a seller, or to share their email address with them.
     Follow {
         buyer: Person,

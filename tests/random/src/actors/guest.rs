@@ -17,6 +17,10 @@ impl Actor<'_> {
         }
 
         let act = match way {
+            Handover::SignIn if self.memory.members.contains(&to) => {
+                self.site.sign_browser_in_by_link(GUEST, to);
+                Act::done(format!("The browser of {GUEST} opens a sign-in link of {to}"))
+            }
             Handover::SignIn => {
                 self.site.sign_browser_in(GUEST, to);
                 Act::done(format!("The browser of {GUEST} signs in as {to}"))

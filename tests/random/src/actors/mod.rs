@@ -16,6 +16,7 @@ mod shelf;
 mod skus;
 mod staff;
 mod visit;
+mod vouch;
 mod write;
 
 use livedrop_proto::rest::orders::OrderStatus;
@@ -87,6 +88,7 @@ impl Actor<'_> {
             }
             Step::Bank { buyer, action } => self.at_bank(*buyer, *action),
             Step::HandOver { to, way } => self.hand_over(*to, *way),
+            Step::Vouch { who, by_link } => self.vouch(*who, *by_link),
             Step::Follow { buyer, seller, action } => self.follow(*buyer, *seller, *action),
             Step::Operate(action) => self.operate(action),
             Step::Look { who, drop, at } => {

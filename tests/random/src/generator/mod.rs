@@ -13,6 +13,7 @@ mod operating;
 mod outside;
 mod selling;
 mod serving;
+mod vouching;
 
 use std::ops::RangeFrom;
 
@@ -68,6 +69,7 @@ impl Generator {
             banking::MOVES,
             outside::MOVES,
             guests::MOVES,
+            vouching::MOVES,
             codes::MOVES,
         ];
         for one in subjects.into_iter().flatten() {

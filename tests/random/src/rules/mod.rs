@@ -15,6 +15,7 @@ mod guests;
 mod integrations;
 mod journal;
 mod lists;
+mod members;
 mod messages;
 pub mod news;
 mod options;
@@ -61,6 +62,7 @@ const SUBJECTS: &[&[Rule]] = &[
     refusals::RULES,
     places::RULES,
     guests::RULES,
+    members::RULES,
     waiting::RULES,
     positions::RULES,
     proofs::RULES,

@@ -13,6 +13,8 @@ const SESSION_COOKIE: &str = "__Host-livedrop_session";
 pub struct Account {
     pub id: String,
     pub token: String,
+    /// Whether the server of the operator's own site has the token, and sends the API requests.
+    pub is_on_server: bool,
     /// The cookies of the person's browser.
     pub cookies: BTreeMap<String, String>,
 }
@@ -75,7 +77,7 @@ impl Site {
             let tokens = format!("{}~{token}~{}", i32::MAX, text_at(session, "refresh_token"));
             cookies.insert(SESSION_COOKIE.to_owned(), tokens);
         }
-        self.accounts.borrow_mut().insert(who, Account { id, token, cookies });
+        self.accounts.borrow_mut().insert(who, Account { id, token, is_on_server: false, cookies });
     }
 
     pub fn account_id(&self, who: Person) -> String {

@@ -3,8 +3,10 @@
 use axum::body::Body;
 use http::{Method, Request, StatusCode, header};
 use livedrop_in_process_shop::PASSWORD;
+use serde_json::Value;
 
 use super::html::Form;
+use super::own_site::link_path;
 use super::{Response, Site, fail};
 use crate::people::Person;
 
@@ -38,6 +40,17 @@ impl Site {
         self.submit(who, &form).expect_success();
     }
 
+    /// Signs the browser of `who` in to a member's account, by a link from the operator's own site.
+    pub fn sign_browser_in_by_link(&self, who: Person, member: Person) {
+        let vouched: Value = self.vouch(member).json();
+        let path = link_path(&vouched);
+        let page = self.navigate(who, path, None);
+        page.expect_success();
+        if let Some(form) = Form::with_action(&page.text, path) {
+            self.submit(who, &form).expect_success();
+        }
+    }
+
     pub fn submit(&self, who: Person, form: &Form) -> Response {
         let body = serde_urlencoded::to_string(&form.fields).expect("the fields are texts");
         self.navigate(who, &form.action, Some(body))
@@ -64,7 +77,8 @@ impl Site {
             .header(header::CONTENT_TYPE, "application/x-www-form-urlencoded")
             .header(header::COOKIE, cookies.join("; "))
             .header("sec-fetch-site", "same-origin");
-        let response = self.send(who, request.body(Body::from(form.unwrap_or_default())).expect("the path is valid"));
+        let response = self
+            .send_from(who.network(), request.body(Body::from(form.unwrap_or_default())).expect("the path is valid"));
         if let Some(account) = self.accounts.borrow_mut().get_mut(&who) {
             for cookie in response.headers.get_all(header::SET_COOKIE) {
                 let cookie = cookie.to_str().expect("a cookie is ASCII");

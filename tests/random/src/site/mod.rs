@@ -5,10 +5,12 @@ mod browser;
 pub mod html;
 mod libc_overrides;
 mod mail_worker;
+mod own_site;
 mod timers;
 
-use std::cell::{Cell, RefCell};
+use std::cell::{Cell, OnceCell, RefCell};
 use std::collections::BTreeMap;
+use std::net::IpAddr;
 use std::panic::resume_unwind;
 
 use axum::body::{Body, to_bytes};
@@ -41,6 +43,7 @@ pub struct Site {
     accounts: RefCell<BTreeMap<Person, Account>>,
     /// The helper's link of each seller who has one.
     helpers: RefCell<BTreeMap<Person, ApiKey>>,
+    customers_key: OnceCell<String>,
     /// Numbers the idempotency keys.
     requests: Cell<u64>,
     /// Counts all requests, with or without a key.
@@ -79,6 +82,7 @@ impl Site {
             mail_worker,
             accounts: RefCell::default(),
             helpers: RefCell::default(),
+            customers_key: OnceCell::new(),
             requests: Cell::new(0),
             sent: Cell::new(0),
             has_connect,
@@ -139,7 +143,9 @@ impl Site {
         if let Some(token) = link.and_then(|link| link.key).or(own_token) {
             request = request.header(header::AUTHORIZATION, format!("Bearer {token}"));
         }
-        self.send(who, request.body(body).expect("the request is valid"))
+        let is_on_server = self.accounts.borrow().get(&who).is_some_and(|account| account.is_on_server);
+        let client = if is_on_server { own_site::SERVER } else { who.network() };
+        self.send_from(client, request.body(body).expect("the request is valid"))
     }
 
     /// Reads something that must exist.
@@ -237,12 +243,12 @@ impl Site {
         format!("{:032}", self.requests.get())
     }
 
-    fn send(&self, who: Person, request: Request<Body>) -> Response {
+    fn send_from(&self, client: IpAddr, request: Request<Body>) -> Response {
         self.sent.set(self.sent.get() + 1);
         let path = request.uri().to_string();
         let is_click = request.method() == http::Method::POST && path.starts_with("/drops/");
         let serve = async {
-            let (head, body) = self.shop.serve_from(who.network(), request).await.into_parts();
+            let (head, body) = self.shop.serve_from(client, request).await.into_parts();
             let body = to_bytes(body, usize::MAX).await.expect("the body is in memory");
             let text = String::from_utf8_lossy(&body).into_owned();
             Response { path, status: head.status, headers: head.headers, text }
