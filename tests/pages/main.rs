@@ -65,6 +65,7 @@ mod sell_outs;
 mod shared_addresses;
 mod shares;
 mod shelf;
+mod sign_in_links;
 mod stencils;
 mod storefront;
 mod studio;

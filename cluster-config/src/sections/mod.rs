@@ -452,6 +452,12 @@ section! {
                 text.is_empty() || is_mail || text.starts_with("https://") && is_address(text)
             },
         };
+        /// The page of your own site that signs buyers in with a customer session. "Sign in" leads there, with the path
+        /// to come back to in the parameter next, and every page links to that site.
+        sign_in_url: String = String::new(), Text {
+            allowed: "a URL without a fragment, or nothing",
+            rule: |text| text.is_empty() || is_address(text) && !text.contains('#'),
+        };
         /// A folder with Markdown files: terms, legal notice, privacy. Each is a page that every other page and all
         /// emails link to, in the order of the file names.
         pages: String = String::new(), Text { allowed: "the path of a folder, or nothing", rule: |_| true };

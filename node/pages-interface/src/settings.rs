@@ -10,6 +10,8 @@ pub struct BrandingSources {
     pub accent: String,
     /// A mail address, or an address that begins with `https://`; may be empty.
     pub contact: String,
+    /// The page of the operator's own site where buyers sign in; may be empty.
+    pub sign_in_url: String,
     /// An SVG or PNG file.
     pub logo: Option<Vec<u8>>,
     /// File name and Markdown, in order.

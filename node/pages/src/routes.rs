@@ -129,6 +129,7 @@ fn accounts() -> Routes {
     Routes::of(Component::Accounts)
         .route("/sign-in", get(shop::sign_in::show).post(shop::sign_in::submit))
         .route("/sign-in/done", get(shop::sign_in_queue::done))
+        .route("/sign-in/link/{token}", get(account::sign_in_link::show).post(account::sign_in_link::confirm))
         .route("/sign-in/passkey", get(shop::sign_in::back).post(shop::sign_in::submit_passkey))
         .route("/second-step", get(account::second_step::show).post(account::second_step::submit))
         .route("/second-step/lost", get(account::second_step::show).post(account::second_step::send_link))

@@ -277,6 +277,7 @@ pub(crate) fn site(config: &NodeConfig, open_site: OpenSite) -> Result<Arc<dyn S
         name: shop.name.clone(),
         accent: shop.accent.clone(),
         contact: shop.contact.clone(),
+        sign_in_url: shop.sign_in_url.clone(),
         logo,
         pages,
     };

@@ -21,6 +21,7 @@ pub mod second_step;
 pub mod sell;
 pub mod sessions;
 pub mod settings;
+pub mod sign_in_link;
 pub mod standing_link;
 pub mod unsubscribe;
 

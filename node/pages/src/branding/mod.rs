@@ -2,6 +2,7 @@
 
 mod legal_page;
 mod logo;
+mod own_site;
 mod plain_text;
 
 use askama::Template;
@@ -21,6 +22,7 @@ use crate::serving::styles::{self, Palettes};
 use crate::{Pages, t};
 use legal_page::LegalPage;
 use logo::{Logo, LogoFile};
+pub(crate) use own_site::OwnSite;
 
 /// The names of the pages with the terms and with the withdrawal policy, in each language.
 const CONTRACT_PAGES: [(Language, [&str; 2]); Language::ALL.len()] = [
@@ -36,6 +38,7 @@ pub struct Branding {
     public_url: String,
     name: String,
     contact: String,
+    own_site: Option<OwnSite>,
     logo: Option<Logo>,
     accent: Colour,
     pages: Vec<LegalPage>,
@@ -45,9 +48,10 @@ impl Branding {
     /// Called once at the start, before the first page; the result is never freed. The accent is for all pages of the
     /// process.
     ///
-    /// Errors: a sentence about the logo, the colour or a page.
+    /// Errors: a sentence about the logo, the colour, a URL or a page.
     pub fn install(sources: BrandingSources) -> Result<&'static Branding, String> {
-        let BrandingSources { public_url, name, accent, contact, logo, pages } = sources;
+        let BrandingSources { public_url, name, accent, contact, sign_in_url, logo, pages } = sources;
+        let own_site = if sign_in_url.is_empty() { None } else { Some(OwnSite::parse(sign_in_url)?) };
         let logo = logo.map(Logo::parse).transpose()?;
         let pages = pages.iter().map(|(file, markdown)| LegalPage::parse(file, markdown));
         let pages = pages.collect::<Result<Vec<_>, _>>()?;
@@ -61,7 +65,7 @@ impl Branding {
             colour = Colour::from_hex(&accent).ok_or_else(no_colour)?;
             styles::set_shop_accent(colour);
         }
-        Ok(Box::leak(Box::new(Branding { public_url, name, contact, logo, accent: colour, pages })))
+        Ok(Box::leak(Box::new(Branding { public_url, name, contact, own_site, logo, accent: colour, pages })))
     }
 
     /// The name "Live Drops" and nothing else.
@@ -70,6 +74,7 @@ impl Branding {
             public_url: public_url.to_owned(),
             name: "Live Drops".to_owned(),
             contact: String::new(),
+            own_site: None,
             logo: None,
             accent: DEFAULT_ACCENT,
             pages: Vec::new(),
@@ -117,6 +122,16 @@ impl Branding {
             let mut names = preferred.chain(&CONTRACT_PAGES).map(|(_, names)| names[kind]);
             names.find_map(|name| self.pages.iter().find(|page| page.name.eq_ignore_ascii_case(name)))
         })
+    }
+
+    pub(crate) fn own_site(&self) -> Option<&OwnSite> {
+        self.own_site.as_ref()
+    }
+
+    /// The operator's own site, if those who are on their way to `next` sign in there. Sellers and operators never do.
+    pub(crate) fn sign_in_site(&self, next: &str) -> Option<&OwnSite> {
+        let area = next.split(['/', '?']).nth(1);
+        self.own_site().filter(|_| !matches!(area, Some("studio" | "ops")))
     }
 
     pub(crate) fn logo(&self) -> Option<&Logo> {

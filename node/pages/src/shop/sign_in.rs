@@ -12,6 +12,7 @@ use livedrop_proto::rest::problem::code;
 use serde::Deserialize;
 
 use crate::account::second_step;
+use crate::branding::OwnSite;
 use crate::forms::form::{EmptyForm, Form};
 use crate::render::layout::{Frame, Page};
 use crate::serving::cookies::{CookieJar, SESSION_COOKIE};
@@ -28,6 +29,8 @@ struct SignInPage<'a> {
     next: &'a str,
     email: &'a str,
     wrong: Option<&'static str>,
+    /// Where the visitor probably signs in instead.
+    site: Option<&'static OwnSite>,
     /// Whether the visitor is signed in, and has to prove who they are.
     is_again: bool,
     /// Whether the visitor has just chosen a new password.
@@ -83,8 +86,11 @@ pub async fn show(context: RequestContext, demo: Demo, Query(params): Query<Sign
     // A guest who comes here by choice has another account in mind.
     let is_again = account.is_some() && !context.lacks_address() && params.again.is_some();
     let email = if is_again { account.map_or("", |account| account.email.as_str()) } else { "" };
+    // The site cannot vouch for what needs a recent sign-in.
+    let site = context.branding().sign_in_site(next).filter(|_| !is_again);
     Page::render(&SignInPage {
         frame: context.frame(),
+        site,
         next,
         email,
         wrong: None,
@@ -126,6 +132,7 @@ fn render_refused(
         next,
         email,
         wrong: Some(wrong),
+        site: None,
         is_again: context.account().is_some() && !context.is_unconfirmed_guest(),
         has_new_password: false,
         was_signed_out: false,

@@ -355,6 +355,10 @@ sign-in-passkey = Mit Passkey anmelden
 sign-in-localhost = Passkeys brauchen eine Adresse mit einem Namen. <a href="/">Diese Seite unter localhost öffnen</a>
 sign-in-forgot = Passwort vergessen?
 sign-in-code = Mit Code anmelden
+sign-in-at-site = Bei { $site } anmelden
+sign-in-here = Oder mit einem Konto dieses Shops:
+sign-in-link-title = Bist du das?
+sign-in-link-warning = Melde dich nur an, wenn das dein Konto ist. Wem es gehört, der sieht, was du in diesem Browser bestellst.
 sign-in-new = Neu hier? <a href="/sign-up?next={ $next }">Registriere dich</a>.
 sign-in-wrong = Die E-Mail-Adresse oder das Passwort stimmt nicht.
 sign-in-wrong-passkey = Dieser Passkey hat nicht funktioniert. Melde dich auf einem anderen Weg an.

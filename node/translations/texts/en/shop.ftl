@@ -358,6 +358,10 @@ sign-in-passkey = Sign in with a passkey
 sign-in-localhost = Passkeys don't work on an IP address. <a href="/">Open this page at localhost</a>
 sign-in-forgot = Forgot your password?
 sign-in-code = Sign in with a code
+sign-in-at-site = Sign in at { $site }
+sign-in-here = Or with an account of this shop:
+sign-in-link-title = Is this you?
+sign-in-link-warning = Sign in only if this is your account. Its owner sees what you order in this browser.
 sign-in-new = New here? <a href="/sign-up?next={ $next }">Create an account</a>.
 sign-in-wrong = Incorrect email address or password.
 sign-in-wrong-passkey = This passkey didn't work. Try another way to sign in.

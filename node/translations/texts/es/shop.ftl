@@ -395,6 +395,10 @@ sign-in-passkey = Usar una llave de acceso
 sign-in-localhost = Las llaves de acceso necesitan una dirección con nombre. <a href="/">Abrir esta página en localhost</a>
 sign-in-forgot = ¿Olvidaste la contraseña?
 sign-in-code = Iniciar sesión con un código
+sign-in-at-site = Iniciar sesión en { $site }
+sign-in-here = O con una cuenta de esta tienda:
+sign-in-link-title = ¿Eres tú?
+sign-in-link-warning = Inicia sesión solo si esta cuenta es tuya. Su titular ve lo que pides en este navegador.
 sign-in-new = ¿Es tu primera vez? <a href="/sign-up?next={ $next }">Crea una cuenta</a>.
 sign-in-wrong = El correo o la contraseña no son correctos.
 sign-in-wrong-passkey = Esta llave de acceso no ha funcionado. Inicia sesión de otra forma.

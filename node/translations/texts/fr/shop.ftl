@@ -382,6 +382,10 @@ sign-in-passkey = Se connecter avec une clé d'accès
 sign-in-localhost = Les clés d'accès ne marchent qu'avec un nom de site. <a href="/">Ouvrir cette page sur localhost</a>
 sign-in-forgot = Mot de passe oublié ?
 sign-in-code = Se connecter avec un code
+sign-in-at-site = Se connecter sur { $site }
+sign-in-here = Ou avec un compte de cette boutique :
+sign-in-link-title = Est-ce bien vous ?
+sign-in-link-warning = Ne vous connectez que si ce compte est le vôtre. Son titulaire voit ce que vous commandez dans ce navigateur.
 sign-in-new = Première visite ? <a href="/sign-up?next={ $next }">Créez un compte</a>.
 sign-in-wrong = Adresse e-mail ou mot de passe incorrect.
 sign-in-wrong-passkey = Cette clé d'accès n'a pas fonctionné. Connectez-vous autrement.

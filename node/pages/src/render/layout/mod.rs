@@ -198,6 +198,16 @@ impl Frame {
         crate::render::format::percent_encode(self.address())
     }
 
+    /// Where *Sign in* leads, with the way back to this page.
+    pub fn sign_in_url(&self) -> String {
+        // The page of a sign-in link has nothing to come back to.
+        let next = if self.address().starts_with("/sign-in/link/") { "/" } else { self.address() };
+        match self.branding().sign_in_site(next) {
+            Some(site) => site.sign_in_url(next),
+            None => format!("/sign-in?next={}", crate::render::format::percent_encode(next)),
+        }
+    }
+
     /// The node that served the page and its log index, for the footer.
     pub fn served_by(&self) -> String {
         let last_response = self.api().last_response();
