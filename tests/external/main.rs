@@ -20,6 +20,7 @@ mod menus;
 mod months;
 mod one_connection;
 mod openapi;
+mod own_shop;
 mod own_site;
 mod package;
 mod pages_behind_proxies;
@@ -58,6 +59,7 @@ fn main() -> ExitCode {
         languages::tests(),
         one_connection::tests(),
         openapi::tests(),
+        own_shop::tests(),
         own_site::tests(),
         package::tests(),
         pages_behind_proxies::tests(),
