@@ -133,6 +133,17 @@ async fn a_warehouse_hears_when_a_dispute_holds_an_order_and_when_it_may_ship() 
 }
 
 #[tokio::test]
+async fn a_webhook_has_the_external_id_of_the_buyer() {
+    let node = Node::new();
+    let ada = node.account("ada", "creator").await;
+    let endpoint = add_endpoint(&node, &ada, &["order.reserved"]).await;
+    let drop = node.drop(&ada, json!({"stock": 5})).await;
+    let kim = node.vouch(OPERATOR_TOKEN, crate::customer_sessions::member("kim")).await.expect(201);
+    node.buy(&kim.text_at("access_token"), &drop, 1, "one").send().await.expect(201);
+    assert_eq!(hear(&node, &endpoint)[0]["data"]["order"]["external_id"], "id-kim");
+}
+
+#[tokio::test]
 async fn the_endpoint_of_an_operator_gets_the_events_of_all_sellers() {
     let node = Node::new();
     let olga = node.account("olga", "operator").await;
