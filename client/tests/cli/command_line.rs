@@ -558,7 +558,7 @@ async fn product_imports_are_idempotent() {
     // Products of the same millisecond are listed in any order.
     let mut lines: Vec<(&str, &str)> = exported.stdout.lines().map(|line| line.split_once(',').unwrap()).collect();
     let columns = "name,description,price,currency,tags,image_url,safety_information,draft,variants,more_image_urls,\
-                   tax_class,on_shelf,in_drops,units_sold,on_shelf_by_variant";
+                   tax_class,on_shelf,in_drops,units_sold,on_shelf_by_variant,sku,variant_skus";
     assert_eq!(lines.remove(0), ("id", columns));
     let (ids, mut products): (Vec<&str>, Vec<&str>) = lines.into_iter().unzip();
     products.sort();
@@ -566,7 +566,7 @@ async fn product_imports_are_idempotent() {
         (ids, products),
         (
             vec!["prd_1", "prd_2"],
-            vec!["Ink,,5.00,EUR,,,,false,,,standard,0,0,0,", "Mug,,20.00,EUR,,,,false,,,standard,0,0,0,"]
+            vec!["Ink,,5.00,EUR,,,,false,,,standard,0,0,0,,,", "Mug,,20.00,EUR,,,,false,,,standard,0,0,0,,,"]
         )
     );
     let again = shell.file("exported.csv", &exported.stdout);
