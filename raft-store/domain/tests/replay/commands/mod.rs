@@ -297,7 +297,7 @@ fn product_commands() -> BoxedStrategy<Command> {
             let safety_information = price.map(|price| "!".repeat(price.amount as usize % 3));
             let draft = price.map(|price| price.amount % 2 == 0);
             let variants = price.map(|price| {
-                vec![products::Variant { name: "M".into(), price: Some(price), image_url: None, sku: sku(price.amount / 3) };
+                vec![products::Variant { name: "M".into(), price: Some(price), image_url: None, sku: product_sku(price.amount / 3) };
                     price.amount as usize % 3]
             });
             let more_image_urls = price.map(|price| vec!["https://example.com/a".to_owned(); price.amount as usize % 2]);
@@ -326,8 +326,9 @@ pub fn create(n: u128, creator: u128, price: u64, tags: Vec<String>) -> Command 
         pictures: None,
         safety_information: None,
         draft: (price % 4 == 1).then_some(true),
-        variants: (price % 5 == 1)
-            .then(|| vec![products::Variant { name: "M".into(), price: None, image_url: None, sku: sku(price / 5) }]),
+        variants: (price % 5 == 1).then(|| {
+            vec![products::Variant { name: "M".into(), price: None, image_url: None, sku: product_sku(price / 5) }]
+        }),
         more_image_urls: (price % 5 == 2).then(|| vec!["https://example.com/a".to_owned()]),
         counts: (price % 7 == 3).then(|| vec![products::StartingCount { variant: String::new(), units: price % 4 }]),
         settings: if price % 11 == 5 { settings_with_sku(price / 11) } else { None },
@@ -336,12 +337,12 @@ pub fn create(n: u128, creator: u128, price: u64, tags: Vec<String>) -> Command 
 }
 
 /// There are few, so that products compete for them. The empty one removes a SKU.
-fn sku(number: u64) -> Option<String> {
+fn product_sku(number: u64) -> Option<String> {
     ["A-1", "B-2", "C-3", ""].get(number as usize % 6).map(|sku| (*sku).to_owned())
 }
 
 fn settings_with_sku(number: u64) -> Option<products::Settings> {
-    Some(products::Settings { sku: Some(sku(number)?), ..products::Settings::default() })
+    Some(products::Settings { sku: Some(product_sku(number)?), ..products::Settings::default() })
 }
 
 fn euro_cents(amount: u64) -> Money {
