@@ -6,7 +6,8 @@ use livedrop_domain::notifying::webhooks::{self, Command, Enqueue, NewDelivery, 
 use livedrop_workers::webhooks::{Progress, collect_deliveries};
 use serde_json::{Value, json};
 
-use crate::fixture::{Node, OPERATOR_TOKEN, PUBLIC_URL, items, lanterns};
+use crate::customer_sessions::member;
+use crate::fixture::{Node, OPERATOR_TOKEN, PUBLIC_URL, euros, items, lanterns};
 
 #[tokio::test]
 async fn an_endpoint_is_private_and_shows_its_secret_once() {
@@ -108,6 +109,36 @@ async fn add_endpoint(node: &Node, owner: &str, events: &[&str]) -> String {
 
 async fn account_id(node: &Node, token: &str) -> String {
     node.get("/v1/me").token(token).send().await.expect(200).text_at("id")
+}
+
+#[tokio::test]
+async fn an_order_has_the_sku_the_customer_and_the_payment_of_its_receiver() {
+    let node = Node::new();
+    let ada = node.account("ada", "creator").await;
+    let endpoint = add_endpoint(&node, &ada, &["order.confirmed", "order.refunded"]).await;
+    let product = json!({"name": "Jacket", "sku": "DJ-S", "price": euros(4_999)});
+    let product = node.post("/v1/products", product).token(&ada).send().await.expect(201).text_at("id");
+    let drop = json!({"product_id": product, "stock": 5, "checkout_url": "https://ada.example/pay"});
+    let drop = node.post("/v1/drops", drop).token(&ada).send().await.expect(201).text_at("id");
+    let eve = node.vouch(&node.customers_key().await, member("eve")).await.expect(201).text_at("access_token");
+    let order = node.buy(&eve, &drop, 1, "one").send().await.expect(201).text_at("id");
+
+    let payment = json!({"method": "Invoice", "reference": "A-1"});
+    for (action, body, kind) in
+        [("outside_payment", payment, "order.confirmed"), ("refunds", json!({}), "order.refunded")]
+    {
+        let request = node.post(&format!("/v1/orders/{order}/{action}"), body).header("idempotency-key", action);
+        assert!(request.token(&ada).send().await.status < 300, "{action}");
+        let heard = hear(&node, &endpoint).pop().unwrap();
+        let order = &heard["data"]["order"];
+        let facts = json!([
+            heard["type"],
+            order["lines"][0]["product_sku"],
+            order["external_id"],
+            order["payment"]["reference"]
+        ]);
+        assert_eq!(facts, json!([kind, "DJ-S", "id-eve", "A-1"]));
+    }
 }
 
 #[tokio::test]
