@@ -265,7 +265,7 @@ async fn a_password_reset_changes_nothing_for_the_site_and_closing_frees_the_id(
     let first = node.vouch(&key, member("kim")).await.expect(201).json();
     node.post("/v1/password_resets", json!({"email": "kim@example.com"})).send().await.expect(202);
     let reset = format!("/v1/password_resets/{}", node.link(Purpose::ResetPassword, "kim"));
-    node.call("PUT", &reset).json(json!({"password": PASSWORD})).send().await.expect(204);
+    node.call("PUT", &reset).json(json!({"new_password": PASSWORD})).send().await.expect(204);
     assert_eq!(node.vouch(&key, member("kim")).await.expect(201).json()["account"], first["account"]);
 
     let own = node.try_password("kim@example.com").await.expect(201).json();
@@ -289,7 +289,7 @@ async fn orders_and_sales_carry_the_external_id() {
 
     for (reader, path, pointer) in [
         (token(&kim), format!("/v1/orders/{id}"), "/external_id"),
-        (token(&kim), "/v1/orders".to_owned(), "/items/0/external_id"),
+        (token(&kim), "/v1/me/orders".to_owned(), "/items/0/external_id"),
         (&shop.creator, format!("/v1/orders/{id}"), "/external_id"),
         (&shop.creator, format!("/v1/drops/{}/orders", shop.drop), "/items/0/external_id"),
         (&shop.creator, format!("/v1/me/sales/{id}"), "/external_id"),

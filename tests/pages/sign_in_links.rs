@@ -93,7 +93,7 @@ async fn a_sign_in_link_asks_whoever_has_something_to_lose() {
         assert_eq!(browser.submit_form(&link, &link, &[]).await.location(), "/orders");
         assert!(is_kim(browser).await);
     }
-    let order = shop.get(shop.operator_token(0), &format!("/v1{cart}")).await;
+    let order = shop.get("mira", &format!("/v1{cart}")).await;
     assert_eq!([&order["status"], &order["external_id"]], ["reserved", "1042"]);
 }
 
