@@ -165,7 +165,7 @@ async fn nobody_pays_both_in_the_shop_and_outside_it() {
     confirm(&shop, &by_card, "A-1").await.expect_problem(409, "already_paid");
 
     shop.edit_drop(&shop.drop, json!({"checkout_url": CHECKOUT})).await.expect(200);
-    shop.buy("at once", Some("pm_card_ok")).await.expect_problem(409, "own_checkout");
+    shop.buy("at-once", Some("pm_card_ok")).await.expect_problem(409, "own_checkout");
     let path = format!("/v1/orders/{}/pay", reserve(&shop, "held").await);
     let card = json!({"payment_method": "pm_card_ok"});
     shop.post_with_key(&path, &shop.buyer, "pay", card).await.expect_problem(409, "own_checkout");
@@ -242,7 +242,7 @@ async fn a_sale_that_was_paid_already_is_recorded_whole_or_not_at_all() {
     let shop = Shop::new().await;
     record_sale(&shop, "listed", json!({"unlisted": false})).await.expect_invalid_fields(&["/outside_payment"]);
     let too_little = json!({"outside_payment": {"method": "Cash", "reference": "Market", "expected_amount": 1}});
-    record_sale(&shop, "too little", too_little).await.expect_problem(409, "amount_changed");
+    record_sale(&shop, "too-little", too_little).await.expect_problem(409, "amount_changed");
     assert_eq!(read(&shop, "/v1/me/drops").await["items"], json!([]));
 
     let drop = record_sale(&shop, "sale", json!({})).await.expect(201).json();

@@ -68,6 +68,7 @@ async fn nothing_says_that_the_shop_has_taken_or_returned_the_money() {
     assert_page(&mira.get("/studio/drops/drp_own/cancel").await, 200, &["only recorded"], &[]);
     assert_page(&mira.get("/studio/drops/new?from=drp_own").await, 200, &["https://mira.example/pay"], &[]);
 
+    let _mail_worker = shop.run_mail_worker().await;
     let review = "/studio/orders/ord_1/refund/review?what=all";
     assert_page(&mira.get(review).await, 200, &["only records this refund"], &[]);
     let refunded = mira.submit_form(review, "/studio/orders/ord_1/refund", &[]).await;
@@ -75,9 +76,9 @@ async fn nothing_says_that_the_shop_has_taken_or_returned_the_money() {
 
     let recorded = "The seller has recorded a refund";
     assert_page(&ada.get(ORDER).await, 200, &[recorded], &["payment method"]);
-    let mails: Vec<String> = shop.send_mails().await.iter().map(Value::to_string).collect();
-    let mail = mails.iter().find(|mail| mail.contains(recorded)).expect("a mail about the refund");
-    assert!(!mail.contains("payment method"), "{mail}");
+    shop.expect_mail(&[recorded]).await;
+    let outbox = shop.get("", "/v1/outbox").await.to_string();
+    assert!(!outbox.contains("payment method"), "{outbox}");
 }
 
 #[tokio::test]
@@ -103,9 +104,10 @@ async fn a_market_sale_is_in_the_books_once_however_often_the_form_is_sent() {
     let [sale] = &sales[..] else { panic!("one order, not {sales:?}") };
     let shown = json!([sale["status"], sale["amount"]["amount"], sale["payment"]["reference"]]);
     assert_eq!(shown, json!(["confirmed", 12_000, "Spring market"]));
-    let order_page = format!("/studio/orders/{}", sale["id"].as_str().unwrap());
-    assert_page(&mira.get(recorded.location()).await, 200, &[&order_page], &[]);
-    assert_page(&mira.get(&order_page).await, 200, &["Teapot", "Cash", "Spring market"], &[]);
+    shop.name("ord_market", sale["id"].as_str().unwrap());
+    let order_page = "/studio/orders/ord_market";
+    assert_page(&mira.get(recorded.location()).await, 200, &[order_page], &[]);
+    assert_page(&mira.get(order_page).await, 200, &["Teapot", "Cash", "Spring market"], &[]);
 }
 
 #[tokio::test]
