@@ -477,7 +477,11 @@ pub fn show(context: &Context, order: &Order) -> Result<(), CommandError> {
     let mut fields =
         vec![("id", order.id.clone()), ("reference", order_reference(&order.id)), ("drop", order.drop_id.clone())];
     match order.lines.len() {
-        0 | 1 => fields.push(("sku", order.sku.clone())),
+        0 | 1 => {
+            fields.push(("sku", order.sku.clone()));
+            fields
+                .extend(order.lines.first().and_then(|line| line.product_sku.clone()).map(|sku| ("product sku", sku)));
+        }
         _ => fields.extend(order.lines.iter().map(|line| ("line", line_words(line)))),
     }
     fields.extend([
@@ -532,7 +536,15 @@ fn line_words(line: &OrderLine) -> String {
     let refunded = line.refunded_units.map(|units| format!(", {units} refunded")).unwrap_or_default();
     let delivered = line.delivered_units.filter(|units| *units > 0);
     let delivered = delivered.map(|units| format!(", {units} delivered")).unwrap_or_default();
-    format!("{} × {} at {}{refunded}{delivered}", line.quantity, line.sku, money::show(&line.unit_price))
+    format!("{} × {} at {}{refunded}{delivered}", line.quantity, skus_of(line), money::show(&line.unit_price))
+}
+
+/// The key of a line's item, and the SKU of its product if that is another.
+pub fn skus_of(line: &OrderLine) -> String {
+    match &line.product_sku {
+        Some(sku) if *sku != line.sku => format!("{} (SKU {sku})", line.sku),
+        _ => line.sku.clone(),
+    }
 }
 
 fn payment_words(payment: &Payment) -> String {

@@ -67,7 +67,7 @@ async fn imported_skus_reach_the_label_file_and_the_packing_slip() {
     shop.finish_payments().await;
     import(&mut mira, &renamed.replace("KEN-250", "KEN-NEW")).await;
 
-    let file = mira.get("/studio/shipping/export").await.text;
+    let file = mira.get("/studio/shipping/export?format=csv").await.text;
     let row = file.lines().nth(1).unwrap_or_else(|| panic!("{file}"));
     assert!(row.contains(",\"KEN-250\",1,") && row.ends_with(",\"KEN-250\""), "{row}");
     assert_has(&mira.get("/studio/shipping/slips?slips=page").await.text, &["KEN-250"]);
@@ -113,4 +113,16 @@ async fn the_product_form_changes_only_the_skus_that_were_typed() {
         refused.text
     );
     assert_eq!(value_of(&refused, JACKET, "sku2"), "LAMP");
+}
+
+#[tokio::test]
+async fn buyers_see_no_sku_in_place_of_a_size() {
+    let shop = sample_shop().await;
+    shop.add_product("mira", "prd_mug", json!({"name": "Mug", "price": euros(900), "sku": "MUG-1"})).await;
+    add_drop_of(&shop, "mug", "prd_mug", json!({})).await;
+
+    let page = Browser::signed_in(&shop, "ada").await.get("/drops/drp_mug").await.text;
+    assert_has(&page, &["Mug", "action=\"/drops/drp_mug/"]);
+    let mut texts = page.split('<').filter_map(|part| part.split_once('>')).map(|(_, text)| text);
+    assert!(!texts.any(|text| text.contains("MUG-1")), "{page}");
 }

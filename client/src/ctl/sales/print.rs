@@ -10,6 +10,7 @@ use serde::Serialize;
 use crate::ctl::context::Context;
 use crate::ctl::error::CommandError;
 use crate::ctl::money;
+use crate::ctl::order::skus_of;
 
 /// `data` is what is printed as JSON.
 pub fn list(context: &Context, data: &impl Serialize, sales: &[Sale]) -> Result<(), CommandError> {
@@ -53,10 +54,11 @@ pub fn sale(context: &Context, sale: &Sale) -> Result<(), CommandError> {
         fields.extend(pickup.no_show_at.map(|at| ("no-show at", at.to_string())));
     }
     fields.extend(sale.note.clone().map(|note| ("note", note)));
-    fields.push(("product", format!("{} × {}, {}", sale.quantity, sale.product, sale.sku)));
+    let first_skus = sale.lines.first().map_or_else(|| sale.sku.clone(), skus_of);
+    fields.push(("product", format!("{} × {}, {first_skus}", sale.quantity, sale.product)));
     for line in sale.lines.iter().skip(1) {
         let product = line.product.as_deref().unwrap_or_default();
-        fields.push(("product", format!("{} × {product}, {}", line.quantity, line.sku)));
+        fields.push(("product", format!("{} × {product}, {}", line.quantity, skus_of(line))));
     }
     let owed = sale.lines.iter().filter_map(|line| Some(LineUnits::new(&line.sku, line.owed_units?)));
     let owed: Vec<LineUnits> = owed.collect();
