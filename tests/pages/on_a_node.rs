@@ -257,6 +257,31 @@ async fn a_large_form_is_read_only_from_a_creator_whose_access_token_may_have_ex
 }
 
 #[tokio::test]
+async fn a_helper_uploads_a_label_file_until_the_link_is_revoked_on_another_node() {
+    let shop = lanterns().await;
+    let order = shop.paid_parcel("one").await;
+    let link = shop.node.post("/v1/me/api_keys", json!({"name": "Kim", "rights": ["fulfil"], "helper": true}));
+    let link = link.token(&shop.creator).send().await.expect(201);
+
+    let other = Node::with_backend(shop.node.backend.clone());
+    let entrance = other.get("/staff").header("host", "localhost").send().await.expect(200);
+    let post = async |path: &str, cookie: &str, fields: &str| {
+        let form = format!("form_token={}&{fields}", hidden(&entrance.text, "form_token"));
+        other.call("POST", path).header("host", "localhost").header("cookie", cookie).body(form).send().await
+    };
+    let opened = post("/staff", &cookies(&entrance), &format!("link={}", link.text_at("key"))).await.expect(303);
+    let cookie = format!("{}; {}", cookies(&entrance), cookies(&opened));
+
+    let table = format!("table=order_id%2Ccarrier%0A{order}%2CDHL%0A");
+    post("/staff/shipping/import", &cookie, &table).await.expect(200);
+    assert!(shop.order(&order).await["shipping"]["shipped_at"].is_string());
+
+    let revoke = shop.node.call("DELETE", &format!("/v1/me/api_keys/{}", link.text_at("id")));
+    revoke.token(&shop.creator).send().await.expect(204);
+    post("/staff/shipping/import", &cookie, &table).await.expect(403);
+}
+
+#[tokio::test]
 async fn a_form_brings_its_photos_along() {
     let node = Node::new();
     node.account("nora", "creator").await;

@@ -118,6 +118,7 @@ async fn a_link_opens_no_page_of_the_studio() {
 #[tokio::test]
 async fn no_session_and_no_other_key_opens_the_pages_of_helpers() {
     let (shop, _) = busy_shop().await;
+    shop.sign_in("mira").await;
     let key = shop.call("mira", "POST /v1/me/api_keys", json!({"name": "Till", "rights": ["read", "fulfil"]})).await;
     let key = key["key"].as_str().unwrap();
     let mut program = Browser::new(&shop);
