@@ -104,10 +104,9 @@ async fn a_market_sale_is_in_the_books_once_however_often_the_form_is_sent() {
     let [sale] = &sales[..] else { panic!("one order, not {sales:?}") };
     let shown = json!([sale["status"], sale["amount"]["amount"], sale["payment"]["reference"]]);
     assert_eq!(shown, json!(["confirmed", 12_000, "Spring market"]));
-    shop.name("ord_market", sale["id"].as_str().unwrap());
-    let order_page = "/studio/orders/ord_market";
-    assert_page(&mira.get(recorded.location()).await, 200, &[order_page], &[]);
-    assert_page(&mira.get(order_page).await, 200, &["Teapot", "Cash", "Spring market"], &[]);
+    let order_page = shop.with_names(&format!("/studio/orders/{}", sale["id"].as_str().unwrap()));
+    assert_page(&mira.get(recorded.location()).await, 200, &[&order_page], &[]);
+    assert_page(&mira.get(&order_page).await, 200, &["Teapot", "Cash", "Spring market"], &[]);
 }
 
 #[tokio::test]
