@@ -281,7 +281,7 @@ async fn orders_and_sales_carry_the_external_id() {
     let shop = Shop::selling(Node::new(), json!({"stock": 5})).await;
     let (node, key) = (&shop.node, shop.node.customers_key().await);
     let kim = node.vouch(&key, member("kim")).await.expect(201).json();
-    let purchase = json!({"drop_id": shop.drop, "quantity": 1, "payment_method": "pm_card_visa"});
+    let purchase = json!({"drop_id": shop.drop, "quantity": 1, "payment_method": "pm_card_ok"});
     let placed = shop.post_with_key("/v1/orders", token(&kim), "first", purchase).await.expect(201).json();
     assert_eq!(placed["external_id"], "id-kim");
     let id = text(&placed, "id");

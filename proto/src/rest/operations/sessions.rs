@@ -72,7 +72,7 @@ operations! {
     CreateCustomerSession {
         POST "/v1/admin/customer_sessions",
         repeat: Safe,
-        tag: "sessions",
+        tag: "operations",
         body: customer_sessions::NewCustomerSession,
         response: customer_sessions::CustomerSession,
         201: "The session, and a link for a browser.",
