@@ -156,13 +156,17 @@ async fn a_helper_hands_over_and_the_seller_can_undo_it() {
         assert!(response.text.contains("Market"), "{line}");
         assert_has_no_money(&response.json());
     }
-    ask(&shop, &shop.creator, &format!("DELETE {collected}"), Value::Null).await.expect(200);
-    assert_eq!(timeline(&shop, &order).await, json!([["collected", "Kim"], ["collection_undone", null]]));
+    let undo = async || {
+        let sale = ask(&shop, &shop.creator, &format!("DELETE {collected}"), Value::Null).await.expect(200).json();
+        let marks = sale["pickup_marks"].as_array().unwrap().iter();
+        marks.map(|mark| json!([mark["no_show"], mark["undone"], mark["by"]])).collect::<Vec<_>>()
+    };
+    assert_eq!(undo().await, [json!([false, false, "Kim"]), json!([false, true, null])]);
 
     for method in ["PUT", "DELETE"].repeat(15) {
         ask(&shop, &key, &format!("{method} {collected}"), Value::Null).await.expect(200);
     }
-    assert_eq!(timeline(&shop, &order).await.as_array().unwrap().len(), 20, "only the newest are kept");
+    assert_eq!(undo().await.len(), 20, "only the newest are kept");
 }
 
 #[tokio::test]

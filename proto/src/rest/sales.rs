@@ -152,6 +152,10 @@ pub struct Sale {
     pub terms_text: Option<String>,
     /// Oldest first.
     pub timeline: Vec<SaleEvent>,
+    /// The last 20 marks of its pickup, oldest first, from the first one that a helper's link or an API key has made.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[builder(default)]
+    pub pickup_marks: Vec<PickupMark>,
 }
 
 impl Sale {
@@ -246,7 +250,7 @@ pub struct SaleEvent {
     pub carrier: Option<String>,
     /// Its tracking number.
     pub number: Option<String>,
-    /// The name of the helper's link or API key that has recorded a shipment or a pickup, or has changed or undone it.
+    /// The name of the helper's link or API key that has recorded, corrected or undone a shipment.
     pub by: Option<String>,
 }
 
@@ -260,11 +264,6 @@ pub enum SaleEventKind {
     ShipmentCorrected,
     ShipmentUndone,
     AddressCorrected,
-    /// The steps of a pickup are listed from the first one that a helper's link or an API key has made.
-    Collected,
-    CollectionUndone,
-    NoShow,
-    NoShowUndone,
     /// A refund that is not completed yet.
     RefundRequested,
     Refunded,
@@ -278,6 +277,21 @@ pub enum SaleEventKind {
     /// A value of a newer server.
     #[serde(skip_deserializing)]
     Unknown,
+}
+
+/// An order was marked as collected or as a no-show, or that was undone.
+#[skip_serializing_none]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, ToSchema, bon::Builder)]
+#[non_exhaustive]
+pub struct PickupMark {
+    #[schema(value_type = String, format = DateTime)]
+    pub at: Time,
+    /// `false` for the mark *collected*.
+    pub no_show: bool,
+    /// Whether the mark was removed.
+    pub undone: bool,
+    /// The name of the helper's link or API key. Absent for the seller.
+    pub by: Option<String>,
 }
 
 /// Which orders are listed. An order can have several of these.

@@ -323,6 +323,7 @@ fn every_prefix_has_a_row_in_the_file() {
     let covered = &covered | &golden::skus::shop().0.into_keys().map(|key| key[0]).collect();
     let covered = &covered | &golden::bounces::shop().0.into_keys().map(|key| key[0]).collect();
     let covered = &covered | &golden::sales::shop().0.into_keys().map(|key| key[0]).collect();
+    let covered = &covered | &golden::staff::shop().0.into_keys().map(|key| key[0]).collect();
     let covered = &covered | &golden::sales::shop_with_renamed_drop().0.into_keys().map(|key| key[0]).collect();
     let covered = &covered | &golden::https::shop().0.into_keys().map(|key| key[0]).collect();
     let covered = &covered | &golden::backups::shop().0.into_keys().map(|key| key[0]).collect();

@@ -50,7 +50,10 @@ fn helper_is_named(moment: &Moment, findings: &mut Vec<Finding>) {
         let undone = sale.timeline.iter().filter(|event| event.kind == SaleEventKind::ShipmentUndone).count();
         json!([sale.shipments.len(), undone, sale.pickup.as_ref().map(|it| [it.collected_at, it.no_show_at])])
     };
-    let named = |sale: &Sale| sale.timeline.iter().filter(|event| event.by.as_deref() == Some(HELPER_NAME)).count();
+    let named = |sale: &Sale| {
+        let names = sale.timeline.iter().map(|event| &event.by).chain(sale.pickup_marks.iter().map(|mark| &mark.by));
+        names.filter(|name| name.as_deref() == Some(HELPER_NAME)).count()
+    };
     let has_acted = is_for_helper && has_helper && marks(before) != marks(after);
     if named(after) != named(before) + usize::from(has_acted) {
         let text = format!("{} has the timeline {:?}", moment.name_of(id), after.timeline);

@@ -58,6 +58,7 @@ pub(super) fn sale(sale: Sale) -> Sale {
         .revision(sale.revision)
         .maybe_changed_by_buyer_at(sale.changed_by_buyer_at)
         .timeline(sale.timeline.into_iter().filter(is_of_delivery).collect())
+        .pickup_marks(sale.pickup_marks)
         .unit_price(no_money())
         .amount(no_money())
         .totals(SalesTotals::default())
@@ -84,9 +85,5 @@ fn is_of_delivery(event: &SaleEvent) -> bool {
             | SaleEventKind::ShipmentCorrected
             | SaleEventKind::ShipmentUndone
             | SaleEventKind::AddressCorrected
-            | SaleEventKind::Collected
-            | SaleEventKind::CollectionUndone
-            | SaleEventKind::NoShow
-            | SaleEventKind::NoShowUndone
     )
 }

@@ -26,7 +26,7 @@ use livedrop_serializers::swaps::named_swaps;
 
 use super::drop_cache::DropCache;
 use super::terms::{AppliedTerms, TermsCache};
-use super::timeline::Steps;
+use super::timeline::{Steps, pickup_marks};
 use super::{Reader, for_helpers};
 use crate::AppState;
 use crate::handlers::delivery::disclosure;
@@ -266,6 +266,7 @@ impl Rows {
             .maybe_terms_version(self.terms.as_ref().map(|terms| terms.version))
             .maybe_terms_statement(self.terms.and_then(|terms| terms.statement))
             .timeline(timeline)
+            .pickup_marks(pickup_marks(&self.steps))
             .build()
     }
 
@@ -330,7 +331,6 @@ impl Rows {
         if let Some(at) = order.withdrawn_at {
             add(at, Kind::Withdrawn, None, None, None);
         }
-        events.extend(steps.into_pickup_events());
         events.sort_by_key(|(at, _)| *at);
         events.into_iter().map(|(_, event)| event).collect()
     }

@@ -2,7 +2,7 @@
 
 use livedrop_domain::Timestamp;
 use livedrop_domain::selling::shipping::{Step, StepKind};
-use livedrop_proto::rest::sales::{SaleEvent, SaleEventKind};
+use livedrop_proto::rest::sales::PickupMark;
 use livedrop_serializers::format;
 
 /// The steps of an order that no event has taken yet.
@@ -18,19 +18,18 @@ impl<'a> Steps<'a> {
         let position = self.0.iter().position(|step| step.at == at && step.kind == kind)?;
         self.0.remove(position).by.clone()
     }
+}
 
-    /// The events of the pickup, which nothing but the steps has.
-    pub fn into_pickup_events(self) -> impl Iterator<Item = (Timestamp, SaleEvent)> {
-        self.0.into_iter().filter_map(|step| {
-            let kind = match step.kind {
-                StepKind::Collected => SaleEventKind::Collected,
-                StepKind::CollectionUndone => SaleEventKind::CollectionUndone,
-                StepKind::NoShow => SaleEventKind::NoShow,
-                StepKind::NoShowUndone => SaleEventKind::NoShowUndone,
-                StepKind::Shipped(_) | StepKind::ShipmentCorrected(_) | StepKind::ShipmentUndone(_) => return None,
-            };
-            let event = SaleEvent::builder().at(format::time(step.at)).kind(kind).maybe_by(step.by.clone());
-            Some((step.at, event.build()))
-        })
-    }
+pub fn pickup_marks(steps: &[Step]) -> Vec<PickupMark> {
+    let mark = |step: &Step| {
+        let mark = PickupMark::builder().at(format::time(step.at)).maybe_by(step.by.clone());
+        match step.kind {
+            StepKind::Collected => Some(mark.no_show(false).undone(false).build()),
+            StepKind::CollectionUndone => Some(mark.no_show(false).undone(true).build()),
+            StepKind::NoShow => Some(mark.no_show(true).undone(false).build()),
+            StepKind::NoShowUndone => Some(mark.no_show(true).undone(true).build()),
+            StepKind::Shipped(_) | StepKind::ShipmentCorrected(_) | StepKind::ShipmentUndone(_) => None,
+        }
+    };
+    steps.iter().filter_map(mark).collect()
 }

@@ -1,7 +1,7 @@
 //! What has happened to an order, in words.
 
 use livedrop_proto::rest::Time;
-use livedrop_proto::rest::sales::{Sale, SaleEvent, SaleEventKind};
+use livedrop_proto::rest::sales::{PickupMark, Sale, SaleEvent, SaleEventKind};
 use livedrop_proto::rest::swaps::Swap;
 
 use crate::render::format;
@@ -17,6 +17,7 @@ pub struct Entry {
 pub fn entries(sale: &Sale) -> Vec<Entry> {
     let events = sale.timeline.iter().filter_map(|event| entry(sale, event));
     let mut entries: Vec<Entry> = events.chain(sale.swaps.iter().map(swap)).collect();
+    entries.extend(sale.pickup_marks.iter().map(pickup_mark));
     if let Some(at) = sale.changed_by_buyer_at {
         entries.push(Entry { title: t("sales-event-changed-by-buyer"), detail: String::new(), at });
     }
@@ -31,6 +32,20 @@ fn swap(swap: &Swap) -> Entry {
     Entry { title: t("swap-event"), detail: items.to_string(), at: swap.at }
 }
 
+fn pickup_mark(mark: &PickupMark) -> Entry {
+    let title = match (mark.no_show, mark.undone) {
+        (false, false) => "pickup-collected",
+        (false, true) => "sales-event-collection-undone",
+        (true, false) => "pickup-no-show",
+        (true, true) => "sales-event-no-show-undone",
+    };
+    Entry { title: t(title), detail: mark.by.as_deref().map(done_by).unwrap_or_default(), at: mark.at }
+}
+
+fn done_by(name: &str) -> String {
+    crate::text("sales-event-by").with("name", name).to_string()
+}
+
 fn entry(sale: &Sale, event: &SaleEvent) -> Option<Entry> {
     let title = match event.kind {
         SaleEventKind::Placed => "sales-event-placed",
@@ -40,10 +55,6 @@ fn entry(sale: &Sale, event: &SaleEvent) -> Option<Entry> {
         SaleEventKind::ShipmentCorrected => "sales-event-shipment-corrected",
         SaleEventKind::ShipmentUndone => "sales-event-shipment-undone",
         SaleEventKind::AddressCorrected => "sales-event-address-corrected",
-        SaleEventKind::Collected => "pickup-collected",
-        SaleEventKind::CollectionUndone => "sales-event-collection-undone",
-        SaleEventKind::NoShow => "pickup-no-show",
-        SaleEventKind::NoShowUndone => "sales-event-no-show-undone",
         SaleEventKind::RefundRequested => "sales-event-refund-started",
         SaleEventKind::Refunded if event.amount.as_ref().is_some_and(|money| money.amount == 0) => {
             "sales-event-removed"
@@ -58,7 +69,7 @@ fn entry(sale: &Sale, event: &SaleEvent) -> Option<Entry> {
     };
     let amount = event.amount.as_ref().filter(|money| money.amount > 0).map(format::money);
     let units = event.units.map(|units| crate::text("sales-units").with("count", units).to_string());
-    let by = event.by.as_ref().map(|name| crate::text("sales-event-by").with("name", name).to_string());
+    let by = event.by.as_deref().map(done_by);
     let parts: Vec<String> =
         [amount, units, event.carrier.clone(), event.number.clone(), by].into_iter().flatten().collect();
     Some(Entry { title: t(title), detail: parts.join(" · "), at: event.at })
