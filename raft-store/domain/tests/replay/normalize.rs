@@ -238,6 +238,10 @@ fn reply(reply: Reply) -> Reply {
         Reply::Members(_) => reply,
         Reply::Accounts(accounts::Reply::Registered(row)) => accounts::Reply::Registered(account(row)).into(),
         Reply::Accounts(accounts::Reply::Changed(row)) => accounts::Reply::Changed(account(row)).into(),
+        Reply::Accounts(accounts::Reply::Vouched(vouched)) => {
+            let accounts::Vouched { account: row, session } = *vouched;
+            accounts::Reply::Vouched(Box::new(accounts::Vouched { account: account(row), session })).into()
+        }
         Reply::Accounts(_) => reply,
         Reply::Products(products::Reply::Created(row)) => products::Reply::Created(product(row)).into(),
         Reply::Products(products::Reply::Edited(row)) => products::Reply::Edited(product(row)).into(),
