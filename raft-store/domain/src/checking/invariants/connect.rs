@@ -26,7 +26,8 @@ pub(super) fn check(view: &dyn View) -> Result<(), Violation> {
     let has_corrections = Feature::ItemChanges.is_active(view)?;
     let all_payments = payments::all(view)?;
     let has_settlements = all_drops.values().any(|drop| drop.settlement.is_some());
-    for payment in all_payments.iter().filter(|payment| has_settlements && payment.amount.amount > 0) {
+    let is_charged_by_shop = |payment: &&payments::Payment| payment.amount.amount > 0 && !payment.is_outside();
+    for payment in all_payments.iter().filter(|payment| has_settlements && is_charged_by_shop(payment)) {
         let drop = orders::get(view, payment.order_id)?.and_then(|order| all_drops.get(&order.drop_id));
         // Corrections can make a drop free after a payment, and give it a price again.
         let may_differ = has_corrections && drop.is_some_and(|drop| !drop.item_terms().is_empty());
