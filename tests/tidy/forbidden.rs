@@ -50,7 +50,12 @@ pub fn unfinished_work(file: &Source) -> Vec<String> {
         return Vec::new();
     }
     let lines = file.text.lines().enumerate();
-    let marked = lines.filter(|(_, line)| ["FIXME", "XXX", "TODO"].iter().any(|mark| line.contains(mark)));
+    // After a quote, `XXX` is ISO 4217's code for no currency.
+    let is_marked = |line: &str| {
+        let line = line.replace("\"XXX", "").replace("`XXX`", "");
+        ["FIXME", "XXX", "TODO"].iter().any(|mark| line.contains(mark))
+    };
+    let marked = lines.filter(|(_, line)| is_marked(line));
     marked.map(|(index, line)| file.finding(index + 1, line.trim())).collect()
 }
 
