@@ -638,7 +638,7 @@ fn order(rejection: orders::Rejection) -> Problem {
         }
         AmountRequired => Problem::new(&error_codes::AMOUNT_CHANGED, text("detail-line-own-price")),
         EmailMissing => Problem::new(&error_codes::EMAIL_NOT_VERIFIED, text("guest-no-email")),
-        UnitsGone => Problem::new(&error_codes::HOLD_ENDED, text("detail-units-gone")),
+        UnitsGone => Problem::new(&error_codes::HOLD_ENDED, text("detail-paid-too-late")),
         ParcelBusy => Problem::new(&error_codes::SHARED_PARCEL, text("detail-parcel-busy")),
         ParcelClosed => Problem::new(&error_codes::AMOUNT_CHANGED, text("detail-parcel-closed")),
         BadMetadata => bad_metadata(),
