@@ -69,7 +69,7 @@ async fn imported_skus_reach_the_label_file_and_the_packing_slip() {
 
     let file = mira.get("/studio/shipping/export?format=csv").await.text;
     let row = file.lines().nth(1).unwrap_or_else(|| panic!("{file}"));
-    assert!(row.contains(",\"KEN-250\",1,") && row.ends_with(",\"KEN-250\""), "{row}");
+    assert!(row.contains(",KEN-250,1,") && row.ends_with(",KEN-250"), "{row}");
     assert_has(&mira.get("/studio/shipping/slips?slips=page").await.text, &["KEN-250"]);
 }
 
