@@ -4,6 +4,7 @@
 use std::collections::BTreeMap;
 use std::ops::Range;
 
+use livedrop_domain::machine::scheduler::{self, Tick};
 use livedrop_in_process_shop::{Shop, euros, text_at};
 use serde_json::{Value, json};
 
@@ -16,7 +17,16 @@ const SMALL: u32 = 50;
 const LARGE: u32 = 10 * SMALL;
 
 /// The requests that may examine more rows in the large shop, each with the reason.
-const MAY_GROW: &[(&str, &str)] = &[];
+const MAY_GROW: [(&str, &str); 8] = [
+    ("/studio/earnings/receipts", "it has every receipt of the month"),
+    ("/v1/admin/creators/usr_mira/journal.csv", "it has every entry of the month"),
+    ("/v1/me/journal.csv", "it has every entry of the month"),
+    ("/v1/me/customers.csv", "it has every customer"),
+    ("/v1/me/followers.csv", "it has every follower"),
+    ("/v1/me/sales.csv", "it has every sale"),
+    ("/v1/me/shipments.csv", "it has every order to ship"),
+    ("/v1/me/data", "it has all that the account owns"),
+];
 
 /// Pages that the lists for other tests lack, because they are files or need other data.
 const MORE_CREATOR_PAGES: [&str; 6] = [
@@ -46,6 +56,11 @@ const IDS: [(&str, &str); 9] = [
 /// A shop with a drop whose pieces have limits of their own, and one that takes any number of orders.
 async fn shop() -> Shop {
     let shop = busy_shop().await;
+    // A leader completes all indexes soon after its start. Until then, lists are found by slower means.
+    while shop.read(scheduler::needs_backfill) {
+        shop.backend().execute(Tick::new(100).with_backfill());
+    }
+
     add_product(&shop, "bowl", "Bowl").await;
     add_product(&shop, "vase", "Vase").await;
     let items = ["bowl", "vase"]
