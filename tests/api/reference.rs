@@ -80,6 +80,7 @@ fn callers(route: &str, operation: &Value) -> &'static str {
         [true, true, false, false] => "the buyer, the creator",
         [true, true, false, true] => "the buyer, the creator, operators",
         [false, true, true, false] => "creators",
+        [false, true, true, true] => "creators, operators",
         [false, true, false, false] => "the creator",
         [false, true, false, true] => "the creator, operators",
         [false, false, false, true] => "operators",
