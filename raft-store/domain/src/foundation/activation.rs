@@ -26,7 +26,7 @@ pub(crate) fn activate(tx: &mut Tx, version: u32) -> Result<u32, FatalError> {
     crate::selling::sales::skip_backfill_if_empty(tx, before, version)?;
     crate::books::journal::skip_backfill_if_empty(tx)?;
     crate::catalogue::shelf::skip_backfill_if_empty(tx)?;
-    crate::catalogue::shelf::stocked::skip_backfill_if_empty(tx)?;
+    crate::catalogue::shelf::skip_stocked_backfill_if_empty(tx)?;
     crate::selling::drops::skip_backfill_if_empty(tx)?;
     crate::notifying::messaging::skip_backfill_if_empty(tx)?;
     Ok(version.max(before))

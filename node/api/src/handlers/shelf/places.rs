@@ -7,7 +7,7 @@ use std::collections::BTreeSet;
 
 use livedrop_consensus::backend::read_state;
 use livedrop_domain::catalogue::products::{self, CatalogPosition, CatalogQuery, Product};
-use livedrop_domain::catalogue::shelf::{self, Counts, stocked};
+use livedrop_domain::catalogue::shelf::{self, Counts};
 use livedrop_domain::selling::drops::{self, Stage};
 use livedrop_domain::{AccountId, FatalError, ProductId, View};
 use livedrop_proto::rest::shelf::ShelfPlace;
@@ -65,7 +65,7 @@ fn candidates(view: &dyn View, query: CatalogQuery, place: ShelfPlace) -> Result
     }
 
     match place {
-        ShelfPlace::OnShelf if query.text.is_empty() && stocked::is_complete(view)? => Ok(Candidates::Stocked),
+        ShelfPlace::OnShelf if query.text.is_empty() && shelf::has_stocked_index(view)? => Ok(Candidates::Stocked),
         ShelfPlace::InDrop => in_open_drops(view, query.creator),
         ShelfPlace::ToCheck => {
             let ids = shelf::to_check(view, query.creator, TO_CHECK_MAX)?;
@@ -129,7 +129,7 @@ impl Search<'_> {
         // One product more tells whether there is a next page.
         let mut found = match &self.candidates {
             Candidates::Catalog => return products::catalog(view, self.query, after, limit),
-            Candidates::Stocked => stocked::products(view, self.query.creator, before, limit + 1)?,
+            Candidates::Stocked => shelf::stocked_products(view, self.query.creator, before, limit + 1)?,
             Candidates::Among(ids) => {
                 let older = ids.iter().rev().skip_while(|id| before.is_some_and(|before| **id >= before));
                 let found = older.filter_map(|id| products::get(view, *id).transpose());

@@ -61,7 +61,7 @@ pub(crate) fn check(view: &dyn View) -> Result<Option<String>, FatalError> {
             && let Some(product) = products::get(view, good.product_id)?
         {
             let key = stocked::key(product.creator_id, &good);
-            if stocked::is_complete(view)? || view.get(&key)?.is_some() {
+            if stocked::has_stocked_index(view)? || view.get(&key)?.is_some() {
                 index_keys.insert(key);
             }
         }

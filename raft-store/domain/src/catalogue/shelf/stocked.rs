@@ -32,13 +32,13 @@ pub(super) fn update(tx: &mut Tx, creator: AccountId, good: &Good, before: &Tall
     }
 }
 
-/// Whether [`products`] finds all of them.
-pub fn is_complete(view: &dyn View) -> Result<bool, FatalError> {
+/// Whether [`stocked_products`] finds all of them.
+pub fn has_stocked_index(view: &dyn View) -> Result<bool, FatalError> {
     Ok(progress(view)?.is_done)
 }
 
 /// At most `limit` of a creator's products that have units on the shelf, newest first, without retired ones.
-pub fn products(
+pub fn stocked_products(
     view: &dyn View,
     creator: AccountId,
     before: Option<ProductId>,
@@ -47,20 +47,20 @@ pub fn products(
     table::listed_products(view, &[&keys::SHELF_STOCKED[..], &creator.bytes()].concat(), before, limit)
 }
 
-pub(crate) fn needs_backfill(view: &dyn View) -> Result<bool, FatalError> {
-    Ok(Feature::StockedIndex.is_active(view)? && !is_complete(view)?)
+pub(crate) fn needs_stocked_backfill(view: &dyn View) -> Result<bool, FatalError> {
+    Ok(Feature::StockedIndex.is_active(view)? && !has_stocked_index(view)?)
 }
 
 /// Called when a state version is activated, so that a new shop need not wait for a tick.
-pub(crate) fn skip_backfill_if_empty(tx: &mut Tx) -> Result<(), FatalError> {
-    if needs_backfill(tx)? && table::tallies_after(tx, None, 1)?.is_empty() {
+pub(crate) fn skip_stocked_backfill_if_empty(tx: &mut Tx) -> Result<(), FatalError> {
+    if needs_stocked_backfill(tx)? && table::tallies_after(tx, None, 1)?.is_empty() {
         tx.put(keys::SHELF_STOCKED_BACKFILL, &Progress { last: None, is_done: true });
     }
     Ok(())
 }
 
 /// Indexes at most `limit` tallies of older state versions. Returns the number of operations, at least 1.
-pub(crate) fn backfill(tx: &mut Tx, limit: usize) -> Result<usize, FatalError> {
+pub(crate) fn backfill_stocked(tx: &mut Tx, limit: usize) -> Result<usize, FatalError> {
     let tallies = table::tallies_after(tx, progress(tx)?.last.as_ref(), limit)?;
     for (good, tally) in &tallies {
         if tally.on_shelf() > 0

@@ -106,7 +106,7 @@ pub fn needs_backfill(view: &dyn View) -> Result<bool, FatalError> {
         || crate::catalogue::products::needs_backfill(view)?
         || crate::books::journal::needs_backfill(view)?
         || crate::catalogue::shelf::needs_backfill(view)?
-        || crate::catalogue::shelf::stocked::needs_backfill(view)?
+        || crate::catalogue::shelf::needs_stocked_backfill(view)?
         || drops::needs_backfill(view)?
         || crate::notifying::messaging::needs_backfill(view)?
         || creator_indexes::needs_backfill(view)?)

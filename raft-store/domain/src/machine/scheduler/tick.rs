@@ -566,8 +566,8 @@ impl Sweep<'_, '_> {
             let done = shelf::backfill(self.tx, self.entry)?;
             self.spend(done);
         }
-        while self.budget > 0 && shelf::stocked::needs_backfill(self.tx)? {
-            let done = shelf::stocked::backfill(self.tx, self.budget)?;
+        while self.budget > 0 && shelf::needs_stocked_backfill(self.tx)? {
+            let done = shelf::backfill_stocked(self.tx, self.budget)?;
             self.spend(done);
         }
         while self.budget > 0 && tick.lacks_zones.is_none() && crate::books::journal::needs_backfill(self.tx)? {

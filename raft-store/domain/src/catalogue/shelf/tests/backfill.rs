@@ -52,11 +52,11 @@ fn older_leftovers_enter_the_index_of_stocked_goods() {
     machine.run(plain(1, 1)).unwrap();
     end(&mut machine, 1);
     let stocked_ids = |machine: &Machine| -> Vec<ProductId> {
-        stocked::products(&machine.view, CREATOR, None, 9).unwrap().iter().map(|product| product.id).collect()
+        stocked_products(&machine.view, CREATOR, None, 9).unwrap().iter().map(|product| product.id).collect()
     };
 
     machine.activate_latest_version();
-    while !stocked::is_complete(&machine.view).unwrap() {
+    while !has_stocked_index(&machine.view).unwrap() {
         step(&mut machine);
     }
     assert_eq!(stocked_ids(&machine), [PRODUCT]);
