@@ -62,7 +62,8 @@ fn token(session: &Value) -> &str {
 }
 
 pub fn link_token(session: &Value) -> &str {
-    text(session, "url").split_once("/sign-in/link/").expect("it is the address of that page").1
+    let (_, rest) = text(session, "url").split_once("/sign-in/link/").expect("it is the address of that page");
+    rest.split_once("?next=").expect("it names the next page").0
 }
 
 #[tokio::test]

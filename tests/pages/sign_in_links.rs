@@ -48,12 +48,16 @@ async fn a_sign_in_link_works_once() {
     assert_eq!(browser.get(&new_link(&shop).await).await.location(), "/orders", "Kim is not asked");
 
     let mut other = Browser::new(&shop);
-    for dead in [&link[..], &link[..link.len() - 1]] {
+    for dead in [&link, &link.replace("/sl_", "/sl_A")] {
         let page = other.get(dead).await;
         assert_eq!(page.status, StatusCode::NOT_FOUND);
         assert!(page.text.contains("was used already"), "{}", page.text);
     }
     assert!(!is_kim(&mut other).await);
+
+    let onward = "<a class=\"button big\" href=\"/orders\"";
+    assert!(browser.get(&link).await.text.contains(onward), "Kim finds her way from the used link");
+    assert!(!browser.get(&link.replace("next=", "next=%2F")).await.text.contains("href=\"//orders"));
 }
 
 #[tokio::test]

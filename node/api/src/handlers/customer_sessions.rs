@@ -38,6 +38,8 @@ pub async fn create(
     let Checked { email, next, ip_address } = validate(&body)?;
     ensure_no_legacy_spelling(&state, &email).await?;
 
+    // The link's own copy is the one that counts. This one lets its page lead on once it has ended.
+    let query = url::form_urlencoded::Serializer::new(String::new()).append_pair("next", &next).finish();
     let token = RefreshToken::generate(ids::session(state.now()));
     let link = RefreshToken::generate(ids::session(state.now()));
     let command = Vouch {
@@ -62,7 +64,7 @@ pub async fn create(
         vouched.map_err(|refusal| Problem::from(Rejection::Accounts(refusal)).at(index))?;
 
     let session = session_shape(&state, &context.request_id, &session, &account, &token, None).await?;
-    let url = format!("{}/sign-in/link/{}", state.public_url, link.encode_for_link());
+    let url = format!("{}/sign-in/link/{}?{query}", state.public_url, link.encode_for_link());
     Ok(private(ApiResponse::json(StatusCode::CREATED, &api::CustomerSession::new(session, url))).at(index))
 }
 

@@ -70,7 +70,7 @@ fn link_ended(
     context: &RequestContext,
     error: PageError,
     text: &'static str,
-    (button, next): Button,
+    (button, next): (&'static str, &str),
 ) -> Result<Page, PageError> {
     if error.code() != Some(error_code::NOT_FOUND) {
         return Err(error);

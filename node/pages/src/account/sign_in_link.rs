@@ -9,10 +9,12 @@ use http::{HeaderMap, Method, header};
 use livedrop_proto::input::display_email;
 use livedrop_proto::rest::customer_sessions::SignInLink;
 use livedrop_proto::rest::operations as op;
+use serde::Deserialize;
 
-use super::{link_ended, to_the_shop};
+use super::link_ended;
 use crate::branding::OwnSite;
 use crate::forms::form::{EmptyForm, Form};
+use crate::render::format::percent_encode;
 use crate::render::layout::{Frame, Page};
 use crate::serving::error_page::PageError;
 use crate::serving::request_context::{RequestContext, local_redirect};
@@ -25,6 +27,12 @@ struct AskingPage {
     frame: Frame,
     name: String,
     email: String,
+}
+
+/// The query of a link.
+#[derive(Default, Deserialize)]
+struct Onward {
+    next: Option<String>,
 }
 
 pub async fn show(
@@ -72,8 +80,13 @@ async fn sign_in(context: &RequestContext, token: &str, link: &SignInLink) -> Re
 }
 
 fn ended(context: &RequestContext, error: PageError) -> Result<Page, PageError> {
+    let query = context.address().split_once('?').map(|(_, query)| query).unwrap_or_default();
+    let Onward { next } = serde_urlencoded::from_str(query).unwrap_or_default();
+    let next = local_redirect(next.as_deref());
+
+    let sign_in = format!("/sign-in?next={}", percent_encode(next));
     let is_signed_in = context.account().is_some_and(|account| !account.is_guest());
-    let button = if is_signed_in { to_the_shop() } else { (t("account-sign-in"), "/sign-in") };
+    let button = if is_signed_in { (t("account-to-shop"), next) } else { (t("account-sign-in"), sign_in.as_str()) };
     link_ended(context, error, t("detail-sign-in-link-ended"), button)
 }
 
