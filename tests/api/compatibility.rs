@@ -23,15 +23,11 @@ async fn the_api_stays_compatible_with_released_versions() {
 /// Lists of event and notification types, which may grow. So may error codes, which are not an enum.
 const OPEN_LISTS: [&str; 3] = ["/types_off/*", "/mail/*", "/push/*"];
 
-/// Only an operator who has created such a key is sent this value. The changelog has the upgrade step.
-const NEW_SCOPE: &str = "/rights/* = customers";
-
 /// Values that the enums of released responses have gained. Released and generated clients cannot parse them.
 fn added_response_values(released: &Lines, offered: &Lines) -> Vec<String> {
     let closed: Vec<&str> = released.iter().filter_map(|line| closed_enum(line)).collect();
     offered
         .difference(released)
-        .filter(|line| !line.ends_with(NEW_SCOPE))
         .filter(|line| closed_enum(line).is_some_and(|field| closed.contains(&field)))
         .map(|line| format!("the enum is closed, add a field instead: {line}"))
         .collect()
