@@ -11,7 +11,7 @@ use std::time::Duration;
 use anyhow::{Context, Result, bail, ensure};
 use futures_util::{StreamExt, TryStreamExt, stream};
 use livedrop_harness::api::{Account, PASSWORD, email_of};
-use livedrop_harness::browser::html::{Form, pattern};
+use livedrop_harness::browser::html::{self, Form, pattern};
 use livedrop_harness::cluster::{Cluster, Options, STATE_TIMEOUT};
 use livedrop_harness::external::{Trial, external_test, is_installed};
 use livedrop_harness::wait;
@@ -67,6 +67,8 @@ async fn sell(cluster: &mut Cluster) -> Result<()> {
     for member in &mut members {
         let Some(hold) = holds.iter().find(|hold| hold["external_id"] == ids[&member.email]) else { continue };
         let html = member.open(&format!("{}/orders/{}", member.node, text(hold, "id")?), None).await?;
+        let link = html::link(&html, &example.url).with_context(|| format!("no link to the checkout: {html}"))?;
+        let html = member.open(&link, None).await?;
         let form = Form::find(&html, "/checkout").with_context(|| format!("this is not the checkout: {html}"))?;
         checkouts.push((member, form));
     }
