@@ -23,13 +23,15 @@ const SEEDS: Range<u64> = 1..7;
 const STORY_STEPS: usize = 50;
 /// The first state version with sales by link.
 const LINKS_VERSION: u32 = 9;
+/// The first one with *Already paid*.
+const PAID_SALES_VERSION: u32 = 10;
 
 /// Returns the first mismatch, with the story that leads to it.
 fn play(seed: u64, options: Options) -> Option<(Mismatch, String)> {
     let play = move || {
-        let has_links = options.state_version >= LINKS_VERSION;
+        let state_version = options.state_version;
         let site = Site::open_with(seed, options);
-        let mut story = Story::begin(&site, Rng::new(seed), has_links);
+        let mut story = Story::begin(&site, Rng::new(seed), state_version);
         for _ in 0..STORY_STEPS {
             if let Err(mismatch) = story.take_step() {
                 return Some((mismatch, search::numbered(&story.sentences)));

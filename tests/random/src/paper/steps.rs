@@ -1,7 +1,7 @@
 //! What happens in a story. Each step acts in the studio, and notes on paper what the seller expects of it.
 
 use super::ledger::{Good, Mismatch, Paper, PaperDrop, Parcel, Series, State, Units, compare};
-use super::studio::{Published, Studio};
+use super::studio::{PRICE, Published, Studio};
 use crate::rng::Rng;
 use crate::site::Site;
 
@@ -11,12 +11,12 @@ pub struct Story<'a> {
     studio: Studio<'a>,
     rng: Rng,
     paper: Paper,
-    has_links: bool,
+    state_version: u32,
     pub sentences: Vec<String>,
 }
 
 impl<'a> Story<'a> {
-    pub fn begin(site: &'a Site, mut rng: Rng, has_links: bool) -> Self {
+    pub fn begin(site: &'a Site, mut rng: Rng, state_version: u32) -> Self {
         let mut studio = Studio::new(site);
         let mut paper = Paper::default();
         let mut sentences = Vec::new();
@@ -36,7 +36,7 @@ impl<'a> Story<'a> {
                 units,
             });
         }
-        Story { studio, rng, paper, has_links, sentences }
+        Story { studio, rng, paper, state_version, sentences }
     }
 
     pub fn take_step(&mut self) -> Result<(), Mismatch> {
@@ -163,7 +163,7 @@ impl<'a> Story<'a> {
     }
 
     fn sell_by_link(&mut self) -> Result<(), Mismatch> {
-        if !self.has_links {
+        if self.state_version < super::LINKS_VERSION {
             return Ok(());
         }
 
@@ -176,15 +176,26 @@ impl<'a> Story<'a> {
         }
 
         let units = 1 + self.rng.below(free.min(3) as usize) as u64;
-        let id = self.studio.create_link(good, units);
-        if self.rng.chance(30) {
-            self.sentences.push(format!("She offers {units} {good} by link, and ends it unpaid."));
-            self.studio.close(&id, "end");
-            return Ok(());
+        if self.state_version >= super::PAID_SALES_VERSION && self.rng.chance(40) {
+            self.sentences.push(format!("She records {units} {good} as already paid."));
+            let before = self.studio.money();
+            self.studio.record_paid_sale(good, units);
+
+            let after = self.studio.money();
+            compare("what she was paid directly", good, after.paid_directly, before.paid_directly + units * PRICE)?;
+            compare("what the operator owes her", good, after.owed, before.owed)?;
+        } else {
+            let id = self.studio.create_link(good, units);
+            if self.rng.chance(30) {
+                self.sentences.push(format!("She offers {units} {good} by link, and ends it unpaid."));
+                self.studio.close(&id, "end");
+                return Ok(());
+            }
+
+            self.sentences.push(format!("She sells {units} {good} by link."));
+            self.studio.buy_by_link(&id, units);
         }
 
-        self.sentences.push(format!("She sells {units} {good} by link."));
-        self.studio.buy_by_link(&id, units);
         let from_drops = units.saturating_sub(self.paper.on_shelf(good));
         for (index, given) in self.paper.take_from_drops(good, from_drops, None) {
             let drop = &mut self.paper.drops[index];

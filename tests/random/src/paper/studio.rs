@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use livedrop_in_process_shop::{euros, text_at};
+use livedrop_proto::rest::earnings::Earnings;
 use livedrop_proto::rest::models::{Drop, Order};
 use livedrop_proto::rest::shelf::Shelves;
 use serde_json::{Value, json};
@@ -11,6 +12,10 @@ use super::ledger::{Good, Series, Units};
 use crate::people::Person;
 use crate::site::html::{Form, attribute, elements};
 use crate::site::{Response, Site, fail, time_text};
+use crate::view::YEAR;
+
+/// Of every good, in cents.
+pub const PRICE: u64 = 2_000;
 
 const SELLER: Person = Person::Sam;
 const BUYER: Person = Person::Dee;
@@ -21,6 +26,12 @@ pub struct Published {
     pub id: String,
     /// Whether she had to allow that units leave her other drops.
     pub was_asked: bool,
+}
+
+/// Sums of her earnings, in cents.
+pub struct Money {
+    pub paid_directly: u64,
+    pub owed: u64,
 }
 
 pub struct Studio<'a> {
@@ -37,7 +48,7 @@ impl<'a> Studio<'a> {
     pub fn begin_series(&mut self, series: Series, units: &Units) -> String {
         let mut items = Vec::new();
         for good in series.goods() {
-            let product = json!({"name": good, "price": euros(2_000), "fresh": series == Series::Menu});
+            let product = json!({"name": good, "price": euros(PRICE), "fresh": series == Series::Menu});
             let id = text_at(&self.site.call(SELLER, "POST /v1/products", product).json(), "id");
             items.push(json!({"sku": good, "product_id": id, "stock": units[good]}));
             self.product_ids.insert(good, id);
@@ -98,6 +109,20 @@ impl<'a> Studio<'a> {
         let mut form = self.form(LINK_FORM, LINK_FORM);
         form.set(&self.link_field(good), &units.to_string());
         created_id(&self.site.submit(SELLER, &form))
+    }
+
+    pub fn record_paid_sale(&self, good: Good, units: u64) {
+        let mut form = self.form(&format!("{LINK_FORM}?paid=1"), LINK_FORM);
+        form.set(&self.link_field(good), &units.to_string());
+        created_id(&self.site.submit(SELLER, &form));
+    }
+
+    pub fn money(&self) -> Money {
+        let earnings: Earnings = self.site.get(SELLER, &format!("/v1/me/earnings?year={YEAR}"));
+        Money {
+            paid_directly: earnings.totals.iter().map(|totals| totals.paid_directly.unsigned_abs()).sum(),
+            owed: earnings.balances.iter().map(|balance| balance.owed.unsigned_abs()).sum(),
+        }
     }
 
     fn link_field(&self, good: Good) -> String {
@@ -196,7 +221,7 @@ impl<'a> Studio<'a> {
 }
 
 fn created_id(page: &Response) -> String {
-    let id = page.path.split(['/', '?']).find(|part| part.starts_with("drp_"));
+    let id = page.path.split(['/', '?', '=']).find(|part| part.starts_with("drp_"));
     id.unwrap_or_else(|| fail(format!("The studio refuses: {}", words_of(page)))).to_owned()
 }
 
