@@ -14,6 +14,7 @@ use livedrop_harness::api::{Account, PASSWORD, email_of};
 use livedrop_harness::browser::html::{self, Form, pattern};
 use livedrop_harness::cluster::{Cluster, Options, STATE_TIMEOUT};
 use livedrop_harness::external::{Trial, external_test, is_installed};
+use livedrop_harness::gateway::since_epoch;
 use livedrop_harness::wait;
 use livedrop_harness::workload::shop::Shop;
 use reqwest::header::{CONTENT_TYPE, COOKIE, LOCATION, SET_COOKIE};
@@ -55,7 +56,7 @@ async fn sell(cluster: &mut Cluster) -> Result<()> {
     let entering = (0..RESELLER_ACCOUNTS + MEMBERS).map(|number| Member::enter(&client, &example, number));
     let mut members: Vec<Member> = stream::iter(entering).buffered(8).try_collect().await?;
 
-    let starts_at = jiff::Timestamp::now() + Duration::from_secs(3);
+    let starts_at = jiff::Timestamp::UNIX_EPOCH + since_epoch() + Duration::from_secs(3);
     let url = format!("{}/v1/drops/{}", cluster.url(1), example.drop_id);
     let opened = shop.api.patch(&url, &shop.creator, json!({"starts_at": starts_at.to_string()})).await?;
     opened.expect_status(200, "opening the drop")?;

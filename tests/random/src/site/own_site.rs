@@ -40,7 +40,7 @@ impl Site {
 
     /// Lets a member exchange their link, and send their API requests themselves.
     pub fn exchange_link(&self, who: Person, vouched: &Value) {
-        let token = link_path(vouched).rsplit('/').next().unwrap_or_default();
+        let token = link_path(vouched).split(['/', '?']).find(|part| part.starts_with("sl_")).unwrap_or_default();
         let session = self.call(Stranger, &format!("POST /v1/sign_in_links/{token}/session"), Value::Null);
         self.use_token(who, text_at(&session.json::<Value>(), "access_token"), false);
     }
