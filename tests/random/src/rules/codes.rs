@@ -156,7 +156,10 @@ fn may_lose_code(moment: &Moment, order: &OrderView) -> bool {
     let may_take_nothing = code.plan.benefit == Benefit::FreeShipping || order.discount_cents() == 0;
     let has_waited = order.status == OrderStatus::Paying && !order.has_applied_code();
     let is_paid_now = order.status == OrderStatus::Reserved;
-    has_waited || is_paid_now && (has_reason || may_take_nothing && order.has_applied_code())
+    // An earlier attempt to pay has found that it takes nothing off, and given its use back.
+    let ships_free = order.shipping.as_ref().is_none_or(|shipping| shipping.postage.amount == 0);
+    let is_idle = code.plan.benefit == Benefit::FreeShipping && ships_free;
+    has_waited || is_paid_now && (has_reason || is_idle || may_take_nothing && order.has_applied_code())
 }
 
 fn typed_code_applies(moment: &Moment, findings: &mut Vec<Finding>) {
