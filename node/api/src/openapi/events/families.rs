@@ -101,7 +101,10 @@ fn of_orders() -> Vec<Family> {
                 ("order.failed", "The payment of an order failed."),
                 ("order.expired", "The hold of an order ended before it was paid."),
                 ("order.cancelled", "An unpaid order was cancelled."),
-                ("order.refunded", "All the money of an order was returned."),
+                (
+                    "order.refunded",
+                    "An order was refunded in full. If it was paid outside the shop, its seller pays that.",
+                ),
                 ("order.shipped", "A shipment of an order was recorded."),
                 ("order.shipment_corrected", "The seller has corrected a shipment."),
                 ("order.shipment_undone", "The seller has removed a shipment."),
