@@ -63,8 +63,8 @@ impl Seller {
 async fn a_sku_belongs_to_one_product_of_a_seller_until_it_is_changed_or_deleted() {
     let ada = Seller::new().await;
     let (jacket, mug) = (ada.jacket().await, ada.create("Mug", json!({"sku": " MUG-1 "})).await);
-    assert_eq!(items(&ada.get("/v1/me/products?sku=DJ-M").await.json(), "id"), [jacket.clone()]);
-    assert_eq!(items(&ada.get("/v1/me/products?sku=MUG-1").await.json(), "id"), [mug.clone()]);
+    assert_eq!(items(&ada.get("/v1/me/products?sku=DJ-M").await.json(), "id"), std::slice::from_ref(&jacket));
+    assert_eq!(items(&ada.get("/v1/me/products?sku=MUG-1").await.json(), "id"), std::slice::from_ref(&mug));
 
     let refused = ada.try_create("Cap", json!({"sku": "DJ-M"})).await.expect_problem(409, "sku_taken");
     let detail = refused["detail"].as_str().unwrap();
