@@ -18,7 +18,7 @@ use livedrop_harness::gateway::since_epoch;
 use livedrop_harness::wait;
 use livedrop_harness::workload::shop::Shop;
 use reqwest::header::{CONTENT_TYPE, COOKIE, LOCATION, SET_COOKIE};
-use reqwest::{Client, Url, redirect};
+use reqwest::{Client, StatusCode, Url, redirect};
 use serde_json::{Value, json};
 use tokio::io::{AsyncBufReadExt, BufReader};
 use tokio::process::{Child, Command};
@@ -36,7 +36,7 @@ const UNITS: usize = 30;
 const SHARE: usize = UNITS / 10;
 /// The first of the IP addresses that the nodes are told, as by a proxy. The range is reserved for benchmarks.
 const FIRST_ADDRESS: Ipv4Addr = Ipv4Addr::new(198, 18, 0, 1);
-const REDIRECTS_MAX: usize = 5;
+const REQUESTS_PER_PAGE_MAX: usize = 30;
 
 pub fn tests() -> Vec<Trial> {
     let missing = (!is_installed("python3")).then(|| "python3 is not installed".to_owned());
@@ -233,10 +233,11 @@ impl Member {
         Ok(member)
     }
 
-    /// Follows redirects, and returns the page at their end.
-    async fn open(&mut self, url: &str, mut form: Option<&Form>) -> Result<String> {
+    /// Follows redirects, tries again when a busy node asks for that, and returns the page at the end.
+    async fn open(&mut self, url: &str, form: Option<&Form>) -> Result<String> {
         let mut url = Url::parse(url)?;
-        for _ in 0..REDIRECTS_MAX {
+        let mut form = form.cloned();
+        for _ in 0..REQUESTS_PER_PAGE_MAX {
             let request = match form.take() {
                 Some(form) => {
                     let request = self.client.post(url.clone()).body(form.encode()?);
@@ -260,10 +261,14 @@ impl Member {
 
             let status = response.status();
             let html = response.text().await?;
+            if status == StatusCode::SERVICE_UNAVAILABLE {
+                form = Form::find(&html, url.path());
+                continue;
+            }
             ensure!(status.is_success(), "{url} responds with {status}: {html}");
             self.origin = url.origin().ascii_serialization();
             return Ok(html);
         }
-        bail!("too many redirects, at last to {url}")
+        bail!("too many requests, at last for {url}")
     }
 }
