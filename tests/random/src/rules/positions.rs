@@ -30,7 +30,9 @@ fn position_in(headline: &str) -> Option<u32> {
 fn item_at(list: &ListView, position: u32) -> Option<&str> {
     let named = list.headline.rsplit([' ', '.', RESPELLING]).find(|word| SKUS.contains(word));
     let picks = list.picks.iter().filter(|pick| pick.position == Some(position));
-    picks.map(|pick| pick.sku.as_str()).find(|sku| named.is_none_or(|named| named == *sku || *sku == DEFAULT_SKU))
+    // The item of a sale by link has its product's SKU as its key, or else the default one.
+    let is_of_link = |sku: &str| sku == DEFAULT_SKU || !SKUS.contains(&sku);
+    picks.map(|pick| pick.sku.as_str()).find(|sku| named.is_none_or(|named| named == *sku || is_of_link(sku)))
 }
 
 fn position_of(drop: &DropView, buyer: Person, sku: &str) -> Option<u32> {
