@@ -68,7 +68,7 @@ methods-despite-limit-hint = Une personne qui a plusieurs adresses e-mail peut a
 
 field-method-type = doit être l'une de ces valeurs : { $names }
 field-return-url = doit être une URL http ou https de { $most } octets au plus
-field-checkout-url = doit être une URL https, ou une URL http de localhost, de { $most } octets au plus, sans nom d’utilisateur, mot de passe ni paramètre « order »
+field-checkout-url = doit être une URL https, ou une URL http de localhost, de { $most } octets au plus, sans nom d’utilisateur, mot de passe ni paramètre « order »
 field-paid-sale = exige un drop non répertorié à quantités fixes, qui ouvre aussitôt, sans limite, expédition ni retrait
 detail-no-return = Ce lien de paiement n'existe pas.
 detail-no-redirect = La commande n'a aucun paiement en attente auprès d'une banque ou d'une application de paiement.
