@@ -159,7 +159,8 @@ fn may_lose_code(moment: &Moment, order: &OrderView) -> bool {
     // An earlier attempt to pay has found that it takes nothing off, and given its use back.
     let ships_free = order.shipping.as_ref().is_none_or(|shipping| shipping.postage.amount == 0);
     let is_idle = code.plan.benefit == Benefit::FreeShipping && ships_free;
-    has_waited || is_paid_now && (has_reason || is_idle || may_take_nothing && order.has_applied_code())
+    let is_paid_late = order.status == OrderStatus::Expired && (!order.has_applied_code() || may_take_nothing);
+    has_waited || is_paid_late || is_paid_now && (has_reason || is_idle || may_take_nothing && order.has_applied_code())
 }
 
 fn typed_code_applies(moment: &Moment, findings: &mut Vec<Finding>) {
