@@ -45,7 +45,8 @@ pub fn with_key(account: AccountId, number: u64, command: Command) -> (Request, 
     key_hash[..8].copy_from_slice(&number.to_be_bytes());
     let idempotency = Idempotency { account, key_hash, body_hash: [1; 16] };
     let request_id = format!("client-{number}");
-    let request = Request { request_id, idempotency: Some(idempotency.clone()), command, operator: None, api_key: None };
+    let request =
+        Request { request_id, idempotency: Some(idempotency.clone()), command, operator: None, api_key: None };
     (request, idempotency)
 }
 
