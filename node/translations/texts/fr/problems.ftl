@@ -249,7 +249,7 @@ detail-endpoint-owners = Seuls les créateurs et les opérateurs connectés avec
 ## Les produits, les images et les drops.
 
 detail-product-retired = Le produit n'est plus en vente.
-detail-sku-taken = La référence { $sku } appartient déjà à « { $name } » ({ $id }). Modifiez-la ou retirez-la d'abord de ce produit.
+detail-sku-taken = La référence { $sku } appartient déjà à « { $name } » ({ $id }). Modifiez-la ou retirez-la d'abord de ce produit.
 detail-product-unknown = Le produit a peut-être été créé. Consultez la liste des produits pour le savoir.
 detail-product-etag = Envoyez l'ETag du produit dans If-Match.
 detail-changed-since = L'ETag actuel est "{ $version }".
@@ -335,7 +335,7 @@ detail-own-checkout = Ce drop se paie sur le site du vendeur. Rien n’a été d
 detail-already-paid = La commande a déjà un autre paiement : celui-ci n’a pas été enregistré.
 detail-payment-under-way = Un paiement a été commencé dans la boutique et peut encore être débité. Ce paiement-ci n’a pas été enregistré.
 detail-paid-too-late = La réservation a expiré, et la commande ne peut plus obtenir ses exemplaires ou sa livraison. Le paiement n’a pas été enregistré et doit être remboursé.
-detail-outside-amount-changed = Le montant de la commande n’est pas celui qui a été payé : le paiement n’a pas été enregistré.
+detail-outside-amount-changed = Le montant de la commande n’est pas celui qui a été payé : le paiement n’a pas été enregistré.
 detail-outside-payments-not-allowed = L’exploitant de la boutique n’a pas autorisé ce compte à encaisser des paiements hors de la boutique.
 detail-disputed = L'acheteur a contesté le paiement : c'est la banque qui décide. La commande ne peut pas être remboursée.
 detail-amount-changed = Le montant de la commande n’est pas celui attendu. Rien n’a été débité.
