@@ -139,7 +139,8 @@ async fn bad_fields_are_named() {
 #[tokio::test]
 async fn only_an_operator_has_the_key_and_only_while_she_operates() {
     let node = Node::new();
-    let (cora, otto) = (node.account("cora", "creator").await, node.account("otto", "operator").await);
+    let cora = node.account("cora", "creator").await;
+    let otto = node.account("otto", "operator").await;
     let create = async |owner: &str, body: Value| node.post("/v1/me/api_keys", body).token(owner).send().await;
     create(&cora, json!({"name": "Site", "rights": ["customers"]})).await.expect_problem(403, "forbidden");
     create(&otto, json!({"name": "Site", "rights": ["customers", "read"]})).await.expect_invalid_fields(&["/rights"]);
@@ -280,7 +281,8 @@ async fn a_password_reset_changes_nothing_for_the_site_and_closing_frees_the_id(
 #[tokio::test]
 async fn orders_and_sales_carry_the_external_id() {
     let shop = Shop::selling(Node::new(), json!({"stock": 5})).await;
-    let (node, key) = (&shop.node, shop.node.customers_key().await);
+    let node = &shop.node;
+    let key = shop.node.customers_key().await;
     let kim = node.vouch(&key, member("kim")).await.expect(201).json();
     let purchase = json!({"drop_id": shop.drop, "quantity": 1, "payment_method": "pm_card_ok"});
     let placed = shop.post_with_key("/v1/orders", token(&kim), "first", purchase).await.expect(201).json();
@@ -306,7 +308,8 @@ async fn shares_count_the_named_address_for_tokens_and_the_browsers_own_for_a_li
     let terms = json!({"stock": 10, "per_customer_limit": 1, "share_per_source": true});
     let (node, _outbox) = with_mail(caller_limits());
     let shop = Shop::selling(node, terms).await;
-    let (node, key) = (&shop.node, shop.node.customers_key().await);
+    let node = &shop.node;
+    let key = shop.node.customers_key().await;
     let vouch = async |name: &str, address: &str| {
         node.vouch(&key, member_with(name, "ip_address", address)).await.expect(201).json()
     };
@@ -331,7 +334,8 @@ async fn shares_count_the_named_address_for_tokens_and_the_browsers_own_for_a_li
 
 #[tokio::test]
 async fn one_key_signs_in_a_crowd_at_the_default_limits() {
-    let (account, address) = (Rate { per_minute: 600, burst: 600 }, Rate { per_minute: 30_000, burst: 15_000 });
+    let account = Rate { per_minute: 600, burst: 600 };
+    let address = Rate { per_minute: 30_000, burst: 15_000 };
     let (node, _outbox) = with_mail(CallerOptions { account, address, ..caller_limits() });
     let key = node.customers_key().await;
     for number in 0..700 {

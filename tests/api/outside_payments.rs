@@ -87,7 +87,8 @@ async fn a_method_and_a_reference_are_one_line_each() {
 #[tokio::test]
 async fn refunds_are_only_recorded_however_they_are_made() {
     let shop = own_checkout(2).await;
-    let (first, second) = (reserve(&shop, "first").await, reserve(&shop, "second").await);
+    let first = reserve(&shop, "first").await;
+    let second = reserve(&shop, "second").await;
     confirm(&shop, &first, "A-1").await.expect(200);
     confirm(&shop, &second, "A-2").await.expect(200);
 
@@ -112,7 +113,8 @@ async fn refunds_are_only_recorded_however_they_are_made() {
 #[tokio::test]
 async fn a_late_payment_gets_only_units_that_are_free() {
     let shop = own_checkout(2).await;
-    let (first, second) = (reserve(&shop, "first").await, reserve(&shop, "second").await);
+    let first = reserve(&shop, "first").await;
+    let second = reserve(&shop, "second").await;
     shop.node.backend.advance(HOLD_MS);
     assert_eq!(shop.order(&first).await["status"], "expired");
     post(&shop, &first, "extension", json!({})).await.expect_problem(409, "hold_ended");
@@ -133,7 +135,8 @@ async fn a_late_payment_goes_neither_before_a_waiter_nor_beyond_the_limit() {
     let second = reserve(&shop, "second").await;
     confirm(&shop, &first, "A-1").await.expect_problem(409, "limit_reached");
 
-    let (bob, cleo) = (shop.node.account("bob", "buyer").await, shop.node.account("cleo", "buyer").await);
+    let bob = shop.node.account("bob", "buyer").await;
+    let cleo = shop.node.account("cleo", "buyer").await;
     let of_bob = shop.node.buy(&bob, &shop.drop, 1, "bob").send().await.expect(201).text_at("id");
     confirm(&shop, &of_bob, "A-2").await.expect(200);
     let join = shop.node.call("PUT", &format!("/v1/drops/{}/waitlist", shop.drop)).json(json!({}));

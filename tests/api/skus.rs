@@ -13,7 +13,8 @@ struct Seller {
 impl Seller {
     async fn new() -> Self {
         let node = Node::new();
-        let (token, buyer) = (node.account("ada", "creator").await, node.account("eve", "buyer").await);
+        let token = node.account("ada", "creator").await;
+        let buyer = node.account("eve", "buyer").await;
         Seller { node, token, buyer }
     }
 
@@ -62,7 +63,8 @@ impl Seller {
 #[tokio::test]
 async fn a_sku_belongs_to_one_product_of_a_seller_until_it_is_changed_or_deleted() {
     let ada = Seller::new().await;
-    let (jacket, mug) = (ada.jacket().await, ada.create("Mug", json!({"sku": " MUG-1 "})).await);
+    let jacket = ada.jacket().await;
+    let mug = ada.create("Mug", json!({"sku": " MUG-1 "})).await;
     assert_eq!(items(&ada.get("/v1/me/products?sku=DJ-M").await.json(), "id"), std::slice::from_ref(&jacket));
     assert_eq!(items(&ada.get("/v1/me/products?sku=MUG-1").await.json(), "id"), std::slice::from_ref(&mug));
 

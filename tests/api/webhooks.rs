@@ -178,7 +178,8 @@ async fn a_webhook_has_the_external_id_of_the_buyer() {
 async fn the_endpoint_of_an_operator_gets_the_events_of_all_sellers() {
     let node = Node::new();
     let olga = node.account("olga", "operator").await;
-    let (ada, bob) = (node.account("ada", "creator").await, node.account("bob", "creator").await);
+    let ada = node.account("ada", "creator").await;
+    let bob = node.account("bob", "creator").await;
     let body = json!({"url": "https://shop.example/hooks"});
     node.post("/v1/webhook_endpoints", body).token(OPERATOR_TOKEN).send().await.expect_problem(403, "forbidden");
     let endpoint = add_endpoint(&node, &olga, &["drop.live", "order.reserved"]).await;
@@ -207,7 +208,8 @@ async fn the_endpoint_of_an_operator_gets_the_events_of_all_sellers() {
 async fn the_endpoint_of_an_operator_ends_with_the_role_or_the_account() {
     for (method, change, body) in [("PUT", "role", json!({"role": "creator"})), ("POST", "disable", json!({}))] {
         let node = Node::new();
-        let (olga, ada) = (node.account("olga", "operator").await, node.account("ada", "creator").await);
+        let olga = node.account("olga", "operator").await;
+        let ada = node.account("ada", "creator").await;
         let endpoint = add_endpoint(&node, &olga, &[]).await;
         node.drop(&ada, json!({"stock": 5})).await;
         assert!(!hear(&node, &endpoint).is_empty());

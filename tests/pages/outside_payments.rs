@@ -60,7 +60,8 @@ async fn nothing_says_that_the_shop_has_taken_or_returned_the_money() {
     let shop = own_checkout().await;
     let payment = json!({"method": "<i>Invoice", "reference": "<i>A-1"});
     shop.call("mira", "POST /v1/orders/ord_1/outside_payment", payment).await;
-    let (mut ada, mut mira) = (Browser::signed_in(&shop, "ada").await, Browser::signed_in(&shop, "mira").await);
+    let mut ada = Browser::signed_in(&shop, "ada").await;
+    let mut mira = Browser::signed_in(&shop, "mira").await;
 
     assert_page(&ada.get(ORDER).await, 200, &[], &["We have received", "mira.example/pay", "<i>"]);
     assert_page(&ada.get("/orders/ord_1/receipt").await, 200, &["Invoice"], &["<i>"]);

@@ -42,7 +42,8 @@ async fn is_kim(browser: &mut Browser) -> bool {
 #[tokio::test]
 async fn a_sign_in_link_works_once() {
     let shop = sample_shop().await;
-    let (link, mut browser) = (new_link(&shop).await, Browser::new(&shop));
+    let link = new_link(&shop).await;
+    let mut browser = Browser::new(&shop);
     assert_eq!(browser.get(&link).await.location(), "/orders");
     assert!(is_kim(&mut browser).await);
     assert_eq!(browser.get(&new_link(&shop).await).await.location(), "/orders", "Kim is not asked");
@@ -63,7 +64,8 @@ async fn a_sign_in_link_works_once() {
 #[tokio::test]
 async fn previews_do_not_use_a_sign_in_link_up() {
     let shop = sample_shop().await;
-    let (link, mut browser) = (new_link(&shop).await, Browser::new(&shop));
+    let link = new_link(&shop).await;
+    let mut browser = Browser::new(&shop);
     for (method, sent) in [
         (Method::HEAD, ("accept", "*/*")),
         (Method::GET, ("sec-purpose", "prefetch")),

@@ -304,7 +304,8 @@ async fn set_sku(context: &Context, id: &str, sku: &str, variant: Option<&str>) 
     named.sku = Some(sku.to_owned());
 
     // The request replaces all variants, so it must fail if they have changed since they were read.
-    let (change, etag) = (ChangeProduct::builder().variants(variants).build(), read.etag.unwrap_or_default());
+    let change = ChangeProduct::builder().variants(variants).build();
+    let etag = read.etag.unwrap_or_default();
     let replace = async |client: Client| client.call(op::EditProduct::new(id, change.clone())).if_match(&etag).await;
     show(context, &context.signed_in(&what, replace).await?)
 }

@@ -88,7 +88,8 @@ impl<'a> Skus<'a> {
 
     fn claim(&mut self, sku: &str, before: Option<&Product>) -> Result<(), InputError> {
         if !is_valid(sku) {
-            let (text, most) = (sku.chars().take(SKU_MAX).collect::<String>(), SKU_MAX);
+            let text = sku.chars().take(SKU_MAX).collect::<String>();
+            let most = SKU_MAX;
             return Err(invalid!(
                 "input-note-sku-invalid",
                 "the SKU `{text}` is left out, because it is reserved, or no single line of up to {most} characters",

@@ -158,7 +158,8 @@ async fn a_helper_ships_and_hands_over_beside_a_session_and_is_named() {
     let edit = "/staff/orders/ord_1/shipments/1";
     assert_eq!(both.submit_form(edit, &format!("{edit}/undo"), &[]).await.location(), "/staff/orders/ord_1?done=undo");
 
-    let (import, table) = ("/staff/shipping/import", "order_id,carrier,tracking_number\nord_2,DHL,JD02\n");
+    let import = "/staff/shipping/import";
+    let table = "order_id,carrier,tracking_number\nord_2,DHL,JD02\n";
     assert_page(&both.submit_form(import, import, &[("table", table)]).await, 200, &[]);
     let pickups = "/staff/shipping/pickups";
     let collected = both.submit_form(&format!("{pickups}?today=1"), pickups, &[("collect", "ord_3")]).await;

@@ -13,7 +13,8 @@ pub async fn read(state: &AppState, token: &str) -> Result<Versioned<Helper>, Pr
     let refused = || Problem::unauthenticated(text("detail-bad-key"));
     let identity = identify(state, token).await?;
     let is_link = identity.is_helper() && identity.role == Role::Creator;
-    let key_id = identity.api_key_id().filter(|_| is_link).ok_or_else(refused)?;
+    let key_id = if is_link { identity.api_key_id() } else { None };
+    let key_id = key_id.ok_or_else(refused)?;
     ensure_not_revoked(state, &identity).await?;
 
     let read = read_state(&*state.backend, |view| accounts::api_key(view, identity.account_id, key_id))?;

@@ -131,7 +131,7 @@ impl Branding {
     /// The operator's own site, if those who are on their way to `next` sign in there. Sellers and operators never do.
     pub(crate) fn sign_in_site(&self, next: &str) -> Option<&OwnSite> {
         let area = next.split(['/', '?']).nth(1);
-        self.own_site().filter(|_| !matches!(area, Some("studio" | "ops")))
+        if matches!(area, Some("studio" | "ops")) { None } else { self.own_site() }
     }
 
     pub(crate) fn logo(&self) -> Option<&Logo> {

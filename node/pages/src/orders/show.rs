@@ -207,7 +207,7 @@ impl OrderFragment {
             has_receipt: has_receipt(&order),
             seller_contact: names.seller_email(&order.id).map(contact),
             has_own_checkout: own_checkout.is_some(),
-            own_checkout: own_checkout.filter(|_| is_reserved && !is_taken_down),
+            own_checkout: if is_reserved && !is_taken_down { own_checkout } else { None },
             steps,
             checkout,
             confirmation,

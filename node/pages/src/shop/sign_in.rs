@@ -87,7 +87,7 @@ pub async fn show(context: RequestContext, demo: Demo, Query(params): Query<Sign
     let is_again = account.is_some() && !context.lacks_address() && params.again.is_some();
     let email = if is_again { account.map_or("", |account| account.email.as_str()) } else { "" };
     // The site cannot vouch for what needs a recent sign-in.
-    let site = context.branding().sign_in_site(next).filter(|_| !is_again);
+    let site = if is_again { None } else { context.branding().sign_in_site(next) };
     Page::render(&SignInPage {
         frame: context.frame(),
         site,

@@ -10,7 +10,8 @@ use crate::golden::money;
 use crate::golden::values::{BUYER, CREATOR, ORDER};
 
 pub fn commands() -> Vec<Command> {
-    let (method, reference) = ("Cash".to_owned(), "17".to_owned());
+    let method = "Cash".to_owned();
+    let reference = "17".to_owned();
     vec![
         RecordOutsidePayment { order_id: ORDER, creator_id: CREATOR, method, reference, expected_amount: Some(499) }
             .into(),
@@ -27,7 +28,8 @@ fn outside_payments_keep_their_bytes() {
     check("options-with-checkout.txt", vec![("checkout", options)]);
     check("holds-with-an-extension.txt", vec![("extended", Unpaid { was_extended: Some(true), ..Unpaid::default() })]);
 
-    let (method, reference) = ("Cash".to_owned(), "17".to_owned());
+    let method = "Cash".to_owned();
+    let reference = "17".to_owned();
     let sale = PaidSale { order_id: ORDER, buyer_id: BUYER, method, reference, expected_amount: Some(499) };
     check("paid-sales.txt", vec![("sale", sale)]);
 }

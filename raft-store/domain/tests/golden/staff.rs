@@ -20,7 +20,8 @@ pub fn shop() -> MemView {
     machine.run(operator).expect("the id is free");
     machine.run(endpoint).expect("it is the first");
 
-    let (creator_id, order_id) = (AccountId::from_u128(1), machine.paid_parcel(1, 1, 1).0.id);
+    let creator_id = AccountId::from_u128(1);
+    let order_id = machine.paid_parcel(1, 1, 1).0.id;
     let link = AddApiKey {
         account_id: creator_id,
         rights: 0b1000,
@@ -42,12 +43,14 @@ pub fn shop() -> MemView {
 
 #[test]
 fn helpers_and_endpoints_of_operators_keep_their_bytes() {
-    let (rights, helper) = (0b1000, Some(true));
+    let rights = 0b1000;
+    let helper = Some(true);
     let added = AddApiKey { rights, creator_id: None, helper, ..accounts::add_api_key() };
     check("new-helpers.txt", vec![("a helper's link", added)]);
     check("helpers.txt", vec![("a helper's link", ApiKey { rights, creator_id: None, helper, ..accounts::api_key() })]);
 
-    let (creator_id, order_id) = (AccountId::from_u128(1), OrderId::from_u128(2));
+    let creator_id = AccountId::from_u128(1);
+    let order_id = OrderId::from_u128(2);
     let request = Request::new("golden", SetCollected { creator_id, order_id, is_collected: true });
     check("requests-of-keys.txt", vec![("by a key", Request { api_key: Some(ApiKeyId::from_u128(3)), ..request })]);
 

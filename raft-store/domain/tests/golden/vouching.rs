@@ -46,7 +46,8 @@ pub fn shop() -> MemView {
     entry.push(&request(members::Command::ActivateVersion(members::ActivateVersion { version: 10 }).into(), None));
     entry.push(&request(commands().remove(0).into(), None));
 
-    let (mut view, mut writes) = (MemView::default(), WriteBuffer::default());
+    let mut view = MemView::default();
+    let mut writes = WriteBuffer::default();
     let applied = apply(&view, &mut writes, 1, &entry.finish(values::NOW)).expect("no fault");
     assert!(applied.outcomes.iter().all(|outcome| outcome.result.is_ok()), "{applied:?}");
     view.apply_writes(&mut writes);

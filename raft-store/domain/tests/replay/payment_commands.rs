@@ -36,7 +36,8 @@ pub fn command() -> BoxedStrategy<Command> {
         9 => refund(),
         9 => redirect(),
         10 => (order_id(), creator(), 0..2_u8, option::weighted(0.1, Just(4_999))).prop_map(|(order_id, creator_id, reference, expected_amount)| {
-            let (method, reference) = ("Cash".to_owned(), reference.to_string());
+            let method = "Cash".to_owned();
+            let reference = reference.to_string();
             Command::RecordOutsidePayment(RecordOutsidePayment { order_id, creator_id, method, reference, expected_amount })
         }),
         3 => (order_id(), creator()).prop_map(|(order_id, creator_id)| Command::ExtendHold(ExtendHold { order_id, creator_id })),

@@ -31,7 +31,7 @@ impl Actor<'_> {
         let mut sentence = format!("{} confirms an outside payment of {order}", drop.seller);
         let mut total = order.amount.amount;
         let may_choose = order.status == OrderStatus::Reserved && order.needs_delivery() && !order.has_destination();
-        if let Some(to) = offered(drop, order, wanted).filter(|_| may_choose) {
+        if may_choose && let Some(to) = offered(drop, order, wanted) {
             sentence += &format!(" with {}", describe(to));
             let response = self.choose(drop.seller, drop, order, to);
             if response.refusal().is_some() {

@@ -145,7 +145,8 @@ pub(super) fn compare_with_gateway(moment: &Moment, findings: &mut Vec<Finding>)
     }
     let order_ids: BTreeSet<&String> = kept.keys().chain(moment.after.orders().map(|order| &order.id)).collect();
     for order_id in order_ids {
-        let charged = moment.after.sale(order_id).filter(|_| !moment.memory.paid_outside.contains_key(order_id));
+        let charged =
+            if moment.memory.paid_outside.contains_key(order_id) { None } else { moment.after.sale(order_id) };
         let booked = charged.map_or(0, |sale| sale.amount.amount as i64 - sale.totals.refunds);
         let kept = kept.get(order_id).copied().unwrap_or_default();
         if kept != booked {

@@ -55,7 +55,10 @@ fn never_owed(moment: &Moment, findings: &mut Vec<Finding>) {
 
 fn confirmation_is_due(moment: &Moment, findings: &mut Vec<Finding>) {
     let Step::Outside { order: which, action, .. } = moment.step else { return };
-    let Some(order) = moment.order_before().filter(|_| *action != Outside::Extend) else { return };
+    if *action == Outside::Extend {
+        return;
+    }
+    let Some(order) = moment.order_before() else { return };
     let drop = &moment.before.drops[&which.drop];
 
     match &moment.act.refusal {
@@ -124,7 +127,8 @@ fn hold_is_bounded(moment: &Moment, findings: &mut Vec<Finding>) {
     let Some(before) = moment.order_before() else { return };
     let Some(after) = moment.after.order(&before.id) else { return };
 
-    let (had, has) = (seconds_of(before.hold_expires_at), seconds_of(after.hold_expires_at));
+    let had = seconds_of(before.hold_expires_at);
+    let has = seconds_of(after.hold_expires_at);
     if has < had || has > had.max(moment.before.now + EXTENSION_SECONDS) {
         findings.push(HOLD_IS_BOUNDED.broken(format!("{after} gains {} seconds", has - had)).for_order(&after.id));
     }

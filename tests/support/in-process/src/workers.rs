@@ -99,7 +99,8 @@ impl Shop {
         use livedrop_domain::notifying::webhooks::Command;
         use livedrop_workers::webhooks::{Progress, collect_deliveries};
 
-        let (mut progress, mut bodies) = (Progress::after(index), Vec::new());
+        let mut progress = Progress::after(index);
+        let mut bodies = Vec::new();
         loop {
             let batch = collect_deliveries(&**self.backend(), progress, "").expect("in-memory reads do not fail");
             for command in batch.commands {

@@ -81,7 +81,7 @@ pub async fn set_address(
     let (order, index) = into_reply::<SetAddress>(Ok(outcome))?;
     let payment = consistency::read_own_change(&state, index, |view| payments::get(view, order_id)).await?.value;
     // The payment's details are the buyer's, and continuing it needs `buy`.
-    let payment = payment.filter(|_| may_see(&caller.0, &order) && rights::holds(&caller.0, Right::Buy));
+    let payment = if may_see(&caller.0, &order) && rights::holds(&caller.0, Right::Buy) { payment } else { None };
     Ok(order_response(&state, Some(&caller.0), StatusCode::OK, &order, payment.as_ref())?.at(index))
 }
 

@@ -32,5 +32,5 @@ pub fn is_for_helper(address: &str) -> bool {
 
 /// The key in the cookie of a request for a helper's page. It is not verified.
 pub fn helper_key<'a>(path: &str, headers: &'a HeaderMap) -> Option<&'a str> {
-    CookieJar::for_request(headers).read(headers, HELPER_COOKIE).filter(|_| is_for_helper(path))
+    if is_for_helper(path) { CookieJar::for_request(headers).read(headers, HELPER_COOKIE) } else { None }
 }

@@ -202,7 +202,8 @@ pub(super) async fn chosen(
         let Some(count) = shelf.count(good.item.variant.as_deref()) else { continue };
         // Beside variants of its product, an item without one would be taken for a variant with the name of its key.
         let is_clear = good.item.variant.is_some() || ids.iter().filter(|other| *other == id).count() == 1;
-        if let Some(sku) = count.sku.as_ref().or(count.item_sku.as_ref().filter(|_| is_clear)) {
+        let item_sku = if is_clear { count.item_sku.as_ref() } else { None };
+        if let Some(sku) = count.sku.as_ref().or(item_sku) {
             good.item.sku.clone_from(sku);
         }
     }

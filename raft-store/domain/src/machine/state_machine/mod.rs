@@ -104,7 +104,7 @@ pub fn apply(view: &dyn View, writes: &mut WriteBuffer, index: u64, payload: &[u
 /// key.
 fn apply_request(tx: &mut Tx, entry: &Entry, request: BorrowedRequest) -> Result<Outcome, FatalError> {
     let BorrowedRequest { request_id, idempotency, command, operator, api_key } = request;
-    let api_key = api_key.filter(|_| tx.has(Feature::HelperLinks));
+    let api_key = if tx.has(Feature::HelperLinks) { api_key } else { None };
 
     let purchased_drop = match &command {
         Command::Orders(orders::Command::Place(place)) => Some(place.drop_id),

@@ -162,7 +162,8 @@ pub fn receivers(view: &dyn View, creator: AccountId) -> Result<Vec<Endpoint>, F
 /// The endpoints of all operators.
 pub(crate) fn endpoints_for_all_sellers(view: &dyn View) -> Result<Vec<Endpoint>, FatalError> {
     let error = || FatalError::new("reading the endpoints for all sellers", "a key without an endpoint");
-    let (from, to) = ([keys::WEBHOOK_FOR_ALL_SELLERS], [keys::WEBHOOK_FOR_ALL_SELLERS + 1]);
+    let from = [keys::WEBHOOK_FOR_ALL_SELLERS];
+    let to = [keys::WEBHOOK_FOR_ALL_SELLERS + 1];
     let mut found = Vec::new();
     for (row, _) in view.scan(&from, &to, ScanOrder::Forward, usize::MAX)? {
         let (owner, id) = keys::id_at(&row, 1).zip(keys::id_at(&row, 17)).ok_or_else(error)?;

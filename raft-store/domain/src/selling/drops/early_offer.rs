@@ -98,7 +98,8 @@ impl<'a> MainEdit<'a> {
 
     /// Gives early access the settings that the edit has changed.
     pub(super) fn pass_on_settings(&self, entry: &Entry, early: &mut Drop, stock: &Stock) {
-        let (old, new) = (&self.before.options, &self.after.options);
+        let old = &self.before.options;
+        let new = &self.after.options;
         // Its holds outlast it, and are paid where those of the main drop are.
         follow(&mut early.options.checkout_url, &old.checkout_url, &new.checkout_url);
         if early.is_over_at(entry.now) {

@@ -116,7 +116,8 @@ fn paid_sale(n: u128, mut drop: drops::Schedule) -> Command {
         expected_amount: None,
     };
 
-    let (drop_id, creator_id) = (drop.drop_id, drop.creator_id);
+    let drop_id = drop.drop_id;
+    let creator_id = drop.creator_id;
     let steps = vec![drops::Command::Schedule(drop)];
     drops::Save { drop_id, creator_id, steps, corrects_other_drops: false, paid_sale: Some(Box::new(sale)) }.into()
 }

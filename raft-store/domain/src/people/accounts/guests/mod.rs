@@ -117,7 +117,8 @@ pub(crate) fn register_unknown_buyer(tx: &mut Tx, entry: &Entry, id: AccountId) 
 }
 
 fn new_guest(entry: &Entry, account_id: AccountId, email: String, language: Option<String>) -> Account {
-    let (display_name, password_hash) = (GUEST_NAME.to_owned(), String::new());
+    let display_name = GUEST_NAME.to_owned();
+    let password_hash = String::new();
     let register = Register { account_id, email, display_name, role: Role::Buyer, password_hash, language };
     Account { guest: Some(true), ..new_account(entry, register) }
 }
